@@ -25,8 +25,10 @@ struct flush_row {
 struct flush_table_row {
     const struct map *map;
     struct flush_row row;
-    /* A write: the bits of the fields to update, NAMED_EXPIRY, NAMED_MADE; not 0. A delete: NAMED_DELETED,
-     * or NAMED_EXPIRED if the row must stay unless it expires at row.expires_at_ms or earlier. */
+    /* A write: the bits of the fields to update, NAMED_EXPIRY, NAMED_MADE, NAMED_NEW; not 0. With
+     * NAMED_DELETED, the row is deleted with the batch's deletes, and inserted after them.
+     * A delete: NAMED_DELETED, or NAMED_EXPIRED if the row must stay unless it expires at row.expires_at_ms
+     * or earlier. */
     uint64_t named;
     uint32_t place; /* its bit in flusher_events.stored */
 };
@@ -63,6 +65,9 @@ struct flush_batch {
     uint64_t id;          /* the log index of its FlushBegin */
     uint64_t predecessor; /* the batch that the fence row must name before */
     bool isolate;         /* find the rows that the database refuses, and write the others */
+    /* Do not wait for the locks of others: fail with SQLSTATE_LOCKED, or, if isolating, leave out the rows
+     * that need such a lock, and report them as faults with that code. */
+    bool yields;
     struct flush_heartbeat heartbeat;
     uint32_t upserts;
     uint32_t hashes; /* of the upserts */
@@ -124,6 +129,8 @@ struct fence_row {
     int64_t clock_us;    /* the server's clock_timestamp(), since 1970 */
     int schema_version;
     struct maps *maps; /* borrowed; NULL: generation 0 */
+    /* The last_batch of every group, by its number; UINT64_MAX if it has no row. Borrowed; may be NULL. */
+    const uint64_t *last_batches;
 };
 
 /* What a new cluster finds in the database before it claims it. */

@@ -41,7 +41,9 @@ struct flusher_ops {
     void (*acquire)(void *flusher, const struct flush_identity *id, uint64_t term);
     /* Send one transaction behind those that were sent before: check and move the fence, upsert, delete,
      * COMMIT. Only with the fence. Takes over the content of @batch, which is empty afterwards. A batch
-     * with `isolate` is followed by isolated, and may be sent only while nothing else is pending. */
+     * with `isolate` is followed by isolated, and may be sent only while nothing else is pending.
+     * After isolated, a batch that yields may be sent again in the place of finish, with its id and fewer
+     * rows: the open transaction undoes its rows, and writes these instead. isolated follows again. */
     void (*send)(void *flusher, struct flush_batch *batch);
     /* After isolated: write @heartbeat and @copy (NULL: no change), and COMMIT. Followed by committed. */
     void (*finish)(

@@ -12,7 +12,7 @@
 
 /* This code creates schemas of SCHEMA_VERSION. It works with every schema from SCHEMA_VERSION_BASE upward
  * whose meta.readable_from is at most SCHEMA_VERSION. */
-enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 6 };
+enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 7 };
 
 /* How long a step waits for a lock, while others queue behind it. */
 enum { SCHEMA_STEP_LOCK_TIMEOUT_MS = 500 };

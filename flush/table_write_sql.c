@@ -98,7 +98,7 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
 static void put_result_begin(struct buf *out)
 {
     static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
-        "enable_nestloop", "jit", "plan_cache_mode"};
+        "enable_nestloop", "jit", "plan_cache_mode", "search_path"};
     buf_printf(out, "\nSELECT CASE WHEN ARRAY[");
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
         buf_printf(out, "pg_catalog.set_config('%s', NULL, true), ", settings[i]);
@@ -291,6 +291,25 @@ static void put_insert(struct buf *out, const struct map *map, bool with_identit
     buf_printf(out, ")");
 }
 
+/* Refuse a new row that has met one of others. The subquery sees the table as it was before the update, and
+ * is needed for rows that exist without being a key: those marked as deleted, and strings that are NULL. */
+static void put_refuse_taken(struct buf *out, const struct map *map, const char *schema)
+{
+    buf_printf(out,
+        " UNION ALL SELECT n FROM r WHERE CASE WHEN m & %" PRIu64
+        " = 0 OR n NOT IN (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
+        NAMED_NEW, map->def->sql_table);
+    put_live_row_matches(out, map);
+    if (map->def->is_string) {
+        buf_printf(out, " AND coalesce(t.%s IS NOT NULL, false)", map->fields[map->n_keys].def->sql_column);
+    }
+    buf_printf(out,
+        " OFFSET 0) THEN %s.map_refuse_row('" SQLSTATE_TAKEN
+        "', 'the cache made this key as a new row, but others have inserted a row with the same key; "
+        "drop the key from the quarantine to keep their row') END",
+        schema);
+}
+
 /* NOT IN and FULL JOIN cannot become nested loops, however few rows the planner expects. */
 char *table_write_sql(const struct map *map, const char *schema)
 {
@@ -327,6 +346,7 @@ char *table_write_sql(const struct map *map, const char *schema)
         put_insert(out, map, false);
     }
     put_result_begin(out);
+    put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
         identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
     for (uint32_t i = 0; i < map->n_keys; i++) {

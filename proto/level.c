@@ -2,8 +2,11 @@
 
 #include "proto/base/check.h"
 
-static const int schema_versions[] = {
-    [LEVEL_MIN] = 4, [LEVEL_STATE_CHECKS] = 5, [LEVEL_TABLES] = 6, [LEVEL_MEMBERS] = 6};
+static const int schema_versions[] = {[LEVEL_MIN] = 4,
+    [LEVEL_STATE_CHECKS] = 5,
+    [LEVEL_TABLES] = 6,
+    [LEVEL_MEMBERS] = 6,
+    [LEVEL_SHARED_TABLES] = 7};
 
 uint32_t level_max(void)
 {

@@ -15,6 +15,8 @@ enum {
     LEVEL_TABLES = 3,
     /* Group 0 can have a list of nodes (members.h), and the voters of groups can change. */
     LEVEL_MEMBERS = 4,
+    /* Locked rows are set aside; new rows overwrite none; a rewind keeps deletes in order; more key types. */
+    LEVEL_SHARED_TABLES = 5,
     /* New clusters begin here: every release that speaks this peer protocol can run it. */
     LEVEL_OF_GENESIS = 2,
 };

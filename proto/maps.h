@@ -28,6 +28,7 @@ enum {
 #define NAMED_EXPIRED     UINT64_C(8)  /* deleted because its time had come */
 #define NAMED_UNCHECKED   UINT64_C(16) /* written under another mapping, or none: it may not fit */
 #define NAMED_REFUSED     UINT64_C(32) /* the same, and it must not reach this table */
+#define NAMED_NEW         UINT64_C(64) /* with MADE: a row that is there is another's, and must stay */
 #define NAMED_FIRST_FIELD UINT64_C(128)
 
 struct map_field {

@@ -5,6 +5,7 @@
 #include "node/group/group.h"
 #include "node/group/group_admin.h"
 #include "node/group/group_host.h"
+#include "node/group/group_retry.h"
 #include "node/group/loads.h"
 #include "node/group/overlay.h"
 #include "node/group/stamp.h"
@@ -34,14 +35,6 @@ struct invalidation {
     uint64_t later_index;
     struct deferred_key *first, *last; /* keys that were in a batch in flight when they were invalidated */
     uint32_t n;
-};
-
-/* When to retry keys of the quarantine: the result of the last walk over it. */
-struct retries {
-    bool known;       /* valid: only time has passed since */
-    uint64_t changes; /* state.quarantine_changes at that time */
-    bool due;         /* a retry is due */
-    uint64_t next_ms; /* else: when the next one is due */
 };
 
 /* See group_compare.c. */
@@ -421,8 +414,6 @@ void group_drive_flush(struct group *g);
 struct flush_heartbeat group_make_heartbeat(struct group *g);
 /* Handle a FlushBegin of ours that has applied; @batch is NULL if there was nothing to flush. */
 void group_flush_begun(struct group *g, struct state_batch *batch);
-/* Is a retry of @q due? *@in_ms, unless NULL, is set to the time until then (0: now). */
-bool group_retry_due(struct group *g, const struct state_quarantine *q, uint64_t *in_ms);
 
 /* ---- group_waits.c ---- */
 
