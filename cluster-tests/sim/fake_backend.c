@@ -31,6 +31,7 @@ void statement_free(struct fake_db *db, struct statement *st)
     free(st->writes);
     free(st->users);
     free(st->refused);
+    fake_faults_free(st->faults, st->n_faults);
     free(st);
 }
 
@@ -99,10 +100,17 @@ void fake_db_lock_fence(struct fake_db *db, uint32_t group, bool lock)
 void fake_db_lock_rows(struct fake_db *db, bool lock)
 {
     db->rows_locked = lock;
+    db->n_locked_keys = 0;
     struct list *first;
     while (!lock && (first = list_pop_front(&db->row_waits)) != NULL) {
         backend_work(list_entry(first, struct backend, wait_link));
     }
+}
+
+void fake_db_lock_key(struct fake_db *db, struct bytes key)
+{
+    CHECK(db->n_locked_keys < FAKE_LOCKED_ROWS_MAX);
+    db->locked_keys[db->n_locked_keys++] = key;
 }
 
 /* ---- The end of a transaction, or of a process ---- */
@@ -274,7 +282,7 @@ static void backend_begin(struct backend *b)
         backend_refuse(b, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock detected");
         return;
     }
-    if (db->rows_locked && b->current->kind == STATEMENT_BATCH) {
+    if (b->current->kind == STATEMENT_BATCH && !b->current->batch.yields && transaction_meets_lock(b)) {
         backend_wait(b, &db->row_waits);
         return;
     }
@@ -292,6 +300,18 @@ static void backend_finish_isolated(struct backend *b, struct statement *st)
     st->copy = NULL;
     st->n_copy = 0;
     statement_free(b->db, st);
+    backend_work(b);
+}
+
+/* Undo the rows of the isolating batch that is waiting for its client, and write those of @st. */
+static void backend_replace_isolated(struct backend *b, struct statement *st)
+{
+    struct statement *open = b->current;
+    st->committed = open->committed;
+    st->clock_us = open->clock_us;
+    b->current = st;
+    b->db->sent_again++;
+    statement_free(b->db, open);
     backend_work(b);
 }
 
@@ -326,9 +346,9 @@ static void backend_next(struct backend *b)
         return;
     }
     struct statement *st = list_entry(first, struct statement, link);
-    if (open != (st->kind == STATEMENT_FINISH)) {
-        CHECK(st->kind == STATEMENT_FINISH); /* no other statement follows an open transaction */
-        statement_free(b->db, st);           /* its batch was refused, or has ended */
+    if (open != (st->kind == STATEMENT_FINISH || st->again)) {
+        CHECK(!open);              /* no other statement follows an open transaction */
+        statement_free(b->db, st); /* its batch was refused, or has ended */
         backend_next(b);
         return;
     }
@@ -338,7 +358,7 @@ static void backend_next(struct backend *b)
         return;
     }
     if (open) {
-        backend_finish_isolated(b, st);
+        (st->again ? backend_replace_isolated : backend_finish_isolated)(b, st);
         return;
     }
     b->current = st;

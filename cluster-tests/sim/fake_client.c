@@ -148,6 +148,7 @@ static void on_answer(struct sim_event *event)
         f->epoch = a.row.epoch;
         f->lock_timed_out = false;
         f->catalog = a.catalog;
+        a.row.last_batches = a.last_batches;
         a.row.maps = fake_catalog_maps(&a.catalog);
         f->events->acquired(f->events_data, &a.row);
         maps_unref(a.row.maps);
@@ -237,8 +238,11 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
 {
     struct fake_flusher *f = flusher;
     CHECK(f->epoch != 0 && "only after taken");
-    CHECK(f->isolating == FAKE_NOT_ISOLATING && (!batch->isolate || f->under_way == 0));
+    CHECK(!batch->isolate || f->under_way == 0);
     struct statement *st = statement_create(STATEMENT_BATCH, &f->identity);
+    st->again = f->isolating != FAKE_NOT_ISOLATING;
+    CHECK(!st->again || (f->isolating == FAKE_ISOLATED && batch->isolate && batch->id == f->yielding_batch));
+    f->yielding_batch = batch->yields ? batch->id : 0;
     st->epoch = f->epoch;
     st->batch = *batch;
     st->users = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->users);
@@ -248,6 +252,7 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
         st->users[st->n_users++] = fake_user_write_of(&batch->table_rows[i]);
     }
     flush_batch_init(batch);
+    statement_decode_batch(st);
     f->isolating = st->batch.isolate ? FAKE_ISOLATING : FAKE_NOT_ISOLATING;
     send_statement(f, st);
 }

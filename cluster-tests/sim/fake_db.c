@@ -79,6 +79,16 @@ const struct fake_row *fake_db_find(const struct fake_db *db, struct bytes key)
     return fake_content_find(&db->content, key);
 }
 
+bool fake_db_key_is_locked(const struct fake_db *db, struct bytes key)
+{
+    for (unsigned i = 0; i < db->n_locked_keys; i++) {
+        if (bytes_equal(db->locked_keys[i], key)) {
+            return true;
+        }
+    }
+    return db->rows_locked;
+}
+
 bool fake_db_table_is_free(const struct fake_db *db)
 {
     list_for_each (it, next, &db->backends) {
@@ -102,6 +112,7 @@ static void end_connections(struct fake_db *db)
     while (list_pop_front(&db->row_waits) != NULL) {
     }
     db->rows_locked = false;
+    db->n_locked_keys = 0;
     while (!list_empty(&db->backends)) {
         backend_die(list_entry(db->backends.next, struct backend, link));
     }

@@ -17,6 +17,8 @@
 #include "flush/flusher.h"
 #include "flush/loader.h"
 
+enum { FAKE_LOCKED_ROWS_MAX = 4 };
+
 struct backend;
 
 /* The lock on a group's fence row. */
@@ -82,8 +84,10 @@ struct fake_db {
     struct list row_waits; /* backends that wait for rows, with their fence row's lock */
     int64_t restores;      /* each one starts another server */
     bool down;
-    bool standby;             /* it answers as a server in recovery */
-    bool rows_locked;         /* a client outside the cluster has locked the table of the rows */
+    bool standby;                                   /* it answers as a server in recovery */
+    bool rows_locked;                               /* a client outside the cluster has locked all tables, */
+    struct bytes locked_keys[FAKE_LOCKED_ROWS_MAX]; /* ... or these rows */
+    unsigned n_locked_keys;
     int64_t clock_offset_us;  /* the server's clock is ahead of the true time; it is only ever set forward */
     uint64_t lock_timeout_us; /* for waiting for a lock */
     uint64_t idle_timeout_us; /* for waiting for the client within a transaction */
@@ -106,6 +110,7 @@ struct fake_db {
     void *on_data;
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
+    uint64_t yields, rows_yielded, sent_again;
 };
 
 void fake_db_init(struct fake_db *db, struct sim_clock *clock);
@@ -120,8 +125,11 @@ void fake_db_set_standby(struct fake_db *db, bool standby);
 void fake_db_become(struct fake_db *db, const struct fake_content *content);
 /* Lock @group's fence row from outside the cluster as soon as it is free, or unlock it. */
 void fake_db_lock_fence(struct fake_db *db, uint32_t group, bool lock);
-/* Lock the table of the rows, or unlock it. Transactions that have written to it go on. */
+/* Lock all tables, or unlock them and all their rows. Transactions that have written to them go on. */
 void fake_db_lock_rows(struct fake_db *db, bool lock);
+/* Lock the row of @key, which is borrowed until it is unlocked. */
+void fake_db_lock_key(struct fake_db *db, struct bytes key);
+bool fake_db_key_is_locked(const struct fake_db *db, struct bytes key);
 /* Can another program write or alter the mapped table now? An isolating batch keeps it locked. */
 bool fake_db_table_is_free(const struct fake_db *db);
 /* The server's clock_timestamp(), in microseconds since 1970. */
@@ -153,6 +161,7 @@ struct fake_flusher {
     struct list answers; /* on their way to this client */
     unsigned under_way;  /* calls without an answer */
     bool heartbeat_sent;
+    uint64_t yielding_batch; /* the last batch, if it yields; else 0 */
     enum { FAKE_NOT_ISOLATING, FAKE_ISOLATING, FAKE_ISOLATED, FAKE_FINISHING } isolating;
     bool lock_timed_out;      /* the last acquisition's: the next one terminates the backends in its way */
     struct fake_slots *slots; /* NULL: no limit */

@@ -24,6 +24,7 @@ struct statement {
     bool terminate; /* acquire: terminate the backends in the way */
     uint64_t epoch; /* batch, note */
     struct flush_batch batch;
+    bool again;                    /* it replaces the rows of the isolating batch before it */
     struct fake_user_write *users; /* the batch's table_rows */
     size_t n_users;
     struct fake_catalog catalog;      /* as its client knows it */
@@ -39,6 +40,8 @@ struct statement {
     struct buf *hashes;         /* of the upserts of a batch; empty ones for strings */
     struct fake_write *refused; /* of an isolating batch, when it is isolated */
     size_t n_refused;
+    struct fake_fault *faults; /* those rows, and the locked ones, until they are reported */
+    size_t n_faults;
     bool isolated;  /* its transaction is open: it waits for its client */
     bool committed; /* ... but was committed early, by a defect */
 };
@@ -67,8 +70,12 @@ void backend_send(struct backend *b, struct statement *statement);
 
 /* ---- fake_transaction.c ---- */
 
+/* Fill in `writes` from `batch`. */
+void statement_decode_batch(struct statement *st);
 /* May the current transaction go on? It has its lock. If not, its client gets the error. */
 bool transaction_permitted(struct backend *b);
+/* Does the current batch need a lock that a client outside the cluster holds? */
+bool transaction_meets_lock(const struct backend *b);
 /* Answer the current transaction with an error. */
 void transaction_refuse(
     struct backend *b, enum flush_error_class class, const char *sqlstate, const char *message);
@@ -98,6 +105,7 @@ struct answer {
     } kind;
     struct flush_inspected inspected;
     struct fence_row row;
+    uint64_t last_batches[SIM_GROUPS_MAX];
     struct fake_catalog catalog;
     bool has_exact;
     uint64_t exact; /* see flusher_events.stored */

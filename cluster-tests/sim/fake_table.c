@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flush/flush_error.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"
 #include "proto/pb.h"
@@ -183,11 +184,14 @@ struct fake_user_write fake_user_write_of(const struct flush_table_row *row)
         return w;
     }
     struct bytes texts[COLUMNS];
-    CHECK((row->named & ~(row->map->field_bits | NAMED_EXPIRY | NAMED_MADE)) == 0);
+    CHECK(
+        (row->named & ~(row->map->field_bits | NAMED_EXPIRY | NAMED_MADE | NAMED_NEW | NAMED_DELETED)) == 0);
     CHECK(row->row.type == VALUE_HASH);
     CHECK(map_split_value(row->map, row->row.key, row->row.value, texts).data == NULL);
     w.sent = fake_user_of_hash(row->row.value, row->row.expires_at_ms);
     w.made = (row->named & NAMED_MADE) != 0;
+    w.is_new = (row->named & NAMED_NEW) != 0;
+    w.deletes_first = (row->named & NAMED_DELETED) != 0;
     w.named = (row->named & NAMED_EXPIRY) != 0 ? 1U << COLUMN_EXPIRES : 0;
     for (uint32_t i = 1; i < row->map->n_fields; i++) {
         const struct map_field *field = &row->map->fields[i];
@@ -204,6 +208,12 @@ const char *fake_user_apply(struct fake_user *user, const struct fake_user_write
             *user = (struct fake_user){0};
         }
         return NULL;
+    }
+    if (w->deletes_first) {
+        *user = (struct fake_user){0};
+    }
+    if (user->exists && w->is_new) {
+        return SQLSTATE_TAKEN;
     }
     if (!user->exists && !w->made) {
         return NULL;

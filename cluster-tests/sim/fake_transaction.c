@@ -5,12 +5,15 @@
 #include "cluster-tests/sim/fake_fields.h"
 #include "cluster-tests/sim/fake_server.h"
 #include "flush/flush_batch.h"
+#include "flush/flush_error.h"
 #include "flush/pg/pg_time.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
 enum { LOST_COMMIT_PERMILLE = 100 };
 #define USER_REFUSED "the row does not fit its table"
+static const struct fake_refusal row_is_locked = {
+    FAKE_AT_STATEMENT, SQLSTATE_LOCKED, "could not obtain lock"};
 
 /* ---- The rows of a batch ---- */
 
@@ -70,7 +73,7 @@ static void decode_value(struct array *values, struct array *fields, struct buf 
     }
 }
 
-static void decode_batch(struct statement *st)
+void statement_decode_batch(struct statement *st)
 {
     enum { OID_BYTEA = 17, OID_INT8 = 20, OID_TIMESTAMPTZ = 1184 };
     const struct flush_batch *batch = &st->batch;
@@ -212,6 +215,22 @@ bool transaction_permitted(struct backend *b)
     }
 }
 
+bool transaction_meets_lock(const struct backend *b)
+{
+    const struct statement *st = b->current;
+    for (size_t i = 0; i < st->n_writes; i++) {
+        if (fake_db_key_is_locked(b->db, st->writes[i].key)) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < st->n_users; i++) {
+        if (fake_db_key_is_locked(b->db, fake_user_key(st->users[i].id))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ---- COMMIT ---- */
 
 static void commit_acquire(struct backend *b)
@@ -223,6 +242,10 @@ static void commit_acquire(struct backend *b)
     struct answer taken = {.kind = ANSWER_ACQUIRED,
         .catalog = b->db->content.table.catalog,
         .row = {.epoch = fence->epoch, .last_batch = fence->last_batch, .clock_us = b->current->clock_us}};
+    for (unsigned g = 0; g < SIM_GROUPS_MAX; g++) {
+        fence = &b->db->content.fences[g];
+        taken.last_batches[g] = fence->present ? fence->last_batch : UINT64_MAX;
+    }
     send_answer(b, &taken);
 }
 
@@ -321,50 +344,61 @@ static bool find_refused_row(const struct backend *b, struct fake_refusal *why)
     return false;
 }
 
-static struct fake_fault fault_create(struct bytes key, const char *sqlstate, const char *message)
+/* Leave the row of @w out of the batch. The log must name those that are not just locked. */
+static void add_fault(struct statement *st, const struct fake_write *w, const struct fake_refusal *why)
 {
-    struct fake_fault f = {.message = message};
-    buf_append(&f.key, key.data, key.len);
-    memcpy(f.sqlstate, sqlstate, sizeof f.sqlstate);
-    return f;
+    struct fake_fault *f = &st->faults[st->n_faults++];
+    buf_append(&f->key, w->key.data, w->key.len);
+    memcpy(f->sqlstate, why->sqlstate, sizeof f->sqlstate);
+    f->message = why->message;
+    if (why != &row_is_locked) {
+        st->refused[st->n_refused++] = *w;
+    }
 }
 
-/* Remove refused rows from the batch, and return them: all, or only those that isolating can find. */
-static struct fake_fault *remove_refused_rows(struct backend *b, bool all)
+static bool must_yield(const struct backend *b, struct bytes key)
+{
+    return b->current->batch.yields && fake_db_key_is_locked(b->db, key);
+}
+
+/* Move locked and refused rows from the batch to its faults: all, or only those that isolating can find. */
+static void remove_refused_rows(struct backend *b, bool all)
 {
     struct statement *st = b->current;
-    struct fake_fault *faults = xcalloc(st->n_writes + st->n_users + 1, sizeof *faults);
-    size_t kept = 0;
-    st->refused = xcalloc(st->n_writes + st->n_users + 1, sizeof *st->refused);
+    size_t kept = 0, rows = st->n_writes + st->n_users;
+    st->faults = xcalloc(rows + 1, sizeof *st->faults);
+    st->refused = xcalloc(rows + 1, sizeof *st->refused);
     for (size_t i = 0; i < st->n_writes; i++) {
         struct fake_refusal why;
-        if (is_refused(b->db, &st->writes[i], &why) && (all || why.when != FAKE_COMMIT_ONLY)) {
-            faults[st->n_refused] = fault_create(st->writes[i].key, why.sqlstate, why.message);
-            st->refused[st->n_refused++] = st->writes[i];
+        if (must_yield(b, st->writes[i].key)) {
+            add_fault(st, &st->writes[i], &row_is_locked);
+        } else if (is_refused(b->db, &st->writes[i], &why) && (all || why.when != FAKE_COMMIT_ONLY)) {
+            add_fault(st, &st->writes[i], &why);
         } else {
             st->writes[kept++] = st->writes[i];
         }
     }
     st->n_writes = kept;
     for (size_t i = st->n_users; i-- > 0;) {
-        const char *sqlstate = user_refusal(b->db, &st->users[i]);
-        if (sqlstate != NULL) {
-            struct bytes key = fake_user_key(st->users[i].id);
-            faults[st->n_refused] = fault_create(key, sqlstate, USER_REFUSED);
-            st->refused[st->n_refused++].key = key;
+        const struct fake_write w = {.key = fake_user_key(st->users[i].id)};
+        const struct fake_refusal why = {FAKE_AT_STATEMENT, user_refusal(b->db, &st->users[i]), USER_REFUSED};
+        if (must_yield(b, w.key) || why.sqlstate != NULL) {
+            add_fault(st, &w, must_yield(b, w.key) ? &row_is_locked : &why);
             st->users[i] = st->users[--st->n_users];
         }
     }
-    return faults;
 }
 
 static void commit_batch(struct backend *b)
 {
     struct fake_refusal why;
-    decode_batch(b->current);
+    if (b->current->batch.yields && transaction_meets_lock(b)) {
+        b->db->yields++;
+        transaction_refuse(b, FLUSH_ERROR_TRANSIENT, row_is_locked.sqlstate, row_is_locked.message);
+        return;
+    }
     if (b->db->defect == FAKE_DB_SKIPS_BAD_ROWS) {
-        struct fake_fault *faults = remove_refused_rows(b, true);
-        fake_faults_free(faults, b->current->n_refused);
+        remove_refused_rows(b, true);
     } else if (find_refused_row(b, &why)) {
         b->db->commit_refusals += why.when != FAKE_AT_STATEMENT;
         transaction_refuse(b, FLUSH_ERROR_ROW, why.sqlstate, why.message);
@@ -380,21 +414,23 @@ static void commit_batch(struct backend *b)
 static void isolate_batch(struct backend *b)
 {
     struct statement *st = b->current;
-    decode_batch(st);
-    struct fake_fault *faults = remove_refused_rows(b, false);
-    struct answer isolated = {
-        .kind = ANSWER_ISOLATED, .batch = st->batch.id, .faults = faults, .n_faults = st->n_refused};
+    struct answer isolated = {.kind = ANSWER_ISOLATED, .batch = st->batch.id};
+    remove_refused_rows(b, false);
     b->db->isolations++;
     b->db->faults += st->n_refused;
+    b->db->rows_yielded += st->n_faults - st->n_refused;
     st->isolated = true;
-    if (b->db->defect == FAKE_DB_COMMITS_ISOLATED) {
+    if (b->db->defect == FAKE_DB_COMMITS_ISOLATED && !st->committed) {
         write_rows(b);
         st->committed = true;
-    } else if (b->db->defect == FAKE_DB_HIDES_FAULTS) {
-        fake_faults_free(faults, isolated.n_faults);
-        isolated.faults = NULL;
-        isolated.n_faults = 0;
+    }
+    if (b->db->defect == FAKE_DB_HIDES_FAULTS) {
         st->n_refused = 0;
+    } else {
+        isolated.faults = st->faults;
+        isolated.n_faults = st->n_faults;
+        st->faults = NULL;
+        st->n_faults = 0;
     }
     send_answer(b, &isolated);
 }

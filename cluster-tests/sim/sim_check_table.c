@@ -301,6 +301,7 @@ struct row_commit {
     const struct fake_user *before, *after;
     const struct row_wish *wish;
     bool rewound;       /* since the last batch that had the row */
+    bool remade;        /* ... and that has undone a delete, which is done again */
     uint64_t may, must; /* commands behind these log indexes may take effect, and must */
     uint64_t stamp_ms;
 };
@@ -325,7 +326,7 @@ static const char *judge_existence(const struct row_commit *r)
 static const char *judge_column(const struct row_commit *r, unsigned c)
 {
     const struct row_wish *w = r->wish;
-    if (r->before->exists && w->named[c] <= r->may &&
+    if (r->before->exists && !r->remade && w->named[c] <= r->may &&
         !fake_text_equal(r->before->columns[c], r->after->columns[c])) {
         return "changes a column that no command has named";
     }
@@ -359,11 +360,13 @@ static void check_row_commit(struct sim_table *t, const struct fake_commit *comm
     struct sim_history *h = &t->sim->history;
     const struct fake_table *before = &t->sim->db.content.table;
     bool rewound = t->rewound[commit->group] > before->batches[id];
+    const struct row_wish *wish = wish_at(&t->rows[id], commit->batch);
     const struct row_commit r = {.id = id,
         .before = &before->users[id],
         .after = &commit->table->users[id],
-        .wish = wish_at(&t->rows[id], commit->batch),
+        .wish = wish,
         .rewound = rewound,
+        .remade = rewound && later_of(wish->deleted, wish->expired) > before->batches[id],
         .may = rewound ? 0 : before->batches[id],
         .must = later_of(before->batches[id], t->rows[id].excused),
         .stamp_ms = h->groups[commit->group].stamp_ms};

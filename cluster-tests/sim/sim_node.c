@@ -91,6 +91,19 @@ static uint64_t env_contact_age_ms(void *data)
     return age_ms;
 }
 
+static struct group_log_progress env_log_progress(void *data)
+{
+    struct sim_replica *s = data;
+    struct replica_info info = {0};
+    if (!s->node->crashing) {
+        replica_info(&s->replica, &info);
+    }
+    return (struct group_log_progress){.now_us = s->node->sim->clock.now_us + 1000 * s->node->boot_offset_ms,
+        .last_index = info.last_index,
+        .stored_index = info.stored_index,
+        .commit_index = info.commit_index};
+}
+
 static bool env_lease_valid(void *data)
 {
     struct sim_replica *s = data;
@@ -378,6 +391,7 @@ static void node_group_boot(struct sim_replica *s)
         .barrier = env_barrier,
         .lease_valid = env_lease_valid,
         .contact_age_ms = env_contact_age_ms,
+        .log_progress = env_log_progress,
         .random = env_random,
         .group0_identity = env_group0_identity,
         .flusher = &fake_flusher_ops,

@@ -200,6 +200,34 @@ static void a_batch_waiting_for_a_locked_table_keeps_its_fence_lock(void **state
     world_deinit(&w);
 }
 
+static void a_batch_that_yields_leaves_out_a_locked_row_and_can_be_sent_again(void **state)
+{
+    (void)state;
+    struct world w;
+    world_init(&w, 1);
+    fill(&w, "old");
+    fake_db_lock_key(&w.db, bytes_from_text("x"));
+    w.a.yields = true;
+    send(&w.a, 11, 10, "new");
+    run_until(&w, w.clock.now_us + 50000);
+    assert_string_equal(w.a.error.sqlstate, "55P03");
+    assert_true(w.a.error.in_rows);
+    take(&w, &w.a, 1);
+    send_as(&w.a, 12, 10, "new", true);
+    run_until(&w, w.clock.now_us + 50000);
+    assert_int_equal(w.a.n_faults, 1);
+    assert_string_equal(w.a.fault, "x");
+    assert_string_equal(w.a.sqlstate, "55P03");
+    send_as(&w.a, 12, 10, "other", true);
+    run_until(&w, w.clock.now_us + 50000);
+    assert_int_equal(w.a.isolated, 2);
+    finish(&w.a, NULL);
+    run(&w);
+    assert_value(&w, "x", "old");
+    assert_value(&w, "y", "other");
+    world_deinit(&w);
+}
+
 static void a_second_acquisition_terminates_a_frozen_older_backend(void **state)
 {
     (void)state;
@@ -324,6 +352,7 @@ int main(void)
         cmocka_unit_test(a_heartbeat_changes_only_the_fence_row),
         cmocka_unit_test(waiting_for_a_foreign_lock_times_out),
         cmocka_unit_test(a_batch_waiting_for_a_locked_table_keeps_its_fence_lock),
+        cmocka_unit_test(a_batch_that_yields_leaves_out_a_locked_row_and_can_be_sent_again),
         cmocka_unit_test(a_second_acquisition_terminates_a_frozen_older_backend),
         cmocka_unit_test(a_database_goes_back_in_time_and_forward_again),
         cmocka_unit_test(a_standby_refuses_the_flush),

@@ -133,6 +133,7 @@ void send_as(struct client *c, uint64_t batch, uint64_t predecessor, const char 
     flush_batch_init(&b);
     flush_batch_build(&b, batch, predecessor, rows, 2);
     b.isolate = isolate;
+    b.yields = c->yields;
     fake_flusher_ops.send(&c->flusher, &b);
     assert_int_equal(b.keys.len, 0); /* taken */
 }

@@ -15,6 +15,7 @@
 struct client {
     struct fake_flusher flusher;
     struct sim_process process;
+    bool yields; /* its batches do */
     unsigned inspected, claimed, taken, committed, isolated, noted, failed;
     struct flush_inspected found;
     struct fence_row row;
