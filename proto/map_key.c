@@ -1,5 +1,7 @@
 /* The keys of a mapping (maps.h). Only the spelling that PostgreSQL prints is accepted: two spellings would
  * be two keys of one row. Replicas must agree on this, so it can change only with the feature level. */
+#include <arpa/inet.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "proto/base/check.h"
@@ -18,13 +20,18 @@ static bool key_is_digit(uint8_t c)
     return c >= '0' && c <= '9';
 }
 
+static bool key_is_hex_digit(uint8_t c)
+{
+    return key_is_digit(c) || (c >= 'a' && c <= 'f');
+}
+
 /* In @form, 9 stands for a decimal digit and f for a hexadecimal one. */
 static bool key_read_form(struct bytes rest, const char *form, size_t *len)
 {
     *len = strlen(form);
     for (size_t i = 0; i < *len && i < rest.len; i++) {
         uint8_t c = rest.data[i];
-        if (form[i] == '-' ? c != '-' : !key_is_digit(c) && (form[i] != 'f' || c < 'a' || c > 'f')) {
+        if (!(form[i] == '9' ? key_is_digit(c) : form[i] == 'f' ? key_is_hex_digit(c) : c == form[i])) {
             return false;
         }
     }
@@ -58,6 +65,82 @@ static bool key_read_date(struct bytes rest, size_t *len)
     return year >= 1 && month <= 12 && day >= 1 && day <= days[month] + (leap && month == 2);
 }
 
+/* A fraction with more digits than the column keeps would be rounded to the key of another row. */
+static bool key_read_time(struct bytes rest, const Wbmap__Field *def, size_t *len)
+{
+    if (!key_read_date(rest, len) || !key_read_form(rest, "9999-99-99 99:99:99", len) ||
+        key_two_digits(rest.data + 11) > 23 || key_two_digits(rest.data + 14) > 59 ||
+        key_two_digits(rest.data + 17) > 59) {
+        return false;
+    }
+    size_t digits = 0, digits_max = def->has_typmod && def->typmod < 6 ? def->typmod : 6;
+    while (*len + 1 + digits < rest.len && rest.data[*len] == '.' &&
+           key_is_digit(rest.data[*len + 1 + digits])) {
+        digits++;
+    }
+    if (digits > digits_max || (digits > 0 && rest.data[*len + digits] == '0')) {
+        return false;
+    }
+    struct bytes zone = bytes_from_text(def->key_type == WBMAP__FIELD__KEY_TYPE__TIMESTAMPTZ ? "+00" : "");
+    *len += zone.len + (digits > 0 ? 1 + digits : 0);
+    return key_has_at(rest, *len - zone.len, zone);
+}
+
+/* RFC 5952, section 4; an address in ::/96 or ::ffff:0:0/96 ends like one of IPv4. inet_ntop() does that only
+ * in some C libraries. */
+static int key_print_ipv6(const uint8_t *address, char *out)
+{
+    int words[8], gap = 8, gap_words = 1, len = 0;
+    for (int i = 0, zeros = 0; i < 8; i++, address += 2) {
+        words[i] = address[0] << 8 | address[1];
+        zeros = words[i] == 0 ? zeros + 1 : 0;
+        if (zeros > gap_words) {
+            gap = i + 1 - zeros;
+            gap_words = zeros;
+        }
+    }
+    if (gap == 0 && (gap_words == 6 || (gap_words == 5 && words[5] == 0xffff))) {
+        return snprintf(out, MAP_INET_BYTES, "::%s%d.%d.%d.%d", gap_words == 5 ? "ffff:" : "", words[6] >> 8,
+            words[6] & 255, words[7] >> 8, words[7] & 255);
+    }
+    for (int i = 0; i < 8; i++) {
+        size_t room = MAP_INET_BYTES - (size_t)len;
+        if (i == gap) {
+            len += snprintf(out + len, room, "::");
+        } else if (i < gap || i >= gap + gap_words) {
+            len += snprintf(out + len, room, "%s%x", i == 0 || i == gap + gap_words ? "" : ":", words[i]);
+        }
+    }
+    return len;
+}
+
+bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES])
+{
+    uint8_t address[16];
+    if (text.len == 0 || text.len >= MAP_INET_BYTES || memchr(text.data, 0, text.len) != NULL) {
+        return false;
+    }
+    memcpy(out, text.data, text.len);
+    out[text.len] = '\0';
+    bool v6 = strchr(out, ':') != NULL;
+    char *slash = strchr(out, '/');
+    int64_t all_bits = v6 ? 128 : 32, bits = all_bits;
+    if (slash != NULL) {
+        *slash = '\0';
+    }
+    if ((slash != NULL && !integer_parse(bytes_from_text(slash + 1), &bits)) || bits < 0 || bits > all_bits ||
+        inet_pton(v6 ? AF_INET6 : AF_INET, out, address) != 1) {
+        return false;
+    }
+    int len =
+        v6 ? key_print_ipv6(address, out)
+           : snprintf(out, MAP_INET_BYTES, "%d.%d.%d.%d", address[0], address[1], address[2], address[3]);
+    if (bits < all_bits) {
+        snprintf(out + len, MAP_INET_BYTES - (size_t)len, "/%d", (int)bits);
+    }
+    return true;
+}
+
 /* A text ends at the first @suffix; the last one of a key, at the @suffix that ends the key. */
 static bool key_read_text(struct bytes rest, struct bytes suffix, bool last, size_t *len)
 {
@@ -70,6 +153,66 @@ static bool key_read_text(struct bytes rest, struct bytes suffix, bool last, siz
         *len += character;
     }
     return true;
+}
+
+static bool key_is_char(struct bytes text, const Wbmap__Field *def)
+{
+    size_t characters = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        characters += (text.data[i] & 0xc0) != 0x80;
+    }
+    return (text.len == 0 || text.data[text.len - 1] != ' ') &&
+           (!def->has_typmod || characters + MAP_TYPMOD_OFFSET <= def->typmod);
+}
+
+/* A broken mapping may lack the labels. Its keys must not turn into ordinary ones then. */
+static bool key_is_label(struct bytes text, const Wbmap__Field *def)
+{
+    for (size_t i = 0; i < def->n_labels; i++) {
+        if (bytes_equal(text, bytes_from_text(def->labels[i]))) {
+            return true;
+        }
+    }
+    return def->n_labels == 0;
+}
+
+static bool key_is_hex(struct bytes text)
+{
+    size_t digits = 0;
+    while (digits < text.len && key_is_hex_digit(text.data[digits])) {
+        digits++;
+    }
+    return digits == text.len && digits % 2 == 0;
+}
+
+static bool key_is_lower_case(struct bytes text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] >= 'A' && text.data[i] <= 'Z') {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* For the types that end like a text. */
+static bool key_text_has_type(struct bytes text, const Wbmap__Field *def)
+{
+    char inet[MAP_INET_BYTES];
+    switch (def->key_type) {
+    case WBMAP__FIELD__KEY_TYPE__CHAR:
+        return key_is_char(text, def);
+    case WBMAP__FIELD__KEY_TYPE__ENUM:
+        return key_is_label(text, def);
+    case WBMAP__FIELD__KEY_TYPE__INET:
+        return map_spell_inet(text, inet) && bytes_equal(text, bytes_from_text(inet));
+    case WBMAP__FIELD__KEY_TYPE__BYTEA:
+        return key_is_hex(text);
+    case WBMAP__FIELD__KEY_TYPE__CITEXT:
+        return key_is_lower_case(text);
+    default:
+        return true;
+    }
 }
 
 static bool key_read_part(struct bytes rest, const struct map_field *field, bool last, size_t *len)
@@ -85,9 +228,68 @@ static bool key_read_part(struct bytes rest, const struct map_field *field, bool
         return key_read_form(rest, "ffffffff-ffff-ffff-ffff-ffffffffffff", len);
     case WBMAP__FIELD__KEY_TYPE__DATE:
         return key_read_date(rest, len);
+    case WBMAP__FIELD__KEY_TYPE__TIMESTAMPTZ:
+    case WBMAP__FIELD__KEY_TYPE__TIMESTAMP:
+        return key_read_time(rest, field->def, len);
     default:
-        return key_read_text(rest, field->suffix, last, len);
+        return key_read_text(rest, field->suffix, last, len) &&
+               key_text_has_type(bytes_of(rest.data, *len), field->def);
     }
+}
+
+/* ---- Whole keys ---- */
+
+bool map_is_key_text(const struct map *map, uint32_t i, struct bytes text)
+{
+    const struct map_field alone = {.def = map->fields[i].def};
+    size_t len;
+    return key_read_part(text, &alone, true, &len) && len == text.len;
+}
+
+unsigned map_count_splits(
+    const struct map *map, struct bytes key, map_key_fits *fits, struct bytes parts[MAP_KEY_FIELDS_MAX])
+{
+    /* For each field and each place in the key: in how many ways the field can begin there, and where the
+     * field before it begins then. */
+    uint8_t ways[MAP_KEY_FIELDS_MAX + 1][LIMIT_KEY_BYTES + 1];
+    uint16_t before[MAP_KEY_FIELDS_MAX + 1][LIMIT_KEY_BYTES + 1];
+    if (key.len > LIMIT_KEY_BYTES || !key_has_at(key, 0, map->prefix)) {
+        return 0;
+    }
+    memset(ways[0], 0, key.len + 1);
+    ways[0][map->prefix.len] = 1;
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        struct bytes suffix = map->fields[i].suffix;
+        memset(ways[i + 1], 0, key.len + 1);
+        for (size_t next = i + 1 == map->n_keys ? key.len : 0; next <= key.len; next++) {
+            if (next < suffix.len || !key_has_at(key, next - suffix.len, suffix)) {
+                continue;
+            }
+            size_t end = next - suffix.len;
+            for (size_t at = end + 1; at-- > 0 && ways[i + 1][next] < 2;) {
+                if (ways[i][at] > 0 && fits(map, i, bytes_of(key.data + at, end - at))) {
+                    before[i + 1][next] = ways[i + 1][next] == 0 ? (uint16_t)at : before[i + 1][next];
+                    ways[i + 1][next] = ways[i + 1][next] == 0 ? ways[i][at] : 2;
+                }
+            }
+        }
+    }
+    unsigned count = ways[map->n_keys][key.len];
+    for (size_t i = map->n_keys, next = key.len; count > 0 && i > 0; next = before[i--][next]) {
+        size_t at = before[i][next];
+        parts[i - 1] = bytes_of(key.data + at, next - map->fields[i - 1].suffix.len - at);
+    }
+    return count;
+}
+
+/* An inet may contain its suffix. All other parts end where they would in a key without one. */
+static bool key_fits_beside_inet(const struct map *map, uint32_t i, struct bytes text)
+{
+    const struct map_field *field = &map->fields[i];
+    bool last = i + 1 == map->n_keys || field->def->key_type == WBMAP__FIELD__KEY_TYPE__INET;
+    size_t len;
+    return key_read_part(bytes_of(text.data, text.len + field->suffix.len), field, last, &len) &&
+           len == text.len;
 }
 
 bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
@@ -99,6 +301,9 @@ bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[M
     for (uint32_t i = 0; i < map->n_keys; i++) {
         const struct map_field *field = &map->fields[i];
         size_t len;
+        if (field->def->key_type == WBMAP__FIELD__KEY_TYPE__INET && i + 1 < map->n_keys) {
+            return map_count_splits(map, key, key_fits_beside_inet, parts) > 0;
+        }
         if (!key_read_part(bytes_of(key.data + at, key.len - at), field, i + 1 == map->n_keys, &len) ||
             !key_has_at(key, at + len, field->suffix)) {
             return false;

@@ -25,7 +25,8 @@ static bool map_read_fields(struct map *map, struct arena *arena)
             return false;
         }
         if (def->role == WBMAP__FIELD__ROLE__KEY) {
-            if (map->n_keys++ != i || (i > 0 && fields[i - 1].suffix.len == 0)) {
+            if (map->n_keys++ != i || (i > 0 && fields[i - 1].suffix.len == 0) ||
+                (unsigned)def->key_type > WBMAP__FIELD__KEY_TYPE__CITEXT) {
                 return false;
             }
         } else if (def->role == WBMAP__FIELD__ROLE__WRITTEN) {

@@ -18,6 +18,8 @@ enum {
     MAP_KEY_FIELDS_MAX = 8,
     MAP_WRITTEN_FIELDS_MAX = 56,
     MAP_FIELDS_MAX = 256,
+    MAP_INET_BYTES = 52,   /* of the longest address, with its mask and a terminator */
+    MAP_TYPMOD_OFFSET = 4, /* what the typmod of char, varchar and numeric adds to the declared size */
 };
 
 /* What the writes of a row have named: these flags, and the bits of fields. The masks of writes that
@@ -85,6 +87,17 @@ bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[M
 /* Replace the content of @out by the key of a row. False: the row has no key, because that would be too long
  * or would not split into @parts again. */
 bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out);
+
+/* Whether @text can stand for the key's column @i. */
+typedef bool map_key_fits(const struct map *map, uint32_t i, struct bytes text);
+/* True for the one spelling of each value, whether or not it contains a literal of the pattern. */
+bool map_is_key_text(const struct map *map, uint32_t i, struct bytes text);
+/* In how many ways @key consists of the pattern's literals and of texts that @fits accepts: 0, 1, or 2 for
+ * more. Unless 0, @parts gets the way in which the last texts are shortest. */
+unsigned map_count_splits(
+    const struct map *map, struct bytes key, map_key_fits *fits, struct bytes parts[MAP_KEY_FIELDS_MAX]);
+/* Get the spelling that PostgreSQL prints for the address @text. False: it is none. */
+bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES]);
 
 static inline uint8_t map_value_type(const struct map *map)
 {

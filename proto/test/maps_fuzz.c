@@ -20,6 +20,7 @@ static void check_key(const struct map *map, struct bytes key)
     CHECK(map_split_key(map, key, texts));
     CHECK(map_join_key(map, texts, &joined) == (key.len <= LIMIT_KEY_BYTES));
     CHECK(bytes_equal(buf_bytes(&joined), key));
+    CHECK(key.len > LIMIT_KEY_BYTES || map_count_splits(map, key, map_is_key_text, again) > 0);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         uint8_t choice = key.data[key.len - 1 - i % key.len];
         if (map->def->is_string || choice % 3 != 0) {
@@ -48,6 +49,7 @@ static void check_encoded(struct bytes encoded, struct bytes key)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct draft d;
+    static char *labels[] = {d.names[0], d.prefix, d.suffixes[0]};
     check_encoded(bytes_of(data, size), bytes_from_text("k:1"));
     if (size < HEADER_BYTES) {
         return 0;
@@ -57,7 +59,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     draft_init(&d, keys, 1, is_string ? 0 : 2);
     d.map.is_string = is_string;
     for (size_t i = 0; i < keys; i++) {
-        d.fields[i].key_type = (Wbmap__Field__KeyType)(data[3 + 3 * i] % 7);
+        d.fields[i].key_type = (Wbmap__Field__KeyType)(data[3 + 3 * i] % 14);
+        d.fields[i].has_typmod = data[3 + 3 * i] >= 14;
+        d.fields[i].typmod = data[3 + 3 * i] / 14U - 1;
+        d.fields[i].labels = labels;
+        d.fields[i].n_labels = data[3 + 3 * i] / 14U % 4;
         memcpy(d.suffixes[i], data + 4 + 3 * i, 2);
     }
     struct maps *maps = maps_create(&d.message);

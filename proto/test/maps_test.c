@@ -65,6 +65,9 @@ static void invalid_mappings_are_refused(void **state)
     draft_init(&d, 2, 2, 0);
     d.map.is_string = true;
     assert_false(draft_is_valid());
+    draft_init(&d, 2, 2, 0);
+    d.fields[1].key_type = WBMAP__FIELD__KEY_TYPE__CITEXT + 1;
+    assert_false(draft_is_valid());
 }
 
 static void the_encoding_decides_what_is_equal(void **state)
@@ -104,6 +107,27 @@ static void a_text_ends_at_its_suffix(void **state)
         }
     }
     assert_null(maps_find(maps, bytes_of("k:\0::}", 6)));
+    maps_unref(maps);
+}
+
+static void an_address_may_contain_its_suffix(void **state)
+{
+    (void)state;
+    static const char *const cases[][4] = {{"k:10.0.0.1:80:a:b", "10.0.0.1", "80", "a:b"},
+        {"k:::1:80:x", "::1", "80", "x"}, {"k::::80:", "::", "80", ""}, {"k:f::1:2:3:4", "f::1:2", "3", "4"},
+        {"k:fe80::1/64:80:1:x", "fe80::1/64", "80", "1:x"}, {"k:::1:80"}, {"k:::01:80:x"}};
+    draft_init(&d, 3, 0, 0);
+    d.fields[0].key_type = WBMAP__FIELD__KEY_TYPE__INET;
+    d.fields[1].key_type = WBMAP__FIELD__KEY_TYPE__INT4;
+    struct maps *maps = maps_create(&d.message);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct bytes parts[MAP_KEY_FIELDS_MAX];
+        bool split = map_split_key(maps->all, bytes_from_text(cases[i][0]), parts);
+        assert_int_equal(split, cases[i][1] != NULL);
+        for (int k = 0; split && k < 3; k++) {
+            assert_bytes(parts[k], cases[i][1 + k]);
+        }
+    }
     maps_unref(maps);
 }
 
@@ -160,6 +184,7 @@ int main(void)
         cmocka_unit_test(invalid_mappings_are_refused),
         cmocka_unit_test(the_encoding_decides_what_is_equal),
         cmocka_unit_test(a_text_ends_at_its_suffix),
+        cmocka_unit_test(an_address_may_contain_its_suffix),
         cmocka_unit_test(a_row_has_no_key_that_is_too_long_or_of_another_row),
         cmocka_unit_test(values_tell_empty_texts_from_null),
     };
