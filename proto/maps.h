@@ -23,7 +23,7 @@ enum {
 };
 
 /* What the writes of a row have named: these flags, and the bits of fields. The masks of writes that
- * coalesce are joined by OR. */
+ * coalesce are joined by named_join. */
 #define NAMED_EXPIRY      UINT64_C(1)
 #define NAMED_MADE        UINT64_C(2)  /* insert the row if there is none */
 #define NAMED_DELETED     UINT64_C(4)  /* by a command */
@@ -32,6 +32,12 @@ enum {
 #define NAMED_REFUSED     UINT64_C(32) /* the same, and it must not reach this table */
 #define NAMED_NEW         UINT64_C(64) /* with MADE: a row that is there is another's, and must stay */
 #define NAMED_FIRST_FIELD UINT64_C(128)
+
+/* A row is new only if its first write says so: after a delete, it takes the place of whatever is there. */
+static inline uint64_t named_join(uint64_t older, uint64_t newer)
+{
+    return older == 0 ? newer : older | (newer & ~NAMED_NEW);
+}
 
 struct map_field {
     const Wbmap__Field *def;

@@ -51,7 +51,7 @@ static void merge_row(const struct map *map, struct bytes key, uint64_t named, c
     struct transaction_value *now)
 {
     struct bytes ours[MAP_FIELDS_MAX], theirs[MAP_FIELDS_MAX];
-    if ((named & (NAMED_DELETED | NAMED_EXPIRED | NAMED_UNCHECKED)) != 0 ||
+    if ((named & (NAMED_DELETED | NAMED_EXPIRED | NAMED_UNCHECKED | NAMED_NEW)) != 0 ||
         (row == NULL && (named & NAMED_MADE) != 0)) {
         return;
     }

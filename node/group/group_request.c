@@ -341,6 +341,13 @@ static void wait_behind(struct group *g, struct group_request *r, const struct g
     }
 }
 
+/* Should even a blind write know whether @key is new (NAMED_NEW)? It goes on if the load fails. */
+static bool request_wants_key(const struct group *g, const struct group_request *r, struct bytes key)
+{
+    const struct map *map = maps_find(g->state.maps, key);
+    return map != NULL && map->def->key_has_sequence && !r->loaded && !group_table_is_away(g, map);
+}
+
 /* Must @r wait for a load of @key, its @i'th, which is @known or not? */
 static bool must_wait_for_load(
     const struct group *g, const struct group_request *r, uint32_t i, struct bytes key, bool known)
@@ -348,7 +355,8 @@ static bool must_wait_for_load(
     if (known) { /* perhaps by a write, while an earlier request of its connection still waits for the load */
         return (g->loads.written_n > 0 || g->state.maps != NULL) && earlier_request_waits_for_load(g, key, r);
     }
-    return request_needs_key(g, r, i) || earlier_request_waits_for_load(g, key, r);
+    return request_needs_key(g, r, i) || request_wants_key(g, r, key) ||
+           earlier_request_waits_for_load(g, key, r);
 }
 
 struct state_entry *group_find_settled(struct group *g, const struct group_request *r)

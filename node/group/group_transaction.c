@@ -25,13 +25,14 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
     const struct transaction_write *own = write_set_find(&t->writes, row->key);
     struct group_current c;
+    bool known = group_current(t->group, row->key, t->stamp_ms, &c);
     if (t->draft != NULL) {
         transaction_draft_get(t, row->key, &c.now);
     } else {
-        group_current(t->group, row->key, t->stamp_ms, &c);
         group_saw(t->request, c.pending, &t->seen);
     }
     row->old = own != NULL ? own->value : c.now.value;
+    row->absent = known && own == NULL && row->old == NULL && t->group->state.level >= LEVEL_SHARED_TABLES;
     if (row_write_check(row)) {
         return true;
     }
@@ -48,7 +49,7 @@ void transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     CHECK(!t->request->read_only && !t->stale);
     CHECK(value == NULL || value->len <= LIMIT_VALUE_BYTES);
     const struct map *map = transaction_map(t, key);
-    bool put = value != NULL;
+    bool put = value != NULL, absent = false;
     uint64_t named = 0;
     t->work += put ? value->len : 0;
     if (map != NULL) {
@@ -63,6 +64,7 @@ void transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         }
         value = row.value;
         named = row.named;
+        absent = row.absent;
     }
     if (expires_at_ms > OPERATION_EXPIRES_AT_MAX_MS) {
         expires_at_ms = OPERATION_EXPIRES_AT_MAX_MS;
@@ -77,7 +79,16 @@ void transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     struct transaction_write *w = write_set_put(&t->writes, key, value, type, expires_at_ms);
     w->put = w->put || put;
     w->partial = change != NULL;
-    w->named |= named;
+    w->made = w->made || (absent && (named & NAMED_MADE) != 0);
+    w->named = named_join(w->named, named);
+}
+
+void transaction_expect_absent(struct transaction *t, struct bytes key)
+{
+    struct transaction_write *w = write_set_find(&t->writes, key);
+    if (w != NULL && w->made) {
+        w->named |= NAMED_NEW;
+    }
 }
 
 void transaction_put(
@@ -292,7 +303,7 @@ static void put_into_overlay(struct transaction *t, const struct transaction_wri
         newest = overlay_add(o, w->key, w->type, w->value, w->expires_at_ms, t->request->conn_id);
         newest->replaceable = true;
     }
-    newest->named |= w->named;
+    newest->named = named_join(newest->named, w->named);
     newest->tied = newest->tied || t->writes.n > 1;
 }
 

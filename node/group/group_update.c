@@ -213,13 +213,14 @@ static void return_pending_version(const struct group_current *c, struct operati
 }
 
 static enum status evaluate_operation(struct group *g, struct group_request *r, uint32_t i,
-    const struct transaction_value *now, uint64_t stamp_ms, struct operation_effect *effect)
+    const struct transaction_value *now, bool known, uint64_t stamp_ms, struct operation_effect *effect)
 {
     const struct map *map = maps_find(g->state.maps, r->operations[i].key);
     if (map == NULL) {
         return operation_evaluate(&r->operations[i], now, stamp_ms, effect, &r->results[i]);
     }
-    struct row_write row = {.map = map};
+    struct row_write row = {
+        .map = map, .absent = known && now->value == NULL && g->state.level >= LEVEL_SHARED_TABLES};
     enum status status = row_write_operation(&row, &r->operations[i], now, stamp_ms, effect, &r->results[i]);
     effect->named = row.named;
     if (status == STATUS_INVALID) {
@@ -240,11 +241,11 @@ static struct update_evaluation evaluate_operations(
         struct operation_result *result = &r->results[i];
         struct operation_effect effect = {.kind = EFFECT_NONE};
         struct group_current c;
-        group_current(g, op->key, stamp_ms, &c);
+        bool known = group_current(g, op->key, stamp_ms, &c);
         bool own = c.pending != NULL && c.pending->proposal == g->overlay.open &&
                    c.pending->ordinal >= mark.n_writes;
         group_saw(r, own ? NULL : c.pending, &ev.seen);
-        ev.status = evaluate_operation(g, r, i, &c.now, stamp_ms, &effect);
+        ev.status = evaluate_operation(g, r, i, &c.now, known, stamp_ms, &effect);
         ev.refused = ev.status == STATUS_INVALID;
         if (ev.status != STATUS_OK && own) {
             ev.status = STATUS_INVALID; /* it depends on a write of the same request */

@@ -150,6 +150,9 @@ bool row_write_check(struct row_write *w)
     if (w->map->def->creates && (w->old == NULL || w->change == NULL)) {
         w->named |= NAMED_MADE;
     }
+    if (w->absent && w->map->def->creates && w->map->def->key_has_sequence) {
+        w->named |= NAMED_NEW;
+    }
     return w->type != VALUE_HASH || row_complete_hash(w);
 }
 
@@ -222,6 +225,8 @@ enum status row_write_operation(struct row_write *w, const struct operation *op,
     if (!row_check_operation(w, op)) {
         operation_result_clear(result);
         status = STATUS_INVALID;
+    } else if (w->absent && op->condition != CONDITION_NONE && (w->named & NAMED_MADE) != 0) {
+        w->named |= NAMED_NEW;
     }
     effect->value = w->value;
     return status;

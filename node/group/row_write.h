@@ -12,6 +12,7 @@ struct row_write {
     struct bytes key;
     const struct value *old;                 /* NULL: the key does not exist, or is not known */
     const struct transaction_change *change; /* NULL: the key is replaced or deleted as a whole */
+    bool absent;                             /* the key is known not to exist, and the level has NAMED_NEW */
     uint8_t type;
     bool expires;
     struct value *value; /* in and out: a reference, or NULL for a delete */
@@ -22,7 +23,7 @@ struct row_write {
 /* False: it is refused; `value` is released, and `refusal` says why. */
 bool row_write_check(struct row_write *w);
 
-/* operation_evaluate for a key of @w->map; the rest of @w is zero. INVALID: see @w->refusal. */
+/* operation_evaluate for a key of @w->map; the rest of @w but `absent` is zero. INVALID: see @w->refusal. */
 enum status row_write_operation(struct row_write *w, const struct operation *op,
     const struct transaction_value *now, uint64_t stamp_ms, struct operation_effect *effect,
     struct operation_result *result);

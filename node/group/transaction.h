@@ -49,6 +49,9 @@ struct transaction_change {
  * mapping forbids any write of a transaction, none is done, and the request ends with INVALID. */
 void transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change);
+/* Say that the write of @key, if there was one, depended on what the key was. If it has made a mapped row, it
+ * will not overwrite one that others insert before the flush. */
+void transaction_expect_absent(struct transaction *t, struct bytes key);
 /* The mapping of @key, or NULL. */
 const struct map *transaction_map(const struct transaction *t, struct bytes key);
 

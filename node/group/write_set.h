@@ -13,6 +13,7 @@ struct transaction_write {
     uint8_t type;
     bool partial; /* its last command changed a part of the value */
     bool put;     /* the key existed for a moment at least */
+    bool made;    /* its first command made a mapped row of a key that was known not to exist */
     uint64_t expires_at_ms;
     uint64_t named; /* see maps.h */
     uint32_t next;  /* in its bucket: index + 1; 0: none */

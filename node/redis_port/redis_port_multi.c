@@ -256,6 +256,9 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
         status = too_big ? STATUS_TOO_BIG : exec_command(p, q, t, &w);
         local_work += q->command->local != NULL ? p->port->local_work - before : 0;
     }
+    for (const struct redis_watched *k = e->watched; t != NULL && k != NULL; k = k->next) {
+        transaction_expect_absent(t, k->key);
+    }
     return status;
 }
 

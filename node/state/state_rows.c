@@ -56,7 +56,7 @@ void state_apply_named(struct state *s, struct bytes key, uint64_t named)
         state_row_restate(s, row, true);
         return;
     }
-    row->changed |= named;
+    row->changed = named_join(row->changed, named);
     /* The key keeps its old place in the queue, but a delete that overtook earlier writes could cascade to
      * their rows. */
     if ((named & NAMED_DELETED) != 0 && state_entry_queued(e) &&
@@ -85,10 +85,13 @@ uint64_t state_row_to_send(const struct state_entry *e)
     bool deleted = (named & (NAMED_DELETED | NAMED_EXPIRED)) != 0;
     if (e->has_value) {
         /* The database never sees a delete that was followed by a write. */
-        return (deleted ? named | all : named) & (all | NAMED_MADE);
+        return (deleted ? named | all : named) & (all | NAMED_MADE | NAMED_NEW);
     }
     if (!deleted) {
         return 0; /* others have deleted the row, or the delete is older than the mapping */
+    }
+    if ((named & NAMED_NEW) != 0) {
+        return 0; /* it was never inserted: a row with this key is another's */
     }
     /* The row's expiry cannot decide if the expiry that has passed never reached it. */
     if ((named & (NAMED_DELETED | NAMED_EXPIRY)) != 0) {
@@ -160,7 +163,7 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
-    row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE);
+    row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE | NAMED_NEW);
     row->batched = 0;
     if (!exact) {
         /* A key that is written all the time stays in use. The leader merges the row into it. */

@@ -104,6 +104,7 @@ void redis_hsetnx(struct redis_call *c)
         return;
     }
     if (hash_write_field(c, &hash, c->args[3])) {
+        transaction_expect_absent(c->t, c->args[1]);
         resp_integer(c->out, 1);
     }
 }

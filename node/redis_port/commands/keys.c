@@ -80,6 +80,9 @@ static int rename_key(struct redis_call *c, bool only_absent)
     }
     put_as(c, to, &now);
     transaction_delete(c->t, from);
+    if (only_absent) {
+        transaction_expect_absent(c->t, to);
+    }
     return 1;
 }
 
@@ -150,5 +153,8 @@ void redis_copy(struct redis_call *c)
         return;
     }
     put_as(c, to, &now);
+    if (!replace) {
+        transaction_expect_absent(c->t, to);
+    }
     resp_integer(c->out, 1);
 }

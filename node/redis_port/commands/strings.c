@@ -116,5 +116,8 @@ void redis_msetnx(struct redis_call *c)
         }
     }
     put_pairs(c);
+    for (uint32_t i = 1; i < c->n; i += 2) {
+        transaction_expect_absent(c->t, c->args[i]);
+    }
     resp_integer(c->out, 1);
 }

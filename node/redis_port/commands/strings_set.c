@@ -143,6 +143,9 @@ void redis_set(struct redis_call *c)
     } else if (!skip) {
         put_string(c, c->args[2], expires_at_ms);
     }
+    if (!skip && o.only_absent) {
+        transaction_expect_absent(c->t, c->args[1]);
+    }
     if (!o.get) {
         if (skip) {
             resp_null(c->out);
@@ -197,6 +200,7 @@ void redis_setnx(struct redis_call *c)
     transaction_get(c->t, c->args[1], &now);
     if (now.value == NULL) {
         put_string(c, c->args[2], 0);
+        transaction_expect_absent(c->t, c->args[1]);
     }
     resp_integer(c->out, now.value == NULL);
 }

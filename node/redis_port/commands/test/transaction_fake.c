@@ -75,6 +75,10 @@ const struct map *transaction_map(const struct transaction *t, struct bytes key)
     return NULL;
 }
 
+void transaction_expect_absent(struct transaction *t, struct bytes key)
+{
+}
+
 void transaction_put(
     struct transaction *t, struct bytes key, uint8_t type, struct value *value, uint64_t expires_at_ms)
 {
