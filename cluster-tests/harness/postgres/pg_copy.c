@@ -19,10 +19,15 @@ static void path_of(struct cluster *c, const char *name, char *out, size_t out_l
     snprintf(out, out_len, "%s/pg/%s", c->dir, name);
 }
 
-/* Find the newest version, as tools/cluster does for the server; else use the PATH. */
+/* As tools/cluster does for the server: the chosen version, else the newest, else that in the PATH. */
 static void find_basebackup(char *out, size_t out_len)
 {
     glob_t found;
+    const char *folder = getenv("WBCACHE_PG_BINDIR");
+    if (folder != NULL && folder[0] != '\0') {
+        snprintf(out, out_len, "%s/pg_basebackup", folder);
+        return;
+    }
     snprintf(out, out_len, "pg_basebackup");
     if (glob("/usr/lib/postgresql/*/bin/pg_basebackup", 0, NULL, &found) == 0) {
         unsigned long newest = 0;

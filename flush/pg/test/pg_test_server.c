@@ -5,6 +5,7 @@
 #include <ftw.h>
 #include <grp.h>
 #include <libpq-fe.h>
+#include <limits.h>
 #include <pwd.h>
 #include <signal.h>
 #include <stdio.h>
@@ -46,12 +47,18 @@ static void become_server_user(const char *dir, pid_t parent)
 
 static pid_t spawn(const char *dir, const char *const argv[])
 {
+    const char *folder = getenv("WBCACHE_PG_BINDIR");
+    if (folder == NULL || folder[0] == '\0') {
+        folder = WB_PG_BINDIR;
+    }
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/%s", folder, argv[0]);
     pid_t parent = getpid();
     fflush(NULL);
     pid_t pid = fork();
     if (pid == 0) {
         become_server_user(dir, parent);
-        execv(argv[0], (char *const *)(uintptr_t)argv);
+        execv(strchr(argv[0], '/') == NULL ? path : argv[0], (char *const *)(uintptr_t)argv);
         _exit(127);
     }
     return pid;
@@ -109,7 +116,7 @@ static int wait_until_ready(struct pg_test_server *s)
 int pg_test_server_restart(struct pg_test_server *s)
 {
     /* The statement_timeout is for the tests' own statements, as a failed test may have left a lock. */
-    const char *const argv[] = {WB_PG_BINDIR "/postgres", "-D", "data", "-k", s->dir, "-c",
+    const char *const argv[] = {"postgres", "-D", "data", "-k", s->dir, "-c",
         "listen_addresses=", "-c", "port=5432", "-c", "fsync=off", "-c", "shared_buffers=64MB", "-c",
         "max_connections=64", "-c", "max_wal_size=2GB", "-c", "statement_timeout=60s", "-c",
         "logging_collector=off", "-c", "log_min_messages=warning", NULL};
@@ -132,8 +139,8 @@ int pg_test_server_start(struct pg_test_server *s)
         }
     }
     snprintf(s->dsn, sizeof s->dsn, "host=%s port=5432 user=postgres dbname=postgres", s->dir);
-    const char *const argv[] = {WB_PG_BINDIR "/initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E",
-        "UTF8", "--locale=C", "--no-sync", "--no-instructions", NULL};
+    const char *const argv[] = {"initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E",
+        "UTF8", "--locale=C", "--no-sync", NULL};
     pid_t pid = spawn(s->dir, argv);
     if (pid < 0 || wait_for(pid) != 0) {
         fprintf(stderr, "initdb failed; its log:\n");

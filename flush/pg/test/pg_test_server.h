@@ -1,6 +1,7 @@
 /* A private PostgreSQL for tests, also for those of other modules. It has a folder of its own under /tmp,
  * with a unix socket, and no TCP port. initdb refuses root, so as root everything runs as the user
- * postgres. All calls block. Threading: one thread.
+ * postgres. The programs are those in the folder $WBCACHE_PG_BINDIR, or else those that the build has found.
+ * All calls block. Threading: one thread.
  *
  *     struct pg_test_server server;
  *     assert_int_equal(pg_test_server_start(&server), 0);
@@ -30,7 +31,8 @@ int pg_test_server_restart(struct pg_test_server *s);
 /* Stop it, and remove its folder. */
 void pg_test_server_destroy(struct pg_test_server *s);
 
-/* Start another program as the server's user, in its folder and with its log. It ends with this process. */
+/* Start another program as the server's user, in its folder and with its log. It ends with this process.
+ * A name without a folder is that of one of PostgreSQL's programs. */
 pid_t pg_test_server_spawn(const struct pg_test_server *s, const char *const argv[]);
 
 #endif
