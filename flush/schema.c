@@ -8,8 +8,7 @@
 #include "proto/base/check.h"
 
 /* flush/sql/, as the build embeds it (flush/sql/embed.cmake). Its files are SQL for the schema wb, whose
- * channel is wbcache_wb: schema_sql puts in the names of another one. All names are qualified: nothing
- * depends on a search_path. */
+ * channel is wbcache_wb: schema_sql puts in the names of another one. */
 #define FILE_SCHEMA  SCHEMA_DEFAULT_NAME
 #define FILE_CHANNEL "wbcache_" FILE_SCHEMA
 
@@ -132,7 +131,7 @@ char *schema_step_sql(int to_version, const char *schema)
     }
     char *step = sql_for_schema(steps[to_version], schema);
     struct buf body = {0}, out = {0};
-    append_text(&body, "BEGIN\n");
+    buf_printf(&body, "BEGIN\n%s;\n", statements[SCHEMA_CATALOG_PATH]);
     append_text(&body, step);
     append_text(&body, "END");
     CHECK(!body.failed);
@@ -151,6 +150,7 @@ static void append_migration_begin(struct buf *out, int from_version)
         "BEGIN;\n"
         "SET LOCAL lock_timeout = %d;\n"
         "%s;\n"
+        "%s;\n"
         "DO $$\n"
         "BEGIN\n"
         "    IF (SELECT schema_version FROM wb.meta) IS DISTINCT FROM %d THEN\n"
@@ -158,8 +158,8 @@ static void append_migration_begin(struct buf *out, int from_version)
         "    END IF;\n"
         "END\n"
         "$$;\n",
-        from_version, SCHEMA_VERSION, SCHEMA_STEP_LOCK_TIMEOUT_MS, statements[SCHEMA_MIGRATION_LOCK],
-        from_version, from_version);
+        from_version, SCHEMA_VERSION, SCHEMA_STEP_LOCK_TIMEOUT_MS, statements[SCHEMA_CATALOG_PATH],
+        statements[SCHEMA_MIGRATION_LOCK], from_version, from_version);
     CHECK(len < (int)sizeof text);
     append_text(out, text);
 }

@@ -75,6 +75,7 @@ enum schema_sql {
     SCHEMA_LIMIT_TIME,
     SCHEMA_FIND_EXPIRED,
     /* statements/migrate.sql */
+    SCHEMA_CATALOG_PATH,
     SCHEMA_MIGRATION_LOCK,
     /* statements/tables.sql */
     SCHEMA_CHECK_UNCHANGED,

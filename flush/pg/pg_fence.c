@@ -204,6 +204,7 @@ static void fence_claim_create_schema(struct pg_fence *f, struct pg_connection *
         SCHEMA_CREATE_STATE, SCHEMA_CREATE_QUARANTINE, SCHEMA_CREATE_QUARANTINE_INDEX,
         SCHEMA_CREATE_FRESHNESS, SCHEMA_CREATE_META, SCHEMA_CREATE_META_INDEX, SCHEMA_CREATE_ADVANCE,
         SCHEMA_CREATE_ISOLATE, SCHEMA_CREATE_CHANGED, SCHEMA_CREATE_WATCH, SCHEMA_COMMENTS};
+    pg_fence_send(f, c, SCHEMA_CATALOG_PATH, NULL);
     for (size_t i = 0; i < sizeof statements / sizeof statements[0]; i++) {
         pg_fence_send(f, c, statements[i], NULL);
     }

@@ -22,9 +22,10 @@ SELECT wb.flush_advance($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11);
 -- -> for each confirmed group: its place in the arrays, from 1, int8; the server's start timestamptz
 WITH same AS (
     SELECT r.* FROM wb.flush_state AS f
-      JOIN unnest($3, $4, $5, $6, $7, $8, $9, $10, $11, $12) WITH ORDINALITY
+      JOIN UNNEST($3, $4, $5, $6, $7, $8, $9, $10, $11, $12) WITH ORDINALITY
            AS r (group_id, term, epoch, last_batch, quarantined, lost, recovering, mark, server, fresh, place)
-           USING (group_id, term, epoch, last_batch, quarantined, lost)
+           ON (f.group_id, f.term, f.epoch, f.last_batch, f.quarantined, f.lost)
+              = (r.group_id, r.term, r.epoch, r.last_batch, r.quarantined, r.lost)
      WHERE f.cluster_id = $1 AND f.group_count = $2 AND f.recovering = (r.recovering = 1)
        AND coalesce(r.server = pg_catalog.pg_postmaster_start_time(), true)
        FOR NO KEY UPDATE OF f SKIP LOCKED),
@@ -36,10 +37,9 @@ SELECT place, pg_catalog.pg_postmaster_start_time(), pg_catalog.pg_try_advisory_
 
 -- SCHEMA_UPSERT
 -- Write strings. No condition on the version: the fence puts the transactions in order.
--- (unnest is not qualified, because a qualified one accepts a single array only.)
 -- $1 bytea[]: keys, $2 bytea[]: values, $3 int8[]: versions, $4 timestamptz[]: expires_at
 INSERT INTO wb.entry AS e (key, value, version, expires_at)
-SELECT * FROM unnest($1, $2, $3, $4)
+SELECT * FROM UNNEST($1, $2, $3, $4)
 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
     expires_at = excluded.expires_at, fields = NULL;
 
@@ -51,7 +51,7 @@ ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.versi
 -- $5 bytea[]: fields, a hash's JSON text in UTF-8, NULL for a string
 INSERT INTO wb.entry AS e (key, value, version, expires_at, fields)
 SELECT u.k, u.v, u.n, u.e, pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb
-  FROM unnest($1, $2, $3, $4, $5) AS u (k, v, n, e, f)
+  FROM UNNEST($1, $2, $3, $4, $5) AS u (k, v, n, e, f)
 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
     expires_at = excluded.expires_at, fields = excluded.fields;
 
@@ -69,7 +69,7 @@ SET CONSTRAINTS ALL IMMEDIATE;
 -- -> tries int4, key bytea, sqlstate text, message text: the refused rows; one row with key NULL if none is
 SELECT i.tries, b.key, b.state, b.message
   FROM wb.flush_isolate($1, $2, $3, $4, $5, $6, $7, false, 4) AS i
-  LEFT JOIN LATERAL unnest(i.bad_keys, i.bad_states, i.bad_messages) AS b (key, state, message) ON true;
+  LEFT JOIN LATERAL UNNEST(i.bad_keys, i.bad_states, i.bad_messages) AS b (key, state, message) ON true;
 
 -- SCHEMA_TRIM_QUARANTINE
 -- Remove the group's other keys from the quarantine copy.
@@ -88,16 +88,15 @@ DELETE FROM wb.quarantine AS q
 INSERT INTO wb.quarantine AS q (group_id, key, deleted, value, value_bytes, version, sqlstate, message,
     attempts, since, refused_at, fields)
 SELECT $1, u.k, u.d, u.v, u.b, u.n, u.s, u.m, u.a, u.t, u.r,
-       CASE WHEN pg_catalog.getdatabaseencoding() IN ('UTF8', 'SQL_ASCII')
+       CASE WHEN pg_catalog.getdatabaseencoding() = ANY ('{UTF8, SQL_ASCII}')
                  OR pg_catalog.length(u.f, 'UTF8') = pg_catalog.octet_length(u.f)
             THEN pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb END
-  FROM unnest($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) AS u (k, d, v, b, n, s, m, a, t, r, f)
+  FROM UNNEST($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) AS u (k, d, v, b, n, s, m, a, t, r, f)
 ON CONFLICT (key) DO UPDATE SET group_id = excluded.group_id, deleted = excluded.deleted,
     value = excluded.value, value_bytes = excluded.value_bytes, version = excluded.version,
     sqlstate = excluded.sqlstate, message = excluded.message, attempts = excluded.attempts,
     since = excluded.since, refused_at = excluded.refused_at, fields = excluded.fields
  WHERE (q.group_id, q.version, q.value IS NULL, q.fields IS NULL, q.attempts, q.since, q.refused_at,
         q.sqlstate, q.message)
-       IS DISTINCT FROM
-       (excluded.group_id, excluded.version, excluded.value IS NULL, excluded.fields IS NULL,
-        excluded.attempts, excluded.since, excluded.refused_at, excluded.sqlstate, excluded.message);
+       <> (excluded.group_id, excluded.version, excluded.value IS NULL, excluded.fields IS NULL,
+           excluded.attempts, excluded.since, excluded.refused_at, excluded.sqlstate, excluded.message);

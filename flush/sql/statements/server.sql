@@ -19,9 +19,10 @@ SELECT (SELECT pg_catalog.min(g) FROM pg_catalog.generate_series(0, $1 - 1) AS g
    AND $2 > (SELECT pg_catalog.count(*)::int FROM a WHERE a.usesysid = r.oid AND a.datid = d.oid
                 AND a.application_name ~ '^wbcache node=[0-9]+ group=')
    AND CASE WHEN r.rolsuper THEN n.free <= 0
-            ELSE n.free <= pg_catalog.current_setting('superuser_reserved_connections')::int
-                           + coalesce(pg_catalog.current_setting('reserved_connections', true)::int, 0)
-                 OR r.rolconnlimit BETWEEN 0 AND n.of_role OR d.datconnlimit BETWEEN 0 AND n.of_database END;
+            ELSE n.free <= (pg_catalog.current_setting('superuser_reserved_connections')::int
+                            + coalesce(pg_catalog.current_setting('reserved_connections', true)::int, 0))
+                 OR r.rolconnlimit >= 0 AND r.rolconnlimit <= n.of_role
+                 OR d.datconnlimit >= 0 AND d.datconnlimit <= n.of_database END;
 
 -- SCHEMA_OLD_SNAPSHOT
 -- What has kept old row versions for longest, if the fence rows have so many that it costs milliseconds. A
@@ -42,5 +43,5 @@ WITH h (holder, age) AS (
 SELECT pg_catalog.translate(holder, '"', ''''), age FROM h
  WHERE age = (SELECT pg_catalog.max(age) FROM h) AND age >= 50000
    AND pg_catalog.pg_relation_size(pg_catalog.to_regclass(pg_catalog.quote_ident($1) || '.flush_state'))
-       >= 4 * 1024 * 1024
+       >= (4 * 1024 * 1024)
  LIMIT 1;

@@ -24,4 +24,4 @@ SELECT wb.check_unchanged($1, $2, $3), pg_catalog.set_config('wbcache.checked', 
                    ARRAY(SELECT xmin FROM pg_catalog.pg_index WHERE indrelid = t),
                    ARRAY(SELECT xmin FROM pg_catalog.pg_trigger WHERE tgrelid = t)), '') AS versions
           FROM pg_catalog.unnest((SELECT $4::pg_catalog.int8[]::pg_catalog.oid[])) AS t) AS now
- WHERE versions IS DISTINCT FROM pg_catalog.current_setting('wbcache.checked', true);
+ WHERE (versions = pg_catalog.current_setting('wbcache.checked', true)) IS NOT TRUE;
