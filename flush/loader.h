@@ -23,6 +23,10 @@ struct load_result {
     const struct bytes *bad; /* their rows cannot be this cache's: no value or one that is too long, fields
                                 that are no hash, or a version below 1 */
     uint32_t bad_n;
+    /* Of a string mapping without `creates`: rows whose column is NULL, without a value. Their keys do not
+     * exist, but may be written. */
+    const struct load_row *null_rows;
+    uint32_t null_rows_n;
     bool fence_found; /* a fence row of this cluster and group count */
     bool in_recovery; /* a standby answered: treat it like an outage, and ignore the rest */
     uint64_t last_batch;

@@ -53,16 +53,21 @@ static int key_two_digits(const uint8_t *at)
     return (at[0] - '0') * 10 + at[1] - '0';
 }
 
-static bool key_read_date(struct bytes rest, size_t *len)
+int map_days_of_month(int year, int month)
 {
     static const int days[] = {0, 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+    bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+    return leap && month == 2 ? 29 : days[month];
+}
+
+static bool key_read_date(struct bytes rest, size_t *len)
+{
     if (!key_read_form(rest, "9999-99-99", len)) {
         return false;
     }
     int year = key_two_digits(rest.data) * 100 + key_two_digits(rest.data + 2);
     int month = key_two_digits(rest.data + 5), day = key_two_digits(rest.data + 8);
-    bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    return year >= 1 && month <= 12 && day >= 1 && day <= days[month] + (leap && month == 2);
+    return year >= 1 && month <= 12 && day >= 1 && day <= map_days_of_month(year, month);
 }
 
 /* A fraction with more digits than the column keeps would be rounded to the key of another row. */

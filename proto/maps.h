@@ -104,6 +104,8 @@ unsigned map_count_splits(
     const struct map *map, struct bytes key, map_key_fits *fits, struct bytes parts[MAP_KEY_FIELDS_MAX]);
 /* Get the spelling that PostgreSQL prints for the address @text. False: it is none. */
 bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES]);
+/* @month is from 1 to 12. */
+int map_days_of_month(int year, int month);
 
 static inline uint8_t map_value_type(const struct map *map)
 {

@@ -210,10 +210,12 @@ bool pg_load_answer_read_fence(const PGresult *result, struct load_result *out)
 void pg_load_answer_reserve(struct pg_load_answer *a, size_t n, uint32_t later_more)
 {
     a->rows = xcalloc(n, sizeof *a->rows);
+    a->null_rows = xcalloc(n, sizeof *a->null_rows);
     a->bad = xcalloc(n, sizeof *a->bad);
     a->later = xcalloc(n + later_more, sizeof *a->later);
     a->built = xcalloc(n, sizeof *a->built);
     a->result.rows = a->rows;
+    a->result.null_rows = a->null_rows;
     a->result.bad = a->bad;
     a->result.later = a->later;
 }
@@ -280,6 +282,7 @@ void pg_load_answer_deinit(struct pg_load_answer *a)
     }
     free(a->built);
     free(a->rows);
+    free(a->null_rows);
     free(a->later);
     free(a->bad);
 }

@@ -16,7 +16,7 @@ struct pg_load_answer {
     struct load_result result; /* borrows from the PGresult and from the arrays below */
     uint32_t left_out;         /* rows whose values were too long for this answer; they are in `later` */
     uint32_t absent;           /* keys without a row */
-    struct load_row *rows;
+    struct load_row *rows, *null_rows;
     struct bytes *later;
     struct bytes *bad;
     struct buf *built; /* the values and keys that are not in the PGresult as they are */

@@ -136,6 +136,10 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
     struct load_row row = {.key = key};
     struct buf *value = &a->built[a->n_built++];
     bool sent = table_answer_row(map, result, i, &row);
+    if (sent && map->def->is_string && pg_result_is_null(result, i, TABLE_READ_TEXTS)) {
+        a->null_rows[a->result.null_rows_n++] = row;
+        return;
+    }
     if (sent) {
         struct bytes texts[MAP_FIELDS_MAX];
         CHECK(map_split_key(map, key, texts));
@@ -176,32 +180,39 @@ static bool table_answer_read_load(
     return good;
 }
 
+/* The statement cannot tell all rows without a key: an inet may run into the text behind it. The next page
+ * begins behind the last row that has one. */
 static bool table_answer_read_list(
     struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result, int n)
 {
+    struct bytes last = {0};
     for (int i = 0; i < n; i++) {
         struct load_row row = {.key = table_answer_key(a, r->map, result, i, TABLE_READ_TEXTS)};
         if (row.key.len == 0) {
-            return false;
+            continue;
         }
+        last = row.key;
         if (table_answer_row(r->map, result, i, &row)) {
             a->rows[a->result.n++] = row;
         }
-        if ((uint32_t)i + 1 == r->keys_max) {
-            pg_load_answer_add_later(a, row.key);
-        }
     }
-    return true;
+    if (n == 0 || (uint32_t)n < r->keys_max) {
+        return true;
+    }
+    pg_load_answer_add_later(a, last);
+    return last.len > 0;
 }
 
 static bool table_answer_read_expired(struct pg_load_answer *a, const struct map *map, const PGresult *result)
 {
     for (int i = 0; i < PQntuples(result); i++) {
         struct bytes key = table_answer_key(a, map, result, i, 1);
-        if (key.len == 0 || !pg_result_bool(result, i, 0, &a->result.in_recovery)) {
+        if (!pg_result_bool(result, i, 0, &a->result.in_recovery)) {
             return false;
         }
-        pg_load_answer_add_later(a, key);
+        if (key.len > 0) {
+            pg_load_answer_add_later(a, key);
+        }
     }
     return true;
 }

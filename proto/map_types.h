@@ -1,0 +1,31 @@
+/* Values of Field.type_oid (maps.proto). PostgreSQL never changes the numbers of its built-in types. */
+#ifndef WB_PROTO_MAP_TYPES_H
+#define WB_PROTO_MAP_TYPES_H
+
+enum {
+    MAP_TYPE_BOOL = 16,
+    MAP_TYPE_BYTEA = 17,
+    MAP_TYPE_INT8 = 20,
+    MAP_TYPE_INT2 = 21,
+    MAP_TYPE_INT4 = 23,
+    MAP_TYPE_JSON = 114,
+    MAP_TYPE_CIDR = 650,
+    MAP_TYPE_FLOAT4 = 700,
+    MAP_TYPE_FLOAT8 = 701,
+    MAP_TYPE_INET = 869,
+    MAP_TYPE_CHAR = 1042,
+    MAP_TYPE_VARCHAR = 1043,
+    MAP_TYPE_DATE = 1082,
+    MAP_TYPE_TIME = 1083,
+    MAP_TYPE_TIMESTAMP = 1114,
+    MAP_TYPE_TIMESTAMPTZ = 1184,
+    MAP_TYPE_INTERVAL = 1186,
+    MAP_TYPE_TIMETZ = 1266,
+    MAP_TYPE_BIT = 1560,
+    MAP_TYPE_VARBIT = 1562,
+    MAP_TYPE_NUMERIC = 1700,
+    MAP_TYPE_UUID = 2950,
+    MAP_TYPE_JSONB = 3802,
+};
+
+#endif
