@@ -1,9 +1,9 @@
 wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.proto snapshot.proto)
 
 wb_core(proto_core
-  base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/hash_table.c base/integer.c
-  base/status.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c maps.c slot.c pb.c
-  members.c members_change.c ${PB_SOURCES})
+  base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
+  base/integer.c base/status.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c maps.c
+  slot.c pb.c members.c members_change.c ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
 wb_shell(proto_shell base/log.c base/clock.c)

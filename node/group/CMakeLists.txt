@@ -3,7 +3,7 @@ wb_core(group_core
   group_read.c group_request.c group_transaction.c group_update.c group_verify.c loads.c operation.c outcome.c
   overlay.c stamp.c group_compare.c group_level.c group_list.c cursors.c upgrade.c gather.c group_waits.c
   group_change.c group_host.c group_resting.c group_maps.c group_reload.c row_write.c operation_hash.c
-  group_members.c group_draft.c group_keys.c write_set.c group_retry.c)
+  group_members.c group_draft.c group_keys.c write_set.c group_retry.c column_text.c key_spelling.c)
 target_link_libraries(group_core PUBLIC state_core flush_core)
 
 if(BUILD_TESTING)
@@ -21,4 +21,5 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              group_verify_test group_list_test group_retention_test group_change_test group_host_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_test_help)
 endforeach()
+wb_test(row_texts_pg_test SOURCES test/row_texts_pg_test.c LIBS group_core pg_test_server LABELS database)
 wb_fuzz(outcome_fuzz CORES group_core state_core flush_core proto_core)

@@ -58,6 +58,7 @@ struct state_entry {
     bool has_value : 1; /* false: a tombstone, or absent */
     bool value_inside : 1;
     bool absent : 1;
+    bool null_row : 1; /* only of an absence: the row is there, and the column of its string is NULL */
     /* local: another program may have changed the row; only of retained entries that are not dirty */
     bool maybe_changed : 1;
     bool tied : 1;            /* queued, and written by a transaction that also wrote other keys */
