@@ -4,11 +4,12 @@ include(sql/embed.cmake)
 wb_core(flush_core
   fields_json.c flush_batch.c flush_error.c flush_quarantine.c flush_plan.c flush_session.c
   flush_session_fresh.c flush_session_maps.c flush_session_rows.c flush_slots.c schema.c table_read.c
-  table_write.c table_write_search.c table_write_sql.c flush_session_claim.c flush_session_rest.c)
+  table_write.c table_write_search.c table_write_sql.c flush_session_claim.c flush_session_rest.c
+  sql_qualify.c)
 target_link_libraries(flush_core PUBLIC proto_core)
 
 foreach(name flush_batch_test flush_error_test flush_quarantine_test flush_plan_test flush_slots_test
-             schema_test)
+             schema_test sql_qualify_test)
   wb_test(${name} SOURCES test/${name}.c LIBS flush_core)
 endforeach()
 wb_test(fields_json_test SOURCES test/fields_json_test.c LIBS flush_core PkgConfig::JANSSON)

@@ -10,6 +10,7 @@
 #include "flush/pg/pg_connection_internal.h"
 #include "flush/pg/pg_dial.h"
 #include "flush/pg/pg_result.h"
+#include "flush/sql_qualify.h"
 #include "proto/base/alloc.h"
 #include "proto/base/buf.h"
 #include "proto/base/check.h"
@@ -283,8 +284,8 @@ void pg_connection_set_up(struct pg_connection *c)
         "SELECT pg_catalog.set_config('lock_timeout', '%ums', false),"
         " pg_catalog.set_config('statement_timeout', '%ums', false),"
         " pg_catalog.set_config('idle_in_transaction_session_timeout', '%ums', false),"
-        " pg_catalog.set_config('synchronous_commit', CASE pg_catalog.current_setting('synchronous_commit')"
-        " WHEN 'off' THEN 'on' ELSE pg_catalog.current_setting('synchronous_commit') END, false)",
+        " pg_catalog.set_config('synchronous_commit', CASE WHEN now = 'off' THEN 'on' ELSE now END, false)"
+        " FROM pg_catalog.current_setting('synchronous_commit') AS now",
         c->config.limits.lock_timeout_ms, c->config.limits.statement_timeout_ms,
         c->config.limits.idle_in_transaction_ms);
     pg_connection_query(c, sql, NULL);
@@ -547,8 +548,10 @@ void pg_connection_query(struct pg_connection *c, const char *sql, const struct 
         return; /* `lost` will fire */
     }
     const struct pg_params *ps = params == NULL ? &no_params : params;
+    char *qualified = sql_qualify(sql);
     connection_expect(c, EXPECT_RESULT,
-        PQsendQueryParams(c->conn, sql, ps->n, ps->types, ps->values, ps->lengths, ps->formats, 1));
+        PQsendQueryParams(c->conn, qualified, ps->n, ps->types, ps->values, ps->lengths, ps->formats, 1));
+    free(qualified);
 }
 
 void pg_connection_prepare(
@@ -557,7 +560,9 @@ void pg_connection_prepare(
     if (!session_is_open(c)) {
         return;
     }
-    connection_expect(c, EXPECT_RESULT, PQsendPrepare(c->conn, name, sql, n, types));
+    char *qualified = sql_qualify(sql);
+    connection_expect(c, EXPECT_RESULT, PQsendPrepare(c->conn, name, qualified, n, types));
+    free(qualified);
 }
 
 void pg_connection_execute(struct pg_connection *c, const char *name, const struct pg_params *params)

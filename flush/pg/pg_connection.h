@@ -99,7 +99,7 @@ void pg_connection_close(struct pg_connection *c);
 
 /* Queue a statement; @params may be NULL. Allowed only once ready. Results come in binary format.
  * pg_connection_sync() sends what is queued, and must follow before the loop goes on. After an error that
- * `lost` will report, these calls do nothing. */
+ * `lost` will report, these calls do nothing. @sql must follow the rules of sql_qualify.h. */
 void pg_connection_query(struct pg_connection *c, const char *sql, const struct pg_params *params);
 void pg_connection_prepare(
     struct pg_connection *c, const char *name, const char *sql, const Oid *types, int n);

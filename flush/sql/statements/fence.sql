@@ -14,8 +14,8 @@ SELECT a.pid, pg_catalog.pg_terminate_backend(a.pid)
    AND a.datname = pg_catalog.current_database()
    AND (l.classid::pg_catalog.int8 << 32 | l.objid::pg_catalog.int8) = $5
    AND a.pid <> pg_catalog.pg_backend_pid() AND pg_catalog.pg_has_role(a.usesysid, 'USAGE')
-   AND coalesce(a.xact_start <= pg_catalog.clock_timestamp()
-       - pg_catalog.current_setting('lock_timeout')::pg_catalog.interval, true)
+   AND coalesce(a.xact_start <= (pg_catalog.clock_timestamp()
+       - pg_catalog.current_setting('lock_timeout')::pg_catalog.interval), true)
    AND EXISTS (SELECT FROM wb.flush_state AS f WHERE f.group_id = $1 AND f.cluster_id = $2
        AND f.group_count = $3 AND f.term <= $4);
 
@@ -50,12 +50,12 @@ SELECT m.schema_version, (pg_catalog.to_jsonb(m) ->> 'readable_from')::int,
 -- a plain statement cannot name what older schemas lack. With mappings, fix the settings for texts.
 DO $$
 DECLARE
-    generation bigint := (SELECT pg_catalog.to_jsonb(m) ->> 'maps' FROM wb.meta AS m);
-    encoded bytea;
-    result refcursor := 'wb_maps';
+    generation bigint := (SELECT pg_catalog.to_jsonb(m) OPERATOR(pg_catalog.->>) 'maps' FROM wb.meta AS m);
+    encoded pg_catalog.bytea;
+    result pg_catalog.refcursor := 'wb_maps';
 BEGIN
-    IF generation > 0 THEN
-        PERFORM pg_catalog.set_config('wbcache.maps', generation::text, false);
+    IF generation OPERATOR(pg_catalog.>) 0 THEN
+        PERFORM pg_catalog.set_config('wbcache.maps', generation::pg_catalog.text, false);
         encoded := wb.map_encode_all();
         IF EXISTS (SELECT FROM wb.mapping) THEN
             SET TimeZone = 'UTC';
