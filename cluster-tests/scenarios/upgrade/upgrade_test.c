@@ -1,5 +1,6 @@
 /* The last release is upgraded under load, node by node, to a build with one more feature level than today's
- * (harness/next_level.c). No write is lost, refused or unknown, and the replicas never differ. */
+ * (harness/next_level.c). No write is lost, refused or unknown, and the replicas never differ. A table that
+ * the old release has mapped stays in use. */
 #include "cluster-tests/harness/scenario.h"
 
 #include <inttypes.h>
@@ -36,6 +37,7 @@ struct upgrade {
     struct cluster *cluster;
     struct release old, next;
     uint64_t longest_gap_ms; /* of the restarts that count */
+    unsigned counts;         /* calls of count_in_table */
 };
 
 /* ---- What is in force ---- */
@@ -79,6 +81,42 @@ static void expect_blocked(struct upgrade *u, unsigned node, const char *why)
     expect_in_force(u->cluster, &u->old);
 }
 
+/* ---- The mapped table ---- */
+
+static bool mapping_is_acquired(struct cluster *c, void *conn)
+{
+    (void)c;
+    return sql_number_or_fail(conn, "SELECT count(*) FROM wb.maps WHERE acquired") == 1;
+}
+
+static void map_table(struct cluster *c)
+{
+    PGconn *conn = sql_connect_or_fail(c->database);
+    sql_run_or_fail(conn, "CREATE TABLE counter (id int PRIMARY KEY, n int);"
+                          "SELECT wb.map('counter:<id>', 'counter', value => 'n')");
+    cluster_wait(c, "all groups have read the mapping", AWAIT_MS, mapping_is_acquired, conn);
+    PQfinish(conn);
+}
+
+/* Update row 0, and insert a new one. */
+static void count_in_table(struct upgrade *u)
+{
+    char key[32], output[OUTPUT_BYTES];
+    snprintf(key, sizeof key, "counter:%u", ++u->counts);
+    program_wbclient_or_fail(u->cluster, WORDS("incr", "counter:0"), output, sizeof output);
+    program_wbclient_or_fail(u->cluster, WORDS("incr", key), output, sizeof output);
+}
+
+static void expect_counts_in_table(struct upgrade *u)
+{
+    char output[OUTPUT_BYTES];
+    program_wbclient_or_fail(u->cluster, WORDS("flush"), output, sizeof output);
+    PGconn *conn = sql_connect_or_fail(u->cluster->database);
+    assert_int_equal(sql_number_or_fail(conn, "SELECT n FROM counter WHERE id = 0"), u->counts);
+    assert_int_equal(sql_number_or_fail(conn, "SELECT count(*) FROM counter WHERE n = 1"), u->counts);
+    PQfinish(conn);
+}
+
 /* ---- Restarts ---- */
 
 /* Returns the longest time without a write in any group. */
@@ -88,6 +126,7 @@ static uint64_t restart_as(struct upgrade *u, unsigned node, const struct releas
     load_watch_gaps(load);
     cluster_stop_node(u->cluster, node);
     assert_true(load_await(load, -1, WRITES_AWAY, AWAIT_MS));
+    count_in_table(u);
     cluster_start_node(u->cluster, node, &(struct cluster_options){.wbnode = r->wbnode});
     cluster_wait_compared(u->cluster);
     uint64_t gap_ms = load_longest_gap_ms(load);
@@ -202,8 +241,10 @@ static void rise_after_the_schema(struct upgrade *u, unsigned stopped)
     cluster_wait(c, "all replicas are at the old level", AWAIT_MS, level_is, &u->old.level);
 
     say("the reader ends");
+    count_in_table(u);
     PQfinish(reader);
     expect_in_force(c, &u->next);
+    count_in_table(u);
     cluster_wait_compared(c);
     expect_one_rise(u, witness, place);
     program_wbclient_wait(c, "upgrade", WORDS("current"));
@@ -253,6 +294,7 @@ static void a_rolling_upgrade_loses_and_refuses_nothing(void **state)
         .next = {"next", WBNODE_NEXT, level_max() + 1, SCHEMA_VERSION + 1},
     };
     start_old_release(&u);
+    map_table(c);
     struct ledger *early = ledger_create("early", KEYS); /* never overwritten */
     write_each(c, early, AWAIT_MS);
     s->ledger = ledger_create("upgrade", KEYS);
@@ -278,6 +320,7 @@ static void a_rolling_upgrade_loses_and_refuses_nothing(void **state)
     verify_all(c, s->ledger);
     verify_all(c, early);
     ledger_destroy(early);
+    expect_counts_in_table(&u);
     for (unsigned node = 1; node <= c->nodes; node++) {
         assert_true(cluster_log_find(c, node, 0, WORDS(" restored ")) >= 0);
         assert_true(cluster_log_find(c, node, 0, WORDS(" replicas-differ ")) < 0);

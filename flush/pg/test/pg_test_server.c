@@ -116,10 +116,10 @@ static int wait_until_ready(struct pg_test_server *s)
 int pg_test_server_restart(struct pg_test_server *s)
 {
     /* The statement_timeout is for the tests' own statements, as a failed test may have left a lock. */
-    const char *const argv[] = {"postgres", "-D", "data", "-k", s->dir, "-c",
-        "listen_addresses=", "-c", "port=5432", "-c", "fsync=off", "-c", "shared_buffers=64MB", "-c",
-        "max_connections=64", "-c", "max_wal_size=2GB", "-c", "statement_timeout=60s", "-c",
-        "logging_collector=off", "-c", "log_min_messages=warning", NULL};
+    const char *const argv[] = {"postgres", "-D", "data", "-k", s->dir, "-c", "listen_addresses=", "-c",
+        "port=5432", "-c", "fsync=off", "-c", "shared_buffers=64MB", "-c", "max_connections=64", "-c",
+        "max_wal_size=2GB", "-c", "statement_timeout=60s", "-c", "logging_collector=off", "-c",
+        "log_min_messages=warning", NULL};
     s->pid = spawn(s->dir, argv);
     return s->pid < 0 ? -1 : wait_until_ready(s);
 }
@@ -139,8 +139,8 @@ int pg_test_server_start(struct pg_test_server *s)
         }
     }
     snprintf(s->dsn, sizeof s->dsn, "host=%s port=5432 user=postgres dbname=postgres", s->dir);
-    const char *const argv[] = {"initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E",
-        "UTF8", "--locale=C", "--no-sync", NULL};
+    const char *const argv[] = {"initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8",
+        "--locale=C", "--no-sync", NULL};
     pid_t pid = spawn(s->dir, argv);
     if (pid < 0 || wait_for(pid) != 0) {
         fprintf(stderr, "initdb failed; its log:\n");

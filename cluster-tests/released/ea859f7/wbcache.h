@@ -63,6 +63,10 @@ enum wbcache_result_code {
     WBCACHE_WRONG_TYPE = 24,
     WBCACHE_SESSION_EXPIRED = 25, /* handled by the library: it becomes UNKNOWN, or the write is retried */
     WBCACHE_QUARANTINED = 26,     /* level FLUSHED: done and replicated, but PostgreSQL refuses the row */
+    WBCACHE_NO_AUTH = 27,         /* the node wants a user and a password; nothing was done */
+    WBCACHE_WRONG_PASSWORD = 28,  /* or no such user; nothing was done */
+    WBCACHE_NO_PERMISSION = 29,   /* the user lacks a right, or may not use a key; nothing was done */
+    WBCACHE_TLS_REFUSED = 30,     /* a certificate is refused, or only one end wants TLS; nothing was done */
 };
 
 struct wbcache;
@@ -80,10 +84,42 @@ struct wbcache_options {
  * closed; it is NULL only when there is no memory. */
 WBCACHE_API int wbcache_open(
     struct wbcache **out, const char *cluster, const struct wbcache_options *options);
+
+/* How a handle gets access to a cluster. A setter copies its text (NULL: not set) and returns OK or NOMEM;
+ * after NOMEM wbcache_open_with fails too. */
+struct wbcache_settings;
+WBCACHE_API struct wbcache_settings *wbcache_settings_create(void); /* NULL: no memory */
+WBCACHE_API void wbcache_settings_destroy(struct wbcache_settings *settings);
+/* At most 64 and 256 bytes. A password without a user is that of the user "default". What is not
+ * set comes from the environment, also for wbcache_open: WBCACHE_USER, and WBCACHE_PASSWORD or
+ * WBCACHE_PASSWORD_FILE. */
+WBCACHE_API int wbcache_settings_set_user(struct wbcache_settings *settings, const char *user);
+WBCACHE_API int wbcache_settings_set_password(struct wbcache_settings *settings, const char *password);
+/* Instead of the password: a file with it as its only line, which is read when a handle is opened. */
+WBCACHE_API int wbcache_settings_set_password_file(struct wbcache_settings *settings, const char *path);
+/* TLS (docs/tls.md) is used if it is set on, or if any of the four texts below is set. The nodes'
+ * certificates are always verified. What is not set is taken from the environment, also by wbcache_open:
+ * WBCACHE_TLS=1, WBCACHE_TLS_CA, WBCACHE_TLS_CERT, WBCACHE_TLS_KEY, WBCACHE_TLS_SERVER_NAME. */
+WBCACHE_API int wbcache_settings_set_tls(struct wbcache_settings *settings, bool on);
+/* PEM files, read by wbcache_open_with: the CAs to trust (default: the system's); this client's certificate;
+ * its key (default: in the certificate's file). */
+WBCACHE_API int wbcache_settings_set_tls_ca(struct wbcache_settings *settings, const char *path);
+WBCACHE_API int wbcache_settings_set_tls_certificate(struct wbcache_settings *settings, const char *path);
+WBCACHE_API int wbcache_settings_set_tls_key(struct wbcache_settings *settings, const char *path);
+/* The name that every node's certificate must have (default: the host of its address). */
+WBCACHE_API int wbcache_settings_set_tls_server_name(struct wbcache_settings *settings, const char *name);
+/* As wbcache_open. @settings is borrowed until return, and may be NULL. */
+WBCACHE_API int wbcache_open_with(struct wbcache **out, const char *cluster,
+    const struct wbcache_options *options, const struct wbcache_settings *settings);
+
 /* Free the handle; NULL is allowed. Pipelined calls whose replies were not received are dropped. */
 WBCACHE_API void wbcache_close(struct wbcache *cache);
 /* Set the deadline of later calls. */
 WBCACHE_API void wbcache_set_deadline(struct wbcache *cache, unsigned deadline_ms);
+/* While @interrupted, running and new calls end as if their deadline had passed; a write that was sent is
+ * UNKNOWN. The only function that a signal handler may call, also while wbcache_open waits: that sets *@out
+ * first. @cache may be NULL. */
+WBCACHE_API void wbcache_set_interrupted(struct wbcache *cache, bool interrupted);
 
 /* The last error of this handle as a sentence for people; valid until the next call. */
 WBCACHE_API const char *wbcache_errmsg(const struct wbcache *cache);
@@ -145,6 +181,13 @@ enum wbcache_op_kind {
     WBCACHE_OP_INCR,
     WBCACHE_OP_APPEND,
     WBCACHE_OP_EXPIRE, /* with an expiry: set it; without: remove it */
+    /* On hashes: see wbcache_do_fields. */
+    WBCACHE_OP_HGET,
+    WBCACHE_OP_HGETALL,
+    WBCACHE_OP_HSET,
+    WBCACHE_OP_HREPLACE,
+    WBCACHE_OP_HDEL,
+    WBCACHE_OP_HINCR,
 };
 enum wbcache_condition {
     WBCACHE_IF_ANY,
@@ -193,7 +236,7 @@ struct wbcache_result {
     uint64_t index;   /* writes: the log index, for wbcache_wait; 0 when nothing was written */
     unsigned group;
     int64_t number;         /* incr: the sum */
-    const char *type;       /* inspect: "string" */
+    const char *type;       /* inspect: "string" or "hash" */
     size_t length;          /* inspect, append: of the value */
     uint64_t expires_at_ms; /* inspect, expire: since 1970; 0: never */
     uint64_t ttl_ms;        /* inspect: until then */
@@ -203,7 +246,55 @@ struct wbcache_result {
  * may be NULL. */
 WBCACHE_API int wbcache_do(struct wbcache *cache, const struct wbcache_op *op, struct wbcache_result *result);
 
-/* ---- Scanning the keys in memory ---- */
+/* ---- Hashes ----
+ *
+ * A hash has one version and one expiry, and 1 MiB for all its names and values with their lengths. Its first
+ * field creates the key, and the key is deleted with the last one. WRONG_TYPE: the key holds a string.
+ * INVALID also comes from a node that is too old for these calls. @added, @removed, @sum and @version may be
+ * NULL. */
+
+struct wbcache_field {
+    const void *name;
+    size_t name_len;
+    const void *value; /* ignored where only names are needed */
+    size_t value_len;
+};
+/* Set @n fields, all or none; the others stay. *@added: how many are new. */
+WBCACHE_API int wbcache_hset(struct wbcache *cache, const void *key, size_t key_len,
+    const struct wbcache_field *fields, size_t n, size_t *added, uint64_t *version);
+/* Get one field, as wbcache_get does. NOT_FOUND: there is no such key, or no such field. */
+WBCACHE_API int wbcache_hget(struct wbcache *cache, const void *key, size_t key_len, const void *name,
+    size_t name_len, void **value, size_t *value_len, uint64_t *version);
+/* Get all *@n fields, in no particular order, or NOT_FOUND. On OK the caller must free() *@fields, which also
+ * holds the names and values, each with a 0 byte behind it. */
+WBCACHE_API int wbcache_hgetall(struct wbcache *cache, const void *key, size_t key_len,
+    struct wbcache_field **fields, size_t *n, uint64_t *version);
+/* Delete @n fields. *@removed: how many existed. */
+WBCACHE_API int wbcache_hdel(struct wbcache *cache, const void *key, size_t key_len,
+    const struct wbcache_field *fields, size_t n, size_t *removed);
+/* Add @delta to one field, as wbcache_incr does. */
+WBCACHE_API int wbcache_hincr(struct wbcache *cache, const void *key, size_t key_len, const void *name,
+    size_t name_len, int64_t delta, int64_t *sum, uint64_t *version);
+
+/* wbcache_do with @n @fields:
+ *
+ *   kind       fields   result
+ *   HGET       one      found and value of the field; version, expires_at_ms and ttl_ms of the key
+ *   HGETALL    none     the same for the key; read the value with wbcache_next_field
+ *   HSET       some     number: how many are new
+ *   HREPLACE   some     number: how many. They replace any value and its expiry, as a set does
+ *   HDEL       some     number: how many existed. If none: index is 0, and version the present one
+ *   HINCR      one      number: the sum with `delta`
+ *
+ * Reads take `stale`. Writes take `level`, a condition on the key and, except for HDEL, an expiry. */
+WBCACHE_API int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op *op,
+    const struct wbcache_field *fields, size_t n, struct wbcache_result *result);
+/* Get the next field of an HGETALL, which points into @result's value. Begin with *@at 0. False: there is
+ * none. */
+WBCACHE_API bool wbcache_next_field(
+    const struct wbcache_result *result, size_t *at, struct wbcache_field *field);
+
+/* ---- Scanning keys ---- */
 
 struct wbcache_key {
     const void *key;
@@ -229,6 +320,11 @@ struct wbcache_scan {
  * group are returned again when its leader changes during the scan, or with stale when the node that was
  * asked is lost. */
 WBCACHE_API int wbcache_scan(struct wbcache *cache, struct wbcache_scan *scan);
+/* The same for all keys, also those that are in PostgreSQL only. A key that exists from the first step to the
+ * last is returned; twice only if it is written during the scan or just before, or as described above.
+ * WBCACHE_DATABASE_DOWN while PostgreSQL is away: the step can be repeated. Use one of the two functions for
+ * all steps of a scan. */
+WBCACHE_API int wbcache_scan_all(struct wbcache *cache, struct wbcache_scan *scan);
 
 /* ---- Pipelined calls: many at the same time on one handle, from one thread ---- */
 
@@ -237,7 +333,7 @@ struct wbcache_reply {
     void *tag; /* as given */
     struct wbcache_result result;
 };
-/* Send a call without waiting for its result. @key and @value are copied. The call has the handle's
+/* Send a call without waiting for its result. Keys, values and fields are copied. The call has the handle's
  * deadline, and is redirected and retried like a blocking one. The library does not reorder calls on the
  * same key unless one of them had to be retried. OK: wbcache_receive will return one reply with @tag.
  * AGAIN: pipeline_max calls are pending; receive replies first. */
@@ -246,6 +342,8 @@ WBCACHE_API int wbcache_send_set(
 WBCACHE_API int wbcache_send_get(struct wbcache *cache, const void *key, size_t key_len, void *tag);
 WBCACHE_API int wbcache_send_del(struct wbcache *cache, const void *key, size_t key_len, void *tag);
 WBCACHE_API int wbcache_send(struct wbcache *cache, const struct wbcache_op *op, void *tag);
+WBCACHE_API int wbcache_send_fields(struct wbcache *cache, const struct wbcache_op *op,
+    const struct wbcache_field *fields, size_t n, void *tag);
 /* Receive one reply. Waits at most @wait_ms; with 0 it only sends queued calls and checks for a reply.
  * AGAIN: there is no reply yet, or no call is pending. */
 WBCACHE_API int wbcache_receive(struct wbcache *cache, struct wbcache_reply *reply, unsigned wait_ms);
@@ -318,7 +416,8 @@ struct wbcache_status {
     const struct wbcache_node_status *nodes;
     size_t n_nodes;
 };
-/* Ask every known node. OK when at least one answered. Free *@out with wbcache_status_free. */
+/* Ask every known node. OK when at least one answered. Free *@out with wbcache_status_free,
+ * also after a failure. */
 WBCACHE_API int wbcache_status(struct wbcache *cache, struct wbcache_status **out);
 WBCACHE_API void wbcache_status_free(struct wbcache_status *status);
 
@@ -338,11 +437,29 @@ struct wbcache_node_details {
     const char *standing;                         /* voter; without a vote: new or catching-up */
     const char *standing_detail; /* a sentence, if it has no vote or majority_emptied is set */
     bool majority_emptied;       /* too few nodes have kept their folders to elect a leader */
+    bool tables_watched;         /* it hears of what others change in mapped tables */
+    bool unprotected;            /* it listens beyond loopback, and needs no password */
+    const char *tls_mode, *tls_client_certificates; /* off, optional or required */
+    uint64_t certificate_expires_at_ms;             /* since 1970; 0: it has none */
+    bool certificate_expires_soon;                  /* or has expired */
+    uint32_t tls_connections, plain_connections;    /* on all ports but the peer port */
+    uint64_t members_version;                       /* of its list of nodes */
+};
+struct wbcache_node_ids {
+    const uint64_t *ids;
+    size_t n;
 };
 struct wbcache_group_details {
     uint32_t level;         /* the feature level at applied_index */
     uint64_t checked_index; /* where the state was last compared with the leader's; 0: not yet */
     uint64_t differs_from;  /* that leader's node id, if the states differed; else 0 */
+    /* By this replica's log; a standby gets the log and has no vote. Older nodes report none of either. */
+    struct wbcache_node_ids voters, standbys;
+    bool changing; /* these are not known to be committed */
+    /* from the leader */
+    struct wbcache_node_ids silent; /* those that do not answer it */
+    const char *change_waits_for;   /* a word, while they are not as the list of nodes says; else "" */
+    uint64_t change_node;           /* the node that this is about, or 0 */
 };
 /* The details of status->nodes[@node], and of its groups[@group]; NULL if there is no such element, or the
  * node did not answer. @status is the pointer that wbcache_status gave, and owns the result. */
@@ -350,6 +467,29 @@ WBCACHE_API const struct wbcache_node_details *wbcache_node_details(
     const struct wbcache_status *status, size_t node);
 WBCACHE_API const struct wbcache_group_details *wbcache_group_details(
     const struct wbcache_status *status, size_t node, size_t group);
+
+/* A node in the cluster's list (docs/nodes.md). Later versions may add fields at the end. */
+struct wbcache_member {
+    uint64_t id;
+    const char *state;                                         /* joining, up, drained or leaving */
+    bool voter;                                                /* it should vote in every group */
+    const char *peer_address, *client_address, *redis_address; /* the last may be "" */
+};
+/* Node @i, in the order of ids, of the newest list in @status, which owns the result. NULL behind the last
+ * one; older nodes report none. */
+WBCACHE_API const struct wbcache_member *wbcache_member(const struct wbcache_status *status, size_t i);
+/* The version of that list. 0: no node was ever changed, and the list is that of a configuration file. */
+WBCACHE_API uint64_t wbcache_members_version(const struct wbcache_status *status);
+
+/* The mappings of keys to tables (docs/tables.md). Later versions may add fields at the end. */
+struct wbcache_maps {
+    uint64_t generation; /* rises with each wb.map and wb.unmap; 0: there was none */
+    const char *schema;  /* the nodes' SQL schema; "" if they are too old to map tables */
+    const void *encoded; /* the protobuf message wbmap.Maps (proto/maps.proto), unless generation is 0 */
+    size_t encoded_len;
+};
+/* The newest mappings that a node in @status has replicated. Never NULL; @status owns the result. */
+WBCACHE_API const struct wbcache_maps *wbcache_maps(const struct wbcache_status *status);
 
 /* ---- For operators: the state of a key, rows that PostgreSQL refuses, settings of the flush ----
  *
@@ -444,6 +584,27 @@ WBCACHE_API int wbcache_database_connections(struct wbcache *cache, uint64_t nod
  * failure it may have been done, and can be repeated. INVALID: the leader of group 0 is too old. */
 WBCACHE_API int wbcache_upgrade_control(struct wbcache *cache, bool hold);
 
+enum wbcache_node_action {
+    WBCACHE_NODE_ADD = 1,
+    WBCACHE_NODE_DRAIN = 2,
+    WBCACHE_NODE_UNDRAIN = 3,
+    WBCACHE_NODE_REMOVE = 4,
+    WBCACHE_NODE_REPLACE = 5,
+    WBCACHE_NODE_MOVE = 6,
+};
+struct wbcache_node_change {
+    enum wbcache_node_action action;
+    uint64_t id;
+    uint64_t new_id; /* REPLACE */
+    /* ADD, REPLACE, MOVE: HOST:PORT; NULL: as node `id` has it */
+    const char *peer_address, *client_address, *redis_address;
+};
+/* Change the list of nodes; does not wait for the groups to follow. *@version (may be NULL) is set to that of
+ * a list with the change. INVALID: refused; the message says why. After another failure it may have been
+ * done, and can be repeated. */
+WBCACHE_API int wbcache_change_node(
+    struct wbcache *cache, const struct wbcache_node_change *change, uint64_t *version);
+
 enum wbcache_difference_kind {
     WBCACHE_MISSING = 1,    /* there is no row */
     WBCACHE_OLDER = 2,      /* the row has an older version than memory */
@@ -487,6 +648,9 @@ WBCACHE_API int wbcache_verify_step(struct wbcache *cache, struct wbcache_verify
  * are not counted twice. */
 WBCACHE_API int wbcache_verify_all(struct wbcache *cache, struct wbcache_verify *verify,
     int (*on_step)(void *data, const struct wbcache_verify *step), void *data);
+/* Is differences[@i] of the step that was the last call on @cache a row of a mapped table? Then the copy may
+ * be the stale side: to write it again would undo what the application did. */
+WBCACHE_API bool wbcache_difference_is_mapped(const struct wbcache *cache, size_t i);
 
 struct wbcache_key_version {
     const void *key;
@@ -496,6 +660,9 @@ struct wbcache_key_version {
 /* Remove clean copies of these keys from the memory of every node, so that the next read asks PostgreSQL. A
  * key that is dirty, or has another version, is not removed. */
 WBCACHE_API int wbcache_forget(struct wbcache *cache, const struct wbcache_key_version *keys, size_t n);
+/* The same for one key, whatever its version. *@forgotten (may be NULL) is false if it is dirty, and
+ * stays. */
+WBCACHE_API int wbcache_forget_key(struct wbcache *cache, const void *key, size_t key_len, bool *forgotten);
 
 #ifdef __cplusplus
 }
