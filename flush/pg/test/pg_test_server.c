@@ -21,6 +21,8 @@
 #error "WB_PG_BINDIR: where initdb and postgres are"
 #endif
 
+enum { WORDS_MAX = 64 }; /* of a command */
+
 /* In the child: become a user that may run a server, arrange to end with the parent, and write to the log. */
 static void become_server_user(const char *dir, pid_t parent)
 {
@@ -53,12 +55,17 @@ static pid_t spawn(const char *dir, const char *const argv[])
     }
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/%s", folder, argv[0]);
+    /* PostgreSQL's programs find each other by their first word. */
+    const char *words[WORDS_MAX + 1] = {strchr(argv[0], '/') == NULL ? path : argv[0]};
+    for (size_t i = 1; i < WORDS_MAX && argv[i] != NULL; i++) {
+        words[i] = argv[i];
+    }
     pid_t parent = getpid();
     fflush(NULL);
     pid_t pid = fork();
     if (pid == 0) {
         become_server_user(dir, parent);
-        execv(strchr(argv[0], '/') == NULL ? path : argv[0], (char *const *)(uintptr_t)argv);
+        execv(words[0], (char *const *)(uintptr_t)words);
         _exit(127);
     }
     return pid;
