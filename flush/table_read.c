@@ -90,13 +90,14 @@ static void sql_add_version_and_expiry(struct buf *sql, const struct map *map)
     buf_printf(sql, " AS expires");
 }
 
-static void sql_add_exists(struct buf *sql, const struct map *map)
+/* With @null_rows, a row counts even if the column of its string is NULL. */
+static void sql_add_exists(struct buf *sql, const struct map *map, bool null_rows)
 {
     buf_printf(sql, "true");
     if (map->def->sql_deleted != NULL) {
         buf_printf(sql, " AND t.%s IS NULL", map->def->sql_deleted);
     }
-    if (map->def->is_string) {
+    if (map->def->is_string && !null_rows) {
         buf_printf(sql, " AND t.%s IS NOT NULL", column_name(map, map->n_keys));
     }
 }
@@ -216,7 +217,7 @@ char *table_read_load_sql(const struct map *map, const char *fence)
     buf_printf(&sql, "n) JOIN LATERAL (SELECT v.*, ");
     sql_add_version_and_expiry(&sql, map);
     buf_printf(&sql, ", ");
-    sql_add_exists(&sql, map);
+    sql_add_exists(&sql, map, !map->def->creates);
     buf_printf(&sql, " AS live FROM %s AS t LEFT JOIN LATERAL (", map->def->sql_table);
     sql_add_bounded_texts(&sql, map);
     buf_printf(&sql, ") AS v ON true");
@@ -251,7 +252,7 @@ char *table_read_list_sql(const struct map *map, const char *fence, bool after)
         "SELECT * FROM (%s) AS f LEFT JOIN (SELECT pg_catalog.row_number() OVER (), * FROM (SELECT ", fence);
     sql_add_version_and_expiry(&sql, map);
     buf_printf(&sql, ", ");
-    sql_add_exists(&sql, map);
+    sql_add_exists(&sql, map, false);
     sql_add_texts(&sql, map, 0, map->n_keys);
     buf_printf(&sql, " FROM %s AS t WHERE ", map->def->sql_table);
     sql_add_has_key(&sql, map);
@@ -275,7 +276,7 @@ char *table_read_expired_sql(const struct map *map)
     buf_printf(&sql, "SELECT pg_catalog.pg_is_in_recovery()");
     sql_add_texts(&sql, map, 0, map->n_keys);
     buf_printf(&sql, " FROM %s AS t WHERE t.%s < $1 AND ", map->def->sql_table, map->def->sql_expires);
-    sql_add_exists(&sql, map);
+    sql_add_exists(&sql, map, false);
     buf_printf(&sql, " AND ");
     sql_add_has_key(&sql, map);
     buf_printf(&sql, " AND ");

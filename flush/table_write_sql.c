@@ -10,7 +10,8 @@
 #include "flush/flush_error.h"
 #include "flush/pg/pg_array.h"
 
-#define EQUALS "OPERATOR(pg_catalog.=)"
+#define EQUALS     "OPERATOR(pg_catalog.=)"
+#define EXACT_ROWS "SELECT n FROM done WHERE exact"
 
 /* Each item of a list ends with ", ": remove the last. */
 static void end_list(struct buf *out)
@@ -36,19 +37,25 @@ bool table_write_needs_bitmap_scan(const struct map *map)
 
 /* ---- Parts of both statements ---- */
 
-/* unnest is cheaper in the select list than in FROM, which first copies the elements. */
-static void put_rows(struct buf *out, const struct map *map, bool deletes)
+/* The first @n fields, from parameter @param on. Returns the next one. */
+static uint32_t put_field_arrays(struct buf *out, const struct map *map, uint32_t n, uint32_t param)
 {
-    uint32_t param = 3;
-    buf_printf(out,
-        "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n, pg_catalog.unnest($2::%s",
-        deletes ? "timestamptz[]) AS e" : "int8[]) AS m");
-    for (uint32_t i = 0; i < (deletes ? map->n_keys : map->n_fields); i++) {
+    for (uint32_t i = 0; i < n; i++) {
         uint32_t type = table_write_field_type(&map->fields[i]);
         const char *other = type == PG_OID_INT8 ? "int8" : "bytea";
         buf_printf(
             out, ", pg_catalog.unnest($%u::%s[]) AS c%u", param++, type == PG_OID_TEXT ? "text" : other, i);
     }
+    return param;
+}
+
+/* unnest is cheaper in the select list than in FROM, which first copies the elements. */
+static void put_rows(struct buf *out, const struct map *map, bool deletes)
+{
+    buf_printf(out,
+        "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n, pg_catalog.unnest($2::%s",
+        deletes ? "timestamptz[]) AS e" : "int8[]) AS m");
+    uint32_t param = put_field_arrays(out, map, deletes ? map->n_keys : map->n_fields, 3);
     if (map->def->sql_expires != NULL && !deletes) {
         buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS e", param++);
     }
@@ -95,7 +102,7 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
 
 /* The statement has its plan when it begins to run. It resets the planner's settings before it asks for the
  * first row of a WITH query, and so before any trigger or foreign key makes a plan. */
-static void put_result_begin(struct buf *out)
+static void put_result_begin(struct buf *out, const char *select)
 {
     static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
         "enable_nestloop", "jit", "plan_cache_mode", "search_path"};
@@ -104,7 +111,7 @@ static void put_result_begin(struct buf *out)
         buf_printf(out, "pg_catalog.set_config('%s', NULL, true), ", settings[i]);
     }
     end_list(out);
-    buf_printf(out, "] IS NOT NULL\nTHEN ARRAY(SELECT n FROM done WHERE exact");
+    buf_printf(out, "] IS NOT NULL\nTHEN ARRAY(%s", select);
 }
 
 static char *put_result_end(struct buf *out)
@@ -317,7 +324,7 @@ char *table_write_sql(const struct map *map, const char *schema)
     put_rows(out, map, false);
     put_update(out, map, schema);
     if (!map->def->creates) {
-        put_result_begin(out);
+        put_result_begin(out, EXACT_ROWS);
         return put_result_end(out);
     }
     buf_printf(out,
@@ -345,7 +352,7 @@ char *table_write_sql(const struct map *map, const char *schema)
     if (identities) {
         put_insert(out, map, false);
     }
-    put_result_begin(out);
+    put_result_begin(out, EXACT_ROWS);
     put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
         identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
@@ -386,12 +393,30 @@ char *table_write_delete_sql(const struct map *map)
     } else {
         buf_printf(out, ", false) RETURNING r.n, t.%s IS NOT NULL AS exact)", def->sql_deleted);
     }
-    put_result_begin(out);
+    put_result_begin(out, EXACT_ROWS);
     buf_printf(out,
         " UNION ALL SELECT n FROM r WHERE CASE WHEN n NOT IN (SELECT n FROM done)"
         " THEN NOT EXISTS (SELECT FROM %s AS t WHERE ",
         def->sql_table);
     put_live_row_matches(out, map);
+    buf_printf(out, " OFFSET 0) END");
+    return put_result_end(out);
+}
+
+/* ---- Locks ---- */
+
+char *table_write_lock_sql(const struct map *map, bool deletes)
+{
+    struct buf sql = {0}, *out = &sql;
+    buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
+    put_field_arrays(out, map, map->n_keys, 2);
+    buf_printf(out, ")");
+    put_result_begin(out, "SELECT n FROM r");
+    buf_printf(out, " WHERE CASE WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
+    put_key_matches(out, map);
+    buf_printf(out, " FOR %s SKIP LOCKED) THEN false ELSE EXISTS (SELECT FROM %s AS t WHERE ",
+        deletes ? "UPDATE" : "NO KEY UPDATE", map->def->sql_table);
+    put_key_matches(out, map);
     buf_printf(out, " OFFSET 0) END");
     return put_result_end(out);
 }

@@ -25,6 +25,11 @@ uint32_t table_write_field_type(const struct map_field *field);
 char *table_write_sql(const struct map *map, const char *schema);
 char *table_write_delete_sql(const struct map *map);
 
+/* Lock the rows that exist, also those marked as deleted, without waiting; as for a DELETE if @deletes. The
+ * parameters are place and each field of the key. Returns the places of the rows that others hold, or have
+ * deleted at this moment. It follows SCHEMA_TABLE_SETTINGS, too. */
+char *table_write_lock_sql(const struct map *map, bool deletes);
+
 /* The parameter of SCHEMA_TABLE_SETTINGS. */
 bool table_write_needs_bitmap_scan(const struct map *map);
 

@@ -12,6 +12,7 @@
 
 #include "flush/pg/test/catalog_probe.h"
 #include "flush/schema.h"
+#include "flush/table_write_sql.h"
 
 #define MAP   "SELECT wb.map('u:<id>', 'users', '{*}', replaces => true);"
 #define ALTER "ALTER TABLE users "
@@ -154,6 +155,46 @@ static void all_arguments_arrive_and_the_call_recreates_them(void **state)
     maps_unref(maps);
 }
 
+static void sequences_cascades_and_references_arrive(void **state)
+{
+    (void)state;
+    catalog_run(
+        ALTER "ALTER name TYPE varchar(3), ADD boss bigint REFERENCES users;"
+              "CREATE TABLE note (id serial PRIMARY KEY, a int, b bigint, hidden bigint REFERENCES users,"
+              " FOREIGN KEY (b, a) REFERENCES line ON DELETE SET NULL);" MAP
+              "SELECT wb.map('l:<no>:<owner>', 'line', '{}'), wb.map('n:<id>', 'note', '{a, b}')");
+    const struct maps *maps = catalog_acquire();
+    const Wbmap__Map *line = maps->all[0].def, *users = maps->all[1].def, *note = maps->all[2].def;
+    assert_true(note->key_has_sequence && !users->key_has_sequence);
+    assert_true(line->deletes_cascade && !users->deletes_cascade && !note->deletes_cascade);
+    assert_true(users->fields[1]->typmod == 3 + 4 && !users->fields[2]->has_typmod);
+    assert_true(line->n_references == 0 && users->n_references == 1 && note->n_references == 1);
+    assert_true(users->references[0]->parent == users->id && users->references[0]->fields[0] == 5);
+    assert_true(note->references[0]->parent == line->id && note->references[0]->n_fields == 2);
+    assert_true(note->references[0]->fields[0] == 1 && note->references[0]->fields[1] == 2);
+    catalog_run(
+        "CREATE TRIGGER t BEFORE DELETE ON users EXECUTE FUNCTION suppress_redundant_updates_trigger()");
+    assert_true(catalog_acquire()->all[1].def->deletes_cascade);
+}
+
+static void the_lock_statement_names_the_rows_that_others_hold(void **state)
+{
+    (void)state;
+    catalog_run(MAP "INSERT INTO users VALUES (1), (2), (3)");
+    const struct map *map = &catalog_acquire()->all[0];
+    PGconn *holder = PQconnectdb(server.dsn);
+    PQclear(PQexec(holder, "BEGIN; UPDATE users SET n = 1 WHERE id = 1;"
+                           "SELECT FROM users WHERE id = 2 FOR KEY SHARE"));
+    for (int deletes = 0; deletes <= 1; deletes++) {
+        char *lock = table_write_lock_sql(map, deletes), sql[2048];
+        snprintf(
+            sql, sizeof sql, "DEALLOCATE ALL; PREPARE p AS %s; EXECUTE p('{5,6,7,8}', '{1,2,3,4}')", lock);
+        assert_string_equal(catalog_run(sql), deletes ? "{5,6}" : "{5}");
+        free(lock);
+    }
+    PQfinish(holder);
+}
+
 static const struct {
     const char *sql, *broken;
 } changes[] = {
@@ -290,12 +331,11 @@ static void run_program(const char *const argv[])
 static void mappings_survive_dump_and_restore(void **state)
 {
     (void)state;
-    static const char dump[] = WB_PG_BINDIR "/pg_dump", restore[] = WB_PG_BINDIR "/pg_restore";
     catalog_run(ALTER "DROP name;" MAP);
     uint64_t generation = catalog_acquire()->generation;
-    run_program((const char *[]){dump, "-Fc", "--no-sync", "-f", "dump", server.dsn, NULL});
+    run_program((const char *[]){"pg_dump", "-Fc", "--no-sync", "-f", "dump", server.dsn, NULL});
     catalog_run("DROP SCHEMA wb, public CASCADE; CREATE SCHEMA public");
-    run_program((const char *[]){restore, "-1", "-d", server.dsn, "dump", NULL});
+    run_program((const char *[]){"pg_restore", "-1", "-d", server.dsn, "dump", NULL});
     const struct maps *maps = catalog_acquire();
     assert_true(maps->generation == generation);
     assert_null(maps->all[0].def->broken);
@@ -343,6 +383,8 @@ int main(void)
         cmocka_unit_test_setup(a_connection_from_before_the_migration_notices_each_generation, catalog_reset),
         cmocka_unit_test_setup(fields_have_their_types_and_constant_defaults, catalog_reset),
         cmocka_unit_test_setup(all_arguments_arrive_and_the_call_recreates_them, catalog_reset),
+        cmocka_unit_test_setup(sequences_cascades_and_references_arrive, catalog_reset),
+        cmocka_unit_test_setup(the_lock_statement_names_the_rows_that_others_hold, catalog_reset),
         cmocka_unit_test_setup(the_facts_change_with_the_table_and_only_then, catalog_reset),
         cmocka_unit_test_setup(a_locked_table_stops_only_a_change_of_its_mapping, catalog_reset),
         cmocka_unit_test_setup(a_change_waits_for_a_batch_without_holding_the_fence_rows, catalog_reset),

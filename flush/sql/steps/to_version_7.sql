@@ -1,4 +1,9 @@
 -- Version 7: mapped tables beside an application that uses them, too.
+--
+-- Where a function of version 6 only needs an addition, it gets the suffix _6, and its successor calls it.
+\ir maps_7/facts.sql
+\ir maps_7/encode.sql
+
 UPDATE wb.meta SET schema_version = 7;
 
 \ir maps/owner.sql

@@ -1,0 +1,44 @@
+-- More fields of message Maps (maps/encode.sql).
+
+CREATE OR REPLACE FUNCTION wb.map_encode_column(m wb.mapping, t wb.map_table, i int, p_broken boolean)
+RETURNS bytea LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    c wb.map_column := t.columns[i];
+    field bytea;
+BEGIN
+    IF m.fields[i] IS NULL THEN
+        RETURN wb.map_put(CASE m.roles[i] WHEN 'expires' THEN 11 WHEN 'version' THEN 12 WHEN 'deletes' THEN 13
+            ELSE CASE WHEN c.sql_type ^@ 'timestamp' THEN 15 ELSE 14 END END, quote_ident(m.columns[i]));
+    END IF;
+    field := wb.map_put(1, m.fields[i])
+        || wb.map_put(2, array_position('{key, fields, reads}', m.roles[i]) - 1)
+        || wb.map_put(3, coalesce(c.number, CASE WHEN t.oid = m.numbers_of THEN m.numbers[i] END))
+        || wb.map_put(4, array_position('{text, int2, int4, int8, uuid, date}', m.key_types[i]) - 1)
+        || wb.map_put(5, m.literals[i + 1]);
+    IF NOT p_broken THEN
+        field := field || wb.map_put(6, CASE WHEN c.role = 'fields' THEN wb.map_initial(c) END)
+            || wb.map_put(7, quote_ident(c.name)) || wb.map_put(8, c.sql_type)
+            || wb.map_put(9, c.type::bigint) || wb.map_put(10, c.sql_default) || wb.map_put(11, c.not_null)
+            || wb.map_put(12, c.generated) || wb.map_put(13, c.identity)
+            || wb.map_put(20, array_position(t.key_order, c.number::int2) - 1)
+            || wb.map_put(21, CASE WHEN c.typmod >= 0 THEN c.typmod END);
+    END IF;
+    RETURN wb.map_put(5, field);
+END
+$$;
+
+ALTER FUNCTION wb.map_encode RENAME TO map_encode_6;
+CREATE FUNCTION wb.map_encode(m wb.mapping, t wb.map_table, p_problem text[]) RETURNS bytea
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    encoded bytea := wb.map_encode_6(m, t, p_problem);
+    parent bigint[];
+BEGIN
+    FOR parent IN SELECT unnest(t.parents) WHERE p_problem IS NULL LOOP
+        encoded := encoded || wb.map_put(35, wb.map_put(1, parent[1])
+            || (SELECT string_agg(wb.map_put(2, parent[i]), '' ORDER BY i)
+                  FROM generate_series(2, cardinality(parent)) AS i));
+    END LOOP;
+    RETURN encoded || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade);
+END
+$$;
