@@ -198,7 +198,6 @@ static void a_deadlock_is_a_transient_error(void **state)
     send_two(&p, 2, 0);
     probe_assert_committed(&p, 2);
     execute("ALTER ROLE careful SET deadlock_timeout = '2s'"); /* the shorter one becomes the victim */
-    execute("GRANT SET ON PARAMETER deadlock_timeout TO careful");
     probe_acquire(&p, &id, 1);
     PGconn *other = PQconnectdb(server.dsn);
     PQclear(
@@ -360,6 +359,7 @@ static void a_wrong_password_needs_an_operator(void **state)
     char dsn[256];
     open_as_careful(&p, NULL);
     probe_disconnect(&p);
+    execute("ALTER ROLE postgres SET password_encryption = 'scram-sha-256'"); /* the default from 14 on */
     write_hba("local all careful scram-sha-256\nlocal all all trust\n");
     snprintf(dsn, sizeof dsn, "%s user=careful password=wrong", server.dsn);
     probe_open(&q, dsn, 0, NULL);

@@ -28,8 +28,7 @@ static void send_one(struct probe *p, uint64_t id, uint64_t predecessor, const c
 static void terminate_flusher(void)
 {
     /* There may be more than one, as a backend of the last test may still be ending. */
-    assert_true(number("SELECT count(pg_terminate_backend(pid, 30000)) FROM pg_stat_activity"
-                       " WHERE application_name LIKE 'wbcache%'") >= 1);
+    assert_true(end_backends("wbcache%") >= 1);
 }
 
 static void a_batch_upserts_and_deletes_rows_and_advances_the_fence(void **state)

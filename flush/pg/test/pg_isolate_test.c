@@ -292,7 +292,8 @@ static void an_error_that_no_row_causes_fails_the_batch(void **state)
         snprintf(sql, sizeof sql,
             "CREATE OR REPLACE FUNCTION wb.fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
             " RAISE EXCEPTION USING ERRCODE = '%s', MESSAGE = 'not the row'; END $$;"
-            "CREATE OR REPLACE TRIGGER fail BEFORE INSERT ON wb.entry FOR EACH ROW WHEN (NEW.key = 'b')"
+            "DROP TRIGGER IF EXISTS fail ON wb.entry;"
+            "CREATE TRIGGER fail BEFORE INSERT ON wb.entry FOR EACH ROW WHEN (NEW.key = 'b')"
             " EXECUTE FUNCTION wb.fail()",
             cases[i].sqlstate);
         execute(sql);
@@ -384,8 +385,7 @@ static void the_next_leader_isolates_from_the_beginning(void **state)
     pg_flusher_ops.send(old.flusher, &batch);
     flush_batch_deinit(&batch);
     probe_run_until_blocked(&old, 1);
-    assert_true(number("SELECT count(pg_terminate_backend(pid, 30000)) FROM pg_stat_activity"
-                       " WHERE application_name LIKE 'wbcache%'") >= 1);
+    assert_true(end_backends("wbcache%") >= 1);
     probe_assert_failed(&old, FLUSH_ERROR_OUTAGE, "terminating connection");
     PQfinish(holder);
     probe_open(&new, server.dsn, 0, NULL);

@@ -163,8 +163,7 @@ static void a_cut_connection_fails_pending_loads(void **state)
     while (number("SELECT count(*) FROM pg_locks WHERE NOT granted") < 1) {
         uv_run(&w.loop, UV_RUN_NOWAIT);
     }
-    execute(
-        "SELECT pg_terminate_backend(pid, 30000) FROM pg_stat_activity WHERE application_name LIKE '%loads'");
+    end_backends("%loads");
     loader_probe_run(&w, 3);
     assert_true(w.answers[1].failed && w.answers[2].failed);
     assert_int_equal(w.answers[1].error.class, FLUSH_ERROR_OUTAGE);

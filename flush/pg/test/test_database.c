@@ -76,3 +76,21 @@ void assert_text(const char *sql, const char *expected)
     assert_string_equal(text, expected);
     free(text);
 }
+
+/* Polls: before PostgreSQL 14, pg_terminate_backend cannot wait. */
+int64_t end_backends(const char *pattern)
+{
+    char sql[1024];
+    snprintf(sql, sizeof sql,
+        "SELECT array_agg(pid) FILTER (WHERE pg_terminate_backend(pid)) FROM pg_stat_activity"
+        " WHERE application_name LIKE '%s'",
+        pattern);
+    char *pids = query(sql);
+    const char *array = pids == NULL || pids[0] == '\0' ? "{}" : pids;
+    snprintf(sql, sizeof sql, "SELECT count(*) FROM pg_stat_activity WHERE pid = ANY ('%s')", array);
+    while (number(sql) > 0) {
+    }
+    snprintf(sql, sizeof sql, "SELECT cardinality('%s'::int[])", array);
+    free(pids);
+    return number(sql);
+}

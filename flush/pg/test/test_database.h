@@ -22,5 +22,8 @@ char *query_in(const char *database, const char *sql);
 /* The same for a number. */
 int64_t number(const char *sql);
 void assert_text(const char *sql, const char *expected);
+/* End the backends whose application_name is LIKE @pattern, and wait until they are gone. Returns their
+ * number. */
+int64_t end_backends(const char *pattern);
 
 #endif
