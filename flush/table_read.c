@@ -126,7 +126,8 @@ static void sql_add_has_key(struct buf *sql, const struct map *map)
     for (uint32_t i = 0; i < map->n_keys; i++) {
         literal_bytes += map->fields[i].suffix.len;
         if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__DATE) {
-            buf_printf(sql, "t.%s BETWEEN '0001-01-01' AND '9999-12-31' AND ", column_name(map, i));
+            buf_printf(sql, "t.%s >= '0001-01-01' AND t.%s <= '9999-12-31' AND ", column_name(map, i),
+                column_name(map, i));
         } else if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__TEXT) {
             sql_add_text_is_key_part(sql, map, i);
         }

@@ -93,7 +93,7 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
         buf_printf(out, "%s = r.v, ", def->sql_version);
     }
     for (size_t i = 0; i < def->n_sql_counters; i++) {
-        buf_printf(out, "%s = coalesce(t.%s, 0) + 1, ", def->sql_counters[i], def->sql_counters[i]);
+        buf_printf(out, "%s = (coalesce(t.%s, 0) + 1), ", def->sql_counters[i], def->sql_counters[i]);
     }
     for (size_t i = 0; i < def->n_sql_clocks; i++) {
         buf_printf(out, "%s = pg_catalog.now(), ", def->sql_clocks[i]);
@@ -105,7 +105,7 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
 static void put_result_begin(struct buf *out, const char *select)
 {
     static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
-        "enable_nestloop", "jit", "plan_cache_mode", "search_path"};
+        "enable_nestloop", "jit", "plan_cache_mode"};
     buf_printf(out, "\nSELECT CASE WHEN ARRAY[");
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
         buf_printf(out, "pg_catalog.set_config('%s', NULL, true), ", settings[i]);
@@ -122,11 +122,33 @@ static char *put_result_end(struct buf *out)
 
 /* ---- Writes ---- */
 
+static bool is_clock(const Wbmap__Map *def, const Wbmap__Field *field)
+{
+    for (size_t i = 0; i < def->n_sql_clocks; i++) {
+        if (strcmp(def->sql_clocks[i], field->sql_column) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_field(const Wbmap__Map *def, const char *column)
+{
+    for (size_t i = 0; i < def->n_fields; i++) {
+        if (strcmp(def->fields[i]->sql_column, column) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The cast is to a type without a length, which would cut silently. The assignment then checks the length. */
 static void put_value(struct buf *out, const struct map *map, uint32_t i, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
-    if (or_default && def->sql_default != NULL) {
+    if (or_default && is_clock(map->def, def)) {
+        buf_printf(out, "coalesce(r.c%u::%s, pg_catalog.now()::%s)", i, def->sql_type, def->sql_type);
+    } else if (or_default && def->sql_default != NULL) {
         buf_printf(out, "coalesce(r.c%u::%s, (%s)::%s)", i, def->sql_type, def->sql_default, def->sql_type);
     } else {
         buf_printf(out, "r.c%u::%s", i, def->sql_type);
@@ -157,13 +179,15 @@ static void put_exact(struct buf *out, const struct map *map, bool renamed)
         bool text = table_write_field_type(&map->fields[i]) == PG_OID_TEXT;
         char name[16];
         snprintf(name, sizeof name, "c%u", i);
-        buf_printf(out, " AND t.%s%s IS NOT DISTINCT FROM r.%s",
-            renamed ? name : map->fields[i].def->sql_column, text ? "::text COLLATE \"C\"" : "", name);
+        const char *column = renamed ? name : map->fields[i].def->sql_column;
+        const char *cast = text ? "::text COLLATE \"C\"" : "";
+        buf_printf(out, " AND coalesce(t.%s%s = r.%s, t.%s%s IS NULL AND r.%s IS NULL)", column, cast, name,
+            column, cast, name);
     }
     if (def->sql_expires != NULL) {
-        buf_printf(out, " AND pg_catalog.date_trunc('milliseconds', nullif(t.%s::timestamptz, 'infinity'))",
+        buf_printf(out, " AND date_trunc('milliseconds', coalesce(t.%s::timestamptz, 'infinity'))",
             renamed ? "e" : def->sql_expires);
-        buf_printf(out, " IS NOT DISTINCT FROM r.e");
+        buf_printf(out, " = coalesce(r.e, 'infinity')");
     }
     if (def->sql_version != NULL) {
         buf_printf(out, " AND t.%s = r.v", renamed ? "v" : def->sql_version);
@@ -282,6 +306,12 @@ static void put_insert(struct buf *out, const struct map *map, bool with_identit
         buf_printf(out, "%s, ", def->sql_version);
         buf_printf(&values, "r.v, ");
     }
+    for (size_t i = 0; i < def->n_sql_clocks; i++) {
+        if (!is_field(def, def->sql_clocks[i])) {
+            buf_printf(out, "%s, ", def->sql_clocks[i]);
+            buf_printf(&values, "pg_catalog.now(), ");
+        }
+    }
     end_list(out);
     buf_printf(out, ") OVERRIDING SYSTEM VALUE\nSELECT ");
     buf_append(out, values.data, values.len);
@@ -304,7 +334,7 @@ static void put_refuse_taken(struct buf *out, const struct map *map, const char 
 {
     buf_printf(out,
         " UNION ALL SELECT n FROM r WHERE CASE WHEN m & %" PRIu64
-        " = 0 OR n NOT IN (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
+        " = 0 OR NOT n = ANY (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
         NAMED_NEW, map->def->sql_table);
     put_live_row_matches(out, map);
     if (map->def->is_string) {
@@ -330,7 +360,7 @@ char *table_write_sql(const struct map *map, const char *schema)
     buf_printf(out,
         ",\nmissing AS (SELECT * FROM r"
         " WHERE (SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
-        " AND CASE WHEN m & %" PRIu64 " = 0 OR n IN (SELECT n FROM done) THEN false",
+        " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
         NAMED_MADE);
     /* A trigger BEFORE UPDATE FOR EACH ROW (19) may have skipped an update that changes nothing. */
     buf_printf(out,
@@ -395,7 +425,7 @@ char *table_write_delete_sql(const struct map *map)
     }
     put_result_begin(out, EXACT_ROWS);
     buf_printf(out,
-        " UNION ALL SELECT n FROM r WHERE CASE WHEN n NOT IN (SELECT n FROM done)"
+        " UNION ALL SELECT n FROM r WHERE CASE WHEN NOT n = ANY (SELECT n FROM done)"
         " THEN NOT EXISTS (SELECT FROM %s AS t WHERE ",
         def->sql_table);
     put_live_row_matches(out, map);

@@ -225,7 +225,7 @@ static void soft_deletes_versions_and_bumps(void **state)
                " version => 'ver', bumps => '{n,at}')");
     expiring(write_make("t:1", "a=1|b=1"), 5000, 0);
     write_commit("1");
-    assert_rows(select, "(1,1,f,t,7,,t)");
+    assert_rows(select, "(1,1,f,t,7,,f)");
     expiring(write_update("t:1", "a=2|~b=1"), 5000, 0)->row.version = 8;
     write_commit("1");
     assert_rows(select, "(2,1,f,t,8,1,f)");
