@@ -5,7 +5,10 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/decimal.h"
+#include "proto/base/integer.h"
 #include "proto/fields.h"
+#include "proto/map_types.h"
 #include "proto/pb.h"
 
 static bool map_read_fields(struct map *map, struct arena *arena)
@@ -154,6 +157,28 @@ bool map_initial_text(const struct map *map, struct bytes name, struct bytes *te
     const struct map_field *field = map == NULL ? NULL : map_find_field(map, name);
     *text = field == NULL ? bytes_of(NULL, 0) : field->initial;
     return text->data != NULL;
+}
+
+bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out)
+{
+    bool plain = integer_parse(text, out);
+    if (plain || map == NULL) {
+        return plain;
+    }
+    const struct map_field *field =
+        map->def->is_string ? &map->fields[map->n_keys] : map_find_field(map, name);
+    struct decimal number;
+    switch (field == NULL ? 0 : field->def->type_oid) {
+    case MAP_TYPE_INT2:
+    case MAP_TYPE_INT4:
+    case MAP_TYPE_INT8:
+    case MAP_TYPE_FLOAT4:
+    case MAP_TYPE_FLOAT8:
+    case MAP_TYPE_NUMERIC:
+        return decimal_parse(text, &number) && decimal_to_integer(&number, out);
+    default:
+        return false;
+    }
 }
 
 struct bytes map_split_value(const struct map *map, struct bytes key, struct bytes value, struct bytes *texts)

@@ -115,6 +115,9 @@ static inline uint8_t map_value_type(const struct map *map)
 const struct map_field *map_find_field(const struct map *map, struct bytes name);
 /* Get the text that the field @name has in a new hash of @map, which may be NULL. False: none. */
 bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text);
+/* integer_parse, for an increment of the field @name or the string of @map, which may be NULL. In a column of
+ * a number type, a whole number may have any decimal form: PostgreSQL prints 5.00 and 1e+06. */
+bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out);
 /* Get the text of each of the n_fields fields from the @value of @key; data is NULL where there is none. The
  * key's fields come from @key. Returns the name of a field that @map lacks; its data is NULL if there is
  * none. */

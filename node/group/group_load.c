@@ -248,6 +248,22 @@ static void apply_loaded_row(struct group *g, struct load *load, const struct lo
             row->expires_at_ms);
     } else if (e == NULL) {
         state_put_absent(&g->state, load->key);
+        state_find(&g->state, load->key)->null_row = load->null_row;
+    }
+}
+
+/* A row that has expired is no row. */
+static void note_null_rows(struct group *g, struct load_batch *batch, const struct load_result *result)
+{
+    list_for_each (it, next, &batch->loads) {
+        list_entry(it, struct load, link)->null_row = false;
+    }
+    for (uint32_t i = 0; i < result->null_rows_n; i++) {
+        const struct load_row *row = &result->null_rows[i];
+        struct load *load = loads_find(&g->loads, row->key);
+        if (load != NULL) {
+            load->null_row = row->expires_at_ms == 0 || row->expires_at_ms > g->wall_ms;
+        }
     }
 }
 
@@ -375,6 +391,7 @@ static void group_on_loaded(void *data, uint64_t token, const struct load_result
             apply_loaded_row(g, load, row);
         }
     }
+    note_null_rows(g, batch, result);
     handle_unusable_rows(g, result, batch->map != NULL);
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);

@@ -85,7 +85,7 @@ static bool values_equal(const struct value *a, const struct value *b)
     return a == NULL || b == NULL ? a == b : bytes_equal(value_bytes(a), value_bytes(b));
 }
 
-static void reload_dirty(struct group *g, struct state_entry *e, const struct load_row *row)
+static void reload_dirty(struct group *g, struct state_entry *e, const struct load *load)
 {
     struct bytes key = state_entry_key(e);
     const struct pending_write *w = overlay_find(&g->overlay, key);
@@ -94,8 +94,12 @@ static void reload_dirty(struct group *g, struct state_entry *e, const struct lo
         .expires_at_ms = w != NULL ? w->expires_at_ms : state_entry_expires_at_ms(e)};
     struct transaction_value now = old;
     now.value = old.value != NULL ? value_ref(old.value) : NULL;
-    merge_row(state_entry_row(e)->map, key,
-        state_entry_row(e)->changed | state_entry_row(e)->batched | overlay_named(&g->overlay, w), row, &now);
+    const struct map *map = state_entry_row(e)->map;
+    uint64_t named =
+        state_entry_row(e)->changed | state_entry_row(e)->batched | overlay_named(&g->overlay, w);
+    if (!load->null_row || (named & map->field_bits) == 0) { /* else the row still waits for its value */
+        merge_row(map, key, named, load->row, &now);
+    }
     bool same = values_equal(old.value, now.value) && old.expires_at_ms == now.expires_at_ms;
     if (same && !state_entry_row(e)->restated) {
         list_remove(&state_entry_row(e)->reload);
@@ -141,6 +145,11 @@ static void reload_retained(
     struct group *g, struct state_entry *e, struct load *load, struct reload_entry *pending)
 {
     const struct load_row *row = load->row;
+    if (load->null_row && !e->has_value) { /* only an absence can say so: the tombstone is forgotten */
+        e->maybe_changed = load->differs = true;
+        load->old_version = e->version;
+        return;
+    }
     bool same = group_entry_equals_row(e, row);
     if (same && !state_entry_row(e)->restated) {
         e->maybe_changed = false;
@@ -179,7 +188,7 @@ void group_reload_rows(struct group *g, struct load_batch *batch)
             continue;
         }
         if (state_entry_dirty(e) || overlay_find(&g->overlay, load->key) != NULL) {
-            reload_dirty(g, e, load->row);
+            reload_dirty(g, e, load);
         } else if (!load->dead) {
             reload_retained(g, e, load, &pending);
         }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/group/group_internal.h"
+#include "node/group/key_spelling.h"
 #include "proto/pb.h"
 
 /* Keys that may be loading at once. While the database is slow, loads outlive the requests that asked for
@@ -284,8 +285,9 @@ static struct bytes request_key(const struct group_request *r, uint32_t i)
 static bool request_needs_key(const struct group *g, const struct group_request *r, uint32_t i)
 {
     const struct map *map = maps_find(g->state.maps, request_key(r, i));
-    if (map != NULL && !map->def->creates) {
-        return true;
+    if ((map != NULL && !map->def->creates) ||
+        key_is_misleading(g->state.maps, map, request_key(r, i), NULL)) {
+        return true; /* it may be written only if it exists */
     }
     return r->op == GROUP_UPDATE ? operation_needs_current(&r->operations[i])
                                  : r->blind == NULL || !r->blind[i];

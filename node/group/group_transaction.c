@@ -8,6 +8,7 @@
  *
  * When the result cannot be proposed as it is (no room now, the entry was refused, a version is not known
  * yet), it is dropped, and the function runs again later. */
+#include "node/group/key_spelling.h"
 #include "node/group/row_write.h"
 #include "node/group/transaction_internal.h"
 #include "proto/base/check.h"
@@ -19,6 +20,29 @@ enum { ENTRY_SLACK_BYTES = 1024 }; /* for the header of a log entry */
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
 {
     return maps_find(t->group->state.maps, key);
+}
+
+static void transaction_refuse(struct transaction *t, const char *why)
+{
+    if (!t->refused) {
+        group_explain_refusal(t->request, "%s", why);
+    }
+    t->refused = true;
+}
+
+/* Whether @key, which has no mapping, may get a value. */
+static bool transaction_check_unmapped(struct transaction *t, struct bytes key)
+{
+    char refusal[LIMIT_REFUSAL_BYTES + 1];
+    struct transaction_value now;
+    if (!key_is_misleading(t->group->state.maps, NULL, key, refusal)) {
+        return true;
+    }
+    transaction_get(t, key, &now);
+    if (now.value == NULL) {
+        transaction_refuse(t, refusal);
+    }
+    return now.value != NULL;
 }
 
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
@@ -33,13 +57,11 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     }
     row->old = own != NULL ? own->value : c.now.value;
     row->absent = known && own == NULL && row->old == NULL && t->group->state.level >= LEVEL_SHARED_TABLES;
+    row->null_row = own == NULL && c.entry != NULL && c.entry->absent && c.entry->null_row;
     if (row_write_check(row)) {
         return true;
     }
-    if (!t->refused) {
-        group_explain_refusal(t->request, "%s", row->refusal);
-    }
-    t->refused = true;
+    transaction_refuse(t, row->refusal);
     return false;
 }
 
@@ -75,6 +97,9 @@ void transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         type = VALUE_STRING;
         expires_at_ms = 0;
         named = map != NULL ? NAMED_DELETED : 0;
+    } else if (map == NULL && !transaction_check_unmapped(t, key)) {
+        value_unref(value);
+        return;
     }
     struct transaction_write *w = write_set_put(&t->writes, key, value, type, expires_at_ms);
     w->put = w->put || put;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/group/group_internal.h"
+#include "node/group/key_spelling.h"
 #include "node/group/outcome.h"
 #include "node/group/row_write.h"
 #include "proto/base/check.h"
@@ -212,15 +213,32 @@ static void return_pending_version(const struct group_current *c, struct operati
     }
 }
 
-static enum status evaluate_operation(struct group *g, struct group_request *r, uint32_t i,
-    const struct transaction_value *now, bool known, uint64_t stamp_ms, struct operation_effect *effect)
+static enum status evaluate_unmapped(struct group *g, struct group_request *r, uint32_t i,
+    const struct transaction_value *now, uint64_t stamp_ms, struct operation_effect *effect)
 {
+    char refusal[LIMIT_REFUSAL_BYTES + 1];
+    enum status status = operation_evaluate(&r->operations[i], now, stamp_ms, effect, &r->results[i]);
+    if (status != STATUS_OK || effect->kind != EFFECT_WRITE || now->value != NULL ||
+        !key_is_misleading(g->state.maps, NULL, r->operations[i].key, refusal)) {
+        return status;
+    }
+    value_unref(effect->value);
+    operation_result_clear(&r->results[i]);
+    group_explain_refusal(r, "%s", refusal);
+    return STATUS_INVALID;
+}
+
+static enum status evaluate_operation(struct group *g, struct group_request *r, uint32_t i,
+    const struct group_current *c, bool known, uint64_t stamp_ms, struct operation_effect *effect)
+{
+    const struct transaction_value *now = &c->now;
     const struct map *map = maps_find(g->state.maps, r->operations[i].key);
     if (map == NULL) {
-        return operation_evaluate(&r->operations[i], now, stamp_ms, effect, &r->results[i]);
+        return evaluate_unmapped(g, r, i, now, stamp_ms, effect);
     }
-    struct row_write row = {
-        .map = map, .absent = known && now->value == NULL && g->state.level >= LEVEL_SHARED_TABLES};
+    struct row_write row = {.map = map,
+        .null_row = c->entry != NULL && c->entry->absent && c->entry->null_row,
+        .absent = known && now->value == NULL && g->state.level >= LEVEL_SHARED_TABLES};
     enum status status = row_write_operation(&row, &r->operations[i], now, stamp_ms, effect, &r->results[i]);
     effect->named = row.named;
     if (status == STATUS_INVALID) {
@@ -245,7 +263,7 @@ static struct update_evaluation evaluate_operations(
         bool own = c.pending != NULL && c.pending->proposal == g->overlay.open &&
                    c.pending->ordinal >= mark.n_writes;
         group_saw(r, own ? NULL : c.pending, &ev.seen);
-        ev.status = evaluate_operation(g, r, i, &c.now, known, stamp_ms, &effect);
+        ev.status = evaluate_operation(g, r, i, &c, known, stamp_ms, &effect);
         ev.refused = ev.status == STATUS_INVALID;
         if (ev.status != STATUS_OK && own) {
             ev.status = STATUS_INVALID; /* it depends on a write of the same request */

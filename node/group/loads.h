@@ -26,6 +26,7 @@ struct load {
     bool reloads;               /* its row is on its way through the log */
     uint8_t postponed;          /* how often */
     const struct load_row *row; /* while its answer is handled; NULL: there is none */
+    bool null_row;              /* the same: the key is one of load_result.null_rows */
     bool differs;               /* the row differs from the entry in memory */
     uint64_t old_version;       /* version of that entry */
     struct bytes key;

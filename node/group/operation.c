@@ -10,6 +10,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/limits.h"
+#include "proto/maps.h"
 
 /* One evaluation. */
 struct evaluation {
@@ -236,7 +237,8 @@ static enum status evaluate_incr(const struct evaluation *e)
     if (now->value != NULL && now->type != VALUE_STRING) {
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
-    if (now->value != NULL && !integer_parse(value_bytes(now->value), &number)) {
+    if (now->value != NULL &&
+        !map_parse_integer(e->op->map, (struct bytes){0}, value_bytes(now->value), &number)) {
         return refuse_operation(e, STATUS_NOT_A_NUMBER);
     }
     int64_t delta = e->op->delta;

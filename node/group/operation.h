@@ -58,6 +58,7 @@ struct operation {
     uint64_t expire_ms;                 /* since 1970, */
     bool expire_relative;               /* ... or from the time of the evaluation on */
     enum operation_expire_if only_if;   /* expire */
+    const struct map *map;              /* of the key, or NULL; set by row_write_operation */
 };
 
 /* What is to be replicated. */
@@ -117,7 +118,7 @@ size_t operation_bytes_max(const struct operation *op, const struct transaction_
  *   - Incr and append keep the expiry. So do changes of fields that give no new one.
  *
  * A number is a signed 64-bit integer in the one spelling that Redis accepts (string2ll): "0", or an optional
- * minus and digits that do not begin with 0. */
+ * minus and digits that do not begin with 0. For mapped keys, see map_parse_integer. */
 enum status operation_evaluate(const struct operation *op, const struct transaction_value *now,
     uint64_t stamp_ms, struct operation_effect *effect, struct operation_result *result);
 

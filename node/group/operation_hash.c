@@ -9,6 +9,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/limits.h"
+#include "proto/maps.h"
 
 bool operation_names_all_fields(const struct operation *op)
 {
@@ -67,7 +68,8 @@ static enum status increment_listed_field(
     size_t at = 0;
     int64_t number = 0;
     CHECK(operation_next_field(op, &at, &field.name));
-    if (value_hash_find(old, field.name, &field.value) && !integer_parse(field.value, &number)) {
+    if (value_hash_find(old, field.name, &field.value) &&
+        !map_parse_integer(op->map, field.name, field.value, &number)) {
         return STATUS_NOT_A_NUMBER;
     }
     if (__builtin_add_overflow(number, op->delta, sum)) {

@@ -5,8 +5,9 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include "node/group/column_text.h"
+#include "node/group/key_spelling.h"
 #include "proto/base/alloc.h"
-#include "proto/base/integer.h"
 #include "proto/fields.h"
 
 enum { SHOWN_NAME_BYTES = 64 };
@@ -58,7 +59,7 @@ static bool row_check_rights(struct row_write *w)
         return row_refuse(w, "the key is a row of %s, and must be a %s", def->sql_table,
             def->is_string ? "string" : "hash");
     }
-    return w->old != NULL || def->creates ||
+    return w->old != NULL || w->null_row || def->creates ||
            row_refuse(w, "%s has no such row, and is mapped with creates => false", def->sql_table);
 }
 
@@ -137,6 +138,37 @@ static bool row_complete_hash(struct row_write *w)
            row_refuse(w, "a row of %s can have at most %d bytes", map->def->sql_table, LIMIT_VALUE_BYTES);
 }
 
+/* The types of a broken mapping are not known. */
+static bool row_check_text(struct row_write *w, const struct map_field *field, struct bytes text)
+{
+    char needs[COLUMN_NEEDS_BYTES];
+    return w->map->def->broken != NULL || column_may_hold(field->def, text, needs) ||
+           row_refuse(w, "the %s \"%s\" of %s takes %s%s", field->bit == 0 ? "key's column" : "field",
+               field->def->name, w->map->def->sql_table, needs,
+               text.len == 0 && w->type == VALUE_HASH ? "; for NULL, delete the field" : "");
+}
+
+/* Check what the write names, and the key of a new row. */
+static bool row_check_texts(struct row_write *w)
+{
+    const struct map *map = w->map;
+    struct bytes texts[MAP_FIELDS_MAX];
+    char refusal[LIMIT_REFUSAL_BYTES + 1];
+    bool makes_row = w->old == NULL && !w->null_row;
+    if (makes_row && key_is_misleading(map->owner, map, w->key, refusal)) {
+        return row_refuse(w, "%s", refusal);
+    }
+    map_split_value(map, w->key, value_bytes(w->value), texts);
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        bool checked = i < map->n_keys ? makes_row : (w->named & field->bit) != 0;
+        if (checked && texts[i].data != NULL && !row_check_text(w, field, texts[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool row_write_check(struct row_write *w)
 {
     if (!row_check_rights(w) || !(w->change != NULL ? row_name_changed(w) : row_name_all(w))) {
@@ -153,7 +185,7 @@ bool row_write_check(struct row_write *w)
     if (w->absent && w->map->def->creates && w->map->def->key_has_sequence) {
         w->named |= NAMED_NEW;
     }
-    return w->type != VALUE_HASH || row_complete_hash(w);
+    return (w->type != VALUE_HASH || row_complete_hash(w)) && row_check_texts(w);
 }
 
 /* ---- Native operations ---- */
@@ -167,7 +199,7 @@ static enum status row_add_default(const struct map *map, struct operation *op)
     if (!operation_next_field(op, &at, &name) || !map_initial_text(map, name, &text)) {
         return STATUS_OK;
     }
-    if (!integer_parse(text, &initial)) {
+    if (!map_parse_integer(map, name, text, &initial)) {
         return STATUS_NOT_A_NUMBER;
     }
     return __builtin_add_overflow(op->delta, initial, &op->delta) ? STATUS_OUT_OF_RANGE : STATUS_OK;
@@ -201,6 +233,7 @@ enum status row_write_operation(struct row_write *w, const struct operation *op,
     struct operation_result *result)
 {
     struct operation adapted = *op;
+    adapted.map = w->map;
     bool hash = op->kind == OPERATION_HASH;
     enum status status =
         hash && op->hash == HASH_INCR && now->value == NULL ? row_add_default(w->map, &adapted) : STATUS_OK;

@@ -1,5 +1,5 @@
-/* Checks a write to a mapped key, and turns it into a row. It refuses only what no later command can mend:
- * values and constraints are left to PostgreSQL. Pure. */
+/* Checks a write to a mapped key, and turns it into a row. It refuses only what no row could hold:
+ * constraints, and texts that column_text.h cannot judge, are left to PostgreSQL. Pure. */
 #ifndef WB_NODE_ROW_WRITE_H
 #define WB_NODE_ROW_WRITE_H
 
@@ -13,6 +13,7 @@ struct row_write {
     const struct value *old;                 /* NULL: the key does not exist, or is not known */
     const struct transaction_change *change; /* NULL: the key is replaced or deleted as a whole */
     bool absent;                             /* the key is known not to exist, and the level has NAMED_NEW */
+    bool null_row;                           /* the key does not exist, but its row does: see loader.h */
     uint8_t type;
     bool expires;
     struct value *value; /* in and out: a reference, or NULL for a delete */

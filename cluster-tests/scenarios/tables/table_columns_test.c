@@ -84,8 +84,8 @@ static void a_text_that_is_too_long_is_refused_and_not_cut(void **state)
     app_create_users(a);
     app_change(a, "ALTER TABLE users ADD code varchar(3) DEFAULT 'old'; "
                   "SELECT wb.map('user:<id>', 'users', fields => '{name, code}')");
-    cache(a, "HSET user:42 code abcdef", "0");
-    quarantined(a, "user:42", "22001 *");
+    cache(a, "HSET user:42 code abcdef", "ERR *at most 3 characters");
+    all_flushed(a);
     sql(a, "SELECT code FROM users", "old");
 }
 
@@ -168,16 +168,15 @@ static void a_row_cannot_expire_without_a_column_for_it(void **state)
     cache(a, "EXISTS user:42", "1");
 }
 
-static void another_spelling_of_an_id_is_an_ordinary_key(void **state)
+static void another_spelling_of_an_id_is_refused(void **state)
 {
     struct app *a = *state;
     app_map_users(a);
-    cache(a, "HSET user:042 name X", "1");
+    cache(a, "HSET user:042 name X", "ERR *spell it \"user:42\"");
     cache(a, "HSET user:42:cart name Y", "1");
-    cache(a, "HSET user:99999999999999999999 name Z", "1");
+    cache(a, "HSET user:99999999999999999999 name Z", "ERR *out of range*");
     all_flushed(a);
-    sql(a, "SELECT convert_from(key, 'UTF8'), fields->>'name' FROM wb.entry ORDER BY key",
-        "user:042|X user:42:cart|Y user:99999999999999999999|Z");
+    sql(a, "SELECT convert_from(key, 'UTF8'), fields->>'name' FROM wb.entry ORDER BY key", "user:42:cart|Y");
     sql(a, "TABLE users", "42|Ann|Oslo|3|NULL|NULL|s|" ANN_CREATED_AT);
 }
 
@@ -279,7 +278,7 @@ int main(int argc, char **argv)
         app_test(names_with_capitals_blanks_and_quotes_stay_names, &app),
         app_test(watch_fails_if_and_only_if_the_row_has_changed, &app),
         app_test(a_row_cannot_expire_without_a_column_for_it, &app),
-        app_test(another_spelling_of_an_id_is_an_ordinary_key, &app),
+        app_test(another_spelling_of_an_id_is_refused, &app),
         app_test(what_no_row_can_hold_is_refused_at_once, &app),
         app_test(libwbcache_reads_and_writes_rows, &app),
         app_test(from_the_flush_on_values_are_read_as_postgresql_stores_them, &app),

@@ -24,13 +24,14 @@ static void one_bad_row_among_5000_is_the_only_one_refused(void **state)
 {
     struct app *a = *state;
     enum { KEYS = 5000, AT_ONCE = 500, BAD = 2345 };
-    app_map_users(a);
+    app_create_users(a);
+    app_change(a, "ALTER TABLE users ADD CHECK (visits >= 0); " MAP_USERS(""));
     app_pause_flush(a, true);
     for (unsigned i = 1; i <= KEYS; i++) {
         const char *key = TEXT("%s:%u", i % 50 == 0 ? "plain" : "user", i);
         const struct wbcache_op op = {.kind = WBCACHE_OP_HSET, .key = key, .key_len = strlen(key)};
         const struct wbcache_field fields[] = {
-            {"name", 4, key, op.key_len}, {"visits", 6, i == BAD ? "abc" : "123", 3}};
+            {"name", 4, key, op.key_len}, {"visits", 6, i == BAD ? "-12" : "123", 3}};
         assert_int_equal(wbcache_send_fields(a->library, &op, fields, 2, NULL), WBCACHE_OK);
         for (unsigned pending = i % AT_ONCE == 0 ? AT_ONCE : 0; pending > 0; pending--) {
             struct wbcache_reply reply;
@@ -39,11 +40,11 @@ static void one_bad_row_among_5000_is_the_only_one_refused(void **state)
         }
     }
     app_pause_flush(a, false);
-    quarantined(a, TEXT("user:%d", BAD), "22P02 *abc*");
+    quarantined(a, TEXT("user:%d", BAD), "23514 *visits*");
     group_sums_wait_quarantined(a->cluster, 1, APP_WAIT_MS);
     sql(a, "SELECT count(*), bool_and(visits = 123 AND name = 'user:' || id) FROM users", "4899|t");
     sql(a, "SELECT count(*) FROM wb.entry", "100");
-    sql_soon(a, "SELECT convert_from(key, 'UTF8'), sqlstate FROM wb.quarantine", TEXT("user:%d|22P02", BAD));
+    sql_soon(a, "SELECT convert_from(key, 'UTF8'), sqlstate FROM wb.quarantine", TEXT("user:%d|23514", BAD));
 }
 
 /* The lines come first by name and by the time of their mapping. Each try to insert one draws a number. */
@@ -162,10 +163,13 @@ static void a_column_that_became_shorter_cuts_no_value(void **state)
     app_map_users(a);
     cache(a, "HSET user:42 city Rome price 1.25", "1");
     flushed(a, "user:42");
-    sql(a, "ALTER TABLE users ALTER city TYPE varchar(4), ALTER price TYPE numeric(10,1)", "");
-    cache_soon(a, "HGET user:42 price", "1.3");
+    app_pause_flush(a, true);
     cache(a, "HSET user:42 city Bergen", "0");
+    sql(a, "ALTER TABLE users ALTER city TYPE varchar(4), ALTER price TYPE numeric(10,1)", "");
+    app_pause_flush(a, false);
+    cache_soon(a, "HGET user:42 price", "1.3");
     quarantined(a, "user:42", "22001 *");
+    cache(a, "HSET user:42 city Tromso", "ERR *at most 4 characters");
     sql(a, "SELECT city FROM users", "Rome");
 }
 

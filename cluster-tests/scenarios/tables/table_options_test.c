@@ -60,6 +60,83 @@ static void a_string_is_one_column(void **state)
     sql(a, "TABLE hits ORDER BY day", "2026-05-01|8 2026-05-02|1");
 }
 
+static void without_creates_a_string_gets_its_first_value(void **state)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE t (id int PRIMARY KEY, n numeric(5,2)); INSERT INTO t VALUES (1), (2), (3); "
+                  "SELECT wb.map('n:<id>', 't', value => 'n', creates => false)");
+    cache(a, "GET n:1", "nil");
+    cache(a, "SET n:1 5", "OK");
+    cache(a, "DECR n:2", "-1");
+    assert_int_equal(wbcache_incr(a->library, "n:3", 3, 7, NULL, NULL), WBCACHE_OK);
+    cache(a, "SET n:4 5", "ERR *creates => false*");
+    assert_int_equal(wbcache_set(a->library, "n:4", 3, "5", 1, NULL), WBCACHE_INVALID);
+    all_flushed(a);
+    cache(a, "GET n:1", "5.00");
+    cache(a, "INCRBY n:1 2", "7");
+    cache(a, "DEL n:2", "1");
+    assert_int_equal(wbcache_incr(a->library, "n:3", 3, 1, NULL, NULL), WBCACHE_OK);
+    all_flushed(a);
+    cache(a, "SET n:2 5", "ERR *creates => false*");
+    sql(a, "TABLE t ORDER BY id", "1|7.00 3|8.00");
+}
+
+static void what_a_column_cannot_hold_is_refused_at_once(void **state)
+{
+    struct app *a = *state;
+    int64_t sum;
+    app_change(a, "CREATE TABLE t (id varchar(3) PRIMARY KEY, n smallint, price numeric(4,2) DEFAULT 1.00, "
+                  "note text); SELECT wb.map('t:<id>', 't', fields => '{n, price, note}')");
+    cache(a, "HSET t:a n x note y", "ERR the field \"n\" of public.t takes an integer from -32768 to 32767");
+    cache(a, "HSET t:a note caf\xe9", "ERR *takes UTF-8 without NUL");
+    cache(a, "HSET t:abcd n 1", "ERR *takes at most 3 characters");
+    cache(a, "HINCRBY t:a price 4", "5");
+    cache(a, "HSET t:a n 32767", "1");
+    cache(a, "HINCRBY t:a n 1", "ERR *takes an integer*");
+    assert_int_equal(wbcache_hincr(a->library, "t:b", 3, "price", 5, 1, NULL, NULL), WBCACHE_OK);
+    all_flushed(a);
+    cache(a, "HINCRBY t:a price 95", "ERR *numeric(4,2)");
+    cache(a, "HINCRBY t:a price 1", "6");
+    assert_int_equal(wbcache_hincr(a->library, "t:b", 3, "price", 5, 98, NULL, NULL), WBCACHE_INVALID);
+    assert_int_equal(wbcache_hincr(a->library, "t:b", 3, "price", 5, 1, &sum, NULL), WBCACHE_OK);
+    assert_int_equal(sum, 3);
+    cache(a, "HINCRBYFLOAT t:b price 0.5", "3.5");
+    cache(a, "HINCRBY t:b price 1", "ERR hash value is not an integer");
+    all_flushed(a);
+    sql(a, "TABLE t ORDER BY id", "a|32767|6.00|NULL b|NULL|3.50|NULL");
+}
+
+static void no_write_creates_a_key_that_misses_its_row(void **state)
+{
+    struct app *a = *state;
+    cache(a, "SET {k}:007 old", "OK");
+    all_flushed(a);
+    app_change(a,
+        "CREATE TABLE k (id int PRIMARY KEY, v text); SELECT wb.map('{k}:<id>', 'k', value => 'v'); "
+        "CREATE TABLE p (a text, b text, v text, PRIMARY KEY (a, b)); "
+        "INSERT INTO p VALUES ('a', 'b:c', 'old'); SELECT wb.map('p:<a>:<b>', 'p', value => 'v')");
+    forgotten(a, "{k}:007");
+    cache(a, "SET {k}:007 new", "OK");
+    cache(a, "EXPIRE {k}:007 100", "1");
+    cache(a, "SET {k}:+7 x", "ERR *row of public.k: spell it \"{k}:7\"");
+    cache(a, "COPY {k}:007 {k}:07", "ERR *spell it*");
+    cache(a, "RENAME {k}:007 {k}:07", "ERR *spell it*");
+    cache(a, "MSET {k}:1 x {k}:02 x", "ERR *spell it*");
+    cache(a, "EVAL redis.call('incr',KEYS[1]) 1 {k}:07", "ERR *spell it*");
+    assert_int_equal(wbcache_set(a->library, "{k}:07", 6, "x", 1, NULL), WBCACHE_INVALID);
+    assert_non_null(strstr(wbcache_errmsg(a->library), "spell it"));
+    cache(a, "PERSIST {k}:007", "1");
+    cache(a, "RENAME {k}:007 {k}:7", "OK");
+    cache(a, "SET {k}:007 again", "ERR *spell it*");
+    cache(a, "SET {k}:7:cart x", "OK");
+    cache(a, "SET p:a:b:c new", "OK");
+    cache(a, "SET p:a:b:d new", "ERR *more than one way*");
+    all_flushed(a);
+    sql(a, "TABLE k", "7|new");
+    sql(a, "TABLE p", "a|b:c|new");
+    sql(a, "SELECT encode(key, 'escape') FROM wb.entry", "{k}:7:cart");
+}
+
 static void map_users_with_expiry(struct app *a)
 {
     app_create_users(a);
@@ -287,6 +364,9 @@ int main(int argc, char **argv)
         app_test(a_mapping_without_writes_only_reads, &app),
         app_test(a_mapping_without_creates_and_deletes_only_updates, &app),
         app_test(a_string_is_one_column, &app),
+        app_test(without_creates_a_string_gets_its_first_value, &app),
+        app_test(what_a_column_cannot_hold_is_refused_at_once, &app),
+        app_test(no_write_creates_a_key_that_misses_its_row, &app),
         app_test(the_expiry_is_a_column_that_only_expire_and_persist_name, &app),
         app_test(expired_rows_are_deleted_in_memory_or_not, &app),
         app_test(a_row_whose_expiry_others_have_extended_stays, &app),

@@ -25,7 +25,8 @@ void redis_hincrby(struct redis_call *c)
     if (!hash_read(c, &hash)) {
         return;
     }
-    if (find_number(c, &hash, &before) && !redis_parse_integer(before, &number)) {
+    if (find_number(c, &hash, &before) &&
+        !map_parse_integer(transaction_map(c->t, c->args[1]), c->args[2], before, &number)) {
         resp_error(c->out, "ERR hash value is not an integer");
         return;
     }

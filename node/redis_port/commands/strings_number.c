@@ -5,6 +5,7 @@
 
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/strings_internal.h"
+#include "proto/maps.h"
 
 static void put_number_text(
     struct redis_call *c, const char *text, size_t len, const struct transaction_value *before)
@@ -20,7 +21,8 @@ static void add_to_integer(struct redis_call *c, int64_t delta)
     if (!redis_get_string(c, c->args[1], &now)) {
         return;
     }
-    if (now.value != NULL && !redis_parse_integer(value_bytes(now.value), &number)) {
+    if (now.value != NULL && !map_parse_integer(transaction_map(c->t, c->args[1]), (struct bytes){0},
+                                 value_bytes(now.value), &number)) {
         resp_error(c->out, redis_error_integer);
         return;
     }

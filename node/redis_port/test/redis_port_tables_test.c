@@ -528,6 +528,58 @@ static void keepttl_does_not_name_the_expiry(void **state)
     assert_sends(t, "user:1 name=b;");
 }
 
+/* Answer the newest load: the row of user:1 is there, and the column of its string is NULL. */
+static void answer_null_row(struct table_bench *t, uint64_t expires_at_ms)
+{
+    struct load_row row = {.key = bytes_from_text("user:1"), .expires_at_ms = expires_at_ms};
+    struct load_result result = {.null_rows = &row,
+        .null_rows_n = 1,
+        .fence_found = true,
+        .last_batch = t->last_batch,
+        .maps_generation = t->generation};
+    group_loader_events.loaded(t->b.f.group, t->b.f.load_token, &result);
+    settle(t);
+}
+
+static void invalidate_user(struct table_bench *t)
+{
+    group_invalidate_key(t->b.f.group, bytes_from_text("user:1"));
+    redis_bench_pass(&t->b, 20);
+    settle(t);
+}
+
+static void a_row_whose_string_is_null_is_a_row_unless_it_has_expired(void **state)
+{
+    struct table_bench *t = *state;
+    t->map.has_is_string = t->map.is_string = 1;
+    t->map.n_fields = 2;
+    t->map.creates = 0;
+    remap(t, true);
+    const struct redis_call_of_test *call = send_waiting(t, "SET user:1 a");
+    answer_null_row(t, 5);
+    assert_begins((const char *)call->reply.data, "-ERR users has no such row");
+    invalidate_user(t);
+    call = send_waiting(t, "SET user:1 a");
+    answer_null_row(t, 0);
+    assert_reply(call, "+OK\r\n");
+    assert_sends(t, "user:1 name=a;");
+
+    ASK("SET user:1 b", "+OK");
+    commit(t, false);
+    answer_null_row(t, 0); /* is merged into the dirty copy */
+    assert_sends(t, "user:1 name=b;");
+    commit(t, true);
+
+    ASK("DEL user:1", ":1");
+    assert_sends(t, "user:1 deleted;");
+    commit(t, true);
+    invalidate_user(t); /* others have inserted it again */
+    call = send_waiting(t, "SET user:1 c");
+    answer_null_row(t, 0);
+    answer_null_row(t, 0);
+    assert_reply(call, "+OK\r\n");
+}
+
 /* Leave a new row in quarantine, with a mapping that is sound again. */
 static void quarantine_new_row(struct table_bench *t)
 {
@@ -593,6 +645,7 @@ int main(void)
         TEST(a_write_after_a_delete_names_no_field_that_is_added_later),
         TEST(a_delete_does_not_overtake_earlier_writes),
         TEST(keepttl_does_not_name_the_expiry),
+        TEST(a_row_whose_string_is_null_is_a_row_unless_it_has_expired),
         TEST(a_write_behind_a_drop_from_the_quarantine_makes_its_row),
         TEST(a_drop_from_the_quarantine_does_not_overtake_a_write),
     };
