@@ -13,8 +13,9 @@
 #define SQLSTATE_MAPS        "WB004"
 #define SQLSTATE_SWALLOWED   "WB006" /* refuses a row, as a code of a trigger does */
 #define SQLSTATE_TAKEN       "WB007" /* the same: see NAMED_NEW */
-/* PostgreSQL's lock_not_available. */
+/* PostgreSQL's lock_not_available and query_canceled: lock_timeout and statement_timeout. */
 #define SQLSTATE_LOCKED "55P03"
+#define SQLSTATE_SLOW   "57014"
 
 /* The class of @sqlstate (five characters; NULL or "" if the connection itself failed). An unknown one is an
  * outage: to try again loses nothing. */

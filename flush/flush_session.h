@@ -14,7 +14,8 @@
  *              batch begins before these have applied.
  *   ACTIVE     Batches are sent, several in one pipeline. After a batch with a bad row they are sent one by
  *              one and isolating, until one has no bad row. The bad rows are in the log, as quarantine,
- *              before their batch commits.
+ *              before their batch commits. After a lock of others, batches are isolating for a while, too:
+ *              locked rows are set aside in the log, and what remains of their batch is sent again.
  *   RESTING    Other groups have the connection until something is due. Their heartbeats serve it, too.
  *
  * Invariant: a batch is sent only in ACTIVE. So the fence row decides every batch in the log that this
@@ -47,6 +48,7 @@ enum flush_command_kind {
     FLUSH_COMMAND_ABORT,
     FLUSH_COMMAND_RETRY,      /* BEGIN with quarantined keys: the caller knows which are due */
     FLUSH_COMMAND_QUARANTINE, /* of @batch: the session's faults from @first, @n of them */
+    FLUSH_COMMAND_SET_ASIDE,  /* the same, for faults that are locks */
     FLUSH_COMMAND_REWIND,     /* the fence row names @batch */
     FLUSH_COMMAND_MAPS,       /* the session's mappings */
 };
@@ -58,7 +60,8 @@ struct flush_command {
     bool cut;                       /* BEGIN: the batch may cut transactions */
     uint64_t batch;                 /* FLUSHED; ABORT: this one and all later ones */
     uint64_t predecessor;           /* FLUSHED */
-    uint32_t first, n; /* QUARANTINE; n 0: all rows of the batch, with the session's last error */
+    int64_t clock_us;               /* FLUSHED: the server's, during the batch or later */
+    uint32_t first, n; /* QUARANTINE, SET_ASIDE; n 0: all rows of the batch, with the session's last error */
 };
 
 /* The replicated state, as it is now. */
@@ -116,9 +119,10 @@ struct flush_backoff {
 
 /* The batch that began last, and the one that was sent last. */
 struct flush_pacing {
-    bool begin_pending; /* a BEGIN has not applied */
-    bool isolate;       /* the batch that began last is to be isolated */
-    bool retry;         /* it is one of quarantined keys */
+    bool begin_pending;     /* a BEGIN has not applied */
+    bool isolate;           /* the batch that began last is to be isolated */
+    bool yields, contended; /* see flush_batch */
+    bool retry;             /* it is one of quarantined keys */
     uint32_t rows_asked;
     uint32_t rows_sent;
     bool longer;                   /* more rows were sent than asked, to keep transactions whole */
@@ -127,13 +131,14 @@ struct flush_pacing {
 
 /* What failures teach about the next batches. */
 struct flush_limits {
-    bool isolate;            /* send them isolating, until one has no fault */
-    bool cut;                /* they may cut transactions: a longer batch failed */
-    uint32_t rows_max;       /* at most, unless transactions make it longer; 0: as the settings say */
-    uint32_t retry_rows_max; /* the same, for quarantined keys */
-    unsigned longer_failed;  /* how many longer batches failed in a row */
-    unsigned single_slow;    /* how many batches of one row took too long in a row */
-    uint64_t condemned;      /* a batch of one row that cannot be written; 0: none */
+    bool isolate;                /* send them isolating, until one has no fault */
+    bool cut;                    /* they may cut transactions, to find a row that only COMMIT refuses */
+    uint32_t rows_max;           /* at most, unless transactions make it longer; 0: as the settings say */
+    uint32_t retry_rows_max;     /* the same, for quarantined keys */
+    bool lock_met;               /* since the last batch began */
+    uint64_t contended_until_ms; /* see flush_batch.contended */
+    unsigned single_slow;        /* how many batches of one row took too long in a row */
+    uint64_t condemned;          /* a batch of one row that cannot be written; 0: none */
 };
 
 /* A row that the database refused. Owned by the session. */
@@ -150,6 +155,7 @@ struct flush_isolation {
     bool isolated;  /* the faults are known: */
     struct flush_session_fault *faults;
     uint32_t n_faults, n_proposed, n_applied;
+    bool locked;    /* they are locks, and the batch is sent again without their rows */
     bool finishing; /* its COMMIT was sent */
 };
 
@@ -221,6 +227,9 @@ struct flush_session {
     uint64_t epoch;                           /* of the fence; 0: not acquired */
     uint64_t fence_batch;                     /* last_batch of the fence row */
     uint64_t sent_batch;                      /* the newest one that was sent in this epoch, or fence_batch */
+    int64_t acquired_us;                      /* the server's clock when the fence was acquired */
+    uint64_t *last_batches;                   /* of fence_row, at that time; owned; NULL: not known */
+    uint64_t acquisitions;                    /* how often the session began to acquire the fence */
     bool calling;                             /* the flusher has not answered inspect, claim or acquire */
     int64_t published_us;                     /* the newest fresh_as_of that was published; 0: none */
     struct flush_commands commands;
@@ -263,6 +272,11 @@ void flush_session_send(struct flush_session *s, struct flush_batch *batch);
 
 /* @n more of the faults of @batch have applied. */
 void flush_session_quarantined(struct flush_session *s, uint64_t batch, uint32_t n);
+/* The same for locks. If it returns true, give what remains of the batch to flush_session_send, with the values
+ * that it had. */
+bool flush_session_set_aside(struct flush_session *s, uint64_t batch, uint32_t n);
+/* Could that happen to the batch that has just begun? */
+bool flush_session_may_send_again(const struct flush_session *s);
 /* Is the COMMIT of an isolated batch due? Its faults have applied. */
 bool flush_session_finish_due(const struct flush_session *s);
 /* Is a fence heartbeat due? */
@@ -290,6 +304,8 @@ void flush_session_joined(
  * nothing if that was done in the last few seconds. */
 void flush_session_suspect(struct flush_session *s, const char *why);
 
+/* Acquire the fence again, if the session is idle, to learn the last batches of the other groups. */
+void flush_session_refresh(struct flush_session *s, const struct flush_view *view);
 /* Find out now, not with the next heartbeat, whether the mappings have changed. */
 void flush_session_check_maps(struct flush_session *s);
 /* Which rows of @batch are stored as they were sent; empty if that is not known. */

@@ -29,6 +29,8 @@ void session_free_isolation(struct flush_session *s);
 void session_abort_isolation(struct flush_session *s);
 /* Propose the next part of the faults, once the part before has been proposed. */
 void session_propose_faults(struct flush_session *s);
+/* Is @error one that the next batches can avoid, by setting rows aside? Then they will. */
+bool session_meet_lock(struct flush_session *s, const struct flush_error *error);
 /* A batch failed: adapt the limits of the next ones. */
 void session_tighten_limits(struct flush_session *s, const struct flush_error *error);
 /* A batch was written: relax them step by step. */

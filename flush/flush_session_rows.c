@@ -1,21 +1,17 @@
 /* How a session handles bad rows: batches are sent isolating, and the faults are proposed as quarantine.
- * Rows that isolation cannot find are found by smaller and smaller batches. */
+ * Locked rows are found in the same way, and are set aside. Rows that isolation cannot find are found by smaller and smaller batches. */
 #include <stdlib.h>
 #include <string.h>
 
+#include "flush/flush_error.h"
 #include "flush/flush_session_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
 /* Faults are proposed in log entries of about this size. */
 enum { FAULTS_ENTRY_BYTES = 128 * 1024, FAULT_FRAMING_BYTES = 32 };
-#define STATEMENT_TIMEOUT "57014"
-#define LOCK_TIMEOUT      "55P03"
 /* How often a single row that takes too long is tried. Then it is quarantined, and the others go on. */
 enum { SINGLE_SLOW_MAX = 3 };
-/* How often a batch that is longer than its limit, to keep transactions whole, may fail for any reason.
- * Its length may be the reason, so after that batches cut transactions. */
-enum { LONGER_FAILED_MAX = 3 };
 
 /* ---- Isolation ---- */
 
@@ -35,12 +31,17 @@ void session_abort_isolation(struct flush_session *s)
     for (uint32_t n = s->commands.n; n > 0; n--) {
         struct flush_command command = *flush_session_command(s);
         flush_session_pop(s);
-        if (command.kind != FLUSH_COMMAND_MAPS &&
+        if (command.kind != FLUSH_COMMAND_MAPS && command.kind != FLUSH_COMMAND_SET_ASIDE &&
             (command.kind != FLUSH_COMMAND_QUARANTINE || command.n == 0)) {
             session_push(s, command);
         }
     }
     session_free_isolation(s);
+}
+
+static bool fault_is_lock(const struct flush_session *s, const struct flush_fault *fault)
+{
+    return s->pacing.yields && strcmp(fault->sqlstate, SQLSTATE_LOCKED) == 0;
 }
 
 void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *faults, uint32_t n)
@@ -49,10 +50,18 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
     struct flush_isolation *i = &s->isolation;
     CHECK(batch == i->batch && !i->isolated);
     i->isolated = true;
-    i->n_faults = n;
+    for (uint32_t k = 0; k < n; k++) {
+        i->locked = i->locked || fault_is_lock(s, &faults[k]);
+    }
+    if (i->locked) {
+        s->limits.lock_met = true;
+    }
     i->faults = n == 0 ? NULL : xcalloc(n, sizeof *i->faults);
     for (uint32_t k = 0; k < n; k++) {
-        struct flush_session_fault *f = &i->faults[k];
+        if (i->locked && !fault_is_lock(s, &faults[k])) {
+            continue; /* it may only lack a locked row; else it is found again */
+        }
+        struct flush_session_fault *f = &i->faults[i->n_faults++];
         f->key = xmalloc(faults[k].key.len + 1);
         if (faults[k].key.len > 0) {
             memcpy(f->key, faults[k].key.data, faults[k].key.len);
@@ -78,9 +87,11 @@ void session_propose_faults(struct flush_session *s)
         const struct flush_session_fault *f = &i->faults[i->n_proposed++];
         bytes += f->key_len + strlen(f->message) + FAULT_FRAMING_BYTES;
     }
-    session_push(s,
-        (struct flush_command){
-            .kind = FLUSH_COMMAND_QUARANTINE, .batch = i->batch, .first = first, .n = i->n_proposed - first});
+    session_push(
+        s, (struct flush_command){.kind = i->locked ? FLUSH_COMMAND_SET_ASIDE : FLUSH_COMMAND_QUARANTINE,
+               .batch = i->batch,
+               .first = first,
+               .n = i->n_proposed - first});
 }
 
 void flush_session_quarantined(struct flush_session *s, uint64_t batch, uint32_t n)
@@ -88,6 +99,23 @@ void flush_session_quarantined(struct flush_session *s, uint64_t batch, uint32_t
     if (s->isolation.isolated && batch == s->isolation.batch) {
         s->isolation.n_applied += n;
     }
+}
+
+bool flush_session_set_aside(struct flush_session *s, uint64_t batch, uint32_t n)
+{
+    struct flush_isolation *i = &s->isolation;
+    flush_session_quarantined(s, batch, n);
+    if (!i->locked || batch != i->batch || i->n_applied < i->n_faults) {
+        return false;
+    }
+    session_free_isolation(s);
+    i->batch = batch;
+    return true;
+}
+
+bool flush_session_may_send_again(const struct flush_session *s)
+{
+    return s->isolation.batch != 0 && s->pacing.yields;
 }
 
 bool flush_session_finish_due(const struct flush_session *s)
@@ -112,21 +140,28 @@ static uint32_t *session_rows_max(struct flush_session *s)
     return s->pacing.retry ? &s->limits.retry_rows_max : &s->limits.rows_max;
 }
 
+bool session_meet_lock(struct flush_session *s, const struct flush_error *error)
+{
+    const struct flush_pacing *p = &s->pacing;
+    if (!p->yields || !error->in_rows) {
+        return false;
+    }
+    /* A batch that is longer than its limit is one transaction, and cannot become shorter. */
+    bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
+    if (locked || (p->longer && strcmp(error->sqlstate, SQLSTATE_SLOW) == 0)) {
+        s->limits.lock_met = true;
+    }
+    return locked && !p->contended;
+}
+
 void session_tighten_limits(struct flush_session *s, const struct flush_error *error)
 {
     struct flush_limits *l = &s->limits;
     struct flush_pacing *p = &s->pacing;
     uint32_t *rows_max = session_rows_max(s);
     uint32_t rows = *rows_max == 0 || *rows_max > p->rows_sent ? p->rows_sent : *rows_max;
-    if (p->longer && s->sent_batch != s->fence_batch) {
-        rows = rows > s->settings.batch_rows ? s->settings.batch_rows : rows;
-        if (++l->longer_failed >= LONGER_FAILED_MAX) {
-            l->cut = true;
-            *rows_max = rows;
-        }
-    }
-    bool slow = error->in_rows && (strcmp(error->sqlstate, STATEMENT_TIMEOUT) == 0 ||
-                                      strcmp(error->sqlstate, LOCK_TIMEOUT) == 0);
+    bool slow = error->in_rows && (strcmp(error->sqlstate, SQLSTATE_SLOW) == 0 ||
+                                      strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0);
     bool bad_row = error->class == FLUSH_ERROR_ROW, isolating = s->isolation.batch != 0;
     if (slow && p->rows_sent == 1 && ++l->single_slow >= SINGLE_SLOW_MAX) {
         l->single_slow = 0;
@@ -137,7 +172,7 @@ void session_tighten_limits(struct flush_session *s, const struct flush_error *e
         l->condemned = s->isolation.batch;
     } else if (slow || bad_row) { /* a bad row that isolation does not find: only the COMMIT refuses it */
         *rows_max = rows > 1 ? rows / 2 : 1;
-        l->cut = l->cut || p->longer;
+        l->cut = l->cut || (bad_row && !slow && p->longer);
     }
     p->longer = false; /* a failure before the next batch is sent has another reason */
 }
@@ -147,5 +182,4 @@ void session_relax_limits(struct flush_session *s)
     uint32_t *rows_max = session_rows_max(s);
     *rows_max = *rows_max >= s->settings.batch_rows / 2 ? 0 : *rows_max * 2;
     s->limits.single_slow = 0;
-    s->limits.longer_failed = 0;
 }

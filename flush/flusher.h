@@ -13,7 +13,7 @@ struct flusher_events {
     void (*inspected)(void *data, const struct flush_inspected *found);
     void (*claimed)(void *data);
     void (*acquired)(void *data, const struct fence_row *row);
-    /* Before committed, for a batch with table rows that is not isolating. A row's bit in @exact (see
+    /* Before committed, for a batch with table rows, unless it took several tries. A row's bit in @exact (see
      * wblog.Flushed) is set if a load would now return just the value and expiry that were sent, or no row
      * for a delete. The other rows are loaded again. */
     void (*stored)(void *data, uint64_t batch, struct bytes exact);
@@ -21,7 +21,8 @@ struct flusher_events {
      * clock_timestamp() during the transaction, since 1970. */
     void (*committed)(void *data, uint64_t batch, int64_t clock_us);
     /* The database refused these @n rows of an isolating batch; the others are written. The transaction
-     * stays open until finish or disconnect. */
+     * stays open until finish or disconnect. If a row of a batch that yields is locked, the others may be
+     * untried: the batch must be sent again. */
     void (*isolated)(void *data, uint64_t batch, const struct flush_fault *faults, uint32_t n);
     void (*heartbeat_done)(void *data, int64_t clock_us);
     void (*failed)(void *data, const struct flush_error *error);

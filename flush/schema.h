@@ -74,6 +74,8 @@ enum schema_sql {
     SCHEMA_LIST,
     SCHEMA_LIMIT_TIME,
     SCHEMA_FIND_EXPIRED,
+    /* statements/locks.sql */
+    SCHEMA_LOCK_ENTRIES,
     /* statements/migrate.sql */
     SCHEMA_CATALOG_PATH,
     SCHEMA_MIGRATION_LOCK,

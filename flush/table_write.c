@@ -80,6 +80,25 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
 
 enum { PARAM_PLACE, PARAM_CONDITION, PARAM_FIELDS }; /* see table_write_sql.h */
 
+/* Added to the place of a delete that a write follows: only the write tells whether the row is exact. */
+enum { PLACE_IGNORED = 1 << 30 };
+
+/* The statements of a table, in their order. */
+enum phase { PHASE_WRITES, PHASE_DELETES, PHASE_REMAKES, PHASES };
+
+static bool row_is_in_phase(const struct flush_table_row *row, enum phase phase)
+{
+    if (row->row.deleted) {
+        return phase == PHASE_DELETES;
+    }
+    return ((row->named & NAMED_DELETED) != 0) == (phase != PHASE_WRITES);
+}
+
+uint32_t table_part_first_key(const struct table_part *part)
+{
+    return part->map != NULL ? PARAM_FIELDS : 0;
+}
+
 static bool part_has_version(const struct table_part *part)
 {
     return part->map->def->sql_version != NULL && (!part->deletes || part->map->def->sql_deleted != NULL);
@@ -150,7 +169,8 @@ static void write_add_table_row(
 {
     struct table_write_row *row = write_add_row(w, part);
     row->key = copy ? write_copy(w, from->row.key) : from->row.key;
-    row->elements[PARAM_PLACE] = write_number(w, from->place, 4);
+    uint32_t place = part->deletes && !from->row.deleted ? from->place + PLACE_IGNORED : from->place;
+    row->elements[PARAM_PLACE] = write_number(w, place, 4);
     w->places = from->place < w->places ? w->places : from->place + 1;
     if (part->deletes) {
         write_fill_delete(w, row, from);
@@ -185,14 +205,14 @@ static int write_compare_rows(const void *a, const void *b)
 }
 
 static void write_add_table(
-    struct table_write *w, const struct flush_batch *b, const struct map *map, bool deletes)
+    struct table_write *w, const struct flush_batch *b, const struct map *map, enum phase phase)
 {
-    struct table_part *part = write_add_part(w, map, deletes);
+    struct table_part *part = write_add_part(w, map, phase == PHASE_DELETES);
     uint32_t first = w->n_rows;
     part_set_types(part);
     for (uint32_t i = 0; i < b->n_table_rows; i++) {
         const struct flush_table_row *row = &b->table_rows[i];
-        if (row->map->index == map->index && row->row.deleted == deletes) {
+        if (row->map->index == map->index && row_is_in_phase(row, phase)) {
             write_add_table_row(w, part, row, b->isolate);
         }
     }
@@ -230,31 +250,42 @@ static void write_mark_final_parts(struct table_write *w)
 
 void table_write_init(struct table_write *w, const struct flush_batch *batch, const struct maps *maps)
 {
-    bool writes[MAPS_MAX] = {false}, deletes[MAPS_MAX] = {false};
+    bool used[PHASES][MAPS_MAX] = {{false}};
+    uint32_t n_maps = maps_count(maps);
+    size_t n_rows = (size_t)batch->upserts + batch->deletes;
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
         const struct map *map = batch->table_rows[i].map;
-        CHECK(map->index < maps_count(maps) && maps->all[map->index].hash == map->hash);
+        CHECK(map->index < n_maps && maps->all[map->index].hash == map->hash);
         CHECK(map->def->broken == NULL);
-        (batch->table_rows[i].row.deleted ? deletes : writes)[map->index] = true;
+        for (enum phase phase = 0; phase < PHASES; phase++) {
+            if (row_is_in_phase(&batch->table_rows[i], phase)) {
+                used[phase][map->index] = true;
+                n_rows++;
+            }
+        }
     }
-    size_t n_rows = (size_t)batch->n_table_rows + batch->upserts + batch->deletes;
     *w = (struct table_write){.n_rows = 0};
     arena_init(&w->arena);
-    w->rows = arena_alloc(&w->arena, n_rows * sizeof *w->rows);
-    w->parts = arena_alloc(&w->arena, 2 * ((size_t)maps->n + 1) * sizeof *w->parts);
-    for (uint32_t i = 0; i < maps->n; i++) {
-        if (writes[i] || deletes[i]) {
+    w->rows = arena_alloc(&w->arena, (n_rows + 1) * sizeof *w->rows);
+    w->parts = arena_alloc(&w->arena, PHASES * ((size_t)n_maps + 1) * sizeof *w->parts);
+    for (uint32_t i = 0; i < n_maps; i++) {
+        if (used[PHASE_WRITES][i] || used[PHASE_DELETES][i]) {
             write_list_table(w, &maps->all[i]);
         }
-        if (writes[i]) {
-            write_add_table(w, batch, &maps->all[i], false);
+        if (used[PHASE_WRITES][i]) {
+            write_add_table(w, batch, &maps->all[i], PHASE_WRITES);
         }
     }
     write_add_entries(w, batch, false);
     write_add_entries(w, batch, true);
-    for (uint32_t i = maps->n; i-- > 0;) {
-        if (deletes[i]) {
-            write_add_table(w, batch, &maps->all[i], true);
+    for (uint32_t i = n_maps; i-- > 0;) {
+        if (used[PHASE_DELETES][i]) {
+            write_add_table(w, batch, &maps->all[i], PHASE_DELETES);
+        }
+    }
+    for (uint32_t i = 0; i < n_maps; i++) {
+        if (used[PHASE_REMAKES][i]) {
+            write_add_table(w, batch, &maps->all[i], PHASE_REMAKES);
         }
     }
     write_mark_final_parts(w);

@@ -1,5 +1,6 @@
 /* A batch with rows of mapped tables, divided into its statements: the tables' writes (parents first), the
- * writes and deletes of table entry, the tables' deletes (children first). Any selection of its rows can be
+ * writes and deletes of table entry, the tables' deletes (children first), the writes of rows that were among
+ * these deletes. Any selection of its rows can be
  * turned into parameters, as isolation needs it. Pure. */
 #ifndef WB_FLUSH_TABLE_WRITE_H
 #define WB_FLUSH_TABLE_WRITE_H
@@ -33,11 +34,13 @@ struct table_write {
     struct arena arena;
 };
 
-/* @maps equals the mappings of @batch, and is borrowed. The rows are copied if the batch is isolating, and
+/* @maps (may be NULL) equals the mappings of @batch, and is borrowed. The rows are copied if the batch is isolating, and
  * else borrowed. */
 void table_write_init(struct table_write *w, const struct flush_batch *batch, const struct maps *maps);
 void table_write_deinit(struct table_write *w);
 
+/* Where the arrays of a part's keys are among its parameters. */
+uint32_t table_part_first_key(const struct table_part *part);
 /* Append the array for parameter @param of @n rows of one part. @rows are indexes of w->rows. */
 void table_write_param(
     const struct table_write *w, const uint32_t *rows, uint32_t n, uint32_t param, struct buf *out);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "flush/flush_error.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -48,10 +49,10 @@ static bool search_select_dependent(struct table_search *s)
 void table_search_init(struct table_search *s, uint32_t n_rows)
 {
     *s = (struct table_search){.n_rows = n_rows,
-        .rows = xcalloc(n_rows, sizeof *s->rows),
-        .refusals = xcalloc(n_rows, sizeof(struct table_refusal *))};
+        .rows = xcalloc(n_rows + 1, sizeof *s->rows),
+        .refusals = xcalloc(n_rows + 1, sizeof(struct table_refusal *))};
     search_push(s, n_rows);
-    CHECK(search_select_range(s));
+    search_select_range(s);
 }
 
 void table_search_deinit(struct table_search *s)
@@ -69,12 +70,41 @@ static bool concerns_another_row(const char *sqlstate)
     return strcmp(sqlstate, "23503") == 0 || strcmp(sqlstate, "23505") == 0 || strcmp(sqlstate, "23P01") == 0;
 }
 
+void table_search_refuse(struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent)
+{
+    s->refusals[row] = xrealloc(s->refusals[row], sizeof(struct table_refusal));
+    *s->refusals[row] = (struct table_refusal){*error, dependent};
+}
+
+/* @row was just refused. */
+static void search_count_streak(struct table_search *s, uint32_t row)
+{
+    const struct flush_error *error = &s->refusals[row]->error;
+    bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
+    bool like = s->streak > 0 && s->tables[row] == s->tables[s->streak_row] &&
+                strcmp(error->sqlstate, s->refusals[s->streak_row]->error.sqlstate) == 0;
+    s->streak = like ? s->streak + 1 : 1;
+    s->streak_row = row;
+    if (s->streak < TABLE_SEARCH_STREAK || (s->tables[row] >= s->thorough_from && !locked)) {
+        return;
+    }
+    struct flush_error untried;
+    flush_error_set(&untried, error->class, error->sqlstate,
+        "not tried yet, because %d rows of its table before it were refused, the last with: %s", TABLE_SEARCH_STREAK, error->message);
+    for (uint32_t i = row + 1; i < s->n_rows; i++) {
+        if (s->tables[i] == s->tables[row] && s->refusals[i] == NULL) {
+            table_search_refuse(s, i, &untried, false);
+        }
+    }
+}
+
 static void search_on_range(struct table_search *s, const struct flush_error *error, bool deferred)
 {
     s->no_rewinds = s->no_rewinds || (s->rewind && error != NULL); /* these rows pass only in pieces */
     s->rewind = false;
     if (error == NULL) {
         s->at = s->ends[--s->depth];
+        s->streak = 0;
         /* Replace the subtransactions by one that writes all their rows. */
         if (++s->kept >= KEPT_MAX && !s->no_rewinds) {
             search_push(s, s->at);
@@ -83,9 +113,11 @@ static void search_on_range(struct table_search *s, const struct flush_error *er
             s->rewind = true;
         }
     } else if (s->n == 1) {
-        struct table_refusal *refusal = xmalloc(sizeof *refusal);
-        *refusal = (struct table_refusal){*error, deferred || concerns_another_row(error->sqlstate)};
-        s->refusals[s->rows[0]] = refusal;
+        bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
+        table_search_refuse(s, s->rows[0], error, !locked && (deferred || concerns_another_row(error->sqlstate)));
+        if (s->tables != NULL) {
+            search_count_streak(s, s->rows[0]);
+        }
     } else if (s->n > HANDFUL) {
         search_push(s, s->rows[s->n / 2]);
     } else {

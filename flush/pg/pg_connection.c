@@ -600,6 +600,11 @@ void pg_connection_ask(struct pg_connection *c, const char *sql, const struct pg
     }
 }
 
+const struct pg_limits *pg_connection_limits(const struct pg_connection *c)
+{
+    return &c->config.limits;
+}
+
 int pg_connection_backend_pid(const struct pg_connection *c)
 {
     return c->conn == NULL ? 0 : PQbackendPID(c->conn);

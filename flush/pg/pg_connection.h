@@ -107,6 +107,8 @@ void pg_connection_execute(struct pg_connection *c, const char *name, const stru
 /* End a pipeline: an error before the sync does not affect statements after it. */
 void pg_connection_sync(struct pg_connection *c);
 
+/* The limits in force, with their defaults. */
+const struct pg_limits *pg_connection_limits(const struct pg_connection *c);
 /* The process ID of the server's backend, for logs; 0 if not connected. */
 int pg_connection_backend_pid(const struct pg_connection *c);
 

@@ -150,6 +150,21 @@ static enum pg_fence_step acquire_fail_refused(struct pg_fence *f, const PGresul
         "the fence row of group %" PRIu32 " changed while this node was acquiring it", f->id.group);
 }
 
+static bool acquire_read_last_batches(struct pg_fence *f, const PGresult *updated)
+{
+    enum { ELEMENT_BYTES = 4 + 8 };
+    struct bytes array;
+    if (!pg_result_bytes(updated, 0, 3, &array) ||
+        array.len != PG_ARRAY_HEADER_BYTES + (size_t)f->id.group_count * ELEMENT_BYTES) {
+        return false;
+    }
+    for (size_t i = 0; i < f->id.group_count; i++) {
+        const uint8_t *at = array.data + PG_ARRAY_HEADER_BYTES + i * ELEMENT_BYTES + 4;
+        f->last_batches[i] = (uint64_t)load_be32(at) << 32 | load_be32(at + 4);
+    }
+    return true;
+}
+
 void pg_fence_acquire_begin(struct pg_fence *f, struct pg_connection *c)
 {
     f->n_ended = 0;
@@ -178,7 +193,7 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
     }
     if (PQntuples(updated) != 1 || !pg_result_int8(updated, 0, 0, &epoch) ||
         !pg_result_int8(updated, 0, 1, &last_batch) || !pg_result_int8(updated, 0, 2, &clock) || epoch < 0 ||
-        last_batch < 0) {
+        last_batch < 0 || !acquire_read_last_batches(f, updated)) {
         return pg_fence_fail_damaged(f, "table flush_state");
     }
     int32_t version;
@@ -198,7 +213,8 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         .last_batch = (uint64_t)last_batch,
         .clock_us = pg_time_to_unix_us(clock),
         .schema_version = version,
-        .maps = maps};
+        .maps = maps,
+.last_batches = f->last_batches};
     return PG_FENCE_DONE;
 }
 

@@ -30,9 +30,10 @@ struct sent {
     int statements;
     int advance; /* the index of flush_advance, whose result is the server's clock */
     int answered;
+    bool locks_first; /* the statement before the advance locks the tables */
     int64_t clock_us;
     struct flush_shared *shared; /* of a heartbeat, or NULL */
-    /* With table rows, LOCK precedes the advance, and the statements of the rows are not counted above. */
+    /* With these, the statements of the rows are not counted above. A batch that is sent again has no others. */
     struct pg_table_batch *tables;
 };
 
@@ -50,6 +51,8 @@ struct pg_flusher {
     struct pg_fence fence;      /* the current operation, if it is not PG_FENCE_NONE */
     struct list sent;           /* oldest first */
     uint64_t isolated;          /* the batch whose transaction is open until `finish`; 0: none */
+    bool impatient;             /* that transaction has a short lock timeout */
+    struct pg_table_batch *isolated_tables; /* its rows, or NULL */
     bool heartbeat_pending;     /* a heartbeat was sent */
     bool end_holders;           /* the last acquire timed out while it waited for the row's lock */
     char *refusals;             /* flush_error_row_pattern() */
@@ -110,6 +113,8 @@ static void flusher_reset(struct pg_flusher *f)
     for (struct list *node; (node = list_pop_front(&f->sent)) != NULL;) {
         sent_free(list_entry(node, struct sent, link));
     }
+    pg_table_batch_destroy(f->isolated_tables);
+    f->isolated_tables = NULL;
     maps_unref(f->tables.maps);
     f->tables = (struct pg_tables){.maps = NULL};
     f->isolated = 0;
@@ -188,9 +193,8 @@ static void flusher_classify_error(
     const struct pg_flusher *f, const struct sent *sent, struct flush_error *error)
 {
     bool commit = sent->kind == SENT_FINISH && sent->answered == sent->statements;
-    if (sent->tables != NULL && sent->answered == sent->advance) { /* LOCK: a table is gone, or forbidden */
-        pg_tables_blame_rows(error);
-        error->class = error->class == FLUSH_ERROR_ROW ? FLUSH_ERROR_MAPS : error->class;
+    if (sent->locks_first && sent->answered == sent->advance) {
+        pg_tables_blame_mappings(error);
     } else if ((sent->kind == SENT_BATCH || sent->kind == SENT_ISOLATE) &&
                sent->answered - 1 > sent->advance) {
         error->in_rows = true;
@@ -243,8 +247,10 @@ static bool sent_check_result(struct sent *sent, const PGresult *result, struct 
 static void flusher_report_faults(
     struct pg_flusher *f, uint64_t id, const struct flush_fault *faults, uint32_t n, uint32_t tries)
 {
+    if (tries > 1 || (n > 0 && tries > 0) || !f->impatient) { /* else it only looked for locks */
     log_info(f->config.logger, "flush-isolated",
         "group=%" PRIu32 " batch=%" PRIu64 " refused=%" PRIu32 " tries=%" PRIu32, f->group, id, n, tries);
+    }
     f->isolated = id;
     f->events->isolated(f->data, id, faults, n);
 }
@@ -283,12 +289,12 @@ static void flusher_on_isolated(struct pg_flusher *f, uint64_t id, const PGresul
 }
 
 /* Report that all statements of @sent have succeeded. */
-static void flusher_on_sent_done(struct pg_flusher *f, const struct sent *sent, const PGresult *result)
+static void flusher_on_sent_done(struct pg_flusher *f, struct sent *sent, const PGresult *result)
 {
     switch (sent->kind) {
     case SENT_BATCH:
     case SENT_FINISH:
-        if (sent->tables != NULL && f->events->stored != NULL) {
+        if (sent->tables != NULL && pg_table_batch_exact(sent->tables).len > 0 && f->events->stored != NULL) {
             f->events->stored(f->data, sent->id, pg_table_batch_exact(sent->tables));
         }
         if (f->holds_fence) { /* that event may have disconnected */
@@ -299,6 +305,8 @@ static void flusher_on_sent_done(struct pg_flusher *f, const struct sent *sent, 
         if (sent->tables != NULL) {
             uint32_t n, tries;
             const struct flush_fault *faults = pg_table_batch_faults(sent->tables, &n, &tries);
+            f->isolated_tables = sent->tables;
+            sent->tables = NULL;
             flusher_report_faults(f, sent->id, faults, n, tries);
         } else {
             flusher_on_isolated(f, sent->id, result);
@@ -465,21 +473,24 @@ static struct sent *flusher_add_sent(struct pg_flusher *f, enum sent_kind kind, 
     return sent;
 }
 
-static void flusher_send(void *flusher, struct flush_batch *batch)
+static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
-    struct pg_flusher *f = flusher;
-    CHECK(f->holds_fence && f->isolated == 0 && batch->id > batch->predecessor && batch->id <= INT64_MAX);
-    CHECK(!batch->isolate || list_empty(&f->sent));
-    struct sent *sent = flusher_add_sent(f, batch->isolate ? SENT_ISOLATE : SENT_BATCH, batch->id);
     pg_connection_execute(f->conn, PG_STATEMENT_BEGIN, NULL);
     sent->advance = 1;
-    if (batch->n_table_rows > 0) { /* before the fence row, as ALTER TABLE and wb.map lock them */
-        sent->tables = pg_table_batch_create(&f->tables, batch);
+    if (batch->n_table_rows > 0 || batch->contended) {
+        sent->tables = pg_table_batch_create(&f->tables, batch, false);
+    }
+    sent->locks_first = sent->tables != NULL && !batch->yields;
+    if (sent->locks_first) { /* before the fence row, as ALTER TABLE and wb.map lock them */
         pg_table_batch_send_lock(sent->tables);
         sent->advance++;
     }
     pg_send_advance(f->conn, &f->holder, batch->predecessor, batch->id, &batch->heartbeat);
     sent->statements = sent->advance + 1;
+    if (sent->tables == NULL && batch->yields) {
+        pg_tables_send_patience(&f->tables, true);
+        sent->statements++;
+    }
     if (sent->tables != NULL) {
         pg_table_batch_send_rows(sent->tables);
     } else if (batch->isolate) {
@@ -492,6 +503,31 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
         sent->statements++;
         pg_connection_execute(f->conn, PG_STATEMENT_COMMIT, NULL);
     }
+}
+
+static void flusher_send_again(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
+{
+    CHECK(batch->id == f->isolated && batch->isolate && batch->yields && f->isolated_tables != NULL);
+    pg_table_batch_destroy(f->isolated_tables);
+    f->isolated_tables = NULL;
+    f->isolated = 0;
+    sent->advance = -1;
+    sent->tables = pg_table_batch_create(&f->tables, batch, true);
+    pg_table_batch_send_rows(sent->tables);
+}
+
+static void flusher_send(void *flusher, struct flush_batch *batch)
+{
+    struct pg_flusher *f = flusher;
+    CHECK(f->holds_fence && batch->id > batch->predecessor && batch->id <= INT64_MAX);
+    CHECK(!batch->isolate || list_empty(&f->sent));
+    struct sent *sent = flusher_add_sent(f, batch->isolate ? SENT_ISOLATE : SENT_BATCH, batch->id);
+    f->impatient = batch->yields;
+    if (f->isolated != 0) {
+        flusher_send_again(f, sent, batch);
+    } else {
+        flusher_send_first(f, sent, batch);
+    }
     pg_connection_sync(f->conn);
     flush_batch_deinit(batch);
     flush_batch_init(batch);
@@ -503,10 +539,15 @@ static void flusher_finish(
     struct pg_flusher *f = flusher;
     CHECK(f->holds_fence && f->isolated != 0);
     struct sent *sent = flusher_add_sent(f, SENT_FINISH, f->isolated);
+    sent->tables = f->isolated_tables;
+    f->isolated_tables = NULL;
     f->isolated = 0;
+    if (f->impatient) {
+        pg_tables_send_patience(&f->tables, false);
+        sent->advance = 1;
+    }
     pg_send_advance(f->conn, &f->holder, sent->id, sent->id, heartbeat);
-    sent->advance = 0;
-    sent->statements = 1 + pg_send_quarantine(f->conn, &f->holder, copy) + 1;
+    sent->statements = sent->advance + 1 + pg_send_quarantine(f->conn, &f->holder, copy) + 1;
     pg_connection_execute(f->conn, PG_STATEMENT_COMMIT, NULL);
     pg_connection_sync(f->conn);
 }

@@ -3,7 +3,8 @@ wb_core(group_core
   group_read.c group_request.c group_transaction.c group_update.c group_verify.c loads.c operation.c outcome.c
   overlay.c stamp.c group_compare.c group_level.c group_list.c cursors.c upgrade.c gather.c group_waits.c
   group_change.c group_host.c group_resting.c group_maps.c group_reload.c row_write.c operation_hash.c
-  group_members.c group_draft.c group_keys.c write_set.c group_retry.c column_text.c key_spelling.c)
+  group_members.c group_draft.c group_keys.c write_set.c group_retry.c column_text.c key_spelling.c
+  group_aside.c group_batch.c)
 target_link_libraries(group_core PUBLIC state_core flush_core)
 
 if(BUILD_TESTING)

@@ -61,6 +61,8 @@ void group_destroy(struct group *g)
     CHECK(!g->leader_ready && list_empty(&g->live));
     flush_session_stop(&g->session);
     flush_session_deinit(&g->session);
+    group_batch_deinit(&g->batch);
+    free(g->aside.last_batches);
     loads_deinit(&g->loads);
     group_invalidation_deinit(g);
     overlay_deinit(&g->overlay);
@@ -295,17 +297,33 @@ static const struct state_quarantine *request_find_refused(
     return refused;
 }
 
+/* Is a write set aside that @r waits for? An update waits only for its own keys. */
+static bool request_waits_for_aside(const struct group *g, const struct group_request *r)
+{
+    if (r->flush_index <= state_flushed_index(&g->state)) {
+        return false;
+    }
+    for (uint32_t i = 0; r->op == GROUP_UPDATE && i < r->n; i++) {
+        const struct state_entry *e = state_find(&g->state, r->operations[i].key);
+        if (e != NULL && state_entry_aside(e) != NULL && e->pin->aside->first_dirty <= r->flush_index) {
+            return true;
+        }
+    }
+    return r->op != GROUP_UPDATE;
+}
+
 static void answer_flush_waiters(struct group *g)
 {
     if (list_empty(&g->flush_waiters)) {
         return;
     }
-    uint64_t flushed = state_flushed_index(&g->state);
+    uint64_t flushed = state_flushed_index(&g->state), passed = state_passed_index(&g->state);
     uint64_t upto = 0;
     list_for_each (it, next, &g->flush_waiters) {
         struct group_request *r = list_entry(it, struct group_request, link);
-        if (r->flush_index <= flushed) {
-            if (r->refused && r->refused_changes == g->state.quarantine_changes) {
+        if (r->flush_index <= passed) {
+            if ((r->refused && r->refused_changes == g->state.quarantine_changes) ||
+                request_waits_for_aside(g, r)) {
                 continue;
             }
             bool again = false;
@@ -513,7 +531,7 @@ void group_info(const struct group *g, uint64_t now_ms, struct group_info *out)
         .applied_index = s->applied_index,
         .flushed_index = state_flushed_index(s),
         .last_batch = s->last_batch,
-        .dirty_entries = s->queued_entries + s->batched_entries,
+        .dirty_entries = state_unflushed_entries(s),
         .dirty_bytes = s->dirty_bytes,
         .oldest_dirty_ms = oldest == 0 || stamp < oldest ? 0 : stamp - oldest,
         .batches_in_flight = s->batch_count,

@@ -97,6 +97,10 @@ static void describe_dirty(const struct state_entry *e, uint64_t stamp_ms, struc
         out->dirty_index = state_entry_quarantine(e)->first_dirty;
         stamp = state_entry_quarantine(e)->dirty_stamp_ms;
     }
+    if (state_entry_aside(e) != NULL) {
+        out->dirty_index = state_entry_aside(e)->first_dirty;
+        stamp = state_entry_aside(e)->dirty_stamp_ms;
+    }
     const struct dirty_place *places[] = {&state_entry_pin(e)->batched, &state_entry_pin(e)->queued};
     for (int i = 0; i < 2; i++) {
         uint64_t first = places[i]->first_dirty;
@@ -121,7 +125,7 @@ static void describe_key(
     out->version = e->version;
     out->length = state_entry_value_len(e);
     out->expires_at_ms = state_entry_expires_at_ms(e);
-    out->queued = state_entry_queued(e);
+    out->queued = state_entry_queued(e) || state_entry_waiting(e);
     out->in_flight = state_entry_batch(e) == NULL ? 0 : state_entry_batch(e)->id;
     out->flushed_in = state_entry_flushed(e) == NULL ? 0 : state_entry_flushed(e)->id;
     out->evictable = state_entry_evictable(e);

@@ -99,6 +99,11 @@ static void apply_flush_begin(struct group *g, const Wblog__Entry *entry)
         batch = (begin->has_cut && begin->cut ? state_apply_flush_begin_cut : state_apply_flush_begin)(
             &g->state, begin->rows_max, begin->bytes_max);
     }
+    if (batch != NULL) {
+        state_apply_order(&g->state, batch,
+            &(struct state_order){.rewrites_us = begin->has_rewrites_us ? begin->rewrites_us : UINT64_MAX,
+                .remakes_us = begin->has_remakes_us ? begin->remakes_us : UINT64_MAX});
+    }
     if (entry_is_ours(g, entry)) {
         group_flush_begun(g, batch);
     }
@@ -113,11 +118,15 @@ static void apply_flushed(struct group *g, const Wblog__Flushed *flushed)
             loads_key_flushed(&g->loads, state_entry_key(state_batch_entry(it)));
         }
     }
+    g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed_exact(
             &g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact)) &&
         g->leader_ready) {
         g->rows_flushed += rows;
         g->batches_flushed++;
+        if (g->state.batch_count == 0) {
+            group_batch_deinit(&g->batch);
+        }
     }
 }
 
@@ -130,6 +139,30 @@ static void apply_quarantine(struct group *g, const Wblog__Entry *entry)
     }
     if (entry_is_ours(g, entry)) {
         flush_session_quarantined(&g->session, q->batch, (uint32_t)q->n_faults);
+    }
+}
+
+static void apply_set_aside(struct group *g, const Wblog__Entry *entry)
+{
+    const Wblog__SetAside *aside = entry->set_aside;
+    struct bytes *keys = arena_alloc(&g->apply_arena, (aside->n_keys + 1) * sizeof *keys);
+    for (size_t i = 0; i < aside->n_keys; i++) {
+        keys[i] = pb_bytes(aside->keys[i]);
+        if (entry_is_ours(g, entry) && g->batch.rows != NULL) {
+            group_note_locked(g, keys[i], g->now_ms - g->batch.sent_ms);
+        }
+    }
+    state_apply_set_aside(&g->state, aside->batch, keys, aside->n_keys);
+    if (entry_is_ours(g, entry) &&
+        flush_session_set_aside(&g->session, aside->batch, (uint32_t)aside->n_keys)) {
+        group_send_again(g, state_batch_find(&g->state, aside->batch));
+    }
+}
+
+static void apply_resume(struct state *s, const Wblog__Resume *resume)
+{
+    for (size_t i = 0; i < resume->n_keys; i++) {
+        state_apply_resume(s, pb_bytes(resume->keys[i]));
     }
 }
 
@@ -207,6 +240,7 @@ static bool entry_is_of_flush_session(const Wblog__Entry *entry)
     case WBLOG__ENTRY__COMMAND_FLUSHED:
     case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
     case WBLOG__ENTRY__COMMAND_QUARANTINE:
+    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
     case WBLOG__ENTRY__COMMAND_REWIND:
     case WBLOG__ENTRY__COMMAND_MAPS:
         return true;
@@ -280,6 +314,12 @@ static bool apply_command(struct group *g, uint64_t index, const Wblog__Entry *e
         break;
     case WBLOG__ENTRY__COMMAND_QUARANTINE:
         apply_quarantine(g, entry);
+        break;
+    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
+        apply_set_aside(g, entry);
+        break;
+    case WBLOG__ENTRY__COMMAND_RESUME:
+        apply_resume(&g->state, entry->resume);
         break;
     case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
         effect = apply_quarantine_drop(g, entry->quarantine_drop);

@@ -19,6 +19,8 @@ void group_change_note_proposed(struct group *g, const Wblog__Entry *entry, uint
     switch (entry->command_case) {
     case WBLOG__ENTRY__COMMAND_WRITES:
     case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
+    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
+    case WBLOG__ENTRY__COMMAND_RESUME:
     case WBLOG__ENTRY__COMMAND_STATE_CHECK:
     case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
         break;

@@ -1,9 +1,8 @@
 /* How a group drives its flush: it gives the session a view of the state, proposes the session's commands,
- * and builds the batches, heartbeats and quarantine copies that the session sends. */
+ * and builds the heartbeats and quarantine copies that the session sends. */
 #include <stdlib.h>
 #include <string.h>
 
-#include "flush/flush_batch.h"
 #include "node/group/group_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -56,11 +55,12 @@ static uint32_t group_allowed_rows(struct group *g, uint32_t batch_rows)
 
 static struct flush_demand group_flush_demand(const struct group *g)
 {
+    uint64_t resumed = group_resumed_index(g);
     return (struct flush_demand){
-        .upto_index = g->flush_upto,
+        .upto_index = g->flush_upto > resumed ? g->flush_upto : resumed,
         .dirty_bytes = g->state.dirty_bytes,
         .dirty_bytes_max = g->config.dirty_bytes_max,
-        .dirty_entries = g->state.queued_entries + g->state.batched_entries,
+        .dirty_entries = state_unflushed_entries(&g->state),
         .dirty_entries_max = g->config.dirty_entries_max,
     };
 }
@@ -213,6 +213,39 @@ static bool group_propose_quarantine(struct group *g, const struct flush_command
     return proposed;
 }
 
+static bool group_propose_set_aside(struct group *g, const struct flush_command *command)
+{
+    Wblog__SetAside aside = WBLOG__SET_ASIDE__INIT;
+    aside.batch = command->batch;
+    aside.n_keys = command->n;
+    aside.keys = xmalloc(command->n * sizeof *aside.keys);
+    for (uint32_t i = 0; i < command->n; i++) {
+        const struct flush_session_fault *f = &g->session.isolation.faults[command->first + i];
+        aside.keys[i] = pb_borrow(bytes_of(f->key, f->key_len));
+    }
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.command_case = WBLOG__ENTRY__COMMAND_SET_ASIDE;
+    entry.set_aside = &aside;
+    uint64_t index;
+    bool proposed = group_propose_entry(g, &entry, 0, true, &index) == STATUS_OK;
+    free(aside.keys);
+    return proposed;
+}
+
+enum status group_propose_begin(struct group *g, Wblog__FlushBegin *begin)
+{
+    struct state_order order = group_find_order(g);
+    begin->has_rewrites_us = order.rewrites_us != UINT64_MAX;
+    begin->rewrites_us = order.rewrites_us;
+    begin->has_remakes_us = order.remakes_us != UINT64_MAX;
+    begin->remakes_us = order.remakes_us;
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_BEGIN;
+    entry.flush_begin = begin;
+    uint64_t index;
+    return group_propose_entry(g, &entry, 0, true, &index);
+}
+
 static bool group_propose_flush_command(struct group *g, const struct flush_command *command)
 {
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
@@ -240,14 +273,14 @@ static bool group_propose_flush_command(struct group *g, const struct flush_comm
         begin.rows_max = command->rows_max;
         begin.bytes_max = command->bytes_max;
         begin.has_cut = begin.cut = command->cut;
-        entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_BEGIN;
-        entry.flush_begin = &begin;
-        break;
+        return group_propose_begin(g, &begin) == STATUS_OK;
     case FLUSH_COMMAND_FLUSHED:
         flushed.batch = command->batch;
         flushed.predecessor = command->predecessor;
         flushed.exact = pb_borrow(flush_session_exact(&g->session, command->batch));
         flushed.has_exact = flushed.exact.len > 0;
+        flushed.has_clock_us = g->state.level >= LEVEL_SHARED_TABLES;
+        flushed.clock_us = (uint64_t)command->clock_us;
         entry.command_case = WBLOG__ENTRY__COMMAND_FLUSHED;
         entry.flushed = &flushed;
         break;
@@ -267,6 +300,8 @@ static bool group_propose_flush_command(struct group *g, const struct flush_comm
         return group_propose_retry(g, command->rows_max);
     case FLUSH_COMMAND_QUARANTINE:
         return group_propose_quarantine(g, command);
+    case FLUSH_COMMAND_SET_ASIDE:
+        return group_propose_set_aside(g, command);
     }
     uint64_t index;
     return group_propose_entry(g, &entry, 0, true, &index) == STATUS_OK;
@@ -371,8 +406,10 @@ void group_drive_flush(struct group *g)
     for (;;) {
         group_make_flush_view(g, &view);
         enum flush_session_state before = g->session.state;
+        group_drive_aside(g, &view);
         uint64_t at = flush_session_turn(&g->session, &view, g->now_ms);
         group_wake_at(g, at);
+        group_note_acquisition(g);
         if (g->session.state == before) {
             break;
         }
@@ -387,52 +424,4 @@ void group_drive_flush(struct group *g)
         flush_session_pop(&g->session);
     }
     group_send_heartbeat(g, &view);
-}
-
-void group_flush_begun(struct group *g, struct state_batch *batch)
-{
-    uint64_t predecessor;
-    if (!flush_session_begun(&g->session, batch == NULL ? 0 : batch->id, batch != NULL, &predecessor)) {
-        return;
-    }
-    CHECK(batch != NULL);
-    struct flush_row *rows = xmalloc((batch->rows + 1) * sizeof *rows);
-    struct flush_table_row *table_rows =
-        xmalloc(((g->state.maps != NULL ? batch->rows : 0) + 1) * sizeof *table_rows);
-    uint32_t n = 0, n_table_rows = 0, place = 0;
-    list_for_each (it, next, &batch->places) {
-        const struct state_entry *e = state_batch_entry(it);
-        state_entry_fetch_ahead(e);
-        struct flush_row row = {
-            .key = state_entry_key(e),
-            .value = !e->has_value ? bytes_of(NULL, 0)
-                                   : bytes_of(state_entry_value(e)->data, state_entry_value_len(e)),
-            .type = e->type,
-            .deleted = !e->has_value,
-            .version = e->version,
-            .expires_at_ms = state_entry_expires_at_ms(e),
-        };
-        uint64_t named = state_entry_row(e) != NULL ? state_row_to_send(e) : 0;
-        if (state_entry_row(e) == NULL) {
-            rows[n++] = row;
-        } else if (named != 0) {
-            row.expires_at_ms = row.deleted ? g->state.stamp_ms : row.expires_at_ms;
-            table_rows[n_table_rows++] = (struct flush_table_row){
-                .map = state_entry_row(e)->map, .row = row, .named = named, .place = place};
-        }
-        place++;
-    }
-    struct flush_batch sent;
-    flush_batch_init(&sent);
-    flush_batch_build(&sent, batch->id, predecessor, rows, n);
-    free(rows);
-    sent.table_rows = table_rows;
-    sent.n_table_rows = n_table_rows;
-    sent.heartbeat = group_make_heartbeat(g);
-    flush_session_send(&g->session, &sent);
-    free(table_rows);
-    if (g->state.control.has_rows_per_second && !batch->retry) {
-        g->flush_tokens -= n + n_table_rows;
-    }
-    flush_batch_deinit(&sent);
 }

@@ -4,12 +4,15 @@
 
 #include "node/group/group.h"
 #include "node/group/group_admin.h"
+#include "node/group/group_aside.h"
+#include "node/group/group_batch.h"
 #include "node/group/group_host.h"
 #include "node/group/group_retry.h"
 #include "node/group/loads.h"
 #include "node/group/overlay.h"
 #include "node/group/stamp.h"
 #include "node/group/transaction.h"
+#include "node/state/state_aside.h"
 #include "node/state/state_rows.h"
 #include "proto/base/arena.h"
 #include "proto/log_entry.h"
@@ -127,6 +130,8 @@ struct group {
     /* commands of the flush session that were proposed in this term and have not applied */
     uint32_t flush_pending;
     struct retries retries;
+    struct group_aside aside;
+    struct group_batch batch;
     double flush_tokens; /* rows that the rate limit allows now */
     uint64_t tokens_ms;  /* when that was computed */
 
@@ -410,10 +415,10 @@ void group_admin_load_failed(struct group *g, uint64_t token, const struct flush
 /* The flush settings in force: those of operators, else those of the configuration. */
 struct flush_settings group_flush_settings(const struct group *g);
 void group_drive_flush(struct group *g);
+/* Complete @begin by what must be written first, and propose it. */
+enum status group_propose_begin(struct group *g, Wblog__FlushBegin *begin);
 /* What will be true once every batch in flight is in the database. */
 struct flush_heartbeat group_make_heartbeat(struct group *g);
-/* Handle a FlushBegin of ours that has applied; @batch is NULL if there was nothing to flush. */
-void group_flush_begun(struct group *g, struct state_batch *batch);
 
 /* ---- group_waits.c ---- */
 

@@ -159,7 +159,7 @@ static void invalidate_finished_loads(struct group *g)
 static void invalidate_deferred(struct group *g)
 {
     struct invalidation *inv = &g->invalidation;
-    uint64_t flushed = inv->n == 0 ? 0 : state_flushed_index(&g->state);
+    uint64_t flushed = inv->n == 0 ? 0 : state_passed_index(&g->state);
     for (uint32_t n = inv->n; n > 0 && inv->n > 0 && inv->first->index <= flushed; n--) {
         struct deferred_key *k = deferred_pop(inv);
         invalidate_key(g, bytes_of(k->data, k->len));
@@ -186,7 +186,7 @@ static void found_add(void *data, const struct state_entry *e)
 static void sweep_continue(struct group *g)
 {
     struct invalidation *inv = &g->invalidation;
-    if (inv->sweep_later && state_flushed_index(&g->state) >= inv->later_index) {
+    if (inv->sweep_later && state_passed_index(&g->state) >= inv->later_index) {
         inv->sweep_later = false;
         sweep_begin(inv);
     }

@@ -41,7 +41,7 @@ static struct listing_step listing_step_of(struct group *g, const struct group_r
 static void listing_begin(const struct listing_step *step)
 {
     const struct state *s = step->state;
-    bool dirty = s->queued_entries + s->batched_entries + s->quarantined > 0;
+    bool dirty = state_unflushed_entries(s) + s->quarantined > 0;
     *step->scan->listing = (struct key_listing){.pass = dirty ? LISTING_MEMORY : LISTING_ROWS,
         .applied_index = s->applied_index,
         .flushed_index = state_flushed_index(s),

@@ -61,7 +61,7 @@ bool group_table_is_away(const struct group *g, const struct map *map)
 /* The rows of a table are taken to be of one size. */
 bool group_table_is_full(const struct group *g, const struct map *map, size_t bytes)
 {
-    uint64_t rows = g->state.quarantined_rows[map->index],
+    uint64_t rows = g->state.quarantined_rows[map->index] + g->state.waiting_rows[map->index],
              bytes_max = g->config.dirty_bytes_max / QUARANTINE_SHARE;
     return rows > g->config.dirty_entries_max / QUARANTINE_SHARE ||
            (rows * bytes > bytes_max && g->state.dirty_bytes > bytes_max);
@@ -70,7 +70,7 @@ bool group_table_is_full(const struct group *g, const struct map *map, size_t by
 bool group_refuse_if_table_is_full(struct group *g, struct group_request *r, struct bytes key, size_t len)
 {
     const struct state *s = &g->state;
-    const struct map *map = s->quarantined == 0 ? NULL : maps_find(s->maps, key);
+    const struct map *map = s->quarantined + s->waiting_entries == 0 ? NULL : maps_find(s->maps, key);
     if (map == NULL) {
         return false;
     }
@@ -78,8 +78,13 @@ bool group_refuse_if_table_is_full(struct group *g, struct group_request *r, str
     if ((e != NULL && state_entry_dirty(e)) || !group_table_is_full(g, map, key.len + len)) {
         return false;
     }
-    group_explain_refusal(r, "too many rows of %s are in quarantine: %s", map->def->sql_table,
-        map->def->broken != NULL ? map->def->broken : "see `wbclient quarantine list`");
+    if (s->waiting_rows[map->index] > s->quarantined_rows[map->index]) {
+        group_explain_refusal(
+            r, "too many rows of %s wait for locks that others hold: see pg_locks", map->def->sql_table);
+    } else {
+        group_explain_refusal(r, "too many rows of %s are in quarantine: %s", map->def->sql_table,
+            map->def->broken != NULL ? map->def->broken : "see `wbclient quarantine list`");
+    }
     group_finish(g, r, STATUS_OVERLOADED, r->refusal);
     return true;
 }

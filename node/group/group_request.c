@@ -192,8 +192,8 @@ bool group_over_budget(const struct group *g, uint64_t bytes, uint64_t entries)
 {
     const struct state *s = &g->state;
     return s->dirty_bytes + g->overlay.bytes + bytes > g->config.dirty_bytes_max ||
-           s->queued_entries + s->batched_entries + s->quarantined - state_retried(s) +
-                   g->overlay.newest_writes.links + entries >
+           state_unflushed_entries(s) + s->quarantined - state_retried(s) + g->overlay.newest_writes.links +
+                   entries >
                g->config.dirty_entries_max;
 }
 

@@ -104,9 +104,5 @@ bool group_propose_retry(struct group *g, uint32_t rows_max)
     Wblog__FlushBegin begin = WBLOG__FLUSH_BEGIN__INIT;
     begin.n_quarantined = n;
     begin.quarantined = borrowed;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_BEGIN;
-    entry.flush_begin = &begin;
-    uint64_t index;
-    return group_propose_entry(g, &entry, 0, true, &index) == STATUS_OK;
+    return group_propose_begin(g, &begin) == STATUS_OK;
 }

@@ -43,6 +43,12 @@ static uint64_t node_group_contact_age_ms(void *data)
     return replica_contact_age_ms(node_group_replica(data));
 }
 
+static bool node_group_keeps_up(void *data)
+{
+    struct replica *replica = node_group_replica(data);
+    return !replica_replaying(replica) && replica_keeps_up(replica);
+}
+
 static struct group_log_progress node_group_log_progress(void *data)
 {
     const struct node_group *g = data;
@@ -291,6 +297,7 @@ static void node_create_group(struct node *n, uint32_t i, bool adopt)
         .barrier = node_group_barrier,
         .lease_valid = node_group_lease_valid,
         .contact_age_ms = node_group_contact_age_ms,
+        .keeps_up = node_group_keeps_up,
         .log_progress = node_group_log_progress,
         .random = node_group_random,
         .group0_identity = node_group_cluster_identity,

@@ -66,7 +66,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
         struct group_info info;
         group_info(n->groups[i].group, 0, &info);
         writes += info.writes_applied;
-        pinned += s->queued_entries + s->batched_entries + s->retained;
+        pinned += state_unflushed_entries(s) + s->retained;
     }
     q->seconds = pinned == 0 && writes == q->writes ? q->seconds + 1 : 0;
     q->writes = writes;

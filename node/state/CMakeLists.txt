@@ -1,7 +1,7 @@
 wb_core(state_core
   evict.c pool.c sessions.c snapshot_draft.c state.c state_check.c state_clean.c state_entry.c state_expiry.c
   state_flushed.c state_level.c state_maps.c state_quarantine.c state_queue.c state_restore.c state_rows.c
-  state_snapshot.c state_table.c value.c value_change.c value_hash.c)
+  state_snapshot.c state_table.c value.c value_change.c value_hash.c state_aside.c state_order.c)
 target_link_libraries(state_core PUBLIC proto_core)
 
 if(BUILD_TESTING)

@@ -10,15 +10,28 @@
 
 /* ---- Init and deinit ---- */
 
+static const size_t list_offsets[] = {offsetof(struct state, queue), offsetof(struct state, batches),
+    offsetof(struct state, absent), offsetof(struct state, quarantine), offsetof(struct state, aside),
+    offsetof(struct state, waiting), offsetof(struct state, flushed), offsetof(struct state, reloads),
+    offsetof(struct state, rewrites), offsetof(struct state, remakes)};
+enum { STATE_LISTS = sizeof list_offsets / sizeof list_offsets[0] };
+
+static struct list *state_list(struct state *s, size_t i)
+{
+    return (struct list *)((uintptr_t)s + list_offsets[i]);
+}
+
+static void state_init_lists(struct state *s)
+{
+    for (size_t i = 0; i < STATE_LISTS; i++) {
+        list_init(state_list(s, i));
+    }
+}
+
 void state_init(struct state *s, uint64_t hash_seed)
 {
     *s = (struct state){.level = LEVEL_MIN};
-    list_init(&s->queue);
-    list_init(&s->batches);
-    list_init(&s->absent);
-    list_init(&s->quarantine);
-    list_init(&s->flushed);
-    list_init(&s->reloads);
+    state_init_lists(s);
     sessions_init(&s->sessions);
     s->sessions.hash_seed = hash_seed;
     s->evict = evict_create();
@@ -42,12 +55,17 @@ void state_deinit(struct state *s)
     maps_unref(s->maps);
     free(s->members);
     *s = (struct state){0};
-    list_init(&s->reloads);
-    list_init(&s->queue);
-    list_init(&s->batches);
-    list_init(&s->absent);
-    list_init(&s->quarantine);
-    list_init(&s->flushed);
+    state_init_lists(s);
+}
+
+void state_move(struct state *to, struct state *from)
+{
+    *to = *from;
+    state_init_lists(to);
+    for (size_t i = 0; i < STATE_LISTS; i++) {
+        list_splice_back(state_list(to, i), state_list(from, i));
+    }
+    sessions_move(&to->sessions, &from->sessions);
 }
 
 static struct state_entry *fetch_entry(struct state_entry *e)
@@ -164,6 +182,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     if (state_entry_quarantine(e) != NULL) {
         s->quarantine_changes++; /* the quarantine copy shows the value */
     }
+    state_aside_resume(s, e); /* the write may be tied to keys in the queue */
     /* A write of a quarantined key replaces the value that waits there. While that value is being retried,
      * the write is queued instead, as for any key in a batch. */
     if (!state_entry_queued(e) && (state_entry_quarantine(e) == NULL || state_entry_batch(e) != NULL)) {

@@ -9,6 +9,7 @@
  *   queued       its newest value waits in the queue
  *   batched      a value of it is in a batch in flight; it can be queued again at the same time
  *   quarantined  the database refuses its newest value, which waits here; batched while it is retried
+ *   set aside    others have locked its row: it waits, and is then queued again (state_aside.h)
  * and, in addition to any of these,
  *   retained     the batch that wrote it is remembered: if the database goes back to a time before that
  *                batch, the entry becomes dirty again
@@ -79,6 +80,9 @@ struct state_control {
     uint32_t age_ms;
 };
 
+/* Tables are numbered by map.index, and table entry comes last. */
+enum { STATE_TABLE_ENTRY = MAPS_MAX, STATE_TABLES };
+
 struct state {
     uint64_t applied_index; /* of the last command applied */
     uint64_t stamp_ms;      /* its time stamp; never decreases */
@@ -109,6 +113,11 @@ struct state {
     struct list quarantine; /* of state_quarantine, the oldest first */
     uint64_t quarantined;
     uint64_t quarantine_changes; /* local: changes whenever the quarantine may have changed */
+    /* keys that are set aside: see state_aside.h */
+    struct list aside;   /* of state_aside.link, by first_dirty */
+    struct list waiting; /* of state_aside.waiting, in the order in which they began to wait */
+    uint64_t aside_entries, waiting_entries;
+    uint32_t waiting_rows[STATE_TABLES]; /* of each table */
     /* retention */
     bool retention_set; /* the log has set the two limits below */
     uint64_t retention_ms, retention_bytes;
@@ -119,7 +128,8 @@ struct state {
     uint64_t retained_bytes;         /* their keys and values, plus STATE_RETAINED_BYTES each */
     /* until F reaches this index again, the database lacks rows that it had before */
     uint64_t recover_index;
-    uint64_t rewinds; /* how often the database went back in time */
+    uint64_t rewinds;          /* how often the database went back in time */
+    uint64_t rewound_stamp_ms; /* from level 5 on: when it did so last */
     /* upper bound of rows that it lost and that were not in memory either; until acknowledged */
     uint64_t lost;
     uint64_t lost_stamp_ms;
@@ -129,6 +139,8 @@ struct state {
     uint32_t quarantined_rows[MAPS_MAX]; /* of each mapping */
     uint16_t maps_epoch;                 /* local: changes when clean copies become outdated */
     struct list reloads;                 /* local: of state_row.reload; rows that a leader should load */
+    struct list rewrites, remakes;       /* of state_row.undone, in no order: see state_order.h */
+    uint64_t database_clock_us;          /* of the Flushed that is being applied */
     /* local: entries that expire (a binary heap, the earliest first); the eviction policy */
     struct state_entry **expiring;
     uint32_t expiring_n, expiring_cap;
@@ -261,6 +273,13 @@ void state_touch(struct state_entry *e);
 /* F: every write with index <= F is in PostgreSQL, was replaced there by a newer one, or its key is in
  * quarantine. */
 uint64_t state_flushed_index(const struct state *s);
+/* The same, or its key is set aside. */
+uint64_t state_passed_index(const struct state *s);
+/* Dirty keys that are not in quarantine; those both queued and in a batch count twice. */
+static inline uint64_t state_unflushed_entries(const struct state *s)
+{
+    return s->queued_entries + s->batched_entries + s->waiting_entries;
+}
 /* Number of quarantined keys that are being retried. Looks at up to FLUSH_IN_FLIGHT_MAX batches. */
 uint64_t state_retried(const struct state *s);
 /* What F will be when every batch in flight is in PostgreSQL. */

@@ -23,6 +23,8 @@ struct sums {
     uint64_t expiring;
     uint64_t quarantined;
     uint64_t quarantine_bytes;
+    uint64_t aside;
+    uint32_t waiting_rows[STATE_TABLES];
     uint64_t retained;
     uint64_t retained_bytes;
     uint64_t oldest_dirty; /* 0: none */
@@ -103,6 +105,23 @@ static void sum_quarantine(struct sums *sums, const struct state_entry *e)
     sums->quarantine_bytes += state_quarantine_bytes(q);
 }
 
+static void sum_aside(struct sums *sums, const struct state_entry *e)
+{
+    const struct state_aside *a = state_entry_aside(e);
+    if (a == NULL) {
+        return;
+    }
+    CHECK(a->pin == e->pin && e->pin->quarantine == NULL && "a key that is set aside is not in quarantine");
+    CHECK(state_entry_waiting(e) == (!state_entry_queued(e) && state_entry_batch(e) == NULL) &&
+          "a key that is set aside waits exactly while it has no other place");
+    sums->aside++;
+    sums->waiting_rows[state_entry_table(e)] += state_entry_waiting(e);
+    sums->bytes += STATE_ASIDE_BYTES;
+    if (sums->oldest_dirty == 0 || a->first_dirty < sums->oldest_dirty) {
+        sums->oldest_dirty = a->first_dirty;
+    }
+}
+
 static void sum_retained(struct sums *sums, const struct state_entry *e)
 {
     CHECK((!e->maybe_changed || (state_entry_flushed(e) != NULL && !state_entry_dirty(e))) &&
@@ -124,6 +143,8 @@ static void sum_row(struct sums *sums, const struct state_entry *e)
         CHECK((row->batched == 0 || state_entry_batch(e) != NULL) &&
               (row->kept == 0 || state_entry_flushed(e) != NULL) &&
               "a mask ends with the place that it belongs to");
+        CHECK(list_empty(&row->undone) == ((row->past.flags & PAST_AWAITED) == 0) &&
+              (list_empty(&row->undone) || state_entry_dirty(e)) && "others wait only for dirty rows");
         sums->bytes += STATE_ROW_BYTES;
         sums->quarantined_rows[row->map->index] += state_entry_quarantine(e) != NULL;
     }
@@ -140,6 +161,7 @@ static void sum_entry(void *data, struct state_entry *e)
     sums->present += e->has_value;
     sum_links(sums, e);
     sum_quarantine(sums, e);
+    sum_aside(sums, e);
     sum_retained(sums, e);
     sum_row(sums, e);
     if (state_entry_dirty(e)) {
@@ -328,6 +350,9 @@ void state_check_invariants(const struct state *s)
     CHECK(
         sums.clean_bytes == s->clean_bytes && "clean_bytes counts the clean entries, at their current size");
     CHECK(sums.quarantined == s->quarantined && "each quarantine record belongs to an entry");
+    CHECK(sums.aside == s->aside_entries &&
+          memcmp(sums.waiting_rows, s->waiting_rows, sizeof s->waiting_rows) == 0 &&
+          "keys that are set aside are counted");
     CHECK(sums.retained == s->retained && sums.retained_bytes == s->retained_bytes &&
           "retained_bytes counts retained entries, at their current size");
     CHECK(sums.expiring == s->expiring_n && "the heap has only entries of the table");

@@ -159,6 +159,7 @@ static void entry_destroy(void *pins, struct state_entry *e)
 {
     if (e->pinned) {
         free(e->pin->quarantine);
+        free(e->pin->aside);
         free(e->pin->row);
         pool_free(pins, e->pin);
     }

@@ -31,6 +31,7 @@ struct state_pin {
     struct state_entry *entry;
     struct dirty_place queued;
     struct state_quarantine *quarantine; /* owned; NULL: not in quarantine */
+    struct state_aside *aside;           /* owned; see state_aside.h */
     struct state_row *row;               /* owned; see state_rows.h */
     struct retained_batch *flushed;      /* the newest batch in the database that wrote it, if remembered */
     struct state_batch *batch;           /* whose list `batched` is in, else NULL */
@@ -160,6 +161,10 @@ static inline struct state_quarantine *state_entry_quarantine(const struct state
 {
     return e->pinned ? e->pin->quarantine : NULL;
 }
+static inline struct state_aside *state_entry_aside(const struct state_entry *e)
+{
+    return e->pinned ? e->pin->aside : NULL;
+}
 static inline struct retained_batch *state_entry_flushed(const struct state_entry *e)
 {
     return e->pinned ? e->pin->flushed : NULL;
@@ -171,7 +176,8 @@ static inline struct state_row *state_entry_row(const struct state_entry *e)
 }
 static inline bool state_entry_dirty(const struct state_entry *e)
 {
-    return state_entry_queued(e) || state_entry_batch(e) != NULL || state_entry_quarantine(e) != NULL;
+    return state_entry_queued(e) || state_entry_batch(e) != NULL || state_entry_quarantine(e) != NULL ||
+           state_entry_aside(e) != NULL;
 }
 /* May the entry be dropped from memory at any time? */
 static inline bool state_entry_evictable(const struct state_entry *e)

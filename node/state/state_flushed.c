@@ -119,6 +119,7 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         f->trimmed += !dirty || refused || state_entry_row(e) != NULL;
         if (state_entry_row(e) != NULL) {
             e->pin->row->kept = 0;
+            state_order_trimmed(e->pin->row);
         }
         if (!dirty) {
             if (stale && e->has_value) {
@@ -195,14 +196,39 @@ static bool records_after(
     return any;
 }
 
+/* Where the database is now. */
+struct rewind {
+    uint64_t batch;
+    bool abandoned;            /* that batch was undone before, or aborted */
+    struct dirty_place oldest; /* the oldest write that the database may lack */
+};
+
+static void entry_rewound(struct state *s, struct state_entry *e, const struct rewind *to, bool undone)
+{
+    if (state_entry_row(e) != NULL) {
+        state_order_rewound(s, e->pin->row, to->batch, to->abandoned, undone);
+    }
+}
+
+static bool batch_was_abandoned(const struct state *s, uint64_t batch)
+{
+    for (struct list *link = s->flushed.prev; link != &s->flushed; link = link->prev) {
+        if (record_of(link)->id <= batch) {
+            return record_of(link)->id != batch || record_of(link)->undone;
+        }
+    }
+    return false;
+}
+
 /* Make all keys of @f dirty again, at the head of the queue. Keep the record: the newer database may come
  * back, and go back again. */
-static void record_undo(struct state *s, struct retained_batch *f, const struct dirty_place *oldest)
+static void record_undo(struct state *s, struct retained_batch *f, const struct rewind *to)
 {
     f->undone = true;
     while (!list_empty(&f->places)) {
         struct state_entry *e = state_retained_entry(f->places.prev);
         state_row_rewound(e, true);
+        entry_rewound(s, e, to, true);
         state_unretain(s, e);
         if (state_entry_quarantine(e) != NULL) {
             /* Its newest value is in quarantine, but may be discarded before the newer database comes
@@ -214,7 +240,7 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
         if (state_entry_queued(e)) {
             state_unqueue(s, e);
         }
-        state_enqueue_before(s, e, s->queue.next, oldest->first_dirty, oldest->dirty_stamp_ms);
+        state_enqueue_before(s, e, s->queue.next, to->oldest.first_dirty, to->oldest.dirty_stamp_ms);
         if (tied) {
             state_tie(s, e);
         }
@@ -225,6 +251,13 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
  * contained older values of them, which nothing remembers. */
 static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
 {
+    list_for_each (link, tmp, &s->aside) {
+        struct state_aside *a = list_entry(link, struct state_aside, link);
+        if (a->first_dirty > oldest->first_dirty) {
+            a->first_dirty = oldest->first_dirty;
+            a->dirty_stamp_ms = oldest->dirty_stamp_ms;
+        }
+    }
     list_for_each (link, tmp, &s->quarantine) {
         struct state_quarantine *q = list_entry(link, struct state_quarantine, link);
         state_row_rewound(q->entry, false);
@@ -249,21 +282,22 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
     if (last_batch == s->last_batch || last_batch > s->newest_batch) {
         return false;
     }
-    uint64_t before = state_flushed_index(s);
+    uint64_t before = state_passed_index(s);
     state_apply_flush_abort(s, 0);
-    struct dirty_place oldest = {0};
+    state_aside_resume_all(s);
+    struct rewind to = {.batch = last_batch, .abandoned = batch_was_abandoned(s, last_batch)};
     uint64_t missing;
-    bool any = records_after(s, last_batch, &oldest, &missing);
+    bool any = records_after(s, last_batch, &to.oldest, &missing);
     if (any && !list_empty(&s->queue) &&
-        state_queue_entry(s->queue.next)->pin->queued.first_dirty < oldest.first_dirty) {
-        oldest = state_queue_entry(s->queue.next)->pin->queued; /* keep the queue in order */
+        state_queue_entry(s->queue.next)->pin->queued.first_dirty < to.oldest.first_dirty) {
+        to.oldest = state_queue_entry(s->queue.next)->pin->queued; /* keep the queue in order */
     }
     bool first = true, other = false;
     for (struct list *link = s->flushed.prev; link != &s->flushed; link = link->prev) {
         struct retained_batch *f = record_of(link);
         if (f->id > last_batch) {
             if (!f->undone) {
-                record_undo(s, f, &oldest);
+                record_undo(s, f, &to);
             }
             continue;
         }
@@ -273,7 +307,13 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         f->undone = f->undone && !other;
     }
     if (any) {
-        dirty_backdate(s, &oldest);
+        dirty_backdate(s, &to.oldest);
+    }
+    list_for_each (link, tmp, &s->queue) {
+        entry_rewound(s, state_queue_entry(link), &to, false);
+    }
+    list_for_each (link, tmp, &s->quarantine) {
+        entry_rewound(s, list_entry(link, struct state_quarantine, link)->entry, &to, false);
     }
     if (missing > 0) {
         s->lost += missing;
@@ -283,6 +323,7 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         s->rewinds++;
         s->recover_index = before > s->recover_index ? before : s->recover_index;
     }
+    s->rewound_stamp_ms = s->level >= LEVEL_SHARED_TABLES ? s->stamp_ms : 0;
     s->last_batch = last_batch;
     return true;
 }

@@ -4,6 +4,8 @@
 
 #include "node/state/evict.h"
 #include "node/state/pool.h"
+#include "node/state/state_aside.h"
+#include "node/state/state_order.h"
 #include "node/state/state_rows.h"
 
 /* The allocator's overhead for one allocation, roughly. */
@@ -24,6 +26,8 @@ static inline uint64_t state_entry_weight(const struct state_entry *e)
 /* Memory of a batch in flight, as state.bytes counts it. */
 enum { STATE_BATCH_BYTES = sizeof(struct state_batch) + STATE_ALLOC_BYTES };
 
+/* Move all of @from to the uninitialised @to. */
+void state_move(struct state *to, struct state *from);
 /* Add an entry for @key, which must not be in the table: no value, version 0. It has room for @value and
  * @expires_at_ms, which the caller passes to state_assign next. */
 struct state_entry *state_add(
@@ -51,6 +55,13 @@ void state_enqueue_before(struct state *s, struct state_entry *e, struct list *p
     uint64_t dirty_stamp_ms);
 /* Remove @e from its batch. The same holds as for state_unqueue. */
 void state_batch_leave(struct state *s, struct state_entry *e);
+/* The log index of the last write of @e, which is dirty. */
+static inline uint64_t state_entry_written(const struct state *s, const struct state_entry *e)
+{
+    return (e->version - s->version_base) >> 16;
+}
+/* The last log index at which the tied @e may have been tied to other keys. */
+uint64_t state_entry_reach(const struct state *s, const struct state_entry *e);
 /* Append an empty batch to those in flight. */
 struct state_batch *state_batch_add(struct state *s, uint64_t id);
 /* Append @e, which is in no batch, to @b. The batch counts the bytes of its current value. */
@@ -77,6 +88,44 @@ struct state_quarantine *state_quarantine_enter(struct state *s, struct state_en
 void state_quarantine_leave(struct state *s, struct state_entry *e);
 /* Memory of @q, as state.bytes counts it. */
 uint64_t state_quarantine_bytes(const struct state_quarantine *q);
+/* Take @e out of its batch of retries without a new answer of the database. */
+void state_quarantine_postpone(struct state *s, struct state_entry *e);
+
+/* ---- state_aside.c ---- */
+enum { STATE_ASIDE_BYTES = sizeof(struct state_aside) + STATE_ALLOC_BYTES };
+/* Give @e, which must have none, its mark. It does not wait yet. */
+struct state_aside *state_aside_enter(
+    struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms);
+/* Remove the mark of @e, which is in a batch, if it has one. */
+void state_aside_leave(struct state *s, struct state_entry *e);
+/* Append @a, whose entry is neither queued nor in a batch, to those that wait. */
+void state_aside_wait(struct state *s, struct state_aside *a);
+/* If @e waits, queue it, and what is tied to it. */
+void state_aside_resume(struct state *s, struct state_entry *e);
+void state_aside_resume_all(struct state *s);
+/* Set aside the rows of @b for which @waits returns true, and those that cannot go without them. @for_order:
+ * the cause is state_order.h, and no lock. */
+void state_aside_select(struct state *s, struct state_batch *b,
+    bool (*waits)(struct state *s, struct state_entry *e, const void *data), const void *data,
+    bool for_order);
+
+/* ---- state_order.c: the past of a row. Nothing happens below level 5. ---- */
+/* A command has named something. */
+void state_order_written(struct state *s, struct state_row *row);
+/* It has entered a batch, and will be sent with @named. */
+void state_order_begun(struct state *s, struct state_row *row, uint64_t named);
+/* Its batch is in the database, and it is still retained by the one before. */
+void state_order_flushed(struct state *s, struct state_row *row);
+/* The database has refused it. */
+void state_order_refused(struct state *s, struct state_row *row);
+/* Its retention has ended. */
+void state_order_trimmed(struct state_row *row);
+/* The database is at @batch; if @abandoned, that was undone before. If @undone, it lacks the row's last batch. */
+void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool abandoned, bool undone);
+/* Put it into the list that its past asks for. */
+void state_order_list(struct state *s, struct state_row *row);
+/* Drop its past. */
+void state_order_forget(struct state_row *row);
 
 /* ---- state_flushed.c ---- */
 enum { STATE_FLUSHED_BYTES = sizeof(struct retained_batch) + STATE_ALLOC_BYTES };

@@ -182,6 +182,7 @@ static bool maps_outdate_copies(const struct maps *old, const struct maps *new)
 void state_apply_maps(struct state *s, struct maps *maps)
 {
     CHECK(s->batch_count == 0 && "mappings change when the fence has settled all batches");
+    state_aside_resume_all(s);
     struct maps *old = s->maps;
     s->maps = maps;
     if (maps_outdate_copies(old, maps)) {

@@ -74,6 +74,11 @@ bool state_apply_quarantine(
     uint64_t first_dirty = place.first_dirty, stamp_ms = place.dirty_stamp_ms;
     struct state_quarantine *before = state_entry_quarantine(e);
     /* The entry is still in a batch here, so it stays dirty throughout. */
+    if (state_entry_aside(e) != NULL) {
+        first_dirty = e->pin->aside->first_dirty;
+        stamp_ms = e->pin->aside->dirty_stamp_ms;
+        state_aside_leave(s, e);
+    }
     if (before != NULL) {
         attempts = before->attempts + 1;
         state_quarantine_leave(s, e);
@@ -87,7 +92,25 @@ bool state_apply_quarantine(
     if (written_since) {
         state_unqueue(s, e); /* the newest value waits in the quarantine, and is retried next */
     }
+    if (state_entry_row(e) != NULL) {
+        state_order_refused(s, e->pin->row);
+    }
     return true;
+}
+
+void state_quarantine_postpone(struct state *s, struct state_entry *e)
+{
+    struct state_quarantine *q = e->pin->quarantine;
+    bool answered = q->refused_version == e->version;
+    q->refused_stamp_ms = s->stamp_ms;
+    q->attempts += answered ? 1 : 0;
+    list_remove(&q->link);
+    list_push_back(&s->quarantine, &q->link);
+    s->quarantine_changes++;
+    state_batch_leave(s, e);
+    if (state_entry_queued(e)) {
+        state_unqueue(s, e);
+    }
 }
 
 bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version)

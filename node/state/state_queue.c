@@ -8,7 +8,8 @@
  * A key that is written while it is in a batch has two places: the older one in the batch, and one in the
  * queue with the index of the new write.
  *
- * A batch of keys from the quarantine is outside this order: F has already passed them. */
+ * A batch of keys from the quarantine is outside this order: F has already passed them. Keys that are set aside
+ * hold F back by a list of their own. */
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
@@ -99,6 +100,10 @@ void state_batch_push(struct state *s, struct state_batch *b, struct state_entry
         b->first_dirty = first_dirty;
         b->dirty_stamp_ms = dirty_stamp_ms;
     }
+    if (e->pin->aside != NULL && e->pin->aside->first_dirty < b->first_dirty) {
+        b->first_dirty = e->pin->aside->first_dirty;
+        b->dirty_stamp_ms = e->pin->aside->dirty_stamp_ms;
+    }
     place_set(&e->pin->batched, first_dirty, dirty_stamp_ms);
     list_push_back(&b->places, &e->pin->batched.link);
     e->pin->batch = b;
@@ -142,6 +147,12 @@ static struct state_batch *last_batch(const struct state *s)
     return list_empty(&s->batches) ? NULL : list_entry(s->batches.prev, struct state_batch, link);
 }
 
+uint64_t state_entry_reach(const struct state *s, const struct state_entry *e)
+{
+    uint64_t written = state_entry_written(s, e);
+    return e->pin->aside != NULL && e->pin->aside->index > written ? e->pin->aside->index : written;
+}
+
 /* ---- Applying the log ---- */
 
 /* Count the rows from the head of the queue that form a batch which splits no transaction.
@@ -168,8 +179,9 @@ static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t by
             return whole > 0 ? whole : rows;
         }
         rows++;
-        uint64_t written = (e->version - s->version_base) >> 16;
-        reach = e->tied && written > reach ? written : reach;
+        if (e->tied && state_entry_reach(s, e) > reach) {
+            reach = state_entry_reach(s, e);
+        }
     }
     return rows;
 }
@@ -255,6 +267,7 @@ bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predece
                 place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0);
         }
         place++;
+        state_aside_leave(s, e);
         state_batch_leave(s, e);
         if (e->pin->quarantine != NULL) {
             state_quarantine_leave(s, e);
@@ -317,16 +330,38 @@ static const struct dirty_place *oldest_place(const struct state *s)
     return oldest_queued(s);
 }
 
-uint64_t state_flushed_index(const struct state *s)
+static const struct state_aside *oldest_aside(const struct state *s)
+{
+    return list_empty(&s->aside) ? NULL : list_entry(s->aside.next, struct state_aside, link);
+}
+
+static uint64_t index_below(uint64_t index, const struct state_aside *aside)
+{
+    return aside != NULL && aside->first_dirty <= index ? aside->first_dirty - 1 : index;
+}
+
+uint64_t state_passed_index(const struct state *s)
 {
     const struct dirty_place *oldest = oldest_place(s);
     return oldest != NULL ? oldest->first_dirty - 1 : s->applied_index;
 }
 
+uint64_t state_flushed_index(const struct state *s)
+{
+    return index_below(state_passed_index(s), oldest_aside(s));
+}
+
 uint64_t state_flushed_index_after_batches(const struct state *s)
 {
     const struct dirty_place *oldest = oldest_queued(s);
-    return oldest != NULL ? oldest->first_dirty - 1 : s->applied_index;
+    uint64_t index = oldest != NULL ? oldest->first_dirty - 1 : s->applied_index;
+    list_for_each (link, tmp, &s->aside) {
+        const struct state_aside *aside = list_entry(link, struct state_aside, link);
+        if (aside->pin->batch == NULL) {
+            return index_below(index, aside);
+        }
+    }
+    return index;
 }
 
 uint64_t state_retried(const struct state *s)
@@ -342,6 +377,10 @@ uint64_t state_retried(const struct state *s)
 uint64_t state_oldest_dirty_stamp_ms(const struct state *s)
 {
     const struct dirty_place *oldest = oldest_place(s);
+    const struct state_aside *aside = oldest_aside(s);
+    if (aside != NULL && (oldest == NULL || aside->first_dirty < oldest->first_dirty)) {
+        return aside->dirty_stamp_ms;
+    }
     return oldest != NULL ? oldest->dirty_stamp_ms : 0;
 }
 

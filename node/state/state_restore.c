@@ -53,6 +53,7 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     s->newest_batch = f->newest_batch;
     s->recover_index = f->recover_index;
     s->rewinds = f->rewinds;
+    s->rewound_stamp_ms = f->rewound_stamp_ms;
     s->lost = f->lost;
     s->lost_stamp_ms = f->lost_stamp_ms;
     s->retention_set = f->has_retention_ms;
@@ -93,6 +94,19 @@ static bool place_follows(
     return true;
 }
 
+static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past *m)
+{
+    row->past = (struct row_past){.made_in = m->made_in,
+        .deleted_first = m->deleted_first,
+        .deleted_last = m->deleted_last,
+        .deleted_us = m->deleted_us,
+        .previous_in = m->previous_in,
+        .flushed_us = m->flushed_us,
+        .since_us = m->since_us,
+        .flags = m->flags};
+    state_order_list(s, row);
+}
+
 /* Add the entry that @m describes. NULL: it is invalid, or its key exists already. */
 static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
 {
@@ -112,6 +126,9 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         e->pin->row->changed = m->changed;
         e->pin->row->batched = m->batched;
         e->pin->row->kept = m->kept;
+        if (m->past != NULL) {
+            read_past(s, e->pin->row, m->past);
+        }
         if (m->restated != 0) {
             state_row_restate(s, state_entry_row(e), m->restated == 2);
         }
@@ -241,6 +258,33 @@ static bool read_quarantine(struct state *s, const Wbsnap__Snapshot *m)
     return true;
 }
 
+static bool read_aside(struct state *s, const Wbsnap__Snapshot *m)
+{
+    struct dirty_place last = {0};
+    size_t n_waiting = 0;
+    for (size_t i = 0; i < m->n_aside; i++) {
+        const Wbsnap__Aside *a = m->aside[i];
+        struct state_entry *e = read_other_entry(s, pb_bytes(a->key), a->entry);
+        if (e == NULL || state_entry_aside(e) != NULL || state_entry_quarantine(e) != NULL ||
+            !place_follows(s, &last, a->first_dirty, a->dirty_stamp_ms) || a->index > s->applied_index) {
+            return false;
+        }
+        struct state_aside *mark = state_aside_enter(s, e, a->first_dirty, a->dirty_stamp_ms);
+        mark->index = a->index;
+        mark->tied = a->tied;
+        n_waiting += a->entry != NULL ? 1 : 0;
+    }
+    for (size_t i = 0; i < m->n_waiting; i++) {
+        struct state_entry *e = state_find(s, pb_bytes(m->waiting[i]));
+        if (e == NULL || state_entry_aside(e) == NULL || state_entry_waiting(e) || state_entry_queued(e) ||
+            state_entry_batch(e) != NULL) {
+            return false;
+        }
+        state_aside_wait(s, e->pin->aside);
+    }
+    return n_waiting == m->n_waiting;
+}
+
 static bool read_flushed(struct state *s, const Wbsnap__Snapshot *m)
 {
     uint64_t id = 0;
@@ -308,25 +352,7 @@ static bool read_message(struct state *s, struct bytes message, struct arena *ar
     const Wbsnap__Snapshot *m =
         (const Wbsnap__Snapshot *)pb_unpack(&wbsnap__snapshot__descriptor, message, arena);
     return m != NULL && read_scalars(s, m) && read_queue(s, m) && read_batches(s, m) && read_sessions(s, m) &&
-           read_quarantine(s, m) && read_flushed(s, m);
-}
-
-/* Move all of @from to the uninitialised @to, and relink the lists to their new heads. */
-static void state_move(struct state *to, struct state *from)
-{
-    *to = *from;
-    list_init(&to->queue);
-    list_splice_back(&to->queue, &from->queue);
-    list_init(&to->batches);
-    list_splice_back(&to->batches, &from->batches);
-    list_init(&to->quarantine);
-    list_splice_back(&to->quarantine, &from->quarantine);
-    list_init(&to->flushed);
-    list_splice_back(&to->flushed, &from->flushed);
-    list_init(&to->reloads);
-    list_splice_back(&to->reloads, &from->reloads);
-    list_init(&to->absent); /* a restored state has no absences */
-    sessions_move(&to->sessions, &from->sessions);
+           read_quarantine(s, m) && read_aside(s, m) && read_flushed(s, m);
 }
 
 uint32_t state_snapshot_level(struct bytes snapshot)

@@ -17,6 +17,7 @@ void state_row_attach(struct state *s, struct state_entry *e)
     *e->pin->row = (struct state_row){.entry = e, .map = maps_find(s->maps, state_entry_key(e))};
     CHECK(e->pin->row->map != NULL);
     list_init(&e->pin->row->reload);
+    list_init(&e->pin->row->undone);
     s->bytes += STATE_ROW_BYTES;
 }
 
@@ -24,6 +25,7 @@ void state_row_detach(struct state *s, struct state_entry *e)
 {
     if (e->pin->row != NULL) {
         list_remove(&e->pin->row->reload);
+        list_remove(&e->pin->row->undone);
         free(e->pin->row);
         e->pin->row = NULL;
         s->bytes -= STATE_ROW_BYTES;
@@ -53,10 +55,12 @@ void state_apply_named(struct state *s, struct bytes key, uint64_t named)
     if ((named & NAMED_EXPIRED) != 0 && ((row->changed | row->batched) & NAMED_UNCHECKED) != 0) {
         /* What has expired was a key of the cache, and never this row. */
         row->changed = row->batched = 0;
+        state_order_forget(row);
         state_row_restate(s, row, true);
         return;
     }
     row->changed = named_join(row->changed, named);
+    state_order_written(s, row);
     /* The key keeps its old place in the queue, but a delete that overtook earlier writes could cascade to
      * their rows. */
     if ((named & NAMED_DELETED) != 0 && state_entry_queued(e) &&
@@ -75,6 +79,7 @@ void state_apply_row_gone(struct state *s, struct bytes key)
         e->pin->flushed->trimmed++; /* a rewind cannot write these columns again */
     }
     e->pin->row->changed = e->pin->row->batched = e->pin->row->kept = 0;
+    state_order_forget(e->pin->row);
 }
 
 uint64_t state_row_to_send(const struct state_entry *e)
@@ -83,6 +88,9 @@ uint64_t state_row_to_send(const struct state_entry *e)
     uint64_t named = e->pin->row->batched;
     uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? NAMED_EXPIRY : 0);
     bool deleted = (named & (NAMED_DELETED | NAMED_EXPIRED)) != 0;
+    if (state_row_is_remake(e->pin->row) && (named & NAMED_NEW) == 0) {
+        return all | NAMED_MADE | NAMED_DELETED;
+    }
     if (e->has_value) {
         /* The database never sees a delete that was followed by a write. */
         return (deleted ? named | all : named) & (all | NAMED_MADE | NAMED_NEW);
@@ -137,6 +145,7 @@ static void row_begin_flush(struct state *s, struct state_entry *e)
     e->pin->row->batched = e->pin->row->changed;
     e->pin->row->changed = 0;
     uint64_t named = state_row_to_send(e);
+    state_order_begun(s, e->pin->row, named);
     const char *refusal = named == 0 ? NULL : row_refusal(e, named);
     if (named != 0 && def->broken != NULL) {
         state_apply_quarantine(s, e->pin->batch->id, state_entry_key(e),
@@ -163,6 +172,7 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
+    state_order_flushed(s, row);
     row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE | NAMED_NEW);
     row->batched = 0;
     if (!exact) {
@@ -179,7 +189,7 @@ void state_row_rewound(struct state_entry *e, bool undone)
         return;
     }
     if (undone) {
-        row->changed |= row->kept;
+        row->changed = named_join(row->kept, row->changed);
         row->kept = 0;
     }
     if (e->has_value && row->map->def->creates) {
@@ -199,6 +209,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     }
     if (value != NULL && !e->has_value) {
         e->pin->row->kept = 0; /* our delete is not the last word on this row */
+        state_order_forget(e->pin->row);
     }
     e = state_assign(
         s, e, value != NULL ? map_value_type(e->pin->row->map) : e->type, value, version, expires_at_ms);

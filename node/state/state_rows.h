@@ -5,6 +5,26 @@
 
 #include "node/state/state.h"
 
+enum {
+    PAST_WRITTEN = 1,      /* commands have named something since its last flush */
+    PAST_DELETING = 2,     /* its batch deletes it */
+    PAST_DELETE_AGAIN = 4, /* the database lacks a delete that was flushed */
+    PAST_AWAITED = 8,      /* a rewind has undone it, and other rows may have to wait for it */
+};
+
+/* What a rewind must know of the flushes of a row: see state_order.h. 0 stands for none. */
+struct row_past {
+    uint64_t made_in;       /* the first batch that inserted it as NAMED_NEW */
+    uint64_t deleted_first; /* the batch of its last delete, */
+    uint64_t deleted_last;  /* ... the last one that repeated this delete after a rewind, */
+    uint64_t deleted_us;    /* ... and the time of the first */
+    /* Only in tables that cascades can reach; flushes that only repeat others do not count: */
+    uint64_t previous_in; /* the batch of its last flush but one */
+    uint64_t flushed_us;  /* the time of its last flush */
+    uint64_t since_us;    /* the time of its earliest flush that was undone, or an earlier one */
+    uint64_t flags;
+};
+
 /* What an entry of a mapped key has while it is dirty or retained. */
 struct state_row {
     struct state_entry *entry;
@@ -16,7 +36,12 @@ struct state_row {
     bool restated;      /* the copy may differ from the row: load that before the copy is used */
     bool incomplete;    /* restated, and it may lack fields: an increment would count from 0 */
     struct list reload; /* local: in state.reloads, or empty */
+    struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
+    struct row_past past;
 };
+
+/* Must the row be deleted before it is written? */
+bool state_row_is_remake(const struct state_row *row);
 
 static inline bool state_entry_restated(const struct state_entry *e)
 {

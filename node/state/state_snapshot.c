@@ -58,10 +58,28 @@ static void fetch_value(const struct state_entry *e)
     state_prefetch((uintptr_t)state_entry_value(e), VALUE_BYTES);
 }
 
+/* wbsnap.Past, without its key and length. */
+enum { PAST_FIELDS = 8, PAST_BYTES_MAX = PAST_FIELDS * (1 + VARINT_BYTES_MAX) };
+static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
+{
+    const uint64_t fields[PAST_FIELDS] = {p->made_in, p->deleted_first, p->deleted_last, p->deleted_us,
+        p->previous_in, p->flushed_us, p->since_us, p->flags};
+    uint8_t *at = out;
+    for (unsigned i = 0; i < PAST_FIELDS; i++) {
+        at = fields[i] != 0 ? put_field_varint(at, i + 1, fields[i]) : at;
+    }
+    return bytes_of(out, (size_t)(at - out));
+}
+
 static size_t size_row(const struct state_row *row)
 {
-    return row == NULL ? 0
-                       : 5 + varint_size(row->changed) + varint_size(row->batched) + varint_size(row->kept);
+    if (row == NULL) {
+        return 0;
+    }
+    uint8_t room[PAST_BYTES_MAX];
+    struct bytes past = encode_past(&row->past, room);
+    return 5 + varint_size(row->changed) + varint_size(row->batched) + varint_size(row->kept) +
+           (past.len > 0 ? size_field_bytes(past) : 0);
 }
 
 static uint8_t *put_row(uint8_t *at, const struct state_row *row)
@@ -72,7 +90,10 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     at = put_field_varint(at, 9, row->changed);
     at = put_field_varint(at, 10, row->batched);
     at = put_field_varint(at, 11, row->kept);
-    return put_field_varint(at, 12, (unsigned)row->restated + row->incomplete);
+    at = put_field_varint(at, 12, (unsigned)row->restated + row->incomplete);
+    uint8_t room[PAST_BYTES_MAX];
+    struct bytes past = encode_past(&row->past, room);
+    return past.len > 0 ? put_field_bytes(at, 13, past) : at;
 }
 
 /* wbsnap.Entry: @e with its current value, at @place. NULL: its place is encoded elsewhere, or it has
@@ -241,6 +262,8 @@ static void put_scalars(const struct state *s, struct buf *out)
     f.batch_bytes = s->control.batch_bytes;
     f.has_age_ms = s->control.has_age_ms;
     f.age_ms = s->control.age_ms;
+    f.has_rewound_stamp_ms = s->rewound_stamp_ms != 0;
+    f.rewound_stamp_ms = s->rewound_stamp_ms;
     m.flush = &f;
     pb_pack(&m.base, out);
 }
@@ -309,6 +332,26 @@ static void put_quarantine(const struct state_quarantine *q, struct snapshot_dra
     uint8_t *at = snapshot_reserve(draft->out, size);
     at = varint_write(put_tag(at, 14, 2), size);
     snapshot_commit(draft->out, put_quarantined(draft, at, q));
+}
+
+static void put_aside(const struct state_aside *a, struct snapshot_draft *draft)
+{
+    const struct state_entry *e = a->pin->entry;
+    size_t size = size_field_bytes(state_entry_key(e)) + 1 + varint_size(a->first_dirty) + 9 + 1 +
+                  varint_size(a->index) + 2 +
+                  (state_entry_waiting(e) ? size_field_message(size_entry(e, NULL)) : 0);
+    uint8_t *at = snapshot_reserve(draft->out, 1 + size);
+    at = varint_write(put_tag(at, 21, 2), size);
+    at = put_field_bytes(at, 1, state_entry_key(e));
+    at = put_field_varint(at, 2, a->first_dirty);
+    at = put_field_fixed64(at, 3, a->dirty_stamp_ms);
+    at = put_field_varint(at, 4, a->index);
+    at = put_field_varint(at, 5, a->tied);
+    if (state_entry_waiting(e)) {
+        at = varint_write(put_tag(at, 6, 2), size_entry(e, NULL));
+        at = put_entry(draft, at, e, NULL);
+    }
+    snapshot_commit(draft->out, at);
 }
 
 static void put_flushed(const struct retained_batch *f, struct snapshot_draft *draft)
@@ -435,6 +478,13 @@ static void put_message(const struct state *s, struct buf *out, struct snapshot_
     if (s->members != NULL) {
         put_members(s->members, out);
     }
+    list_for_each (link, tmp, &s->aside) {
+        put_aside(list_entry(link, struct state_aside, link), draft);
+    }
+    list_for_each (link, tmp, &s->waiting) {
+        struct bytes key = state_entry_key(list_entry(link, struct state_aside, waiting)->pin->entry);
+        snapshot_commit(out, put_field_bytes(snapshot_reserve(out, 1 + key.len), 22, key));
+    }
     CHECK(!out->failed);
 }
 
@@ -475,8 +525,8 @@ uint64_t state_hash(const struct state *s)
 
 static bool state_is_within(const struct state *s, uint64_t elements_max, uint64_t bytes_max)
 {
-    uint64_t elements = s->queued_entries + s->batched_entries + s->quarantined + s->flushed_count +
-                        s->retained + s->sessions.count + s->sessions.result_count;
+    uint64_t elements = state_unflushed_entries(s) + s->quarantined + s->flushed_count + s->retained +
+                        s->sessions.count + s->sessions.result_count;
     return elements <= elements_max && s->dirty_bytes + s->retained_bytes + s->sessions.bytes <= bytes_max;
 }
 

@@ -1,0 +1,315 @@
+#include "node/state/state_aside.h"
+
+#include <stdlib.h>
+
+#include "node/state/state_internal.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "proto/slot.h"
+
+uint32_t state_entry_table(const struct state_entry *e)
+{
+    return state_entry_row(e) != NULL ? e->pin->row->map->index : STATE_TABLE_ENTRY;
+}
+
+/* ---- Marks ---- */
+
+struct state_aside *state_aside_enter(
+    struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms)
+{
+    CHECK(e->pin->aside == NULL && e->pin->quarantine == NULL);
+    if (!state_entry_dirty(e)) {
+        s->dirty_bytes += state_entry_weight(e);
+    }
+    struct state_aside *a = e->pin->aside = xmalloc(sizeof *a);
+    *a = (struct state_aside){.pin = e->pin,
+        .first_dirty = first_dirty,
+        .dirty_stamp_ms = dirty_stamp_ms,
+        .slot = slot_of(state_entry_key(e))};
+    list_init(&a->waiting);
+    struct list *before = &s->aside; /* nearly always the place, since batches follow the queue's order */
+    while (before->prev != &s->aside &&
+           list_entry(before->prev, struct state_aside, link)->first_dirty > first_dirty) {
+        before = before->prev;
+    }
+    list_insert_before(&a->link, before);
+    s->aside_entries++;
+    s->bytes += STATE_ASIDE_BYTES;
+    return a;
+}
+
+void state_aside_leave(struct state *s, struct state_entry *e)
+{
+    CHECK(state_entry_batch(e) != NULL);
+    if (e->pin->aside != NULL) {
+        list_remove(&e->pin->aside->link);
+        free(e->pin->aside);
+        e->pin->aside = NULL;
+        s->aside_entries--;
+        s->bytes -= STATE_ASIDE_BYTES;
+    }
+}
+
+void state_aside_wait(struct state *s, struct state_aside *a)
+{
+    list_push_back(&s->waiting, &a->waiting);
+    s->waiting_entries++;
+    s->waiting_rows[state_entry_table(a->pin->entry)]++;
+}
+
+/* ---- Resuming ---- */
+
+/* The mark at @link, if it waits together with those of @index and @slot; else NULL. */
+static struct state_aside *aside_tied_at(struct state *s, struct list *link, uint64_t index, uint16_t slot)
+{
+    struct state_aside *a = link == &s->waiting ? NULL : list_entry(link, struct state_aside, waiting);
+    return a != NULL && a->tied && a->index == index && a->slot == slot ? a : NULL;
+}
+
+static void aside_enqueue(struct state *s, struct state_aside *a)
+{
+    struct state_entry *e = a->pin->entry;
+    list_remove(&a->waiting);
+    s->waiting_entries--;
+    s->waiting_rows[state_entry_table(e)]--;
+    if (!state_entry_queued(e)) {
+        state_enqueue(s, e, s->applied_index, s->stamp_ms);
+    }
+    if (a->tied) {
+        state_tie(s, e);
+    }
+    a->index = s->applied_index;
+    a->tied = false;
+}
+
+void state_aside_resume(struct state *s, struct state_entry *e)
+{
+    if (!state_entry_waiting(e)) {
+        return;
+    }
+    struct state_aside *a = e->pin->aside;
+    if (!a->tied) {
+        aside_enqueue(s, a);
+        return;
+    }
+    uint64_t index = a->index;
+    uint16_t slot = a->slot;
+    struct list *before = a->waiting.prev;
+    while (aside_tied_at(s, before, index, slot) != NULL) {
+        before = before->prev;
+    }
+    while ((a = aside_tied_at(s, before->next, index, slot)) != NULL) {
+        aside_enqueue(s, a);
+    }
+}
+
+void state_aside_resume_all(struct state *s)
+{
+    while (!list_empty(&s->waiting)) {
+        aside_enqueue(s, list_entry(s->waiting.next, struct state_aside, waiting));
+    }
+}
+
+void state_apply_resume(struct state *s, struct bytes key)
+{
+    struct state_entry *e = state_find(s, key);
+    if (e != NULL) {
+        state_aside_resume(s, e);
+    }
+}
+
+/* ---- Setting aside ---- */
+
+/* A row of the batch. */
+struct candidate {
+    struct state_entry *entry;
+    uint32_t place;
+    uint16_t slot;
+    bool tied, leaves;
+};
+
+static int compare_candidates(const void *a, const void *b)
+{
+    const struct candidate *x = a, *y = b;
+    if (x->slot != y->slot) {
+        return x->slot < y->slot ? -1 : 1;
+    }
+    if (x->tied != y->tied) {
+        return x->tied ? -1 : 1;
+    }
+    return x->place < y->place ? -1 : 1;
+}
+
+/* A transaction is in one slot and one log entry. So tied rows of a slot can hang together only if their
+ * spans in the log, from first_dirty to the reach, overlap. */
+static void spread_over_ties(const struct state *s, struct candidate *rows, uint32_t n)
+{
+    for (uint32_t first = 0, end = 0; first < n && rows[first].tied; first = end) {
+        uint64_t reach = rows[first].entry->pin->batched.first_dirty;
+        bool leaves = false;
+        for (; end < n && rows[end].tied && rows[end].entry->pin->batched.first_dirty <= reach; end++) {
+            uint64_t own = state_entry_reach(s, rows[end].entry);
+            reach = own > reach ? own : reach;
+            leaves = leaves || rows[end].leaves;
+        }
+        for (uint32_t i = first; leaves && i < end; i++) {
+            rows[i].leaves = true;
+        }
+    }
+}
+
+static uint64_t oldest_write(const struct state_entry *e)
+{
+    return e->pin->aside != NULL ? e->pin->aside->first_dirty : e->pin->batched.first_dirty;
+}
+
+/* A delete must not overtake an earlier write of its slot to which it could cascade. @oldest is the first
+ * such write that was set aside before. Returns whether more rows leave now. */
+static bool spread_to_deletes(const struct state *s, struct candidate *rows, uint32_t n, uint64_t oldest)
+{
+    bool more = false;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct state_entry *e = rows[i].entry;
+        if (rows[i].leaves && state_entry_fears_cascade(e) && oldest_write(e) < oldest) {
+            oldest = oldest_write(e);
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        const struct state_entry *e = rows[i].entry;
+        if (!rows[i].leaves && state_entry_starts_cascade(e) && oldest <= state_entry_written(s, e)) {
+            rows[i].leaves = more = true;
+        }
+    }
+    return more;
+}
+
+/* For each slot, the oldest write outside of @b that is set aside, and to which a delete could cascade.
+ * NULL: @b has no such delete. The caller frees it. */
+static uint64_t *oldest_writes_by_slot(const struct state *s, const struct state_batch *b)
+{
+    bool deletes = false;
+    list_for_each (link, tmp, &b->places) {
+        deletes = deletes || state_entry_starts_cascade(state_batch_entry(link));
+    }
+    uint64_t *oldest = deletes ? xcalloc(SLOT_COUNT, sizeof *oldest) : NULL;
+    for (struct list *link = s->aside.prev; deletes && link != &s->aside; link = link->prev) {
+        const struct state_aside *a = list_entry(link, struct state_aside, link);
+        if (a->pin->batch != b && state_entry_fears_cascade(a->pin->entry)) {
+            oldest[a->slot] = a->first_dirty;
+        }
+    }
+    return oldest;
+}
+
+/* @rows are those of one slot. */
+static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (rows[i].leaves) {
+            struct state_aside *a = rows[i].entry->pin->aside;
+            a->index = s->applied_index;
+            a->tied = rows[i].tied;
+            state_batch_leave(s, rows[i].entry);
+            state_aside_wait(s, a);
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (rows[i].leaves && state_entry_queued(rows[i].entry)) {
+            state_aside_resume(s, rows[i].entry); /* it was written since the batch began */
+        }
+    }
+}
+
+/* Decide which rows follow those that leave. Sorts @rows by slot. */
+static void spread(const struct state *s, const struct state_batch *b, struct candidate *rows, uint32_t n)
+{
+    uint64_t *oldest = oldest_writes_by_slot(s, b);
+    qsort(rows, n, sizeof *rows, compare_candidates);
+    for (uint32_t first = 0, end = 0; first < n; first = end) {
+        uint16_t slot = rows[first].slot;
+        while (end < n && rows[end].slot == slot) {
+            end++;
+        }
+        uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
+        do {
+            spread_over_ties(s, &rows[first], end - first);
+        } while (spread_to_deletes(s, &rows[first], end - first, before));
+    }
+    free(oldest);
+}
+
+static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
+{
+    struct state_entry **by_place = xcalloc(n, sizeof(struct state_entry *));
+    for (uint32_t i = 0; i < n; i++) {
+        by_place[rows[i].place] = rows[i].leaves ? rows[i].entry : NULL;
+    }
+    for (uint32_t i = 0; i < n; i++) { /* in the order of first_dirty, as the list of marks has it */
+        struct state_entry *e = by_place[i];
+        if (e != NULL && e->pin->aside == NULL) {
+            state_aside_enter(s, e, e->pin->batched.first_dirty, e->pin->batched.dirty_stamp_ms);
+        }
+    }
+    free(by_place);
+    for (uint32_t first = 0, i = 1; i <= n; i++) {
+        if (i == n || rows[i].slot != rows[first].slot) {
+            set_slot_aside(s, &rows[first], i - first);
+            first = i;
+        }
+    }
+}
+
+void state_aside_select(struct state *s, struct state_batch *b,
+    bool (*waits)(struct state *s, struct state_entry *e, const void *data), const void *data, bool for_order)
+{
+    if (b->retry || b->rows == 0) {
+        list_for_each (link, tmp, &b->places) {
+            if (waits(s, state_batch_entry(link), data)) {
+                state_quarantine_postpone(s, state_batch_entry(link));
+            }
+        }
+        return;
+    }
+    struct candidate *rows = xmalloc(b->rows * sizeof *rows);
+    uint32_t n = 0;
+    list_for_each (link, tmp, &b->places) {
+        struct state_entry *e = state_batch_entry(link);
+        /* Others wait for a row that is written again, so that row must not wait for them. */
+        bool unties = for_order && state_entry_row(e) != NULL && !list_empty(&e->pin->row->undone);
+        rows[n] = (struct candidate){.entry = e,
+            .place = n,
+            .slot = slot_of(state_entry_key(e)),
+            .tied = e->tied_batched && !unties,
+            .leaves = waits(s, e, data)};
+        n++;
+    }
+    spread(s, b, rows, n);
+    set_rows_aside(s, rows, n);
+    free(rows);
+}
+
+struct key_list {
+    const struct bytes *keys;
+    size_t n;
+};
+
+static int compare_keys(const void *a, const void *b)
+{
+    return bytes_compare(*(const struct bytes *)a, *(const struct bytes *)b);
+}
+
+static bool is_listed(struct state *s, struct state_entry *e, const void *data)
+{
+    const struct key_list *list = data;
+    struct bytes key = state_entry_key(e);
+    return bsearch(&key, list->keys, list->n, sizeof key, compare_keys) != NULL;
+}
+
+void state_apply_set_aside(struct state *s, uint64_t batch, struct bytes *keys, size_t n)
+{
+    struct state_batch *b = state_batch_find(s, batch);
+    if (b != NULL && n > 0 && s->level >= LEVEL_SHARED_TABLES) {
+        qsort(keys, n, sizeof *keys, compare_keys);
+        state_aside_select(s, b, is_listed, &(struct key_list){keys, n}, false);
+    }
+}

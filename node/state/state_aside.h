@@ -1,0 +1,39 @@
+/* Keys that are set aside: their rows cannot be written now, because others have locked them, or because they
+ * must come after other rows (state_order.h). Such a key leaves its batch and waits, and later keys pass it.
+ * The leader resumes it, or a write does: it enters the tail of the queue, and may be set aside again.
+ *
+ *     batched --set aside--> waiting --resumed--> queued --> batched --flushed, or refused--> (no mark)
+ *
+ * Unlike a key in quarantine it holds F back, and its transaction stays whole: keys that are tied wait
+ * together, and enter the queue together. */
+#ifndef WB_NODE_STATE_ASIDE_H
+#define WB_NODE_STATE_ASIDE_H
+
+#include "node/state/state.h"
+
+/* The mark of a key, from the time when it is first set aside. */
+struct state_aside {
+    struct list link;    /* in state.aside */
+    struct list waiting; /* in state.waiting, or empty. Keys that are tied to each other are neighbours. */
+    struct state_pin *pin;
+    uint64_t first_dirty; /* index of its oldest write that the database does not have */
+    uint64_t dirty_stamp_ms;
+    uint64_t index; /* of the log entry that last set it aside, or resumed it */
+    uint16_t slot;
+    bool tied; /* it waits with its neighbours of the same index and slot */
+};
+
+static inline bool state_entry_waiting(const struct state_entry *e)
+{
+    return state_entry_aside(e) != NULL && !list_empty(&e->pin->aside->waiting);
+}
+/* The number of the table of @e, which is dirty. */
+uint32_t state_entry_table(const struct state_entry *e);
+
+/* Set aside those of the @n @keys that are in @batch, and what is tied to them. Keys of a batch of retries
+ * stay in quarantine instead. Sorts @keys. */
+void state_apply_set_aside(struct state *s, uint64_t batch, struct bytes *keys, size_t n);
+/* Queue @key, if it waits, and what is tied to it. */
+void state_apply_resume(struct state *s, struct bytes key);
+
+#endif

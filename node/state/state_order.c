@@ -1,0 +1,230 @@
+#include "node/state/state_order.h"
+
+#include "node/state/state_internal.h"
+
+/* Deletes wait no longer for a rewrite that was refused so often, and so long after the rewind. */
+enum { REFUSED_ATTEMPTS = 4, REFUSED_AFTER_MS = 10000 };
+
+static bool map_deletes_rows(const struct map *map)
+{
+    return map->def->deletes && map->def->sql_deleted == NULL;
+}
+
+static bool map_starts_cascades(const struct map *map)
+{
+    return map_deletes_rows(map) && map->def->deletes_cascade;
+}
+
+bool state_order_matters(const struct state *s)
+{
+    bool starts = false, fears = false;
+    for (uint32_t i = 0; s->level >= LEVEL_SHARED_TABLES && i < maps_count(s->maps); i++) {
+        starts = starts || map_starts_cascades(&s->maps->all[i]);
+        fears = fears || (s->maps->all[i].def->cascades && s->maps->all[i].def->writes);
+    }
+    return starts && fears;
+}
+
+bool state_row_is_remake(const struct state_row *row)
+{
+    return (row->past.flags & PAST_DELETE_AGAIN) != 0 && row->entry->has_value &&
+           map_deletes_rows(row->map) && row->map->def->creates;
+}
+
+bool state_entry_fears_cascade(const struct state_entry *e)
+{
+    return e->has_value && state_entry_row(e) != NULL && e->pin->row->map->def->cascades;
+}
+
+bool state_entry_starts_cascade(const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    return row != NULL && (row->past.flags & PAST_DELETING) != 0 && !state_row_is_remake(row) &&
+           map_starts_cascades(row->map);
+}
+
+/* ---- The past of a row ---- */
+
+void state_order_list(struct state *s, struct state_row *row)
+{
+    list_remove(&row->undone);
+    if ((row->past.flags & PAST_AWAITED) != 0) {
+        list_push_back((row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->remakes : &s->rewrites, &row->undone);
+    }
+}
+
+void state_order_forget(struct state_row *row)
+{
+    row->past = (struct row_past){0};
+    list_remove(&row->undone);
+}
+
+void state_order_written(struct state *s, struct state_row *row)
+{
+    if (s->level >= LEVEL_SHARED_TABLES) {
+        row->past.flags |= PAST_WRITTEN;
+    }
+}
+
+void state_order_begun(struct state *s, struct state_row *row, uint64_t named)
+{
+    if (s->level >= LEVEL_SHARED_TABLES && (named & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
+        row->past.flags |= PAST_DELETING;
+    } else {
+        row->past.flags &= ~(uint64_t)PAST_DELETING;
+    }
+}
+
+void state_order_flushed(struct state *s, struct state_row *row)
+{
+    struct row_past *past = &row->past;
+    const struct state_pin *pin = row->entry->pin;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    if ((row->batched & NAMED_NEW) != 0 && row->kept == 0 && past->made_in == 0) {
+        past->made_in = pin->batch->id;
+    }
+    if ((past->flags & PAST_DELETING) != 0) {
+        past->deleted_last = pin->batch->id;
+        if ((past->flags & PAST_DELETE_AGAIN) == 0) {
+            past->deleted_first = pin->batch->id;
+            past->deleted_us = s->database_clock_us + 1; /* after the writes of its batch */
+        }
+    }
+    if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
+        past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
+        if ((past->flags & PAST_AWAITED) != 0) {
+            past->previous_in = pin->batch->id; /* this batch has writes of two times */
+        }
+        past->flushed_us = s->database_clock_us;
+        past->since_us = 0;
+    }
+    past->flags = row->changed != 0 ? past->flags & PAST_WRITTEN : 0;
+    list_remove(&row->undone);
+}
+
+void state_order_trimmed(struct state_row *row)
+{
+    if ((row->past.flags & (PAST_AWAITED | PAST_DELETE_AGAIN)) == 0) {
+        row->past = (struct row_past){.flags = row->past.flags};
+    }
+}
+
+void state_order_refused(struct state *s, struct state_row *row)
+{
+    if (list_empty(&row->undone) || row->entry->pin->quarantine->attempts < REFUSED_ATTEMPTS ||
+        s->stamp_ms < s->rewound_stamp_ms + REFUSED_AFTER_MS) {
+        return;
+    }
+    row->past.flags &= ~(uint64_t)PAST_AWAITED;
+    list_remove(&row->undone);
+    if (row->entry->has_value) {
+        s->lost++;
+        s->lost_stamp_ms = s->stamp_ms;
+    }
+}
+
+void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool abandoned, bool undone)
+{
+    struct row_past *past = &row->past;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    /* No database before made_in has our insert, so a row that it has is another's. */
+    if (past->made_in != 0 && row->kept == 0) {
+        row->changed &= ~NAMED_NEW;
+        row->changed |= batch < past->made_in ? NAMED_NEW : 0;
+    }
+    /* A database that was abandoned after the delete has it, although it lacks the batch that repeated it. */
+    bool lacks_repetition = (past->flags & PAST_DELETE_AGAIN) != 0 || batch < past->deleted_last;
+    past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
+    if (past->deleted_first != 0 && (batch < past->deleted_first || (lacks_repetition && !abandoned))) {
+        past->flags |= PAST_DELETE_AGAIN;
+    }
+    if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
+        past->flags |= row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0 ? PAST_AWAITED : 0;
+        if (row->entry->pin->quarantine != NULL) {
+            row->entry->pin->quarantine->attempts = 1; /* others may wait for its next attempts */
+        }
+        if (past->previous_in > batch || past->flushed_us == 0) {
+            past->since_us = 1; /* nobody knows when the earliest of several flushes was */
+        } else if (past->since_us == 0) {
+            past->since_us = past->flushed_us;
+        }
+    }
+    state_order_list(s, row);
+}
+
+/* ---- The order ---- */
+
+static bool row_is_cascading_remake(const struct state_row *row)
+{
+    return state_row_is_remake(row) && map_starts_cascades(row->map);
+}
+
+static void lower(uint64_t *us, uint64_t to)
+{
+    *us = to < *us ? to : *us;
+}
+
+static void order_add_row(const struct state_row *row, struct state_order *order)
+{
+    if (row_is_cascading_remake(row)) {
+        lower(&order->remakes_us, row->past.deleted_us);
+    }
+    if (state_entry_fears_cascade(row->entry)) {
+        lower(&order->rewrites_us, row_is_cascading_remake(row) ? row->past.deleted_us : row->past.since_us);
+    }
+}
+
+void state_order_add(const struct state *s, bool exact, struct state_order *order)
+{
+    list_for_each (link, tmp, &s->remakes) {
+        order_add_row(list_entry(link, struct state_row, undone), order);
+    }
+    list_for_each (link, tmp, &s->rewrites) {
+        if (!exact && order->rewrites_us != UINT64_MAX) {
+            break;
+        }
+        order_add_row(list_entry(link, struct state_row, undone), order);
+    }
+}
+
+/* Must @e, a write that cascades can reach, come after the earliest remake? */
+static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
+{
+    struct row_past *past = &row->past;
+    bool awaited = !list_empty(&row->undone);
+    uint64_t last_us = awaited && (past->flags & PAST_WRITTEN) == 0 ? past->flushed_us : UINT64_MAX - 1;
+    if (remakes_us != 0 && last_us < remakes_us) {
+        return false;
+    }
+    if (awaited && past->since_us < remakes_us) {
+        past->since_us = last_us; /* the remake need not wait for it any more */
+        s->lost++;
+        s->lost_stamp_ms = s->stamp_ms;
+    }
+    return true;
+}
+
+static bool row_waits(struct state *s, struct state_entry *e, const void *data)
+{
+    const struct state_order *order = data;
+    struct state_row *row = state_entry_row(e);
+    if (row != NULL && row_is_cascading_remake(row)) {
+        return order->rewrites_us < row->past.deleted_us || order->remakes_us < row->past.deleted_us;
+    }
+    if (state_entry_starts_cascade(e)) {
+        return order->rewrites_us != UINT64_MAX;
+    }
+    return state_entry_fears_cascade(e) && write_waits(s, row, order->remakes_us);
+}
+
+void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order)
+{
+    bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
+    if ((pending || s->aside_entries > 0) && state_order_matters(s)) {
+        state_aside_select(s, b, row_waits, order, true);
+    }
+}
