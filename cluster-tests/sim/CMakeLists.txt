@@ -5,7 +5,7 @@ target_link_libraries(sim_io PUBLIC raft_core wb_raft)
 
 add_library(fake_db STATIC
             fake_backend.c fake_client.c fake_content.c fake_db.c fake_fields.c fake_loader.c
-            fake_table.c fake_transaction.c)
+            fake_shop.c fake_table.c fake_transaction.c)
 target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSON)
 
 add_library(sim_cluster STATIC
@@ -13,7 +13,7 @@ add_library(sim_cluster STATIC
             sim_defects.c sim_end.c sim_fault_free.c sim_faults.c sim_history.c sim_level.c sim_node.c
             sim_op.c sim_operator.c sim_outcome.c sim_request.c sim_roster.c sim_rows.c sim_scan.c
             sim_check_table.c sim_table.c sim_table_client.c sim_transaction.c sim_travel.c
-            sim_check_members.c sim_members.c sim_script.c)
+            sim_check_members.c sim_members.c sim_script.c sim_check_shop.c sim_shop.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber)
 # The defects that are made by putting other functions in the place of the product's: see sim_defects.c.
@@ -49,6 +49,7 @@ wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cl
 wb_test(sim_check_transaction_test SOURCES test/sim_check_transaction_test.c LIBS sim_cluster)
 wb_test(sim_test SOURCES test/sim_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_table_test SOURCES test/sim_table_test.c LIBS sim_cluster LABELS simulator)
+wb_test(sim_shop_test SOURCES test/sim_shop_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_members_test SOURCES test/sim_members_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_script_test SOURCES test/sim_script_test.c LIBS sim_cluster LABELS simulator)
 if(BUILD_TESTING)

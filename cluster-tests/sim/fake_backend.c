@@ -30,6 +30,7 @@ void statement_free(struct fake_db *db, struct statement *st)
     fake_quarantine_free(st->copy, st->n_copy);
     free(st->writes);
     free(st->users);
+    free(st->shop_writes);
     free(st->refused);
     fake_faults_free(st->faults, st->n_faults);
     free(st);
@@ -109,8 +110,9 @@ void fake_db_lock_rows(struct fake_db *db, bool lock)
 
 void fake_db_lock_key(struct fake_db *db, struct bytes key)
 {
-    CHECK(db->n_locked_keys < FAKE_LOCKED_ROWS_MAX);
-    db->locked_keys[db->n_locked_keys++] = key;
+    CHECK(db->n_locked_keys < FAKE_LOCKED_ROWS_MAX && key.len < FAKE_TEXT_BYTES);
+    db->locked_keys[db->n_locked_keys] = (struct fake_text){""};
+    memcpy(db->locked_keys[db->n_locked_keys++].chars, key.data, key.len);
 }
 
 /* ---- The end of a transaction, or of a process ---- */
@@ -279,7 +281,9 @@ static void backend_begin(struct backend *b)
         return;
     }
     if (sim_chance(db->clock, db->transient_permille)) {
-        backend_refuse(b, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock detected");
+        bool deadlock = sim_chance(db->clock, 500);
+        backend_refuse(b, FLUSH_ERROR_TRANSIENT, deadlock ? "40P01" : "57014",
+            deadlock ? "deadlock detected" : "canceling statement due to statement timeout");
         return;
     }
     if (b->current->kind == STATEMENT_BATCH && !b->current->batch.yields && transaction_meets_lock(b)) {

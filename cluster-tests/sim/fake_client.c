@@ -149,16 +149,16 @@ static void on_answer(struct sim_event *event)
         f->lock_timed_out = false;
         f->catalog = a.catalog;
         a.row.last_batches = a.last_batches;
-        a.row.maps = fake_catalog_maps(&a.catalog);
+        a.row.maps = a.catalog.is_shop
+                         ? fake_shop_maps(&a.catalog, f->db->defect == FAKE_DB_CASCADES_UNORDERED)
+                         : fake_catalog_maps(&a.catalog);
         f->events->acquired(f->events_data, &a.row);
         maps_unref(a.row.maps);
         break;
     case ANSWER_COMMITTED:
         f->isolating = FAKE_NOT_ISOLATING;
         if (a.has_exact) {
-            uint8_t exact[sizeof a.exact];
-            store_le64(exact, a.exact);
-            f->events->stored(f->events_data, a.batch, bytes_of(exact, sizeof exact));
+            f->events->stored(f->events_data, a.batch, bytes_of(a.exact, sizeof a.exact));
         }
         f->events->committed(f->events_data, a.batch, a.clock_us);
         break;
@@ -234,6 +234,17 @@ static void send_statement(struct fake_flusher *f, struct statement *st)
     }
 }
 
+static struct shop_write decode_shop_write(const struct fake_db *db, const struct flush_table_row *row)
+{
+    struct shop_write w = shop_write_of(row);
+    if (db->defect == FAKE_DB_NEW_OVERWRITES) {
+        w.named &= ~NAMED_NEW;
+    } else if (db->defect == FAKE_DB_DELETE_JOINED && !row->row.deleted) {
+        w.named &= ~(NAMED_DELETED | NAMED_NEW);
+    }
+    return w;
+}
+
 static void flusher_send(void *flusher, struct flush_batch *batch)
 {
     struct fake_flusher *f = flusher;
@@ -246,10 +257,15 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     st->epoch = f->epoch;
     st->batch = *batch;
     st->users = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->users);
+    st->shop_writes = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->shop_writes);
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
         const struct map *map = batch->table_rows[i].map;
         CHECK(map->owner->generation == f->catalog.generation && map->def->facts == f->catalog.facts);
-        st->users[st->n_users++] = fake_user_write_of(&batch->table_rows[i]);
+        if (f->catalog.is_shop) {
+            st->shop_writes[st->n_shop_writes++] = decode_shop_write(f->db, &batch->table_rows[i]);
+        } else {
+            st->users[st->n_users++] = fake_user_write_of(&batch->table_rows[i]);
+        }
     }
     flush_batch_init(batch);
     statement_decode_batch(st);

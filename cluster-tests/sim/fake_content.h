@@ -1,8 +1,8 @@
-/* What the fake database stores: rows, fence rows, a mapped table, and the quarantine copy. A plain value. */
+/* What the fake database stores: rows, fence rows, mapped tables, and the quarantine copy. A plain value. */
 #ifndef WB_SIM_FAKE_CONTENT_H
 #define WB_SIM_FAKE_CONTENT_H
 
-#include "cluster-tests/sim/fake_table.h"
+#include "cluster-tests/sim/fake_shop.h"
 #include "cluster-tests/sim/sim_net.h"
 #include "flush/flush.h"
 
@@ -43,6 +43,7 @@ struct fake_content {
     size_t n_quarantine;
     struct fake_fence fences[SIM_GROUPS_MAX];
     struct fake_table table;
+    struct fake_shop shop;
     uint64_t version_ceiling; /* above every version ever written */
 };
 

@@ -19,6 +19,9 @@ const char *fake_db_defect_name(enum fake_db_defect defect)
         [FAKE_DB_SKIPS_BAD_ROWS] = "skips-bad-rows",
         [FAKE_DB_COMMITS_ISOLATED] = "commits-isolated",
         [FAKE_DB_HIDES_FAULTS] = "hides-faults",
+        [FAKE_DB_NEW_OVERWRITES] = "new-overwrites",
+        [FAKE_DB_CASCADES_UNORDERED] = "cascades-unordered",
+        [FAKE_DB_DELETE_JOINED] = "delete-joined",
     };
     return names[defect];
 }
@@ -79,10 +82,15 @@ const struct fake_row *fake_db_find(const struct fake_db *db, struct bytes key)
     return fake_content_find(&db->content, key);
 }
 
+bool fake_db_key_is_mapped(struct bytes key)
+{
+    return fake_user_id(key) >= 0 || shop_id(key) >= 0;
+}
+
 bool fake_db_key_is_locked(const struct fake_db *db, struct bytes key)
 {
     for (unsigned i = 0; i < db->n_locked_keys; i++) {
-        if (bytes_equal(db->locked_keys[i], key)) {
+        if (bytes_equal(bytes_from_text(db->locked_keys[i].chars), key)) {
             return true;
         }
     }

@@ -57,7 +57,8 @@ struct fake_commit {
     size_t n;
     const struct fake_write *refused; /* rows of the batch that were left out */
     size_t n_refused;
-    const struct fake_table *table; /* as the batch leaves it */
+    const struct fake_table *table; /* as the batch leaves them */
+    const struct fake_shop *shop;
 };
 
 /* Planted defects of the database or the fence, for tests of the checks. wbsim --defect NAME switches one
@@ -70,6 +71,10 @@ enum fake_db_defect {
     FAKE_DB_SKIPS_BAD_ROWS,     /* a batch commits without its refused rows, and the flush is not told */
     FAKE_DB_COMMITS_ISOLATED,   /* an isolating batch commits before its bad rows are in the log */
     FAKE_DB_HIDES_FAULTS,       /* an isolating batch leaves out its bad rows, and reports none */
+    /* only in runs with a shop */
+    FAKE_DB_NEW_OVERWRITES,     /* a new row is written as an upsert */
+    FAKE_DB_CASCADES_UNORDERED, /* nodes are not told that deletes cascade, and write them again at once */
+    FAKE_DB_DELETE_JOINED,      /* a delete that is done again, and the insert after it, become an update */
     FAKE_DB_DEFECTS
 };
 /* The name for wbsim --defect, as "no-fence"; NULL for FAKE_DB_SOUND. */
@@ -84,9 +89,9 @@ struct fake_db {
     struct list row_waits; /* backends that wait for rows, with their fence row's lock */
     int64_t restores;      /* each one starts another server */
     bool down;
-    bool standby;                                   /* it answers as a server in recovery */
-    bool rows_locked;                               /* a client outside the cluster has locked all tables, */
-    struct bytes locked_keys[FAKE_LOCKED_ROWS_MAX]; /* ... or these rows */
+    bool standby;     /* it answers as a server in recovery */
+    bool rows_locked; /* a client outside the cluster has locked all tables, */
+    struct fake_text locked_keys[FAKE_LOCKED_ROWS_MAX]; /* ... or these rows */
     unsigned n_locked_keys;
     int64_t clock_offset_us;  /* the server's clock is ahead of the true time; it is only ever set forward */
     uint64_t lock_timeout_us; /* for waiting for a lock */
@@ -94,7 +99,7 @@ struct fake_db {
     enum fake_db_defect defect;
     /* Chances of faults for each statement. */
     unsigned cut_permille;       /* the connection breaks: before, during, or after the COMMIT */
-    unsigned transient_permille; /* a deadlock */
+    unsigned transient_permille; /* a deadlock, or a statement timeout */
     unsigned slow_permille;      /* it lasts up to slow_max_us, and may end with a timeout */
     uint64_t slow_max_us;
     uint64_t latency_min_us, latency_max_us; /* of the network, one way */
@@ -108,9 +113,10 @@ struct fake_db {
     /* Called after each COMMIT that changed @group's fence row or quarantine copy; may be NULL. */
     void (*on_changed)(void *data, uint32_t group);
     void *on_data;
+    bool hid_refusal[SIM_GROUPS_MAX]; /* a row was refused that isolation could not find */
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
-    uint64_t yields, rows_yielded, sent_again;
+    uint64_t yields, rows_yielded, sent_again, rows_taken;
 };
 
 void fake_db_init(struct fake_db *db, struct sim_clock *clock);
@@ -127,7 +133,7 @@ void fake_db_become(struct fake_db *db, const struct fake_content *content);
 void fake_db_lock_fence(struct fake_db *db, uint32_t group, bool lock);
 /* Lock all tables, or unlock them and all their rows. Transactions that have written to them go on. */
 void fake_db_lock_rows(struct fake_db *db, bool lock);
-/* Lock the row of @key, which is borrowed until it is unlocked. */
+/* Lock the row of @key, in whichever table it is. */
 void fake_db_lock_key(struct fake_db *db, struct bytes key);
 bool fake_db_key_is_locked(const struct fake_db *db, struct bytes key);
 /* Can another program write or alter the mapped table now? An isolating batch keeps it locked. */
@@ -136,6 +142,8 @@ bool fake_db_table_is_free(const struct fake_db *db);
 int64_t fake_db_clock_us(const struct fake_db *db);
 /* The true time, likewise, which the clocks of nodes and servers deviate from. */
 uint64_t fake_db_true_us(const struct sim_clock *clock);
+/* Is @key one of those that the simulator maps to a table? */
+bool fake_db_key_is_mapped(struct bytes key);
 /* NULL when there is no such row. */
 const struct fake_row *fake_db_find(const struct fake_db *db, struct bytes key);
 

@@ -107,6 +107,29 @@ static void load_read_user(struct load *load, struct bytes key)
         .expires_at_ms = fake_text_number(table->users[id].columns[COLUMN_EXPIRES])};
 }
 
+static void load_read_shop_row(struct load *load, struct bytes key)
+{
+    int id = shop_id(key);
+    CHECK(id >= 0);
+    struct shop_row row = load->loader->db->content.shop.rows[id];
+    if (row.life != 0) {
+        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
+        shop_hash_of_row((unsigned)id, row, value);
+        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
+    }
+}
+
+static void load_read_key(struct load *load, struct bytes key)
+{
+    if (load->map == NULL) {
+        load_read_row(load, key);
+    } else if (load->loader->db->content.table.catalog.is_shop) {
+        load_read_shop_row(load, key);
+    } else {
+        load_read_user(load, key);
+    }
+}
+
 static void load_arrived(struct sim_event *event)
 {
     struct load *load = list_entry(event, struct load, event);
@@ -119,8 +142,7 @@ static void load_arrived(struct sim_event *event)
     if (!load->failed) {
         for (size_t at = 0; at < load->keys.len;) {
             uint32_t len = load_le32(load->keys.data + at);
-            (load->map != NULL ? load_read_user : load_read_row)(
-                load, bytes_of(load->keys.data + at + 4, len));
+            load_read_key(load, bytes_of(load->keys.data + at + 4, len));
             at += 4 + (size_t)len;
         }
         const struct fake_fence *fence = &db->content.fences[load->identity.group];

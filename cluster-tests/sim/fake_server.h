@@ -27,6 +27,8 @@ struct statement {
     bool again;                    /* it replaces the rows of the isolating batch before it */
     struct fake_user_write *users; /* the batch's table_rows */
     size_t n_users;
+    struct shop_write *shop_writes; /* likewise */
+    size_t n_shop_writes;
     struct fake_catalog catalog;      /* as its client knows it */
     struct flush_heartbeat heartbeat; /* finish, note; of an isolating batch, when it is finished */
     bool has_copy;
@@ -108,7 +110,7 @@ struct answer {
     uint64_t last_batches[SIM_GROUPS_MAX];
     struct fake_catalog catalog;
     bool has_exact;
-    uint64_t exact; /* see flusher_events.stored */
+    uint8_t exact[SHOP_ROWS / 4]; /* see flusher_events.stored */
     uint64_t batch;
     int64_t clock_us;
     struct fake_fault *faults; /* heap */

@@ -7,6 +7,7 @@
 #include "flush/flush_batch.h"
 #include "flush/flush_error.h"
 #include "flush/pg/pg_time.h"
+#include "flush/schema.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -120,6 +121,24 @@ static const char *user_refusal(const struct fake_db *db, const struct fake_user
     return fake_user_apply(&user, w, 0);
 }
 
+/* The SQLSTATE with which the shop refuses the write at *@at of the current batch, or NULL. */
+static const char *shop_refusal(const struct backend *b, size_t *at)
+{
+    struct fake_shop shop = b->db->content.shop;
+    return fake_shop_apply(&shop, b->current->shop_writes, b->current->n_shop_writes, 0, at);
+}
+
+static bool shop_write_meets_lock(const struct fake_db *db, const struct shop_write *w)
+{
+    for (unsigned i = 0; i < db->n_locked_keys; i++) {
+        int id = shop_id(bytes_from_text(db->locked_keys[i].chars));
+        if (id >= 0 && fake_shop_locks(&db->content.shop, w, (unsigned)id)) {
+            return true;
+        }
+    }
+    return db->rows_locked;
+}
+
 /* ---- Checks ---- */
 
 static struct fake_fence *current_fence(struct backend *b)
@@ -228,6 +247,11 @@ bool transaction_meets_lock(const struct backend *b)
             return true;
         }
     }
+    for (size_t i = 0; i < st->n_shop_writes; i++) {
+        if (shop_write_meets_lock(b->db, &st->shop_writes[i])) {
+            return true;
+        }
+    }
     return false;
 }
 
@@ -241,7 +265,10 @@ static void commit_acquire(struct backend *b)
     b->db->fences_acquired++;
     struct answer taken = {.kind = ANSWER_ACQUIRED,
         .catalog = b->db->content.table.catalog,
-        .row = {.epoch = fence->epoch, .last_batch = fence->last_batch, .clock_us = b->current->clock_us}};
+        .row = {.schema_version = SCHEMA_VERSION,
+            .epoch = fence->epoch,
+            .last_batch = fence->last_batch,
+            .clock_us = b->current->clock_us}};
     for (unsigned g = 0; g < SIM_GROUPS_MAX; g++) {
         fence = &b->db->content.fences[g];
         taken.last_batches[g] = fence->present ? fence->last_batch : UINT64_MAX;
@@ -286,6 +313,9 @@ static void write_rows(struct backend *b)
         CHECK(fake_user_apply(&table.users[st->users[i].id], &st->users[i], st->batch.id) == NULL);
         table.batches[st->users[i].id] = st->batch.id;
     }
+    struct fake_shop shop = db->content.shop;
+    size_t refused;
+    CHECK(fake_shop_apply(&shop, st->shop_writes, st->n_shop_writes, db->clock->now_us, &refused) == NULL);
     if (db->on_commit != NULL) {
         const struct fake_commit commit = {.group = st->identity.group,
             .batch = st->batch.id,
@@ -293,7 +323,8 @@ static void write_rows(struct backend *b)
             .n = st->n_writes,
             .refused = st->refused,
             .n_refused = st->n_refused,
-            .table = &table};
+            .table = &table,
+            .shop = &shop};
         db->on_commit(db->on_data, &commit);
     }
     for (size_t i = 0; i < st->n_writes; i++) {
@@ -310,18 +341,28 @@ static void write_rows(struct backend *b)
         }
     }
     db->content.table = table;
+    db->content.shop = shop;
     fake_fence_advance(current_fence(b), st->batch.id);
+}
+
+static void note_exact(struct answer *a, uint32_t place, bool exact)
+{
+    CHECK(place < 8 * sizeof a->exact);
+    a->exact[place / 8] |= (uint8_t)(exact << place % 8);
 }
 
 static void send_committed(struct backend *b)
 {
     struct answer committed = {
         .kind = ANSWER_COMMITTED, .batch = b->current->batch.id, .clock_us = b->current->clock_us};
-    committed.has_exact = b->current->n_users > 0 && !b->current->batch.isolate;
+    committed.has_exact = b->current->batch.n_table_rows > 0 && !b->current->batch.isolate;
     for (size_t i = 0; i < b->current->n_users; i++) {
         const struct fake_user_write *w = &b->current->users[i];
-        CHECK(w->place < 8 * sizeof committed.exact);
-        committed.exact |= (uint64_t)fake_table_has(&b->db->content.table, w->id, &w->sent) << w->place;
+        note_exact(&committed, w->place, fake_table_has(&b->db->content.table, w->id, &w->sent));
+    }
+    for (size_t i = 0; i < b->current->n_shop_writes; i++) {
+        const struct shop_write *w = &b->current->shop_writes[i];
+        note_exact(&committed, w->place, shop_rows_match(b->db->content.shop.rows[w->id], w->sent));
     }
     send_answer(b, &committed);
 }
@@ -341,7 +382,9 @@ static bool find_refused_row(const struct backend *b, struct fake_refusal *why)
             return true;
         }
     }
-    return false;
+    size_t at;
+    *why = (struct fake_refusal){FAKE_AT_STATEMENT, shop_refusal(b, &at), USER_REFUSED};
+    return why->sqlstate != NULL;
 }
 
 /* Leave the row of @w out of the batch. The log must name those that are not just locked. */
@@ -361,11 +404,34 @@ static bool must_yield(const struct backend *b, struct bytes key)
     return b->current->batch.yields && fake_db_key_is_locked(b->db, key);
 }
 
+static void remove_shop_write(struct statement *st, size_t at, const struct fake_refusal *why)
+{
+    struct shop_write removed = st->shop_writes[at], *behind = &st->shop_writes[--st->n_shop_writes];
+    st->shop_writes[at] = *behind;
+    *behind = removed; /* the fault borrows its key */
+    add_fault(st, &(struct fake_write){.key = bytes_from_text(behind->key.chars)}, why);
+}
+
+static void remove_refused_shop_writes(struct backend *b)
+{
+    struct statement *st = b->current;
+    for (size_t i = st->n_shop_writes; st->batch.yields && i-- > 0;) {
+        if (shop_write_meets_lock(b->db, &st->shop_writes[i])) {
+            remove_shop_write(st, i, &row_is_locked);
+        }
+    }
+    size_t at;
+    for (const char *sqlstate; (sqlstate = shop_refusal(b, &at)) != NULL;) {
+        b->db->rows_taken += strcmp(sqlstate, SQLSTATE_TAKEN) == 0;
+        remove_shop_write(st, at, &(struct fake_refusal){FAKE_AT_STATEMENT, sqlstate, USER_REFUSED});
+    }
+}
+
 /* Move locked and refused rows from the batch to its faults: all, or only those that isolating can find. */
 static void remove_refused_rows(struct backend *b, bool all)
 {
     struct statement *st = b->current;
-    size_t kept = 0, rows = st->n_writes + st->n_users;
+    size_t kept = 0, rows = st->n_writes + st->batch.n_table_rows;
     st->faults = xcalloc(rows + 1, sizeof *st->faults);
     st->refused = xcalloc(rows + 1, sizeof *st->refused);
     for (size_t i = 0; i < st->n_writes; i++) {
@@ -387,6 +453,7 @@ static void remove_refused_rows(struct backend *b, bool all)
             st->users[i] = st->users[--st->n_users];
         }
     }
+    remove_refused_shop_writes(b);
 }
 
 static void commit_batch(struct backend *b)
@@ -440,11 +507,18 @@ static void commit_isolated(struct backend *b)
 {
     struct statement *st = b->current;
     struct fake_refusal why;
+    size_t at;
     st->isolated = false;
+    if (shop_refusal(b, &at) != NULL) {
+        /* Another group has changed a row that this batch has locked. Its rows are applied only now. */
+        transaction_refuse(b, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock detected");
+        return;
+    }
     if (!st->committed) {
         for (size_t i = 0; i < st->n_writes; i++) {
             if (is_refused(b->db, &st->writes[i], &why) && why.when == FAKE_COMMIT_ONLY) {
                 b->db->commit_refusals++;
+                b->db->hid_refusal[st->identity.group] = true;
                 transaction_refuse(b, FLUSH_ERROR_ROW, why.sqlstate, why.message);
                 return;
             }

@@ -1,4 +1,5 @@
 #include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 
 #include <inttypes.h>
@@ -42,6 +43,7 @@ static void on_commit(void *data, const struct fake_commit *commit)
     sim_trace(sim, "database: group %u batch %" PRIu64 " of %zu rows, without %zu", commit->group,
         commit->batch, commit->n, commit->n_refused);
     sim_table_check_commit(sim, commit);
+    sim_shop_committed(sim, commit);
     sim_history_check_commit(&sim->history, commit);
     sim->result->pairs_torn += sim_history_check_pairs(&sim->history, commit);
 }
@@ -183,6 +185,7 @@ static void sim_tear_down(struct sim *sim)
     }
     free(sim->members);
     sim_table_deinit(sim);
+    sim_shop_deinit(sim);
     sim_greetings_deinit(sim);
     sim_ops_deinit(sim);
     sim_scripts_deinit(sim);
@@ -202,6 +205,7 @@ void sim_result_add(struct sim_result *sum, const struct sim_result *r)
 #define X(name, text) sum->name += r->name;
     SIM_COUNTS(X)
     SIM_TABLE_COUNTS(X)
+    SIM_SHOP_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
 #undef X
@@ -227,6 +231,10 @@ static void fill_result(struct sim *sim)
     r->commit_refusals = sim->db.commit_refusals;
     r->heartbeats = sim->db.heartbeats;
     r->lock_timeouts = sim->db.lock_timeouts;
+    r->yields = sim->db.yields;
+    r->rows_yielded = sim->db.rows_yielded;
+    r->sent_again = sim->db.sent_again;
+    r->rows_taken = sim->db.rows_taken;
     r->terminated = sim->db.terminated;
     r->slot_waits = sim->db.slot_waits;
     for (uint32_t g = 0; g < sim->n_groups; g++) {
@@ -267,6 +275,9 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     if (config->lean) {
         make_lean(sim);
     }
+    if (config->shop && sim->n_groups == 1 && sim_chance(&sim->clock, 700)) {
+        sim->n_groups = sim->group_config.group_count = 2;
+    }
     sim_history_init(&sim->history, sim->n_keys, sim->n_groups);
     sim->history.db = &sim->db;
     sim->history.retention_is_by_time = sim->group_config.retention_bytes == RETENTION_BYTES_DEFAULT;
@@ -282,6 +293,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     memset(result, 0, sizeof *result);
     struct sim *sim = sim_create(config, result);
     sim_table_start(sim);
+    sim_shop_start(sim);
     sim_members_start(sim);
     sim_defect_set(config->node_defect);
     sim_trace(sim, "seed %" PRIu64 ": %u nodes, %u groups, %u keys, %u clients", config->seed, sim->n_nodes,
@@ -293,7 +305,9 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    sim->faults_left = config->steps != 0 ? config->steps : config->lean ? STEPS_LEAN : STEPS_DEFAULT;
+    sim->faults_left = config->steps != 0             ? config->steps
+                       : config->lean || config->shop ? STEPS_LEAN
+                                                      : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);
     sim_operators_start(sim);

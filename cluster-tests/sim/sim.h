@@ -20,9 +20,10 @@ enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };
 
 struct sim_config {
     uint64_t seed;
-    unsigned steps;             /* number of faults; 0: 60, or 25 if lean */
+    unsigned steps;             /* number of faults; 0: 60, or 25 if lean or shop */
     unsigned outage_minutes;    /* if not 0: run for this virtual time instead, mostly with database faults */
     bool tables;                /* with a mapped table: see sim_table.h */
+    bool shop;                  /* instead, with tables that the application uses, too: see sim_shop.h */
     bool members;               /* with member changes: see sim_members.h */
     bool scripts;               /* some transactions are Lua scripts: see sim_script.c */
     bool lean;                  /* short, with few requests and no faults of the database */
@@ -90,6 +91,9 @@ struct sim_config {
     X(dropped, "keys dropped from quarantine")                                                               \
     X(heartbeats, "fence heartbeats")                                                                        \
     X(lock_timeouts, "lock timeouts")                                                                        \
+    X(yields, "batches that gave way to a lock")                                                             \
+    X(rows_yielded, "locked rows left out")                                                                  \
+    X(sent_again, "open batches sent again with fewer rows")                                                 \
     X(terminated, "backends of old leaders ended")                                                           \
     X(slot_waits, "waits for a free connection")                                                             \
     X(travels, "times that an older or newer database answered")                                             \
@@ -115,6 +119,16 @@ struct sim_config {
     X(rows_refused, "mapped rows put in quarantine")                                                         \
     X(rows_tied, "mapped rows committed with another of their transaction")                                  \
     X(rows_rewound, "mapped rows written after a rewind")
+
+/* The same for tables that the application uses, too. */
+#define SIM_SHOP_COUNTS(X)                                                                                   \
+    X(ordered_writes, "writes that were ordered by a flush")                                                 \
+    X(rows_remade, "deleted rows made anew")                                                                 \
+    X(rows_cascaded, "rows deleted by a cascade")                                                            \
+    X(foreign_inserts, "inserts of the application")                                                         \
+    X(rows_taken, "new rows refused because their key was taken")                                            \
+    X(rows_passed, "rows that arrived while others stayed locked")                                           \
+    X(whole_after_rewind, "runs with time travel and no counted loss")
 
 /* The same for member changes. */
 #define SIM_MEMBER_COUNTS(X)                                                                                 \
@@ -148,6 +162,7 @@ struct sim_result {
 #define X(name, text) uint64_t name;
     SIM_COUNTS(X)
     SIM_TABLE_COUNTS(X)
+    SIM_SHOP_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
 #undef X

@@ -5,8 +5,10 @@
  * travel the database may lack that batch, and nothing can be checked until the log has a REWIND. Rows
  * that are missing for good must be counted as lost. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "cluster-tests/sim/sim_history.h"
+#include "flush/flush_error.h"
 #include "proto/pb.h"
 
 /* ---- The content ---- */
@@ -272,6 +274,10 @@ static void update_quarantine(struct sim_history *h, uint32_t group, uint64_t in
             key->lost = true;
             g->drops++;
         }
+        if (now && !key->quarantined && state->level >= LEVEL_SHARED_TABLES && !g->cut_at_old_level &&
+            strcmp(state_entry_quarantine(e)->sqlstate, SQLSTATE_LOCKED) == 0) {
+            sim_history_fail(h, "%s is put in quarantine at %" PRIu64 " for a lock", key->name, index);
+        }
         g->quarantines += now && !key->quarantined;
         key->quarantine_index = now || key->quarantined ? index : key->quarantine_index;
         key->quarantined = now;
@@ -291,7 +297,7 @@ static void note_refused_rows(struct sim_history *h, const Wblog__Quarantine *qu
 {
     for (size_t i = 0; i < quarantine->n_faults; i++) {
         struct sim_key *key = sim_history_key(h, pb_bytes(quarantine->faults[i]->key));
-        if (fake_user_id(pb_bytes(quarantine->faults[i]->key)) >= 0) {
+        if (fake_db_key_is_mapped(pb_bytes(quarantine->faults[i]->key))) {
             continue;
         }
         if (key == NULL) {
@@ -299,6 +305,16 @@ static void note_refused_rows(struct sim_history *h, const Wblog__Quarantine *qu
         } else if (quarantine->batch > key->refused_batch) {
             key->refused_batch = quarantine->batch;
         }
+    }
+}
+
+/* From level 5 on, only the search for a refused row is a reason to split transactions. */
+static void note_cut_batch(struct sim_history *h, uint32_t group, uint64_t index, const struct state *state)
+{
+    struct sim_group_history *g = &h->groups[group];
+    g->cut_at_old_level = g->cut_at_old_level || state->level < LEVEL_SHARED_TABLES;
+    if (g->cut_at_old_level || h->db->hid_refusal[group]) {
+        g->cut_batch = index;
     }
 }
 
@@ -468,7 +484,7 @@ void sim_history_check_database(struct sim_history *h, uint32_t group, uint64_t 
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_TRIM) {
         g->batch_stamp_ms = state->stamp_ms; /* it ends retention as a batch does */
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN && entry->flush_begin->cut) {
-        g->cut_batch = index;
+        note_cut_batch(h, group, index, state);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND && state->last_batch != g->last_batch) {
         handle_rewind(h, group, state);
     }

@@ -35,6 +35,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_WIPED_FOLLOWS_ANY] = "wiped-follows-any",
         [SIM_LEVEL_WITHOUT_ALL] = "level-without-all",
         [SIM_BASE_UNGUARDED] = "base-unguarded",
+        [SIM_LOCK_SPLITS] = "lock-splits",
         [SIM_NAMES_ALL] = "names-all",
         [SIM_ALWAYS_MADE] = "always-made",
         [SIM_ABORT_FORGETS] = "abort-forgets",
@@ -145,6 +146,9 @@ uint64_t __wrap_flush_session_turn(struct flush_session *s, const struct flush_v
 {
     struct flush_view seen = *view;
     seen.lease_valid = seen.lease_valid || active == SIM_FRESH_UNPROVED;
+    if (active == SIM_LOCK_SPLITS && seen.level >= LEVEL_SHARED_TABLES) {
+        seen.level = LEVEL_SHARED_TABLES - 1;
+    }
     return __real_flush_session_turn(s, &seen, now_ms);
 }
 

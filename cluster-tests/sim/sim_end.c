@@ -7,6 +7,7 @@
 #include "cluster-tests/history/counter_sum.h"
 #include "cluster-tests/history/linear.h"
 #include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 #include "node/state/state_check.h"
 #include "proto/base/check.h"
@@ -93,8 +94,8 @@ static bool group_settled(struct sim *sim, uint32_t group)
     }
     const struct state *state = group_state(leader->group);
     if (!state->claimed || state->level != level_max() || state->queued_entries != 0 ||
-        state->batch_count != 0 || (sim->repaired && state->quarantined != 0) ||
-        !sim_operators_settings_are_default(state) || find_disagreement(sim, group, state) != NULL) {
+        state->batch_count != 0 || !sim_operators_settings_are_default(state) ||
+        find_disagreement(sim, group, state) != NULL) {
         return false;
     }
     for (unsigned i = 0; i < sim->n_nodes; i++) {
@@ -104,7 +105,8 @@ static bool group_settled(struct sim *sim, uint32_t group)
             return false;
         }
     }
-    return find_key_to_expire(sim, group) == NULL;
+    return find_key_to_expire(sim, group) == NULL &&
+           (!sim->repaired || sim_history_quarantine_size(&sim->history, group) == 0);
 }
 
 static bool is_settled(struct sim *sim)
@@ -115,7 +117,7 @@ static bool is_settled(struct sim *sim)
         }
     }
     return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL && sim_table_settled(sim) &&
-           sim_members_find_unsettled(sim) == NULL;
+           sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL;
 }
 
 static void fail_unsettled(struct sim *sim)
@@ -144,6 +146,9 @@ static void fail_unsettled(struct sim *sim)
     }
     if (sim_members_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_members_find_unsettled(sim));
+    }
+    if (sim_shop_find_unsettled(sim) != NULL) {
+        sim_history_fail(&sim->history, "%s, and no loss is counted", sim_shop_find_unsettled(sim));
     }
     if (!sim_table_settled(sim)) {
         sim_history_fail(&sim->history, "the mapped table does not settle");
@@ -310,6 +315,7 @@ void sim_compare(struct sim *sim)
     compare_database(sim);
     read_everything(sim);
     sim_table_compare(sim);
+    sim_shop_compare(sim);
     check_counters(sim);
     check_client_history(sim);
     for (unsigned i = 0; i < sim->n_nodes; i++) {

@@ -1,5 +1,7 @@
 /* Periods without faults, in which clients go on writing. At their end the flush must have caught up, and
- * the database must say that it is fresh. */
+ * the database must say that it is fresh. In runs with a shop, rows may stay locked throughout: then the
+ * others must have arrived. */
+#include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_members.h"
 
 enum {
@@ -65,10 +67,15 @@ static void on_fair_end(struct sim_event *event)
         return;
     }
     sim_roster_check_all_vote(sim);
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
-        check_group_is_fresh(sim, g);
+    if (sim->db.n_locked_keys > 0) {
+        sim_shop_check_progress(sim);
+        fake_db_lock_rows(&sim->db, false);
+    } else {
+        for (uint32_t g = 0; g < sim->n_groups; g++) {
+            check_group_is_fresh(sim, g);
+        }
+        check_quarantine(sim);
     }
-    check_quarantine(sim);
     sim->result->fault_free_periods++;
     sim->db.cut_permille = sim->saved_cut_permille;
     sim->db.transient_permille = sim->saved_transient_permille;
@@ -85,5 +92,8 @@ void sim_fault_free_begin(struct sim *sim)
     sim->saved_transient_permille = sim->db.transient_permille;
     sim->saved_slow_permille = sim->db.slow_permille;
     sim_faults_heal(sim);
+    if (sim->shop != NULL && sim_chance(&sim->clock, 700)) {
+        sim_faults_lock_rows(sim);
+    }
     sim_schedule(&sim->clock, &sim->fault_free_end, NULL, PERIOD_US + sim->db.slow_max_us, on_fair_end);
 }

@@ -1,5 +1,8 @@
 /* What fails, and when: drawn from the seed. To add a fault, add a case to disturb_nodes or
  * disturb_database, and undo it in on_heal or sim_faults_heal. */
+#include <string.h>
+
+#include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_members.h"
 
 enum {
@@ -11,6 +14,7 @@ enum {
     OUTAGE_MAX_US = 20 * 1000 * 1000,
     EVERY_MIN_US = 5 * 1000,
     EVERY_MAX_US = 300 * 1000,
+    SHOP_SLOWER = 3, /* its clerks need several flushes between two faults */
     OUTAGE_EVERY_MAX_US = 3000 * 1000,
 };
 
@@ -242,10 +246,36 @@ static void set_clock(struct sim *sim)
 static void on_foreign_lock_released(struct sim_event *event)
 {
     struct sim *sim = list_entry(event, struct sim, adversary);
+    sim_trace(sim, "database: other clients have no locks");
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         fake_db_lock_fence(&sim->db, g, false);
     }
     fake_db_lock_rows(&sim->db, false);
+}
+
+static struct fake_text draw_key_to_lock(struct sim *sim)
+{
+    struct sim_clock *c = &sim->clock;
+    struct fake_text key = {""};
+    if (sim->shop != NULL && sim_chance(c, 600)) {
+        return shop_key(sim_shop_draw_busy_row(sim->shop));
+    }
+    if (sim->table != NULL && sim_chance(c, 600)) {
+        struct bytes user = fake_user_key((unsigned)sim_random(c, FAKE_USERS));
+        memcpy(key.chars, user.data, user.len);
+    } else {
+        memcpy(key.chars, sim->history.keys[sim_random(c, sim->n_keys)].name, SIM_KEY_BYTES);
+    }
+    return key;
+}
+
+void sim_faults_lock_rows(struct sim *sim)
+{
+    for (uint64_t n = sim_between(&sim->clock, 1, FAKE_LOCKED_ROWS_MAX); n > 0; n--) {
+        struct fake_text key = draw_key_to_lock(sim);
+        sim_trace(sim, "database: another client locks %s", key.chars);
+        fake_db_lock_key(&sim->db, bytes_from_text(key.chars));
+    }
 }
 
 static void lock_database(struct sim *sim)
@@ -254,11 +284,13 @@ static void lock_database(struct sim *sim)
         return;
     }
     uint32_t g = (uint32_t)sim_random(&sim->clock, sim->n_groups + 1);
-    if (g < sim->n_groups) {
+    if (sim_chance(&sim->clock, 500)) {
+        sim_faults_lock_rows(sim);
+    } else if (g < sim->n_groups) {
         sim_trace(sim, "database: another client locks the fence row of group %u", g);
         fake_db_lock_fence(&sim->db, g, true);
     } else {
-        sim_trace(sim, "database: another client locks the table");
+        sim_trace(sim, "database: another client locks all tables");
         fake_db_lock_rows(&sim->db, true);
     }
     sim_schedule(&sim->clock, &sim->adversary, NULL, sim_between(&sim->clock, 1000, ADVERSARY_MAX_US),
@@ -380,6 +412,7 @@ static void on_fault(struct sim_event *event);
 static void schedule_fault(struct sim *sim)
 {
     uint64_t most_us = sim->config->outage_minutes != 0 ? OUTAGE_EVERY_MAX_US : EVERY_MAX_US;
+    most_us *= sim->shop != NULL ? SHOP_SLOWER : 1;
     sim_schedule(&sim->clock, &sim->fault, NULL, sim_between(&sim->clock, EVERY_MIN_US, most_us), on_fault);
 }
 
@@ -400,7 +433,9 @@ static void on_fault(struct sim_event *event)
         sim_fault_free_begin(sim); /* the next fault is drawn at its end */
         return;
     }
-    if (die < (outage ? 80 : 30)) {
+    if (sim->shop != NULL && die < 10) {
+        travel_in_time(sim);
+    } else if (die < (outage ? 80 : 30)) {
         disturb_database(sim);
     } else if (die < 90) {
         disturb_nodes(sim);

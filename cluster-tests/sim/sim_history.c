@@ -406,7 +406,7 @@ static void add_writes(
     for (size_t i = 0; i < writes->n_writes; i++) {
         const Wblog__Write *w = writes->writes[i];
         struct sim_key *key = sim_history_key(h, pb_bytes(w->key));
-        if (fake_user_id(pb_bytes(w->key)) >= 0) {
+        if (fake_db_key_is_mapped(pb_bytes(w->key))) {
             continue;
         }
         CHECK(key != NULL);

@@ -228,6 +228,7 @@ struct sim {
     struct sim_node nodes[SIM_NODES_MAX];
     struct sim_client clients[SIM_CLIENTS_MAX];
     struct sim_table *table;     /* NULL: the run has none */
+    struct sim_shop *shop;       /* likewise */
     struct sim_members *members; /* NULL: they never change */
     struct list ops;
     struct list greetings;
@@ -416,6 +417,8 @@ void sim_operators_deinit(struct sim *sim);
 void sim_faults_start(struct sim *sim);
 /* Crash @n, if it is up, and start it again later. */
 void sim_faults_crash(struct sim *sim, struct sim_node *n);
+/* Lock some rows from outside the cluster. */
+void sim_faults_lock_rows(struct sim *sim);
 /* Start @n, which is down, after @delay_us. */
 void sim_faults_start_later(struct sim_node *n, uint64_t delay_us);
 /* Draw the next fault after a period without any. */

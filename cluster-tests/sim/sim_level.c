@@ -116,7 +116,7 @@ void sim_level_check_entry(const struct sim_replica *s, uint64_t index, const Wb
             "group %" PRIu32 ": the entry at %" PRIu64 " is above the level in force", s->index, index);
     }
     if (entry->command_case == WBLOG__ENTRY__COMMAND_GENESIS && !sim->mixed) {
-        *level = LEVEL_OF_GENESIS;
+        *level = sim->group_config.genesis_level;
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_LEVEL) {
         note_level_entry(sim, s->index, entry->level->level);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_LEVEL_HOLD) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 #include "node/state/state_check.h"
 #include "proto/base/arena.h"
@@ -252,6 +253,7 @@ static void on_leader_ready(void *data, uint64_t term)
     group_advance_clock(s->group, sim_node_now_ms(s->node), node_wall_ms(s->node));
     group_on_leader_ready(s->group, term, sim_node_now_ms(s->node));
     sim_table_leader_ready(s);
+    sim_shop_leader_ready(s);
 }
 
 static void on_leader_ended(void *data)

@@ -1,4 +1,5 @@
 /* Time travel: the database is replaced by an older copy, and perhaps by the newer one again later. */
+#include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 
 enum { COPY_MAX_US = 500 * 1000 };
@@ -16,6 +17,7 @@ static void replace_database(struct sim *sim, const struct sim_copy *copy)
     fake_db_become(&sim->db, &copy->content);
     sim_history_database_replaced(&sim->history, copy->versions);
     sim_table_database_replaced(sim);
+    sim_shop_database_replaced(sim);
     sim->result->travels++;
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         sim_trace(sim, "database: group %u is at batch %llu now", g,

@@ -11,13 +11,14 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables] [--members] [--scripts] [--lean]\n"
+    "             [--tables | --shop] [--members] [--scripts] [--lean]\n"
     "             [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean)\n"
     "  --outages M    run for M minutes of virtual time instead, mostly with faults of the database\n"
     "  --tables       with a mapped table, which other programs write and alter\n"
+    "  --shop         with mapped tables that cascade, and into which the application inserts\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
@@ -114,6 +115,7 @@ static const struct option options[] = {
     {"steps", required_argument, NULL, 'n'},
     {"outages", required_argument, NULL, 'o'},
     {"tables", no_argument, NULL, 't'},
+    {"shop", no_argument, NULL, 'p'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
     {"lean", no_argument, NULL, 'l'},
@@ -165,6 +167,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 't':
             a->config.tables = true;
             break;
+        case 'p':
+            a->config.shop = true;
+            break;
         case 'm':
             a->config.members = true;
             break;
@@ -189,7 +194,7 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             return false;
         }
     }
-    return seeded && optind == argc;
+    return seeded && optind == argc && !(a->config.tables && a->config.shop);
 }
 
 static void print_failure(uint64_t seed, const struct arguments *a, const struct sim_result *r)
@@ -201,9 +206,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
             printf("  %s\n", r->trace[i % SIM_TRACE_LINES]);
         }
     }
-    printf("again: wbsim --seed %" PRIu64 " --verbose%s%s%s%s", seed, a->config.scripts ? " --scripts" : "",
-        a->config.tables ? " --tables" : "", a->config.members ? " --members" : "",
-        a->config.lean ? " --lean" : "");
+    printf("again: wbsim --seed %" PRIu64 " --verbose%s%s%s%s%s", seed, a->config.scripts ? " --scripts" : "",
+        a->config.tables ? " --tables" : "", a->config.shop ? " --shop" : "",
+        a->config.members ? " --members" : "", a->config.lean ? " --lean" : "");
     if (a->config.steps != 0) {
         printf(" --steps %u", a->config.steps);
     }
@@ -255,6 +260,7 @@ static void print_counts(const struct sim_result *sum)
 #define X(name, text) printf("%12" PRIu64 "  %s\n", sum->name, text);
     SIM_COUNTS(X)
     SIM_TABLE_COUNTS(X)
+    SIM_SHOP_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
 #undef X
