@@ -9,6 +9,7 @@
 
 #include "cluster-tests/sim/sim_history.h"
 #include "flush/flush_error.h"
+#include "node/state/state_aside.h"
 #include "proto/pb.h"
 
 /* ---- The content ---- */
@@ -225,6 +226,9 @@ static const struct sim_record *find_missing(const struct sim_key *key, const st
     if (e != NULL) {
         first_dirty = min_nonzero(min_nonzero(first_dirty, state_entry_pin(e)->queued.first_dirty),
             state_entry_pin(e)->batched.first_dirty);
+    }
+    if (e != NULL && state_entry_aside(e) != NULL) {
+        first_dirty = min_nonzero(first_dirty, state_entry_aside(e)->first_dirty);
     }
     const struct sim_record *r = sim_history_newest_before(key, first_dirty);
     return r != NULL && r->version > key->db_version && r->version > key->excused ? r : NULL;

@@ -278,6 +278,7 @@ void sim_table_check_state(
         bool was_in_quarantine = row->in_quarantine;
         row->in_quarantine = e != NULL && state_entry_quarantine(e) != NULL;
         row->quarantined = was_in_quarantine || row->in_quarantine ? index : row->quarantined;
+        row->set_aside = e != NULL && state_entry_aside(e) != NULL ? index : row->set_aside;
         row->unretained = e == NULL || state_entry_flushed(e) == NULL ? index : row->unretained;
         if (row->in_quarantine && !was_in_quarantine) {
             sim_trace(t->sim, "user:%u: at %" PRIu64 " in quarantine, %s", id, index,
@@ -344,6 +345,10 @@ static void check_partners(struct sim_table *t, const struct fake_commit *commit
     for (unsigned id = 0; id < FAKE_USERS; id++) {
         uint64_t tied = r->wish->tied[id];
         if (tied <= later_of(torn, later_of(t->rows[id].quarantined, t->rows[id].excused))) {
+            continue;
+        }
+        /* Unlike those of a real transaction, these rows are in different slots: they are set aside alone. */
+        if (tied <= later_of(t->rows[id].set_aside, t->rows[r->id].set_aside)) {
             continue;
         }
         t->sim->result->rows_tied++;

@@ -93,7 +93,7 @@ static bool group_settled(struct sim *sim, uint32_t group)
         return false;
     }
     const struct state *state = group_state(leader->group);
-    if (!state->claimed || state->level != level_max() || state->queued_entries != 0 ||
+    if (!state->claimed || state->level != level_max() || state_unflushed_entries(state) != 0 ||
         state->batch_count != 0 || !sim_operators_settings_are_default(state) ||
         find_disagreement(sim, group, state) != NULL) {
         return false;

@@ -105,6 +105,12 @@ static struct group_log_progress env_log_progress(void *data)
         .commit_index = info.commit_index};
 }
 
+static bool env_keeps_up(void *data)
+{
+    struct sim_replica *s = data;
+    return !s->node->crashing && !replica_replaying(&s->replica) && replica_keeps_up(&s->replica);
+}
+
 static bool env_lease_valid(void *data)
 {
     struct sim_replica *s = data;
@@ -152,6 +158,10 @@ static void trace_entry(const struct sim_replica *s, uint64_t index, const Wblog
         what = "QUARANTINE";
         batch = entry->quarantine->batch;
         break;
+    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
+        what = "SET ASIDE";
+        batch = entry->set_aside->batch;
+        break;
     case WBLOG__ENTRY__COMMAND_REWIND:
         what = "REWIND";
         batch = entry->rewind->last_batch;
@@ -161,11 +171,13 @@ static void trace_entry(const struct sim_replica *s, uint64_t index, const Wblog
     }
     if (what != NULL) {
         sim_trace(sim,
-            "group %u: at %llu %s %llu; last %llu, F %llu, %llu queued, %u in flight, %llu in quarantine",
+            "group %u: at %llu %s %llu; last %llu, F %llu, %llu queued, %u in flight, %llu in quarantine, "
+            "%llu aside, %llu lost",
             s->index, (unsigned long long)index, what, (unsigned long long)batch,
             (unsigned long long)state->last_batch, (unsigned long long)state_flushed_index(state),
             (unsigned long long)state->queued_entries, state->batch_count,
-            (unsigned long long)state->quarantined);
+            (unsigned long long)state->quarantined, (unsigned long long)state->aside_entries,
+            (unsigned long long)state->lost);
     }
 }
 
@@ -393,6 +405,7 @@ static void node_group_boot(struct sim_replica *s)
         .barrier = env_barrier,
         .lease_valid = env_lease_valid,
         .contact_age_ms = env_contact_age_ms,
+        .keeps_up = env_keeps_up,
         .log_progress = env_log_progress,
         .random = env_random,
         .group0_identity = env_group0_identity,

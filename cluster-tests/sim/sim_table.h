@@ -54,6 +54,7 @@ struct sim_row {
     uint64_t excused;      /* up to which commands may be missing: dropped, counted as lost, or superseded */
     uint64_t unretained;   /* at which the row was not retained */
     uint64_t quarantined;  /* at which it was in quarantine */
+    uint64_t set_aside;    /* at which it was set aside */
     uint64_t superseded;   /* at which another program inserted or deleted it, or set its expiry */
     uint64_t acknowledged; /* of a command whose client has the answer */
     bool in_quarantine;
