@@ -20,14 +20,15 @@ enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };
 
 struct sim_config {
     uint64_t seed;
-    unsigned steps;             /* number of faults; 0: 60, or 25 if lean or shop */
-    unsigned outage_minutes;    /* if not 0: run for this virtual time instead, mostly with database faults */
-    bool tables;                /* with a mapped table: see sim_table.h */
-    bool shop;                  /* instead, with tables that the application uses, too: see sim_shop.h */
-    bool members;               /* with member changes: see sim_members.h */
-    bool scripts;               /* some transactions are Lua scripts: see sim_script.c */
-    bool lean;                  /* short, with few requests and no faults of the database */
-    enum fake_db_defect defect; /* a defect of the database that the checks must find */
+    unsigned steps;          /* number of faults; 0: 60, or 25 if lean or shop */
+    unsigned outage_minutes; /* if not 0: run for this virtual time instead, mostly with database faults */
+    bool tables;             /* with a mapped table: see sim_table.h */
+    bool shop;               /* instead, with tables that the application uses, too: see sim_shop.h */
+    bool forks;              /* with a shop: a database that was abandoned may return, as in all other runs */
+    bool members;            /* with member changes: see sim_members.h */
+    bool scripts;            /* some transactions are Lua scripts: see sim_script.c */
+    bool lean;               /* short, with few requests and no faults of the database */
+    enum fake_db_defect defect;  /* a defect of the database that the checks must find */
     enum sim_defect node_defect; /* a defect of the nodes or clients that the checks must find */
     FILE *trace;                 /* gets every line of the trace; may be NULL */
     FILE *history;               /* gets the clients' history, see history.h; may be NULL */

@@ -208,6 +208,7 @@ struct sim_done {
 /* A copy of the database. */
 struct sim_copy {
     bool made;
+    uint64_t made_us;
     struct fake_content content;
     uint64_t versions[SIM_KEYS_MAX]; /* of the history's keys */
 };

@@ -10,6 +10,12 @@ static void copy_database(struct sim *sim, struct sim_copy *copy)
     fake_content_copy(&copy->content, &sim->db.content);
     sim_history_copy_versions(&sim->history, copy->versions);
     copy->made = true;
+    copy->made_us = sim->clock.now_us;
+}
+
+static bool may_fork(const struct sim *sim)
+{
+    return sim->shop == NULL || sim->config->forks;
 }
 
 static void replace_database(struct sim *sim, const struct sim_copy *copy)
@@ -19,6 +25,9 @@ static void replace_database(struct sim *sim, const struct sim_copy *copy)
     sim_table_database_replaced(sim);
     sim_shop_database_replaced(sim);
     sim->result->travels++;
+    for (unsigned i = 0; i < SIM_COPIES && !may_fork(sim); i++) {
+        sim->copies[i].made = sim->copies[i].made && sim->copies[i].made_us <= copy->made_us;
+    }
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         sim_trace(sim, "database: group %u is at batch %llu now", g,
             (unsigned long long)sim->db.content.fences[g].last_batch);
@@ -55,7 +64,7 @@ void sim_travel_start(struct sim *sim)
 bool sim_travel(struct sim *sim, bool standby)
 {
     const struct sim_copy *copy = &sim->copies[sim_random(&sim->clock, SIM_COPIES)];
-    bool returns = sim->primary.made && sim_chance(&sim->clock, 300);
+    bool returns = may_fork(sim) && sim->primary.made && sim_chance(&sim->clock, 300);
     if (!sim->travels || sim->db.standby || (!copy->made && !returns)) {
         return false;
     }
@@ -76,7 +85,7 @@ void sim_travel_end_standby(struct sim *sim)
     if (!sim->db.standby) {
         return;
     }
-    bool promoted = sim_chance(&sim->clock, 500);
+    bool promoted = !may_fork(sim) || sim_chance(&sim->clock, 500);
     sim_trace(sim, promoted ? "database: the standby is promoted" : "database: the primary is back");
     if (!promoted) {
         replace_database(sim, &sim->primary);

@@ -11,7 +11,7 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop] [--members] [--scripts] [--lean]\n"
+    "             [--tables | --shop [--forks]] [--members] [--scripts] [--lean]\n"
     "             [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
@@ -19,6 +19,7 @@ static const char usage[] =
     "  --outages M    run for M minutes of virtual time instead, mostly with faults of the database\n"
     "  --tables       with a mapped table, which other programs write and alter\n"
     "  --shop         with mapped tables that cascade, and into which the application inserts\n"
+    "  --forks        with --shop: a database that was abandoned may return\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
@@ -116,6 +117,7 @@ static const struct option options[] = {
     {"outages", required_argument, NULL, 'o'},
     {"tables", no_argument, NULL, 't'},
     {"shop", no_argument, NULL, 'p'},
+    {"forks", no_argument, NULL, 'f'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
     {"lean", no_argument, NULL, 'l'},
@@ -170,6 +172,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'p':
             a->config.shop = true;
             break;
+        case 'f':
+            a->config.forks = true;
+            break;
         case 'm':
             a->config.members = true;
             break;
@@ -209,6 +214,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     printf("again: wbsim --seed %" PRIu64 " --verbose%s%s%s%s%s", seed, a->config.scripts ? " --scripts" : "",
         a->config.tables ? " --tables" : "", a->config.shop ? " --shop" : "",
         a->config.members ? " --members" : "", a->config.lean ? " --lean" : "");
+    if (a->config.forks) {
+        printf(" --forks");
+    }
     if (a->config.steps != 0) {
         printf(" --steps %u", a->config.steps);
     }
