@@ -38,7 +38,10 @@ void group_note_acquisition(struct group *g)
         const struct group *other = g->host->groups[i];
         bool current =
             other->leader_ready || other->env.keeps_up == NULL || other->env.keeps_up(other->env.data);
-        a->last_batches[i] = current ? other->state.last_batch : UINT64_MAX;
+        /* Rewrites in flight may have reached a database that is gone, and will still count as flushed. */
+        bool rewrites = !list_empty(&other->state.rewrites) || !list_empty(&other->state.remakes);
+        uint64_t known = rewrites ? other->state.newest_batch : other->state.last_batch;
+        a->last_batches[i] = current ? known : UINT64_MAX;
     }
 }
 

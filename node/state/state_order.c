@@ -73,6 +73,8 @@ void state_order_begun(struct state *s, struct state_row *row, uint64_t named)
     } else {
         row->past.flags &= ~(uint64_t)PAST_DELETING;
     }
+    row->past.flags &= ~(uint64_t)PAST_INSERTING;
+    row->past.flags |= (named & NAMED_NEW) != 0 ? PAST_INSERTING : 0;
 }
 
 void state_order_flushed(struct state *s, struct state_row *row)
@@ -82,8 +84,11 @@ void state_order_flushed(struct state *s, struct state_row *row)
     if (s->level < LEVEL_SHARED_TABLES) {
         return;
     }
-    if ((row->batched & NAMED_NEW) != 0 && row->kept == 0 && past->made_in == 0) {
-        past->made_in = pin->batch->id;
+    if ((past->flags & PAST_INSERTING) != 0) {
+        past->made_last = pin->batch->id;
+        if (row->kept == 0 && past->made_in == 0) {
+            past->made_in = pin->batch->id;
+        }
     }
     if ((past->flags & PAST_DELETING) != 0) {
         past->deleted_last = pin->batch->id;
@@ -131,11 +136,16 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     if (s->level < LEVEL_SHARED_TABLES) {
         return;
     }
-    /* No database before made_in has our insert, so a row that it has is another's. */
-    if (past->made_in != 0 && row->kept == 0) {
-        row->changed &= ~NAMED_NEW;
-        row->changed |= batch < past->made_in ? NAMED_NEW : 0;
+    /* Before our first insert, and between our last delete and the next insert, a row is another's. */
+    if (batch < past->made_in) {
+        row->changed |= NAMED_NEW;
+        past->made_in = past->made_last = past->deleted_first = past->deleted_last = 0;
+    } else if (batch < past->made_last && batch >= past->deleted_last) {
+        row->changed |= NAMED_NEW;
+    } else if (batch < past->deleted_first) {
+        row->changed &= ~NAMED_NEW; /* the row is the one that we have deleted */
     }
+    past->made_last = batch < past->made_last ? 0 : past->made_last;
     /* A database that was abandoned after the delete has it, although it lacks the batch that repeated it. */
     bool lacks_repetition = (past->flags & PAST_DELETE_AGAIN) != 0 || batch < past->deleted_last;
     past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;

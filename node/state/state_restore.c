@@ -97,6 +97,7 @@ static bool place_follows(
 static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past *m)
 {
     row->past = (struct row_past){.made_in = m->made_in,
+        .made_last = m->made_last,
         .deleted_first = m->deleted_first,
         .deleted_last = m->deleted_last,
         .deleted_us = m->deleted_us,

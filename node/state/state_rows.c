@@ -172,8 +172,12 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
+    /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
+    bool sent = (row->batched & NAMED_NEW) == 0 || (row->past.flags & PAST_INSERTING) != 0;
     state_order_flushed(s, row);
-    row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE | NAMED_NEW);
+    if (sent) {
+        row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE | NAMED_NEW);
+    }
     row->batched = 0;
     if (!exact) {
         /* A key that is written all the time stays in use. The leader merges the row into it. */

@@ -10,11 +10,13 @@ enum {
     PAST_DELETING = 2,     /* its batch deletes it */
     PAST_DELETE_AGAIN = 4, /* the database lacks a delete that was flushed */
     PAST_AWAITED = 8,      /* a rewind has undone it, and other rows may have to wait for it */
+    PAST_INSERTING = 16,   /* its batch inserts it as NAMED_NEW */
 };
 
 /* What a rewind must know of the flushes of a row: see state_order.h. 0 stands for none. */
 struct row_past {
     uint64_t made_in;       /* the first batch that inserted it as NAMED_NEW */
+    uint64_t made_last;     /* ... and the last one */
     uint64_t deleted_first; /* the batch of its last delete, */
     uint64_t deleted_last;  /* ... the last one that repeated this delete after a rewind, */
     uint64_t deleted_us;    /* ... and the time of the first */

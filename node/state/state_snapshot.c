@@ -59,11 +59,11 @@ static void fetch_value(const struct state_entry *e)
 }
 
 /* wbsnap.Past, without its key and length. */
-enum { PAST_FIELDS = 8, PAST_BYTES_MAX = PAST_FIELDS * (1 + VARINT_BYTES_MAX) };
+enum { PAST_FIELDS = 9, PAST_BYTES_MAX = PAST_FIELDS * (1 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
 {
     const uint64_t fields[PAST_FIELDS] = {p->made_in, p->deleted_first, p->deleted_last, p->deleted_us,
-        p->previous_in, p->flushed_us, p->since_us, p->flags};
+        p->previous_in, p->flushed_us, p->since_us, p->flags, p->made_last};
     uint8_t *at = out;
     for (unsigned i = 0; i < PAST_FIELDS; i++) {
         at = fields[i] != 0 ? put_field_varint(at, i + 1, fields[i]) : at;
