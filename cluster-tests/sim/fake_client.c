@@ -240,7 +240,7 @@ static struct shop_write decode_shop_write(const struct fake_db *db, const struc
     if (db->defect == FAKE_DB_NEW_OVERWRITES) {
         w.named &= ~NAMED_NEW;
     } else if (db->defect == FAKE_DB_DELETE_JOINED && !row->row.deleted) {
-        w.named &= ~(NAMED_DELETED | NAMED_NEW);
+        w.named &= ~NAMED_DELETED;
     }
     return w;
 }

@@ -3,6 +3,9 @@
  * have the arguments of the original, so the active defect is a variable of this file. */
 #include "cluster-tests/sim/sim_defects.h"
 
+#include <string.h>
+
+#include "flush/flush_error.h"
 #include "node/group/transaction_internal.h"
 #include "node/group/upgrade.h"
 #include "node/state/state_internal.h"
@@ -146,8 +149,8 @@ uint64_t __wrap_flush_session_turn(struct flush_session *s, const struct flush_v
 {
     struct flush_view seen = *view;
     seen.lease_valid = seen.lease_valid || active == SIM_FRESH_UNPROVED;
-    if (active == SIM_LOCK_SPLITS && seen.level >= LEVEL_SHARED_TABLES) {
-        seen.level = LEVEL_SHARED_TABLES - 1;
+    if (active == SIM_LOCK_SPLITS && strcmp(s->last_error.sqlstate, SQLSTATE_LOCKED) == 0) {
+        s->limits.cut = true;
     }
     return __real_flush_session_turn(s, &seen, now_ms);
 }

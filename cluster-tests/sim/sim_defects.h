@@ -26,7 +26,7 @@ enum sim_defect {
     SIM_WIPED_FOLLOWS_ANY,  /* a wiped node follows a leader that was elected with its lost folder */
     SIM_LEVEL_WITHOUT_ALL,  /* the level rises without regard to one of the nodes */
     SIM_BASE_UNGUARDED, /* a write is logged as a change although a command in flight may remove its base */
-    SIM_LOCK_SPLITS,    /* locks are handled as at level 4, where small batches split transactions */
+    SIM_LOCK_SPLITS,    /* after a lock, batches may split transactions */
     /* only in runs with a mapped table */
     SIM_NAMES_ALL,        /* each write names all columns */
     SIM_ALWAYS_MADE,      /* each write inserts its row if there is none */
