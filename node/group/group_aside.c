@@ -147,7 +147,7 @@ uint64_t group_resumed_index(const struct group *g)
 void group_drive_aside(struct group *g, const struct flush_view *view)
 {
     struct group_aside *a = &g->aside;
-    if (g->state.aside_entries == 0) {
+    if (g->state.aside_entries == 0 && g->state.quarantined == 0) { /* retries wait for the order, too */
         return;
     }
     if (state_order_matters(&g->state) && others_may_be_unaware(g)) {

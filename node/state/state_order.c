@@ -151,6 +151,8 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
     if (past->deleted_first != 0 && (batch < past->deleted_first || (lacks_repetition && !abandoned))) {
         past->flags |= PAST_DELETE_AGAIN;
+    } else if (past->deleted_first != 0 && !row->entry->has_value && (past->flags & PAST_WRITTEN) == 0) {
+        row->changed |= NAMED_NEW; /* the database has the delete: nothing is sent */
     }
     if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
         past->flags |= row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0 ? PAST_AWAITED : 0;
