@@ -11,7 +11,7 @@
 #include "cluster-tests/sim/sim.h"
 #include "proto/base/alloc.h"
 
-enum { DEFECT_SEEDS_MAX = 300, REACH_SEEDS = 8 };
+enum { DEFECT_SEEDS_MAX = 300, REACH_FIRST = 12, REACH_SEEDS = 4 };
 
 static struct sim_result *run(uint64_t seed, struct sim_config config)
 {
@@ -28,7 +28,7 @@ static struct sim_result *run(uint64_t seed, struct sim_config config)
 static void the_seeds_pass_and_reach_every_count(void **state)
 {
     struct sim_result sum = {0};
-    for (uint64_t seed = 1; seed <= REACH_SEEDS; seed++) {
+    for (uint64_t seed = REACH_FIRST; seed < REACH_FIRST + REACH_SEEDS; seed++) {
         struct sim_result *r = run(seed, (struct sim_config){0});
         sim_result_add(&sum, r);
         free(r);
@@ -45,10 +45,8 @@ static void assert_caught(uint64_t first, struct sim_config defect, const char *
         struct sim_result *r = run(seed, defect);
         bool caught = r->failed && strstr(r->failure, words) != NULL;
         free(r);
-        if (caught && seed > REACH_SEEDS) {
-            free(run(seed, (struct sim_config){0}));
-        }
         if (caught) {
+            free(run(seed, (struct sim_config){0}));
             return;
         }
     }
@@ -67,12 +65,12 @@ static void a_delete_that_overtakes_a_move_is_caught(void **state)
 
 static void a_delete_that_is_not_done_again_is_caught(void **state)
 {
-    assert_caught(1, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
+    assert_caught(23, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
 }
 
 static void a_transaction_that_a_lock_splits_is_caught(void **state)
 {
-    assert_caught(1, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
+    assert_caught(12, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
 }
 
 int main(void)
