@@ -426,7 +426,6 @@ enum status group_on_restore(struct group *g, struct bytes snapshot)
     group_on_leader_ended(g);
     group_cancel_loads(g);
     enum status status = state_restore(&g->state, snapshot);
-    g->retries.known = false;
     g->tables.changes++;
     if (status == STATUS_OK) {
         stamp_observe(&g->stamps, g->state.stamp_ms, 0, true);
@@ -461,6 +460,7 @@ void group_on_leader_ended(struct group *g)
     }
     /* The next turn stops the flush session: an event that has arrived still counts. */
     g->leader_ready = false;
+    group_retry_end(g);
     if (g->overlay.open != NULL) { /* never proposed, so certainly not executed */
         list_for_each (it, next, &g->overlay.open->writers) {
             group_finish(g, list_entry(it, struct group_request, link), STATUS_NOT_LEADER, NULL);

@@ -14,6 +14,7 @@
 enum {
     /* Log entries of one command in flight: leave space for others. */
     ENTRIES_AT_ONCE = 8,
+    DROPS_AT_ONCE = 64, /* each has only one key */
     /* Upper bounds of what a key takes in a reply, in addition to its key, message and value. */
     STATE_FRAMING_BYTES = 128,
     QUARANTINED_FRAMING_BYTES = 160,
@@ -82,7 +83,7 @@ static void describe_quarantined(
     out->refused_version = q->refused_version;
     out->since_ms = ms_between(q->dirty_stamp_ms, stamp_ms);
     out->refused_ms = ms_between(q->refused_stamp_ms, stamp_ms);
-    group_retry_due(g, q, &out->retry_in_ms);
+    out->retry_in_ms = group_retry_in_ms(g, q);
     out->attempts = q->attempts;
     memcpy(out->sqlstate, q->sqlstate, sizeof out->sqlstate);
     out->message = xstrdup(q->message);
@@ -240,7 +241,7 @@ static enum evaluated eval_quarantine_retry(struct group *g, struct group_reques
             a->total++;
         }
     }
-    g->retries.known = false;
+    group_retry_review(g);
     if (a->n == 0) {
         list_for_each (it, next, &g->state.quarantine) {
             list_entry(it, struct state_quarantine, link)->retry_now = true;
@@ -284,7 +285,12 @@ static enum evaluated eval_quarantine_drop(struct group *g, struct group_request
     if (a->n == 0 || a->n > ADMIN_DROP_KEYS_MAX) {
         return admin_reject(g, r, STATUS_INVALID, "name the keys to drop, at most 256");
     }
-    for (unsigned entries = 0; a->next < a->n && entries < ENTRIES_AT_ONCE; a->next++) {
+    if (a->has_field && g->state.level < LEVEL_SHARED_TABLES) {
+        return admin_reject(g, r, STATUS_INVALID,
+            "dropping one field needs feature level 5: finish the upgrade (`wbclient upgrade`), or write "
+            "another value to the field");
+    }
+    for (unsigned entries = 0; a->next < a->n && entries < DROPS_AT_ONCE; a->next++) {
         const struct state_quarantine *q = quarantine_of(g, a->keys[a->next]);
         /* A write of a mapped key counts on what earlier ones have named, so no drop may come between its
          * evaluation and its apply. */
@@ -296,6 +302,8 @@ static enum evaluated eval_quarantine_drop(struct group *g, struct group_request
         Wblog__Entry entry = WBLOG__ENTRY__INIT;
         drop.key = pb_borrow(a->keys[a->next]);
         drop.version = q->entry->version;
+        drop.has_field = a->has_field;
+        drop.field = pb_borrow(a->field);
         entry.command_case = WBLOG__ENTRY__COMMAND_QUARANTINE_DROP;
         entry.quarantine_drop = &drop;
         if (!admin_propose(g, r, &entry, true)) {

@@ -89,7 +89,9 @@ struct group_admin {
     uint32_t n;               /* keys */
     /* LIST; count also for VERIFY: about how many keys to examine; reduced to the maximum */
     uint32_t skip, count;
-    bool values;                       /* LIST */
+    bool values;    /* LIST */
+    bool has_field; /* DROP: only the change of `field`, which is borrowed */
+    struct bytes field;
     bool set, reset, acknowledge_loss; /* CONTROL; none of them: only report */
     /* for `set`: the fields whose has_... is true; `paused` if has_paused */
     struct state_control control;

@@ -118,6 +118,9 @@ static void apply_flushed(struct group *g, const Wblog__Flushed *flushed)
             loads_key_flushed(&g->loads, state_entry_key(state_batch_entry(it)));
         }
     }
+    if (batch != NULL) {
+        group_retry_note_flushed(g, batch);
+    }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed_exact(
             &g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact)) &&
@@ -222,10 +225,13 @@ static void fail_discarded_waiters(struct group *g, struct bytes key)
 
 static bool apply_quarantine_drop(struct group *g, const Wblog__QuarantineDrop *drop)
 {
-    bool effect = state_apply_quarantine_drop(&g->state, pb_bytes(drop->key), drop->version);
-    loads_key_written(&g->loads, pb_bytes(drop->key));
+    struct bytes key = pb_bytes(drop->key);
+    bool effect = drop->has_field ? state_apply_quarantine_drop_field(
+                                        &g->state, key, drop->version, pb_bytes(drop->field))
+                                  : state_apply_quarantine_drop(&g->state, key, drop->version);
+    loads_key_written(&g->loads, key);
     if (effect) {
-        fail_discarded_waiters(g, pb_bytes(drop->key));
+        fail_discarded_waiters(g, key);
     }
     return effect;
 }
@@ -366,7 +372,9 @@ void group_on_apply(struct group *g, uint64_t index, struct bytes raw, uint64_t 
     state_apply_hash(&g->state, raw);
     stamp_observe(&g->stamps, entry->stamp_ms, now_ms, now_ms == 0);
     bool effect = apply_command(g, index, entry, now_ms);
-    g->retries.known = g->retries.known && entry->command_case == WBLOG__ENTRY__COMMAND_WRITES;
+    if (entry->command_case != WBLOG__ENTRY__COMMAND_WRITES) {
+        group_retry_review(g);
+    }
     if (entry_is_ours(g, entry)) {
         g->flush_pending -= entry_is_of_flush_session(entry) && g->flush_pending > 0 ? 1 : 0;
         group_admin_applied(g, index, effect);

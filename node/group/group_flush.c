@@ -14,6 +14,8 @@ enum { DUE_COUNT_MS = 5 };
 enum { OVERDUE_MS = 100 };
 /* Keys whose retention one heartbeat ends, at most: a few milliseconds on every replica. */
 enum { TRIM_ROWS_MAX = 32768 };
+/* A quarantine of up to this size is copied with each batch that changes it, a larger one after a pause. */
+enum { SMALL_COPY_ROWS = 64 };
 /* The largest burst under the rate limit: one second's rows, divided by this. */
 enum { TOKENS_BURST_DIVISOR = 10 };
 
@@ -362,7 +364,9 @@ static void group_send_heartbeat(struct group *g, const struct flush_view *view)
     struct flush_heartbeat heartbeat = group_make_heartbeat(g);
     heartbeat.shared = finish ? NULL : group_collect_resting(g);
     struct flush_quarantine copy = {0};
-    bool with_copy = flush_session_copy_outdated(&g->session, g->state.quarantine_changes);
+    bool with_copy =
+        flush_session_copy_outdated(&g->session, g->state.quarantine_changes) &&
+        (g->state.quarantined <= SMALL_COPY_ROWS || g->now_ms >= g->session.heartbeat.copy_after_ms);
     if (with_copy) {
         copy = group_copy_quarantine(g);
     }

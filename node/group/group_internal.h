@@ -129,11 +129,11 @@ struct group {
 
     /* commands of the flush session that were proposed in this term and have not applied */
     uint32_t flush_pending;
-    struct retries retries;
     struct group_aside aside;
     struct group_batch batch;
-    double flush_tokens; /* rows that the rate limit allows now */
-    uint64_t tokens_ms;  /* when that was computed */
+    struct retry_plan *retry_plan; /* of a leader with keys in quarantine; else NULL */
+    double flush_tokens;           /* rows that the rate limit allows now */
+    uint64_t tokens_ms;            /* when that was computed */
 
     /* The newest proposed commands that may remove the base of a change: see group_change.c. */
     uint64_t unqueued_unsafe_index, all_unsafe_index;

@@ -63,6 +63,9 @@ struct state_quarantine {
     /* The version that was refused; 0: one that was overwritten during the attempt. Differs from the entry's
      * version if the key was written since. */
     uint64_t refused_version;
+    /* Local to the leader, or NULL: a pointer that is kept up to date while the key stays in quarantine, and
+     * becomes NULL when it leaves. */
+    struct state_quarantine **holder;
     uint32_t attempts;
     bool retry_now; /* local to the leader: an operator asked for a retry */
     char sqlstate[6];
@@ -237,6 +240,10 @@ bool state_apply_quarantine(
 /* Discard the quarantined value of @key, and forget the key. False: the key is not in quarantine, is being
  * retried, or its newest version is not @version. */
 bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version);
+/* Discard only the change of the field @name. The key stays in quarantine, with a new version, and is due for
+ * a retry. Also false unless it is a mapped row with such a change. */
+bool state_apply_quarantine_drop_field(
+    struct state *s, struct bytes key, uint64_t version, struct bytes name);
 /* The database's last batch is @last_batch, not state.last_batch: it went back in time. Make dirty again what
  * later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if it is
  * state.last_batch, or newer than any batch ever begun. */

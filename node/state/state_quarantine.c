@@ -54,6 +54,9 @@ void state_quarantine_leave(struct state *s, struct state_entry *e)
     }
     s->quarantine_changes++;
     list_remove(&q->link);
+    if (q->holder != NULL) {
+        *q->holder = NULL;
+    }
     e->pin->quarantine = NULL;
     free(q);
     if (!state_entry_dirty(e)) {
@@ -73,6 +76,7 @@ bool state_apply_quarantine(
     uint32_t attempts = 1;
     uint64_t first_dirty = place.first_dirty, stamp_ms = place.dirty_stamp_ms;
     struct state_quarantine *before = state_entry_quarantine(e);
+    struct state_quarantine **holder = NULL;
     /* The entry is still in a batch here, so it stays dirty throughout. */
     if (state_entry_aside(e) != NULL) {
         first_dirty = e->pin->aside->first_dirty;
@@ -81,10 +85,15 @@ bool state_apply_quarantine(
     }
     if (before != NULL) {
         attempts = before->attempts + 1;
+        holder = before->holder;
         state_quarantine_leave(s, e);
     }
     struct state_quarantine *q =
         state_quarantine_enter(s, e, first_dirty, stamp_ms, sqlstate, bytes_of(message, strlen(message)));
+    q->holder = holder;
+    if (holder != NULL) {
+        *holder = q;
+    }
     q->attempts = attempts;
     q->refused_stamp_ms = s->stamp_ms;
     q->refused_version = written_since ? 0 : e->version;
@@ -113,14 +122,23 @@ void state_quarantine_postpone(struct state *s, struct state_entry *e)
     }
 }
 
-bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version)
+static struct state_entry *find_droppable(const struct state *s, struct bytes key, uint64_t version)
 {
     struct state_entry *e = state_find(s, key);
     if (e == NULL || state_entry_quarantine(e) == NULL || state_entry_batch(e) != NULL ||
         e->version != version) {
-        return false;
+        return NULL;
     }
     CHECK(!state_entry_queued(e) && "a quarantined key is queued only while it is in a batch");
+    return e;
+}
+
+bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version)
+{
+    struct state_entry *e = find_droppable(s, key, version);
+    if (e == NULL) {
+        return false;
+    }
     state_quarantine_leave(s, e);
     if (state_entry_flushed(e) != NULL) {
         state_unretain_lost(s, e); /* an older value was flushed, and is no longer in memory */
@@ -129,5 +147,47 @@ bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t ver
         state_clean_enter(s, e);
     }
     state_drop(s, e);
+    return true;
+}
+
+/* The field @name of @e, if an unflushed write has named it, and the value fits its mapping. Else NULL. */
+static const struct map_field *find_changed_field(const struct state_entry *e, struct bytes name)
+{
+    const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
+    if (row == NULL || row->map->def->is_string || (row->changed & NAMED_UNCHECKED) != 0) {
+        return NULL;
+    }
+    const struct map_field *field = map_find_field(row->map, name);
+    return field != NULL && (row->changed & field->bit) != 0 ? field : NULL;
+}
+
+bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64_t version, struct bytes name)
+{
+    struct state_entry *e = find_droppable(s, key, version);
+    const struct map_field *field = find_changed_field(e, name);
+    if (field == NULL) {
+        return false;
+    }
+    /* An insert sends the whole copy, so the copy gets what a new hash begins with. If there is a row, the
+     * reload brings its own value. */
+    struct state_row *row = state_entry_row(e);
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf value = {0};
+    map_split_value(row->map, key, value_bytes(state_entry_value(e)), texts);
+    texts[field - row->map->fields] = field->initial;
+    map_join_value(row->map, texts, &value);
+    if (value.len > LIMIT_VALUE_BYTES) {
+        buf_deinit(&value);
+        return false;
+    }
+    if ((row->kept & field->bit) != 0) {
+        e->pin->flushed->trimmed++; /* a rewind cannot write the flushed value of this column again */
+    }
+    row->changed &= ~field->bit;
+    row->kept &= ~field->bit;
+    e->pin->quarantine->retry_now = true;
+    state_apply_write(s, 0, key, e->type, value_create(buf_bytes(&value)), state_entry_expires_at_ms(e));
+    state_row_restate(s, row, true);
+    buf_deinit(&value);
     return true;
 }

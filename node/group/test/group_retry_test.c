@@ -1,0 +1,480 @@
+/* When refused rows of a mapped table are tried again, and dropping one field of such a row. Two groups of
+ * one node write the table n(id, parent REFERENCES n, note) of a database that the test plays. */
+#include "node/group/group_host.h"
+#include "node/group/test/group_admin_test_help.h"
+#include "node/state/state_check.h"
+#include "node/state/state_rows.h"
+#include "proto/pb.h"
+#include "proto/slot.h"
+#include "proto/test/maps_test_draft.h"
+
+enum { ROWS_MAX = 4096, BATCH_ROWS = 500, KEY_BYTES = 16, STEP_MS = 5, SECOND = 1000, HOUR = 3600 * SECOND };
+
+struct bench {
+    struct group_host host;
+    struct fixture groups[2];
+    struct maps *maps;
+    unsigned parent[ROWS_MAX]; /* 0: NULL */
+    bool stored[ROWS_MAX];
+    unsigned n_stored;
+    unsigned partitions_end; /* rows from this id on are refused */
+    bool untried;            /* a search refuses all rows of a batch, unless it is a retry */
+    unsigned refusals;       /* in retries */
+    unsigned retry_rows_max; /* of a batch */
+};
+
+static struct bytes key_of(unsigned id, char text[KEY_BYTES])
+{
+    snprintf(text, KEY_BYTES, "k:%u", id);
+    return bytes_from_text(text);
+}
+
+static unsigned id_of(const struct state_entry *e)
+{
+    char text[KEY_BYTES] = "";
+    memcpy(text, e->key, e->key_len);
+    return (unsigned)strtoul(text + 2, NULL, 10);
+}
+
+static struct fixture *group_of(struct bench *b, unsigned id)
+{
+    char key[KEY_BYTES];
+    return &b->groups[slot_group(slot_of(key_of(id, key)), 2)];
+}
+
+static const struct state_entry *entry_of(struct bench *b, unsigned id)
+{
+    char key[KEY_BYTES];
+    return state_find(group_state(group_of(b, id)->group), key_of(id, key));
+}
+
+/* The text of the field f2. */
+static struct bytes note_of(const struct state_entry *e)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(state_entry_row(e)->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    return texts[2];
+}
+
+/* ---- The database ---- */
+
+/* Why the row @e is refused if it is written together with the rows in b->stored; NULL: it is not. */
+static const char *db_refusal(const struct bench *b, const struct state_entry *e, bool retry)
+{
+    unsigned id = id_of(e);
+    if (bytes_equal(note_of(e), bytes_from_text("bad"))) {
+        return "22P02";
+    }
+    if (id >= b->partitions_end) {
+        return "23514";
+    }
+    return (b->parent[id] != 0 && !b->stored[b->parent[id]]) || (b->untried && !retry) ? "23503" : NULL;
+}
+
+/* Store as many rows of @batch as can be. Returns the number of the others. */
+static uint32_t db_write(struct bench *b, const struct state_batch *batch, struct flush_fault *faults)
+{
+    list_for_each (it, next, &batch->places) {
+        b->stored[id_of(state_batch_entry(it))] = true;
+    }
+    uint32_t n = 0;
+    for (uint32_t before = UINT32_MAX; n != before;) {
+        before = n;
+        list_for_each (it, next, &batch->places) {
+            const struct state_entry *e = state_batch_entry(it);
+            const char *sqlstate = b->stored[id_of(e)] ? db_refusal(b, e, batch->retry) : NULL;
+            if (sqlstate != NULL) {
+                b->stored[id_of(e)] = false;
+                faults[n] = (struct flush_fault){.key = state_entry_key(e), .message = "refused"};
+                memcpy(faults[n++].sqlstate, sqlstate, sizeof faults->sqlstate);
+            }
+        }
+    }
+    return n;
+}
+
+static void db_answer_batch(struct bench *b, struct fixture *f)
+{
+    struct flush_batch sent = f->sent[--f->sent_n];
+    const struct state_batch *batch = state_batch_find(group_state(f->group), sent.id);
+    struct flush_fault faults[BATCH_ROWS];
+    uint32_t n = db_write(b, batch, faults);
+    if (batch->retry) {
+        b->refusals += n;
+        b->retry_rows_max = batch->rows > b->retry_rows_max ? batch->rows : b->retry_rows_max;
+    }
+    if (n > 0 && !sent.isolate) {
+        list_for_each (it, next, &batch->places) {
+            b->stored[id_of(state_batch_entry(it))] = false;
+        }
+        db_failed(f, FLUSH_ERROR_ROW, "refused");
+    } else {
+        b->n_stored += batch->rows - n;
+        if (sent.isolate) {
+            db_isolated(f, sent.id, faults, n);
+            fixture_commit(f, UINT32_MAX);
+        }
+        db_committed(f, sent.id);
+    }
+    flush_batch_deinit(&sent);
+}
+
+/* Let @ms pass. Then each group can write one batch. */
+static void step(struct bench *b, uint64_t ms)
+{
+    for (int i = 0; i < 2; i++) {
+        struct fixture *f = &b->groups[i];
+        fixture_pass(f, ms);
+        if (f->db_call == DB_TAKE) {
+            db_taken(f, group_state(f->group)->last_batch);
+        }
+        if (f->noting) {
+            db_heartbeat_done(f);
+        }
+        if (f->sent_n > 0) {
+            db_answer_batch(b, f);
+        }
+        while (f->sent_n == 0 && fixture_commit(f, 1) > 0) {
+        }
+    }
+}
+
+static void pass(struct bench *b, uint64_t ms)
+{
+    for (uint64_t passed = 0; passed < ms; passed += STEP_MS) {
+        step(b, STEP_MS);
+    }
+}
+
+static void assert_stored_within(struct bench *b, unsigned rows, uint64_t ms)
+{
+    for (uint64_t passed = 0; passed < ms && b->n_stored < rows; passed += STEP_MS) {
+        step(b, STEP_MS);
+    }
+    assert_int_equal(b->n_stored, rows);
+}
+
+/* ---- Clients and operators ---- */
+
+/* Apply @entry as if another leader had proposed it. */
+static void apply(struct fixture *f, Wblog__Entry *entry)
+{
+    fixture_commit(f, UINT32_MAX);
+    fixture_apply(f, entry);
+}
+
+static void insert(struct bench *b, unsigned id, unsigned parent, const char *note)
+{
+    char key[KEY_BYTES], parent_key[KEY_BYTES];
+    const struct map *map = &b->maps->all[0];
+    key_of(id, key);
+    key_of(parent, parent_key);
+    struct bytes texts[] = {bytes_from_text(key + 2),
+        parent == 0 ? bytes_of(NULL, 0) : bytes_from_text(parent_key + 2), bytes_from_text(note)};
+    struct buf value = {0};
+    map_join_value(map, texts, &value);
+    Wblog__Write write = WBLOG__WRITE__INIT, *list = &write;
+    write.key = pb_borrow(bytes_from_text(key));
+    write.has_value = write.has_type = write.has_named = 1;
+    write.value = pb_borrow(buf_bytes(&value));
+    write.type = VALUE_HASH;
+    write.named = NAMED_MADE | map->field_bits;
+    Wblog__Writes writes = WBLOG__WRITES__INIT;
+    writes.n_writes = 1;
+    writes.writes = &list;
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.command_case = WBLOG__ENTRY__COMMAND_WRITES;
+    entry.writes = &writes;
+    apply(group_of(b, id), &entry);
+    buf_deinit(&value);
+    b->parent[id] = parent;
+}
+
+static void raise_level(struct fixture *f, uint32_t to)
+{
+    Wblog__Level level = WBLOG__LEVEL__INIT;
+    level.level = to;
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.command_case = WBLOG__ENTRY__COMMAND_LEVEL;
+    entry.level = &level;
+    apply(f, &entry);
+}
+
+/* Returns whether it was dropped. */
+static bool drop_field(struct bench *b, unsigned id, const char *field, enum status expected)
+{
+    char text[KEY_BYTES];
+    struct bytes key = key_of(id, text);
+    struct fixture *f = group_of(b, id);
+    struct admin_ask drop;
+    ask_admin_init(&drop, ADMIN_QUARANTINE_DROP);
+    drop.a.keys = &key;
+    drop.a.n = 1;
+    drop.a.has_field = true;
+    drop.a.field = bytes_from_text(field);
+    ask_admin(f, &drop);
+    fixture_turn(f);
+    fixture_commit(f, 1);
+    bool dropped = drop.a.total == 1;
+    assert_admin_done(&drop, expected);
+    state_check_invariants(group_state(f->group));
+    return dropped;
+}
+
+static struct maps *describe_table(void)
+{
+    static struct draft d;
+    uint32_t parent_field = 1;
+    Wbmap__Reference reference = WBMAP__REFERENCE__INIT, *list = &reference;
+    draft_init(&d, 1, 2, 0);
+    d.map.has_writes = d.map.writes = d.map.has_creates = d.map.creates = true;
+    reference.parent = d.map.id = 7;
+    reference.n_fields = d.map.n_references = 1;
+    reference.fields = &parent_field;
+    d.map.references = &list;
+    return maps_create(&d.message);
+}
+
+static int setup(void **state)
+{
+    struct bench *b = *state = test_calloc(1, sizeof *b);
+    b->partitions_end = ROWS_MAX;
+    b->maps = describe_table();
+    fixture_init(&b->groups[0], 0, false, true);
+    fixture_init(&b->groups[1], 1, false, false);
+    b->groups[1].group0_known = group_identity(b->groups[0].group, &b->groups[1].group0);
+    b->groups[1].group0.group_count = 2;
+    fixture_make_ready(&b->groups[1]);
+    group_host_init(&b->host, NULL, NULL);
+    for (int i = 0; i < 2; i++) {
+        struct fixture *f = &b->groups[i];
+        Wblog__FlushControl control = WBLOG__FLUSH_CONTROL__INIT;
+        control.has_batch_rows = true;
+        control.batch_rows = BATCH_ROWS;
+        Wblog__Entry entry = WBLOG__ENTRY__INIT;
+        entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_CONTROL;
+        entry.flush_control = &control;
+        apply(f, &entry);
+        raise_level(f, LEVEL_TABLES);
+        retain(f, HOUR, 1 << 20);
+        group_host_add(&b->host, f->group);
+        f->db_maps = b->maps;
+        db_failed(f, FLUSH_ERROR_MAPS, "changed");
+    }
+    pass(b, 100);
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    struct bench *b = *state;
+    fixture_depose(&b->groups[0]);
+    fixture_depose(&b->groups[1]);
+    fixture_deinit(&b->groups[0]);
+    fixture_deinit(&b->groups[1]);
+    maps_unref(b->maps);
+    test_free(b);
+    return 0;
+}
+
+/* ---- Parents ---- */
+
+static void a_chain_arrives_without_a_pause_or_a_refused_retry(void **state)
+{
+    struct bench *b = *state;
+    for (unsigned id = 1; id <= 400; id++) {
+        insert(b, id, id - 1, "");
+    }
+    assert_stored_within(b, 400, 400 * STEP_MS);
+    assert_int_equal(b->refusals, 0);
+}
+
+static void a_late_parent_wakes_a_chain_that_came_children_first(void **state)
+{
+    struct bench *b = *state;
+    for (unsigned id = 100; id > 1; id--) {
+        insert(b, id, id - 1, "");
+        pass(b, 20);
+    }
+    for (int i = 0; i < 100; i++) {
+        step(b, 10 * SECOND); /* the pauses grow */
+    }
+    pass(b, SECOND);
+    insert(b, 1, 0, "");
+    assert_stored_within(b, 100, SECOND);
+}
+
+/* Write a chain of @rows in group 0, whose first row references @parent. Returns the last row. */
+static unsigned insert_chain_in_one_group(struct bench *b, unsigned rows, unsigned parent)
+{
+    for (unsigned id = 2; rows > 0; id++) {
+        if (group_of(b, id) == &b->groups[0]) {
+            insert(b, id, parent, "");
+            parent = id;
+            rows--;
+        }
+    }
+    return parent;
+}
+
+static void descendants_go_along_only_when_the_parent_has_arrived(void **state)
+{
+    struct bench *b = *state;
+    insert_chain_in_one_group(b, 200, 1);
+    pass(b, 4 * SECOND);
+    assert_int_equal(b->retry_rows_max, 1);
+    insert(b, 1, 0, "");
+    assert_stored_within(b, 201, SECOND);
+    assert_int_equal(b->retry_rows_max, 200);
+}
+
+static void rows_that_reference_each_other_are_tried_together(void **state)
+{
+    struct bench *b = *state;
+    unsigned last = ROWS_MAX - 1;
+    while (group_of(b, last) != &b->groups[0]) {
+        last--;
+    }
+    unsigned before = insert_chain_in_one_group(b, 2, last);
+    pass(b, 4 * SECOND);
+    insert(b, last, before, "");
+    assert_stored_within(b, 3, SECOND);
+}
+
+static void a_child_does_not_wait_for_ever_for_a_parent_that_others_insert(void **state)
+{
+    struct bench *b = *state;
+    insert(b, 1, 0, "bad");
+    insert(b, 2, 1, "");
+    pass(b, SECOND);
+    b->stored[1] = true;
+    step(b, HOUR);
+    assert_stored_within(b, 1, SECOND);
+}
+
+static void an_untried_row_whose_parent_is_there_goes_before_the_orphans(void **state)
+{
+    struct bench *b = *state;
+    insert(b, 1, 0, "");
+    assert_stored_within(b, 1, SECOND);
+    b->untried = true;
+    for (unsigned id = 10; id < 4000; id++) {
+        insert(b, id, 9, "");
+    }
+    insert(b, 3, 1, "");
+    assert_stored_within(b, 2, SECOND);
+}
+
+/* ---- A table that refuses all rows ---- */
+
+enum { REFUSED_ROWS = 2000 };
+
+static void insert_rows_without_a_partition(struct bench *b)
+{
+    b->partitions_end = 100;
+    for (unsigned id = 100; id < 100 + REFUSED_ROWS; id++) {
+        insert(b, id, 0, "");
+    }
+}
+
+static void such_rows_are_tried_in_samples_and_arrive_soon_after_the_repair(void **state)
+{
+    struct bench *b = *state;
+    insert_rows_without_a_partition(b);
+    pass(b, 20 * SECOND);
+    assert_in_range(b->refusals, REFUSED_ROWS, REFUSED_ROWS + 400);
+    assert_int_equal(b->retry_rows_max, 32);
+    for (int i = 0; i < 2000; i++) {
+        step(b, SECOND);
+    }
+    b->partitions_end = ROWS_MAX;
+    assert_stored_within(b, REFUSED_ROWS, 3 * SECOND);
+}
+
+static void an_untried_good_row_among_them_does_not_starve(void **state)
+{
+    struct bench *b = *state;
+    b->untried = true;
+    insert_rows_without_a_partition(b);
+    insert(b, 1, 0, "");
+    assert_stored_within(b, 1, 5 * SECOND);
+}
+
+static void an_operator_or_a_write_does_not_wait_for_a_sample(void **state)
+{
+    struct bench *b = *state;
+    char text[KEY_BYTES];
+    struct bytes key = key_of(2000, text);
+    struct admin_ask retry;
+    insert_rows_without_a_partition(b);
+    pass(b, 500);
+    ask_quarantine(group_of(b, 2000), &retry, ADMIN_QUARANTINE_RETRY, &key, 1);
+    insert(b, 2001, 0, "again");
+    pass(b, 100);
+    assert_admin_done(&retry, STATUS_OK);
+    assert_int_equal(state_entry_quarantine(entry_of(b, 2000))->attempts, 2);
+    assert_int_equal(state_entry_quarantine(entry_of(b, 2001))->attempts, 2);
+    assert_int_equal(state_entry_quarantine(entry_of(b, 2002))->attempts, 1);
+}
+
+/* ---- Dropping a field ---- */
+
+static void a_row_is_tried_at_once_without_the_dropped_field(void **state)
+{
+    struct bench *b = *state;
+    b->stored[1] = true;
+    insert(b, 2, 1, "bad");
+    pass(b, 500);
+    assert_false(drop_field(b, 2, "f2", STATUS_INVALID));
+    raise_level(group_of(b, 2), LEVEL_SHARED_TABLES);
+    assert_false(drop_field(b, 2, "f0", STATUS_OK)); /* of the key */
+    assert_false(drop_field(b, 2, "unknown", STATUS_OK));
+    assert_true(drop_field(b, 2, "f2", STATUS_OK));
+    assert_true(state_entry_row(entry_of(b, 2))->incomplete);
+    assert_null(note_of(entry_of(b, 2)).data);
+    assert_stored_within(b, 1, 4 * STEP_MS);
+    assert_string_equal(group_of(b, 2)->sent_rows, "k:2 made f1=1;");
+}
+
+/* The copy lacks the field until it is loaded: a rewind must not write that as NULL. */
+static void a_rewind_does_not_write_a_dropped_field(void **state)
+{
+    struct bench *b = *state;
+    struct fixture *f = group_of(b, 2);
+    raise_level(f, LEVEL_SHARED_TABLES);
+    insert(b, 2, 0, "good");
+    pass(b, 500);
+    insert(b, 2, 0, "bad");
+    pass(b, 500);
+    assert_true(drop_field(b, 2, "f2", STATUS_OK));
+    pass(b, 100);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "restored");
+    fixture_pass(f, 100);
+    db_taken(f, 0);
+    fixture_commit(f, UINT32_MAX);
+    f->sent_rows[0] = '\0';
+    pass(b, 500);
+    assert_null(strstr(f->sent_rows, "f2"));
+    assert_int_equal(group_state(f->group)->rewinds, 1);
+    assert_int_equal(group_state(f->group)->lost, 1);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_chain_arrives_without_a_pause_or_a_refused_retry),
+        TEST(a_late_parent_wakes_a_chain_that_came_children_first),
+        TEST(descendants_go_along_only_when_the_parent_has_arrived),
+        TEST(rows_that_reference_each_other_are_tried_together),
+        TEST(a_child_does_not_wait_for_ever_for_a_parent_that_others_insert),
+        TEST(an_untried_row_whose_parent_is_there_goes_before_the_orphans),
+        TEST(such_rows_are_tried_in_samples_and_arrive_soon_after_the_repair),
+        TEST(an_untried_good_row_among_them_does_not_starve),
+        TEST(an_operator_or_a_write_does_not_wait_for_a_sample),
+        TEST(a_row_is_tried_at_once_without_the_dropped_field),
+        TEST(a_rewind_does_not_write_a_dropped_field),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
