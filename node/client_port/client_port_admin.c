@@ -283,11 +283,17 @@ static void handle_key_status(struct client_port *port, struct rpc_request *rpc,
  * false. */
 static bool check_quarantine_action(struct rpc_request *rpc, const Wbrpc__Quarantine *msg)
 {
-    if (msg->action > WBRPC__QUARANTINE_ACTION__DROP) {
+    if (msg->action > WBRPC__QUARANTINE_ACTION__DROP_FIELD) {
         client_port_answer(rpc, STATUS_INVALID, "there is no such action; this node may be older");
         return false;
     }
-    if (msg->action == WBRPC__QUARANTINE_ACTION__DROP &&
+    if ((msg->action == WBRPC__QUARANTINE_ACTION__DROP_FIELD) != (msg->has_field != 0) ||
+        msg->field.len > LIMIT_KEY_BYTES) {
+        client_port_answer(
+            rpc, STATUS_INVALID, "DROP_FIELD, and no other action, names a field, no longer than a key");
+        return false;
+    }
+    if (msg->action >= WBRPC__QUARANTINE_ACTION__DROP &&
         (msg->n_keys == 0 || msg->n_keys > ADMIN_DROP_KEYS_MAX)) {
         client_port_answer(rpc, STATUS_INVALID, "a request drops 1 to 256 keys, by name");
         return false;
@@ -301,6 +307,7 @@ static void handle_quarantine(struct client_port *port, struct rpc_request *rpc,
         [WBRPC__QUARANTINE_ACTION__LIST] = ADMIN_QUARANTINE_LIST,
         [WBRPC__QUARANTINE_ACTION__RETRY] = ADMIN_QUARANTINE_RETRY,
         [WBRPC__QUARANTINE_ACTION__DROP] = ADMIN_QUARANTINE_DROP,
+        [WBRPC__QUARANTINE_ACTION__DROP_FIELD] = ADMIN_QUARANTINE_DROP,
     };
     const struct bytes *keys;
     uint32_t group = msg->group;
@@ -319,6 +326,8 @@ static void handle_quarantine(struct client_port *port, struct rpc_request *rpc,
     p->admin.skip = msg->skip;
     p->admin.count = msg->count < ADMIN_LIST_COUNT_MAX ? msg->count : ADMIN_LIST_COUNT_MAX;
     p->admin.values = msg->values;
+    p->admin.has_field = msg->has_field;
+    p->admin.field = pb_bytes(msg->field);
     submit_admin_request(p);
 }
 

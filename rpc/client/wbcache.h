@@ -562,6 +562,10 @@ WBCACHE_API int wbcache_quarantine_retry(
  * not. UNKNOWN: perhaps more were discarded. */
 WBCACHE_API int wbcache_quarantine_drop(
     struct wbcache *cache, const struct wbcache_key *keys, size_t n, uint64_t *count);
+/* The same for rows of mapped tables, but discard only the change of @field; their other changes are retried
+ * at once. Keys without such a change are not counted. INVALID until the cluster has feature level 5. */
+WBCACHE_API int wbcache_quarantine_drop_field(struct wbcache *cache, const struct wbcache_key *keys, size_t n,
+    const void *field, size_t field_len, uint64_t *count);
 
 struct wbcache_flush_state {
     struct wbcache_flush_settings settings; /* in force: all of them */

@@ -114,7 +114,7 @@ static int quarantine_act(
     struct wbcache *cache, const char *what, Wbrpc__Quarantine *message, uint32_t group, uint64_t *count)
 {
     const Wbrpc__Response *response;
-    enum call_kind kind = message->action == WBRPC__QUARANTINE_ACTION__DROP ? CALL_ADMIN_ONCE : CALL_ADMIN;
+    enum call_kind kind = message->action == WBRPC__QUARANTINE_ACTION__RETRY ? CALL_ADMIN : CALL_ADMIN_ONCE;
     message->group = group;
     message->has_action = 1;
     int code =
@@ -129,8 +129,8 @@ static int quarantine_act(
     return WBCACHE_OK;
 }
 
-/* Execute @action for the keys, group by group. *@count includes what was done before a failure. */
-static int quarantine_act_on_keys(struct wbcache *cache, const char *what, Wbrpc__QuarantineAction action,
+/* Send @message for the keys, group by group. *@count includes what was done before a failure. */
+static int quarantine_act_on_keys(struct wbcache *cache, const char *what, Wbrpc__Quarantine *message,
     size_t keys_max, const struct wbcache_key *keys, size_t n, uint64_t *count)
 {
     struct client_pieces *p;
@@ -139,11 +139,9 @@ static int quarantine_act_on_keys(struct wbcache *cache, const char *what, Wbrpc
         return code;
     }
     while (code == WBCACHE_OK && client_pieces_next(cache, p)) {
-        Wbrpc__Quarantine message = WBRPC__QUARANTINE__INIT;
-        message.action = action;
-        message.n_keys = p->n_at;
-        message.keys = p->at;
-        code = quarantine_act(cache, what, &message, p->group, count);
+        message->n_keys = p->n_at;
+        message->keys = p->at;
+        code = quarantine_act(cache, what, message, p->group, count);
     }
     client_pieces_free(p);
     return code;
@@ -156,20 +154,20 @@ int wbcache_quarantine_retry(struct wbcache *cache, const struct wbcache_key *ke
     count = count != NULL ? count : &unasked;
     *count = 0;
     client_enter(cache);
+    Wbrpc__Quarantine message = WBRPC__QUARANTINE__INIT;
+    message.action = WBRPC__QUARANTINE_ACTION__RETRY;
     if (n > 0) {
-        return quarantine_act_on_keys(
-            cache, what, WBRPC__QUARANTINE_ACTION__RETRY, LIMIT_REQUEST_KEYS, keys, n, count);
+        return quarantine_act_on_keys(cache, what, &message, LIMIT_REQUEST_KEYS, keys, n, count);
     }
     int code = client_check_group(cache, what, 0);
     for (uint32_t group = 0; code == WBCACHE_OK && group < cache->map.group_count; group++) {
-        Wbrpc__Quarantine message = WBRPC__QUARANTINE__INIT;
-        message.action = WBRPC__QUARANTINE_ACTION__RETRY;
         code = quarantine_act(cache, what, &message, group, count);
     }
     return code;
 }
 
-int wbcache_quarantine_drop(struct wbcache *cache, const struct wbcache_key *keys, size_t n, uint64_t *count)
+static int quarantine_send_drop(struct wbcache *cache, Wbrpc__Quarantine *message,
+    const struct wbcache_key *keys, size_t n, uint64_t *count)
 {
     static const char what[] = "quarantine drop";
     uint64_t unasked = 0;
@@ -179,5 +177,23 @@ int wbcache_quarantine_drop(struct wbcache *cache, const struct wbcache_key *key
     if (n == 0) {
         return client_fail(cache, WBCACHE_INVALID, "%s: name the keys", what);
     }
-    return quarantine_act_on_keys(cache, what, WBRPC__QUARANTINE_ACTION__DROP, DROP_KEYS_MAX, keys, n, count);
+    return quarantine_act_on_keys(cache, what, message, DROP_KEYS_MAX, keys, n, count);
+}
+
+int wbcache_quarantine_drop(struct wbcache *cache, const struct wbcache_key *keys, size_t n, uint64_t *count)
+{
+    Wbrpc__Quarantine message = WBRPC__QUARANTINE__INIT;
+    message.action = WBRPC__QUARANTINE_ACTION__DROP;
+    return quarantine_send_drop(cache, &message, keys, n, count);
+}
+
+/* An action of its own: an older node would ignore the field of a DROP, and drop the whole row. */
+int wbcache_quarantine_drop_field(struct wbcache *cache, const struct wbcache_key *keys, size_t n,
+    const void *field, size_t field_len, uint64_t *count)
+{
+    Wbrpc__Quarantine message = WBRPC__QUARANTINE__INIT;
+    message.action = WBRPC__QUARANTINE_ACTION__DROP_FIELD;
+    message.has_field = 1;
+    message.field = pb_borrow(bytes_of(field, field_len));
+    return quarantine_send_drop(cache, &message, keys, n, count);
 }

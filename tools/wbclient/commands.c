@@ -208,7 +208,11 @@ static const struct command commands[] = {
         "                         --timeout SECONDS. Exit code 7 when PostgreSQL refuses one again, 6 when\n"
         "                         one was not retried in that time\n"
         "  drop KEY... [--yes]    discard the refused values: each key has the value in PostgreSQL again.\n"
-        "                         Asks before it does",
+        "                         Asks before it does. Exit code 5 when a key is left as it is. Options:\n"
+        "    --all                in the place of keys: all of them\n"
+        "    --table NAME         in the place of keys: the rows of a mapped table\n"
+        "    --sqlstate CODE      in the place of keys: those with this error; also with --table\n"
+        "    --field NAME         discard only the change of this field of mapped rows, and retry the rest",
         1, WORDS_MAX, .run = command_quarantine, .takes = quarantine_takes},
     {"key-status", "KEY", "show how far a key is on its way to PostgreSQL",
         "Prints one word, then the details:\n"

@@ -10,6 +10,7 @@
 #include "proto/fields.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
+#include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
 
 /* A copy of a refused row, which owns its key and message. */
@@ -434,83 +435,231 @@ static int quarantine_retry(struct session *s, const struct bytes *args, size_t 
 
 /* ---- drop ---- */
 
-static bool confirm_drop(size_t n)
+/* A key that is being retried cannot be dropped, and a list can miss such keys: so there are more rounds. */
+enum { DROP_ROUNDS = 5 };
+
+struct drop {
+    struct bytes *keys;
+    size_t n_keys;
+    struct bytes table, sqlstate, field; /* data is NULL unless the option is given */
+    bool all, yes;
+    struct maps *maps; /* if there is a table */
+    uint64_t listed_ms;
+};
+
+static bool drop_parse(struct drop *d, const struct bytes *args, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        struct bytes *value = args_is(args[i], "--table")      ? &d->table
+                              : args_is(args[i], "--sqlstate") ? &d->sqlstate
+                              : args_is(args[i], "--field")    ? &d->field
+                                                               : NULL;
+        if (value != NULL) {
+            if (++i == n || value->data != NULL || args[i].len == 0) {
+                return false;
+            }
+            *value = args[i];
+        } else if (args_is(args[i], "--yes")) {
+            d->yes = true;
+        } else if (args_is(args[i], "--all")) {
+            d->all = true;
+        } else {
+            d->keys[d->n_keys++] = args[i];
+        }
+    }
+    if (d->sqlstate.data != NULL && d->sqlstate.len != 5) {
+        return false;
+    }
+    bool filters = d->table.data != NULL || d->sqlstate.data != NULL;
+    return d->n_keys > 0 ? !d->all && !filters : d->all != filters;
+}
+
+/* Is @name that of the table of @map, with or without its schema? */
+static bool map_has_table(const struct map *map, struct bytes name)
+{
+    const char *table = map->def->sql_table, *dot = strchr(table, '.');
+    return args_is(name, table) || (dot != NULL && args_is(name, dot + 1));
+}
+
+/* Returns an exit code. */
+static int drop_find_table(struct session *s, struct drop *d)
+{
+    struct wbcache_status *status;
+    int code = wbcache_status(s->cache, &status);
+    if (code != WBCACHE_OK) {
+        return output_failure(s, code);
+    }
+    d->maps = maps_from_status(status);
+    wbcache_status_free(status);
+    const char *found = NULL;
+    for (uint32_t i = 0; i < maps_count(d->maps); i++) {
+        const struct map *map = &d->maps->all[i];
+        if (!map_has_table(map, d->table)) {
+            continue;
+        }
+        if (found != NULL && strcmp(found, map->def->sql_table) != 0) {
+            return session_usage(s, "quarantine drop: several tables have this name; add the schema");
+        }
+        found = map->def->sql_table;
+    }
+    return found != NULL ? EXIT_DONE
+                         : session_usage(s, "quarantine drop: no such table is mapped; see `wbclient maps`");
+}
+
+static bool drop_selects(const struct drop *d, const struct refused *row)
+{
+    const struct map *map = maps_find(d->maps, bytes_of(row->key, row->key_len));
+    return (d->table.data == NULL || (map != NULL && map_has_table(map, d->table))) &&
+           (d->sqlstate.data == NULL || args_is(d->sqlstate, row->sqlstate));
+}
+
+static bool drop_confirm(const struct drop *d, size_t n)
 {
     char line[16] = "";
     fprintf(stderr,
-        "The refused value%s of %zu key%s will be discarded: %s will have the value in PostgreSQL again.\n"
+        "%s of %zu key%s will be discarded: what PostgreSQL has will count again.\n"
         "This cannot be undone. Continue? [y/N] ",
-        n == 1 ? "" : "s", n, n == 1 ? "" : "s", n == 1 ? "it" : "each");
+        d->field.data != NULL ? "The change of this field" : "All unflushed changes", n, n == 1 ? "" : "s");
     fflush(stderr);
     return fgets(line, sizeof line, stdin) != NULL && (line[0] == 'y' || line[0] == 'Y');
 }
 
-static int quarantine_drop_selected(struct session *s, struct refused_list *list, bool yes)
+static size_t refused_count_selected(const struct refused_list *list)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < list->n; i++) {
+        n += list->rows[i].settled ? 0 : 1;
+    }
+    return n;
+}
+
+/* Drop the selected rows of @list, and add their number to *@dropped. Returns a code of the library. */
+static int drop_send(
+    struct session *s, const struct drop *d, const struct refused_list *list, uint64_t *dropped)
 {
     struct wbcache_key *keys = xcalloc(list->n + 1, sizeof *keys);
     size_t n = refused_pending_keys(list, keys);
-    uint64_t dropped = 0;
-    int result = EXIT_DONE;
-    if (n > 0 && !yes && !confirm_drop(n)) {
-        fputs("Nothing was dropped.\n", stderr);
-        result = EXIT_FAILED;
+    uint64_t count = 0;
+    int code = WBCACHE_OK;
+    if (n > 0 && d->field.data != NULL) {
+        code = wbcache_quarantine_drop_field(s->cache, keys, n, d->field.data, d->field.len, &count);
     } else if (n > 0) {
-        int code = wbcache_quarantine_drop(s->cache, keys, n, &dropped);
-        if (code != WBCACHE_OK) {
-            result = output_failure(s, code);
-        } else if (s->json) {
-            session_print_json(json_pack("{s:b, s:I}", "ok", dropped == n, "dropped", (json_int_t)dropped));
-        } else {
-            printf("%s dropped\n", human_count(dropped).s);
-        }
-        if (code == WBCACHE_OK && dropped < n) {
-            if (!s->json) {
-                printf(
-                    "%s left as %s: written, flushed or being retried now; see `wbclient quarantine list`\n",
-                    human_count(n - dropped).s, n - dropped == 1 ? "it is" : "they are");
-            }
-            result = EXIT_CONDITION;
-        }
+        code = wbcache_quarantine_drop(s->cache, keys, n, &count);
     }
     free(keys);
+    *dropped += count;
+    return code;
+}
+
+/* Drop the rows of the @first list that are still there unchanged, and old rows that it has missed. */
+static int drop_again(
+    struct session *s, const struct drop *d, const struct refused_list *first, uint64_t *dropped)
+{
+    struct refused_list now;
+    int code = refused_list_load(s, &now);
+    if (code != WBCACHE_OK) {
+        return code;
+    }
+    uint64_t passed_ms = session_now_ms() - d->listed_ms;
+    for (size_t i = 0; i < now.n; i++) {
+        struct refused *row = &now.rows[i];
+        const struct refused *was = refused_find(first, bytes_of(row->key, row->key_len));
+        if (was != NULL) {
+            row->settled = was->settled || was->version != row->version;
+        } else {
+            row->settled = d->n_keys > 0 || row->since_ms <= passed_ms || !drop_selects(d, row);
+        }
+    }
+    code = drop_send(s, d, &now, dropped);
+    refused_list_free(&now);
+    return code;
+}
+
+static int drop_report(struct session *s, const struct drop *d, size_t n, uint64_t dropped)
+{
+    if (s->json) {
+        session_print_json(json_pack("{s:b, s:I}", "ok", dropped >= n, "dropped", (json_int_t)dropped));
+    } else {
+        printf("%s dropped\n", human_count(dropped).s);
+    }
+    if (!s->json && dropped < n) {
+        printf("%s left as %s: %swritten, flushed or being retried now; see `wbclient quarantine list`\n",
+            human_count(n - dropped).s, n - dropped == 1 ? "it is" : "they are",
+            d->field.data != NULL ? "no mapped row with a change of this field, or " : "");
+    }
+    return dropped < n ? EXIT_CONDITION : EXIT_DONE;
+}
+
+static int drop_selected(struct session *s, const struct drop *d, const struct refused_list *list)
+{
+    size_t n = refused_count_selected(list);
+    uint64_t dropped = 0;
+    if (n == 0) {
+        return d->n_keys > 0 ? EXIT_DONE : drop_report(s, d, 0, 0);
+    }
+    if (!d->yes && !drop_confirm(d, n)) {
+        fputs("Nothing was dropped.\n", stderr);
+        return EXIT_FAILED;
+    }
+    int code = drop_send(s, d, list, &dropped);
+    bool complete = d->n_keys > 0;
+    for (int round = 1; code == WBCACHE_OK && round < DROP_ROUNDS && (dropped < n || !complete); round++) {
+        uint64_t before = dropped;
+        session_sleep_ms((unsigned)POLL_MIN_MS << (round - 1));
+        code = drop_again(s, d, list, &dropped);
+        complete = d->n_keys > 0 || dropped == before;
+    }
+    return code != WBCACHE_OK ? output_failure(s, code) : drop_report(s, d, n, dropped);
+}
+
+static int drop_run(struct session *s, struct drop *d)
+{
+    int result = d->table.data != NULL ? drop_find_table(s, d) : EXIT_DONE;
+    if (result != EXIT_DONE) {
+        return result;
+    }
+    struct refused_list list;
+    d->listed_ms = session_now_ms();
+    int code = refused_list_load(s, &list);
+    if (code != WBCACHE_OK) {
+        return output_failure(s, code);
+    }
+    for (size_t i = 0; i < list.n; i++) {
+        list.rows[i].settled = !drop_selects(d, &list.rows[i]);
+    }
+    if (d->n_keys > 0) {
+        result = refused_list_select(s, &list, d->keys, d->n_keys);
+    }
+    result = output_worse(result, drop_selected(s, d, &list));
+    refused_list_free(&list);
     return result;
 }
 
 static int quarantine_drop(struct session *s, const struct bytes *args, size_t n)
 {
-    struct bytes *keys = xcalloc(n + 1, sizeof *keys);
-    size_t n_keys = 0;
-    bool yes = false;
-    for (size_t i = 0; i < n; i++) {
-        if (args_is(args[i], "--yes")) {
-            yes = true;
-        } else {
-            keys[n_keys++] = args[i];
-        }
-    }
+    struct drop d = {.keys = xcalloc(n + 1, sizeof *d.keys)};
     int result;
-    struct refused_list list;
-    int code;
-    if (n_keys == 0) {
-        result = session_usage(s, "usage: quarantine drop KEY... [--yes]");
-    } else if (!yes && (s->json || isatty(STDIN_FILENO) == 0)) {
+    if (!drop_parse(&d, args, n)) {
+        result =
+            session_usage(s, "usage: quarantine drop KEY..., --all, or [--table NAME] [--sqlstate CODE]; "
+                             "and [--field NAME] [--yes]");
+    } else if (!d.yes && (s->json || isatty(STDIN_FILENO) == 0)) {
         result = session_usage(
             s, "quarantine drop: there is no terminal for confirmation; add --yes to drop without asking");
-    } else if ((code = refused_list_load(s, &list)) != WBCACHE_OK) {
-        result = output_failure(s, code);
     } else {
-        result = refused_list_select(s, &list, keys, n_keys);
-        result = output_worse(result, quarantine_drop_selected(s, &list, yes));
-        refused_list_free(&list);
+        result = drop_run(s, &d);
     }
-    free(keys);
+    maps_unref(d.maps);
+    free(d.keys);
     return result;
 }
 
 bool quarantine_takes(const struct bytes *args, size_t n)
 {
-    return (args_is(args[0], "show") && n == 2) || args_is(args[0], "drop") ||
-           (args_is(args[0], "retry") && !args_have(args, n, "--all"));
+    bool names_keys =
+        !args_have(args, n, "--all") && !args_have(args, n, "--table") && !args_have(args, n, "--sqlstate");
+    return (args_is(args[0], "show") && n == 2) ||
+           (names_keys && (args_is(args[0], "drop") || args_is(args[0], "retry")));
 }
 
 int command_quarantine(struct session *s, const struct bytes *args, size_t n)
@@ -527,5 +676,5 @@ int command_quarantine(struct session *s, const struct bytes *args, size_t n)
     if (args_is(args[0], "drop")) {
         return quarantine_drop(s, args + 1, n - 1);
     }
-    return session_usage(s, "usage: quarantine list, show KEY, retry KEY...|--all, or drop KEY... [--yes]");
+    return session_usage(s, "usage: quarantine list, show KEY, retry KEY...|--all, or drop KEY...|--all");
 }
