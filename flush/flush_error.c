@@ -87,6 +87,47 @@ bool flush_error_is_refusal(const char *sqlstate)
     return sqlstate[0] != '\0' && class_or(sqlstate, FLUSH_ERROR_ROW) == FLUSH_ERROR_ROW;
 }
 
+bool flush_error_is_ours(const char *sqlstate)
+{
+    return strncmp(sqlstate, "WB0", 3) == 0;
+}
+
+void flush_error_summary(
+    const char *sqlstate, const char *kind, struct bytes name, char out[FLUSH_SUMMARY_BYTES])
+{
+    const char *cause = "a row is refused; the message is left out, as it can quote values";
+    if (strncmp(sqlstate, "22", 2) == 0) {
+        cause = "a value does not fit its type";
+    } else if (strncmp(sqlstate, "23", 2) == 0) {
+        cause = "a row violates a constraint";
+    }
+    if (name.len == 0) {
+        snprintf(out, FLUSH_SUMMARY_BYTES, "%s", cause);
+    } else {
+        snprintf(out, FLUSH_SUMMARY_BYTES, "%s (%s \"%.*s\")", cause, kind, (int)name.len,
+            (const char *)name.data);
+    }
+}
+
+void flush_error_summary_of(const char *sqlstate, const char *message, char out[FLUSH_SUMMARY_BYTES])
+{
+    enum { NAME_BYTES_MAX = 63 };
+    if (flush_error_is_ours(sqlstate)) {
+        snprintf(out, FLUSH_SUMMARY_BYTES, "%s", message);
+        return;
+    }
+    bool null = strcmp(sqlstate, "23502") == 0;
+    const char *at = strstr(message, null ? " column \"" : " constraint \"");
+    struct bytes name = {0};
+    /* The detail, which quotes the row, follows the first semicolon. */
+    if (strncmp(sqlstate, "23", 2) == 0 && at != NULL && at < message + strcspn(message, ";")) {
+        at = strchr(at, '"') + 1;
+        size_t len = strcspn(at, "\"");
+        name = bytes_of(at, len <= NAME_BYTES_MAX ? len : 0);
+    }
+    flush_error_summary(sqlstate, null ? "column" : "constraint", name, out);
+}
+
 /* Append the alternative for the codes that share @len characters with @row, and then differ from all rows
  * that are no refusals: like "53[^01234]". Nothing if an earlier row has appended it. */
 static void append_alternative(struct buf *out, size_t row, size_t len)

@@ -25,6 +25,16 @@ enum flush_error_class flush_error_classify(const char *sqlstate);
  * unknown, since a trigger may raise any. */
 bool flush_error_is_refusal(const char *sqlstate);
 
+/* Whether it is one of this cache's own codes. Their messages quote no values. */
+bool flush_error_is_ours(const char *sqlstate);
+
+/* Say why a row was refused, without its values. @name, unless empty, is that of a @kind of object. */
+enum { FLUSH_SUMMARY_BYTES = 256 };
+void flush_error_summary(
+    const char *sqlstate, const char *kind, struct bytes name, char out[FLUSH_SUMMARY_BYTES]);
+/* The same from the @message of a quarantined row. Only an English one gives the name. */
+void flush_error_summary_of(const char *sqlstate, const char *message, char out[FLUSH_SUMMARY_BYTES]);
+
 /* The pattern for SIMILAR TO that matches exactly those codes. malloc'd for the caller. */
 char *flush_error_row_pattern(void);
 

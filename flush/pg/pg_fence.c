@@ -428,7 +428,7 @@ static void fence_clear_results(struct pg_fence *f)
 /* Set the error of @result, with a better explanation if there is one. */
 static enum pg_fence_step fence_fail_by_sql(struct pg_fence *f, const PGresult *result)
 {
-    pg_result_write_error(result, NULL, &f->error);
+    pg_result_trigger_error(result, NULL, &f->error);
     if (f->operation == PG_FENCE_ACQUIRE && pg_fence_acquire_explain(f) == PG_FENCE_FAILED) {
         return PG_FENCE_FAILED;
     }

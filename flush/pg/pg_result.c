@@ -26,13 +26,55 @@ void pg_result_error(const PGresult *result, const char *what, struct flush_erro
         what == NULL ? "" : ": ", primary, detail[0] == '\0' ? "" : "; ", detail);
 }
 
-void pg_result_write_error(const PGresult *result, const char *what, struct flush_error *error)
+void pg_result_trigger_error(const PGresult *result, const char *what, struct flush_error *error)
 {
     pg_result_error(result, what, error);
     bool session_goes_on = strcmp(error_field(result, PG_DIAG_SEVERITY_NONLOCALIZED), "ERROR") == 0;
     if (session_goes_on && flush_error_is_refusal(error->sqlstate)) {
         error->class = FLUSH_ERROR_ROW;
     }
+}
+
+/* Has a function of the application raised it? Such a text can quote anything, whatever its code is. */
+static bool error_is_raised(const PGresult *result)
+{
+    return strcmp(error_field(result, PG_DIAG_SOURCE_FUNCTION), "exec_stmt_raise") == 0;
+}
+
+void pg_result_write_error(const PGresult *result, const char *what, struct flush_error *error)
+{
+    pg_result_trigger_error(result, what, error);
+    const char *sqlstate = error_field(result, PG_DIAG_SQLSTATE);
+    if (flush_error_is_ours(sqlstate) || !(flush_error_is_refusal(sqlstate) || error_is_raised(result))) {
+        return;
+    }
+    const char *constraint = error_field(result, PG_DIAG_CONSTRAINT_NAME);
+    const char *column = error_field(result, PG_DIAG_COLUMN_NAME);
+    bool by_constraint = constraint[0] != '\0';
+    char summary[FLUSH_SUMMARY_BYTES];
+    flush_error_summary(sqlstate, by_constraint ? "constraint" : "column",
+        bytes_from_text(by_constraint ? constraint : column), summary);
+    flush_error_set(
+        error, error->class, sqlstate, "%s%s%s", what == NULL ? "" : what, what == NULL ? "" : ": ", summary);
+}
+
+void pg_result_refusal(const PGresult *result, bool mapped, struct flush_error *error)
+{
+    pg_result_trigger_error(result, NULL, error);
+    const char *sqlstate = error_field(result, PG_DIAG_SQLSTATE);
+    if (!mapped || sqlstate[0] == '\0') {
+        return;
+    }
+    uint64_t hidden = bytes_hash(bytes_from_text(error->message), 0);
+    /* A value that a function cannot convert may be that of any column. */
+    bool in_function = strstr(error_field(result, PG_DIAG_CONTEXT), "SQL") != NULL;
+    if (strncmp(sqlstate, "22", 2) == 0 && in_function && !error_is_raised(result)) {
+        flush_error_set(error, error->class, sqlstate,
+            "a trigger or another function fails for this row; PostgreSQL's log has its message");
+    } else {
+        flush_error_set(error, error->class, sqlstate, "%s", error_field(result, PG_DIAG_MESSAGE_PRIMARY));
+    }
+    error->hidden = hidden;
 }
 
 bool pg_result_ok(const PGresult *result)

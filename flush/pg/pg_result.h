@@ -11,7 +11,13 @@
  * precedes the server's message. */
 void pg_result_error(const PGresult *result, const char *what, struct flush_error *error);
 /* The same for a statement that may run triggers: an unknown SQLSTATE is ROW, unless it ends the session. */
+void pg_result_trigger_error(const PGresult *result, const char *what, struct flush_error *error);
+/* The same for a statement that writes or commits clients' rows. The message is fit for log and status: it
+ * quotes no value. */
 void pg_result_write_error(const PGresult *result, const char *what, struct flush_error *error);
+/* The same error for the quarantine: it can quote the refused values. If the row is of a @mapped table, what
+ * could show other columns is left out. */
+void pg_result_refusal(const PGresult *result, bool mapped, struct flush_error *error);
 
 /* Whether the statement succeeded. */
 bool pg_result_ok(const PGresult *result);

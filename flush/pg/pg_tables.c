@@ -426,27 +426,22 @@ static void batch_read_places(struct pg_table_batch *b, const struct step *step,
 static bool batch_on_error(
     struct pg_table_batch *b, const struct step *step, const PGresult *result, struct flush_error *error)
 {
-    struct flush_error *found = &b->refusal;
-    pg_result_write_error(result, NULL, found);
     bool mapped = step->part != NULL ? step->part->map != NULL : step->kind == STEP_DEFERRED && b->has_table_rows;
-    if (mapped) {
-        pg_tables_blame_rows(found);
-        /* Clients see the message, and the detail can show columns that are not mapped. */
-        const char *primary = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
-        if (primary != NULL) {
-            uint64_t hidden = bytes_hash(bytes_from_text(found->message), 0);
-            flush_error_set(found, found->class, PQresultErrorField(result, PG_DIAG_SQLSTATE), "%s", primary);
-            found->hidden = hidden;
-        }
-    }
-    bool locked = b->yields && (strcmp(found->sqlstate, SQLSTATE_LOCKED) == 0 ||
-                                   (b->contended && strcmp(found->sqlstate, SQLSTATE_SLOW) == 0));
     bool of_rows = step->kind != STEP_PLAIN && step->kind != STEP_TABLES;
-    if (b->isolate && of_rows && (locked || found->class == FLUSH_ERROR_ROW)) {
+    struct flush_error found;
+    pg_result_write_error(result, NULL, &found);
+    if (mapped) {
+        pg_tables_blame_rows(&found);
+    }
+    bool locked = b->yields && (strcmp(found.sqlstate, SQLSTATE_LOCKED) == 0 ||
+                                   (b->contended && strcmp(found.sqlstate, SQLSTATE_SLOW) == 0));
+    if (b->isolate && of_rows && (locked || found.class == FLUSH_ERROR_ROW)) {
+        pg_result_refusal(result, mapped, &b->refusal);
+        b->refusal.class = FLUSH_ERROR_ROW;
         b->refused = true;
         b->refused_deferred = step->kind == STEP_DEFERRED;
         if (locked) {
-            memcpy(found->sqlstate, SQLSTATE_LOCKED, sizeof found->sqlstate);
+            memcpy(b->refusal.sqlstate, SQLSTATE_LOCKED, sizeof b->refusal.sqlstate);
             b->lock_met = true;
         }
         for (uint32_t i = 0; locked && step->kind == STEP_PROBE && i < b->write.n_rows; i++) {
@@ -457,9 +452,9 @@ static bool batch_on_error(
         return true; /* the search finds any other cause of a failed probe */
     }
     if (step->kind == STEP_TABLES) {
-        pg_tables_blame_mappings(found);
+        pg_tables_blame_mappings(&found);
     }
-    flush_error_set(error, found->class, found->sqlstate, "batch %" PRIu64 ": %s", b->id, found->message);
+    flush_error_set(error, found.class, found.sqlstate, "batch %" PRIu64 ": %s", b->id, found.message);
     error->in_rows = of_rows || (step->kind == STEP_TABLES && locked);
     return false;
 }

@@ -4,18 +4,16 @@
 
 #include "proto/slot.h"
 
-enum { KEY_TEXT_BYTES = 3 * SLOW_LOG_KEY_BYTES + sizeof "..." };
-
 /* Percent-encoded, because backslashes belong to the log's own quoting. */
-static void encode_key(struct bytes key, char text[KEY_TEXT_BYTES])
+void slow_log_encode_key(struct bytes key, char text[SLOW_LOG_KEY_TEXT_BYTES])
 {
     size_t len = 0;
     for (size_t i = 0; i < key.len && i < SLOW_LOG_KEY_BYTES; i++) {
         uint8_t c = key.data[i];
         bool plain = c >= ' ' && c <= '~' && c != '%';
-        len += (size_t)snprintf(text + len, KEY_TEXT_BYTES - len, plain ? "%c" : "%%%02X", c);
+        len += (size_t)snprintf(text + len, SLOW_LOG_KEY_TEXT_BYTES - len, plain ? "%c" : "%%%02X", c);
     }
-    snprintf(text + len, KEY_TEXT_BYTES - len, "%s", key.len > SLOW_LOG_KEY_BYTES ? "..." : "");
+    snprintf(text + len, SLOW_LOG_KEY_TEXT_BYTES - len, "%s", key.len > SLOW_LOG_KEY_BYTES ? "..." : "");
 }
 
 static double us_to_ms(uint64_t us)
@@ -25,9 +23,9 @@ static double us_to_ms(uint64_t us)
 
 static void write_slow_request(const struct slow_log *log, const struct slow_request *r)
 {
-    char key[KEY_TEXT_BYTES] = "", group[16] = "-";
+    char key[SLOW_LOG_KEY_TEXT_BYTES] = "", group[16] = "-";
     if (r->key != NULL) {
-        encode_key(*r->key, key);
+        slow_log_encode_key(*r->key, key);
         snprintf(group, sizeof group, "%" PRIu32, slot_group(slot_of(*r->key), log->group_count));
     }
     const struct latency_waits *w = &r->waits;

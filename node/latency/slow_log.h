@@ -8,6 +8,10 @@
 
 enum { SLOW_LOG_PERIOD_MS = 10 * 1000, SLOW_LOG_LINES_PER_PERIOD = 10, SLOW_LOG_KEY_BYTES = 128 };
 
+/* Write @key as the log shows it. */
+enum { SLOW_LOG_KEY_TEXT_BYTES = 3 * SLOW_LOG_KEY_BYTES + sizeof "..." };
+void slow_log_encode_key(struct bytes key, char text[SLOW_LOG_KEY_TEXT_BYTES]);
+
 /* All pointers are borrowed. */
 struct slow_request {
     const char *port, *command;

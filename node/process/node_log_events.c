@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "flush/flush_error.h"
+#include "node/latency/slow_log.h"
 #include "node/process/node_internal.h"
 
 /* The quarantine may change with every batch. It is logged at most this often. */
@@ -45,10 +47,13 @@ static void log_quarantine(
     if (now->quarantined > g->logged.quarantined) {
         const struct state_quarantine *newest =
             list_entry(now->quarantine.prev, struct state_quarantine, link);
+        char key[SLOW_LOG_KEY_TEXT_BYTES], summary[FLUSH_SUMMARY_BYTES];
+        slow_log_encode_key(state_entry_key(newest->entry), key);
+        flush_error_summary_of(newest->sqlstate, newest->message, summary);
         log_warn(n->logger, "quarantine",
             "group=%" PRIu32 " rows=%" PRIu64 " sqlstate=%s message=\"%s\" detail=\"the database refuses "
-            "these rows; see `wbclient quarantine list`\"",
-            g->index, now->quarantined, newest->sqlstate, newest->message);
+            "these rows; see `wbclient quarantine list`\" key=\"%s\"",
+            g->index, now->quarantined, newest->sqlstate, summary, key);
     } else {
         log_info(n->logger, "quarantine", "group=%" PRIu32 " rows=%" PRIu64, g->index, now->quarantined);
     }

@@ -110,9 +110,8 @@ bool state_apply_quarantine(
 void state_quarantine_postpone(struct state *s, struct state_entry *e)
 {
     struct state_quarantine *q = e->pin->quarantine;
-    bool answered = q->refused_version == e->version;
     q->refused_stamp_ms = s->stamp_ms;
-    q->attempts += answered ? 1 : 0;
+    q->attempts++;
     list_remove(&q->link);
     list_push_back(&s->quarantine, &q->link);
     s->quarantine_changes++;

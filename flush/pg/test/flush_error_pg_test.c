@@ -73,6 +73,9 @@ static void continue_after_error(struct probe *p, uint64_t batch, uint64_t prede
 #define RAISE(code)  TRIGGER("RAISE EXCEPTION USING ERRCODE = '" code "', MESSAGE = 'made for the test';")
 #define DROP_TRIGGER "DROP FUNCTION wb.t() CASCADE"
 
+#define VIOLATES(what) "a row violates a constraint (" what ")"
+#define LEFT_OUT       "the message is left out"
+
 static const struct {
     const char *name, *make, *unmake;
     enum flush_error_class class;
@@ -80,53 +83,47 @@ static const struct {
 } causes[] = {
     /* ROW */
     {"check", "ALTER TABLE wb.entry ADD CONSTRAINT c CHECK (value <> 'w')",
-        "ALTER TABLE wb.entry DROP CONSTRAINT c", FLUSH_ERROR_ROW, "23514",
-        "violates check constraint \"c\"; Failing row contains (\\x6c, \\x77,"},
+        "ALTER TABLE wb.entry DROP CONSTRAINT c", FLUSH_ERROR_ROW, "23514", VIOLATES("constraint \"c\"")},
     {"not null", "ALTER TABLE wb.entry ADD COLUMN more int NOT NULL", "ALTER TABLE wb.entry DROP COLUMN more",
-        FLUSH_ERROR_ROW, "23502", "null value in column \"more\""},
+        FLUSH_ERROR_ROW, "23502", VIOLATES("column \"more\"")},
     {"foreign key",
         "CREATE TABLE wb.owner (value bytea PRIMARY KEY); ALTER TABLE wb.entry ADD CONSTRAINT c"
         " FOREIGN KEY (value) REFERENCES wb.owner; GRANT SELECT ON wb.owner TO careful",
-        "ALTER TABLE wb.entry DROP CONSTRAINT c", FLUSH_ERROR_ROW, "23503",
-        "violates foreign key constraint \"c\"; Key (value)=(\\x76) is not present"},
+        "ALTER TABLE wb.entry DROP CONSTRAINT c", FLUSH_ERROR_ROW, "23503", VIOLATES("constraint \"c\"")},
     {"unique", "CREATE UNIQUE INDEX u ON wb.entry (length(key))", "DROP INDEX wb.u", FLUSH_ERROR_ROW, "23505",
-        "duplicate key value violates unique constraint \"u\""},
+        VIOLATES("constraint \"u\"")},
     {"exclusion", "ALTER TABLE wb.entry ADD CONSTRAINT c EXCLUDE (length(key) WITH =)",
-        "ALTER TABLE wb.entry DROP CONSTRAINT c", FLUSH_ERROR_ROW, "23P01",
-        "conflicting key value violates exclusion constraint \"c\""},
+        "ALTER TABLE wb.entry DROP CONSTRAINT c", FLUSH_ERROR_ROW, "23P01", VIOLATES("constraint \"c\"")},
     {"deferred",
         "ALTER TABLE wb.entry ADD CONSTRAINT c UNIQUE (expires_at) DEFERRABLE INITIALLY DEFERRED;"
         "CREATE FUNCTION wb.t() RETURNS trigger LANGUAGE plpgsql AS"
         " $$ BEGIN NEW.expires_at := 'infinity'; RETURN NEW; END $$;"
         "CREATE TRIGGER t BEFORE INSERT ON wb.entry FOR EACH ROW EXECUTE FUNCTION wb.t()",
         "ALTER TABLE wb.entry DROP CONSTRAINT c;" DROP_TRIGGER, FLUSH_ERROR_ROW, "23505",
-        "duplicate key value violates unique constraint \"c\""},
+        VIOLATES("constraint \"c\"")},
     {"out of range",
         "ALTER TABLE wb.entry ADD COLUMN n smallint GENERATED ALWAYS AS (length(value) * 40000) STORED",
-        "ALTER TABLE wb.entry DROP COLUMN n", FLUSH_ERROR_ROW, "22003", "smallint out of range"},
+        "ALTER TABLE wb.entry DROP COLUMN n", FLUSH_ERROR_ROW, "22003", "a value does not fit its type"},
     {"no text",
         "ALTER TABLE wb.entry ADD COLUMN n int GENERATED ALWAYS AS (encode(value, 'escape')::int) STORED",
-        "ALTER TABLE wb.entry DROP COLUMN n", FLUSH_ERROR_ROW, "22P02",
-        "invalid input syntax for type integer"},
+        "ALTER TABLE wb.entry DROP COLUMN n", FLUSH_ERROR_ROW, "22P02", "a value does not fit its type"},
     {"raised", TRIGGER("RAISE EXCEPTION 'no % here', encode(NEW.key, 'escape');"), DROP_TRIGGER,
-        FLUSH_ERROR_ROW, "P0001", "no k here"},
+        FLUSH_ERROR_ROW, "P0001", LEFT_OUT},
     {"too many rows", TRIGGER("NEW.version := (SELECT g FROM generate_series(1, 2) AS g);"), DROP_TRIGGER,
-        FLUSH_ERROR_ROW, "21000", "more than one row returned by a subquery"},
+        FLUSH_ERROR_ROW, "21000", LEFT_OUT},
     {"no case", TRIGGER("CASE NEW.value WHEN 'x' THEN NULL; END CASE;"), DROP_TRIGGER, FLUSH_ERROR_ROW,
-        "20000", "case not found"},
+        "20000", LEFT_OUT},
     {"no return",
         "CREATE FUNCTION wb.t() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NULL; END $$;"
         "CREATE TRIGGER t BEFORE INSERT OR UPDATE ON wb.entry FOR EACH ROW EXECUTE FUNCTION wb.t()",
-        DROP_TRIGGER, FLUSH_ERROR_ROW, "2F005", "control reached end of trigger procedure without RETURN"},
-    {"trigger that commits", TRIGGER("COMMIT;"), DROP_TRIGGER, FLUSH_ERROR_ROW, "2D000",
-        "invalid transaction"},
+        DROP_TRIGGER, FLUSH_ERROR_ROW, "2F005", LEFT_OUT},
+    {"trigger that commits", TRIGGER("COMMIT;"), DROP_TRIGGER, FLUSH_ERROR_ROW, "2D000", LEFT_OUT},
     {"too big for an index",
         TRIGGER("NEW.value := (SELECT string_agg(sha512(g::text::bytea), '') FROM generate_series(1, 300)"
                 " AS g);") "; CREATE INDEX big ON wb.entry (value)",
-        "DROP INDEX wb.big;" DROP_TRIGGER "; TRUNCATE wb.entry", FLUSH_ERROR_ROW, "54000",
-        "index row requires"},
+        "DROP INDEX wb.big;" DROP_TRIGGER "; TRUNCATE wb.entry", FLUSH_ERROR_ROW, "54000", LEFT_OUT},
     /* TRANSIENT */
-    {"serialization", RAISE("40001"), DROP_TRIGGER, FLUSH_ERROR_TRANSIENT, "40001", "made for the test"},
+    {"serialization", RAISE("40001"), DROP_TRIGGER, FLUSH_ERROR_TRANSIENT, "40001", LEFT_OUT},
     {"statement timeout", TRIGGER("PERFORM pg_sleep(30);"), DROP_TRIGGER, FLUSH_ERROR_TRANSIENT, "57014",
         "canceling statement due to statement timeout"},
     /* HALT */
@@ -143,14 +140,14 @@ static const struct {
         "function wb.flush_advance"},
     {"no such function in a trigger", TRIGGER("PERFORM nothing_of_that_name();"), DROP_TRIGGER,
         FLUSH_ERROR_HALT, "42883", "nothing_of_that_name"},
-    {"not supported", RAISE("0A000"), DROP_TRIGGER, FLUSH_ERROR_HALT, "0A000", "made for the test"},
-    {"corrupted", RAISE("XX001"), DROP_TRIGGER, FLUSH_ERROR_HALT, "XX001", "made for the test"},
+    {"not supported", RAISE("0A000"), DROP_TRIGGER, FLUSH_ERROR_HALT, "0A000", LEFT_OUT},
+    {"corrupted", RAISE("XX001"), DROP_TRIGGER, FLUSH_ERROR_HALT, "XX001", LEFT_OUT},
     /* OUTAGE */
-    {"disk full, as raised", RAISE("53100"), DROP_TRIGGER, FLUSH_ERROR_OUTAGE, "53100", "made for the test"},
+    {"disk full, as raised", RAISE("53100"), DROP_TRIGGER, FLUSH_ERROR_OUTAGE, "53100", LEFT_OUT},
     /* ROW, since they are not known to be anything else */
-    {"an unknown code", RAISE("ZZ123"), DROP_TRIGGER, FLUSH_ERROR_ROW, "ZZ123", "made for the test"},
-    {"an extension's error", RAISE("XX000"), DROP_TRIGGER, FLUSH_ERROR_ROW, "XX000", "made for the test"},
-    {"unknown in its class", RAISE("53999"), DROP_TRIGGER, FLUSH_ERROR_ROW, "53999", "made for the test"},
+    {"an unknown code", RAISE("ZZ123"), DROP_TRIGGER, FLUSH_ERROR_ROW, "ZZ123", LEFT_OUT},
+    {"an extension's error", RAISE("XX000"), DROP_TRIGGER, FLUSH_ERROR_ROW, "XX000", LEFT_OUT},
+    {"unknown in its class", RAISE("53999"), DROP_TRIGGER, FLUSH_ERROR_ROW, "53999", LEFT_OUT},
 };
 
 static void refused_statements_have_the_right_class_and_message(void **state)

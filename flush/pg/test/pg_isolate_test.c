@@ -214,7 +214,7 @@ static void an_isolating_batch_checks_deferred_constraints_before_the_commit(voi
         " FOR EACH ROW WHEN (NEW.value = 'late') EXECUTE FUNCTION wb.refuse()");
     struct flush_row rows[] = {probe_row("a", "late", 1), probe_row("b", "fine", 2)};
     probe_send(&p, 2, 0, rows, 2);
-    probe_assert_failed(&p, FLUSH_ERROR_ROW, "late: ");
+    probe_assert_failed(&p, FLUSH_ERROR_ROW, "the message is left out");
     assert_string_equal(p.error.sqlstate, "P0001");
     probe_acquire(&p, &id, 1);
     probe_isolate(&p, 2, 0, rows, 2, 1);
@@ -304,7 +304,7 @@ static void an_error_that_no_row_causes_fails_the_batch(void **state)
         batch.isolate = true;
         pg_flusher_ops.send(p.flusher, &batch);
         flush_batch_deinit(&batch);
-        probe_assert_failed(&p, cases[i].class, "not the row");
+        probe_assert_failed(&p, cases[i].class, "the message is left out");
         assert_string_equal(p.error.sqlstate, cases[i].sqlstate);
         assert_int_equal(number("SELECT count(*) FROM wb.entry"), 0);
         assert_int_equal(fence_batch(), 0);
