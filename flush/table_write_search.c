@@ -70,7 +70,8 @@ static bool concerns_another_row(const char *sqlstate)
     return strcmp(sqlstate, "23503") == 0 || strcmp(sqlstate, "23505") == 0 || strcmp(sqlstate, "23P01") == 0;
 }
 
-void table_search_refuse(struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent)
+void table_search_refuse(
+    struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent)
 {
     s->refusals[row] = xrealloc(s->refusals[row], sizeof(struct table_refusal));
     *s->refusals[row] = (struct table_refusal){*error, dependent};
@@ -90,7 +91,8 @@ static void search_count_streak(struct table_search *s, uint32_t row)
     }
     struct flush_error untried;
     flush_error_set(&untried, error->class, error->sqlstate,
-        "not tried yet, because %d rows of its table before it were refused, the last with: %s", TABLE_SEARCH_STREAK, error->message);
+        "not tried yet, because %d rows of its table before it were refused, the last with: %s",
+        TABLE_SEARCH_STREAK, error->message);
     for (uint32_t i = row + 1; i < s->n_rows; i++) {
         if (s->tables[i] == s->tables[row] && s->refusals[i] == NULL) {
             table_search_refuse(s, i, &untried, false);
@@ -114,7 +116,8 @@ static void search_on_range(struct table_search *s, const struct flush_error *er
         }
     } else if (s->n == 1) {
         bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
-        table_search_refuse(s, s->rows[0], error, !locked && (deferred || concerns_another_row(error->sqlstate)));
+        table_search_refuse(
+            s, s->rows[0], error, !locked && (deferred || concerns_another_row(error->sqlstate)));
         if (s->tables != NULL) {
             search_count_streak(s, s->rows[0]);
         }

@@ -38,7 +38,7 @@ struct table_search {
     uint32_t kept; /* subtransactions */
     bool no_rewinds;
     uint32_t streak, streak_row; /* refusals in a row that were like that of this row */
-    uint32_t joint_rows; /* tried in step 2 */
+    uint32_t joint_rows;         /* tried in step 2 */
 };
 
 /* Begin with a try of all @n_rows rows. */
@@ -46,7 +46,8 @@ void table_search_init(struct table_search *s, uint32_t n_rows);
 void table_search_deinit(struct table_search *s);
 
 /* Record that @row is refused, without a try. */
-void table_search_refuse(struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent);
+void table_search_refuse(
+    struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent);
 /* Record the result of the current try, and choose the next. @error is NULL if it was accepted; @deferred
  * says that a deferred constraint raised it. False: the search has ended. */
 bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred);

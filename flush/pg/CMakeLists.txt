@@ -55,6 +55,8 @@ endforeach()
 foreach(name pg_load_table_test pg_loader_tables_test)
   wb_test(${name} SOURCES test/${name}.c test/table_load_probe.c LIBS flusher_probe LABELS database)
 endforeach()
+wb_test(search_path_test SOURCES test/search_path_test.c test/table_load_probe.c test/write_probe.c
+        LIBS flusher_probe LABELS database)
 wb_test(pg_dial_test SOURCES test/pg_dial_test.c test/tls_proxy.c LIBS connection_probe LABELS database)
 target_link_options(pg_dial_test PRIVATE LINKER:--wrap=getaddrinfo)
 wb_test(pg_migrator_test
@@ -66,4 +68,3 @@ target_link_libraries(catalog_probe PUBLIC flusher_probe)
 foreach(name map_call_test map_fence_test map_pattern_test)
   wb_test(${name} SOURCES test/${name}.c LIBS catalog_probe LABELS database)
 endforeach()
-target_compile_definitions(map_fence_test PRIVATE WB_PG_BINDIR="${PG_BINDIR}")

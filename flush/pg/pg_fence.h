@@ -32,7 +32,7 @@ struct pg_fence {
     int wanted_version; /* migrate: apply one step if the schema is older */
     /* The outcome: `inspected` or `row`, or else `error`. */
     struct flush_inspected inspected;
-    struct fence_row row; /* owns its maps, until the next acquire has succeeded */
+    struct fence_row row;                /* owns its maps, until the next acquire has succeeded */
     uint64_t last_batches[LIMIT_GROUPS]; /* what `row` borrows */
     struct flush_error error;
     int ended[PG_FENCE_ENDED_MAX]; /* acquire: the process IDs of ended backends, even if it fails */

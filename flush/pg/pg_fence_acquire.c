@@ -214,7 +214,7 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         .clock_us = pg_time_to_unix_us(clock),
         .schema_version = version,
         .maps = maps,
-.last_batches = f->last_batches};
+        .last_batches = f->last_batches};
     return PG_FENCE_DONE;
 }
 

@@ -53,12 +53,12 @@ struct pg_flusher {
     uint64_t isolated;          /* the batch whose transaction is open until `finish`; 0: none */
     bool impatient;             /* that transaction has a short lock timeout */
     struct pg_table_batch *isolated_tables; /* its rows, or NULL */
-    bool heartbeat_pending;     /* a heartbeat was sent */
-    bool end_holders;           /* the last acquire timed out while it waited for the row's lock */
-    char *refusals;             /* flush_error_row_pattern() */
-    struct pg_holder holder;    /* valid while the fence is held */
-    struct pg_tables tables;    /* likewise */
-    bool failure_logged;        /* until the next success */
+    bool heartbeat_pending;                 /* a heartbeat was sent */
+    bool end_holders;        /* the last acquire timed out while it waited for the row's lock */
+    char *refusals;          /* flush_error_row_pattern() */
+    struct pg_holder holder; /* valid while the fence is held */
+    struct pg_tables tables; /* likewise */
+    bool failure_logged;     /* until the next success */
 
     uv_timer_t anchor;   /* never started: it keeps close asynchronous when there is no connection */
     unsigned open_parts; /* the anchor and connections that are not closed */
@@ -248,8 +248,8 @@ static void flusher_report_faults(
     struct pg_flusher *f, uint64_t id, const struct flush_fault *faults, uint32_t n, uint32_t tries)
 {
     if (tries > 1 || (n > 0 && tries > 0) || !f->impatient) { /* else it only looked for locks */
-    log_info(f->config.logger, "flush-isolated",
-        "group=%" PRIu32 " batch=%" PRIu64 " refused=%" PRIu32 " tries=%" PRIu32, f->group, id, n, tries);
+        log_info(f->config.logger, "flush-isolated",
+            "group=%" PRIu32 " batch=%" PRIu64 " refused=%" PRIu32 " tries=%" PRIu32, f->group, id, n, tries);
     }
     f->isolated = id;
     f->events->isolated(f->data, id, faults, n);

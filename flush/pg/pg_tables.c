@@ -200,7 +200,8 @@ static void batch_send_lock_timeout(struct pg_table_batch *b, unsigned ms)
 /* The number of the statement that writes the rows of @part, or that @locks them. */
 static uint32_t part_statement(const struct table_part *part, bool locks)
 {
-    return SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * part->map->index + (locks ? 2 : 0) + (part->deletes ? 1 : 0);
+    return SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * part->map->index + (locks ? 2 : 0) +
+           (part->deletes ? 1 : 0);
 }
 
 static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct table_part *part)
@@ -216,7 +217,8 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
 
 /* Execute the statement @number, which is one of the schema, or of the part of @step. Prepare it the first
  * time. */
-static void batch_execute(struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps)
+static void batch_execute(
+    struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps)
 {
     struct pg_tables *t = b->tables;
     char name[32];
@@ -226,7 +228,8 @@ static void batch_execute(struct pg_table_batch *b, uint32_t number, struct step
         pg_connection_prepare(t->conn, name, sql, NULL, 0);
         free(sql);
         t->prepared[number] = true;
-        batch_expect(b, (struct step){.kind = step.kind, .part = step.part, .prepared = &t->prepared[number]});
+        batch_expect(
+            b, (struct step){.kind = step.kind, .part = step.part, .prepared = &t->prepared[number]});
     }
     pg_connection_execute(t->conn, name, ps);
     batch_expect(b, step);
@@ -426,7 +429,8 @@ static void batch_read_places(struct pg_table_batch *b, const struct step *step,
 static bool batch_on_error(
     struct pg_table_batch *b, const struct step *step, const PGresult *result, struct flush_error *error)
 {
-    bool mapped = step->part != NULL ? step->part->map != NULL : step->kind == STEP_DEFERRED && b->has_table_rows;
+    bool mapped =
+        step->part != NULL ? step->part->map != NULL : step->kind == STEP_DEFERRED && b->has_table_rows;
     bool of_rows = step->kind != STEP_PLAIN && step->kind != STEP_TABLES;
     struct flush_error found;
     pg_result_write_error(result, NULL, &found);

@@ -32,7 +32,8 @@ struct pg_table_batch;
 
 /* @batch is borrowed until pg_table_batch_send_rows returns. @again: the open transaction has had it before,
  * with more rows. */
-struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct flush_batch *batch, bool again);
+struct pg_table_batch *pg_table_batch_create(
+    struct pg_tables *t, const struct flush_batch *batch, bool again);
 void pg_table_batch_destroy(struct pg_table_batch *b); /* NULL is allowed */
 
 /* For a batch that does not yield: send one statement that locks the tables. Its result is the owner's. */
