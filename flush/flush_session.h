@@ -48,9 +48,9 @@ enum flush_command_kind {
     FLUSH_COMMAND_ABORT,
     FLUSH_COMMAND_RETRY,      /* BEGIN with quarantined keys: the caller knows which are due */
     FLUSH_COMMAND_QUARANTINE, /* of @batch: the session's faults from @first, @n of them */
-    FLUSH_COMMAND_SET_ASIDE,  /* the same, for faults that are locks */
     FLUSH_COMMAND_REWIND,     /* the fence row names @batch */
     FLUSH_COMMAND_MAPS,       /* the session's mappings */
+    FLUSH_COMMAND_SET_ASIDE,  /* as QUARANTINE, for faults that are locks */
 };
 struct flush_command {
     enum flush_command_kind kind;

@@ -160,6 +160,7 @@ void session_tighten_limits(struct flush_session *s, const struct flush_error *e
     struct flush_pacing *p = &s->pacing;
     uint32_t *rows_max = session_rows_max(s);
     uint32_t rows = *rows_max == 0 || *rows_max > p->rows_sent ? p->rows_sent : *rows_max;
+    rows = p->longer && rows > s->settings.batch_rows ? s->settings.batch_rows : rows;
     bool slow = error->in_rows && (strcmp(error->sqlstate, SQLSTATE_SLOW) == 0 ||
                                       strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0);
     bool bad_row = error->class == FLUSH_ERROR_ROW, isolating = s->isolation.batch != 0;

@@ -91,6 +91,15 @@ void sql_text_or_fail(PGconn *conn, char *out, size_t out_len, const char *forma
     PQclear(result);
 }
 
+void sql_make_writers_patient(PGconn *conn, const char *table, unsigned ms)
+{
+    sql_run_or_fail(conn,
+        "CREATE FUNCTION public.patient() RETURNS trigger LANGUAGE plpgsql"
+        " AS 'BEGIN SET LOCAL lock_timeout = %u; RETURN NULL; END';"
+        "CREATE TRIGGER patient BEFORE INSERT OR UPDATE ON %s EXECUTE FUNCTION public.patient()",
+        ms, table);
+}
+
 bool sql_entries(PGconn *conn, void (*each)(void *data, const struct sql_entry *entry), void *data)
 {
     PGresult *result = PQexecParams(

@@ -84,6 +84,6 @@ wb_scenario(redis redis_hostile cluster_redis_callers cluster_attackers)
 wb_scenario(redis redis_promises cluster_redis_callers)
 wb_scenario(redis redis_transactions cluster_redis_callers)
 
-foreach(name columns constraints first_start options restore under_fire unwatched)
+foreach(name columns constraints first_start options restore shared under_fire unwatched)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()

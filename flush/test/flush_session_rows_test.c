@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "flush/test/flush_session_test_help.h"
+#include "proto/level.h"
 
 /* ---- Bad rows ---- */
 
@@ -290,18 +291,21 @@ static void commit_batch(struct session_fixture *f, uint64_t batch, uint64_t las
     apply_settled(f, batch);
 }
 
-/* A batch that was longer than its limit has failed. So the next ones have at most 32 rows, and cut
+/* A batch that was longer than its limit was refused at COMMIT. So the next ones have at most 32 rows, and cut
  * transactions. */
 static void session_fixture_cutting(struct session_fixture *f)
 {
     session_fixture_active(f);
     assert_begins(f, "BEGIN 64", WHOLE);
+    apply_begin(f, 6, 100);
+    fail_at_commit(f, 6);
+    assert_begins(f, "BEGIN 64", WHOLE);
     apply_begin(f, 8, 100);
-    fail_by_timeout(f, 8);
+    fail_at_commit(f, 8);
     assert_begins(f, "BEGIN 32", CUT); /* half of the limit, not of the batch's length */
 }
 
-static void a_slow_batch_longer_than_its_limit_is_cut_down_to_one_row(void **state)
+static void slow_batches_that_may_cut_end_with_one_row(void **state)
 {
     (void)state;
     struct session_fixture f;
@@ -381,8 +385,7 @@ static void a_batch_within_its_limit_is_not_cut(void **state)
     }
 }
 
-/* The first batch may have contained whole transactions within its limit. */
-static void a_small_batch_is_cut_once_it_is_longer_than_its_limit(void **state)
+static void a_timeout_never_cuts_a_transaction(void **state)
 {
     (void)state;
     struct session_fixture f;
@@ -393,7 +396,7 @@ static void a_small_batch_is_cut_once_it_is_longer_than_its_limit(void **state)
     assert_begins(&f, "BEGIN 2", WHOLE);
     apply_begin(&f, 12, 3);
     fail_by_timeout(&f, 12);
-    assert_begins(&f, "BEGIN 1", CUT);
+    assert_begins(&f, "BEGIN 1", WHOLE);
     session_fixture_deinit(&f);
 }
 
@@ -416,8 +419,7 @@ static void the_limit_of_the_next_batch_does_not_apply_to_the_one_before(void **
     session_fixture_deinit(&f);
 }
 
-/* The length may be the reason, for example if the connection always breaks before the answer. */
-static void a_longer_batch_is_cut_after_three_failures_of_any_kind(void **state)
+static void deadlocks_and_outages_never_cut_a_transaction(void **state)
 {
     (void)state;
     static const struct {
@@ -436,36 +438,48 @@ static void a_longer_batch_is_cut_after_three_failures_of_any_kind(void **state)
         on_failed(&f, FLUSH_ERROR_OUTAGE, "", "nobody listens"); /* this is not the batch's fault */
         on_failed(&f, FLUSH_ERROR_OUTAGE, "", "nobody listens");
         reconnect_and_abort(&f, 8);
-        for (uint64_t batch = 12; batch <= 16; batch += 4) {
+        for (uint64_t batch = 12; batch <= 40; batch += 4) {
             assert_begins(&f, "BEGIN 64", WHOLE);
             apply_begin(&f, batch, 100);
             on_failed(&f, errors[i].class, errors[i].sqlstate, "it fails");
             reconnect_and_abort(&f, batch);
         }
-        assert_begins(&f, "BEGIN 64", CUT);
+        assert_begins(&f, "BEGIN 64", WHOLE);
         session_fixture_deinit(&f);
     }
 }
 
-static void a_longer_batch_that_is_written_resets_the_count_of_failures(void **state)
+static void locked_rows_are_set_aside_and_their_batch_is_sent_again(void **state)
 {
     (void)state;
+    const struct flush_fault faults[] = {
+        {.key = bytes_from_text("child"), .sqlstate = "23503", .message = "its parent is missing"},
+        {.key = bytes_from_text("parent"), .sqlstate = "55P03", .message = "locked"}};
     struct session_fixture f;
     session_fixture_active(&f);
-    uint64_t batch = 8, last = 0;
-    for (int round = 0; round < 3; round++) {
-        for (int failures = 0; failures < 2; failures++, batch += 4) {
-            assert_begins(&f, "BEGIN 64", WHOLE);
-            apply_begin(&f, batch, 100);
-            on_failed(&f, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock");
-            reconnect_and_abort_after(&f, batch, last);
-        }
-        assert_begins(&f, "BEGIN 64", WHOLE);
-        apply_begin(&f, batch, 100);
-        commit_batch(&f, batch, last);
-        last = batch;
-        batch += 4;
-    }
+    f.view.level = LEVEL_SHARED_TABLES;
+    assert_begins(&f, "BEGIN 64", WHOLE);
+    apply_begin(&f, 8, 100);
+    f.calls[0] = '\0';
+    on_failed(&f, FLUSH_ERROR_TRANSIENT, "55P03", "lock timeout");
+    assert_calls(&f, "acquire 6"); /* without a pause, and it is no error */
+    assert_string_equal(f.s.last_error.message, "");
+    on_fence_acquired(&f, 0);
+    assert_proposed(&f, "ABORT 8");
+    apply_settled(&f, 0);
+    on_heartbeat(&f);
+    assert_begins(&f, "BEGIN 64", WHOLE);
+    apply_begin(&f, 12, 100);
+    assert_true(f.s.pacing.contended && flush_session_may_send_again(&f.s));
+    flush_session_events.isolated(&f.s, 12, faults, 2);
+    session_turn(&f);
+    assert_int_equal(flush_session_command(&f.s)->kind, FLUSH_COMMAND_SET_ASIDE);
+    assert_int_equal(flush_session_command(&f.s)->n, 1);
+    flush_session_pop(&f.s);
+    assert_true(flush_session_set_aside(&f.s, 12, 1));
+    assert_false(flush_session_finish_due(&f.s));
+    on_isolated(&f, 12, 1, "its parent is missing");
+    assert_proposed(&f, "QUARANTINE 12 0+1");
     session_fixture_deinit(&f);
 }
 
@@ -641,13 +655,13 @@ int main(void)
         cmocka_unit_test(a_row_refused_only_at_commit_is_found_by_halving_the_batch),
         cmocka_unit_test(a_condemned_batch_that_did_commit_is_flushed),
         cmocka_unit_test(a_batch_that_takes_too_long_is_halved_and_grows_again),
-        cmocka_unit_test(a_slow_batch_longer_than_its_limit_is_cut_down_to_one_row),
+        cmocka_unit_test(slow_batches_that_may_cut_end_with_one_row),
         cmocka_unit_test(a_longer_batch_refused_at_commit_is_cut_down_to_one_row),
         cmocka_unit_test(a_batch_within_its_limit_is_not_cut),
-        cmocka_unit_test(a_small_batch_is_cut_once_it_is_longer_than_its_limit),
+        cmocka_unit_test(a_timeout_never_cuts_a_transaction),
         cmocka_unit_test(the_limit_of_the_next_batch_does_not_apply_to_the_one_before),
-        cmocka_unit_test(a_longer_batch_is_cut_after_three_failures_of_any_kind),
-        cmocka_unit_test(a_longer_batch_that_is_written_resets_the_count_of_failures),
+        cmocka_unit_test(deadlocks_and_outages_never_cut_a_transaction),
+        cmocka_unit_test(locked_rows_are_set_aside_and_their_batch_is_sent_again),
         cmocka_unit_test(batches_are_cut_until_the_queue_is_empty),
         cmocka_unit_test(a_new_term_begins_without_cuts),
         cmocka_unit_test(a_retry_is_not_cut_and_does_not_affect_other_batches),

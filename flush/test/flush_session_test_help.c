@@ -99,8 +99,8 @@ void assert_calls_at(struct session_fixture *f, const char *want, int line)
 
 void assert_proposed_at(struct session_fixture *f, const char *want, int line)
 {
-    static const char *const names[] = {
-        "GENESIS", "CLAIMED", "BEGIN", "FLUSHED", "ABORT", "RETRY", "QUARANTINE", "REWIND"};
+    static const char *const names[] = {"GENESIS", "CLAIMED", "BEGIN", "FLUSHED", "ABORT", "RETRY",
+        "QUARANTINE", "REWIND", "MAPS", "SET_ASIDE"};
     char got[512] = "";
     const struct flush_command *c;
     while ((c = flush_session_command(&f->s)) != NULL) {

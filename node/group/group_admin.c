@@ -14,7 +14,6 @@
 enum {
     /* Log entries of one command in flight: leave space for others. */
     ENTRIES_AT_ONCE = 8,
-    DROPS_AT_ONCE = 64, /* each has only one key */
     /* Upper bounds of what a key takes in a reply, in addition to its key, message and value. */
     STATE_FRAMING_BYTES = 128,
     QUARANTINED_FRAMING_BYTES = 160,
@@ -290,7 +289,7 @@ static enum evaluated eval_quarantine_drop(struct group *g, struct group_request
             "dropping one field needs feature level 5: finish the upgrade (`wbclient upgrade`), or write "
             "another value to the field");
     }
-    for (unsigned entries = 0; a->next < a->n && entries < DROPS_AT_ONCE; a->next++) {
+    for (unsigned entries = 0; a->next < a->n && entries < ENTRIES_AT_ONCE; a->next++) {
         const struct state_quarantine *q = quarantine_of(g, a->keys[a->next]);
         /* A write of a mapped key counts on what earlier ones have named, so no drop may come between its
          * evaluation and its apply. */

@@ -21,6 +21,7 @@
 struct logged_events {
     uint64_t rewinds, lost, quarantined;
     uint64_t quarantine_at_ms; /* when the quarantine may be logged next */
+    uint64_t aside_at_ms;      /* when rows that are set aside are logged next; 0: there are none */
     uint64_t compared_index;
     struct maps *maps; /* a reference */
     uint32_t level;

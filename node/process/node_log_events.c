@@ -6,9 +6,13 @@
 #include "flush/flush_error.h"
 #include "node/latency/slow_log.h"
 #include "node/process/node_internal.h"
+#include "node/state/state_aside.h"
+#include "node/state/state_rows.h"
 
 /* The quarantine may change with every batch. It is logged at most this often. */
 enum { QUARANTINE_EVENT_MS = 1000 };
+/* Short locks are routine. Rows that are set aside are logged after this time, and then in intervals. */
+enum { ASIDE_FIRST_EVENT_MS = 5000, ASIDE_EVENT_MS = 60000 };
 
 static void log_rewind(const struct node *n, const struct node_group *g, const struct state *now)
 {
@@ -59,6 +63,21 @@ static void log_quarantine(
     }
     g->logged.quarantined = now->quarantined;
     g->logged.quarantine_at_ms = now_ms + QUARANTINE_EVENT_MS;
+}
+
+static void log_aside(const struct node *n, struct node_group *g, const struct state *now, uint64_t now_ms)
+{
+    if (now->aside_entries == 0 || g->logged.aside_at_ms == 0) {
+        g->logged.aside_at_ms = now->aside_entries == 0 ? 0 : now_ms + ASIDE_FIRST_EVENT_MS;
+    } else if (now_ms >= g->logged.aside_at_ms) {
+        const struct state_row *row = list_entry(now->aside.next, struct state_aside, link)->pin->row;
+        log_warn(n->logger, "rows-set-aside",
+            "group=%" PRIu32 " rows=%" PRIu64
+            " table=\"%s\" detail=\"they wait for locks of others (see pg_locks), or for "
+            "groups that write again what the database has lost\"",
+            g->index, now->aside_entries, row != NULL ? row->map->def->sql_table : "entry");
+        g->logged.aside_at_ms = now_ms + ASIDE_EVENT_MS;
+    }
 }
 
 static void log_comparison(const struct node *n, struct node_group *g)
@@ -129,6 +148,7 @@ void node_log_events(struct node_group *g, uint64_t now_ms)
     if (leads) {
         log_rewind(n, g, now);
         log_quarantine(n, g, now, now_ms);
+        log_aside(n, g, now, now_ms);
     } else {
         g->logged.quarantined = now->quarantined;
     }

@@ -13,7 +13,7 @@ endif()
 foreach(name evict_test sessions_model_test sessions_test state_check_test state_clean_test state_expiry_test
              state_flushed_test state_model_test state_quarantine_test state_scan_test
              state_snapshot_damage_test state_snapshot_test state_table_test state_test
-             state_entry_test state_tied_recovery_test state_tied_test)
+             state_entry_test state_tied_recovery_test state_tied_test state_aside_test)
   wb_test(${name} SOURCES test/${name}.c LIBS state_test_help)
 endforeach()
 wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)

@@ -280,6 +280,11 @@ static void quarantined(void)
     EXPECT(count == 1);
     EXPECT_CODE(wbcache_quarantine_drop(cache, &keys[1], 1, &count), WBCACHE_OK);
     EXPECT(count == 0);
+#ifndef WITHOUT_wbcache_quarantine_drop_field
+    count = 1;
+    int code = wbcache_quarantine_drop_field(cache, keys, 1, "field", 5, &count); /* it is no mapped row */
+    EXPECT(code == WBCACHE_INVALID || (code == WBCACHE_OK && count == 0));
+#endif
 }
 
 static void cluster_status(void)

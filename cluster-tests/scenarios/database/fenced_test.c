@@ -117,6 +117,7 @@ static void a_leader_stopped_inside_its_transaction_overwrites_nothing(void **st
     PGconn *conn = sql_connect_or_fail(c->database);
     char name[LEDGER_KEY_BYTES];
     ledger_key(s->ledger, THE_KEY, name);
+    sql_make_writers_patient(conn, "wb.entry", 5000);
     sql_run_or_fail(
         locker, "BEGIN; SELECT 1 FROM wb.entry WHERE key = convert_to('%s', 'UTF8') FOR UPDATE", name);
     write_the_key(s, c);

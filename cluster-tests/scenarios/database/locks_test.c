@@ -287,6 +287,7 @@ static void stop_a_leader_inside_its_transaction(struct scenario *s, bool idle)
     }
     t.old = cluster_leader(c, t.group);
     PGconn *locker = sql_connect_or_fail(c->database);
+    sql_make_writers_patient(t.conn, "wb.entry", LOCK_TIMEOUT_MS);
     sql_run_or_fail(locker, "BEGIN; SELECT FROM wb.entry WHERE key = '%s' FOR UPDATE", t.good);
     write_or_fail(cache, t.good, "second");
     t.condition = "wait_event_type = 'Lock'";

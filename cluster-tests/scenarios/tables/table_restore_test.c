@@ -53,6 +53,8 @@ static void replace_the_leader_inside_its_flush(struct app *a)
     struct cluster *c = a->cluster;
     unsigned group = app_group_of(a, "user:42"), old = cluster_leader(c, group);
     PGconn *locker = sql_connect_or_fail(c->database);
+    sql_make_writers_patient(locker, "users", 2000);
+    app_settle(a);
     sql_run_or_fail(locker, "BEGIN; SELECT FROM users WHERE id = 42 FOR UPDATE");
     cache(a, "HSET user:42 city Older visits 4", "0");
     sql_soon(a, "SELECT backend_xid FROM pg_stat_activity WHERE wait_event = 'transactionid'", "[1-9]*");

@@ -8,7 +8,7 @@
 
 #include "cluster-tests/sim/sim.h"
 
-enum { DEFECT_SEEDS_MAX = 1500, REACH_SEEDS = 60 };
+enum { DEFECT_SEEDS_MAX = 1500, REACH_SEEDS = 120 };
 
 static void run(uint64_t seed, enum sim_defect defect, struct sim_result *r)
 {

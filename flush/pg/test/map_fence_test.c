@@ -310,7 +310,7 @@ static void the_session_has_fixed_settings_only_with_mappings(void **state)
 {
     (void)state;
     catalog_run("CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS"
-                " $$ BEGIN RAISE '%', to_timestamp(0); END $$;"
+                " $$ BEGIN RAISE USING CONSTRAINT = to_timestamp(0); END $$;"
                 "CREATE TRIGGER f BEFORE INSERT ON wb.entry EXECUTE FUNCTION f()");
     catalog_acquire();
     send_batch(&catalog_flusher);

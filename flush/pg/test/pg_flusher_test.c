@@ -186,7 +186,9 @@ static void a_deferred_constraint_that_fails_at_commit_fails_the_batch(void **st
             "CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON wb.entry DEFERRABLE INITIALLY DEFERRED"
             " FOR EACH ROW EXECUTE FUNCTION wb.refuse()");
     send_one(&p, 3, 0, "k", "v");
-    probe_assert_failed(&p, FLUSH_ERROR_ROW, "not at commit");
+    probe_assert_failed(&p, FLUSH_ERROR_ROW, "a row is refused");
+    assert_string_equal(p.error.sqlstate, "P0001");
+    assert_null(strstr(p.error.message, "not at commit"));
     assert_int_equal(number("SELECT count(*) FROM wb.entry"), 0);
     assert_int_equal(fence_batch(), 0);
     probe_close(&p);

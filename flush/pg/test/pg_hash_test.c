@@ -391,7 +391,8 @@ static void only_hashes_that_the_encoding_cannot_represent_are_refused(void **st
     open_in(&t, "latin1");
     struct flush_row rows[] = {hash_row("a", &good, 1), hash_row("b", &bad, 2), hash_row("c", &good, 3)};
     probe_send(&t.p, 1, 0, rows, 3);
-    probe_assert_failed(&t.p, FLUSH_ERROR_ROW, "has no equivalent in encoding \"LATIN1\"");
+    probe_assert_failed(&t.p, FLUSH_ERROR_ROW, "does not fit its type");
+    assert_string_equal(t.p.error.sqlstate, "22P05");
     assert_true(t.p.error.in_rows);
     probe_acquire(&t.p, &t.id, 1);
     probe_isolate(&t.p, 1, 0, rows, 3, 1);

@@ -78,7 +78,7 @@ static void a_role_needs_only_the_privileges_that_its_mappings_use(void **state)
     assert_rows("TABLE b", "(7,2,1,4) (8,3,50,6)");
     execute("REVOKE ALL ON a FROM node");
     write_update("a:1", "v=3");
-    write_fail(FLUSH_ERROR_MAPS, "42501");
+    write_fail(FLUSH_ERROR_MAPS, "WB004");
 }
 
 static void a_swallowed_row_is_refused_if_made_and_else_not_exact(void **state)
@@ -509,6 +509,36 @@ static void many_bad_rows_leave_few_subtransactions(void **state)
     assert_rows("SELECT count(*), max(n), count(DISTINCT xmin::text) < 60 FROM t WHERE v = 1", "(150,1,t)");
 }
 
+static void a_table_that_refuses_every_row_costs_few_statements(void **state)
+{
+    (void)state;
+    write_open(
+        "CREATE SEQUENCE tries; CREATE TABLE t (id int PRIMARY KEY, v int CHECK (nextval('tries') < 0));"
+        "SELECT wb.map('t:<id>', 't', value => 'v')");
+    for (int i = 1; i <= 300; i++) {
+        char key[32];
+        snprintf(key, sizeof key, "t:%d", i);
+        write_make(key, "1");
+    }
+    write_update("good", "1");
+    write_refuse(NULL);
+    assert_int_equal(writer.n_faults, 300);
+    assert_rows("SELECT last_value < 64 FROM tries", "(t)");
+    assert_rows("SELECT count(*) FROM wb.entry WHERE key = 'good'", "(1)");
+}
+
+static void a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted(void **state)
+{
+    (void)state;
+    write_open(USERS "CREATE TABLE c (id int PRIMARY KEY, u bigint REFERENCES u ON DELETE CASCADE);"
+                     "INSERT INTO c VALUES (1, 1), (2, 1); SELECT wb.map('c:<id>', 'c', fields => '{u}')");
+    write_make("u:1", "name=New")->named |= NAMED_DELETED;
+    write_update("c:2", "u=2");
+    write_commit(NULL);
+    assert_rows("SELECT name, secret FROM u", "(Bo,s) (New,d)");
+    assert_rows("TABLE c", "(2,2)");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -535,6 +565,8 @@ int main(void)
         WRITE_TEST(rows_that_need_each_other_pass_beside_bad_ones),
         WRITE_TEST(a_broken_trigger_refuses_only_the_rows_of_its_table),
         WRITE_TEST(many_bad_rows_leave_few_subtransactions),
+        WRITE_TEST(a_table_that_refuses_every_row_costs_few_statements),
+        WRITE_TEST(a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted),
     };
     return cmocka_run_group_tests(tests, write_setup, destroy_server);
 }

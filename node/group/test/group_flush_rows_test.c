@@ -503,7 +503,7 @@ static void only_a_begin_with_cut_divides_a_transaction(void **state)
     }
 }
 
-static void a_transaction_that_takes_too_long_is_written_in_parts(void **state)
+static void a_transaction_that_takes_too_long_stays_whole(void **state)
 {
     (void)state;
     struct fixture f;
@@ -522,8 +522,8 @@ static void a_transaction_that_takes_too_long_is_written_in_parts(void **state)
     fixture_pass(&f, 10);
     fixture_commit(&f, UINT32_MAX);
     assert_int_equal(f.sent_n, 2);
-    assert_int_equal(newest(&f)->upserts, 5); /* half of the limit */
-    assert_int_equal(group_state(f.group)->tied, 11);
+    assert_int_equal(newest(&f)->upserts, 16);
+    assert_int_equal(group_state(f.group)->tied, 0);
     fixture_deinit(&f);
 }
 
@@ -540,7 +540,7 @@ int main(void)
         cmocka_unit_test(heartbeats_say_recovering_until_the_last_row_is_written),
         cmocka_unit_test(a_transaction_waits_until_nothing_is_in_flight),
         cmocka_unit_test(only_a_begin_with_cut_divides_a_transaction),
-        cmocka_unit_test(a_transaction_that_takes_too_long_is_written_in_parts),
+        cmocka_unit_test(a_transaction_that_takes_too_long_stays_whole),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -32,7 +32,7 @@ static void witness_refuses(struct witness *w, struct bytes snapshot, const char
 {
     enum status status = state_restore(&w->s, snapshot);
     bool format = snapshot.len >= HEADER_BYTES && memcmp(snapshot.data, "WBSNAP", 7) == 0 &&
-                  (snapshot.data[7] < 3 || snapshot.data[7] > 4);
+                  (snapshot.data[7] < 3 || snapshot.data[7] > level_max() + 2);
     if (status != (format ? STATUS_HALTED : STATUS_CORRUPT)) {
         fail_msg("%s (%zu): %s", what, where, status_name(status));
     }

@@ -1,0 +1,139 @@
+/* Mapped tables beside an application that inserts into them, locks them, and goes back in time with them. */
+#include "cluster-tests/harness/tables/app.h"
+
+#include "cluster-tests/harness/postgres/pg_copy.h"
+#include "cluster-tests/harness/program.h"
+
+static void a_new_row_overwrites_none_that_the_application_has_inserted(void **state)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE orders (id serial PRIMARY KEY, buyer text);"
+                  "CREATE TABLE notes (id serial PRIMARY KEY, body text);"
+                  "CREATE TABLE tags (name text PRIMARY KEY, owner text);"
+                  "SELECT wb.map('order:<id>', 'orders', fields => '{buyer}'),"
+                  " wb.map('note:<id>', 'notes', value => 'body'),"
+                  " wb.map('tag:<name>', 'tags', fields => '{owner}')");
+    app_pause_flush(a, true);
+    cache(a, "HSET order:1 buyer cache", "1");
+    cache(a, "HSET order:2 buyer cache", "1");
+    cache(a, "DEL order:2", "1");
+    cache(a, "HSET order:3 buyer cache", "1");
+    cache(a, "SET note:1 cache", "OK");
+    cache(a, "HSETNX tag:a owner cache", "1");
+    cache(a, "HSET tag:b owner cache", "1");
+    sql(a,
+        "INSERT INTO orders (buyer) VALUES ('sql'), ('sql'); INSERT INTO notes (body) VALUES ('sql');"
+        "INSERT INTO tags VALUES ('a', 'sql'), ('b', 'sql')",
+        "");
+    app_pause_flush(a, false);
+    quarantined(a, "order:1", "WB007 *others have inserted*");
+    quarantined(a, "note:1", "WB007 *");
+    quarantined(a, "tag:a", "WB007 *");
+    flushed(a, "order:2");
+    flushed(a, "order:3");
+    flushed(a, "tag:b");
+    sql(a, "TABLE orders ORDER BY id", "1|sql 2|sql 3|cache");
+    sql(a, "TABLE notes", "1|sql");
+    sql(a, "TABLE tags ORDER BY name", "a|sql b|cache");
+    program_wbclient_or_fail(
+        a->cluster, WORDS("quarantine", "drop", "--all", "--yes"), a->answer, sizeof a->answer);
+    cache_soon(a, "HGET order:1 buyer", "sql");
+    cache_soon(a, "HGET order:2 buyer", "sql");
+}
+
+#define BALANCES "SELECT balance FROM accounts ORDER BY id"
+
+static void a_lock_delays_its_row_and_its_transaction_and_nothing_else(void **state)
+{
+    struct app *a = *state;
+    app_change(a, "CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL DEFAULT 0);"
+                  "INSERT INTO accounts SELECT generate_series(1, 5);"
+                  "CREATE TABLE cards (id int PRIMARY KEY, account int REFERENCES accounts);"
+                  "SELECT wb.map('{b}:a:<id>', 'accounts', fields => '{balance}'),"
+                  " wb.map('{b}:c:<id>', 'cards', fields => '{account}')");
+    cache(a, "SET {b}:plain old", "OK");
+    flushed(a, "{b}:plain");
+    PGconn *locker = sql_connect_or_fail(a->cluster->database);
+    sql_run_or_fail(
+        locker, "BEGIN; SELECT FROM accounts WHERE id = 1 FOR UPDATE; SELECT FROM wb.entry FOR UPDATE");
+    app_pause_flush(a, true);
+    transaction(a, "{b}", WORDS("HINCRBY {b}:a:1 balance -5", "HINCRBY {b}:a:2 balance 5"), "-5 5");
+    transaction(a, "{b}", WORDS("HINCRBY {b}:a:3 balance -1", "HINCRBY {b}:a:4 balance 1"), "-1 1");
+    cache(a, "HSET {b}:c:1 account 1", "1"); /* its foreign key needs the locked row */
+    cache(a, "HSET {b}:c:2 account 3", "1");
+    cache(a, "SET {b}:plain new", "OK");
+    app_pause_flush(a, false);
+    sql_soon(a, "SELECT id FROM cards", "2");
+    sql(a, BALANCES, "0 0 -1 1 0");
+
+    say("a later transaction joins the one that waits");
+    transaction(a, "{b}", WORDS("HINCRBY {b}:a:2 balance -2", "HINCRBY {b}:a:5 balance 2"), "3 2");
+    program_wbclient_or_fail(
+        a->cluster, WORDS("--flushed", "hset", "{b}:c:3", "account", "4"), a->answer, sizeof a->answer);
+    sql(a, BALANCES, "0 0 -1 1 0");
+    sql(a, "SELECT (SELECT count(*) FROM wb.quarantine), convert_from(value, 'UTF8') FROM wb.entry", "0|old");
+    assert_int_not_equal(
+        program_wbclient(a->cluster, WORDS("--deadline", "300", "flush"), a->answer, sizeof a->answer), 0);
+    sql_run_or_fail(locker, "ROLLBACK");
+    all_flushed(a);
+    sql(a, BALANCES, "-5 3 -1 1 2");
+    sql(a, "SELECT (SELECT count(*) FROM cards), convert_from(value, 'UTF8') FROM wb.entry", "3|new");
+
+    say("a table is locked as for a migration");
+    sql_run_or_fail(locker, "BEGIN; LOCK TABLE cards IN SHARE MODE");
+    cache(a, "HSET {b}:c:2 account 5", "0");
+    program_wbclient_or_fail(
+        a->cluster, WORDS("--flushed", "hset", "{b}:a:1", "balance", "7"), a->answer, sizeof a->answer);
+    sql(a, "SELECT account FROM cards WHERE id = 2", "3");
+    PQfinish(locker);
+    sql_soon(a, "SELECT account FROM cards WHERE id = 2", "5");
+}
+
+static void deletes_that_cascade_keep_their_order_in_an_older_database(void **state)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE folders (id int PRIMARY KEY, name text, secret text);"
+        "CREATE TABLE docs (id int PRIMARY KEY, folder int REFERENCES folders ON DELETE CASCADE, body text);"
+        "INSERT INTO folders SELECT g, 'old', 's' FROM generate_series(1, 9) AS g;"
+        "INSERT INTO docs SELECT g, g, 'work' FROM generate_series(1, 9) AS g;"
+        "SELECT wb.map('folder:<id>', 'folders', fields => '{name}'),"
+        " wb.map('doc:<id>', 'docs', fields => '{folder}')");
+    pg_copy_create(a->cluster, "older");
+    cache(a, "HSET folder:10 name new", "1");
+    all_flushed(a);
+    for (int i = 1; i <= 8; i++) {
+        cache(a, TEXT("HSET doc:%d folder 10", i), "0");
+    }
+    all_flushed(a);
+    for (int i = 1; i <= 9; i++) {
+        cache(a, TEXT("DEL folder:%d", i), "1");
+    }
+    all_flushed(a);
+    cache(a, "HSET folder:9 name anew", "1");
+    all_flushed(a);
+    cache(a, "HSET doc:20 folder 9", "1");
+    cache(a, "DEL doc:8", "1");
+    all_flushed(a);
+
+    cluster_pg_stop(a->cluster, true);
+    pg_copy_swap(a->cluster, "newer", "older");
+    cluster_pg_start(a->cluster);
+    app_reconnect(a);
+    sql_soon(a, "TABLE folders ORDER BY id", "9|anew|NULL 10|new|NULL");
+    sql_soon(a, "SELECT folder, count(*), count(body) FROM docs GROUP BY 1 ORDER BY 1", "9|1|0 10|7|7");
+    all_flushed(a);
+    sql(a, "SELECT lost FROM wb.freshness", "0");
+}
+
+int main(int argc, char **argv)
+{
+    struct app app = {0};
+    scenario_options(&app.options, argc, argv, 0, 0);
+    const struct CMUnitTest tests[] = {
+        app_test(a_new_row_overwrites_none_that_the_application_has_inserted, &app),
+        app_test(a_lock_delays_its_row_and_its_transaction_and_nothing_else, &app),
+        app_test(deletes_that_cascade_keep_their_order_in_an_older_database, &app),
+    };
+    return app_run(&app, "table_shared", tests);
+}
