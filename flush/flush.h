@@ -68,8 +68,8 @@ struct flush_batch {
     /* Do not wait for the locks of others: fail with SQLSTATE_LOCKED, or, if isolating, leave out the rows
      * that need such a lock, and report them as faults with that code. */
     bool yields;
-    /* It yields and is isolating, and such locks are likely: look for them first. A row that takes longer than
-     * the statement timeout counts as locked. */
+    /* It yields and is isolating, and such locks are likely: look for them first. A row that takes longer
+     * than the statement timeout counts as locked. */
     bool contended;
     bool retry; /* its rows were refused before: try each one, however many fail */
     struct flush_heartbeat heartbeat;

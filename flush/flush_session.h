@@ -272,8 +272,8 @@ void flush_session_send(struct flush_session *s, struct flush_batch *batch);
 
 /* @n more of the faults of @batch have applied. */
 void flush_session_quarantined(struct flush_session *s, uint64_t batch, uint32_t n);
-/* The same for locks. If it returns true, give what remains of the batch to flush_session_send, with the values
- * that it had. */
+/* The same for locks. If it returns true, give what remains of the batch to flush_session_send, with the
+ * values that it had. */
 bool flush_session_set_aside(struct flush_session *s, uint64_t batch, uint32_t n);
 /* Could that happen to the batch that has just begun? */
 bool flush_session_may_send_again(const struct flush_session *s);

@@ -1,5 +1,6 @@
 /* How a session handles bad rows: batches are sent isolating, and the faults are proposed as quarantine.
- * Locked rows are found in the same way, and are set aside. Rows that isolation cannot find are found by smaller and smaller batches. */
+ * Locked rows are found in the same way, and are set aside. Rows that isolation cannot find are found by
+ * smaller and smaller batches. */
 #include <stdlib.h>
 #include <string.h>
 

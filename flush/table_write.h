@@ -34,8 +34,8 @@ struct table_write {
     struct arena arena;
 };
 
-/* @maps (may be NULL) equals the mappings of @batch, and is borrowed. The rows are copied if the batch is isolating, and
- * else borrowed. */
+/* @maps (may be NULL) equals the mappings of @batch, and is borrowed. The rows are copied if the batch is
+ * isolating, and else borrowed. */
 void table_write_init(struct table_write *w, const struct flush_batch *batch, const struct maps *maps);
 void table_write_deinit(struct table_write *w);
 

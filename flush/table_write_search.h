@@ -5,8 +5,8 @@
  *   2. Rows that only lacked another row's change (a reference, a unique value) are tried together. If that
  *      fails, those that had the same error alone are left out, and the rest is tried again.
  *
- * Step 1 gives a table up after TABLE_SEARCH_STREAK refusals in a row with one SQLSTATE, as when a partition is
- * missing: its other rows are refused untried. */
+ * Step 1 gives a table up after TABLE_SEARCH_STREAK refusals in a row with one SQLSTATE, as when a partition
+ * is missing: its other rows are refused untried. */
 #ifndef WB_FLUSH_TABLE_WRITE_SEARCH_H
 #define WB_FLUSH_TABLE_WRITE_SEARCH_H
 

@@ -33,7 +33,8 @@ struct sent {
     bool locks_first; /* the statement before the advance locks the tables */
     int64_t clock_us;
     struct flush_shared *shared; /* of a heartbeat, or NULL */
-    /* With these, the statements of the rows are not counted above. A batch that is sent again has no others. */
+    /* With these, the statements of the rows are not counted above. A batch that is sent again has no
+     * others. */
     struct pg_table_batch *tables;
 };
 

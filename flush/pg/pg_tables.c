@@ -15,8 +15,8 @@
 
 _Static_assert((int)PG_PARAMS_MAX >= (int)TABLE_WRITE_PARAMS_MAX, "a parameter for each field");
 
-/* How long a batch that yields waits for a lock: long enough for a transaction that is about to commit, and far
- * below deadlock_timeout. Once a lock was met, its further tries do not wait at all. */
+/* How long a batch that yields waits for a lock: long enough for a transaction that is about to commit, and
+ * far below deadlock_timeout. Once a lock was met, its further tries do not wait at all. */
 enum { YIELD_MS = 50, YIELD_AT_ONCE_MS = 1 };
 
 /* A statement that was sent. */
@@ -376,7 +376,8 @@ static void batch_send_writes(struct pg_table_batch *b)
     batch_send_try(b);
 }
 
-/* The rows that the probes lock stay locked when the batch is sent again, so others cannot take them meanwhile. */
+/* The rows that the probes lock stay locked when the batch is sent again, so others cannot take them
+ * meanwhile. */
 void pg_table_batch_send_rows(struct pg_table_batch *b)
 {
     b->probing = b->contended && !b->again;

@@ -1,5 +1,5 @@
-/* Send the rows of a batch with mapped tables, or of a contended one, and read their results. The owner (pg_flusher.c) sends BEGIN,
- * the fence and COMMIT around them. A shell. Threading: the loop's thread. */
+/* Send the rows of a batch with mapped tables, or of a contended one, and read their results. The owner
+ * (pg_flusher.c) sends BEGIN, the fence and COMMIT around them. A shell. Threading: the loop's thread. */
 #ifndef WB_FLUSH_PG_TABLES_H
 #define WB_FLUSH_PG_TABLES_H
 

@@ -291,8 +291,8 @@ static void commit_batch(struct session_fixture *f, uint64_t batch, uint64_t las
     apply_settled(f, batch);
 }
 
-/* A batch that was longer than its limit was refused at COMMIT. So the next ones have at most 32 rows, and cut
- * transactions. */
+/* A batch that was longer than its limit was refused at COMMIT. So the next ones have at most 32 rows, and
+ * cut transactions. */
 static void session_fixture_cutting(struct session_fixture *f)
 {
     session_fixture_active(f);

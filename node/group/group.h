@@ -185,7 +185,8 @@ struct group_env {
     uint64_t (*contact_age_ms)(void *data);
     /* Get the identity of group 0, if this node's replica of it has applied Genesis and Claimed. */
     bool (*group0_identity)(void *data, struct flush_identity *out);
-    /* Is this replica in contact with its leader, and has it applied about all that is committed? NULL: yes. */
+    /* Is this replica in contact with its leader, and has it applied about all that is committed? NULL:
+     * yes. */
     bool (*keeps_up)(void *data);
     /* Only for group_request.waits. NULL: they are not measured. */
     struct group_log_progress (*log_progress)(void *data);

@@ -298,7 +298,7 @@ static int compare_keys(const void *a, const void *b)
     return bytes_compare(*(const struct bytes *)a, *(const struct bytes *)b);
 }
 
-static bool is_listed(struct state *s, struct state_entry *e, const void *data)
+static bool key_is_in_list(struct state *s, struct state_entry *e, const void *data)
 {
     const struct key_list *list = data;
     struct bytes key = state_entry_key(e);
@@ -310,6 +310,6 @@ void state_apply_set_aside(struct state *s, uint64_t batch, struct bytes *keys, 
     struct state_batch *b = state_batch_find(s, batch);
     if (b != NULL && n > 0 && s->level >= LEVEL_SHARED_TABLES) {
         qsort(keys, n, sizeof *keys, compare_keys);
-        state_aside_select(s, b, is_listed, &(struct key_list){keys, n}, false);
+        state_aside_select(s, b, key_is_in_list, &(struct key_list){keys, n}, false);
     }
 }

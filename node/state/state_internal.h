@@ -120,7 +120,8 @@ void state_order_flushed(struct state *s, struct state_row *row);
 void state_order_refused(struct state *s, struct state_row *row);
 /* Its retention has ended. */
 void state_order_trimmed(struct state_row *row);
-/* The database is at @batch; if @abandoned, that was undone before. If @undone, it lacks the row's last batch. */
+/* The database is at @batch; if @abandoned, that was undone before. If @undone, it lacks the row's last
+ * batch. */
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool abandoned, bool undone);
 /* Put it into the list that its past asks for. */
 void state_order_list(struct state *s, struct state_row *row);

@@ -8,8 +8,8 @@
  * A key that is written while it is in a batch has two places: the older one in the batch, and one in the
  * queue with the index of the new write.
  *
- * A batch of keys from the quarantine is outside this order: F has already passed them. Keys that are set aside
- * hold F back by a list of their own. */
+ * A batch of keys from the quarantine is outside this order: F has already passed them. Keys that are set
+ * aside hold F back by a list of their own. */
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"

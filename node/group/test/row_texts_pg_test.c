@@ -90,9 +90,9 @@ static void use_type(Wbmap__Field *field, const char *type, const char *read, co
 
 /* ---- Keys ---- */
 
-#define TIMES(zone)                                                                                               \
-    "SELECT round((random() * 315537897599)::numeric, i % 7) * interval '1 s' + timestamp '0001-01-01' || '" zone \
-    "' FROM generate_series(1, 100) i"
+#define TIMES(zone)                                                                                          \
+    "SELECT round((random() * 315537897599)::numeric, i % 7) * interval '1 s'"                               \
+    " + timestamp '0001-01-01' || '" zone "' FROM generate_series(1, 100) i"
 #define IN_YEARS(text) "CASE WHEN v >= '0001-01-01' AND v < '10000-01-01' THEN " text " END"
 
 static const struct key_case {
@@ -156,7 +156,8 @@ static void keys_have_exactly_the_spellings_that_the_server_prints(void **state)
 static const struct key_case misspelled_cases[] = {
     {KEY_TYPE(INT4), "int4", "VALUES ('+7'), ('007'), ('-0'), ('-010'), ('00'), (E' 7\\n')", "s", "v::text"},
     {KEY_TYPE(UUID), "uuid",
-        "VALUES ('6F1C2A9E-77B0-4C1D-9A3E-5D2B8C4F0E11'), ('{6f1c2a9e-77b0-4c1d-9a3e-5d2b8c4f0e11}'), (md5(''))",
+        "VALUES ('6F1C2A9E-77B0-4C1D-9A3E-5D2B8C4F0E11'), ('{6f1c2a9e-77b0-4c1d-9a3e-5d2b8c4f0e11}'),"
+        " (md5(''))",
         "s", "v::text"},
     {KEY_TYPE(DATE), "date", MOMENTS, "s", "v::text"},
     {KEY_TYPE(TIMESTAMPTZ), "timestamptz", MOMENTS, "s", "v::text"},
