@@ -25,6 +25,7 @@ struct call {
 
 static const struct call refusals[] = {
     {"", "NULL, 'users', '{}'", "must not be NULL"},
+    {"", ALL ", watch => NULL", "must not be NULL"},
     {"", "'u', 'users', '{}'", "1 to 8 placeholders"},
     {"", "repeat('u<id>', 9), 'users', '{}'", "1 to 8 placeholders"},
     {"", "repeat('u', 253) || '<id>', 'users', '{}'", "at most 256 bytes"},
@@ -111,6 +112,7 @@ static const struct call refusals[] = {
         "22001 key u:1 cannot be moved"},
 };
 
+#define LOCAL       "SET LOCAL TimeZone = 'Europe/London';" ALTER "ALTER at TYPE timestamp"
 #define FOREIGN_KEY "ALTER TABLE line ADD FOREIGN KEY (owner) REFERENCES users"
 
 static const struct call warnings[] = {
@@ -124,9 +126,15 @@ static const struct call warnings[] = {
     {ALTER "ADD lock_version int", USERS "'{n}'", "name it in bumps"},
     {ALTER "ALTER name SET NOT NULL", USERS "'{n}'", "new keys stay in quarantine"},
     {"", ALL ", expires => 'at'", "no index on (at)"},
+    {LOCAL, ALL ", deletes => 'at'", "users.at has no time zone"},
+    {LOCAL, ALL ", bumps => '{at}'", "users.at has no time zone"},
+    {LOCAL ", ALTER at SET DEFAULT now()", USERS "'{n}'", "users.at has no time zone"},
+    {LOCAL ", ADD day date DEFAULT CURRENT_DATE", ALL, "users.day has no time zone"},
 };
 
 static const struct call accepted[] = {
+    {LOCAL, ALL, "shows"},
+    {LOCAL "; SET LOCAL TimeZone = UTC; CREATE INDEX ON users (at)", ALL ", expires => 'at'", "shows"},
     {MAP FOREIGN_KEY, "'{u:<owner>}:line:<no>', 'line', '{}'", "DEL deletes the row"},
     {MAP, "'u:<no>:<owner>', 'line', '{}'", "(no, owner)"},
     {MAP ALTER "RENAME id TO k", "'u:<k>', 'users', '{}', replaces => true", "(k)"},
@@ -252,6 +260,48 @@ static void the_view_says_whether_a_table_is_watched(void **state)
     catalog_expect("SET application_name = 'wbcache node=1 watch'; SELECT watch FROM wb.maps", "watched");
     catalog_expect(ALTER "DISABLE TRIGGER wbcache_truncated; SELECT watch FROM wb.maps", "UNWATCHED");
     catalog_expect("SELECT message FROM wb.check_maps()", "a trigger is missing or disabled");
+    catalog_expect(ALTER "ENABLE TRIGGER ALL; SELECT message FROM wb.check_maps()", "without ALWAYS");
+}
+
+static void a_mapping_without_watch_leaves_the_table_alone(void **state)
+{
+    (void)state;
+    catalog_run(MAP "SELECT wb.map(" ALL ", watch => false, replaces => true)");
+    assert_text("SELECT count(*) FROM pg_trigger WHERE tgrelid = 'users'::regclass", "0");
+    assert_text("SELECT wb.map_triggers_state(m) FROM wb.mapping AS m", "0");
+    catalog_expect("SELECT watch FROM wb.maps", "UNWATCHED");
+    catalog_expect("SELECT call FROM wb.maps", "watch => false");
+    catalog_expect("SELECT message FROM wb.check_maps()", "watch => false");
+    assert_non_null(strstr(catalog_acquire()->all[0].def->sql_call, "watch => false"));
+}
+
+static void a_virtual_column_follows_its_sources(void **state)
+{
+    (void)state;
+    if (PQserverVersion(catalog_session) < 180000) {
+        skip();
+    }
+    catalog_run(ALTER "ADD v int; INSERT INTO users VALUES (1); SELECT wb.map(" USERS "reads => '{v}')");
+    catalog_run(ALTER "DROP v, ADD v int GENERATED ALWAYS AS (n * 2) VIRTUAL");
+    catalog_expect("SELECT message FROM wb.check_maps()", "virtual column");
+    notifies("SELECT wb.map(" USERS "reads => '{v}', replaces => true)", "* * ");
+    notifies("UPDATE users SET n = 1", "u:1 ");
+    notifies("UPDATE users SET n = 1", "");
+    catalog_expect("SET application_name = 'wbcache node=1 watch'; SELECT watch FROM wb.maps", "watched");
+}
+
+static void a_key_may_be_widened_but_not_narrowed(void **state)
+{
+    (void)state;
+    catalog_run(ALTER "ALTER id TYPE int;" MAP ALTER "ALTER id TYPE bigint");
+    const Wbmap__Map *def = catalog_acquire()->all[0].def;
+    assert_null(def->broken);
+    assert_int_equal(def->fields[0]->key_type, WBMAP__FIELD__KEY_TYPE__INT8);
+    catalog_expect("SELECT message FROM wb.check_maps()", "was widened");
+    catalog_expect(ALTER "ALTER id TYPE smallint; SELECT broken FROM wb.maps", "has changed from integer");
+    catalog_run(ALTER "ALTER id TYPE varchar(9); SELECT wb.map(" ALL ", replaces => true)");
+    catalog_run(ALTER "ALTER id TYPE text");
+    assert_null(catalog_acquire()->all[0].def->broken);
 }
 
 int main(void)
@@ -264,6 +314,9 @@ int main(void)
         cmocka_unit_test_setup(partitions_notify_under_any_settings, catalog_reset),
         cmocka_unit_test_setup(the_flush_notifies_only_what_it_sets_off, catalog_reset),
         cmocka_unit_test_setup(the_view_says_whether_a_table_is_watched, catalog_reset),
+        cmocka_unit_test_setup(a_mapping_without_watch_leaves_the_table_alone, catalog_reset),
+        cmocka_unit_test_setup(a_virtual_column_follows_its_sources, catalog_reset),
+        cmocka_unit_test_setup(a_key_may_be_widened_but_not_narrowed, catalog_reset),
     };
     return cmocka_run_group_tests(tests, catalog_start, catalog_stop);
 }

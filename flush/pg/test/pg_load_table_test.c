@@ -85,6 +85,18 @@ static void odd_names_stay_names(void **state)
     assert_string_equal(table_load_expired(&t, 9), "%s\"{,'\\%1");
 }
 
+static void timestamps_without_a_zone_are_in_utc(void **state)
+{
+    (void)state;
+    table_load_map(&t,
+        "CREATE TABLE z (id int PRIMARY KEY, v text, e timestamp, d timestamp);"
+        " INSERT INTO z VALUES (1, 'a', '1970-01-01 00:00:05', NULL), (2, 'b', NULL, '2000-01-01');"
+        " SELECT wb.map('z:<id>', 'z', value => 'v', expires => 'e', deletes => 'd')");
+    assert_string_equal(table_load(&t, "z:1 z:2"), "z:1=a");
+    assert_int_equal(answer->expires_at_ms, 5000);
+    assert_string_equal(table_load_expired(&t, 9), "z:1");
+}
+
 static void a_key_may_have_eight_columns(void **state)
 {
     (void)state;
@@ -308,6 +320,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_row_is_a_hash_without_its_nulls, set_up, tear_down),
         cmocka_unit_test_setup_teardown(texts_do_not_depend_on_the_settings_of_the_server, set_up, tear_down),
         cmocka_unit_test_setup_teardown(odd_names_stay_names, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(timestamps_without_a_zone_are_in_utc, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_key_may_have_eight_columns, set_up, tear_down),
         cmocka_unit_test_setup_teardown(versions_expiry_and_deleted_rows, set_up, tear_down),
         cmocka_unit_test_setup_teardown(

@@ -215,6 +215,18 @@ static void an_expired_row_stays_if_others_have_prolonged_it(void **state)
     assert_rows("TABLE n", "(1,c,infinity)");
 }
 
+static void timestamps_without_a_zone_are_in_utc(void **state)
+{
+    (void)state;
+    write_open("CREATE TABLE t (id int PRIMARY KEY, a text, e timestamp, gone timestamp);"
+               "SELECT wb.map('t:<id>', 't', fields => '{a}', expires => 'e', deletes => 'gone')");
+    expiring(write_make("t:1", "a=1"), 5000, 0);
+    write_commit("1");
+    write_delete("t:1");
+    write_commit("1");
+    assert_rows("SELECT date_part('epoch', e), now() - gone BETWEEN '0' AND '10 min' FROM t", "(5,t)");
+}
+
 static void soft_deletes_versions_and_bumps(void **state)
 {
     (void)state;
@@ -553,6 +565,7 @@ int main(void)
         WRITE_TEST(writes_the_widest_mapping),
         WRITE_TEST(nothing_is_cut_silently),
         WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it),
+        WRITE_TEST(timestamps_without_a_zone_are_in_utc),
         WRITE_TEST(soft_deletes_versions_and_bumps),
         WRITE_TEST(rows_go_in_the_order_of_references_and_keys),
         WRITE_TEST(a_row_that_may_change_later_is_not_exact),

@@ -1,5 +1,13 @@
 -- More fields of message Maps (maps/encode.sql).
 
+-- The type of placeholder i. It follows an integer column that has been widened.
+CREATE FUNCTION wb.map_key_type(m wb.mapping, c wb.map_column, i int) RETURNS text
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT CASE WHEN m.key_types[i] IN ('int2', 'int4') AND c.type = 'int8'::regtype THEN 'int8'
+            WHEN m.key_types[i] = 'int2' AND c.type = 'int4'::regtype THEN 'int4'
+            ELSE m.key_types[i] END
+$$;
+
 CREATE OR REPLACE FUNCTION wb.map_encode_column(m wb.mapping, t wb.map_table, i int, p_broken boolean)
 RETURNS bytea LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -13,7 +21,7 @@ BEGIN
     field := wb.map_put(1, m.fields[i])
         || wb.map_put(2, array_position('{key, fields, reads}', m.roles[i]) - 1)
         || wb.map_put(3, coalesce(c.number, CASE WHEN t.oid = m.numbers_of THEN m.numbers[i] END))
-        || wb.map_put(4, array_position('{text, int2, int4, int8, uuid, date}', m.key_types[i]) - 1)
+        || wb.map_put(4, array_position('{text, int2, int4, int8, uuid, date}', wb.map_key_type(m, c, i)) - 1)
         || wb.map_put(5, m.literals[i + 1]);
     IF NOT p_broken THEN
         field := field || wb.map_put(6, CASE WHEN c.role = 'fields' THEN wb.map_initial(c) END)

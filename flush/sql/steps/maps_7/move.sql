@@ -78,25 +78,3 @@ BEGIN
     RETURN n;
 END
 $$;
-
-CREATE OR REPLACE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NULL,
-    reads text[] DEFAULT NULL, value text DEFAULT NULL, writes boolean DEFAULT true,
-    creates boolean DEFAULT true,
-    deletes anycompatible DEFAULT true, expires text DEFAULT NULL, version text DEFAULT NULL,
-    bumps text[] DEFAULT NULL, replaces boolean DEFAULT false, moves boolean DEFAULT false,
-    listed boolean DEFAULT false) RETURNS text
-LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
-DECLARE
-    m wb.mapping;
-BEGIN
-    PERFORM wb.map_begin_change();
-    m := wb.map_from_arguments(pattern, "table", fields, reads, value, writes, creates,
-        deletes::pg_catalog.text, expires, version, bumps, listed);
-    m := wb.map_store(wb.map_fit(m), replaces);
-    PERFORM wb.map_next_generation();
-    RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
-EXCEPTION WHEN lock_not_available THEN
-    RAISE EXCEPTION 'a transaction has held % or the fence rows for 2 s: nothing was changed; try again',
-        "table" USING ERRCODE = SQLSTATE;
-END
-$$;

@@ -1,0 +1,36 @@
+-- wb.map (maps/map.sql) with the argument watch. It has no search_path of its own: see maps_7/move.sql.
+
+DROP FUNCTION wb.map;
+CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NULL,
+    reads text[] DEFAULT NULL, value text DEFAULT NULL, writes boolean DEFAULT true,
+    creates boolean DEFAULT true,
+    deletes anycompatible DEFAULT true, expires text DEFAULT NULL, version text DEFAULT NULL,
+    bumps text[] DEFAULT NULL, replaces boolean DEFAULT false, moves boolean DEFAULT false,
+    listed boolean DEFAULT false, watch boolean DEFAULT true) RETURNS text
+LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
+DECLARE
+    m wb.mapping;
+BEGIN
+    PERFORM wb.map_begin_change();
+    m := wb.map_from_arguments(pattern, "table", fields, reads, value, writes, creates,
+        deletes::pg_catalog.text, expires, version, bumps, listed);
+    IF watch IS NULL THEN
+        PERFORM wb.map_refuse('watch must not be NULL');
+    END IF;
+    m.watch := watch;
+    m := wb.map_store(wb.map_fit(m), replaces);
+    PERFORM wb.map_next_generation();
+    RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
+EXCEPTION WHEN lock_not_available THEN
+    RAISE EXCEPTION 'a transaction has held % or the fence rows for 2 s: nothing was changed; try again',
+        "table" USING ERRCODE = SQLSTATE;
+END
+$$;
+COMMENT ON FUNCTION wb.map IS
+    'Make the keys of a pattern, such as user:<id>, the rows of a table. For the table''s owner, who must be '
+    'a member of the role that owns table meta. fields, reads: the columns of a hash that clients may write, '
+    'or only read (column, field=column or *). value: the column of a string. writes, creates, deletes: what '
+    'clients may do; deletes may name a timestamp column that marks deleted rows. expires, version: '
+    'columns for these. bumps: columns that each update raises, or sets to now(). replaces: the mapping of '
+    'this pattern, or else of this table. moves: the pattern''s keys out of table entry. '
+    'listed: by SCAN and KEYS. watch: create the triggers that report what others change.';
