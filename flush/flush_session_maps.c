@@ -6,6 +6,15 @@
 #include "flush/flush_session_internal.h"
 #include "proto/level.h"
 
+static uint32_t level_needed(const struct maps *maps)
+{
+    uint32_t level = LEVEL_TABLES;
+    for (uint32_t i = 0; i < maps_count(maps); i++) {
+        level = maps->all[i].def->level > level ? maps->all[i].def->level : level;
+    }
+    return level;
+}
+
 bool session_settle_maps(struct flush_session *s, const struct flush_view *view)
 {
     struct flush_error error;
@@ -19,10 +28,11 @@ bool session_settle_maps(struct flush_session *s, const struct flush_view *view)
             ": it went back in time; run what `wbclient maps --sql` prints",
             maps_generation(s->maps), maps_generation(view->maps));
         session_disconnect(s, &error);
-    } else if (view->level < LEVEL_TABLES) {
+    } else if (view->level < level_needed(s->maps)) {
         /* The fence stays acquired: the level rises only while the schema's version is known. */
         flush_error_set(&error, FLUSH_ERROR_MAPS, NULL,
-            "the database has mappings, which need feature level %d: see `wbclient upgrade`", LEVEL_TABLES);
+            "the database has mappings, which need feature level %" PRIu32 ": see `wbclient upgrade`",
+            level_needed(s->maps));
         session_set_error(s, &error);
     } else {
         session_push(s, (struct flush_command){.kind = FLUSH_COMMAND_MAPS});

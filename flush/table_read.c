@@ -47,8 +47,10 @@ static const char *key_type_name(const struct map *map, uint32_t i)
         return "pg_catalog.uuid";
     case WBMAP__FIELD__KEY_TYPE__DATE:
         return "pg_catalog.date";
-    default:
+    case WBMAP__FIELD__KEY_TYPE__TEXT:
         return "pg_catalog.text";
+    default:
+        return map->fields[i].def->sql_type;
     }
 }
 
@@ -110,11 +112,11 @@ static void sql_add_text_is_key_part(struct buf *sql, const struct map *map, uin
     sql_add_literal(sql, utf8_pattern);
     buf_printf(sql, ") AND ");
     if (i + 1 < map->n_keys) {
-        buf_printf(sql, "pg_catalog.strpos(t.%s || ", column_name(map, i));
+        buf_printf(sql, "pg_catalog.strpos(t.%s::pg_catalog.text || ", column_name(map, i));
         sql_add_literal(sql, map->fields[i].def->suffix);
         buf_printf(sql, ", ");
         sql_add_literal(sql, map->fields[i].def->suffix);
-        buf_printf(sql, ") > pg_catalog.length(t.%s) AND ", column_name(map, i));
+        buf_printf(sql, ") > pg_catalog.length(t.%s::pg_catalog.text) AND ", column_name(map, i));
     }
 }
 
@@ -125,10 +127,13 @@ static void sql_add_has_key(struct buf *sql, const struct map *map)
     buf_printf(sql, "(");
     for (uint32_t i = 0; i < map->n_keys; i++) {
         literal_bytes += map->fields[i].suffix.len;
-        if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__DATE) {
-            buf_printf(sql, "t.%s >= '0001-01-01' AND t.%s <= '9999-12-31' AND ", column_name(map, i),
+        Wbmap__Field__KeyType type = map->fields[i].def->key_type;
+        if (type == WBMAP__FIELD__KEY_TYPE__DATE || type == WBMAP__FIELD__KEY_TYPE__TIMESTAMPTZ ||
+            type == WBMAP__FIELD__KEY_TYPE__TIMESTAMP) {
+            buf_printf(sql, "t.%s >= '0001-01-01' AND t.%s < '10000-01-01' AND ", column_name(map, i),
                 column_name(map, i));
-        } else if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__TEXT) {
+        } else if (type == WBMAP__FIELD__KEY_TYPE__TEXT || type == WBMAP__FIELD__KEY_TYPE__CHAR ||
+                   type == WBMAP__FIELD__KEY_TYPE__ENUM) {
             sql_add_text_is_key_part(sql, map, i);
         }
     }

@@ -646,9 +646,49 @@ static void retries_alternate_with_other_rows(void **state)
     session_fixture_deinit(&f);
 }
 
+static void a_mapping_waits_for_the_level_that_it_needs(void **state)
+{
+    (void)state;
+    Wbmap__Field key = WBMAP__FIELD__INIT, *fields[] = {&key};
+    key.name = key.sql_column = (char *)"id";
+    key.sql_type = (char *)"bpchar";
+    Wbmap__Map map = WBMAP__MAP__INIT, *all[] = {&map};
+    map.id = 1;
+    map.pattern = (char *)"t:<id>";
+    map.prefix = (char *)"t:";
+    map.sql_table = (char *)"public.t";
+    map.fields = fields;
+    map.n_fields = 1;
+    map.has_level = true;
+    map.level = 5;
+    Wbmap__Maps message = WBMAP__MAPS__INIT;
+    message.generation = 1;
+    message.maps = all;
+    message.n_maps = 1;
+    struct fence_row row = {.epoch = 1, .maps = maps_create(&message)};
+    assert_non_null(row.maps);
+
+    struct session_fixture f;
+    session_fixture_init(&f, 0);
+    f.view.born = f.view.claimed = true;
+    f.view.level = 4;
+    session_turn(&f);
+    flush_session_events.acquired(&f.s, &row);
+    session_turn(&f);
+    assert_proposed(&f, "");
+    assert_state(&f, FLUSH_SETTLING);
+    assert_non_null(strstr(f.s.last_error.message, "need feature level 5"));
+    f.view.level = 5;
+    session_turn(&f);
+    assert_int_equal(f.s.commands.n, 1);
+    session_fixture_deinit(&f);
+    maps_unref(row.maps);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_mapping_waits_for_the_level_that_it_needs),
         cmocka_unit_test(a_bad_row_is_in_the_log_before_its_batch_commits),
         cmocka_unit_test(thousands_of_faults_are_proposed_in_parts),
         cmocka_unit_test(faults_not_yet_proposed_are_dropped_on_a_disconnect),

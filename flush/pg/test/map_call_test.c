@@ -64,8 +64,16 @@ static const struct call refusals[] = {
     {ALTER "ADD UNIQUE (id) DEFERRABLE", ALL, "no unique index"},
     {ALTER "ADD UNIQUE (n)", "'u:<n>', 'users', '{}'", "make it NOT NULL"},
     {ALTER "ALTER id TYPE numeric", ALL, "1.0 and 1.00"},
-    {ALTER "ALTER id TYPE char(5)", ALL, "cannot be part of a key"},
-    {"", "'u:<at>', 'users', '{}'", "cannot be part of a key"},
+    {ALTER "ALTER id TYPE bytea USING ''", ALL, "cannot be part of a key"},
+    {"CREATE TYPE e AS ENUM (); CREATE DOMAIN d AS e; CREATE TABLE t (k d PRIMARY KEY)", "'t<k>', 't', '{}'",
+        "cannot be part of a key"},
+    {"", "'u:<at>.5', 'users', '{}'", "a digit or dot follows"},
+    {"CREATE TABLE t (k timestamp PRIMARY KEY); SELECT wb.map('t<k>', 't', '{}')",
+        "'t2026-01-01 10:00:<id>', 'users', '{}'", "could fit both"},
+    {"REVOKE SELECT ON users FROM nodes; GRANT SELECT (id, n) ON users TO nodes", USERS "'{n, name}'",
+        "lacks SELECT (name) on public.users"},
+    {"REVOKE UPDATE ON users FROM nodes; GRANT UPDATE (id) ON users TO nodes", USERS "'{n}'", "UPDATE (n)"},
+    {"REVOKE INSERT ON users FROM nodes; GRANT INSERT (n) ON users TO nodes", USERS "'{n}'", "INSERT (id)"},
     {"CREATE COLLATION c (provider = icu, locale = 'und', deterministic = false);" ALTER
      "ALTER id TYPE text COLLATE c",
         ALL, "nondeterministic"},
@@ -290,6 +298,39 @@ static void a_virtual_column_follows_its_sources(void **state)
     catalog_expect("SET application_name = 'wbcache node=1 watch'; SELECT watch FROM wb.maps", "watched");
 }
 
+static void keys_of_chars_enums_and_timestamps_move_and_notify(void **state)
+{
+    (void)state;
+    catalog_run(
+        "CREATE TYPE kind AS ENUM ('view', 'click');"
+        "CREATE TABLE k (c char(3), e kind, z timestamptz(1), s timestamp, v text, PRIMARY KEY (c, e, z, s));"
+        "SET TimeZone = 'Asia/Tokyo'; SET DateStyle = German;"
+        "INSERT INTO wb.entry SELECT format('k:%s:%s:2026-05-01 08:00:00%s+00:2026-05-01 10:00:00', c, e, f)"
+        "::bytea, 'v', 1 FROM unnest('{a, \"a \", abcd}'::text[]) AS c, unnest('{view, no}'::text[]) AS e,"
+        " unnest('{.5, .50, .55}'::text[]) AS f");
+    catalog_expect("SELECT wb.map('k:<c>:<e>:<z>:<s>', 'k', value => 'v', moves => true)", "; 1 keys moved");
+    catalog_notified();
+    notifies("UPDATE k SET v = 'w'", "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00 ");
+    assert_text("SELECT readable_from FROM wb.meta", "7");
+    const Wbmap__Map *def = catalog_acquire()->all[0].def;
+    assert_null(def->broken);
+    assert_int_equal(def->level, 5);
+    assert_int_equal(def->fields[1]->n_labels, 2);
+    catalog_expect("ALTER TABLE k ALTER c TYPE char(2); SELECT broken FROM wb.maps", "from character(3)");
+}
+
+static void rights_on_columns_need_newer_nodes(void **state)
+{
+    (void)state;
+    catalog_run("UPDATE wb.meta SET readable_from = 6;" MAP);
+    assert_text("SELECT readable_from FROM wb.meta", "6");
+    assert_false(catalog_acquire()->all[0].def->has_level);
+    catalog_run("REVOKE ALL ON users FROM nodes; GRANT SELECT (id, n), UPDATE (n) ON users TO nodes;"
+                "SELECT wb.map(" USERS "'{n}', creates => false, deletes => false, replaces => true)");
+    assert_text("SELECT readable_from FROM wb.meta", "7");
+    assert_int_equal(catalog_acquire()->all[0].def->level, 5);
+}
+
 static void a_key_may_be_widened_but_not_narrowed(void **state)
 {
     (void)state;
@@ -316,6 +357,8 @@ int main(void)
         cmocka_unit_test_setup(the_view_says_whether_a_table_is_watched, catalog_reset),
         cmocka_unit_test_setup(a_mapping_without_watch_leaves_the_table_alone, catalog_reset),
         cmocka_unit_test_setup(a_virtual_column_follows_its_sources, catalog_reset),
+        cmocka_unit_test_setup(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset),
+        cmocka_unit_test_setup(rights_on_columns_need_newer_nodes, catalog_reset),
         cmocka_unit_test_setup(a_key_may_be_widened_but_not_narrowed, catalog_reset),
     };
     return cmocka_run_group_tests(tests, catalog_start, catalog_stop);

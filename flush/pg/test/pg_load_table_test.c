@@ -97,6 +97,23 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_string_equal(table_load_expired(&t, 9), "z:1");
 }
 
+static void keys_may_be_chars_enums_and_timestamps(void **state)
+{
+    (void)state;
+    table_load_map(&t,
+        "CREATE TYPE kind AS ENUM ('view', 'click');"
+        "CREATE TABLE k (c char(3), e kind, z timestamptz(1), s timestamp, v text, PRIMARY KEY (c, e, z, s));"
+        "INSERT INTO k SELECT 'a', e, '2026-05-01 10:00:00.5+02', s, 'x' FROM unnest(enum_range(NULL::kind))"
+        " AS e, unnest('{2026-05-01 10:00, infinity}'::timestamp[]) AS s;"
+        "SELECT wb.map('k:<c>:<e>:<z>:<s>', 'k', value => 'v')");
+    const char *first = "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00";
+    const struct bytes key = bytes_from_text(first);
+    pg_loader_ops.load_table(t.w.loader, 0, &t.w.id, t.maps->all, &key, 1);
+    assert_non_null(strstr(table_load_answer(&t), "=x"));
+    /* The probe shows 40 bytes of a key. */
+    assert_string_equal(table_load_list(&t, first, 9), "k:a:click:2026-05-01 08:00:00.5+00:2026-");
+}
+
 static void a_key_may_have_eight_columns(void **state)
 {
     (void)state;
@@ -321,6 +338,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(texts_do_not_depend_on_the_settings_of_the_server, set_up, tear_down),
         cmocka_unit_test_setup_teardown(odd_names_stay_names, set_up, tear_down),
         cmocka_unit_test_setup_teardown(timestamps_without_a_zone_are_in_utc, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(keys_may_be_chars_enums_and_timestamps, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_key_may_have_eight_columns, set_up, tear_down),
         cmocka_unit_test_setup_teardown(versions_expiry_and_deleted_rows, set_up, tear_down),
         cmocka_unit_test_setup_teardown(

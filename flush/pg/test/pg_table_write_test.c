@@ -227,6 +227,38 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_rows("SELECT date_part('epoch', e), now() - gone BETWEEN '0' AND '10 min' FROM t", "(5,t)");
 }
 
+static void keys_may_be_chars_enums_and_timestamps(void **state)
+{
+    (void)state;
+    const char *key = "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00";
+    write_open(
+        "CREATE TYPE kind AS ENUM ('view', 'click');"
+        "CREATE TABLE k (c char(3), e kind, z timestamptz(1), s timestamp, v text, PRIMARY KEY (c, e, z, s));"
+        "SELECT wb.map('k:<c>:<e>:<z>:<s>', 'k', value => 'v')");
+    write_make(key, "1");
+    write_commit("1");
+    write_update(key, "2");
+    write_commit("1");
+    assert_rows("SELECT e, v FROM k", "(view,2)");
+    write_delete(key);
+    write_commit("1");
+    assert_rows("SELECT count(*) FROM k", "(0)");
+}
+
+static void rights_on_the_mapped_columns_suffice(void **state)
+{
+    (void)state;
+    write_open_as("node", NULL,
+        "CREATE TABLE a (id int PRIMARY KEY, v int, secret text); INSERT INTO a VALUES (1, 1), (3, 3);"
+        "GRANT SELECT (id, v), UPDATE (v), INSERT (id, v), DELETE ON a TO node;"
+        "SELECT wb.map('a:<id>', 'a', fields => '{v}')");
+    write_update("a:1", "v=2");
+    write_make("a:2", "v=2");
+    write_delete("a:3");
+    write_commit("111");
+    assert_rows("TABLE a", "(1,2,) (2,2,)");
+}
+
 static void soft_deletes_versions_and_bumps(void **state)
 {
     (void)state;
@@ -566,6 +598,8 @@ int main(void)
         WRITE_TEST(nothing_is_cut_silently),
         WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it),
         WRITE_TEST(timestamps_without_a_zone_are_in_utc),
+        WRITE_TEST(keys_may_be_chars_enums_and_timestamps),
+        WRITE_TEST(rights_on_the_mapped_columns_suffice),
         WRITE_TEST(soft_deletes_versions_and_bumps),
         WRITE_TEST(rows_go_in_the_order_of_references_and_keys),
         WRITE_TEST(a_row_that_may_change_later_is_not_exact),

@@ -2,6 +2,8 @@
 --
 -- Where a function of version 6 only needs an addition, it gets the suffix _6, and its successor calls it.
 \ir maps_7/facts.sql
+\ir maps_7/rights.sql
+\ir maps_7/keys.sql
 \ir maps_7/encode.sql
 \ir maps_7/problems.sql
 \ir maps_7/warnings.sql

@@ -21,7 +21,9 @@ BEGIN
     field := wb.map_put(1, m.fields[i])
         || wb.map_put(2, array_position('{key, fields, reads}', m.roles[i]) - 1)
         || wb.map_put(3, coalesce(c.number, CASE WHEN t.oid = m.numbers_of THEN m.numbers[i] END))
-        || wb.map_put(4, array_position('{text, int2, int4, int8, uuid, date}', wb.map_key_type(m, c, i)) - 1)
+        || wb.map_put(4, array_position(
+               '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp}',
+               wb.map_key_type(m, c, i)) - 1)
         || wb.map_put(5, m.literals[i + 1]);
     IF NOT p_broken THEN
         field := field || wb.map_put(6, CASE WHEN c.role = 'fields' THEN wb.map_initial(c) END)
@@ -29,10 +31,19 @@ BEGIN
             || wb.map_put(9, c.type::bigint) || wb.map_put(10, c.sql_default) || wb.map_put(11, c.not_null)
             || wb.map_put(12, c.generated) || wb.map_put(13, c.identity)
             || wb.map_put(20, array_position(t.key_order, c.number::int2) - 1)
-            || wb.map_put(21, CASE WHEN c.typmod >= 0 THEN c.typmod END);
+            || wb.map_put(21, CASE WHEN c.typmod >= 0 THEN c.typmod END)
+            || (SELECT coalesce(string_agg(wb.map_put(22, label), '' ORDER BY n), '')
+                  FROM unnest(c.labels) WITH ORDINALITY AS l (label, n) WHERE c.role = 'key');
     END IF;
     RETURN wb.map_put(5, field);
 END
+$$;
+
+-- Would nodes that know only version 6 mishandle the mapping? They lock whole tables, which rights on columns
+-- do not allow.
+CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT m.key_types && '{bpchar, enum, timestamptz, timestamp}' OR t.only_column_rights IS TRUE
 $$;
 
 ALTER FUNCTION wb.map_encode RENAME TO map_encode_6;
@@ -47,6 +58,7 @@ BEGIN
             || (SELECT string_agg(wb.map_put(2, parent[i]), '' ORDER BY i)
                   FROM generate_series(2, cardinality(parent)) AS i));
     END LOOP;
-    RETURN encoded || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade);
+    RETURN encoded || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade)
+        || wb.map_put(36, CASE WHEN wb.map_needs_version_7(m, t) THEN 5 END);
 END
 $$;

@@ -3,6 +3,7 @@
 ALTER TYPE wb.map_table
     ADD ATTRIBUTE key_has_sequence boolean,
     ADD ATTRIBUTE deletes_cascade boolean,
+    ADD ATTRIBUTE only_column_rights boolean,
     ADD ATTRIBUTE parents text[];
 
 -- The foreign keys whose columns are fields, and which reference the key of a mapping. Each is the text of a
@@ -51,6 +52,8 @@ BEGIN
                WHEN tgisinternal AND tgconstraint <> 0
                    THEN (SELECT confdeltype NOT IN ('a', 'r') FROM pg_constraint WHERE oid = tgconstraint)
                ELSE tgenabled <> 'D' AND tgname <> 'wbcache_changed' END);
+    t.only_column_rights := m.writes AND t.lacking_right IS NULL
+        AND NOT has_table_privilege(p_role, t.oid, 'UPDATE, DELETE, TRUNCATE');
     t.parents := wb.map_parents(t);
     RETURN t;
 END

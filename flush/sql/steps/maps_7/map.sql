@@ -1,5 +1,11 @@
 -- wb.map (maps/map.sql) with the argument watch. It has no search_path of its own: see maps_7/move.sql.
 
+CREATE FUNCTION wb.map_keep_older_nodes_out(m wb.mapping) RETURNS void
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+UPDATE wb.meta SET readable_from = greatest(readable_from, 7)
+ WHERE wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
+$$;
+
 DROP FUNCTION wb.map;
 CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NULL,
     reads text[] DEFAULT NULL, value text DEFAULT NULL, writes boolean DEFAULT true,
@@ -20,6 +26,7 @@ BEGIN
     m.watch := watch;
     m := wb.map_store(wb.map_fit(m), replaces);
     PERFORM wb.map_next_generation();
+    PERFORM wb.map_keep_older_nodes_out(m);
     RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
 EXCEPTION WHEN lock_not_available THEN
     RAISE EXCEPTION 'a transaction has held % or the fence rows for 2 s: nothing was changed; try again',

@@ -3,14 +3,29 @@
 ALTER FUNCTION wb.map_column_problem RENAME TO map_column_problem_6;
 CREATE FUNCTION wb.map_column_problem(m wb.mapping, c wb.map_column, i int) RETURNS text
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    types text[] := m.key_types;
 BEGIN
     IF c.role IN ('expires', 'deletes') AND c.type = 'timestamp'::regtype THEN
         c.type := 'timestamptz'::regtype; -- the nodes' sessions convert between the two in UTC
     ELSIF c.role = 'key' AND (wb.map_key_type(m, c, i) <> m.key_types[i]
                               OR m.key_types[i] = 'text' AND c.type = 'text'::regtype) THEN
         c.declared_type := m.declared_key_types[i]; -- each key still means its row
+    ELSIF c.role = 'key' AND wb.map_added_key_type(c) IS NOT NULL THEN
+        IF types[i] IS NULL THEN -- within wb.map_fit
+            types[i] := wb.map_added_key_type(c);
+            m.key_types := types;
+        ELSE
+            c.declared_type := format_type(c.type, c.typmod);
+        END IF;
+        IF types[i] ^@ 'timestamp' AND m.literals[i + 1] ~ '^([0-9]|[.]([0-9]|$))' THEN
+            RETURN 'is a timestamp, and a digit or dot follows it in the pattern: put a colon between them';
+        ELSIF NOT c.may_use_type THEN
+            RETURN format('is part of the key: give the nodes USAGE on the schema of type %s', c.sql_type);
+        END IF;
     END IF;
-    RETURN replace(wb.map_column_problem_6(m, c, i), 'a timestamptz column',
-        'a timestamptz or timestamp column');
+    RETURN replace(replace(wb.map_column_problem_6(m, c, i),
+        'a timestamptz column', 'a timestamptz or timestamp column'),
+        'date, text or varchar', 'date, timestamp, timestamptz, text, varchar, char or an enum');
 END
 $$;

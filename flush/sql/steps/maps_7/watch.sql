@@ -13,8 +13,15 @@ $$;
 ALTER FUNCTION wb.map_row_sql RENAME TO map_row_sql_6;
 CREATE FUNCTION wb.map_row_sql(m wb.mapping, p_row text, OUT columns text, OUT key text)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT CASE WHEN wb.map_has_virtual_column(m) THEN p_row || '.*' ELSE r.columns END, r.key
-  FROM wb.map_row_sql_6(m, p_row) AS r
+SELECT CASE WHEN wb.map_has_virtual_column(m) THEN p_row || '.*'
+            ELSE (wb.map_row_sql_6(m, p_row)).columns END,
+       quote_literal(m.literals[1]) || string_agg(format(CASE m.key_types[i]
+           WHEN 'bpchar' THEN ' || %s.%s::text || %L'
+           WHEN 'timestamp' THEN $f$ || replace(to_jsonb(%s.%s) ->> 0, 'T', ' ') || %L$f$
+           WHEN 'timestamptz'
+               THEN $f$ || replace(to_jsonb(%s.%s AT TIME ZONE 'UTC') ->> 0, 'T', ' ') || '+00' || %L$f$
+           ELSE ' || (to_jsonb(%s.%s) ->> 0) || %L' END, p_row, name, m.literals[i + 1]), '' ORDER BY i)
+  FROM generate_subscripts(m.key_types, 1) AS i, concat('"', replace(m.columns[i], '"', '""'), '"') AS name
 $$;
 
 ALTER FUNCTION wb.map_create_triggers RENAME TO map_create_triggers_6;
