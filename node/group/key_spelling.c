@@ -274,9 +274,11 @@ static bool key_part_is_meant(const struct map *map, uint32_t i, struct bytes te
     return spell_part(text, map->fields[i].def, &s);
 }
 
-static void key_explain_spelling(const struct map *map, struct bytes *parts, char *refusal)
+static void key_explain_spelling(const struct map *map, const struct bytes *given, char *refusal)
 {
     struct spelling spelled[MAP_KEY_FIELDS_MAX];
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    memcpy(parts, given, map->n_keys * sizeof *parts);
     for (uint32_t i = 0; i < map->n_keys; i++) {
         if (map_is_key_text(map, i, parts[i])) {
             continue;

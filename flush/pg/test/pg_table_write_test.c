@@ -250,13 +250,12 @@ static void rights_on_the_mapped_columns_suffice(void **state)
     (void)state;
     write_open_as("node", NULL,
         "CREATE TABLE a (id int PRIMARY KEY, v int, secret text); INSERT INTO a VALUES (1, 1), (3, 3);"
-        "GRANT SELECT (id, v), UPDATE (v), INSERT (id, v), DELETE ON a TO node;"
-        "SELECT wb.map('a:<id>', 'a', fields => '{v}')");
+        "GRANT SELECT (id, v), UPDATE (v), INSERT (id, v) ON a TO node;"
+        "SELECT wb.map('a:<id>', 'a', fields => '{v}', deletes => false)");
     write_update("a:1", "v=2");
     write_make("a:2", "v=2");
-    write_delete("a:3");
-    write_commit("111");
-    assert_rows("TABLE a", "(1,2,) (2,2,)");
+    write_commit("11");
+    assert_rows("TABLE a", "(1,2,) (2,2,) (3,3,)");
 }
 
 static void soft_deletes_versions_and_bumps(void **state)

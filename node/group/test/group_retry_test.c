@@ -224,8 +224,8 @@ static bool drop_field(struct bench *b, unsigned id, const char *field, enum sta
 static struct maps *describe_table(void)
 {
     static struct draft d;
-    uint32_t parent_field = 1;
-    Wbmap__Reference reference = WBMAP__REFERENCE__INIT, *list = &reference;
+    static uint32_t parent_field = 1;
+    static Wbmap__Reference reference = WBMAP__REFERENCE__INIT, *list = &reference;
     draft_init(&d, 1, 2, 0);
     d.map.has_writes = d.map.writes = d.map.has_creates = d.map.creates = true;
     reference.parent = d.map.id = 7;
