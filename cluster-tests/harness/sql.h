@@ -21,7 +21,7 @@ int64_t sql_number_or_fail(PGconn *conn, const char *format, ...) __attribute__(
 void sql_text_or_fail(PGconn *conn, char *out, size_t out_len, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* Let whoever writes to @table wait up to @ms for a locked row, also the flush: a lock then holds a leader
+/* Let every writer of @table wait up to @ms for a locked row, also the flush: a lock then holds a leader
  * inside its transaction. */
 void sql_make_writers_patient(PGconn *conn, const char *table, unsigned ms);
 

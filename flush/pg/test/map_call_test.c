@@ -167,7 +167,7 @@ static void check_calls(const struct call *calls, size_t n, const char *level)
             (level == NULL ? strstr(said, "WARNING") != NULL : strstr(said, level) == NULL)) {
             fail_msg("%s; %s: %s", call->before, sql, said);
         }
-        if (calls != refusals) {
+        if (level == NULL || strcmp(level, "ERROR") != 0) {
             maps_unref(catalog_read());
         }
         if (calls == warnings) {
