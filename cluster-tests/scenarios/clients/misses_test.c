@@ -52,7 +52,7 @@ static void log_statements(struct cluster *c, PGconn *conn)
             void *value;
             size_t len;
             assert_int_equal(wbcache_get(cache, key, strlen(key), &value, &len, NULL), WBCACHE_NOT_FOUND);
-            long found = cluster_log_find(c, 0, place, (const char *const[]){"AS e ON e.key = ANY", NULL});
+            long found = cluster_log_find(c, 0, place, (const char *const[]){"AS e ON e.key ", NULL});
             if (found >= 0) {
                 place = cluster_log_place(c, 0);
                 break;
@@ -76,7 +76,7 @@ static unsigned logged_loads(struct cluster *c, long place)
     unsigned n = 0;
     char line[4096];
     while (fgets(line, sizeof line, f) != NULL) {
-        n += strstr(line, "AS e ON e.key = ANY") != NULL;
+        n += strstr(line, "AS e ON e.key ") != NULL;
     }
     fclose(f);
     return n;

@@ -156,6 +156,13 @@ static bool advances_while_idle(void)
     return n.moved >= IDLE_MS / HEARTBEAT_MS / 2 && n.age_max_ms <= IDLE_AGE_MAX_MS;
 }
 
+/* Each time anew, because the next heartbeat restores the true time. */
+static bool a_forged_time_was_found(struct cluster *c, void *conn)
+{
+    sql_run_or_fail(conn, "UPDATE wb.flush_state SET fresh_as_of = clock_timestamp() + interval '1 second'");
+    return a_false_time_was_found(c, watch);
+}
+
 static void fresh_as_of_advances_while_idle(void **state)
 {
     struct scenario *s = *state;
@@ -178,8 +185,7 @@ static void fresh_as_of_advances_while_idle(void **state)
     assert_int_equal(write_one(c, s->ledger, 0, AWAIT_MS, message, sizeof message), WBCACHE_OK);
     say("a write waits for the paused flush; the watch must notice a later time in the fence rows");
     PGconn *conn = sql_connect_or_fail(c->database);
-    sql_run_or_fail(conn, "UPDATE wb.flush_state SET fresh_as_of = clock_timestamp() + interval '1 second'");
-    cluster_wait(c, "the watch notices the false time", AWAIT_MS, a_false_time_was_found, watch);
+    cluster_wait(c, "the watch notices the false time", AWAIT_MS, a_forged_time_was_found, conn);
     struct fresh_watch_numbers n = stop_watching();
     say("  found: %s", n.lie);
     PQfinish(conn);
