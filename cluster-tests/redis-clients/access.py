@@ -287,7 +287,7 @@ def strangers_stay_out_of_the_slowlog(site):
 def database_errors_are_hidden_from_users_with_prefixes(site):
     same(run("psql", "-Xq", site.database, "-c",
              "CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS "
-             "$$BEGIN RAISE 'quoted row' USING ERRCODE = '42501'; END$$;"
+             "$$BEGIN RAISE USING CONSTRAINT = 'quoted row', ERRCODE = '42501'; END$$;"
              "CREATE TRIGGER fail BEFORE INSERT ON wb.entry EXECUTE FUNCTION fail()"), "")
     site.redis("root").call("SET", FOREIGN, 2)
     group = site.native("root").call(get={"keys": [OWN]})["group"]
