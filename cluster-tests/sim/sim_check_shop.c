@@ -3,7 +3,7 @@
 #include "cluster-tests/sim/sim_shop.h"
 #include "node/group/group_internal.h"
 
-enum { ARRIVAL_US = 1500 * 1000 };
+enum { ARRIVAL_US = 1500 * 1000, REFUSED_WAIT_US = 15 * 1000 * 1000 };
 
 static bool loss_is_counted(const struct sim *sim)
 {
@@ -60,6 +60,21 @@ void sim_shop_check_progress(struct sim *sim)
     }
 }
 
+bool sim_shop_deletes_may_wait(const struct sim *sim)
+{
+    const struct sim_shop *shop = sim->shop;
+    if (shop == NULL || shop->replaced_us == 0 || shop->replaced_us + REFUSED_WAIT_US < sim->clock.now_us) {
+        return false;
+    }
+    for (size_t i = 0; i < sim->db.content.n_quarantine; i++) {
+        int id = shop_id(buf_bytes(&sim->db.content.quarantine[i].key));
+        if (id >= 0 && shop_is_doc((unsigned)id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ---- The end of the run ---- */
 
 /* What is wrong with the row @id, or NULL. */
@@ -90,6 +105,9 @@ static const char *judge_row(const struct sim_shop *shop, unsigned id, const str
     /* Orders are also made anew before their delete is flushed, which keeps the row. */
     if (id >= SHOP_FIRST_ORDER) {
         return wish->row.life == 0 && row.life != 0 ? "is not deleted" : NULL;
+    }
+    if (wish->cascaded && wish->row.life != 0) {
+        return NULL; /* the cache knows of no delete that it could do again */
     }
     bool outlived = row.life != 0 && row.first_life != wish->row.life && row.inserted_us < wish->ended_us;
     return outlived ? "has outlived its delete" : NULL;

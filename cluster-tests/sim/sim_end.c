@@ -123,6 +123,9 @@ static bool is_settled(struct sim *sim)
 static void fail_unsettled(struct sim *sim)
 {
     sim_roster_check_all_vote(sim);
+    if (sim_shop_find_unsettled(sim) != NULL) {
+        sim_history_fail(&sim->history, "%s, and no loss is counted", sim_shop_find_unsettled(sim));
+    }
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *leader = sim_ready_leader(sim, g);
         if (leader == NULL) {
@@ -146,9 +149,6 @@ static void fail_unsettled(struct sim *sim)
     }
     if (sim_members_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_members_find_unsettled(sim));
-    }
-    if (sim_shop_find_unsettled(sim) != NULL) {
-        sim_history_fail(&sim->history, "%s, and no loss is counted", sim_shop_find_unsettled(sim));
     }
     if (!sim_table_settled(sim)) {
         sim_history_fail(&sim->history, "the mapped table does not settle");

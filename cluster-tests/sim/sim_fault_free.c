@@ -23,6 +23,9 @@ static void check_group_is_fresh(struct sim *sim, uint32_t group)
     if (!sim_operators_settings_are_default(group_state(leader->group))) {
         return; /* an operator's request arrived late */
     }
+    if (sim_shop_deletes_may_wait(sim)) {
+        return;
+    }
     group_info(leader->group, sim_node_now_ms(leader->node), &info);
     if (info.oldest_dirty_ms > sim->group_config.flush.age_ms + AGE_SLACK_MS) {
         sim_history_fail(&sim->history,

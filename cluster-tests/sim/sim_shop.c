@@ -131,9 +131,10 @@ static void clerk_delete(struct shop_clerk *c, unsigned id)
     struct shop_wish *wishes = c->shop->wishes;
     clerk_begin(c, id, (struct shop_row){0});
     wishes[id].ended_us = c->shop->sim->clock.now_us;
+    wishes[id].cascaded = false;
     for (unsigned doc = SHOP_FIRST_DOC; doc < SHOP_FIRST_ORDER; doc++) {
         if (wishes[doc].row.life != 0 && wishes[doc].row.value == id) {
-            wishes[doc] = (struct shop_wish){.ended_us = wishes[id].ended_us};
+            wishes[doc] = (struct shop_wish){.ended_us = wishes[id].ended_us, .cascaded = true};
         }
     }
 }

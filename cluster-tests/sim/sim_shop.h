@@ -32,6 +32,7 @@ struct shop_wish {
     struct shop_row row;      /* from the moment at which a clerk begins to write it */
     uint64_t acknowledged_us; /* 0: not yet */
     uint64_t ended_us;        /* when a clerk last began to delete it, or its folder */
+    bool cascaded;            /* ... and that was its folder */
     bool contested;           /* the application has inserted this key */
 };
 
@@ -69,6 +70,8 @@ struct sim_replica *sim_shop_leader(const struct sim_shop *shop, unsigned id);
 void sim_shop_check_commit(struct sim_shop *shop, const struct fake_commit *commit);
 /* At the end of a period without faults, in which rows were locked: check that the others have arrived. */
 void sim_shop_check_progress(struct sim *sim);
+/* May deletes still wait for a document that the database has refused since it went back? */
+bool sim_shop_deletes_may_wait(const struct sim *sim);
 /* At the end of the run: what is not yet as it must be, or NULL. Borrowed until the next call. */
 const char *sim_shop_find_unsettled(struct sim *sim);
 /* At the end of the run, when all is settled. */

@@ -1,7 +1,8 @@
 wb_core(state_core
   evict.c pool.c sessions.c snapshot_draft.c state.c state_check.c state_clean.c state_entry.c state_expiry.c
   state_flushed.c state_level.c state_maps.c state_quarantine.c state_queue.c state_restore.c state_rows.c
-  state_snapshot.c state_table.c value.c value_change.c value_hash.c state_aside.c state_order.c)
+  state_snapshot.c state_table.c value.c value_change.c value_hash.c state_aside.c state_order.c
+  row_lives.c)
 target_link_libraries(state_core PUBLIC proto_core)
 
 if(BUILD_TESTING)
@@ -13,7 +14,7 @@ endif()
 foreach(name evict_test sessions_model_test sessions_test state_check_test state_clean_test state_expiry_test
              state_flushed_test state_model_test state_quarantine_test state_scan_test
              state_snapshot_damage_test state_snapshot_test state_table_test state_test
-             state_entry_test state_tied_recovery_test state_tied_test state_aside_test)
+             state_entry_test state_tied_recovery_test state_tied_test state_aside_test state_lives_test)
   wb_test(${name} SOURCES test/${name}.c LIBS state_test_help)
 endforeach()
 wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)

@@ -20,6 +20,7 @@
 #ifndef WB_NODE_STATE_H
 #define WB_NODE_STATE_H
 
+#include "node/state/row_lives.h"
 #include "node/state/sessions.h"
 #include "node/state/state_entry.h"
 #include "proto/base/buf.h"
@@ -133,6 +134,7 @@ struct state {
     uint64_t recover_index;
     uint64_t rewinds;          /* how often the database went back in time */
     uint64_t rewound_stamp_ms; /* from level 5 on: when it did so last */
+    struct timeline timeline;  /* from level 5 on */
     /* upper bound of rows that it lost and that were not in memory either; until acknowledged */
     uint64_t lost;
     uint64_t lost_stamp_ms;

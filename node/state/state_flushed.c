@@ -199,25 +199,14 @@ static bool records_after(
 /* Where the database is now. */
 struct rewind {
     uint64_t batch;
-    bool abandoned;            /* that batch was undone before, or aborted */
     struct dirty_place oldest; /* the oldest write that the database may lack */
 };
 
 static void entry_rewound(struct state *s, struct state_entry *e, const struct rewind *to, bool undone)
 {
     if (state_entry_row(e) != NULL) {
-        state_order_rewound(s, e->pin->row, to->batch, to->abandoned, undone);
+        state_order_rewound(s, e->pin->row, to->batch, undone);
     }
-}
-
-static bool batch_was_abandoned(const struct state *s, uint64_t batch)
-{
-    for (struct list *link = s->flushed.prev; link != &s->flushed; link = link->prev) {
-        if (record_of(link)->id <= batch) {
-            return record_of(link)->id != batch || record_of(link)->undone;
-        }
-    }
-    return false;
 }
 
 /* Make all keys of @f dirty again, at the head of the queue. Keep the record: the newer database may come
@@ -285,7 +274,7 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
     uint64_t before = state_passed_index(s);
     state_apply_flush_abort(s, 0);
     state_aside_resume_all(s);
-    struct rewind to = {.batch = last_batch, .abandoned = batch_was_abandoned(s, last_batch)};
+    struct rewind to = {.batch = last_batch};
     uint64_t missing;
     bool any = records_after(s, last_batch, &to.oldest, &missing);
     if (any && !list_empty(&s->queue) &&
@@ -323,7 +312,10 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         s->rewinds++;
         s->recover_index = before > s->recover_index ? before : s->recover_index;
     }
-    s->rewound_stamp_ms = s->level >= LEVEL_SHARED_TABLES ? s->stamp_ms : 0;
+    if (s->level >= LEVEL_SHARED_TABLES) {
+        s->rewound_stamp_ms = s->stamp_ms;
+        timeline_fork(&s->timeline, s->newest_batch, last_batch);
+    }
     s->last_batch = last_batch;
     return true;
 }

@@ -110,8 +110,8 @@ void state_aside_select(struct state *s, struct state_batch *b,
     bool for_order);
 
 /* ---- state_order.c: the past of a row. Nothing happens below level 5. ---- */
-/* A command has named something. */
-void state_order_written(struct state *s, struct state_row *row);
+/* A command has named @named. */
+void state_order_written(struct state *s, struct state_row *row, uint64_t named);
 /* It has entered a batch, and will be sent with @named. */
 void state_order_begun(struct state *s, struct state_row *row, uint64_t named);
 /* Its batch is in the database, and it is still retained by the one before. */
@@ -120,9 +120,8 @@ void state_order_flushed(struct state *s, struct state_row *row);
 void state_order_refused(struct state *s, struct state_row *row);
 /* Its retention has ended. */
 void state_order_trimmed(struct state_row *row);
-/* The database is at @batch; if @abandoned, that was undone before. If @undone, it lacks the row's last
- * batch. */
-void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool abandoned, bool undone);
+/* The database is at @batch. If @undone, it lacks the row's last batch. */
+void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone);
 /* Put it into the list that its past asks for. */
 void state_order_list(struct state *s, struct state_row *row);
 /* Drop its past. */

@@ -59,22 +59,49 @@ void state_order_forget(struct state_row *row)
     list_remove(&row->undone);
 }
 
-void state_order_written(struct state *s, struct state_row *row)
+void state_order_written(struct state *s, struct state_row *row, uint64_t named)
 {
     if (s->level >= LEVEL_SHARED_TABLES) {
-        row->past.flags |= PAST_WRITTEN;
+        row->past.flags |= (named & NAMED_NEW) != 0 ? PAST_WRITTEN | PAST_EXCLUSIVE : PAST_WRITTEN;
     }
 }
 
 void state_order_begun(struct state *s, struct state_row *row, uint64_t named)
 {
-    if (s->level >= LEVEL_SHARED_TABLES && (named & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
-        row->past.flags |= PAST_DELETING;
-    } else {
-        row->past.flags &= ~(uint64_t)PAST_DELETING;
+    uint64_t *flags = &row->past.flags;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
     }
-    row->past.flags &= ~(uint64_t)PAST_INSERTING;
-    row->past.flags |= (named & NAMED_NEW) != 0 ? PAST_INSERTING : 0;
+    *flags &= ~(uint64_t)(PAST_DELETING | PAST_STORING | PAST_ENDING);
+    if ((named & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
+        *flags |= PAST_DELETING;
+    }
+    if (row->entry->has_value && named != 0) {
+        *flags |= PAST_STORING;
+    }
+    if (!row->entry->has_value && (row->batched & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
+        *flags |= PAST_ENDING;
+    }
+}
+
+/* Record what the batch of @row leaves in the database. */
+static void past_record_batch(const struct state *s, struct state_row *row)
+{
+    struct row_past *past = &row->past;
+    uint64_t batch = row->entry->pin->batch->id;
+    if (past->lives.n == 0 && (row->batched & NAMED_NEW) != 0) {
+        row_lives_add(&past->lives, &s->timeline, 0, LIFE_NONE);
+    }
+    if ((past->flags & PAST_STORING) != 0) {
+        row_lives_add(&past->lives, &s->timeline, batch, LIFE_CURRENT);
+    } else if ((past->flags & PAST_ENDING) != 0) {
+        if (row_lives_end(&past->lives)) {
+            past->deleted_us = s->database_clock_us + 1; /* after the writes of its batch */
+        }
+        if ((past->flags & PAST_DELETING) != 0) {
+            row_lives_add(&past->lives, &s->timeline, batch, LIFE_NONE);
+        }
+    }
 }
 
 void state_order_flushed(struct state *s, struct state_row *row)
@@ -84,19 +111,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
     if (s->level < LEVEL_SHARED_TABLES) {
         return;
     }
-    if ((past->flags & PAST_INSERTING) != 0) {
-        past->made_last = pin->batch->id;
-        if (row->kept == 0 && past->made_in == 0) {
-            past->made_in = pin->batch->id;
-        }
-    }
-    if ((past->flags & PAST_DELETING) != 0) {
-        past->deleted_last = pin->batch->id;
-        if ((past->flags & PAST_DELETE_AGAIN) == 0) {
-            past->deleted_first = pin->batch->id;
-            past->deleted_us = s->database_clock_us + 1; /* after the writes of its batch */
-        }
-    }
+    past_record_batch(s, row);
     if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
         if ((past->flags & PAST_AWAITED) != 0) {
@@ -105,7 +120,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
         past->flushed_us = s->database_clock_us;
         past->since_us = 0;
     }
-    past->flags = row->changed != 0 ? past->flags & PAST_WRITTEN : 0;
+    past->flags &= row->changed != 0 ? PAST_EXCLUSIVE | PAST_WRITTEN : PAST_EXCLUSIVE;
     list_remove(&row->undone);
 }
 
@@ -130,30 +145,42 @@ void state_order_refused(struct state *s, struct state_row *row)
     }
 }
 
-void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool abandoned, bool undone)
+/* Decide whether @row must be deleted again, or must leave alone what the database has at @batch. */
+static void past_choose_write(struct state *s, struct state_row *row, uint64_t batch)
+{
+    struct row_past *past = &row->past;
+    enum row_life life = row_lives_at(&past->lives, &s->timeline, batch);
+    bool exclusive = (past->flags & PAST_EXCLUSIVE) != 0;
+    past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
+    if (life == LIFE_CURRENT) {
+        row->changed &= ~NAMED_NEW;
+    } else if (life == LIFE_EARLIER || (life == LIFE_FORGOTTEN && !exclusive)) {
+        row->changed &= ~NAMED_NEW;
+        past->flags |= PAST_DELETE_AGAIN;
+        if (!row->entry->has_value && (row->changed & NAMED_EXPIRED) == 0) {
+            row->changed |= NAMED_DELETED;
+        }
+    } else if (exclusive || !row->entry->has_value) {
+        row->changed |= NAMED_NEW;
+        if (life == LIFE_FORGOTTEN && (past->flags & PAST_DOUBTFUL) == 0) {
+            past->flags |= PAST_DOUBTFUL;
+            s->lost++;
+            s->lost_stamp_ms = s->stamp_ms;
+        }
+    }
+}
+
+void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone)
 {
     struct row_past *past = &row->past;
     if (s->level < LEVEL_SHARED_TABLES) {
         return;
     }
-    /* Before our first insert, and between our last delete and the next insert, a row is another's. */
-    if (batch < past->made_in) {
-        row->changed |= NAMED_NEW;
-        past->made_in = past->made_last = past->deleted_first = past->deleted_last = 0;
-    } else if (batch < past->made_last && batch >= past->deleted_last) {
-        row->changed |= NAMED_NEW;
-    } else if (batch < past->deleted_first) {
-        row->changed &= ~NAMED_NEW; /* the row is the one that we have deleted */
+    if (past->lives.n > 0) {
+        past_choose_write(s, row, batch);
     }
-    past->made_last = batch < past->made_last ? 0 : past->made_last;
-    /* A database that was abandoned after the delete has it, although it lacks the batch that repeated it. */
-    bool lacks_repetition = (past->flags & PAST_DELETE_AGAIN) != 0 || batch < past->deleted_last;
-    past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
-    if (past->deleted_first != 0 && (batch < past->deleted_first || (lacks_repetition && !abandoned))) {
-        past->flags |= PAST_DELETE_AGAIN;
-    } else if (past->deleted_first != 0 && !row->entry->has_value && (past->flags & PAST_WRITTEN) == 0) {
-        row->changed |= NAMED_NEW; /* the database has the delete: nothing is sent */
-    }
+    /* An earlier rewind may have undone it without reaching its delete. */
+    undone = undone || (past->flags & PAST_DELETE_AGAIN) != 0;
     if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
         past->flags |= row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0 ? PAST_AWAITED : 0;
         if (row->entry->pin->quarantine != NULL) {

@@ -54,6 +54,12 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     s->recover_index = f->recover_index;
     s->rewinds = f->rewinds;
     s->rewound_stamp_ms = f->rewound_stamp_ms;
+    if (f->n_fork_newest != f->n_fork_resumed) {
+        return false;
+    }
+    for (size_t i = 0; i < f->n_fork_newest; i++) {
+        timeline_fork(&s->timeline, f->fork_newest[i], f->fork_resumed[i]);
+    }
     s->lost = f->lost;
     s->lost_stamp_ms = f->lost_stamp_ms;
     s->retention_set = f->has_retention_ms;
@@ -96,15 +102,14 @@ static bool place_follows(
 
 static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past *m)
 {
-    row->past = (struct row_past){.made_in = m->made_in,
-        .made_last = m->made_last,
-        .deleted_first = m->deleted_first,
-        .deleted_last = m->deleted_last,
-        .deleted_us = m->deleted_us,
+    row->past = (struct row_past){.deleted_us = m->deleted_us,
         .previous_in = m->previous_in,
         .flushed_us = m->flushed_us,
         .since_us = m->since_us,
         .flags = m->flags};
+    for (size_t i = 0; i < m->n_lives; i++) {
+        row->past.lives.steps[row->past.lives.n++] = m->lives[i];
+    }
     state_order_list(s, row);
 }
 
@@ -113,6 +118,9 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
 {
     struct bytes key = pb_bytes(m->key);
     if (key.len > LIMIT_KEY_BYTES || m->type > UINT8_MAX || m->version == 0 || state_find(s, key) != NULL) {
+        return NULL;
+    }
+    if (m->past != NULL && m->past->n_lives > ROW_LIVES_MAX) {
         return NULL;
     }
     if (m->has_value ? m->value.len > LIMIT_VALUE_BYTES : m->has_expires_at_ms) {

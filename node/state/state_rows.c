@@ -60,7 +60,7 @@ void state_apply_named(struct state *s, struct bytes key, uint64_t named)
         return;
     }
     row->changed = named_join(row->changed, named);
-    state_order_written(s, row);
+    state_order_written(s, row, named);
     /* The key keeps its old place in the queue, but a delete that overtook earlier writes could cascade to
      * their rows. */
     if ((named & NAMED_DELETED) != 0 && state_entry_queued(e) &&
@@ -173,7 +173,7 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
     /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
-    bool sent = (row->batched & NAMED_NEW) == 0 || (row->past.flags & PAST_INSERTING) != 0;
+    bool sent = (row->batched & NAMED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
     state_order_flushed(s, row);
     if (sent) {
         row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE | NAMED_NEW);

@@ -10,16 +10,16 @@ enum {
     PAST_DELETING = 2,     /* its batch deletes it */
     PAST_DELETE_AGAIN = 4, /* the database lacks a delete that was flushed */
     PAST_AWAITED = 8,      /* a rewind has undone it, and other rows may have to wait for it */
-    PAST_INSERTING = 16,   /* its batch inserts it as NAMED_NEW */
+    PAST_STORING = 16,     /* its batch leaves a row */
+    PAST_ENDING = 32,      /* its batch has a delete as the last write, even if there is no row to delete */
+    PAST_EXCLUSIVE = 64,   /* it was once made as NAMED_NEW: the application inserts such keys, too */
+    PAST_DOUBTFUL = 128,   /* it is counted in `lost`, because nobody knows whose row the database has */
 };
 
 /* What a rewind must know of the flushes of a row: see state_order.h. 0 stands for none. */
 struct row_past {
-    uint64_t made_in;       /* the first batch that inserted it as NAMED_NEW */
-    uint64_t made_last;     /* ... and the last one */
-    uint64_t deleted_first; /* the batch of its last delete, */
-    uint64_t deleted_last;  /* ... the last one that repeated this delete after a rewind, */
-    uint64_t deleted_us;    /* ... and the time of the first */
+    struct row_lives lives;
+    uint64_t deleted_us; /* the time of its last delete */
     /* Only in tables that cascades can reach; flushes that only repeat others do not count: */
     uint64_t previous_in; /* the batch of its last flush but one */
     uint64_t flushed_us;  /* the time of its last flush */

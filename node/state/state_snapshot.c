@@ -59,14 +59,17 @@ static void fetch_value(const struct state_entry *e)
 }
 
 /* wbsnap.Past, without its key and length. */
-enum { PAST_FIELDS = 9, PAST_BYTES_MAX = PAST_FIELDS * (1 + VARINT_BYTES_MAX) };
+enum { PAST_FIELDS = 5, PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX) * (1 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
 {
-    const uint64_t fields[PAST_FIELDS] = {p->made_in, p->deleted_first, p->deleted_last, p->deleted_us,
-        p->previous_in, p->flushed_us, p->since_us, p->flags, p->made_last};
+    const uint64_t fields[PAST_FIELDS] = {
+        p->flags, p->deleted_us, p->previous_in, p->flushed_us, p->since_us};
     uint8_t *at = out;
     for (unsigned i = 0; i < PAST_FIELDS; i++) {
         at = fields[i] != 0 ? put_field_varint(at, i + 1, fields[i]) : at;
+    }
+    for (size_t i = 0; i < p->lives.n; i++) {
+        at = put_field_varint(at, PAST_FIELDS + 1, p->lives.steps[i]);
     }
     return bytes_of(out, (size_t)(at - out));
 }
@@ -264,6 +267,10 @@ static void put_scalars(const struct state *s, struct buf *out)
     f.age_ms = s->control.age_ms;
     f.has_rewound_stamp_ms = s->rewound_stamp_ms != 0;
     f.rewound_stamp_ms = s->rewound_stamp_ms;
+    struct timeline timeline = s->timeline;
+    f.n_fork_newest = f.n_fork_resumed = timeline.n;
+    f.fork_newest = timeline.newest;
+    f.fork_resumed = timeline.resumed;
     m.flush = &f;
     pb_pack(&m.base, out);
 }

@@ -29,7 +29,7 @@ static void the_seeds_pass_and_reach_every_count(void **state)
 {
     struct sim_result sum = {0};
     for (uint64_t seed = REACH_FIRST; seed < REACH_FIRST + REACH_SEEDS; seed++) {
-        struct sim_result *r = run(seed, (struct sim_config){0});
+        struct sim_result *r = run(seed, (struct sim_config){.forks = seed % 2 == 0});
         sim_result_add(&sum, r);
         free(r);
     }

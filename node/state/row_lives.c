@@ -1,0 +1,71 @@
+#include "node/state/row_lives.h"
+
+#include <string.h>
+
+enum { LIFE_KINDS = 4 };
+
+/* Remove the first of @n numbers. */
+static void numbers_shift(uint64_t *numbers, size_t n)
+{
+    memmove(numbers, numbers + 1, (n - 1) * sizeof *numbers);
+}
+
+void timeline_fork(struct timeline *t, uint64_t newest, uint64_t resumed)
+{
+    if (t->n > 0 && t->newest[t->n - 1] == newest) {
+        t->n--; /* no batch has continued from that fork */
+    } else if (t->n == TIMELINE_FORKS_MAX) {
+        numbers_shift(t->newest, t->n);
+        numbers_shift(t->resumed, t->n);
+        t->n--;
+    }
+    t->newest[t->n] = newest;
+    t->resumed[t->n++] = resumed;
+}
+
+bool timeline_has(const struct timeline *t, uint64_t last, uint64_t batch)
+{
+    for (size_t i = t->n; i > 0 && batch <= t->newest[i - 1]; i--) {
+        if (last > t->newest[i - 1]) {
+            last = t->resumed[i - 1];
+        }
+    }
+    return batch <= last;
+}
+
+enum row_life row_lives_at(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch)
+{
+    for (size_t i = lives->n; i > 0; i--) {
+        if (timeline_has(t, last_batch, lives->steps[i - 1] / LIFE_KINDS)) {
+            return (enum row_life)(lives->steps[i - 1] % LIFE_KINDS);
+        }
+    }
+    return LIFE_CURRENT;
+}
+
+void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life)
+{
+    if (row_lives_at(lives, t, batch) == life) {
+        return;
+    }
+    if (lives->n == ROW_LIVES_MAX) {
+        numbers_shift(lives->steps, lives->n--);
+        lives->steps[0] = LIFE_FORGOTTEN;
+    }
+    lives->steps[lives->n++] = LIFE_KINDS * batch + life;
+}
+
+bool row_lives_end(struct row_lives *lives)
+{
+    bool ended = false;
+    if (lives->n == 0) {
+        lives->steps[lives->n++] = LIFE_CURRENT;
+    }
+    for (size_t i = 0; i < lives->n; i++) {
+        if (lives->steps[i] % LIFE_KINDS == LIFE_CURRENT) {
+            lives->steps[i] -= LIFE_CURRENT - LIFE_EARLIER;
+            ended = true;
+        }
+    }
+    return ended;
+}

@@ -1,0 +1,188 @@
+/* Tests what is sent for a key that was deleted and made anew, after the database went back in time. */
+#include "node/state/test/state_test_help.h"
+#include "proto/fields.h"
+
+#define KEY     "order:1"
+#define UPDATE  (NAMED_FIRST_FIELD | NAMED_MADE)
+#define INSERT  (UPDATE | NAMED_NEW)
+#define REMAKE  (UPDATE | NAMED_DELETED)
+#define NOTHING 0
+
+static void init(struct state *s)
+{
+    static char id[] = "id", note[] = "note", pattern[] = "order:<id>",
+                prefix[] = "order:", table[] = "orders";
+    Wbmap__Field fields[] = {WBMAP__FIELD__INIT, WBMAP__FIELD__INIT}, *list[] = {&fields[0], &fields[1]};
+    fields[0].name = id;
+    fields[0].role = WBMAP__FIELD__ROLE__KEY;
+    fields[1].name = note;
+    fields[1].role = WBMAP__FIELD__ROLE__WRITTEN;
+    Wbmap__Map def = WBMAP__MAP__INIT, *all = &def;
+    def.id = 1;
+    def.pattern = pattern;
+    def.prefix = prefix;
+    def.sql_table = table;
+    def.n_fields = 2;
+    def.fields = list;
+    def.has_writes = def.writes = def.has_creates = def.creates = def.has_deletes = def.deletes = true;
+    Wbmap__Maps message = WBMAP__MAPS__INIT;
+    message.generation = 1;
+    message.n_maps = 1;
+    message.maps = &all;
+    init_retaining(s);
+    s->level = LEVEL_SHARED_TABLES;
+    state_apply_maps(s, maps_create(&message));
+}
+
+static void write_key(struct state *s, uint64_t named)
+{
+    struct buf hash = {0};
+    fields_begin(&hash);
+    fields_add(&hash, bytes_from_text("id"), bytes_from_text("1"));
+    fields_end(&hash, 1);
+    at(s, s->applied_index + 1);
+    struct value *value = named == NAMED_DELETED ? NULL : value_create(buf_bytes(&hash));
+    state_apply_write(s, 0, bytes_from_text(KEY), VALUE_HASH, value, 0);
+    state_apply_named(s, bytes_from_text(KEY), named);
+    buf_deinit(&hash);
+}
+
+/* Flush the key, which must be sent as @expected. Returns the batch. */
+static uint64_t flush_as(struct state *s, uint64_t expected)
+{
+    uint64_t batch = begin(s, s->applied_index + 1)->id;
+    assert_int_equal(state_row_to_send(find(s, KEY)), expected);
+    at(s, s->applied_index + 1);
+    assert_true(state_apply_flushed_exact(s, batch, s->last_batch, bytes_from_text("\1")));
+    state_check_invariants(s);
+    return batch;
+}
+
+static uint64_t write_and_flush(struct state *s, uint64_t named)
+{
+    write_key(s, named);
+    return flush_as(s, named);
+}
+
+/* The state passes through a snapshot before, as on a node that was restarted. */
+static void go_back(struct state *s, uint64_t batch)
+{
+    struct buf snapshot = {0};
+    state_snapshot(s, &snapshot);
+    assert_int_equal(state_restore(s, buf_bytes(&snapshot)), STATUS_OK);
+    buf_deinit(&snapshot);
+    assert_true(rewind_to(s, s->applied_index + 1, batch));
+}
+
+/* Make and delete the key in turn, by @n flushed writes. batches[0] is the time before them. */
+static void toggle(struct state *s, uint64_t make, size_t n, uint64_t *batches)
+{
+    init(s);
+    batches[0] = 0;
+    for (size_t i = 1; i <= n; i++) {
+        batches[i] = write_and_flush(s, i % 2 == 1 ? make : NAMED_DELETED);
+    }
+}
+
+static void only_the_row_of_an_earlier_life_is_deleted(void **unused)
+{
+    const struct {
+        size_t writes, kept;
+        uint64_t sent;
+    } cases[] = {{1, 0, INSERT}, {2, 0, NOTHING}, {2, 1, NAMED_DELETED}, {3, 0, INSERT}, {3, 1, REMAKE},
+        {3, 2, INSERT}, {4, 1, NAMED_DELETED}, {4, 2, NOTHING}, {4, 3, NAMED_DELETED}, {5, 1, REMAKE},
+        {5, 2, INSERT}, {5, 3, REMAKE}, {5, 4, INSERT}, {6, 2, NOTHING}, {6, 4, NOTHING}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct state s;
+        uint64_t batches[7];
+        toggle(&s, INSERT, cases[i].writes, batches);
+        go_back(&s, batches[cases[i].kept]);
+        flush_as(&s, cases[i].sent);
+        assert_int_equal(s.lost, 0);
+        state_deinit(&s);
+    }
+}
+
+static void a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further(void **unused)
+{
+    struct state s;
+    uint64_t batches[5];
+    toggle(&s, INSERT, 4, batches);
+    go_back(&s, batches[2]);
+    flush_as(&s, NOTHING);
+    go_back(&s, batches[1]);
+    flush_as(&s, NAMED_DELETED);
+    state_deinit(&s);
+}
+
+static void an_abandoned_database_has_only_its_own_batches(void **unused)
+{
+    struct state s;
+    uint64_t batches[4];
+    toggle(&s, INSERT, 3, batches);
+    go_back(&s, batches[1]);
+    uint64_t remade = flush_as(&s, REMAKE);
+    go_back(&s, batches[3]);
+    flush_as(&s, UPDATE);
+    go_back(&s, batches[2]);
+    flush_as(&s, INSERT);
+    go_back(&s, remade);
+    flush_as(&s, UPDATE);
+    state_deinit(&s);
+}
+
+static void beyond_the_remembered_lives_a_row_stays_and_is_counted(void **unused)
+{
+    struct state s;
+    uint64_t batches[2 * ROW_LIVES_MAX + 1];
+    toggle(&s, INSERT, 2 * ROW_LIVES_MAX, batches);
+    go_back(&s, batches[1]);
+    flush_as(&s, NOTHING);
+    assert_int_equal(s.lost, 1);
+    state_deinit(&s);
+}
+
+static void a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them(void **unused)
+{
+    struct state s;
+    uint64_t batches[2 * ROW_LIVES_MAX + 2];
+    toggle(&s, UPDATE, 2 * ROW_LIVES_MAX + 1, batches);
+    go_back(&s, batches[2 * ROW_LIVES_MAX]);
+    flush_as(&s, UPDATE);
+    go_back(&s, batches[1]);
+    flush_as(&s, REMAKE);
+    assert_int_equal(s.lost, 0);
+    state_deinit(&s);
+}
+
+static void a_timeline_lacks_what_each_fork_has_abandoned(void **unused)
+{
+    struct timeline t = {0};
+    timeline_fork(&t, 30, 10); /* 40 and 50 continue from 10 */
+    timeline_fork(&t, 50, 40);
+    timeline_fork(&t, 50, 20); /* 60 continues from 20 */
+    const char *const has[] = {"x.....", "xx....", "xxx...", "x..x..", "x..xx.", "xx...x"};
+    for (uint64_t last = 1; last <= 6; last++) {
+        for (uint64_t batch = 1; batch <= 6; batch++) {
+            assert_int_equal(timeline_has(&t, 10 * last, 10 * batch), has[last - 1][batch - 1] == 'x');
+        }
+    }
+    for (uint64_t i = 0; i < 2 * TIMELINE_FORKS_MAX; i++) {
+        timeline_fork(&t, 100 + 10 * i, 95 + 10 * i);
+        assert_false(timeline_has(&t, 101 + 10 * i, 100 + 10 * i));
+        assert_true(timeline_has(&t, 101 + 10 * i, 95 + 10 * i));
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_the_row_of_an_earlier_life_is_deleted),
+        cmocka_unit_test(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further),
+        cmocka_unit_test(an_abandoned_database_has_only_its_own_batches),
+        cmocka_unit_test(beyond_the_remembered_lives_a_row_stays_and_is_counted),
+        cmocka_unit_test(a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them),
+        cmocka_unit_test(a_timeline_lacks_what_each_fork_has_abandoned),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
