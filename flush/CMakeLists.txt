@@ -5,7 +5,7 @@ wb_core(flush_core
   fields_json.c flush_batch.c flush_error.c flush_quarantine.c flush_plan.c flush_session.c
   flush_session_fresh.c flush_session_maps.c flush_session_rows.c flush_slots.c schema.c table_read.c
   table_write.c table_write_search.c table_write_sql.c flush_session_claim.c flush_session_rest.c
-  sql_qualify.c)
+  sql_qualify.c table_sql.c)
 target_link_libraries(flush_core PUBLIC proto_core)
 
 foreach(name flush_batch_test flush_error_test flush_quarantine_test flush_plan_test flush_slots_test

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "flush/pg/pg_array.h"
+#include "flush/table_sql.h"
 #include "proto/base/check.h"
 #include "proto/limits.h"
 
@@ -17,41 +18,9 @@ static const char utf8_pattern[] = "^(?:[\\x01-\\x7f]|(?:[\\xc2-\\xdf]|\\xe0[\\x
                                    "(?:[\\xe1-\\xec\\xee\\xef]|\\xf0[\\x90-\\xbf]|[\\xf1-\\xf3][\\x80-\\xbf]|"
                                    "\\xf4[\\x80-\\x8f])[\\x80-\\xbf])[\\x80-\\xbf])*$";
 
-static void sql_add_literal(struct buf *sql, const char *text)
-{
-    buf_printf(sql, "E'");
-    for (const char *c = text; *c != '\0'; c++) {
-        if (*c == '\'' || *c == '\\') {
-            buf_append_u8(sql, (uint8_t)*c);
-        }
-        buf_append_u8(sql, (uint8_t)*c);
-    }
-    buf_printf(sql, "'");
-}
-
 static const char *column_name(const struct map *map, uint32_t i)
 {
     return map->fields[i].def->sql_column;
-}
-
-static const char *key_type_name(const struct map *map, uint32_t i)
-{
-    switch (map->fields[i].def->key_type) {
-    case WBMAP__FIELD__KEY_TYPE__INT2:
-        return "pg_catalog.int2";
-    case WBMAP__FIELD__KEY_TYPE__INT4:
-        return "pg_catalog.int4";
-    case WBMAP__FIELD__KEY_TYPE__INT8:
-        return "pg_catalog.int8";
-    case WBMAP__FIELD__KEY_TYPE__UUID:
-        return "pg_catalog.uuid";
-    case WBMAP__FIELD__KEY_TYPE__DATE:
-        return "pg_catalog.date";
-    case WBMAP__FIELD__KEY_TYPE__TEXT:
-        return "pg_catalog.text";
-    default:
-        return map->fields[i].def->sql_type;
-    }
 }
 
 /* ---- Expressions on the row t ---- */
@@ -68,7 +37,10 @@ static void sql_add_typed(struct buf *sql, const char *column, const char *type)
 
 static void sql_add_text(struct buf *sql, const struct map *map, uint32_t i)
 {
-    if (map->fields[i].def->type_oid == PG_OID_BYTEA) {
+    if (i < map->n_keys) {
+        table_sql_key_text(sql, map->fields[i].def, column_name(map, i));
+        buf_printf(sql, " COLLATE pg_catalog.\"C\"");
+    } else if (map->fields[i].def->type_oid == PG_OID_BYTEA) {
         sql_add_typed(sql, column_name(map, i), "bytea");
     } else {
         buf_printf(sql, "t.%s::pg_catalog.text COLLATE pg_catalog.\"C\"", column_name(map, i));
@@ -109,14 +81,18 @@ static void sql_add_text_is_key_part(struct buf *sql, const struct map *map, uin
     buf_printf(sql, "(pg_catalog.getdatabaseencoding() <> 'SQL_ASCII' OR ");
     sql_add_text(sql, map, i);
     buf_printf(sql, " ~ ");
-    sql_add_literal(sql, utf8_pattern);
+    table_sql_literal(sql, utf8_pattern);
     buf_printf(sql, ") AND ");
     if (i + 1 < map->n_keys) {
-        buf_printf(sql, "pg_catalog.strpos(t.%s::pg_catalog.text || ", column_name(map, i));
-        sql_add_literal(sql, map->fields[i].def->suffix);
+        buf_printf(sql, "pg_catalog.strpos(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, " || ");
+        table_sql_literal(sql, map->fields[i].def->suffix);
         buf_printf(sql, ", ");
-        sql_add_literal(sql, map->fields[i].def->suffix);
-        buf_printf(sql, ") > pg_catalog.length(t.%s::pg_catalog.text) AND ", column_name(map, i));
+        table_sql_literal(sql, map->fields[i].def->suffix);
+        buf_printf(sql, ") > pg_catalog.length(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, ") AND ");
     }
 }
 
@@ -133,13 +109,15 @@ static void sql_add_has_key(struct buf *sql, const struct map *map)
             buf_printf(sql, "t.%s >= '0001-01-01' AND t.%s < '10000-01-01' AND ", column_name(map, i),
                 column_name(map, i));
         } else if (type == WBMAP__FIELD__KEY_TYPE__TEXT || type == WBMAP__FIELD__KEY_TYPE__CHAR ||
-                   type == WBMAP__FIELD__KEY_TYPE__ENUM) {
+                   type == WBMAP__FIELD__KEY_TYPE__ENUM || type == WBMAP__FIELD__KEY_TYPE__BYTEA ||
+                   type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
             sql_add_text_is_key_part(sql, map, i);
         }
     }
     for (uint32_t i = 0; i < map->n_keys; i++) { /* textsend converts to the client's encoding */
-        buf_printf(sql, "pg_catalog.octet_length(pg_catalog.textsend(t.%s::pg_catalog.text)) + ",
-            column_name(map, i));
+        buf_printf(sql, "pg_catalog.octet_length(pg_catalog.textsend(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, ")) + ");
     }
     buf_printf(sql, "%zu <= %d) IS TRUE", literal_bytes, LIMIT_KEY_BYTES);
 }
@@ -195,11 +173,11 @@ static void sql_add_look_up(struct buf *sql, const struct map *map)
     while (first + 1 < map->n_keys && map->fields[first].def->index_position != 0) {
         first++;
     }
-    buf_printf(sql, " WHERE t.%s = ANY (ARRAY[k.c%u])", column_name(map, first), first);
     for (uint32_t i = 0; i < map->n_keys; i++) {
-        if (i != first) {
-            buf_printf(sql, " AND t.%s = k.c%u", column_name(map, i), i);
-        }
+        char text[16];
+        snprintf(text, sizeof text, "k.c%u", i);
+        buf_printf(sql, "%s", i == 0 ? " WHERE " : " AND ");
+        table_sql_key_matches(sql, map->fields[i].def, text, i == first);
     }
     buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first));
 }
@@ -214,7 +192,7 @@ char *table_read_load_sql(const struct map *map, const char *fence)
     }
     buf_printf(&sql, " FROM (%s) AS f LEFT JOIN (ROWS FROM (", fence);
     for (uint32_t i = 0; i < map->n_keys; i++) {
-        buf_printf(&sql, "%spg_catalog.unnest($%u::%s[])", i == 0 ? "" : ", ", 5 + i, key_type_name(map, i));
+        buf_printf(&sql, "%spg_catalog.unnest($%u::pg_catalog.text[])", i == 0 ? "" : ", ", 5 + i);
     }
     buf_printf(&sql, ") WITH ORDINALITY AS k (");
     for (uint32_t i = 0; i < map->n_keys; i++) {
@@ -241,10 +219,13 @@ static void sql_add_index_order(struct buf *sql, const struct map *map, bool par
             if (map->fields[i].def->index_position % MAP_KEY_FIELDS_MAX != position) {
                 continue;
             }
+            buf_printf(sql, "%s", comma);
             if (parameters) {
-                buf_printf(sql, "%s$%u::%s", comma, 5 + i, key_type_name(map, i));
+                char text[16];
+                snprintf(text, sizeof text, "$%u", 5 + i);
+                table_sql_key_value(sql, map->fields[i].def, text);
             } else {
-                buf_printf(sql, "%st.%s", comma, column_name(map, i));
+                table_sql_key_column(sql, map->fields[i].def, column_name(map, i));
             }
             comma = ", ";
         }
@@ -265,7 +246,9 @@ char *table_read_list_sql(const struct map *map, const char *fence, bool after)
     if (after) {
         buf_printf(&sql, " AND (");
         sql_add_index_order(&sql, map, false);
-        buf_printf(&sql, ") > (");
+        buf_printf(&sql, ")");
+        table_sql_key_operator(&sql, map->fields[0].def, ">");
+        buf_printf(&sql, "(");
         sql_add_index_order(&sql, map, true);
         buf_printf(&sql, ")");
     }

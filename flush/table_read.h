@@ -22,7 +22,8 @@ enum {
 char *table_read_load_sql(const struct map *map, const char *fence);
 
 /* $4 int8: rows_max; then, if @after, a text for each column of the key. Deleted rows count, so that a page
- * has a bounded cost. Rows without a key do not: nobody could continue behind them. */
+ * has a bounded cost. Rows without a key do not: nobody could continue behind them. One operator compares
+ * all columns of the key, so wb.map lets a citext be listed only if it is the whole key. */
 char *table_read_list_sql(const struct map *map, const char *fence, bool after);
 
 /* For a mapping with an expiry column. $1 timestamptz, $2 int8: rows_max

@@ -9,14 +9,26 @@
 
 #include "flush/flush_error.h"
 #include "flush/pg/pg_array.h"
+#include "flush/table_sql.h"
 
-#define EQUALS     "OPERATOR(pg_catalog.=)"
 #define EXACT_ROWS "SELECT n FROM done WHERE exact"
 
 /* Each item of a list ends with ", ": remove the last. */
 static void end_list(struct buf *out)
 {
     out->len -= strlen(", ");
+}
+
+/* The expression for the text of a field in r. */
+struct sent {
+    char text[16];
+};
+
+static struct sent sent_field(uint32_t i)
+{
+    struct sent sent;
+    snprintf(sent.text, sizeof sent.text, "r.c%u", i);
+    return sent;
 }
 
 uint32_t table_write_field_type(const struct map_field *field)
@@ -70,11 +82,10 @@ static void put_rows(struct buf *out, const struct map *map, bool deletes)
  * so these get a bitmap scan, which is never made of a whole index, and costs a tenth more. */
 static void put_key_matches(struct buf *out, const struct map *map)
 {
-    bool plain = table_write_needs_bitmap_scan(map);
+    bool any = !table_write_needs_bitmap_scan(map);
     for (uint32_t i = 0; i < map->n_keys; i++) {
-        const Wbmap__Field *def = map->fields[i].def;
-        buf_printf(out, "%st.%s " EQUALS " %sr.c%u::%s%s", i == 0 ? "" : " AND ", def->sql_column,
-            plain ? "" : "ANY (ARRAY[", i, def->sql_type, plain ? "" : "])");
+        buf_printf(out, "%s", i == 0 ? "" : " AND ");
+        table_sql_key_matches(out, map->fields[i].def, sent_field(i).text, any);
     }
 }
 
@@ -146,7 +157,9 @@ static bool is_field(const Wbmap__Map *def, const char *column)
 static void put_value(struct buf *out, const struct map *map, uint32_t i, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
-    if (or_default && is_clock(map->def, def)) {
+    if (i < map->n_keys) {
+        table_sql_key_value(out, def, sent_field(i).text);
+    } else if (or_default && is_clock(map->def, def)) {
         buf_printf(out, "coalesce(r.c%u::%s, pg_catalog.now()::%s)", i, def->sql_type, def->sql_type);
     } else if (or_default && def->sql_default != NULL) {
         buf_printf(out, "coalesce(r.c%u::%s, (%s)::%s)", i, def->sql_type, def->sql_default, def->sql_type);
@@ -170,19 +183,35 @@ static void put_stored(struct buf *out, const struct map *map)
     end_list(out);
 }
 
+/* The @column of t that has field @i, in the type in which that field is sent. */
+static void put_as_sent(struct buf *out, const struct map *map, uint32_t i, const char *column)
+{
+    if (table_write_field_type(&map->fields[i]) != PG_OID_TEXT) {
+        buf_printf(out, "t.%s", column);
+        return;
+    }
+    if (i < map->n_keys) {
+        table_sql_key_text(out, map->fields[i].def, column);
+    } else {
+        buf_printf(out, "t.%s::text", column);
+    }
+    buf_printf(out, " COLLATE \"C\"");
+}
+
 /* Is t just what was sent? @renamed: its columns are those of put_stored, and its key is r's. */
 static void put_exact(struct buf *out, const struct map *map, bool renamed)
 {
     const Wbmap__Map *def = map->def;
     buf_printf(out, "r.m >= 0");
     for (uint32_t i = renamed ? map->n_keys : 0; i < map->n_fields; i++) {
-        bool text = table_write_field_type(&map->fields[i]) == PG_OID_TEXT;
         char name[16];
         snprintf(name, sizeof name, "c%u", i);
         const char *column = renamed ? name : map->fields[i].def->sql_column;
-        const char *cast = text ? "::text COLLATE \"C\"" : "";
-        buf_printf(out, " AND coalesce(t.%s%s = r.%s, t.%s%s IS NULL AND r.%s IS NULL)", column, cast, name,
-            column, cast, name);
+        buf_printf(out, " AND coalesce(");
+        put_as_sent(out, map, i, column);
+        buf_printf(out, " = r.%s, ", name);
+        put_as_sent(out, map, i, column);
+        buf_printf(out, " IS NULL AND r.%s IS NULL)", name);
     }
     if (def->sql_expires != NULL) {
         buf_printf(out, " AND date_trunc('milliseconds', coalesce(t.%s::timestamptz, 'infinity'))",
@@ -294,7 +323,7 @@ static void put_insert(struct buf *out, const struct map *map, bool with_identit
     for (uint32_t i = 0; i < map->n_fields; i++) {
         if (is_inserted(map, i, with_identities)) {
             buf_printf(out, "%s, ", map->fields[i].def->sql_column);
-            put_value(&values, map, i, i >= map->n_keys);
+            put_value(&values, map, i, true);
             buf_printf(&values, ", ");
         }
     }
@@ -347,6 +376,21 @@ static void put_refuse_taken(struct buf *out, const struct map *map, const char 
         schema);
 }
 
+/* Cases of `missing`. Such a key matches no row, and its insert would make the row of another key. */
+static void put_refuse_upper_case(struct buf *out, const struct map *map, const char *schema)
+{
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+            buf_printf(out, " WHEN NOT ");
+            table_sql_is_lower_case(out, sent_field(i).text);
+            buf_printf(out,
+                " THEN %s.map_refuse_row('22023', 'a citext in a key must be in lower case: "
+                "drop this key from the quarantine, and spell it as lower() does')",
+                schema);
+        }
+    }
+}
+
 /* NOT IN and FULL JOIN cannot become nested loops, however few rows the planner expects. */
 char *table_write_sql(const struct map *map, const char *schema)
 {
@@ -362,6 +406,7 @@ char *table_write_sql(const struct map *map, const char *schema)
         " WHERE (SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
         " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
         NAMED_MADE);
+    put_refuse_upper_case(out, map, schema);
     /* A trigger BEFORE UPDATE FOR EACH ROW (19) may have skipped an update that changes nothing. */
     buf_printf(out,
         " WHEN EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32
@@ -387,7 +432,12 @@ char *table_write_sql(const struct map *map, const char *schema)
     buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
         identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
     for (uint32_t i = 0; i < map->n_keys; i++) {
-        buf_printf(out, " AND t.c%u " EQUALS " r.c%u::%s", i, i, map->fields[i].def->sql_type);
+        char name[16];
+        snprintf(name, sizeof name, "c%u", i);
+        buf_printf(out, " AND ");
+        table_sql_key_column(out, map->fields[i].def, name);
+        table_sql_key_operator(out, map->fields[i].def, "=");
+        put_value(out, map, i, false);
     }
     buf_printf(out,
         "\nWHERE CASE WHEN t.c0 IS NULL THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED

@@ -10,12 +10,13 @@
 
 #include "flush/pg/test/catalog_probe.h"
 
-#define USERS "'u:<id>', 'users', "
-#define ALL   USERS "'{*}'"
-#define MAP   "SELECT wb.map(" ALL ");"
-#define ALTER "ALTER TABLE users "
-#define PARTS "CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id);"
-#define ENTRY "INSERT INTO wb.entry (version, key, value, fields, expires_at) VALUES "
+#define USERS  "'u:<id>', 'users', "
+#define ALL    USERS "'{*}'"
+#define MAP    "SELECT wb.map(" ALL ");"
+#define ALTER  "ALTER TABLE users "
+#define PARTS  "CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id);"
+#define ENTRY  "INSERT INTO wb.entry (version, key, value, fields, expires_at) VALUES "
+#define CITEXT "CREATE EXTENSION citext;"
 #define REPEAT(n, sql)                                                                                       \
     "DO $$ BEGIN FOR i IN 1 .. " #n " LOOP EXECUTE format($f$" sql "$f$, i); END LOOP; END $$"
 
@@ -64,9 +65,13 @@ static const struct call refusals[] = {
     {ALTER "ADD UNIQUE (id) DEFERRABLE", ALL, "no unique index"},
     {ALTER "ADD UNIQUE (n)", "'u:<n>', 'users', '{}'", "make it NOT NULL"},
     {ALTER "ALTER id TYPE numeric", ALL, "1.0 and 1.00"},
-    {ALTER "ALTER id TYPE bytea USING ''", ALL, "cannot be part of a key"},
-    {"CREATE TYPE e AS ENUM (); CREATE DOMAIN d AS e; CREATE TABLE t (k d PRIMARY KEY)", "'t<k>', 't', '{}'",
-        "cannot be part of a key"},
+    {ALTER "ALTER id TYPE cidr USING '::'", ALL, "cannot be part of a key"},
+    {CITEXT "CREATE TABLE t (k citext NOT NULL); CREATE UNIQUE INDEX ON t (k text_ops)", "'t<k>', 't', '{}'",
+        "no unique index of the key compares it"},
+    {CITEXT "ALTER TABLE line ALTER no TYPE citext", "'l:<owner>:<no>', 'line', '{}', listed => true",
+        "cannot be listed"},
+    {"CREATE TABLE t (k inet PRIMARY KEY); SELECT wb.map('t<k>', 't', '{}')", "'t::<id>', 'users', '{}'",
+        "could fit both"},
     {"", "'u:<at>.5', 'users', '{}'", "a digit or dot follows"},
     {"CREATE TABLE t (k timestamp PRIMARY KEY); SELECT wb.map('t<k>', 't', '{}')",
         "'t2026-01-01 10:00:<id>', 'users', '{}'", "could fit both"},
@@ -324,6 +329,24 @@ static void keys_of_chars_enums_and_timestamps_move_and_notify(void **state)
     catalog_expect("ALTER TABLE k ALTER c TYPE char(2); SELECT broken FROM wb.maps", "from character(3)");
 }
 
+static void keys_of_bytes_addresses_and_citexts_move_and_notify(void **state)
+{
+    (void)state;
+    catalog_run(
+        CITEXT "CREATE TYPE kind AS ENUM ('view'); CREATE DOMAIN a_kind AS kind;"
+               "CREATE TABLE k (b bytea, i inet, e a_kind, c citext, v text, PRIMARY KEY (b, i, e, c));"
+               "INSERT INTO k VALUES ('\\x0aff', 'f::1', 'view', 'Ann', 'old');"
+               "INSERT INTO wb.entry SELECT format('k:%s:%s:view:%s', b, i, c)::bytea, 'v', 1"
+               " FROM unnest('{0aff, 0AFF, aff}'::text[]) AS b, unnest('{ann, Ann}'::text[]) AS c,"
+               " unnest('{f::1, f::01, 10.0.0.1/8, 10.0.0.1/32, x}'::text[]) AS i");
+    catalog_expect("SELECT wb.map('k:<b>:<i>:<e>:<c>', 'k', value => 'v', moves => true)", "; 2 keys moved");
+    catalog_notified();
+    assert_text("SELECT string_agg(k::text, ' ' ORDER BY i) FROM k",
+        "(\"\\\\x0aff\",10.0.0.1/8,view,ann,v) (\"\\\\x0aff\",f::1,view,Ann,v)");
+    notifies("SET bytea_output = escape; UPDATE k SET v = 'w' WHERE i = 'f::1'", "k:0aff:f::1:view:ann ");
+    assert_int_equal(catalog_acquire()->all[0].def->level, 5);
+}
+
 static void rights_on_columns_need_newer_nodes(void **state)
 {
     (void)state;
@@ -363,6 +386,7 @@ int main(void)
         cmocka_unit_test_setup(a_mapping_without_watch_leaves_the_table_alone, catalog_reset),
         cmocka_unit_test_setup(a_virtual_column_follows_its_sources, catalog_reset),
         cmocka_unit_test_setup(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset),
+        cmocka_unit_test_setup(keys_of_bytes_addresses_and_citexts_move_and_notify, catalog_reset),
         cmocka_unit_test_setup(rights_on_columns_need_newer_nodes, catalog_reset),
         cmocka_unit_test_setup(a_key_may_be_widened_but_not_narrowed, catalog_reset),
     };

@@ -114,6 +114,21 @@ static void keys_may_be_chars_enums_and_timestamps(void **state)
     assert_string_equal(table_load_list(&t, first, 9), "k:a:click:2026-05-01 08:00:00.5+00:2026-");
 }
 
+static void keys_may_be_bytes_addresses_and_domains_over_enums(void **state)
+{
+    (void)state;
+    table_load_map(&t,
+        "CREATE TYPE kind AS ENUM ('view'); CREATE DOMAIN a_kind AS kind;"
+        "CREATE TABLE k (e a_kind DEFAULT 'view', b bytea, i inet, t timestamptz, PRIMARY KEY (e, b, i));"
+        "INSERT INTO k (b, i, t) VALUES ('\\x0aff', '10.0.0.1', '2001-01-01'), ('\\x0aff', 'F::01/64', NULL),"
+        " (repeat('x', 600)::bytea, '::', '2000-01-01');"
+        "SELECT wb.map('k:<b>:<i>:<e>', 'k', '{}', expires => 't')");
+    assert_string_equal(table_load(&t, "k:0aff:10.0.0.1:view k:0a:10.0.0.1:view"),
+        "k:0aff:10.0.0.1:view{b=0aff,i=10.0.0.1,e=view}");
+    assert_string_equal(table_load_list(&t, "k:0aff:10.0.0.1:view", 9), "k:0aff:f::1/64:view");
+    assert_string_equal(table_load_expired(&t, 1), "k:0aff:10.0.0.1:view");
+}
+
 static void a_key_may_have_eight_columns(void **state)
 {
     (void)state;
@@ -293,6 +308,23 @@ static void a_load_reads_only_the_partition_of_its_key(void **state)
         "(0,100,50)");
 }
 
+static void a_row_with_a_citext_has_one_key_in_lower_case(void **state)
+{
+    (void)state;
+    execute("CREATE DATABASE unicode TEMPLATE template0 LOCALE 'C.UTF-8'");
+    table_load_close(&t);
+    table_load_open(&t, "unicode", "");
+    table_load_map(&t, "CREATE SCHEMA \"x.Y\"; CREATE EXTENSION citext SCHEMA \"x.Y\";"
+                       " CREATE TABLE c (id \"x.Y\".citext COLLATE \"C\" PRIMARY KEY, v text DEFAULT 'v');"
+                       " INSERT INTO c VALUES ('ann'), ('Bo'), ('cy'), ('Éva');"
+                       " SELECT wb.map('c:<id>', 'c', value => 'v', listed => true)");
+    assert_string_equal(table_load(&t, "c:bo c:Éva c:éva"), "c:bo=v c:éva=v");
+    assert_string_equal(table_load_list(&t, "c:ann", 9), "c:bo c:cy c:éva");
+    table_load_sql(&t, "SELECT wb.unmap('c:<id>'); INSERT INTO wb.entry VALUES ('c:Éva', '', 1)");
+    PQclear(PQexec(t.conn, "SELECT wb.map('c:<id>', 'c', value => 'v', moves => true)"));
+    assert_non_null(strstr(PQerrorMessage(t.conn), "must be in lower case"));
+}
+
 /* Values at the edges, each also with one character inserted, replaced or removed; and many dates. */
 static const char spellings_sql[] =
     "CREATE TABLE spelling AS SELECT overlay(s PLACING c FROM at FOR n) AS s"
@@ -339,6 +371,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(odd_names_stay_names, set_up, tear_down),
         cmocka_unit_test_setup_teardown(timestamps_without_a_zone_are_in_utc, set_up, tear_down),
         cmocka_unit_test_setup_teardown(keys_may_be_chars_enums_and_timestamps, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(
+            keys_may_be_bytes_addresses_and_domains_over_enums, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_row_with_a_citext_has_one_key_in_lower_case, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_key_may_have_eight_columns, set_up, tear_down),
         cmocka_unit_test_setup_teardown(versions_expiry_and_deleted_rows, set_up, tear_down),
         cmocka_unit_test_setup_teardown(

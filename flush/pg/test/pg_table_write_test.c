@@ -245,6 +245,33 @@ static void keys_may_be_chars_enums_and_timestamps(void **state)
     assert_rows("SELECT count(*) FROM k", "(0)");
 }
 
+/* The trigger sees whether a statement has read all rows. */
+static void keys_may_be_bytes_addresses_and_citexts(void **state)
+{
+    (void)state;
+    create_function("ASSERT (SELECT sum(pg_stat_get_xact_tuples_returned(oid)) < 500 FROM pg_class"
+                    " WHERE relnamespace = 'public'::regnamespace); RETURN NULL;");
+    write_open("CREATE EXTENSION citext; CREATE DOMAIN mail AS citext;"
+               "CREATE TYPE kind AS ENUM ('view'); CREATE DOMAIN a_kind AS kind;"
+               "CREATE TABLE k (b bytea, i inet, e a_kind, c citext, v text, PRIMARY KEY (b, i, e, c));"
+               "CREATE TABLE m (id mail PRIMARY KEY, v text); INSERT INTO m VALUES ('Ann'), ('Bo');"
+               "INSERT INTO m SELECT generate_series(1, 1000)::text;"
+               "SELECT wb.map('k:<b>:<i>:<e>:<c>', 'k', value => 'v'), wb.map('m:<id>', 'm', value => 'v')");
+    write_make("k:0aff:f::1:view:a", "1");
+    write_make("k::10.0.0.1:view:a", "1");
+    write_commit("11");
+    write_update("k:0aff:f::1:view:a", "2");
+    write_delete("k::10.0.0.1:view:a");
+    write_commit("11");
+    assert_rows("SELECT encode(b, 'hex'), i, v FROM k", "(0aff,f::1,2)");
+    write_open("CREATE TRIGGER f AFTER UPDATE OR DELETE ON m EXECUTE FUNCTION f()");
+    write_make("m:ann", "1");
+    write_delete("m:bo");
+    write_make("m:cy", "1");
+    write_commit(NULL);
+    assert_rows("SELECT * FROM m WHERE id > 'a'", "(Ann,1) (cy,1)");
+}
+
 static void rights_on_the_mapped_columns_suffice(void **state)
 {
     (void)state;
@@ -598,6 +625,7 @@ int main(void)
         WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it),
         WRITE_TEST(timestamps_without_a_zone_are_in_utc),
         WRITE_TEST(keys_may_be_chars_enums_and_timestamps),
+        WRITE_TEST(keys_may_be_bytes_addresses_and_citexts),
         WRITE_TEST(rights_on_the_mapped_columns_suffice),
         WRITE_TEST(soft_deletes_versions_and_bumps),
         WRITE_TEST(rows_go_in_the_order_of_references_and_keys),

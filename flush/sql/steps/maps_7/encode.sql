@@ -22,7 +22,7 @@ BEGIN
         || wb.map_put(2, array_position('{key, fields, reads}', m.roles[i]) - 1)
         || wb.map_put(3, coalesce(c.number, CASE WHEN t.oid = m.numbers_of THEN m.numbers[i] END))
         || wb.map_put(4, array_position(
-               '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp}',
+               '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp, inet, bytea, citext}',
                wb.map_key_type(m, c, i)) - 1)
         || wb.map_put(5, m.literals[i + 1]);
     IF NOT p_broken THEN
@@ -43,7 +43,7 @@ $$;
 -- do not allow.
 CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT m.key_types && '{bpchar, enum, timestamptz, timestamp}' OR t.only_column_rights IS TRUE
+SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_column_rights IS TRUE
 $$;
 
 ALTER FUNCTION wb.map_encode RENAME TO map_encode_6;

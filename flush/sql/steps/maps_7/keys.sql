@@ -1,14 +1,17 @@
--- Keys of the types bpchar, enum, timestamptz and timestamp (maps/pattern.sql). For these, a mapping's
--- declared_key_types has the length or precision, too, because that decides which keys exist.
+-- Keys of more types (maps/pattern.sql). For these, a mapping's declared_key_types has the type beneath all
+-- domains, with its length or precision, because that decides which keys exist.
 
-COMMENT ON COLUMN wb.mapping.key_types IS
-    'For each placeholder: text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz or timestamp.';
+COMMENT ON COLUMN wb.mapping.key_types IS 'For each placeholder: text, int2, int4, int8, uuid, date, bpchar, '
+    'enum, timestamptz, timestamp, inet, bytea or citext.';
 
--- NULL for other types. A domain over an enum has no operator =.
+-- NULL for other types.
 CREATE FUNCTION wb.map_added_key_type(c wb.map_column) RETURNS text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT CASE WHEN typtype = 'e' AND c.declared_type = c.sql_type THEN 'enum'
-            WHEN oid = ANY ('{bpchar, timestamptz, timestamp}'::regtype[]) THEN typname::text END
+SELECT CASE WHEN typtype = 'e' THEN 'enum'
+            WHEN oid = ANY ('{bpchar, timestamptz, timestamp, inet, bytea}'::regtype[]) THEN typname::text
+            WHEN typname = 'citext' THEN (
+                SELECT 'citext' FROM pg_extension WHERE extname = 'citext' AND extnamespace = typnamespace)
+            END
   FROM pg_type WHERE oid = c.type
 $$;
 
@@ -36,15 +39,45 @@ BEGIN
 END
 $$;
 
--- Is a text, which has the form of placeholder i, within its length, precision or labels?
-CREATE FUNCTION wb.map_part_fits(m wb.mapping, i int, p_part text) RETURNS boolean
-LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT CASE m.key_types[i]
-    WHEN 'enum' THEN EXISTS (SELECT FROM pg_enum WHERE enumlabel::text = p_part
-                                AND enumtypid = to_regtype(m.declared_key_types[i]))
-    WHEN 'bpchar' THEN p_part !~ ' $' AND (length(p_part) <= most::int) IS NOT FALSE
-    ELSE (length(substring(p_part FROM '[.]([0-9]+)')) <= most::int) IS NOT FALSE END
-  FROM substring(m.declared_key_types[i], '[(]([0-9]+)[)]') AS most
+-- Is a text the one spelling of a value of placeholder i? For a timestamp, it has the right form already.
+CREATE FUNCTION wb.map_part_fits(m wb.mapping, i int, p_bytes bytea) RETURNS boolean
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    part text := convert_from(p_bytes, 'UTF8');
+    most int := substring(m.declared_key_types[i], '[(]([0-9]+)[)]');
+BEGIN
+    RETURN CASE m.key_types[i]
+        WHEN 'enum' THEN EXISTS (SELECT FROM pg_enum WHERE enumlabel::text = part
+                                    AND enumtypid = to_regtype(m.declared_key_types[i]))
+        WHEN 'bpchar' THEN part !~ ' $' AND (length(part) <= most) IS NOT FALSE
+        WHEN 'inet' THEN abbrev(part::inet) = part
+        WHEN 'bytea' THEN part ~ '^([0-9a-f]{2})*$'
+        WHEN 'citext' THEN part !~ '[A-Z]'
+        ELSE (length(substring(part FROM '[.]([0-9]+)')) <= most) IS NOT FALSE END;
+EXCEPTION WHEN invalid_text_representation THEN
+    RETURN false;
+END
+$$;
+
+-- An inet may contain the literal that follows it. It is the longest one behind which the key still fits.
+CREATE FUNCTION wb.map_read_inet(m wb.mapping, i int, p_rest bytea) RETURNS bytea
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    suffix bytea := convert_to(m.literals[i + 1], 'UTF8');
+    tail wb.mapping := m;
+BEGIN
+    tail.literals := m.literals[i + 1:];
+    tail.key_types := m.key_types[i + 1:];
+    tail.declared_key_types := m.declared_key_types[i + 1:];
+    FOR n IN REVERSE length('ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff/127') .. 1 LOOP
+        CONTINUE WHEN substr(p_rest, n + 1, length(suffix)) <> suffix;
+        CONTINUE WHEN NOT wb.map_part_fits(m, i, substr(p_rest, 1, n));
+        IF wb.map_split_key(tail, substr(p_rest, n + 1)) IS NOT NULL THEN
+            RETURN substr(p_rest, 1, n);
+        END IF;
+    END LOOP;
+    RETURN NULL;
+END
 $$;
 
 CREATE OR REPLACE FUNCTION wb.map_split_key(m wb.mapping, p_key bytea) RETURNS bytea[]
@@ -61,7 +94,7 @@ BEGIN
         rest := substr(p_key, length(joined) + 1);
         suffix := convert_to(m.literals[i + 1], 'UTF8');
         ascii := encode(substr(rest, 1, 36), 'escape');
-        IF m.key_types[i] NOT IN ('text', 'bpchar', 'enum') THEN
+        IF m.key_types[i] NOT IN ('text', 'bpchar', 'enum', 'inet', 'bytea', 'citext') THEN
             parts[i] := convert_to(CASE m.key_types[i]
                 WHEN 'int2' THEN substring(ascii FROM '^-?[0-9]+')::int2::text
                 WHEN 'int4' THEN substring(ascii FROM '^-?[0-9]+')::int4::text
@@ -72,11 +105,13 @@ BEGIN
                 ELSE to_jsonb(substring(ascii FROM '^[0-9]{4}-[0-9]{2}-[0-9]{2}')::date) ->> 0 END, 'UTF8');
         ELSIF i = cardinality(m.key_types) THEN
             parts[i] := substr(rest, 1, length(rest) - length(suffix));
+        ELSIF m.key_types[i] = 'inet' THEN
+            parts[i] := wb.map_read_inet(m, i, rest);
         ELSE
             parts[i] := substr(rest, 1, position(suffix IN rest) - 1);
         END IF;
-        IF m.key_types[i] IN ('bpchar', 'enum', 'timestamptz', 'timestamp') THEN
-            IF NOT wb.map_part_fits(m, i, convert_from(parts[i], 'UTF8')) THEN
+        IF m.key_types[i] NOT IN ('text', 'int2', 'int4', 'int8', 'uuid', 'date') THEN
+            IF NOT wb.map_part_fits(m, i, parts[i]) THEN
                 RETURN NULL;
             END IF;
         END IF;
@@ -103,6 +138,8 @@ BEGIN
             WHEN m.key_types[i] = 'date' THEN ARRAY(
                 SELECT CASE WHEN n IN (5, 8) THEN '=-' ELSE digit END FROM generate_series(1, 10) AS n)
             WHEN m.key_types[i] ^@ 'timestamp' THEN ARRAY[digit, '*0123456789-: .+']
+            WHEN m.key_types[i] = 'inet' THEN ARRAY[digit || 'abcdef:', '*0123456789abcdef:./']
+            WHEN m.key_types[i] = 'bytea' THEN ARRAY['*0123456789abcdef']
             WHEN i < cardinality(m.key_types) AND length(m.literals[i + 1]) = 1
                 THEN ARRAY['!' || m.literals[i + 1]]
             WHEN m.key_types[i] IS NOT NULL THEN ARRAY['!'] END;

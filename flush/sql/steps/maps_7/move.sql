@@ -13,23 +13,51 @@ BEGIN
 END
 $$;
 
+-- What an entry does with column c, as SQL; NULL is nothing. p_literal is from map_entry_columns.
+CREATE FUNCTION wb.map_move_column(m wb.mapping, c wb.map_column, p_literal text,
+    OUT matches text, OUT updated text, OUT inserted text)
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    inserted := p_literal;
+    IF c.role = 'key' THEN
+        IF c.type = 'bytea'::regtype THEN
+            inserted := format($f$pg_catalog.decode(pg_catalog.encode(%s, 'escape'), 'hex')$f$, p_literal);
+        END IF;
+        matches := format('%I OPERATOR(pg_catalog.=) %s', c.name, inserted);
+        IF wb.map_added_key_type(c) IN ('enum', 'citext') THEN -- see flush/table_sql.c
+            SELECT format('%I::%s.%I OPERATOR(%s.=) %s', c.name, typnamespace::regnamespace, typname,
+                       CASE typtype WHEN 'e' THEN 'pg_catalog' ELSE typnamespace::regnamespace END, inserted)
+              INTO matches FROM pg_type WHERE oid = c.type;
+        END IF;
+    ELSIF c.role = 'bumps' AND NOT c.sql_type ^@ 'timestamp' THEN
+        updated := format('coalesce(%I, 0) OPERATOR(pg_catalog.+) 1', c.name);
+        inserted := NULL;
+    ELSE
+        updated := inserted;
+    END IF;
+END
+$$;
+
 CREATE OR REPLACE FUNCTION wb.map_move_sql(m wb.mapping, t wb.map_table, p_key bytea,
     OUT updates text, OUT inserts text)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     target text := wb.map_table_name(m);
 BEGIN
-    SELECT coalesce('UPDATE ' || target || ' SET '
-                        || string_agg(name || ' = ' || CASE WHEN role <> 'bumps' THEN literal
-                               ELSE regexp_replace(literal, '[+] 1$', 'OPERATOR(pg_catalog.+) 1') END, ', ')
-                           FILTER (WHERE role <> 'key'),
-                    'SELECT FROM ' || target)
-               || ' WHERE ' || string_agg(name || ' OPERATOR(pg_catalog.=) ' || literal, ' AND ')
-                               FILTER (WHERE role = 'key'),
+    IF 'citext' = ANY (m.key_types) THEN
+        PERFORM wb.map_refuse('a citext in a key must be in lower case: rename or delete the key')
+           FROM unnest(m.key_types, wb.map_split_key(m, p_key)) AS k (type, bytes),
+                convert_from(bytes, 'UTF8') AS part
+          WHERE type = 'citext' AND lower(part COLLATE "default") <> part;
+    END IF;
+    SELECT coalesce('UPDATE ' || target || ' SET ' || string_agg(e.name || ' = ' || updated, ', '),
+                    'SELECT FROM ' || target) || ' WHERE ' || string_agg(matches, ' AND '),
            format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)', target,
-               string_agg(name, ', ') FILTER (WHERE role <> 'bumps' OR literal = 'pg_catalog.now()'),
-               string_agg(literal, ', ') FILTER (WHERE role <> 'bumps' OR literal = 'pg_catalog.now()'))
-      INTO updates, inserts FROM wb.map_entry_columns(m, t, p_key);
+               string_agg(e.name, ', ') FILTER (WHERE inserted IS NOT NULL), string_agg(inserted, ', '))
+      INTO updates, inserts
+      FROM wb.map_entry_columns(m, t, p_key) AS e
+      JOIN unnest(t.columns) AS c ON quote_ident(c.name) = e.name AND c.role = e.role,
+           wb.map_move_column(m, c, e.literal);
 END
 $$;
 

@@ -1,5 +1,15 @@
 -- Columns that fit, although version 6 refused them (maps/problems.sql).
 
+-- Has a unique index on the key an operator class of column c's own type? That of text would accept a citext.
+CREATE FUNCTION wb.map_has_index_of_type(m wb.mapping, c wb.map_column) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT EXISTS (
+    SELECT FROM pg_index
+      JOIN pg_opclass AS o ON o.oid = indclass[array_position(indkey::int2[], c.number::int2)]
+     WHERE indrelid = (SELECT wb.map_table_oid(m)) AND indisunique AND indpred IS NULL
+       AND indnkeyatts = cardinality(m.key_types) AND opcintype = c.type)
+$$;
+
 ALTER FUNCTION wb.map_column_problem RENAME TO map_column_problem_6;
 CREATE FUNCTION wb.map_column_problem(m wb.mapping, c wb.map_column, i int) RETURNS text
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -20,12 +30,17 @@ BEGIN
         END IF;
         IF types[i] ^@ 'timestamp' AND m.literals[i + 1] ~ '^([0-9]|[.]([0-9]|$))' THEN
             RETURN 'is a timestamp, and a digit or dot follows it in the pattern: put a colon between them';
+        ELSIF types[i] = 'citext' AND m.listed AND cardinality(types) > 1 THEN
+            RETURN 'is a citext in a key of several columns, which cannot be listed: say listed => false';
+        ELSIF types[i] = 'citext' AND NOT wb.map_has_index_of_type(m, c) THEN
+            RETURN 'is a citext, and no unique index of the key compares it as one: a key must mean one row';
         ELSIF NOT c.may_use_type THEN
             RETURN format('is part of the key: give the nodes USAGE on the schema of type %s', c.sql_type);
         END IF;
     END IF;
     RETURN replace(replace(wb.map_column_problem_6(m, c, i),
         'a timestamptz column', 'a timestamptz or timestamp column'),
-        'date, text or varchar', 'date, timestamp, timestamptz, text, varchar, char or an enum');
+        'date, text or varchar',
+        'date, timestamp, timestamptz, text, varchar, char, citext, bytea, inet or an enum');
 END
 $$;

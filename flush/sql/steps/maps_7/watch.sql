@@ -17,6 +17,8 @@ SELECT CASE WHEN wb.map_has_virtual_column(m) THEN p_row || '.*'
             ELSE (wb.map_row_sql_6(m, p_row)).columns END,
        quote_literal(m.literals[1]) || string_agg(format(CASE m.key_types[i]
            WHEN 'bpchar' THEN ' || %s.%s::text || %L'
+           WHEN 'bytea' THEN $f$ || encode(%s.%s, 'hex') || %L$f$
+           WHEN 'citext' THEN ' || lower(%s.%s::text COLLATE "default") || %L'
            WHEN 'timestamp' THEN $f$ || replace(to_jsonb(%s.%s) ->> 0, 'T', ' ') || %L$f$
            WHEN 'timestamptz'
                THEN $f$ || replace(to_jsonb(%s.%s AT TIME ZONE 'UTC') ->> 0, 'T', ' ') || '+00' || %L$f$

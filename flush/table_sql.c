@@ -1,0 +1,84 @@
+#include "flush/table_sql.h"
+
+#include <string.h>
+
+void table_sql_literal(struct buf *out, const char *text)
+{
+    buf_printf(out, "E'");
+    for (const char *c = text; *c != '\0'; c++) {
+        if (*c == '\'' || *c == '\\') {
+            buf_append_u8(out, (uint8_t)*c);
+        }
+        buf_append_u8(out, (uint8_t)*c);
+    }
+    buf_printf(out, "'");
+}
+
+/* ---- Keys ---- */
+
+void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *column)
+{
+    switch (key->key_type) {
+    case WBMAP__FIELD__KEY_TYPE__BYTEA:
+        buf_printf(out, "encode(t.%s::bytea, 'hex')", column);
+        break;
+    case WBMAP__FIELD__KEY_TYPE__INET: /* a cast to text would add /32 */
+        buf_printf(out, "abbrev(t.%s::inet)", column);
+        break;
+    case WBMAP__FIELD__KEY_TYPE__CITEXT: /* as citext compares, whatever the column's collation is */
+        buf_printf(out, "lower(t.%s::text COLLATE \"default\")", column);
+        break;
+    default:
+        buf_printf(out, "t.%s::text", column);
+    }
+}
+
+/* A domain over an enum has no operators. For a domain over citext, others could create operators in the
+ * extension's schema that fit better than the extension's. */
+void table_sql_key_column(struct buf *out, const Wbmap__Field *key, const char *column)
+{
+    buf_printf(out, "t.%s", column);
+    if (key->key_type == WBMAP__FIELD__KEY_TYPE__ENUM || key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+        buf_printf(out, "::%s", key->sql_type);
+    }
+}
+
+void table_sql_key_value(struct buf *out, const Wbmap__Field *key, const char *text)
+{
+    if (key->key_type == WBMAP__FIELD__KEY_TYPE__BYTEA) {
+        buf_printf(out, "decode(%s, 'hex')", text);
+    } else if (key->key_type == WBMAP__FIELD__KEY_TYPE__TEXT) {
+        buf_printf(out, "%s", text); /* an array of varchar would prune no partitions */
+    } else {
+        buf_printf(out, "%s::%s", text, key->sql_type);
+    }
+}
+
+/* The operators of citext are in the schema of the type. Those of pg_catalog would compare it as a text. */
+void table_sql_key_operator(struct buf *out, const Wbmap__Field *key, const char *name)
+{
+    const char *dot = key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT ? strrchr(key->sql_type, '.') : NULL;
+    if (dot != NULL) {
+        buf_printf(out, " OPERATOR(%.*s.%s) ", (int)(dot - key->sql_type), key->sql_type, name);
+    } else {
+        buf_printf(out, " OPERATOR(pg_catalog.%s) ", name);
+    }
+}
+
+void table_sql_key_matches(struct buf *out, const Wbmap__Field *key, const char *text, bool any)
+{
+    table_sql_key_column(out, key, key->sql_column);
+    table_sql_key_operator(out, key, "=");
+    buf_printf(out, "%s", any ? "ANY (ARRAY[" : "");
+    table_sql_key_value(out, key, text);
+    buf_printf(out, "%s", any ? "])" : "");
+    if (key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+        buf_printf(out, " AND ");
+        table_sql_is_lower_case(out, text);
+    }
+}
+
+void table_sql_is_lower_case(struct buf *out, const char *text)
+{
+    buf_printf(out, "lower(%s) = %s", text, text);
+}
