@@ -60,7 +60,11 @@ static void sql_add_version_and_expiry(struct buf *sql, const struct map *map)
 {
     sql_add_typed(sql, map->def->sql_version, "int8");
     buf_printf(sql, " AS version, ");
-    sql_add_typed(sql, map->def->sql_expires, "timestamptz");
+    if (map->def->sql_expires != NULL) {
+        table_sql_expiry(sql, map->def, map->def->sql_expires);
+    } else {
+        buf_printf(sql, "NULL::pg_catalog.timestamptz");
+    }
     buf_printf(sql, " AS expires");
 }
 
@@ -264,7 +268,9 @@ char *table_read_expired_sql(const struct map *map)
     CHECK(map->def->sql_expires != NULL);
     buf_printf(&sql, "SELECT pg_catalog.pg_is_in_recovery()");
     sql_add_texts(&sql, map, 0, map->n_keys);
-    buf_printf(&sql, " FROM %s AS t WHERE t.%s < $1 AND ", map->def->sql_table, map->def->sql_expires);
+    buf_printf(&sql, " FROM %s AS t WHERE ", map->def->sql_table);
+    table_sql_expires_before(&sql, map->def, "$1");
+    buf_printf(&sql, " AND ");
     sql_add_exists(&sql, map, false);
     buf_printf(&sql, " AND ");
     sql_add_has_key(&sql, map);

@@ -2,6 +2,13 @@
 
 #include <string.h>
 
+#include "proto/map_types.h"
+
+/* Milliseconds since 1970 are an expiry from 1973 to the last second of 9999. Smaller numbers may be seconds,
+ * by which rows would be deleted too early, or marks such as 0 and -1. */
+#define EXPIRY_MS_MIN   "100000000000"
+#define EXPIRY_MS_NEVER "253402300799000"
+
 void table_sql_literal(struct buf *out, const char *text)
 {
     buf_printf(out, "E'");
@@ -81,4 +88,41 @@ void table_sql_key_matches(struct buf *out, const Wbmap__Field *key, const char 
 void table_sql_is_lower_case(struct buf *out, const char *text)
 {
     buf_printf(out, "lower(%s) = %s", text, text);
+}
+
+/* ---- Expiry ---- */
+
+/* Unlike a cast, coalesce is refused if the column has got a type of another kind. to_timestamp takes a
+ * float, which is exact only for whole seconds. */
+void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column)
+{
+    if (def->expires_type == MAP_TYPE_INT8) {
+        buf_printf(out,
+            "CASE WHEN t.%s >= " EXPIRY_MS_MIN " AND t.%s < " EXPIRY_MS_NEVER
+            " THEN to_timestamp(t.%s::int8 / 1000) + (t.%s::int8 %% 1000 * '1 ms'::interval) END",
+            column, column, column, column);
+    } else {
+        buf_printf(out, "coalesce(t.%s, NULL::timestamptz)::timestamptz", column);
+    }
+}
+
+void table_sql_expiry_value(struct buf *out, const Wbmap__Map *def, const char *time)
+{
+    if (def->expires_type == MAP_TYPE_INT8) {
+        buf_printf(out,
+            "CASE WHEN %s IS NOT NULL THEN least(greatest(extract(epoch FROM %s) * 1000, " EXPIRY_MS_MIN
+            "), " EXPIRY_MS_NEVER ")::int8 END",
+            time, time);
+    } else {
+        buf_printf(out, "%s", time);
+    }
+}
+
+void table_sql_expires_before(struct buf *out, const Wbmap__Map *def, const char *time)
+{
+    buf_printf(out, "t.%s < ", def->sql_expires);
+    table_sql_expiry_value(out, def, time);
+    if (def->expires_type == MAP_TYPE_INT8) {
+        buf_printf(out, " AND t.%s >= " EXPIRY_MS_MIN, def->sql_expires);
+    }
 }

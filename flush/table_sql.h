@@ -24,4 +24,11 @@ void table_sql_key_matches(struct buf *out, const Wbmap__Field *key, const char 
  * the database's locale. */
 void table_sql_is_lower_case(struct buf *out, const char *text);
 
+/* The expiry that @column has, as a timestamptz. For milliseconds that mean no expiry, it is NULL. */
+void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column);
+/* The reverse: the value of that column for the timestamptz @time, which may be NULL or infinity. */
+void table_sql_expiry_value(struct buf *out, const Wbmap__Map *def, const char *time);
+/* Whether the row expires before the timestamptz @time, in a form that an index of the column serves. */
+void table_sql_expires_before(struct buf *out, const Wbmap__Map *def, const char *time);
+
 #endif

@@ -214,9 +214,9 @@ static void put_exact(struct buf *out, const struct map *map, bool renamed)
         buf_printf(out, " IS NULL AND r.%s IS NULL)", name);
     }
     if (def->sql_expires != NULL) {
-        buf_printf(out, " AND date_trunc('milliseconds', coalesce(t.%s::timestamptz, 'infinity'))",
-            renamed ? "e" : def->sql_expires);
-        buf_printf(out, " = coalesce(r.e, 'infinity')");
+        buf_printf(out, " AND date_trunc('milliseconds', coalesce(");
+        table_sql_expiry(out, def, renamed ? "e" : def->sql_expires);
+        buf_printf(out, ", 'infinity')) = coalesce(r.e, 'infinity')");
     }
     if (def->sql_version != NULL) {
         buf_printf(out, " AND t.%s = r.v", renamed ? "v" : def->sql_version);
@@ -226,9 +226,9 @@ static void put_exact(struct buf *out, const struct map *map, bool renamed)
     }
 }
 
-static const char *expiry_value(const Wbmap__Map *def)
+static void put_expiry_value(struct buf *out, const Wbmap__Map *def)
 {
-    return def->expires_not_null ? "coalesce(r.e, 'infinity')" : "r.e";
+    table_sql_expiry_value(out, def, def->expires_not_null ? "coalesce(r.e, 'infinity')" : "r.e");
 }
 
 /* Begin an assignment. A row that is revived keeps nothing of what the cache writes. */
@@ -259,7 +259,8 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
     }
     if (def->sql_expires != NULL) {
         put_if_named(out, def, def->sql_expires, NAMED_EXPIRY);
-        buf_printf(out, "%s ELSE t.%s END, ", expiry_value(def), def->sql_expires);
+        put_expiry_value(out, def);
+        buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
     }
     if (def->sql_deleted != NULL) {
         buf_printf(out, "%s = CASE WHEN r.m >= 0 OR t.%s IS NULL THEN NULL WHEN ", def->sql_deleted,
@@ -329,7 +330,8 @@ static void put_insert(struct buf *out, const struct map *map, bool with_identit
     }
     if (def->sql_expires != NULL) {
         buf_printf(out, "%s, ", def->sql_expires);
-        buf_printf(&values, "%s, ", expiry_value(def));
+        put_expiry_value(&values, def);
+        buf_printf(&values, ", ");
     }
     if (def->sql_version != NULL) {
         buf_printf(out, "%s, ", def->sql_version);
@@ -466,7 +468,8 @@ char *table_write_delete_sql(const struct map *map)
     /* Without the column, no row expires. */
     buf_printf(out, " AND coalesce(r.e IS NULL");
     if (def->sql_expires != NULL) {
-        buf_printf(out, " OR t.%s < r.e", def->sql_expires);
+        buf_printf(out, " OR ");
+        table_sql_expires_before(out, def, "r.e");
     }
     if (def->sql_deleted == NULL) {
         buf_printf(out, ", false) RETURNING r.n, true AS exact)");

@@ -51,6 +51,7 @@ static const struct call refusals[] = {
         "at most 64"},
     {REPEAT(1, ALTER "ALTER name SET DEFAULT '%200000s'"), ALL, "400,000 bytes"},
     {"", ALL ", expires => 'n'", "expires needs a timestamptz"},
+    {"INSERT INTO users (id, big) VALUES (1, 0), (2, 1800000000)", ALL ", expires => 'big'", "has seconds"},
     {"", ALL ", expires => 'at', deletes => false", "needs writes and deletes"},
     {"", ALL ", deletes => 'n'", "deletes needs a timestamptz"},
     {ALTER "ALTER at SET NOT NULL", ALL ", deletes => 'at'", "is NOT NULL"},
@@ -222,6 +223,15 @@ static void entries_move_into_their_rows(void **state)
     assert_text("SELECT encode(string_agg(key, ' '), 'escape') FROM wb.entry", "u:04");
 }
 
+static void an_expiry_moves_into_milliseconds(void **state)
+{
+    (void)state;
+    catalog_run(ENTRY "(1, 'u:1', '', NULL, '2999-01-01 00:00:00.001Z'), (1, 'u:2', '', NULL, 'infinity');"
+                      "SELECT wb.map(" USERS "value => 'name', expires => 'big', moves => true)");
+    assert_text("SELECT array_agg(big ORDER BY id) FROM users", "{32472144000001,253402300799000}");
+    assert_int_equal(catalog_acquire()->all[0].def->level, 5);
+}
+
 static void notifies(const char *sql, const char *keys)
 {
     catalog_run(sql);
@@ -379,6 +389,7 @@ int main(void)
         cmocka_unit_test_setup(what_cannot_work_is_refused, catalog_reset),
         cmocka_unit_test_setup(only_what_may_surprise_gets_a_warning, catalog_reset),
         cmocka_unit_test_setup(entries_move_into_their_rows, catalog_reset),
+        cmocka_unit_test_setup(an_expiry_moves_into_milliseconds, catalog_reset),
         cmocka_unit_test_setup(changes_of_mapped_columns_are_notified_whatever_is_altered, catalog_reset),
         cmocka_unit_test_setup(partitions_notify_under_any_settings, catalog_reset),
         cmocka_unit_test_setup(the_flush_notifies_only_what_it_sets_off, catalog_reset),

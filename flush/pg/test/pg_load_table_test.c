@@ -97,6 +97,22 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_string_equal(table_load_expired(&t, 9), "z:1");
 }
 
+static void a_bigint_expires_only_if_it_looks_like_milliseconds(void **state)
+{
+    (void)state;
+    table_load_map(&t, "CREATE TABLE z (id int PRIMARY KEY, v text DEFAULT 'v', e bigint);"
+                       " INSERT INTO z (id, e) VALUES (1, 1500000000123), (2, 1500000000), (3, -1),"
+                       " (4, 9223372036854775807), (5, 1577836800000);"
+                       " SELECT wb.map('z:<id>', 'z', value => 'v', expires => 'e')");
+    assert_string_equal(table_load(&t, "z:1"), "z:1=v");
+    assert_int_equal(answer->expires_at_ms, 1500000000123);
+    for (char key[] = "z:2"; key[2] <= '4'; key[2]++) {
+        assert_non_null(strstr(table_load(&t, key), "=v"));
+        assert_int_equal(answer->expires_at_ms, 0);
+    }
+    assert_string_equal(table_load_expired(&t, 9), "z:1");
+}
+
 static void keys_may_be_chars_enums_and_timestamps(void **state)
 {
     (void)state;
@@ -370,6 +386,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(texts_do_not_depend_on_the_settings_of_the_server, set_up, tear_down),
         cmocka_unit_test_setup_teardown(odd_names_stay_names, set_up, tear_down),
         cmocka_unit_test_setup_teardown(timestamps_without_a_zone_are_in_utc, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_bigint_expires_only_if_it_looks_like_milliseconds, set_up, tear_down),
         cmocka_unit_test_setup_teardown(keys_may_be_chars_enums_and_timestamps, set_up, tear_down),
         cmocka_unit_test_setup_teardown(
             keys_may_be_bytes_addresses_and_domains_over_enums, set_up, tear_down),

@@ -227,6 +227,30 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_rows("SELECT date_part('epoch', e), now() - gone BETWEEN '0' AND '10 min' FROM t", "(5,t)");
 }
 
+static void an_expiry_may_be_milliseconds(void **state)
+{
+    (void)state;
+    const uint64_t time_ms = 1500000000123;
+    write_open("CREATE TABLE t (id int PRIMARY KEY, v text, e bigint);"
+               "CREATE TABLE n (id int PRIMARY KEY, v text, e bigint NOT NULL);"
+               "SELECT wb.map('t:<id>', 't', value => 'v', expires => 'e'),"
+               " wb.map('n:<id>', 'n', value => 'v', expires => 'e');"
+               "INSERT INTO t VALUES (1, 'a', 1500000000), (2, 'a', 1)");
+    write_update("t:1", "b");
+    expiring(write_update("t:2", "b"), time_ms + 1, NAMED_EXPIRY);
+    expiring(write_make("t:3", "b"), time_ms, 0);
+    write_make("t:4", "b");
+    expiring(write_make("t:5", "b"), 5000, 0);
+    write_make("n:1", "b");
+    write_commit("111101");
+    for (char key[] = "t:1"; key[2] <= '5'; key[2]++) {
+        expiring(write_delete(key), time_ms, NAMED_EXPIRED);
+    }
+    write_commit("00101");
+    assert_rows("SELECT id, e FROM t", "(1,1500000000) (2,1500000000124) (4,)");
+    assert_rows("TABLE n", "(1,b,253402300799000)");
+}
+
 static void keys_may_be_chars_enums_and_timestamps(void **state)
 {
     (void)state;
@@ -624,6 +648,7 @@ int main(void)
         WRITE_TEST(nothing_is_cut_silently),
         WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it),
         WRITE_TEST(timestamps_without_a_zone_are_in_utc),
+        WRITE_TEST(an_expiry_may_be_milliseconds),
         WRITE_TEST(keys_may_be_chars_enums_and_timestamps),
         WRITE_TEST(keys_may_be_bytes_addresses_and_citexts),
         WRITE_TEST(rights_on_the_mapped_columns_suffice),

@@ -6,6 +6,25 @@ UPDATE wb.meta SET readable_from = greatest(readable_from, 7)
  WHERE wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
 $$;
 
+-- The cache would write milliseconds where the application reads seconds. A few rows show that.
+CREATE FUNCTION wb.map_refuse_seconds(m wb.mapping) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    c wb.map_column :=
+        (wb.map_column_facts(m, m.numbers_of, (wb.map_home()).nodes))[array_position(m.roles, 'expires')];
+    latest bigint;
+BEGIN
+    IF c.type = 'int8'::regtype THEN
+        EXECUTE format('SELECT max(e) FROM (SELECT %I::int8 AS e FROM %s LIMIT 100) AS sample',
+            c.name, wb.map_table_name(m)) INTO latest;
+    END IF;
+    IF latest BETWEEN 1e9 AND 1e11 - 1 THEN
+        PERFORM wb.map_refuse('%s.%I has seconds since 1970, such as %s: expires needs milliseconds in a '
+            'bigint; convert the column, or map it in fields', wb.map_table_name(m), c.name, latest::text);
+    END IF;
+END
+$$;
+
 DROP FUNCTION wb.map;
 CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NULL,
     reads text[] DEFAULT NULL, value text DEFAULT NULL, writes boolean DEFAULT true,
@@ -24,7 +43,9 @@ BEGIN
         PERFORM wb.map_refuse('watch must not be NULL');
     END IF;
     m.watch := watch;
-    m := wb.map_store(wb.map_fit(m), replaces);
+    m := wb.map_fit(m);
+    PERFORM wb.map_refuse_seconds(m);
+    m := wb.map_store(m, replaces);
     PERFORM wb.map_next_generation();
     PERFORM wb.map_keep_older_nodes_out(m);
     RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));

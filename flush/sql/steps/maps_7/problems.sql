@@ -18,6 +18,8 @@ DECLARE
 BEGIN
     IF c.role IN ('expires', 'deletes') AND c.type = 'timestamp'::regtype THEN
         c.type := 'timestamptz'::regtype; -- the nodes' sessions convert between the two in UTC
+    ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN
+        c.type := 'timestamptz'::regtype;
     ELSIF c.role = 'key' AND (wb.map_key_type(m, c, i) <> m.key_types[i]
                               OR m.key_types[i] = 'text' AND c.type = 'text'::regtype) THEN
         c.declared_type := m.declared_key_types[i]; -- each key still means its row
@@ -39,7 +41,8 @@ BEGIN
         END IF;
     END IF;
     RETURN replace(replace(wb.map_column_problem_6(m, c, i),
-        'a timestamptz column', 'a timestamptz or timestamp column'),
+        'a timestamptz column', 'a timestamptz or timestamp column'
+            || CASE c.role WHEN 'expires' THEN ', or a bigint of milliseconds since 1970' ELSE '' END),
         'date, text or varchar',
         'date, timestamp, timestamptz, text, varchar, char, citext, bytea, inet or an enum');
 END
