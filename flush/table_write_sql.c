@@ -133,14 +133,29 @@ static char *put_result_end(struct buf *out)
 
 /* ---- Writes ---- */
 
-static bool is_clock(const Wbmap__Map *def, const Wbmap__Field *field)
+static bool is_among(const char *column, char *const *columns, size_t n)
 {
-    for (size_t i = 0; i < def->n_sql_clocks; i++) {
-        if (strcmp(def->sql_clocks[i], field->sql_column) == 0) {
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(columns[i], column) == 0) {
             return true;
         }
     }
     return false;
+}
+
+static bool is_column(const Wbmap__Field *field, const char *column)
+{
+    return column != NULL && strcmp(field->sql_column, column) == 0;
+}
+
+/* What @field gets in place of NULL. NULL: nothing. */
+static const char *field_default(const Wbmap__Map *def, const Wbmap__Field *field)
+{
+    if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks) ||
+        is_column(field, def->sql_created)) {
+        return "now()";
+    }
+    return is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ? "0" : field->sql_default;
 }
 
 static bool is_field(const Wbmap__Map *def, const char *column)
@@ -157,12 +172,11 @@ static bool is_field(const Wbmap__Map *def, const char *column)
 static void put_value(struct buf *out, const struct map *map, uint32_t i, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
+    const char *otherwise = or_default ? field_default(map->def, def) : NULL;
     if (i < map->n_keys) {
         table_sql_key_value(out, def, sent_field(i).text);
-    } else if (or_default && is_clock(map->def, def)) {
-        buf_printf(out, "coalesce(r.c%u::%s, pg_catalog.now()::%s)", i, def->sql_type, def->sql_type);
-    } else if (or_default && def->sql_default != NULL) {
-        buf_printf(out, "coalesce(r.c%u::%s, (%s)::%s)", i, def->sql_type, def->sql_default, def->sql_type);
+    } else if (otherwise != NULL) {
+        buf_printf(out, "coalesce(r.c%u::%s, (%s)::%s)", i, def->sql_type, otherwise, def->sql_type);
     } else {
         buf_printf(out, "r.c%u::%s", i, def->sql_type);
     }
@@ -301,17 +315,22 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
     buf_printf(out, " AS exact)");
 }
 
-static bool is_column(const Wbmap__Field *field, const char *column)
-{
-    return column != NULL && strcmp(field->sql_column, column) == 0;
-}
-
 static bool is_inserted(const struct map *map, uint32_t i, bool with_identities)
 {
     const Wbmap__Field *field = map->fields[i].def;
     return !field->generated && (with_identities || i < map->n_keys || !field->identity) &&
            !is_column(field, map->def->sql_expires) && !is_column(field, map->def->sql_version) &&
            !is_column(field, map->def->sql_deleted);
+}
+
+/* A @column that is also a field gets its value from put_value. */
+static void put_filled(
+    struct buf *columns, struct buf *values, const Wbmap__Map *def, const char *column, const char *value)
+{
+    if (column != NULL && !is_field(def, column)) {
+        buf_printf(columns, "%s, ", column);
+        buf_printf(values, "%s, ", value);
+    }
 }
 
 /* No ON CONFLICT, which costs a third more: a row that somebody inserts at this moment raises 23505, and
@@ -338,11 +357,12 @@ static void put_insert(struct buf *out, const struct map *map, bool with_identit
         buf_printf(&values, "r.v, ");
     }
     for (size_t i = 0; i < def->n_sql_clocks; i++) {
-        if (!is_field(def, def->sql_clocks[i])) {
-            buf_printf(out, "%s, ", def->sql_clocks[i]);
-            buf_printf(&values, "pg_catalog.now(), ");
-        }
+        put_filled(out, &values, def, def->sql_clocks[i], "now()");
     }
+    for (size_t i = 0; i < def->n_sql_zeroed; i++) {
+        put_filled(out, &values, def, def->sql_zeroed[i], "0");
+    }
+    put_filled(out, &values, def, def->sql_created, "now()");
     end_list(out);
     buf_printf(out, ") OVERRIDING SYSTEM VALUE\nSELECT ");
     buf_append(out, values.data, values.len);

@@ -35,9 +35,9 @@ static json_t *map_options_json(const Wbmap__Map *def)
         json_array_append_new(bumps, json_string(def->sql_clocks[i]));
     }
     json_t *deletes = def->sql_deleted != NULL ? json_string(def->sql_deleted) : json_boolean(def->deletes);
-    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*}", "writes", def->writes, "creates", def->creates,
-        "deletes", deletes, "listed", def->listed, "expires", def->sql_expires, "version", def->sql_version,
-        "bumps", bumps);
+    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*}", "writes", def->writes, "creates",
+        def->creates, "deletes", deletes, "listed", def->listed, "expires", def->sql_expires, "version",
+        def->sql_version, "bumps", bumps, "created", def->sql_created);
 }
 
 static json_t *map_json(const Wbmap__Map *def)
@@ -85,6 +85,7 @@ static void map_print(const Wbmap__Map *def)
     for (size_t i = 0; i < def->n_sql_clocks; i++) {
         map_print_column("\n  bumps    ", def->sql_clocks[i]);
     }
+    map_print_column("\n  created  ", def->sql_created);
     putchar('\n');
 }
 

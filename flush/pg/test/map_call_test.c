@@ -58,6 +58,8 @@ static const struct call refusals[] = {
     {"", ALL ", version => 'n'", "needs a bigint"},
     {"", ALL ", bumps => '{name}'", "bumps needs an integer"},
     {"", ALL ", bumps => '{n}', writes => false", "bumps needs writes"},
+    {"", ALL ", created => 'n'", "created needs a timestamptz"},
+    {"", ALL ", created => 'at', creates => false", "created needs writes and creates"},
     {"", "'l:<no>', 'line', '{}'", "no unique index on (no)"},
     {"CREATE UNIQUE INDEX ON line (no) WHERE no > 0", "'l:<no>', 'line', '{}'", "no unique index"},
     {"CREATE UNIQUE INDEX ON line (owner) INCLUDE (no)", "'l:<no>', 'line', '{}'", "no unique index"},
@@ -232,6 +234,19 @@ static void an_expiry_moves_into_milliseconds(void **state)
     assert_int_equal(catalog_acquire()->all[0].def->level, 5);
 }
 
+static void a_moved_entry_fills_created_and_counters_only_in_a_new_row(void **state)
+{
+    (void)state;
+    catalog_run(
+        ALTER "ALTER n SET NOT NULL; INSERT INTO users (id, n) VALUES (1, 5);" ENTRY
+              "(1, 'u:1', '', NULL, NULL), (1, 'u:2', '', NULL, NULL);"
+              "SELECT wb.map(" USERS "value => 'name', bumps => '{n}', created => 'at', moves => true)");
+    assert_text("SELECT string_agg((n, at IS NULL)::text, ' ' ORDER BY id) FROM users", "(6,t) (0,f)");
+    const Wbmap__Map *def = catalog_acquire()->all[0].def;
+    assert_int_equal(def->level, 5);
+    assert_non_null(strstr(def->sql_call, "bumps => '{n}', created => 'at'"));
+}
+
 static void notifies(const char *sql, const char *keys)
 {
     catalog_run(sql);
@@ -390,6 +405,7 @@ int main(void)
         cmocka_unit_test_setup(only_what_may_surprise_gets_a_warning, catalog_reset),
         cmocka_unit_test_setup(entries_move_into_their_rows, catalog_reset),
         cmocka_unit_test_setup(an_expiry_moves_into_milliseconds, catalog_reset),
+        cmocka_unit_test_setup(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_reset),
         cmocka_unit_test_setup(changes_of_mapped_columns_are_notified_whatever_is_altered, catalog_reset),
         cmocka_unit_test_setup(partitions_notify_under_any_settings, catalog_reset),
         cmocka_unit_test_setup(the_flush_notifies_only_what_it_sets_off, catalog_reset),

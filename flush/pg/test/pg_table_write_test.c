@@ -337,6 +337,23 @@ static void soft_deletes_versions_and_bumps(void **state)
     assert_rows(select, "(4,,t,t,10,3,f)");
 }
 
+static void an_insert_fills_counters_and_created_and_an_update_leaves_created(void **state)
+{
+    (void)state;
+    write_open("CREATE TABLE a (id int PRIMARY KEY, v text, n int NOT NULL, m int NOT NULL DEFAULT 7,"
+               " at timestamp NOT NULL); CREATE TABLE b (LIKE a INCLUDING ALL);"
+               "INSERT INTO a VALUES (1, '', 1, 1, '2000-01-01'); INSERT INTO b TABLE a;"
+               "SELECT wb.map('a:<id>', 'a', '{*}', bumps => '{n, m}', created => 'at'),"
+               " wb.map('b:<id>', 'b', '{v}', reads => '{n, at}', bumps => '{n, m}', created => 'at')");
+    write_make("a:1", "v=x");
+    write_make("a:2", "v=x");
+    write_make("b:1", "v=x");
+    write_make("b:2", "v=x");
+    write_commit("1100");
+    assert_rows("SELECT id, n, m, now() - at < '10 min' FROM (TABLE a UNION ALL TABLE b) AS t",
+        "(1,2,2,f) (1,2,2,f) (2,0,7,t) (2,0,7,t)");
+}
+
 static void rows_go_in_the_order_of_references_and_keys(void **state)
 {
     (void)state;
@@ -653,6 +670,7 @@ int main(void)
         WRITE_TEST(keys_may_be_bytes_addresses_and_citexts),
         WRITE_TEST(rights_on_the_mapped_columns_suffice),
         WRITE_TEST(soft_deletes_versions_and_bumps),
+        WRITE_TEST(an_insert_fills_counters_and_created_and_an_update_leaves_created),
         WRITE_TEST(rows_go_in_the_order_of_references_and_keys),
         WRITE_TEST(a_row_that_may_change_later_is_not_exact),
         WRITE_TEST(rows_are_found_by_their_key_and_triggers_plan_as_always),

@@ -8,6 +8,12 @@ SELECT CASE WHEN m.key_types[i] IN ('int2', 'int4') AND c.type = 'int8'::regtype
             ELSE m.key_types[i] END
 $$;
 
+-- Is it a counter that an insert must set?
+CREATE FUNCTION wb.map_is_zeroed(c wb.map_column) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+SELECT c.role = 'bumps' AND NOT c.sql_type ^@ 'timestamp' AND c.not_null AND c.sql_default IS NULL
+$$;
+
 CREATE OR REPLACE FUNCTION wb.map_encode_column(m wb.mapping, t wb.map_table, i int, p_broken boolean)
 RETURNS bytea LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -16,7 +22,9 @@ DECLARE
 BEGIN
     IF m.fields[i] IS NULL THEN
         RETURN wb.map_put(CASE m.roles[i] WHEN 'expires' THEN 11 WHEN 'version' THEN 12 WHEN 'deletes' THEN 13
-            ELSE CASE WHEN c.sql_type ^@ 'timestamp' THEN 15 ELSE 14 END END, quote_ident(m.columns[i]));
+                WHEN 'created' THEN 38 ELSE CASE WHEN c.sql_type ^@ 'timestamp' THEN 15 ELSE 14 END END,
+                quote_ident(m.columns[i]))
+            || wb.map_put(39, CASE WHEN wb.map_is_zeroed(c) THEN quote_ident(c.name) END);
     END IF;
     field := wb.map_put(1, m.fields[i])
         || wb.map_put(2, array_position('{key, fields, reads}', m.roles[i]) - 1)
@@ -44,6 +52,7 @@ $$;
 CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_column_rights IS TRUE
+    OR 'created' = ANY (m.roles)
     OR EXISTS (SELECT FROM unnest(t.columns) WHERE role = 'expires' AND type = 'int8'::regtype)
 $$;
 

@@ -1,9 +1,27 @@
--- wb.map (maps/map.sql) with the argument watch. It has no search_path of its own: see maps_7/move.sql.
+-- wb.map (maps/map.sql) with more arguments. It has no search_path of its own: see maps_7/move.sql.
+
+COMMENT ON COLUMN wb.mapping.roles IS 'For each column: key, or the argument that named it '
+    '(fields, reads, expires, version, deletes, bumps, created).';
 
 CREATE FUNCTION wb.map_keep_older_nodes_out(m wb.mapping) RETURNS void
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
 UPDATE wb.meta SET readable_from = greatest(readable_from, 7)
  WHERE wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
+$$;
+
+-- Add the arguments that map_from_arguments lacks. It has taken p_created as the last column of bumps.
+CREATE FUNCTION wb.map_add_arguments(m wb.mapping, p_watch boolean, p_created text) RETURNS wb.mapping
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF p_watch IS NULL THEN
+        PERFORM wb.map_refuse('watch must not be NULL');
+    END IF;
+    m.watch := p_watch;
+    IF p_created IS NOT NULL THEN
+        m.roles := trim_array(m.roles, 1) || 'created'::text;
+    END IF;
+    RETURN m;
+END
 $$;
 
 -- The cache would write milliseconds where the application reads seconds. A few rows show that.
@@ -31,19 +49,21 @@ CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NUL
     creates boolean DEFAULT true,
     deletes anycompatible DEFAULT true, expires text DEFAULT NULL, version text DEFAULT NULL,
     bumps text[] DEFAULT NULL, replaces boolean DEFAULT false, moves boolean DEFAULT false,
-    listed boolean DEFAULT false, watch boolean DEFAULT true) RETURNS text
+    listed boolean DEFAULT false, watch boolean DEFAULT true, created text DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
 BEGIN
     PERFORM wb.map_begin_change();
+    IF created IS NOT NULL THEN
+        IF NOT (writes AND creates) THEN
+            PERFORM wb.map_refuse('created needs writes and creates: only an insert sets that column');
+        END IF;
+        bumps := pg_catalog.array_append(bumps, created);
+    END IF;
     m := wb.map_from_arguments(pattern, "table", fields, reads, value, writes, creates,
         deletes::pg_catalog.text, expires, version, bumps, listed);
-    IF watch IS NULL THEN
-        PERFORM wb.map_refuse('watch must not be NULL');
-    END IF;
-    m.watch := watch;
-    m := wb.map_fit(m);
+    m := wb.map_fit(wb.map_add_arguments(m, watch, created));
     PERFORM wb.map_refuse_seconds(m);
     m := wb.map_store(m, replaces);
     PERFORM wb.map_next_generation();
@@ -61,4 +81,5 @@ COMMENT ON FUNCTION wb.map IS
     'clients may do; deletes may name a timestamp column that marks deleted rows. expires, version: '
     'columns for these. bumps: columns that each update raises, or sets to now(). replaces: the mapping of '
     'this pattern, or else of this table. moves: the pattern''s keys out of table entry. '
-    'listed: by SCAN and KEYS. watch: create the triggers that report what others change.';
+    'listed: by SCAN and KEYS. watch: create the triggers that report what others change. '
+    'created: a column that inserts set to now().';

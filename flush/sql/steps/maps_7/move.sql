@@ -31,7 +31,9 @@ BEGIN
         END IF;
     ELSIF c.role = 'bumps' AND NOT c.sql_type ^@ 'timestamp' THEN
         updated := format('coalesce(%I, 0) OPERATOR(pg_catalog.+) 1', c.name);
-        inserted := NULL;
+        inserted := CASE WHEN wb.map_is_zeroed(c) THEN '0' END;
+    ELSIF c.role = 'created' THEN
+        inserted := 'pg_catalog.now()';
     ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN -- the limit is that of flush/table_sql.c
         inserted := least(
             floor(extract(epoch FROM btrim(p_literal, '''')::timestamptz) * 1000), 253402300799000);

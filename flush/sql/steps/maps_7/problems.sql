@@ -20,6 +20,8 @@ BEGIN
         c.type := 'timestamptz'::regtype; -- the nodes' sessions convert between the two in UTC
     ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN
         c.type := 'timestamptz'::regtype;
+    ELSIF c.role = 'created' AND c.type <> ALL ('{timestamptz, timestamp, date}'::regtype[]) THEN
+        RETURN format('is %s: created needs a timestamptz, timestamp or date column', c.declared_type);
     ELSIF c.role = 'key' AND (wb.map_key_type(m, c, i) <> m.key_types[i]
                               OR m.key_types[i] = 'text' AND c.type = 'text'::regtype) THEN
         c.declared_type := m.declared_key_types[i]; -- each key still means its row

@@ -3,7 +3,8 @@
 ALTER FUNCTION wb.map_warnings RENAME TO map_warnings_6;
 CREATE FUNCTION wb.map_warnings(m wb.mapping, t wb.map_table) RETURNS SETOF text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT wb.map_warnings_6(m, t)
+SELECT replace(wb.map_warnings_6(m, t), 'give it a default, or say',
+           'give it a default, name it in created if it is the time of the insert, or say')
 UNION ALL
 SELECT format('%s.%I was widened, and the keys follow: map it again with replaces => true, which records '
            'that, and finds keys of the new range that were stored as ordinary ones',
@@ -18,7 +19,7 @@ SELECT format('%s.%I has no time zone: the cache''s clock is UTC there, but this
  WHERE m.writes AND attrelid = t.oid
    AND (extract(timezone FROM now()) <> 0 OR extract(timezone FROM now() + interval '6 months') <> 0)
    AND (attnum IN (SELECT number FROM unnest(t.columns)
-                    WHERE role IN ('expires', 'deletes', 'bumps') AND type = 'timestamp'::regtype)
+                    WHERE role IN ('expires', 'deletes', 'bumps', 'created') AND type = 'timestamp'::regtype)
         OR m.creates AND atttypid = ANY ('{timestamp, date, time}'::regtype[])
            AND pg_get_expr(adbin, adrelid) ~* 'now[(]|_timestamp|current_(date|time)|localtime'
            AND pg_get_expr(adbin, adrelid) !~* 'timezone[(]|at time zone')
