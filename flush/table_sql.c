@@ -92,6 +92,20 @@ void table_sql_is_lower_case(struct buf *out, const char *text)
 
 /* ---- Expiry ---- */
 
+static bool expiry_is_local(const Wbmap__Map *def)
+{
+    return def->expires_type == MAP_TYPE_TIMESTAMP && def->time_zone != NULL;
+}
+
+/* Begin a conversion between timestamp and timestamptz. Of a local time that occurs twice, PostgreSQL takes
+ * the later, so no row expires too early. */
+static void begin_in_zone(struct buf *out, const Wbmap__Map *def)
+{
+    buf_printf(out, "timezone(");
+    table_sql_literal(out, def->time_zone);
+    buf_printf(out, ", ");
+}
+
 /* Unlike a cast, coalesce is refused if the column has got a type of another kind. to_timestamp takes a
  * float, which is exact only for whole seconds. */
 void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column)
@@ -101,6 +115,9 @@ void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column
             "CASE WHEN t.%s >= " EXPIRY_MS_MIN " AND t.%s < " EXPIRY_MS_NEVER
             " THEN to_timestamp(t.%s::int8 / 1000) + (t.%s::int8 %% 1000 * '1 ms'::interval) END",
             column, column, column, column);
+    } else if (expiry_is_local(def)) {
+        begin_in_zone(out, def);
+        buf_printf(out, "coalesce(t.%s, NULL::timestamp)::timestamp)", column);
     } else {
         buf_printf(out, "coalesce(t.%s, NULL::timestamptz)::timestamptz", column);
     }
@@ -113,6 +130,9 @@ void table_sql_expiry_value(struct buf *out, const Wbmap__Map *def, const char *
             "CASE WHEN %s IS NOT NULL THEN least(greatest(extract(epoch FROM %s) * 1000, " EXPIRY_MS_MIN
             "), " EXPIRY_MS_NEVER ")::int8 END",
             time, time);
+    } else if (expiry_is_local(def)) {
+        begin_in_zone(out, def);
+        buf_printf(out, "%s)", time);
     } else {
         buf_printf(out, "%s", time);
     }
@@ -124,5 +144,9 @@ void table_sql_expires_before(struct buf *out, const Wbmap__Map *def, const char
     table_sql_expiry_value(out, def, time);
     if (def->expires_type == MAP_TYPE_INT8) {
         buf_printf(out, " AND t.%s >= " EXPIRY_MS_MIN, def->sql_expires);
+    } else if (expiry_is_local(def)) { /* where summer time begins or ends, the two orders differ */
+        buf_printf(out, " AND ");
+        table_sql_expiry(out, def, def->sql_expires);
+        buf_printf(out, " < %s", time);
     }
 }

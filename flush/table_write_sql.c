@@ -10,6 +10,7 @@
 #include "flush/flush_error.h"
 #include "flush/pg/pg_array.h"
 #include "flush/table_sql.h"
+#include "proto/map_types.h"
 
 #define EXACT_ROWS "SELECT n FROM done WHERE exact"
 
@@ -112,14 +113,20 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
 }
 
 /* The statement has its plan when it begins to run. It resets the planner's settings before it asks for the
- * first row of a WITH query, and so before any trigger or foreign key makes a plan. */
-static void put_result_begin(struct buf *out, const char *select)
+ * first row of a WITH query, and so before any trigger or foreign key makes a plan. At that moment it also
+ * sets @time_zone, unless that is NULL. */
+static void put_result_begin(struct buf *out, const char *time_zone, const char *select)
 {
     static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
         "enable_nestloop", "jit", "plan_cache_mode"};
     buf_printf(out, "\nSELECT CASE WHEN ARRAY[");
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
         buf_printf(out, "pg_catalog.set_config('%s', NULL, true), ", settings[i]);
+    }
+    if (time_zone != NULL) {
+        buf_printf(out, "pg_catalog.set_config('TimeZone', ");
+        table_sql_literal(out, time_zone);
+        buf_printf(out, ", true), ");
     }
     end_list(out);
     buf_printf(out, "] IS NOT NULL\nTHEN ARRAY(%s", select);
@@ -168,17 +175,42 @@ static bool is_field(const Wbmap__Map *def, const char *column)
     return false;
 }
 
+/* Whether the statement's zone is not UTC, and could change the text of @field or its meaning. */
+static bool needs_utc(const Wbmap__Map *def, const Wbmap__Field *field)
+{
+    switch (field->type_oid) {
+    case MAP_TYPE_TIMESTAMPTZ:
+    case MAP_TYPE_TIMESTAMPTZ_ARRAY:
+    case MAP_TYPE_TIMETZ:
+    case MAP_TYPE_TIMETZ_ARRAY:
+    case MAP_TYPE_TSTZRANGE:
+    case MAP_TYPE_TSTZRANGE_ARRAY:
+    case MAP_TYPE_TSTZMULTIRANGE:
+    case MAP_TYPE_TSTZMULTIRANGE_ARRAY:
+        return def->time_zone != NULL;
+    default: /* the application's own types may contain one of these */
+        return def->time_zone != NULL && field->type_oid >= MAP_TYPE_BUILT_IN_END &&
+               field->role != WBMAP__FIELD__ROLE__KEY;
+    }
+}
+
 /* The cast is to a type without a length, which would cut silently. The assignment then checks the length. */
-static void put_value(struct buf *out, const struct map *map, uint32_t i, bool or_default)
+static void put_value(struct buf *out, const struct map *map, const char *schema, uint32_t i, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
     const char *otherwise = or_default ? field_default(map->def, def) : NULL;
     if (i < map->n_keys) {
         table_sql_key_value(out, def, sent_field(i).text);
-    } else if (otherwise != NULL) {
-        buf_printf(out, "coalesce(r.c%u::%s, (%s)::%s)", i, def->sql_type, otherwise, def->sql_type);
+        return;
+    }
+    buf_printf(out, "%s", otherwise != NULL ? "coalesce(" : "");
+    if (needs_utc(map->def, def)) {
+        buf_printf(out, "%s.map_from_utc_text(r.c%u, NULL::%s)", schema, i, def->sql_type);
     } else {
         buf_printf(out, "r.c%u::%s", i, def->sql_type);
+    }
+    if (otherwise != NULL) {
+        buf_printf(out, ", (%s)::%s)", otherwise, def->sql_type);
     }
 }
 
@@ -198,13 +230,16 @@ static void put_stored(struct buf *out, const struct map *map)
 }
 
 /* The @column of t that has field @i, in the type in which that field is sent. */
-static void put_as_sent(struct buf *out, const struct map *map, uint32_t i, const char *column)
+static void put_as_sent(
+    struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *column)
 {
     if (table_write_field_type(&map->fields[i]) != PG_OID_TEXT) {
         buf_printf(out, "t.%s", column);
         return;
     }
-    if (i < map->n_keys) {
+    if (needs_utc(map->def, map->fields[i].def)) {
+        buf_printf(out, "%s.map_to_utc_text(t.%s)", schema, column);
+    } else if (i < map->n_keys) {
         table_sql_key_text(out, map->fields[i].def, column);
     } else {
         buf_printf(out, "t.%s::text", column);
@@ -213,7 +248,7 @@ static void put_as_sent(struct buf *out, const struct map *map, uint32_t i, cons
 }
 
 /* Is t just what was sent? @renamed: its columns are those of put_stored, and its key is r's. */
-static void put_exact(struct buf *out, const struct map *map, bool renamed)
+static void put_exact(struct buf *out, const struct map *map, const char *schema, bool renamed)
 {
     const Wbmap__Map *def = map->def;
     buf_printf(out, "r.m >= 0");
@@ -222,9 +257,9 @@ static void put_exact(struct buf *out, const struct map *map, bool renamed)
         snprintf(name, sizeof name, "c%u", i);
         const char *column = renamed ? name : map->fields[i].def->sql_column;
         buf_printf(out, " AND coalesce(");
-        put_as_sent(out, map, i, column);
+        put_as_sent(out, map, schema, i, column);
         buf_printf(out, " = r.%s, ", name);
-        put_as_sent(out, map, i, column);
+        put_as_sent(out, map, schema, i, column);
         buf_printf(out, " IS NULL AND r.%s IS NULL)", name);
     }
     if (def->sql_expires != NULL) {
@@ -267,7 +302,7 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
         const struct map_field *field = &map->fields[i];
         if (field->bit != 0) {
             put_if_named(out, def, field->def->sql_column, field->bit);
-            put_value(out, map, i, field->def->not_null);
+            put_value(out, map, schema, i, field->def->not_null);
             buf_printf(out, " ELSE t.%s::%s END, ", field->def->sql_column, field->def->sql_type);
         }
     }
@@ -293,7 +328,7 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
     put_assignments(&set, map, schema);
     if (set.len == 0) {
         buf_printf(out, ",\ndone AS (SELECT r.n, found.exact FROM r, LATERAL (SELECT ");
-        put_exact(out, map, false);
+        put_exact(out, map, schema, false);
         buf_printf(out, " AS exact FROM %s AS t WHERE ", def->sql_table);
         put_key_matches(out, map);
         buf_printf(out, " OFFSET 0) AS found)");
@@ -311,7 +346,7 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
         put_live_row_matches(out, map);
     }
     buf_printf(out, "\nRETURNING r.n, ");
-    put_exact(out, map, false);
+    put_exact(out, map, schema, false);
     buf_printf(out, " AS exact)");
 }
 
@@ -335,7 +370,7 @@ static void put_filled(
 
 /* No ON CONFLICT, which costs a third more: a row that somebody inserts at this moment raises 23505, and
  * isolation then updates it. */
-static void put_insert(struct buf *out, const struct map *map, bool with_identities)
+static void put_insert(struct buf *out, const struct map *map, const char *schema, bool with_identities)
 {
     const Wbmap__Map *def = map->def;
     struct buf values = {0};
@@ -343,7 +378,7 @@ static void put_insert(struct buf *out, const struct map *map, bool with_identit
     for (uint32_t i = 0; i < map->n_fields; i++) {
         if (is_inserted(map, i, with_identities)) {
             buf_printf(out, "%s, ", map->fields[i].def->sql_column);
-            put_value(&values, map, i, true);
+            put_value(&values, map, schema, i, true);
             buf_printf(&values, ", ");
         }
     }
@@ -420,7 +455,7 @@ char *table_write_sql(const struct map *map, const char *schema)
     put_rows(out, map, false);
     put_update(out, map, schema);
     if (!map->def->creates) {
-        put_result_begin(out, EXACT_ROWS);
+        put_result_begin(out, map->def->time_zone, EXACT_ROWS);
         return put_result_end(out);
     }
     buf_printf(out,
@@ -434,22 +469,22 @@ char *table_write_sql(const struct map *map, const char *schema)
         " WHEN EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32
         "' AND tgtype & 19 = 19) AND (SELECT ",
         map->def->table_oid);
-    put_exact(out, map, false);
+    put_exact(out, map, schema, false);
     buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
     put_live_row_matches(out, map);
     buf_printf(out, ") THEN false WHEN m >= 0 THEN true ELSE ");
     put_refuse_incomplete(out, schema);
     buf_printf(out, " END)");
-    put_insert(out, map, true);
+    put_insert(out, map, schema, true);
     /* An INSERT of its own leaves unknown identities out: nextval would need a privilege on the sequence. */
     bool identities = false;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         identities = identities || map->fields[i].def->identity;
     }
     if (identities) {
-        put_insert(out, map, false);
+        put_insert(out, map, schema, false);
     }
-    put_result_begin(out, EXACT_ROWS);
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
     put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
         identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
@@ -459,13 +494,13 @@ char *table_write_sql(const struct map *map, const char *schema)
         buf_printf(out, " AND ");
         table_sql_key_column(out, map->fields[i].def, name);
         table_sql_key_operator(out, map->fields[i].def, "=");
-        put_value(out, map, i, false);
+        put_value(out, map, schema, i, false);
     }
     buf_printf(out,
         "\nWHERE CASE WHEN t.c0 IS NULL THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
         "', 'a trigger skipped the new row, or its key was stored differently') ELSE ",
         schema);
-    put_exact(out, map, true);
+    put_exact(out, map, schema, true);
     buf_printf(out, " END");
     return put_result_end(out);
 }
@@ -496,7 +531,7 @@ char *table_write_delete_sql(const struct map *map)
     } else {
         buf_printf(out, ", false) RETURNING r.n, t.%s IS NOT NULL AS exact)", def->sql_deleted);
     }
-    put_result_begin(out, EXACT_ROWS);
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
     buf_printf(out,
         " UNION ALL SELECT n FROM r WHERE CASE WHEN NOT n = ANY (SELECT n FROM done)"
         " THEN NOT EXISTS (SELECT FROM %s AS t WHERE ",
@@ -514,7 +549,7 @@ char *table_write_lock_sql(const struct map *map, bool deletes)
     buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
     put_field_arrays(out, map, map->n_keys, 2);
     buf_printf(out, ")");
-    put_result_begin(out, "SELECT n FROM r");
+    put_result_begin(out, NULL, "SELECT n FROM r");
     buf_printf(out, " WHERE CASE WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
     put_key_matches(out, map);
     buf_printf(out, " FOR %s SKIP LOCKED) THEN false ELSE EXISTS (SELECT FROM %s AS t WHERE ",

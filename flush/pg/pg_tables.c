@@ -268,6 +268,9 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
         batch_expect(b, step);
     } else {
         batch_execute_on_table(b, step, &ps);
+        if (part->map->def->time_zone != NULL) {
+            batch_send_text(b, "SET LOCAL TimeZone = 'UTC'");
+        }
         b->has_table_rows = true;
     }
     free_arrays(arrays, part->n_params);

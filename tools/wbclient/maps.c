@@ -35,9 +35,9 @@ static json_t *map_options_json(const Wbmap__Map *def)
         json_array_append_new(bumps, json_string(def->sql_clocks[i]));
     }
     json_t *deletes = def->sql_deleted != NULL ? json_string(def->sql_deleted) : json_boolean(def->deletes);
-    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*}", "writes", def->writes, "creates",
+    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*, s:s*}", "writes", def->writes, "creates",
         def->creates, "deletes", deletes, "listed", def->listed, "expires", def->sql_expires, "version",
-        def->sql_version, "bumps", bumps, "created", def->sql_created);
+        def->sql_version, "bumps", bumps, "created", def->sql_created, "time_zone", def->time_zone);
 }
 
 static json_t *map_json(const Wbmap__Map *def)
@@ -86,6 +86,7 @@ static void map_print(const Wbmap__Map *def)
         map_print_column("\n  bumps    ", def->sql_clocks[i]);
     }
     map_print_column("\n  created  ", def->sql_created);
+    map_print_column("\n  zone     ", def->time_zone);
     putchar('\n');
 }
 
@@ -117,6 +118,7 @@ static void maps_print_sql(struct session *s, const struct maps *maps, const cha
 {
     printf("BEGIN ISOLATION LEVEL READ COMMITTED;\n"
            "SET LOCAL client_encoding = 'UTF8';\n"
+           "SET LOCAL TimeZone = 'UTC'; -- for the calls without time_zone\n"
            "SELECT \"%s\".unmap(pattern) FROM \"%s\".maps;\n",
         schema, schema);
     if (!moves && maps_count(maps) > 0) {

@@ -58,6 +58,7 @@ static const struct call refusals[] = {
     {"", ALL ", version => 'n'", "needs a bigint"},
     {"", ALL ", bumps => '{name}'", "bumps needs an integer"},
     {"", ALL ", bumps => '{n}', writes => false", "bumps needs writes"},
+    {"", ALL ", time_zone => 'Mars'", "time_zone 'Mars' is unknown"},
     {"", ALL ", created => 'n'", "created needs a timestamptz"},
     {"", ALL ", created => 'at', creates => false", "created needs writes and creates"},
     {"", "'l:<no>', 'line', '{}'", "no unique index on (no)"},
@@ -139,14 +140,16 @@ static const struct call warnings[] = {
     {ALTER "ADD lock_version int", USERS "'{n}'", "name it in bumps"},
     {ALTER "ALTER name SET NOT NULL", USERS "'{n}'", "new keys stay in quarantine"},
     {"", ALL ", expires => 'at'", "no index on (at)"},
-    {LOCAL, ALL ", deletes => 'at'", "users.at has no time zone"},
-    {LOCAL, ALL ", bumps => '{at}'", "users.at has no time zone"},
-    {LOCAL ", ALTER at SET DEFAULT now()", USERS "'{n}'", "users.at has no time zone"},
-    {LOCAL ", ADD day date DEFAULT CURRENT_DATE", ALL, "users.day has no time zone"},
+    {MAP LOCAL, ALL ", deletes => 'at', replaces => true", "users (at) has no time zone"},
+    {MAP LOCAL, ALL ", bumps => '{at}', replaces => true", "time_zone => 'Europe/London'"},
+    {MAP LOCAL ", ALTER at SET DEFAULT now()", USERS "'{n}', replaces => true",
+        "users (at) has no time zone"},
+    {MAP LOCAL ", ADD day date DEFAULT CURRENT_DATE", ALL ", replaces => true", "(day) has no time zone"},
 };
 
 static const struct call accepted[] = {
     {LOCAL, ALL, "shows"},
+    {LOCAL, ALL ", bumps => '{at}', time_zone => 'UTC'", "shows"},
     {LOCAL "; SET LOCAL TimeZone = UTC; CREATE INDEX ON users (at)", ALL ", expires => 'at'", "shows"},
     {MAP FOREIGN_KEY, "'{u:<owner>}:line:<no>', 'line', '{}'", "DEL deletes the row"},
     {MAP, "'u:<no>:<owner>', 'line', '{}'", "(no, owner)"},
@@ -245,6 +248,35 @@ static void a_moved_entry_fills_created_and_counters_only_in_a_new_row(void **st
     const Wbmap__Map *def = catalog_acquire()->all[0].def;
     assert_int_equal(def->level, 5);
     assert_non_null(strstr(def->sql_call, "bumps => '{n}', created => 'at'"));
+}
+
+static void the_zone_is_the_given_one_or_the_former_one_or_the_callers(void **state)
+{
+    (void)state;
+    catalog_expect("SET TimeZone = CET;" ALTER "ADD seen timestamp; SELECT wb.map(" ALL
+                   ", bumps => '{seen}')",
+        "takes this session's, Europe/Brussels");
+    catalog_run("SET TimeZone = 'Asia/Tokyo'; SELECT wb.map(" ALL ", replaces => true)");
+    const Wbmap__Map *def = catalog_acquire()->all[0].def;
+    assert_string_equal(def->time_zone, "Europe/Brussels");
+    assert_int_equal(def->level, 5);
+    assert_non_null(strstr(def->sql_call, "time_zone => 'Europe/Brussels'"));
+    catalog_expect(
+        "SELECT wb.map(" ALL ", time_zone => 'Etc/UTC', replaces => true); SHOW TimeZone", "Tokyo");
+    def = catalog_acquire()->all[0].def;
+    assert_true(def->time_zone == NULL && !def->has_level);
+    assert_non_null(strstr(def->sql_call, "time_zone => 'UTC'"));
+}
+
+static void entries_move_in_the_zone_of_the_mapping(void **state)
+{
+    (void)state;
+    catalog_run(ALTER "ADD ends timestamp, ADD made timestamp DEFAULT now();" ENTRY
+                      "(1, 'u:1', NULL, '{\"at\": \"2026-01-01 08:00\", \"n\": 1}', '2999-01-01Z');"
+                      "SELECT wb.map(" ALL ", expires => 'ends', time_zone => 'Asia/Tokyo', moves => true)");
+    assert_text(
+        "SELECT concat_ws('|', at, n, ends, round(extract(epoch FROM made - now()) / 3600)) FROM users",
+        "2026-01-01 08:00:00+00|1|2999-01-01 09:00:00|9");
 }
 
 static void notifies(const char *sql, const char *keys)
@@ -406,6 +438,8 @@ int main(void)
         cmocka_unit_test_setup(entries_move_into_their_rows, catalog_reset),
         cmocka_unit_test_setup(an_expiry_moves_into_milliseconds, catalog_reset),
         cmocka_unit_test_setup(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_reset),
+        cmocka_unit_test_setup(the_zone_is_the_given_one_or_the_former_one_or_the_callers, catalog_reset),
+        cmocka_unit_test_setup(entries_move_in_the_zone_of_the_mapping, catalog_reset),
         cmocka_unit_test_setup(changes_of_mapped_columns_are_notified_whatever_is_altered, catalog_reset),
         cmocka_unit_test_setup(partitions_notify_under_any_settings, catalog_reset),
         cmocka_unit_test_setup(the_flush_notifies_only_what_it_sets_off, catalog_reset),

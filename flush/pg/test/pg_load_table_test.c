@@ -97,6 +97,23 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_string_equal(table_load_expired(&t, 9), "z:1");
 }
 
+/* The search is for the time before 2020-01-01 00:00 UTC. This zone then has 00:30, and goes back from 01:00
+ * to 00:00 half an hour later. */
+static void a_local_expiry_follows_summer_time_and_is_never_early(void **state)
+{
+    (void)state;
+    table_load_map(&t, "CREATE TABLE z (id int PRIMARY KEY, e timestamp, v timestamptz DEFAULT 'epoch');"
+                       " INSERT INTO z VALUES (1, '2019-12-31 23:59'), (2, '2020-01-01 00:10');"
+                       " SELECT wb.map('z:<id>', 'z', value => 'v', expires => 'e',"
+                       " time_zone => 'WIN0:30SUM,J200,J1/1')");
+    const uint64_t new_year_ms = 1577836800000;
+    assert_string_equal(table_load(&t, "z:1"), "z:1=1970-01-01 00:00:00+00");
+    assert_int_equal(answer->expires_at_ms, new_year_ms - 31 * UINT64_C(60000));
+    table_load(&t, "z:2");
+    assert_int_equal(answer->expires_at_ms, new_year_ms + 40 * UINT64_C(60000));
+    assert_string_equal(table_load_expired(&t, 9), "z:1");
+}
+
 static void a_bigint_expires_only_if_it_looks_like_milliseconds(void **state)
 {
     (void)state;
@@ -386,6 +403,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(texts_do_not_depend_on_the_settings_of_the_server, set_up, tear_down),
         cmocka_unit_test_setup_teardown(odd_names_stay_names, set_up, tear_down),
         cmocka_unit_test_setup_teardown(timestamps_without_a_zone_are_in_utc, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_local_expiry_follows_summer_time_and_is_never_early, set_up, tear_down),
         cmocka_unit_test_setup_teardown(
             a_bigint_expires_only_if_it_looks_like_milliseconds, set_up, tear_down),
         cmocka_unit_test_setup_teardown(keys_may_be_chars_enums_and_timestamps, set_up, tear_down),

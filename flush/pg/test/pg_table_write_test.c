@@ -227,6 +227,49 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_rows("SELECT date_part('epoch', e), now() - gone BETWEEN '0' AND '10 min' FROM t", "(5,t)");
 }
 
+static void clocks_are_those_of_the_mappings_zone(void **state)
+{
+    (void)state;
+    create_function("NEW.fired = now(); RETURN NEW;");
+    write_open("CREATE TABLE a (id int PRIMARY KEY, v text, e timestamp, gone timestamp, bumped timestamp,"
+               " born timestamp DEFAULT now(), fired timestamp); CREATE TABLE b (LIKE a INCLUDING ALL);"
+               "CREATE TRIGGER f BEFORE INSERT ON a FOR EACH ROW EXECUTE FUNCTION f();"
+               "SELECT wb.map('a:<id>', 'a', value => 'v', deletes => 'gone', bumps => '{bumped}',"
+               " time_zone => 'Asia/Tokyo'), wb.map('b:<id>', 'b', value => 'v')");
+    write_make("a:1", "x");
+    write_make("b:1", "x");
+    write_commit("11");
+    write_delete("a:1");
+    write_commit("1");
+    assert_rows("SELECT round(extract(epoch FROM t - now()) / 3600) FROM a, b,"
+                " unnest(ARRAY[a.gone, a.bumped, a.born, a.fired, b.born]) AS t",
+        "(0) (9) (9) (9) (9)");
+}
+
+static void in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time(void **state)
+{
+    (void)state;
+    const char *winter = "t:2026-01-01 00:00:00+00", *summer = "t:2026-07-01 00:00:00+00";
+    const uint64_t winter_ms = 1767225600000, summer_ms = 1782864000000;
+    write_open("CREATE DOMAIN moment AS timestamptz;"
+               "CREATE TABLE t (id timestamptz PRIMARY KEY, at timestamptz, many moment[], e timestamp);"
+               "SELECT wb.map('t:<id>', 't', '{at, many}', expires => 'e', time_zone => 'Europe/Oslo')");
+    expiring(write_make(winter, "at=2026-01-01 08:00|many={2026-01-01}"), winter_ms, 0);
+    expiring(write_make(summer, "at=2026-01-01 08:00:00+00"), summer_ms, 0);
+    write_commit("01");
+    assert_rows("SELECT at::time, many[1]::time, e FROM t",
+        "(08:00:00,,\"2026-07-01 02:00:00\") (08:00:00,00:00:00,\"2026-01-01 01:00:00\")");
+    expiring(write_update(summer, "at=2026-01-01 09:00:00+01"), summer_ms, 0);
+    write_commit("0");
+    expiring(write_update(summer, "at=2026-01-01 10:00:00+00"), summer_ms, 0);
+    write_commit("1");
+    write_update(summer, "at=never");
+    write_refuse("t:2026-07-01 00:00:00+00 22007");
+    expiring(write_delete(winter), winter_ms, NAMED_EXPIRED);
+    expiring(write_delete(summer), summer_ms - 1, NAMED_EXPIRED);
+    write_commit("10");
+}
+
 static void an_expiry_may_be_milliseconds(void **state)
 {
     (void)state;
@@ -665,6 +708,8 @@ int main(void)
         WRITE_TEST(nothing_is_cut_silently),
         WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it),
         WRITE_TEST(timestamps_without_a_zone_are_in_utc),
+        WRITE_TEST(clocks_are_those_of_the_mappings_zone),
+        WRITE_TEST(in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time),
         WRITE_TEST(an_expiry_may_be_milliseconds),
         WRITE_TEST(keys_may_be_chars_enums_and_timestamps),
         WRITE_TEST(keys_may_be_bytes_addresses_and_citexts),

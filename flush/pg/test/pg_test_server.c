@@ -126,7 +126,7 @@ int pg_test_server_restart(struct pg_test_server *s)
     const char *const argv[] = {"postgres", "-D", "data", "-k", s->dir, "-c", "listen_addresses=", "-c",
         "port=5432", "-c", "fsync=off", "-c", "shared_buffers=64MB", "-c", "max_connections=64", "-c",
         "max_wal_size=2GB", "-c", "statement_timeout=60s", "-c", "logging_collector=off", "-c",
-        "log_min_messages=warning", NULL};
+        "log_min_messages=warning", "-c", "timezone=UTC", NULL};
     s->pid = spawn(s->dir, argv);
     return s->pid < 0 ? -1 : wait_until_ready(s);
 }

@@ -177,6 +177,39 @@ static void tables_are_read(void **state)
     table_load_close(&t);
 }
 
+static void tables_with_rare_keys_and_times_are_moved_written_and_read(void **state)
+{
+    (void)state;
+    const char *tables =
+        "CREATE EXTENSION citext; CREATE TYPE kind AS ENUM ('a');"
+        "CREATE TABLE k (b bytea, i inet, e kind, v timestamptz, ends timestamp, PRIMARY KEY (b, i, e));"
+        "CREATE TABLE m (id citext PRIMARY KEY, v text, ends bigint, made date, n int NOT NULL);"
+        "INSERT INTO wb.entry (key, value, version, expires_at)"
+        " VALUES ('k:00:::1:a', 'epoch', 1, '2999-01-01'), ('m:a', '', 1, '2999-01-01')";
+    const char *maps = "SELECT wb.map('k:<b>:<i>:<e>', 'k', value => 'v', expires => 'ends', moves => true,"
+                       " time_zone => 'Asia/Tokyo'), wb.map('m:<id>', 'm', value => 'v', expires => 'ends',"
+                       " created => 'made', bumps => '{n}', moves => true)";
+    execute(tables);
+    assert_string_equal(try_as_node(maps), "");
+    write_open_as("node", NULL, "SELECT");
+    write_make("k:01:::1:a", "1970-01-01 00:00:00+00");
+    write_make("m:b", "");
+    write_delete("k:00:::1:a");
+    write_delete("m:a");
+    write_commit("1111");
+    struct table_load_probe t;
+    table_load_open(&t, "postgres", "user=node");
+    table_load_sql(&t, tables);
+    table_load_map(&t, maps);
+    assert_string_equal(table_load(&t, "k:00:::1:a"), "k:00:::1:a=1970-01-01 00:00:00+00");
+    assert_string_equal(table_load_expired(&t, 9), "");
+    table_load_map(&t, "SELECT wb.unmap('k:<b>:<i>:<e>')");
+    assert_string_equal(table_load(&t, "m:a"), "m:a=");
+    assert_string_equal(table_load_list(&t, "m:", 9), "m:a");
+    assert_string_equal(table_load_expired(&t, 9), "");
+    table_load_close(&t);
+}
+
 static void the_schema_is_created_and_migrated(void **state)
 {
     (void)state;
@@ -204,6 +237,7 @@ int main(void)
         WRITE_TEST(tables_are_written_and_their_functions_run),
         WRITE_TEST(mappings_are_changed_and_their_triggers_run),
         WRITE_TEST(tables_are_read),
+        WRITE_TEST(tables_with_rare_keys_and_times_are_moved_written_and_read),
         WRITE_TEST(the_schema_is_created_and_migrated),
     };
     return cmocka_run_group_tests(tests, setup, destroy_server);

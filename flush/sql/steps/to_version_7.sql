@@ -4,6 +4,7 @@
 \ir maps_7/facts.sql
 \ir maps_7/rights.sql
 \ir maps_7/keys.sql
+\ir maps_7/time_zone.sql
 \ir maps_7/encode.sql
 \ir maps_7/problems.sql
 \ir maps_7/warnings.sql

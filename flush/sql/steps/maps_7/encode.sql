@@ -52,7 +52,7 @@ $$;
 CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_column_rights IS TRUE
-    OR 'created' = ANY (m.roles)
+    OR 'created' = ANY (m.roles) OR (m.time_zone <> 'UTC') IS TRUE
     OR EXISTS (SELECT FROM unnest(t.columns) WHERE role = 'expires' AND type = 'int8'::regtype)
 $$;
 
@@ -70,6 +70,7 @@ BEGIN
     END LOOP;
     RETURN encoded || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade)
         || wb.map_put(36, CASE WHEN wb.map_needs_version_7(m, t) THEN 5 END)
-        || wb.map_put(37, (t.columns[array_position(m.roles, 'expires')]).type::bigint);
+        || wb.map_put(37, (t.columns[array_position(m.roles, 'expires')]).type::bigint)
+        || wb.map_put(40, nullif(m.time_zone, 'UTC'));
 END
 $$;

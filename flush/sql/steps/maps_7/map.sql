@@ -49,7 +49,8 @@ CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NUL
     creates boolean DEFAULT true,
     deletes anycompatible DEFAULT true, expires text DEFAULT NULL, version text DEFAULT NULL,
     bumps text[] DEFAULT NULL, replaces boolean DEFAULT false, moves boolean DEFAULT false,
-    listed boolean DEFAULT false, watch boolean DEFAULT true, created text DEFAULT NULL) RETURNS text
+    listed boolean DEFAULT false, watch boolean DEFAULT true, created text DEFAULT NULL,
+    time_zone text DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
@@ -65,6 +66,7 @@ BEGIN
         deletes::pg_catalog.text, expires, version, bumps, listed);
     m := wb.map_fit(wb.map_add_arguments(m, watch, created));
     PERFORM wb.map_refuse_seconds(m);
+    m.time_zone := wb.map_choose_zone(m, time_zone);
     m := wb.map_store(m, replaces);
     PERFORM wb.map_next_generation();
     PERFORM wb.map_keep_older_nodes_out(m);
@@ -82,4 +84,5 @@ COMMENT ON FUNCTION wb.map IS
     'columns for these. bumps: columns that each update raises, or sets to now(). replaces: the mapping of '
     'this pattern, or else of this table. moves: the pattern''s keys out of table entry. '
     'listed: by SCAN and KEYS. watch: create the triggers that report what others change. '
-    'created: a column that inserts set to now().';
+    'created: a column that inserts set to now(). time_zone: in which the application stores times in '
+    'columns without a zone; by default that of the replaced mapping, or else of this session.';

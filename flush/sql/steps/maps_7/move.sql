@@ -1,11 +1,12 @@
 -- In wb.map (maps/map.sql, maps/move.sql), only the application's triggers get the caller's search_path.
 
--- Returns the number of rows.
-CREATE FUNCTION wb.map_execute(p_sql text, p_path text) RETURNS bigint
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+-- Returns the number of rows. The SET clauses restore both settings.
+CREATE FUNCTION wb.map_execute(p_sql text, p_path text, p_zone text DEFAULT NULL) RETURNS bigint
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET TimeZone = 'UTC' AS $$
 DECLARE
     n bigint;
 BEGIN
+    PERFORM pg_catalog.set_config('TimeZone', coalesce(p_zone, 'UTC'), true);
     PERFORM pg_catalog.set_config('search_path', p_path, true);
     EXECUTE p_sql;
     GET DIAGNOSTICS n = ROW_COUNT;
@@ -37,6 +38,13 @@ BEGIN
     ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN -- the limit is that of flush/table_sql.c
         inserted := least(
             floor(extract(epoch FROM btrim(p_literal, '''')::timestamptz) * 1000), 253402300799000);
+        updated := inserted;
+    ELSIF c.role = 'expires' THEN
+        inserted := p_literal || '::pg_catalog.timestamptz';
+        updated := inserted;
+    ELSIF c.role = 'fields' AND m.time_zone <> 'UTC' THEN
+        inserted := format('%s.map_from_utc_text(%s, (NULL::%s).%I)', (wb.map_home()).schema, p_literal,
+            wb.map_table_name(m), c.name);
         updated := inserted;
     ELSE
         updated := inserted;
@@ -94,9 +102,9 @@ BEGIN
         FOR e IN SELECT * FROM wb.map_entries(m, total::int) LOOP
             IF NOT e.expired THEN
                 statements := wb.map_move_sql(m, t, e.key);
-                written := wb.map_execute(statements.updates, p_path);
+                written := wb.map_execute(statements.updates, p_path, m.time_zone);
                 IF written = 0 AND m.creates THEN
-                    written := wb.map_execute(statements.inserts, p_path);
+                    written := wb.map_execute(statements.inserts, p_path, m.time_zone);
                 END IF;
                 IF written = 0 THEN
                     PERFORM wb.map_refuse('it has no row, and creates => false or a trigger forbids one');

@@ -17,7 +17,7 @@ DECLARE
     types text[] := m.key_types;
 BEGIN
     IF c.role IN ('expires', 'deletes') AND c.type = 'timestamp'::regtype THEN
-        c.type := 'timestamptz'::regtype; -- the nodes' sessions convert between the two in UTC
+        c.type := 'timestamptz'::regtype; -- the nodes convert between the two in the mapping's zone
     ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN
         c.type := 'timestamptz'::regtype;
     ELSIF c.role = 'created' AND c.type <> ALL ('{timestamptz, timestamp, date}'::regtype[]) THEN

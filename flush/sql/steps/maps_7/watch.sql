@@ -77,6 +77,7 @@ BEGIN
         CASE WHEN m.writes AND NOT m.deletes THEN 'deletes => false' END,
         CASE WHEN m.listed THEN 'listed => true' END,
         CASE WHEN NOT m.watch THEN 'watch => false' END,
+        'time_zone => ' || quote_literal(m.time_zone),
         'replaces => true'));
 END
 $$;
