@@ -7,8 +7,8 @@
  *             delete, if mapped, version int8
  *
  * Both return an int4[]: the places of the rows that are stored just as they were sent. Each
- * execution must follow SCHEMA_TABLE_SETTINGS. If the mapping has a time_zone, it leaves the transaction in that
- * zone. */
+ * execution must follow SCHEMA_TABLE_SETTINGS. If the mapping has a time_zone, it leaves the transaction
+ * in that zone. */
 #ifndef WB_FLUSH_TABLE_WRITE_SQL_H
 #define WB_FLUSH_TABLE_WRITE_SQL_H
 

@@ -30,7 +30,8 @@ BEGIN
         || wb.map_put(2, array_position('{key, fields, reads}', m.roles[i]) - 1)
         || wb.map_put(3, coalesce(c.number, CASE WHEN t.oid = m.numbers_of THEN m.numbers[i] END))
         || wb.map_put(4, array_position(
-               '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp, inet, bytea, citext}',
+               '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp, inet, '
+               'bytea, citext}',
                wb.map_key_type(m, c, i)) - 1)
         || wb.map_put(5, m.literals[i + 1]);
     IF NOT p_broken THEN
