@@ -55,8 +55,10 @@ endforeach()
 foreach(name pg_load_table_test pg_loader_tables_test)
   wb_test(${name} SOURCES test/${name}.c test/table_load_probe.c LIBS flusher_probe LABELS database)
 endforeach()
-wb_test(search_path_test SOURCES test/search_path_test.c test/table_load_probe.c test/write_probe.c
-        LIBS flusher_probe LABELS database)
+foreach(name search_path_test map_rights_test)
+  wb_test(${name} SOURCES test/${name}.c test/table_load_probe.c test/write_probe.c LIBS flusher_probe
+          LABELS database)
+endforeach()
 wb_test(pg_dial_test SOURCES test/pg_dial_test.c test/tls_proxy.c LIBS connection_probe LABELS database)
 target_link_options(pg_dial_test PRIVATE LINKER:--wrap=getaddrinfo)
 wb_test(pg_migrator_test

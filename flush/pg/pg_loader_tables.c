@@ -17,6 +17,7 @@
 #include "flush/pg/pg_result.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/level.h"
 
 enum {
     TABLE_SENT_MAX = 16, /* so many requests can run into a new lock */
@@ -118,6 +119,18 @@ static void loader_fail_table_request(
     loader_fail_request(l, r, error);
 }
 
+/* Only a mapping that needs the level can rely on policies, and its schema has the function. */
+static void loader_begin_table_read(struct pg_loader *l, struct pg_load_request *r, unsigned timeout_ms)
+{
+    pg_load_request_begin_table(l->conn, timeout_ms);
+    if (r->map->def->level >= LEVEL_SHARED_TABLES) {
+        struct pg_params ps = {.n = 0};
+        pg_params_bytes(&ps, PG_OID_TEXT, bytes_from_text(r->map->def->sql_table));
+        pg_connection_query(l->conn, l->sql[SCHEMA_TRUST_POLICIES], &ps);
+        r->results_due++;
+    }
+}
+
 static void loader_send_table_request(struct pg_loader *l, struct pg_load_request *r)
 {
     struct loader_table *t = r->table;
@@ -129,13 +142,13 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
     r->results_due = 2;
     if (r->kind == PG_LOAD_EXPIRED) {
         t->searching = true;
-        pg_load_request_begin_table(l->conn, PG_LOADER_TABLE_FIND_TIMEOUT_MS);
+        loader_begin_table_read(l, r, PG_LOADER_TABLE_FIND_TIMEOUT_MS);
         pg_load_table_send_expired(r, l->conn);
     } else if (r->kind == PG_LOAD_LIST) {
-        pg_load_request_begin_table(l->conn, PG_LOADER_FIND_TIMEOUT_MS);
+        loader_begin_table_read(l, r, PG_LOADER_FIND_TIMEOUT_MS);
         pg_load_table_send_list(r, l->conn, fence);
     } else {
-        pg_load_request_begin_table(l->conn, 0);
+        loader_begin_table_read(l, r, 0);
         if (!t->prepared) {
             r->results_due++;
             pg_load_table_prepare(r, l->conn, t->statement, fence);

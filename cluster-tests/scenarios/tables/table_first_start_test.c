@@ -23,7 +23,8 @@ static void unlogged_tables_views_and_row_security_are_refused_with_the_reason(v
         "ERROR * public.v is a view: map its table");
     sql(a, "ALTER TABLE users ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY; " MAP_USERS(""),
         "ERROR * public.users has row-level security, and role shop is subject to it: hidden rows would "
-        "read as absent; give it BYPASSRLS");
+        "read as absent; give it BYPASSRLS, or "
+        "CREATE POLICY wbcache ON public.users FOR ALL TO shop USING (true)");
     sql(a, "REVOKE UPDATE ON users FROM shop; " MAP_USERS(""),
         "ERROR * role shop lacks UPDATE on public.users*");
 }

@@ -44,6 +44,11 @@ SELECT pg_catalog.pg_is_in_recovery(),
 SELECT pg_catalog.set_config('lock_timeout', '5ms', true), pg_catalog.set_config('row_security', 'off', true),
        CASE WHEN $1 > 0 THEN pg_catalog.set_config('statement_timeout', $1::pg_catalog.text, true) END;
 
+-- SCHEMA_TRUST_POLICIES
+-- Follows SCHEMA_BEGIN_TABLE_READ, and needs version 7. Turn row_security on if the policies hide no row.
+-- $1 text: the table
+SELECT pg_catalog.set_config('row_security', wb.map_policies_show_all($1::regclass)::text, true);
+
 -- SCHEMA_LOAD
 -- One statement is one snapshot, so the fence row belongs to the same moment as the entries. The length of a
 -- long value is known without fetching it; that of fields is not, but their stored size is usually no larger.

@@ -49,11 +49,11 @@ END
 $$;
 
 -- Would nodes that know only version 6 mishandle the mapping? They lock whole tables, which rights on columns
--- do not allow.
+-- do not allow, and they do not look at policies.
 CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_column_rights IS TRUE
-    OR 'created' = ANY (m.roles) OR (m.time_zone <> 'UTC') IS TRUE
+    OR 'created' = ANY (m.roles) OR (m.time_zone <> 'UTC') IS TRUE OR m.row_security
     OR EXISTS (SELECT FROM unnest(t.columns) WHERE role = 'expires' AND type = 'int8'::regtype)
 $$;
 

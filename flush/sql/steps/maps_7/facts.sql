@@ -4,6 +4,7 @@ ALTER TYPE wb.map_table
     ADD ATTRIBUTE key_has_sequence boolean,
     ADD ATTRIBUTE deletes_cascade boolean,
     ADD ATTRIBUTE only_column_rights boolean,
+    ADD ATTRIBUTE lacking_policy text,
     ADD ATTRIBUTE parents text[];
 
 -- The foreign keys whose columns are fields, and which reference the key of a mapping. Each is the text of a
@@ -54,6 +55,11 @@ BEGIN
                ELSE tgenabled <> 'D' AND tgname <> 'wbcache_changed' END);
     t.only_column_rights := m.writes AND t.lacking_right IS NULL
         AND NOT has_table_privilege(p_role, t.oid, 'UPDATE, DELETE, TRUNCATE');
+    IF t.hides_rows THEN
+        t.lacking_policy := wb.map_lacking_policy(t.oid, p_role, concat('r', CASE WHEN m.writes THEN 'w' END,
+            CASE WHEN m.creates THEN 'a' END,
+            CASE WHEN m.deletes AND 'deletes' <> ALL (m.roles) THEN 'd' END));
+    END IF;
     t.parents := wb.map_parents(t);
     RETURN t;
 END
