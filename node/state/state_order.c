@@ -179,8 +179,8 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
     }
-    /* An earlier rewind may have undone it without reaching its delete. */
-    undone = undone || (past->flags & PAST_DELETE_AGAIN) != 0;
+    /* An earlier rewind may have undone only its last flush. */
+    undone = undone || (past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0;
     if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
         past->flags |= row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0 ? PAST_AWAITED : 0;
         if (row->entry->pin->quarantine != NULL) {
