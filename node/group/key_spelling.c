@@ -108,7 +108,8 @@ static bool spell_label(struct bytes text, const Wbmap__Field *def, struct spell
             return spell_as(label, s);
         }
     }
-    return false;
+    /* ALTER TYPE may make a label of any word, and the row would then hide the ordinary key. */
+    return memchr(text.data, ':', text.len) == NULL && spell_as(text, s);
 }
 
 /* A text that is too long and has a colon is taken for another key, like user:42:cart. */
@@ -274,6 +275,20 @@ static bool key_part_is_meant(const struct map *map, uint32_t i, struct bytes te
     return spell_part(text, map->fields[i].def, &s);
 }
 
+/* Why a text that is spelled correctly is no key. */
+static const char *key_type_misfit(Wbmap__Field__KeyType type)
+{
+    switch (type) {
+    case WBMAP__FIELD__KEY_TYPE__ENUM:
+        return "is no label of that column's enum";
+    case WBMAP__FIELD__KEY_TYPE__TEXT:
+    case WBMAP__FIELD__KEY_TYPE__CITEXT:
+        return "is not UTF-8, or contains NUL";
+    default:
+        return "is out of range for that column";
+    }
+}
+
 static void key_explain_spelling(const struct map *map, const struct bytes *given, char *refusal)
 {
     struct spelling spelled[MAP_KEY_FIELDS_MAX];
@@ -286,9 +301,8 @@ static void key_explain_spelling(const struct map *map, const struct bytes *give
         CHECK(spell_part(parts[i], map->fields[i].def, &spelled[i]));
         parts[i] = bytes_of(spelled[i].text, spelled[i].len);
         if (!map_is_key_text(map, i, parts[i])) {
-            snprintf(refusal, LIMIT_REFUSAL_BYTES + 1,
-                "the key looks like a row of %s, but its \"%s\" is out of range for that column",
-                map->def->sql_table, map->fields[i].def->name);
+            snprintf(refusal, LIMIT_REFUSAL_BYTES + 1, "the key looks like a row of %s, but its \"%s\" %s",
+                map->def->sql_table, map->fields[i].def->name, key_type_misfit(map->fields[i].def->key_type));
             return;
         }
     }

@@ -59,6 +59,8 @@ static const struct call refusals[] = {
     {"", ALL ", bumps => '{name}'", "bumps needs an integer"},
     {"", ALL ", bumps => '{n}', writes => false", "bumps needs writes"},
     {"", ALL ", time_zone => 'Mars'", "time_zone 'Mars' is unknown"},
+    {"SET LOCAL TimeZone = 'Asia/Tokyo';" ALTER "ALTER at TYPE timestamp", ALL ", expires => 'at'",
+        "say time_zone => 'Asia/Tokyo'"},
     {"", ALL ", created => 'n'", "created needs a timestamptz"},
     {"", ALL ", created => 'at', creates => false", "created needs writes and creates"},
     {"", "'l:<no>', 'line', '{}'", "no unique index on (no)"},
@@ -430,11 +432,32 @@ static void a_key_may_be_widened_but_not_narrowed(void **state)
     assert_null(catalog_acquire()->all[0].def->broken);
 }
 
+static void a_broken_mapping_covers_the_same_keys(void **state)
+{
+    (void)state;
+    catalog_run(ALTER "ALTER id TYPE int;" MAP ALTER "ALTER id TYPE bigint;"
+                      "CREATE TYPE mood AS ENUM ('a', 'b'); CREATE TABLE e (m mood PRIMARY KEY, v text);"
+                      "CREATE TABLE c (k char(4) PRIMARY KEY, v text);"
+                      "SELECT wb.map('e:<m>', 'e', value => 'v'), wb.map('c:<k>', 'c', value => 'v');"
+                      "DROP TABLE e, c;" ALTER "RENAME id TO other");
+    const struct maps *maps = catalog_acquire();
+    const char *const mapped[] = {"u:5000000000", "e:b", "c:abcd"}, *const ordinary[] = {
+                                                                        "e:b:1", "c:ab:cart"};
+    for (size_t i = 0; i < sizeof mapped / sizeof mapped[0]; i++) {
+        const struct map *map = maps_find(maps, bytes_from_text(mapped[i]));
+        assert_true(map != NULL && map->def->broken != NULL);
+    }
+    for (size_t i = 0; i < sizeof ordinary / sizeof ordinary[0]; i++) {
+        assert_null(maps_find(maps, bytes_from_text(ordinary[i])));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(what_cannot_work_is_refused, catalog_reset),
         cmocka_unit_test_setup(only_what_may_surprise_gets_a_warning, catalog_reset),
+        cmocka_unit_test_setup(a_broken_mapping_covers_the_same_keys, catalog_reset),
         cmocka_unit_test_setup(entries_move_into_their_rows, catalog_reset),
         cmocka_unit_test_setup(an_expiry_moves_into_milliseconds, catalog_reset),
         cmocka_unit_test_setup(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_reset),

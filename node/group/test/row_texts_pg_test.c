@@ -197,6 +197,7 @@ static void a_misspelled_key_is_told_the_spelling_of_its_row(void **state)
 static void other_keys_are_ordinary_or_refused_with_their_reason(void **state)
 {
     (void)state;
+    static char ok[] = "ok", *labels[] = {ok};
     static const struct {
         Wbmap__Field__KeyType types[2];
         const char *key, *words; /* NULL: it may be created */
@@ -206,7 +207,9 @@ static void other_keys_are_ordinary_or_refused_with_their_reason(void **state)
         {{KEY_TYPE(TEXT), KEY_TYPE(INT2)}, "k:a:7", NULL},
         {{KEY_TYPE(TEXT), KEY_TYPE(INT2)}, "k:a:32768", "\"f1\" is out of range"},
         {{KEY_TYPE(TEXT), KEY_TYPE(INT2)}, "k:a:b:7", "contains the separator"},
-        {{KEY_TYPE(TEXT), KEY_TYPE(INT2)}, "k:caf\xe9:7", "\"f0\" is out of range"},
+        {{KEY_TYPE(TEXT), KEY_TYPE(INT2)}, "k:caf\xe9:7", "\"f0\" is not UTF-8"},
+        {{KEY_TYPE(INT2), KEY_TYPE(ENUM)}, "k:1:added", "\"f1\" is no label"},
+        {{KEY_TYPE(INT2), KEY_TYPE(ENUM)}, "k:1:added:cart", NULL},
         {{KEY_TYPE(TEXT), KEY_TYPE(TEXT)}, "k:a:b", NULL},
         {{KEY_TYPE(INT2), KEY_TYPE(TEXT)}, "k:1:a:b", NULL},
         {{KEY_TYPE(TEXT), KEY_TYPE(TEXT)}, "k:a:b:c", "more than one way"},
@@ -223,6 +226,8 @@ static void other_keys_are_ordinary_or_refused_with_their_reason(void **state)
         draft_init(&d, 2, 0, 0);
         d.fields[0].key_type = cases[i].types[0];
         d.fields[1].key_type = cases[i].types[1];
+        d.fields[1].labels = labels;
+        d.fields[1].n_labels = 1;
         struct maps *maps = maps_create(&d.message);
         bool refused = key_is_misleading(maps, maps_find(maps, key), key, refusal);
         if (cases[i].words == NULL ? refused : !refused || strstr(refusal, cases[i].words) == NULL) {

@@ -1,9 +1,10 @@
 -- More fields of message Maps (maps/encode.sql).
 
--- The type of placeholder i. It follows an integer column that has been widened.
+-- The type of placeholder i. It follows an integer column that has been widened. A column that is gone may
+-- have been widened, too, and no key of a row may turn into an ordinary one.
 CREATE FUNCTION wb.map_key_type(m wb.mapping, c wb.map_column, i int) RETURNS text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT CASE WHEN m.key_types[i] IN ('int2', 'int4') AND c.type = 'int8'::regtype THEN 'int8'
+SELECT CASE WHEN m.key_types[i] IN ('int2', 'int4') AND (c.type = 'int8'::regtype) IS NOT FALSE THEN 'int8'
             WHEN m.key_types[i] = 'int2' AND c.type = 'int4'::regtype THEN 'int4'
             ELSE m.key_types[i] END
 $$;
@@ -43,6 +44,12 @@ BEGIN
             || wb.map_put(21, CASE WHEN c.typmod >= 0 THEN c.typmod END)
             || (SELECT coalesce(string_agg(wb.map_put(22, label), '' ORDER BY n), '')
                   FROM unnest(c.labels) WITH ORDINALITY AS l (label, n) WHERE c.role = 'key');
+    ELSIF c.role = 'key' THEN -- ordinary keys must stay ordinary
+        field := field || wb.map_put(21, CASE WHEN m.key_types[i] = 'bpchar'
+                              THEN substring(m.declared_key_types[i], '[(]([0-9]+)[)]')::int + 4 END)
+            || (SELECT coalesce(string_agg(wb.map_put(22, enumlabel::text), '' ORDER BY oid), '')
+                  FROM pg_enum
+                 WHERE m.key_types[i] = 'enum' AND format_type(enumtypid, -1) = m.declared_key_types[i]);
     END IF;
     RETURN wb.map_put(5, field);
 END

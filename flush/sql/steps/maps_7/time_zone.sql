@@ -43,19 +43,28 @@ CREATE FUNCTION wb.map_choose_zone(m wb.mapping, p_zone text) RETURNS text
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     zone text;
+    callers text := nullif(wb.map_zone_name(current_setting('TimeZone')), 'UTC');
+    t wb.map_table;
     columns text;
 BEGIN
     IF p_zone IS NOT NULL THEN
         RETURN wb.map_zone_name(p_zone);
     END IF;
+    t := wb.map_facts(m, (wb.map_home()).nodes);
     SELECT o.time_zone INTO zone FROM wb.mapping AS o
      WHERE o.writes AND (o.pattern = m.pattern OR wb.map_table_name(o) = wb.map_table_name(m))
      ORDER BY o.pattern <> m.pattern LIMIT 1;
+    -- A wrong guess would delete rows hours before their time.
+    IF zone IS NULL AND callers IS NOT NULL
+       AND (t.columns[array_position(m.roles, 'expires')]).type = 'timestamp'::regtype THEN
+        PERFORM wb.map_refuse('expires is a timestamp without time zone: say time_zone => %L if the '
+            'application stores local time there, or time_zone => ''UTC'', as for Rails and Prisma', callers);
+    END IF;
     IF FOUND OR NOT m.writes THEN
         RETURN zone;
     END IF;
-    zone := nullif(wb.map_zone_name(current_setting('TimeZone')), 'UTC');
-    columns := wb.map_local_columns(m, wb.map_facts(m, (wb.map_home()).nodes));
+    zone := callers;
+    columns := wb.map_local_columns(m, t);
     IF zone IS NOT NULL AND columns IS NOT NULL THEN
         RAISE WARNING '% has no time zone: the cache takes this session''s, %; if the application stores UTC '
             'there, as Rails and Prisma do, map it again with time_zone => ''UTC''', columns, zone;
