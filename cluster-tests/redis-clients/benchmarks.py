@@ -12,6 +12,7 @@ import time
 from resp import Connection
 
 REQUESTS = 20000
+KEYS_PER_TAG = 2  # valkey-benchmark uses a tag for each slot, and all counters are read several times
 TESTS = "set,get,incr,hset,mset"
 SUSPECT = re.compile(r"error|warn|fail|moved|clusterdown|unknown|could not|closed", re.IGNORECASE)
 
@@ -23,7 +24,7 @@ def version_of(program):
 def command(program, address, tests, requests):
     host, port = address.rsplit(":", 1)
     return [program, "--cluster", "-h", host, "-p", port, "-t", tests, "-n", str(requests),
-            "-c", "50", "-P", "16", "-r", "100", "-q"]
+            "-c", "50", "-P", "16", "-r", str(KEYS_PER_TAG), "-q"]
 
 
 def counters(addresses):
