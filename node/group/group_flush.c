@@ -171,8 +171,8 @@ static void group_make_flush_view(struct group *g, struct flush_view *view)
 
 /* ---- Commands for the log ---- */
 
-/* List the session's faults that @command names, or, if it names none, all rows of the batch with the last
- * error. */
+/* List the session's faults that @command names, or, if it names none, all rows that the batch has sent,
+ * with the last error. */
 static uint32_t group_list_faults(
     struct group *g, const struct flush_command *command, struct arena *arena, Wblog__Fault ***out)
 {
@@ -180,23 +180,29 @@ static uint32_t group_list_faults(
     uint32_t n = command->n != 0 ? command->n : b == NULL ? 0 : b->rows;
     Wblog__Fault **list = arena_alloc(arena, (n + 1) * sizeof *list);
     struct list *link = b == NULL ? NULL : b->places.next;
+    uint32_t listed = 0;
     for (uint32_t i = 0; i < n; i++) {
-        list[i] = arena_alloc(arena, sizeof *list[i]);
-        wblog__fault__init(list[i]);
+        Wblog__Fault *fault = arena_alloc(arena, sizeof *fault);
+        wblog__fault__init(fault);
         if (command->n != 0) {
             struct flush_session_fault *f = &g->session.isolation.faults[command->first + i];
-            list[i]->key = pb_borrow(bytes_of(f->key, f->key_len));
-            list[i]->sqlstate = f->sqlstate;
-            list[i]->message = f->message;
+            fault->key = pb_borrow(bytes_of(f->key, f->key_len));
+            fault->sqlstate = f->sqlstate;
+            fault->message = f->message;
         } else {
-            list[i]->key = pb_borrow(state_entry_key(state_batch_entry(link)));
-            list[i]->sqlstate = g->session.last_error.sqlstate;
-            list[i]->message = g->session.last_error.message;
+            const struct state_entry *e = state_batch_entry(link);
             link = link->next;
+            if (state_entry_sends_nothing(&g->state, e)) {
+                continue;
+            }
+            fault->key = pb_borrow(state_entry_key(e));
+            fault->sqlstate = g->session.last_error.sqlstate;
+            fault->message = g->session.last_error.message;
         }
+        list[listed++] = fault;
     }
     *out = list;
-    return n;
+    return listed;
 }
 
 static bool group_propose_quarantine(struct group *g, const struct flush_command *command)

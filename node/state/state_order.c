@@ -43,6 +43,13 @@ bool state_entry_starts_cascade(const struct state_entry *e)
            map_starts_cascades(row->map);
 }
 
+bool state_entry_sends_nothing(const struct state *s, const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    return s->level >= LEVEL_SHARED_TABLES && row != NULL &&
+           (row->past.flags & (PAST_STORING | PAST_DELETING)) == 0;
+}
+
 /* ---- The past of a row ---- */
 
 void state_order_list(struct state *s, struct state_row *row)
@@ -160,7 +167,7 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
         if (!row->entry->has_value && (row->changed & NAMED_EXPIRED) == 0) {
             row->changed |= NAMED_DELETED;
         }
-    } else if (exclusive || !row->entry->has_value) {
+    } else if (exclusive) {
         row->changed |= NAMED_NEW;
         if (life == LIFE_FORGOTTEN && (past->flags & PAST_DOUBTFUL) == 0) {
             past->flags |= PAST_DOUBTFUL;

@@ -32,4 +32,7 @@ bool state_entry_fears_cascade(const struct state_entry *e);
 /* Is @e, which is in a batch, a delete that can cascade? A remake is none. */
 bool state_entry_starts_cascade(const struct state_entry *e);
 
+/* Is @e in a batch that sends nothing for it? Below level 5 that is not known. */
+bool state_entry_sends_nothing(const struct state *s, const struct state_entry *e);
+
 #endif

@@ -38,6 +38,13 @@ static void the_seeds_pass_and_reach_every_count(void **state)
 #undef X
 }
 
+/* A second rewind reaches further back; a row with nothing to send is in a batch that fails at COMMIT. */
+static void seeds_of_rare_situations_pass(void **state)
+{
+    free(run(1582, (struct sim_config){0}));
+    free(run(3587, (struct sim_config){0}));
+}
+
 /* Check that a seed from @first on fails with @words, and passes without the defect. */
 static void assert_caught(uint64_t first, struct sim_config defect, const char *words)
 {
@@ -77,6 +84,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_seeds_pass_and_reach_every_count),
+        cmocka_unit_test(seeds_of_rare_situations_pass),
         cmocka_unit_test(overwriting_an_insert_of_the_application_is_caught),
         cmocka_unit_test(a_delete_that_overtakes_a_move_is_caught),
         cmocka_unit_test(a_delete_that_is_not_done_again_is_caught),

@@ -155,6 +155,17 @@ static void a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them(voi
     state_deinit(&s);
 }
 
+/* The upsert may have met a row of the application, which the delete then meant. */
+static void the_delete_of_such_a_key_is_always_sent_again(void **unused)
+{
+    struct state s;
+    uint64_t batches[5];
+    toggle(&s, UPDATE, 4, batches);
+    go_back(&s, batches[2]);
+    flush_as(&s, NAMED_DELETED);
+    state_deinit(&s);
+}
+
 static void a_timeline_lacks_what_each_fork_has_abandoned(void **unused)
 {
     struct timeline t = {0};
@@ -182,6 +193,7 @@ int main(void)
         cmocka_unit_test(an_abandoned_database_has_only_its_own_batches),
         cmocka_unit_test(beyond_the_remembered_lives_a_row_stays_and_is_counted),
         cmocka_unit_test(a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them),
+        cmocka_unit_test(the_delete_of_such_a_key_is_always_sent_again),
         cmocka_unit_test(a_timeline_lacks_what_each_fork_has_abandoned),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
