@@ -66,8 +66,9 @@ void pg_result_refusal(const PGresult *result, bool mapped, struct flush_error *
         return;
     }
     uint64_t hidden = bytes_hash(bytes_from_text(error->message), 0);
-    /* A value that a function cannot convert may be that of any column. */
-    bool in_function = strstr(error_field(result, PG_DIAG_CONTEXT), "SQL") != NULL;
+    /* A value that a function cannot convert may be that of any column, unless it is a client's text. */
+    const char *context = error_field(result, PG_DIAG_CONTEXT);
+    bool in_function = strstr(context, "SQL") != NULL && strstr(context, "map_from_utc_text(") == NULL;
     if (strncmp(sqlstate, "22", 2) == 0 && in_function && !error_is_raised(result)) {
         flush_error_set(error, error->class, sqlstate,
             "a trigger or another function fails for this row; PostgreSQL's log has its message");

@@ -61,6 +61,8 @@ static const struct call refusals[] = {
     {"", ALL ", time_zone => 'Mars'", "time_zone 'Mars' is unknown"},
     {"SET LOCAL TimeZone = 'Asia/Tokyo';" ALTER "ALTER at TYPE timestamp", ALL ", expires => 'at'",
         "say time_zone => 'Asia/Tokyo'"},
+    {"", ALL ", time_zone => '+02:00'", "is an offset"},
+    {"", ALL ", time_zone => 'UTC+2'", "is an offset"},
     {"", ALL ", created => 'n'", "created needs a timestamptz"},
     {"", ALL ", created => 'at', creates => false", "created needs writes and creates"},
     {"", "'l:<no>', 'line', '{}'", "no unique index on (no)"},
@@ -432,6 +434,17 @@ static void a_key_may_be_widened_but_not_narrowed(void **state)
     assert_null(catalog_acquire()->all[0].def->broken);
 }
 
+static void a_key_without_expiry_moves_into_a_not_null_column(void **state)
+{
+    (void)state;
+    catalog_run(
+        ALTER "ALTER at SET NOT NULL; CREATE TABLE ms (k int PRIMARY KEY, v text, e bigint NOT NULL);" ENTRY
+              "(1, 'u:1', NULL, '{\"n\": 1}', NULL), (1, 'ms:1', 'x', NULL, NULL);"
+              "SELECT wb.map(" USERS "'{n}', expires => 'at', moves => true),"
+              " wb.map('ms:<k>', 'ms', value => 'v', expires => 'e', moves => true)");
+    assert_text("SELECT concat_ws('|', at, e) FROM users, ms", "infinity|253402300799000");
+}
+
 static void a_broken_mapping_covers_the_same_keys(void **state)
 {
     (void)state;
@@ -458,6 +471,7 @@ int main(void)
         cmocka_unit_test_setup(what_cannot_work_is_refused, catalog_reset),
         cmocka_unit_test_setup(only_what_may_surprise_gets_a_warning, catalog_reset),
         cmocka_unit_test_setup(a_broken_mapping_covers_the_same_keys, catalog_reset),
+        cmocka_unit_test_setup(a_key_without_expiry_moves_into_a_not_null_column, catalog_reset),
         cmocka_unit_test_setup(entries_move_into_their_rows, catalog_reset),
         cmocka_unit_test_setup(an_expiry_moves_into_milliseconds, catalog_reset),
         cmocka_unit_test_setup(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_reset),

@@ -265,6 +265,7 @@ static void in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time(vo
     write_commit("1");
     write_update(summer, "at=never");
     write_refuse("t:2026-07-01 00:00:00+00 22007");
+    assert_non_null(strstr(writer.faults[0].message, "never"));
     expiring(write_delete(winter), winter_ms, NAMED_EXPIRED);
     expiring(write_delete(summer), summer_ms - 1, NAMED_EXPIRED);
     write_commit("10");

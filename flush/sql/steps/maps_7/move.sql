@@ -35,6 +35,8 @@ BEGIN
         inserted := CASE WHEN wb.map_is_zeroed(c) THEN '0' END;
     ELSIF c.role = 'created' THEN
         inserted := 'pg_catalog.now()';
+    ELSIF c.role = 'expires' AND p_literal IS NULL THEN -- the key never expires, and the column is NOT NULL
+        inserted := (wb.map_move_column(m, c, '''infinity''')).inserted;
     ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN -- the limit is that of flush/table_sql.c
         inserted := least(
             floor(extract(epoch FROM btrim(p_literal, '''')::timestamptz) * 1000), 253402300799000);
@@ -64,14 +66,17 @@ BEGIN
                 convert_from(bytes, 'UTF8') AS part
           WHERE type = 'citext' AND lower(part COLLATE "default") <> part;
     END IF;
-    SELECT coalesce('UPDATE ' || target || ' SET ' || string_agg(e.name || ' = ' || updated, ', '),
+    SELECT coalesce('UPDATE ' || target || ' SET '
+                        || string_agg(quote_ident(c.name) || ' = ' || updated, ', '),
                     'SELECT FROM ' || target) || ' WHERE ' || string_agg(matches, ' AND '),
            format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)', target,
-               string_agg(e.name, ', ') FILTER (WHERE inserted IS NOT NULL), string_agg(inserted, ', '))
+               string_agg(quote_ident(c.name), ', ') FILTER (WHERE inserted IS NOT NULL),
+               string_agg(inserted, ', '))
       INTO updates, inserts
-      FROM wb.map_entry_columns(m, t, p_key) AS e
-      JOIN unnest(t.columns) AS c ON quote_ident(c.name) = e.name AND c.role = e.role,
-           wb.map_move_column(m, c, e.literal);
+      FROM unnest(t.columns) AS c
+      LEFT JOIN wb.map_entry_columns(m, t, p_key) AS e ON quote_ident(c.name) = e.name AND c.role = e.role,
+           wb.map_move_column(m, c, e.literal)
+     WHERE e.name IS NOT NULL OR c.role = 'expires' AND c.not_null;
 END
 $$;
 

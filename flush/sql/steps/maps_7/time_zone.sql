@@ -47,7 +47,10 @@ DECLARE
     t wb.map_table;
     columns text;
 BEGIN
-    IF p_zone IS NOT NULL THEN
+    IF p_zone ~ '^ *[A-Za-z]*[+-][0-9]' THEN
+        PERFORM wb.map_refuse('time_zone %L is an offset, which PostgreSQL may count westward: take a name '
+            'from pg_timezone_names, such as Europe/Paris', p_zone);
+    ELSIF p_zone IS NOT NULL THEN
         RETURN wb.map_zone_name(p_zone);
     END IF;
     t := wb.map_facts(m, (wb.map_home()).nodes);
