@@ -20,16 +20,18 @@ static void path_of(struct cluster *c, const char *name, char *out, size_t out_l
 }
 
 /* As tools/cluster does for the server: the chosen version, else the newest, else that in the PATH. */
-static void find_basebackup(char *out, size_t out_len)
+void pg_copy_find_program(const char *name, char *out, size_t out_len)
 {
     glob_t found;
     const char *folder = getenv("WBCACHE_PG_BINDIR");
     if (folder != NULL && folder[0] != '\0') {
-        snprintf(out, out_len, "%s/pg_basebackup", folder);
+        snprintf(out, out_len, "%s/%s", folder, name);
         return;
     }
-    snprintf(out, out_len, "pg_basebackup");
-    if (glob("/usr/lib/postgresql/*/bin/pg_basebackup", 0, NULL, &found) == 0) {
+    char pattern[128];
+    snprintf(pattern, sizeof pattern, "/usr/lib/postgresql/*/bin/%s", name);
+    snprintf(out, out_len, "%s", name);
+    if (glob(pattern, 0, NULL, &found) == 0) {
         unsigned long newest = 0;
         for (size_t i = 0; i < found.gl_pathc; i++) {
             unsigned long version = strtoul(found.gl_pathv[i] + strlen("/usr/lib/postgresql/"), NULL, 10);
@@ -48,7 +50,7 @@ void pg_copy_create(struct cluster *c, const char *name)
     char data[192];
     char copy[192];
     char output[2048];
-    find_basebackup(program, sizeof program);
+    pg_copy_find_program("pg_basebackup", program, sizeof program);
     path_of(c, "data", data, sizeof data);
     path_of(c, name, copy, sizeof copy);
     const char *const argv[] = {program, "-d", c->database, "-D", copy, "-X", "stream", "--checkpoint=fast",

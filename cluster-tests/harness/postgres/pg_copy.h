@@ -6,6 +6,9 @@
 
 #include "cluster-tests/harness/cluster.h"
 
+/* The path of PostgreSQL's program @name, in the version of the server. */
+void pg_copy_find_program(const char *name, char *out, size_t out_len);
+
 /* Back up the running server's data, as of the end of this call, to the folder @name beside it. The backup
  * contains the WAL that it needs. */
 void pg_copy_create(struct cluster *c, const char *name);

@@ -34,6 +34,9 @@ static void app_start_plain_database(struct cluster *c, char *dsn, size_t dsn_le
     sql_run_or_fail(conn, "CREATE DATABASE shop OWNER shop");
     snprintf(dsn, dsn_len, "host=127.0.0.1 port=%s user=shop password=shop dbname=shop", PQport(conn));
     PQfinish(conn);
+    conn = sql_connect_or_fail(TEXT("%s dbname=shop", c->database));
+    sql_run_or_fail(conn, "ALTER SCHEMA public OWNER TO shop"); /* so it is from PostgreSQL 15 on */
+    PQfinish(conn);
 }
 
 static void app_start(struct app *a)

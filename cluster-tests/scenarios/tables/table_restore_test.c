@@ -20,10 +20,13 @@ static void watch_holds_across_dump_and_restore(void **state)
 
     say("the database is replaced by its dump");
     const char *dsn = a->cluster->database, *dump = TEXT("%s/dump", a->cluster->dir);
+    char pg_dump[256], pg_restore[256];
+    pg_copy_find_program("pg_dump", pg_dump, sizeof pg_dump);
+    pg_copy_find_program("pg_restore", pg_restore, sizeof pg_restore);
     sql(a, "CREATE DATABASE restored", "");
-    run_or_fail(a, WORDS("pg_dump", "--format=custom", "--no-sync", "--file", dump, dsn));
+    run_or_fail(a, WORDS(pg_dump, "--format=custom", "--no-sync", "--file", dump, dsn));
     run_or_fail(
-        a, WORDS("pg_restore", "--single-transaction", "--dbname", TEXT("%s dbname=restored", dsn), dump));
+        a, WORDS(pg_restore, "--single-transaction", "--dbname", TEXT("%s dbname=restored", dsn), dump));
     PGconn *admin = sql_connect_or_fail(TEXT("%s dbname=postgres", dsn));
     sql_run_or_fail(admin, "ALTER DATABASE wbcache ALLOW_CONNECTIONS false");
     sql_run_or_fail(admin, "DROP DATABASE wbcache WITH (FORCE)");
