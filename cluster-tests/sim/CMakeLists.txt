@@ -53,12 +53,16 @@ wb_test(sim_shop_test SOURCES test/sim_shop_test.c LIBS sim_cluster LABELS simul
 wb_test(sim_members_test SOURCES test/sim_members_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_script_test SOURCES test/sim_script_test.c LIBS sim_cluster LABELS simulator)
 if(BUILD_TESTING)
+  # These search many seeds for planted defects: tools/check runs them in the release build, and the short
+  # runs below with sanitizers.
+  set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test APPEND PROPERTY LABELS defects)
+  add_test(NAME wbsim_shop_seeds COMMAND wbsim --shop --forks --seeds 12..13)
   add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
   add_test(NAME wbsim_new_seeds COMMAND wbsim --new-seeds 12)
   add_test(NAME wbsim_new_table_seeds COMMAND wbsim --tables --new-seeds 4)
   add_test(NAME wbsim_new_script_seeds COMMAND wbsim --scripts --new-seeds 4)
   set_tests_properties(wbsim_new_seeds wbsim_new_table_seeds wbsim_new_script_seeds wbsim_member_seeds
-                       PROPERTIES LABELS simulator)
+                       wbsim_shop_seeds PROPERTIES LABELS simulator)
   add_test(NAME wbsim_minutes_of_outages COMMAND wbsim --seed 1 --outages 10)
   set_tests_properties(wbsim_minutes_of_outages PROPERTIES LABELS cluster)
 endif()
