@@ -15,6 +15,14 @@ static int begin(void **state)
     return 0;
 }
 
+/* With sanitizers, a script needs about SCRIPT_MS to reach the limit of keys. */
+static int begin_patient(void **state)
+{
+    redis_bench_init_patient(b, 1, 15);
+    other = redis_bench_connect(b, 8);
+    return 0;
+}
+
 static int end(void **state)
 {
     redis_bench_disconnect(b, other);
@@ -303,7 +311,7 @@ int main(void)
         TEST(a_script_that_waits_for_a_load_is_not_overtaken_on_other_keys),
         TEST(others_go_on_while_a_long_script_runs_and_see_nothing_of_it),
         TEST(a_long_script_runs_again_if_its_key_has_changed),
-        TEST(a_script_that_is_cut_off_has_done_nothing),
+        cmocka_unit_test_setup_teardown(a_script_that_is_cut_off_has_done_nothing, begin_patient, end),
         TEST(an_endless_script_gets_a_small_share_of_the_time),
         TEST(only_errors_after_much_work_come_late),
         TEST(script_kill_ends_long_scripts),
