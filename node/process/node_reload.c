@@ -81,9 +81,11 @@ void node_reload(struct node *n)
     struct reload r = {0};
     if (reload_prepare(n, &r)) {
         reload_commit(n, &r);
+        n->reload_error[0] = '\0';
         log_keys_that_need_restart(n, &r.config);
         log_info(n->logger, "reloaded", "file=%s users=%u", n->config->path, r.config.n_users);
     } else {
+        snprintf(n->reload_error, sizeof n->reload_error, "%s", r.error);
         log_error(n->logger, "reload-failed",
             "error=\"%s\" detail=\"nothing was changed; ${NAME} is as it was at the start\"", r.error);
     }

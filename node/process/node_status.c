@@ -171,6 +171,9 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->uptime_ms = clock_boot_ms() - n->started_ms;
     out->has_unprotected = 1;
     out->unprotected = n->unprotected;
+    if (n->reload_error[0] != '\0') {
+        out->reload_error = (char *)(uintptr_t)n->reload_error;
+    }
     out->connections = rpc_server_connections(n->server);
     out->memory_bytes = node_resident_bytes();
     out->requests = rpc_server_requests(n->server);
