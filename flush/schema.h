@@ -52,6 +52,7 @@ enum schema_sql {
     SCHEMA_MARK_BACKEND,
     SCHEMA_ACQUIRE_FENCE,
     SCHEMA_SELECT_FENCE,
+    SCHEMA_SURVEY_FENCES,
     SCHEMA_OPEN_MAPS,
     SCHEMA_FETCH_MAPS,
     /* statements/flush.sql */

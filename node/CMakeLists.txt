@@ -5,6 +5,7 @@ add_subdirectory(group)
 add_subdirectory(redis_port)
 add_subdirectory(client_port)
 add_subdirectory(http_port)
+add_subdirectory(rescue)
 add_subdirectory(process)
 
 add_executable(wbnode main.c)

@@ -25,6 +25,7 @@ enum { EXIT_USAGE = 2 };
 static const char help[] =
     "usage: wbnode --config FILE [--adopt] [--accept-loss] [--check] [--migration VERSION]\n"
     "       wbnode --config FILE --join ADDRESS [--id N]\n"
+    "       wbnode --config FILE --rescue [--dry-run] [FOLDER...]\n"
     "       wbnode --hash-password\n"
     "\n"
     "Runs one node of a wbcache cluster: a replicated write-behind cache in front of PostgreSQL.\n"
@@ -39,7 +40,11 @@ static const char help[] =
     "      --adopt        allow a new cluster to take over the tables of another cluster: it reads the\n"
     "                     old rows, overwrites them, and the other cluster can never write again\n"
     "      --accept-loss  for nodes with emptied data folders, if they are the majority: go on with what\n"
-    "                     the other nodes have, even if that lacks acknowledged writes (docs/recovery.md)\n"
+    "                     the other nodes have, even if that lacks acknowledged writes (docs/rescue.md)\n"
+    "      --rescue       when the cluster cannot run any more: write to PostgreSQL what the data folder,\n"
+    "                     or the FOLDERs of several nodes, have and PostgreSQL lacks, and exit. Stop all\n"
+    "                     nodes first. The cluster can never write again (docs/rescue.md)\n"
+    "      --dry-run      with --rescue: report what the folders have, and change nothing\n"
     "      --migration VERSION\n"
     "                     print the SQL that migrates the configured schema from VERSION to the version\n"
     "                     of this wbnode, and exit; for psql, if the nodes' role may not migrate it\n"
@@ -53,11 +58,14 @@ static const char help[] =
     "SIGHUP reloads the configuration (docs/operations.md).\n"
     "Logs go to standard error. The pages that they name, docs/*.md, are installed in share/doc/wbcache.\n"
     "Exit status: 0 stopped cleanly, 1 could not run, 2 wrong usage or configuration,\n"
-    "3 this node was removed from the cluster.\n";
+    "3 this node was removed from the cluster, 4 --rescue has left keys unwritten.\n";
 
 struct arguments {
     const char *config;
     bool check;
+    bool rescue, dry_run;
+    char **folders; /* to rescue */
+    unsigned n_folders;
     const char *join, *id;
     struct node_flags flags;
     const char *migration; /* print the SQL that migrates from this version of the schema */
@@ -73,6 +81,21 @@ static int print_password_hash(int argc)
     return error != NULL ? EXIT_USAGE : EXIT_SUCCESS;
 }
 
+static const char *find_usage_mistake(const struct arguments *a)
+{
+    if (a->config == NULL || (a->n_folders > 0 && !a->rescue)) {
+        return "--config FILE is required, and takes no further arguments";
+    }
+    if (!a->rescue) {
+        return a->dry_run ? "--dry-run belongs to --rescue" : NULL;
+    }
+    if (a->check || a->migration != NULL || a->join != NULL || a->flags.adopt || a->flags.accept_loss) {
+        return "--rescue goes only with --config and --dry-run";
+    }
+    return a->n_folders > LIMIT_NODES ? "--rescue takes one folder for each node, and these are too many"
+                                      : NULL;
+}
+
 /* Parse the command line. Returns an exit status, or -1 to go on. */
 static int parse_arguments(int argc, char **argv, struct arguments *out)
 {
@@ -80,6 +103,8 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         OPT_CHECK = 256,
         OPT_ADOPT,
         OPT_ACCEPT_LOSS,
+        OPT_RESCUE,
+        OPT_DRY_RUN,
         OPT_MIGRATION,
         OPT_HASH_PASSWORD,
         OPT_VERSION,
@@ -93,6 +118,8 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         {"id", required_argument, NULL, OPT_ID},
         {"adopt", no_argument, NULL, OPT_ADOPT},
         {"accept-loss", no_argument, NULL, OPT_ACCEPT_LOSS},
+        {"rescue", no_argument, NULL, OPT_RESCUE},
+        {"dry-run", no_argument, NULL, OPT_DRY_RUN},
         {"migration", required_argument, NULL, OPT_MIGRATION},
         {"hash-password", no_argument, NULL, OPT_HASH_PASSWORD},
         {"version", no_argument, NULL, OPT_VERSION},
@@ -120,6 +147,12 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         case OPT_ACCEPT_LOSS:
             out->flags.accept_loss = true;
             break;
+        case OPT_RESCUE:
+            out->rescue = true;
+            break;
+        case OPT_DRY_RUN:
+            out->dry_run = true;
+            break;
         case OPT_MIGRATION:
             out->migration = optarg;
             break;
@@ -136,9 +169,11 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
             return EXIT_USAGE;
         }
     }
-    if (out->config == NULL || optind < argc) {
-        fputs("wbnode: --config FILE is required, and takes no further arguments. Try wbnode --help.\n",
-            stderr);
+    out->folders = argv + optind;
+    out->n_folders = (unsigned)(argc - optind);
+    const char *mistake = find_usage_mistake(out);
+    if (mistake != NULL) {
+        fprintf(stderr, "wbnode: %s. Try wbnode --help.\n", mistake);
         return EXIT_USAGE;
     }
     return -1;
@@ -401,6 +436,9 @@ int main(int argc, char **argv)
         status = EXIT_USAGE;
     } else if (arguments.check) {
         status = print_check(&config);
+    } else if (arguments.rescue) {
+        signal(SIGPIPE, SIG_IGN);
+        status = node_rescue(&config, arguments.folders, arguments.n_folders, arguments.dry_run);
     } else if (arguments.migration != NULL) {
         status = print_migration(&config, arguments.migration);
     } else {

@@ -1,6 +1,6 @@
 # The decisions: no clock, no socket, no library.
 wb_core(raft_core cluster_clock.c crc.c greeting.c handshake.c identity.c lease.c link_codec.c log_check.c
-  member.c members_copy.c segment_scan.c send_window.c spread.c)
+  log_salvage.c member.c members_copy.c segment_scan.c send_window.c spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 

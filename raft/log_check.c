@@ -82,7 +82,6 @@ bool log_file_parse(const char *name, struct log_file *out)
     return true;
 }
 
-/* By kind, then oldest first. */
 static int compare_files(const void *left, const void *right)
 {
     const struct log_file *a = left, *b = right;
@@ -94,6 +93,13 @@ static int compare_files(const void *left, const void *right)
         }
     }
     return strcmp(a->name, b->name);
+}
+
+void log_files_sort(struct log_file *files, size_t n)
+{
+    if (n > 0) {
+        qsort(files, n, sizeof *files, compare_files);
+    }
 }
 
 /* By kind, then newest first: the mark goes before the entries that it names, and no new gap opens. */
@@ -146,15 +152,19 @@ static bool check_term(struct checker *c, const struct log_file *file, uint64_t 
                file->name, term, c->current_term);
 }
 
+uint64_t log_mark_parse(struct bytes content)
+{
+    bool whole = content.len == LOG_MARK_BYTES && load_le64(content.data) == ~load_le64(content.data + 8);
+    return whole ? load_le64(content.data) : 0;
+}
+
 static bool read_mark(struct checker *c)
 {
     struct bytes content = {0};
     if (c->files[LOG_FILE_MARK].n > 0 && !read_content(c, c->files[LOG_FILE_MARK].at, &content)) {
         return false;
     }
-    if (content.len == LOG_MARK_BYTES && load_le64(content.data) == ~load_le64(content.data + 8)) {
-        c->check->mark_index = load_le64(content.data);
-    }
+    c->check->mark_index = log_mark_parse(content);
     return true;
 }
 
@@ -351,7 +361,7 @@ bool log_check(struct log_check *check)
     if (check->n_files == 0) {
         return true;
     }
-    qsort(check->files, check->n_files, sizeof *check->files, compare_files);
+    log_files_sort(check->files, check->n_files);
     struct checker c = {.check = check};
     for (size_t kind = 0, i = 0; kind < LOG_FILE_KINDS; kind++) {
         c.files[kind].at = check->files + i;

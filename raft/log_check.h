@@ -39,6 +39,10 @@ struct log_file {
 
 /* False: @name is not a file of the log. */
 bool log_file_parse(const char *name, struct log_file *out);
+/* Sort by kind, then oldest first. */
+void log_files_sort(struct log_file *files, size_t n);
+/* The index in the file LOG_MARK_NAME; 0: it is damaged. */
+uint64_t log_mark_parse(struct bytes content);
 
 struct log_check {
     struct log_file *files; /* borrowed */

@@ -162,6 +162,24 @@ enum status log_folder_recover(
     return done ? STATUS_OK : STATUS_IO;
 }
 
+void log_folder_salvage(const char *path, struct log_salvage *salvage)
+{
+    char unused[1];
+    struct recovery r = {.path = path, .errmsg = unused, .errmsg_len = sizeof unused};
+    r.check = (struct log_check){.read = read_log_file, .data = &r};
+    r.dir = opendir(path);
+    if (r.dir != NULL && list_log_files(&r)) {
+        log_salvage(salvage, &r.check);
+    } else {
+        snprintf(salvage->damage, sizeof salvage->damage, "it cannot be listed: %s", strerror(errno));
+    }
+    if (r.dir != NULL) {
+        closedir(r.dir);
+    }
+    free(r.content);
+    free(r.check.files);
+}
+
 void log_folder_mark(struct log_folder *folder, uint64_t index)
 {
     if (index <= folder->mark_index) {

@@ -8,6 +8,7 @@
 
 #include "proto/base/log.h"
 #include "proto/base/status.h"
+#include "raft/log_salvage.h"
 
 struct log_folder {
     char path[1024];
@@ -24,6 +25,9 @@ struct log_folder {
  * CORRUPT: the folder is damaged, and was not changed. IO. @errmsg then names the file and the way out. */
 enum status log_folder_recover(
     struct log_folder *folder, const struct logger *logger, char *errmsg, size_t errmsg_len);
+
+/* Read what is whole in the group's folder @path, and change nothing. */
+void log_folder_salvage(const char *path, struct log_salvage *salvage);
 
 /* Note that the log is committed and durable up to @index. Does not wait for the disk. A failure is ignored:
  * an older mark is still true. */

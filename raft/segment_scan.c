@@ -9,6 +9,7 @@ enum {
     WORD_BYTES = 8,
     BATCH_PREFIX_BYTES = 16, /* the checksums and the number of entries */
     ENTRY_HEADER_BYTES = 16,
+    ENTRY_TYPE_COMMAND = 1,
     ENTRY_TYPE_MAX = 3,
 };
 
@@ -93,19 +94,37 @@ static enum segment_tail classify_tail(struct bytes file, size_t at)
     return SEGMENT_TAIL_TORN;
 }
 
-struct segment_scan segment_scan(struct bytes file, uint64_t nth)
+static struct segment_scan scan_batches(struct bytes file, uint64_t nth, segment_visitor *visit, void *data)
 {
     struct segment_scan scan = {0};
     if (file.len >= WORD_BYTES && load_le64(file.data) == LIBRAFT_DISK_FORMAT) {
         scan.valid_bytes = WORD_BYTES;
         for (struct batch batch; parse_batch(file, scan.valid_bytes, &batch); scan.valid_bytes = batch.end) {
-            for (uint64_t i = 0; i < batch.entries; i++, scan.entries++) {
-                scan.last_term = load_le64(entry_header(file, scan.valid_bytes, i));
+            for (uint64_t i = 0, data_at = batch.data_at; i < batch.entries; i++, scan.entries++) {
+                const uint8_t *header = entry_header(file, scan.valid_bytes, i);
+                const struct segment_entry entry = {.term = load_le64(header),
+                    .is_command = load_le32(header + 8) == ENTRY_TYPE_COMMAND,
+                    .data = bytes_of(file.data + data_at, load_le32(header + 12))};
+                data_at += entry.data.len;
+                scan.last_term = entry.term;
                 scan.first_term = scan.entries == 0 ? scan.last_term : scan.first_term;
                 scan.nth_term = scan.entries == nth ? scan.last_term : scan.nth_term;
+                if (visit != NULL) {
+                    visit(data, &entry);
+                }
             }
         }
     }
     scan.tail = classify_tail(file, scan.valid_bytes);
     return scan;
+}
+
+struct segment_scan segment_scan(struct bytes file, uint64_t nth)
+{
+    return scan_batches(file, nth, NULL, NULL);
+}
+
+struct segment_scan segment_visit(struct bytes file, segment_visitor *visit, void *data)
+{
+    return scan_batches(file, UINT64_MAX, visit, data);
 }

@@ -31,4 +31,14 @@ struct segment_scan {
 /* @nth counts entries from 0. */
 struct segment_scan segment_scan(struct bytes file, uint64_t nth);
 
+struct segment_entry {
+    uint64_t term;
+    bool is_command;   /* neither a barrier nor a configuration */
+    struct bytes data; /* in the file */
+};
+typedef void segment_visitor(void *data, const struct segment_entry *entry);
+
+/* Scan @file, and call @visit (may be NULL) for each entry of the valid batches. */
+struct segment_scan segment_visit(struct bytes file, segment_visitor *visit, void *data);
+
 #endif

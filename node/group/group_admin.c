@@ -242,10 +242,8 @@ static enum evaluated eval_quarantine_retry(struct group *g, struct group_reques
     }
     group_retry_review(g);
     if (a->n == 0) {
-        list_for_each (it, next, &g->state.quarantine) {
-            list_entry(it, struct state_quarantine, link)->retry_now = true;
-            a->total++;
-        }
+        group_retry_all(g);
+        a->total += g->state.quarantined;
     }
     return admin_finish_ok(g, r);
 }

@@ -471,6 +471,15 @@ void group_retry_review(struct group *g)
     }
 }
 
+void group_retry_all(struct group *g)
+{
+    list_for_each (it, next, &g->state.quarantine) {
+        list_entry(it, struct state_quarantine, link)->retry_now = true;
+    }
+    group_retry_review(g);
+    group_wake(g);
+}
+
 /* ---- Arrivals ---- */
 
 static void retry_wake_children(struct group *g, struct bytes key)

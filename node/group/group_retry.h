@@ -13,6 +13,9 @@ bool group_any_retry_due(struct group *g);
 /* Propose a batch of at most @rows_max keys that are due. False: try again later. */
 bool group_propose_retry(struct group *g, uint32_t rows_max);
 
+/* Make all keys of the quarantine due now. */
+void group_retry_all(struct group *g);
+
 /* Call this on every replica before a Flushed of @batch applies: rows of any group may wait for its rows. */
 void group_retry_note_flushed(struct group *g, const struct state_batch *batch);
 /* Call this when anything but a write may have made keys due, or has emptied the quarantine. */

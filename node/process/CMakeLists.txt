@@ -11,6 +11,7 @@ wb_shell(node_shell
   node_database_watch.c node_upgrade.c node_clock.c out_of_memory.c service_manager.c)
 target_compile_definitions(node_shell PUBLIC WB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(node_shell PUBLIC access_shell client_port http_port redis_port raft_shell flush_shell
+                      rescue_shell
                       PRIVATE config_core PkgConfig::CONFUSE PkgConfig::SSL)
 
 wb_test(config_test SOURCES test/config_test.c LIBS node_shell test_certificates)

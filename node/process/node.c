@@ -14,6 +14,7 @@
 
 #include "node/process/listen.h"
 #include "node/process/node_internal.h"
+#include "node/rescue/rescue_log.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 
@@ -200,6 +201,13 @@ static void node_close_servers(void *data);
 enum status node_start(uv_loop_t *loop, const struct config *config, struct node_flags flags,
     const struct logger *logger, struct node **out, char *errmsg, size_t len)
 {
+    if (rescue_log_exists(config->data_dir, config->groups)) {
+        snprintf(errmsg, len,
+            "%s was used for wbnode --rescue, which has shut its cluster out of the database. Move all data "
+            "folders aside, and start the nodes with --adopt; see docs/rescue.md",
+            config->data_dir);
+        return STATUS_INVALID;
+    }
     struct node *n = xcalloc(1, sizeof *n);
     n->loop = loop;
     n->config = config;

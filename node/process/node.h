@@ -24,6 +24,9 @@ struct node_flags {
 enum status node_start(uv_loop_t *loop, const struct config *config, struct node_flags flags,
     const struct logger *logger, struct node **out, char *errmsg, size_t len);
 
+/* Run wbnode --rescue on @folders, or on the data folder if there are none. Returns the exit status. */
+int node_rescue(const struct config *config, char *const *folders, unsigned n_folders, bool dry_run);
+
 /* Say that this node was removed from the cluster, and end the process with status 3. */
 _Noreturn void node_exit_removed(const struct logger *logger);
 

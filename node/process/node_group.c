@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "node/process/node_internal.h"
+#include "node/rescue/rescue.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
@@ -253,12 +254,8 @@ static void node_on_group_turned(void *data, uint32_t group, uint64_t now_ms)
     node_log_events(&n->groups[group], now_ms);
 }
 
-static void node_create_group(struct node *n, uint32_t i, bool adopt)
+static struct group_config node_group_config(const struct config *config, uint32_t i, bool adopt)
 {
-    const struct config *config = n->config;
-    struct node_group *g = &n->groups[i];
-    g->node = n;
-    g->index = i;
     struct group_config group = {
         .group = i,
         .group_count = config->groups,
@@ -282,15 +279,40 @@ static void node_create_group(struct node *n, uint32_t i, bool adopt)
     };
     random_bytes(&group.hash_seed, sizeof group.hash_seed);
     random_bytes(&group.random_seed, sizeof group.random_seed);
-    struct pg_flusher_config flusher = {
+    return group;
+}
+
+static struct pg_flusher_config node_flusher_config(
+    const struct config *config, uint32_t i, struct flush_slots *slots, const struct logger *logger)
+{
+    return (struct pg_flusher_config){
         .dsn = config->database,
         .schema = config->schema,
         .node_id = config->node_id,
         .group = i,
         .limits = node_database_limits(config),
-        .slots = &n->slots,
-        .logger = n->logger,
+        .slots = slots,
+        .logger = logger,
     };
+}
+
+int node_rescue(const struct config *config, char *const *folders, unsigned n_folders, bool dry_run)
+{
+    return rescue_run(&(struct rescue_config){.folders = n_folders > 0 ? folders : &config->data_dir,
+        .n_folders = n_folders > 0 ? n_folders : 1,
+        .dry_run = dry_run,
+        .group = node_group_config(config, 0, false),
+        .flusher = node_flusher_config(config, 0, NULL, NULL),
+        .connections = config->flush.connections});
+}
+
+static void node_create_group(struct node *n, uint32_t i, bool adopt)
+{
+    struct node_group *g = &n->groups[i];
+    g->node = n;
+    g->index = i;
+    struct group_config group = node_group_config(n->config, i, adopt);
+    struct pg_flusher_config flusher = node_flusher_config(n->config, i, &n->slots, n->logger);
     struct group_env env = {
         .data = g,
         .propose = node_group_propose,

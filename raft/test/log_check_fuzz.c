@@ -1,12 +1,13 @@
 /* A libFuzzer target for the reader of a group's folder. Build and run with tools/fuzz.
  *
  * The input is taken as a file name, as a segment, and as a list of files, each with one byte changed or
- * none. Whatever is accepted must be accepted again after each removal, with the same last index. */
+ * none. Whatever is accepted must be accepted again after each removal, with the same last index. A
+ * salvage must take any folder, and apply only whole entries, in order. */
 #include <stdio.h>
 #include <string.h>
 
 #include "proto/base/check.h"
-#include "raft/log_check.h"
+#include "raft/log_salvage.h"
 #include "raft/test/test_segment.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -81,6 +82,18 @@ static bool remove_one(struct log_check *check)
     return removed;
 }
 
+static bool restore_any(void *data, struct bytes snapshot)
+{
+    return true;
+}
+
+static void check_order(void *data, uint64_t index, struct bytes command)
+{
+    uint64_t *last = data;
+    CHECK(index > *last && bytes_equal(command, bytes_from_text("an entry")));
+    *last = index;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct log_file files[FILES_MAX];
@@ -97,6 +110,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         CHECK(log_file_parse(f.names[i], &files[i]));
     }
     struct log_check check = {.files = files, .n_files = f.n, .read = read_fake, .data = &f};
+    uint64_t applied = 0;
+    struct log_salvage salvage = {.restore = restore_any, .apply = check_order, .data = &applied};
+    log_salvage(&salvage, &check);
+    CHECK(applied <= salvage.last_index);
     bool sound = log_check(&check);
     CHECK(sound == (check.damage[0] == '\0'));
     for (uint64_t last_index = check.last_index; sound && remove_one(&check);) {

@@ -235,7 +235,78 @@ static void expect_damage(const char *words, const char *steps)
     assert_int_equal(clear_folder(), before);
 }
 
+static bool restore_if_whole(void *data, struct bytes snapshot)
+{
+    return bytes_equal(snapshot, bytes_from_text("state"));
+}
+
+struct applied {
+    uint64_t first, last;
+};
+
+static void note_applied(void *data, uint64_t index, struct bytes command)
+{
+    struct applied *applied = data;
+    assert_int_equal(load_le64(command.data), index);
+    assert_true(applied->last == 0 || index == applied->last + 1);
+    applied->first = applied->first == 0 ? index : applied->first;
+    applied->last = index;
+}
+
+/* The entries from @first to @last are applied; @damage "": the log is whole. The folder stays as it is. */
+static uint64_t expect_salvaged(uint64_t first, uint64_t last, const char *damage, const char *steps)
+{
+    make_folder(steps);
+    uint64_t before = clear_folder();
+    make_folder(steps);
+    struct applied applied = {0};
+    struct log_salvage salvage = {.restore = restore_if_whole, .apply = note_applied, .data = &applied};
+    log_folder_salvage(folder.path, &salvage);
+    if (strstr(salvage.damage, damage) == NULL || (damage[0] == '\0' && salvage.damage[0] != '\0')) {
+        fail_msg("%s: \"%s\" is not \"%s\"", steps, salvage.damage, damage);
+    }
+    assert_int_equal(salvage.last_index, last);
+    assert_int_equal(applied.first, first <= last ? first : 0);
+    assert_int_equal(applied.last, first <= last ? last : 0);
+    assert_int_equal(clear_folder(), before);
+    return salvage.committed_index;
+}
+
 /* ---- Tests ---- */
+
+static void a_salvage_reads_the_log_that_a_start_would(void **state)
+{
+    assert_int_equal(
+        expect_salvaged(1, 40, "", "1-9^2, 10-20^3, open-9 21-30^3, open-10 31-40^5, mark 33"), 33);
+    assert_int_equal(expect_salvaged(21, 30, "", "snapshot 5^2, snapshot 20^3, 10-20^3, open-1 21-30^3"), 20);
+    expect_salvaged(13, 30, "", "snapshot 12^2, 10-20^2, open-1 21-30^3");
+    expect_salvaged(21, 30, "", "snapshot 20^3, open-1 21-30^3");
+    expect_salvaged(51, 50, "", "1-9^2, 10-60^2, 61-70^2, snapshot 50^4");
+    expect_salvaged(51, 50, "", "51-70^2, snapshot 50^4");
+    expect_salvaged(13, 40, "", "snapshot 12^2, 10-15^2, 10-20^2, 16-30^4, open-1 31-40^4");
+}
+
+static void a_salvage_reads_up_to_the_first_damage(void **state)
+{
+    expect_salvaged(1, 10, "open-1 is torn", "1-1^1, open-1 2-11^2, spoil open-1 400, mark 11");
+    expect_salvaged(1, 3, "offset 88", "1-1^1, open-1 2-11^2, spoil open-1 120, open-2 12-13^2");
+    expect_salvaged(1, 8, "offset 328", "1-9^2, spoil 0000000000000001-0000000000000009 360, 10-20^2");
+    expect_salvaged(1, 9, "are missing", "1-9^2, 21-30^2, open-1 31-40^2");
+    expect_salvaged(1, 11, "are missing", "1-1^1, open-1 2-11^2, open-2 1-0^0, open-3 22-23^2");
+    /* Damage that a start refuses, and that does not concern the entries. */
+    expect_salvaged(1, 9, "", "1-9^2, remove metadata2, spoil metadata1 9");
+    expect_salvaged(
+        10, 20, "is damaged", "snapshot 9^2, 1-15^2, snapshot 15^2, spoil snapshot-2-15-0 1, 16-20^2");
+}
+
+static void a_salvage_never_guesses_the_indexes_of_open_segments(void **state)
+{
+    expect_salvaged(51, 50, "are missing", "1-9^2, snapshot 50^4, open-1 61-99^4");
+    expect_salvaged(
+        10, 9, "are missing", "snapshot 9^2, snapshot 50^4, remove snapshot-4-50-0, open-1 51-60^4");
+    /* The end of the log, or a file before it? Its entries do not count as committed. */
+    assert_int_equal(expect_salvaged(1, 20, "had reached index 30", "1-9^2, open-1 10-20^2, mark 30"), 9);
+}
 
 static void a_sound_log_is_kept(void **state)
 {
@@ -355,6 +426,9 @@ static int remove_folder(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_salvage_reads_the_log_that_a_start_would),
+        cmocka_unit_test(a_salvage_reads_up_to_the_first_damage),
+        cmocka_unit_test(a_salvage_never_guesses_the_indexes_of_open_segments),
         cmocka_unit_test(a_sound_log_is_kept),
         cmocka_unit_test(an_interrupted_install_is_finished),
         cmocka_unit_test(half_a_snapshot_does_not_count),

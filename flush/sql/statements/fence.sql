@@ -48,6 +48,15 @@ SELECT m.schema_version, (pg_catalog.to_jsonb(m) ->> 'readable_from')::int,
        f.cluster_id, f.group_count, f.term
   FROM wb.meta AS m LEFT JOIN wb.flush_state AS f ON f.group_id = $1;
 
+-- SCHEMA_SURVEY_FENCES
+-- -> group_id int4, cluster_id uuid, group_count int4, term int8, xmin int8, last_batch int8,
+--    fresh_as_of timestamptz, whether the database has flush connections bool
+SELECT group_id, cluster_id, group_count, term, xmin::pg_catalog.text::pg_catalog.int8,
+       last_batch, fresh_as_of,
+       EXISTS (SELECT FROM pg_catalog.pg_stat_activity AS a WHERE a.datname = pg_catalog.current_database()
+                  AND a.application_name ~ '^wbcache node=[0-9]+ group=')
+  FROM wb.flush_state ORDER BY group_id;
+
 -- SCHEMA_OPEN_MAPS
 -- Read the mappings; the lock of SCHEMA_ACQUIRE_FENCE keeps them from changing. A block and a cursor, because
 -- a plain statement cannot name what older schemas lack. With mappings, fix the settings for texts.

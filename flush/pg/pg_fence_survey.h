@@ -1,0 +1,22 @@
+/* Read all fence rows without acquiring one, for a rescue. A shell: the call blocks. */
+#ifndef WB_FLUSH_PG_FENCE_SURVEY_H
+#define WB_FLUSH_PG_FENCE_SURVEY_H
+
+#include "flush/pg/pg_connection.h"
+
+struct fence_survey {
+    uint32_t group_count; /* 0: no cluster has claimed the schema */
+    uint8_t cluster_id[CLUSTER_ID_BYTES];
+    bool has_flushers; /* there are flush connections: of any cluster, perhaps of machines that are gone */
+    struct surveyed_fence {
+        uint64_t term, last_batch;
+        uint64_t xmin;           /* changes with each heartbeat, even if no column does */
+        uint64_t fresh_as_of_ms; /* since 1970; 0: not known */
+    } groups[LIMIT_GROUPS];
+};
+
+/* @schema must be a valid name. False: @error says why. */
+bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits *limits,
+    struct fence_survey *out, struct flush_error *error);
+
+#endif

@@ -1,0 +1,321 @@
+/* The steps of a rescue: lock the folders, make sure that no leader flushes any more, choose each group's best
+ * log, flush, save the keys that are left, and report. */
+#include "node/rescue/rescue.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "node/rescue/rescue_file.h"
+#include "node/rescue/rescue_flush.h"
+#include "proto/base/alloc.h"
+#include "proto/base/clock.h"
+
+enum { SURVEY_PAUSE_MS = 500, TIME_TEXT_BYTES = 48 };
+
+static const char behind_reason[] = "PostgreSQL is ahead of the folder, and may have a newer row";
+static const char foreign_reason[] = "PostgreSQL belongs to another cluster, and may have a newer row";
+
+struct rescue {
+    const struct rescue_config *config;
+    struct group_config group;
+    int locks[LIMIT_NODES]; /* file descriptors; -1: none */
+    struct fence_survey survey;
+    struct rescue_log *logs[LIMIT_GROUPS];
+    char file_path[PATH_MAX];
+    FILE *file;           /* for the keys that are not written; NULL: not open */
+    uint64_t left;        /* such keys */
+    uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before */
+};
+
+__attribute__((format(printf, 1, 2))) static bool rescue_fail(const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    fflush(stdout);
+    fputs("wbnode: ", stderr);
+    vfprintf(stderr, format, args);
+    fputc('\n', stderr);
+    va_end(args);
+    return false;
+}
+
+/* ---- Before anything is changed ---- */
+
+static bool rescue_lock_folders(struct rescue *r)
+{
+    for (unsigned i = 0; i < r->config->n_folders; i++) {
+        const char *folder = r->config->folders[i];
+        char path[PATH_MAX];
+        snprintf(path, sizeof path, "%s/lock", folder);
+        r->locks[i] = open(path, O_RDONLY | O_CLOEXEC);
+        if (r->locks[i] < 0) {
+            return rescue_fail(
+                "cannot open %s: %s. Name a node's whole data folder, and run the rescue as its "
+                "owner",
+                path, strerror(errno));
+        }
+        if (flock(r->locks[i], LOCK_EX | LOCK_NB) != 0) {
+            return rescue_fail("%s is in use, or named twice. Stop all nodes before a rescue", folder);
+        }
+    }
+    return true;
+}
+
+static bool rescue_survey(const struct rescue *r, struct fence_survey *out)
+{
+    const struct pg_flusher_config *c = &r->config->flusher;
+    struct flush_error error;
+    if (!pg_fence_survey(c->dsn, c->schema, &c->limits, out, &error)) {
+        return rescue_fail("%s", error.message);
+    }
+    if (out->group_count == 0) {
+        return rescue_fail("no cluster has used the schema %s of this database", c->schema);
+    }
+    return true;
+}
+
+/* A rescue shuts the cluster out for good, so it must never hit one that runs. A leader changes its fence row
+ * with each heartbeat; one without a connection tries again within retry_max_ms. */
+static bool rescue_await_silence(struct rescue *r)
+{
+    if (!rescue_survey(r, &r->survey)) {
+        return false;
+    }
+    const struct flush_settings *settings = &r->group.flush;
+    uint64_t wait_ms = settings->retry_max_ms + SURVEY_PAUSE_MS;
+    if (r->survey.has_flushers) {
+        wait_ms += 2 * (uint64_t)settings->note_ms + 1000;
+    }
+    printf("Watching PostgreSQL for %" PRIu64 " s, to be sure that no node writes to it.\n",
+        (wait_ms + 999) / 1000);
+    fflush(stdout);
+    for (uint64_t end_ms = clock_boot_ms() + wait_ms; clock_boot_ms() < end_ms;) {
+        uv_sleep(SURVEY_PAUSE_MS);
+        struct fence_survey later;
+        if (!rescue_survey(r, &later)) {
+            return false;
+        }
+        if (memcmp(later.groups, r->survey.groups, sizeof later.groups) != 0) {
+            return rescue_fail(
+                "a cluster is running on this database, so nothing was changed. If it has lost "
+                "only one node, it needs no rescue: see docs/recovery.md. Otherwise stop all "
+                "its nodes");
+        }
+    }
+    return true;
+}
+
+static struct rescue_log *rescue_choose_log(struct rescue *r, uint32_t group)
+{
+    struct rescue_log *best = NULL;
+    r->group.group = group;
+    for (unsigned i = 0; i < r->config->n_folders; i++) {
+        struct rescue_log *log = rescue_log_load(r->config->folders[i], &r->group, &r->survey);
+        if (log->salvage.damage[0] != '\0') {
+            printf("%s/group-%" PRIu32 ": %s.\n", log->folder, group, log->salvage.damage);
+        }
+        if (best == NULL || rescue_log_is_better(log, best)) {
+            struct rescue_log *worse = best;
+            best = log;
+            log = worse;
+        }
+        if (log != NULL) {
+            rescue_log_destroy(log);
+        }
+    }
+    return best;
+}
+
+/* ---- The report ---- */
+
+static const char *format_time(uint64_t ms, char text[TIME_TEXT_BYTES])
+{
+    time_t seconds = (time_t)(ms / 1000);
+    struct tm tm;
+    if (ms == 0 || gmtime_r(&seconds, &tm) == NULL) {
+        return "the cluster's beginning";
+    }
+    strftime(text, TIME_TEXT_BYTES, "%Y-%m-%d %H:%M:%S UTC", &tm);
+    return text;
+}
+
+static bool rescue_save_dirty_keys(struct rescue *r, const struct rescue_log *log, const char *reason)
+{
+    const struct state *state = group_state(log->group);
+    uint64_t n = rescue_file_add_dirty_keys(NULL, state, reason);
+    r->left += n;
+    if (n == 0 || r->config->dry_run) {
+        return true;
+    }
+    if (r->file == NULL) {
+        int fd = open(r->file_path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+        r->file = fd < 0 ? NULL : fdopen(fd, "w");
+    }
+    if (r->file != NULL) {
+        rescue_file_add_dirty_keys(r->file, state, reason);
+    }
+    if (r->file == NULL || fflush(r->file) != 0 || ferror(r->file) || fsync(fileno(r->file)) != 0) {
+        return rescue_fail("cannot write %s: %s", r->file_path, strerror(errno));
+    }
+    return true;
+}
+
+/* Say what was found for a group, and how complete PostgreSQL can become. */
+static void rescue_report_log(struct rescue *r, const struct rescue_log *log)
+{
+    const struct state *state = group_state(log->group);
+    const struct surveyed_fence *fence = &r->survey.groups[log->index];
+    uint64_t dirty = rescue_file_add_dirty_keys(NULL, state, "");
+    uint64_t complete_ms = log->verdict == RESCUE_FOREIGN ? 0 : fence->fresh_as_of_ms;
+    printf("Group %" PRIu32 ": ", log->index);
+    if (log->verdict == RESCUE_NO_LOG) {
+        printf("no folder has its log.");
+    } else {
+        printf("%s has the log up to index %" PRIu64 "; unflushed keys: %" PRIu64 ".", log->folder,
+            log->salvage.last_index, dirty);
+    }
+    if (log->verdict == RESCUE_FOREIGN || log->verdict == RESCUE_BEHIND) {
+        printf(
+            " %s for each: none is written.", log->verdict == RESCUE_BEHIND ? behind_reason : foreign_reason);
+    } else if (log->verdict >= RESCUE_FITS) {
+        complete_ms = log->complete_ms > complete_ms ? log->complete_ms : complete_ms;
+        if (fence->last_batch < state->last_batch) {
+            printf(" PostgreSQL has gone back in time: retained keys are written, too.");
+        }
+    }
+    char text[TIME_TEXT_BYTES];
+    printf(" Complete up to %s.\n", format_time(complete_ms, text));
+    r->complete_ms = complete_ms < r->complete_ms ? complete_ms : r->complete_ms;
+}
+
+static const char *keys_were(uint64_t n)
+{
+    return n == 1 ? "key was" : "keys were";
+}
+
+static void rescue_report_end(const struct rescue *r)
+{
+    uint64_t written = 0, lost = 0;
+    for (uint32_t i = 0; i < r->group.group_count; i++) {
+        struct group_info info;
+        group_info(r->logs[i]->group, 0, &info);
+        written += info.rows_flushed;
+        lost += info.lost;
+    }
+    if (r->config->dry_run) {
+        printf("\nThis was a dry run: nothing was changed.\n");
+    } else {
+        printf("\n%" PRIu64 " %s written to PostgreSQL.\n", written, keys_were(written));
+    }
+    if (r->left > 0 && !r->config->dry_run) {
+        printf("%" PRIu64 " %s NOT written: see %s.\n", r->left, keys_were(r->left), r->file_path);
+    }
+    if (lost > 0) {
+        printf("Up to %" PRIu64 " older rows are lost, because PostgreSQL went back in time.\n", lost);
+    }
+    char text[TIME_TEXT_BYTES];
+    printf("Writes that were acknowledged from %s on may be missing.\n", format_time(r->complete_ms, text));
+    if (!r->config->dry_run) {
+        printf("Next: move all data folders aside, and start the nodes with --adopt (docs/rescue.md).\n");
+    }
+}
+
+/* ---- The steps ---- */
+
+/* A group that is not written is replaced by an empty one: other groups must not wait for its rows. */
+static bool rescue_load_groups(struct rescue *r)
+{
+    bool any_log = false;
+    for (uint32_t i = 0; i < r->group.group_count; i++) {
+        struct rescue_log *log = r->logs[i] = rescue_choose_log(r, i);
+        rescue_report_log(r, log);
+        any_log = any_log || log->verdict != RESCUE_NO_LOG;
+        if (log->verdict >= RESCUE_FITS) {
+            continue;
+        }
+        if (!rescue_save_dirty_keys(r, log, log->verdict == RESCUE_BEHIND ? behind_reason : foreign_reason)) {
+            return false;
+        }
+        rescue_log_destroy(log);
+        r->logs[i] = rescue_log_create_empty(&r->group);
+    }
+    fflush(stdout);
+    return any_log || rescue_fail("there is no log to rescue: name a folder that was not emptied");
+}
+
+static bool rescue_write_groups(struct rescue *r)
+{
+    const struct rescue_config *c = r->config;
+    char errmsg[1024];
+    if (!rescue_flush(
+            r->logs, r->group.group_count, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg)) {
+        return rescue_fail("the rescue is NOT complete: %s\nRun the same command again: it goes on where it "
+                           "stopped.",
+            errmsg);
+    }
+    for (uint32_t i = 0; i < r->group.group_count; i++) {
+        if (!rescue_save_dirty_keys(r, r->logs[i], "")) {
+            return false;
+        }
+    }
+    if (r->left == 0) {
+        unlink(r->file_path); /* of an earlier rescue */
+    }
+    return true;
+}
+
+static bool rescue_take_steps(struct rescue *r)
+{
+    if (!rescue_lock_folders(r) || !rescue_await_silence(r)) {
+        return false;
+    }
+    if (r->survey.group_count != r->group.group_count) {
+        return rescue_fail("the cluster in PostgreSQL has %" PRIu32 " groups, the configuration %" PRIu32
+                           ": use the file of one of its nodes",
+            r->survey.group_count, r->group.group_count);
+    }
+    if (!rescue_load_groups(r) || (!r->config->dry_run && !rescue_write_groups(r))) {
+        return false;
+    }
+    rescue_report_end(r);
+    return true;
+}
+
+int rescue_run(const struct rescue_config *config)
+{
+    struct rescue *r = xcalloc(1, sizeof *r);
+    r->config = config;
+    r->complete_ms = UINT64_MAX;
+    memset(r->locks, -1, sizeof r->locks);
+    snprintf(r->file_path, sizeof r->file_path, "%s/not-written.jsonl", config->folders[0]);
+    /* Every key is due at once, and the leader does nothing but flush. */
+    r->group = config->group;
+    r->group.flush.age_ms = 0;
+    r->group.sessions_max = 0;
+    r->group.expiry_sweep_ms = 0;
+    r->group.state_check_ms = 0;
+
+    int status = EXIT_FAILURE;
+    if (rescue_take_steps(r)) {
+        status = r->left > 0 ? RESCUE_EXIT_KEYS_LEFT : EXIT_SUCCESS;
+    }
+    if (r->file != NULL) {
+        fclose(r->file);
+    }
+    for (uint32_t i = 0; i < LIMIT_GROUPS && r->logs[i] != NULL; i++) {
+        rescue_log_destroy(r->logs[i]);
+    }
+    for (unsigned i = 0; i < LIMIT_NODES && r->locks[i] >= 0; i++) {
+        close(r->locks[i]);
+    }
+    free(r);
+    return status;
+}

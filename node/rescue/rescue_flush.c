@@ -1,0 +1,222 @@
+#include "node/rescue/rescue_flush.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/group/group_host.h"
+#include "node/group/group_retry.h"
+#include "proto/base/alloc.h"
+#include "proto/base/clock.h"
+
+enum { TICK_MS = 20, PROGRESS_LINE_MS = 5000, PATIENCE_MS = 60 * 1000 };
+
+struct rescue_flush {
+    struct rescue_log **logs;
+    uint32_t n;
+    uv_loop_t loop;
+    uv_timer_t timer;
+    struct group_host host;
+    struct flush_slots slots;
+    struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group is not led */
+    uint64_t refused;                          /* keys in quarantine when they were last retried */
+    uint64_t progress, progress_ms;            /* a number that changes with any progress; since when */
+    uint64_t line_ms;                          /* when the next line of progress is due */
+    char *errmsg;
+    size_t len;
+};
+
+/* The sums of all groups that are led. */
+struct flush_totals {
+    uint64_t unflushed, locked, written, quarantined;
+    uint64_t untried;  /* of the quarantined keys */
+    bool unsettled;    /* a group has not compared its log with the fence yet */
+    bool hopeless;     /* the error needs an operator */
+    const char *error; /* of a flush; "": none */
+};
+
+bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
+{
+    const struct state *state = group_state(log->group);
+    return log->verdict >= RESCUE_FITS && (state_unflushed_entries(state) + state->quarantined > 0 ||
+                                              state->last_batch != survey->groups[log->index].last_batch);
+}
+
+static void add_group_totals(const struct group *g, uint64_t now_ms, struct flush_totals *t)
+{
+    struct group_info info;
+    group_info(g, now_ms, &info);
+    const struct state *state = group_state(g);
+    t->unflushed += info.dirty_entries + info.batches_in_flight;
+    t->locked += state->waiting_entries;
+    t->written += info.rows_flushed;
+    t->quarantined += info.quarantined;
+    list_for_each (it, next, &state->quarantine) {
+        t->untried += list_entry(it, struct state_quarantine, link)->retry_now ? 1 : 0;
+    }
+    if (!group_flushes(g) && strcmp(info.flush_state, "resting") != 0) {
+        t->unsettled = true;
+    }
+    if (info.flush_error[0] != '\0' && !t->hopeless) {
+        t->error = info.flush_error;
+        t->hopeless = strcmp(info.flush_state, "halted") == 0 || strcmp(info.flush_state, "fenced") == 0;
+    }
+}
+
+static const char *describe_obstacle(const struct flush_totals *t)
+{
+    if (t->error[0] == '\0' && t->locked > 0) {
+        return "others have locked their rows: end those transactions";
+    }
+    return t->error;
+}
+
+/* Returns whether to go on. Keys in quarantine are tried again for as long as that makes them fewer: a
+ * parent may have arrived. */
+static bool rescue_check_progress(struct rescue_flush *f, uint64_t now_ms)
+{
+    struct flush_totals t = {.error = ""};
+    for (uint32_t i = 0; i < f->n; i++) {
+        if (f->flushers[i] != NULL) {
+            add_group_totals(f->logs[i]->group, now_ms, &t);
+        }
+    }
+    if (f->progress != t.written + t.quarantined - t.untried) {
+        f->progress = t.written + t.quarantined - t.untried;
+        f->progress_ms = now_ms;
+    }
+    if (t.hopeless || now_ms > f->progress_ms + PATIENCE_MS) {
+        snprintf(f->errmsg, f->len, "%s",
+            describe_obstacle(&t)[0] != '\0' ? describe_obstacle(&t) : "no row was written for a minute");
+        return false;
+    }
+    if (now_ms >= f->line_ms) {
+        f->line_ms = now_ms + PROGRESS_LINE_MS;
+        fprintf(stderr, "%" PRIu64 " rows are written, about %" PRIu64 " wait. %s\n", t.written,
+            t.unflushed + t.untried, describe_obstacle(&t));
+    }
+    if (t.unflushed + t.untried > 0 || t.unsettled) {
+        return true;
+    }
+    if (t.quarantined == 0 || t.quarantined >= f->refused) {
+        return false;
+    }
+    f->refused = t.quarantined;
+    for (uint32_t i = 0; i < f->n; i++) {
+        group_retry_all(f->logs[i]->group);
+    }
+    return true;
+}
+
+static bool report_journal_error(const struct rescue_flush *f, const struct rescue_log *log)
+{
+    snprintf(f->errmsg, f->len,
+        "cannot write to %s: %s. If that cannot be repaired, use a copy of the folder", log->folder,
+        strerror(errno));
+    return false;
+}
+
+static void rescue_on_timer(uv_timer_t *timer)
+{
+    /* It only wakes the loop. */
+}
+
+/* The wall clock is not told, so the groups' time goes on from their last entries: keys that have expired
+ * since are written with their expiry, and the next cluster deletes them. */
+static void rescue_run_loop(struct rescue_flush *f)
+{
+    for (uint64_t check_ms = 0;;) {
+        uint64_t now_ms = clock_boot_ms();
+        uint64_t wake_ms = group_host_turn(&f->host, now_ms, 0);
+        bool proposed = false;
+        for (uint32_t i = 0; i < f->n; i++) {
+            proposed = proposed || f->logs[i]->proposed.len > 0;
+            if (!rescue_log_commit(f->logs[i])) {
+                report_journal_error(f, f->logs[i]);
+                return;
+            }
+        }
+        if (now_ms >= check_ms) {
+            check_ms = now_ms + TICK_MS;
+            if (!rescue_check_progress(f, now_ms)) {
+                return;
+            }
+        }
+        wake_ms = wake_ms < check_ms ? wake_ms : check_ms;
+        uv_update_time(&f->loop);
+        uv_timer_start(&f->timer, rescue_on_timer, wake_ms > now_ms ? wake_ms - now_ms : 1, TICK_MS);
+        uv_run(&f->loop, proposed ? UV_RUN_NOWAIT : UV_RUN_ONCE);
+    }
+}
+
+static bool rescue_lead_groups(
+    struct rescue_flush *f, const struct fence_survey *survey, struct pg_flusher_config config)
+{
+    config.slots = &f->slots;
+    for (uint32_t i = 0; i < f->n; i++) {
+        struct group *g = f->logs[i]->group;
+        if (!rescue_flush_is_needed(f->logs[i], survey)) {
+            continue;
+        }
+        config.group = i;
+        f->flushers[i] =
+            pg_flusher_create(&f->loop, &config, group_flusher_events(), group_flusher_events_data(g));
+        CHECK(f->flushers[i] != NULL); /* the survey has used the schema's name */
+        group_set_flusher(g, f->flushers[i]);
+        if (!rescue_log_open_journal(f->logs[i], &survey->groups[i])) {
+            return report_journal_error(f, f->logs[i]);
+        }
+        group_on_leader_ready(g, f->logs[i]->term, clock_boot_ms());
+    }
+    return true;
+}
+
+static void rescue_on_flusher_closed(void *data)
+{
+    /* The loop ends when all handles are closed. */
+}
+
+static void rescue_close_flushers(struct rescue_flush *f)
+{
+    for (uint32_t i = 0; i < f->n; i++) {
+        group_on_leader_ended(f->logs[i]->group);
+    }
+    group_host_turn(&f->host, clock_boot_ms(), 0); /* stops the flush sessions */
+    for (uint32_t i = 0; i < f->n; i++) {
+        if (f->flushers[i] != NULL) {
+            pg_flusher_close(f->flushers[i], rescue_on_flusher_closed, NULL);
+        }
+    }
+    uv_close((uv_handle_t *)&f->timer, NULL);
+    uv_run(&f->loop, UV_RUN_DEFAULT);
+    CHECK(uv_loop_close(&f->loop) == 0);
+}
+
+bool rescue_flush(struct rescue_log **logs, uint32_t n, const struct fence_survey *survey,
+    struct pg_flusher_config flusher, unsigned connections, char *errmsg, size_t len)
+{
+    uint64_t now_ms = clock_boot_ms();
+    struct rescue_flush *f = xmalloc(sizeof *f);
+    *f = (struct rescue_flush){.logs = logs,
+        .n = n,
+        .refused = UINT64_MAX,
+        .progress_ms = now_ms,
+        .line_ms = now_ms + PROGRESS_LINE_MS,
+        .errmsg = errmsg,
+        .len = len};
+    errmsg[0] = '\0';
+    CHECK(uv_loop_init(&f->loop) == 0);
+    uv_timer_init(&f->loop, &f->timer);
+    flush_slots_init(&f->slots, connections);
+    group_host_init(&f->host, NULL, NULL);
+    for (uint32_t i = 0; i < n; i++) {
+        group_host_add(&f->host, logs[i]->group);
+    }
+    if (rescue_lead_groups(f, survey, flusher)) {
+        rescue_run_loop(f);
+    }
+    rescue_close_flushers(f);
+    free(f);
+    return errmsg[0] == '\0';
+}

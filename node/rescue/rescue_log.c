@@ -1,0 +1,348 @@
+/* The journal is a series of records: CRC of the rest (4 bytes), length of the content (4), content. The first
+ * record is a struct journal_header, the others are log entries. */
+#include "node/rescue/rescue_log.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "flush/pg/pg_flusher.h"
+#include "proto/base/alloc.h"
+#include "proto/base/clock.h"
+#include "proto/log_entry.h"
+#include "raft/crc.h"
+#include "raft/log_folder.h"
+
+#define INDEX_GAP (UINT64_C(1) << 32)
+enum { TERM_GAP = 1 << 20, RECORD_PREFIX_BYTES = 8 };
+
+struct journal_header {
+    uint8_t log_term[8], log_index[8]; /* where the log ended */
+    uint8_t term[8];
+};
+
+static void journal_path(const char *folder, uint32_t group, char path[PATH_MAX])
+{
+    snprintf(path, PATH_MAX, "%s/rescue-%" PRIu32, folder, group);
+}
+
+static void journal_add_record(struct buf *out, struct bytes content)
+{
+    size_t at = out->len;
+    buf_append_be32(out, 0);
+    buf_append_be32(out, (uint32_t)content.len);
+    buf_append(out, content.data, content.len);
+    CHECK(!out->failed);
+    store_be32(out->data + at, crc_compute(out->data + at + 4, out->len - at - 4, 0));
+}
+
+/* Get the record at *@at, and move on. False: there is none, or it is torn. */
+static bool journal_next_record(struct bytes journal, size_t *at, struct bytes *content)
+{
+    if (journal.len - *at < RECORD_PREFIX_BYTES) {
+        return false;
+    }
+    const uint8_t *record = journal.data + *at;
+    size_t len = load_be32(record + 4);
+    if (len > journal.len - *at - RECORD_PREFIX_BYTES || len == 0 ||
+        crc_compute(record + 4, len + 4, 0) != load_be32(record)) {
+        return false;
+    }
+    *content = bytes_of(record + RECORD_PREFIX_BYTES, len);
+    *at += RECORD_PREFIX_BYTES + len;
+    return true;
+}
+
+static struct journal_header journal_make_header(const struct rescue_log *log, uint64_t term)
+{
+    struct journal_header header;
+    store_le64(header.log_term, log->salvage.last_term);
+    store_le64(header.log_index, log->salvage.last_index);
+    store_le64(header.term, term);
+    return header;
+}
+
+/* Apply the entries of @records from @at on. Returns where they end. */
+static size_t journal_apply(struct rescue_log *log, struct bytes records, size_t at, uint64_t now_ms)
+{
+    for (struct bytes entry; journal_next_record(records, &at, &entry);) {
+        group_on_apply(log->group, ++log->applied_index, entry, now_ms);
+    }
+    return at;
+}
+
+/* A journal counts only if it continues this log, and its term holds the fence. Otherwise it has written
+ * nothing to the database as that is now. */
+static bool journal_replay(struct rescue_log *log, uint64_t fence_term)
+{
+    char path[PATH_MAX];
+    journal_path(log->folder, log->index, path);
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return false;
+    }
+    struct stat st;
+    void *map =
+        fstat(fd, &st) == 0 ? mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+    close(fd);
+    if (map == MAP_FAILED) {
+        return false;
+    }
+    struct bytes journal = bytes_of(map, (size_t)st.st_size), found;
+    struct journal_header expected = journal_make_header(log, fence_term);
+    size_t at = 0;
+    bool counts =
+        journal_next_record(journal, &at, &found) && bytes_equal(found, bytes_of(&expected, sizeof expected));
+    if (counts) {
+        log->term = fence_term;
+        log->valid_bytes = journal_apply(log, journal, at, 0);
+    }
+    munmap(map, journal.len);
+    return counts;
+}
+
+static bool journal_write(const struct rescue_log *log, struct bytes records)
+{
+    for (size_t at = 0; at < records.len;) {
+        ssize_t n = write(log->fd, records.data + at, records.len - at);
+        if (n < 0 && errno != EINTR) {
+            return false;
+        }
+        at += n < 0 ? 0 : (size_t)n;
+    }
+    return fdatasync(log->fd) == 0;
+}
+
+/* ---- The group's surroundings ---- */
+
+static enum status rescue_propose(void *data, struct bytes entry, bool essential, uint64_t *index)
+{
+    struct rescue_log *log = data;
+    journal_add_record(&log->proposed, entry);
+    *index = ++log->last_index;
+    return STATUS_OK;
+}
+
+/* There is never a lease, and no barrier completes. So fresh_as_of stays as it is: writes may be missing. */
+static bool rescue_lease_valid(void *data)
+{
+    return false;
+}
+
+static enum status rescue_barrier(void *data, uint64_t token)
+{
+    return STATUS_OK;
+}
+
+static void rescue_random(void *data, void *out, unsigned len)
+{
+    random_bytes(out, len);
+}
+
+/* A leader loads rows after their flush, for its readers. A rescue has none, and leaves loads unanswered. */
+static void rescue_load(
+    void *data, uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n)
+{
+}
+
+static void rescue_load_table(void *data, uint64_t token, const struct flush_identity *id,
+    const struct map *map, const struct bytes *keys, uint32_t n)
+{
+}
+
+struct rescue_log *rescue_log_create_empty(const struct group_config *config)
+{
+    static const struct loader_ops loader = {.load = rescue_load, .load_table = rescue_load_table};
+    struct rescue_log *log = xcalloc(1, sizeof *log);
+    const struct group_env env = {.data = log,
+        .propose = rescue_propose,
+        .barrier = rescue_barrier,
+        .lease_valid = rescue_lease_valid,
+        .random = rescue_random,
+        .flusher = &pg_flusher_ops,
+        .loader = &loader};
+    log->index = config->group;
+    log->group = group_create(config, &env);
+    log->fd = -1;
+    return log;
+}
+
+void rescue_log_destroy(struct rescue_log *log)
+{
+    if (log->fd >= 0) {
+        close(log->fd);
+    }
+    group_destroy(log->group);
+    buf_deinit(&log->proposed);
+    free(log);
+}
+
+/* ---- Loading ---- */
+
+static bool rescue_restore(void *data, struct bytes snapshot)
+{
+    struct rescue_log *log = data;
+    bool restored = group_on_restore(log->group, snapshot) == STATUS_OK;
+    log->complete_ms = group_state(log->group)->stamp_ms;
+    return restored;
+}
+
+/* A write that was acknowledged before a committed entry was proposed is before that entry in the log. */
+static void rescue_apply(void *data, uint64_t index, struct bytes command)
+{
+    struct rescue_log *log = data;
+    group_on_apply(log->group, index, command, 0);
+    group_evict(log->group, UINT64_MAX); /* clean keys */
+    if (index <= log->salvage.committed_index) {
+        log->complete_ms = group_state(log->group)->stamp_ms;
+    }
+}
+
+/* Is the database's last batch one of this log? A batch in flight may be an entry that was never committed:
+ * a leader of a later term may have begun another batch at the same index. */
+static bool rescue_knows_batch(const struct rescue_log *log, const struct surveyed_fence *fence)
+{
+    const struct state *state = group_state(log->group);
+    if (fence->last_batch == state->last_batch || fence->last_batch <= state_newest_flushed(state)) {
+        return true;
+    }
+    return state_batch_find(state, fence->last_batch) != NULL &&
+           (fence->last_batch <= log->salvage.committed_index || fence->term <= log->salvage.last_term ||
+               fence->term == log->term);
+}
+
+static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fence_survey *survey)
+{
+    const struct surveyed_fence *fence = &survey->groups[log->index];
+    struct flush_identity id;
+    if (!group_identity(log->group, &id)) {
+        return RESCUE_NO_LOG;
+    }
+    if (id.group_count != survey->group_count ||
+        memcmp(id.cluster_id, survey->cluster_id, CLUSTER_ID_BYTES) != 0) {
+        return RESCUE_FOREIGN;
+    }
+    bool continues = journal_replay(log, fence->term);
+    if (!rescue_knows_batch(log, fence)) {
+        return RESCUE_BEHIND;
+    }
+    return continues ? RESCUE_CONTINUES : RESCUE_FITS;
+}
+
+struct rescue_log *rescue_log_load(
+    const char *folder, const struct group_config *config, const struct fence_survey *survey)
+{
+    struct rescue_log *log = rescue_log_create_empty(config);
+    log->folder = folder;
+    log->salvage = (struct log_salvage){.restore = rescue_restore, .apply = rescue_apply, .data = log};
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/group-%" PRIu32, folder, log->index);
+    log_folder_salvage(path, &log->salvage);
+    log->applied_index = log->salvage.last_index + INDEX_GAP;
+    log->verdict = rescue_judge(log, survey);
+    log->last_index = log->applied_index;
+    return log;
+}
+
+/* Among equals, Raft's rule for elections decides: that log has every committed entry of the other. */
+bool rescue_log_is_better(const struct rescue_log *a, const struct rescue_log *b)
+{
+    if (a->verdict != b->verdict) {
+        return a->verdict > b->verdict;
+    }
+    if (a->salvage.last_term != b->salvage.last_term) {
+        return a->salvage.last_term > b->salvage.last_term;
+    }
+    return a->salvage.last_index > b->salvage.last_index;
+}
+
+/* ---- Leading ---- */
+
+static bool journal_sync_name(const struct rescue_log *log)
+{
+    int fd = open(log->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) {
+        return false;
+    }
+    bool synced = fsync(fd) == 0;
+    close(fd);
+    return synced;
+}
+
+/* The term is random, so that two rescues on different machines fence each other. */
+static bool journal_begin(struct rescue_log *log, uint64_t fence_term)
+{
+    uint32_t random;
+    random_bytes(&random, sizeof random);
+    log->term = (fence_term > log->salvage.last_term ? fence_term : log->salvage.last_term) + TERM_GAP +
+                random % TERM_GAP;
+    struct journal_header header = journal_make_header(log, log->term);
+    struct buf record = {0};
+    journal_add_record(&record, bytes_of(&header, sizeof header));
+    bool written = journal_write(log, buf_bytes(&record)) && journal_sync_name(log);
+    buf_deinit(&record);
+    return written;
+}
+
+/* An operator may have paused the flush, or limited its rate. */
+static void rescue_reset_flush_control(struct rescue_log *log)
+{
+    Wblog__FlushControl control = WBLOG__FLUSH_CONTROL__INIT;
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.stamp_ms = group_state(log->group)->stamp_ms;
+    entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_CONTROL;
+    entry.flush_control = &control;
+    struct buf encoded = {0};
+    log_entry_encode(&entry, &encoded);
+    journal_add_record(&log->proposed, buf_bytes(&encoded));
+    log->last_index++;
+    buf_deinit(&encoded);
+}
+
+bool rescue_log_open_journal(struct rescue_log *log, const struct surveyed_fence *fence)
+{
+    char path[PATH_MAX];
+    journal_path(log->folder, log->index, path);
+    log->fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+    if (log->fd < 0 || ftruncate(log->fd, (off_t)log->valid_bytes) != 0) {
+        return false;
+    }
+    if (log->verdict != RESCUE_CONTINUES && !journal_begin(log, fence->term)) {
+        return false;
+    }
+    rescue_reset_flush_control(log);
+    return rescue_log_commit(log);
+}
+
+bool rescue_log_commit(struct rescue_log *log)
+{
+    if (log->proposed.len == 0) {
+        return true;
+    }
+    struct buf records = {0};
+    buf_move(&records, &log->proposed);
+    bool written = journal_write(log, buf_bytes(&records));
+    if (written) {
+        journal_apply(log, buf_bytes(&records), 0, clock_boot_ms());
+    }
+    buf_deinit(&records);
+    return written;
+}
+
+bool rescue_log_exists(const char *folder, uint32_t group_count)
+{
+    for (uint32_t group = 0; group < group_count; group++) {
+        char path[PATH_MAX];
+        journal_path(folder, group, path);
+        if (access(path, F_OK) == 0) {
+            return true;
+        }
+    }
+    return false;
+}

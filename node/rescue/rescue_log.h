@@ -1,0 +1,59 @@
+/* One group during a rescue: its state, as one data folder's log gives it, and the log's continuation.
+ *
+ * The rescue leads the group alone, so that the ordinary flush writes the keys. What that flush proposes goes
+ * into a journal, the file rescue-GROUP in the data folder, and applies as soon as it is on disk. A rescue that
+ * was interrupted replays its journal, and so writes nothing twice.
+ *
+ * The journal's term and indexes are far above those of the log. A node of the old cluster that returns is
+ * fenced, and never takes a batch of the rescue for one of its own.
+ *
+ * A shell: blocking calls. */
+#ifndef WB_NODE_RESCUE_LOG_H
+#define WB_NODE_RESCUE_LOG_H
+
+#include "flush/pg/pg_fence_survey.h"
+#include "node/group/group.h"
+#include "raft/log_salvage.h"
+
+/* How a log relates to the database. Of several folders' logs, one with a higher verdict is better. */
+enum rescue_verdict {
+    RESCUE_NO_LOG,
+    RESCUE_FOREIGN, /* the database belongs to another cluster */
+    RESCUE_BEHIND,  /* the database has a batch that the log does not know: rows may be newer than its keys */
+    RESCUE_FITS,
+    RESCUE_CONTINUES, /* it fits, and an earlier rescue from this folder has acquired the fence */
+};
+
+struct rescue_log {
+    const char *folder; /* borrowed */
+    uint32_t index;     /* of the group */
+    struct group *group;
+    struct log_salvage salvage;
+    enum rescue_verdict verdict;
+    uint64_t complete_ms; /* it has every write that was acknowledged before this time; 0: no such time */
+    /* the journal */
+    uint64_t term, last_index, applied_index;
+    int fd;              /* -1: not open */
+    size_t valid_bytes;  /* of the file that was replayed */
+    struct buf proposed; /* records that are not written yet */
+};
+
+/* Read the log of @config->group in @folder, and compare it with @survey. Changes no file. Heap object. */
+struct rescue_log *rescue_log_load(
+    const char *folder, const struct group_config *config, const struct fence_survey *survey);
+/* Create one without any entry. */
+struct rescue_log *rescue_log_create_empty(const struct group_config *config);
+void rescue_log_destroy(struct rescue_log *log);
+
+/* Is @a a better choice than @b? */
+bool rescue_log_is_better(const struct rescue_log *a, const struct rescue_log *b);
+
+/* Begin or continue the journal. The group may then lead in `term`. False: see errno. */
+bool rescue_log_open_journal(struct rescue_log *log, const struct surveyed_fence *fence);
+/* Write what the group has proposed, wait for the disk, and apply it. False: see errno. */
+bool rescue_log_commit(struct rescue_log *log);
+
+/* Has a rescue written from @folder? Then no node may start with it. */
+bool rescue_log_exists(const char *folder, uint32_t group_count);
+
+#endif

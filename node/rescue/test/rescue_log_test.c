@@ -1,0 +1,215 @@
+/* Which logs a rescue trusts, its journal, and its file. The rescue of real folders is in rescue_test. */
+#include <limits.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "node/rescue/rescue_file.h"
+#include "node/rescue/rescue_log.h"
+#include "proto/log_entry.h"
+#include "proto/pb.h"
+#include "raft/test/test_segment.h"
+
+enum { TERM = 3 };
+
+static const struct group_config config = {
+    .group_count = 1, .flush = {.in_flight = 1}, .dirty_bytes_max = 1 << 20, .dirty_entries_max = 100};
+static struct fence_survey survey;
+static struct buf segment;
+static uint64_t last_index;
+
+/* Entry N has the stamp N seconds. */
+static void append(Wblog__Entry entry)
+{
+    struct buf encoded = {0};
+    entry.stamp_ms = 1000 * ++last_index;
+    log_entry_encode(&entry, &encoded);
+    test_append_batch(&segment, TERM, buf_bytes(&encoded));
+    buf_deinit(&encoded);
+}
+
+#define APPEND(name, NAME, command)                                                                          \
+    append((Wblog__Entry){.base = PROTOBUF_C_MESSAGE_INIT(&wblog__entry__descriptor),                        \
+        .command_case = WBLOG__ENTRY__COMMAND_##NAME,                                                        \
+        .name = (command)})
+
+/* @value NULL deletes. */
+static void append_write(const char *key, const char *value)
+{
+    Wblog__Write write = WBLOG__WRITE__INIT, *list = &write;
+    write.key = pb_borrow(bytes_from_text(key));
+    write.has_value = value != NULL;
+    write.value = pb_borrow(bytes_from_text(value != NULL ? value : ""));
+    Wblog__Writes writes = WBLOG__WRITES__INIT;
+    writes.n_writes = 1;
+    writes.writes = &list;
+    APPEND(writes, WRITES, &writes);
+}
+
+static void append_begin(void)
+{
+    Wblog__FlushBegin begin = WBLOG__FLUSH_BEGIN__INIT;
+    begin.rows_max = 1;
+    begin.bytes_max = 1000;
+    APPEND(flush_begin, FLUSH_BEGIN, &begin);
+}
+
+static void write_file(const char *name, struct bytes content)
+{
+    FILE *file = fopen(name, "we");
+    assert_int_equal(fwrite(content.data, 1, content.len, file), content.len);
+    assert_int_equal(fclose(file), 0);
+}
+
+static void write_mark(uint64_t index)
+{
+    struct buf mark = {0};
+    test_append_words(&mark, (const uint64_t[]){index, ~index}, 2);
+    write_file("group-0/" LOG_MARK_NAME, buf_bytes(&mark));
+    buf_deinit(&mark);
+}
+
+/* Batch 4 is flushed, and batch 8 is in flight. The log is known to be committed up to index 7. */
+static int write_log(void **state)
+{
+    survey = (struct fence_survey){.group_count = 1, .cluster_id = {7}};
+    last_index = 0;
+    Wblog__Genesis genesis = WBLOG__GENESIS__INIT;
+    genesis.cluster_id = pb_borrow(bytes_of(survey.cluster_id, CLUSTER_ID_BYTES));
+    genesis.group_count = 1;
+    APPEND(genesis, GENESIS, &genesis);
+    APPEND(claimed, CLAIMED, &(Wblog__Claimed)WBLOG__CLAIMED__INIT);
+    append_write("flushed", "1");
+    append_begin();
+    Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
+    flushed.batch = 4;
+    APPEND(flushed, FLUSHED, &flushed);
+    append_write("twice", "old");
+    append_write("\xff", "\"\n");
+    append_begin();
+    append_write("twice", "new");
+    append_write("flushed", NULL);
+    write_file("group-0/open-1", buf_bytes(&segment));
+    buf_deinit(&segment);
+    write_mark(7);
+    unlink("rescue-0");
+    return 0;
+}
+
+static enum rescue_verdict verdict_with_fence(uint64_t term, uint64_t last_batch)
+{
+    survey.groups[0] = (struct surveyed_fence){.term = term, .last_batch = last_batch};
+    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    enum rescue_verdict verdict = log->verdict;
+    rescue_log_destroy(log);
+    return verdict;
+}
+
+static void a_log_fits_a_database_at_any_of_its_batches(void **state)
+{
+    assert_int_equal(verdict_with_fence(TERM, 8), RESCUE_FITS);
+    assert_int_equal(verdict_with_fence(TERM + 1, 4), RESCUE_FITS);
+    assert_int_equal(verdict_with_fence(TERM + 1, 0), RESCUE_FITS);
+}
+
+static void a_log_is_behind_a_batch_that_it_does_not_know(void **state)
+{
+    assert_int_equal(verdict_with_fence(TERM, 11), RESCUE_BEHIND);
+    assert_int_equal(verdict_with_fence(TERM + 1, 7), RESCUE_BEHIND);
+    survey.cluster_id[0]++;
+    assert_int_equal(verdict_with_fence(TERM, 4), RESCUE_FOREIGN);
+}
+
+static void a_later_leader_may_have_begun_another_batch_at_an_uncommitted_index(void **state)
+{
+    assert_int_equal(verdict_with_fence(TERM + 1, 8), RESCUE_BEHIND);
+    write_mark(8);
+    assert_int_equal(verdict_with_fence(TERM + 1, 8), RESCUE_FITS);
+}
+
+static void a_log_is_complete_up_to_its_last_committed_entry(void **state)
+{
+    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    assert_int_equal(log->salvage.last_index, 10);
+    assert_int_equal(log->complete_ms, 7000);
+    rescue_log_destroy(log);
+}
+
+/* Lead the group for a moment, which adds one entry to the journal. Returns how many it has then. */
+static uint64_t lead_and_end(uint64_t *term)
+{
+    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    assert_true(rescue_log_open_journal(log, &survey.groups[0]));
+    uint64_t entries = (uint32_t)(log->applied_index - log->salvage.last_index);
+    *term = log->term;
+    rescue_log_destroy(log);
+    return entries;
+}
+
+static void a_journal_counts_only_while_its_term_holds_the_fence(void **state)
+{
+    uint64_t term, same;
+    survey.groups[0] = (struct surveyed_fence){.term = TERM, .last_batch = 8};
+    assert_false(rescue_log_exists(".", 1));
+    assert_int_equal(lead_and_end(&term), 1);
+    assert_true(rescue_log_exists(".", 1));
+    assert_int_equal(lead_and_end(&term), 1); /* the first one never acquired the fence */
+
+    assert_int_equal(verdict_with_fence(term, 8), RESCUE_CONTINUES);
+    assert_int_equal(lead_and_end(&same), 2);
+    assert_int_equal(same, term);
+    struct stat st;
+    assert_int_equal(stat("rescue-0", &st), 0);
+    assert_int_equal(truncate("rescue-0", st.st_size - 1), 0);
+    assert_int_equal(lead_and_end(&same), 2);
+    assert_int_equal(lead_and_end(&same), 3);
+    assert_int_equal(verdict_with_fence(term + 1, 8), RESCUE_BEHIND);
+}
+
+static void the_file_has_each_dirty_key_once(void **state)
+{
+    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    char *text;
+    size_t len;
+    FILE *out = open_memstream(&text, &len);
+    assert_int_equal(rescue_file_add_dirty_keys(out, group_state(log->group), "why"), 3);
+    assert_int_equal(fclose(out), 0);
+    assert_string_equal(text, "{\"key_hex\":\"ff\",\"value\":\"\\\"\\n\",\"reason\":\"why\"}\n"
+                              "{\"key\":\"twice\",\"value\":\"new\",\"reason\":\"why\"}\n"
+                              "{\"key\":\"flushed\",\"error\":\"the key was deleted\",\"reason\":\"why\"}\n");
+    free(text);
+    rescue_log_destroy(log);
+}
+
+int main(void)
+{
+    char folder[PATH_MAX];
+    snprintf(
+        folder, sizeof folder, "%s/wb-rescue-XXXXXX", getenv("TMPDIR") != NULL ? getenv("TMPDIR") : "/tmp");
+    if (mkdtemp(folder) == NULL || chdir(folder) != 0 || mkdir("group-0", 0700) != 0) {
+        perror(folder);
+        return 1;
+    }
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup(a_log_fits_a_database_at_any_of_its_batches, write_log),
+        cmocka_unit_test_setup(a_log_is_behind_a_batch_that_it_does_not_know, write_log),
+        cmocka_unit_test_setup(
+            a_later_leader_may_have_begun_another_batch_at_an_uncommitted_index, write_log),
+        cmocka_unit_test_setup(a_log_is_complete_up_to_its_last_committed_entry, write_log),
+        cmocka_unit_test_setup(a_journal_counts_only_while_its_term_holds_the_fence, write_log),
+        cmocka_unit_test_setup(the_file_has_each_dirty_key_once, write_log),
+    };
+    int failures = cmocka_run_group_tests_name("rescue_log", tests, NULL, NULL);
+    unlink("group-0/open-1");
+    unlink("group-0/" LOG_MARK_NAME);
+    rmdir("group-0");
+    rmdir(folder);
+    return failures;
+}
