@@ -39,6 +39,9 @@ enum flush_session_state {
 };
 const char *flush_session_state_name(enum flush_session_state state);
 
+/* How often a halted group tries again: so it notices the operator's repair without a restart. */
+enum { FLUSH_HALTED_RETRY_MS = 5000 };
+
 /* A command for the log. They must be proposed in order. */
 enum flush_command_kind {
     FLUSH_COMMAND_GENESIS,

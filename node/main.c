@@ -43,7 +43,7 @@ static const char help[] =
     "                     the other nodes have, even if that lacks acknowledged writes (docs/rescue.md)\n"
     "      --rescue       when the cluster cannot run any more: write to PostgreSQL what the data folder,\n"
     "                     or the FOLDERs of several nodes, have and PostgreSQL lacks, and exit. Stop all\n"
-    "                     nodes first. The cluster can never write again (docs/rescue.md)\n"
+    "                     nodes first. The cluster cannot go on afterwards (docs/rescue.md)\n"
     "      --dry-run      with --rescue: report what the folders have, and change nothing\n"
     "      --migration VERSION\n"
     "                     print the SQL that migrates the configured schema from VERSION to the version\n"

@@ -70,15 +70,12 @@ static void salvage_entry(void *data, const struct segment_entry *entry)
         s->ended = entry->term != out->last_term;
         return;
     }
-    if (entry->term < out->last_term) {
+    if (entry->term < out->last_term || (entry->is_command && !out->apply(out->data, index, entry->data))) {
         s->ended = true;
         return;
     }
     out->last_index = index;
     out->last_term = entry->term;
-    if (entry->is_command) {
-        out->apply(out->data, index, entry->data);
-    }
 }
 
 static void salvage_closed_segments(struct salvager *s)
@@ -127,6 +124,7 @@ static void check_open_length(struct salvager *s)
         note_damage(s, "the log had reached index %" PRIu64 ": a file or its end is missing",
             s->out->committed_index);
         s->out->committed_index = s->out->last_index;
+        s->out->may_have_gap = true;
     }
 }
 
@@ -162,6 +160,7 @@ void log_salvage(struct log_salvage *salvage, struct log_check *folder)
 {
     struct salvager s = {.out = salvage, .folder = folder};
     salvage->last_index = salvage->last_term = salvage->committed_index = 0;
+    salvage->may_have_gap = false;
     salvage->damage[0] = '\0';
     log_files_sort(folder->files, folder->n_files);
     for (size_t i = 0; i < folder->n_files; i++) {

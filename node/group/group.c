@@ -401,7 +401,7 @@ uint64_t group_turn(struct group *g, uint64_t now_ms, uint64_t wall_ms)
     propose_limits(g);
     group_drop_outdated(g);
     group_evaluate_ready(g);
-    if (!group_writes_are_held(g)) {
+    if (!g->config.flush_only && !group_writes_are_held(g)) {
         group_drive_expiry(g);
         group_start_reloads(g);
     }

@@ -201,6 +201,7 @@ struct group_config {
     uint32_t group_count;
     uint64_t node_id;
     bool adopt;
+    bool flush_only;   /* for a rescue: the leader expires and loads nothing */
     bool quorum_reads; /* every read waits for a barrier: the lease is not trusted */
     struct flush_settings flush;
     unsigned table_batch_rows; /* rows of mapped tables in one batch; 0: no limit of their own */

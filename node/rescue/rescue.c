@@ -30,8 +30,10 @@ struct rescue {
     struct fence_survey survey;
     struct rescue_log *logs[LIMIT_GROUPS];
     char file_path[PATH_MAX];
-    FILE *file;           /* for the keys that are not written; NULL: not open */
-    uint64_t left;        /* such keys */
+    FILE *file;    /* for the keys that are not written; NULL: not open */
+    uint64_t left; /* such keys */
+    uint64_t lost; /* see state.lost */
+    bool any_log;
     uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before */
 };
 
@@ -82,56 +84,41 @@ static bool rescue_survey(const struct rescue *r, struct fence_survey *out)
     return true;
 }
 
-/* A rescue shuts the cluster out for good, so it must never hit one that runs. A leader changes its fence row
- * with each heartbeat; one without a connection tries again within retry_max_ms. */
-static bool rescue_await_silence(struct rescue *r)
+/* Have the fence rows stayed as they were at first? A rescue must never fence a cluster that runs. */
+static bool rescue_check_silence(const struct rescue *r)
 {
-    if (!rescue_survey(r, &r->survey)) {
+    struct fence_survey now;
+    if (!rescue_survey(r, &now)) {
         return false;
     }
-    const struct flush_settings *settings = &r->group.flush;
-    uint64_t wait_ms = settings->retry_max_ms + SURVEY_PAUSE_MS;
-    if (r->survey.has_flushers) {
-        wait_ms += 2 * (uint64_t)settings->note_ms + 1000;
+    if (memcmp(now.groups, r->survey.groups, sizeof now.groups) != 0) {
+        return rescue_fail(
+            "a cluster is running on this database, so no row was written. If it has lost only one "
+            "node, it needs no rescue: see docs/recovery.md. Otherwise stop all its nodes");
     }
+    return true;
+}
+
+/* A leader changes its fence row with each heartbeat, or each time that it connects again. */
+static bool rescue_await_silence(struct rescue *r)
+{
+    const struct flush_settings *settings = &r->group.flush;
+    uint64_t wait_ms =
+        settings->retry_max_ms > FLUSH_HALTED_RETRY_MS ? settings->retry_max_ms : FLUSH_HALTED_RETRY_MS;
+    if (r->survey.has_flushers && wait_ms < 2 * (uint64_t)settings->note_ms) {
+        wait_ms = 2 * (uint64_t)settings->note_ms;
+    }
+    wait_ms += SURVEY_PAUSE_MS;
     printf("Watching PostgreSQL for %" PRIu64 " s, to be sure that no node writes to it.\n",
         (wait_ms + 999) / 1000);
     fflush(stdout);
     for (uint64_t end_ms = clock_boot_ms() + wait_ms; clock_boot_ms() < end_ms;) {
         uv_sleep(SURVEY_PAUSE_MS);
-        struct fence_survey later;
-        if (!rescue_survey(r, &later)) {
+        if (!rescue_check_silence(r)) {
             return false;
-        }
-        if (memcmp(later.groups, r->survey.groups, sizeof later.groups) != 0) {
-            return rescue_fail(
-                "a cluster is running on this database, so nothing was changed. If it has lost "
-                "only one node, it needs no rescue: see docs/recovery.md. Otherwise stop all "
-                "its nodes");
         }
     }
     return true;
-}
-
-static struct rescue_log *rescue_choose_log(struct rescue *r, uint32_t group)
-{
-    struct rescue_log *best = NULL;
-    r->group.group = group;
-    for (unsigned i = 0; i < r->config->n_folders; i++) {
-        struct rescue_log *log = rescue_log_load(r->config->folders[i], &r->group, &r->survey);
-        if (log->salvage.damage[0] != '\0') {
-            printf("%s/group-%" PRIu32 ": %s.\n", log->folder, group, log->salvage.damage);
-        }
-        if (best == NULL || rescue_log_is_better(log, best)) {
-            struct rescue_log *worse = best;
-            best = log;
-            log = worse;
-        }
-        if (log != NULL) {
-            rescue_log_destroy(log);
-        }
-    }
-    return best;
 }
 
 /* ---- The report ---- */
@@ -201,14 +188,14 @@ static const char *keys_were(uint64_t n)
     return n == 1 ? "key was" : "keys were";
 }
 
-static void rescue_report_end(const struct rescue *r)
+static void rescue_report_end(struct rescue *r)
 {
-    uint64_t written = 0, lost = 0;
+    uint64_t written = 0;
     for (uint32_t i = 0; i < r->group.group_count; i++) {
         struct group_info info;
         group_info(r->logs[i]->group, 0, &info);
         written += info.rows_flushed;
-        lost += info.lost;
+        r->lost += info.lost;
     }
     if (r->config->dry_run) {
         printf("\nThis was a dry run: nothing was changed.\n");
@@ -218,8 +205,8 @@ static void rescue_report_end(const struct rescue *r)
     if (r->left > 0 && !r->config->dry_run) {
         printf("%" PRIu64 " %s NOT written: see %s.\n", r->left, keys_were(r->left), r->file_path);
     }
-    if (lost > 0) {
-        printf("Up to %" PRIu64 " older rows are lost, because PostgreSQL went back in time.\n", lost);
+    if (r->lost > 0) {
+        printf("Up to %" PRIu64 " older rows are lost, because PostgreSQL went back in time.\n", r->lost);
     }
     char text[TIME_TEXT_BYTES];
     printf("Writes that were acknowledged from %s on may be missing.\n", format_time(r->complete_ms, text));
@@ -230,51 +217,79 @@ static void rescue_report_end(const struct rescue *r)
 
 /* ---- The steps ---- */
 
-/* A group that is not written is replaced by an empty one: other groups must not wait for its rows. */
-static bool rescue_load_groups(struct rescue *r)
+/* Keep the better one of *@kept (may be NULL) and @log. */
+static void keep_better_log(struct rescue_log **kept, struct rescue_log *log)
 {
-    bool any_log = false;
-    for (uint32_t i = 0; i < r->group.group_count; i++) {
-        struct rescue_log *log = r->logs[i] = rescue_choose_log(r, i);
-        rescue_report_log(r, log);
-        any_log = any_log || log->verdict != RESCUE_NO_LOG;
-        if (log->verdict >= RESCUE_FITS) {
-            continue;
-        }
-        if (!rescue_save_dirty_keys(r, log, log->verdict == RESCUE_BEHIND ? behind_reason : foreign_reason)) {
-            return false;
-        }
-        rescue_log_destroy(log);
-        r->logs[i] = rescue_log_create_empty(&r->group);
+    bool better = *kept == NULL || log->verdict > (*kept)->verdict;
+    if (*kept != NULL && (log->verdict == (*kept)->verdict || log->verdict >= RESCUE_FITS)) {
+        better = rescue_log_goes_further(log, *kept) || (better && !rescue_log_goes_further(*kept, log));
     }
+    struct rescue_log *worse = better ? *kept : log;
+    *kept = better ? log : *kept;
+    if (worse != NULL) {
+        rescue_log_destroy(worse);
+    }
+}
+
+/* Set r->logs[@group] to the best log that can be written, or else to an empty one. The keys of a log that
+ * cannot be written go into the file, unless the written one goes as far. */
+static bool rescue_load_group(struct rescue *r, uint32_t group)
+{
+    struct rescue_log *fitting = NULL, *other = NULL;
+    bool ok = true;
+    r->group.group = group;
+    for (unsigned i = 0; ok && i < r->config->n_folders; i++) {
+        struct rescue_log *log = rescue_log_load(r->config->folders[i], &r->group, &r->survey);
+        if (log->salvage.damage[0] != '\0') {
+            printf("%s/group-%" PRIu32 ": %s.\n", log->folder, group, log->salvage.damage);
+        }
+        if (group_state(log->group)->level > level_max()) {
+            ok = rescue_fail("a newer version of wbnode has written %s: use that version", log->folder);
+        }
+        r->any_log = r->any_log || log->verdict != RESCUE_NO_LOG;
+        keep_better_log(log->verdict >= RESCUE_FITS ? &fitting : &other, log);
+    }
+    if (ok && fitting != NULL) {
+        rescue_report_log(r, fitting);
+    }
+    if (ok && other != NULL &&
+        (fitting == NULL || (other->verdict == RESCUE_BEHIND && rescue_log_goes_further(other, fitting)))) {
+        rescue_report_log(r, other);
+        ok = rescue_save_dirty_keys(
+            r, other, other->verdict == RESCUE_BEHIND ? behind_reason : foreign_reason);
+    }
+    if (other != NULL) {
+        rescue_log_destroy(other);
+    }
+    r->logs[group] = fitting != NULL ? fitting : rescue_log_create_empty(&r->group);
     fflush(stdout);
-    return any_log || rescue_fail("there is no log to rescue: name a folder that was not emptied");
+    return ok;
 }
 
 static bool rescue_write_groups(struct rescue *r)
 {
     const struct rescue_config *c = r->config;
     char errmsg[1024];
-    if (!rescue_flush(
-            r->logs, r->group.group_count, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg)) {
-        return rescue_fail("the rescue is NOT complete: %s\nRun the same command again: it goes on where it "
-                           "stopped.",
-            errmsg);
+    bool complete = rescue_flush(
+        r->logs, r->group.group_count, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
+    bool saved = true;
+    for (uint32_t i = 0; saved && i < r->group.group_count; i++) {
+        saved = rescue_save_dirty_keys(r, r->logs[i], NULL);
     }
-    for (uint32_t i = 0; i < r->group.group_count; i++) {
-        if (!rescue_save_dirty_keys(r, r->logs[i], "")) {
-            return false;
-        }
+    if (!complete) {
+        return rescue_fail("the rescue is NOT complete: %s\nRun the same command again: it goes on where it "
+                           "stopped. The keys that are left are also in %s.",
+            errmsg, r->file_path);
     }
     if (r->left == 0) {
         unlink(r->file_path); /* of an earlier rescue */
     }
-    return true;
+    return saved;
 }
 
 static bool rescue_take_steps(struct rescue *r)
 {
-    if (!rescue_lock_folders(r) || !rescue_await_silence(r)) {
+    if (!rescue_lock_folders(r) || !rescue_survey(r, &r->survey)) {
         return false;
     }
     if (r->survey.group_count != r->group.group_count) {
@@ -282,7 +297,19 @@ static bool rescue_take_steps(struct rescue *r)
                            ": use the file of one of its nodes",
             r->survey.group_count, r->group.group_count);
     }
-    if (!rescue_load_groups(r) || (!r->config->dry_run && !rescue_write_groups(r))) {
+    if (!r->config->dry_run && !rescue_await_silence(r)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < r->group.group_count; i++) {
+        if (!rescue_load_group(r, i)) {
+            return false;
+        }
+    }
+    if (!r->any_log) {
+        return rescue_fail("there is no log to rescue: name a folder that was not emptied");
+    }
+    /* Loading can take minutes, in which the nodes may have come back. */
+    if (!rescue_check_silence(r) || (!r->config->dry_run && !rescue_write_groups(r))) {
         return false;
     }
     rescue_report_end(r);
@@ -296,8 +323,10 @@ int rescue_run(const struct rescue_config *config)
     r->complete_ms = UINT64_MAX;
     memset(r->locks, -1, sizeof r->locks);
     snprintf(r->file_path, sizeof r->file_path, "%s/not-written.jsonl", config->folders[0]);
-    /* Every key is due at once, and the leader does nothing but flush. */
+    /* Every key is due at once, the leader does nothing but flush, and the quarantine is tried in rounds. */
     r->group = config->group;
+    r->group.flush_only = true;
+    r->group.quarantine_retry_min_ms = r->group.quarantine_retry_max_ms = UINT_MAX;
     r->group.flush.age_ms = 0;
     r->group.sessions_max = 0;
     r->group.expiry_sweep_ms = 0;
@@ -305,7 +334,7 @@ int rescue_run(const struct rescue_config *config)
 
     int status = EXIT_FAILURE;
     if (rescue_take_steps(r)) {
-        status = r->left > 0 ? RESCUE_EXIT_KEYS_LEFT : EXIT_SUCCESS;
+        status = r->left + r->lost > 0 ? RESCUE_EXIT_KEYS_LEFT : EXIT_SUCCESS;
     }
     if (r->file != NULL) {
         fclose(r->file);

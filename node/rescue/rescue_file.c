@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "node/state/state_aside.h"
+#include "node/state/state_rows.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
 
@@ -60,7 +61,7 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
     json_t *record = json_object();
     file_set_member(record, "key", file_string, state_entry_key(e));
     if (!e->has_value) {
-        json_object_set_new(record, "error", json_string("the key was deleted"));
+        json_object_set_new(record, "error", json_string("the key was deleted, or has expired"));
     } else if (e->type == VALUE_HASH) {
         file_set_member(record, "fields", file_hash, value_bytes(state_entry_value(e)));
     } else {
@@ -69,8 +70,11 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
     if (e->has_value && state_entry_expires_at_ms(e) != 0) {
         json_object_set_new(record, "expires_at_ms", json_integer((json_int_t)state_entry_expires_at_ms(e)));
     }
-    const struct state_quarantine *q = state_entry_quarantine(e);
-    file_set_member(record, "reason", file_string, bytes_from_text(q != NULL ? q->message : reason));
+    if (reason == NULL) {
+        const struct state_quarantine *q = state_entry_quarantine(e);
+        reason = q != NULL ? q->message : "the rescue was not complete";
+    }
+    file_set_member(record, "reason", file_string, bytes_from_text(reason));
     (void)json_dumpf(record, out, JSON_COMPACT);
     putc('\n', out);
     json_decref(record);
@@ -82,9 +86,12 @@ struct dirty_keys {
     uint64_t n;
 };
 
-static void file_visit_key(void *data, const struct state_entry *e)
+static void file_visit_key(struct dirty_keys *keys, const struct state_entry *e)
 {
-    struct dirty_keys *keys = data;
+    const struct state_row *row = state_entry_row(e);
+    if (!e->has_value && row != NULL && ((row->changed | row->batched) & NAMED_DELETED) == 0) {
+        return; /* no client has deleted this row: the next cluster finds out whether it has expired */
+    }
     keys->n++;
     if (keys->out != NULL) {
         file_add_key(keys->out, e, keys->reason);

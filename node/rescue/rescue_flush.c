@@ -10,7 +10,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 
-enum { TICK_MS = 20, PROGRESS_LINE_MS = 5000, PATIENCE_MS = 60 * 1000 };
+enum { TICK_MS = 20, PAUSE_PER_CHECK = 10, PROGRESS_LINE_MS = 5000, PATIENCE_MS = 60 * 1000 };
 
 struct rescue_flush {
     struct rescue_log **logs;
@@ -20,6 +20,7 @@ struct rescue_flush {
     struct group_host host;
     struct flush_slots slots;
     struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group is not led */
+    bool settled[LIMIT_GROUPS];                /* the group has compared its log with the fence */
     uint64_t refused;                          /* keys in quarantine when they were last retried */
     uint64_t progress, progress_ms;            /* a number that changes with any progress; since when */
     uint64_t line_ms;                          /* when the next line of progress is due */
@@ -29,66 +30,75 @@ struct rescue_flush {
 
 /* The sums of all groups that are led. */
 struct flush_totals {
-    uint64_t unflushed, locked, written, quarantined;
-    uint64_t untried;  /* of the quarantined keys */
-    bool unsettled;    /* a group has not compared its log with the fence yet */
-    bool hopeless;     /* the error needs an operator */
-    const char *error; /* of a flush; "": none */
+    uint64_t unflushed, set_aside, written, quarantined;
+    uint64_t untried; /* of the quarantined keys */
+    uint32_t unsettled;
+    const char *error; /* of a flush that goes on; NULL: none */
+    const char *halt;  /* of one that needs an operator, and is left out of the sums; NULL: none */
 };
 
-bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
+static bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
 {
     const struct state *state = group_state(log->group);
     return log->verdict >= RESCUE_FITS && (state_unflushed_entries(state) + state->quarantined > 0 ||
                                               state->last_batch != survey->groups[log->index].last_batch);
 }
 
-static void add_group_totals(const struct group *g, uint64_t now_ms, struct flush_totals *t)
+static void add_group_totals(struct rescue_flush *f, uint32_t i, uint64_t now_ms, struct flush_totals *t)
 {
+    const struct group *g = f->logs[i]->group;
+    const struct state *state = group_state(g);
     struct group_info info;
     group_info(g, now_ms, &info);
-    const struct state *state = group_state(g);
+    bool halted =
+        strcmp(info.flush_error_class, "halt") == 0 || strcmp(info.flush_error_class, "fenced") == 0;
+    if (halted) {
+        t->halt = info.flush_error;
+        return;
+    }
+    if (info.flush_error[0] != '\0') {
+        t->error = info.flush_error;
+    }
+    if (group_flushes(g) || strcmp(info.flush_state, "resting") == 0) {
+        f->settled[i] = true;
+    }
+    t->unsettled += f->settled[i] ? 0 : 1;
     t->unflushed += info.dirty_entries + info.batches_in_flight;
-    t->locked += state->waiting_entries;
+    t->set_aside += state->waiting_entries;
     t->written += info.rows_flushed;
     t->quarantined += info.quarantined;
     list_for_each (it, next, &state->quarantine) {
         t->untried += list_entry(it, struct state_quarantine, link)->retry_now ? 1 : 0;
     }
-    if (!group_flushes(g) && strcmp(info.flush_state, "resting") != 0) {
-        t->unsettled = true;
-    }
-    if (info.flush_error[0] != '\0' && !t->hopeless) {
-        t->error = info.flush_error;
-        t->hopeless = strcmp(info.flush_state, "halted") == 0 || strcmp(info.flush_state, "fenced") == 0;
-    }
 }
 
 static const char *describe_obstacle(const struct flush_totals *t)
 {
-    if (t->error[0] == '\0' && t->locked > 0) {
-        return "others have locked their rows: end those transactions";
+    if (t->error != NULL) {
+        return t->error;
     }
-    return t->error;
+    if (t->halt != NULL) {
+        return t->halt;
+    }
+    return t->set_aside > 0 ? "Rows are set aside: end the transactions that have locked them." : "";
 }
 
 /* Returns whether to go on. Keys in quarantine are tried again for as long as that makes them fewer: a
  * parent may have arrived. */
 static bool rescue_check_progress(struct rescue_flush *f, uint64_t now_ms)
 {
-    struct flush_totals t = {.error = ""};
+    struct flush_totals t = {0};
     for (uint32_t i = 0; i < f->n; i++) {
         if (f->flushers[i] != NULL) {
-            add_group_totals(f->logs[i]->group, now_ms, &t);
+            add_group_totals(f, i, now_ms, &t);
         }
     }
     if (f->progress != t.written + t.quarantined - t.untried) {
         f->progress = t.written + t.quarantined - t.untried;
         f->progress_ms = now_ms;
     }
-    if (t.hopeless || now_ms > f->progress_ms + PATIENCE_MS) {
-        snprintf(f->errmsg, f->len, "%s",
-            describe_obstacle(&t)[0] != '\0' ? describe_obstacle(&t) : "no row was written for a minute");
+    if (now_ms > f->progress_ms + PATIENCE_MS) {
+        snprintf(f->errmsg, f->len, "no row was written for a minute. %s", describe_obstacle(&t));
         return false;
     }
     if (now_ms >= f->line_ms) {
@@ -96,8 +106,12 @@ static bool rescue_check_progress(struct rescue_flush *f, uint64_t now_ms)
         fprintf(stderr, "%" PRIu64 " rows are written, about %" PRIu64 " wait. %s\n", t.written,
             t.unflushed + t.untried, describe_obstacle(&t));
     }
-    if (t.unflushed + t.untried > 0 || t.unsettled) {
+    if (t.unflushed + t.untried + t.unsettled > 0) {
         return true;
+    }
+    if (t.halt != NULL) {
+        snprintf(f->errmsg, f->len, "%s", t.halt);
+        return false;
     }
     if (t.quarantined == 0 || t.quarantined >= f->refused) {
         return false;
@@ -122,8 +136,7 @@ static void rescue_on_timer(uv_timer_t *timer)
     /* It only wakes the loop. */
 }
 
-/* The wall clock is not told, so the groups' time goes on from their last entries: keys that have expired
- * since are written with their expiry, and the next cluster deletes them. */
+/* No key expires during a rescue, so the groups need no wall clock. */
 static void rescue_run_loop(struct rescue_flush *f)
 {
     for (uint64_t check_ms = 0;;) {
@@ -138,10 +151,12 @@ static void rescue_run_loop(struct rescue_flush *f)
             }
         }
         if (now_ms >= check_ms) {
-            check_ms = now_ms + TICK_MS;
+            uint64_t began_ms = clock_boot_ms();
             if (!rescue_check_progress(f, now_ms)) {
                 return;
             }
+            /* A check walks the quarantine, which can be large. */
+            check_ms = began_ms + TICK_MS + PAUSE_PER_CHECK * (clock_boot_ms() - began_ms);
         }
         wake_ms = wake_ms < check_ms ? wake_ms : check_ms;
         uv_update_time(&f->loop);

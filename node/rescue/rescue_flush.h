@@ -5,9 +5,6 @@
 #include "flush/pg/pg_flusher.h"
 #include "node/rescue/rescue_log.h"
 
-/* Does @log fit the database, and have anything to write to it? */
-bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey);
-
 /* @logs has one for each of the @n groups. @flusher is the configuration of each one's flusher, but for
  * `group` and `slots`. Prints its progress. False: it gave up, and @errmsg says why. */
 bool rescue_flush(struct rescue_log **logs, uint32_t n, const struct fence_survey *survey,

@@ -77,9 +77,9 @@ static size_t journal_apply(struct rescue_log *log, struct bytes records, size_t
     return at;
 }
 
-/* A journal counts only if it continues this log, and its term holds the fence. Otherwise it has written
- * nothing to the database as that is now. */
-static bool journal_replay(struct rescue_log *log, uint64_t fence_term)
+/* Replay the journal, if it continues this log. With @fence, only if its term holds that fence: otherwise it
+ * has written nothing to the database as that is now. */
+static bool journal_replay(struct rescue_log *log, const struct surveyed_fence *fence)
 {
     char path[PATH_MAX];
     journal_path(log->folder, log->index, path);
@@ -95,12 +95,15 @@ static bool journal_replay(struct rescue_log *log, uint64_t fence_term)
         return false;
     }
     struct bytes journal = bytes_of(map, (size_t)st.st_size), found;
-    struct journal_header expected = journal_make_header(log, fence_term);
     size_t at = 0;
-    bool counts =
-        journal_next_record(journal, &at, &found) && bytes_equal(found, bytes_of(&expected, sizeof expected));
+    bool counts = journal_next_record(journal, &at, &found) && found.len == sizeof(struct journal_header);
     if (counts) {
-        log->term = fence_term;
+        uint64_t term = load_le64(found.data + offsetof(struct journal_header, term));
+        struct journal_header expected = journal_make_header(log, fence != NULL ? fence->term : term);
+        counts = bytes_equal(found, bytes_of(&expected, sizeof expected));
+        log->term = counts ? term : 0;
+    }
+    if (counts) {
         log->valid_bytes = journal_apply(log, journal, at, 0);
     }
     munmap(map, journal.len);
@@ -145,28 +148,15 @@ static void rescue_random(void *data, void *out, unsigned len)
     random_bytes(out, len);
 }
 
-/* A leader loads rows after their flush, for its readers. A rescue has none, and leaves loads unanswered. */
-static void rescue_load(
-    void *data, uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n)
-{
-}
-
-static void rescue_load_table(void *data, uint64_t token, const struct flush_identity *id,
-    const struct map *map, const struct bytes *keys, uint32_t n)
-{
-}
-
 struct rescue_log *rescue_log_create_empty(const struct group_config *config)
 {
-    static const struct loader_ops loader = {.load = rescue_load, .load_table = rescue_load_table};
     struct rescue_log *log = xcalloc(1, sizeof *log);
     const struct group_env env = {.data = log,
         .propose = rescue_propose,
         .barrier = rescue_barrier,
         .lease_valid = rescue_lease_valid,
         .random = rescue_random,
-        .flusher = &pg_flusher_ops,
-        .loader = &loader};
+        .flusher = &pg_flusher_ops};
     log->index = config->group;
     log->group = group_create(config, &env);
     log->fd = -1;
@@ -193,15 +183,49 @@ static bool rescue_restore(void *data, struct bytes snapshot)
     return restored;
 }
 
-/* A write that was acknowledged before a committed entry was proposed is before that entry in the log. */
-static void rescue_apply(void *data, uint64_t index, struct bytes command)
+static bool command_has_change(struct bytes command)
+{
+    struct arena arena;
+    arena_init(&arena);
+    Wblog__Entry *entry;
+    bool found = false;
+    if (log_entry_decode(command, &arena, &entry) == STATUS_OK &&
+        entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
+        for (size_t i = 0; i < entry->writes->n_writes; i++) {
+            found = found || entry->writes->writes[i]->has_change;
+        }
+    }
+    arena_deinit(&arena);
+    return found;
+}
+
+static bool rescue_apply(void *data, uint64_t index, struct bytes command)
 {
     struct rescue_log *log = data;
+    const struct state *state = group_state(log->group);
+    /* Behind a gap, a change of a large value could lack its base. */
+    if (state->level > level_max() || (log->salvage.may_have_gap && command_has_change(command))) {
+        return false;
+    }
     group_on_apply(log->group, index, command, 0);
     group_evict(log->group, UINT64_MAX); /* clean keys */
+    /* A write that was acknowledged before a committed entry was proposed is before that entry in the log. */
     if (index <= log->salvage.committed_index) {
-        log->complete_ms = group_state(log->group)->stamp_ms;
+        log->complete_ms = state->stamp_ms;
     }
+    return true;
+}
+
+/* The oldest record of a flushed batch may stand for earlier ones, too. */
+static bool state_has_flushed(const struct state *state, uint64_t batch)
+{
+    list_for_each (it, next, &state->flushed) {
+        uint64_t id = list_entry(it, struct retained_batch, link)->id;
+        if (batch == id || (batch < id && it == state->flushed.next)) {
+            return true;
+        }
+    }
+    return batch == state->last_batch;
 }
 
 /* Is the database's last batch one of this log? A batch in flight may be an entry that was never committed:
@@ -209,7 +233,7 @@ static void rescue_apply(void *data, uint64_t index, struct bytes command)
 static bool rescue_knows_batch(const struct rescue_log *log, const struct surveyed_fence *fence)
 {
     const struct state *state = group_state(log->group);
-    if (fence->last_batch == state->last_batch || fence->last_batch <= state_newest_flushed(state)) {
+    if (state_has_flushed(state, fence->last_batch)) {
         return true;
     }
     return state_batch_find(state, fence->last_batch) != NULL &&
@@ -226,9 +250,10 @@ static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fen
     }
     if (id.group_count != survey->group_count ||
         memcmp(id.cluster_id, survey->cluster_id, CLUSTER_ID_BYTES) != 0) {
+        journal_replay(log, NULL); /* its keys were written before the adoption */
         return RESCUE_FOREIGN;
     }
-    bool continues = journal_replay(log, fence->term);
+    bool continues = journal_replay(log, fence);
     if (!rescue_knows_batch(log, fence)) {
         return RESCUE_BEHIND;
     }
@@ -250,12 +275,9 @@ struct rescue_log *rescue_log_load(
     return log;
 }
 
-/* Among equals, Raft's rule for elections decides: that log has every committed entry of the other. */
-bool rescue_log_is_better(const struct rescue_log *a, const struct rescue_log *b)
+/* Raft's rule for elections: the log that goes further has every committed entry of the other. */
+bool rescue_log_goes_further(const struct rescue_log *a, const struct rescue_log *b)
 {
-    if (a->verdict != b->verdict) {
-        return a->verdict > b->verdict;
-    }
     if (a->salvage.last_term != b->salvage.last_term) {
         return a->salvage.last_term > b->salvage.last_term;
     }

@@ -15,7 +15,7 @@
 #include "node/group/group.h"
 #include "raft/log_salvage.h"
 
-/* How a log relates to the database. Of several folders' logs, one with a higher verdict is better. */
+/* How a log relates to the database. */
 enum rescue_verdict {
     RESCUE_NO_LOG,
     RESCUE_FOREIGN, /* the database belongs to another cluster */
@@ -45,8 +45,8 @@ struct rescue_log *rescue_log_load(
 struct rescue_log *rescue_log_create_empty(const struct group_config *config);
 void rescue_log_destroy(struct rescue_log *log);
 
-/* Is @a a better choice than @b? */
-bool rescue_log_is_better(const struct rescue_log *a, const struct rescue_log *b);
+/* Does @a go further than @b, which is a log of the same cluster? */
+bool rescue_log_goes_further(const struct rescue_log *a, const struct rescue_log *b);
 
 /* Begin or continue the journal. The group may then lead in `term`. False: see errno. */
 bool rescue_log_open_journal(struct rescue_log *log, const struct surveyed_fence *fence);

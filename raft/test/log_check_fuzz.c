@@ -87,11 +87,12 @@ static bool restore_any(void *data, struct bytes snapshot)
     return true;
 }
 
-static void check_order(void *data, uint64_t index, struct bytes command)
+static bool check_order(void *data, uint64_t index, struct bytes command)
 {
     uint64_t *last = data;
     CHECK(index > *last && bytes_equal(command, bytes_from_text("an entry")));
     *last = index;
+    return true;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

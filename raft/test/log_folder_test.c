@@ -244,13 +244,14 @@ struct applied {
     uint64_t first, last;
 };
 
-static void note_applied(void *data, uint64_t index, struct bytes command)
+static bool note_applied(void *data, uint64_t index, struct bytes command)
 {
     struct applied *applied = data;
     assert_int_equal(load_le64(command.data), index);
     assert_true(applied->last == 0 || index == applied->last + 1);
     applied->first = applied->first == 0 ? index : applied->first;
     applied->last = index;
+    return true;
 }
 
 /* The entries from @first to @last are applied; @damage "": the log is whole. The folder stays as it is. */

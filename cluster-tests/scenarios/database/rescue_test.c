@@ -133,6 +133,10 @@ static void an_older_folder_never_overwrites_newer_rows(void **state)
     flushed(a, "{k}changed");
     app_pause_flush(a, true);
     cache(a, "SET {k}last newest", "OK");
+    cluster_stop_node(a->cluster, 2);
+    expect_run(WORDS("cp", "-a", IN_CLUSTER("node-2"), IN_CLUSTER("copy")), 0, "");
+    cluster_start_node(a->cluster, 2, NULL);
+    cache_soon(a, "SET {k}late too", "OK");
     cluster_kill(a->cluster, 2);
     cluster_kill(a->cluster, 3);
 
@@ -140,9 +144,12 @@ static void an_older_folder_never_overwrites_newer_rows(void **state)
     expect_run(WORDS(RESCUE), 4, "*PostgreSQL is ahead*0 keys were written*2 keys were NOT written*");
     sql(a, values, "new");
     say("of two folders, the newer one is taken");
-    expect_run(WORDS(RESCUE, IN_CLUSTER("node-1"), IN_CLUSTER("node-2")), 0, "*1 key was written*");
+    expect_run(WORDS(RESCUE, IN_CLUSTER("node-1"), IN_CLUSTER("copy")), 0, "*1 key was written*");
     sql(a, values, "new newest");
     assert_int_equal(access(IN_CLUSTER("node-1/not-written.jsonl"), F_OK), -1);
+    say("a folder that turns up later, and goes further, is not passed over");
+    expect_run(WORDS(RESCUE, "--dry-run", IN_CLUSTER("copy"), IN_CLUSTER("node-3")), 4,
+        "*copy has*node-3 has*PostgreSQL is ahead*");
     adopt(a);
 }
 
@@ -191,7 +198,7 @@ static void logs_that_are_torn_everywhere_fill_a_restored_database(void **state)
 
     expect_run(WORDS(RESCUE), 0, "*is torn*gone back in time*2 keys were written*");
     sql(a, "SELECT convert_from(key, 'UTF8') FROM wb.entry ORDER BY key", "{k}flushed {k}whole");
-    expect_run(WORDS(RESCUE), 0, "*0 keys were written*");
+    expect_run(WORDS(RESCUE, "--dry-run"), 0, "*keys: 0.*keys: 0.*keys: 0.*");
     adopt(a);
     cache_soon(a, "INCR {k}whole", "3");
     flushed(a, "{k}whole");
@@ -223,8 +230,7 @@ static void two_folders_lose_nothing_of_a_load(void **state)
 
 int main(int argc, char **argv)
 {
-    struct app a = {
-        .settings = {"raft.snapshot_log_bytes=65536", "flush.retry_max_ms=200", "flush.note_ms=200"}};
+    struct app a = {.settings = {"raft.snapshot_log_bytes=65536", "flush.note_ms=200"}};
     scenario_options(&a.options, argc, argv, 1, 0);
     const struct CMUnitTest tests[] = {
         app_test(one_folder_saves_keys_and_rows, &a),

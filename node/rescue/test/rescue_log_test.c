@@ -123,6 +123,7 @@ static void a_log_is_behind_a_batch_that_it_does_not_know(void **state)
 {
     assert_int_equal(verdict_with_fence(TERM, 11), RESCUE_BEHIND);
     assert_int_equal(verdict_with_fence(TERM + 1, 7), RESCUE_BEHIND);
+    assert_int_equal(verdict_with_fence(TERM + 1, 5), RESCUE_BEHIND);
     survey.cluster_id[0]++;
     assert_int_equal(verdict_with_fence(TERM, 4), RESCUE_FOREIGN);
 }
@@ -183,7 +184,8 @@ static void the_file_has_each_dirty_key_once(void **state)
     assert_int_equal(fclose(out), 0);
     assert_string_equal(text, "{\"key_hex\":\"ff\",\"value\":\"\\\"\\n\",\"reason\":\"why\"}\n"
                               "{\"key\":\"twice\",\"value\":\"new\",\"reason\":\"why\"}\n"
-                              "{\"key\":\"flushed\",\"error\":\"the key was deleted\",\"reason\":\"why\"}\n");
+                              "{\"key\":\"flushed\",\"error\":\"the key was deleted, or has expired\","
+                              "\"reason\":\"why\"}\n");
     free(text);
     rescue_log_destroy(log);
 }
