@@ -8,6 +8,7 @@ target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
 wb_shell(proto_shell base/log.c base/clock.c)
 target_link_libraries(proto_shell PUBLIC proto_core)
+add_subdirectory(resolve)
 add_subdirectory(tls)
 
 wb_test(proto_test SOURCES test/proto_test.c LIBS proto_core)

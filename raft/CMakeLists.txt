@@ -1,6 +1,6 @@
 # The decisions: no clock, no socket, no library.
 wb_core(raft_core cluster_clock.c crc.c greeting.c handshake.c identity.c lease.c link_codec.c log_check.c
-  log_salvage.c member.c members_copy.c segment_scan.c send_window.c spread.c)
+  link_queue.c log_salvage.c member.c members_copy.c segment_scan.c send_window.c spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 
@@ -17,7 +17,7 @@ target_link_libraries(raft_opening PUBLIC raft_core proto_shell proto_tls PkgCon
 wb_shell(raft_shell background_free.c data_dir.c group_io.c group_transport.c guarded_io.c link_stream.c
   links.c log_folder.c peer_connect.c peer_log.c peer_port.c peer_socket.c raft_host.c raft_host_poll.c
   members_query.c raft_host_nodes.c segment_fill.c snapshot_sender.c)
-target_link_libraries(raft_shell PUBLIC raft_opening raft_replica PkgConfig::UV)
+target_link_libraries(raft_shell PUBLIC raft_opening raft_replica proto_name_lookup PkgConfig::UV)
 
 wb_test(raft_core_test SOURCES test/raft_core_test.c LIBS raft_core)
 wb_test(member_test SOURCES test/member_test.c LIBS raft_core)
@@ -29,6 +29,7 @@ if(WB_RAFT_STATIC)
   wb_test(aio_end_test SOURCES test/aio_end_test.c LIBS wb_raft)
 endif()
 wb_test(link_codec_test SOURCES test/link_codec_test.c LIBS raft_core)
+wb_test(link_queue_test SOURCES test/link_queue_test.c LIBS raft_core)
 wb_test(link_stream_test SOURCES test/link_stream_test.c LIBS raft_shell test_certificates
         -Wl,--wrap=uv_try_write)
 wb_test(peer_opening_test SOURCES test/peer_opening_test.c LIBS raft_opening test_certificates)
@@ -42,7 +43,7 @@ if(BUILD_TESTING)
 endif()
 wb_test(raft_host_test SOURCES test/raft_host_test.c LIBS raft_test_cluster)
 wb_test(peer_port_test SOURCES test/peer_port_test.c LIBS raft_test_cluster test_certificates)
-wb_test(links_test SOURCES test/links_test.c LIBS raft_test_cluster -Wl,--wrap=uv_getaddrinfo)
+wb_test(links_test SOURCES test/links_test.c LIBS raft_test_cluster -Wl,--wrap=getaddrinfo)
 wb_test(roster_test SOURCES test/roster_test.c LIBS raft_test_cluster)
 wb_test(roster_members_test SOURCES test/roster_members_test.c LIBS raft_test_cluster)
 wb_test(data_dir_test SOURCES test/data_dir_test.c LIBS raft_test_cluster -Wl,--wrap=open)

@@ -20,6 +20,7 @@ void greeting_encode(const struct greeting *greeting, struct buf *out)
     m.has_disk_low = m.disk_low = greeting->disk_low;
     m.has_supports_link = m.supports_link = greeting->supports_link;
     m.has_supports_status = m.supports_status = greeting->supports_status;
+    m.has_supports_parts = m.supports_parts = greeting->supports_parts;
     m.has_opens_link = m.opens_link = greeting->opens_link;
     m.terms = (uint64_t *)(uintptr_t)greeting->terms;
     m.n_terms = LIMIT_GROUPS;
@@ -61,6 +62,7 @@ bool greeting_parse(struct bytes input, struct greeting *out)
             .disk_low = m->disk_low,
             .supports_link = m->supports_link,
             .supports_status = m->supports_status,
+            .supports_parts = m->supports_parts,
             .opens_link = m->opens_link,
             .group_emptied = m->group_emptied,
             .cluster_tag = m->cluster_tag,

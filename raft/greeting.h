@@ -20,6 +20,7 @@ struct greeting {
     bool group_emptied;            /* a group has no leader, and by its log no majority with folders */
     bool supports_link;            /* see links.h */
     bool supports_status;          /* it understands LINK_STATUS_REQUEST */
+    bool supports_parts;           /* it understands LINK_PART */
     bool opens_link;               /* in a hello: keep this connection as the link, if you support it */
     /* For each group. From a voter: its current term. From another node: it does not follow the receiver
      * in this term or an earlier one, and asks for another leader; 0: it asks for nothing. */

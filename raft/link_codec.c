@@ -6,7 +6,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-enum { ENTRY_HEAD_BYTES = 13, FIELDS_MAX = 7 };
+enum { ENTRY_HEAD_BYTES = 13, PART_HEAD_BYTES = 8, FIELDS_MAX = 7 };
 
 enum field_type { FIELD_END, FIELD_FLAG, FIELD_U8, FIELD_U16, FIELD_U64 };
 
@@ -111,6 +111,19 @@ void link_encode_piece(uint32_t group, struct bytes *rest, struct buf *out)
     encode_frame_head(group, LINK_PIECE, len, out);
     buf_append(out, rest->data, len);
     *rest = bytes_of(rest->data + len, rest->len - len);
+}
+
+bool link_encode_part(struct bytes frame, size_t *offset, struct buf *out)
+{
+    struct bytes body = bytes_of(frame.data + LINK_HEAD_BYTES, frame.len - LINK_HEAD_BYTES);
+    size_t len = body.len - *offset < LINK_PIECE_BYTES ? body.len - *offset : LINK_PIECE_BYTES;
+    uint32_t group = frame.data[4] * 256u + frame.data[5];
+    encode_frame_head(group, LINK_PART, PART_HEAD_BYTES + len, out);
+    buf_append_be32(out, (uint32_t)body.len);
+    buf_append_be32(out, (uint32_t)*offset);
+    buf_append(out, body.data + *offset, len);
+    *offset += len;
+    return *offset == body.len;
 }
 
 void link_encode_signal(uint32_t group, enum link_kind kind, struct buf *out)
@@ -268,6 +281,31 @@ static enum status decode_piece(struct link_decoder *d, struct bytes body, struc
     return STATUS_OK;
 }
 
+static enum status decode_part(struct link_decoder *d, struct bytes body, struct link_frame *out)
+{
+    struct buf *parts = &d->parts[out->group];
+    struct link_reader r = {.rest = body};
+    size_t size = link_read_number(&r, 4, 1, LINK_PARTS_BYTES_MAX);
+    size_t offset = link_read_number(&r, 4, 0, size);
+    if (offset == 0) {
+        buf_clear(parts);
+    }
+    if (r.failed || offset != parts->len || r.rest.len > size - offset) {
+        return STATUS_CORRUPT;
+    }
+    if (buf_reserve(parts, size - offset) == NULL) {
+        return STATUS_NOMEM;
+    }
+    buf_append(parts, r.rest.data, r.rest.len);
+    if (parts->len < size) {
+        return STATUS_OK;
+    }
+    enum status status = parts->data[0] == RAFT_APPEND_ENTRIES ? decode_raft_message(d, buf_bytes(parts), out)
+                                                               : STATUS_CORRUPT;
+    buf_deinit(parts);
+    return status;
+}
+
 enum status link_decode(struct link_decoder *d, struct bytes *input, struct link_frame *out)
 {
     if (input->len < LINK_HEAD_BYTES) {
@@ -277,7 +315,7 @@ enum status link_decode(struct link_decoder *d, struct bytes *input, struct link
     size_t body_len = link_read_number(&r, 4, 0, LINK_BODY_BYTES_MAX);
     memset(out, 0, sizeof *out);
     out->group = (uint32_t)link_read_number(&r, 2, 0, d->group_count - 1);
-    out->kind = (enum link_kind)link_read_number(&r, 1, LINK_MESSAGE, LINK_STATUS);
+    out->kind = (enum link_kind)link_read_number(&r, 1, LINK_MESSAGE, LINK_PART);
     if (r.failed) {
         return STATUS_CORRUPT;
     }
@@ -291,6 +329,8 @@ enum status link_decode(struct link_decoder *d, struct bytes *input, struct link
         return decode_raft_message(d, body, out);
     case LINK_PIECE:
         return decode_piece(d, body, out);
+    case LINK_PART:
+        return decode_part(d, body, out);
     case LINK_STATUS:
         out->status = body;
         return body.len <= LINK_STATUS_BYTES_MAX ? STATUS_OK : STATUS_CORRUPT;
@@ -301,6 +341,9 @@ enum status link_decode(struct link_decoder *d, struct bytes *input, struct link
 
 void link_decoder_deinit(struct link_decoder *d)
 {
+    for (uint32_t group = 0; group < d->group_count; group++) {
+        buf_deinit(&d->parts[group]);
+    }
     if (d->snapshot.has_message) {
         link_message_release(&d->snapshot.message);
         d->snapshot.has_message = false;

@@ -5,6 +5,8 @@
  *              AppendEntries:    count (4); for each entry term (8), type (1), length (4); the entries' bytes
  *              InstallSnapshot:  size (8), count (1); for each server id (8), role (1), length (2), address
  *   PIECE      the next bytes of the last InstallSnapshot; other frames may come between its pieces
+ *   PART       of the body of an AppendEntries with one entry: its size (4), an offset (4), bytes from there.
+ *              Each group has its own sequence of parts; offset 0 abandons an unfinished one
  *   STATUS     the answer to a STATUS_REQUEST, which only the node's owner reads
  *
  * The other kinds have no body. Numbers are big endian. A new kind must be negotiated in the greeting. */
@@ -20,7 +22,8 @@
 enum {
     LINK_HEAD_BYTES = 7,
     LINK_BODY_BYTES_MAX = 33 * LIMIT_ENTRY_BYTES, /* libraft puts up to 32 entries in a message */
-    LINK_PIECE_BYTES = 128 * 1024,
+    LINK_PIECE_BYTES = 64 * 1024,                 /* what is sent in one PIECE or PART */
+    LINK_PARTS_BYTES_MAX = LIMIT_ENTRY_BYTES + 64,
     LINK_STATUS_BYTES_MAX = 512 * 1024,
 };
 
@@ -33,12 +36,13 @@ enum link_kind {
     LINK_PING,
     LINK_STATUS_REQUEST, /* only to a peer with greeting.supports_status */
     LINK_STATUS,
+    LINK_PART, /* only to a peer with greeting.supports_parts */
 };
 
 struct link_frame {
     enum link_kind kind;
     uint32_t group;
-    bool has_message; /* an InstallSnapshot comes with its last piece */
+    bool has_message; /* a message in pieces or parts comes with the last one */
     /* Without the sender. Its payload is from malloc, as is libraft's heap: give it to libraft, or to
      * link_message_release. */
     struct raft_message message;
@@ -51,17 +55,20 @@ struct link_decoder {
     uint64_t snapshot_bytes_max;
     struct link_frame snapshot; /* with has_message: pieces of it are missing */
     size_t snapshot_filled;
+    struct buf parts[LIMIT_GROUPS];
 };
 
 /* Append a frame to @out. An InstallSnapshot has at least one byte of data, which is left to the pieces. */
 void link_encode_message(uint32_t group, const struct raft_message *message, struct buf *out);
 /* Take the next piece from the front of @rest. */
 void link_encode_piece(uint32_t group, struct bytes *rest, struct buf *out);
+/* Append the next part of the MESSAGE @frame, and advance @offset, which begins at 0. True: the last. */
+bool link_encode_part(struct bytes frame, size_t *offset, struct buf *out);
 void link_encode_signal(uint32_t group, enum link_kind kind, struct buf *out);
 void link_encode_status(struct bytes status, struct buf *out);
 
 /* Take a frame from the front of @input. AGAIN: it is not complete. CORRUPT: it is malformed, or beyond a
- * limit. NOMEM: no memory for a snapshot. */
+ * limit. NOMEM: no memory for a message in pieces or parts. */
 enum status link_decode(struct link_decoder *d, struct bytes *input, struct link_frame *out);
 void link_decoder_deinit(struct link_decoder *d);
 

@@ -10,8 +10,8 @@
 
 enum {
     READ_BYTES = 256 * 1024,
-    KEPT_BUFFER_BYTES = 1024 * 1024,                /* a larger buffer is freed when a tick finds it empty */
-    MESSAGE_BYTES_PER_PIECE = 2 * LINK_PIECE_BYTES, /* snapshots get a third of a large write */
+    KEPT_BUFFER_BYTES = 1024 * 1024, /* a larger buffer is freed when a tick finds it empty */
+    WRITES_PER_FLUSH = 32,           /* some megabytes; then the loop gets a turn */
     PINGS_PER_SILENCE = 4,
 };
 #define SNAPSHOT_BYTES_MAX (UINT64_C(1) << 40) /* as much memory as a node can be configured with */
@@ -22,13 +22,6 @@ struct outgoing_snapshot {
     struct raft_io_send *req;
     struct raft_message message;
     struct bytes rest;
-};
-
-/* The entries of a group that were queued last, without a gap. */
-struct queued_entries {
-    raft_term term;
-    raft_index prev_index, last_index;
-    uint64_t write_number; /* of the write that takes the last one */
 };
 
 struct link_stream {
@@ -53,8 +46,7 @@ struct link_stream {
     struct buf output;
     struct buf writing; /* not empty: the socket was full, and libuv writes the rest */
     uv_write_t write;
-    uint64_t writes_begun;
-    struct queued_entries queued[LIMIT_GROUPS];
+    struct link_queue entries;
     unsigned quiet_ms;
     struct list unsent;  /* of outgoing_snapshot */
     struct list unacked; /* likewise */
@@ -71,14 +63,18 @@ static void stream_break(struct link_stream *s, const char *why)
 
 /* ---- Writing ---- */
 
+/* A snapshot does not overtake entries of its group. */
 static bool piece_is_due(const struct link_stream *s)
 {
-    return !list_empty(&s->unsent) && s->pieces_in_flight < LINK_PIECES_IN_FLIGHT;
+    return !list_empty(&s->unsent) && s->pieces_in_flight < LINK_PIECES_IN_FLIGHT &&
+           !link_queue_has_group(
+               &s->entries, list_entry(s->unsent.next, struct outgoing_snapshot, link)->group);
 }
 
 static bool flush_is_due(const struct link_stream *s)
 {
-    return !s->closing && s->writing.len == 0 && (s->output.len > 0 || piece_is_due(s));
+    return !s->closing && s->writing.len == 0 &&
+           (s->output.len > 0 || !link_queue_is_empty(&s->entries) || piece_is_due(s));
 }
 
 static void decode_input(struct link_stream *s);
@@ -133,6 +129,7 @@ static void stream_written_cb(uv_write_t *write, int status)
         stream_break(s, uv_strerror(status));
     }
     buf_clear(&s->writing);
+    s->entries.writes_done++;
     schedule_flush(s);
 }
 
@@ -149,11 +146,12 @@ static int write_output(struct link_stream *s)
         buf_clear(&s->output);
     }
     uv_buf_t rest = {.base = (char *)wire->data, .len = wire->len};
-    s->writes_begun++;
+    s->entries.writes_begun++;
     int n = uv_try_write(s->socket, &rest, 1);
     n = n == UV_EAGAIN ? 0 : n;
     if (n < 0 || (size_t)n == rest.len) {
         buf_clear(wire);
+        s->entries.writes_done++;
         return n < 0 ? n : 0;
     }
     rest.base += n;
@@ -169,54 +167,18 @@ void link_stream_flush(struct link_stream *s)
     if (!flush_is_due(s)) {
         return;
     }
-    size_t pieces = piece_is_due(s) + s->output.len / MESSAGE_BYTES_PER_PIECE;
-    for (; pieces > 0 && !list_empty(&s->unsent); pieces--) {
-        append_piece(s);
-    }
     s->quiet_ms = 0;
-    int rv = s->output.len > 0 ? write_output(s) : 0;
-    if (rv != 0) {
-        stream_break(s, uv_strerror(rv));
+    for (unsigned i = 0; i < WRITES_PER_FLUSH && flush_is_due(s); i++) {
+        link_queue_take(&s->entries, &s->output);
+        if (piece_is_due(s)) {
+            append_piece(s);
+        }
+        int rv = s->output.len > 0 ? write_output(s) : 0;
+        if (rv != 0) {
+            stream_break(s, uv_strerror(rv));
+        }
     }
     schedule_flush(s);
-}
-
-/* Heartbeats and answers still go when entries have filled the queue. */
-static bool output_has_room(const struct link_stream *s, const struct raft_message *message)
-{
-    bool has_entries = message->type == RAFT_APPEND_ENTRIES && message->append_entries.n_entries > 0;
-    return s->output.len + uv_stream_get_write_queue_size(s->socket) <
-           (size_t)LINK_QUEUE_BYTES + (has_entries ? 0 : LINK_BODY_BYTES_MAX);
-}
-
-/* While libraft probes a follower, it repeats its batch with each proposal and tick. Entries that still wait
- * here are left out: the message then continues behind them. False: no room. */
-static bool queue_entries(struct link_stream *s, uint32_t group, struct raft_message message)
-{
-    struct raft_append_entries *a = &message.append_entries;
-    struct queued_entries *q = &s->queued[group];
-    uint64_t writes_done = s->writes_begun - (s->writing.len > 0);
-    bool continues = q->write_number > writes_done && q->term == a->term &&
-                     q->prev_index <= a->prev_log_index && a->prev_log_index <= q->last_index;
-    while (continues && a->n_entries > 0 && a->prev_log_index < q->last_index) {
-        a->prev_log_index++;
-        a->prev_log_term = a->entries->term;
-        a->entries++;
-        a->n_entries--;
-    }
-    if (!output_has_room(s, &message)) {
-        return false;
-    }
-    if (a->n_entries > 0) {
-        *q = (struct queued_entries){
-            .term = a->term,
-            .prev_index = continues ? q->prev_index : a->prev_log_index,
-            .last_index = a->prev_log_index + a->n_entries,
-            .write_number = s->writes_begun + 1,
-        };
-    }
-    link_encode_message(group, &message, &s->output);
-    return true;
 }
 
 void link_stream_send(
@@ -228,13 +190,14 @@ void link_stream_send(
         *snapshot = (struct outgoing_snapshot){
             .group = group, .req = req, .message = *message, .rest = bytes_of(data->base, data->len)};
         list_push_back(&s->unsent, &snapshot->link);
+    } else if (s->output.len >= LINK_QUEUE_BYTES) {
+        req->cb(req, RAFT_NOCONNECTION);
     } else if (message->type == RAFT_APPEND_ENTRIES) {
-        req->cb(req, queue_entries(s, group, *message) ? 0 : RAFT_NOCONNECTION);
-    } else if (output_has_room(s, message)) {
+        req->cb(req, link_queue_add(&s->entries, group, *message, &s->output) ? 0 : RAFT_NOCONNECTION);
+    } else {
+        link_queue_set_term(&s->entries, group, s->config.ops->term(s->config.data, group));
         link_encode_message(group, message, &s->output);
         req->cb(req, 0);
-    } else {
-        req->cb(req, RAFT_NOCONNECTION);
     }
     schedule_flush(s);
 }
@@ -317,7 +280,7 @@ static void decode_input(struct link_stream *s)
     }
     if (status != STATUS_AGAIN) {
         stream_break(
-            s, status == STATUS_NOMEM ? "no memory for a snapshot" : "the peer sent a malformed frame");
+            s, status == STATUS_NOMEM ? "no memory for a large message" : "the peer sent a malformed frame");
     } else if (rest.len < s->input.len) {
         buf_consume(&s->input, s->input.len - rest.len);
     }
@@ -356,6 +319,7 @@ struct link_stream *link_stream_open(const struct link_stream_config *config, st
         .open = 2,
         .decoder = {.group_count = config->group_count, .snapshot_bytes_max = SNAPSHOT_BYTES_MAX},
     };
+    link_queue_init(&s->entries, config->peer_supports_parts);
     list_init(&s->unsent);
     list_init(&s->unacked);
     CHECK(uv_idle_init(s->socket->loop, &s->awake) == 0);
@@ -405,6 +369,7 @@ static void stream_handle_closed_cb(uv_handle_t *handle)
         return;
     }
     link_decoder_deinit(&s->decoder);
+    link_queue_deinit(&s->entries);
     buf_deinit(&s->input);
     buf_deinit(&s->output);
     buf_deinit(&s->writing);

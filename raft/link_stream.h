@@ -1,21 +1,18 @@
 /* One connection of a link (links.h), from the end of its handshake to its close.
  *
- * Messages collect in a buffer, which is written once, before the loop sleeps. Snapshots go one after the
- * other, a piece in each turn, behind that turn's messages. Few pieces are unacknowledged at a time, so a
- * message does not wait behind megabytes in the kernel's buffers either. Only a large write takes more
- * pieces along, or entries would starve the snapshots. Threading: the loop's thread. */
+ * Messages collect in a buffer, which is written before the loop sleeps. Bulk data waits outside that buffer:
+ * entries in a link_queue, snapshots one behind the other. Each write takes a piece of both along, and the
+ * kernel accepts little that it cannot send (peer_socket_tune). So a heartbeat or a vote waits for a few
+ * pieces at most. Threading: the loop's thread. */
 #ifndef WB_RAFT_LINK_STREAM_H
 #define WB_RAFT_LINK_STREAM_H
 
 #include <uv.h>
 
-#include "raft/link_codec.h"
+#include "raft/link_queue.h"
 #include "raft/peer_socket.h"
 
-enum {
-    LINK_QUEUE_BYTES = 32 * 1024 * 1024, /* with so much unwritten, further entries are lost */
-    LINK_PIECES_IN_FLIGHT = 8,
-};
+enum { LINK_PIECES_IN_FLIGHT = 16 }; /* of snapshots, unacknowledged */
 
 struct link_stream;
 
@@ -28,7 +25,7 @@ struct link_stream_ops {
     void (*peer_restores)(void *data);
     /* The stream has closed itself. @why lives until the call returns. */
     void (*broken)(void *data, const char *why);
-    /* The current term of @group. A snapshot of an earlier one is not begun. */
+    /* The current term of @group. A snapshot of an earlier one is not begun, and entries are dropped. */
     raft_term (*term)(void *data, uint32_t group);
     /* Append this node's status to @out, or nothing. At most once a tick. May be NULL. */
     void (*write_status)(void *data, struct buf *out);
@@ -41,6 +38,7 @@ struct link_stream_config {
     unsigned silence_ms; /* it breaks when nothing arrives for so long; equal at both ends */
     const struct link_stream_ops *ops;
     void *data;
+    bool peer_supports_parts;
 };
 
 /* Takes @socket. */

@@ -177,6 +177,7 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
         .silence_ms = silence_ms > SILENCE_MIN_MS ? silence_ms : SILENCE_MIN_MS,
         .ops = &ops,
         .data = l,
+        .peer_supports_parts = greeting->supports_parts,
     };
     l->stream = link_stream_open(&config, socket);
     l->folder_id = greeting->folder_id;

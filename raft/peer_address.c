@@ -9,6 +9,7 @@
 
 enum {
     USER_TIMEOUT_MS = 5000, /* unacknowledged data: the connection is given up */
+    UNSENT_BYTES = 64 * 1024,
     KEEPALIVE_IDLE_S = 2,
     KEEPALIVE_INTERVAL_S = 1,
     KEEPALIVE_COUNT = 4,
@@ -60,6 +61,7 @@ void peer_socket_tune(uv_tcp_t *tcp)
         return;
     }
     set_option(fd, IPPROTO_TCP, TCP_NODELAY, 1);
+    set_option(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, UNSENT_BYTES);
     set_option(fd, SOL_SOCKET, SO_KEEPALIVE, 1);
     set_option(fd, IPPROTO_TCP, TCP_KEEPIDLE, KEEPALIVE_IDLE_S);
     set_option(fd, IPPROTO_TCP, TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S);

@@ -17,8 +17,8 @@ struct peer_address {
 /* False when @text is not of that form. */
 bool peer_address_parse(const char *text, struct peer_address *out);
 
-/* No delay, and a peer that vanished is noticed within seconds also when nothing is sent. Errors are of no
- * consequence. */
+/* No delay, little unsent data in the kernel for a heartbeat to wait behind, and a peer that vanished is
+ * noticed within seconds also when nothing is sent. Errors are of no consequence. */
 void peer_socket_tune(uv_tcp_t *tcp);
 
 #endif

@@ -3,7 +3,7 @@
  *
  * A peer that does not understand the opening is dialed again in the next weaker way, if the trust allows
  * one. Any other failure leads to the next address of the name. Every ending goes through connect_finish():
- * it closes what is open, and when the last handle or request is gone, finished() calls back. */
+ * it closes what is open, and when the last handle is gone, finished() calls back. */
 #include "raft/peer_connect.h"
 
 #include <string.h>
@@ -13,6 +13,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/resolve/name_lookup.h"
 #include "raft/peer_address.h"
 
 /* While a name has more addresses, one gets only this part of the timeout to connect. */
@@ -22,7 +23,7 @@ struct peer_connect {
     struct peer_connect_config config;
 
     uv_timer_t timer;
-    uv_getaddrinfo_t resolve;
+    struct name_lookup *lookup; /* NULL unless the name is being resolved */
     struct addrinfo *addresses; /* of the resolver; NULL when numeric */
     struct addrinfo *next_address;
     uv_tcp_t *tcp; /* raft_malloc'd, because the library frees it when we hand it over; NULL between two
@@ -33,11 +34,10 @@ struct peer_connect {
     struct peer_opening opening;
     char chunk[PEER_OPENING_READ_BYTES];
 
-    bool resolving;
     bool falls_back; /* the retry is for the same address */
     bool finishing;
     bool retrying; /* the tcp handle closes only to make room for the next one */
-    unsigned open; /* handles and requests that have still to end: timer, resolver, tcp */
+    unsigned open; /* handles that have still to end: timer, tcp */
     struct peer_connect_result result;
 };
 
@@ -47,7 +47,7 @@ static void try_next_address(struct peer_connect *c);
 static void finished(struct peer_connect *c)
 {
     if (c->addresses != NULL) {
-        uv_freeaddrinfo(c->addresses);
+        freeaddrinfo(c->addresses);
     }
     peer_opening_deinit(&c->opening);
     c->config.done(c->config.data, &c->result);
@@ -92,9 +92,7 @@ static void connect_finish(struct peer_connect *c)
         return;
     }
     c->finishing = true;
-    if (c->resolving) {
-        uv_cancel((uv_req_t *)&c->resolve); /* fails, harmlessly, when the resolver is at work already */
-    }
+    name_lookup_cancel(c->lookup);
     uv_close((uv_handle_t *)&c->timer, connect_timer_closed_cb);
     if (c->tcp == NULL) {
         return;
@@ -244,20 +242,15 @@ static void try_next_address(struct peer_connect *c)
     connect_to_address(c);
 }
 
-static void resolved_cb(uv_getaddrinfo_t *req, int status, struct addrinfo *addresses)
+static void resolved_cb(void *data, struct addrinfo *found, const char *error)
 {
-    struct peer_connect *c = req->data;
-    c->addresses = addresses;
-    c->resolving = false;
-    if (!c->finishing) {
-        if (status != 0) {
-            connect_fail(c, uv_strerror(status));
-        } else {
-            c->next_address = addresses;
-            try_next_address(c);
-        }
+    struct peer_connect *c = data;
+    c->lookup = NULL;
+    c->addresses = c->next_address = found;
+    if (found == NULL) {
+        snprintf(c->result.error, sizeof c->result.error, "its host name cannot be resolved: %s", error);
     }
-    one_ended(c);
+    try_next_address(c);
 }
 
 /* Resolve or connect; whatever fails here ends the attempt in a later turn of the loop. */
@@ -274,14 +267,8 @@ static void connect_begin(struct peer_connect *c, const char *address)
         connect_to_address(c);
         return;
     }
-    struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM, .ai_flags = AI_ADDRCONFIG};
-    c->resolve.data = c;
-    if (uv_getaddrinfo(c->config.loop, &c->resolve, resolved_cb, parsed.host, parsed.port, &hints) != 0) {
-        connect_fail(c, "the system refuses to resolve names");
-        return;
-    }
-    c->resolving = true;
-    c->open++;
+    /* Without a timeout: a slow name server is better than none, and a silent one gets no further threads. */
+    c->lookup = name_lookup_start(c->config.loop, parsed.host, parsed.port, AI_ADDRCONFIG, resolved_cb, c);
 }
 
 struct peer_connect *peer_connect_start(const struct peer_connect_config *config, const char *address)
@@ -293,7 +280,6 @@ struct peer_connect *peer_connect_start(const struct peer_connect_config *config
     CHECK(uv_timer_init(config->loop, &c->timer) == 0);
     c->timer.data = c;
     c->open = 1;
-    CHECK(uv_timer_start(&c->timer, timeout_cb, config->timeout_ms, 0) == 0);
     connect_begin(c, address);
     return c;
 }

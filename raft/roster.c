@@ -312,6 +312,7 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
         .group_emptied = r->group_emptied,
         .supports_link = true,
         .supports_status = true,
+        .supports_parts = true,
         .cluster_tag = r->copy.cluster_tag,
     };
     if (roster_has_list(r)) {

@@ -20,7 +20,7 @@ wb_program(wbclient wbclient/main.c wbclient/session.c wbclient/commands.c wbcli
            wbclient/command_line.c wbclient/pipe.c wbclient/lines.c wbclient/batch.c wbclient/redis_probe.c
            wbclient/import.c wbclient/export.c wbclient/whole_file.c wbclient/commands_hash.c
            wbclient/node.c wbclient/node_view.c wbclient/node_wait.c)
-target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core PkgConfig::EDIT)
+target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core proto_resolver PkgConfig::EDIT)
 target_sources(wbclient PRIVATE wbclient/top/top.c wbclient/top/sample.c wbclient/top/page.c
                wbclient/top/text.c wbclient/top/screen.c wbclient/advice.c)
 target_link_libraries(wbclient PRIVATE PkgConfig::NCURSES Threads::Threads)
@@ -40,9 +40,9 @@ wb_program(wbbench wbbench/main.c wbbench/options.c wbbench/report.c wbbench/eng
            wbbench/flush/flush_peer.c wbbench/flush/flush_database.c wbbench/process_time.c
            wbbench/redis/redis_bench.c
            wbbench/redis/redis_options.c wbbench/redis/redis_load.c wbbench/redis/redis_client.c
-           wbbench/redis/redis_report.c)
+           wbbench/redis/redis_report.c wbbench/option_table.c)
 target_link_libraries(wbbench PRIVATE wbbench_core wbcache_static proto_shell PkgConfig::UV PkgConfig::JANSSON
-                      PkgConfig::PQ Threads::Threads proto_tls rpc_core)
+                      PkgConfig::PQ Threads::Threads client_access rpc_core)
 wb_test(wbbench_histogram_test SOURCES wbbench/test/histogram_test.c LIBS wbbench_core)
 wb_test(wbbench_keys_test SOURCES wbbench/test/keys_test.c LIBS wbbench_core)
 wb_test(wbbench_wire_test SOURCES wbbench/test/wire_test.c LIBS wbbench_core)
@@ -53,7 +53,7 @@ wb_test(wbbench_redis_map_test SOURCES wbbench/redis/test/redis_map_test.c LIBS 
 wb_test(wbbench_redis_load_test SOURCES wbbench/redis/test/redis_load_test.c wbbench/redis/redis_load.c
         wbbench/redis/redis_client.c
         wbbench/link.c wbbench/process_time.c
-        LIBS wbbench_core proto_tls rpc_core PkgConfig::UV Threads::Threads)
+        LIBS wbbench_core client_access rpc_core PkgConfig::UV Threads::Threads)
 
 wb_core(wbdemo_core wbdemo/ledger.c)
 target_link_libraries(wbdemo_core PUBLIC proto_core)
@@ -73,7 +73,9 @@ if(BUILD_TESTING)
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_bulk_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME wbclient_maps
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_maps_test ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps PROPERTIES LABELS cluster
+  add_test(NAME wbbench_login
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbbench_test ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_login PROPERTIES LABELS cluster
                        ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
 endif()
 

@@ -3,9 +3,9 @@ wb_shell(flush_shell
   pg_fence_survey.c pg_load_table.c pg_loader_tables.c
   pg_connect_error.c pg_connection.c pg_fence.c pg_flusher.c pg_load_answer.c pg_load_request.c pg_loader.c
   pg_result.c pg_statements.c pg_fence_acquire.c pg_fence_migrate.c pg_migrator.c pg_watcher.c
-  pg_dsn.c pg_dial.c name_lookup.c pg_pooler_check.c pg_server_check.c pg_tables.c)
+  pg_dsn.c pg_dial.c pg_pooler_check.c pg_server_check.c pg_tables.c)
 target_link_libraries(flush_shell PUBLIC flush_core proto_shell PkgConfig::UV PkgConfig::PQ PkgConfig::SSL
-                      Threads::Threads)
+                      proto_name_lookup)
 
 wb_test(pg_connect_error_test SOURCES test/pg_connect_error_test.c LIBS flush_shell)
 wb_test(pg_dsn_test SOURCES test/pg_dsn_test.c LIBS flush_shell)

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "flush/flush_error.h"
-#include "flush/pg/name_lookup.h"
 #include "flush/pg/pg_connect_error.h"
 #include "flush/pg/pg_dsn.h"
 #include "proto/base/alloc.h"
+#include "proto/resolve/name_lookup.h"
 
 enum { MEMORY_MS = 60000 };
 
@@ -251,7 +251,7 @@ static void dial_add_address(struct pg_dial *d, const char *address)
     snprintf(d->addresses[d->address.n++], sizeof *d->addresses, "%s", address);
 }
 
-static void dial_on_resolved(void *data, const struct addrinfo *found, const char *cause)
+static void dial_on_resolved(void *data, struct addrinfo *found, const char *cause)
 {
     struct pg_dial *d = data;
     d->lookup = NULL;
@@ -263,12 +263,13 @@ static void dial_on_resolved(void *data, const struct addrinfo *found, const cha
         dial_fail_attempt(d, &error);
         return;
     }
-    for (; found != NULL; found = found->ai_next) {
+    for (const struct addrinfo *a = found; a != NULL; a = a->ai_next) {
         char text[PG_DIAL_ADDRESS_BYTES];
-        if (getnameinfo(found->ai_addr, found->ai_addrlen, text, sizeof text, NULL, 0, NI_NUMERICHOST) == 0) {
+        if (getnameinfo(a->ai_addr, a->ai_addrlen, text, sizeof text, NULL, 0, NI_NUMERICHOST) == 0) {
             dial_add_address(d, text);
         }
     }
+    freeaddrinfo(found);
     dial_next(&d->timer);
 }
 
@@ -283,7 +284,7 @@ static void dial_next(uv_timer_t *timer)
         d->host.begun++;
         d->address = (struct round){0};
         if (dial_host(d)->address == NULL) {
-            d->lookup = name_lookup_start(d->config->loop, dial_host(d)->name, dial_on_resolved, d);
+            d->lookup = name_lookup_start(d->config->loop, dial_host(d)->name, NULL, 0, dial_on_resolved, d);
             return;
         }
         dial_add_address(d, dial_host(d)->address);

@@ -80,19 +80,19 @@ static void a_field_beyond_its_limit_is_refused(void **state)
     static const struct {
         uint8_t message, at, value;
     } cases[] = {
-        {TEST_RESULT, 0, 3},               /* length */
-        {TEST_RESULT, 5, 3},               /* group */
-        {TEST_RESULT, 6, LINK_STATUS + 1}, /* kind */
-        {TEST_RESULT, 6, LINK_PIECE},      /* without a snapshot */
-        {TEST_RESULT, 7, 7},               /* type */
-        {TEST_APPEND, 41, 255},            /* count of entries */
-        {TEST_APPEND, 53, 4},              /* an entry's type */
-        {TEST_APPEND, 109, 2},             /* more servers than the configuration has */
-        {TEST_APPEND, 116, 1},             /* likewise */
-        {TEST_APPEND, 129, 3},             /* a server's role */
-        {TEST_SNAPSHOT, 48, 12},           /* size */
-        {TEST_SNAPSHOT, 48, 10},           /* less than its piece */
-        {TEST_SNAPSHOT, 5, 1},             /* another group than its piece's */
+        {TEST_RESULT, 0, 3},             /* length */
+        {TEST_RESULT, 5, 3},             /* group */
+        {TEST_RESULT, 6, LINK_PART + 1}, /* kind */
+        {TEST_RESULT, 6, LINK_PIECE},    /* without a snapshot */
+        {TEST_RESULT, 7, 7},             /* type */
+        {TEST_APPEND, 41, 255},          /* count of entries */
+        {TEST_APPEND, 53, 4},            /* an entry's type */
+        {TEST_APPEND, 109, 2},           /* more servers than the configuration has */
+        {TEST_APPEND, 116, 1},           /* likewise */
+        {TEST_APPEND, 129, 3},           /* a server's role */
+        {TEST_SNAPSHOT, 48, 12},         /* size */
+        {TEST_SNAPSHOT, 48, 10},         /* less than its piece */
+        {TEST_SNAPSHOT, 5, 1},           /* another group than its piece's */
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct buf wire = {0};
@@ -104,12 +104,41 @@ static void a_field_beyond_its_limit_is_refused(void **state)
     }
 }
 
+static void parts_must_make_up_one_append_entries(void **state)
+{
+    enum { SECOND = LINK_HEAD_BYTES + 8 + 16 };
+    static const struct {
+        uint8_t message, at, value;
+        enum status status;
+    } cases[] = {
+        {TEST_APPEND, 0, 0, STATUS_OK}, {TEST_SNAPSHOT, 0, 0, STATUS_CORRUPT},
+        {TEST_APPEND, 3, 7, STATUS_CORRUPT},            /* too short for size and offset */
+        {TEST_APPEND, 8, 17, STATUS_CORRUPT},           /* a size beyond the limit */
+        {TEST_APPEND, 10, 15, STATUS_CORRUPT},          /* less than the part */
+        {TEST_APPEND, 14, 1, STATUS_CORRUPT},           /* no beginning */
+        {TEST_APPEND, SECOND + 5, 1, STATUS_CORRUPT},   /* another group */
+        {TEST_APPEND, SECOND + 14, 15, STATUS_CORRUPT}, /* another offset */
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct buf wire = {0};
+        struct link_frame frame;
+        test_message_encode_parts(&test_messages[cases[i].message], &wire);
+        wire.data[cases[i].at] = cases[i].value;
+        assert_int_equal(decode_message(buf_bytes(&wire), &frame), cases[i].status);
+        if (cases[i].status == STATUS_OK) {
+            expect_payload(&frame.message);
+        }
+        buf_deinit(&wire);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_message_arrives_as_it_was_with_its_last_byte),
         cmocka_unit_test(a_body_of_another_length_is_refused),
         cmocka_unit_test(a_field_beyond_its_limit_is_refused),
+        cmocka_unit_test(parts_must_make_up_one_append_entries),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

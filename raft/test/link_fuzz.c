@@ -20,6 +20,9 @@ static void decode_all(struct bytes input)
             CHECK(bytes_equal(buf_bytes(&again), bytes_of(input.data, input.len - rest.len)));
             buf_deinit(&again);
         }
+        if (frame.kind == LINK_PART && frame.has_message) {
+            CHECK(frame.message.type == RAFT_APPEND_ENTRIES && decoder.parts[frame.group].len == 0);
+        }
         if (frame.has_message) {
             link_message_release(&frame.message);
         }
@@ -34,6 +37,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     for (size_t i = 0; i < TEST_MESSAGES; i++) {
         test_message_encode(&test_messages[i], &stream);
     }
+    test_message_encode_parts(&test_messages[TEST_APPEND], &stream);
     for (size_t i = 0; i + 3 <= size; i += 3) {
         stream.data[(data[i] * 256u + data[i + 1]) % stream.len] = data[i + 2];
     }

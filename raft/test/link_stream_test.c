@@ -20,7 +20,7 @@ struct end {
     unsigned received[RAFT_TIMEOUT_NOW + 1];
     raft_term term;
     unsigned entries;
-    struct raft_append_entries last_append;
+    unsigned entries_before[RAFT_TIMEOUT_NOW + 1]; /* the last message of each type */
     bool installing, peer_restores;
     const char *broken; /* NULL, or the next */
     char why[TLS_ERROR_BYTES];
@@ -45,9 +45,9 @@ static void on_message(void *data, uint32_t group, struct raft_message *message)
 {
     struct end *e = data;
     e->received[message->type]++;
+    e->entries_before[message->type] = e->entries;
     if (message->type == RAFT_APPEND_ENTRIES) {
         e->entries += message->append_entries.n_entries;
-        e->last_append = message->append_entries;
     }
     if (message->type == RAFT_INSTALL_SNAPSHOT) {
         assert_memory_equal(message->install_snapshot.data.base, content, sizeof content);
@@ -92,7 +92,7 @@ static void open_end(struct end *e, int fd, struct tls_stream *stream)
     uv_pipe_t *pipe = xmalloc(sizeof *pipe);
     assert_int_equal(uv_pipe_init(&loop, pipe, 0), 0);
     assert_int_equal(uv_pipe_open(pipe, fd), 0);
-    const struct link_stream_config config = {64, SILENCE_TICKS, &ops, e};
+    const struct link_stream_config config = {64, SILENCE_TICKS, &ops, e, true};
     struct peer_socket socket = {.stream = (uv_stream_t *)pipe, .tls = stream};
     buf_move(&socket.input, &early);
     *e = (struct end){.stream = link_stream_open(&config, &socket), .fd = fd};
@@ -203,6 +203,7 @@ static void entries_overtake_snapshots_which_end_when_they_are_installed(void **
 /* An entry is more than the socket takes at once. Its term is its index. */
 static void send_entries(raft_term term, raft_index prev, unsigned n)
 {
+    a.term = term;
     struct raft_entry entries[8];
     for (unsigned i = 0; i < n; i++) {
         entries[i] = (struct raft_entry){prev + 1 + i, RAFT_COMMAND, {content, LIMIT_VALUE_BYTES}, NULL};
@@ -220,25 +221,52 @@ static void entries_are_not_repeated_while_they_are_unwritten(void **state)
         link_stream_flush(a.stream);
     }
     run_turns(&a, &b);
-    assert_int_equal(b.received[RAFT_APPEND_ENTRIES], 10);
     assert_int_equal(b.entries, 3);
-    assert_true(b.last_append.prev_log_index == 13 && b.last_append.prev_log_term == 13);
     send_entries(20, 10, 1); /* written: the peer may have dropped it */
-    send_entries(20, 9, 2);  /* from further back */
-    send_entries(21, 9, 2);  /* of another term */
     run_turns(&a, &b);
-    assert_int_equal(b.entries, 8);
+    assert_int_equal(b.entries, 4);
     close_pair();
 }
 
-static void a_snapshot_gets_its_share_of_a_large_write(void **state)
+static void votes_and_results_overtake_entries(void **state)
 {
     open_pair();
-    send_snapshot(1);
     send_entries(20, 0, 8);
     link_stream_flush(a.stream);
-    run_turns(&b, NULL);
-    assert_int_equal(b.received[RAFT_INSTALL_SNAPSHOT], 1);
+    link_stream_send(a.stream, 1, &request, &test_messages[TEST_VOTE]);
+    link_stream_send(a.stream, 0, &request, &test_messages[TEST_RESULT]);
+    run_turns(&a, &b);
+    assert_int_equal(b.entries, 8);
+    assert_true(b.received[RAFT_REQUEST_VOTE] == 1 && b.entries_before[RAFT_REQUEST_VOTE] == 0);
+    assert_true(
+        b.received[RAFT_APPEND_ENTRIES_RESULT] == 1 && b.entries_before[RAFT_APPEND_ENTRIES_RESULT] == 0);
+    close_pair();
+}
+
+static void no_entry_arrives_behind_a_message_of_a_later_term(void **state)
+{
+    open_pair();
+    send_entries(20, 0, 8);
+    link_stream_flush(a.stream);
+    a.term++;
+    link_stream_send(a.stream, 0, &request, &test_messages[TEST_VOTE]);
+    run_turns(&a, &b);
+    assert_true(b.received[RAFT_REQUEST_VOTE] == 1 && b.entries == 0);
+    close_pair();
+}
+
+static void a_snapshot_waits_for_the_entries_of_its_own_group_only(void **state)
+{
+    open_pair();
+    raft_term term = test_messages[TEST_SNAPSHOT].install_snapshot.term;
+    for (uint32_t group = 0; group < 2; group++) {
+        b.entries = 0;
+        send_entries(term, 0, 8);
+        send_snapshot(group);
+        run_turns(&a, &b);
+        assert_true(b.entries == 8 && b.received[RAFT_INSTALL_SNAPSHOT] == group + 1);
+        assert_int_equal(b.entries_before[RAFT_INSTALL_SNAPSHOT] == 8, group == 0);
+    }
     close_pair();
 }
 
@@ -253,26 +281,6 @@ static void a_snapshot_of_a_past_term_is_finished_but_not_begun(void **state)
     run_turns(&a, &b);
     assert_int_equal(b.received[RAFT_INSTALL_SNAPSHOT], 1);
     assert_int_equal(lost, 1);
-    close_pair();
-}
-
-static void a_full_queue_loses_entries_but_no_answers(void **state)
-{
-    open_pair();
-    struct raft_entry entry = {1, RAFT_COMMAND, {content, LINK_QUEUE_BYTES / 32}, NULL};
-    struct raft_message message = {
-        RAFT_APPEND_ENTRIES, .append_entries = {.entries = &entry, .n_entries = 1}};
-    for (unsigned i = 0; i < 40; i++) {
-        link_stream_send(a.stream, i, &request, &message);
-    }
-    assert_int_equal(lost, 8);
-    link_stream_send(a.stream, 0, &request, &test_messages[TEST_RESULT]);
-    link_stream_flush(a.stream);
-    link_stream_send(a.stream, 0, &request, &test_messages[TEST_RESULT]);
-    tick_both();
-    assert_int_equal(b.received[RAFT_APPEND_ENTRIES], 32);
-    assert_int_equal(b.received[RAFT_APPEND_ENTRIES_RESULT], 2);
-    tick_both();
     close_pair();
 }
 
@@ -315,9 +323,10 @@ int main(void)
         cmocka_unit_test(the_messages_of_a_turn_take_one_write),
         cmocka_unit_test(entries_overtake_snapshots_which_end_when_they_are_installed),
         cmocka_unit_test(entries_are_not_repeated_while_they_are_unwritten),
-        cmocka_unit_test(a_snapshot_gets_its_share_of_a_large_write),
+        cmocka_unit_test(votes_and_results_overtake_entries),
+        cmocka_unit_test(no_entry_arrives_behind_a_message_of_a_later_term),
+        cmocka_unit_test(a_snapshot_waits_for_the_entries_of_its_own_group_only),
         cmocka_unit_test(a_snapshot_of_a_past_term_is_finished_but_not_begun),
-        cmocka_unit_test(a_full_queue_loses_entries_but_no_answers),
         cmocka_unit_test(an_idle_peer_stays_and_a_silent_one_is_dropped_with_its_snapshot),
         cmocka_unit_test(a_malformed_frame_ends_the_connection),
         cmocka_unit_test(a_message_that_came_with_the_ack_needs_no_further_read),

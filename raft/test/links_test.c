@@ -1,6 +1,8 @@
 /* The links between hosts with real folders and sockets. */
+#include <semaphore.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,33 +11,62 @@
 
 #include <cmocka.h>
 
+#include "proto/base/check.h"
 #include "raft/links.h"
 #include "raft/raft_host_private.h"
 #include "raft/test/test_cluster.h"
 
-/* ---- A resolver that puts a silent address before the real ones ---- */
+/* ---- Host names ---- */
 
 static struct sockaddr_in silent_address;
-static uv_getaddrinfo_cb resolved_cb;
+static atomic_uint questions; /* for the name "silent" */
+static sem_t may_answer;
 
-static void add_silent_address(uv_getaddrinfo_t *req, int status, struct addrinfo *found)
+/* "localhost" has the silent address before the real one. */
+__typeof__(getaddrinfo) __real_getaddrinfo, __wrap_getaddrinfo;
+int __wrap_getaddrinfo(
+    const char *host, const char *port, const struct addrinfo *hints, struct addrinfo **out)
 {
-    struct addrinfo *first = NULL;
-    if (status == 0) {
-        assert_int_equal(
-            getaddrinfo("127.0.0.1", "1", &(struct addrinfo){.ai_socktype = SOCK_STREAM}, &first), 0);
-        memcpy(first->ai_addr, &silent_address, sizeof silent_address);
-        first->ai_next = found;
+    if (strcmp(host, "silent") == 0) {
+        questions++;
+        sem_wait(&may_answer);
+        return EAI_AGAIN;
     }
-    resolved_cb(req, status, first);
+    int code = __real_getaddrinfo(host, port, hints, out);
+    if (code == 0 && strcmp(host, "localhost") == 0 && (hints->ai_flags & AI_PASSIVE) == 0) {
+        struct addrinfo *found = *out;
+        CHECK(__real_getaddrinfo("127.0.0.1", "1", &(struct addrinfo){.ai_socktype = SOCK_STREAM}, out) == 0);
+        memcpy((*out)->ai_addr, &silent_address, sizeof silent_address);
+        (*out)->ai_next = found;
+    }
+    return code;
 }
 
-__typeof__(uv_getaddrinfo) __real_uv_getaddrinfo, __wrap_uv_getaddrinfo;
-int __wrap_uv_getaddrinfo(uv_loop_t *loop, uv_getaddrinfo_t *req, uv_getaddrinfo_cb cb, const char *host,
-    const char *port, const struct addrinfo *hints)
+static void count_failed_dial(void *data, struct peer_socket *socket, const struct greeting *greeting)
 {
-    resolved_cb = cb != NULL ? cb : resolved_cb;
-    return __real_uv_getaddrinfo(loop, req, cb != NULL ? add_silent_address : NULL, host, port, hints);
+    *(unsigned *)data += socket == NULL;
+}
+
+static void a_silent_name_server_delays_neither_a_write_nor_the_close(void **state)
+{
+    enum { DIALS = 40 }; /* more than libuv's pool has threads */
+    assert_int_equal(sem_init(&may_answer, 0, 0), 0);
+    struct test_cluster c;
+    test_cluster_open(&c, 1);
+    test_cluster_open_nodes(&c);
+    unsigned failed = 0;
+    for (unsigned i = 0; i < DIALS; i++) {
+        peer_port_dial(c.nodes[0].host->port, &(struct replica_peer){2, "silent:1"}, HANDSHAKE_NO_GROUP,
+            count_failed_dial, &failed);
+    }
+    TEST_WAIT(&c, questions == DIALS);
+    test_propose(&c, 0, 1, 64);
+    TEST_WAIT(&c, test_applied(&c, 0, 1));
+    test_cluster_close(&c);
+    assert_int_equal(failed, DIALS);
+    for (unsigned i = 0; i < DIALS; i++) {
+        sem_post(&may_answer);
+    }
 }
 
 /* The first connection gets into the backlog and no answer; later ones do not even connect. */
@@ -212,6 +243,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_peer_tells_its_status),
+        cmocka_unit_test(a_silent_name_server_delays_neither_a_write_nor_the_close),
         cmocka_unit_test(a_silent_first_address_does_not_hide_the_second),
         cmocka_unit_test(a_pair_has_one_connection_for_all_groups_also_after_a_restart),
         cmocka_unit_test(a_voters_folder_at_another_address_gets_no_entries),

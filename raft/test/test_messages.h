@@ -4,7 +4,7 @@
 
 #include "raft/link_codec.h"
 
-enum { TEST_APPEND, TEST_SNAPSHOT, TEST_RESULT, TEST_MESSAGES = 6 };
+enum { TEST_APPEND, TEST_SNAPSHOT, TEST_RESULT, TEST_VOTE, TEST_MESSAGES = 6 };
 
 static char test_text[] = "0123456789abcdef";
 static char test_configuration[24] = {1, 1, [9] = 7, [17] = 'a', ':', '1', 0, RAFT_VOTER};
@@ -28,6 +28,20 @@ static inline void test_message_encode(const struct raft_message *m, struct buf 
         link_encode_piece(
             2, &(struct bytes){m->install_snapshot.data.base, m->install_snapshot.data.len}, out);
     }
+}
+
+/* For group 2, in two parts. The first has 16 bytes of the message's body. */
+static inline void test_message_encode_parts(const struct raft_message *m, struct buf *out)
+{
+    struct buf frame = {0};
+    link_encode_message(2, m, &frame);
+    size_t start = out->len, offset = 0;
+    link_encode_part(buf_bytes(&frame), &offset, out);
+    store_be32(out->data + start, 8 + 16);
+    out->len = start + LINK_HEAD_BYTES + 8 + 16;
+    offset = 16;
+    link_encode_part(buf_bytes(&frame), &offset, out);
+    buf_deinit(&frame);
 }
 
 #endif

@@ -14,18 +14,22 @@
  *   client_call.c         a call's life
  *   client_tls.c          TLS on a connection
  *   client_conn.c         a connection's life
- *   client_login.c        the user and the password
+ *   client_access.c       the user, the password and the files of TLS
+ *   client_login.c        the login on a connection
  *   client_session.c      sessions, and the sequence number of each write
  *   client_loop.c         the loop that drives them: poll(2), deadlines, looking for leaders */
 #ifndef WB_RPC_CLIENT_H
 #define WB_RPC_CLIENT_H
 
 #include <netdb.h>
+#include <poll.h>
 #include <signal.h>
 
 #include "proto/base/list.h"
 #include "proto/limits.h"
+#include "proto/resolve/resolver.h"
 #include "proto/tls/tls_stream.h"
+#include "rpc/client/client_access.h"
 #include "rpc/client/cluster_map.h"
 #include "rpc/codec/conn_input.h"
 #include "rpc/codec/request_codec.h"
@@ -148,6 +152,9 @@ struct call {
  *    ^            |           |         |
  *    +------------+-----------+---------+   lost, refused, or too late
  *
+ * CONNECTING begins by resolving the node's name, if it has one. That may take longer than an attempt: then
+ * the next attempt waits for the same resolver.
+ *
  * HELLO has sent a Topology request and waits for the answer: the kernel accepts connections for a stopped
  * process too, and no write must be sent to one. Only a READY connection accepts calls, and only if it is
  * not suspect, which means silent although answers are pending. */
@@ -157,6 +164,7 @@ struct client_conn {
     enum conn_phase phase;
     int node; /* index in the map, and in wbcache.conns */
     int fd;
+    struct resolver *resolver; /* NULL, or CONNECTING waits for it */
     struct addrinfo *addresses;
     struct addrinfo *trying;
     uint64_t phase_since_ms;
@@ -189,23 +197,6 @@ struct client_session {
     struct call *opening;
 };
 
-enum client_setting {
-    CLIENT_SETTING_USER,
-    CLIENT_SETTING_PASSWORD,
-    CLIENT_SETTING_PASSWORD_FILE,
-    CLIENT_SETTING_TLS_CA,
-    CLIENT_SETTING_TLS_CERTIFICATE,
-    CLIENT_SETTING_TLS_KEY,
-    CLIENT_SETTING_TLS_SERVER_NAME,
-    CLIENT_SETTINGS,
-};
-
-struct wbcache_settings {
-    char *texts[CLIENT_SETTINGS]; /* owned; NULL: not set */
-    bool failed;                  /* a setter had no memory */
-    bool tls;
-};
-
 struct wbcache {
     struct wbcache_options options; /* with the defaults filled in */
     struct cluster_map map;
@@ -230,10 +221,9 @@ struct wbcache {
     uint64_t ask_at_ms;            /* when to send the next Topology request */
     unsigned ask_turn;
     uint64_t refresh_at_ms;
-    uint64_t topologies;     /* answers to it so far */
-    struct tls_context *tls; /* NULL without TLS */
-    char *tls_server_name;   /* NULL: the host of each address */
-    unsigned stale_turn;     /* the next node to answer a stale read */
+    uint64_t topologies; /* answers to it so far */
+    struct client_access access;
+    unsigned stale_turn; /* the next node to answer a stale read */
     uint64_t random;
     volatile sig_atomic_t interrupted;
     struct buf login; /* the packed Auth request; empty: none is sent */
@@ -291,6 +281,7 @@ struct client_conn *client_call_route(struct wbcache *cache, const struct call *
 
 /* ---- client_login.c ---- */
 
+/* Read @settings into `access`, and pack `login`. Returns a result code, with the message set. */
 int client_login_init(struct wbcache *cache, const struct wbcache_settings *settings);
 void client_login_deinit(struct wbcache *cache);
 /* Look at each response first. False: the node does not let us in; @conn is closed, its calls ended. */
@@ -313,8 +304,6 @@ void client_session_expired(struct wbcache *cache, struct call *call);
 
 /* ---- client_tls.c ---- */
 
-/* Read the files that @settings names. Returns a result code, with the message set. */
-int client_tls_open(struct wbcache *cache, const struct wbcache_settings *settings);
 /* Put the beginning of a handshake with @host into `wire`, if the handle uses TLS. False: no memory. */
 bool client_tls_begin(struct wbcache *cache, struct client_conn *conn, const char *host);
 void client_tls_end(struct client_conn *conn);
@@ -332,12 +321,12 @@ const char *client_tls_refusal_of_cluster(const struct wbcache *cache);
 
 void client_conn_init(struct client_conn *conn, int node);
 void client_conn_deinit(struct client_conn *conn);
-/* Begin to connect if the connection is DOWN and its pause is over. Resolving a name blocks. */
+/* Begin to connect if the connection is DOWN and its pause is over. */
 void client_conn_start(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
 /* Can calls be sent on it now? */
 bool client_conn_usable(const struct client_conn *conn);
-/* The events to poll for; 0 when DOWN. */
-short client_conn_events(const struct client_conn *conn);
+/* What to poll for; no events when DOWN. */
+struct pollfd client_conn_events(const struct client_conn *conn);
 void client_conn_on_events(struct wbcache *cache, struct client_conn *conn, short revents, uint64_t now_ms);
 /* Append a request to the output. False: no memory. */
 bool client_conn_queue(struct client_conn *conn, uint64_t id, uint32_t deadline_ms,
@@ -347,6 +336,8 @@ void client_conn_flush(struct wbcache *cache, struct client_conn *conn, uint64_t
 /* After an idle time: check whether the node has closed the connection or said goodbye, so that no write is
  * lost. */
 void client_conn_check_rested(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
+/* Why @conn is not usable, in words; @silence if it has only not answered so far. */
+const char *client_conn_trouble(const struct client_conn *conn, const char *silence);
 /* Check the timeouts for connecting, hello and silence. */
 void client_conn_tick(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
 uint64_t client_conn_next_ms(const struct wbcache *cache, const struct client_conn *conn, uint64_t now_ms);

@@ -372,7 +372,7 @@ static void call_dispatch(struct wbcache *cache, struct call *call, uint64_t now
         call->refusal = WBCACHE_UNAVAILABLE;
         snprintf(call->message, sizeof call->message, "the %s %.90s cannot be reached: %s",
             call->stale ? "node" : "leader", cache->map.nodes[conn->node].address,
-            conn->error[0] != '\0' ? conn->error : "it does not answer");
+            client_conn_trouble(conn, "it does not answer"));
     }
 }
 

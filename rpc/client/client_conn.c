@@ -48,9 +48,16 @@ static void client_conn_reset(struct client_conn *conn)
     conn->silent_since_ms = 0;
 }
 
+static void client_conn_end_resolver(struct client_conn *conn)
+{
+    resolver_destroy(conn->resolver);
+    conn->resolver = NULL;
+}
+
 void client_conn_deinit(struct client_conn *conn)
 {
     client_conn_reset(conn);
+    client_conn_end_resolver(conn);
     buf_deinit(&conn->out);
     conn_input_deinit(&conn->in);
 }
@@ -141,6 +148,39 @@ static void client_conn_try_addresses(struct wbcache *cache, struct client_conn 
     client_conn_lose(cache, conn, strerror(error), true, now_ms);
 }
 
+static void client_conn_on_resolved(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms)
+{
+    const char *error;
+    conn->trying = conn->addresses = resolver_take(conn->resolver, &error);
+    client_conn_end_resolver(conn);
+    if (conn->addresses == NULL) {
+        client_conn_lose(cache, conn, error, true, now_ms);
+        return;
+    }
+    conn->phase_since_ms = now_ms;
+    client_conn_try_addresses(cache, conn, now_ms);
+}
+
+/* An IP address needs no resolver, and so no thread. */
+static void client_conn_resolve(
+    struct wbcache *cache, struct client_conn *conn, const struct address *address, uint64_t now_ms)
+{
+    if (conn->resolver != NULL && resolver_is_for(conn->resolver, address->host, address->port)) {
+        return;
+    }
+    client_conn_end_resolver(conn);
+    struct addrinfo *found, hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICHOST | AI_NUMERICSERV};
+    if (getaddrinfo(address->host, address->port, &hints, &found) == 0) {
+        conn->trying = conn->addresses = found;
+        client_conn_try_addresses(cache, conn, now_ms);
+        return;
+    }
+    conn->resolver = resolver_start(address->host, address->port, 0);
+    if (conn->resolver == NULL) {
+        client_conn_lose(cache, conn, strerror(errno), true, now_ms);
+    }
+}
+
 void client_conn_start(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms)
 {
     if (conn->phase != CONN_DOWN || now_ms < conn->retry_at_ms) {
@@ -156,19 +196,11 @@ void client_conn_start(struct wbcache *cache, struct client_conn *conn, uint64_t
         client_conn_lose(cache, conn, "the node has left the cluster", true, now_ms);
         return;
     }
-    struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV};
-    int rc = getaddrinfo(address.host, address.port, &hints, &conn->addresses);
-    if (rc != 0) {
-        conn->addresses = NULL;
-        client_conn_lose(cache, conn, gai_strerror(rc), true, now_ms);
-        return;
-    }
     if (!client_tls_begin(cache, conn, address.host)) {
         client_conn_lose(cache, conn, "out of memory", true, now_ms);
         return;
     }
-    conn->trying = conn->addresses;
-    client_conn_try_addresses(cache, conn, now_ms);
+    client_conn_resolve(cache, conn, &address, now_ms);
 }
 
 static void client_conn_on_connected(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms)
@@ -386,20 +418,27 @@ void client_conn_check_rested(struct wbcache *cache, struct client_conn *conn, u
     }
 }
 
-short client_conn_events(const struct client_conn *conn)
+struct pollfd client_conn_events(const struct client_conn *conn)
 {
-    switch (conn->phase) {
-    case CONN_DOWN:
-        return 0;
-    case CONN_CONNECTING:
-        return POLLOUT;
-    default:
-        return (short)(POLLIN | (client_conn_has_output(conn) ? POLLOUT : 0));
+    if (conn->phase == CONN_DOWN) {
+        return (struct pollfd){.fd = -1};
     }
+    if (conn->resolver != NULL) {
+        return (struct pollfd){.fd = resolver_fd(conn->resolver), .events = POLLIN};
+    }
+    if (conn->phase == CONN_CONNECTING) {
+        return (struct pollfd){.fd = conn->fd, .events = POLLOUT};
+    }
+    return (struct pollfd){
+        .fd = conn->fd, .events = client_conn_has_output(conn) ? POLLIN | POLLOUT : POLLIN};
 }
 
 void client_conn_on_events(struct wbcache *cache, struct client_conn *conn, short revents, uint64_t now_ms)
 {
+    if (conn->resolver != NULL) {
+        client_conn_on_resolved(cache, conn, now_ms);
+        return;
+    }
     if (conn->phase == CONN_CONNECTING) {
         client_conn_on_connected(cache, conn, now_ms);
         return;
@@ -421,13 +460,27 @@ static uint64_t client_conn_timeout_ms(const struct wbcache *cache, const struct
     return (uint64_t)cache->options.connect_timeout_ms + (logs_in ? CLIENT_LOGIN_MS : 0);
 }
 
+static const char *client_conn_why_late(const struct client_conn *conn)
+{
+    if (conn->resolver != NULL) {
+        return "the name server does not answer";
+    }
+    return conn->phase == CONN_HELLO ? "connected, but it does not answer" : "no connection in time";
+}
+
+const char *client_conn_trouble(const struct client_conn *conn, const char *silence)
+{
+    if (conn->error[0] != '\0') {
+        return conn->error;
+    }
+    return conn->resolver != NULL ? client_conn_why_late(conn) : silence;
+}
+
 void client_conn_tick(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms)
 {
     if (conn->phase == CONN_CONNECTING || conn->phase == CONN_HELLO) {
         if (now_ms - conn->phase_since_ms >= client_conn_timeout_ms(cache, conn)) {
-            client_conn_lose(cache, conn,
-                conn->phase == CONN_HELLO ? "connected, but it does not answer" : "no connection in time",
-                true, now_ms);
+            client_conn_lose(cache, conn, client_conn_why_late(conn), true, now_ms);
         }
         return;
     }

@@ -1,69 +1,24 @@
-/* A handle's user and password: where they come from, and the request that each connection begins with. */
-#include <errno.h>
+/* The login: the request that each connection begins with, and its answer. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "proto/login.h"
 #include "proto/pb.h"
 #include "rpc/client/client.h"
 
-static const char *login_variable(const char *name)
-{
-    const char *value = secure_getenv(name);
-    return value != NULL && value[0] != '\0' ? value : NULL;
-}
-
-static int login_pack(struct wbcache *cache, const char *user, const char *password)
-{
-    Wbrpc__Auth auth = WBRPC__AUTH__INIT;
-    auth.user = pb_borrow(bytes_from_text(user != NULL ? user : USER_DEFAULT));
-    auth.password = pb_borrow(bytes_from_text(password != NULL ? password : ""));
-    if (auth.user.len > USER_NAME_BYTES_MAX || auth.password.len > USER_PASSWORD_BYTES_MAX) {
-        return client_fail(cache, WBCACHE_INVALID, "open: a user's name has at most %d bytes, a password %d",
-            USER_NAME_BYTES_MAX, USER_PASSWORD_BYTES_MAX);
-    }
-    request_body(&cache->login, WBRPC__REQUEST__OP_AUTH, &auth.base);
-    return cache->login.failed ? client_no_memory(cache, "open") : WBCACHE_OK;
-}
-
-static int login_pack_file(struct wbcache *cache, const char *user, const char *path)
-{
-    char text[PASSWORD_TEXT_BYTES_MAX + 1], password[USER_PASSWORD_BYTES_MAX + 1] = "";
-    FILE *file = fopen(path, "re");
-    size_t len = file != NULL ? fread(text, 1, sizeof text, file) : 0;
-    const char *error =
-        file == NULL || ferror(file) ? strerror(errno) : login_parse_password(bytes_of(text, len), password);
-    if (file != NULL) {
-        fclose(file);
-    }
-    int code = error != NULL ? client_fail(cache, WBCACHE_INVALID, "open: password file %s: %s", path, error)
-                             : login_pack(cache, user, password);
-    explicit_bzero(text, sizeof text);
-    explicit_bzero(password, sizeof password);
-    return code;
-}
-
 int client_login_init(struct wbcache *cache, const struct wbcache_settings *settings)
 {
-    const char *user = settings->texts[CLIENT_SETTING_USER];
-    const char *password = settings->texts[CLIENT_SETTING_PASSWORD];
-    const char *path = settings->texts[CLIENT_SETTING_PASSWORD_FILE];
-    if (user == NULL) {
-        user = login_variable("WBCACHE_USER");
+    char why[sizeof cache->errmsg];
+    if (!client_access_init(&cache->access, settings, why, sizeof why)) {
+        return client_fail(cache, WBCACHE_INVALID, "open: %s", why);
     }
-    if (password == NULL && path == NULL) {
-        password = login_variable("WBCACHE_PASSWORD");
-        path = login_variable("WBCACHE_PASSWORD_FILE");
+    if (!cache->access.logs_in) {
+        return WBCACHE_OK;
     }
-    if (password != NULL && path != NULL) {
-        return client_fail(
-            cache, WBCACHE_INVALID, "open: both a password and a password file are given: remove one");
-    }
-    if (path != NULL) {
-        return login_pack_file(cache, user, path);
-    }
-    return user != NULL || password != NULL ? login_pack(cache, user, password) : WBCACHE_OK;
+    Wbrpc__Auth auth = WBRPC__AUTH__INIT;
+    auth.user = pb_borrow(bytes_from_text(cache->access.user));
+    auth.password = pb_borrow(bytes_from_text(cache->access.password));
+    request_body(&cache->login, WBRPC__REQUEST__OP_AUTH, &auth.base);
+    return cache->login.failed ? client_no_memory(cache, "open") : WBCACHE_OK;
 }
 
 void client_login_deinit(struct wbcache *cache)
@@ -72,6 +27,7 @@ void client_login_deinit(struct wbcache *cache)
         explicit_bzero(cache->login.data, cache->login.len);
     }
     buf_deinit(&cache->login);
+    client_access_deinit(&cache->access);
 }
 
 /* Should @call, which waits, end because @conn's node does not let us in? */

@@ -137,9 +137,8 @@ void client_turn(struct wbcache *cache, uint64_t wait_ms)
         client_conn_flush(cache, &cache->conns[i], now_ms);
     }
     for (unsigned i = 0; i < cache->n_conns; i++) {
-        short events = client_conn_events(&cache->conns[i]);
-        if (events != 0) {
-            fds[n] = (struct pollfd){.fd = cache->conns[i].fd, .events = events};
+        fds[n] = client_conn_events(&cache->conns[i]);
+        if (fds[n].events != 0) {
             nodes[n++] = i;
         }
     }
@@ -150,7 +149,7 @@ void client_turn(struct wbcache *cache, uint64_t wait_ms)
 
     now_ms = client_now_ms();
     for (nfds_t i = 0; ready > 0 && i < n; i++) {
-        if (fds[i].revents != 0 && cache->conns[nodes[i]].fd == fds[i].fd) {
+        if (fds[i].revents != 0 && client_conn_events(&cache->conns[nodes[i]]).fd == fds[i].fd) {
             client_conn_on_events(cache, &cache->conns[nodes[i]], fds[i].revents, now_ms);
         }
     }

@@ -1,58 +1,19 @@
 /* TLS of the client library. The handshake is the first part of the phase HELLO: requests wait in `out` until
  * the node's certificate is verified. */
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "proto/frame.h"
 #include "rpc/client/client.h"
 
-enum { SERVER_NAME_BYTES_MAX = 253, ENCRYPT_BYTES = 4 * TLS_RECORD_BYTES };
-
-static const char *setting_or_variable(const char *setting, const char *variable)
-{
-    const char *text = secure_getenv(variable);
-    return setting != NULL ? setting : text != NULL && text[0] != '\0' ? text : NULL;
-}
-
-int client_tls_open(struct wbcache *cache, const struct wbcache_settings *settings)
-{
-    const char *on = setting_or_variable(settings->tls ? "1" : NULL, "WBCACHE_TLS");
-    if (on != NULL && strcmp(on, "0") != 0 && strcmp(on, "1") != 0) {
-        return client_fail(cache, WBCACHE_INVALID, "open: WBCACHE_TLS must be 1 or 0");
-    }
-    const char *name =
-        setting_or_variable(settings->texts[CLIENT_SETTING_TLS_SERVER_NAME], "WBCACHE_TLS_SERVER_NAME");
-    struct tls_files files = {
-        .ca = setting_or_variable(settings->texts[CLIENT_SETTING_TLS_CA], "WBCACHE_TLS_CA"),
-        .certificate =
-            setting_or_variable(settings->texts[CLIENT_SETTING_TLS_CERTIFICATE], "WBCACHE_TLS_CERT"),
-        .key = setting_or_variable(settings->texts[CLIENT_SETTING_TLS_KEY], "WBCACHE_TLS_KEY"),
-        .system_ca = true,
-    };
-    if ((on == NULL || on[0] == '0') && name == NULL && files.ca == NULL && files.certificate == NULL &&
-        files.key == NULL) {
-        return WBCACHE_OK;
-    }
-    if (name != NULL && (name[0] == '\0' || strlen(name) > SERVER_NAME_BYTES_MAX)) {
-        return client_fail(cache, WBCACHE_INVALID, "open: the TLS server name must have 1 to %d bytes",
-            SERVER_NAME_BYTES_MAX);
-    }
-    if (name != NULL && (cache->tls_server_name = strdup(name)) == NULL) {
-        return client_no_memory(cache, "open");
-    }
-    char why[TLS_ERROR_BYTES];
-    cache->tls = tls_context_create(&files, why, sizeof why);
-    return cache->tls != NULL ? WBCACHE_OK : client_fail(cache, WBCACHE_INVALID, "open: %s", why);
-}
+enum { ENCRYPT_BYTES = 4 * TLS_RECORD_BYTES };
 
 bool client_tls_begin(struct wbcache *cache, struct client_conn *conn, const char *host)
 {
-    if (cache->tls == NULL) {
+    if (cache->access.tls == NULL) {
         return true;
     }
-    conn->tls = tls_stream_connect(
-        cache->tls, cache->tls_server_name != NULL ? cache->tls_server_name : host, &conn->wire);
+    conn->tls =
+        tls_stream_connect(cache->access.tls, client_access_server_name(&cache->access, host), &conn->wire);
     return conn->tls != NULL;
 }
 

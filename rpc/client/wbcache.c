@@ -99,9 +99,8 @@ static int client_fail_unreachable(struct wbcache *cache)
     char causes[400] = "";
     size_t len = 0;
     for (unsigned i = 0; i < cache->n_conns && len < sizeof causes; i++) {
-        const char *error = cache->conns[i].error;
         len += (size_t)snprintf(causes + len, sizeof causes - len, "%s%s: %s", i > 0 ? "; " : "",
-            cache->map.nodes[i].address, error[0] != '\0' ? error : "no answer");
+            cache->map.nodes[i].address, client_conn_trouble(&cache->conns[i], "no answer"));
     }
     return client_fail(
         cache, WBCACHE_UNAVAILABLE, "no node of the cluster could be asked by the deadline (%s)", causes);
@@ -137,8 +136,7 @@ static int client_use_settings(struct wbcache *cache, const struct wbcache_setti
     if (settings->failed) {
         return client_no_memory(cache, "open");
     }
-    int code = client_login_init(cache, settings);
-    return code != WBCACHE_OK ? code : client_tls_open(cache, settings);
+    return client_login_init(cache, settings);
 }
 
 int wbcache_open_with(struct wbcache **out, const char *cluster, const struct wbcache_options *options,
@@ -190,8 +188,6 @@ void wbcache_close(struct wbcache *cache)
         client_conn_deinit(&cache->conns[i]);
     }
     client_login_deinit(cache);
-    tls_context_unref(cache->tls);
-    free(cache->tls_server_name);
     free(cache->scan_keys);
     free(cache);
 }

@@ -18,8 +18,11 @@
  *     happen.
  *
  * Threading: one thread at a time per handle; several handles are independent. The library raises no
- * signals (SIGPIPE is suppressed) and starts no threads. Keys have 0 to 1024 bytes, values 0 to 1 MiB; any
- * byte is allowed in both. */
+ * signals (SIGPIPE is suppressed). It starts no threads for nodes that have IP addresses. A host name is
+ * resolved on a short-lived thread with all signals blocked, so that deadlines hold while the name server is
+ * silent; nothing waits for that thread, and so dlclose leaves the library in memory (link a plugin that
+ * contains libwbcache.a with -z nodelete). Keys have 0 to 1024 bytes, values 0 to 1 MiB; any byte is allowed
+ * in both. */
 #ifndef WBCACHE_H
 #define WBCACHE_H
 

@@ -19,9 +19,12 @@ enum {
     CONNECT_PATIENCE_MS = 100, /* between two tries to reach a node */
     TOPOLOGY_EVERY_MS = 50,    /* while a leader is not known */
     ANSWER_GRACE_MS = 1000,    /* a node answers TIMEOUT itself; this much later nobody will */
+    LOGIN_DELAY_MS = 1200,     /* of a node after wrong passwords */
     START_PATIENCE_MS = 10000, /* to find a first node that answers */
     SCRATCH_BYTES = 256 * 1024,
     KEY_BYTES_MAX = 1024,
+    TOPOLOGY_ID = 1,
+    LOGIN_ID = 2,
 };
 
 /* A request's life: FREE -> SENT -> FREE, or SENT -> WAITING (for another try) -> SENT. PAUSED: a refused
@@ -70,6 +73,7 @@ struct engine {
     bool running;
     bool stopping;
     bool closing;
+    bool denied;       /* a node does not let us in: waiting will not help */
     uint64_t begun_ms; /* when the search for a node began */
     uint64_t start_ns;
     uint64_t stop_ns;
@@ -80,7 +84,7 @@ struct engine {
     uint64_t control_asked_ms; /* 0: no question under way */
     uint64_t control_next_ms;
     struct arena arena;
-    char error[256];
+    char error[512];
 };
 
 static uint64_t now_ms(const struct engine *e)
@@ -95,6 +99,37 @@ static bool resolve(struct engine *e, int node)
             link_resolve(e->route.nodes.addresses[node], &e->resolved[node], e->error, sizeof e->error);
     }
     return e->is_resolved[node];
+}
+
+static void engine_connect(struct engine *e, struct link *l, int node)
+{
+    const struct client_access *access = &e->options->access;
+    link_connect(l, &e->loop, &e->resolved[node]);
+    link_use_tls(l, access, e->route.nodes.addresses[node]);
+    if (access->logs_in) {
+        wire_login_request(LOGIN_ID, access->user, access->password, link_output(l));
+    }
+}
+
+/* INVALID: the node is too old to have users. */
+static bool is_accepted_login(const Wbrpc__Response *r)
+{
+    return r != NULL && r->id == LOGIN_ID && (r->status == STATUS_OK || r->status == STATUS_INVALID);
+}
+
+/* Why @r says that the node does not let us in, or NULL. */
+static const char *login_refusal(const Wbrpc__Response *r)
+{
+    if (r != NULL && r->topology != NULL && r->topology->login_needed) {
+        return "it wants a user and a password: see --user and --password-file";
+    }
+    if (r != NULL && r->status == STATUS_WRONG_PASSWORD) {
+        return "it refuses the user or the password";
+    }
+    if (r != NULL && r->status == STATUS_TLS_REFUSED) {
+        return "it requires TLS: see --tls";
+    }
+    return NULL;
 }
 
 /* ---- one request ---- */
@@ -171,7 +206,7 @@ static void slot_send(struct slot *s)
             slot_retry(s, STATUS_UNAVAILABLE, TICK_MS);
             return;
         }
-        link_connect(l, &e->loop, &e->resolved[node]);
+        engine_connect(e, l, node);
     }
     if (l->state == LINK_CLOSING) {
         slot_retry(s, STATUS_UNAVAILABLE, TICK_MS);
@@ -296,13 +331,17 @@ static void take_goodbye(struct link *l)
     }
 }
 
-/* No answer to a request of ours: the node's goodbye, or nothing that we understand. */
+/* No answer to a request of ours: that to the login, the node's goodbye, or nothing that we understand. */
 static void on_client_strange_frame(struct link *l, struct bytes payload)
 {
     struct engine *e = ((struct client *)l->data)->engine;
-    if (is_goodbye((Wbrpc__Response *)pb_unpack(&wbrpc__response__descriptor, payload, &e->arena))) {
+    const Wbrpc__Response *r = (Wbrpc__Response *)pb_unpack(&wbrpc__response__descriptor, payload, &e->arena);
+    if (is_goodbye(r)) {
         take_goodbye(l);
-    } else {
+    } else if (!is_accepted_login(r)) {
+        if (login_refusal(r) != NULL) {
+            snprintf(e->result->last_error, sizeof e->result->last_error, "a node: %s", login_refusal(r));
+        }
         link_close(l);
     }
     arena_reset(&e->arena);
@@ -330,6 +369,9 @@ static void on_client_closed(struct link *l, bool was_open)
     struct client *c = l->data;
     struct engine *e = c->engine;
     int node = (int)(l - c->links);
+    if (l->tls_error != NULL) {
+        snprintf(e->result->last_error, sizeof e->result->last_error, "%s", l->tls_error);
+    }
     if (was_open) {
         e->result->reconnects += !e->closing;
     } else {
@@ -381,10 +423,19 @@ static bool all_led(const struct engine *e)
 static void on_control_frame(struct link *l, struct bytes payload)
 {
     struct engine *e = l->data;
-    e->control_asked_ms = 0;
     Wbrpc__Response *r = (Wbrpc__Response *)pb_unpack(&wbrpc__response__descriptor, payload, &e->arena);
+    if (is_accepted_login(r)) {
+        arena_reset(&e->arena);
+        return;
+    }
+    e->control_asked_ms = 0;
     if (is_goodbye(r)) {
         link_close(l); /* the next question goes to another node */
+    } else if (login_refusal(r) != NULL) {
+        snprintf(e->error, sizeof e->error, "%.100s: %s", e->route.nodes.addresses[e->control_node],
+            login_refusal(r));
+        e->denied = true;
+        link_close(l);
     } else if (r == NULL || r->topology == NULL || !route_learn(&e->route, r->topology)) {
         snprintf(e->error, sizeof e->error, "%.100s: not a wbcache node of this cluster",
             e->route.nodes.addresses[e->control_node]);
@@ -400,9 +451,10 @@ static void on_control_frame(struct link *l, struct bytes payload)
 static void engine_on_closed(struct link *l, bool was_open)
 {
     struct engine *e = l->data;
-    if (!e->running && !was_open) {
-        snprintf(
-            e->error, sizeof e->error, "%.100s: cannot connect", e->route.nodes.addresses[e->control_node]);
+    if (!e->running && (!was_open || l->tls_error != NULL)) {
+        snprintf(e->error, sizeof e->error, "%.100s: %.300s", e->route.nodes.addresses[e->control_node],
+            was_open ? l->tls_error : "cannot connect");
+        e->denied = e->denied || (was_open && l->tls_refused);
     }
     e->control_asked_ms = 0;
     e->control_node = (e->control_node + 1) % e->route.nodes.n;
@@ -415,7 +467,8 @@ static const struct link_events control_events = {.frame = on_control_frame, .cl
 static void ask_topology(struct engine *e)
 {
     uint64_t now = now_ms(e);
-    if (e->control_asked_ms != 0 && now - e->control_asked_ms > ANSWER_GRACE_MS) {
+    uint64_t patience_ms = ANSWER_GRACE_MS + (e->options->access.logs_in ? LOGIN_DELAY_MS : 0);
+    if (e->control_asked_ms != 0 && now - e->control_asked_ms > patience_ms) {
         link_close(&e->control);
         return;
     }
@@ -431,12 +484,12 @@ static void ask_topology(struct engine *e)
             e->control_node = (e->control_node + 1) % e->route.nodes.n;
             return;
         }
-        link_connect(&e->control, &e->loop, &e->resolved[e->control_node]);
+        engine_connect(e, &e->control, (int)e->control_node);
     }
     if (e->control.state != LINK_CLOSING) {
         e->control_asked_ms = now;
         e->control_next_ms = now + TOPOLOGY_EVERY_MS;
-        wire_topology_request(1, link_output(&e->control));
+        wire_topology_request(TOPOLOGY_ID, link_output(&e->control));
     }
 }
 
@@ -499,7 +552,7 @@ static void engine_on_tick(uv_timer_t *timer)
 {
     struct engine *e = timer->data;
     if (!e->running) {
-        if (now_ms(e) - e->begun_ms >= START_PATIENCE_MS) {
+        if (e->denied || now_ms(e) - e->begun_ms >= START_PATIENCE_MS) {
             engine_close(e);
             return;
         }

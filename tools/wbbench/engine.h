@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "rpc/client/client_access.h"
 #include "tools/wbbench/histogram.h"
 #include "tools/wbbench/keys.h"
 
@@ -17,6 +18,7 @@ enum { BENCH_STATUSES = 32 };
 
 struct bench_options {
     const char *cluster;
+    struct client_access access; /* its TLS is borrowed */
     unsigned clients;
     unsigned pipeline;
     uint64_t keys;

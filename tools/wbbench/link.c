@@ -98,6 +98,7 @@ static void link_decrypt(struct link *l, struct bytes records)
     }
     if (status != STATUS_OK) {
         l->tls_error = tls_stream_error(l->tls);
+        l->tls_refused = status == STATUS_INVALID;
         link_close(l);
     } else if (in_handshake) {
         link_flush(l);
@@ -152,21 +153,22 @@ void link_connect(struct link *l, uv_loop_t *loop, const struct sockaddr_storage
     l->connect.data = l;
     l->write.data = l;
     l->state = LINK_CONNECTING;
+    l->login_pending = false;
     uv_tcp_nodelay(&l->tcp, 1);
     if (uv_tcp_connect(&l->connect, &l->tcp, (const struct sockaddr *)address, on_connect) != 0) {
         link_close(l);
     }
 }
 
-void link_use_tls(struct link *l, struct tls_context *context, const char *address)
+void link_use_tls(struct link *l, const struct client_access *access, const char *address)
 {
-    if (context == NULL) {
+    if (access->tls == NULL) {
         return;
     }
     struct address parsed;
     tls_stream_destroy(l->tls);
     l->tls = address_parse(bytes_from_text(address), &parsed) == STATUS_OK
-                 ? tls_stream_connect(context, parsed.host, &l->out)
+                 ? tls_stream_connect(access->tls, client_access_server_name(access, parsed.host), &l->out)
                  : NULL;
     l->tls_error = NULL;
     if (l->tls == NULL) {
@@ -223,6 +225,16 @@ void link_flush(struct link *l)
     if (uv_write(&l->write, (uv_stream_t *)&l->tcp, &piece, 1, link_on_written) != 0) {
         link_close(l);
     }
+}
+
+bool link_read_access(struct client_access *out)
+{
+    char why[TLS_ERROR_BYTES];
+    bool ok = client_access_init(out, &(struct wbcache_settings){0}, why, sizeof why);
+    if (!ok) {
+        fprintf(stderr, "wbbench: %s\n", why);
+    }
+    return ok;
 }
 
 bool link_resolve(const char *address, struct sockaddr_storage *out, char *errmsg, size_t errmsg_len)

@@ -11,6 +11,7 @@
 #include "proto/base/buf.h"
 #include "proto/base/list.h"
 #include "proto/tls/tls_stream.h"
+#include "rpc/client/client_access.h"
 
 enum link_state { LINK_CLOSED, LINK_CONNECTING, LINK_OPEN, LINK_CLOSING };
 
@@ -33,7 +34,9 @@ struct link {
     const struct link_events *events;
     void *data;             /* the owner's */
     struct list dirty_node; /* in the owner's list while something waits for link_flush */
+    bool login_pending;     /* for the owner; false after link_connect */
     const char *tls_error;  /* why TLS has failed, until the next link_connect; or NULL */
+    bool tls_refused;       /* with tls_error: a new connection would fare the same */
     /* private */
     struct tls_stream *tls;
     struct buf unencrypted; /* with TLS: on its way to `out` */
@@ -56,8 +59,8 @@ void link_init(
 void link_deinit(struct link *l);
 /* Begin to connect; the link must be closed. The result comes through events->closed or as frames. */
 void link_connect(struct link *l, uv_loop_t *loop, const struct sockaddr_storage *address);
-/* Right after link_connect: use TLS with the server at "HOST:PORT", unless @context is NULL. */
-void link_use_tls(struct link *l, struct tls_context *context, const char *address);
+/* Right after link_connect: use TLS with the server at "HOST:PORT", if @access has it. */
+void link_use_tls(struct link *l, const struct client_access *access, const char *address);
 /* Where to append frames. They leave with the next link_flush after the link is open. */
 struct buf *link_output(struct link *l);
 /* Send what waits. */
@@ -65,6 +68,8 @@ void link_flush(struct link *l);
 /* Close; events->closed follows, not from inside this call. Harmless when closed or closing. */
 void link_close(struct link *l);
 
+/* Read the login and TLS from the environment (option_table.h). False: the cause is printed. */
+bool link_read_access(struct client_access *out);
 /* Resolve "HOST:PORT". False, with @errmsg, when that does not work. Blocks. */
 bool link_resolve(const char *address, struct sockaddr_storage *out, char *errmsg, size_t errmsg_len);
 

@@ -9,8 +9,8 @@
 #include <sys/resource.h>
 
 #include "proto/base/alloc.h"
-#include "proto/base/alloc.h"
 #include "tools/wbbench/flush/flush_bench.h"
+#include "tools/wbbench/link.h"
 #include "tools/wbbench/options.h"
 #include "tools/wbbench/redis/redis_bench.h"
 #include "tools/wbbench/report.h"
@@ -63,12 +63,16 @@ int main(int argc, char **argv)
     if (rc >= 0) {
         return rc;
     }
+    if (!link_read_access(&options.access)) {
+        return EXIT_USAGE;
+    }
     signal(SIGPIPE, SIG_IGN);
     raise_descriptors();
     struct bench_result *result = xcalloc(1, sizeof *result);
     char errmsg[512] = "";
     bool ok = (!options.fill || fill_keys(&options, result, errmsg, sizeof errmsg)) &&
               engine_run(&options, result, errmsg, sizeof errmsg);
+    client_access_deinit(&options.access);
     if (!ok) {
         fprintf(stderr, "wbbench: no node could be asked: %s\n  Check --cluster and that the nodes run.\n",
             errmsg);

@@ -1,15 +1,15 @@
 #include "tools/wbbench/options.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/limits.h"
+#include "tools/wbbench/option_table.h"
 
 enum option_id {
-    O_CLUSTER = 256,
+    O_CLUSTER,
     O_CLIENTS,
     O_PIPELINE,
     O_KEYS,
@@ -24,16 +24,9 @@ enum option_id {
     O_SEED,
     O_FILL,
     O_JSON,
-    O_HELP,
 };
 
-/* One row per option; getopt's table and the help come from here. */
-static const struct {
-    const char *name;
-    const char *argument; /* NULL: none */
-    enum option_id id;
-    const char *help;
-} rows[] = {
+static const struct option_row rows[] = {
     {"cluster", "HOST:PORT,...", O_CLUSTER, "nodes to ask first (default: $WBCACHE_CLUSTER)"},
     {"clients", "N", O_CLIENTS, "closed-loop clients, each with its own connections (default 50)"},
     {"pipeline", "P", O_PIPELINE, "requests that each client keeps under way (default 1)"},
@@ -49,30 +42,22 @@ static const struct {
     {"seed", "N", O_SEED, "of the random choices (default 1)"},
     {"fill", NULL, O_FILL, "first set every key once, unmeasured"},
     {"json", NULL, O_JSON, "the result as one JSON object"},
-    {"help", NULL, O_HELP, "this text"},
 };
-enum { ROWS = sizeof rows / sizeof *rows };
 
-static void options_help(void)
-{
-    puts("Usage: wbbench [OPTIONS]\n       wbbench flush [OPTIONS]\n       wbbench redis [OPTIONS]\n\n"
-         "Puts load on a wbcache cluster and measures it. `wbbench flush --help`: the speed of its flush.\n"
-         "`wbbench redis --help`: load over the Redis protocol.\n");
-    for (size_t i = 0; i < ROWS; i++) {
-        char left[64];
-        snprintf(
-            left, sizeof left, "--%s %s", rows[i].name, rows[i].argument != NULL ? rows[i].argument : "");
-        printf("  %-28s %s\n", left, rows[i].help);
-    }
-    puts("\n"
-         "Only requests answered OK count for throughput and latency; latency runs from the first try to the "
-         "answer,\n"
-         "redirects and retries included. The load is closed-loop: a client that waits for a slow answer "
-         "sends nothing\n"
-         "meanwhile, so a pause shows as few slow requests, not as the many that would have come. Look at "
-         "the longest\n"
-         "pause for that. Exit code: 0 done, 2 wrong usage, 4 no cluster, or nothing was answered OK.");
-}
+static const char usage[] =
+    "Usage: wbbench [OPTIONS]\n       wbbench flush [OPTIONS]\n       wbbench redis [OPTIONS]\n\n"
+    "Puts load on a wbcache cluster and measures it. `wbbench flush --help`: the speed of its flush.\n"
+    "`wbbench redis --help`: load over the Redis protocol.\n";
+
+static const char explanation[] =
+    "\n"
+    "Only requests answered OK count for throughput and latency; latency runs from the first try to the "
+    "answer,\n"
+    "redirects and retries included. The load is closed-loop: a client that waits for a slow answer "
+    "sends nothing\n"
+    "meanwhile, so a pause shows as few slow requests, not as the many that would have come. Look at "
+    "the longest\n"
+    "pause for that. Exit code: 0 done, 2 wrong usage, 4 no cluster, or nothing was answered OK.";
 
 static bool parse_u64(const char *text, uint64_t min, uint64_t max, uint64_t *out)
 {
@@ -120,8 +105,9 @@ static bool parse_distribution(const char *text, enum keys_distribution *out)
 }
 
 /* NULL when @value is fine, else what is wanted. */
-static const char *options_parse_one(int id, const char *value, struct bench_options *o)
+static const char *options_parse_one(int id, const char *value, void *options)
 {
+    struct bench_options *o = options;
     switch (id) {
     case O_CLUSTER:
         o->cluster = value;
@@ -174,31 +160,11 @@ int options_parse(int argc, char **argv, struct bench_options *out)
         .theta = 0.99,
         .deadline_ms = 5000,
         .seed = 1};
-    struct option table[ROWS + 1] = {0};
-    for (size_t i = 0; i < ROWS; i++) {
-        table[i].name = rows[i].name;
-        table[i].has_arg = rows[i].argument != NULL ? required_argument : no_argument;
-        table[i].val = rows[i].id;
-    }
-    int id;
-    int row = 0;
-    while ((id = getopt_long(argc, argv, "h", table, &row)) != -1) {
-        if (id == O_HELP || id == 'h') {
-            options_help();
-            return 0;
-        }
-        if (id == '?') {
-            return 2;
-        }
-        const char *wanted = options_parse_one(id, optarg, out);
-        if (wanted != NULL) {
-            fprintf(stderr, "wbbench: --%s wants %s\n", rows[row].name, wanted);
-            return 2;
-        }
-    }
-    if (optind < argc) {
-        fprintf(stderr, "wbbench: unexpected '%s'; see wbbench --help\n", argv[optind]);
-        return 2;
+    const struct option_table table = {
+        "wbbench", usage, explanation, rows, sizeof rows / sizeof *rows, options_parse_one};
+    int code = option_table_parse(&table, argc, argv, out);
+    if (code >= 0) {
+        return code;
     }
     if (out->cluster == NULL || out->cluster[0] == '\0') {
         fputs("wbbench: no cluster is given: use --cluster HOST:PORT,... or set WBCACHE_CLUSTER\n", stderr);

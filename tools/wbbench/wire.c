@@ -87,6 +87,18 @@ void wire_request(const struct wire_template *t, uint32_t id, const char *key, s
     out->len += t->frame.len;
 }
 
+void wire_login_request(uint32_t id, const char *user, const char *password, struct buf *out)
+{
+    Wbrpc__Auth auth = WBRPC__AUTH__INIT;
+    auth.user = pb_borrow(bytes_from_text(user));
+    auth.password = pb_borrow(bytes_from_text(password));
+    Wbrpc__Request request = WBRPC__REQUEST__INIT;
+    request.id = id;
+    request.op_case = WBRPC__REQUEST__OP_AUTH;
+    request.auth = &auth;
+    append_frame(&request, out);
+}
+
 void wire_topology_request(uint32_t id, struct buf *out)
 {
     Wbrpc__Topology topology = WBRPC__TOPOLOGY__INIT;

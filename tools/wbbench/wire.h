@@ -25,6 +25,8 @@ void wire_template_get(struct wire_template *t, size_t key_len, uint32_t deadlin
 void wire_template_deinit(struct wire_template *t);
 /* Append the frame with @id and @key (key_len bytes) to @out. */
 void wire_request(const struct wire_template *t, uint32_t id, const char *key, struct buf *out);
+/* Append a login. */
+void wire_login_request(uint32_t id, const char *user, const char *password, struct buf *out);
 /* Append a topology request. */
 void wire_topology_request(uint32_t id, struct buf *out);
 

@@ -2,11 +2,15 @@
 
 #include <errno.h>
 #include <netdb.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "proto/resolve/resolver.h"
 #include "rpc/codec/address.h"
+
+enum { PROBE_RESOLVE_MS = 100 }; /* the probe is only a hint, and the deadline may be over */
 
 enum probe { PROBE_REFUSED, PROBE_SILENT, PROBE_REDIS, PROBE_OTHER };
 
@@ -33,12 +37,28 @@ static enum probe probe_socket(const struct addrinfo *a, struct bytes question, 
     return result;
 }
 
+static struct addrinfo *probe_resolve(const struct address *address)
+{
+    struct addrinfo *found, hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICHOST | AI_NUMERICSERV};
+    if (getaddrinfo(address->host, address->port, &hints, &found) == 0) {
+        return found;
+    }
+    struct resolver *r = resolver_start(address->host, address->port, 0);
+    found = NULL;
+    if (r != NULL &&
+        poll(&(struct pollfd){.fd = resolver_fd(r), .events = POLLIN}, 1, PROBE_RESOLVE_MS) > 0) {
+        const char *error;
+        found = resolver_take(r, &error);
+    }
+    resolver_destroy(r);
+    return found;
+}
+
 static enum probe probe_address(struct bytes text, unsigned wait_ms)
 {
     struct address address;
-    struct addrinfo *found, hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV};
-    if (address_parse(text, &address) != STATUS_OK ||
-        getaddrinfo(address.host, address.port, &hints, &found) != 0) {
+    struct addrinfo *found = address_parse(text, &address) == STATUS_OK ? probe_resolve(&address) : NULL;
+    if (found == NULL) {
         return PROBE_OTHER;
     }
     enum probe result = PROBE_REFUSED;

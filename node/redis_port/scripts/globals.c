@@ -154,6 +154,8 @@ void script_open_globals(lua_State *L)
     int empty = lua_gettop(L), globals = empty + 1;
     lua_newtable(L);
     open_libraries(L, globals, empty);
+    lua_getfield(L, globals, "redis");
+    lua_setfield(L, globals, "server"); /* Valkey's name for the same table */
     protect_string_metatable(L, globals, empty);
     for (size_t i = 0; i < sizeof base_names / sizeof base_names[0]; i++) {
         lua_getglobal(L, base_names[i]);

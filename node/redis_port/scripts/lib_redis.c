@@ -1,4 +1,4 @@
-/* The table `redis`: see "The redis singleton" in Redis' Lua API reference. */
+/* The table `redis`, which is also `server`: see the Lua API references of Redis and Valkey. */
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,6 +8,7 @@
 #include "node/redis_port/scripts/engine.h"
 
 enum { REPL_ALL = 3, LOG_LINE_BYTES = 1024 };
+enum { VERSION_NUMBER = 0x07000f }; /* LOCAL_REDIS_VERSION, a byte for each part */
 
 static int raise_redis_error(lua_State *L, const char *text)
 {
@@ -233,7 +234,7 @@ void script_open_redis(lua_State *L)
     } constants[] = {{"LOG_DEBUG", SCRIPT_LOG_DEBUG}, {"LOG_VERBOSE", SCRIPT_LOG_VERBOSE},
         {"LOG_NOTICE", SCRIPT_LOG_NOTICE}, {"LOG_WARNING", SCRIPT_LOG_WARNING}, {"REPL_NONE", 0},
         {"REPL_AOF", 1}, {"REPL_SLAVE", 2}, {"REPL_REPLICA", 2}, {"REPL_ALL", REPL_ALL},
-        {"REDIS_VERSION_NUM", 0x07000f}};
+        {"REDIS_VERSION_NUM", VERSION_NUMBER}, {"VALKEY_VERSION_NUM", VERSION_NUMBER}};
     luaL_register(L, NULL, functions);
     for (size_t i = 0; i < sizeof constants / sizeof constants[0]; i++) {
         lua_pushinteger(L, constants[i].value);
@@ -241,4 +242,8 @@ void script_open_redis(lua_State *L)
     }
     lua_pushliteral(L, LOCAL_REDIS_VERSION);
     lua_setfield(L, -2, "REDIS_VERSION");
+    lua_pushliteral(L, LOCAL_REDIS_VERSION);
+    lua_setfield(L, -2, "VALKEY_VERSION");
+    lua_pushliteral(L, "wbcache");
+    lua_setfield(L, -2, "SERVER_NAME");
 }

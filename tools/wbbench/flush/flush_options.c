@@ -1,7 +1,6 @@
 #include "tools/wbbench/flush/flush_options.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -9,9 +8,10 @@
 #include "tools/wbbench/flush/flush_figures.h"
 #include "tools/wbbench/flush/flush_peer.h"
 #include "tools/wbbench/flush/flush_rows.h"
+#include "tools/wbbench/option_table.h"
 
 enum option_id {
-    O_CLUSTER = 256,
+    O_CLUSTER,
     O_DATABASE,
     O_SCHEMA,
     O_KEYS,
@@ -20,17 +20,10 @@ enum option_id {
     O_VALUE,
     O_RUNS,
     O_JSON,
-    O_HELP
 };
 enum { ROWS_MAX = 100000000 };
 
-/* One row per option; getopt's table and the help come from here. */
-static const struct {
-    const char *name;
-    const char *argument; /* NULL: none */
-    enum option_id id;
-    const char *help;
-} rows[] = {
+static const struct option_row rows[] = {
     {"cluster", "HOST:PORT,...", O_CLUSTER, "nodes to ask first (default: $WBCACHE_CLUSTER)"},
     {"database", "DSN", O_DATABASE, "the cluster's database, as libpq takes it (default: $WBCACHE_DATABASE)"},
     {"schema", "NAME", O_SCHEMA, "where the cluster keeps its tables (default wb)"},
@@ -41,9 +34,7 @@ static const struct {
     {"value-bytes", "B", O_VALUE, "size of values (default 100)"},
     {"runs", "N", O_RUNS, "each figure is the median of so many runs, in turns (default 3)"},
     {"json", NULL, O_JSON, "the result as one JSON object"},
-    {"help", NULL, O_HELP, "this text"},
 };
-enum { ROWS = sizeof rows / sizeof *rows };
 
 static const char explanation[] =
     "\n"
@@ -59,19 +50,10 @@ static const char explanation[] =
     "must be allowed to create a schema. Not beside other load.\n"
     "Exit code: 0 done, 2 wrong usage, 4 it could not be measured.";
 
-static void flush_options_help(void)
-{
-    puts("Usage: wbbench flush [OPTIONS]\n\n"
-         "Measures how fast a cluster's flush writes to PostgreSQL, beside the best hand-written batch "
-         "upsert.\n");
-    for (size_t i = 0; i < ROWS; i++) {
-        char left[64];
-        snprintf(
-            left, sizeof left, "--%s %s", rows[i].name, rows[i].argument != NULL ? rows[i].argument : "");
-        printf("  %-28s %s\n", left, rows[i].help);
-    }
-    puts(explanation);
-}
+static const char usage[] =
+    "Usage: wbbench flush [OPTIONS]\n\n"
+    "Measures how fast a cluster's flush writes to PostgreSQL, beside the best hand-written batch "
+    "upsert.\n";
 
 static bool flush_options_number(const char *text, uint64_t min, uint64_t max, uint64_t *out)
 {
@@ -86,8 +68,9 @@ static bool flush_options_number(const char *text, uint64_t min, uint64_t max, u
 }
 
 /* NULL when @value is fine, else what is wanted. */
-static const char *flush_options_parse_one(int id, const char *value, struct flush_options *o)
+static const char *flush_options_parse_one(int id, const char *value, void *options)
 {
+    struct flush_options *o = options;
     uint64_t v;
     switch (id) {
     case O_CLUSTER:
@@ -148,31 +131,11 @@ int flush_options_parse(int argc, char **argv, struct flush_options *out)
         .keys = 100000,
         .value_bytes = 100,
         .runs = 3};
-    struct option table[ROWS + 1] = {0};
-    for (size_t i = 0; i < ROWS; i++) {
-        table[i].name = rows[i].name;
-        table[i].has_arg = rows[i].argument != NULL ? required_argument : no_argument;
-        table[i].val = rows[i].id;
-    }
-    int id;
-    int row = 0;
-    while ((id = getopt_long(argc, argv, "h", table, &row)) != -1) {
-        if (id == O_HELP || id == 'h') {
-            flush_options_help();
-            return 0;
-        }
-        if (id == '?') {
-            return 2;
-        }
-        const char *wanted = flush_options_parse_one(id, optarg, out);
-        if (wanted != NULL) {
-            fprintf(stderr, "wbbench: --%s wants %s\n", rows[row].name, wanted);
-            return 2;
-        }
-    }
-    if (optind < argc) {
-        fprintf(stderr, "wbbench: unexpected '%s'; see wbbench flush --help\n", argv[optind]);
-        return 2;
+    const struct option_table table = {
+        "wbbench flush", usage, explanation, rows, sizeof rows / sizeof *rows, flush_options_parse_one};
+    int code = option_table_parse(&table, argc, argv, out);
+    if (code >= 0) {
+        return code;
     }
     if (empty(out->cluster) || empty(out->database)) {
         fputs("wbbench: flush needs the cluster and its database: use --cluster HOST:PORT,... and --database "

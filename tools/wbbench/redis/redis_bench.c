@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "tools/wbbench/link.h"
 #include "tools/wbbench/redis/redis_report.h"
 
 enum { EXIT_USAGE = 2, EXIT_FAILED = 4, FILL_CLIENTS = 50, FILL_PIPELINE = 16 };
@@ -45,13 +46,8 @@ int redis_bench_main(int argc, char **argv)
     if (rc >= 0) {
         return rc;
     }
-    if (options.tls_ca != NULL) {
-        char why[TLS_ERROR_BYTES];
-        options.load.tls = tls_context_create(&(struct tls_files){.ca = options.tls_ca}, why, sizeof why);
-        if (options.load.tls == NULL) {
-            fprintf(stderr, "wbbench: %s\n", why);
-            return EXIT_USAGE;
-        }
+    if (!link_read_access(&options.load.access)) {
+        return EXIT_USAGE;
     }
     struct redis_result *result = xcalloc(1, sizeof *result);
     rc = EXIT_FAILED;
@@ -64,7 +60,7 @@ int redis_bench_main(int argc, char **argv)
         }
         rc = !redis_result_failed(result) && result->total > 0 ? 0 : EXIT_FAILED;
     }
-    tls_context_unref(options.load.tls);
+    client_access_deinit(&options.load.access);
     free(result);
     return rc;
 }

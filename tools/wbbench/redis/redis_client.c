@@ -81,6 +81,20 @@ void redis_request_init(struct redis_load *l)
     free(value);
 }
 
+void redis_connect(struct redis_load *l, struct link *link, int node, const struct sockaddr_storage *address)
+{
+    const struct client_access *access = &l->options->access;
+    link_connect(link, &l->loop, address);
+    link_use_tls(link, access, l->map.nodes.addresses[node]);
+    if (access->logs_in) {
+        struct buf *out = link_output(link);
+        buf_printf(out, "*3\r\n$4\r\nAUTH\r\n");
+        append_bulk(out, access->user, strlen(access->user));
+        append_bulk(out, access->password, strlen(access->password));
+        link->login_pending = true;
+    }
+}
+
 static void send_operation(struct redis_client *c, int node, uint32_t key)
 {
     struct redis_load *l = c->load;
@@ -94,8 +108,7 @@ static void send_operation(struct redis_client *c, int node, uint32_t key)
                 l->result->last_error, sizeof l->result->last_error);
         }
         /* An address that cannot be resolved is all zero, and a connection to it fails as any other. */
-        link_connect(&lane->link, &l->loop, &l->resolved[node]);
-        link_use_tls(&lane->link, l->options->tls, l->map.nodes.addresses[node]);
+        redis_connect(l, &lane->link, node, &l->resolved[node]);
     }
     CHECK(lane->n < l->options->pipeline);
     lane->sent[(lane->head + lane->n++) % l->options->pipeline] = key;
@@ -269,7 +282,13 @@ static size_t on_input(struct link *link, struct bytes input)
             break;
         }
         used += consumed;
-        redis_client_on_reply(lane, &reply, now);
+        if (!link->login_pending) {
+            redis_client_on_reply(lane, &reply, now);
+        } else if (reply.kind == REDIS_ERROR) {
+            count_error(l, reply.text);
+            link_close(link);
+        }
+        link->login_pending = false;
     }
     return used;
 }

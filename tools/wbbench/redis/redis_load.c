@@ -49,6 +49,16 @@ static void redis_load_start_clients(struct redis_load *l)
     }
 }
 
+static bool reply_denies_access(const struct link *link, const struct redis_reply *reply)
+{
+    if (reply->kind != REDIS_ERROR) {
+        return false;
+    }
+    char word[REDIS_WORD_BYTES];
+    redis_error_word(reply->text, word, sizeof word);
+    return link->login_pending || strcmp(word, "NOAUTH") == 0;
+}
+
 static size_t on_control_input(struct link *link, struct bytes input)
 {
     struct redis_load *l = link->data;
@@ -57,6 +67,17 @@ static size_t on_control_input(struct link *link, struct bytes input)
     enum status s = redis_reply_parse(input, &reply, &consumed);
     if (s == STATUS_AGAIN) {
         return 0;
+    }
+    if (s == STATUS_OK && reply_denies_access(link, &reply)) {
+        snprintf(l->error, sizeof l->error, "%.100s: %.*s", l->map.nodes.addresses[l->control_node],
+            (int)reply.text.len, (const char *)reply.text.data);
+        l->denied = true;
+        link_close(link);
+        return input.len;
+    }
+    if (s == STATUS_OK && link->login_pending) {
+        link->login_pending = false;
+        return consumed + on_control_input(link, bytes_of(input.data + consumed, input.len - consumed));
     }
     l->map_asked = false;
     if (s != STATUS_OK || !redis_map_learn(&l->map, (int)l->control_node, &reply)) {
@@ -81,6 +102,7 @@ static void redis_load_on_closed(struct link *link, bool was_open)
     if (!was_open || link->tls_error != NULL) {
         snprintf(l->error, sizeof l->error, "%.100s: %.150s", l->map.nodes.addresses[l->control_node],
             was_open ? link->tls_error : "cannot connect");
+        l->denied = l->denied || (was_open && link->tls_refused);
     }
     l->map_asked = false;
     l->control_node = (l->control_node + 1) % l->map.nodes.n;
@@ -101,8 +123,7 @@ static void ask_slots(struct redis_load *l)
             l->control_node = (l->control_node + 1) % l->map.nodes.n;
             return;
         }
-        link_connect(&l->control, &l->loop, &address);
-        link_use_tls(&l->control, l->options->tls, l->map.nodes.addresses[l->control_node]);
+        redis_connect(l, &l->control, (int)l->control_node, &address);
     }
     l->map_asked = true;
     buf_append(link_output(&l->control), slots_request, sizeof slots_request - 1);
@@ -188,7 +209,7 @@ static void redis_load_on_tick(uv_timer_t *timer)
     const struct redis_load_options *o = l->options;
     uint64_t now = uv_hrtime();
     if (l->stage == LOOKING) {
-        if (patience_over(l, l->begun_ns)) {
+        if (l->denied || patience_over(l, l->begun_ns)) {
             redis_load_close(l);
             return;
         }

@@ -10,7 +10,7 @@
 #define WB_TOOLS_WBBENCH_REDIS_LOAD_H
 
 #include "proto/limits.h"
-#include "proto/tls/tls_context.h"
+#include "rpc/client/client_access.h"
 #include "tools/wbbench/histogram.h"
 
 #include <stdbool.h>
@@ -41,7 +41,7 @@ struct redis_kind {
 struct redis_load_options {
     const char *servers; /* HOST:PORT,...; without `cluster` exactly one */
     bool cluster;
-    struct tls_context *tls; /* borrowed; NULL: no TLS */
+    struct client_access access; /* its TLS is borrowed */
     enum redis_command command;
     enum redis_wait wait; /* not NONE: only SET, and no cluster */
     bool each_key_once;   /* instead of random keys for some time: no figures but the counts */

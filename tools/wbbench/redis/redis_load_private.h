@@ -64,6 +64,7 @@ struct redis_load {
     uint64_t map_next_ms;
     double generator_begin;
     double kinds_begin[REDIS_KINDS];
+    bool denied; /* the login or TLS is refused: waiting will not help */
     char error[256];
 };
 
@@ -77,6 +78,8 @@ extern const struct link_events redis_lane_events;
 /* The bytes of one operation, as the options want it: l->request and l->digits_at. The caller deinits the
  * buffer. */
 void redis_request_init(struct redis_load *l);
+/* Connect the closed @link to @node, with TLS and AUTH if the options have them. */
+void redis_connect(struct redis_load *l, struct link *link, int node, const struct sockaddr_storage *address);
 /* Send the client's next commands, if the load goes on and there is something left to send. */
 void redis_client_begin(struct redis_client *c);
 void redis_count_word(struct redis_load *l, const char *word, uint64_t count);

@@ -1,15 +1,15 @@
 #include "tools/wbbench/redis/redis_options.h"
 
 #include <errno.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "tools/wbbench/option_table.h"
+
 enum option_id {
-    O_SERVERS = 256,
+    O_SERVERS,
     O_CLUSTER,
-    O_TLS_CA,
     O_COMMAND,
     O_WAIT_AOF,
     O_CLIENTS,
@@ -23,19 +23,11 @@ enum option_id {
     O_FILL,
     O_CPU,
     O_JSON,
-    O_HELP,
 };
 
-/* One row per option; getopt's table and the help come from here. */
-static const struct {
-    const char *name;
-    const char *argument; /* NULL: none; in brackets: may be left out */
-    enum option_id id;
-    const char *help;
-} rows[] = {
+static const struct option_row rows[] = {
     {"servers", "HOST:PORT,...", O_SERVERS, "whom to load, or to ask first (default: $WBCACHE_REDIS)"},
     {"cluster", NULL, O_CLUSTER, "ask for CLUSTER SLOTS, and load all masters"},
-    {"tls-ca", "FILE", O_TLS_CA, "connect with TLS, and trust these CAs"},
     {"command", "set|get|eval", O_COMMAND, "default set; eval: a rate limiter's script"},
     {"wait-aof", "[burst|after]", O_WAIT_AOF,
         "WAITAOF 1 1 behind each SET; or once for a write's SETs, see below"},
@@ -50,9 +42,7 @@ static const struct {
     {"fill", NULL, O_FILL, "first write every key once, unmeasured and without WAITAOF"},
     {"cpu", "NAME=PID,...", O_CPU, "also print the processor time of these processes and their children"},
     {"json", NULL, O_JSON, "the result as one JSON object"},
-    {"help", NULL, O_HELP, "this text"},
 };
-enum { ROWS = sizeof rows / sizeof *rows };
 
 static const char explanation[] =
     "\n"
@@ -69,18 +59,9 @@ static const char explanation[] =
     "a plain client does.\n"
     "Exit code: 0 done, 2 wrong usage, 4 there were errors, or no server.";
 
-static void redis_options_help(void)
-{
-    puts("Usage: wbbench redis [OPTIONS]\n\nPuts load on a server, or a cluster, that speaks the Redis "
-         "protocol.\n");
-    for (size_t i = 0; i < ROWS; i++) {
-        char left[64];
-        snprintf(
-            left, sizeof left, "--%s %s", rows[i].name, rows[i].argument != NULL ? rows[i].argument : "");
-        printf("  %-28s %s\n", left, rows[i].help);
-    }
-    puts(explanation);
-}
+static const char usage[] =
+    "Usage: wbbench redis [OPTIONS]\n\nPuts load on a server, or a cluster, that speaks the Redis "
+    "protocol.\n";
 
 static bool redis_options_number(const char *text, uint64_t min, uint64_t max, uint64_t *out)
 {
@@ -173,17 +154,15 @@ static const char *redis_options_parse_wait(const char *value, struct redis_load
     return NULL;
 }
 
-static const char *redis_options_parse_one(int id, const char *value, struct redis_options *o)
+static const char *redis_options_parse_one(int id, const char *value, void *options)
 {
+    struct redis_options *o = options;
     switch (id) {
     case O_SERVERS:
         o->load.servers = value;
         return NULL;
     case O_CLUSTER:
         o->load.cluster = true;
-        return NULL;
-    case O_TLS_CA:
-        o->tls_ca = value;
         return NULL;
     case O_COMMAND:
         o->load.command = strcmp(value, "get") == 0    ? REDIS_GET
@@ -235,33 +214,11 @@ int redis_options_parse(int argc, char **argv, struct redis_options *out)
                                       .measured_ms = 10000,
                                       .patience_ms = 10000,
                                       .seed = 1}};
-    struct option table[ROWS + 1] = {0};
-    for (size_t i = 0; i < ROWS; i++) {
-        const char *argument = rows[i].argument;
-        table[i].name = rows[i].name;
-        table[i].has_arg =
-            argument == NULL ? no_argument : (argument[0] == '[' ? optional_argument : required_argument);
-        table[i].val = rows[i].id;
-    }
-    int id;
-    int row = 0;
-    while ((id = getopt_long(argc, argv, "h", table, &row)) != -1) {
-        if (id == O_HELP || id == 'h') {
-            redis_options_help();
-            return 0;
-        }
-        if (id == '?') {
-            return 2;
-        }
-        const char *wanted = redis_options_parse_one(id, optarg, out);
-        if (wanted != NULL) {
-            fprintf(stderr, "wbbench: --%s wants %s\n", rows[row].name, wanted);
-            return 2;
-        }
-    }
-    if (optind < argc) {
-        fprintf(stderr, "wbbench: unexpected '%s'; see wbbench redis --help\n", argv[optind]);
-        return 2;
+    const struct option_table table = {
+        "wbbench redis", usage, explanation, rows, sizeof rows / sizeof *rows, redis_options_parse_one};
+    int code = option_table_parse(&table, argc, argv, out);
+    if (code >= 0) {
+        return code;
     }
     const char *wrong = check_together(out);
     if (wrong != NULL) {

@@ -8,7 +8,6 @@ struct redis_options {
     struct redis_load_options load;
     bool fill; /* first set every key once, unmeasured */
     bool json;
-    const char *tls_ca; /* NULL: no TLS */
 };
 
 /* Fill @out from the arguments, the first of which is the word `redis` (strings are borrowed from @argv and

@@ -169,6 +169,14 @@ static void a_script_leaves_nothing_for_the_next(void **state)
         ":12\r\n");
 }
 
+static void server_is_the_table_redis_as_in_valkey(void **state)
+{
+    assert_returns("return server == redis and server.call('echo', 'a')", "$1\r\na\r\n");
+    assert_returns("local a, b, c = server.VALKEY_VERSION:match('^(%d+)%.(%d+)%.(%d+)$') "
+                   "return (a * 256 + b) * 256 + c == server.VALKEY_VERSION_NUM and server.SERVER_NAME",
+        "$7\r\nwbcache\r\n");
+}
+
 static void compiled_scripts_do_not_use_up_the_memory(void **state)
 {
     struct script_engine *small = script_engine_create(1024 * 1024, 256 * 1024);
@@ -191,6 +199,7 @@ int main(void)
         cmocka_unit_test(no_reply_is_too_large_or_too_deep),
         cmocka_unit_test(overflows_of_the_libraries_are_errors),
         cmocka_unit_test(a_script_leaves_nothing_for_the_next),
+        cmocka_unit_test(server_is_the_table_redis_as_in_valkey),
         cmocka_unit_test(compiled_scripts_do_not_use_up_the_memory),
     };
     return cmocka_run_group_tests(tests, create_engine, destroy_engine);

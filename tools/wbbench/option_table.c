@@ -1,0 +1,105 @@
+#include "tools/wbbench/option_table.h"
+
+#include <getopt.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/base/check.h"
+
+static const struct {
+    const char *name, *argument, *variable, *help;
+} access_rows[] = {
+    {"user", "NAME", "WBCACHE_USER", "log in as NAME"},
+    {"password-file", "FILE", "WBCACHE_PASSWORD_FILE", "with this password instead of $WBCACHE_PASSWORD"},
+    {"tls", NULL, "WBCACHE_TLS", "connect with TLS; each of the next four implies it"},
+    {"tls-ca", "FILE", "WBCACHE_TLS_CA", "the CAs to trust instead of the system's"},
+    {"tls-cert", "FILE", "WBCACHE_TLS_CERT", "this client's certificate"},
+    {"tls-key", "FILE", "WBCACHE_TLS_KEY", "its key, unless it is in the certificate's file"},
+    {"tls-server-name", "NAME", "WBCACHE_TLS_SERVER_NAME", "expect NAME in certificates, not the host"},
+};
+
+enum { ACCESS_ROWS = sizeof access_rows / sizeof *access_rows, OPTIONS_MAX = 40 };
+/* What getopt returns: a row's position is added to the last two. */
+enum { GOT_HELP = 'h', GOT_PASSWORD = 'P', GOT_ACCESS_ROW = 256, GOT_ROW = 512 };
+
+static void print_option_name(const char *name, const char *argument)
+{
+    char left[64];
+    snprintf(left, sizeof left, "--%s %s", name, argument != NULL ? argument : "");
+    printf("  %-28s ", left);
+}
+
+static void option_table_help(const struct option_table *table)
+{
+    puts(table->usage);
+    for (size_t i = 0; i < table->n_rows; i++) {
+        print_option_name(table->rows[i].name, table->rows[i].argument);
+        puts(table->rows[i].help);
+    }
+    for (size_t i = 0; i < ACCESS_ROWS; i++) {
+        print_option_name(access_rows[i].name, access_rows[i].argument);
+        printf("%s ($%s%s)\n", access_rows[i].help, access_rows[i].variable,
+            access_rows[i].argument == NULL ? "=1" : "");
+    }
+    print_option_name("help", NULL);
+    puts("this text");
+    puts(table->explanation);
+}
+
+static struct option getopt_row(const char *name, const char *argument, size_t got)
+{
+    int has_argument = no_argument;
+    if (argument != NULL) {
+        has_argument = argument[0] == '[' ? optional_argument : required_argument;
+    }
+    return (struct option){name, has_argument, NULL, (int)got};
+}
+
+static void set_access_variable(const char *variable, const char *value)
+{
+    CHECK(setenv(variable, value != NULL ? value : "1", 1) == 0);
+    if (strcmp(variable, "WBCACHE_PASSWORD_FILE") == 0) {
+        unsetenv("WBCACHE_PASSWORD");
+    }
+}
+
+int option_table_parse(const struct option_table *table, int argc, char **argv, void *options)
+{
+    /* Without a row of its own, --password would be short for --password-file. */
+    struct option all[OPTIONS_MAX] = {
+        getopt_row("help", NULL, GOT_HELP), getopt_row("password", "[]", GOT_PASSWORD)};
+    size_t n = 2;
+    CHECK(n + ACCESS_ROWS + table->n_rows < OPTIONS_MAX);
+    for (size_t i = 0; i < ACCESS_ROWS; i++) {
+        all[n++] = getopt_row(access_rows[i].name, access_rows[i].argument, GOT_ACCESS_ROW + i);
+    }
+    for (size_t i = 0; i < table->n_rows; i++) {
+        all[n++] = getopt_row(table->rows[i].name, table->rows[i].argument, GOT_ROW + i);
+    }
+    int got;
+    while ((got = getopt_long(argc, argv, "h", all, NULL)) >= GOT_ACCESS_ROW) {
+        if (got < GOT_ROW) {
+            set_access_variable(access_rows[got - GOT_ACCESS_ROW].variable, optarg);
+            continue;
+        }
+        const struct option_row *row = &table->rows[got - GOT_ROW];
+        const char *wanted = table->parse_one(row->id, optarg, options);
+        if (wanted != NULL) {
+            fprintf(stderr, "wbbench: --%s wants %s\n", row->name, wanted);
+            return 2;
+        }
+    }
+    if (got == GOT_HELP) {
+        option_table_help(table);
+        return 0;
+    }
+    if (got == GOT_PASSWORD) {
+        fputs("wbbench: ps would show a password here: use --password-file or WBCACHE_PASSWORD\n", stderr);
+    } else if (got == -1 && optind < argc) {
+        fprintf(stderr, "wbbench: unexpected '%s'; see %s --help\n", argv[optind], table->command);
+    } else if (got == -1) {
+        return -1;
+    }
+    return 2;
+}
