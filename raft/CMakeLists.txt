@@ -1,12 +1,13 @@
 # The decisions: no clock, no socket, no library.
-wb_core(raft_core cluster_clock.c crc.c greeting.c handshake.c identity.c lease.c link_codec.c log_check.c
-  link_queue.c log_salvage.c member.c members_copy.c segment_scan.c send_window.c spread.c)
+wb_core(raft_core cluster_clock.c crc.c folder_history.c greeting.c handshake.c identity.c lease.c
+  link_codec.c link_queue.c log_check.c log_salvage.c member.c members_copy.c segment_scan.c send_window.c
+  spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 
 # Replicas on any raft_io, and their right to vote: libraft, but no event loop.
 wb_shell(raft_replica replica.c replica_configuration.c replica_fsm.c replica_members.c replica_open.c
-  replica_recv.c roster.c roster_members.c member_survey.c)
+  replica_recv.c roster.c roster_database.c roster_history.c roster_members.c member_survey.c)
 target_link_libraries(raft_replica PUBLIC raft_core proto_shell wb_raft)
 
 # How nodes prove themselves to each other: OpenSSL, but no event loop.
@@ -45,6 +46,8 @@ wb_test(raft_host_test SOURCES test/raft_host_test.c LIBS raft_test_cluster)
 wb_test(peer_port_test SOURCES test/peer_port_test.c LIBS raft_test_cluster test_certificates)
 wb_test(links_test SOURCES test/links_test.c LIBS raft_test_cluster -Wl,--wrap=getaddrinfo)
 wb_test(roster_test SOURCES test/roster_test.c LIBS raft_test_cluster)
+wb_test(roster_database_test SOURCES test/roster_database_test.c LIBS raft_replica)
+wb_test(roster_history_test SOURCES test/roster_history_test.c LIBS raft_test_cluster)
 wb_test(roster_members_test SOURCES test/roster_members_test.c LIBS raft_test_cluster)
 wb_test(data_dir_test SOURCES test/data_dir_test.c LIBS raft_test_cluster -Wl,--wrap=open)
 wb_fuzz(log_check_fuzz CORES raft_core proto_core)

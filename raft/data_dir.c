@@ -266,6 +266,65 @@ static enum status fail_damaged(const struct data_dir *d, const char *what, stru
         d->path, what);
 }
 
+/* ---- Files of numbers: a hash, then the uint64_t of a struct, each little endian ---- */
+
+enum { NUMBERS_BYTES_MAX = 512 };
+_Static_assert(8 + sizeof(struct folder_history) < NUMBERS_BYTES_MAX &&
+                   8 + LIMIT_NODES * sizeof(struct folder_sighting) < NUMBERS_BYTES_MAX,
+    "they fit");
+
+static struct bytes encode_numbers(const void *numbers, size_t size, uint8_t out[NUMBERS_BYTES_MAX])
+{
+    for (size_t at = 0; at < size; at += 8) {
+        uint64_t number;
+        memcpy(&number, (const uint8_t *)numbers + at, 8);
+        store_le64(out + 8 + at, number);
+    }
+    store_le64(out, bytes_hash(bytes_of(out + 8, size), 0));
+    return bytes_of(out, 8 + size);
+}
+
+/* False: the file is damaged. If it is, or is missing, @numbers stay as they are. */
+static bool read_numbers(const struct data_dir *d, const char *name, void *numbers, size_t size)
+{
+    uint8_t content[NUMBERS_BYTES_MAX];
+    size_t len = sizeof content;
+    enum status status = read_file(d->path, name, content, &len, (struct errmsg){0});
+    if (len != 8 + size || load_le64(content) != bytes_hash(bytes_of(content + 8, size), 0)) {
+        return status == STATUS_OK && len == 0;
+    }
+    for (size_t at = 0; at < size; at += 8) {
+        uint64_t number = load_le64(content + 8 + at);
+        memcpy((uint8_t *)numbers + at, &number, 8);
+    }
+    return true;
+}
+
+enum status data_dir_save_history(
+    const struct data_dir *d, const struct folder_history *history, char *errmsg, size_t errmsg_len)
+{
+    uint8_t content[NUMBERS_BYTES_MAX];
+    return replace_file(d->path, "starts", encode_numbers(history, sizeof *history, content),
+        (struct errmsg){.text = errmsg, .len = errmsg_len});
+}
+
+void data_dir_save_sightings(const struct data_dir *d, const struct folder_sighting sightings[LIMIT_NODES])
+{
+    char file[PATH_BYTES_MAX + 16];
+    join_path(file, sizeof file, d->path, "peers");
+    int fd = open(file, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (fd < 0) {
+        return;
+    }
+    uint8_t content[NUMBERS_BYTES_MAX];
+    struct bytes bytes = encode_numbers(sightings, LIMIT_NODES * sizeof *sightings, content);
+    ssize_t ignored = write(fd, bytes.data, bytes.len);
+    (void)ignored;
+    close(fd);
+}
+
+/* ---- The identity ---- */
+
 /* Reduce lines of the identity file to one that names the owner. */
 static const char *owner_as_one_line(char *lines)
 {
@@ -277,7 +336,7 @@ static const char *owner_as_one_line(char *lines)
     return lines;
 }
 
-/* Set d->identity, which is that of a new folder, from the file's @text; and d->copy. */
+/* Set d->identity, which is that of a new folder, from the file's @text; and the rest of what is found. */
 static enum status parse_identity_file(
     struct data_dir *d, const struct data_dir_owner *owner, char *text, struct errmsg e)
 {
@@ -309,6 +368,10 @@ static enum status parse_identity_file(
             }
         }
     }
+    if (!read_numbers(d, "starts", &d->history, sizeof d->history)) {
+        return fail_damaged(d, "has a damaged or unreadable file \"starts\"", e);
+    }
+    read_numbers(d, "peers", d->sightings, sizeof d->sightings);
     return read_members_copy(d, owner->node_id, e);
 }
 

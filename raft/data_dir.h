@@ -5,6 +5,8 @@
  *   identity    wbcache-data 2 / cluster=NAME / node=ID / groups=N, a line each; then the lines of
  *               identity.h, which format 1 does not have
  *   members     see members_copy.h
+ *   starts      struct folder_history
+ *   peers       the sightings of the peers' folders; not synced, and ignored if damaged
  *   group-N/    libraft's files, and the mark of log_check.h */
 #ifndef WB_RAFT_DATA_DIR_H
 #define WB_RAFT_DATA_DIR_H
@@ -14,15 +16,18 @@
 #include <stdint.h>
 
 #include "proto/base/status.h"
+#include "raft/folder_history.h"
 #include "raft/identity.h"
 #include "raft/members_copy.h"
 
 struct data_dir {
     char *path;
     int lock_fd;
-    char owner[384];          /* the lines of the identity file that never change */
-    struct identity identity; /* as it was found */
-    struct members_copy copy; /* likewise; zeroed if there is none */
+    char owner[384];                               /* the lines of the identity file that never change */
+    struct identity identity;                      /* as it was found */
+    struct members_copy copy;                      /* likewise; zeroed if there is none */
+    struct folder_history history;                 /* likewise */
+    struct folder_sighting sightings[LIMIT_NODES]; /* likewise */
 };
 
 struct data_dir_owner {
@@ -57,6 +62,12 @@ enum status data_dir_save(
 /* The same for the file `members`. */
 enum status data_dir_save_members(
     const struct data_dir *d, const struct members_copy *copy, char *errmsg, size_t errmsg_len);
+/* The same for the file `starts`. */
+enum status data_dir_save_history(
+    const struct data_dir *d, const struct folder_history *history, char *errmsg, size_t errmsg_len);
+/* Overwrite the file `peers`. Does not wait for the disk. A failure is ignored: older sightings are still
+ * true. */
+void data_dir_save_sightings(const struct data_dir *d, const struct folder_sighting sightings[LIMIT_NODES]);
 
 /* The folder of @group, without a trailing slash. Returns false when @len is too small. */
 bool data_dir_group_path(const struct data_dir *d, uint32_t group, char *out, size_t len);

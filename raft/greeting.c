@@ -4,6 +4,15 @@
 #include "proto/pb.h"
 #include "proto/peer.pb-c.h"
 
+static size_t count_without_last_zeros(const uint64_t numbers[LIMIT_GROUPS])
+{
+    size_t n = LIMIT_GROUPS;
+    while (n > 0 && numbers[n - 1] == 0) {
+        n--;
+    }
+    return n;
+}
+
 void greeting_encode(const struct greeting *greeting, struct buf *out)
 {
     Wbpeer__Greeting m = WBPEER__GREETING__INIT;
@@ -23,10 +32,19 @@ void greeting_encode(const struct greeting *greeting, struct buf *out)
     m.has_supports_parts = m.supports_parts = greeting->supports_parts;
     m.has_opens_link = m.opens_link = greeting->opens_link;
     m.terms = (uint64_t *)(uintptr_t)greeting->terms;
-    m.n_terms = LIMIT_GROUPS;
-    while (m.n_terms > 0 && m.terms[m.n_terms - 1] == 0) {
-        m.n_terms--;
-    }
+    m.n_terms = count_without_last_zeros(greeting->terms);
+    m.leaders = (uint64_t *)(uintptr_t)greeting->leaders;
+    m.n_leaders = count_without_last_zeros(greeting->leaders);
+    m.has_database_lost = m.database_lost = greeting->database_lost;
+    m.has_database_age_ms = greeting->database_age_ms != 0;
+    m.database_age_ms = greeting->database_age_ms;
+    m.has_start_ms = m.has_entries = greeting->position.start_ms != 0;
+    m.start_ms = greeting->position.start_ms;
+    m.entries = greeting->position.entries;
+    m.has_seen_folder_id = m.has_seen_start_ms = m.has_seen_entries = greeting->seen_folder_id != 0;
+    m.seen_folder_id = greeting->seen_folder_id;
+    m.seen_start_ms = greeting->seen.start_ms;
+    m.seen_entries = greeting->seen.entries;
     m.has_group_emptied = m.group_emptied = greeting->group_emptied;
     m.has_cluster_tag = greeting->cluster_tag != 0;
     m.cluster_tag = greeting->cluster_tag;
@@ -48,7 +66,7 @@ bool greeting_parse(struct bytes input, struct greeting *out)
         (const Wbpeer__Greeting *)pb_unpack(&wbpeer__greeting__descriptor, input, &arena);
     bool valid = m != NULL && m->folder_id > FOLDER_ID_OF_FORMAT_1 && m->standing <= STANDING_VOTER &&
                  m->level_min >= LEVEL_MIN && m->level >= m->level_min && m->level_max >= m->level &&
-                 m->n_terms <= LIMIT_GROUPS;
+                 m->n_terms <= LIMIT_GROUPS && m->n_leaders <= LIMIT_GROUPS;
     if (valid) {
         *out = (struct greeting){
             .wall_ms = m->wall_ms,
@@ -66,7 +84,19 @@ bool greeting_parse(struct bytes input, struct greeting *out)
             .opens_link = m->opens_link,
             .group_emptied = m->group_emptied,
             .cluster_tag = m->cluster_tag,
+            .database_lost = m->database_lost,
+            .database_age_ms = m->database_age_ms,
         };
+        if (m->start_ms != 0) {
+            out->position = (struct folder_position){.start_ms = m->start_ms, .entries = m->entries};
+        }
+        if (m->seen_folder_id != 0) {
+            out->seen_folder_id = m->seen_folder_id;
+            out->seen = (struct folder_position){.start_ms = m->seen_start_ms, .entries = m->seen_entries};
+        }
+        for (size_t g = 0; g < m->n_leaders; g++) {
+            out->leaders[g] = m->leaders[g];
+        }
         for (size_t g = 0; g < m->n_terms; g++) {
             out->terms[g] = m->terms[g];
         }

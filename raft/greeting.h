@@ -3,9 +3,10 @@
 #define WB_RAFT_GREETING_H
 
 #include "proto/members.h"
+#include "raft/folder_history.h"
 #include "raft/identity.h"
 
-/* Beside the list, three times what this version needs with 256 groups. */
+/* Beside the list, more than the 5.3 KiB that this version can need with 256 groups. */
 enum { GREETING_BYTES_MAX = 8192 + MEMBERS_ENCODED_BYTES_MAX };
 
 struct greeting {
@@ -25,8 +26,14 @@ struct greeting {
     /* For each group. From a voter: its current term. From another node: it does not follow the receiver
      * in this term or an earlier one, and asks for another leader; 0: it asks for nothing. */
     uint64_t terms[LIMIT_GROUPS];
-    uint64_t cluster_tag;   /* see members_copy.h */
-    struct members members; /* version 0: it has no list */
+    uint64_t leaders[LIMIT_GROUPS];  /* of each group, if the sender is it or hears from it; else 0 */
+    bool database_lost;              /* its last probe of the database has failed */
+    uint64_t database_age_ms;        /* in an ack: since its last probe began, if that succeeded; else 0 */
+    struct folder_position position; /* of its folder */
+    uint64_t seen_folder_id;         /* the receiver's folder when the sender last saw it; 0: never */
+    struct folder_position seen;     /* the position of that folder */
+    uint64_t cluster_tag;            /* see members_copy.h */
+    struct members members;          /* version 0: it has no list */
 };
 
 void greeting_encode(const struct greeting *greeting, struct buf *out);

@@ -350,6 +350,9 @@ static int guarded_truncate(struct raft_io *io, raft_index index)
     if (cuts && g->config.has_room != NULL && !g->config.has_room(g->config.room_data)) {
         fatal(g, "truncate", RAFT_NOSPACE);
     }
+    if (cuts && g->config.before_cut != NULL) {
+        g->config.before_cut(g->config.room_data, g->config.group, index);
+    }
     int rv = g->inner.truncate(io, index);
     if (rv != 0) {
         fatal(g, "truncate", rv);

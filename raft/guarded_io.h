@@ -47,6 +47,8 @@ struct guarded_io_config {
     /* Is there room on the disk for what a truncation writes? NULL: yes. */
     bool (*has_room)(void *data);
     void *room_data;
+    /* Entries from @index on, if there are any, are about to be cut. Gets room_data; may be NULL. */
+    void (*before_cut)(void *data, uint32_t group, uint64_t index);
 };
 
 /* Calls of one kind that have not ended, and for how long none of them has. */

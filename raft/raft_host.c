@@ -125,6 +125,17 @@ static bool has_room_to_truncate(void *data)
     return data_dir_free_bytes(&host->dir, &free_bytes) != STATUS_OK || free_bytes >= TRUNCATE_ROOM_BYTES;
 }
 
+/* libraft forgets its commit index at a restart, and so cannot notice this. */
+static void host_before_cut(void *data, uint32_t group, uint64_t index)
+{
+    struct raft_host *host = data;
+    struct log_folder *folder = &host->groups[group].folder;
+    if (index <= folder->mark_index) {
+        roster_on_committed_cut(&host->roster, group, index, folder->mark_index);
+        folder->mark_index = 0; /* the next mark replaces it */
+    }
+}
+
 static void host_disk_failed(const struct raft_host *host, const char *call, const char *errmsg)
 {
     log_error(host->config.logger, "raft-disk-failed",
@@ -148,6 +159,20 @@ static void host_save_members(void *data, const struct members_copy *copy)
     if (data_dir_save_members(&host->dir, copy, errmsg, sizeof errmsg) != STATUS_OK) {
         host_disk_failed(host, "members", errmsg);
     }
+}
+
+static void host_save_history(void *data, const struct folder_history *history)
+{
+    const struct raft_host *host = data;
+    char errmsg[1024];
+    if (data_dir_save_history(&host->dir, history, errmsg, sizeof errmsg) != STATUS_OK) {
+        host_disk_failed(host, "starts", errmsg);
+    }
+}
+
+static void host_save_sightings(void *data, const struct folder_sighting *sightings)
+{
+    data_dir_save_sightings(&((const struct raft_host *)data)->dir, sightings);
 }
 
 /* As after the loss of the folder: this node could elect a leader that lacks the entries, and a leader that
@@ -186,6 +211,7 @@ static enum status init_io(struct host_group *g, char *errmsg, size_t len)
         .now_ms = raft_host_now_ms,
         .has_room = has_room_to_truncate,
         .room_data = host,
+        .before_cut = host_before_cut,
     };
     if (group_io_init(&g->io, &guard, host->config.loop, path, host->port, host->links) != 0) {
         snprintf(errmsg, len, "group %" PRIu32 ": cannot use %s: %s", g->group, path, g->io.io.errmsg);
@@ -290,6 +316,8 @@ static void init_roster(struct raft_host *host)
         .wall_ms = host_wall_ms,
         .refused = host_refused,
         .save_members = host_save_members,
+        .save_history = host_save_history,
+        .save_sightings = host_save_sightings,
         .members_changed = raft_host_follow_roster,
         .removed = host_removed,
     };
@@ -440,6 +468,7 @@ enum status raft_host_start(struct raft_host *host, char *errmsg, size_t len)
             return status;
         }
     }
+    roster_start(&host->roster, &host->dir.history, host->dir.sightings);
     static const struct peer_port_ops port_ops = {.greeted = host_on_greeting, .accepted = host_on_accepted};
     peer_port_serve(host->port, &port_ops, host);
     CHECK(uv_timer_start(&host->tick_timer, host_tick_cb, 0, host->config.heartbeat_ms) == 0);

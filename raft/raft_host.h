@@ -83,6 +83,10 @@ void raft_host_hand_over(struct raft_host *host, unsigned timeout_ms, void (*cb)
 /* The ids of all nodes. Returns h: the home of group g is ids[g % h], as in spread.h. */
 unsigned raft_host_node_order(const struct raft_host *host, uint64_t ids[LIMIT_NODES]);
 
+/* The node to which clients of @group are sent: the leader that the replica knows, or else one that a peer
+ * hears from, as when only the link to the leader is cut. 0: none is known. */
+uint64_t raft_host_leader(struct raft_host *host, uint32_t group);
+
 /* Has any group of ours heard from @node_id within an election timeout? (Followers don't talk to each other:
  * of use on a node that leads.) */
 bool raft_host_peer_answers(const struct raft_host *host, uint64_t node_id);

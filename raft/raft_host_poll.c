@@ -21,10 +21,7 @@ static void mark_logs(struct raft_host *host, uint64_t now_ms)
     }
     host->marked_ms = now_ms;
     for (uint32_t g = 0; g < host->config.group_count; g++) {
-        struct raft *raft = &host->groups[g].replica.raft;
-        uint64_t committed = raft_commit_index(raft);
-        log_folder_mark(
-            &host->groups[g].folder, committed < raft->last_stored ? committed : raft->last_stored);
+        log_folder_mark(&host->groups[g].folder, replica_kept_index(&host->groups[g].replica));
     }
 }
 
@@ -126,6 +123,45 @@ bool raft_host_peer_answers(const struct raft_host *host, uint64_t node_id)
     return spread_answers(&host->spread, node_id, raft_host_now_ms(NULL));
 }
 
+uint64_t raft_host_leader(struct raft_host *host, uint32_t group)
+{
+    struct replica_info info;
+    replica_info(raft_host_replica(host, group), &info);
+    return info.leader_id != 0 ? info.leader_id
+                               : roster_hearsay_leader(&host->roster, group, clock_boot_ms());
+}
+
+static bool lacks_leader(struct raft_host *host)
+{
+    uint64_t silent_ms = (uint64_t)ROSTER_SILENT_TIMEOUTS * host->config.election_timeout_ms;
+    for (uint32_t g = 0; g < host->config.group_count; g++) {
+        struct replica *replica = &host->groups[g].replica;
+        struct replica_info info;
+        replica_info(replica, &info);
+        if (info.leader_id == 0 && replica_contact_age_ms(replica) > silent_ms) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void tell_spread_about_nodes(struct raft_host *host, uint64_t boot_ms)
+{
+    const struct roster *roster = &host->roster;
+    spread_set_database(&host->spread, host->config.node_id,
+        roster->database.lost_ms != 0 ? SPREAD_DATABASE_LOST : SPREAD_DATABASE_PRESUMED);
+    for (const struct roster_peer *peer = roster->peers; peer < roster->peers + roster->n_peers; peer++) {
+        enum spread_database database = SPREAD_DATABASE_PRESUMED;
+        if (peer->database_lost) {
+            database = SPREAD_DATABASE_LOST;
+        } else if (roster_only_peer_reaches_database(roster, peer, boot_ms)) {
+            database = SPREAD_DATABASE_PROVEN;
+        }
+        spread_set_database(&host->spread, peer->node_id, database);
+        spread_set_disk_low(&host->spread, peer->node_id, peer->disk_low);
+    }
+}
+
 /* ---- Handing over ---- */
 
 void raft_host_end_hand_over(struct raft_host *host)
@@ -207,15 +243,18 @@ void raft_host_poll(struct raft_host *host)
     check_disk(host, now_ms);
     mark_logs(host, now_ms);
     poll_replicas(host, now_ms);
-    roster_poll(&host->roster, clock_boot_ms());
-    for (unsigned i = 0; i < host->roster.n_peers; i++) {
-        spread_set_disk_low(&host->spread, host->roster.peers[i].node_id, host->roster.peers[i].disk_low);
+    if (host->ticked) {
+        host->roster.lacks_leader = lacks_leader(host);
     }
+    uint64_t boot_ms = clock_boot_ms();
+    roster_poll(&host->roster, boot_ms);
+    tell_spread_about_nodes(host, boot_ms);
+    bool plans = host->config.spread_stable_ms != 0 || host->roster.database.lost_ms != 0;
     if (host->handing_over) {
         if (host->hand_over_cb != NULL) {
             hand_over_step(host, now_ms);
         }
-    } else if ((host->ticked && host->config.spread_stable_ms != 0) || host->roster.disk_low) {
+    } else if ((host->ticked && plans) || host->roster.disk_low) {
         spread_leaders(host, now_ms);
     }
     host->ticked = false;

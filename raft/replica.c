@@ -436,6 +436,12 @@ void replica_info(struct replica *r, struct replica_info *out)
     };
 }
 
+uint64_t replica_kept_index(struct replica *r)
+{
+    uint64_t committed = raft_commit_index(&r->raft);
+    return committed < r->raft.last_stored ? committed : r->raft.last_stored;
+}
+
 uint64_t replica_match_index(struct replica *r, uint64_t node_id)
 {
     raft_index index = 0;

@@ -151,8 +151,8 @@ enum replica_vote {
     REPLICA_VOTE_NONE,       /* it takes no part in elections */
     REPLICA_VOTE_FOR_OTHERS, /* it votes, but is never a candidate */
 };
-/* Take the vote away before replica_start only. Without the full vote a replica ignores all leaders but those
- * that replica_follow_after allows, until it has caught up. */
+/* Without the full vote a replica ignores all leaders but those that replica_follow_after allows, until it
+ * has caught up. NONE begins that anew, and ends leadership. Not from inside a call of libraft. */
 void replica_set_vote(struct replica *r, enum replica_vote vote);
 /* Follow @node_id in terms above @term. Only the first call for a node counts. */
 void replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term);
@@ -184,6 +184,8 @@ struct replica_info {
     uint64_t applied_index;
 };
 void replica_info(struct replica *r, struct replica_info *out);
+/* Up to this index the log is committed and on this node's disk: no crash or leader takes that back. */
+uint64_t replica_kept_index(struct replica *r);
 /* As leader: the last log index known to be on @node_id's disk, 0 if not known. */
 uint64_t replica_match_index(struct replica *r, uint64_t node_id);
 /* Milliseconds since this replica last heard from a leader, or since its start if it never did; 0 when it

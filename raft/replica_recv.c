@@ -7,9 +7,25 @@
 #include "raft/link_codec.h"
 #include "raft/replica_private.h"
 
+/* The library has no call for this, but a leader steps down when it sees a higher term. */
+static void step_down(struct replica *r)
+{
+    struct raft_message message = {.type = RAFT_APPEND_ENTRIES_RESULT,
+        .server_id = r->raft.id,
+        .server_address = r->raft.address,
+        .append_entries_result = {.term = raft_current_term(&r->raft) + 1}};
+    r->p->recv(r->raft.io, &message);
+    CHECK(r->raft.state == RAFT_FOLLOWER);
+}
+
 void replica_set_vote(struct replica *r, enum replica_vote vote)
 {
-    CHECK(!r->p->started || r->p->vote != REPLICA_VOTE_FULL);
+    if (vote == REPLICA_VOTE_NONE) {
+        r->p->catch_up = (struct catch_up){0};
+        if (r->raft.state == RAFT_LEADER) {
+            step_down(r);
+        }
+    }
     r->p->vote = vote;
     if (r->p->started && vote == REPLICA_VOTE_FULL && r->p->contact_ms == 0) {
         r->raft.election_timer_start += r->config.first_election_delay_ms; /* until a leader resets it */

@@ -12,6 +12,7 @@ enum {
     GREET_MS = 1000,
     GREET_FOR_CLOCK_MS = 10 * 1000,
     SILENCE_MS = 3 * GREET_MS,
+    HEARSAY_MS = 2 * GREET_MS,
     FIRST_REPORT_MS = 3000, /* the nodes of a new cluster do not start at the same moment */
     REPORT_MS = 30 * 1000,
     JOIN_WAIT_MS = 3000, /* for the answers of all nodes: to catch up without them costs elections */
@@ -29,8 +30,7 @@ static void set_replica_votes(struct roster *r, enum replica_vote vote)
     }
 }
 
-/* n_peers: @node_id is no peer. */
-static unsigned roster_position(const struct roster *r, uint64_t node_id)
+unsigned roster_position(const struct roster *r, uint64_t node_id)
 {
     unsigned i = 0;
     while (i < r->n_peers && r->peers[i].node_id != node_id) {
@@ -94,6 +94,17 @@ static void change_standing(struct roster *r, enum standing standing, uint64_t n
         r->peers[i].answered = false;
         r->peers[i].greet_ms = 0;
     }
+}
+
+void roster_give_up_vote(struct roster *r, uint64_t now_ms)
+{
+    change_standing(r, STANDING_CATCHING_UP, now_ms);
+    r->started_ms = now_ms;
+    r->votes_for_others = false;
+    for (unsigned i = 0; i < r->n_peers; i++) {
+        r->peers[i].terms_known = false;
+    }
+    set_replica_votes(r, REPLICA_VOTE_NONE);
 }
 
 static uint32_t groups_caught_up(const struct roster *r)
@@ -228,8 +239,8 @@ void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES])
             no_answer, silent);
     } else if (!roster_votes(r)) {
         snprintf(out, ROSTER_TEXT_BYTES,
-            "its data folder was emptied: it votes again when leaders that were elected without it have "
-            "brought it up to date (%" PRIu32 " of %" PRIu32 " groups are)%s%s",
+            "its data folder was emptied or is an older copy: it votes again when leaders that were elected "
+            "without it have brought it up to date (%" PRIu32 " of %" PRIu32 " groups are)%s%s",
             groups_caught_up(r), r->config.group_count, no_answer, silent);
     } else {
         out[0] = '\0';
@@ -296,6 +307,46 @@ static bool higher_level_offered(const struct roster *r)
     return offered;
 }
 
+/* ---- Leaders that only peers hear ---- */
+
+/* Never hearsay: two nodes could keep a dead leader alive by telling each other. */
+static uint64_t leader_in_contact(const struct roster *r, struct replica *replica)
+{
+    struct replica_info info;
+    replica_info(replica, &info);
+    if (info.leader) {
+        return info.leader_ready ? info.leader_id : 0;
+    }
+    return info.leader_id != 0 && replica_contact_age_ms(replica) < r->config.election_timeout_ms
+               ? info.leader_id
+               : 0;
+}
+
+static void note_hearsay(struct roster *r, uint64_t peer_id, const struct greeting *answer, uint64_t asked_ms)
+{
+    for (uint32_t g = 0; g < r->config.group_count; g++) {
+        struct roster_hearsay *h = &r->hearsay[g];
+        if (answer->leaders[g] != 0 || h->peer_id == peer_id) {
+            *h = (struct roster_hearsay){
+                .leader_id = answer->leaders[g], .peer_id = peer_id, .asked_ms = asked_ms};
+        }
+    }
+}
+
+uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms)
+{
+    const struct roster_hearsay *h = &r->hearsay[group];
+    if (now_ms > h->asked_ms + HEARSAY_MS || roster_find_peer(r, h->leader_id) == NULL) {
+        return 0;
+    }
+    /* The peer must have heard from the leader later than this node: else the leader may just have died. */
+    uint64_t silent_ms = replica_contact_age_ms(r->config.replicas[group]);
+    return h->asked_ms + silent_ms >=
+                   now_ms + (uint64_t)ROSTER_SILENT_TIMEOUTS * r->config.election_timeout_ms
+               ? h->leader_id
+               : 0;
+}
+
 /* ---- Greetings ---- */
 
 void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *out)
@@ -314,7 +365,14 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
         .supports_status = true,
         .supports_parts = true,
         .cluster_tag = r->copy.cluster_tag,
+        .database_lost = r->database.lost_ms != 0,
+        .position = {.start_ms = r->history.starts[0].start_ms, .entries = r->entries_kept},
     };
+    const struct roster_peer *peer = roster_find_peer(r, node_id);
+    if (peer != NULL) {
+        out->seen_folder_id = peer->seen.folder_id;
+        out->seen = peer->seen.position;
+    }
     if (roster_has_list(r)) {
         out->members = r->copy.members;
     }
@@ -322,6 +380,7 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
         struct replica *replica = r->config.replicas[g];
         out->terms[g] =
             roster_votes(r) ? raft_current_term(&replica->raft) : replica_ignored_term(replica, node_id);
+        out->leaders[g] = leader_in_contact(r, replica);
     }
 }
 
@@ -386,7 +445,8 @@ static enum handshake_verdict receive_greeting(
     }
     if (greeting->standing == STANDING_CATCHING_UP && peer->standing != STANDING_CATCHING_UP) {
         log_warn(r->config.logger, "peer-emptied",
-            "peer=%" PRIu64 " detail=\"its data folder was emptied: it has no vote until it is up to date\"",
+            "peer=%" PRIu64
+            " detail=\"its data folder was emptied or is an older copy: no vote until it is up to date\"",
             peer->node_id);
     }
     if (!roster_peer_answers(peer, now_ms) || greeting->level_max != peer->level_max) {
@@ -398,6 +458,11 @@ static enum handshake_verdict receive_greeting(
         roster_set_replica_targets(r);
     }
     peer->disk_low = greeting->disk_low;
+    peer->database_lost = greeting->database_lost;
+    peer->leads = false;
+    for (uint32_t g = 0; g < r->config.group_count; g++) {
+        peer->leads = peer->leads || greeting->leaders[g] == node_id;
+    }
     peer->group_emptied = greeting->group_emptied;
     peer->level_max = greeting->level_max;
     return HANDSHAKE_ACCEPTED;
@@ -407,7 +472,14 @@ void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *
     uint64_t now_ms, struct handshake_ack *out)
 {
     out->verdict = receive_greeting(r, node_id, greeting, for_raft, now_ms);
+    if (out->verdict == HANDSHAKE_ACCEPTED && roster_is_older_copy(r, greeting)) {
+        out->verdict = HANDSHAKE_NOT_READY; /* only an ack is believed: ask for one */
+        r->peers[roster_position(r, node_id)].greet_ms = 0;
+    }
     roster_greeting(r, node_id, &out->greeting);
+    if (r->database.reached_ms != 0) {
+        out->greeting.database_age_ms = now_ms - r->database.reached_ms + 1;
+    }
     out->greeting.met_other_folder = identity_met_other_folder(&r->identity, node_id, greeting->folder_id);
     if (out->verdict == HANDSHAKE_ACCEPTED && greeting->standing != STANDING_VOTER) {
         hand_over_for_catch_up(r, greeting->terms);
@@ -458,6 +530,9 @@ enum handshake_verdict roster_on_ack(
     if (verdict != HANDSHAKE_ACCEPTED) {
         return verdict;
     }
+    if (roster_is_older_copy(r, &ack->greeting)) {
+        roster_handle_older_copy(r, node_id, ack->greeting.seen, now_ms);
+    }
     if (r->identity.standing == STANDING_NEW && ack->greeting.met_other_folder) {
         change_standing(r, STANDING_CATCHING_UP, now_ms);
     }
@@ -466,6 +541,9 @@ enum handshake_verdict roster_on_ack(
     cluster_clock_sample(&r->clock, node_id, wall_ms, asked_ms, now_ms);
     struct roster_peer *peer = &r->peers[roster_position(r, node_id)];
     peer->process_id = ack->greeting.process_id;
+    roster_note_sighting(r, peer, &ack->greeting);
+    roster_note_peer_probe(r, peer, &ack->greeting, asked_ms, now_ms);
+    note_hearsay(r, node_id, &ack->greeting, asked_ms);
     peer->answered = peer->answered || asked_ms > r->standing_ms;
     /* By then no candidate counts a vote from the lost folder any more. */
     if (asked_ms > r->started_ms + (uint64_t)REPLICA_VOTE_TIMEOUTS * r->config.election_timeout_ms &&
@@ -493,11 +571,14 @@ void roster_poll(struct roster *r, uint64_t now_ms)
         try_to_get_vote(r, now_ms);
     }
     report_missing_votes(r, now_ms);
-    bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low;
+    roster_count_kept_entries(r);
+    bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low || r->database.lost_ms != 0 ||
+                     r->lacks_leader;
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;
     for (unsigned i = 0; i < r->n_peers; i++) {
         struct roster_peer *peer = &r->peers[i];
-        bool wanted = greet_all || !peer->answered || peer->standing != STANDING_VOTER || peer->disk_low;
+        bool wanted = greet_all || !peer->answered || peer->standing != STANDING_VOTER || peer->disk_low ||
+                      peer->database_lost;
         if (!peer->greeting && now_ms >= peer->greet_ms + (wanted ? interval_ms : GREET_FOR_CLOCK_MS)) {
             peer->greeting = true;
             peer->greet_ms = now_ms;

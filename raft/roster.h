@@ -11,6 +11,8 @@
  * node still has its entries. So the node asks each peer for its terms, and follows it only in higher ones.
  * It tells the peer so, which then hands its leadership over.
  *
+ * A folder that turns out to be an older copy (folder_history.h) goes to CATCHING_UP, too.
+ *
  * With a list of members the upper way is only for a node that joins. VOTER says that a node may vote;
  * whether it does, or is a standby, is up to each group's configuration.
  *
@@ -25,11 +27,17 @@
 #include "raft/members_copy.h"
 #include "raft/replica.h"
 
+enum { ROSTER_TEXT_BYTES = 512 };
+
 struct roster_ops {
     /* Store @identity durably before returning, or end the process. */
     void (*save)(void *data, const struct identity *identity);
     /* The same for @copy. */
     void (*save_members)(void *data, const struct members_copy *copy);
+    /* The same for @history. */
+    void (*save_history)(void *data, const struct folder_history *history);
+    /* Store LIMIT_NODES @sightings without waiting for the disk. They may get lost. */
+    void (*save_sightings)(void *data, const struct folder_sighting *sightings);
     /* Another list is in force. May be NULL. */
     void (*members_changed)(void *data);
     /* Send roster_greeting to @node_id on a connection of its own. Call roster_greeted when that has ended,
@@ -65,6 +73,8 @@ struct roster_peer {
     enum standing standing;
     uint32_t level_max;
     bool disk_low;
+    bool database_lost;
+    bool leads; /* some group */
     bool group_emptied;
     uint64_t answers_since_ms; /* without a break, and with this level_max; 0: it failed to answer */
     /* our greetings to it */
@@ -73,6 +83,19 @@ struct roster_peer {
     uint64_t greet_ms;   /* when the last one began */
     bool answered;       /* it has answered one that told our present standing */
     bool terms_known;    /* the replicas know in which terms to follow it */
+    struct folder_sighting seen;
+    uint64_t database_shown_ms; /* when it first showed a success since this node's failure; 0: it has not */
+};
+
+/* What this node's probes of the database have found. */
+struct roster_database {
+    uint64_t reached_ms, failed_ms; /* when the last probe began, if it had that result; else 0 */
+    uint64_t lost_ms;               /* when the first of the failures ended; 0: the last probe did not fail */
+};
+
+/* The leader of a group, by the word of a peer that hears from it. */
+struct roster_hearsay {
+    uint64_t leader_id, peer_id, asked_ms;
 };
 
 struct roster {
@@ -89,12 +112,25 @@ struct roster {
     bool majority_emptied;
     bool group_emptied; /* see struct greeting */
     bool votes_for_others;
-    bool disk_low; /* set by the host; greetings tell the peers while it lasts */
+    bool disk_low;     /* set by the host; greetings tell the peers while it lasts */
+    bool lacks_leader; /* set by the host: the peers are asked for hearsay while it lasts */
+    struct roster_hearsay hearsay[LIMIT_GROUPS];
+    struct roster_database database;
+    struct folder_history history;
+    uint64_t entries_kept;   /* with the newest start, the position that peers are told */
+    uint64_t terms_at_start; /* of all groups together */
+    /* For operators: why acknowledged writes are lost or may be. "": no reason is known. It stays until the
+     * process ends. */
+    char doubt[ROSTER_TEXT_BYTES];
 };
 
 /* All times are monotonic, and above 0. */
 void roster_init(
     struct roster *r, const struct roster_config *config, const struct identity *identity, uint64_t now_ms);
+/* Call it when the replicas have started, before any greeting, with what was saved: @sightings has
+ * LIMIT_NODES elements. */
+void roster_start(
+    struct roster *r, const struct folder_history *history, const struct folder_sighting *sightings);
 /* Greet who is due, and change the standing. Call it after each turn of the loop once the replicas run. */
 void roster_poll(struct roster *r, uint64_t now_ms);
 
@@ -129,6 +165,23 @@ void roster_greeted(struct roster *r, uint64_t node_id, bool accepted);
  * run it. */
 bool roster_reach_level(struct roster *r, uint32_t level);
 
+/* A leader makes this node cut entries that were committed. May be called from inside libraft. */
+void roster_on_committed_cut(struct roster *r, uint32_t group, uint64_t first_index, uint64_t last_index);
+
+enum roster_probe { ROSTER_PROBE_REACHED, ROSTER_PROBE_FAILED, ROSTER_PROBE_UNDECIDED };
+/* An attempt to connect to the database has ended. */
+void roster_note_probe(struct roster *r, enum roster_probe result, uint64_t began_ms, uint64_t now_ms);
+/* Should this node probe every few seconds? It has lost the database, or a peer that leads has. */
+bool roster_wants_probe(const struct roster *r, uint64_t now_ms);
+/* Is it proven that @peer reaches the database while this node does not? */
+bool roster_only_peer_reaches_database(
+    const struct roster *r, const struct roster_peer *peer, uint64_t now_ms);
+
+/* A replica lacks a leader when it has heard from none for so many election timeouts. */
+enum { ROSTER_SILENT_TIMEOUTS = 2 };
+/* The other node that leads @group, as a peer has said since this node's replica lacks a leader; 0: none. */
+uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms);
+
 /* Is @process_id the last one that has answered at the configured address of the peer @node_id? */
 bool roster_is_at_address(const struct roster *r, uint64_t node_id, uint64_t process_id);
 /* False if @node_id has said that it has no vote. */
@@ -137,7 +190,6 @@ bool roster_may_lead(const struct roster *r, uint64_t node_id);
  * at other times it is asked too rarely. */
 bool roster_peer_answers(const struct roster_peer *peer, uint64_t now_ms);
 /* Write a sentence for operators if this node or a majority has no vote, else "". */
-enum { ROSTER_TEXT_BYTES = 512 };
 void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES]);
 
 #endif

@@ -69,6 +69,18 @@ void spread_set_disk_low(struct spread *s, uint64_t id, bool low)
     }
 }
 
+void spread_set_database(struct spread *s, uint64_t id, enum spread_database database)
+{
+    int i = position_of(s, id);
+    if (i < 0) {
+        return;
+    }
+    if (s->peers[i].database == SPREAD_DATABASE_LOST) {
+        s->peers[i].since_ms = s->peers[i].heard_ms;
+    }
+    s->peers[i].database = database;
+}
+
 void spread_led(struct spread *s, uint32_t group, uint64_t term, uint64_t now_ms)
 {
     CHECK(group < s->config.group_count && term > 0);
@@ -90,9 +102,27 @@ static bool answers(const struct spread *s, unsigned position, uint64_t now_ms)
            (peer->heard_ms != 0 && now_ms <= peer->heard_ms + s->config.break_ms);
 }
 
+/* How well a node would lead. Without the database some commands fail, without room all writes. */
+enum fitness { FITNESS_DISK_LOW, FITNESS_NO_DATABASE, FITNESS_FULL, FITNESS_PROVEN };
+
+static enum fitness fitness_of(const struct spread_peer *peer)
+{
+    static const enum fitness by_database[] = {
+        [SPREAD_DATABASE_PRESUMED] = FITNESS_FULL,
+        [SPREAD_DATABASE_PROVEN] = FITNESS_PROVEN,
+        [SPREAD_DATABASE_LOST] = FITNESS_NO_DATABASE,
+    };
+    return peer->disk_low ? FITNESS_DISK_LOW : by_database[peer->database];
+}
+
+static bool is_fit(const struct spread *s, unsigned position, enum fitness least, uint64_t now_ms)
+{
+    return position < s->n_voters && answers(s, position, now_ms) && fitness_of(&s->peers[position]) >= least;
+}
+
 static bool can_lead(const struct spread *s, unsigned position, uint64_t now_ms)
 {
-    return position < s->n_voters && answers(s, position, now_ms) && !s->peers[position].disk_low;
+    return is_fit(s, position, FITNESS_FULL, now_ms);
 }
 
 static bool stable(const struct spread *s, unsigned position, uint64_t now_ms)
@@ -112,14 +142,14 @@ uint64_t spread_best_follower(const struct spread *s, const struct spread_view *
 {
     uint64_t best = 0;
     uint64_t best_match = 0;
-    bool best_low = false;
+    enum fitness best_fitness = FITNESS_DISK_LOW;
     for (unsigned i = 0; i < s->n_peers; i++) {
         if (s->peers[i].id == s->config.self_id || view->standby[i] || !answers(s, i, now_ms)) {
             continue;
         }
-        bool low = s->peers[i].disk_low;
-        if (best == 0 || (low == best_low ? view->match[i] > best_match : best_low)) {
-            best_low = low;
+        enum fitness fitness = fitness_of(&s->peers[i]);
+        if (best == 0 || (fitness == best_fitness ? view->match[i] > best_match : fitness > best_fitness)) {
+            best_fitness = fitness;
             best = s->peers[i].id;
             best_match = view->match[i];
         }
@@ -216,9 +246,9 @@ static bool plan_stand_in(
     return false;
 }
 
-/* Any group of ours, to its home or the next peer with room. The peers even their loads out later. */
-static bool plan_for_space(
-    const struct spread *s, const struct spread_view *views, uint64_t now_ms, struct spread_move *out)
+/* Any group of ours, to its home or the next peer that is fit. The peers even their loads out later. */
+static bool plan_retreat(const struct spread *s, const struct spread_view *views, enum fitness least,
+    uint64_t now_ms, struct spread_move *out)
 {
     for (uint32_t g = 0; g < s->config.group_count; g++) {
         if (!views[g].ours || now_ms < s->groups[g].not_before_ms) {
@@ -226,7 +256,7 @@ static bool plan_for_space(
         }
         for (unsigned i = 0; i < s->n_peers; i++) {
             unsigned target = (g + s->groups[g].failures + i) % s->n_peers;
-            if (can_lead(s, target, now_ms) && caught_up(&views[g], target)) {
+            if (is_fit(s, target, least, now_ms) && caught_up(&views[g], target)) {
                 *out = (struct spread_move){.group = g, .target_id = s->peers[target].id};
                 return true;
             }
@@ -241,7 +271,11 @@ bool spread_plan(
     int self = position_of(s, s->config.self_id);
     CHECK(self >= 0);
     if (s->peers[self].disk_low) {
-        return plan_for_space(s, views, now_ms, out);
+        return plan_retreat(s, views, FITNESS_FULL, now_ms, out) ||
+               plan_retreat(s, views, FITNESS_NO_DATABASE, now_ms, out);
+    }
+    if (s->peers[self].database == SPREAD_DATABASE_LOST) {
+        return plan_retreat(s, views, FITNESS_PROVEN, now_ms, out);
     }
     /* First home: what comes home changes the loads that the others are compared by. */
     return now_ms >= s->next_ms && (plan_home(s, views, now_ms, out) || plan_stand_in(s, views, now_ms, out));

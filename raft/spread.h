@@ -9,7 +9,8 @@
  * each transfer is followed by a pause, a failed one by a longer.
  *
  * A node whose disk is low counts as away. It gives its own groups to peers with room without those pauses,
- * and keeps them if there is none. */
+ * and keeps them if there is none. A node that has lost the database does the same, but only with peers that
+ * are proven to reach it. */
 #ifndef WB_RAFT_SPREAD_H
 #define WB_RAFT_SPREAD_H
 
@@ -30,11 +31,18 @@ struct spread_config {
     uint64_t cooldown_ms;
 };
 
+enum spread_database {
+    SPREAD_DATABASE_PRESUMED, /* nothing says that the node does not reach it */
+    SPREAD_DATABASE_PROVEN,   /* the node reaches it while we do not */
+    SPREAD_DATABASE_LOST,
+};
+
 struct spread_peer {
     uint64_t id;
     uint64_t heard_ms; /* 0: never */
     uint64_t since_ms; /* the first sign of life after the last break */
     bool disk_low;
+    enum spread_database database;
 };
 
 struct spread {
@@ -77,6 +85,8 @@ void spread_set_unstable(struct spread *s, uint64_t id);
 
 /* Whether the disk of @id, which may be ourselves, is low. The end of that counts as the end of a break. */
 void spread_set_disk_low(struct spread *s, uint64_t id, bool low);
+/* The same for its connection to the database. */
+void spread_set_database(struct spread *s, uint64_t id, enum spread_database database);
 
 /* We lead @group in @term and are ready. The first call for a term is its beginning. */
 void spread_led(struct spread *s, uint32_t group, uint64_t term, uint64_t now_ms);
@@ -85,7 +95,7 @@ void spread_led(struct spread *s, uint32_t group, uint64_t term, uint64_t now_ms
 bool spread_answers(const struct spread *s, uint64_t id, uint64_t now_ms);
 
 /* Of the peers that answer, the one that holds most of the log of @view, 0 if none answers: for handing over.
- * One with a low disk is the last choice. */
+ * One with a low disk is the last choice, one without the database the last but one. */
 uint64_t spread_best_follower(const struct spread *s, const struct spread_view *view, uint64_t now_ms);
 
 /* The transfer to try now, if any. @views has group_count elements. Changes nothing: call spread_tried when

@@ -44,12 +44,14 @@ struct sim_node {
     uint64_t process_id; /* a new one after each start */
     uint64_t boot_offset_ms;
     int64_t wall_offset_ms;
-    struct identity identity; /* on its disk */
-    struct members_copy copy; /* likewise */
-    bool wiped;               /* its next process finds empty disks */
-    unsigned clocks_known;    /* of its peers */
-    uint32_t level_max;       /* of its release */
-    uint32_t level_offered;   /* the highest that it has ever told another node */
+    struct identity identity;                      /* on its disk */
+    struct folder_history folder_history;          /* likewise */
+    struct folder_sighting sightings[LIMIT_NODES]; /* likewise */
+    struct members_copy copy;                      /* likewise */
+    bool wiped;                                    /* its next process finds empty disks */
+    unsigned clocks_known;                         /* of its peers */
+    uint32_t level_max;                            /* of its release */
+    uint32_t level_offered;                        /* the highest that it has ever told another node */
     struct roster roster;
     struct sim_replica replicas[SIM_GROUPS_MAX];
     struct group_host host;

@@ -475,6 +475,7 @@ void sim_node_boot(struct sim_node *n)
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         node_group_start(&n->replicas[g], peers);
     }
+    roster_start(&n->roster, &n->folder_history, n->sightings);
     sim_node_schedule_turn(n);
 }
 

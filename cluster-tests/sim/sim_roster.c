@@ -5,6 +5,7 @@
  * lost folder, and entries for a node that cannot run their level. */
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster-tests/sim/sim_members.h"
 #include "proto/base/alloc.h"
@@ -123,6 +124,8 @@ void sim_roster_wipe(struct sim_node *n)
     sim->result->wipes_again += n->identity.standing != STANDING_VOTER;
     n->identity = identity_of_new_folder(sim_random(&sim->clock, UINT64_MAX));
     n->copy = (struct members_copy){0};
+    n->folder_history = (struct folder_history){0};
+    memset(n->sightings, 0, sizeof n->sightings);
     n->wiped = true;
     for (uint32_t g = 0; took_part && g < sim->n_groups; g++) {
         n->replicas[g].wiped_index = sim->history.groups[g].newest;
@@ -179,6 +182,9 @@ static void on_save(void *data, const struct identity *identity)
     if (identity->standing != n->identity.standing) {
         sim_trace(n->sim, "node %u: is %s", n->index, standing_name(identity->standing));
         n->sim->result->caught_up += n->identity.standing == STANDING_CATCHING_UP;
+        if (n->identity.standing == STANDING_VOTER) {
+            sim_history_fail(&n->sim->history, "node %u takes its folder for an older copy", n->index);
+        }
         if (identity->standing == STANDING_VOTER) {
             check_may_vote(n);
         }
@@ -207,6 +213,22 @@ static void on_save_members(void *data, const struct members_copy *copy)
     }
 }
 
+static void on_save_history(void *data, const struct folder_history *history)
+{
+    struct sim_node *n = data;
+    if (sim_node_runs(n)) {
+        n->folder_history = *history;
+    }
+}
+
+static void on_save_sightings(void *data, const struct folder_sighting *sightings)
+{
+    struct sim_node *n = data;
+    if (sim_node_runs(n)) {
+        memcpy(n->sightings, sightings, sizeof n->sightings);
+    }
+}
+
 static void on_removed(void *data, const char *why)
 {
     struct sim_node *n = data;
@@ -222,6 +244,8 @@ void sim_roster_start(struct sim_node *n, const struct replica_peer *nodes, unsi
 {
     static const struct roster_ops ops = {.save = on_save,
         .save_members = on_save_members,
+        .save_history = on_save_history,
+        .save_sightings = on_save_sightings,
         .removed = on_removed,
         .greet = on_greet,
         .refused = on_refused,

@@ -8,6 +8,7 @@ wb_shell(node_shell
   config.c config_errors.c config_nodes.c config_rules.c config_values.c listen.c
   config_keys.c config_users.c hash_password.c node_access.c node_reload.c
   node.c node_memory.c node_log_events.c node_redis.c node_group.c node_status.c node_slow.c node_http.c
+  node_database_probe.c
   node_database_watch.c node_upgrade.c node_clock.c out_of_memory.c service_manager.c)
 target_compile_definitions(node_shell PUBLIC WB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(node_shell PUBLIC access_shell client_port http_port redis_port raft_shell flush_shell

@@ -68,6 +68,7 @@ static void node_turn(struct node *n)
     }
     node_drive_upgrade(n, now);
     node_advance_members(n, now);
+    node_probe_database(n, now);
     slow_log_turn(&n->slow_log, now);
     node_release_memory(n, now);
     node_check_certificate(n);
@@ -310,6 +311,7 @@ static void node_on_raft_closed(void *data)
         n->closing++;
         pg_flusher_close(n->groups[i].flusher, node_on_database_closed, n);
     }
+    node_cancel_probe(n);
     if (n->loader != NULL) {
         n->closing++;
         pg_loader_close(n->loader, node_on_database_closed, n);

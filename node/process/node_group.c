@@ -142,7 +142,8 @@ static void node_on_loaded(void *data, uint64_t token, const struct load_result 
 
 static void node_on_load_failed(void *data, uint64_t token, const struct flush_error *error)
 {
-    const struct node *n = data;
+    struct node *n = data;
+    n->probe.wanted = n->probe.wanted || error->class != FLUSH_ERROR_ROW;
     group_loader_events.load_failed(n->groups[token >> LOAD_TOKEN_BITS].group, group_token(token), error);
 }
 

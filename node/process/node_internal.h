@@ -67,6 +67,15 @@ struct node_schema {
     struct flush_error error; /* of the last migration; message "": none */
 };
 
+/* For node_probe_database. */
+struct node_probe {
+    struct pg_connection *connection; /* NULL: no probe is under way */
+    bool wanted;                      /* a flush or load has been in trouble since the last probe began */
+    uint64_t began_ms, look_ms;
+    int64_t fresh_us;  /* the newest fresh_as_of of the groups that this node leads */
+    uint64_t stall_ms; /* when that has stood still for too long */
+};
+
 /* For node_release_memory. */
 struct node_quiet {
     uint64_t check_ms;        /* when to look next */
@@ -90,6 +99,7 @@ struct node {
     struct pg_watcher *watcher; /* NULL: not configured */
     bool watched;               /* the watcher is notified of changes by others */
     struct node_schema schema;
+    struct node_probe probe;
     struct node_quiet quiet;
     struct access *access;
     bool unprotected;                     /* it listens beyond loopback, and needs no password */
@@ -178,6 +188,12 @@ uint64_t node_memory(const struct node *n);
 bool node_evict(struct node *n);
 /* When writes and their retention have ended, give the memory that they needed back to the system. */
 void node_release_memory(struct node *n, uint64_t now_ms);
+
+/* ---- node_database_probe.c: can this node connect to the database? ---- */
+
+/* Call it in each turn. */
+void node_probe_database(struct node *n, uint64_t now_ms);
+void node_cancel_probe(struct node *n);
 
 /* ---- node_database_watch.c: changes by other programs ---- */
 

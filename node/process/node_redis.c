@@ -36,9 +36,7 @@ static unsigned redis_node_index(const struct node *n, uint64_t id)
 static int node_redis_leader(void *data, uint32_t group)
 {
     const struct node *n = data;
-    struct replica_info info;
-    replica_info(node_group_replica(&n->groups[group]), &info);
-    unsigned leader = redis_node_index(n, info.leader_id);
+    unsigned leader = redis_node_index(n, raft_host_leader(n->raft, group));
     return leader < n->redis.n_nodes ? (int)leader : -1;
 }
 
@@ -60,11 +58,13 @@ static bool node_is_returning(const struct node *n, unsigned node)
     if (n->config->raft.spread_stable_ms == 0 || node >= n->redis.n_homes) {
         return false;
     }
+    const struct roster *roster = raft_host_roster(n->raft);
     if (node == n->redis.self) {
-        return !n->stopping;
+        return !n->stopping && !roster->disk_low && roster->database.lost_ms == 0;
     }
-    const struct roster_peer *peer = roster_find_peer(raft_host_roster(n->raft), n->redis.ids[node]);
-    return peer != NULL && peer->heard_ms > n->redis.led_ms[node] &&
+    const struct roster_peer *peer = roster_find_peer(roster, n->redis.ids[node]);
+    return peer != NULL && !peer->disk_low && !peer->database_lost &&
+           peer->heard_ms > n->redis.led_ms[node] &&
            (raft_host_peer_answers(n->raft, peer->node_id) ||
                clock_boot_ms() < peer->heard_ms + RECONNECT_MS);
 }
@@ -80,12 +80,13 @@ static uint64_t update_known_leaders(struct node *n)
     for (uint32_t i = 0; i < config->groups; i++) {
         struct replica_info info;
         replica_info(node_group_replica(&n->groups[i]), &info);
-        unsigned leader = redis_node_index(n, info.leader_id);
+        unsigned leader = redis_node_index(n, raft_host_leader(n->raft, i));
         r->leader_known[i] = leader < n->redis.n_nodes;
         if (r->leader_known[i]) {
             r->leader[i] = leader;
-            heard[leader] |=
-                replica_contact_age_ms(node_group_replica(&n->groups[i])) <= config->raft.election_timeout_ms;
+            bool heard_by_peer = info.leader_id == 0;
+            heard[leader] |= heard_by_peer || replica_contact_age_ms(node_group_replica(&n->groups[i])) <=
+                                                  config->raft.election_timeout_ms;
         }
         terms += info.term;
         leads |= info.leader;
@@ -192,6 +193,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .cache_bytes = node_memory(n),
         .client_bytes = resp_server_client_bytes(r->server),
         .port = resp_server_port(r->server),
+        .tls = n->tls.policy.mode != TLS_OFF,
         .config_file = n->config->path,
         .data_dir = n->config->data_dir,
         .idle_timeout_s = n->config->limits.idle_timeout_ms / 1000,

@@ -11,12 +11,11 @@
 static const char *node_leader_address(void *data, uint32_t group)
 {
     const struct node *n = data;
-    struct replica_info info;
-    replica_info(raft_host_replica(n->raft, group), &info);
-    if (info.leader_id == n->config->node_id) {
+    uint64_t leader_id = raft_host_leader(n->raft, group);
+    if (leader_id == n->config->node_id) {
         return NULL; /* it is elected, but not ready yet: the client asks again */
     }
-    const struct member *leader = members_find(&n->members, info.leader_id);
+    const struct member *leader = members_find(&n->members, leader_id);
     return leader != NULL ? leader->client : NULL;
 }
 
@@ -40,12 +39,11 @@ static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyR
     out->n_groups = config->groups;
     out->groups = arena_alloc(arena, config->groups * sizeof(Wbrpc__GroupLeader *));
     for (uint32_t i = 0; i < config->groups; i++) {
-        struct replica_info info;
-        replica_info(raft_host_replica(n->raft, i), &info);
+        uint64_t leader_id = raft_host_leader(n->raft, i);
         Wbrpc__GroupLeader *leader = arena_alloc(arena, sizeof *leader);
         wbrpc__group_leader__init(leader);
         leader->group = i;
-        leader->leader_id = members_find(&n->members, info.leader_id) != NULL ? info.leader_id : 0;
+        leader->leader_id = members_find(&n->members, leader_id) != NULL ? leader_id : 0;
         out->groups[i] = leader;
     }
 }

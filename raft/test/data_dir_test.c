@@ -69,6 +69,22 @@ static void a_new_folder_is_created_and_known_again(void **state)
     remove_dir(base);
 }
 
+static void damaged_starts_are_refused(void **state)
+{
+    char path[32], command[128], errmsg[512] = "";
+    struct data_dir d;
+    make_dir(path);
+    assert_int_equal(data_dir_open(&d, path, &owner, errmsg, sizeof errmsg), STATUS_OK);
+    assert_int_equal(data_dir_save_history(&d, &d.history, errmsg, sizeof errmsg), STATUS_OK);
+    data_dir_close(&d);
+    snprintf(
+        command, sizeof command, "printf x | dd of=%s/starts bs=1 seek=20 conv=notrunc status=none", path);
+    assert_int_equal(system(command), 0);
+    assert_int_equal(data_dir_open(&d, path, &owner, errmsg, sizeof errmsg), STATUS_INVALID);
+    assert_non_null(strstr(errmsg, "\"starts\": move it aside"));
+    remove_dir(path);
+}
+
 static void a_file_system_without_unnamed_files_is_refused_by_name(void **state)
 {
     char path[] = "/dev/shm/wb-data-XXXXXX";
@@ -345,6 +361,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_new_folder_is_created_and_known_again),
         cmocka_unit_test(a_file_system_without_unnamed_files_is_refused_by_name),
+        cmocka_unit_test(damaged_starts_are_refused),
         cmocka_unit_test(a_folder_in_use_is_refused),
         cmocka_unit_test(the_folder_of_somebody_else_is_refused),
         cmocka_unit_test(a_log_without_an_identity_is_refused),

@@ -114,6 +114,12 @@ static struct handshake_hello some_hello(void)
     };
     h.greeting.terms[1] = 5;
     h.greeting.terms[LIMIT_GROUPS - 1] = UINT64_MAX;
+    h.greeting.leaders[2] = 3;
+    h.greeting.database_lost = true;
+    h.greeting.database_age_ms = 8;
+    h.greeting.position = (struct folder_position){.start_ms = 9, .entries = 10};
+    h.greeting.seen_folder_id = 11;
+    h.greeting.seen = (struct folder_position){.start_ms = 12, .entries = 13};
     strcpy(h.address, "b:2");
     return h;
 }
@@ -133,6 +139,11 @@ static void assert_same_greeting(const struct greeting *a, const struct greeting
 {
     assert_memory_equal(a, b, offsetof(struct greeting, met_other_folder) + sizeof a->met_other_folder);
     assert_memory_equal(a->terms, b->terms, sizeof a->terms);
+    assert_memory_equal(a->leaders, b->leaders, sizeof a->leaders);
+    assert_true(a->database_lost == b->database_lost && a->database_age_ms == b->database_age_ms);
+    assert_memory_equal(&a->position, &b->position, sizeof a->position);
+    assert_int_equal(a->seen_folder_id, b->seen_folder_id);
+    assert_memory_equal(&a->seen, &b->seen, sizeof a->seen);
 }
 
 static void a_hello_comes_back_as_it_was_and_every_truncation_wants_more(void **state)
@@ -609,6 +620,41 @@ static void a_home_with_a_low_disk_is_away_until_it_has_had_room_for_a_while(voi
     expect_move(&w, 1, 2);
 }
 
+/* ---- spread without the database ---- */
+
+static void without_the_database_groups_go_only_to_a_peer_that_is_proven_to_reach_it(void **state)
+{
+    struct world w;
+    world_init(&w, 2);
+    spread_set_database(&w.s, 1, SPREAD_DATABASE_LOST);
+    pass(&w, 2 * STABLE_MS, 2, 3);
+    expect_rest(&w);
+    spread_set_database(&w.s, 3, SPREAD_DATABASE_PROVEN);
+    spread_set_disk_low(&w.s, 3, true);
+    expect_rest(&w);
+    spread_set_disk_low(&w.s, 3, false);
+    expect_move(&w, 0, 3);
+}
+
+static void a_home_without_the_database_is_away_but_better_than_a_low_disk(void **state)
+{
+    struct world w;
+    world_init(&w, 2);
+    spread_set_database(&w.s, 2, SPREAD_DATABASE_LOST);
+    pass(&w, 2 * STABLE_MS, 2, 3);
+    expect_move(&w, 1, 3);
+    assert_int_equal(spread_best_follower(&w.s, &w.views[0], w.now_ms), 3);
+    spread_set_disk_low(&w.s, 1, true);
+    expect_move(&w, 0, 3);
+    spread_set_disk_low(&w.s, 3, true);
+    expect_move(&w, 0, 2);
+    spread_set_disk_low(&w.s, 1, false);
+    spread_set_database(&w.s, 2, SPREAD_DATABASE_PRESUMED);
+    expect_rest(&w);
+    pass(&w, STABLE_MS, 2, 3);
+    expect_move(&w, 1, 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -623,6 +669,8 @@ int main(void)
         cmocka_unit_test(strange_bytes_are_told_from_another_version),
         cmocka_unit_test(each_difference_is_refused_with_its_own_reason),
         cmocka_unit_test(an_ack_carries_each_verdict_and_anything_else_is_garbage),
+        cmocka_unit_test(without_the_database_groups_go_only_to_a_peer_that_is_proven_to_reach_it),
+        cmocka_unit_test(a_home_without_the_database_is_away_but_better_than_a_low_disk),
         cmocka_unit_test(only_voters_are_given_groups),
         cmocka_unit_test(groups_go_home_one_by_one_with_a_pause_between),
         cmocka_unit_test(a_peer_that_breaks_off_has_to_be_stable_again),

@@ -53,11 +53,15 @@ void redis_local_cluster_slots(struct redis_local_call *c)
 static void reply_shard_node(struct redis_local_call *c, unsigned i, bool master)
 {
     const struct redis_view_node *node = &c->view->nodes[i];
-    resp_map(c->out, 7);
+    resp_map(c->out, c->view->tls ? 8 : 7);
     resp_text(c->out, "id");
     resp_text(c->out, node->id);
     resp_text(c->out, "port");
     resp_integer(c->out, node->port);
+    if (c->view->tls) {
+        resp_text(c->out, "tls-port");
+        resp_integer(c->out, node->port);
+    }
     resp_text(c->out, "ip");
     resp_text(c->out, node->host);
     resp_text(c->out, "endpoint");

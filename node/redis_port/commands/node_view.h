@@ -69,6 +69,7 @@ struct redis_node_view {
         cache_bytes, client_bytes;
     uint64_t connections_rejected, input_bytes_total, output_bytes_total, memory_peak_bytes;
     unsigned port;
+    bool tls; /* the port speaks TLS; those of the other nodes presumably, too */
     const char *config_file;
     const char *data_dir;
     unsigned idle_timeout_s; /* of connections; 0: never */

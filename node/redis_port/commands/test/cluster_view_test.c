@@ -297,7 +297,7 @@ static void read_node_line(struct fixture *f, char *line, struct picture *p, uns
                          &epoch, link, &used),
         6);
     unsigned port = port_of_id(f, id), i = node_of_port(port);
-    char expected[64];
+    char expected[LIMIT_HOST_BYTES + 32];
     snprintf(expected, sizeof(expected), "%s:%u@%u", f->nodes[i].host, port, f->nodes[i].peer_port);
     assert_string_equal(address, expected);
     assert_int_equal(epoch, f->view.epoch);
@@ -379,6 +379,20 @@ static void slots_shards_and_nodes_agree_for_all_leaders(void **state)
     }
 }
 
+static void shards_name_a_tls_port_only_with_tls(void **state)
+{
+    struct fixture f;
+    make_view(&f, 3, 2);
+    struct buf reply = ask(&f, "shards", NULL);
+    assert_null(strstr((char *)reply.data, "tls-port"));
+    buf_deinit(&reply);
+    f.view.tls = true;
+    reply = ask(&f, "shards", NULL);
+    assert_non_null(strstr((char *)reply.data, "*16\r\n$2\r\nid\r\n"));
+    assert_non_null(strstr((char *)reply.data, "port\r\n:7001\r\n$8\r\ntls-port\r\n:7001\r\n$2\r\nip"));
+    buf_deinit(&reply);
+}
+
 static void lines_have_the_format_of_redis(void **state)
 {
     struct fixture f;
@@ -442,6 +456,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(node_ids_are_forty_hex_digits_and_stable),
         cmocka_unit_test(node_ids_differ_between_nodes_and_clusters),
+        cmocka_unit_test(shards_name_a_tls_port_only_with_tls),
         cmocka_unit_test(adjacent_ranges_are_merged),
         cmocka_unit_test(node_without_groups_is_a_replica_of_a_master),
         cmocka_unit_test(returning_node_is_a_master_of_one_slot_and_of_no_keys),

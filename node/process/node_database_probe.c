@@ -1,0 +1,132 @@
+/* Finds out whether this node can connect to PostgreSQL, for the roster: leaders belong on nodes that can.
+ *
+ * A probe is a new connection, because an open one outlives a changed password or pg_hba.conf, and takes long
+ * to notice dropped packets. A node probes at its start, when its flush or loads are in trouble, and while
+ * the roster wants it. A healthy cluster makes no probes. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/flush_error.h"
+#include "flush/pg/pg_result.h"
+#include "flush/schema.h"
+#include "node/process/node_internal.h"
+#include "proto/base/clock.h"
+
+enum {
+    LOOK_MS = 250,
+    PROBE_MS = 2000,     /* between the starts of two probes, at least */
+    STALL_MIN_MS = 1000, /* beyond two heartbeats of the fence */
+};
+
+#define TOO_MANY_CONNECTIONS "53300"
+
+/* @error: NULL if the primary has answered. */
+static void end_probe(struct node *n, const struct flush_error *error)
+{
+    struct roster *roster = raft_host_roster(n->raft);
+    bool was_lost = roster->database.lost_ms != 0;
+    enum roster_probe result = ROSTER_PROBE_REACHED;
+    if (error != NULL) { /* a full server is full for all nodes, and a move would need more connections */
+        result =
+            strcmp(error->sqlstate, TOO_MANY_CONNECTIONS) == 0 ? ROSTER_PROBE_UNDECIDED : ROSTER_PROBE_FAILED;
+    }
+    roster_note_probe(roster, result, n->probe.began_ms, clock_boot_ms());
+    if (result == ROSTER_PROBE_FAILED && !was_lost) {
+        log_warn(n->logger, "database-unreachable",
+            "sqlstate=%s message=\"%s\" detail=\"this node hands its groups to nodes that can connect\"",
+            error->sqlstate, error->message);
+    } else if (result != ROSTER_PROBE_FAILED && was_lost) {
+        log_info(n->logger, "database-reachable", "detail=\"this node may lead groups again\"");
+        pg_loader_wake(n->loader);
+    }
+    node_cancel_probe(n);
+}
+
+static void probe_on_ready(void *data)
+{
+    struct node *n = data;
+    char *sql = schema_sql(SCHEMA_IN_RECOVERY, SCHEMA_DEFAULT_NAME); /* it names no schema */
+    pg_connection_query(n->probe.connection, sql, NULL);
+    pg_connection_sync(n->probe.connection);
+    free(sql);
+}
+
+static void probe_on_result(void *data, PGresult *result)
+{
+    struct flush_error error;
+    bool in_recovery = true;
+    if (!pg_result_ok(result)) {
+        pg_result_error(result, "probe", &error);
+    } else if (!pg_result_bool(result, 0, 0, &in_recovery) || in_recovery) {
+        flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the server is a standby or still recovering");
+    }
+    PQclear(result);
+    end_probe(data, in_recovery ? &error : NULL);
+}
+
+static void probe_on_lost(void *data, const struct flush_error *error)
+{
+    end_probe(data, error);
+}
+
+static void begin_probe(struct node *n, uint64_t now_ms)
+{
+    static const struct pg_connection_events events = {
+        .ready = probe_on_ready, .result = probe_on_result, .lost = probe_on_lost};
+    char name[64];
+    snprintf(name, sizeof name, "wbcache node=%" PRIu64 " probe", n->config->node_id);
+    struct pg_connection_config config = {.loop = n->loop,
+        .dsn = n->config->database,
+        .application_name = name,
+        .limits = node_database_limits(n->config)};
+    config.limits.answer_timeout_ms = config.limits.connect_timeout_ms;
+    n->probe.wanted = false;
+    n->probe.began_ms = now_ms;
+    n->probe.connection = pg_connection_open(&config, &events, n);
+}
+
+/* Dropped packets show first in that fresh_as_of stands still. It may do so for good reasons, too: hence
+ * only one probe for each standstill. */
+static void look_at_flushes(struct node *n, uint64_t now_ms)
+{
+    struct node_probe *p = &n->probe;
+    bool leads = false;
+    int64_t fresh_us = 0;
+    for (uint32_t g = 0; g < n->config->groups; g++) {
+        if (group_leads(n->groups[g].group)) {
+            struct group_info info;
+            group_info(n->groups[g].group, now_ms, &info);
+            leads = true;
+            fresh_us = info.fresh_as_of_us > fresh_us ? info.fresh_as_of_us : fresh_us;
+            p->wanted = p->wanted || info.flush_error[0] != '\0';
+        }
+    }
+    if (!leads || fresh_us != p->fresh_us) {
+        p->fresh_us = fresh_us;
+        p->stall_ms = now_ms + 2 * (uint64_t)n->config->flush.note_ms + STALL_MIN_MS;
+    } else if (now_ms >= p->stall_ms) {
+        p->stall_ms = UINT64_MAX;
+        p->wanted = true;
+    }
+}
+
+void node_probe_database(struct node *n, uint64_t now_ms)
+{
+    struct node_probe *p = &n->probe;
+    if (now_ms < p->look_ms || p->connection != NULL) {
+        return;
+    }
+    p->look_ms = now_ms + LOOK_MS;
+    look_at_flushes(n, now_ms);
+    bool wanted = p->wanted || roster_wants_probe(raft_host_roster(n->raft), now_ms);
+    if (p->began_ms == 0 || (wanted && now_ms >= p->began_ms + PROBE_MS)) {
+        begin_probe(n, now_ms);
+    }
+}
+
+void node_cancel_probe(struct node *n)
+{
+    pg_connection_close(n->probe.connection);
+    n->probe.connection = NULL;
+}

@@ -1,0 +1,36 @@
+#include "raft/folder_history.h"
+
+#include <string.h>
+
+void folder_history_add(struct folder_history *h, uint64_t wall_ms, uint64_t entries, bool forget)
+{
+    uint64_t start_ms = wall_ms > h->starts[0].start_ms ? wall_ms : h->starts[0].start_ms + 1;
+    memmove(h->starts + 1, h->starts, sizeof h->starts - sizeof h->starts[0]);
+    h->starts[0] = (struct folder_position){.start_ms = start_ms, .entries = entries};
+    uint64_t oldest_ms = forget ? start_ms : h->starts[FOLDER_HISTORY_STARTS - 1].start_ms;
+    if (oldest_ms > h->since_ms) {
+        h->since_ms = oldest_ms;
+    }
+}
+
+bool folder_history_lacks(const struct folder_history *h, struct folder_position seen, uint64_t entries)
+{
+    if (seen.start_ms == 0 || seen.start_ms < h->since_ms) {
+        return false;
+    }
+    for (unsigned i = 0; i < FOLDER_HISTORY_STARTS; i++) {
+        if (h->starts[i].start_ms == seen.start_ms) {
+            return seen.entries > (i == 0 ? entries : h->starts[i - 1].entries);
+        }
+    }
+    return true;
+}
+
+uint64_t folder_history_entries_after(const struct folder_history *h, struct folder_position seen)
+{
+    unsigned i = 0;
+    while (i + 1 < FOLDER_HISTORY_STARTS && h->starts[i + 1].start_ms > seen.start_ms) {
+        i++;
+    }
+    return h->starts[i].entries;
+}
