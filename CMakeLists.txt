@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(wbcache VERSION 0.1.0 LANGUAGES C
+project(wbcache VERSION 0.3.0 LANGUAGES C
         DESCRIPTION "A replicated in-memory write-behind cache cluster for PostgreSQL")
 
 set(CMAKE_C_STANDARD 11)
@@ -22,6 +22,7 @@ list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/tools/cmake")
 include(WbLto)
 include(WbModules)
 include(WbDependencies)
+include(WbVersion)
 
 add_compile_definitions(_GNU_SOURCE)
 add_compile_options(-Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith
@@ -48,5 +49,8 @@ if(BUILD_TESTING)
   add_subdirectory(cluster-tests)
 endif()
 
+foreach(program wbnode wbclient wbbench wbdemo)
+  add_dependencies(${program} wb_version)
+endforeach()
 # Whoever has built the programs can install: none of them links the shared library.
 add_dependencies(wbclient wbcache)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "flush/schema.h"
+#include "node/access/password.h"
 #include "node/process/config.h"
 #include "node/process/config_values.h"
 #include "node/process/hash_password.h"
@@ -19,6 +20,7 @@
 #include "node/process/service_manager.h"
 #include "proto/base/alloc.h"
 #include "rpc/server/http_server.h"
+#include "wb_version.h"
 
 enum { EXIT_USAGE = 2 };
 
@@ -51,7 +53,7 @@ static const char help[] =
     "      --hash-password\n"
     "                     ask for a password, or read it from standard input, and print its hash for a\n"
     "                     user's password_hash (docs/access.md)\n"
-    "      --version      print the version\n"
+    "      --version      print the version and the commit\n"
     "  -h, --help         print this help\n"
     "\n"
     "SIGTERM and SIGINT stop the node cleanly: it hands leadership over first.\n"
@@ -159,7 +161,7 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         case OPT_HASH_PASSWORD:
             return print_password_hash(argc);
         case OPT_VERSION:
-            puts("wbnode " WB_VERSION);
+            puts("wbnode " WB_VERSION_TEXT);
             return EXIT_SUCCESS;
         case 'h':
             fputs(help, stdout);
@@ -337,6 +339,13 @@ static int run_node(struct config *config, struct node_flags flags)
     if (config->warning != NULL) {
         log_warn(&logger, "config-mistake", "detail=\"%s\"", config->warning);
     }
+    config_log_advice(config, &logger);
+    if (config->memory_bytes != 0) {
+        log_info(&logger, "memory-max-lowered",
+            "memory_max=%llu available=%llu detail=\"the default follows the memory of the machine or "
+            "cgroup; if the nodes differ in that, set limits.memory_max on all for the smallest\"",
+            (unsigned long long)config->limits.memory_max, (unsigned long long)config->memory_bytes);
+    }
     signal(SIGPIPE, SIG_IGN);
     /* so that one slow fsync does not block libraft's other disk work */
     setenv("UV_THREADPOOL_SIZE", "16", 0);
@@ -357,12 +366,34 @@ static int run_node(struct config *config, struct node_flags flags)
     return ok ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
+/* Too slow for a reload, which would stop the node for some 20 ms a user. */
+static bool check_password_hashes(const struct config *config)
+{
+    for (unsigned i = 0; i < config->n_users; i++) {
+        const struct user *user = &config->users[i];
+        if (user->password_hash != NULL && !password_hash_is_usable(user->password_hash)) {
+            fprintf(stderr,
+                "wbnode: %s: the password hash of user %s cannot be computed, so no password is right: it is "
+                "damaged, or needs too much memory. Make a new one with wbnode --hash-password\n",
+                config->path, user->name);
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Look for what would stop the start on this machine. Returns the exit status. */
 static int print_check(struct config *config)
 {
     if (config->warning != NULL) {
         fprintf(stderr, "wbnode: %s\n", config->warning);
         return EXIT_USAGE;
+    }
+    if (!check_password_hashes(config)) {
+        return EXIT_USAGE;
+    }
+    for (unsigned i = 0; i < config->n_advice; i++) {
+        fprintf(stderr, "wbnode: warning: %s\n", config->advice[i]);
     }
     char errmsg[1024];
     struct data_dir_contents folder;
@@ -375,6 +406,11 @@ static int print_check(struct config *config)
     }
     if (folder.copy.members.version > 0 && config_set_nodes(config, &folder.copy.members)) {
         fprintf(stderr, "wbnode: %s: warning: %s\n", config->path, file_differs);
+    }
+    const struct config_node *self = config_self(config); /* perhaps only now, from the folder's list */
+    if (self != NULL && !peer_trust_accepts_itself(&config->peers, self->peer, errmsg, sizeof errmsg)) {
+        fprintf(stderr, "wbnode: %s: peers: " CONFIG_PEERS_REFUSE "\n", config->path, errmsg);
+        return EXIT_USAGE;
     }
     for (enum config_port port = 0; port < CONFIG_PORTS; port++) {
         if (!listen_check(config, port, errmsg, sizeof errmsg)) {

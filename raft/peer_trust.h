@@ -44,6 +44,14 @@ bool peer_trust_equal(const struct peer_trust *a, const struct peer_trust *b);
 void peer_trust_name_of(
     const struct peer_trust *trust, const char *address, char out[PEER_NAME_BYTES_MAX + 1]);
 
+/* Would nodes that are configured like the node at @address accept its certificate? True without TLS.
+ * @address NULL: it is not known yet, and no name is checked. False: @why has the cause and the way out. */
+bool peer_trust_accepts_itself(const struct peer_trust *trust, const char *address, char *why, size_t len);
+/* Can the node at @address change from @old to @fresh, and stay connected to peers that still have @old? The
+ * node's old certificate stands in for theirs. False: @why has the cause. */
+bool peer_trust_may_follow(
+    const struct peer_trust *old, const struct peer_trust *fresh, const char *address, char *why, size_t len);
+
 /* How to dial first. */
 enum peer_way peer_trust_best_way(const struct peer_trust *trust);
 /* Set @way to the next one that this node would accept itself. False: there is none. */

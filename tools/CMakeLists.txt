@@ -2,7 +2,6 @@
 # shows). The programs land at the top of the build folder, where the scripts look for them.
 function(wb_program NAME)
   add_executable(${NAME} ${ARGN})
-  target_compile_definitions(${NAME} PRIVATE WBCACHE_VERSION="${PROJECT_VERSION}")
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endfunction()
 

@@ -368,6 +368,15 @@ def reload_affects_open_connections(site):
     same(native_removed.receive()["status"], "SHUTTING_DOWN")
     same(ask(site.redis(), ("AUTH", "no-read", PASSWORD), ("AUTH", "no-read", PASSWORD + "2")),
          [WRONGPASS, "OK"])
+    for password in ("first", "second"):
+        with open(site.folder + "/password", "w", encoding="utf-8") as file:
+            file.write(password + "\n")
+        site.reload(USERS, 'user filed { password_file = "%s/password" rights = {} }' % site.folder)
+    same(ask(site.redis(), ("AUTH", "filed", "first"), ("AUTH", "filed", "second")), [WRONGPASS, "OK"])
+    os.remove(site.folder + "/password")
+    site.reload(USERS, 'slow_request_ms = "misplaced"', " reload-failed ")
+    status = site.native("app").call(status={})
+    has(str(status), " in milliseconds, not ... (the node")
     site.reload(USERS)
 
 

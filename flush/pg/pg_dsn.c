@@ -285,6 +285,15 @@ bool pg_dsn_check(const char *dsn, char *errmsg, size_t len)
     return ok;
 }
 
+char *pg_dsn_passfile(const char *dsn)
+{
+    PQconninfoOption *options = PQconninfoParse(dsn, NULL);
+    const char *path = options != NULL ? value_of(options, "passfile") : "";
+    char *copy = path[0] != '\0' ? xstrdup(path) : NULL;
+    PQconninfoFree(options);
+    return copy;
+}
+
 /* ---- hosts ---- */
 
 struct pg_dsn_host *pg_dsn_hosts(const char *dsn, size_t *n)

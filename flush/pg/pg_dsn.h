@@ -11,6 +11,9 @@
  * @dsn in it, and needs at most 256 bytes. */
 bool pg_dsn_check(const char *dsn, char *errmsg, size_t len);
 
+/* The passfile that @dsn itself names, malloc'd for the caller; or NULL. */
+char *pg_dsn_passfile(const char *dsn);
+
 /* An empty text means libpq's default. */
 struct pg_dsn_host {
     char *name;

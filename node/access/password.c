@@ -45,3 +45,11 @@ bool password_matches(const char *password, const char *hash)
     return hash_with_salt(password, hash, found) && strlen(found) == strlen(hash) &&
            CRYPTO_memcmp(found, hash, strlen(hash)) == 0;
 }
+
+bool password_hash_is_usable(const char *hash)
+{
+    char found[PASSWORD_HASH_BYTES];
+    size_t setting_len = (size_t)(strrchr(hash, '$') - hash) + 1;
+    return hash_with_salt("any", hash, found) && strlen(found) == strlen(hash) &&
+           strncmp(found, hash, setting_len) == 0;
+}

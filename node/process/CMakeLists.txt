@@ -6,6 +6,7 @@ wb_shell(node_shell
   config_tls.c node_tls.c
   config_peers.c node_peers.c join.c node_members.c node_member_changes.c
   config.c config_errors.c config_nodes.c config_rules.c config_values.c listen.c
+  config_memory.c config_secrets.c
   config_keys.c config_users.c hash_password.c node_access.c node_reload.c
   node.c node_memory.c node_log_events.c node_redis.c node_group.c node_status.c node_slow.c node_http.c
   node_database_probe.c
@@ -19,7 +20,7 @@ wb_test(config_test SOURCES test/config_test.c LIBS node_shell test_certificates
 wb_test(config_mistakes_test SOURCES test/config_mistakes_test.c LIBS node_shell)
 wb_test(node_tls_test SOURCES test/node_tls_test.c LIBS node_shell test_certificates)
 wb_test(out_of_memory_test SOURCES test/out_of_memory_test.c LIBS node_shell)
-wb_test(wbnode_test SOURCES test/wbnode_test.c LIBS proto_core)
+wb_test(wbnode_test SOURCES test/wbnode_test.c LIBS test_certificates)
 if(BUILD_TESTING)
   target_compile_definitions(config_test PRIVATE WB_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
   target_compile_definitions(wbnode_test PRIVATE WBNODE_PATH="$<TARGET_FILE:wbnode>")

@@ -77,7 +77,7 @@ static const struct number_option numbers[] = {
     {IN(redis, leader_wait_ms), NUMBER_MS, 1500, 0, DAY_MS},
     {IN(redis, slowlog_ms), NUMBER_MS, 10, 1, DAY_MS},
     {IN(redis, script_ms), NUMBER_MS, 100, 10, MINUTE_MS},
-    {IN(limits, memory_max), NUMBER_SIZE, 2048 * MIB, 16 * MIB, TIB},
+    {IN(limits, memory_max), NUMBER_SIZE, DERIVED, MEMORY_MAX_LEAST, TIB},
     {IN(limits, dirty_bytes), NUMBER_SIZE, DERIVED, 64 * KIB, TIB},
     {IN(limits, dirty_entries), NUMBER_COUNT, DERIVED, 1, UINT64_C(1000) * 1000 * 1000},
     {IN(limits, sessions), NUMBER_COUNT, 10000, 1, 1000 * 1000},
@@ -188,6 +188,9 @@ static int parse_text_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void 
     if (strcmp(opt->name, "database") == 0 && !pg_dsn_check(text, why, sizeof why)) {
         return config_refuse(cfg, "database: %s%s", why,
             strstr(text, "\xc2\xa0") != NULL ? " (it has a no-break space: type its blanks again)" : "");
+    }
+    if (strcmp(opt->name, "database") == 0) {
+        config_check_passfile(load_of(cfg), cfg->line, text);
     }
     if (strcmp(opt->name, "data_dir") == 0 && !check_folder_name(cfg, text)) {
         return -1;
@@ -391,7 +394,8 @@ static bool parse_config_text(struct load *load, cfg_t *cfg, struct buf *text)
 static bool read_config(struct load *load, cfg_t *cfg, struct config *out)
 {
     read_number_options(cfg, out);
-    config_derive_limits(out);
+    config_derive_limits(out, load->memory_bytes);
+    out->variable_line = load->findings.variable_line;
     out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
     out->allow_flushdb = cfg_getbool(cfg, "allow_flushdb") == cfg_true;
     out->watch = cfg_getbool(cfg, "watch") == cfg_true;
@@ -411,12 +415,19 @@ static bool read_config(struct load *load, cfg_t *cfg, struct config *out)
 
 enum status config_load(const char *path, struct config *out, char *errmsg, size_t len)
 {
-    struct load load = {.path = path, .errmsg = errmsg, .len = len};
+    return config_load_for_memory(path, config_available_memory(""), out, errmsg, len);
+}
+
+enum status config_load_for_memory(
+    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
+{
+    struct config config = {0};
+    struct load load = {
+        .path = path, .errmsg = errmsg, .len = len, .config = &config, .memory_bytes = memory_bytes};
     struct buf text;
     buf_init(&text);
     enum status status = read_config_file(&load, &text);
     if (status == STATUS_OK) {
-        struct config config = {0};
         cfg_t *cfg = create_config_parser(&load);
         if (parse_config_text(&load, cfg, &text) && read_config(&load, cfg, &config)) {
             config.path = xstrdup(path);
@@ -432,6 +443,7 @@ enum status config_load(const char *path, struct config *out, char *errmsg, size
     for (unsigned i = 0; i < load.n_addresses; i++) {
         free(load.addresses[i].text);
     }
+    buf_deinit(&load.secret);
     buf_deinit(&text);
     return status;
 }
@@ -449,6 +461,9 @@ void config_deinit(struct config *config)
     free(config->users);
     free(config->keys);
     free(config->warning);
+    for (unsigned i = 0; i < config->n_advice; i++) {
+        free(config->advice[i]);
+    }
     free(config->path);
     free(config->cluster);
     free(config->data_dir);

@@ -85,11 +85,22 @@ struct config_key {
     uint64_t hash;  /* of its value */
 };
 
+/* With what peer_trust_accepts_itself says. */
+#define CONFIG_PEERS_REFUSE "the other nodes would refuse the certificate of this node: %s (docs/peers.md)"
+
+enum { CONFIG_ADVICE_MAX = 8 };
+
 struct config {
     char *path; /* of the configuration file */
-    /* NULL, or "FILE:LINE: ..." of a mistake with which a cluster may be running: --check refuses it, the
-     * start only logs it. */
+    /* NULL, or "FILE:LINE: ..." of a mistake with which a cluster may be running: --check and a reload
+     * refuse it, the start only logs it. */
     char *warning;
+    /* "FILE:LINE: ..." of settings that may be meant, but are risky: they are told, and refuse nothing. */
+    char *advice[CONFIG_ADVICE_MAX];
+    unsigned n_advice;
+    int variable_line; /* of the first ${NAME}; 0: the file has none */
+    uint64_t
+        memory_bytes; /* that the process may use, if they have lowered the default of memory_max; or 0 */
     char *cluster;
     uint64_t node_id; /* 0: not given, which needs a file without nodes */
     char *join;       /* a member's peer address, or NULL */
@@ -123,6 +134,14 @@ struct config {
  * error in the file; IO, without a line, if it cannot be read. One thread at a time: libconfuse's scanner has
  * global state. */
 enum status config_load(const char *path, struct config *out, char *errmsg, size_t len);
+/* The same for a process that may use @memory_bytes. */
+enum status config_load_for_memory(
+    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len);
+/* The least of the machine's memory and the limits of this process's cgroups; UINT64_MAX: not known. /proc
+ * and /sys are looked for in @root, which is "" outside of tests. */
+uint64_t config_available_memory(const char *root);
+/* Log each advice as the event config-advice. */
+void config_log_advice(const struct config *config, const struct logger *logger);
 /* Free the strings of a loaded configuration. */
 void config_deinit(struct config *config);
 

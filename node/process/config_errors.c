@@ -43,18 +43,42 @@ int config_refuse(cfg_t *cfg, const char *format, ...)
     return -1;
 }
 
+static char *locate_message(const struct load *load, int line, const char *format, va_list args)
+{
+    char message[MESSAGE_BYTES], located[2 * MESSAGE_BYTES];
+    vsnprintf(message, sizeof message, format, args);
+    snprintf(located, sizeof located, "%s:%d: %s", load->path, line, message);
+    return xstrdup(located);
+}
+
 void config_warn(struct load *load, int line, const char *format, ...)
 {
     if (load->warning != NULL) {
         return;
     }
-    char message[MESSAGE_BYTES], located[2 * MESSAGE_BYTES];
     va_list args;
     va_start(args, format);
-    vsnprintf(message, sizeof message, format, args);
+    load->warning = locate_message(load, line, format, args);
     va_end(args);
-    snprintf(located, sizeof located, "%s:%d: %s", load->path, line, message);
-    load->warning = xstrdup(located);
+}
+
+void config_advise(struct load *load, int line, const char *format, ...)
+{
+    struct config *config = load->config;
+    if (config->n_advice == CONFIG_ADVICE_MAX) {
+        return;
+    }
+    va_list args;
+    va_start(args, format);
+    config->advice[config->n_advice++] = locate_message(load, line, format, args);
+    va_end(args);
+}
+
+void config_log_advice(const struct config *config, const struct logger *logger)
+{
+    for (unsigned i = 0; i < config->n_advice; i++) {
+        log_warn(logger, "config-advice", "detail=\"%s\"", config->advice[i]);
+    }
 }
 
 const char *config_shown(const char *text)
@@ -70,6 +94,13 @@ static bool has_option(const cfg_opt_t *opts, const char *name, int (*compare)(c
         }
     }
     return false;
+}
+
+/* Anything else in the place of a name may be a secret that was pasted there. */
+static bool may_be_option(const char *name)
+{
+    size_t len = strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-.");
+    return name[len] == '\0' && len < PEER_SECRET_BYTES_MIN;
 }
 
 static void explain_unknown_option(cfg_t *cfg, const char *name)
@@ -90,7 +121,7 @@ static void explain_unknown_option(cfg_t *cfg, const char *name)
     } else if (sections[0] != '\0') {
         config_refuse(cfg, "%s belongs in section %s", name, sections);
     } else {
-        config_refuse(cfg, "no such option '%s'", config_shown(name));
+        config_refuse(cfg, "no such option '%s'", may_be_option(name) ? name : "...");
     }
 }
 
@@ -110,7 +141,7 @@ void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args)
                            "write NAME = \"VALUE\"");
     } else if (strcmp(cfg->name, "user") == 0) {
         config_refuse(cfg, "this is not understood (and not shown, as it may be a password): a user has "
-                           "password_hash = '...', rights = {...} and prefixes = {...}, and ends with }");
+                           "password_file = '...', rights = {...} and prefixes = {...}, and ends with }");
     } else if (unknown != NULL) {
         explain_unknown_option(cfg, unknown);
     } else if (strstr(format, "escape") != NULL || strstr(format, "octal") != NULL) {

@@ -11,6 +11,8 @@
 #define MIB (1024 * KIB)
 #define TIB (1024 * 1024 * MIB)
 
+#define MEMORY_MAX_LEAST (16 * MIB)
+
 /* The default of an option that config_derive_limits() computes. */
 enum { DERIVED = 0 };
 enum { ADDRESSES_MAX = 3 * LIMIT_NODES, GIVEN_MAX = 256 + 5 * USERS_MAX };
@@ -28,6 +30,9 @@ struct load {
     size_t len;
     bool failed;
     char *warning; /* owned; see struct config */
+    struct config *config;
+    uint64_t memory_bytes;
+    struct buf secret; /* of the file that was read last */
     int node_id_line;
     struct seen_address addresses[ADDRESSES_MAX];
     unsigned n_addresses;
@@ -51,6 +56,8 @@ bool config_error(struct load *load, int line, const char *format, ...) __attrib
 /* For a callback of libconfuse, in the line that it reads. Returns -1, as the callback must. */
 int config_refuse(cfg_t *cfg, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void config_warn(struct load *load, int line, const char *format, ...) __attribute__((format(printf, 3, 4)));
+void config_advise(struct load *load, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args);
 /* Return @text, or "..." if it may be a misplaced part of a connection string, with its password. */
 const char *config_shown(const char *text);
@@ -62,6 +69,17 @@ bool config_given_twice(cfg_t *cfg, const cfg_opt_t *opt);
 
 /* Note the keys that config_given_twice has seen. */
 void config_read_keys(const struct load *load, struct config *out);
+
+/* ---- config_secrets.c ---- */
+
+/* Is @opt the option @name, or NAME_file? */
+bool config_is_option(const cfg_opt_t *opt, const char *name);
+/* For a callback: @text, or for an option NAME_file the secret in the file @text, which is valid until the
+ * next call. NULL: an error is reported. */
+const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *text);
+/* Set *@out to the value of @name or NAME_file, or to NULL. Both together are an error. */
+bool config_get_secret(struct load *load, cfg_t *section, const char *name, char **out);
+void config_check_passfile(struct load *load, int line, const char *dsn);
 
 /* ---- config_users.c ---- */
 
@@ -91,7 +109,7 @@ bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out);
 
 /* ---- config_rules.c ---- */
 
-void config_derive_limits(struct config *c);
+void config_derive_limits(struct config *c, uint64_t memory_bytes);
 bool config_check_numbers(struct load *load, cfg_t *cfg, const struct config *c);
 
 #endif

@@ -14,10 +14,14 @@ static bool is_one_of(const char *text, const char *a, const char *b, const char
 
 static int parse_peers_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    size_t len = strlen(text);
     if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* a list calls for each of its items */
         return -1;
     }
+    text = config_resolve_secret(cfg, opt, text);
+    if (text == NULL) {
+        return -1;
+    }
+    size_t len = strlen(text);
     if (strstr(opt->name, "secret") != NULL && (len < PEER_SECRET_BYTES_MIN || len > PEER_SECRET_BYTES_MAX)) {
         return config_refuse(cfg, "%s must have %d to %d bytes: make one with openssl rand -hex 32",
             opt->name, PEER_SECRET_BYTES_MIN, PEER_SECRET_BYTES_MAX);
@@ -43,6 +47,8 @@ size_t config_peers_options(cfg_opt_t *opts)
     const cfg_opt_t all[] = {
         CFG_STR_CB("secret", NULL, CFGF_NONE, parse_peers_option),
         CFG_STR_CB("second_secret", NULL, CFGF_NONE, parse_peers_option),
+        CFG_STR_CB("secret_file", NULL, CFGF_NONE, parse_peers_option),
+        CFG_STR_CB("second_secret_file", NULL, CFGF_NONE, parse_peers_option),
         CFG_STR_LIST_CB("accept", NULL, CFGF_NONE, parse_peers_option),
         CFG_STR_CB("tls_mode", NULL, CFGF_NONE, parse_peers_option),
         CFG_STR_CB("certificate", NULL, CFGF_NONE, parse_peers_option),
@@ -128,25 +134,6 @@ static bool read_accepted_proofs(const struct peers_source *s, struct peer_trust
            config_error(s->load, s->line, "peers: accept is empty: list secret, certificate or none");
 }
 
-/* The peers are configured alike: a certificate that this node would refuse cuts it off. */
-static void check_own_certificate(const struct peers_source *s, const struct config *config)
-{
-    const struct peer_trust *trust = &config->peers;
-    char name[PEER_NAME_BYTES_MAX + 1];
-    peer_trust_name_of(trust, config_self(config)->peer, name);
-    if (!tls_context_has_name(trust->tls, name)) {
-        config_warn(s->load, s->line,
-            "peers: this node's certificate is not for %s: add that to its subjectAltName, or set "
-            "peers.certificate_name (docs/peers.md)",
-            name);
-    } else if (trust->accepts_certificate && !tls_context_is_node(trust->tls, name)) {
-        config_warn(s->load, s->line,
-            "peers: to prove this node, its certificate needs the name %s without a wildcard, and both "
-            "serverAuth and clientAuth; or set peers.secret (docs/peers.md)",
-            name);
-    }
-}
-
 bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out)
 {
     if (cfg_size(cfg, "peers") > 1) {
@@ -156,7 +143,10 @@ bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out)
         .load = load, .peers = cfg_getnsec(cfg, "peers", 0), .tls = cfg_getnsec(cfg, "tls", 0)};
     s.line = s.peers != NULL ? s.peers->line : s.tls != NULL ? s.tls->line : cfg->line;
     for (size_t i = 0; i < PEER_SECRETS_MAX; i++) {
-        const char *secret = text_or(s.peers, secret_options[i], NULL);
+        char *secret = NULL;
+        if (s.peers != NULL && !config_get_secret(load, s.peers, secret_options[i], &secret)) {
+            return false;
+        }
         if (secret != NULL) {
             peer_trust_add_secret(&out->peers, bytes_from_text(secret));
         }
@@ -164,8 +154,10 @@ bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out)
     if (!read_peers_tls(&s, out->tls.mode, &out->peers) || !read_accepted_proofs(&s, &out->peers)) {
         return false;
     }
-    if (out->peers.tls != NULL && out->n_nodes > 0) {
-        check_own_certificate(&s, out);
+    char why[TLS_ERROR_BYTES];
+    const char *address = out->n_nodes > 0 ? config_self(out)->peer : NULL;
+    if (!peer_trust_accepts_itself(&out->peers, address, why, sizeof why)) {
+        config_warn(load, s.line, "peers: " CONFIG_PEERS_REFUSE, why);
     }
     return true;
 }

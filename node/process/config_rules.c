@@ -14,6 +14,26 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
     return n < least ? least : n > most ? most : n;
 }
 
+#define MEMORY_MAX_STANDARD (2048 * MIB)
+#define PROGRAM_BYTES       (16 * MIB)
+
+/* See Memory in docs/operations.md: 1.6 x memory_max, and 2.3 x if half of it is dirty. */
+static uint64_t memory_needed(const struct config *c)
+{
+    return PROGRAM_BYTES + c->limits.memory_max / 10 * 16 + c->limits.dirty_bytes * c->groups / 10 * 14;
+}
+
+/* What fits into @memory_bytes, in steps that give machines of one size the same value. But not less than
+ * config_check_numbers demands: a file that is good on a large machine is good on a small one. */
+static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes)
+{
+    uint64_t fits = memory_bytes > PROGRAM_BYTES ? (memory_bytes - PROGRAM_BYTES) / 23 * 10 : 0;
+    uint64_t dirty = clamp_u64(64 * KIB, c->limits.dirty_bytes, TIB) * c->groups;
+    uint64_t least = clamp_u64((dirty + 2) / 3 * 4, c->flush.retention_bytes * c->groups * 4, UINT64_MAX);
+    least = clamp_u64(MEMORY_MAX_LEAST, least, MEMORY_MAX_STANDARD);
+    return clamp_u64(least, fits - fits % MEMORY_MAX_LEAST, MEMORY_MAX_STANDARD);
+}
+
 /* Compute the limits that the file does not set from the memory per group (memory_max / groups):
  *
  *     dirty_bytes         a half, for what waits for the database
@@ -22,8 +42,12 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
  *     snapshot_log_bytes  a sixteenth, for the log in memory
  *     retention_bytes     a thirty-second, or 1 MiB if a quarter has room for that: flushed keys, which are
  *                         written again when the database goes back in time */
-void config_derive_limits(struct config *c)
+void config_derive_limits(struct config *c, uint64_t memory_bytes)
 {
+    if (c->limits.memory_max == DERIVED) {
+        c->limits.memory_max = default_memory_max(c, memory_bytes);
+        c->memory_bytes = c->limits.memory_max < MEMORY_MAX_STANDARD ? memory_bytes : 0;
+    }
     uint64_t each = c->limits.memory_max / c->groups;
     if (c->limits.dirty_bytes == DERIVED) {
         c->limits.dirty_bytes = clamp_u64(64 * KIB, each / 2, 256 * MIB);
@@ -71,6 +95,13 @@ bool config_check_numbers(struct load *load, cfg_t *cfg, const struct config *c)
         return config_error(load, section_line(cfg, "flush"),
             "retry_max_ms (%u) must not be less than retry_min_ms (%u)", c->flush.retry_max_ms,
             c->flush.retry_min_ms);
+    }
+    if (memory_needed(c) > load->memory_bytes) {
+        config_advise(load, section_line(cfg, "limits"),
+            "with a memory_max of %" PRIu64 " MiB the process can need %" PRIu64 " MiB of memory, but its "
+            "machine or cgroup has %" PRIu64 " MiB, so the kernel may kill it: add memory, or lower "
+            "memory_max, dirty_bytes and retention_bytes",
+            c->limits.memory_max / MIB, memory_needed(c) / MIB, load->memory_bytes / MIB);
     }
     return true;
 }

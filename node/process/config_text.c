@@ -77,6 +77,24 @@ bool config_text_decode(struct buf *text)
     return strlen(chars) == text->len;
 }
 
+const char *config_text_trim_secret(struct buf *text)
+{
+    if (!config_text_decode(text)) {
+        return "it is no text in UTF-8 or UTF-16";
+    }
+    char *chars = (char *)text->data;
+    while (text->len > 0 && strchr(BLANKS "\n", chars[text->len - 1]) != NULL) {
+        chars[--text->len] = '\0';
+    }
+    size_t blanks = strspn(chars, BLANKS "\n");
+    text->len -= blanks;
+    memmove(chars, chars + blanks, text->len + 1);
+    if (text->len == 0) {
+        return "it is empty";
+    }
+    return strpbrk(chars, "\r\n") != NULL ? "it has more than one line" : NULL;
+}
+
 /* ---- Tokens, as libconfuse divides them ---- */
 
 struct scanner {
@@ -179,6 +197,9 @@ static void scan_variable(struct scanner *s)
     char *name = s->at + 2;
     size_t len = strcspn(name, "}");
     name[len] = '\0';
+    if (s->out->variable_line == 0) {
+        s->out->variable_line = s->line;
+    }
     bool has_default = begins_with(strchrnul(name, ':'), ":-");
     if (has_default && s->is_value && s->is_password) {
         s->out->plain_password_line = s->line;

@@ -16,12 +16,17 @@ struct config_findings {
     struct config_finding ignored; /* libconfuse drops it silently: an unset ${NAME}, an open comment */
     int lost_protection_line;      /* of an open comment that swallows a section user, tls or peers */
     int plain_password_line;       /* of a `password` that does not begin with a ${NAME}, or has a default */
+    int variable_line;             /* of the first ${NAME} */
     int secret_first_line, secret_last_line; /* of the value of `database` */
 };
 
 /* Turn a file's bytes into a C string (text->len is without the terminator) that has no byte-order mark and
  * lines that end with \n. UTF-16 becomes UTF-8. Returns false if the bytes are no text. */
 bool config_text_decode(struct buf *text);
+
+/* Turn the bytes of a secret's file into a C string: its only line, without white space around it. Returns
+ * NULL, or what is wrong. */
+const char *config_text_trim_secret(struct buf *text);
 
 /* Fill @out, and overwrite the comments of @text with blanks: libconfuse 3.3 counts a line with a comment
  * as three. @lookup is getenv. */

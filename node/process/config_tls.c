@@ -4,6 +4,7 @@
 
 #include "node/process/config_internal.h"
 #include "proto/base/clock.h"
+#include "proto/tls/tls_stream.h"
 
 static int parse_tls_mode(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
@@ -54,6 +55,24 @@ void config_check_validity(struct load *load, int line, const char *path, struct
     }
 }
 
+/* Clients may trust other CAs than those in `ca`, such as the system's. But what a client refuses although it
+ * trusts the certificate itself, every client refuses. */
+static void check_as_client(struct load *load, int line, const char *path, struct tls_context *context)
+{
+    char why[TLS_ERROR_BYTES], why_not_trusting[TLS_ERROR_BYTES];
+    if (tls_stream_rehearse(context, context, TLS_OFF, why)) {
+        return;
+    }
+    struct tls_context *trusting =
+        tls_context_create(&(struct tls_files){.ca = path}, why_not_trusting, sizeof why_not_trusting);
+    if (trusting != NULL && !tls_stream_rehearse(trusting, context, TLS_OFF, why_not_trusting)) {
+        config_warn(load, line, "tls: clients would refuse %s: %s", path, why_not_trusting);
+    } else {
+        config_advise(load, line, "tls: clients that trust only ca would refuse %s: %s", path, why);
+    }
+    tls_context_unref(trusting);
+}
+
 bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out)
 {
     if (cfg_size(cfg, "tls") != 1) {
@@ -87,5 +106,6 @@ bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out)
         return config_error(load, tls->line, "tls: %s", why);
     }
     config_check_validity(load, tls->line, files.certificate, tls_context_validity(out->context));
+    check_as_client(load, tls->line, files.certificate, out->context);
     return true;
 }

@@ -19,15 +19,19 @@ static unsigned right_named(const char *name)
 
 static int parse_user_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    size_t len = strlen(text);
     if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* a list calls for each of its items */
         return -1;
     }
-    if (strcmp(opt->name, "password") == 0 && (len == 0 || len > USER_PASSWORD_BYTES_MAX)) {
-        return config_refuse(cfg, "password must have 1 to %d bytes", USER_PASSWORD_BYTES_MAX);
+    text = config_resolve_secret(cfg, opt, text);
+    if (text == NULL) {
+        return -1;
     }
-    if (strcmp(opt->name, "password_hash") == 0 && !password_is_hash(text)) {
-        return config_refuse(cfg, "password_hash must be all that wbnode --hash-password prints");
+    size_t len = strlen(text);
+    if (config_is_option(opt, "password") && (len == 0 || len > USER_PASSWORD_BYTES_MAX)) {
+        return config_refuse(cfg, "%s must have 1 to %d bytes", opt->name, USER_PASSWORD_BYTES_MAX);
+    }
+    if (config_is_option(opt, "password_hash") && !password_is_hash(text)) {
+        return config_refuse(cfg, "%s must be all that wbnode --hash-password prints", opt->name);
     }
     if (strcmp(opt->name, "nopass") == 0 && cfg_parse_boolean(text) < 0) {
         return config_refuse(cfg, "nopass must be true or false");
@@ -51,6 +55,8 @@ size_t config_user_options(cfg_opt_t *opts)
     const cfg_opt_t own[] = {
         CFG_STR_CB("password", NULL, CFGF_NONE, parse_user_option),
         CFG_STR_CB("password_hash", NULL, CFGF_NONE, parse_user_option),
+        CFG_STR_CB("password_file", NULL, CFGF_NONE, parse_user_option),
+        CFG_STR_CB("password_hash_file", NULL, CFGF_NONE, parse_user_option),
         CFG_STR_CB("nopass", NULL, CFGF_NONE, parse_user_option),
         CFG_STR_LIST_CB("rights", NULL, CFGF_NONE, parse_user_option),
         CFG_STR_LIST_CB("prefixes", NULL, CFGF_NONE, parse_user_option),
@@ -66,12 +72,11 @@ static bool is_given(cfg_t *section, const char *name)
 
 static bool read_user(struct load *load, cfg_t *section, struct user *out)
 {
-    struct user user = {
-        .name = section->title,
-        .password = cfg_getstr(section, "password"),
-        .password_hash = cfg_getstr(section, "password_hash"),
-        .n_prefixes = cfg_size(section, "prefixes"),
-    };
+    struct user user = {.name = section->title, .n_prefixes = cfg_size(section, "prefixes")};
+    if (!config_get_secret(load, section, "password", &user.password) ||
+        !config_get_secret(load, section, "password_hash", &user.password_hash)) {
+        return false;
+    }
     bool nopass = is_given(section, "nopass") && cfg_parse_boolean(cfg_getstr(section, "nopass")) == 1;
     if (!config_is_cluster_name(user.name)) {
         return config_error(
@@ -79,7 +84,9 @@ static bool read_user(struct load *load, cfg_t *section, struct user *out)
     }
     if ((user.password != NULL) + (user.password_hash != NULL) + nopass != 1) {
         return config_error(load, section->line,
-            "user %s needs exactly one of password_hash, password and nopass = true", user.name);
+            "user %s needs exactly one of password_file, password_hash, password_hash_file, password and "
+            "nopass = true",
+            user.name);
     }
     if (!is_given(section, "rights")) {
         return config_error(
@@ -119,8 +126,8 @@ bool config_read_users(struct load *load, cfg_t *cfg, struct config *out)
     }
     if (found->plain_password_line != 0) {
         return config_error(load, found->plain_password_line,
-            "a password does not belong in this file: write password = \"${NAME}\" in double quotes, "
-            "without a default, or set password_hash to what wbnode --hash-password prints");
+            "a password does not belong in this file: set password_file, or password_hash to what wbnode "
+            "--hash-password prints, or password = \"${NAME}\" in double quotes and without a default");
     }
     out->users = xcalloc(n + 1, sizeof *out->users);
     for (; out->n_users < n; out->n_users++) {

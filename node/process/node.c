@@ -287,6 +287,7 @@ static void node_part_closed(struct node *n)
     cursors_deinit(&n->client_port.cursors);
     access_close(n->access);
     tls_context_unref(n->tls.policy.context);
+    peer_trust_deinit(&n->peers);
     free(n->groups);
     free(n);
 }

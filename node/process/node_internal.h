@@ -102,11 +102,11 @@ struct node {
     struct node_probe probe;
     struct node_quiet quiet;
     struct access *access;
-    bool unprotected;                     /* it listens beyond loopback, and needs no password */
-    struct port_tls tls;                  /* in force on all ports; with a reference to its context */
-    struct tls_validity peer_certificate; /* of the peer port; zeroes without TLS */
-    int64_t certificate_event_s;          /* wall time before which its expiry is not logged again */
-    char reload_error[1024];              /* why the last reload failed; "": it did not */
+    bool unprotected;            /* it listens beyond loopback, and needs no password */
+    struct port_tls tls;         /* in force on all ports; with a reference to its context */
+    struct peer_trust peers;     /* in force */
+    int64_t certificate_event_s; /* wall time before which its expiry is not logged again */
+    char reload_error[1024];     /* why the last reload failed; "": it did not */
     struct slow_log slow_log;
     struct rpc_server *server;
     struct client_port client_port;

@@ -5,8 +5,8 @@
 void node_set_peers(struct node *n, const struct config *config)
 {
     raft_host_set_trust(n->raft, &config->peers);
-    n->peer_certificate =
-        config->peers.tls != NULL ? tls_context_validity(config->peers.tls) : (struct tls_validity){0};
+    peer_trust_deinit(&n->peers);
+    peer_trust_copy(&n->peers, &config->peers);
     if (config->n_users > 0 && !config->peers.requires_proof &&
         !listen_is_loopback(raft_host_listener(n->raft))) {
         log_warn(n->logger, "peer-port-unprotected",

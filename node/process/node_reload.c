@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/process/node_internal.h"
+#include "proto/tls/tls_stream.h"
 
 /* The beginnings of the names of the keys that reload_commit applies. */
 static const char *const reloadable_keys[] = {
@@ -20,6 +21,56 @@ struct reload {
     char error[1024];
 };
 
+static bool works_with_peers(const struct node *n)
+{
+    for (uint32_t i = 0; i < n->config->groups; i++) {
+        if (replica_keeps_up(node_group_replica(&n->groups[i]))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The peers are taken to have the settings that are in force here. That is not so for a node that is cut off,
+ * which the reload may be meant to repair. */
+static bool check_peers_accept(const struct node *n, struct reload *r)
+{
+    const struct peer_trust *fresh = &r->config.peers;
+    const struct member *self = members_find(node_members(n), n->config->node_id);
+    if (self == NULL || peer_trust_equal(&n->peers, fresh)) {
+        return true;
+    }
+    char why[TLS_ERROR_BYTES + 32];
+    if (!peer_trust_accepts_itself(fresh, self->peer, why, sizeof why)) { /* the file may lack the address */
+        snprintf(r->error, sizeof r->error, "%s: peers: " CONFIG_PEERS_REFUSE, n->config->path, why);
+        return false;
+    }
+    if (works_with_peers(n) && !peer_trust_may_follow(&n->peers, fresh, self->peer, why, sizeof why)) {
+        snprintf(r->error, sizeof r->error,
+            "%s: peers: the new settings would cut this node off from nodes with the present ones: %s. "
+            "Change them in the rounds of docs/peers.md, or restart all nodes",
+            n->config->path, why);
+        return false;
+    }
+    return true;
+}
+
+/* If the present certificate leads to `ca`, clients are likely to trust no more than that file. */
+static bool check_clients_accept(const struct node *n, struct reload *r)
+{
+    struct tls_context *old = n->tls.policy.context, *fresh = r->config.tls.context;
+    char why[TLS_ERROR_BYTES], unused[TLS_ERROR_BYTES];
+    if (old == NULL || fresh == NULL || tls_stream_rehearse(fresh, fresh, TLS_OFF, why) ||
+        !tls_stream_rehearse(old, old, TLS_OFF, unused)) {
+        return true;
+    }
+    snprintf(r->error, sizeof r->error,
+        "%s: tls: clients that trust ca accept the present certificate, but would refuse the new one: %s. If "
+        "the clients trust another CA, restart the node",
+        n->config->path, why);
+    return false;
+}
+
 static bool reload_prepare(const struct node *n, struct reload *r)
 {
     if (config_load(n->config->path, &r->config, r->error, sizeof r->error) != STATUS_OK) {
@@ -29,7 +80,7 @@ static bool reload_prepare(const struct node *n, struct reload *r)
         snprintf(r->error, sizeof r->error, "%s", r->config.warning);
         return false;
     }
-    return true;
+    return check_peers_accept(n, r) && check_clients_accept(n, r);
 }
 
 static void reload_commit(struct node *n, struct reload *r)
@@ -76,6 +127,18 @@ static void log_keys_that_need_restart(const struct node *n, const struct config
     buf_deinit(&names);
 }
 
+/* Every user can read the status. So it ends where the error begins to quote the file, in which a password
+ * may stand in the wrong place. */
+static void set_reload_error(struct node *n, const char *error)
+{
+    size_t len = 0;
+    while (error[len] != '\0' && !(error[len] == ' ' && (error[len + 1] == '"' || error[len + 1] == '\''))) {
+        len++;
+    }
+    snprintf(n->reload_error, sizeof n->reload_error, "%.*s%s", (int)len, error,
+        error[len] != '\0' ? " ... (the node's log has the rest)" : "");
+}
+
 void node_reload(struct node *n)
 {
     struct reload r = {0};
@@ -83,9 +146,16 @@ void node_reload(struct node *n)
         reload_commit(n, &r);
         n->reload_error[0] = '\0';
         log_keys_that_need_restart(n, &r.config);
+        config_log_advice(&r.config, n->logger);
+        if (r.config.variable_line != 0) {
+            log_warn(n->logger, "environment-not-reloaded",
+                "line=%d detail=\"each ${NAME} in the file keeps the value that it had at the start: restart "
+                "the node for a new one, or take secrets from files (docs/access.md)\"",
+                r.config.variable_line);
+        }
         log_info(n->logger, "reloaded", "file=%s users=%u", n->config->path, r.config.n_users);
     } else {
-        snprintf(n->reload_error, sizeof n->reload_error, "%s", r.error);
+        set_reload_error(n, r.error);
         log_error(n->logger, "reload-failed",
             "error=\"%s\" detail=\"nothing was changed; ${NAME} is as it was at the start\"", r.error);
     }

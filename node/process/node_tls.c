@@ -17,7 +17,7 @@ static bool expires_soon(struct tls_validity valid, int64_t now_s)
 /* The peer port may have a certificate of its own. False: no port has one. */
 static bool first_to_expire(const struct node *n, struct tls_validity *out)
 {
-    *out = n->peer_certificate;
+    *out = n->peers.tls != NULL ? tls_context_validity(n->peers.tls) : (struct tls_validity){0};
     if (n->tls.policy.context != NULL) {
         struct tls_validity valid = tls_context_validity(n->tls.policy.context);
         if (out->until_s == 0 || valid.until_s < out->until_s) {

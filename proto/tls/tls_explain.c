@@ -65,8 +65,9 @@ void tls_explain_certificate(const SSL *ssl, X509_STORE_CTX *check, char out[TLS
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         X509_NAME_oneline(X509_get_issuer_name(certificate), text, sizeof text);
         snprintf(out, TLS_ERROR_BYTES,
-            "the %s's certificate is from a CA that is not trusted here (%s): give a CA file that has it",
-            who, text);
+            "the %s's certificate is from a CA that is not trusted here (%s): give a CA file that has it, "
+            "or append the intermediate CAs to the %s's certificate file",
+            who, text, who);
         break;
     case X509_V_ERR_INVALID_PURPOSE:
         snprintf(out, TLS_ERROR_BYTES, "the %s's %s is not for a %s: add %sAuth to its extendedKeyUsage", who,

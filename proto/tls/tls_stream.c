@@ -297,3 +297,45 @@ bool tls_stream_binding(const struct tls_stream *stream, uint8_t out[TLS_BINDING
     empty_error_queue();
     return rc == 1;
 }
+
+/* ---- Both ends in memory ---- */
+
+/* Returns the end that has failed, or NULL. */
+static const struct tls_stream *shake_hands(struct tls_stream *client, struct tls_stream *server)
+{
+    struct tls_stream *ends[2] = {client, server};
+    struct buf sent[2] = {0}, plain = {0};
+    client->wire = &sent[0];
+    const struct tls_stream *failed =
+        tls_stream_result(client, SSL_connect(client->ssl)) != STATUS_OK ? client : NULL;
+    for (size_t from = 0; failed == NULL && sent[from].len > 0; from = 1 - from) {
+        size_t to = 1 - from;
+        if (tls_stream_receive(ends[to], buf_bytes(&sent[from]), &plain, &sent[to]) != STATUS_OK) {
+            failed = ends[to];
+        }
+        sent[from].len = 0;
+    }
+    client->wire = server->wire = NULL;
+    buf_deinit(&sent[0]);
+    buf_deinit(&sent[1]);
+    buf_deinit(&plain);
+    return failed;
+}
+
+bool tls_stream_rehearse(struct tls_context *client, struct tls_context *server,
+    enum tls_mode client_certificates, char why[TLS_ERROR_BYTES])
+{
+    struct tls_stream *dialer = tls_stream_create(client, SSL_VERIFY_PEER);
+    struct tls_stream *acceptor = tls_stream_accept(server, client_certificates);
+    bool ok = false;
+    if (dialer == NULL || acceptor == NULL) {
+        snprintf(why, TLS_ERROR_BYTES, "out of memory");
+    } else {
+        const struct tls_stream *failed = shake_hands(dialer, acceptor);
+        ok = failed == NULL;
+        snprintf(why, TLS_ERROR_BYTES, "%s", ok ? "" : failed->error);
+    }
+    tls_stream_destroy(dialer);
+    tls_stream_destroy(acceptor);
+    return ok;
+}

@@ -46,6 +46,11 @@ bool tls_stream_record_begun(const struct tls_stream *stream);
 /* An estimate of the memory that it holds now. */
 size_t tls_stream_bytes(const struct tls_stream *stream);
 
+/* Do a handshake in memory, in which each end verifies the other as on a real connection, but no name is
+ * checked. False: @why has the cause, in the words of the end that refused. */
+bool tls_stream_rehearse(struct tls_context *client, struct tls_context *server,
+    enum tls_mode client_certificates, char why[TLS_ERROR_BYTES]);
+
 /* ---- When established ---- */
 
 /* Has the peer shown a certificate of a trusted CA? That of the node @host (see tls_context_is_node)? */

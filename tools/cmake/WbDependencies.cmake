@@ -8,12 +8,18 @@ function(wb_require VAR MODULE PACKAGE)
   endif()
 endfunction()
 
-pkg_check_modules(RAFT IMPORTED_TARGET raft>=0.22)
-if(NOT RAFT_FOUND)
+set(raft_needed 0.22.1) # also in tools/install-deps
+unset(RAFT_FOUND CACHE) # the library may have been upgraded since the last run
+pkg_check_modules(RAFT IMPORTED_TARGET raft)
+if(NOT RAFT_VERSION STREQUAL raft_needed)
+  if(NOT RAFT_FOUND)
+    set(RAFT_VERSION none)
+  endif()
   message(FATAL_ERROR
-    "libraft >= 0.22 was not found. Debian 12 has it in bookworm-backports only (its own 0.15 is too old): "
-    "run tools/install-deps, which enables that suite from the machine's own Debian source, "
-    "or install libraft-dev >= 0.22 yourself.")
+    "wbcache needs exactly libraft ${raft_needed}, and pkg-config finds ${RAFT_VERSION}. wbcache reads that "
+    "version's files and replaces some of its functions (raft/README.md), so another version could lose "
+    "data. Run tools/install-deps, which takes it from Debian's backports if need be, or build libraft "
+    "${raft_needed} and name the folder of its raft.pc in PKG_CONFIG_PATH.")
 endif()
 wb_require(UV libuv libuv1-dev)
 wb_require(PQ libpq libpq-dev)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/base/check.h"
+#include "wb_version.h"
 
 static const struct {
     const char *name, *argument, *variable, *help;
@@ -21,7 +22,7 @@ static const struct {
 
 enum { ACCESS_ROWS = sizeof access_rows / sizeof *access_rows, OPTIONS_MAX = 40 };
 /* What getopt returns: a row's position is added to the last two. */
-enum { GOT_HELP = 'h', GOT_PASSWORD = 'P', GOT_ACCESS_ROW = 256, GOT_ROW = 512 };
+enum { GOT_HELP = 'h', GOT_PASSWORD = 'P', GOT_VERSION = 'V', GOT_ACCESS_ROW = 256, GOT_ROW = 512 };
 
 static void print_option_name(const char *name, const char *argument)
 {
@@ -42,6 +43,8 @@ static void option_table_help(const struct option_table *table)
         printf("%s ($%s%s)\n", access_rows[i].help, access_rows[i].variable,
             access_rows[i].argument == NULL ? "=1" : "");
     }
+    print_option_name("version", NULL);
+    puts("print the version and the commit");
     print_option_name("help", NULL);
     puts("this text");
     puts(table->explanation);
@@ -67,9 +70,9 @@ static void set_access_variable(const char *variable, const char *value)
 int option_table_parse(const struct option_table *table, int argc, char **argv, void *options)
 {
     /* Without a row of its own, --password would be short for --password-file. */
-    struct option all[OPTIONS_MAX] = {
-        getopt_row("help", NULL, GOT_HELP), getopt_row("password", "[]", GOT_PASSWORD)};
-    size_t n = 2;
+    struct option all[OPTIONS_MAX] = {getopt_row("help", NULL, GOT_HELP),
+        getopt_row("password", "[]", GOT_PASSWORD), getopt_row("version", NULL, GOT_VERSION)};
+    size_t n = 3;
     CHECK(n + ACCESS_ROWS + table->n_rows < OPTIONS_MAX);
     for (size_t i = 0; i < ACCESS_ROWS; i++) {
         all[n++] = getopt_row(access_rows[i].name, access_rows[i].argument, GOT_ACCESS_ROW + i);
@@ -92,6 +95,10 @@ int option_table_parse(const struct option_table *table, int argc, char **argv, 
     }
     if (got == GOT_HELP) {
         option_table_help(table);
+        return 0;
+    }
+    if (got == GOT_VERSION) {
+        puts("wbbench " WB_VERSION_TEXT);
         return 0;
     }
     if (got == GOT_PASSWORD) {

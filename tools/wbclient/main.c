@@ -27,6 +27,7 @@
 #include "proto/base/alloc.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/repl.h"
+#include "wb_version.h"
 
 static void print_usage(void)
 {
@@ -121,7 +122,7 @@ static int parse_command_line(int argc, char **argv, struct session *s)
             print_usage();
             return EXIT_DONE;
         case 'v':
-            puts("wbclient " WBCACHE_VERSION);
+            puts("wbclient " WB_VERSION_TEXT);
             return EXIT_DONE;
         default:
             fputs("See wbclient --help.\n", stderr);

@@ -10,6 +10,7 @@
 #include "proto/base/clock.h"
 #include "tools/wbdemo/verify.h"
 #include "tools/wbdemo/writer.h"
+#include "wb_version.h"
 
 enum { EXIT_LOST = 1, EXIT_USAGE = 2, EXIT_FAILED = 4 };
 enum { FLUSH_PATIENCE_MS = 60000, KEYS_MAX = 10000000 };
@@ -36,6 +37,7 @@ static void print_demo_help(void)
          "  --writes N               writes (default 200000)\n"
          "  --at-half COMMAND        shell command to run in the middle; $WBDEMO_NODE is the leader of group "
          "0\n"
+         "  --version                print the version and the commit\n"
          "\n"
          "Exit code: 0 nothing acknowledged is missing, 1 something is, 2 wrong usage, 4 it could not be "
          "tried.");
@@ -63,6 +65,7 @@ static int parse_demo_options(int argc, char **argv, struct options *o)
         {"keys", required_argument, NULL, 'k'},
         {"writes", required_argument, NULL, 'w'},
         {"at-half", required_argument, NULL, 'a'},
+        {"version", no_argument, NULL, 'v'},
         {"help", no_argument, NULL, 'h'},
         {NULL, 0, NULL, 0},
     };
@@ -93,6 +96,9 @@ static int parse_demo_options(int argc, char **argv, struct options *o)
         case 'a':
             o->writer.at_half = optarg;
             break;
+        case 'v':
+            puts("wbdemo " WB_VERSION_TEXT);
+            return 0;
         case 'h':
             print_demo_help();
             return 0;

@@ -56,9 +56,9 @@ static void expect_links(struct scenario *s, unsigned node, long place, const ch
     cluster_wait_caught_up(&s->cluster, node);
 }
 
-static void reload(struct scenario *s, unsigned node, const char *mode, const char *peers, const char *link)
+/* Returns the place in the log before the signal. */
+static long send_reload(struct cluster *c, unsigned node, const char *mode, const char *peers)
 {
-    struct cluster *c = &s->cluster;
     FILE *file = open_config(c, node, "w");
     fprintf(file,
         "%stls { mode = %s certificate = \"%s/node.crt\" key = \"%s/node.key\" ca = \"%s/ca.crt\" }\n",
@@ -67,7 +67,18 @@ static void reload(struct scenario *s, unsigned node, const char *mode, const ch
     assert_int_equal(fclose(file), 0);
     long place = cluster_log_place(c, node);
     assert_true(c->pids[node] > 0 && kill(c->pids[node], SIGHUP) == 0);
-    expect_links(s, node, cluster_log_wait(c, node, place, WORDS(" reloaded ")), link);
+    return place;
+}
+
+static void reload(struct scenario *s, unsigned node, const char *mode, const char *peers, const char *link)
+{
+    long place = send_reload(&s->cluster, node, mode, peers);
+    expect_links(s, node, cluster_log_wait(&s->cluster, node, place, WORDS(" reloaded ")), link);
+}
+
+static void expect_refused_reload(struct cluster *c, const char *peers, const char *cause)
+{
+    cluster_log_wait(c, 1, send_reload(c, 1, "required", peers), WORDS(" reload-failed ", cause));
 }
 
 static void reload_each(struct scenario *s, const char *peers, const char *link)
@@ -159,6 +170,7 @@ static void tls_and_secrets_come_without_a_lost_or_refused_write(void **state)
     start_writing(s);
 
     reload_each(s, "", "tls=yes proof=certificate");
+    expect_refused_reload(c, "secret = " OLD_SECRET, "no secret in common"); /* a round is skipped */
     reload_each(s, "secret = " OLD_SECRET " accept = {secret, certificate}", "tls=yes");
     reload_each(s, "secret = " OLD_SECRET " second_secret = " NEW_SECRET, "tls=yes proof=secret");
     reload_each(s, "secret = " NEW_SECRET, "tls=yes proof=secret");

@@ -21,7 +21,8 @@
 #define DB   "database = \"dbname=x\"\n"
 #define GOOD DIR DB NODES
 
-/* Return "error:LINE: ...", "warning:LINE: ..." or "fine: DATA_DIR"; valid until the next call. */
+/* Return "error:LINE: ...", "warning:LINE: ...", "advice:LINE: ...", or "fine: DATA_DIR" and the first
+ * user's password; valid until the next call. */
 static const char *verdict_of(const void *text, size_t len)
 {
     static char verdict[1100];
@@ -30,10 +31,14 @@ static const char *verdict_of(const void *text, size_t len)
     assert_int_equal(write(fileno(file), text, len), len);
     int skip = snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     struct config c = {0};
-    if (config_load(path, &c, errmsg, sizeof errmsg) != STATUS_OK) {
+    if (config_load_for_memory(path, UINT64_MAX, &c, errmsg, sizeof errmsg) != STATUS_OK) {
         snprintf(verdict, sizeof verdict, "error%s", errmsg + skip);
     } else if (c.warning != NULL) {
         snprintf(verdict, sizeof verdict, "warning%s", c.warning + skip);
+    } else if (c.n_advice > 0) {
+        snprintf(verdict, sizeof verdict, "advice%s", c.advice[0] + skip);
+    } else if (c.n_users > 0 && c.users[0].password != NULL) {
+        snprintf(verdict, sizeof verdict, "fine: %s [%s]", c.data_dir, c.users[0].password);
     } else {
         snprintf(verdict, sizeof verdict, "fine: %s", c.data_dir);
     }
@@ -121,6 +126,77 @@ static void doubtful_user_is_refused(void **state)
     expect("user a {} " USER(""), "error:1: found duplicate title");
 }
 
+#define BYTES(text) text, sizeof(text) - 1
+#define FROM_FILE   USER("password_file = hush rights = {}")
+
+static void write_secret(const void *text, size_t len)
+{
+    FILE *file = fopen("hush", "w");
+    assert_true(file != NULL && fwrite(text, 1, len, file) == len && fclose(file) == 0);
+    assert_int_equal(chmod("hush", 0640), 0);
+}
+
+static void expect_without_secret(const char *text, const char *beginning)
+{
+    expect(text, beginning);
+    assert_null(strstr(verdict_of(text, strlen(text)), "hush"));
+}
+
+static void secrets_come_from_files_as_people_save_them(void **state)
+{
+    static const struct {
+        const char *text;
+        size_t len;
+        const char *verdict;
+    } rows[] = {
+        {BYTES("a #\"${B}"), "fine: /d [a #\"${B}]"},
+        {BYTES("a\n"), "fine: /d [a]"},
+        {BYTES("\xef\xbb\xbfx\r\n"), "fine: /d [x]"},
+        {BYTES("\n a b\t\r\n\r\n"), "fine: /d [a b]"},
+        {BYTES("\xff\xfex\0\r\0\n\0"), "fine: /d [x]"},
+        {BYTES(""), "error:1: password_file: it is empty"},
+        {BYTES("\xef\xbb\xbf\r\n"), "error:1: password_file: it is empty"},
+        {BYTES("hush\nhush\n"), "error:1: password_file: it has more than one line"},
+        {BYTES("hush\0hush"), "error:1: password_file: it is no text"},
+    };
+    char dir[] = "/tmp/wbnode-config-XXXXXX";
+    assert_true(mkdtemp(dir) != NULL && chdir(dir) == 0);
+    expect_without_secret(FROM_FILE, "error:1: password_file: No such file");
+    expect(USER("password_file = . rights = {}"), "error:1: password_file: it is a folder");
+    assert_int_equal(mkfifo("hush", 0600), 0);
+    expect(FROM_FILE, "error:1: password_file: it is a folder, pipe");
+    assert_int_equal(unlink("hush"), 0);
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        write_secret(rows[i].text, rows[i].len);
+        expect_without_secret(FROM_FILE, rows[i].verdict);
+    }
+    char large[4097];
+    memset(large, 'x', sizeof large);
+    write_secret(large, sizeof large);
+    expect(FROM_FILE, "error:1: password_file: it is longer than 4 KiB");
+    write_secret(large, 1024);
+    expect(FROM_FILE, "error:1: password_file must have 1 to 256 bytes");
+    expect("peers { second_secret_file = hush accept = {secret} }\n" GOOD, "fine");
+    expect("peers { secret_file = hush secret = 123456789-123456789-123456789-12 }\n" GOOD,
+        "error:1: secret and secret_file are both given");
+
+    write_secret(BYTES("$y$j9T$salt$123456789.123456789.123456789.123456789.123\n"));
+    expect(USER("password_hash_file = hush rights = {}"), "fine");
+    write_secret(BYTES("hush"));
+    expect_without_secret(USER("password_hash_file = hush rights = {}"), "error:1: password_hash_file must");
+    expect_without_secret("peers { secret_file = hush }\n" GOOD, "error:1: secret_file must have 32");
+    expect(USER("password_file = hush " NOPASS "rights = {}"), "error:1: user a needs exactly one of");
+    expect_without_secret(GOOD "hush2026\n", "error:7: no such option '...'");
+
+    expect("database = 'passfile=missing'\n" DIR NODES, "advice:1: database: the passfile cannot be read");
+    expect("database = 'passfile=hush'\n" DIR NODES, "advice:1: database: libpq ignores the passfile");
+    assert_int_equal(chmod("hush", 0600), 0);
+    expect("database = 'passfile=hush'\n" DIR NODES, "fine");
+    assert_int_equal(chmod("hush", 0644), 0);
+    expect_without_secret(FROM_FILE, "advice:1: password_file: the file is open to all users");
+    assert_true(unlink("hush") == 0 && chdir("/") == 0 && rmdir(dir) == 0);
+}
+
 static void mistake_that_a_cluster_can_run_with_is_a_warning(void **state)
 {
     expect(
@@ -194,6 +270,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(files_of_other_systems_are_read),
         cmocka_unit_test(doubtful_user_is_refused),
+        cmocka_unit_test(secrets_come_from_files_as_people_save_them),
         cmocka_unit_test(cause_is_named_in_its_line),
         cmocka_unit_test(mistake_that_a_cluster_can_run_with_is_a_warning),
         cmocka_unit_test(unusual_forms_are_not_taken_for_mistakes),

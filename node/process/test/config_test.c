@@ -1,5 +1,6 @@
 /* Most rows are a configuration and its error. The text of a row follows a valid beginning, so that the row
  * shows only what it tests. FILE stands for the file's path. */
+#include <ftw.h>
 #include <inttypes.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -7,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -37,12 +39,13 @@ static void file_write(struct file *f, const char *text)
     close(fd);
 }
 
-static enum status load_text(const char *text, struct config *out, char *errmsg, size_t len)
+static enum status load_for_memory(
+    const char *text, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
 {
     struct file f;
     file_write(&f, text);
     char message[512] = "";
-    enum status status = config_load(f.path, out, message, sizeof message);
+    enum status status = config_load_for_memory(f.path, memory_bytes, out, message, sizeof message);
     unlink(f.path);
     if (status == STATUS_OK) {
         snprintf(errmsg, len, "%s", message);
@@ -51,6 +54,11 @@ static enum status load_text(const char *text, struct config *out, char *errmsg,
     assert_int_equal(strncmp(message, f.path, strlen(f.path)), 0);
     snprintf(errmsg, len, "FILE%s", message + strlen(f.path));
     return status;
+}
+
+static enum status load_text(const char *text, struct config *out, char *errmsg, size_t len)
+{
+    return load_for_memory(text, UINT64_MAX, out, errmsg, len);
 }
 
 static void minimal_file_gets_all_defaults(void **state)
@@ -606,6 +614,91 @@ static void example_file_loads_and_shows_all_defaults(void **state)
     config_deinit(&plain);
 }
 
+static void default_of_memory_max_follows_the_memory(void **state)
+{
+    static const struct {
+        const char *text;
+        uint64_t memory_mib, memory_max_mib;
+        bool advised;
+    } rows[] = {
+        {"", 8192, 2048, false},
+        {"", 4727, 2048, false},
+        {"", 4726, 2032, false},
+        {"", 512, 208, false},
+        {"", 500, 208, false},
+        {"", 32, 16, true},
+        {"", 0, 16, true},
+        /* What is good with 2 GiB stays good. */
+        {"groups = 256", 32, 21, true},
+        {"limits { dirty_bytes = 256MiB }", 512, 1024, true},
+        {"limits { dirty_bytes = 100000001 }", 512, 381, true},
+        {"flush { retention_bytes = 100MiB }", 512, 1200, true},
+        {"limits { memory_max = 2GiB }", 512, 2048, true},
+        {"limits { memory_max = 256MiB }", 512, 256, true},
+        {"limits { memory_max = 256MiB dirty_bytes = 8MiB }", 512, 256, false},
+        {"limits { memory_max = 16GiB }", 32768, 16384, false},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char text[1024], errmsg[512];
+        struct config c;
+        snprintf(text, sizeof text, GOOD "%s\n", rows[i].text);
+        if (load_for_memory(text, rows[i].memory_mib << 20, &c, errmsg, sizeof errmsg) != STATUS_OK) {
+            fail_msg("row %zu: %s", i, errmsg);
+        }
+        assert_int_equal(c.limits.memory_max >> 20, rows[i].memory_max_mib);
+        assert_int_equal(c.n_advice, rows[i].advised);
+        assert_null(c.warning);
+        config_deinit(&c);
+    }
+}
+
+/* Also makes the folders of @path. */
+static void write_with_folders(const char *path, const char *text)
+{
+    for (const char *end = path; (end = strchr(end + 1, '/')) != NULL;) {
+        char *folder = strndup(path, (size_t)(end - path));
+        mkdir(folder, 0700);
+        free(folder);
+    }
+    FILE *file = fopen(path, "w");
+    assert_true(file != NULL && fputs(text, file) >= 0 && fclose(file) == 0);
+}
+
+static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
+{
+    return remove(path);
+}
+
+static void memory_is_the_least_of_machine_and_cgroups(void **state)
+{
+    /* Each row adds a file to those above it. */
+    static const struct {
+        const char *path, *text;
+        uint64_t bytes;
+    } rows[] = {
+        {"proc/self/cgroup", "5:cpu:/c\n4:memory:/docker/1\n0::/a:b/node\n", UINT64_MAX},
+        {"proc/meminfo", "MemTotal:       10 kB\nMemFree:   1 kB\n", 10240},
+        {"sys/fs/cgroup/a:b/node/memory.max", "max\n", 10240},
+        {"sys/fs/cgroup/a:b/node/memory.max", "20000\n", 10240},
+        {"sys/fs/cgroup/a:b/node/memory.max", "9000\n", 9000},
+        {"sys/fs/cgroup/a:b/other/memory.max", "1\n", 9000},
+        {"sys/fs/cgroup/memory/c/memory.limit_in_bytes", "1\n", 9000},
+        {"sys/fs/cgroup/a:b/memory.high", "8000\n", 8000},
+        {"sys/fs/cgroup/memory.max", "7000\n", 7000},
+        {"sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n", 7000},
+        {"sys/fs/cgroup/memory/memory.limit_in_bytes", "6000\n", 6000},
+        {"sys/fs/cgroup/memory/docker/1/memory.limit_in_bytes", "5000\n", 5000},
+        {"sys/fs/cgroup/memory/memory.stat", "rss 1\nhierarchical_memory_limit 4000\n", 4000},
+    };
+    char root[] = "/tmp/wbnode-config-XXXXXX";
+    assert_true(mkdtemp(root) != NULL && chdir(root) == 0);
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        write_with_folders(rows[i].path, rows[i].text);
+        assert_int_equal(config_available_memory(root), rows[i].bytes);
+    }
+    assert_true(chdir("/") == 0 && nftw(root, remove_one, 16, FTW_DEPTH | FTW_PHYS) == 0);
+}
+
 #define SECRET          "secret = hush-456789-123456789-123456789- "
 #define TLS(mode, name) "tls { mode = " mode " certificate = " name ".crt key = " name ".key ca = ca.crt }\n"
 
@@ -624,6 +717,13 @@ static void peers_give_the_proof_that_is_configured(void **state)
             "[certificate ]"},
         {TLS("optional", "node"), "is not for h2"},
         {TLS("optional", "server"), "serverAuth and clientAuth"},
+        {TLS("required", "orphan"), "the other nodes would refuse"},
+        {TLS("required", "orphan") "peers { " SECRET "}", "append the intermediate CAs"},
+        {TLS("required", "orphan") "peers { ca = middle.crt }", "[certificate ]"},
+        {TLS("required", "orphan") "peers { tls_mode = off }", "[none]"},
+        {TLS("required", "caller") "peers { tls_mode = off }", "clients would refuse caller.crt"},
+        {TLS("off", "caller") "peers { tls_mode = required " SECRET "}", "add serverAuth"},
+        {TLS("required", "forged"), "the other nodes would refuse"},
         {"peers { secret = hush }", "32 to 1024 bytes"},
         {"peers { " SECRET "hush }", "needs quotes"},
         {"peers { secret:hush }", "not shown"},
@@ -642,6 +742,15 @@ static void peers_give_the_proof_that_is_configured(void **state)
     test_certificate_write(
         dir, (struct test_certificate){
                  .name = "server", .issuer = "ca", .hosts = "DNS:h2", .usage = "serverAuth"});
+    static const struct test_certificate more[] = {
+        {.name = "middle", .issuer = "ca"},
+        {.name = "orphan", .issuer = "middle", .hosts = "DNS:h2"},
+        {.name = "caller", .issuer = "ca", .hosts = "DNS:h2", .usage = "clientAuth"},
+        {.name = "forged", .issuer = "h2", .hosts = "DNS:h2"},
+    };
+    for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
+        test_certificate_write(dir, more[i]);
+    }
     assert_int_equal(chdir(dir), 0);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct config c = {0};
@@ -656,6 +765,71 @@ static void peers_give_the_proof_that_is_configured(void **state)
             fail_msg("%s gives %s", cases[i][0], result);
         }
         config_deinit(&c);
+    }
+    assert_int_equal(chdir("/"), 0);
+    test_certificates_destroy(dir);
+}
+
+#define OTHER_SECRET       "secret = hush-456789-123456789-123456789-other "
+#define TRUSTING(name, ca) TLS("required", name) "peers { ca = " ca ".crt }"
+
+static void load_trust(const char *settings, struct peer_trust *out)
+{
+    struct config c;
+    char text[1024], errmsg[512];
+    snprintf(text, sizeof text, GOOD "%s\n", settings);
+    assert_int_equal(load_text(text, &c, errmsg, sizeof errmsg), STATUS_OK);
+    peer_trust_copy(out, &c.peers);
+    config_deinit(&c);
+}
+
+static void peer_settings_may_change_only_in_rounds(void **state)
+{
+    /* The settings in force, the new ones, and the refusal. */
+    static const char *const cases[][3] = {
+        {"", "peers { " SECRET "accept = {secret, none} }"},
+        {"peers { " SECRET "accept = {secret, none} }", "peers { " SECRET "}"},
+        {"", "peers { " SECRET "}", "no secret in common"},
+        {"peers { " SECRET "}", "", "no secret in common"},
+        {"peers { " SECRET "}", "peers { " SECRET "second_" OTHER_SECRET "}"},
+        {"peers { " SECRET "second_" OTHER_SECRET "}", "peers { " OTHER_SECRET "}"},
+        {"peers { " SECRET "}", "peers { " OTHER_SECRET "}", "no secret in common"},
+        {"", TLS("optional", "node")},
+        {TLS("optional", "node"), ""},
+        {TLS("optional", "node"), TLS("required", "node")},
+        {"", TLS("required", "node"), "one side has no TLS"},
+        {TLS("required", "node"), "", "one side has no TLS"},
+        {TLS("required", "node"),
+            TLS("required", "node") "peers { " SECRET "accept = {secret, certificate} }"},
+        {TLS("required", "node"), TLS("required", "node") "peers { " SECRET "}", "no secret in common"},
+        {TLS("required", "expired"), TLS("required", "node")},
+        {TRUSTING("node", "ca"), TRUSTING("node", "both")},
+        {TRUSTING("node", "both"), TRUSTING("stranger", "both")},
+        {TRUSTING("stranger", "both"), TRUSTING("stranger", "other-ca")},
+        {TRUSTING("node", "ca"), TRUSTING("stranger", "both"), "not trusted"},
+        {TRUSTING("node", "both"), TRUSTING("stranger", "other-ca"), "not trusted"},
+        {TLS("required", "node"), TLS("required", "client") "peers { certificate_name = client.example }",
+            "is not for localhost"},
+    };
+    char *dir = test_certificates_create();
+    assert_int_equal(chdir(dir), 0);
+    char both[4096] = "";
+    for (int i = 0; i < 2; i++) {
+        FILE *file = fopen(i == 0 ? "ca.crt" : "other-ca.crt", "r");
+        assert_true(fread(both + strlen(both), 1, sizeof both / 2 - 1, file) > 0 && fclose(file) == 0);
+    }
+    write_with_folders("both.crt", both);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct peer_trust old, fresh;
+        load_trust(cases[i][0], &old);
+        load_trust(cases[i][1], &fresh);
+        char why[1024] = "";
+        bool may = peer_trust_may_follow(&old, &fresh, "localhost:1", why, sizeof why);
+        if (may != (cases[i][2] == NULL) || (!may && strstr(why, cases[i][2]) == NULL)) {
+            fail_msg("row %zu: %s", i, may ? "accepted" : why);
+        }
+        peer_trust_deinit(&old);
+        peer_trust_deinit(&fresh);
     }
     assert_int_equal(chdir("/"), 0);
     test_certificates_destroy(dir);
@@ -678,6 +852,9 @@ int main(void)
         cmocka_unit_test(binary_or_oversized_file_is_rejected),
         cmocka_unit_test(error_message_is_cut_to_the_buffer),
         cmocka_unit_test(example_file_loads_and_shows_all_defaults),
+        cmocka_unit_test(default_of_memory_max_follows_the_memory),
+        cmocka_unit_test(memory_is_the_least_of_machine_and_cgroups),
+        cmocka_unit_test(peer_settings_may_change_only_in_rounds),
         cmocka_unit_test(peers_give_the_proof_that_is_configured),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

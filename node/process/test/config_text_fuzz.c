@@ -1,5 +1,7 @@
-/* Any bytes as a configuration file: the scan changes nothing but into blanks, and keeps the lines. */
+/* Any bytes as a configuration file: the scan changes nothing but into blanks, and keeps the lines.
+ * As the file of a secret: the result is one line. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/process/config_text.h"
 #include "proto/base/alloc.h"
@@ -23,6 +25,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         }
         CHECK(findings.syntax.line <= lines && findings.ignored.line <= lines);
         free(after);
+    }
+    text.len = 0;
+    buf_append(&text, data, size);
+    if (config_text_trim_secret(&text) == NULL) {
+        CHECK(text.len > 0 && strcspn((const char *)text.data, "\r\n") == text.len);
     }
     buf_deinit(&text);
     return 0;

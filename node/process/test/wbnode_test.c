@@ -1,4 +1,4 @@
-/* Tests wbnode as a process: how it handles the limit of open files, and that it stops cleanly. It runs
+/* Tests wbnode as a process: the limit of open files, --check, reloads, and that it stops cleanly. It runs
  * without its peers and without a database, so it leads no group. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -18,10 +18,14 @@
 
 #include <cmocka.h>
 
+#include "proto/tls/test/certificates.h"
+
 enum { NODES = 3, PORTS = 2 * NODES, GROUPS = 3, OWN_FILES = 256 + GROUPS * (16 + 4 * NODES) };
 
 struct daemon {
     char dir[64];
+    char path[96];       /* of the configuration */
+    off_t first_len;     /* of that file, as daemon_start wrote it */
     int reserved[PORTS]; /* bound but not listening, so that no other process gets these ports */
     pid_t pid;
     FILE *err;
@@ -41,9 +45,9 @@ static unsigned reserve_port(int *fd)
     return ntohs(address.sin_port);
 }
 
-static void write_config(struct daemon *d, const char *path, unsigned connections)
+static void write_config(struct daemon *d, unsigned connections)
 {
-    FILE *file = fopen(path, "w");
+    FILE *file = fopen(d->path, "w");
     assert_non_null(file);
     fprintf(file,
         "node_id = 1\ngroups = %d\ndata_dir = \"%s/data\"\ndatabase = \"host=%s dbname=none\"\n"
@@ -55,18 +59,18 @@ static void write_config(struct daemon *d, const char *path, unsigned connection
         fprintf(
             file, "node \"%d\" { peer = \"127.0.0.1:%u\" client = \"127.0.0.1:%u\" }\n", i + 1, peer, client);
     }
+    d->first_len = ftello(file);
     assert_int_equal(fclose(file), 0);
 }
 
 /* Run wbnode with these limits of open files. */
 static void daemon_start(struct daemon *d, rlim_t soft, rlim_t hard, unsigned connections)
 {
-    char path[96];
     int ends[2];
     strcpy(d->dir, "/tmp/wbnode-test-XXXXXX");
     assert_non_null(mkdtemp(d->dir));
-    snprintf(path, sizeof path, "%s/wbnode.conf", d->dir);
-    write_config(d, path, connections);
+    snprintf(d->path, sizeof d->path, "%s/wbnode.conf", d->dir);
+    write_config(d, connections);
     assert_int_equal(pipe(ends), 0);
     d->pid = fork();
     assert_true(d->pid >= 0);
@@ -75,7 +79,7 @@ static void daemon_start(struct daemon *d, rlim_t soft, rlim_t hard, unsigned co
         if (dup2(ends[1], STDERR_FILENO) >= 0 && setrlimit(RLIMIT_NOFILE, &limit) == 0) {
             close(ends[0]);
             close(ends[1]);
-            execl(WBNODE_PATH, "wbnode", "--config", path, (char *)NULL);
+            execl(WBNODE_PATH, "wbnode", "--config", d->path, (char *)NULL);
         }
         _exit(99);
     }
@@ -181,6 +185,76 @@ static void hang_up_reloads_even_under_nohup(void **state)
     assert_int_equal(daemon_end(&d), 0);
 }
 
+static void set_more_config(const struct daemon *d, const char *more)
+{
+    assert_int_equal(truncate(d->path, d->first_len), 0);
+    FILE *file = fopen(d->path, "a");
+    assert_true(file != NULL && fputs(more, file) >= 0 && fclose(file) == 0);
+}
+
+/* The first line of the log about this reload must have @words. */
+static void expect_reload(struct daemon *d, const char *more, const char *words)
+{
+    set_more_config(d, more);
+    assert_int_equal(kill(d->pid, SIGHUP), 0);
+    assert_true(daemon_said(d, "reload"));
+    if (strstr(d->line, words) == NULL) {
+        fail_msg("%s gives %s", more, d->line);
+    }
+}
+
+static void expect_checked(const struct daemon *d, const char *more, int exit_status, const char *words)
+{
+    set_more_config(d, more);
+    char output[2048] = "";
+    int ends[2], status;
+    assert_int_equal(pipe(ends), 0);
+    pid_t pid = fork();
+    if (pid == 0) {
+        if (dup2(ends[1], STDOUT_FILENO) >= 0 && dup2(ends[1], STDERR_FILENO) >= 0) {
+            execl(WBNODE_PATH, "wbnode", "--config", d->path, "--check", (char *)NULL);
+        }
+        _exit(99);
+    }
+    assert_int_equal(waitpid(pid, &status, 0), pid);
+    close(ends[1]);
+    assert_true(read(ends[0], output, sizeof output - 1) > 0);
+    close(ends[0]);
+    if (status != W_EXITCODE(exit_status, 0) || strstr(output, words) == NULL) {
+        fail_msg("%s gives %#x and %s", more, status, output);
+    }
+}
+
+#define TLS(name)  "tls { mode = required certificate = " name ".crt key = " name ".key ca = ca.crt }\n"
+#define HASH(text) "user a { rights = {} password_hash = '" text "' }\n"
+#define DIGITS_43  "123456789.123456789.123456789.123456789.123"
+
+static void check_and_reload_say_what_would_not_work(void **state)
+{
+    char *certificates = test_certificates_create();
+    assert_int_equal(chdir(certificates), 0);
+    struct daemon d;
+    daemon_start(&d, 1000, 1000, 100);
+    assert_true(daemon_said(&d, " started "));
+
+    expect_checked(&d, HASH("$y$j9T$salt$" DIGITS_43), 0, "fine");
+    expect_checked(&d, HASH("$y$j9T$s$" DIGITS_43), 2, "hash of user a cannot be computed");
+    expect_checked(&d, HASH("$y$j$salt$" DIGITS_43), 2, "hash of user a cannot be computed");
+    expect_checked(&d, HASH("$6$a.salt.of.more.than.16$" DIGITS_43 DIGITS_43), 2, "cannot be computed");
+    expect_checked(&d, TLS("stranger"), 2, "the other nodes would refuse");
+    expect_checked(&d, TLS("stranger") "peers { tls_mode = off }", 0, "clients that trust only ca");
+
+    /* No peer is connected, so there is none to be cut off from. */
+    expect_reload(&d, TLS("node"), " reloaded ");
+    expect_reload(&d, TLS("stranger"), "the other nodes would refuse");
+    expect_reload(&d, TLS("stranger") "peers { tls_mode = off }", "would refuse the new one");
+    expect_reload(&d, "slow_request_ms = ${WB_UNSET:-5}", " environment-not-reloaded line=9 ");
+    assert_int_equal(kill(d.pid, SIGTERM), 0);
+    assert_int_equal(daemon_end(&d), 0);
+    assert_int_equal(chdir("/"), 0);
+    test_certificates_destroy(certificates);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -188,6 +262,7 @@ int main(void)
         cmocka_unit_test(fewer_connections_are_allowed_and_logged_if_the_limit_cannot_be_raised),
         cmocka_unit_test(node_does_not_start_with_too_few_open_files_for_itself),
         cmocka_unit_test(hang_up_reloads_even_under_nohup),
+        cmocka_unit_test(check_and_reload_say_what_would_not_work),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
