@@ -6,7 +6,8 @@ function(wb_program NAME)
 endfunction()
 
 wb_core(wbclient_core wbclient/args.c wbclient/odd_node.c wbclient/words.c wbclient/record.c
-        wbclient/record_csv.c wbclient/record_json.c)
+        wbclient/record_csv.c wbclient/record_json.c wbclient/record_row.c wbclient/cell.c
+        wbclient/table_row.c wbclient/suggest.c)
 target_link_libraries(wbclient_core PUBLIC proto_core PkgConfig::JANSSON ${CSV_LIBRARY})
 wb_fuzz(record_fuzz CORES wbclient_core proto_core)
 if(WB_FUZZ)
@@ -18,13 +19,14 @@ wb_program(wbclient wbclient/main.c wbclient/session.c wbclient/commands.c wbcli
            wbclient/key_status.c wbclient/quarantine.c wbclient/verify.c wbclient/repl.c
            wbclient/command_line.c wbclient/pipe.c wbclient/lines.c wbclient/batch.c wbclient/redis_probe.c
            wbclient/import.c wbclient/export.c wbclient/whole_file.c wbclient/commands_hash.c
-           wbclient/node.c wbclient/node_view.c wbclient/node_wait.c)
+           wbclient/import_writer.c wbclient/node.c wbclient/node_view.c wbclient/node_wait.c)
 target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core proto_resolver PkgConfig::EDIT)
 target_sources(wbclient PRIVATE wbclient/top/top.c wbclient/top/sample.c wbclient/top/page.c
                wbclient/top/text.c wbclient/top/screen.c wbclient/advice.c)
 target_link_libraries(wbclient PRIVATE PkgConfig::NCURSES Threads::Threads)
 wb_test(wbclient_words_test SOURCES wbclient/test/words_test.c LIBS wbclient_core)
 wb_test(wbclient_args_test SOURCES wbclient/test/args_test.c LIBS wbclient_core)
+wb_test(wbclient_table_row_test SOURCES wbclient/test/table_row_test.c LIBS wbclient_core)
 wb_test(wbclient_odd_node_test SOURCES wbclient/test/odd_node_test.c LIBS wbclient_core)
 wb_test(wbclient_upgrade_test SOURCES wbclient/test/upgrade_test.c ../rpc/client/test/fake_node.c
         LIBS rpc_core Threads::Threads)

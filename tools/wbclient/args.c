@@ -6,6 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "proto/base/check.h"
+#include "tools/wbclient/words.h"
+
 bool args_is(struct bytes word, const char *text)
 {
     return word.len == strlen(text) && strncasecmp((const char *)word.data, text, word.len) == 0;
@@ -52,6 +55,22 @@ bool args_number(struct bytes word, uint64_t max, uint64_t *out)
     }
     *out = n;
     return true;
+}
+
+char *args_add_ports(const char *cluster)
+{
+    struct buf out = {0};
+    struct bytes list = bytes_from_text(cluster);
+    for (struct bytes item; words_next_item(&list, &item);) {
+        uint64_t
+            number; /* alone it is a port without a host, though a resolver would make an address of it */
+        bool alone = item.len > 0 && !args_number(item, UINT64_MAX, &number) &&
+                     (memchr(item.data, ':', item.len) == NULL || item.data[item.len - 1] == ']');
+        buf_append(&out, item.data, item.len);
+        buf_printf(&out, "%s%s", alone ? ":" ARGS_DEFAULT_PORT : "", list.data != NULL ? "," : "");
+    }
+    CHECK(!out.failed);
+    return (char *)out.data;
 }
 
 /* ---- Settings ---- */

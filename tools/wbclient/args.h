@@ -14,6 +14,12 @@ bool args_is_file(struct bytes word);
 /* Parse a whole number up to @max, which consists of digits only. *@out is set on success only. */
 bool args_number(struct bytes word, uint64_t max, uint64_t *out);
 
+/* The port of the packages' configuration. */
+#define ARGS_DEFAULT_PORT "7101"
+/* A copy of the list of addresses @cluster, in which a HOST or [IPV6] alone has the default port. The caller
+ * frees it. */
+char *args_add_ports(const char *cluster);
+
 /* Parse a setting into @out. Returns NULL, or a constant sentence that says what is wrong; @out is
  * unchanged then.
  *

@@ -11,6 +11,7 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/suggest.h"
 
 enum option {
     OPTION_JSON,
@@ -24,6 +25,9 @@ enum option {
     OPTIONS = OPTION_TLS + TLS_OPTIONS
 };
 
+static const char *const option_names[OPTIONS] = {"--json", "--flushed", "--help", "--deadline", "--cluster",
+    "--user", "--password-file", "--tls", "--tls-ca", "--tls-cert", "--tls-key", "--tls-server-name"};
+
 struct command_line {
     const struct command *command;
     struct bytes *args; /* without wbclient's options; malloc'd */
@@ -34,11 +38,9 @@ struct command_line {
 /* Parse the option with which @args begin into @options. Returns how many words it has; 0: it is none. */
 static size_t option_parse(const struct bytes *args, size_t n, struct bytes *options)
 {
-    static const char *const names[] = {"--json", "--flushed", "--help", "--deadline", "--cluster", "--user",
-        "--password-file", "--tls", "--tls-ca", "--tls-cert", "--tls-key", "--tls-server-name"};
     for (size_t i = 0; i < OPTIONS; i++) {
-        size_t len = strlen(names[i]), words = i >= OPTION_DEADLINE && i != OPTION_TLS ? 2 : 1;
-        if (args[0].len < len || memcmp(args[0].data, names[i], len) != 0) {
+        size_t len = strlen(option_names[i]), words = i >= OPTION_DEADLINE && i != OPTION_TLS ? 2 : 1;
+        if (args[0].len < len || memcmp(args[0].data, option_names[i], len) != 0) {
             continue;
         }
         if (args[0].len == len && n >= words) {
@@ -63,6 +65,26 @@ static size_t option_find(const struct bytes *args, size_t n)
         }
     }
     return n;
+}
+
+/* The option that the first mistyped one of @args may mean, or no bytes. */
+static struct bytes option_meant(const struct command *c, const struct bytes *args, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (args[i].len < 2 || args[i].data[0] != '-') {
+            continue;
+        }
+        struct suggestion meant = {.typed = bytes_of(args[i].data, strcspn((const char *)args[i].data, "="))};
+        suggest_options(&meant, c->arguments);
+        suggest_options(&meant, c->details);
+        for (size_t j = 0; j < OPTIONS; j++) {
+            suggest_word(&meant, bytes_from_text(option_names[j]));
+        }
+        if (meant.edits > 0) {
+            return meant.best;
+        }
+    }
+    return bytes_of(NULL, 0);
 }
 
 bool command_takes_any(const struct bytes *args, size_t n)
@@ -205,11 +227,17 @@ static int command_line_handle(struct session *s, const struct bytes *words, siz
     }
     const struct session before = *s; /* the options hold for this command only */
     line.args = xcalloc(n, sizeof *line.args);
+    s->meant = option_meant(line.command, words + 1, n - 1);
     int result = command_line_parse(s, &line, words + 1, n - 1);
     if (result == EXIT_DONE && execute) {
         result = command_line_execute(s, &line);
     }
+    if (s->meant.len > 0 && s->line == 0 && (line.command->plan != NULL || line.command->takes != NULL)) {
+        session_say(s, "note: a word like an option was taken as a key or value; did you mean %.*s?",
+            (int)s->meant.len, (const char *)s->meant.data);
+    }
     free(line.args);
+    s->meant = before.meant;
     s->json = before.json;
     s->flushed = before.flushed;
     s->deadline_ms = before.deadline_ms;

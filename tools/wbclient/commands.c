@@ -7,9 +7,33 @@
 #include "proto/base/buf.h"
 #include "proto/limits.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/suggest.h"
 #include "tools/wbclient/words.h"
 
-/* ---- locate and wait ---- */
+/* ---- ping, locate and wait ---- */
+
+static int command_ping(struct session *s, const struct bytes *args, size_t n)
+{
+    struct wbcache_status *status;
+    int code = wbcache_status(s->cache, &status);
+    if (code != WBCACHE_OK) {
+        wbcache_status_free(status);
+        return output_failure(s, code);
+    }
+    int nodes = (int)status->n_nodes, answered = 0;
+    for (int i = 0; i < nodes; i++) {
+        answered += status->nodes[i].code == WBCACHE_OK ? 1 : 0;
+    }
+    wbcache_status_free(status);
+    if (s->json) {
+        session_print_json(json_pack("{s:b, s:i, s:i}", "ok", 1, "nodes", nodes, "answered", answered));
+    } else if (answered == nodes) {
+        puts("PONG");
+    } else {
+        printf("PONG from %d of %d nodes; see `wbclient status`\n", answered, nodes);
+    }
+    return EXIT_DONE;
+}
 
 static int command_locate(struct session *s, const struct bytes *args, size_t n)
 {
@@ -85,6 +109,8 @@ static const struct command commands[] = {
         "number of 64 bits, that is an error, and nothing is changed.",
         1, 2, .plan = plan_incr},
     {"decr", "KEY [N]", "subtract N (default 1)", NULL, 1, 2, .plan = plan_decr},
+    {"incrby", "KEY N", "incr, under its name in Redis", NULL, 2, 2, .plan = plan_incr},
+    {"decrby", "KEY N", "decr, under its name in Redis", NULL, 2, 2, .plan = plan_decr},
     {"append", "KEY VALUE", "append to a value; prints its new length", NULL, 2, 2, .plan = plan_append},
     {"delif", "KEY VERSION", "delete a key if it has this version",
         "Exit code 5 when it has another one.",
@@ -107,6 +133,7 @@ static const struct command commands[] = {
     {"hincr", "KEY FIELD [N]", "add N (default 1) to the number in a field",
         "Prints the sum, as incr does. N may be negative. if-version N may follow, see help hset.",
         2, 5, .plan = plan_hincr},
+    {"hincrby", "KEY FIELD N", "hincr, under its name in Redis", NULL, 3, 3, .plan = plan_hincr},
     {"expire", "KEY SECONDS [WHEN]", "let a key expire",
         "WHEN is nx: only if it has no expiry; xx: only if it has one; gt, lt: only if the new one is\n"
         "later, earlier. Exit code 1 when there is no such key, 5 when the condition does not hold.",
@@ -149,17 +176,26 @@ static const struct command commands[] = {
         "  --prefix P           only keys that begin with P\n"
         "  --format jsonl|csv   default: csv if FILE ends with .csv",
         0, 5, .run = command_export, .offline = true},
-    {"import", "[FILE] [OPTIONS]", "set the keys of a file of JSON lines or CSV",
-        "Without FILE from standard input. Fields: key or key_hex; value or value_hex, or for a hash a\n"
-        "JSON object in fields or fields_hex; at most one of expires_at, expires_at_ms, ttl (seconds),\n"
-        "ttl_ms. Existing keys are replaced as a whole.\n"
-        "A bad record is named by its line and left out: exit code 4. Options:\n"
+    {"import", "[FILE] [OPTIONS]", "set the keys or rows of a file of JSON lines or CSV",
+        "Without FILE from standard input. With --pattern, or with a column key and no value, the file is a\n"
+        "table: each row sets fields of a hash, and an empty cell removes one. Other files have the fields\n"
+        "of an export: key or key_hex; value or value_hex, or for a hash a JSON object in fields or\n"
+        "fields_hex; at most one of expires_at, expires_at_ms, ttl (seconds), ttl_ms. Such a record\n"
+        "replaces its key as a whole. For rows of mapped tables, import waits for PostgreSQL.\n"
+        "A bad record is named by its line and left out: exit code 4; 7 for rows in quarantine. Options:\n"
+        "  --pattern PATTERN          make each row's key of its columns, such as 'user:<id>'\n"
+        "  --merge, --replace         keep, or empty, the fields that a record does not name\n"
+        "  --ignore NAMES             leave these columns out, such as password,created_at\n"
+        "  --expires NAME             this column is the key's expiry\n"
+        "  --null TEXT                such a cell has no value, like an empty one\n"
+        "  --decimal MARK             . or , in the numbers for a mapped table\n"
+        "  --date-order dmy|mdy       how to read 03/04/2026 for a mapped table\n"
         "  --dry-run                  only check the file\n"
         "  --key NAME, --value NAME   these fields have other names\n"
         "  --columns key,value,...    the header of a CSV file that has none, with the file's delimiter\n"
         "  --encoding NAME            such as windows-1252; default: UTF-8, or by the byte-order mark\n"
         "  --format jsonl|csv         default: by the content",
-        0, 12, .run = command_import, .offline = true},
+        0, 26, .run = command_import, .offline = true},
     {"warm", "PREFIX", "load keys from PostgreSQL into memory",
         "Into the memory of their leaders, as far as it has room. The PREFIX \"\" means all keys.",
         1, 1, .run = command_warm},
@@ -167,6 +203,10 @@ static const struct command commands[] = {
         "On all nodes: the next read loads the row. A key whose newest value PostgreSQL does not have yet\n"
         "stays, with exit code 5; `flush` waits for that.",
         1, WORDS_MAX, .run = command_forget},
+    {"ping", "", "tell whether the nodes answer",
+        "Prints PONG, and how many nodes answer if not all do. Exit code 4 when none does. Whether the\n"
+        "cluster can serve is shown by status.",
+        0, 0, .run = command_ping},
     {"status", "[--all]", "show nodes and groups",
         "Each group as its leader sees it. The lag is the number of log entries that PostgreSQL does not\n"
         "have yet. --all adds the followers. Notes at the end show nodes without a vote, replicas that\n"
@@ -302,6 +342,11 @@ int command_report_unknown(struct session *s, struct bytes name)
     buf_init(&quoted);
     words_quote(&quoted, name);
     buf_append_u8(&quoted, 0);
+    struct suggestion meant = {.typed = name};
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        suggest_word(&meant, bytes_from_text(commands[i].name));
+    }
+    s->meant = meant.best;
     int result = session_usage(
         s, "there is no command %s; see help", quoted.failed ? "of that name" : (const char *)quoted.data);
     buf_deinit(&quoted);

@@ -13,10 +13,11 @@
  *   flush.c, quarantine.c, key_status.c, verify.c, upgrade.c    for operators
  *   node.c            the list of nodes; node_wait.c waits for them, node_view.c reads their status
  *   import.c, export.c    keys from and to files; record.h: their formats
+ *   table_row.c, cell.c   fit a record to its mapped table; import_writer.c writes it
  *   session.c         the connection, errors, exit codes
  *   tls.c             the options for TLS, and its part of status
  *   output.c          printing keys and values
- *   args.c            parsing options, formatting numbers
+ *   args.c            parsing options, formatting numbers; suggest.c: "did you mean"
  *   pipe.c            commands from a pipe; lines.c reads it, batch.c sends many calls together
  *   repl.c            the shell; words.c: its quoting */
 #include <getopt.h>
@@ -25,31 +26,36 @@
 #include <unistd.h>
 
 #include "proto/base/alloc.h"
+#include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/repl.h"
+#include "tools/wbclient/suggest.h"
 #include "wb_version.h"
+
+static const char options_help[] =
+    "Options:\n"
+    "  --cluster HOST:PORT,...  nodes to ask first ($WBCACHE_CLUSTER); the default port is " ARGS_DEFAULT_PORT
+    "\n"
+    "  --json                   print one JSON object a line, also for errors\n"
+    "  --deadline MS            how long each command may take (default 5000)\n"
+    "  --flushed                writes return when they are in PostgreSQL\n"
+    "  --no-pipeline            from a pipe: send each line only when the one before it is answered\n"
+    "  --user NAME              log in as NAME ($WBCACHE_USER)\n"
+    "  --password-file FILE     with this password ($WBCACHE_PASSWORD_FILE, or $WBCACHE_PASSWORD)\n"
+    "  --tls                    connect with TLS ($WBCACHE_TLS=1); each of the next four implies it\n"
+    "  --tls-ca FILE            the CAs to trust ($WBCACHE_TLS_CA; default: the system's)\n"
+    "  --tls-cert FILE          this client's certificate ($WBCACHE_TLS_CERT)\n"
+    "  --tls-key FILE           its key ($WBCACHE_TLS_KEY; default: in the certificate's file)\n"
+    "  --tls-server-name NAME   expect NAME in certificates, not the host ($WBCACHE_TLS_SERVER_NAME)\n"
+    "  --help, --version";
 
 static void print_usage(void)
 {
     puts("Usage: wbclient [OPTIONS] [COMMAND [ARGUMENTS]]\n"
          "\n"
-         "Without a COMMAND: an interactive shell on a terminal, else commands are read line by line.\n"
-         "\n"
-         "Options:\n"
-         "  --cluster HOST:PORT,...  nodes to ask first (default: $WBCACHE_CLUSTER)\n"
-         "  --json                   print one JSON object a line, also for errors\n"
-         "  --deadline MS            how long each command may take (default 5000)\n"
-         "  --flushed                writes return when they are in PostgreSQL\n"
-         "  --no-pipeline            from a pipe: send each line only when the one before it is answered\n"
-         "  --user NAME              log in as NAME ($WBCACHE_USER)\n"
-         "  --password-file FILE     with this password ($WBCACHE_PASSWORD_FILE, or $WBCACHE_PASSWORD)\n"
-         "  --tls                    connect with TLS ($WBCACHE_TLS=1); each of the next four implies it\n"
-         "  --tls-ca FILE            the CAs to trust ($WBCACHE_TLS_CA; default: the system's)\n"
-         "  --tls-cert FILE          this client's certificate ($WBCACHE_TLS_CERT)\n"
-         "  --tls-key FILE           its key ($WBCACHE_TLS_KEY; default: in the certificate's file)\n"
-         "  --tls-server-name NAME   expect NAME in certificates, not the host ($WBCACHE_TLS_SERVER_NAME)\n"
-         "  --help, --version\n"
-         "They may also follow the COMMAND, wherever they cannot be a key or a value.\n"
+         "Without a COMMAND: an interactive shell on a terminal, else commands are read line by line.\n");
+    puts(options_help);
+    puts("They may also follow the COMMAND, wherever they cannot be a key or a value.\n"
          "\n"
          "Commands:");
     const struct bytes help = bytes_from_text("help");
@@ -61,6 +67,18 @@ static void print_usage(void)
          "5 the condition does not hold, 6 done and replicated, but not in PostgreSQL by the deadline,\n"
          "7 done and replicated, but PostgreSQL refuses the row, 8 verify found differences that remain.\n"
          "With many commands from a pipe: the highest code of all.");
+}
+
+/* getopt has said what is wrong with @word. */
+static int print_option_advice(const char *word)
+{
+    struct suggestion meant = {.typed = bytes_of(word, strcspn(word, "="))};
+    suggest_options(&meant, options_help);
+    if (meant.edits > 0) {
+        fprintf(stderr, "Did you mean %.*s? ", (int)meant.best.len, (const char *)meant.best.data);
+    }
+    fputs("See wbclient --help.\n", stderr);
+    return EXIT_USAGE;
 }
 
 /* Parse the options. Returns -1, or the code to exit with. */
@@ -85,9 +103,8 @@ static int parse_command_line(int argc, char **argv, struct session *s)
         {"version", no_argument, NULL, 'v'},
         {NULL, 0, NULL, 0},
     };
-    int c;
     /* '+': options end at the command, so that a value may begin with '-'. */
-    while ((c = getopt_long(argc, argv, "+hj", options, NULL)) != -1) {
+    for (int at = optind, c; (c = getopt_long(argc, argv, "+hj", options, NULL)) != -1; at = optind) {
         if (c >= TLS) {
             s->tls[c - TLS] = optarg != NULL ? optarg : "";
             continue;
@@ -125,8 +142,7 @@ static int parse_command_line(int argc, char **argv, struct session *s)
             puts("wbclient " WB_VERSION_TEXT);
             return EXIT_DONE;
         default:
-            fputs("See wbclient --help.\n", stderr);
-            return EXIT_USAGE;
+            return print_option_advice(argv[at]);
         }
     }
     return -1;

@@ -213,7 +213,9 @@ static int quarantine_show(struct session *s, struct bytes key)
         return output_failure(s, code);
     }
     struct bytes value = bytes_of(row.value, row.value_len);
-    bool hash = !row.deleted && fields_valid(value); /* the answer has no type, so the bytes are shown, too */
+    /* The answer has no type, and the user may lack the right to ask for it. A string that is a valid hash by
+     * chance is shown as one; --json has its bytes. */
+    bool hash = !row.deleted && fields_valid(value);
     if (s->json) {
         json_t *o = quarantine_json(&row);
         if (hash) {
@@ -228,14 +230,13 @@ static int quarantine_show(struct session *s, struct bytes key)
     quarantine_print(&row);
     if (row.deleted) {
         puts("  value         none: what is refused is a delete");
+    } else if (hash) {
+        puts("  value         a hash:");
+        output_fields(value);
     } else {
         printf("  value         %zu bytes:\n", row.length);
         output_quoted(value);
         putchar('\n');
-    }
-    if (hash) {
-        puts("  as a hash:");
-        output_fields(value);
     }
     return EXIT_DONE;
 }

@@ -4,14 +4,13 @@
 #include <string.h>
 #include <time.h>
 
+#include "proto/fields.h"
 #include "proto/limits.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/words.h"
 
 #define YEAR_1973_MS UINT64_C(100000000000) /* as seconds it is the year 5138 */
 #define YEAR_9999_MS UINT64_C(253402300799999)
-
-enum { SHOWN_BYTES = 40 };
 
 static const char *const field_names[FIELD_NONE] = {"key", "value", "key_hex", "value_hex", "fields",
     "fields_hex", "expires_at", "expires_at_ms", "ttl", "ttl_ms", "escaped", "error"};
@@ -33,16 +32,11 @@ enum record_result record_refuse(struct record_reader *r, const char *format, ..
     return RECORD_REFUSED;
 }
 
-static int shown_length(struct bytes b)
-{
-    return b.len < SHOWN_BYTES ? (int)b.len : SHOWN_BYTES;
-}
-
 static void record_refuse_field(struct record_reader *r, enum record_field field, const char *why)
 {
     struct bytes text = buf_bytes(&r->fields[field]);
     record_refuse(
-        r, "%s is \"%.*s\": %s", field_names[field], shown_length(text), (const char *)text.data, why);
+        r, "%s is \"%.*s\": %s", field_names[field], words_shown(text), (const char *)text.data, why);
 }
 
 /* "Expires At" and "expiresAt" are spellings of expires_at. */
@@ -59,25 +53,52 @@ static bool name_is_spelling_of(struct bytes name, const char *field)
     return *field == '\0' && i == name.len;
 }
 
-enum record_field record_field_of(struct record_reader *r, struct bytes name)
+static enum record_field field_of_name(const struct record_reader *r, struct bytes name)
 {
-    name = words_trim(name);
-    if (name.len == 0) {
-        return FIELD_NONE;
+    if (record_is_left_out(r, name)) {
+        return FIELD_LEFT_OUT;
     }
-    for (enum record_field field = FIELD_KEY; field < FIELD_NONE; field++) {
+    if (r->expires_name != NULL && record_names_match(name, bytes_from_text(r->expires_name))) {
+        return FIELD_EXPIRES_AT;
+    }
+    for (enum record_field field = FIELD_KEY; r->pattern == NULL && name.len > 0 && field < FIELD_NONE;
+         field++) {
         const char *chosen = field == FIELD_KEY ? r->key_name : field == FIELD_VALUE ? r->value_name : NULL;
         if (chosen != NULL ? args_is(name, chosen) : name_is_spelling_of(name, field_names[field])) {
             return field;
         }
     }
-    char quoted[SHOWN_BYTES + 4];
-    size_t used = strlen(r->ignored);
-    snprintf(quoted, sizeof quoted, " \"%.*s\"", shown_length(name), (const char *)name.data);
-    if (strstr(r->ignored, quoted) == NULL && used + strlen(quoted) < sizeof r->ignored) {
-        memcpy(r->ignored + used, quoted, strlen(quoted) + 1);
-    }
     return FIELD_NONE;
+}
+
+enum record_field record_field_of(struct record_reader *r, struct bytes name)
+{
+    enum record_field field = field_of_name(r, words_trim(name));
+    if (field == FIELD_VALUE || field == FIELD_VALUE_HEX || field == FIELD_HASH || field == FIELD_HASH_HEX) {
+        r->names_value = true;
+    }
+    return field;
+}
+
+void record_note_ignored(struct record_reader *r, struct bytes hash)
+{
+    struct field f;
+    for (size_t at = 0; fields_next(hash, &at, &f);) {
+        char quoted[WORDS_SHOWN_BYTES + 4];
+        size_t used = strlen(r->ignored);
+        snprintf(quoted, sizeof quoted, " \"%.*s\"", words_shown(f.name), (const char *)f.name.data);
+        if (f.name.len > 0 && field_of_name(r, f.name) == FIELD_NONE && strstr(r->ignored, quoted) == NULL &&
+            used + strlen(quoted) < sizeof r->ignored) {
+            memcpy(r->ignored + used, quoted, strlen(quoted) + 1);
+        }
+    }
+}
+
+/* With --key id, a table would become the keys 1 and 2: that needs a pattern. */
+bool record_is_row(const struct record_reader *r, bool has_cells)
+{
+    return r->pattern != NULL || (has_cells && r->given[FIELD_KEY] && !r->names_value &&
+                                     r->key_name == NULL && r->value_name == NULL);
 }
 
 void record_begin(struct record_reader *r)
@@ -86,6 +107,9 @@ void record_begin(struct record_reader *r)
         buf_clear(&r->fields[i]);
         r->given[i] = false;
     }
+    r->names_value = false;
+    buf_clear(&r->hash);
+    buf_clear(&r->nulls);
     r->record = (struct record){0};
     r->problem[0] = '\0';
     r->first_line = r->lines;
@@ -124,7 +148,10 @@ static struct bytes record_bytes(
     const char *name = field_names[plain];
     struct bytes b = buf_bytes(&r->fields[plain]);
     if (!r->given[plain] && !r->given[hex]) {
-        record_refuse(r, "the %s is missing or null; if it has another name, give --%s NAME", name, name);
+        record_refuse(r,
+            "the %s is missing or null; if it has another name, give --%s NAME. To make hashes of rows such "
+            "as {\"id\":1,\"name\":\"Ann\"}, give --pattern 'user:<id>'",
+            name, name);
     } else if (r->fields[hex].len > 0 && b.len > 0) {
         record_refuse(r, "give %s or %s, not both", name, field_names[hex]);
     } else if (r->fields[hex].len > 0) {
@@ -233,7 +260,7 @@ static void record_read_expiry(struct record_reader *r)
     bool seen = false;
     for (enum record_field field = FIELD_EXPIRES_AT; field <= FIELD_TTL_MS; field++) {
         struct bytes text = words_trim(buf_bytes(&r->fields[field]));
-        if (text_is_null(text) || args_is(text, "-1")) {
+        if (text_is_null(text) || args_is(text, "-1") || args_is(text, "infinity")) {
             continue;
         }
         const char *why = seen ? "give only one expiry" : record_parse_expiry(&r->record, field, text);
@@ -246,7 +273,7 @@ static void record_read_expiry(struct record_reader *r)
 
 /* ---- Records ---- */
 
-enum record_result record_finish(struct record_reader *r)
+enum record_result record_finish(struct record_reader *r, bool is_row)
 {
     for (size_t i = 0; i < FIELD_NONE; i++) {
         if (r->fields[i].failed) {
@@ -256,11 +283,17 @@ enum record_result record_finish(struct record_reader *r)
     if (words_trim(buf_bytes(&r->fields[FIELD_ERROR])).len > 0) {
         record_refuse_field(r, FIELD_ERROR, "the file is not complete");
     }
+    if (is_row) {
+        record_finish_row(r);
+    }
     if (r->format == RECORD_CSV && r->fields[FIELD_KEY].len == 0 && r->fields[FIELD_KEY_HEX].len == 0) {
         record_refuse(r, "the key is empty; if that is meant, write \\x in a column key_hex");
     }
     r->record.key = record_bytes(r, FIELD_KEY, FIELD_KEY_HEX, LIMIT_KEY_BYTES);
-    record_read_value(r);
+    if (!is_row) {
+        record_read_value(r);
+    }
+    r->record.nulls = r->record.is_hash ? buf_bytes(&r->nulls) : bytes_of(NULL, 0);
     record_read_expiry(r);
     return r->problem[0] == '\0' ? RECORD_READ : RECORD_REFUSED;
 }
@@ -297,6 +330,9 @@ void record_reader_deinit(struct record_reader *r)
         buf_deinit(&r->fields[i]);
     }
     buf_deinit(&r->hash);
+    buf_deinit(&r->nulls);
+    buf_deinit(&r->key_cells);
+    buf_deinit(&r->csv.names);
     buf_deinit(&r->csv.header);
     if (r->csv.ready) {
         csv_free(&r->csv.parser);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "proto/base/check.h"
+#include "proto/fields.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/record.h"
 #include "tools/wbclient/words.h"
@@ -105,9 +106,16 @@ static void header_on_cell(void *text, size_t len, void *data)
         record_refuse(r, "the header has more than %d columns", RECORD_COLUMNS_MAX);
         return;
     }
-    enum record_field field = record_field_of(r, bytes_of(text, len));
+    struct bytes name = words_trim(bytes_of(text, len));
+    enum record_field field = record_field_of(r, name);
     r->csv.columns[r->csv.n_columns++] = field;
-    if (field != FIELD_NONE) {
+    record_hash_add(&r->csv.names, name, bytes_of(NULL, 0));
+    if (name.len > 0) {
+        r->csv.n_needed = r->csv.n_columns;
+    }
+    if (field == FIELD_NONE && name.len > 0) {
+        record_hash_add(&r->nulls, name, bytes_of(NULL, 0)); /* for header_names_records */
+    } else if (field < FIELD_NONE) {
         if (r->given[field]) {
             record_refuse(r, "the header has \"%.*s\" twice", (int)len, (const char *)text);
         }
@@ -115,26 +123,45 @@ static void header_on_cell(void *text, size_t len, void *data)
     }
 }
 
+/* Are the names that header_on_cell has seen those of a header? */
+static bool header_names_records(struct record_reader *r)
+{
+    CHECK(!r->csv.names.failed && !r->nulls.failed);
+    struct bytes cells = buf_bytes(&r->nulls);
+    r->csv.has_rows = record_is_row(r, cells.len > 0);
+    if (!r->csv.has_rows) {
+        return (r->given[FIELD_KEY] || r->given[FIELD_KEY_HEX]) && r->names_value;
+    }
+    if (cells.len > 0 && !fields_valid(cells)) {
+        record_refuse(r, "the header has a name twice");
+    }
+    return r->pattern == NULL || record_pattern_fits(r->pattern, cells);
+}
+
 /* Is @line a header with @delimiter? Then the parser is made ready for the rows. */
 static bool header_try(struct record_reader *r, struct bytes line, unsigned char delimiter)
 {
     struct csv_parser *parser = &r->csv.parser;
     record_begin(r);
-    r->ignored[0] = '\0';
-    r->csv.n_columns = 0;
+    buf_clear(&r->csv.names);
+    r->csv.n_columns = r->csv.n_needed = 0;
     csv_init(parser, 0);
     csv_set_delim(parser, delimiter);
     csv_set_blk_size(parser, CELL_GROWTH_BYTES);
     csv_set_space_func(parser, space_is_blank);
     csv_parse(parser, line.data, line.len, header_on_cell, NULL, r);
     csv_fini(parser, header_on_cell, NULL, r);
-    r->csv.ready = (r->given[FIELD_KEY] || r->given[FIELD_KEY_HEX]) &&
-                   (r->given[FIELD_VALUE] || r->given[FIELD_VALUE_HEX] || r->given[FIELD_HASH] ||
-                       r->given[FIELD_HASH_HEX]);
+    r->csv.ready = header_names_records(r);
     if (!r->csv.ready) {
-        r->ignored[0] = r->problem[0] = '\0';
+        r->problem[0] = '\0';
         csv_free(parser);
         return false;
+    }
+    if (r->expires_name != NULL && !r->given[FIELD_EXPIRES_AT]) {
+        record_refuse(r, "the header has no column \"%.64s\" for --expires", r->expires_name);
+    }
+    if (!r->csv.has_rows) {
+        record_note_ignored(r, buf_bytes(&r->csv.names));
     }
     /* Blanks around a cell are data, unless the header is padded too. */
     const unsigned char padded[] = {' ', delimiter, ' '};
@@ -143,16 +170,24 @@ static bool header_try(struct record_reader *r, struct bytes line, unsigned char
         memmem(line.data, line.len, " \r", 2) == NULL) {
         csv_set_space_func(parser, nothing_is_blank);
     }
-    csv_set_opts(parser, CSV_STRICT);
+    csv_set_opts(parser, CSV_STRICT | CSV_EMPTY_IS_NULL);
     return true;
 }
 
 static enum record_result header_missing(struct record_reader *r)
 {
     r->first_line = 1;
+    if (r->pattern != NULL) {
+        record_refuse(r,
+            "no header names the columns of the pattern \"%.100s\": put the header's names between < and >; "
+            "for a file without a header give --columns id,name,...",
+            r->pattern);
+        return RECORD_FATAL;
+    }
     record_refuse(r,
-        "no header names the columns \"%s\" and \"%s\": for other names give --key NAME --value NAME, "
-        "for a file without a header --columns key,value",
+        "no header names the columns \"%.40s\" and \"%.40s\". For a table with columns such as id,name,city "
+        "give --pattern 'user:<id>': each row becomes a hash. For whole keys and their strings under other "
+        "names give --key NAME --value NAME, for a file without a header --columns key,value",
         r->key_name != NULL ? r->key_name : "key", r->value_name != NULL ? r->value_name : "value");
     return RECORD_FATAL;
 }
@@ -163,6 +198,7 @@ static enum record_result header_read(struct record_reader *r, struct bytes line
         if (header_try(r, line, (unsigned char)*delimiter)) {
             r->format = RECORD_CSV;
             buf_append(&r->csv.header, line.data, line.len);
+            CHECK(!r->csv.header.failed);
             return r->problem[0] == '\0' ? RECORD_NONE : RECORD_FATAL;
         }
     }
@@ -171,6 +207,23 @@ static enum record_result header_read(struct record_reader *r, struct bytes line
 
 /* ---- Rows ---- */
 
+/* As in PostgreSQL's COPY, an empty cell is NULL, and "" is the empty text. But a file whose header is in
+ * quotes has them around all cells, also around those without a value. */
+static void row_add_cell(struct record_reader *r, struct bytes name, struct bytes text)
+{
+    if (name.len == 0) {
+        r->csv.unnamed = text.len > 0 ? r->csv.n_cells : r->csv.unnamed;
+        return;
+    }
+    if (r->null_text == NULL &&
+        (bytes_equal(text, bytes_from_text("NULL")) || bytes_equal(text, bytes_from_text("\\N")))) {
+        r->csv.null_word = text.data[0] == 'N' ? "NULL" : "\\N";
+    }
+    bool null = r->null_text != NULL ? text.len > 0 && bytes_equal(text, bytes_from_text(r->null_text))
+                                     : text.len == 0 && r->csv.header.data[0] == '"';
+    record_add_cell(r, name, null ? bytes_of(NULL, 0) : text);
+}
+
 static void row_on_cell(void *text, size_t len, void *data)
 {
     struct record_reader *r = data;
@@ -178,7 +231,13 @@ static void row_on_cell(void *text, size_t len, void *data)
     r->csv.row_filled |= len > 0;
     if (column >= r->csv.n_columns) {
         r->csv.row_too_wide |= len > 0;
-    } else if (r->csv.columns[column] != FIELD_NONE) {
+        return;
+    }
+    struct field named;
+    CHECK(fields_next(buf_bytes(&r->csv.names), &r->csv.names_at, &named));
+    if (r->csv.columns[column] == FIELD_NONE && r->csv.has_rows) {
+        row_add_cell(r, named.name, bytes_of(text, len));
+    } else if (r->csv.columns[column] < FIELD_NONE) {
         r->given[r->csv.columns[column]] = true;
         buf_append(&r->fields[r->csv.columns[column]], text, len);
     }
@@ -207,7 +266,8 @@ enum record_result record_read_csv(struct record_reader *r, struct bytes line)
         if (bytes_equal(words_trim(line), words_trim(buf_bytes(&r->csv.header)))) {
             return RECORD_NONE; /* files were joined */
         }
-        r->csv.n_cells = 0;
+        r->csv.n_cells = r->csv.names_at = r->csv.unnamed = 0;
+        r->csv.null_word = NULL;
         r->csv.row_ended = r->csv.row_filled = r->csv.row_too_wide = false;
     }
     bool has_end = line.data[line.len - 1] == '\n' || line.data[line.len - 1] == '\r';
@@ -219,12 +279,22 @@ enum record_result record_read_csv(struct record_reader *r, struct bytes line)
     if (!r->csv.row_ended || !r->csv.row_filled) {
         return RECORD_NONE;
     }
-    if (r->csv.row_too_wide || r->csv.n_cells == 1) {
+    if (r->csv.row_too_wide || r->csv.n_cells < (r->csv.has_rows ? r->csv.n_needed : 2)) {
         return record_refuse(r,
             "the header has %zu cells, this row %zu: separate cells by '%c', and quote those that contain it",
             r->csv.n_columns, r->csv.n_cells, csv_get_delim(&r->csv.parser));
     }
-    return record_finish(r);
+    if (r->csv.unnamed != 0) {
+        return record_refuse(
+            r, "column %zu has no name in the header: name it, or give --ignore ''", r->csv.unnamed);
+    }
+    if (r->csv.null_word != NULL) {
+        return record_refuse(r,
+            "%s can mean no value (--null '%s') or be a text (--null ''): give one of these options",
+            r->csv.null_word, r->csv.null_word);
+    }
+    r->record.delimiter = (char)csv_get_delim(&r->csv.parser);
+    return record_finish(r, r->csv.has_rows);
 }
 
 enum record_result record_read_end(struct record_reader *r)

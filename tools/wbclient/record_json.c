@@ -117,7 +117,7 @@ static json_t *take_value(struct record_reader *r, struct bytes *rest, struct by
 
 typedef void on_member(struct record_reader *r, struct bytes name, struct bytes text);
 
-/* Pass each member that is not null to @use. False: @rest is not one object with members. */
+/* Pass each member to @use; the data of a null is NULL. False: @rest is not one object with members. */
 static bool read_object(struct record_reader *r, struct bytes rest, on_member *use)
 {
     bool good = take_sign(&rest, '{') && !take_sign(&rest, '}');
@@ -126,19 +126,13 @@ static bool read_object(struct record_reader *r, struct bytes rest, on_member *u
         json_t *name = take_value(r, &rest, &name_text);
         json_t *value = json_is_string(name) && take_sign(&rest, ':') ? take_value(r, &rest, &text) : NULL;
         good = value != NULL;
-        if (good && !json_is_null(value)) {
-            use(r, name_text, text);
+        if (good) {
+            use(r, name_text, json_is_null(value) ? bytes_of(NULL, 0) : text);
         }
         json_decref(name);
         json_decref(value);
     }
     return good && take_sign(&rest, '}') && rest.len == 0;
-}
-
-static void hash_on_member(struct record_reader *r, struct bytes name, struct bytes text)
-{
-    fields_add(&r->hash, name, text);
-    fields_end(&r->hash, fields_count(buf_bytes(&r->hash)) + 1);
 }
 
 static void hash_on_hex_member(struct record_reader *r, struct bytes name, struct bytes text)
@@ -147,8 +141,8 @@ static void hash_on_hex_member(struct record_reader *r, struct bytes name, struc
     buf_append(&own_name, name.data, name.len);
     buf_append(&own_text, text.data, text.len);
     r->hash.failed |= own_name.failed || own_text.failed;
-    hash_on_member(
-        r, record_decode_hex(r, FIELD_HASH_HEX, &own_name), record_decode_hex(r, FIELD_HASH_HEX, &own_text));
+    record_hash_add(text.data != NULL ? &r->hash : &r->nulls, record_decode_hex(r, FIELD_HASH_HEX, &own_name),
+        record_decode_hex(r, FIELD_HASH_HEX, &own_text));
     buf_deinit(&own_name);
     buf_deinit(&own_text);
 }
@@ -156,11 +150,11 @@ static void hash_on_hex_member(struct record_reader *r, struct bytes name, struc
 void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
 {
     buf_clear(&r->hash);
-    fields_begin(&r->hash);
-    bool good = read_object(r, object, hex ? hash_on_hex_member : hash_on_member);
-    if (r->hash.failed) {
+    buf_clear(&r->nulls);
+    bool good = read_object(r, object, hex ? hash_on_hex_member : record_add_cell);
+    if (r->hash.failed || r->nulls.failed) {
         record_refuse(r, "out of memory");
-    } else if (!good || fields_count(buf_bytes(&r->hash)) == 0) {
+    } else if (!good || r->hash.len == 0) {
         record_refuse(r, "fields must be a JSON object with at least one value, such as {\"city\":\"Oslo\"}");
     } else if (r->hash.len > LIMIT_VALUE_BYTES) {
         record_refuse(r, "the hash has %zu bytes; the limit is %d", r->hash.len, LIMIT_VALUE_BYTES);
@@ -172,7 +166,9 @@ void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
 static void record_on_member(struct record_reader *r, struct bytes name, struct bytes text)
 {
     enum record_field field = record_field_of(r, name);
-    if (field != FIELD_NONE) {
+    if (field == FIELD_NONE) {
+        record_add_cell(r, words_trim(name), text);
+    } else if (field != FIELD_LEFT_OUT && text.data != NULL) {
         if (r->given[field]) {
             record_refuse(r, "\"%.*s\" is given twice", (int)name.len, (const char *)name.data);
         }
@@ -191,5 +187,9 @@ enum record_result record_read_json(struct record_reader *r, struct bytes line)
     if (!read_object(r, line, record_on_member)) {
         return record_refuse(r, "this is not one JSON object, such as {\"key\":\"a\",\"value\":\"1\"}");
     }
-    return record_finish(r);
+    bool is_row = record_is_row(r, r->hash.len > 0 || r->nulls.len > 0);
+    if (!is_row) {
+        record_note_ignored(r, buf_bytes(&r->hash));
+    }
+    return record_finish(r, is_row);
 }

@@ -189,6 +189,12 @@ int session_usage(struct session *s, const char *format, ...)
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+    if (s->meant.len > 0) {
+        size_t used = strlen(text);
+        snprintf(text + used, sizeof text - used, ". Did you mean %.*s?", (int)s->meant.len,
+            (const char *)s->meant.data);
+        s->meant.len = 0;
+    }
     if (s->json) {
         message_clean(text);
         session_report_json(s, json_pack("{s:s, s:s}", "error", "USAGE", "message", text));
@@ -294,15 +300,22 @@ void session_disconnect(struct session *s)
     wbcache_close(cache);
 }
 
+const char *session_cluster(const struct session *s)
+{
+    const char *cluster = s->cluster != NULL ? s->cluster : getenv("WBCACHE_CLUSTER");
+    return cluster != NULL && cluster[0] != '\0' ? cluster : NULL;
+}
+
 int session_connect(struct session *s)
 {
     int result = EXIT_DONE;
     if (s->cache == NULL) {
-        const char *cluster = s->cluster != NULL ? s->cluster : getenv("WBCACHE_CLUSTER");
+        char *cluster = session_cluster(s) != NULL ? args_add_ports(session_cluster(s)) : NULL;
         result =
-            cluster != NULL && cluster[0] != '\0'
+            cluster != NULL
                 ? session_open(s, cluster)
                 : session_usage(s, "no cluster is given: use --cluster HOST:PORT,... or set WBCACHE_CLUSTER");
+        free(cluster);
     }
     if (result == EXIT_DONE) {
         wbcache_set_deadline(s->cache, s->deadline_ms);

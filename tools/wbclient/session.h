@@ -8,6 +8,7 @@
 
 #include <jansson.h>
 
+#include "proto/base/bytes.h"
 #include "rpc/client/wbcache.h"
 
 enum exit_code {
@@ -45,6 +46,7 @@ struct session {
     bool no_pipeline;      /* a line of a pipe is sent when the one before it is answered */
     uint64_t line;         /* of the pipe or file, for messages; 0: none */
     const char *last_hint; /* not repeated for each line */
+    struct bytes meant;    /* by a mistyped word, for the next session_usage; or no bytes */
     bool unanswered;       /* a call failed as it would if the cluster were away */
     bool progress_shown;   /* standard error has a line that must be erased */
     bool stdout_taken;     /* by an export: JSON reports go to standard error */
@@ -68,6 +70,8 @@ void session_report_json(struct session *s, json_t *object);
 /* Milliseconds since 1970. */
 uint64_t session_wall_ms(void);
 
+/* The addresses of --cluster or of the environment; NULL: none. */
+const char *session_cluster(const struct session *s);
 /* Open s->cache if necessary, and give it the deadline. Returns an exit code; errors have been printed. */
 int session_connect(struct session *s);
 void session_disconnect(struct session *s);

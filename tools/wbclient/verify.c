@@ -262,6 +262,16 @@ static int verify_on_step(void *data, const struct wbcache_verify *step)
     return ferror(stdout) ? WBCACHE_IO : WBCACHE_OK;
 }
 
+static void print_skipped(const struct verification *v, const struct wbcache_verify *sums)
+{
+    if (sums->looked > sums->compared + sums->dirty) {
+        session_say(v->s,
+            "note: %s keys were skipped: %sthey have left memory, or the next read loads them again",
+            human_count(sums->looked - sums->compared - sums->dirty).s,
+            v->words.prefix.len > 0 || v->words.sample > 0 ? "--prefix or --sample leaves them out, " : "");
+    }
+}
+
 static int print_verify_summary(struct verification *v, const struct wbcache_verify *sums)
 {
     bool equal = v->differences == v->repaired;
@@ -271,6 +281,7 @@ static int print_verify_summary(struct verification *v, const struct wbcache_ver
                 "compared", (json_int_t)sums->compared, "dirty", (json_int_t)sums->dirty, "differences",
                 (json_int_t)v->differences, "repaired", (json_int_t)v->repaired));
     } else {
+        print_skipped(v, sums);
         printf("%s keys compared of %s in memory (%s are still to be written): ",
             human_count(sums->compared).s, human_count(sums->looked).s, human_count(sums->dirty).s);
         if (v->differences == 0) {

@@ -157,6 +157,18 @@ struct bytes words_trim(struct bytes b)
     return b;
 }
 
+bool words_next_item(struct bytes *list, struct bytes *item)
+{
+    if (list->data == NULL) {
+        return false;
+    }
+    const uint8_t *comma = memchr(list->data, ',', list->len);
+    size_t len = comma != NULL ? (size_t)(comma - list->data) : list->len;
+    *item = words_trim(bytes_of(list->data, len));
+    *list = comma != NULL ? bytes_of(comma + 1, list->len - len - 1) : bytes_of(NULL, 0);
+    return true;
+}
+
 bool words_is_utf8(struct bytes b)
 {
     size_t n = 1;

@@ -29,6 +29,15 @@ int words_hex_digit(uint8_t c);
 bool words_is_utf8(struct bytes b);
 /* @b without blanks and line ends at its ends. */
 struct bytes words_trim(struct bytes b);
+/* How much of @b a message quotes, for %.*s. */
+enum { WORDS_SHOWN_BYTES = 64 };
+static inline int words_shown(struct bytes b)
+{
+    return b.len < WORDS_SHOWN_BYTES ? (int)b.len : WORDS_SHOWN_BYTES;
+}
+/* Take the next item, without its blanks, from a @list that is separated by commas. False: the data of @list
+ * is NULL, as it is behind the last item. */
+bool words_next_item(struct bytes *list, struct bytes *item);
 /* Can @b be printed on a terminal? False if it contains control characters other than newline and tab: they
  * could clear the screen, or enter commands. Does not check whether @b is valid UTF-8. */
 bool words_harmless(struct bytes b);

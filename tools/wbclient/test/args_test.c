@@ -3,11 +3,13 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
 
 #include "tools/wbclient/args.h"
+#include "tools/wbclient/suggest.h"
 
 static void a_setting_is_a_name_and_a_number_with_a_unit(void **state)
 {
@@ -91,6 +93,30 @@ static void numbers_are_formatted_for_people(void **state)
     assert_string_equal(human_time(UINT64_C(253402300799999)).s, "9999-12-31 23:59:59.999 UTC");
 }
 
+static void a_host_alone_gets_the_default_port(void **state)
+{
+    static const char *const rows[][2] = {{"a", "a:7101"},
+        {"a:1, 10.0.0.2 ,[::1]", "a:1,10.0.0.2:7101,[::1]:7101"}, {"[::1]:2", "[::1]:2"}, {"::1", "::1"},
+        {"7101", "7101"}, {"a,", "a:7101,"}, {" ", ""}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char *cluster = args_add_ports(rows[i][0]);
+        assert_string_equal(cluster, rows[i][1]);
+        free(cluster);
+    }
+}
+
+static void a_mistyped_option_gets_the_nearest_one(void **state)
+{
+    static const char *const rows[][2] = {{"--jsno", "--json"}, {"-json", "--json"},
+        {"--DRYRUN", "--dry-run"}, {"--drirun", "--dry-run"}, {"--tls-cer", "--tls-cert"}, {"--yaml", ""},
+        {"-5", ""}, {"--json-json-json-json-json-json-json", ""}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct suggestion meant = {.typed = bytes_from_text(rows[i][0])};
+        suggest_options(&meant, "[--json] or --dry-run, --tls-ca FILE, --tls-cert");
+        assert_true(bytes_equal(meant.best, bytes_from_text(rows[i][1])));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -98,6 +124,8 @@ int main(void)
         cmocka_unit_test(an_invalid_setting_gives_an_error_and_changes_nothing),
         cmocka_unit_test(a_number_has_only_digits_and_a_limit),
         cmocka_unit_test(numbers_are_formatted_for_people),
+        cmocka_unit_test(a_host_alone_gets_the_default_port),
+        cmocka_unit_test(a_mistyped_option_gets_the_nearest_one),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
