@@ -11,6 +11,7 @@
 #include "cluster-tests/harness/random.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/test/seed.h"
 
 static unsigned number_from_environment(const char *name, unsigned otherwise)
 {
@@ -22,11 +23,7 @@ void scenario_options(struct scenario_options *o, int argc, char **argv, unsigne
 {
     o->rounds = number_from_environment("WBCACHE_TEST_ROUNDS", rounds);
     o->seconds = number_from_environment("WBCACHE_TEST_SECONDS", seconds);
-    const char *seed = getenv("WBCACHE_TEST_SEED");
-    random_bytes(&o->seed, sizeof o->seed);
-    if (seed != NULL) {
-        o->seed = strtoull(seed, NULL, 10);
-    }
+    o->seed = test_seed();
     o->keep = false;
     static const struct option known[] = {
         {"rounds", required_argument, NULL, 'r'},
@@ -80,7 +77,7 @@ int scenario_setup(void **state)
     const struct scenario_options *options = *state;
     struct scenario *s = xcalloc(1, sizeof *s);
     s->options = *options;
-    s->random = options->seed | 1;
+    s->random = random_state(options->seed, 0);
     s->cluster.guardian_fd = -1;
     s->other.guardian_fd = -1;
     *state = s;

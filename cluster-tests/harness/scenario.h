@@ -25,7 +25,7 @@
 struct scenario_options {
     unsigned rounds;  /* --rounds N, WBCACHE_TEST_ROUNDS */
     unsigned seconds; /* --seconds N or --minutes N, WBCACHE_TEST_SECONDS */
-    uint64_t seed;    /* --seed N, WBCACHE_TEST_SEED; else from the kernel, and printed */
+    uint64_t seed;    /* --seed N, WBCACHE_TEST_SEED; else 1 */
     bool keep;        /* --keep: leave the folder also after success */
 };
 

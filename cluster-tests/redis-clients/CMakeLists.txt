@@ -10,8 +10,9 @@ add_test(NAME tls_clients_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tls.py ${CMAKE_BINARY_DIR})
 add_test(NAME access_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/access.py ${CMAKE_BINARY_DIR})
-set_tests_properties(redis_clients_test redis_listing_test redis_script_libraries_test
-                     PROPERTIES LABELS cluster RUN_SERIAL TRUE)
 add_test(NAME member_ports_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/members.py
          ${CMAKE_BINARY_DIR} $<TARGET_FILE:wbnode_next>)
-set_tests_properties(access_test member_ports_test tls_clients_test PROPERTIES LABELS cluster)
+set_tests_properties(redis_clients_test redis_listing_test redis_script_libraries_test access_test
+                     member_ports_test tls_clients_test PROPERTIES LABELS cluster)
+set_tests_properties(redis_clients_test PROPERTIES COST 75)
+set_tests_properties(member_ports_test redis_script_libraries_test PROPERTIES COST 30)

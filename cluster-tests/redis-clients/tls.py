@@ -6,6 +6,7 @@ Usage: tls.py BUILD
 
 import json
 import os
+import random
 import re
 import signal
 import subprocess
@@ -89,7 +90,7 @@ def without_tls():
 def optional_then_required():
     plain = Connection(cluster.addresses[0], PATIENCE_S)
     reload("optional")
-    big = os.urandom(400_000).hex()
+    big = random.Random(1).randbytes(400_000).hex()
     wbclient(*CA, stdin="".join("set %s %s\n" % (key, big) for key in KEYS * 2))
     assert wbclient("get", "a") == wbclient("get", "b", *CA) == big
     assert plain.call("PING") == "PONG"

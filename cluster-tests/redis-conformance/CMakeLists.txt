@@ -15,5 +15,5 @@ wb_test(redis_conformance_test SOURCES conformance_test.c LIBS cluster_redis LAB
 target_compile_definitions(redis_conformance_test PRIVATE
                            WB_REDIS_SCRIPTS="${CMAKE_CURRENT_SOURCE_DIR}/scripts")
 set_tests_properties(redis_conformance_test PROPERTIES
-                     ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}" RUN_SERIAL TRUE)
+                     ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}" COST 30)
 add_dependencies(redis_conformance_test wbnode wbclient)

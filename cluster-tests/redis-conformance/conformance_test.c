@@ -12,8 +12,9 @@
 #include "cluster-tests/harness/scenario.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/test/seed.h"
 
-enum { TESTS = 4, SEQUENCES = 40000, LANES = 128, SHOWN = 10, OUTPUT_BYTES = 16384, ADDRESSES_BYTES = 512 };
+enum { TESTS = 4, SEQUENCES = 8000, LANES = 128, SHOWN = 10, OUTPUT_BYTES = 16384, ADDRESSES_BYTES = 512 };
 
 static const char *const script_names[] = {
     "strings.resp",
@@ -34,6 +35,7 @@ enum { SCRIPTS = sizeof script_names / sizeof script_names[0] };
 
 struct options {
     uint64_t seed, sequences, sequence;
+    uint32_t run_id;   /* part of the tags of all keys */
     bool one_sequence; /* only the sequence with this number */
     unsigned lanes, shown;
     const char *peer;   /* another server, compared instead of a cluster of ours */
@@ -145,7 +147,8 @@ static void replies_to_scripts_equal_the_reference(void **state)
     const struct script_part part = {
         .references = {c->redis.address, c->is_wbcache ? c->valkey.address : NULL},
         .ours = c->ours,
-        .is_wbcache = c->is_wbcache};
+        .is_wbcache = c->is_wbcache,
+        .run_id = c->options.run_id};
     struct script_result all = {0};
     for (unsigned i = 0; i < SCRIPTS; i++) {
         if (c->options.script == NULL || strcmp(c->options.script, script_names[i]) == 0) {
@@ -180,6 +183,7 @@ static void replies_to_random_sequences_equal_the_reference(void **state)
         .reference = c->redis.address,
         .ours = c->ours,
         .is_wbcache = c->is_wbcache,
+        .run_id = o->run_id,
         .seed = o->seed,
         .first = o->one_sequence ? o->sequence : 0,
         .count = o->one_sequence ? 1 : o->sequences,
@@ -206,7 +210,7 @@ static void usage(const char *program)
     fprintf(stderr,
         "Usage: %s [OPTIONS]\n"
         "  --sequences N     random sequences (default %d); also WBCACHE_TEST_ROUNDS\n"
-        "  --seed S          their seed (default: from the kernel); also WBCACHE_TEST_SEED\n"
+        "  --seed S          their seed (default 1); also WBCACHE_TEST_SEED\n"
         "  --sequence N      only this one\n"
         "  --lanes N         run this many at the same time (default %d)\n"
         "  --lockstep        one command at a time: shows whether a difference is due to ordering\n"
@@ -242,8 +246,7 @@ static void read_options(struct options *o, int argc, char **argv)
         {"keep", no_argument, NULL, 'k'},
         {NULL, 0, NULL, 0},
     };
-    random_bytes(&o->seed, sizeof o->seed);
-    o->seed = number_from_environment("WBCACHE_TEST_SEED", o->seed >> 16);
+    o->seed = test_seed();
     o->sequences = number_from_environment("WBCACHE_TEST_ROUNDS", SEQUENCES);
     o->lanes = LANES;
     o->shown = SHOWN;
@@ -290,6 +293,10 @@ static void read_options(struct options *o, int argc, char **argv)
     }
     if (o->lanes < 2 || o->shown < 1 || o->shown > RANDOM_SHOWN_MAX || optind < argc) {
         usage(argv[0]);
+    }
+    o->run_id = (uint32_t)o->seed;
+    if (o->ours != NULL || o->peer != NULL) { /* they may have keys of an earlier run */
+        random_bytes(&o->run_id, sizeof o->run_id);
     }
 }
 

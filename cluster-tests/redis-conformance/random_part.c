@@ -29,7 +29,6 @@ struct found {
 
 struct run {
     const struct random_part *part;
-    char run_id[20]; /* so that runs on the same cluster have different tags */
     /* `next` counts even and odd sequences apart */
     atomic_uint_fast64_t next[2], done, replies, restarts;
     atomic_bool stop;
@@ -92,7 +91,7 @@ static enum exchange_result run_sequence(struct lane *lane, uint64_t number, uns
     enum exchange_result result = EXCHANGE_UNSETTLED;
     for (unsigned i = 0; i < ATTEMPTS_MAX && result == EXCHANGE_UNSETTLED; i++) {
         char tag[TAG_CHARS];
-        snprintf(tag, sizeof tag, "{%s.%" PRIu64 ".%u}", run->run_id, number, (*attempt)++);
+        snprintf(tag, sizeof tag, "{%08" PRIx32 ".%" PRIu64 ".%u}", run->part->run_id, number, (*attempt)++);
         *steps = (struct steps){.arena = steps->arena};
         generator_sequence(run->part->seed, number, tag, steps);
         uint32_t n = 0;
@@ -314,9 +313,6 @@ struct random_result random_part_run(const struct random_part *part)
     struct run *run = xcalloc(1, sizeof *run);
     run->part = part;
     pthread_mutex_init(&run->mutex, NULL);
-    uint32_t id;
-    random_bytes(&id, sizeof id);
-    snprintf(run->run_id, sizeof run->run_id, "%08" PRIx32, id);
     struct lane *lanes = xcalloc(part->lanes, sizeof *lanes);
     for (unsigned i = 0; i < part->lanes; i++) {
         lanes[i].run = run;

@@ -78,9 +78,7 @@ static enum exchange_result run_case_once(struct case_run *p)
         show("%s", error);
         return EXCHANGE_BROKEN;
     }
-    uint32_t id;
-    random_bytes(&id, sizeof id);
-    snprintf(p->tag, sizeof p->tag, "{c%08x}", id);
+    snprintf(p->tag, sizeof p->tag, "{c%08x}", p->part->run_id + p->result->tags++);
     find_near(&router, p->tag, p->near_tag);
     struct arena arena;
     arena_init(&arena);

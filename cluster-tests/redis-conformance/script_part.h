@@ -10,12 +10,14 @@ struct script_part {
     const char *references[2];
     const char *ours; /* addresses, separated by commas */
     bool is_wbcache;  /* as in struct exchange */
+    uint32_t run_id;  /* so that runs on the same cluster have different tags */
 };
 
 struct script_result {
     unsigned cases, differences;
     unsigned left_out; /* cases that need Valkey, which is not there */
     unsigned broken;   /* cases in which a server did not answer; after three the rest is skipped */
+    unsigned tags;     /* used so far: each try of a case has its own */
     uint64_t replies;
 };
 

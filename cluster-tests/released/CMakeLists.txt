@@ -7,5 +7,5 @@ add_test(NAME released_data_test
                  $<TARGET_FILE:wbcache> $<TARGET_FILE:api_test> ${CMAKE_C_COMPILER})
 add_test(NAME released_client_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test)
 set_tests_properties(released_data_test released_client_test PROPERTIES
-                     LABELS cluster SKIP_RETURN_CODE 77
+                     LABELS cluster SKIP_RETURN_CODE 77 COST 90
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")

@@ -4,7 +4,7 @@ function(wb_scenario FOLDER NAME)
           LABELS cluster)
   set_tests_properties(${NAME}_test PROPERTIES
                        ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-  if(NAME MATCHES "^(failover|greedy|hostile|hot_keys|promises|redis_promises|redis_hostile)$")
+  if(NAME MATCHES "^(greedy|hostile|hot_keys|redis_hostile)$")
     set_tests_properties(${NAME}_test PROPERTIES RUN_SERIAL TRUE)
   endif()
   add_dependencies(${NAME}_test wbnode wbclient)
@@ -91,3 +91,10 @@ wb_scenario(redis redis_transactions cluster_redis_callers)
 foreach(name columns constraints first_start options restore shared under_fire unwatched)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
+
+# COST is about the seconds of a test. ctest starts the longest first, so that none runs alone at the end.
+set_tests_properties(emptied_test promises_test upgrade_test PROPERTIES COST 80)
+set_tests_properties(cut_commit_test databases_test freshness_test locks_test retries_test stale_leader_test
+                     time_travel_test watch_test PROPERTIES COST 50)
+set_tests_properties(bounded_test control_test misses_test redis_promises_test replace_test
+                     time_travel_loss_test PROPERTIES COST 40)

@@ -11,6 +11,7 @@
 #include "flush/fields_json.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
+#include "proto/test/seed.h"
 
 /* Encode a hash with one field. */
 static void make_one(struct buf *out, struct bytes name, struct bytes value)
@@ -235,8 +236,7 @@ static void read_with_jansson(const struct buf *json, struct buf *out)
 static void random_hashes_go_to_json_and_back(void **state)
 {
     (void)state;
-    const char *seed = getenv("WB_SEED");
-    uint64_t first = seed == NULL ? 1 : strtoull(seed, NULL, 10);
+    uint64_t first = test_seed();
     for (uint64_t i = 0; i < 3000; i++) {
         random_state = first + i;
         struct buf hash, json, back;
@@ -246,7 +246,7 @@ static void random_hashes_go_to_json_and_back(void **state)
         assert_true(json.len <= FIELDS_JSON_GROWTH_MAX * hash.len);
         read_with_jansson(&json, &back);
         if (!fields_equal(buf_bytes(&hash), buf_bytes(&back))) {
-            fail_msg("WB_SEED=%llu: %.*s", (unsigned long long)(first + i), (int)json.len,
+            fail_msg("WBCACHE_TEST_SEED=%llu: %.*s", (unsigned long long)(first + i), (int)json.len,
                 (const char *)json.data);
         }
         buf_deinit(&back);

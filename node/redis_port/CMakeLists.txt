@@ -14,3 +14,6 @@ foreach(name redis_port_test redis_port_keys_test redis_port_bounds_test redis_p
              redis_port_stats_test redis_port_tables_test redis_port_script_test)
   wb_test(${name} SOURCES test/${name}.c test/redis_port_test_help.c LIBS redis_port group_test_help)
 endforeach()
+if(BUILD_TESTING)
+  target_link_options(redis_port_script_test PRIVATE LINKER:--wrap=clock_boot_ns,--wrap=clock_thread_ns)
+endif()

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "proto/test/fields_test_model.h"
+#include "proto/test/seed.h"
 
 #define BYTES(literal) bytes_of(literal, sizeof(literal) - 1)
 
@@ -397,7 +398,7 @@ static uint8_t next_random(void *data)
 
 static void changes_give_the_same_results_as_a_plain_array(void **state)
 {
-    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+    for (uint64_t seed = test_seed(), end = seed + SEEDS; seed < end; seed++) {
         uint64_t random = seed_wanted != 0 ? seed_wanted : seed;
         struct model m = {.next = next_random, .data = &random};
         for (unsigned step = 0; step < STEPS; step++) {

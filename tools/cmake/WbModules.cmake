@@ -3,6 +3,43 @@
 # Everything that the tests labelled `unit` need: tools/check --quick builds nothing else.
 add_custom_target(unit_tests)
 
+# tools/check runs whole clusters in one build and the other tests in another. cluster_tests and module_tests
+# are all programs, without the test programs that only the other one runs.
+add_custom_target(cluster_tests)
+add_custom_target(module_tests)
+add_dependencies(module_tests unit_tests)
+function(wb_collect_programs FOLDER)
+  get_directory_property(targets DIRECTORY ${FOLDER} BUILDSYSTEM_TARGETS)
+  foreach(target ${targets})
+    get_target_property(type ${target} TYPE)
+    get_target_property(excluded ${target} EXCLUDE_FROM_ALL)
+    get_target_property(labels ${target} WB_TEST_LABELS)
+    if(excluded OR NOT type MATCHES "EXECUTABLE|SHARED_LIBRARY|MODULE_LIBRARY|UTILITY")
+      continue()
+    endif()
+    if(NOT labels OR labels MATCHES "cluster|simulator")
+      add_dependencies(cluster_tests ${target})
+    endif()
+    if(NOT labels MATCHES "cluster")
+      add_dependencies(module_tests ${target})
+    endif()
+  endforeach()
+  get_directory_property(folders DIRECTORY ${FOLDER} SUBDIRECTORIES)
+  foreach(folder ${folders})
+    wb_collect_programs(${folder})
+  endforeach()
+endfunction()
+cmake_language(DEFER CALL wb_collect_programs ${CMAKE_SOURCE_DIR})
+
+# gold links the many test programs faster.
+if(CMAKE_BUILD_TYPE STREQUAL Debug AND CMAKE_C_COMPILER_ID STREQUAL GNU)
+  include(CheckLinkerFlag)
+  check_linker_flag(C -fuse-ld=gold WB_HAVE_GOLD)
+  if(WB_HAVE_GOLD)
+    add_link_options(-fuse-ld=gold)
+  endif()
+endif()
+
 # wb_core(NAME sources...): a static library that reads no clock, no socket and no randomness.
 # A test runs `nm -u` over the archive and fails on any symbol that would break that promise.
 function(wb_core NAME)
@@ -30,11 +67,14 @@ function(wb_test NAME)
   endif()
   add_executable(${NAME} ${T_SOURCES})
   target_link_libraries(${NAME} PRIVATE ${T_LIBS} PkgConfig::CMOCKA)
+  # Optimising a test takes longer than it saves. Without it, gcc can only guess the lengths of texts.
+  target_compile_options(${NAME} PRIVATE -O0 $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
   add_test(NAME ${NAME} COMMAND ${NAME} ${T_ARGS})
   if(NOT T_LABELS)
     set(T_LABELS unit)
   endif()
   set_tests_properties(${NAME} PROPERTIES LABELS "${T_LABELS}")
+  set_target_properties(${NAME} PROPERTIES WB_TEST_LABELS "${T_LABELS}")
   if(T_LABELS STREQUAL unit)
     add_dependencies(unit_tests ${NAME})
   endif()

@@ -343,10 +343,18 @@ static void a_leader_stopped_while_it_waits_for_a_lock_is_replaced_in_time(void 
 
 /* ---- Outages ---- */
 
+/* Return a connection whose random() follows the scenario's seed. */
+static PGconn *connect_seeded(struct scenario *s)
+{
+    PGconn *conn = sql_connect_or_fail(s->cluster.database);
+    sql_run_or_fail(conn, "SELECT setseed(sin(%u))", scenario_random(s, 1000000));
+    return conn;
+}
+
 /* Stop a backend of the flush with SIGSTOP for a while. */
 static void stall_a_backend(struct scenario *s)
 {
-    PGconn *conn = sql_connect_or_fail(s->cluster.database);
+    PGconn *conn = connect_seeded(s);
     pid_t pid = (pid_t)sql_number_or_fail(conn, "SELECT pid FROM pg_stat_activity WHERE application_name "
                                                 "LIKE '%%group=%%' ORDER BY random() LIMIT 1");
     if (pid > 1 && kill(pid, SIGSTOP) == 0) {
@@ -358,7 +366,7 @@ static void stall_a_backend(struct scenario *s)
 
 static void end_the_backends(struct scenario *s)
 {
-    PGconn *conn = sql_connect_or_fail(s->cluster.database);
+    PGconn *conn = connect_seeded(s);
     sql_run_or_fail(conn,
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name LIKE '%%group=%%'"
         " AND random() < 0.7");

@@ -1,5 +1,5 @@
 /* The simulator itself: the same seed gives the same run, the runs reach every kind of fault, and all
- * planted defects are found. (The test wbsim_new_seeds runs seeds without defects.) */
+ * planted defects are found. (The test wbsim_seeds runs seeds without defects.) */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Give random patterns to wb.map in a real server, and compare its keys with those of proto/map_key.c.
- * WB_SEED chooses other patterns. */
+ * WBCACHE_TEST_SEED chooses other patterns. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "flush/pg/test/catalog_probe.h"
+#include "proto/test/seed.h"
 
 #define UUID        "12345678-1234-1234-1234-123456789abc"
 #define PICK(texts) (texts)[draw(sizeof(texts) / sizeof(texts)[0])]
@@ -120,9 +121,8 @@ static void a_pattern_is_refused_or_has_keys_of_its_own(void **state)
 
 int main(void)
 {
-    const char *seed = getenv("WB_SEED");
-    random_state = seed == NULL ? 1 : strtoull(seed, NULL, 10);
-    printf("WB_SEED=%llu\n", (unsigned long long)random_state);
+    random_state = test_seed();
+    printf("WBCACHE_TEST_SEED=%llu\n", (unsigned long long)random_state);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(a_pattern_is_refused_or_has_keys_of_its_own, catalog_reset),
     };

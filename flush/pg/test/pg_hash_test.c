@@ -13,6 +13,7 @@
 #include "flush/pg/test/test_database.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/test/seed.h"
 
 /* ---- a flusher and a loader of one database ---- */
 
@@ -284,9 +285,8 @@ static void check_row(void *data, const struct load_row *row)
 static void random_hashes_are_loaded_as_they_were_written(void **state)
 {
     (void)state;
-    const char *given = getenv("WB_SEED");
-    random_state = given == NULL ? 20261123 : strtoull(given, NULL, 10);
-    printf("WB_SEED=%llu\n", (unsigned long long)random_state);
+    random_state = test_seed();
+    printf("WBCACHE_TEST_SEED=%llu\n", (unsigned long long)random_state);
     struct test t;
     struct round *round = xcalloc(1, sizeof *round);
     static uint8_t keys[ROUND_KEYS][4];

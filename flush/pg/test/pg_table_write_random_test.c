@@ -1,10 +1,11 @@
 /* Write random rows to tables with odd names and types on a real server, and compare with a model: no name
- * and no value may become SQL. WB_SEED is the first seed, WB_SEEDS their number. */
+ * and no value may become SQL. WBCACHE_TEST_SEED is the first seed, WBCACHE_TEST_ROUNDS their number. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "flush/pg/test/write_probe.h"
+#include "proto/test/seed.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -244,10 +245,10 @@ static unsigned setting(const char *variable, unsigned fallback)
 static void odd_tables_end_up_as_the_model_says(void **state)
 {
     (void)state;
-    unsigned first = setting("WB_SEED", 1);
+    unsigned first = (unsigned)test_seed();
     model.conn = PQconnectdb(server.dsn);
-    for (unsigned seed = first; seed < first + setting("WB_SEEDS", 15); seed++) {
-        print_message("WB_SEED=%u\n", seed);
+    for (unsigned seed = first; seed < first + setting("WBCACHE_TEST_ROUNDS", 15); seed++) {
+        print_message("WBCACHE_TEST_SEED=%u\n", seed);
         model.random = seed;
         arena_init(&model.arena);
         create_table();

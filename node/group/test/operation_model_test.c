@@ -6,6 +6,8 @@
 
 #include <errno.h>
 
+#include "proto/test/seed.h"
+
 enum { SEEDS = 400, STEPS = 1000, TEXT_MAX = 4096 };
 
 static uint64_t seed_wanted; /* set by main, before any test runs; 0: all of them */
@@ -290,7 +292,7 @@ static void step(struct model *m, uint64_t *random)
 
 static void a_history_agrees_with_the_model(void **seed_out)
 {
-    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+    for (uint64_t seed = test_seed(), end = seed + SEEDS; seed < end; seed++) {
         uint64_t random = *(uint64_t *)*seed_out = seed_wanted != 0 ? seed_wanted : seed;
         struct model m = {.string = true, .applied = true, .version = 3, .now_ms = NOW_MS};
         for (int n = 0; n < STEPS; n++) {

@@ -1,5 +1,5 @@
 /* Compare what nodes decide on the texts of keys and fields with what a real server does. The texts are
- * random; WB_SEED chooses others. */
+ * random; WBCACHE_TEST_SEED chooses others. */
 #include <libpq-fe.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -13,6 +13,7 @@
 #include "node/group/column_text.h"
 #include "node/group/key_spelling.h"
 #include "proto/test/maps_test_draft.h"
+#include "proto/test/seed.h"
 
 #define KEY_TYPE(name) WBMAP__FIELD__KEY_TYPE__##name
 
@@ -48,9 +49,8 @@ static PGresult *run(const char *format, ...)
 
 static int set_up(void **state)
 {
-    const char *given = getenv("WB_SEED");
-    unsigned long seed = given == NULL ? 1 : strtoul(given, NULL, 10);
-    printf("WB_SEED=%lu\n", seed);
+    unsigned long seed = test_seed();
+    printf("WBCACHE_TEST_SEED=%lu\n", seed);
     if (start_server(state) != 0) {
         return -1;
     }

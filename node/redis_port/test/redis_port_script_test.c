@@ -8,17 +8,27 @@
 static struct redis_bench bench, *const b = &bench;
 static void *other;
 
+/* The clocks that the port reads while a script runs (linked with --wrap). Each reading, about one for each
+ * poll of the script, takes the same time, so the speed of the machine decides no result. */
+enum { READING_NS = 10 * 1000 };
+static uint64_t script_clock_ns;
+uint64_t __wrap_clock_boot_ns(void);
+uint64_t __wrap_clock_thread_ns(void);
+
+uint64_t __wrap_clock_boot_ns(void)
+{
+    script_clock_ns += READING_NS;
+    return script_clock_ns;
+}
+
+uint64_t __wrap_clock_thread_ns(void)
+{
+    return script_clock_ns;
+}
+
 static int begin(void **state)
 {
     redis_bench_init(b, 1);
-    other = redis_bench_connect(b, 8);
-    return 0;
-}
-
-/* With sanitizers, a script needs about SCRIPT_MS to reach the limit of keys. */
-static int begin_patient(void **state)
-{
-    redis_bench_init_patient(b, 1, 15);
     other = redis_bench_connect(b, 8);
     return 0;
 }
@@ -311,7 +321,7 @@ int main(void)
         TEST(a_script_that_waits_for_a_load_is_not_overtaken_on_other_keys),
         TEST(others_go_on_while_a_long_script_runs_and_see_nothing_of_it),
         TEST(a_long_script_runs_again_if_its_key_has_changed),
-        cmocka_unit_test_setup_teardown(a_script_that_is_cut_off_has_done_nothing, begin_patient, end),
+        TEST(a_script_that_is_cut_off_has_done_nothing),
         TEST(an_endless_script_gets_a_small_share_of_the_time),
         TEST(only_errors_after_much_work_come_late),
         TEST(script_kill_ends_long_scripts),

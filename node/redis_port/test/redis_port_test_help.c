@@ -78,11 +78,6 @@ static const struct redis_port_ops ops = {
 
 void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 {
-    redis_bench_init_patient(b, group_count, 1);
-}
-
-void redis_bench_init_patient(struct redis_bench *b, uint32_t group_count, unsigned factor)
-{
     *b = (struct redis_bench){.leader_known = true, .answer_loads = true};
     for (unsigned i = 0; i < 3; i++) {
         b->nodes[i] = (struct redis_view_node){.port = 7001 + i, .heard = true};
@@ -93,11 +88,11 @@ void redis_bench_init_patient(struct redis_bench *b, uint32_t group_count, unsig
     struct redis_port_config config = {.ops = &ops,
         .data = b,
         .group_count = group_count,
-        .request_timeout_ms = factor * TIMEOUT_MS,
+        .request_timeout_ms = TIMEOUT_MS,
         .leader_wait_ms = LEADER_WAIT_MS,
         .slowlog_ms = SLOWLOG_MS,
         .slow_log = &b->slow_log,
-        .script_ms = factor * SCRIPT_MS,
+        .script_ms = SCRIPT_MS,
         .multi_bytes_max = 16 * 1024,
         .random_seed = 42};
     b->port = redis_port_create(&config);

@@ -50,8 +50,6 @@ struct redis_bench {
 
 /* Create a port with @group_count groups, which are all the same one. It is ready and leads. */
 void redis_bench_init(struct redis_bench *b, uint32_t group_count);
-/* The same with @factor times the time for requests and scripts. Scripts use real processor time. */
-void redis_bench_init_patient(struct redis_bench *b, uint32_t group_count, unsigned factor);
 /* Closes `conn` as well. */
 void redis_bench_deinit(struct redis_bench *b);
 void *redis_bench_connect(struct redis_bench *b, uint64_t id);

@@ -5,6 +5,7 @@
 #include "node/state/sessions.h"
 
 #include "node/state/test/state_test_help.h"
+#include "proto/test/seed.h"
 
 enum { MODEL_SESSIONS = 24, MODEL_RESULTS = 400, SEEDS = 150, STEPS = 600 };
 
@@ -297,7 +298,7 @@ static uint64_t seed_running;
 
 static void replicas_agree_with_the_reference_after_every_step(void **unused)
 {
-    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+    for (uint64_t seed = test_seed(), end = seed + SEEDS; seed < end; seed++) {
         seed_running = seed_wanted != 0 ? seed_wanted : seed;
         run_seed(seed_running);
         if (seed_wanted != 0) {

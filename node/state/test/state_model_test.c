@@ -9,13 +9,14 @@
  *
  * A failure prints its seed. Arguments: a seed, to run it alone; or a first seed and a number of seeds. */
 #include "node/state/test/state_model_steps.h"
+#include "proto/test/seed.h"
 
 enum {
     SEEDS = 48,
     STEPS = 2000,
 };
 
-static uint64_t first_seed = 1, seeds = SEEDS; /* set by main */
+static uint64_t first_seed, seeds = SEEDS; /* set by main */
 
 /* Sums over all seeds: the random steps must have caused these. */
 static struct {
@@ -187,6 +188,7 @@ static int print_seed(void **state)
 
 int main(int argc, char **argv)
 {
+    first_seed = test_seed();
     if (argc > 1) {
         first_seed = strtoull(argv[1], NULL, 10);
         seeds = argc > 2 ? strtoull(argv[2], NULL, 10) : 1;
