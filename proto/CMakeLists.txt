@@ -3,7 +3,9 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c maps.c
-  slot.c pb.c members.c members_change.c ${PB_SOURCES})
+  slot.c pb.c members.c members_change.c traffic.c
+  problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c problems/odd_node.c
+  ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
 wb_shell(proto_shell base/log.c base/clock.c)
@@ -20,6 +22,10 @@ wb_test(maps_test SOURCES test/maps_test.c LIBS proto_core)
 wb_fuzz(maps_fuzz CORES proto_core)
 wb_test(members_test SOURCES test/members_test.c LIBS proto_core)
 wb_fuzz(members_fuzz CORES proto_core)
+wb_test(problems_test SOURCES test/problems_test.c LIBS proto_core
+        ARGS ${CMAKE_SOURCE_DIR}/docs/operations.md)
+wb_test(odd_node_test SOURCES test/odd_node_test.c LIBS proto_core)
+wb_test(traffic_test SOURCES test/traffic_test.c LIBS proto_core)
 wb_test(log_writes_test SOURCES test/log_writes_test.c LIBS proto_core)
 
 add_test(NAME includes COMMAND ${CMAKE_SOURCE_DIR}/tools/check-includes ${CMAKE_SOURCE_DIR})

@@ -142,6 +142,12 @@ void links_serve_status(struct links *links, const struct links_status_ops *ops,
     links->status_data = data;
 }
 
+uint64_t links_peer_process(struct links *links, uint64_t node_id)
+{
+    const struct peer_link *l = link_to(links, node_id);
+    return l != NULL && l->stream != NULL ? l->process_id : 0;
+}
+
 enum status links_request_status(struct links *links, uint64_t node_id)
 {
     const struct peer_link *l = link_to(links, node_id);
@@ -228,6 +234,13 @@ bool links_unsupported_by(struct links *links, uint64_t node_id)
 {
     const struct peer_link *l = link_to(links, node_id);
     return l != NULL && l->unsupported;
+}
+
+const struct peer_failure *links_failure(struct links *links, uint64_t node_id)
+{
+    const struct peer_link *l = link_to(links, node_id);
+    bool connected = l != NULL && (l->stream != NULL || l->unsupported);
+    return connected ? NULL : peer_port_failure(links->config.port, node_id);
 }
 
 static void link_dialed_cb(void *data, struct peer_socket *socket, const struct greeting *greeting)

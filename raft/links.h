@@ -48,6 +48,8 @@ void links_renew(struct links *links);
 
 /* Does @node_id run a release without links? See group_transport.h. */
 bool links_unsupported_by(struct links *links, uint64_t node_id);
+/* NULL: @node_id is connected. Else as peer_port_failure. */
+const struct peer_failure *links_failure(struct links *links, uint64_t node_id);
 /* See link_stream_send. */
 void links_send(
     struct links *links, uint32_t group, struct raft_io_send *req, const struct raft_message *message);
@@ -63,6 +65,9 @@ void links_serve_status(struct links *links, const struct links_status_ops *ops,
 /* After links_serve_status. OK: an answer may follow. UNAVAILABLE: there is no link. INVALID: the peer's
  * release cannot be asked. */
 enum status links_request_status(struct links *links, uint64_t node_id);
+
+/* The process_id (see struct greeting) at the other end of the link to @node_id; 0: there is no link. */
+uint64_t links_peer_process(struct links *links, uint64_t node_id);
 
 /* Dial, and watch the connections. Call it every @tick_ms. */
 void links_tick(struct links *links, unsigned tick_ms);

@@ -155,6 +155,7 @@ static void advance_opening(struct peer_connect *c)
         CHECK(uv_timer_start(&c->timer, timeout_cb, c->config.timeout_ms, 0) == 0);
     }
     bool written = peer_socket_write_opening((uv_stream_t *)c->tcp, o);
+    c->result.distrusted = o->state == PEER_OPENING_REFUSED;
     if (o->state == PEER_OPENING_HAS_ACK) {
         c->result.ack = o->ack;
         set_connect_error(c, "");

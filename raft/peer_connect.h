@@ -12,6 +12,7 @@ struct peer_connect_result {
     struct peer_socket socket;                 /* accepted, and now yours; without a stream on failure */
     struct handshake_ack ack;                  /* what the peer answered, when `error` is empty */
     char error[PEER_OPENING_DETAIL_BYTES];     /* why it was not reached, or not trusted */
+    bool distrusted;                           /* it was reached, and this node refused it */
     char tls_error[PEER_OPENING_DETAIL_BYTES]; /* why TLS failed, even if a weaker way succeeded */
 };
 

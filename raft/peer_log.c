@@ -55,10 +55,30 @@ void peer_log_refused_here(struct peer_log *log, const char *from, const struct 
         refusal, detail, suppressed);
 }
 
+static struct peer_failure failure_of_dial(const struct peer_connect_result *result)
+{
+    struct peer_failure failure = {0};
+    if (result->error[0] != '\0') {
+        failure.refused = result->distrusted;
+        snprintf(failure.text, sizeof failure.text, "%s", result->error);
+    } else if (result->ack.verdict != HANDSHAKE_ACCEPTED) {
+        failure.refused = true;
+        snprintf(failure.text, sizeof failure.text, "the peer refuses this node: %s",
+            handshake_verdict_text(result->ack.verdict));
+    }
+    return failure;
+}
+
+const struct peer_failure *peer_log_failure(struct peer_log *log, uint64_t peer_id)
+{
+    return &pauses_of(log, peer_id)->failure;
+}
+
 void peer_log_dialed(
     struct peer_log *log, uint64_t peer_id, uint32_t group, const struct peer_connect_result *result)
 {
     struct peer_log_pauses *pauses = pauses_of(log, peer_id);
+    pauses->failure = failure_of_dial(result);
     unsigned suppressed;
     if (result->error[0] != '\0') {
         if (log_allowed(&pauses->unreachable, &suppressed)) {

@@ -357,6 +357,11 @@ void peer_port_detach_roster(struct peer_port *port)
     cancel_dials(port);
 }
 
+const struct peer_failure *peer_port_failure(struct peer_port *port, uint64_t node_id)
+{
+    return peer_log_failure(&port->log, node_id);
+}
+
 void peer_port_set_peers(struct peer_port *port, const struct replica_peer *peers, unsigned n_peers)
 {
     CHECK(n_peers <= LIMIT_NODES);

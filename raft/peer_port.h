@@ -54,6 +54,13 @@ typedef void (*peer_port_dial_cb)(void *data, struct peer_socket *socket, const 
 void peer_port_dial(struct peer_port *port, const struct replica_peer *peer, uint32_t group,
     peer_port_dial_cb cb, void *data);
 
+struct peer_failure {
+    char text[PEER_OPENING_DETAIL_BYTES]; /* "": none */
+    bool refused;                         /* the peer was reached, and one of the two refused the other */
+};
+/* Why the last dial to @node_id failed. Borrowed until the loop runs again. */
+const struct peer_failure *peer_port_failure(struct peer_port *port, uint64_t node_id);
+
 /* See roster_ops.greet. */
 void peer_port_greet(struct peer_port *port, uint64_t node_id);
 /* Stop using the roster and the ops, and let all dials fail: the replicas are about to close. */

@@ -5,7 +5,7 @@ function(wb_program NAME)
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endfunction()
 
-wb_core(wbclient_core wbclient/args.c wbclient/odd_node.c wbclient/words.c wbclient/record.c
+wb_core(wbclient_core wbclient/args.c wbclient/words.c wbclient/record.c
         wbclient/record_csv.c wbclient/record_json.c wbclient/record_row.c wbclient/cell.c
         wbclient/table_row.c wbclient/suggest.c)
 target_link_libraries(wbclient_core PUBLIC proto_core PkgConfig::JANSSON ${CSV_LIBRARY})
@@ -15,7 +15,7 @@ if(WB_FUZZ)
 endif()
 wb_program(wbclient wbclient/main.c wbclient/session.c wbclient/commands.c wbclient/commands_key.c
            wbclient/commands_many.c wbclient/output.c wbclient/status.c wbclient/status_json.c
-           wbclient/status_notes.c wbclient/upgrade.c wbclient/flush.c wbclient/maps.c wbclient/tls.c
+           wbclient/upgrade.c wbclient/flush.c wbclient/maps.c wbclient/tls.c
            wbclient/key_status.c wbclient/quarantine.c wbclient/verify.c wbclient/repl.c
            wbclient/command_line.c wbclient/pipe.c wbclient/lines.c wbclient/batch.c wbclient/redis_probe.c
            wbclient/import.c wbclient/export.c wbclient/whole_file.c wbclient/commands_hash.c
@@ -27,7 +27,6 @@ target_link_libraries(wbclient PRIVATE PkgConfig::NCURSES Threads::Threads)
 wb_test(wbclient_words_test SOURCES wbclient/test/words_test.c LIBS wbclient_core)
 wb_test(wbclient_args_test SOURCES wbclient/test/args_test.c LIBS wbclient_core)
 wb_test(wbclient_table_row_test SOURCES wbclient/test/table_row_test.c LIBS wbclient_core)
-wb_test(wbclient_odd_node_test SOURCES wbclient/test/odd_node_test.c LIBS wbclient_core)
 wb_test(wbclient_upgrade_test SOURCES wbclient/test/upgrade_test.c ../rpc/client/test/fake_node.c
         LIBS rpc_core Threads::Threads)
 

@@ -118,7 +118,7 @@ def check_login(cluster):
     def page():
         first = os.environ["WBCACHE_CLUSTER"].split(",")[0]
         return run(*TOP, "--count", "1", "--cluster", first, code=None)
-    until(lambda: "LOGIN REFUSED by node 3" in (text := page()) and "NO ANSWER" not in text, page)
+    until(lambda: "LOGIN REFUSED: node 3" in (text := page()) and "NO ANSWER" not in text, page)
 
 
 def check(cluster, scratch):

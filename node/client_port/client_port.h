@@ -6,6 +6,7 @@
 #include "node/access/access.h"
 #include "node/group/cursors.h"
 #include "node/group/group.h"
+#include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
 #include "proto/members_change.h"
 #include "rpc/server/rpc_server.h"
@@ -43,12 +44,14 @@ struct client_port {
     bool closing;           /* reject new requests with SHUTTING_DOWN */
     uint64_t slow_us;
     struct latency_histogram latencies[CLIENT_PORT_OPERATIONS];
+    struct outcomes outcomes;
 };
 
 /* The callbacks of struct rpc_server_config; @data is the struct client_port. */
 void client_port_on_request(void *data, struct rpc_request *request);
 void client_port_on_close(void *data, struct conn_gate *gate);
 void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status status);
+void client_port_on_error(void *data, const Wbrpc__Response *response);
 
 void client_port_visit_latencies(const struct client_port *port, latency_visit *visit, void *data);
 

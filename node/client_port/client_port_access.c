@@ -140,6 +140,9 @@ void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc
     if (status->upgrade != NULL) {
         client_port_hide_error(user, &status->upgrade->schema_error);
     }
+    if (status->reload_error != NULL && !user_may(user, RIGHT_ADMIN)) { /* it may quote the configuration */
+        status->reload_error = (char *)(uintptr_t) "(shown to admins)";
+    }
     if (status->has_maps && !user_sees_all_rows(user)) {
         hide_mapping_errors(user, arena, &status->maps);
     }

@@ -1,4 +1,4 @@
-/* Measures each request when its response is ready. */
+/* Measures each request when its response is ready, and counts the refusals. */
 #include "node/client_port/client_port.h"
 #include "node/group/group_admin.h"
 #include "proto/base/check.h"
@@ -44,10 +44,27 @@ void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status
     CHECK(op_case < CLIENT_PORT_OPERATIONS);
     if (status != STATUS_NOT_LEADER) { /* the leader will count it */
         latency_add(&port->latencies[op_case], duration_us);
+        const struct group_request *r = rpc->context;
+        if (r != NULL && (r->op == GROUP_READ || r->op == GROUP_UPDATE)) {
+            latency_add(&port->outcomes.keyed, duration_us);
+        }
     }
     if (duration_us >= port->slow_us) {
         report_slow_request(port, rpc, status, duration_us);
     }
+}
+
+void client_port_on_error(void *data, const Wbrpc__Response *response)
+{
+    struct client_port *port = data;
+    enum status status = (enum status)response->status;
+    if (response->id == 0 && status != STATUS_OVERLOADED) {
+        return; /* the end of a connection that is idle, or does not speak the protocol */
+    }
+    if (status == STATUS_NOT_LEADER && response->leader == NULL) {
+        status = STATUS_UNAVAILABLE; /* there is nowhere to send the client */
+    }
+    outcomes_add_errors(&port->outcomes, status, 1);
 }
 
 void client_port_visit_latencies(const struct client_port *port, latency_visit *visit, void *data)

@@ -39,6 +39,16 @@ static unsigned serve_ready(struct visit *v)
     return v->port->ops->ready(v->port->data) ? visit_say(v, 200, "ready") : visit_say(v, 503, "unready");
 }
 
+static unsigned serve_settled(struct visit *v)
+{
+    buf_printf(&v->body, "unsettled: ");
+    if (!v->port->ops->settled(v->port->data, &v->body)) {
+        return visit_say(v, 503, "");
+    }
+    buf_clear(&v->body);
+    return visit_say(v, 200, "settled");
+}
+
 static unsigned serve_metrics(struct visit *v)
 {
     v->port->ops->write_metrics(v->port->data, &v->body);
@@ -75,6 +85,7 @@ static const struct route {
 } routes[] = {
     {"/live", true, serve_live, NULL},
     {"/ready", true, serve_ready, NULL},
+    {"/settled", true, serve_settled, NULL},
     {"/metrics", false, serve_metrics, "text/plain; version=0.0.4; charset=utf-8"},
     {"/", false, serve_page, "text/html; charset=utf-8"},
     {"/overview.json", false, serve_overview, "application/json"},
@@ -115,7 +126,7 @@ static unsigned visit_serve_user(struct visit *v)
             "without a password, ask for an IP address, localhost, or a host of this node's configuration");
     }
     if (v->route == NULL) {
-        return visit_say(v, 404, "no such path: there are /, /metrics, /live and /ready");
+        return visit_say(v, 404, "no such path: there are /, /metrics, /live, /ready and /settled");
     }
     return v->route->serve(v);
 }

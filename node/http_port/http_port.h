@@ -10,6 +10,7 @@ enum { HTTP_PORT_ADDRESSES = 4 };
 
 struct http_port_ops {
     bool (*ready)(void *data);
+    bool (*settled)(void *data, struct buf *why); /* appends to @why if false; anyone may read that */
     void (*write_metrics)(void *data, struct buf *out);
     void (*write_overview)(void *data, const struct overview_viewer *viewer, struct buf *out);
 };

@@ -6,7 +6,9 @@
 
 #include "proto/base/check.h"
 
-#define LATENCY "wbcache_request_duration_seconds"
+#define LATENCY     "wbcache_request_duration_seconds"
+#define KEY_LATENCY "wbcache_key_request_duration_seconds"
+#define REFUSALS    "wbcache_refusals_total"
 enum { FIRST_BUCKET = 5, LAST_BUCKET = 24 }; /* 32 microseconds to 17 seconds */
 
 static bool name_ends_with(const char *name, const char *end)
@@ -78,6 +80,42 @@ static void metric_write_groups(
     }
 }
 
+static void write_histogram(
+    const char *name, const char *labels, const struct latency_histogram *histogram, struct buf *out)
+{
+    uint64_t count = 0;
+    for (unsigned i = 0; i <= LAST_BUCKET; i++) {
+        count += histogram->buckets[i];
+        if (i >= FIRST_BUCKET) {
+            buf_printf(out, "%s_bucket{%s,le=\"%.6f\"} %" PRIu64 "\n", name, labels, (1u << i) / 1e6, count);
+        }
+    }
+    buf_printf(out, "%s_bucket{%s,le=\"+Inf\"} %" PRIu64 "\n", name, labels, histogram->count);
+    buf_printf(out, "%s_sum{%s} %.6f\n", name, labels, (double)histogram->sum_us / 1e6);
+    buf_printf(out, "%s_count{%s} %" PRIu64 "\n", name, labels, histogram->count);
+}
+
+/* Also the zeros: Prometheus does not see the first rise of a series that begins above 0. */
+static void write_refusals(const char *port, const struct outcomes *outcomes, struct buf *out)
+{
+    for (unsigned i = 0; i < REFUSAL_CAUSES; i++) {
+        buf_printf(out, REFUSALS "{port=\"%s\",cause=\"%s\"} %" PRIu64 "\n", port,
+            status_name(refusal_causes[i]), outcomes->refusals[i]);
+    }
+}
+
+static void write_outcomes(const struct metric_extras *extras, struct buf *out)
+{
+    buf_printf(out, "# HELP " REFUSALS " Refused requests, by the status of the client protocol.\n"
+                    "# TYPE " REFUSALS " counter\n");
+    write_refusals("client", &extras->client, out);
+    write_refusals("redis", &extras->redis, out);
+    buf_printf(out, "# HELP " KEY_LATENCY " The duration of all requests that read or write keys.\n"
+                    "# TYPE " KEY_LATENCY " histogram\n");
+    write_histogram(KEY_LATENCY, "port=\"client\"", &extras->client.keyed, out);
+    write_histogram(KEY_LATENCY, "port=\"redis\"", &extras->redis.keyed, out);
+}
+
 void metrics_write(const Wbrpc__StatusReply *status, const struct metric_extras *extras, struct buf *out)
 {
     for (const struct metric_row *row = metric_rows; row < metric_rows + metric_row_count; row++) {
@@ -100,6 +138,7 @@ void metrics_write(const Wbrpc__StatusReply *status, const struct metric_extras 
             metric_write_groups(row, status, out);
         }
     }
+    write_outcomes(extras, out);
     buf_printf(out, "# HELP " LATENCY " From the arrival of a request until its answer is ready.\n"
                     "# TYPE " LATENCY " histogram\n");
 }
@@ -109,15 +148,5 @@ void metrics_write_latency(void *data, const char *command, const struct latency
     const struct metrics_port *port = data;
     char labels[128];
     snprintf(labels, sizeof labels, "port=\"%s\",command=\"%s\"", port->name, command);
-    uint64_t count = 0;
-    for (unsigned i = 0; i <= LAST_BUCKET; i++) {
-        count += histogram->buckets[i];
-        if (i >= FIRST_BUCKET) {
-            buf_printf(
-                port->out, LATENCY "_bucket{%s,le=\"%.6f\"} %" PRIu64 "\n", labels, (1u << i) / 1e6, count);
-        }
-    }
-    buf_printf(port->out, LATENCY "_bucket{%s,le=\"+Inf\"} %" PRIu64 "\n", labels, histogram->count);
-    buf_printf(port->out, LATENCY "_sum{%s} %.6f\n", labels, (double)histogram->sum_us / 1e6);
-    buf_printf(port->out, LATENCY "_count{%s} %" PRIu64 "\n", labels, histogram->count);
+    write_histogram(LATENCY, labels, histogram, port->out);
 }

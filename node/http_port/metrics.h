@@ -2,16 +2,17 @@
 #ifndef WB_NODE_METRICS_H
 #define WB_NODE_METRICS_H
 
-#include "node/latency/latency.h"
+#include "node/latency/outcomes.h"
 #include "proto/base/buf.h"
 #include "proto/client.pb-c.h"
 
 /* What the status does not have. */
 struct metric_extras {
-    uint64_t ready, disk_low, nodes, nodes_connected;
+    uint64_t ready, reload_failed, disk_low, nodes, nodes_connected;
     uint64_t dirty_bytes_max, dirty_entries_max;
     uint64_t mappings, mappings_broken;
     uint64_t redis_connections, redis_requests, connections_max, cpu_ms, login_failures;
+    struct outcomes client, redis; /* of the ports; they have no rows */
 };
 
 /* Where a row's field is: a message of the status, or struct metric_extras. */
@@ -29,7 +30,7 @@ struct metric_row {
 extern const struct metric_row metric_rows[];
 extern const size_t metric_row_count;
 
-/* Append all rows, and then the heading of the latencies. */
+/* Append all rows and the outcomes, and then the heading of the commands' latencies. */
 void metrics_write(const Wbrpc__StatusReply *status, const struct metric_extras *extras, struct buf *out);
 
 /* After metrics_write. A latency_visit, whose data is this struct. */

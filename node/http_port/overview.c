@@ -25,6 +25,7 @@ void overview_set_nodes(struct overview *o, const struct members *list, uint64_t
             arena_deinit(&o->nodes[i].arena);
         }
     }
+    o->list = list;
     o->n_nodes = list->n_nodes;
     for (unsigned i = 0; i < list->n_nodes; i++) {
         o->nodes[i] = nodes[i];
@@ -50,12 +51,61 @@ const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t grou
     for (unsigned i = 0; i < o->n_nodes; i++) {
         if (overview_hears(&o->nodes[i], now_ms)) {
             const Wbrpc__GroupStatus *replica = o->nodes[i].status->groups[group];
-            if (strcmp(replica->role, "leader") == 0 && replica->term >= best->term) {
+            bool knows_more =
+                strcmp(replica->role, "leader") == 0 || (best->leader_id == 0 && replica->leader_id != 0);
+            if (knows_more && replica->term >= best->term) {
                 best = replica;
             }
         }
     }
     return best;
+}
+
+void overview_traffic(const struct overview *o, uint64_t now_ms, struct traffic *out)
+{
+    *out = (struct traffic){0};
+    for (unsigned i = 0; i < o->n_nodes; i++) {
+        if (overview_hears(&o->nodes[i], now_ms)) {
+            traffic_add(out, &o->nodes[i].traffic);
+        }
+    }
+}
+
+void overview_problems(const struct overview *o, uint64_t now_ms, struct problems *out)
+{
+    Wbrpc__StatusReply statuses[LIMIT_NODES];
+    struct problems_input in = {.n_nodes = o->n_nodes,
+        .asker_id = o->nodes[o->self].id,
+        .members = o->list,
+        .maps = o->states[0]->maps};
+    for (unsigned i = 0; i < o->n_nodes; i++) {
+        const struct overview_node *node = &o->nodes[i];
+        in.nodes[i] = (struct problems_node){.id = node->id, .address = node->address};
+        if (overview_hears(node, now_ms)) {
+            statuses[i] = *node->status;
+            statuses[i].disk_low = node->disk_low; /* older releases tell it only in their greetings */
+            in.nodes[i].status = &statuses[i];
+        } else {
+            in.nodes[i].code = node->link == OVERVIEW_OLD_RELEASE ? STATUS_INVALID : STATUS_UNAVAILABLE;
+        }
+    }
+    problems_find(&in, out);
+}
+
+void overview_write_problem_metrics(const struct overview *o, uint64_t now_ms, struct buf *out)
+{
+    struct problems problems;
+    overview_problems(o, now_ms, &problems);
+    buf_printf(out, "# HELP wbcache_problem 1 for each problem that this node sees in the cluster.\n"
+                    "# TYPE wbcache_problem gauge\n");
+    for (size_t i = 0; i < problems.n; i++) {
+        enum problem_kind kind = problems.items[i].kind;
+        if (i == 0 || kind != problems.items[i - 1].kind) {
+            buf_printf(out, "wbcache_problem{problem=\"%s\",severity=\"%s\"} 1\n", problem_word(kind),
+                problem_severity_name(kind));
+        }
+    }
+    problems_deinit(&problems);
 }
 
 void overview_tick(struct overview *o, uint64_t now_ms)
@@ -71,9 +121,15 @@ static void overview_update_sample(struct overview *o, uint64_t now_ms)
         if (overview_hears(&o->nodes[i], now_ms)) {
             sample->rates.writes += o->nodes[i].rates.writes;
             sample->rates.reads += o->nodes[i].rates.reads;
+            sample->rates.misses += o->nodes[i].rates.misses;
             sample->rates.flushed += o->nodes[i].rates.flushed;
         }
     }
+    struct traffic traffic;
+    overview_traffic(o, now_ms, &traffic);
+    sample->refused = traffic.refused;
+    sample->p50_us = traffic_latency_us(&traffic, 0.5);
+    sample->p99_us = traffic_latency_us(&traffic, 0.99);
     for (uint32_t g = 0; g < o->group_count && o->nodes[o->self].status != NULL; g++) {
         const Wbrpc__GroupStatus *group = overview_group(o, g, now_ms);
         uint64_t behind_ms = group->ready || o->ticks > STARTING_TICKS ? group->oldest_dirty_ms : 0;
@@ -100,6 +156,7 @@ static struct overview_rates rates_between(const Wbrpc__StatusReply *before, con
             rates.writes += counter_growth(a->writes_applied, b->writes_applied) / seconds;
         }
         rates.reads += counter_growth(a->hits + a->misses, b->hits + b->misses) / seconds;
+        rates.misses += counter_growth(a->misses, b->misses) / seconds;
         rates.flushed += counter_growth(a->rows_flushed, b->rows_flushed) / seconds;
     }
     return rates;
@@ -120,6 +177,8 @@ void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packe
         return;
     }
     node->rates = rates_between(node->status, status);
+    node->traffic = (struct traffic){0};
+    traffic_add_between(&node->traffic, node->status, status);
     arena_deinit(&node->arena);
     node->arena = arena;
     node->status = status;

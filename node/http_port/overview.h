@@ -6,6 +6,8 @@
 #include "node/state/state.h"
 #include "proto/client.pb-c.h"
 #include "proto/members.h"
+#include "proto/problems/problems.h"
+#include "proto/traffic.h"
 
 enum {
     OVERVIEW_TICK_MS = 1000,
@@ -18,7 +20,7 @@ enum {
 enum overview_link { OVERVIEW_UNLINKED, OVERVIEW_LINKED, OVERVIEW_OLD_RELEASE };
 
 struct overview_rates {
-    double writes, reads, flushed; /* a second */
+    double writes, reads, misses, flushed; /* a second */
 };
 
 struct overview_node {
@@ -34,12 +36,15 @@ struct overview_node {
     struct arena arena;
     uint64_t heard_ms;
     struct overview_rates rates; /* between its last two statuses */
+    struct traffic traffic;      /* likewise */
 };
 
 struct overview_sample {
     uint64_t at_ms;
     struct overview_rates rates;
     uint64_t behind_ms;
+    double refused;          /* a second */
+    uint64_t p50_us, p99_us; /* 0: there were no requests */
 };
 
 struct overview {
@@ -50,6 +55,7 @@ struct overview {
     const struct state *states[LIMIT_GROUPS]; /* this node's replicas, borrowed */
     struct overview_node nodes[LIMIT_NODES];
     unsigned n_nodes, self;
+    const struct members *list; /* borrowed */
 
     struct overview_sample samples[OVERVIEW_SAMPLES]; /* a ring */
     uint64_t ticks;
@@ -65,8 +71,16 @@ void overview_tick(struct overview *o, uint64_t now_ms);
 void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packed, uint64_t now_ms);
 
 bool overview_hears(const struct overview_node *node, uint64_t now_ms);
-/* @group as its newest leader sees it; without one, as this node does. Needs this node's status. */
+/* @group as its newest leader sees it; if that is not heard, as a node that follows it does, or else as this
+ * node does. Needs this node's status. */
 const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms);
+
+/* The sum of the nodes that are heard. */
+void overview_traffic(const struct overview *o, uint64_t now_ms, struct traffic *out);
+/* As this node sees them. Release @out with problems_deinit. */
+void overview_problems(const struct overview *o, uint64_t now_ms, struct problems *out);
+/* Append the metric wbcache_problem: one series for each kind of problem that is present. */
+void overview_write_problem_metrics(const struct overview *o, uint64_t now_ms, struct buf *out);
 
 /* What a user may see beside numbers. */
 struct overview_viewer {

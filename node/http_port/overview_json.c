@@ -45,33 +45,16 @@ static json_int_t whole_rate(double rate)
     return rate < 1e15 ? (json_int_t)(rate + 0.5) : 0;
 }
 
-static void show_node_status(json_t *out, const Wbrpc__StatusReply *s, const struct overview_viewer *viewer)
+static void show_node_status(json_t *out, const Wbrpc__StatusReply *s)
 {
     SHOW_TEXT(out, s, version);
-    SHOW_TEXT(out, s, standing);
-    SHOW_TEXT(out, s, standing_detail);
-    SHOW_NUMBER(out, s, majority_emptied);
     SHOW_NUMBER(out, s, uptime_ms);
     SHOW_NUMBER(out, s, memory_bytes);
     SHOW_NUMBER(out, s, cache_bytes);
     SHOW_NUMBER(out, s, memory_max_bytes);
-    SHOW_NUMBER(out, s, tables_watched);
-    SHOW_NUMBER(out, s, unprotected);
-    SHOW_NUMBER(out, s, certificate_expires_soon);
-    uint64_t differing = 0;
-    for (size_t g = 0; g < s->n_groups; g++) {
-        differing += s->groups[g]->differs_from != 0;
-    }
-    show_number(out, "differing", differing);
-    if (s->upgrade != NULL) {
-        show_text(out, "upgrade", s->upgrade->state);
-        show_number(out, "migration_failed", s->upgrade->schema_error != NULL);
-        show_text(out, "schema_error", viewer->sees_messages ? s->upgrade->schema_error : NULL);
-    }
 }
 
-static json_t *shown_node(
-    const struct overview_node *node, const struct overview_viewer *viewer, uint64_t now_ms)
+static json_t *shown_node(const struct overview_node *node, uint64_t now_ms)
 {
     json_t *out = json_object();
     bool heard = overview_hears(node, now_ms);
@@ -81,52 +64,51 @@ static json_t *shown_node(
     SHOW_TEXT(out, node, address);
     show_text(out, "state", heard ? "up" : node->link == OVERVIEW_OLD_RELEASE ? "old" : "silent");
     if (heard) {
-        SHOW_NUMBER(out, node, disk_low);
         show_number(out, "writes", (uint64_t)whole_rate(node->rates.writes));
         show_number(out, "reads", (uint64_t)whole_rate(node->rates.reads));
-        show_node_status(out, node->status, viewer);
+        show_node_status(out, node->status);
     } else if (node->status != NULL) {
         show_number(out, "silent_ms", now_ms - node->heard_ms);
     }
     return out;
 }
 
-static json_t *shown_group(const Wbrpc__GroupStatus *g, const struct overview_viewer *viewer)
+static json_t *shown_group(const Wbrpc__GroupStatus *g)
 {
     json_t *out = json_object();
     SHOW_NUMBER(out, g, group);
     SHOW_NUMBER(out, g, leader_id);
-    SHOW_NUMBER(out, g, ready);
     SHOW_NUMBER(out, g, term);
     SHOW_NUMBER(out, g, entries);
     SHOW_NUMBER(out, g, dirty_entries);
     SHOW_NUMBER(out, g, dirty_bytes);
     SHOW_NUMBER(out, g, oldest_dirty_ms);
     SHOW_NUMBER(out, g, quarantined);
-    SHOW_NUMBER(out, g, recovering);
-    SHOW_NUMBER(out, g, lost);
+    SHOW_NUMBER(out, g, set_aside);
     SHOW_TEXT(out, g, flush_state);
-    SHOW_TEXT(out, g, flush_error_class);
-    SHOW_NUMBER(out, g, flush_error_ms);
-    if (viewer->sees_messages) {
-        SHOW_TEXT(out, g, flush_error);
-    }
-    if (g->flush_settings != NULL) {
-        SHOW_NUMBER(out, g->flush_settings, paused);
-        SHOW_NUMBER(out, g->flush_settings, age_ms);
-    }
     return out;
 }
 
-/* Oldest first: [milliseconds ago, writes, reads, rows flushed, milliseconds behind]. */
+static json_t *integer_or_null(bool known, json_int_t number)
+{
+    return known ? json_integer(number) : json_null();
+}
+
+/* Oldest first: [milliseconds ago, writes, reads, rows flushed, milliseconds behind, refusals, hits in a
+ * thousand reads, p50 and p99 in microseconds]. */
 static json_t *shown_history(const struct overview *o, uint64_t now_ms)
 {
     json_t *out = json_array();
     for (uint64_t i = o->ticks > OVERVIEW_SAMPLES ? o->ticks - OVERVIEW_SAMPLES : 0; i < o->ticks; i++) {
         const struct overview_sample *s = &o->samples[i % OVERVIEW_SAMPLES];
+        bool read = s->rates.reads > 0 && s->rates.reads >= s->rates.misses;
+        json_int_t hits = read ? whole_rate(1000 * (1 - s->rates.misses / s->rates.reads)) : 0;
         json_array_append_new(
-            out, json_pack("[IIIII]", (json_int_t)(now_ms - s->at_ms), whole_rate(s->rates.writes),
-                     whole_rate(s->rates.reads), whole_rate(s->rates.flushed), (json_int_t)s->behind_ms));
+            out, json_pack("[IIIIIIooo]", (json_int_t)(now_ms - s->at_ms), whole_rate(s->rates.writes),
+                     whole_rate(s->rates.reads), whole_rate(s->rates.flushed), (json_int_t)s->behind_ms,
+                     whole_rate(s->refused), integer_or_null(read, hits),
+                     integer_or_null(s->p50_us > 0, (json_int_t)s->p50_us),
+                     integer_or_null(s->p99_us > 0, (json_int_t)s->p99_us)));
     }
     return out;
 }
@@ -155,18 +137,40 @@ static json_t *shown_quarantine(const struct overview *o, const struct overview_
     return out;
 }
 
-static json_t *shown_broken_mappings(const struct maps *maps, const struct overview_viewer *viewer)
+/* What only admins may see is never on the page. */
+static json_t *shown_problems(const struct overview *o, const struct overview_viewer *viewer, uint64_t now_ms)
 {
+    struct problems problems;
+    overview_problems(o, now_ms, &problems);
     json_t *out = json_array();
-    for (uint32_t i = 0; i < maps_count(maps); i++) {
-        if (maps->all[i].def->broken != NULL) {
-            json_t *row = json_object();
-            if (viewer->sees_messages) {
-                SHOW_TEXT(row, maps->all[i].def, pattern);
-                SHOW_TEXT(row, maps->all[i].def, broken);
-            }
-            json_array_append_new(out, row);
+    for (size_t i = 0; i < problems.n; i++) {
+        const struct problem *p = &problems.items[i];
+        json_t *nodes = json_array();
+        for (unsigned k = 0; k < p->n_nodes; k++) {
+            json_array_append_new(nodes, json_integer((json_int_t)p->nodes[k]));
         }
+        bool quotes = p->quote_readers == PROBLEM_FOR_ALL ||
+                      (p->quote_readers == PROBLEM_FOR_READERS_OF_ALL_ROWS && viewer->sees_messages);
+        json_array_append_new(
+            out, json_pack("{ss ss so ss ss ss ss}", "problem", problem_word(p->kind), "severity",
+                     problem_severity_name(p->kind), "nodes", nodes, "title", (const char *)p->title.data,
+                     "text", (const char *)p->text.data, "quote", quotes ? (const char *)p->quote.data : "",
+                     "todo", (const char *)p->todo.data));
+    }
+    problems_deinit(&problems);
+    return out;
+}
+
+/* [[cause, refusals a second], ...] */
+static json_t *shown_refusals(const struct overview *o, uint64_t now_ms)
+{
+    struct traffic traffic;
+    overview_traffic(o, now_ms, &traffic);
+    json_t *out = json_array();
+    for (unsigned i = 0; i < traffic.n_causes; i++) {
+        json_array_append_new(
+            out, json_pack("[oI]", shown_bytes(bytes_from_text(traffic.causes[i].word), false),
+                     whole_rate(traffic.causes[i].refused)));
     }
     return out;
 }
@@ -182,20 +186,18 @@ void overview_write_json(
 {
     json_t *nodes = json_array(), *groups = json_array();
     for (unsigned i = 0; i < o->n_nodes; i++) {
-        json_array_append_new(nodes, shown_node(&o->nodes[i], viewer, now_ms));
+        json_array_append_new(nodes, shown_node(&o->nodes[i], now_ms));
     }
     for (uint32_t g = 0; g < o->group_count; g++) {
-        json_array_append_new(groups, shown_group(overview_group(o, g, now_ms), viewer));
+        json_array_append_new(groups, shown_group(overview_group(o, g, now_ms)));
     }
-    const struct maps *maps = o->states[0]->maps;
-    json_t *all = json_pack("{so so so so so}", "nodes", nodes, "groups", groups, "history",
-        shown_history(o, now_ms), "quarantine", shown_quarantine(o, viewer), "broken_mappings",
-        shown_broken_mappings(maps, viewer));
+    json_t *all = json_pack("{so so so so so so}", "nodes", nodes, "groups", groups, "history",
+        shown_history(o, now_ms), "quarantine", shown_quarantine(o, viewer), "problems",
+        shown_problems(o, viewer, now_ms), "refusals", shown_refusals(o, now_ms));
     SHOW_TEXT(all, o, cluster);
     SHOW_NUMBER(all, o, dirty_bytes_max);
     SHOW_NUMBER(all, o, dirty_entries_max);
     show_number(all, "self", o->nodes[o->self].id);
-    show_number(all, "mappings", maps_count(maps));
     CHECK(json_dump_callback(all, overview_append_json, out, JSON_COMPACT) == 0);
     json_decref(all);
 }

@@ -4,7 +4,7 @@ wb_fuzz(config_text_fuzz CORES config_core proto_core)
 
 wb_shell(node_shell
   config_tls.c node_tls.c
-  config_peers.c node_peers.c join.c node_members.c node_member_changes.c
+  config_peers.c node_peers.c node_outcomes.c join.c node_members.c node_member_changes.c
   config.c config_errors.c config_nodes.c config_rules.c config_values.c listen.c
   config_memory.c config_secrets.c
   config_keys.c config_users.c hash_password.c node_access.c node_reload.c
@@ -27,6 +27,9 @@ if(BUILD_TESTING)
   set_tests_properties(out_of_memory_test PROPERTIES
     ENVIRONMENT "ASAN_OPTIONS=allocator_may_return_null=1;TSAN_OPTIONS=allocator_may_return_null=1")
   add_dependencies(wbnode_test wbnode)
+  add_test(NAME status_test
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/status_test ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
+  set_tests_properties(status_test PROPERTIES LABELS cluster)
   add_test(NAME addresses_test
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/addresses_test ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
   set_tests_properties(addresses_test PROPERTIES LABELS cluster)

@@ -71,6 +71,7 @@ static void node_turn(struct node *n)
     node_probe_database(n, now);
     slow_log_turn(&n->slow_log, now);
     node_release_memory(n, now);
+    node_age_refusals(n, now);
     node_check_certificate(n);
     if (node_evict(n)) {
         wake = now + 1;
@@ -179,6 +180,7 @@ static enum status node_start_client_port(struct node *n, char *errmsg, size_t l
         .on_close = client_port_on_close,
         .on_request = client_port_on_request,
         .on_reply = client_port_on_reply,
+        .on_error = client_port_on_error,
         .data = &n->client_port,
     };
     return rpc_server_start(n->loop, &server, &n->server, errmsg, len);

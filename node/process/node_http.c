@@ -4,6 +4,7 @@
 
 #include "node/http_port/http_port.h"
 #include "node/http_port/metrics.h"
+#include "node/http_port/settled.h"
 #include "node/process/node_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
@@ -17,6 +18,8 @@ struct node_http {
     struct http_server *server;
     struct http_port port;
     struct overview overview;
+    struct settled settled;
+    uint64_t processes[LIMIT_NODES]; /* that sent the statuses of overview.nodes; see links_peer_process */
     uv_timer_t timer;
     uint64_t led_ms; /* when a group last had a leader; 0: never */
     void (*close_cb)(void *node);
@@ -44,7 +47,27 @@ static void node_on_status(void *data, uint64_t node_id, struct bytes status)
     struct node *n = data;
     if (n->http != NULL) {
         overview_on_status(&n->http->overview, node_id, status, clock_boot_ms());
+        const struct member *sender = members_find(&n->members, node_id);
+        if (sender != NULL) {
+            n->http->processes[sender - n->members.nodes] =
+                links_peer_process(raft_host_links(n->raft), node_id);
+        }
     }
+}
+
+/* Without the statuses of processes whose connection has ended since. */
+static struct settled_view node_settled_view(const struct node *n)
+{
+    const struct overview *o = &n->http->overview;
+    struct settled_view view = {
+        .list = &n->members, .self = o->self, .group_count = o->group_count, .now_ms = clock_boot_ms()};
+    for (unsigned i = 0; i < o->n_nodes; i++) {
+        uint64_t process = links_peer_process(raft_host_links(n->raft), o->nodes[i].id);
+        if (i == o->self || (process != 0 && process == n->http->processes[i])) {
+            view.nodes[i] = (struct settled_node){o->nodes[i].status, o->nodes[i].heard_ms};
+        }
+    }
+    return view;
 }
 
 static void node_ask_peer(struct node *n, struct overview_node *node)
@@ -77,6 +100,8 @@ static void node_on_http_tick(uv_timer_t *timer)
 {
     struct node *n = timer->data;
     struct overview *o = &n->http->overview;
+    const struct settled_view view = node_settled_view(n);
+    settled_tick(&n->http->settled, &view);
     overview_tick(o, clock_boot_ms());
     for (unsigned i = 0; i < o->n_nodes; i++) {
         if (i != o->self) {
@@ -103,12 +128,24 @@ static bool node_is_ready(void *data)
            n->http->led_ms != 0 && clock_boot_ms() - n->http->led_ms < grace_ms;
 }
 
+static bool node_is_settled(void *data, struct buf *why)
+{
+    struct node *n = data;
+    if (n->stopping) {
+        buf_printf(why, "this node is stopping");
+        return false;
+    }
+    const struct settled_view view = node_settled_view(n);
+    return settled_check(&n->http->settled, &view, why);
+}
+
 static struct metric_extras node_metric_extras(struct node *n)
 {
     const struct overview *o = &n->http->overview;
     const struct maps *maps = o->states[0]->maps;
     struct metric_extras extras = {
         .ready = node_is_ready(n),
+        .reload_failed = n->reload_error[0] != '\0',
         .disk_low = raft_host_roster(n->raft)->disk_low,
         .nodes = o->n_nodes,
         .dirty_bytes_max = o->dirty_bytes_max,
@@ -117,6 +154,8 @@ static struct metric_extras node_metric_extras(struct node *n)
         .connections_max = n->config->limits.connections,
         .cpu_ms = (uint64_t)clock() / (CLOCKS_PER_SEC / 1000),
         .login_failures = access_failures(n->access),
+        .client = node_client_outcomes(n),
+        .redis = node_redis_outcomes(n),
     };
     for (unsigned i = 0; i < o->n_nodes; i++) {
         extras.nodes_connected += o->nodes[i].link != OVERVIEW_UNLINKED;
@@ -139,6 +178,7 @@ static void node_write_metrics(void *data, struct buf *out)
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     node_fill_cheap_status(n, &arena, &status);
     struct metric_extras extras = node_metric_extras(n);
+    overview_write_problem_metrics(&n->http->overview, clock_boot_ms(), out);
     metrics_write(&status, &extras, out);
     arena_deinit(&arena);
     client_port_visit_latencies(
@@ -172,8 +212,10 @@ static void node_init_overview(const struct node *n, struct overview *o)
 enum status node_start_http(struct node *n, char *errmsg, size_t len)
 {
     static const struct links_status_ops status_ops = {.write = node_pack_status, .receive = node_on_status};
-    static const struct http_port_ops ops = {
-        .ready = node_is_ready, .write_metrics = node_write_metrics, .write_overview = node_write_overview};
+    static const struct http_port_ops ops = {.ready = node_is_ready,
+        .settled = node_is_settled,
+        .write_metrics = node_write_metrics,
+        .write_overview = node_write_overview};
     links_serve_status(raft_host_links(n->raft), &status_ops, n);
     const char *address = config_listen_address(n->config, CONFIG_HTTP);
     if (address == NULL) {

@@ -84,6 +84,13 @@ struct node_quiet {
     uint64_t writes_released; /* ... and when memory was last released */
 };
 
+/* The counts of refusals, by status, at the last two runs of node_age_refusals. */
+enum { NODE_REFUSAL_CAUSES = 64 };
+struct node_refusals {
+    uint64_t older[NODE_REFUSAL_CAUSES], newer[NODE_REFUSAL_CAUSES];
+    uint64_t due_ms;
+};
+
 struct node {
     uv_loop_t *loop;
     const struct config *config;
@@ -101,6 +108,7 @@ struct node {
     struct node_schema schema;
     struct node_probe probe;
     struct node_quiet quiet;
+    struct node_refusals refusals;
     struct access *access;
     bool unprotected;            /* it listens beyond loopback, and needs no password */
     struct port_tls tls;         /* in force on all ports; with a reference to its context */
@@ -227,8 +235,18 @@ void node_log_events(struct node_group *g, uint64_t now_ms);
 extern const struct client_port_ops node_client_port_ops; /* data: the node */
 /* Return the resident memory of this process. */
 uint64_t node_resident_bytes(void);
+/* Call it in each turn: old refusals leave StatusReply.recent_refusals. */
+void node_age_refusals(struct node *n, uint64_t now_ms);
 /* The status without the hashes of the states, which take milliseconds. */
 void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
+
+/* ---- node_outcomes.c ---- */
+
+/* A connection that a port has turned away at its limit counts as one OVERLOADED. */
+struct outcomes node_client_outcomes(const struct node *n);
+struct outcomes node_redis_outcomes(const struct node *n);
+/* Fill in latency_buckets, and those refusals that have happened. */
+void node_fill_outcomes_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
 
 /* ---- node_http.c ---- */
 

@@ -1,10 +1,14 @@
 /* What the client port reports about this node and the cluster. */
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
 #include "proto/pb.h"
+#include "raft/links.h"
+
+enum { REFUSALS_PERIOD_MS = 10 * 1000 }; /* see StatusReply.recent_refusals */
 
 /* ---- Callbacks of the client port ---- */
 
@@ -125,6 +129,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     OPTIONAL(watched, g->node->watched);
     const struct group_comparison *compared = group_comparison(g->group);
     OPTIONAL(level, state->level);
+    OPTIONAL(set_aside, state->aside_entries);
     OPTIONAL(checked_index, compared->index);
     OPTIONAL(differs_from, compared->digest != compared->leader_digest ? compared->leader_id : 0);
 #undef OPTIONAL
@@ -133,6 +138,10 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
 
 static void fill_roster_status(const struct roster *roster, struct arena *arena, Wbrpc__StatusReply *out)
 {
+    out->has_disk_low = out->has_database_unreachable = 1;
+    out->disk_low = roster->disk_low;
+    out->database_unreachable = roster->database.lost_ms != 0;
+    out->doubt = roster->doubt[0] != '\0' ? (char *)(uintptr_t)roster->doubt : NULL;
     out->has_level_min = out->has_level_max = out->has_folder_id = out->has_majority_emptied = 1;
     out->level_min = LEVEL_MIN;
     out->level_max = roster->config.level_max;
@@ -148,7 +157,8 @@ static void fill_roster_status(const struct roster *roster, struct arena *arena,
 static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
 {
     out->schema = n->config->schema;
-    out->has_tables_watched = 1;
+    out->has_watch = out->has_tables_watched = 1;
+    out->watch = n->config->watch;
     out->tables_watched = n->watcher != NULL && pg_watcher_hears_tables(n->watcher);
     for (uint32_t i = 0; i < n->config->groups; i++) {
         const struct maps *maps = group_state(n->groups[i].group)->maps;
@@ -158,6 +168,48 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
             out->has_maps = out->has_maps_generation = 1;
             out->maps = pb_borrow(maps->encoded);
             out->maps_generation = maps->generation;
+        }
+    }
+}
+
+static void fill_peers_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    const struct roster *roster = raft_host_roster(n->raft);
+    out->n_peers = roster->n_peers;
+    out->peers = arena_alloc(arena, LIMIT_NODES * sizeof(Wbrpc__PeerStatus *));
+    for (unsigned i = 0; i < roster->n_peers; i++) {
+        Wbrpc__PeerStatus *peer = out->peers[i] = arena_alloc(arena, sizeof *peer);
+        wbrpc__peer_status__init(peer);
+        peer->node_id = roster->peers[i].node_id;
+        const struct peer_failure *failure = links_failure(raft_host_links(n->raft), peer->node_id);
+        peer->heard = failure == NULL;
+        if (failure != NULL && failure->text[0] != '\0') {
+            peer->failure = (char *)(uintptr_t)failure->text;
+            peer->has_refused = peer->refused = failure->refused;
+        }
+    }
+}
+
+/* The index of @refusals in the arrays of struct node_refusals. */
+static int refusal_cause(const Wbrpc__RefusalCount *refusals)
+{
+    int cause = NODE_REFUSAL_CAUSES - 1;
+    while (cause > 0 && strcmp(status_name(cause), refusals->cause) != 0) {
+        cause--;
+    }
+    return cause;
+}
+
+static void fill_recent_refusals(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    out->recent_refusals = arena_alloc(arena, (out->n_refusals + 1) * sizeof(Wbrpc__RefusalCount *));
+    for (size_t i = 0; i < out->n_refusals; i++) {
+        uint64_t before = n->refusals.older[refusal_cause(out->refusals[i])];
+        if (out->refusals[i]->count > before) {
+            Wbrpc__RefusalCount *recent = arena_alloc(arena, sizeof *recent);
+            *recent = *out->refusals[i];
+            recent->count -= before;
+            out->recent_refusals[out->n_recent_refusals++] = recent;
         }
     }
 }
@@ -180,11 +232,15 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->cache_bytes = node_memory(n);
     out->has_memory_max_bytes = 1;
     out->memory_max_bytes = n->config->limits.memory_max;
+    out->has_dirty_bytes_max = out->has_dirty_entries_max = 1;
+    out->dirty_bytes_max = n->config->limits.dirty_bytes;
+    out->dirty_entries_max = n->config->limits.dirty_entries;
     out->has_database_connections = out->has_database_connections_used = 1;
     out->database_connections = n->slots.max;
     out->database_connections_used = n->slots.used;
     fill_roster_status(raft_host_roster(n->raft), arena, out);
     node_fill_tls_status(n, out);
+    node_fill_outcomes_status(n, arena, out);
     fill_maps_status(n, out);
     out->upgrade = node_pack_upgrade_status(n, arena);
     struct flush_identity id;
@@ -201,6 +257,25 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
         out->groups[i] = pack_group_status(&n->groups[i], arena);
     }
     node_fill_members_status(n, arena, out);
+    fill_peers_status(n, arena, out);
+    fill_recent_refusals(n, arena, out);
+}
+
+void node_age_refusals(struct node *n, uint64_t now_ms)
+{
+    if (now_ms < n->refusals.due_ms || n->server == NULL || n->stopping) {
+        return;
+    }
+    n->refusals.due_ms = now_ms + REFUSALS_PERIOD_MS;
+    memcpy(n->refusals.older, n->refusals.newer, sizeof n->refusals.older);
+    struct arena arena;
+    arena_init(&arena);
+    Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
+    node_fill_cheap_status(n, &arena, &status);
+    for (size_t i = 0; i < status.n_refusals; i++) {
+        n->refusals.newer[refusal_cause(status.refusals[i])] = status.refusals[i]->count;
+    }
+    arena_deinit(&arena);
 }
 
 static void node_fill_status(void *data, struct arena *arena, Wbrpc__StatusReply *out)

@@ -5,6 +5,7 @@
 
 #include "node/access/access.h"
 #include "node/group/group.h"
+#include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
 #include "node/redis_port/commands/node_view.h"
 #include "rpc/server/resp_server.h"
@@ -70,6 +71,8 @@ void redis_port_set_slowlog_us(struct redis_port *port, uint64_t threshold_us);
 void redis_port_add_slow(struct redis_port *port, const struct slow_request *request);
 /* CONFIG RESETSTAT empties these histograms. */
 void redis_port_visit_latencies(const struct redis_port *port, latency_visit *visit, void *data);
+/* CONFIG RESETSTAT leaves these alone. Valid as long as the port. */
+const struct outcomes *redis_port_outcomes(const struct redis_port *port);
 
 /* The view has other nodes. @new_bits has for each former index 1 << the new one, or 0. */
 void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES]);

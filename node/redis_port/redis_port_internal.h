@@ -109,6 +109,7 @@ struct redis_port {
     const struct redis_command *recent[REDIS_RECENT_COMMANDS]; /* by a hash of the name; NULL: none yet */
     struct redis_reading reading;
     struct redis_stats stats;
+    struct outcomes outcomes;
     struct script_store scripts;
     struct redis_jobs jobs;
 };
@@ -122,6 +123,7 @@ struct redis_dispatch {
     bool silent;                         /* CLIENT REPLY: send no reply */
     bool rejected;                       /* it is answered without being run */
     const struct latency_waits *waits;   /* NULL: it has not waited for a group */
+    const struct group_request *result;  /* of its redis_pending, once that has ended; else NULL */
     const struct bytes *key;             /* for the log, if its arguments have none */
 };
 

@@ -122,6 +122,7 @@ static void finish_pending(struct redis_pending *p)
         .request = request,
         .command = p->command,
         .waits = &p->r.waits,
+        .result = &p->r,
         .key = p->logged_key});
     redis_send_reply(request, silent);
     redis_conn_unref(c);

@@ -27,6 +27,49 @@ static bool is_rejection(struct bytes reply)
     return false;
 }
 
+/* Return the status that the client port has for the error @reply, or OK if there is none. */
+static enum status status_of_error(struct bytes reply)
+{
+    static const struct {
+        const char *beginning;
+        enum status status;
+    } rows[] = {
+        {"-MOVED ", STATUS_NOT_LEADER}, {"-CLUSTERDOWN ", STATUS_UNAVAILABLE}, {"-OOM ", STATUS_OVERLOADED},
+        {"-CROSSSLOT ", STATUS_CROSS_GROUP}, {"-NOAUTH ", STATUS_NO_AUTH},
+        {"-WRONGPASS ", STATUS_WRONG_PASSWORD}, {"-NOPERM ", STATUS_NO_PERMISSION},
+        {"-EXECABORT Transaction discarded because of: NOAUTH ", STATUS_NO_AUTH},
+        {"-EXECABORT Transaction discarded because of: NOPERM ", STATUS_NO_PERMISSION},
+        {"-ERR key is too long", STATUS_TOO_BIG}, {"-ERR too many keys", STATUS_TOO_BIG},
+        {"-ERR command '", STATUS_TOO_BIG}, /* ...' is too long */
+        {"-ERR ", STATUS_OK},               /* mostly about a value, or a client that tries a command out */
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        if (bytes_begin_with(reply, bytes_from_text(rows[i].beginning))) {
+            return rows[i].status;
+        }
+    }
+    for (unsigned i = 0; i < REFUSAL_CAUSES; i++) {
+        char code[REDIS_ERROR_CODE_BYTES];
+        redis_error_code(refusal_causes[i], code);
+        if (bytes_begin_with(bytes_of(reply.data + 1, reply.len - 1), bytes_from_text(code))) {
+            return refusal_causes[i];
+        }
+    }
+    return STATUS_OK;
+}
+
+/* The same for a command that may have a @result. The result counts, as a script can return any error. */
+static enum status status_of_failed_command(const struct group_request *result, struct bytes reply)
+{
+    if (result == NULL || result->status == STATUS_NOT_LEADER) { /* a redirect, or CLUSTERDOWN */
+        return status_of_error(reply);
+    }
+    if (bytes_begin_with(reply, bytes_from_text("-ERR The user executing the script can't "))) {
+        return STATUS_NO_PERMISSION;
+    }
+    return result->status;
+}
+
 uint64_t redis_elapsed_us(const struct redis_port *port, const struct resp_request *request)
 {
     return port->config.ops->now_us(port->config.data) - request->received_us;
@@ -121,7 +164,7 @@ void redis_port_add_slow(struct redis_port *port, const struct slow_request *req
     redis_stats_add_slow(&port->stats, &call);
 }
 
-void redis_count_rejected(struct redis_port *port, const struct redis_command *command, struct bytes reply)
+static void count_not_run(struct redis_port *port, const struct redis_command *command, struct bytes reply)
 {
     if (is_error(reply)) {
         redis_stats_add_error(&port->stats, reply);
@@ -129,6 +172,14 @@ void redis_count_rejected(struct redis_port *port, const struct redis_command *c
     if (command != NULL) {
         redis_stats_of(&port->stats, command)->rejected++;
     }
+}
+
+void redis_count_rejected(struct redis_port *port, const struct redis_command *command, struct bytes reply)
+{
+    if (is_error(reply)) {
+        outcomes_add_errors(&port->outcomes, status_of_error(reply), 1);
+    }
+    count_not_run(port, command, reply);
 }
 
 void redis_count_call(
@@ -148,11 +199,14 @@ void redis_count_request(const struct redis_dispatch *d)
     const struct redis_command *command = d->command;
     const struct resp_request *request = d->request;
     struct bytes reply = buf_bytes(&request->reply);
+    if (is_error(reply)) {
+        outcomes_add_errors(&port->outcomes, status_of_failed_command(d->result, reply), 1);
+    }
     if (is_error(reply) && is_rejection(reply)) {
         if (d->waits != NULL && d->waits->quorum_us + d->waits->database_us > 0) {
             measure_command(d);
         }
-        redis_count_rejected(port, command, reply);
+        count_not_run(port, command, reply);
         return;
     }
     /* Any other command may have worked for long since the last reply. A write did so before its commit. */
@@ -162,6 +216,9 @@ void redis_count_request(const struct redis_dispatch *d)
     }
     port->reading.uses_left--;
     redis_count_call(port, command, reply, port->reading.duration_us);
+    if (d->result != NULL && d->result->op == GROUP_TRANSACTION && d->result->n > 0) {
+        latency_add(&port->outcomes.keyed, port->reading.duration_us);
+    }
 }
 
 void redis_port_on_error(void *port, struct bytes reply)
@@ -177,6 +234,11 @@ void redis_port_end_turn(struct redis_port *port)
     /* The loop may sleep now. */
     port->reading.uses_left = 0;
     port->view_fresh = false;
+}
+
+const struct outcomes *redis_port_outcomes(const struct redis_port *port)
+{
+    return &port->outcomes;
 }
 
 void redis_port_visit_latencies(const struct redis_port *port, latency_visit *visit, void *data)

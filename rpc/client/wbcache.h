@@ -447,6 +447,8 @@ struct wbcache_node_details {
     bool certificate_expires_soon;                  /* or has expired */
     uint32_t tls_connections, plain_connections;    /* on all ports but the peer port */
     uint64_t members_version;                       /* of its list of nodes */
+    const void *encoded;                            /* the whole answer: a StatusReply of client.proto */
+    size_t encoded_len;
 };
 struct wbcache_node_ids {
     const uint64_t *ids;
@@ -463,6 +465,7 @@ struct wbcache_group_details {
     struct wbcache_node_ids silent; /* those that do not answer it */
     const char *change_waits_for;   /* a word, while they are not as the list of nodes says; else "" */
     uint64_t change_node;           /* the node that this is about, or 0 */
+    uint64_t set_aside;             /* dirty keys that wait, mostly for locks of others */
 };
 /* The details of status->nodes[@node], and of its groups[@group]; NULL if there is no such element, or the
  * node did not answer. @status is the pointer that wbcache_status gave, and owns the result. */

@@ -119,6 +119,7 @@ static struct wbcache_group_details status_group_details(struct piece *p, const 
         .differs_from = g->differs_from,
         .changing = g->changing,
         .change_node = g->change_node,
+        .set_aside = g->set_aside,
     };
     details.voters = piece_copy_ids(p, g->voters, g->n_voters);
     details.standbys = piece_copy_ids(p, g->standbys, g->n_standbys);
@@ -147,7 +148,13 @@ static const struct status_details *status_fill_details(struct piece *p, const W
         .tls_connections = from->tls_connections,
         .plain_connections = from->plain_connections,
         .members_version = members_decode(pb_bytes(from->members), &list) ? list.version : 0,
+        .encoded_len = wbrpc__status_reply__get_packed_size(from),
     };
+    uint8_t *encoded = piece_reserve(p, node.encoded_len, 1);
+    if (encoded != NULL) {
+        wbrpc__status_reply__pack(from, encoded);
+    }
+    node.encoded = encoded;
     struct wbcache_upgrade_status upgrade = {0};
     if (from->upgrade != NULL) {
         upgrade.state = piece_copy_text(p, from->upgrade->state);

@@ -18,6 +18,7 @@ struct rpc_server {
     struct server base;
     void (*on_request)(void *data, struct rpc_request *request);
     void (*on_reply)(void *data, const struct rpc_request *request, enum status status);
+    void (*on_error)(void *data, const Wbrpc__Response *response);
     void (*on_close)(void *data, struct conn_gate *gate);
     void *data;
 };
@@ -45,6 +46,10 @@ static void port_answer(struct server_conn *conn, Wbrpc__Response *response)
     CHECK(!out->failed); /* out of memory: a node stops, see proto/base/alloc.h */
     store_be32(out->data + start, (uint32_t)(out->len - start - FRAME_HEADER_BYTES));
     server_output_added(conn, out->len - start);
+    const struct rpc_server *server = (const struct rpc_server *)(const void *)conn->server;
+    if (response->status != STATUS_OK && server->on_error != NULL) {
+        server->on_error(server->data, response);
+    }
 }
 
 /* Append an answer that has only a status and a message; @words is borrowed until return. */
@@ -270,6 +275,11 @@ unsigned rpc_server_connections(const struct rpc_server *server)
     return server->base.n_conns;
 }
 
+uint64_t rpc_server_connections_refused(const struct rpc_server *server)
+{
+    return server->base.refused_total;
+}
+
 uint64_t rpc_server_requests(const struct rpc_server *server)
 {
     return server->base.requests_total;
@@ -292,6 +302,7 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
     struct rpc_server *server = xcalloc(1, sizeof *server);
     server->on_request = config->on_request;
     server->on_reply = config->on_reply;
+    server->on_error = config->on_error;
     server->on_close = config->on_close;
     server->base.keeper = config->keeper;
     server->data = config->data;

@@ -60,6 +60,8 @@ struct rpc_server_config {
     void (*on_request)(void *data, struct rpc_request *request);
     /* Called by rpc_reply before it frees @request. May be NULL. */
     void (*on_reply)(void *data, const struct rpc_request *request, enum status status);
+    /* Called for each answer that is not OK, as it is sent: also for the server's own. May be NULL. */
+    void (*on_error)(void *data, const Wbrpc__Response *response);
     void *data;
 };
 
@@ -83,6 +85,8 @@ int rpc_server_listener(const struct rpc_server *server); /* the socket, borrowe
 unsigned rpc_server_connections(const struct rpc_server *server);
 uint64_t rpc_server_requests(const struct rpc_server *server);
 size_t rpc_server_client_bytes(const struct rpc_server *server);
+/* Connections that were turned away at the limit, since the start. */
+uint64_t rpc_server_connections_refused(const struct rpc_server *server);
 
 /* Stop listening and accepting requests. Each connection gets its pending answers and a goodbye
  * (docs/protocol.md), and is closed when its client closes, at the latest after @grace_ms (0: all are

@@ -7,8 +7,7 @@
  *   commands_key.c    commands on one key
  *   commands_many.c   commands on several keys
  *   status.c          status and lag; status_json.c: the same as JSON
- *   status_notes.c    what status says about votes, replicas that differ (odd_node.c), and upgrades
- *   advice.c          what status and top say about the flush
+ *   advice.c          shows the problems that proto/problems finds in the status
  *   top/              the status, again and again, on the whole terminal
  *   flush.c, quarantine.c, key_status.c, verify.c, upgrade.c    for operators
  *   node.c            the list of nodes; node_wait.c waits for them, node_view.c reads their status

@@ -190,38 +190,6 @@ static bool node_misses_changes(const struct wbcache_status *status, size_t node
     return details != NULL && !details->tables_watched;
 }
 
-void maps_advise(struct advice *a, const struct wbcache_status *status)
-{
-    struct maps *maps = maps_from_status(status);
-    for (uint32_t i = 0; i < maps_count(maps); i++) {
-        const Wbmap__Map *def = maps->all[i].def;
-        if (def->broken != NULL) {
-            struct buf *text = advice_add(a, ADVICE_URGENT);
-            advice_quote(text, "BROKEN MAPPING: ", def->pattern);
-            advice_quote(text, " to ", def->sql_table);
-            advice_quote(text, ": ", def->broken);
-            buf_printf(text,
-                "\n  Its loads fail and its writes wait in quarantine, until the table fits again or is\n"
-                "  mapped with replaces => true.");
-        }
-    }
-    struct buf *text = NULL;
-    for (size_t i = 0; i < status->n_nodes && maps_count(maps) > 0; i++) {
-        if (node_misses_changes(status, i)) {
-            text = text != NULL ? text : advice_add(a, ADVICE_NOTE);
-            buf_printf(text, "%s node %" PRIu64,
-                text->len > 0 ? "," : "UNWATCHED: tables are mapped, but not watched by",
-                status->nodes[i].node_id);
-        }
-    }
-    if (text != NULL) {
-        buf_printf(text,
-            ".\n  What others change there is not seen while its key is in memory. Set watch = true on all\n"
-            "  nodes; if it is set and PostgreSQL answers, see check_maps() in SQL.");
-    }
-    maps_unref(maps);
-}
-
 void maps_add_to_status_json(const struct wbcache_status *status, json_t *object)
 {
     struct maps *maps = maps_from_status(status);

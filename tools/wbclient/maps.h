@@ -3,13 +3,11 @@
 #define WB_TOOLS_WBCLIENT_MAPS_H
 
 #include "proto/maps.h"
-#include "tools/wbclient/advice.h"
 #include "tools/wbclient/session.h"
 
 /* The newest mappings in @status, or NULL. The caller calls maps_unref. */
 struct maps *maps_from_status(const struct wbcache_status *status);
-/* Add the notes of `status` on mappings that are broken or not watched; add the same to its @object. */
-void maps_advise(struct advice *a, const struct wbcache_status *status);
+/* Add to the @object of `status` which mappings are broken or not watched. */
 void maps_add_to_status_json(const struct wbcache_status *status, json_t *object);
 /* Say which tables a listing of the keys with @prefix leaves out. With --json, return their names
  * instead, as an array that the caller releases. Else, or if there are none: NULL. */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "proto/members.h"
+#include "tools/wbclient/advice.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/node_wait.h"
@@ -52,8 +53,8 @@ static json_t *node_list_json(const struct wbcache_status *status)
     }
     char why[NODE_VIEW_TEXT_BYTES] = "";
     bool settled = node_view_settled(status, why);
-    return json_pack("{s:I, s:b, s:s, s:o}", "version", (json_int_t)wbcache_members_version(status),
-        "settled", settled, "detail", why, "nodes", nodes);
+    return json_pack("{s:I, s:b, s:s, s:o, s:o}", "version", (json_int_t)wbcache_members_version(status),
+        "settled", settled, "detail", why, "nodes", nodes, "problems", advice_json(status));
 }
 
 static void node_list_print(const struct wbcache_status *status)
@@ -67,10 +68,7 @@ static void node_list_print(const struct wbcache_status *status)
             node_view_votes(status, m->id), groups_led_by(status, m->id), m->peer_address, m->client_address,
             m->redis_address[0] != '\0' ? m->redis_address : "-");
     }
-    struct advice notes = {0};
-    node_view_advise(&notes, status);
-    advice_print(&notes, "\n", 0);
-    advice_deinit(&notes);
+    advice_print(status);
 }
 
 static int node_list(struct session *s)

@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/problems/problems.h"
+
 bool node_ids_have(struct wbcache_node_ids set, uint64_t id)
 {
     for (size_t i = 0; i < set.n; i++) {
@@ -86,20 +88,13 @@ static bool group_follows_list(
 
 static void explain_change(const struct wbcache_group_details *leader, uint32_t group, char *why)
 {
-    static const char *const sentences[][2] = {
-        {"silent", "does not answer"},
-        {"no-vote", "is catching up"},
-        {"behind", "is catching up"},
-        {"too-few-voters", "still counts for the quorum until a new node has joined"},
-    };
-    snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " is changing its voters", group);
-    for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
-        if (strcmp(leader->change_waits_for, sentences[i][0]) == 0) {
-            snprintf(why, NODE_VIEW_TEXT_BYTES,
-                "group %" PRIu32 " cannot change its voters yet: node %" PRIu64 " %s", group,
-                leader->change_node, sentences[i][1]);
-        }
+    const char *obstacle = problem_change_obstacle(leader->change_waits_for);
+    if (obstacle == NULL) {
+        snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " is changing its voters", group);
+        return;
     }
+    snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " cannot change its voters yet: node %" PRIu64 " %s",
+        group, leader->change_node, obstacle);
 }
 
 bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES])
@@ -116,28 +111,4 @@ bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_T
         }
     }
     return true;
-}
-
-void node_view_advise(struct advice *a, const struct wbcache_status *status)
-{
-    const struct wbcache_member *m;
-    for (size_t i = 0; (m = wbcache_member(status, i)) != NULL; i++) {
-        bool answers = node_view_answer(status, m->id) != NULL;
-        const char *what = NULL;
-        if (strcmp(m->state, "joining") == 0) {
-            what = answers ? "is joining, and catches up"
-                           : "was added, and does not answer: start it with `wbnode --join`";
-        } else if (strcmp(m->state, "drained") == 0) {
-            what = "is drained: `wbclient node undrain` or `remove` ends that";
-        } else if (strcmp(m->state, "leaving") == 0) {
-            what = "is leaving: it is removed when it votes in no group";
-        }
-        if (what != NULL) {
-            buf_printf(advice_add(a, ADVICE_NOTE), "Node %" PRIu64 " %s.", m->id, what);
-        }
-    }
-    char why[NODE_VIEW_TEXT_BYTES];
-    if (status_ready_groups(status) == status_group_count(status) && !node_view_settled(status, why)) {
-        buf_printf(advice_add(a, ADVICE_WARNING), "VOTERS CHANGE: %s.\n  Stop no node meanwhile.", why);
-    }
 }

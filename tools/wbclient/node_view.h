@@ -2,7 +2,6 @@
 #ifndef WB_TOOLS_WBCLIENT_NODE_VIEW_H
 #define WB_TOOLS_WBCLIENT_NODE_VIEW_H
 
-#include "tools/wbclient/advice.h"
 #include "tools/wbclient/status_view.h"
 
 enum { NODE_VIEW_TEXT_BYTES = 200 };
@@ -21,7 +20,5 @@ uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id);
 const char *node_view_role(const struct wbcache_status *status, uint64_t id);
 /* Has every group the voters that the list names? If not, @why names the first obstacle. */
 bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES]);
-/* Add notes on changes that are not complete. */
-void node_view_advise(struct advice *a, const struct wbcache_status *status);
 
 #endif

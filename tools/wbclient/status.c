@@ -52,6 +52,11 @@ uint64_t status_lag(const struct wbcache_group_status *g)
     return g->applied_index > g->flushed_index ? g->applied_index - g->flushed_index : 0;
 }
 
+const char *status_advice(const struct wbcache_group_status *g)
+{
+    return problem_flush_advice(strcmp(g->flush_state, "halted") == 0 ? "halt" : g->flush_error_class);
+}
+
 const struct wbcache_group_details *status_replica(
     const struct wbcache_status *status, size_t node, uint32_t group)
 {
@@ -61,6 +66,12 @@ const struct wbcache_group_details *status_replica(
         }
     }
     return NULL;
+}
+
+uint64_t status_set_aside(const struct wbcache_status *status, uint32_t group)
+{
+    const struct wbcache_node_status *leader = status_leader(status, group).node;
+    return leader != NULL ? status_replica(status, (size_t)(leader - status->nodes), group)->set_aside : 0;
 }
 
 const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status *status)
@@ -106,8 +117,7 @@ static void print_group_header(void)
         "applied", "flushed", "lag", "dirty", "bytes", "oldest", "flush");
 }
 
-static void print_group_status(
-    const struct wbcache_node_status *node, const struct wbcache_group_status *g, const char **printed)
+static void print_group_status(const struct wbcache_node_status *node, const struct wbcache_group_status *g)
 {
     bool paused = g->settings.paused && strcmp(g->flush_state, "active") == 0;
     bool leader = strcmp(g->role, "leader") == 0;
@@ -117,17 +127,10 @@ static void print_group_status(
         g->flushed_index, status_lag(g), g->dirty_entries, human_bytes(g->dirty_bytes).s,
         human_ms(g->oldest_dirty_ms).s, paused ? "paused" : g->flush_state,
         leader && !g->ready ? " (not ready)" : "");
-    if (leader) {
-        struct advice problems = {0};
-        advise_on_group(&problems, g, printed);
-        advice_print(&problems, "", 6);
-        advice_deinit(&problems);
-    }
 }
 
 static void print_followers(const struct wbcache_status *status, uint32_t group, struct view leader)
 {
-    const char *printed = NULL;
     for (size_t i = 0; i < status->n_nodes; i++) {
         const struct wbcache_node_status *node = &status->nodes[i];
         for (size_t j = 0; node->code == WBCACHE_OK && j < node->n_groups; j++) {
@@ -136,7 +139,7 @@ static void print_followers(const struct wbcache_status *status, uint32_t group,
                 if (node_ids_have(wbcache_group_details(status, i, j)->standbys, node->node_id)) {
                     shown.role = "standby";
                 }
-                print_group_status(node, &shown, &printed);
+                print_group_status(node, &shown);
             }
         }
     }
@@ -145,12 +148,11 @@ static void print_followers(const struct wbcache_status *status, uint32_t group,
 static void print_groups(const struct wbcache_status *status, bool all)
 {
     uint32_t n = status_group_count(status);
-    const char *printed = NULL;
     print_group_header();
     for (uint32_t group = 0; group < n; group++) {
         struct view leader = status_leader(status, group);
         if (leader.group != NULL) {
-            print_group_status(leader.node, leader.group, &printed);
+            print_group_status(leader.node, leader.group);
         } else {
             printf("%-5" PRIu32 " no leader\n", group);
         }
@@ -164,8 +166,8 @@ static void print_groups(const struct wbcache_status *status, bool all)
 static void print_freshness(const struct wbcache_status *status)
 {
     uint64_t now_ms = session_wall_ms();
-    printf("\n%-5s %-27s %9s %11s %8s %10s %10s %8s\n", "group", "PostgreSQL is fresh as of", "ago",
-        "quarantined", "lost", "retained", "bytes", "batches");
+    printf("\n%-5s %-27s %9s %9s %11s %8s %10s %10s %8s\n", "group", "PostgreSQL is fresh as of", "ago",
+        "set aside", "quarantined", "lost", "retained", "bytes", "batches");
     for (uint32_t group = 0; group < status_group_count(status); group++) {
         const struct wbcache_group_status *g = status_leader(status, group).group;
         if (g == NULL) {
@@ -173,12 +175,14 @@ static void print_freshness(const struct wbcache_status *status)
         }
         bool known = g->fresh_as_of_ms != 0 && !g->recovering;
         uint64_t age_ms = now_ms > g->fresh_as_of_ms ? now_ms - g->fresh_as_of_ms : 0;
-        printf("%-5" PRIu32 " %-27s %9s %11" PRIu64 " %8" PRIu64 " %10" PRIu64 " %10s %8" PRIu64 "\n", group,
+        printf("%-5" PRIu32 " %-27s %9s %9" PRIu64 " %11" PRIu64 " %8" PRIu64 " %10" PRIu64 " %10s %8" PRIu64
+               "\n",
+            group,
             known           ? human_time(g->fresh_as_of_ms).s
             : g->recovering ? "not before it has recovered"
                             : "not known yet",
-            known ? human_age(age_ms).s : "-", g->quarantined, g->lost, g->retained,
-            human_bytes(g->retained_bytes).s, g->retained_batches);
+            known ? human_age(age_ms).s : "-", status_set_aside(status, group), g->quarantined, g->lost,
+            g->retained, human_bytes(g->retained_bytes).s, g->retained_batches);
     }
 }
 
@@ -215,10 +219,7 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
         print_groups(status, all);
         print_freshness(status);
         tls_print_status(status);
-        struct advice notes = {0};
-        advise_on_cluster(&notes, status);
-        advice_print(&notes, "\n", 0);
-        advice_deinit(&notes);
+        advice_print(status);
     }
     bool serves = status_ready_groups(status) == status_group_count(status);
     wbcache_status_free(status);

@@ -3,8 +3,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tools/wbclient/advice.h"
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/node_view.h"
+#include "tools/wbclient/output.h"
 #include "tools/wbclient/status_view.h"
 #include "tools/wbclient/tls.h"
 
@@ -57,6 +59,7 @@ static void json_set_group_details(json_t *o, const struct wbcache_group_details
     json_object_set_new(o, "changing", json_boolean(details->changing));
     json_object_set_new(o, "change_waits_for", json_string(details->change_waits_for));
     json_set_u64(o, "change_node", details->change_node);
+    json_set_u64(o, "set_aside", details->set_aside);
 }
 
 static json_t *group_status_json(
@@ -121,6 +124,23 @@ static json_t *group_status_json(
     return o;
 }
 
+/* Nodes of older releases report none. */
+static json_t *peers_json(const struct wbcache_status *status, size_t node)
+{
+    struct arena arena;
+    arena_init(&arena);
+    const Wbrpc__StatusReply *reply = advice_reply(status, node, &arena);
+    json_t *peers = json_array();
+    for (size_t i = 0; reply != NULL && i < reply->n_peers; i++) {
+        const Wbrpc__PeerStatus *peer = reply->peers[i];
+        json_t *o = json_pack("{s:I, s:b}", "id", (json_int_t)peer->node_id, "heard", peer->heard);
+        output_set_bytes(o, "failure", bytes_from_text(peer->failure != NULL ? peer->failure : ""));
+        json_array_append_new(peers, o);
+    }
+    arena_deinit(&arena);
+    return peers;
+}
+
 static json_t *node_status_json(const struct wbcache_status *status, size_t node)
 {
     const struct wbcache_node_status *n = &status->nodes[node];
@@ -155,6 +175,7 @@ static json_t *node_status_json(const struct wbcache_status *status, size_t node
     json_object_set_new(o, "standing_detail", json_string(details->standing_detail));
     json_object_set_new(o, "unprotected", json_boolean(details->unprotected));
     json_object_set_new(o, "majority_emptied", json_boolean(details->majority_emptied));
+    json_object_set_new(o, "peers", peers_json(status, node));
     json_t *groups = json_array();
     for (size_t i = 0; i < n->n_groups; i++) {
         json_array_append_new(
@@ -189,5 +210,6 @@ json_t *status_json(const struct wbcache_status *status)
     json_t *o = json_pack("{s:i, s:i, s:o, s:o}", "group_count", (int)count, "ready_groups", (int)ready,
         "groups", groups, "nodes", nodes);
     maps_add_to_status_json(status, o);
+    json_object_set_new(o, "problems", advice_json(status));
     return o;
 }

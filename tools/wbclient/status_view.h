@@ -25,6 +25,8 @@ const char *status_advice(const struct wbcache_group_status *g);
 /* The details of the replica of @group on status->nodes[@node]; NULL when it reported none. */
 const struct wbcache_group_details *status_replica(
     const struct wbcache_status *status, size_t node, uint32_t group);
+/* The dirty keys of @group that wait for locks, as its leader says; 0 without one. */
+uint64_t status_set_aside(const struct wbcache_status *status, uint32_t group);
 /* What the leader of group 0 says about upgrades; NULL when there is no leader, or it says nothing. */
 const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status *status);
 

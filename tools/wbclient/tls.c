@@ -39,23 +39,6 @@ void tls_print_status(const struct wbcache_status *status)
     }
 }
 
-void tls_advise(struct advice *a, const struct wbcache_status *status)
-{
-    for (size_t i = 0; i < status->n_nodes; i++) {
-        const struct wbcache_node_status *n = &status->nodes[i];
-        const struct wbcache_node_details *node = wbcache_node_details(status, i);
-        if (n->code == WBCACHE_TLS_REFUSED) {
-            buf_printf(advice_add(a, ADVICE_WARNING),
-                "TLS REFUSED: node %" PRIu64 " runs; `wbclient --cluster %s status` shows the cause.",
-                n->node_id, n->client_address);
-        } else if (node != NULL && node->certificate_expires_soon) {
-            buf_printf(advice_add(a, ADVICE_WARNING),
-                "CERTIFICATE %s: renew that of node %" PRIu64 ", or its CA's; see docs/tls.md.",
-                node->certificate_expires_at_ms > session_wall_ms() ? "EXPIRES SOON" : "EXPIRED", n->node_id);
-        }
-    }
-}
-
 json_t *tls_status_json(const struct wbcache_node_details *node)
 {
     return json_pack("{s:s, s:s, s:I, s:b, s:I, s:I}", "mode", node->tls_mode, "client_certificates",

@@ -2,7 +2,6 @@
 #ifndef WB_TOOLS_WBCLIENT_TLS_H
 #define WB_TOOLS_WBCLIENT_TLS_H
 
-#include "tools/wbclient/advice.h"
 #include "tools/wbclient/session.h"
 
 /* Add the options of @s to @settings. */
@@ -10,7 +9,6 @@ void tls_add_settings(const struct session *s, struct wbcache_settings *settings
 
 /* Print a table; nothing if no node has TLS. */
 void tls_print_status(const struct wbcache_status *status);
-void tls_advise(struct advice *a, const struct wbcache_status *status);
 json_t *tls_status_json(const struct wbcache_node_details *node);
 
 #endif

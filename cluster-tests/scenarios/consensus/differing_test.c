@@ -15,7 +15,7 @@ static void expect_odd_node_named(struct cluster *c)
 {
     program_wbclient_wait(c, "status",
         WORDS("REPLICAS DIFFER: group 0 at index ", "reported by node 2 against leader",
-            "Node 2 is the odd one: a majority", "reported by node 1, node 3 against leader 2",
+            "Node 2 is the odd one: a majority", "reported by nodes 1, 3 against leader 2",
             "Node 2 is the odd one: all its followers", "move its data folder aside"));
 }
 

@@ -76,7 +76,7 @@ static void grow_to_five(struct scenario *s)
     say("node 5 joins, though node 99 was added and never starts");
     members_add_absent(c, 99);
     members_join(c, 0);
-    members_expect(c, 0, "*\n5 *up *voter*Node 99 was added*", "node list");
+    members_expect(c, 0, "*\n5 *up *voter*node 99 was added*", "node list");
     members_expect(c, 0, "*99 is gone*", "node remove 99");
     members_await(c, "1 2 3 4 5", "");
     members_await_writes(s);

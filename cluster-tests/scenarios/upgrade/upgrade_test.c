@@ -77,7 +77,7 @@ static void expect_blocked(struct upgrade *u, unsigned node, const char *why)
 {
     char words[64];
     snprintf(words, sizeof words, ": node %u %s", node, why);
-    program_wbclient_wait(u->cluster, "status", WORDS("Upgrade blocked", words));
+    program_wbclient_wait(u->cluster, "status", WORDS("the upgrade is blocked", words));
     expect_in_force(u->cluster, &u->old);
 }
 
@@ -197,7 +197,7 @@ static void upgrade_under_hold(struct upgrade *u)
     cluster_other_leader(c, 0, leader);
     cluster_start_again(c, NULL);
     pass_ms(RISE_MS);
-    program_wbclient_wait(c, "status", WORDS("Upgrade held"));
+    program_wbclient_wait(c, "status", WORDS("the upgrade is held"));
     expect_in_force(c, &u->old);
     say("it can still go back");
     switch_release(u, leader, &u->old);
@@ -237,7 +237,7 @@ static void rise_after_the_schema(struct upgrade *u, unsigned stopped)
     sql_run_or_fail(reader, "BEGIN; LOCK wb.flush_state IN ACCESS SHARE MODE");
     load_watch_gaps(u->scenario->load);
     cluster_start_again(c, NULL);
-    program_wbclient_wait(c, "status", WORDS("Upgrade migrating", "The migration failed"));
+    program_wbclient_wait(c, "status", WORDS("the upgrade is migrating", "MIGRATION FAILED"));
     cluster_wait(c, "all replicas are at the old level", AWAIT_MS, level_is, &u->old.level);
 
     say("the reader ends");

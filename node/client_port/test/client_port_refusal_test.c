@@ -301,6 +301,33 @@ static void keys_of_different_groups_are_rejected_and_others_reach_their_group(v
     bench_deinit(&b);
 }
 
+static void assert_one_refusal(struct bench *b, enum status cause)
+{
+    for (unsigned i = 0; i < REFUSAL_CAUSES; i++) {
+        assert_int_equal(b->port.outcomes.refusals[i], refusal_causes[i] == cause);
+        b->port.outcomes.refusals[i] = 0;
+    }
+}
+
+static void redirects_goodbyes_and_answers_about_values_are_no_refusals(void **state)
+{
+    struct bench b;
+    bench_init(&b, 1);
+    ASK(&b, SET, "a", "v");
+    assert_int_equal(ASK(&b, INCR, "a", "")->status, STATUS_NOT_A_NUMBER);
+    ASK(&b, GET, "absent", "");
+    client_port_on_error(&b.port, &(Wbrpc__Response){.id = 0, .status = STATUS_TIMEOUT});
+    fixture_depose(&b.f);
+    b.leader = "other:1";
+    assert_int_equal(ASK(&b, GET, "a", "")->status, STATUS_NOT_LEADER);
+    b.leader = NULL;
+    assert_int_equal(ASK(&b, GET, "a", "")->status, STATUS_NOT_LEADER);
+    assert_one_refusal(&b, STATUS_UNAVAILABLE);
+    client_port_on_error(&b.port, &(Wbrpc__Response){.id = 0, .status = STATUS_OVERLOADED});
+    assert_one_refusal(&b, STATUS_OVERLOADED);
+    bench_deinit(&b);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -310,6 +337,7 @@ int main(void)
         CLIENT_PORT_TEST(value_above_one_mebibyte_is_rejected),
         CLIENT_PORT_TEST(more_than_4096_keys_are_refused),
         CLIENT_PORT_TEST(keys_of_different_groups_are_rejected_and_others_reach_their_group),
+        CLIENT_PORT_TEST(redirects_goodbyes_and_answers_about_values_are_no_refusals),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

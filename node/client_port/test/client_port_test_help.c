@@ -10,6 +10,9 @@ void rpc_reply(struct rpc_request *request, Wbrpc__Response *response)
     buf_init(&packed);
     response->id = request->msg->id;
     pb_pack(&response->base, &packed);
+    if (response->status != STATUS_OK) {
+        client_port_on_error(c->port, response);
+    }
     arena_deinit(&request->arena);
     c->answer = wbrpc__response__unpack(NULL, packed.len, packed.data);
     assert_non_null(c->answer);
@@ -65,7 +68,7 @@ void bench_send(struct bench *b, struct call *c, Wbrpc__Request *msg)
     buf_init(&packed);
     msg->id = 42;
     pb_pack(&msg->base, &packed);
-    *c = (struct call){.rpc = {.conn_id = CONN, .received_ms = b->f.now_ms}};
+    *c = (struct call){.rpc = {.conn_id = CONN, .received_ms = b->f.now_ms}, .port = &b->port};
     arena_init(&c->rpc.arena);
     c->rpc.msg =
         (const Wbrpc__Request *)pb_unpack(&wbrpc__request__descriptor, buf_bytes(&packed), &c->rpc.arena);

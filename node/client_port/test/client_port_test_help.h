@@ -27,6 +27,7 @@ struct bench {
 
 struct call {
     struct rpc_request rpc;
+    struct client_port *port;
     Wbrpc__Response *answer;
 };
 

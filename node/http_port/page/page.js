@@ -1,8 +1,29 @@
 // Asks for overview.json every second, and draws it. Strings only ever become text nodes.
+'use strict';
 
 const POLL_MS = 1000, STALE_MS = 4000;
 const SVG = 'http://www.w3.org/2000/svg';
 const byId = id => document.getElementById(id);
+
+// ---- Numbers ----
+
+const number = n => Math.round(n).toLocaleString('en-US');
+const count = (n, word) => `${number(n)} ${word}${n === 1 ? '' : 's'}`;
+const sum = (items, field) => items.reduce((total, item) => total + item[field], 0);
+const most = (items, field) => Math.max(0, ...items.map(item => item[field]));
+const percent = part => `${Math.floor(part * 100)}%`;
+
+function duration(ms) {
+  if (ms < 1000) return `${+ms.toFixed(ms < 10 ? 2 : 0)} ms`;
+  if (ms < 120e3) return `${+(ms / 1000).toFixed(ms < 10e3 ? 1 : 0)} s`;
+  if (ms < 7200e3) return `${Math.round(ms / 60e3)} min`;
+  return ms < 172800e3 ? `${Math.round(ms / 3600e3)} h` : `${Math.round(ms / 86400e3)} days`;
+}
+
+function budgetUsed(view, g) {
+  const keys = (g.dirty_entries + g.quarantined) / view.dirty_entries_max;
+  return Math.min(1, Math.max(keys, g.dirty_bytes / view.dirty_bytes_max));
+}
 
 // ---- Elements ----
 
@@ -52,10 +73,23 @@ const SIGNS = {
   good: 'M7 12.5l3.5 3.5 6.5-7', warn: 'M12 7v6m0 4v0', bad: 'M8 8l8 8m0-8l-8 8', note: 'M12 7v0m0 4v6',
 };
 
+const TONES = { critical: 'bad', warning: 'warn', note: 'note' };
+
+// The node has judged the cluster, and put the worst first. In `todo`, backquotes mark commands.
+function adviceOf(view) {
+  const advice = view.problems.map(p => ({
+    ...p, tone: TONES[p.severity], title: p.title[0].toUpperCase() + p.title.slice(1),
+  }));
+  return advice.length ? advice : [{
+    tone: 'good', title: 'All is well',
+    text: `All ${view.nodes.length} nodes are connected, every group has a leader, and PostgreSQL keeps up.`,
+  }];
+}
+
 function adviceCard({ tone, title, text, quote, todo }) {
   return el(`div.card.advice.${tone}`,
     shape('svg', { viewBox: '0 0 24 24', 'aria-hidden': true }, shape('path', { d: SIGNS[tone] })),
-    el('div', el('h3', title), el('p', text), quote && el('samp', quote),
+    el('div', el('h3', title), text && el('p', text), quote && el('samp', visible(quote)),
       todo && el('p', el('b', 'What to do'),
         todo.split('`').map((part, i) => i % 2 ? el('code', part) : part))));
 }
@@ -73,12 +107,15 @@ function chartCards(view) {
   const x = sample => 100 - (sample[0] - newest[0]) / span * 100;
   const samples = view.history.filter(sample => x(sample) >= 0);
   const chosen = pointedAt === null ? newest : samples.find(sample => x(sample) >= pointedAt * 100) ?? newest;
-  const runs = []; // with gaps where the node did not run
-  samples.forEach((sample, i) => {
-    if (i === 0 || samples[i - 1][0] - sample[0] > STALE_MS) runs.push([]);
-    runs.at(-1).push(sample);
-  });
-  const chart = (tone, title, column, least, format, detail) => {
+  const chart = (tone, title, column, least, formatKnown, detail) => {
+    const format = value => value === null ? '–' : formatKnown(value);
+    const runs = []; // with gaps where the node did not run, or there was nothing to measure
+    samples.forEach((sample, i) => {
+      if (sample[column] === null) return;
+      const before = samples[i - 1];
+      if (!before || before[column] === null || before[0] - sample[0] > STALE_MS) runs.push([]);
+      runs.at(-1).push(sample);
+    });
     const top = roundUp(Math.max(least, most(samples, column)));
     const point = sample => `${x(sample).toFixed(2)} ${(100 - sample[column] / top * 100).toFixed(2)}`;
     const line = run => `M${run.map(point).join('L')}`;
@@ -88,32 +125,41 @@ function chartCards(view) {
         shape('path', { class: 'grid', d: 'M0 0H100M0 50H100M0 100H100' }),
         shape('path', { class: 'area', d: runs.map(run => `${line(run)}V100H${x(run[0])}Z`).join('') }),
         shape('path', { class: 'line', d: runs.map(line).join('') }),
-        shape('path', { class: 'point', d: `M${point(chosen)}h.001` })),
+        shape('path', { class: 'point', d: chosen[column] === null ? '' : `M${point(chosen)}h.001` })),
       el('div.row', el('small', `${duration(span)} ago`), el('small', 'now')));
   };
+  const latency = us => duration(us / 1000), aside = sum(view.groups, 'set_aside');
   return [
     chart('writes', 'Writes a second', 1, 10, number, `peak ${number(most(samples, 1))}`),
     chart('reads', 'Reads a second', 2, 10, number, `peak ${number(most(samples, 2))}`),
     chart('behind', 'PostgreSQL is behind by', 4, 1000, duration,
-      `${count(sum(view.groups, 'dirty_entries'), 'dirty key')} · ${count(newest[3], 'row')} flushed/s`),
+      [count(sum(view.groups, 'dirty_entries'), 'dirty key'), aside && `${number(aside)} set aside`,
+        `${count(newest[3], 'row')} flushed/s`].filter(Boolean).join(' · ')),
+    chart('writes', '99% are answered within', 8, 1000, latency,
+      newest[7] === null ? 'no requests' : `half within ${latency(newest[7])}`),
+    chart('reads', 'Hit rate', 6, 1000, hits => `${hits / 10}%`,
+      newest[6] === null ? 'no reads' : 'of the reads are answered from memory'),
+    chart('warn', 'Refusals a second', 5, 10, number,
+      view.refusals.map(([cause, rate]) => `${cause} ${number(rate)}`).join(' · ') || 'none now'),
   ];
 }
 
 function nodeCard(view, n) {
   const head = (tone, state) => el('div.row', el('h3', `Node ${n.id}`), pill(tone, state));
+  const worst = view.problems.find(p => p.severity !== 'note' && p.nodes.includes(n.id));
+  const trouble = worst?.problem.replaceAll('-', ' ');
   if (n.state === 'old') {
     return el('div.card.node', head('unknown', 'older release'), el('small', n.address));
   }
   if (n.state === 'silent') {
-    return el('div.card.node.bad', head('bad', 'no answer'), el('small', n.address),
+    return el('div.card.node.bad', head('bad', trouble ?? 'no answer'), el('small', n.address),
       el('p', n.silent_ms ? `Last heard ${duration(n.silent_ms)} ago.`
         : `Not heard since node ${view.self} started.`));
   }
   const figure = (name, value) => el('div', el('dt', name), el('dd', value));
   return el('div.card.node',
-    n.disk_low ? head('bad', 'disk low')
-      : n.transit ? head('warn', n.transit)
-      : n.standing === 'voter' ? head('good', n.standby ? 'standby' : 'up') : head('warn', n.standing),
+    worst ? head(TONES[worst.severity], trouble)
+      : n.transit ? head('warn', n.transit) : head('good', n.standby ? 'standby' : 'up'),
     el('small', `${n.address} · v${n.version} · up ${duration(n.uptime_ms)}`),
     el('dl', figure('Leads', count(view.groups.filter(g => g.leader_id === n.id).length, 'group')),
       figure('Writes/s', number(n.writes)), figure('Reads/s', number(n.reads))),
@@ -128,6 +174,7 @@ function groupRow(view, g) {
   return el('tr', el('td', g.group), el('td', g.leader_id ? `Node ${g.leader_id}` : pill('bad', 'none')),
     el('td', pill(tone, g.flush_state === 'off' ? 'unknown' : g.flush_state)),
     el('td.number', duration(g.oldest_dirty_ms)), el('td.number', number(g.dirty_entries)),
+    el('td.number.wide', number(g.set_aside)),
     el('td.wide.budget', el('div', bar(used >= 0.8 ? 'bad' : 'behind', used), el('small', percent(used)))),
     el('td.number.wide', number(g.entries)), el('td.number.wide', g.term));
 }
@@ -169,10 +216,10 @@ function draw() {
   };
   patch(byId('stale'), stale ? [adviceCard(stale)] : []);
   if (!shown) return;
-  const advice = advise(shown);
+  const advice = adviceOf(shown);
   Object.assign(document.querySelector('main'), { hidden: false, className: stale ? 'stale' : '' });
   drawTab(stale || advice[0]);
-  patch(byId('cluster'), [el('span', shown.cluster)]);
+  patch(byId('cluster'), shown.cluster === 'wbcache' ? [] : [el('span', shown.cluster)]);
   patch(byId('source'), [el('span.wide', 'as seen by '), el('span', `node ${shown.self}`),
     stale ? pill('bad', 'stale') : pill('good', 'live')]);
   patch(byId('advice'), advice.map(adviceCard));

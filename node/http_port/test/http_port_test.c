@@ -159,8 +159,8 @@ static void the_history_keeps_the_newest_samples(void **state)
     }
     struct buf out = {0};
     overview_write_json(&o, &(struct overview_viewer){0}, 1000, &out);
-    assert_has(out, "[[299,0,0,0,701],");
-    assert_has(out, ",[0,0,0,0,1000]]");
+    assert_has(out, "[[299,0,0,0,701,");
+    assert_has(out, ",[0,0,0,0,1000,0,null,null,null]]");
     buf_deinit(&out);
     overview_deinit(&o);
 }

@@ -32,7 +32,7 @@ static inline void test_overview_init(struct overview *o)
     list_init(&empty.quarantine);
     *o = (struct overview){.group_count = 1, .n_nodes = 3, .states = {&empty}};
     for (unsigned i = 0; i < 3; i++) {
-        o->nodes[i] = (struct overview_node){.id = i + 1, .link = OVERVIEW_LINKED};
+        o->nodes[i] = (struct overview_node){.id = i + 1, .address = "a:1", .link = OVERVIEW_LINKED};
     }
     overview_tick(o, 0);
     test_tell(o, 1, 0, (Wbrpc__GroupStatus){.leader_id = 2});

@@ -270,6 +270,63 @@ static void rate_is_that_between_the_last_two_samples(void **state)
     assert_has(ask(b, "INFO stats"), "instantaneous_ops_per_sec:2\r\n");
 }
 
+/* Check that there were @n refusals since @before, all with @cause, and update @before. */
+static void assert_refused(struct redis_bench *b, struct outcomes *before, enum status cause, unsigned n)
+{
+    const struct outcomes *now = redis_port_outcomes(b->port);
+    for (unsigned i = 0; i < REFUSAL_CAUSES; i++) {
+        assert_int_equal(now->refusals[i] - before->refusals[i], refusal_causes[i] == cause ? n : 0);
+    }
+    *before = *now;
+}
+
+static const char *eval(struct redis_bench *b, const char *script)
+{
+    const struct bytes args[] = {
+        bytes_from_text("EVAL"), bytes_from_text(script), bytes_from_text("1"), bytes_from_text("s")};
+    struct redis_call_of_test *call = redis_bench_send_args(b, b->conn, args, 4);
+    redis_bench_settle(b);
+    return (const char *)call->reply.data;
+}
+
+static void refusals_are_counted_once_by_their_cause(void **state)
+{
+    struct redis_bench *b = *state;
+    struct outcomes seen = {0};
+    ASK(b, "SET s a", "GET absent", "INCR s", "HGET s f", "NOSUCH", "WB.WAITFLUSH s x");
+    assert_begins(eval(b, "return redis.error_reply('OOM says the script')"), "-OOM");
+    assert_refused(b, &seen, STATUS_OK, 0);
+    ASK(b, "MGET a b", "MULTI", "MGET a b", "EXEC", "CONFIG RESETSTAT");
+    assert_refused(b, &seen, STATUS_CROSS_GROUP, 2);
+    redis_port_on_error(b->port, bytes_from_text("-UNKNOWN the outcome is unknown: too long\r\n"));
+    assert_refused(b, &seen, STATUS_UNKNOWN, 1);
+
+    b->answer_loads = false;
+    ASK(b, "MULTI", "INCR new", "INCR new");
+    redis_bench_send(b, b->conn, "EXEC");
+    redis_bench_turn(b);
+    loader_fail(&b->f, "connection refused");
+    redis_bench_turn(b);
+    assert_refused(b, &seen, STATUS_DATABASE_DOWN, 1);
+
+    fixture_depose(&b->f);
+    b->leader = 1;
+    assert_begins(ask(b, "GET s"), "-MOVED");
+    b->leader_known = false;
+    redis_bench_send(b, b->conn, "GET s");
+    redis_bench_turn(b);
+    redis_bench_pass(b, LEADER_WAIT_MS + 1);
+    assert_refused(b, &seen, STATUS_UNAVAILABLE, 1);
+}
+
+static void latency_of_keys_has_a_transaction_once_and_outlasts_a_reset(void **state)
+{
+    struct redis_bench *b = *state;
+    ASK(b, "SET s a", "PING", "MULTI", "GET s", "GET s", "EXEC", "MULTI", "PING", "EXEC", "CONFIG RESETSTAT");
+    eval(b, "return redis.call('GET', KEYS[1])");
+    assert_int_equal(redis_port_outcomes(b->port)->keyed.count, 3);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -279,6 +336,8 @@ int main(void)
         TEST(queued_commands_count_once_and_only_if_they_ran),
         TEST(read_that_needs_a_load_is_no_hit),
         TEST(error_codes_are_bounded),
+        TEST(refusals_are_counted_once_by_their_cause),
+        TEST(latency_of_keys_has_a_transaction_once_and_outlasts_a_reset),
         TEST(write_that_waits_for_its_quorum_is_slow),
         TEST(pipeline_shares_readings_of_the_clock),
         TEST(slow_log_has_no_passwords),

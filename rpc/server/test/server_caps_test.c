@@ -131,11 +131,20 @@ static void a_client_that_does_not_read_is_closed_after_the_idle_timeout(void **
     fixture_stop(f);
 }
 
+static unsigned overloaded_errors; /* written by the server's thread until fixture_stop */
+
+static void count_overloaded(void *data, const Wbrpc__Response *response)
+{
+    if (response->status == STATUS_OVERLOADED) {
+        overloaded_errors++;
+    }
+}
+
 static void long_answers_that_are_not_read_become_overloaded(void **state)
 {
     enum { N = 200, ANSWER = 255 * 1024, OUTPUT_MAX = 64 * 1024 };
     struct fixture *f = fixture_create(true, ANSWER);
-    fixture_start(f, &(struct rpc_server_config){.output_max = OUTPUT_MAX});
+    fixture_start(f, &(struct rpc_server_config){.output_max = OUTPUT_MAX, .on_error = count_overloaded});
     int deaf = client_dial(f);
     for (uint64_t id = 1; id <= N; id++) {
         client_send_get(deaf, id);
@@ -152,6 +161,7 @@ static void long_answers_that_are_not_read_become_overloaded(void **state)
     assert_int_equal(refused, N - 2); /* the second one is above four times the cap */
     close(deaf);
     fixture_stop(f);
+    assert_int_equal(overloaded_errors, refused);
 }
 
 /* An executed write must not be reported as refused. */

@@ -153,9 +153,9 @@ static void control_characters_from_a_node_are_quoted(void **state)
 {
     struct plan plan = {.state = "migrating", .schema_error = "\033c"};
     expect(plan, "upgrade", 0, "*failed: \"\\x1bc\"*");
-    expect(plan, "status", 0, "*Upgrade migrating: why*failed: \"\\x1bc\"*");
+    expect(plan, "status", 0, "*MIGRATION FAILED*\\x1bc*upgrade is migrating*why*");
     plan.flush_error = "\033c";
-    expect(plan, "status", 0, "*last error*): \"\\x1bc\"\n*");
+    expect(plan, "status", 0, "*FLUSH FAILS*\\x1bc*");
 }
 
 /* Under the sanitizers a leak changes the exit code. */
@@ -169,9 +169,9 @@ static void a_status_that_no_node_gives_is_freed(void **state)
 static void emptied_folders_are_shown_even_without_a_leader(void **state)
 {
     struct plan plan = {.state = "current", .emptied = 1};
-    expect(plan, "status", 0, "*0\n\nNO VOTE: node 1 is new: empty\n");
+    expect(plan, "status", 0, "*0\n\nNO VOTE: node 1 is new.*empty*NO SPARE*");
     plan.emptied = 2;
-    expect(plan, "status", 4, "*no leader*node 1 is new\n*node 2 is new\n\nMAJORITY EMPTIED: empty\n");
+    expect(plan, "status", 4, "*no leader*MAJORITY EMPTIED*empty*node 1 is new*node 2 is new*");
     expect(plan, "--json status", 4, "*?folder_id?:?ffffffffffffffff?,*?majority_emptied?:true*");
     expect(plan, "upgrade", 0, "*unknown: group 0 has no ready leader*");
 }
@@ -182,7 +182,7 @@ static void replicas_that_differ_are_shown_with_the_odd_node(void **state)
     expect(plan, "status", 0, "*group 1 at index 9, reported by node 1 against leader 2.*Node 1 is*aside*");
     expect(plan, "--json status", 0, "*?level?:1,?checked_index?:9,?differs_from?:2*");
     plan.differs_from[2] = 2;
-    expect(plan, "status", 0, "*by node 1, node 3 against leader 2.*Node 2 is the odd one*");
+    expect(plan, "status", 0, "*by nodes 1, 3 against leader 2.*Node 2 is the odd one*");
     plan.third_down = true;
     expect(plan, "status", 0, "*cannot be told yet*");
 }

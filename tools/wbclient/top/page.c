@@ -22,6 +22,29 @@ static struct args_text human_rate(const struct top_rates *rates, double rate)
     return rates->known ? human_count((uint64_t)(rate + 0.5)) : (struct args_text){"-"};
 }
 
+/* Also when there is nothing to tell: the lines below would jump. */
+static void write_traffic(const struct top_sample *s, struct top_text *t)
+{
+    const struct traffic *traffic = &s->traffic;
+    uint64_t p50_us = traffic_latency_us(traffic, 0.5), p99_us = traffic_latency_us(traffic, 0.99);
+    char hits[16] = "-", latency[64] = "-";
+    if (s->rates.reads > 0) {
+        snprintf(hits, sizeof hits, "%.1f%%", 100 * top_hit_rate(&s->rates));
+    }
+    if (p50_us > 0) {
+        snprintf(latency, sizeof latency, "p50 < %.2f ms, p99 < %.2f ms", (double)p50_us / 1000,
+            (double)p99_us / 1000);
+    }
+    struct buf refused = {0};
+    buf_printf(&refused, "%s refused/s", human_rate(&s->rates, traffic->refused).s);
+    for (unsigned i = 0; i < traffic->n_causes; i++) {
+        buf_printf(&refused, "%s %s %s", i == 0 ? ":" : ",", traffic->causes[i].word,
+            human_rate(&s->rates, traffic->causes[i].refused).s);
+    }
+    top_text_paragraph(t, TOP_PLAIN, "hits %s   latency %s   %s", hits, latency, (const char *)refused.data);
+    buf_deinit(&refused);
+}
+
 static void write_summary(const struct top_sample *s, struct top_text *t)
 {
     const struct top_rates *r = &s->rates;
@@ -30,13 +53,18 @@ static void write_summary(const struct top_sample *s, struct top_text *t)
     top_text_paragraph(t, TOP_PLAIN, "%s writes/s   %s reads/s   %s misses/s   %s rows flushed/s",
         human_rate(r, r->writes).s, human_rate(r, r->reads).s, human_rate(r, r->misses).s,
         human_rate(r, r->rows_flushed).s);
+    write_traffic(s, t);
     if (s->groups_ready == 0) {
         top_text_paragraph(t, TOP_PLAIN, "How far PostgreSQL is behind is not known");
         return;
     }
-    top_text_paragraph(t, TOP_PLAIN, "PostgreSQL is %s%s behind: %s key%s to write",
+    char aside[80] = "";
+    if (s->set_aside > 0) {
+        snprintf(aside, sizeof aside, ", %s set aside for locks", human_count(s->set_aside).s);
+    }
+    top_text_paragraph(t, TOP_PLAIN, "PostgreSQL is %s%s behind: %s key%s to write%s",
         s->groups_ready < s->group_count ? "at least " : "", human_age(s->behind_ms).s,
-        human_count(s->dirty_entries).s, s->dirty_entries == 1 ? "" : "s");
+        human_count(s->dirty_entries).s, s->dirty_entries == 1 ? "" : "s", aside);
 }
 
 /* ---- The chart ---- */
@@ -83,17 +111,16 @@ static void write_chart(const struct top_page *page, struct top_text *t)
 
 static void write_advice(const struct top_sample *s, struct top_text *t)
 {
-    static const enum top_style styles[ADVICE_LEVELS] = {TOP_BAD, TOP_WARNING, TOP_PLAIN};
-    if (s->advice.n == 0) {
-        top_text_line(t, TOP_GOOD, "%s",
-            s->groups_ready == s->group_count ? "Nothing to do." : "A leader is starting.");
+    static const enum top_style styles[PROBLEM_SEVERITIES] = {TOP_BAD, TOP_WARNING, TOP_PLAIN};
+    if (s->problems.n == 0) {
+        top_text_line(t, TOP_GOOD, "Nothing to do.");
     }
-    for (unsigned level = 0; level < ADVICE_LEVELS; level++) {
-        for (size_t i = 0; i < s->advice.n; i++) {
-            if (s->advice.items[i].level == level) {
-                top_text_paragraph(t, styles[level], "%s", (const char *)s->advice.items[i].text.data);
-            }
-        }
+    for (size_t i = 0; i < s->problems.n; i++) {
+        const struct problem *p = &s->problems.items[i];
+        struct buf text = {0};
+        advice_write(p, " ", &text);
+        top_text_paragraph(t, styles[problem_severity(p->kind)], "%s", (const char *)text.data);
+        buf_deinit(&text);
     }
 }
 

@@ -53,6 +53,19 @@ static void measure_node(struct top_sample *s, size_t at, const struct top_sampl
         add_rates(&s->nodes[at].rates, &rates);
         add_rates(&s->rates, &rates);
     }
+    if (earlier != NULL) {
+        struct arena arena;
+        arena_init(&arena);
+        traffic_add_between(&s->traffic,
+            advice_reply(before->status, (size_t)(earlier - before->status->nodes), &arena),
+            advice_reply(s->status, at, &arena));
+        arena_deinit(&arena);
+    }
+}
+
+double top_hit_rate(const struct top_rates *rates)
+{
+    return 1 - rates->misses / rates->reads;
 }
 
 static void add_up_groups(struct top_sample *s)
@@ -66,6 +79,7 @@ static void add_up_groups(struct top_sample *s)
             s->behind_ms = g->oldest_dirty_ms > s->behind_ms ? g->oldest_dirty_ms : s->behind_ms;
             s->dirty_entries += g->dirty_entries;
             s->dirty_bytes += g->dirty_bytes;
+            s->set_aside += status_set_aside(s->status, i);
             s->quarantined += g->quarantined;
         }
     }
@@ -92,20 +106,6 @@ static void fetch_refused(struct top_sample *s, struct wbcache *cache)
     }
 }
 
-/* The page breaks lines where its width requires. */
-static void join_lines(struct buf *text)
-{
-    size_t len = 0;
-    for (size_t i = 0; i < text->len; i++) {
-        bool blank = strchr(" \t\n", text->data[i]) != NULL;
-        if (!blank || (len > 0 && text->data[len - 1] != ' ')) {
-            text->data[len++] = blank ? ' ' : text->data[i];
-        }
-    }
-    text->len = len;
-    buf_append(text, "", 1);
-}
-
 struct top_sample *top_sample_take(struct wbcache *cache, const struct top_sample *before)
 {
     struct top_sample *s = xcalloc(1, sizeof *s);
@@ -124,11 +124,7 @@ struct top_sample *top_sample_take(struct wbcache *cache, const struct top_sampl
         }
     }
     fetch_refused(s, cache);
-    advise_on_cluster(&s->advice, s->status);
-    advise_on_all_groups(&s->advice, s->status);
-    for (size_t i = 0; i < s->advice.n; i++) {
-        join_lines(&s->advice.items[i].text);
-    }
+    advice_find(s->status, &s->problems);
     return s;
 }
 
@@ -143,7 +139,7 @@ void top_sample_destroy(struct top_sample *s)
         free(s->refused[i].message);
     }
     wbcache_status_free(s->status);
-    advice_deinit(&s->advice);
+    problems_deinit(&s->problems);
     free(s->nodes);
     free(s);
 }
@@ -203,15 +199,33 @@ static json_t *top_refused_json(const struct top_refused *row)
     return o;
 }
 
-static json_t *advice_json(const struct advice *a)
+/* The problems in the form that top had before the list "problems". */
+static json_t *paragraphs_json(const struct problems *problems)
 {
-    static const char *const levels[ADVICE_LEVELS] = {"urgent", "warning", "note"};
+    static const char *const levels[PROBLEM_SEVERITIES] = {"urgent", "warning", "note"};
     json_t *all = json_array();
-    for (size_t i = 0; i < a->n; i++) {
-        json_array_append_new(all, json_pack("{s:s, s:s}", "level", levels[a->items[i].level], "text",
-                                       (const char *)a->items[i].text.data));
+    for (size_t i = 0; i < problems->n; i++) {
+        struct buf text = {0};
+        advice_write(&problems->items[i], " ", &text);
+        json_array_append_new(
+            all, json_pack("{s:s, s:s}", "level", levels[problem_severity(problems->items[i].kind)], "text",
+                     (const char *)text.data));
+        buf_deinit(&text);
     }
     return all;
+}
+
+static void add_traffic_json(json_t *o, const struct top_sample *s)
+{
+    json_t *causes = json_object();
+    for (unsigned i = 0; i < s->traffic.n_causes; i++) {
+        json_object_set_new(causes, s->traffic.causes[i].word, json_real(s->traffic.causes[i].refused));
+    }
+    uint64_t p50 = traffic_latency_us(&s->traffic, 0.5), p99 = traffic_latency_us(&s->traffic, 0.99);
+    json_object_set_new(o, "refusals_per_s", causes);
+    json_object_set_new(o, "latency_p50_us", number_or_null(p50 > 0, (double)p50));
+    json_object_set_new(o, "latency_p99_us", number_or_null(p99 > 0, (double)p99));
+    json_object_set_new(o, "hit_rate", s->rates.reads > 0 ? json_real(top_hit_rate(&s->rates)) : json_null());
 }
 
 json_t *top_sample_json(const struct top_sample *s)
@@ -222,7 +236,9 @@ json_t *top_sample_json(const struct top_sample *s)
     json_set_u64(o, "oldest_dirty_ms", s->behind_ms);
     json_set_u64(o, "dirty_entries", s->dirty_entries);
     json_set_u64(o, "dirty_bytes", s->dirty_bytes);
+    json_set_u64(o, "set_aside", s->set_aside);
     json_set_u64(o, "quarantined", s->quarantined);
+    add_traffic_json(o, s);
     for (size_t i = 0; i < s->status->n_nodes; i++) {
         json_t *node = top_node_json(&s->status->nodes[i], &s->nodes[i]);
         json_object_set_new(
@@ -235,7 +251,8 @@ json_t *top_sample_json(const struct top_sample *s)
     for (unsigned i = 0; i < s->refused_n; i++) {
         json_array_append_new(refused, top_refused_json(&s->refused[i]));
     }
-    json_object_set_new(o, "advice", advice_json(&s->advice));
+    json_object_set_new(o, "advice", paragraphs_json(&s->problems));
+    json_object_set_new(o, "problems", advice_json(s->status));
     json_object_set_new(o, "quarantine", refused);
     json_object_set_new(o, "nodes", nodes);
     json_object_set_new(o, "groups", groups);

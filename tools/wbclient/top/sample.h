@@ -4,6 +4,7 @@
 
 #include "proto/base/buf.h"
 #include "proto/limits.h"
+#include "proto/traffic.h"
 #include "tools/wbclient/advice.h"
 #include "tools/wbclient/status_view.h"
 
@@ -21,7 +22,8 @@ struct top_sample {
     struct wbcache_status *status; /* never NULL */
     uint32_t nodes_up, group_count, groups_ready;
     struct top_rates rates;
-    uint64_t behind_ms, dirty_entries, dirty_bytes, quarantined; /* of the groups that have a leader */
+    struct traffic traffic;
+    uint64_t behind_ms, dirty_entries, dirty_bytes, set_aside, quarantined; /* of groups with a leader */
     struct top_node {
         uint32_t leads;
         struct top_rates rates;
@@ -36,13 +38,15 @@ struct top_sample {
         uint64_t since_ms;
     } refused[TOP_REFUSED_MAX]; /* some rows of the quarantine */
     unsigned refused_n;
-    struct advice advice; /* each text is one terminated line */
+    struct problems problems;
 };
 
 /* Ask all nodes, each for at most the deadline of @cache. @before may be NULL. */
 struct top_sample *top_sample_take(struct wbcache *cache, const struct top_sample *before);
 /* NULL is allowed. */
 void top_sample_destroy(struct top_sample *s);
+/* The share of the reads that memory has answered. Needs reads. */
+double top_hit_rate(const struct top_rates *rates);
 json_t *top_sample_json(const struct top_sample *s);
 
 #endif

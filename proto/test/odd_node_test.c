@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "tools/wbclient/odd_node.h"
+#include "proto/problems/odd_node.h"
 
 static void a_node_is_named_only_when_the_reports_outvote_it(void **state)
 {

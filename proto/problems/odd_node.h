@@ -1,6 +1,6 @@
 /* When replicas of a group differ: which node is the odd one? Pure. */
-#ifndef WB_TOOLS_WBCLIENT_ODD_NODE_H
-#define WB_TOOLS_WBCLIENT_ODD_NODE_H
+#ifndef WB_PROTO_PROBLEMS_ODD_NODE_H
+#define WB_PROTO_PROBLEMS_ODD_NODE_H
 
 #include <stddef.h>
 #include <stdint.h>

@@ -1,4 +1,4 @@
-#include "tools/wbclient/odd_node.h"
+#include "proto/problems/odd_node.h"
 
 uint64_t odd_node_find(const struct odd_node_report *reports, size_t n, uint64_t index, uint64_t leader_id)
 {

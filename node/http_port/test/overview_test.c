@@ -1,0 +1,98 @@
+/* The problems and the traffic on the page and in the metrics. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "node/http_port/test/test_status.h"
+
+static bool page_has(const struct overview *o, bool sees_messages, const char *text)
+{
+    struct buf out = {0};
+    overview_write_json(o, &(struct overview_viewer){.sees_messages = sees_messages}, 1000, &out);
+    bool found = memmem(out.data, out.len, text, strlen(text)) != NULL;
+    buf_deinit(&out);
+    return found;
+}
+
+/* Fields of a packed message may be added at its end. */
+static void tell_with(struct overview *o, Wbrpc__GroupStatus group, Wbrpc__StatusReply more)
+{
+    struct buf packed = {0};
+    more.base.descriptor = &wbrpc__status_reply__descriptor;
+    more.uptime_ms = 1000;
+    test_pack_status(1000, group, &packed);
+    pb_pack(&more.base, &packed);
+    overview_on_status(o, 2, buf_bytes(&packed), 1000);
+    buf_deinit(&packed);
+}
+
+static void quotes_reach_only_those_who_may_see_them(void **state)
+{
+    struct overview o;
+    test_overview_init(&o);
+    tell_with(&o, (Wbrpc__GroupStatus){.ready = 1, .flush_error = TEXT("a row")},
+        (Wbrpc__StatusReply){.reload_error = TEXT("a secret")});
+    assert_true(page_has(&o, false, "flush-fails") && page_has(&o, false, "reload-failed"));
+    assert_true(page_has(&o, true, "a row"));
+    assert_false(page_has(&o, false, "a row"));
+    assert_false(page_has(&o, true, "a secret"));
+    overview_deinit(&o);
+}
+
+static void the_page_has_refusals_hits_and_latency(void **state)
+{
+    struct overview o;
+    test_overview_init(&o);
+    test_tell(&o, 2, 0, (Wbrpc__GroupStatus){.ready = 1});
+    Wbrpc__RefusalCount refusals = WBRPC__REFUSAL_COUNT__INIT;
+    refusals.cause = TEXT("OVERLOADED");
+    refusals.count = 7;
+    tell_with(&o, (Wbrpc__GroupStatus){.ready = 1, .hits = 3, .misses = 1},
+        (Wbrpc__StatusReply){.n_refusals = 1,
+            .refusals = &(Wbrpc__RefusalCount *){&refusals},
+            .n_latency_buckets = 4,
+            .latency_buckets = (uint64_t[]){0, 9, 0, 1}});
+    assert_true(page_has(&o, false, "\"refusals\":[[\"OVERLOADED\",7]]"));
+    assert_true(page_has(&o, false, ",7,750,2,8]]"));
+    overview_deinit(&o);
+}
+
+static void a_follower_tells_of_a_leader_that_this_node_does_not_hear(void **state)
+{
+    struct overview o;
+    test_overview_init(&o);
+    test_tell(&o, 1, 0, (Wbrpc__GroupStatus){.term = 5});
+    test_tell(&o, 2, 0, (Wbrpc__GroupStatus){.term = 5, .leader_id = 3});
+    assert_int_equal(overview_group(&o, 0, 0)->leader_id, 3);
+    overview_deinit(&o);
+}
+
+static void each_kind_of_problem_is_one_series(void **state)
+{
+    struct overview o;
+    test_overview_init(&o); /* nodes 2 and 3 have not answered */
+    o.nodes[0].disk_low = true;
+    struct buf out = {0};
+    overview_write_problem_metrics(&o, 0, &out);
+    assert_string_equal(strstr((char *)out.data, "gauge\n"),
+        "gauge\n"
+        "wbcache_problem{problem=\"no-majority\",severity=\"critical\"} 1\n"
+        "wbcache_problem{problem=\"disk-low\",severity=\"critical\"} 1\n"
+        "wbcache_problem{problem=\"no-answer\",severity=\"warning\"} 1\n");
+    buf_deinit(&out);
+    overview_deinit(&o);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(quotes_reach_only_those_who_may_see_them),
+        cmocka_unit_test(the_page_has_refusals_hits_and_latency),
+        cmocka_unit_test(a_follower_tells_of_a_leader_that_this_node_does_not_hear),
+        cmocka_unit_test(each_kind_of_problem_is_one_series),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,499 @@
+/* The problems of groups: leaders, quorums, flush and rows. One problem covers all groups that have it. */
+#include <inttypes.h>
+
+#include "proto/problems/odd_node.h"
+#include "proto/problems/rules.h"
+
+enum {
+    LATE_MS = 10 * 1000, /* beyond the flush age */
+    ASIDE_MS = 5 * 1000, /* likewise: short locks are routine */
+    BUDGET_SHORT_PERCENT = 80,
+};
+
+/* The groups that a rule applies to, taken together. */
+struct finding {
+    struct problem *problem;
+    struct phrase names;
+    const struct survey_group *first;
+    const Wbrpc__GroupStatus *failing; /* the one with the oldest flush error */
+    uint64_t oldest_dirty_ms, lost, quarantined, set_aside;
+    unsigned budget_percent; /* of the fullest one */
+    bool ready;              /* any of them */
+};
+
+static unsigned percent_of(uint64_t part, uint64_t whole)
+{
+    return whole == 0 ? 0 : part >= whole ? 100 : (unsigned)(100.0 * (double)part / (double)whole);
+}
+
+/* By the leader's budget, or by another node's if the leader's release tells none; else 0. */
+static unsigned budget_percent(const struct survey *s, const struct survey_group *g)
+{
+    const Wbrpc__StatusReply *node = NULL;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        if (status != NULL && status->has_dirty_bytes_max && (node == NULL || g->leader == node_bit(i))) {
+            node = status;
+        }
+    }
+    if (node == NULL) {
+        return 0;
+    }
+    unsigned bytes = percent_of(g->status->dirty_bytes, node->dirty_bytes_max);
+    unsigned keys = percent_of(g->status->dirty_entries + g->status->quarantined, node->dirty_entries_max);
+    return bytes > keys ? bytes : keys;
+}
+
+static void finding_add(struct finding *f, const struct survey *s, const struct survey_group *g)
+{
+    const Wbrpc__GroupStatus *status = g->status;
+    unsigned percent = budget_percent(s, g);
+    f->first = f->first != NULL ? f->first : g;
+    if (f->failing == NULL || status->flush_error_ms > f->failing->flush_error_ms) {
+        f->failing = status;
+    }
+    f->oldest_dirty_ms =
+        status->oldest_dirty_ms > f->oldest_dirty_ms ? status->oldest_dirty_ms : f->oldest_dirty_ms;
+    f->budget_percent = percent > f->budget_percent ? percent : f->budget_percent;
+    f->lost += status->lost;
+    f->quarantined += status->quarantined;
+    f->set_aside += status->set_aside;
+    f->ready = f->ready || status->ready;
+}
+
+/* Add a problem of @kind for the groups that @applies to. False: there are none. */
+static bool find_groups(const struct survey *s, enum problem_kind kind,
+    bool (*applies)(const struct survey *s, const struct survey_group *g), struct problems *out,
+    struct finding *f)
+{
+    *f = (struct finding){0};
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        if (applies(s, &s->groups[group])) {
+            f->problem = f->problem != NULL ? f->problem : problem_add(out, kind, s, 0);
+            f->problem->groups[group] = true;
+            finding_add(f, s, &s->groups[group]);
+        }
+    }
+    if (f->problem == NULL) {
+        return false;
+    }
+    f->names = problem_groups(f->problem, s);
+    return true;
+}
+
+/* ---- Leaders and quorums ---- */
+
+static bool asker_lacks_majority(const struct survey *s, const struct survey_group *g)
+{
+    uint32_t heard = s->asker != 0 ? (s->heard | s->asker) & g->voters : 0;
+    return s->asker != 0 && !g->led && (unsigned)__builtin_popcount(heard) <= g->n_voters / 2;
+}
+
+static bool is_leaderless(const struct survey *s, const struct survey_group *g)
+{
+    return !g->led && !asker_lacks_majority(s, g);
+}
+
+static bool leader_starts(const struct survey *s, const struct survey_group *g)
+{
+    return g->leader != 0 && !g->status->ready;
+}
+
+static bool has_two_voters(const struct survey *s, const struct survey_group *g)
+{
+    return g->n_voters == 2;
+}
+
+/* Is there a node without which the others could not elect a leader, or not commit? */
+static bool lacks_spare(const struct survey *s, const struct survey_group *g)
+{
+    uint32_t sound = s->running & ~(s->voteless | g->unled | g->behind | (g->silent & ~s->answering));
+    for (unsigned i = 0; g->led && g->n_voters > 2 && i < s->in->n_nodes; i++) {
+        if (!survey_has_quorum(s, g, sound & ~node_bit(i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void rule_leaders(const struct survey *s, struct problems *out)
+{
+    struct finding f;
+    if (s->answering == 0) {
+        struct problem *p = problem_add(out, PROBLEM_NO_MAJORITY, s, 0);
+        buf_printf(&p->title, "no node answers");
+        buf_printf(&p->todo, "Check the nodes, and the network to them.");
+    }
+    if (find_groups(s, PROBLEM_NO_MAJORITY, asker_lacks_majority, out, &f)) {
+        f.problem->nodes[f.problem->n_nodes++] = s->in->asker_id;
+        buf_printf(&f.problem->title, "node %" PRIu64 " hears no majority of the nodes", s->in->asker_id);
+        buf_printf(&f.problem->text,
+            "If the others are down, no key can be read or written. If only this node "
+            "is cut off, they still serve.");
+        buf_printf(&f.problem->todo, "`wbclient status` asks all nodes.");
+    }
+    if (find_groups(s, PROBLEM_NO_LEADER, is_leaderless, out, &f)) {
+        buf_printf(&f.problem->title, "a leader is missing in %s", f.names.s);
+        buf_printf(
+            &f.problem->text, "Those keys cannot be read or written. An election takes about a second.");
+        buf_printf(
+            &f.problem->todo, "If this lasts, see that a majority of the nodes runs and is connected.");
+    }
+    if (find_groups(s, PROBLEM_LEADER_STARTING, leader_starts, out, &f)) {
+        buf_printf(&f.problem->title, "a leader is not ready yet in %s", f.names.s);
+        buf_printf(&f.problem->text, "Requests for those keys wait.");
+    }
+    if (find_groups(s, PROBLEM_NO_SPARE, lacks_spare, out, &f)) {
+        buf_printf(&f.problem->title, "one more failure can stop %s", f.names.s);
+        buf_printf(&f.problem->todo, "Stop no node until all voters are connected and up to date.");
+    }
+    if (find_groups(s, PROBLEM_TWO_VOTERS, has_two_voters, out, &f)) {
+        buf_printf(&f.problem->title, "the failure of either voter stops %s", f.names.s);
+        buf_printf(&f.problem->todo, "Add a third node: see docs/nodes.md.");
+    }
+}
+
+const char *problem_change_obstacle(const char *word)
+{
+    if (word_is(word, "silent")) {
+        return "does not answer";
+    }
+    if (word_is(word, "no-vote") || word_is(word, "behind")) {
+        return "is catching up";
+    }
+    return word_is(word, "too-few-voters") ? "has no successor yet: a new node must join first" : NULL;
+}
+
+static bool changes_voters(const struct survey *s, const struct survey_group *g)
+{
+    if (g->leader == 0 || s->in->members == NULL || s->in->members->version == 0) {
+        return false;
+    }
+    uint64_t ids[LIMIT_NODES];
+    unsigned n = members_target_voters(s->in->members, ids);
+    return g->status->changing || n != g->n_voters || survey_nodes(s, ids, n) != g->voters;
+}
+
+static void rule_voters_change(const struct survey *s, struct problems *out)
+{
+    struct finding f;
+    if (!find_groups(s, PROBLEM_VOTERS_CHANGE, changes_voters, out, &f)) {
+        return;
+    }
+    const char *obstacle = problem_change_obstacle(f.first->status->change_waits_for);
+    buf_printf(&f.problem->title, "the change of voters is not complete in %s", f.names.s);
+    if (obstacle != NULL && members_is_gone(s->in->members, f.first->status->change_node)) {
+        buf_printf(&f.problem->text,
+            "Node %" PRIu64 " is gone. Its vote is missing until a new node has joined.",
+            f.first->status->change_node);
+    } else if (obstacle != NULL) {
+        buf_printf(&f.problem->text, "Node %" PRIu64 " %s.", f.first->status->change_node, obstacle);
+    }
+    buf_printf(&f.problem->todo, "Stop no node meanwhile.");
+}
+
+/* ---- Replicas that differ ---- */
+
+static void report_difference(const struct survey *s, uint32_t group, const struct odd_node_report *reports,
+    unsigned first, uint32_t nodes, struct problems *out)
+{
+    uint64_t index = reports[first].checked_index, leader_id = reports[first].differs_from;
+    uint64_t odd_id = odd_node_find(reports, s->in->n_nodes, index, leader_id);
+    struct problem *p = problem_add(out, PROBLEM_REPLICAS_DIFFER, s, nodes);
+    p->groups[group] = true;
+    buf_printf(&p->title, "group %" PRIu32 " at index %" PRIu64 ", reported by %s against leader %" PRIu64,
+        group, index, problem_nodes(p).s, leader_id);
+    if (odd_id == 0) {
+        buf_printf(&p->text, "Which node is the odd one cannot be told yet.");
+        buf_printf(&p->todo,
+            "Ask again when all nodes are up and have compared the same index: see docs/recovery.md.");
+        return;
+    }
+    buf_printf(&p->text, "Node %" PRIu64 " is the odd one: %s.", odd_id,
+        odd_id == leader_id ? "all its followers differ from it" : "a majority has the leader's state");
+    buf_printf(&p->todo,
+        "Stop it, move its data folder aside, start it, then `wbclient verify`: see docs/recovery.md.");
+}
+
+/* One problem for each comparison that has failed. */
+static void rule_differences(const struct survey *s, uint32_t group, struct problems *out)
+{
+    struct odd_node_report reports[PROBLEMS_NODES_MAX] = {0};
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
+        reports[i].node_id = s->in->nodes[i].id;
+        if (replica != NULL) {
+            reports[i].checked_index = replica->checked_index;
+            reports[i].differs_from = replica->differs_from;
+        }
+    }
+    uint32_t reported = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        if (reports[i].differs_from == 0 || (reported & node_bit(i))) {
+            continue;
+        }
+        uint32_t nodes = 0;
+        for (unsigned j = i; j < s->in->n_nodes; j++) {
+            if (reports[j].checked_index == reports[i].checked_index &&
+                reports[j].differs_from == reports[i].differs_from) {
+                nodes |= node_bit(j);
+            }
+        }
+        report_difference(s, group, reports, i, nodes, out);
+        reported |= nodes;
+    }
+}
+
+/* ---- The flush ---- */
+
+const char *problem_flush_advice(const char *class)
+{
+    static const char *const rows[][2] = {
+        {"halt", "Repair what the error says. It is checked every few seconds; nothing is lost."},
+        {"outage", "Bring PostgreSQL back. The flush then goes on by itself."},
+        {"transient", "This is retried automatically."},
+        {"row", "The rows that PostgreSQL refuses are being identified; the others will be written."},
+        {"fenced", "Another leader is writing: normal for a moment after a change of leaders."},
+        {"predecessor", "The state of PostgreSQL is being checked again automatically."},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        if (word_is(class, rows[i][0])) {
+            return rows[i][1];
+        }
+    }
+    return "";
+}
+
+/* A former leader keeps its last error. */
+static bool has_error(const struct survey_group *g)
+{
+    return g->leader != 0 && g->status->flush_error != NULL;
+}
+
+static bool is_halted(const struct survey *s, const struct survey_group *g)
+{
+    return word_is(g->status->flush_state, "halted") ||
+           (has_error(g) && word_is(g->status->flush_error_class, "halt"));
+}
+
+static bool is_away(const struct survey *s, const struct survey_group *g)
+{
+    return has_error(g) && word_is(g->status->flush_error_class, "outage") && !is_halted(s, g) &&
+           !word_is(g->status->flush_state, "active");
+}
+
+static bool fails_otherwise(const struct survey *s, const struct survey_group *g)
+{
+    return has_error(g) && !is_halted(s, g) && !is_away(s, g);
+}
+
+static bool is_paused(const struct survey *s, const struct survey_group *g)
+{
+    return g->status->flush_settings != NULL && g->status->flush_settings->paused;
+}
+
+/* Has a write waited @ms longer than it should, though the flush reports no reason? */
+static bool waits_for(const struct survey *s, const struct survey_group *g, uint64_t ms)
+{
+    uint64_t age_ms = g->status->flush_settings != NULL ? g->status->flush_settings->age_ms : 0;
+    return g->leader != 0 && g->status->oldest_dirty_ms > age_ms + ms && !has_error(g) && !is_paused(s, g) &&
+           !g->status->recovering;
+}
+
+static bool has_rows_aside(const struct survey *s, const struct survey_group *g)
+{
+    return g->status->set_aside > 0 && waits_for(s, g, ASIDE_MS);
+}
+
+static bool is_late(const struct survey *s, const struct survey_group *g)
+{
+    return g->status->set_aside == 0 && waits_for(s, g, LATE_MS);
+}
+
+static bool is_short_of_budget(const struct survey *s, const struct survey_group *g)
+{
+    return g->leader != 0 && budget_percent(s, g) >= BUDGET_SHORT_PERCENT;
+}
+
+bool group_rules_see_outage(const struct survey *s)
+{
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        if (is_away(s, &s->groups[group])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void explain_budget(const struct finding *f)
+{
+    if (!f->ready) {
+        buf_printf(&f->problem->text, "Writes are not accepted yet.");
+        return;
+    }
+    buf_printf(&f->problem->text, "Accepted writes wait on the nodes, until the dirty budget is full");
+    if (f->budget_percent > 0) {
+        buf_printf(&f->problem->text, " (%u %% is used)", f->budget_percent);
+    }
+    buf_printf(&f->problem->text, ".");
+}
+
+static void explain_error(const struct finding *f, const char *class)
+{
+    const char *sqlstate = f->failing->flush_error_sqlstate;
+    buf_printf(&f->problem->title, " for %s", phrase_duration(f->failing->flush_error_ms).s);
+    if (sqlstate != NULL && sqlstate[0] != '\0') {
+        buf_printf(&f->problem->title, " (SQLSTATE %s)", sqlstate);
+    }
+    explain_budget(f);
+    problem_quote(f->problem, PROBLEM_FOR_READERS_OF_ALL_ROWS, f->failing->flush_error);
+    buf_printf(&f->problem->todo, "%s", problem_flush_advice(class));
+}
+
+/* When PostgreSQL is away and no other node flushes, no node is to blame. */
+static void rule_database_unreachable(const struct survey *s, struct problems *out)
+{
+    uint32_t failing = 0, working = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        if (s->in->nodes[i].status != NULL && s->in->nodes[i].status->database_unreachable) {
+            failing |= node_bit(i);
+        }
+    }
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        const struct survey_group *g = &s->groups[group];
+        if (is_away(s, g)) {
+            failing |= g->leader;
+        } else if (!has_error(g) && word_is(g->status->flush_state, "active")) {
+            working |= g->leader;
+        }
+    }
+    if (failing != 0 && ((working & ~failing) != 0 || !group_rules_see_outage(s))) {
+        struct problem *p = problem_add(out, PROBLEM_DATABASE_UNREACHABLE, s, failing);
+        buf_printf(&p->title, "%s cannot connect to PostgreSQL", problem_nodes(p).s);
+        buf_printf(&p->text, "A leader needs PostgreSQL to load keys and to flush.");
+        buf_printf(
+            &p->todo, "Check the log, the setting `database`, and the network from there to PostgreSQL.");
+    }
+}
+
+static void rule_flush(const struct survey *s, struct problems *out)
+{
+    struct finding f;
+    if (find_groups(s, PROBLEM_FLUSH_HALTED, is_halted, out, &f)) {
+        buf_printf(&f.problem->title, "the flush of %s has been halted", f.names.s);
+        explain_error(&f, "halt");
+    }
+    if (find_groups(s, PROBLEM_DATABASE_AWAY, is_away, out, &f)) {
+        buf_printf(&f.problem->title, "PostgreSQL has been away");
+        if (!word_is(f.names.s, "all groups")) {
+            buf_printf(&f.problem->text, "This concerns %s. ", f.names.s);
+        }
+        if (f.ready) {
+            buf_printf(&f.problem->text,
+                "Commands on keys in memory go on, and so does a plain SET. Reads, HSET, INCR, SET NX and "
+                "DEL of other keys are refused with DATABASE_DOWN. ");
+        }
+        explain_error(&f, "outage");
+    }
+    if (find_groups(s, PROBLEM_FLUSH_FAILS, fails_otherwise, out, &f)) {
+        buf_printf(&f.problem->title, "the flush of %s has had errors", f.names.s);
+        explain_error(
+            &f, word_is(f.failing->flush_error_class, "outage") ? "transient" : f.failing->flush_error_class);
+    }
+    if (find_groups(s, PROBLEM_PAUSED, is_paused, out, &f)) {
+        buf_printf(&f.problem->title, "nothing is written to PostgreSQL by %s", f.names.s);
+        explain_budget(&f);
+        buf_printf(&f.problem->todo, "When the reason is gone: `wbclient flush resume`.");
+    }
+    if (find_groups(s, PROBLEM_FLUSH_BEHIND, is_late, out, &f)) {
+        buf_printf(&f.problem->title, "PostgreSQL is %s behind in %s", phrase_duration(f.oldest_dirty_ms).s,
+            f.names.s);
+        explain_budget(&f);
+        buf_printf(&f.problem->todo,
+            "If this grows, look for locks and load there, and for a limit in `wbclient flush status`.");
+    }
+    if (find_groups(s, PROBLEM_DIRTY_BUDGET, is_short_of_budget, out, &f)) {
+        buf_printf(
+            &f.problem->title, "up to %u %% of the dirty budget is used in %s", f.budget_percent, f.names.s);
+        buf_printf(&f.problem->text, "When it is full, writes are refused with OVERLOADED.");
+        buf_printf(&f.problem->todo, "Let PostgreSQL catch up, empty the quarantine, or write less.");
+    }
+}
+
+/* ---- Rows ---- */
+
+static bool has_lost_rows(const struct survey *s, const struct survey_group *g)
+{
+    return g->status->lost > 0;
+}
+
+static bool is_recovering(const struct survey *s, const struct survey_group *g)
+{
+    return g->status->recovering;
+}
+
+static bool has_quarantine(const struct survey *s, const struct survey_group *g)
+{
+    return g->status->quarantined > 0;
+}
+
+static void rule_rows(const struct survey *s, struct problems *out)
+{
+    struct finding f;
+    if (find_groups(s, PROBLEM_ROWS_LOST, has_lost_rows, out, &f)) {
+        buf_printf(&f.problem->title, "PostgreSQL has lost up to %s, %s ago", phrase_count(f.lost, "row").s,
+            phrase_duration(f.first->status->lost_ms).s);
+        buf_printf(&f.problem->text,
+            "It went further back in time than keys were retained. Memory may still have some of them.");
+        buf_printf(
+            &f.problem->todo, "Run `wbclient verify --repair` soon, then `wbclient flush acknowledge-loss`.");
+    }
+    if (find_groups(s, PROBLEM_RECOVERING, is_recovering, out, &f)) {
+        buf_printf(&f.problem->title, "PostgreSQL went back in time");
+        buf_printf(&f.problem->text, "What it lost is being written again by %s.", f.names.s);
+        buf_printf(&f.problem->todo, "Wait. SQL shows older values until this ends.");
+    }
+    if (find_groups(s, PROBLEM_QUARANTINE, has_quarantine, out, &f)) {
+        buf_printf(&f.problem->title, "PostgreSQL refuses %s", phrase_count(f.quarantined, "row").s);
+        buf_printf(&f.problem->text,
+            "Refused values are kept in quarantine and can be read. Other rows are not held up.");
+        buf_printf(&f.problem->todo,
+            "See `wbclient quarantine list`. Write a valid value, or repair the cause and "
+            "run `wbclient quarantine retry --all`.");
+    }
+    if (find_groups(s, PROBLEM_ROWS_SET_ASIDE, has_rows_aside, out, &f)) {
+        buf_printf(&f.problem->title, "locks in PostgreSQL hold up %s of %s, for up to %s",
+            phrase_count(f.set_aside, "row").s, f.names.s, phrase_duration(f.oldest_dirty_ms).s);
+        buf_printf(&f.problem->text, "Other rows are written, but `wbclient flush` waits for these.");
+        buf_printf(&f.problem->todo,
+            "End the locking transaction: see `pg_locks`, and `rows-set-aside` in the leader's log.");
+    }
+}
+
+static void rule_mappings(const struct survey *s, struct problems *out)
+{
+    for (uint32_t i = 0; i < maps_count(s->in->maps); i++) {
+        const Wbmap__Map *def = s->in->maps->all[i].def;
+        if (def->broken != NULL) {
+            struct problem *p = problem_add(out, PROBLEM_BROKEN_MAPPING, s, 0);
+            buf_printf(&p->title, "a table no longer fits its mapping");
+            buf_printf(&p->text, "Its loads fail, and its writes wait in quarantine.");
+            buf_printf(&p->quote, "%s to %s: ", def->pattern, def->sql_table);
+            problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, def->broken);
+            buf_printf(&p->todo, "Make the table fit again, or map it with `replaces => true`.");
+        }
+    }
+}
+
+void group_rules_apply(const struct survey *s, struct problems *out)
+{
+    rule_leaders(s, out);
+    rule_voters_change(s, out);
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        rule_differences(s, group, out);
+    }
+    rule_flush(s, out);
+    rule_database_unreachable(s, out);
+    rule_rows(s, out);
+    rule_mappings(s, out);
+}

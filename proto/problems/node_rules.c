@@ -1,0 +1,353 @@
+/* The problems of nodes, and of the links between them. */
+#include <inttypes.h>
+
+#include "proto/problems/rules.h"
+
+/* ---- Nodes that do not answer, or do not hear each other ---- */
+
+/* Quote why one of the nodes @from has failed to connect to one of @to. A refusal tells most. */
+static void quote_failure(struct problem *p, const struct survey *s, uint32_t from, uint32_t to)
+{
+    const Wbrpc__PeerStatus *best = NULL;
+    uint64_t speaker_id = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        for (unsigned j = 0; j < s->in->n_nodes; j++) {
+            const Wbrpc__PeerStatus *said = survey_peer(s, i, j);
+            if ((from & node_bit(i)) && (to & node_bit(j)) && said != NULL && said->failure != NULL &&
+                (best == NULL || (said->refused && !best->refused))) {
+                best = said;
+                speaker_id = s->in->nodes[i].id;
+            }
+        }
+    }
+    if (best != NULL) {
+        buf_printf(
+            &p->quote, "node %" PRIu64 " to node %" PRIu64 ": %s", speaker_id, best->node_id, best->failure);
+    }
+}
+
+static void rule_no_answer(const struct survey *s, unsigned i, struct problems *out)
+{
+    bool votes = s->group_count == 0, takes_part = s->heard & node_bit(i);
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        votes = votes || (s->groups[group].voters & node_bit(i));
+        takes_part = takes_part && !(s->groups[group].silent & node_bit(i));
+    }
+    struct problem *p = problem_add(out, PROBLEM_NO_ANSWER, s, node_bit(i));
+    buf_printf(&p->title, "%s does not answer", problem_nodes(p).s);
+    if (takes_part) {
+        buf_printf(&p->text, "Other nodes still hear it.");
+        buf_printf(
+            &p->todo, "If this lasts, check its load, and the network to %s.", s->in->nodes[i].address);
+        return;
+    }
+    quote_failure(p, s, s->answering, node_bit(i));
+    buf_printf(&p->todo, "Start it, or check its log and network. %s",
+        votes ? "Stop no other node." : "No vote is missing.");
+}
+
+static void rule_without_status(const struct survey *s, unsigned i, struct problems *out)
+{
+    const struct problems_node *node = &s->in->nodes[i];
+    bool asker_lacks_link = s->asker != 0 && (s->running & node_bit(i)) && !(s->links[i] & s->asker);
+    if (node->code == STATUS_NO_AUTH || node->code == STATUS_WRONG_PASSWORD) {
+        struct problem *p = problem_add(out, PROBLEM_LOGIN_REFUSED, s, node_bit(i));
+        buf_printf(&p->title, "%s does not accept this user and password", problem_nodes(p).s);
+        buf_printf(&p->todo, "Check its users: see docs/access.md.");
+    } else if (node->code == STATUS_TLS_REFUSED) {
+        struct problem *p = problem_add(out, PROBLEM_TLS_REFUSED, s, node_bit(i));
+        buf_printf(&p->title, "%s and this client do not agree on TLS", problem_nodes(p).s);
+        buf_printf(&p->todo, "`wbclient --cluster %s status` shows the cause.", node->address);
+    } else if (node->code == STATUS_INVALID && s->asker != 0) {
+        struct problem *p = problem_add(out, PROBLEM_OLD_RELEASE, s, node_bit(i));
+        buf_printf(&p->title, "%s runs a release that cannot be asked", problem_nodes(p).s);
+        buf_printf(&p->text, "Its figures and problems are missing here.");
+        buf_printf(&p->todo, "Use `wbclient status`, or upgrade it.");
+    } else if (!asker_lacks_link && !(s->joining & node_bit(i))) { /* these two have rules of their own */
+        rule_no_answer(s, i, out);
+    }
+}
+
+static const char peer_advice[] = "Check the network between the peer ports, and that the nodes agree on "
+                                  "secret and TLS: see docs/peers.md.";
+
+static void rule_links(const struct survey *s, unsigned i, struct problems *out)
+{
+    if (s->cut_off & node_bit(i)) {
+        struct problem *p = problem_add(out, PROBLEM_CUT_OFF, s, node_bit(i));
+        buf_printf(&p->title, "%s runs, but is connected to no other node", problem_nodes(p).s);
+        buf_printf(&p->text, "It gets no writes, and cannot vote or lead.");
+        quote_failure(p, s, node_bit(i), s->running);
+        if (p->quote.len == 0) {
+            quote_failure(p, s, s->answering, node_bit(i));
+        }
+        buf_printf(&p->todo, "%s", peer_advice);
+        return;
+    }
+    uint32_t connected = s->running & ~s->cut_off;
+    for (unsigned j = i + 1; j < s->in->n_nodes; j++) {
+        uint32_t pair = node_bit(i) | node_bit(j);
+        if ((connected & pair) == pair && !(s->links[i] & node_bit(j))) {
+            struct problem *p = problem_add(out, PROBLEM_LINK_CUT, s, pair);
+            buf_printf(&p->title, "%s do not hear each other", problem_nodes(p).s);
+            buf_printf(&p->text, "Neither gets the writes of the groups that the other leads.");
+            quote_failure(p, s, pair, pair);
+            buf_printf(&p->todo, "%s", peer_advice);
+        }
+    }
+}
+
+/* A missing link or vote explains a replica without a leader, and is reported by itself. */
+static void rule_stragglers(const struct survey *s, unsigned i, struct problems *out)
+{
+    if ((s->voteless | s->joining) & node_bit(i)) {
+        return;
+    }
+    struct problem *p = NULL;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        if ((s->groups[group].unled & node_bit(i)) && (s->links[i] & s->groups[group].leader)) {
+            p = p != NULL ? p : problem_add(out, PROBLEM_LEADER_UNHEARD, s, node_bit(i));
+            p->groups[group] = true;
+        }
+    }
+    if (p != NULL) {
+        buf_printf(
+            &p->title, "%s does not hear the leader of %s", problem_nodes(p).s, problem_groups(p, s).s);
+        buf_printf(&p->text, "It gets no writes there.");
+        buf_printf(
+            &p->todo, "Read its log, and check its disk, its load and the network between the peer ports.");
+    }
+    p = NULL;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        if ((s->groups[group].behind & node_bit(i)) && (s->links[i] & s->groups[group].leader)) {
+            p = p != NULL ? p : problem_add(out, PROBLEM_REPLICA_BEHIND, s, node_bit(i));
+            p->groups[group] = true;
+        }
+    }
+    if (p != NULL) {
+        buf_printf(&p->title, "%s is far behind in %s", problem_nodes(p).s, problem_groups(p, s).s);
+        buf_printf(&p->text, "That is normal for a while after its start.");
+        buf_printf(&p->todo,
+            "Wait with `wbclient ready %" PRIu64 "`. If it does not catch up, check its disk and load.",
+            p->nodes[0]);
+    }
+}
+
+/* ---- What one node says of itself ---- */
+
+static void rule_own_words(const struct survey *s, unsigned i, struct problems *out)
+{
+    const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+    if (s->voteless & ~s->joining & node_bit(i)) {
+        struct problem *p = problem_add(out, PROBLEM_NO_VOTE, s, node_bit(i));
+        buf_printf(&p->title, "%s is %s", problem_nodes(p).s, status->standing);
+        problem_quote(p, PROBLEM_FOR_ALL, status->majority_emptied ? NULL : status->standing_detail);
+        buf_printf(&p->todo, "Keep all nodes running until this ends.");
+    }
+    if (status->doubt != NULL) {
+        struct problem *p = problem_add(out, PROBLEM_WRITES_IN_DOUBT, s, node_bit(i));
+        buf_printf(&p->title, "%s has found that acknowledged writes may be lost", problem_nodes(p).s);
+        problem_quote(p, PROBLEM_FOR_ALL, status->doubt);
+        buf_printf(&p->todo, "Follow docs/recovery.md. A restart of the node ends this report.");
+    }
+    if (status->reload_error != NULL) {
+        struct problem *p = problem_add(out, PROBLEM_RELOAD_FAILED, s, node_bit(i));
+        buf_printf(&p->title, "%s has refused its changed configuration", problem_nodes(p).s);
+        buf_printf(
+            &p->text, "The earlier users, secrets and certificates stay in force. A restart may fail.");
+        problem_quote(p, PROBLEM_FOR_ADMINS, status->reload_error);
+        buf_printf(&p->todo, "Correct what `reload-failed` in its log names, and reload again.");
+    }
+}
+
+static void rule_upgrade(const struct survey *s, const Wbrpc__UpgradeStatus *upgrade, struct problems *out)
+{
+    bool current = word_is(upgrade->state, "current");
+    if (current && !upgrade->held) {
+        return;
+    }
+    struct problem *p = problem_add(out, PROBLEM_UPGRADE, s, 0);
+    buf_printf(&p->title, "the upgrade is %s", current ? "held" : upgrade->state);
+    buf_printf(&p->text, "The cluster works at its present feature level.");
+    problem_quote(p, PROBLEM_FOR_ALL, current ? NULL : upgrade->detail);
+    buf_printf(
+        &p->todo, current ? "`wbclient upgrade go` lets the level rise." : "See `wbclient upgrade status`.");
+    if (!current && upgrade->schema_error != NULL) {
+        p = problem_add(out, PROBLEM_MIGRATION_FAILED, s, 0);
+        buf_printf(&p->title, "the SQL schema could not be migrated");
+        problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, upgrade->schema_error);
+        buf_printf(
+            &p->todo, "Repair the cause: see docs/upgrade.md. The migration is retried automatically.");
+    }
+}
+
+static void rule_majority_emptied(const struct survey *s, struct problems *out)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        if (status != NULL && status->majority_emptied) {
+            struct problem *p = problem_add(out, PROBLEM_MAJORITY_EMPTIED, s, s->voteless);
+            buf_printf(&p->title, "a majority of the data folders is lost");
+            problem_quote(p, PROBLEM_FOR_ALL, status->standing_detail);
+            buf_printf(&p->todo, "Empty no further folder, and follow docs/recovery.md.");
+            return;
+        }
+    }
+}
+
+/* ---- What several nodes may say alike ---- */
+
+static bool has_disk_low(const struct survey *s, const Wbrpc__StatusReply *status)
+{
+    return status->disk_low;
+}
+
+static bool has_old_certificate(const struct survey *s, const Wbrpc__StatusReply *status)
+{
+    return status->certificate_expires_soon;
+}
+
+static bool is_unprotected(const struct survey *s, const Wbrpc__StatusReply *status)
+{
+    return status->unprotected;
+}
+
+static bool has_lost_watch(const struct survey *s, const Wbrpc__StatusReply *status)
+{
+    return maps_count(s->in->maps) > 0 && status->watch && !status->tables_watched &&
+           !group_rules_see_outage(s);
+}
+
+/* An older release does not tell its setting, so an outage may be the reason. */
+static bool has_no_watch(const struct survey *s, const Wbrpc__StatusReply *status)
+{
+    return maps_count(s->in->maps) > 0 && !status->watch && !status->tables_watched &&
+           (status->has_watch || !group_rules_see_outage(s));
+}
+
+static const struct {
+    enum problem_kind kind;
+    bool (*applies)(const struct survey *s, const Wbrpc__StatusReply *status);
+    const char *before, *after; /* the title, around the nodes */
+    const char *text, *todo;
+} common_rules[] = {
+    {PROBLEM_DISK_LOW, has_disk_low, "the disk is nearly full on ", "",
+        "When no node has room, writes are refused.", "Free space, but delete nothing in data_dir."},
+    {PROBLEM_CERTIFICATE_EXPIRES, has_old_certificate, "a certificate of ", " expires soon, or has expired",
+        "", "Renew it, or that of its CA, and reload: see docs/tls.md."},
+    {PROBLEM_UNPROTECTED, is_unprotected, "", " can be used from the network without a password", "",
+        "Add users, none of them with nopass: see docs/access.md."},
+    {PROBLEM_WATCH_LOST, has_lost_watch, "mapped tables are not watched by ", " despite watch = true",
+        "What others change there is not seen while its key is in memory.",
+        "`check_maps()` in SQL names a missing trigger, and `watcher-down` in the log a lost connection."},
+    {PROBLEM_UNWATCHED, has_no_watch, "mapped tables are not watched by ", "",
+        "What others change there is not seen while its key is in memory.",
+        "Set `watch = true` on all nodes: see docs/tables.md."},
+};
+
+static void apply_common_rules(const struct survey *s, struct problems *out)
+{
+    for (size_t r = 0; r < sizeof common_rules / sizeof *common_rules; r++) {
+        uint32_t nodes = 0;
+        for (unsigned i = 0; i < s->in->n_nodes; i++) {
+            if (s->in->nodes[i].status != NULL && common_rules[r].applies(s, s->in->nodes[i].status)) {
+                nodes |= node_bit(i);
+            }
+        }
+        if (nodes != 0) {
+            struct problem *p = problem_add(out, common_rules[r].kind, s, nodes);
+            buf_printf(
+                &p->title, "%s%s%s", common_rules[r].before, problem_nodes(p).s, common_rules[r].after);
+            buf_printf(&p->text, "%s", common_rules[r].text);
+            buf_printf(&p->todo, "%s", common_rules[r].todo);
+        }
+    }
+}
+
+static uint64_t count_refusals(const struct survey *s, const char *cause, uint32_t *nodes)
+{
+    uint64_t count = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        for (size_t k = 0; status != NULL && k < status->n_recent_refusals; k++) {
+            if (word_is(status->recent_refusals[k]->cause, cause)) {
+                count += status->recent_refusals[k]->count;
+                *nodes |= node_bit(i);
+            }
+        }
+    }
+    return count;
+}
+
+/* Not for a client's own mistakes, nor for redirects and UNAVAILABLE, which each change of leaders brings. */
+static void rule_refusals(const struct survey *s, struct problems *out)
+{
+    static const struct {
+        enum status cause;
+        const char *todo;
+    } rows[] = {
+        {STATUS_DATABASE_DOWN, "See that PostgreSQL answers, and that the mapped tables can be read."},
+        {STATUS_OVERLOADED, "Let PostgreSQL catch up, or write less."},
+        {STATUS_HALTED, "Repair what halts the flush."},
+        {STATUS_NO_SPACE, "Free space on the nodes' disks."},
+        {STATUS_TIMEOUT, "Find out what they wait for: see docs/slow-requests.md."},
+        {STATUS_NOMEM, "Read the log of the node."},
+        {STATUS_INTERNAL, "Read the log of the node."},
+    };
+    for (size_t r = 0; r < sizeof rows / sizeof *rows; r++) {
+        uint32_t nodes = 0;
+        uint64_t count = count_refusals(s, status_name(rows[r].cause), &nodes);
+        if (count > 0) {
+            struct problem *p = problem_add(out, PROBLEM_REQUESTS_REFUSED, s, nodes);
+            buf_printf(&p->title, "%s answered at least %s with %s in the last 20 s", problem_nodes(p).s,
+                phrase_count(count, "request").s, status_name(rows[r].cause));
+            buf_printf(&p->todo, "%s", rows[r].todo);
+        }
+    }
+}
+
+/* ---- The list of nodes ---- */
+
+static void rule_node_change(const struct survey *s, const struct member *m, struct problems *out)
+{
+    uint32_t node = survey_nodes(s, &m->id, 1);
+    struct problem *p = problem_add(out, PROBLEM_NODE_CHANGE, s, node);
+    buf_printf(&p->title, "node %" PRIu64 " ", m->id);
+    if (m->state == MEMBER_DRAINED) {
+        buf_printf(&p->title, "is drained");
+        buf_printf(&p->todo, "`wbclient node undrain` or `wbclient node remove` ends that.");
+    } else if (m->state == MEMBER_LEAVING) {
+        buf_printf(&p->title, "is leaving");
+        buf_printf(&p->text, "It is removed when it votes in no group.");
+    } else if (s->running & node) {
+        buf_printf(&p->title, "is joining, and catches up");
+    } else {
+        buf_printf(&p->title, "was added, and does not answer");
+        buf_printf(&p->todo, "Start it with `wbnode --join`.");
+    }
+}
+
+void node_rules_apply(const struct survey *s, struct problems *out)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        rule_links(s, i, out);
+        if (status == NULL) {
+            rule_without_status(s, i, out);
+            continue;
+        }
+        rule_stragglers(s, i, out);
+        rule_own_words(s, i, out);
+        if (status->upgrade != NULL && (s->groups[0].leader & node_bit(i))) {
+            rule_upgrade(s, status->upgrade, out);
+        }
+    }
+    rule_majority_emptied(s, out);
+    apply_common_rules(s, out);
+    rule_refusals(s, out);
+    for (unsigned i = 0; s->in->members != NULL && i < s->in->members->n_nodes; i++) {
+        if (s->in->members->nodes[i].state != MEMBER_UP) {
+            rule_node_change(s, &s->in->members->nodes[i], out);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+/* What is wrong with a cluster and what to do about it, from the statuses of its nodes. `wbclient status`,
+ * `top`, `node list`, the page and the metric wbcache_problem all show this list, and judge nothing
+ * themselves. The rules are in node_rules.c and group_rules.c. Pure. */
+#ifndef WB_PROTO_PROBLEMS_PROBLEMS_H
+#define WB_PROTO_PROBLEMS_PROBLEMS_H
+
+#include "proto/base/status.h"
+#include "proto/client.pb-c.h"
+#include "proto/maps.h"
+#include "proto/members.h"
+
+/* X(NAME, word, severity), in the order in which they are shown. Alerts and scripts depend on the words.
+ * Each has a row in docs/operations.md. */
+#define PROBLEM_MAP(X)                                                                                       \
+    X(MAJORITY_EMPTIED, "majority-emptied", CRITICAL)                                                        \
+    X(NO_MAJORITY, "no-majority", CRITICAL)                                                                  \
+    X(NO_LEADER, "no-leader", CRITICAL)                                                                      \
+    X(REPLICAS_DIFFER, "replicas-differ", CRITICAL)                                                          \
+    X(WRITES_IN_DOUBT, "writes-in-doubt", CRITICAL)                                                          \
+    X(ROWS_LOST, "rows-lost", CRITICAL)                                                                      \
+    X(FLUSH_HALTED, "flush-halted", CRITICAL)                                                                \
+    X(DIRTY_BUDGET, "dirty-budget", CRITICAL)                                                                \
+    X(DISK_LOW, "disk-low", CRITICAL)                                                                        \
+    X(BROKEN_MAPPING, "broken-mapping", CRITICAL)                                                            \
+    X(NO_ANSWER, "no-answer", WARNING)                                                                       \
+    X(CUT_OFF, "cut-off", WARNING)                                                                           \
+    X(LINK_CUT, "link-cut", WARNING)                                                                         \
+    X(NO_VOTE, "no-vote", WARNING)                                                                           \
+    X(LEADER_UNHEARD, "leader-unheard", WARNING)                                                             \
+    X(REPLICA_BEHIND, "replica-behind", WARNING)                                                             \
+    X(VOTERS_CHANGE, "voters-change", WARNING)                                                               \
+    X(NO_SPARE, "no-spare", WARNING)                                                                         \
+    X(DATABASE_AWAY, "database-away", WARNING)                                                               \
+    X(DATABASE_UNREACHABLE, "database-unreachable", WARNING)                                                 \
+    X(FLUSH_FAILS, "flush-fails", WARNING)                                                                   \
+    X(REQUESTS_REFUSED, "requests-refused", WARNING)                                                         \
+    X(RECOVERING, "recovering", WARNING)                                                                     \
+    X(PAUSED, "paused", WARNING)                                                                             \
+    X(ROWS_SET_ASIDE, "rows-set-aside", WARNING)                                                             \
+    X(FLUSH_BEHIND, "flush-behind", WARNING)                                                                 \
+    X(QUARANTINE, "quarantine", WARNING)                                                                     \
+    X(WATCH_LOST, "watch-lost", WARNING)                                                                     \
+    X(RELOAD_FAILED, "reload-failed", WARNING)                                                               \
+    X(LOGIN_REFUSED, "login-refused", WARNING)                                                               \
+    X(TLS_REFUSED, "tls-refused", WARNING)                                                                   \
+    X(CERTIFICATE_EXPIRES, "certificate-expires", WARNING)                                                   \
+    X(UNPROTECTED, "unprotected", WARNING)                                                                   \
+    X(MIGRATION_FAILED, "migration-failed", WARNING)                                                         \
+    X(LEADER_STARTING, "leader-starting", NOTE)                                                              \
+    X(TWO_VOTERS, "two-voters", NOTE)                                                                        \
+    X(NODE_CHANGE, "node-change", NOTE)                                                                      \
+    X(UPGRADE, "upgrade", NOTE)                                                                              \
+    X(OLD_RELEASE, "old-release", NOTE)                                                                      \
+    X(UNWATCHED, "unwatched", NOTE)
+
+enum problem_kind {
+#define X(name, word, severity) PROBLEM_##name,
+    PROBLEM_MAP(X)
+#undef X
+        PROBLEM_KINDS
+};
+
+enum problem_severity { PROBLEM_CRITICAL, PROBLEM_WARNING, PROBLEM_NOTE, PROBLEM_SEVERITIES };
+
+/* Who may see a quote: PostgreSQL's messages may contain any row, and a node's configuration has secrets. */
+enum problem_readers { PROBLEM_FOR_ALL, PROBLEM_FOR_READERS_OF_ALL_ROWS, PROBLEM_FOR_ADMINS };
+
+enum { PROBLEMS_NODES_MAX = 32 };
+
+/* Each text is one line of UTF-8 without control characters, ends with a 0, and may be empty. */
+struct problem {
+    enum problem_kind kind;
+    uint64_t nodes[PROBLEMS_NODES_MAX]; /* the ids of those that it is about */
+    unsigned n_nodes;
+    bool groups[LIMIT_GROUPS];
+    struct buf title; /* "node 3 does not answer" */
+    struct buf text;  /* what follows from it */
+    struct buf quote; /* the words of a node or of PostgreSQL */
+    struct buf todo;  /* backquotes mark commands */
+    enum problem_readers quote_readers;
+};
+
+struct problems {
+    struct problem *items; /* the worst first */
+    size_t n;
+};
+
+struct problems_node {
+    uint64_t id;
+    const char *address;              /* for clients */
+    const Wbrpc__StatusReply *status; /* of any release; NULL: it did not answer */
+    int code;                         /* then why not; STATUS_INVALID: its release cannot be asked */
+};
+
+struct problems_input {
+    struct problems_node nodes[PROBLEMS_NODES_MAX];
+    unsigned n_nodes;
+    uint64_t asker_id;             /* the node that has asked its peers; 0: a client has asked */
+    const struct members *members; /* the newest list; NULL: none is known */
+    const struct maps *maps;       /* the newest ones, or NULL */
+};
+
+/* @in is borrowed until return. Cannot fail. Release @out with problems_deinit. */
+void problems_find(const struct problems_input *in, struct problems *out);
+void problems_deinit(struct problems *problems);
+
+const char *problem_word(enum problem_kind kind);
+enum problem_severity problem_severity(enum problem_kind kind);
+/* "critical", "warning", "note" */
+const char *problem_severity_name(enum problem_kind kind);
+
+/* What to do about a flush error of @class; "" for an unknown class. */
+const char *problem_flush_advice(const char *class);
+/* What follows "node N " for a GroupStatus.change_waits_for; NULL if @word blames no node. */
+const char *problem_change_obstacle(const char *word);
+
+#endif

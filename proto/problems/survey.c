@@ -1,0 +1,177 @@
+/* Who runs, who hears whom, and who leads, from statuses that may be incomplete and may disagree. */
+#include "proto/base/check.h"
+#include "proto/problems/rules.h"
+
+enum {
+    UNLED_MS = 3000,       /* longer than an election */
+    BEHIND_ENTRIES = 10000 /* more than a busy group commits between the answers of two nodes */
+};
+
+const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uint32_t group)
+{
+    const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+    return status != NULL && group < status->n_groups ? status->groups[group] : NULL;
+}
+
+const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j)
+{
+    const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+    for (size_t k = 0; status != NULL && k < status->n_peers; k++) {
+        if (status->peers[k]->node_id == s->in->nodes[j].id) {
+            return status->peers[k];
+        }
+    }
+    return NULL;
+}
+
+uint32_t survey_nodes(const struct survey *s, const uint64_t *ids, size_t n)
+{
+    uint32_t nodes = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        for (size_t k = 0; k < n; k++) {
+            if (ids[k] != 0 && ids[k] == s->in->nodes[i].id) {
+                nodes |= node_bit(i);
+            }
+        }
+    }
+    return nodes;
+}
+
+bool survey_has_quorum(const struct survey *s, const struct survey_group *g, uint32_t nodes)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        unsigned votes = 1 + (unsigned)__builtin_popcount(s->links[i] & nodes & g->voters);
+        if ((nodes & g->voters & node_bit(i)) && votes > g->n_voters / 2) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Nodes ---- */
+
+static void survey_node(struct survey *s, unsigned i)
+{
+    const struct problems_node *node = &s->in->nodes[i];
+    const struct member *member = s->in->members != NULL ? members_find(s->in->members, node->id) : NULL;
+    if (member != NULL && member->state == MEMBER_JOINING) {
+        s->joining |= node_bit(i);
+    }
+    if (node->status != NULL) {
+        s->answering |= node_bit(i);
+        s->group_count = node->status->n_groups > s->group_count ? node->status->n_groups : s->group_count;
+        if (node->status->standing != NULL && !word_is(node->status->standing, "voter")) {
+            s->voteless |= node_bit(i);
+        }
+    }
+    for (unsigned other = 0; other < s->in->n_nodes; other++) {
+        const Wbrpc__PeerStatus *said = survey_peer(s, other, i);
+        if (said != NULL && said->heard) {
+            s->heard |= node_bit(i);
+        } else if (said != NULL && said->refused) {
+            s->running |= node_bit(i);
+        }
+    }
+    if (node->code == STATUS_NO_AUTH || node->code == STATUS_WRONG_PASSWORD ||
+        node->code == STATUS_TLS_REFUSED || node->code == STATUS_INVALID) {
+        s->running |= node_bit(i);
+    }
+}
+
+static bool misses(const struct survey *s, unsigned i, unsigned j)
+{
+    const Wbrpc__PeerStatus *said = survey_peer(s, i, j);
+    return said != NULL && !said->heard;
+}
+
+static void survey_links(struct survey *s, unsigned i)
+{
+    uint32_t others = s->running & ~node_bit(i);
+    for (unsigned j = 0; j < s->in->n_nodes; j++) {
+        if ((others & node_bit(j)) && !misses(s, i, j) && !misses(s, j, i)) {
+            s->links[i] |= node_bit(j);
+        }
+    }
+    if (others != 0 && s->links[i] == 0) {
+        s->cut_off |= node_bit(i);
+    }
+}
+
+/* ---- Groups ---- */
+
+/* An old leader may not know yet that it was replaced: the newest term counts. */
+static void find_newest_leader(const struct survey *s, uint32_t group, struct survey_group *g)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
+        if (replica == NULL) {
+            continue;
+        }
+        if (word_is(replica->role, "leader") && (g->leader == 0 || replica->term > g->status->term)) {
+            g->leader = node_bit(i);
+            g->status = replica;
+        } else if (g->leader == 0 && (g->status == NULL || replica->commit_index > g->status->commit_index)) {
+            g->status = replica;
+        }
+        uint32_t followed = survey_nodes(s, &replica->leader_id, 1);
+        if (g->leader != 0 || (s->asker != 0 && (followed & s->heard & ~s->answering))) {
+            g->led = true;
+        }
+    }
+}
+
+static void find_stragglers(const struct survey *s, uint32_t group, struct survey_group *g)
+{
+    g->silent = survey_nodes(s, g->status->silent, g->status->n_silent);
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
+        if (replica == NULL || replica == g->status) {
+            continue;
+        }
+        /* A replica that replays its log reports the time since its start as the age of its contact. */
+        bool stale = replica->contact_age_ms > UNLED_MS;
+        uint64_t commit = g->status->commit_index;
+        uint64_t lag = commit > replica->applied_index ? commit - replica->applied_index : 0;
+        if (stale && (replica->leader_id != g->status->leader_id || (g->silent & node_bit(i)))) {
+            g->unled |= node_bit(i);
+        } else if (lag > BEHIND_ENTRIES || (stale && lag > 0)) {
+            g->behind |= node_bit(i);
+        }
+    }
+}
+
+static void survey_replicas(struct survey *s, uint32_t group)
+{
+    struct survey_group *g = &s->groups[group];
+    find_newest_leader(s, group, g);
+    CHECK(g->status != NULL); /* see group_count */
+    g->voters = survey_nodes(s, g->status->voters, g->status->n_voters);
+    g->n_voters = (unsigned)g->status->n_voters;
+    if (g->n_voters == 0) { /* a release without standbys, or an empty log */
+        g->voters = UINT32_MAX;
+        g->n_voters = s->in->n_nodes;
+    }
+    if (g->leader != 0) {
+        find_stragglers(s, group, g);
+    }
+}
+
+void survey_take(const struct problems_input *in, struct survey *s)
+{
+    CHECK(in->n_nodes <= PROBLEMS_NODES_MAX);
+    *s = (struct survey){.in = in};
+    s->asker = survey_nodes(s, &in->asker_id, 1);
+    for (unsigned i = 0; i < in->n_nodes; i++) {
+        survey_node(s, i);
+    }
+    s->running |= s->answering | s->heard;
+    for (unsigned i = 0; i < in->n_nodes; i++) {
+        if (s->running & node_bit(i)) {
+            survey_links(s, i);
+        }
+    }
+    s->group_count = s->group_count < LIMIT_GROUPS ? s->group_count : LIMIT_GROUPS;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        survey_replicas(s, group);
+    }
+}

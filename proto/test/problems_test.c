@@ -1,0 +1,414 @@
+/* Which problems the statuses of a cluster give. Usage: problems_test docs/operations.md */
+#include <fnmatch.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "proto/problems/problems.h"
+
+#define TEXT(literal) ((char *)(uintptr_t)(literal))
+
+enum { NODES_MAX = 5, GROUPS = 2, CLIENT = 0 };
+
+/* Arrays are indexed by node id. Node 1 leads both groups. */
+static struct world {
+    unsigned n;
+    struct members list;
+    struct maps maps;
+    struct map map;
+    Wbmap__Map def;
+    Wbrpc__UpgradeStatus upgrade;
+    Wbrpc__FlushSettings settings;
+    Wbrpc__RefusalCount refusals, *refusal_list;
+    uint64_t voters[NODES_MAX];
+    struct world_node {
+        int code;
+        Wbrpc__StatusReply status;
+        Wbrpc__GroupStatus groups[GROUPS], *group_list[GROUPS];
+        Wbrpc__PeerStatus peers[NODES_MAX + 1], *peer_list[NODES_MAX];
+    } nodes[NODES_MAX + 1];
+} w;
+static Wbrpc__StatusReply *const first = &w.nodes[1].status;
+static Wbrpc__GroupStatus *const leader = &w.nodes[1].groups[0];
+static const char *manual_path;
+
+static void begin(unsigned n)
+{
+    w = (struct world){.n = n, .voters = {1, 2, 3, 4, 5}, .maps = {.all = &w.map}, .map = {.def = &w.def}};
+    for (unsigned id = 1; id <= n; id++) {
+        struct world_node *node = &w.nodes[id];
+        members_insert(&w.list, id, "peer:1", "client:1", NULL);
+        node->status = (Wbrpc__StatusReply){.node_id = id,
+            .n_groups = GROUPS,
+            .groups = node->group_list,
+            .peers = node->peer_list,
+            .has_dirty_bytes_max = 1,
+            .dirty_bytes_max = 1000,
+            .dirty_entries_max = 10};
+        for (unsigned g = 0; g < GROUPS; g++) {
+            node->groups[g] = (Wbrpc__GroupStatus){.group = g,
+                .role = TEXT(id == 1 ? "leader" : "follower"),
+                .ready = id == 1,
+                .leader_id = 1,
+                .term = 2,
+                .commit_index = 50000,
+                .applied_index = 50000,
+                .flush_state = TEXT(id == 1 ? "active" : "off"),
+                .n_voters = n,
+                .voters = w.voters};
+            node->group_list[g] = &node->groups[g];
+        }
+        for (unsigned peer = 1; peer <= n; peer++) {
+            if (peer != id) {
+                node->peers[peer] = (Wbrpc__PeerStatus){.node_id = peer, .heard = 1};
+                node->peer_list[node->status.n_peers++] = &node->peers[peer];
+            }
+        }
+    }
+}
+
+static void cut(unsigned a, unsigned b, bool refused)
+{
+    for (unsigned side = 0; side < 2; side++) {
+        unsigned from = side == 0 ? a : b, to = side == 0 ? b : a;
+        w.nodes[from].peers[to] = (Wbrpc__PeerStatus){
+            .node_id = to, .refused = refused, .failure = TEXT(refused ? "no proof" : "timeout")};
+        for (unsigned g = 0; to == 1 && g < GROUPS; g++) {
+            w.nodes[from].groups[g].leader_id = 0;
+            w.nodes[from].groups[g].contact_age_ms = 9000;
+        }
+    }
+}
+
+static void isolate(unsigned id, bool refused)
+{
+    for (unsigned other = 1; other <= w.n; other++) {
+        if (other != id) {
+            cut(id, other, refused);
+        }
+    }
+}
+
+static void kill_node(unsigned id)
+{
+    isolate(id, false);
+    w.nodes[id].code = STATUS_UNAVAILABLE;
+}
+
+static void find(unsigned asker, struct problems *out)
+{
+    struct problems_input in = {.asker_id = asker, .members = &w.list, .maps = &w.maps};
+    for (unsigned i = 0; i < w.list.n_nodes; i++) {
+        uint64_t id = w.list.nodes[i].id;
+        int code = w.nodes[id].code;
+        if (asker != CLIENT && id != asker && !w.nodes[asker].peers[id].heard) {
+            code = STATUS_UNAVAILABLE;
+        }
+        in.nodes[in.n_nodes++] =
+            (struct problems_node){id, "client:1", code == STATUS_OK ? &w.nodes[id].status : NULL, code};
+    }
+    problems_find(&in, out);
+}
+
+/* @words: all problems, each with its nodes. @pattern, as of the shell, or NULL: their texts. */
+static void expect(unsigned asker, const char *words, const char *pattern)
+{
+    struct problems problems;
+    struct buf found = {0}, texts = {0};
+    find(asker, &problems);
+    buf_printf(&found, "%s", "");
+    for (size_t i = 0; i < problems.n; i++) {
+        const struct problem *p = &problems.items[i];
+        buf_printf(&found, "%s%s", i > 0 ? ", " : "", problem_word(p->kind));
+        for (unsigned k = 0; k < p->n_nodes; k++) {
+            buf_printf(&found, " %u", (unsigned)p->nodes[k]);
+        }
+        buf_printf(&texts, "%s|%s|%s|%s\n", (char *)p->title.data, (char *)p->text.data,
+            (char *)p->quote.data, (char *)p->todo.data);
+    }
+    assert_string_equal((char *)found.data, words);
+    if (pattern != NULL && fnmatch(pattern, (char *)texts.data, FNM_NOESCAPE) != 0) {
+        fail_msg("%s does not match:\n%s", pattern, (char *)texts.data);
+    }
+    buf_deinit(&found);
+    buf_deinit(&texts);
+    problems_deinit(&problems);
+}
+
+static void expect_everywhere(const char *words, const char *pattern)
+{
+    for (unsigned asker = CLIENT; asker <= w.n; asker++) {
+        if (w.nodes[asker].code == STATUS_OK) {
+            expect(asker, words, pattern);
+        }
+    }
+}
+
+static void only_a_cluster_that_bears_a_failure_has_no_problem(void **state)
+{
+    begin(3);
+    expect_everywhere("", NULL);
+    begin(2);
+    expect_everywhere("two-voters", NULL);
+    begin(3);
+    kill_node(3);
+    expect_everywhere("no-answer 3, no-spare", "*to node 3: timeout*Stop no other node*all groups*");
+    begin(5);
+    kill_node(5);
+    expect_everywhere("no-answer 5", NULL);
+    kill_node(4);
+    expect_everywhere("no-answer 4, no-answer 5, no-spare", NULL);
+}
+
+static void a_wrong_secret_is_named_with_its_reason(void **state)
+{
+    begin(3);
+    isolate(3, true);
+    expect(CLIENT, "cut-off 3, no-spare", "*node 3 to node 1: no proof*");
+    expect(1, "cut-off 3, no-spare", "*node 1 to node 3: no proof*");
+    expect(3, "no-majority 3, cut-off 3", NULL);
+}
+
+static void only_a_client_can_tell_a_closed_peer_port_from_a_dead_node(void **state)
+{
+    begin(3);
+    isolate(3, false);
+    expect(CLIENT, "cut-off 3, no-spare", NULL);
+    expect(1, "no-answer 3, no-spare", NULL);
+    expect(3, "no-majority 3, no-answer 1, no-answer 2", NULL);
+}
+
+static void all_agree_on_one_cut_link(void **state)
+{
+    begin(3);
+    cut(2, 3, false);
+    expect_everywhere("link-cut 2 3, no-spare", "nodes 2, 3 do not hear each other*timeout*");
+    begin(3);
+    cut(1, 3, false); /* node 3 learns from node 2 that there is a leader */
+    expect_everywhere("link-cut 1 3, no-spare", NULL);
+    begin(5);
+    cut(2, 3, false);
+    expect_everywhere("link-cut 2 3", NULL);
+}
+
+static void nodes_of_the_older_release_are_judged_without_their_peers(void **state)
+{
+    begin(3);
+    w.nodes[3].status.n_peers = 0;
+    expect(CLIENT, "", NULL);
+    isolate(3, false);
+    expect(CLIENT, "cut-off 3, no-spare", "*node 1 to node 3: timeout*");
+    w.nodes[1].status.n_peers = w.nodes[2].status.n_peers = 0;
+    expect(CLIENT, "leader-unheard 3, no-spare", "*all groups*");
+    begin(3);
+    w.nodes[3].code = STATUS_INVALID;
+    expect(1, "old-release 3", NULL);
+}
+
+static void a_node_that_only_the_client_misses_keeps_its_vote(void **state)
+{
+    begin(3);
+    w.nodes[3].code = STATUS_UNAVAILABLE;
+    expect(CLIENT, "no-answer 3", "*still hear it*client:1*");
+    leader->n_silent = 1;
+    leader->silent = &w.voters[2];
+    expect(CLIENT, "no-answer 3, no-spare", "*Start it*stop group 0|*");
+    begin(3);
+    w.nodes[2].code = STATUS_WRONG_PASSWORD;
+    w.nodes[3].code = STATUS_TLS_REFUSED;
+    expect(CLIENT, "login-refused 2, tls-refused 3", NULL);
+}
+
+static void missing_leaders_are_critical(void **state)
+{
+    begin(3);
+    leader->ready = false;
+    expect_everywhere("leader-starting", NULL);
+    kill_node(1);
+    expect_everywhere("no-leader, no-answer 1", NULL);
+    kill_node(2);
+    kill_node(3);
+    expect(CLIENT, "no-majority, no-answer 1, no-answer 2, no-answer 3", "no node answers*");
+}
+
+static void a_replica_that_cannot_step_in_is_no_spare(void **state)
+{
+    begin(3);
+    w.nodes[2].groups[1].applied_index -= 10000;
+    expect_everywhere("", NULL);
+    w.nodes[2].groups[1].applied_index--;
+    expect_everywhere("replica-behind 2, no-spare", "*in group 1|*wbclient ready 2*stop group 1|*");
+    w.nodes[2].status.standing = TEXT("catching-up");
+    expect_everywhere("no-vote 2, no-spare", "node 2 is catching-up*");
+    w.nodes[3].status.majority_emptied = 1;
+    expect_everywhere("majority-emptied 2, no-vote 2, no-spare", NULL);
+}
+
+static void a_replaced_node_is_only_a_missing_vote(void **state)
+{
+    begin(3);
+    kill_node(2);
+    members_erase(&w.list, 2);
+    struct member *successor = members_insert(&w.list, 4, "peer:1", "client:1", NULL);
+    successor->state = MEMBER_JOINING;
+    successor->voter = false;
+    w.list.version = 1;
+    w.nodes[4].code = STATUS_UNAVAILABLE;
+    leader->change_waits_for = TEXT("too-few-voters");
+    leader->change_node = 2;
+    expect_everywhere("voters-change, no-spare, node-change 4", "*Node 2 is gone*node 4 was added*");
+}
+
+static void fail_flush(Wbrpc__GroupStatus *g, const char *state, const char *class)
+{
+    g->flush_state = TEXT(state);
+    g->flush_error_class = TEXT(class);
+    g->flush_error = TEXT("said\n\tthe\033server\xc2\x9b\xff");
+    g->flush_error_ms = 7000;
+}
+
+static void flush_errors_are_told_apart(void **state)
+{
+    begin(3);
+    fail_flush(&w.nodes[2].groups[0], "off", "outage"); /* a former leader */
+    expect_everywhere("", NULL);
+    fail_flush(leader, "halted", "halt");
+    expect_everywhere("flush-halted", "*|said the\\x1bserver\\xc2\\x9b\\xff|*");
+    fail_flush(leader, "backoff", "transient");
+    expect_everywhere("flush-fails", NULL);
+    fail_flush(leader, "backoff", "outage");
+    expect_everywhere("database-away", "*away for 7 s*plain SET*HSET*refused with DATABASE_DOWN*");
+    w.nodes[2].groups[1] = w.nodes[1].groups[1];
+    w.nodes[2].groups[1].term++;
+    expect_everywhere("database-away, database-unreachable 1", "*This concerns group 0.*");
+    begin(3);
+    w.nodes[3].status.database_unreachable = 1;
+    expect_everywhere("database-unreachable 3", NULL);
+    fail_flush(leader, "backoff", "outage");
+    fail_flush(leader + 1, "backoff", "outage");
+    expect_everywhere("database-away", NULL);
+}
+
+static void a_late_flush_is_explained_by_its_cause(void **state)
+{
+    begin(3);
+    leader->flush_settings = &w.settings;
+    w.settings.age_ms = 60000;
+    leader->set_aside = 2;
+    leader->oldest_dirty_ms = 65000;
+    expect_everywhere("", NULL);
+    leader->oldest_dirty_ms = 71000;
+    expect_everywhere("rows-set-aside", "*2 rows of group 0*");
+    leader->set_aside = 0;
+    expect_everywhere("flush-behind", "*71 s behind*");
+    leader->flush_settings->paused = 1;
+    leader->dirty_bytes = 800;
+    expect_everywhere("dirty-budget, paused", "*80 %*");
+    begin(3);
+    leader->recovering = 1;
+    leader->lost = 7;
+    leader->quarantined = leader[1].quarantined = 1;
+    expect_everywhere("rows-lost, recovering, quarantine", "*7 rows*refuses 2 rows*");
+}
+
+static void refusals_count_only_if_the_cluster_is_the_cause(void **state)
+{
+    begin(3);
+    w.refusal_list = &w.refusals;
+    w.refusals = (Wbrpc__RefusalCount){.cause = TEXT("WRONG_TYPE"), .count = 20};
+    first->n_recent_refusals = w.nodes[3].status.n_recent_refusals = 1;
+    first->recent_refusals = w.nodes[3].status.recent_refusals = &w.refusal_list;
+    expect_everywhere("", NULL);
+    w.refusals.cause = TEXT("OVERLOADED");
+    expect_everywhere("requests-refused 1 3", "*40 requests with OVERLOADED*");
+}
+
+static void what_a_node_says_of_itself_is_passed_on(void **state)
+{
+    begin(3);
+    first->disk_low = first->unprotected = w.nodes[2].status.unprotected = first->certificate_expires_soon =
+        1;
+    first->doubt = TEXT("an old folder");
+    w.nodes[2].groups[0].differs_from = 1;
+    expect_everywhere(
+        "replicas-differ 2, writes-in-doubt 1, disk-low 1, certificate-expires 1, unprotected 1 2",
+        "*Node 2 is the odd one*an old folder*");
+}
+
+static void mappings_are_broken_or_unwatched(void **state)
+{
+    begin(3);
+    w.def = (Wbmap__Map){.pattern = TEXT("user:<id>"), .sql_table = TEXT("users")};
+    w.maps.n = 1;
+    first->watch = first->tables_watched = w.nodes[2].status.watch = w.nodes[3].status.has_watch = 1;
+    expect_everywhere("watch-lost 2, unwatched 3", NULL);
+    w.def.broken = TEXT("no column");
+    fail_flush(leader, "backoff", "outage");
+    expect_everywhere("broken-mapping, database-away, unwatched 3", "*user:<id> to users: no column*");
+}
+
+static void words_from_outside_are_only_in_quotes_with_their_readers(void **state)
+{
+    begin(3);
+    w.def = (Wbmap__Map){.pattern = TEXT("secret"), .sql_table = TEXT("secret"), .broken = TEXT("secret")};
+    w.maps.n = 1;
+    first->upgrade = &w.upgrade;
+    w.upgrade = (Wbrpc__UpgradeStatus){.state = TEXT("migrating"), .schema_error = TEXT("secret")};
+    first->reload_error = leader->flush_error = TEXT("secret");
+    expect(CLIENT, "broken-mapping, flush-fails, reload-failed 1, migration-failed, upgrade, unwatched 1 2 3",
+        NULL);
+    struct problems problems;
+    find(CLIENT, &problems);
+    for (const struct problem *p = problems.items; p < problems.items + problems.n; p++) {
+        assert_null(strstr((char *)p->title.data, "secret"));
+        assert_int_equal(
+            strstr((char *)p->quote.data, "secret") != NULL, p->quote_readers != PROBLEM_FOR_ALL);
+        assert_int_equal(p->quote_readers == PROBLEM_FOR_ADMINS, p->kind == PROBLEM_RELOAD_FAILED);
+    }
+    problems_deinit(&problems);
+}
+
+static void the_manual_has_each_word_and_the_worst_come_first(void **state)
+{
+    static char manual[100 * 1000];
+    FILE *file = fopen(manual_path, "re");
+    assert_non_null(file);
+    assert_in_range(fread(manual, 1, sizeof manual - 1, file), 1, sizeof manual - 2);
+    fclose(file);
+    for (enum problem_kind kind = 0; kind < PROBLEM_KINDS; kind++) {
+        char row[64];
+        snprintf(row, sizeof row, "\n| `%s` | %s |", problem_word(kind), problem_severity_name(kind));
+        if (strstr(manual, row) == NULL) {
+            fail_msg("%s lacks the row%s", manual_path, row);
+        }
+        assert_true(kind == 0 || problem_severity(kind - 1) <= problem_severity(kind));
+    }
+}
+
+int main(int argc, char **argv)
+{
+    manual_path = argc > 1 ? argv[1] : "docs/operations.md";
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_a_cluster_that_bears_a_failure_has_no_problem),
+        cmocka_unit_test(a_wrong_secret_is_named_with_its_reason),
+        cmocka_unit_test(only_a_client_can_tell_a_closed_peer_port_from_a_dead_node),
+        cmocka_unit_test(all_agree_on_one_cut_link),
+        cmocka_unit_test(nodes_of_the_older_release_are_judged_without_their_peers),
+        cmocka_unit_test(a_node_that_only_the_client_misses_keeps_its_vote),
+        cmocka_unit_test(missing_leaders_are_critical),
+        cmocka_unit_test(a_replica_that_cannot_step_in_is_no_spare),
+        cmocka_unit_test(a_replaced_node_is_only_a_missing_vote),
+        cmocka_unit_test(flush_errors_are_told_apart),
+        cmocka_unit_test(a_late_flush_is_explained_by_its_cause),
+        cmocka_unit_test(refusals_count_only_if_the_cluster_is_the_cause),
+        cmocka_unit_test(what_a_node_says_of_itself_is_passed_on),
+        cmocka_unit_test(mappings_are_broken_or_unwatched),
+        cmocka_unit_test(words_from_outside_are_only_in_quotes_with_their_readers),
+        cmocka_unit_test(the_manual_has_each_word_and_the_worst_come_first),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
