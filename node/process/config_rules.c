@@ -17,7 +17,7 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
 #define MEMORY_MAX_STANDARD (2048 * MIB)
 #define PROGRAM_BYTES       (16 * MIB)
 
-/* See Memory in docs/operations.md: 1.6 x memory_max, and 2.3 x if half of it is dirty. */
+/* See Memory in docs/sizing.md: 1.6 x memory_max, and 2.3 x if half of it is dirty. */
 static uint64_t memory_needed(const struct config *c)
 {
     return PROGRAM_BYTES + c->limits.memory_max / 10 * 16 + c->limits.dirty_bytes * c->groups / 10 * 14;
