@@ -7,9 +7,8 @@ void folder_history_add(struct folder_history *h, uint64_t wall_ms, uint64_t ent
     uint64_t start_ms = wall_ms > h->starts[0].start_ms ? wall_ms : h->starts[0].start_ms + 1;
     memmove(h->starts + 1, h->starts, sizeof h->starts - sizeof h->starts[0]);
     h->starts[0] = (struct folder_position){.start_ms = start_ms, .entries = entries};
-    uint64_t oldest_ms = forget ? start_ms : h->starts[FOLDER_HISTORY_STARTS - 1].start_ms;
-    if (oldest_ms > h->since_ms) {
-        h->since_ms = oldest_ms;
+    if (forget) {
+        h->since_ms = start_ms;
     }
 }
 
@@ -17,6 +16,11 @@ bool folder_history_lacks(const struct folder_history *h, struct folder_position
 {
     if (seen.start_ms == 0 || seen.start_ms < h->since_ms) {
         return false;
+    }
+    /* A supervisor may have tried many starts in vain: then only the entries tell. */
+    const struct folder_position *oldest = &h->starts[FOLDER_HISTORY_STARTS - 1];
+    if (seen.start_ms < oldest->start_ms) {
+        return seen.entries > oldest->entries;
     }
     for (unsigned i = 0; i < FOLDER_HISTORY_STARTS; i++) {
         if (h->starts[i].start_ms == seen.start_ms) {

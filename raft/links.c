@@ -295,7 +295,7 @@ void links_on_accepted(struct links *links, const struct handshake_hello *hello,
     if (l->stream == NULL && !l->dialing) {
         link_dial(l);
     } else { /* a dial would replace a link that may be sound */
-        peer_port_greet(links->config.port, hello->sender_id);
+        roster_greet_soon(links->config.roster, hello->sender_id);
     }
 }
 

@@ -87,7 +87,11 @@ struct replica_private {
     uint64_t seen_term;
     uint64_t seen_leader;
 
-    raft_time contact_ms;     /* the library's time when a leader was heard last; 0: never */
+    raft_time contact_ms; /* the library's time when a leader was heard last; 0: never */
+    struct {
+        raft_index index;
+        raft_term term; /* this replica's, when it had committed `index`: no entry up to there is newer */
+    } committed;
     raft_index leader_commit; /* the highest commit index that a leader has told */
     raft_time start_ms;       /* the same clock at the start */
     int (*io_start)(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb recv);

@@ -1,5 +1,6 @@
 /* Sees messages and ticks before libraft does: to know when a leader was heard, to keep a replica
  * without a vote out of elections (its role in the configuration stays), and to avoid libraft's faults. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "proto/base/alloc.h"
@@ -190,12 +191,36 @@ static void pass_to_library(struct replica *r, struct raft_message *message)
     }
 }
 
+/* Does @append have another entry at an index that this replica has committed? Only a leader that was elected
+ * with a restored data folder can send that. The library would free the message twice. */
+static bool contradicts_committed(const struct replica *r, const struct raft_append_entries *append)
+{
+    const struct replica_private *p = r->p;
+    if (append->prev_log_index > p->committed.index) {
+        return false;
+    }
+    raft_index overlap = p->committed.index - append->prev_log_index;
+    overlap = overlap < append->n_entries ? overlap : append->n_entries;
+    return (overlap == 0 ? append->prev_log_term : append->entries[overlap - 1].term) > p->committed.term;
+}
+
 static void replica_on_message(struct raft_io *io, struct raft_message *message)
 {
     struct replica *r = replica_of_io(io);
     if (!replica_accepts(r, message)) {
         link_message_release(message);
         return;
+    }
+    if (raft_commit_index(&r->raft) > r->p->committed.index) {
+        r->p->committed.index = raft_commit_index(&r->raft);
+        r->p->committed.term = raft_current_term(&r->raft);
+    }
+    if (message->type == RAFT_APPEND_ENTRIES && contradicts_committed(r, &message->append_entries)) {
+        log_error(r->config.logger, "writes-in-doubt",
+            "group=%" PRIu32 " detail=\"the leader lacks entries that this node has applied. Start this node "
+            "again, and see docs/recovery.md\"",
+            r->config.group);
+        replica_fatal(r, "receive", RAFT_SHUTDOWN);
     }
     /* The library's election timer cannot tell this: it starts anew for other reasons, too. */
     if (leader_message_term(message) != 0 && leader_message_term(message) >= raft_current_term(&r->raft)) {

@@ -468,13 +468,18 @@ static enum handshake_verdict receive_greeting(
     return HANDSHAKE_ACCEPTED;
 }
 
+void roster_greet_soon(struct roster *r, uint64_t node_id)
+{
+    r->peers[roster_position(r, node_id)].greet_ms = 0;
+}
+
 void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, bool for_raft,
     uint64_t now_ms, struct handshake_ack *out)
 {
     out->verdict = receive_greeting(r, node_id, greeting, for_raft, now_ms);
     if (out->verdict == HANDSHAKE_ACCEPTED && roster_is_older_copy(r, greeting)) {
         out->verdict = HANDSHAKE_NOT_READY; /* only an ack is believed: ask for one */
-        r->peers[roster_position(r, node_id)].greet_ms = 0;
+        roster_greet_soon(r, node_id);
     }
     roster_greeting(r, node_id, &out->greeting);
     if (r->database.reached_ms != 0) {

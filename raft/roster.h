@@ -182,6 +182,9 @@ enum { ROSTER_SILENT_TIMEOUTS = 2 };
 /* The other node that leads @group, as a peer has said since this node's replica lacks a leader; 0: none. */
 uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms);
 
+/* Greet the peer @node_id at the next poll, or when a greeting that is under way has ended. */
+void roster_greet_soon(struct roster *r, uint64_t node_id);
+
 /* Is @process_id the last one that has answered at the configured address of the peer @node_id? */
 bool roster_is_at_address(const struct roster *r, uint64_t node_id, uint64_t process_id);
 /* False if @node_id has said that it has no vote. */

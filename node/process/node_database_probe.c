@@ -79,6 +79,7 @@ static void begin_probe(struct node *n, uint64_t now_ms)
     struct pg_connection_config config = {.loop = n->loop,
         .dsn = n->config->database,
         .application_name = name,
+        .memory = &n->probe.memory,
         .limits = node_database_limits(n->config)};
     config.limits.answer_timeout_ms = config.limits.connect_timeout_ms;
     n->probe.wanted = false;

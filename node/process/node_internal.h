@@ -2,6 +2,7 @@
 #ifndef WB_NODE_NODE_INTERNAL_H
 #define WB_NODE_NODE_INTERNAL_H
 
+#include "flush/pg/pg_dial.h"
 #include "flush/pg/pg_flusher.h"
 #include "flush/pg/pg_loader.h"
 #include "flush/pg/pg_migrator.h"
@@ -71,6 +72,7 @@ struct node_schema {
 struct node_probe {
     struct pg_connection *connection; /* NULL: no probe is under way */
     bool wanted;                      /* a flush or load has been in trouble since the last probe began */
+    struct pg_dial_memory memory;     /* so that no probe waits again for an address that is gone */
     uint64_t began_ms, look_ms;
     int64_t fresh_us;  /* the newest fresh_as_of of the groups that this node leads */
     uint64_t stall_ms; /* when that has stood still for too long */

@@ -42,6 +42,8 @@ static void many_starts_and_a_clock_that_goes_back_raise_no_alarm(void **state)
             assert_false(lacks(&h, told_ms[j], j + 1));
         }
     }
+    /* A start that is no longer in the history does not hide missing entries. */
+    assert_true(lacks(&h, told_ms[10], STARTS));
 }
 
 /* ---- Hosts with real folders ---- */
