@@ -141,7 +141,8 @@ static bool number_write(const struct cell *c, bool whole, struct bytes plain)
     int64_t number;
     (void)decimal_parse(plain, &d);
     bool exact_type = whole || (c->field->type_oid == MAP_TYPE_NUMERIC && c->style->of_row);
-    bool by_sheet = cell_has(plain, 'E') && d.weight > SHEET_DIGITS_MAX && (int64_t)d.n < d.weight;
+    bool rounded = cell_has(plain, 'E') || (cell_has(plain, 'e') && cell_has(plain, '.'));
+    bool by_sheet = rounded && d.weight > SHEET_DIGITS_MAX && (int64_t)d.n < d.weight;
     bool by_double = whole && (cell_has(plain, '.') || cell_has(plain, 'e')) && d.weight > DOUBLE_DIGITS_MAX;
     if (exact_type && d.n > 0 && (by_sheet || by_double)) {
         return cell_refuse(c, "may have lost its last digits: save the column as text, with all digits");
@@ -262,7 +263,7 @@ static bool cell_convert_date(const struct cell *c)
     for (size_t i = 1; i < 3 && digits[i - 1] > 0 && scan_all_of(&rest, "-/. ") > 0; i++) {
         digits[i] = date_take_number(&rest, &numbers[i]);
     }
-    if (digits[2] == 0) {
+    if (digits[2] == 0 || (rest.len > 0 && rest.data[0] == ':')) {
         bool known = date_is_in_words(c->text) || cell_is_word(c->text, "infinity") ||
                      cell_is_word(c->text, "-infinity");
         return known ? cell_keep(c) : cell_is_unknown(c, "is no date such as 2026-01-31");

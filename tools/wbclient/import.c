@@ -74,6 +74,7 @@ static const char *import_apply_words(struct import *im, const struct import_wor
             return "--decimal is . or ,";
         }
         im->row.style.decimal = words->decimal[0];
+        im->reader.decimal_comma = words->decimal[0] == ',';
     }
     if (words->date_order != NULL) {
         struct bytes order = bytes_from_text(words->date_order);
@@ -147,12 +148,13 @@ static void import_learn_maps(struct import *im, uint64_t line)
     while (!im->maps_known && im->writer.stopped_at == 0) {
         struct wbcache_status *status;
         int code = wbcache_status(s->cache, &status);
-        if (code != WBCACHE_OK) {
+        bool late = session_now_ms() >= until_ms || s->signal != 0;
+        if (code != WBCACHE_OK && (code != WBCACHE_UNAVAILABLE || late)) {
             import_writer_stop(&im->writer, line, code, wbcache_errmsg(s->cache));
-        } else if (status_ready_groups(status) > 0) {
+        } else if (code == WBCACHE_OK && status_ready_groups(status) > 0) {
             im->row.maps = im->maps = maps_from_status(status);
             im->maps_known = true;
-        } else if (session_now_ms() >= until_ms || s->signal != 0) {
+        } else if (late) {
             import_writer_stop(&im->writer, line, WBCACHE_UNAVAILABLE, "no group has a ready leader");
         } else {
             session_sleep_ms(POLL_MS);

@@ -43,13 +43,18 @@ void import_writer_refuse(struct import_writer *w, uint64_t line, const char *me
     writer_name_line(w, line, WBCACHE_INVALID, message);
 }
 
+static bool call_has_reached_table(const struct key_call *call)
+{
+    return call->op.level == WBCACHE_FLUSHED && call->result.code == WBCACHE_OK;
+}
+
 static void writer_count_imported(
     struct import_writer *w, const struct import_write *write, const struct key_call *call)
 {
     w->imported++;
     if (write->map == NULL) {
         w->ordinary++;
-    } else if (w->dry_run || (call->op.level == WBCACHE_FLUSHED && call->result.code == WBCACHE_OK)) {
+    } else if (w->dry_run || call_has_reached_table(call)) {
         w->in_table[write->map->index]++;
     } else {
         w->not_flushed++;
@@ -122,7 +127,13 @@ void import_writer_run(struct import_writer *w)
     }
     batch_run_patiently(&w->removals, w->s);
     for (size_t i = 0; i < w->sets.n; i++) {
-        writer_count(w, &w->writes[i], write_last_call(&w->writes[i], &w->sets.calls[i]));
+        const struct key_call *set = &w->sets.calls[i];
+        writer_count(w, &w->writes[i], write_last_call(&w->writes[i], set));
+        if (w->writes[i].needs_row_first && call_is_done(set) && !call_has_reached_table(set)) {
+            writer_name_line(w, set->line, WBCACHE_NOT_FLUSHED,
+                "if this row is new, its empty cells get their columns' DEFAULT in place of NULL: import it "
+                "again when it is in the table");
+        }
     }
     batch_clear(&w->sets);
     batch_clear(&w->removals);
@@ -168,6 +179,7 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         write.removal = &w->removals.calls[w->removals.n];
         batch_add_fields(&w->removals, call, record->nulls);
         /* An insert gives absent fields their DEFAULT: to get NULL, the row must be there first. */
+        write.needs_row_first = row->map != NULL && row->null_over_default;
         if (row->map != NULL && !row->null_over_default) {
             call.op.level = WBCACHE_REPLICATED;
         }

@@ -10,6 +10,7 @@ struct import_write {
     const struct map *map;    /* of its key, or NULL */
     const struct map *missed; /* see table_row.h */
     struct key_call *removal; /* of its empty fields, or NULL */
+    bool needs_row_first;     /* the removal gives NULL only if the set has reached the table */
     bool must_be_flushed;     /* or the exit code says that it is not */
 };
 

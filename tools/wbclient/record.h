@@ -84,6 +84,7 @@ struct record_reader {
     const char *expires_name;          /* in place of "expires_at", also with a pattern */
     const char *ignore;                /* names to leave out, separated by commas */
     const char *null_text;             /* a row of CSV has no value where a cell is this */
+    bool decimal_comma;                /* a point will be read as the separator of thousands */
     /* results */
     struct record record;
     uint64_t first_line; /* of the record or the problem */
@@ -94,7 +95,8 @@ struct record_reader {
     uint64_t lines;
     struct buf fields[FIELD_NONE];
     bool given[FIELD_NONE];
-    bool names_value; /* value, fields or the like, even as null */
+    bool names_value;  /* value, fields or the like, even as null */
+    bool names_expiry; /* in JSON: expires_at or expires_name, even as null */
     struct buf hash, nulls, key_cells;
     struct {
         struct csv_parser parser;

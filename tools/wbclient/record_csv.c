@@ -138,6 +138,23 @@ static bool header_names_records(struct record_reader *r)
     return r->pattern == NULL || record_pattern_fits(r->pattern, cells);
 }
 
+/* After a misspelled --ignore, the column would be imported. */
+static void header_check_left_out(struct record_reader *r)
+{
+    struct bytes list = r->ignore != NULL ? bytes_from_text(r->ignore) : bytes_of(NULL, 0);
+    for (struct bytes item; words_next_item(&list, &item);) {
+        bool found = false;
+        struct field column;
+        for (size_t at = 0; !found && fields_next(buf_bytes(&r->csv.names), &at, &column);) {
+            found = record_names_match(item, column.name);
+        }
+        if (!found && item.len > 0) {
+            record_refuse(r, "the header has no column \"%.*s\" for --ignore", words_shown(item),
+                (const char *)item.data);
+        }
+    }
+}
+
 /* Is @line a header with @delimiter? Then the parser is made ready for the rows. */
 static bool header_try(struct record_reader *r, struct bytes line, unsigned char delimiter)
 {
@@ -160,6 +177,7 @@ static bool header_try(struct record_reader *r, struct bytes line, unsigned char
     if (r->expires_name != NULL && !r->given[FIELD_EXPIRES_AT]) {
         record_refuse(r, "the header has no column \"%.64s\" for --expires", r->expires_name);
     }
+    header_check_left_out(r);
     if (!r->csv.has_rows) {
         record_note_ignored(r, buf_bytes(&r->csv.names));
     }
@@ -221,6 +239,12 @@ static void row_add_cell(struct record_reader *r, struct bytes name, struct byte
     }
     bool null = r->null_text != NULL ? text.len > 0 && bytes_equal(text, bytes_from_text(r->null_text))
                                      : text.len == 0 && r->csv.header.data[0] == '"';
+    bool copy_text =
+        r->null_text != NULL && strcmp(r->null_text, "\\N") == 0 && csv_get_delim(&r->csv.parser) == '\t';
+    if (copy_text && !null && text.len > 0 && memchr(text.data, '\\', text.len) != NULL) {
+        record_refuse(
+            r, "a backslash may be an escape of COPY's text format: dump the table with CSV HEADER");
+    }
     record_add_cell(r, name, null ? bytes_of(NULL, 0) : text);
 }
 

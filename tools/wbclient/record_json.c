@@ -126,6 +126,10 @@ static bool read_object(struct record_reader *r, struct bytes rest, on_member *u
         json_t *name = take_value(r, &rest, &name_text);
         json_t *value = json_is_string(name) && take_sign(&rest, ':') ? take_value(r, &rest, &text) : NULL;
         good = value != NULL;
+        if (r->decimal_comma && json_is_number(value) && memchr(text.data, '.', text.len) != NULL) {
+            record_refuse(r, "the JSON number %.*s has a decimal point, which --decimal , would misread",
+                words_shown(text), (const char *)text.data);
+        }
         if (good) {
             use(r, name_text, json_is_null(value) ? bytes_of(NULL, 0) : text);
         }
@@ -166,6 +170,7 @@ void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
 static void record_on_member(struct record_reader *r, struct bytes name, struct bytes text)
 {
     enum record_field field = record_field_of(r, name);
+    r->names_expiry = r->names_expiry || field == FIELD_EXPIRES_AT;
     if (field == FIELD_NONE) {
         record_add_cell(r, words_trim(name), text);
     } else if (field != FIELD_LEFT_OUT && text.data != NULL) {
@@ -184,8 +189,12 @@ enum record_result record_read_json(struct record_reader *r, struct bytes line)
             line.data[0] == '[' ? ".[]" : ".");
         return RECORD_FATAL;
     }
+    r->names_expiry = false;
     if (!read_object(r, line, record_on_member)) {
         return record_refuse(r, "this is not one JSON object, such as {\"key\":\"a\",\"value\":\"1\"}");
+    }
+    if (r->expires_name != NULL && !r->names_expiry) {
+        return record_refuse(r, "\"%.64s\" of --expires is missing: null means no expiry", r->expires_name);
     }
     bool is_row = record_is_row(r, r->hash.len > 0 || r->nulls.len > 0);
     if (!is_row) {

@@ -92,6 +92,18 @@ static bool map_has_all_fields(const struct map *map, const struct record *recor
     return record->is_hash && !map->def->is_string;
 }
 
+/* Does each part that @map cannot take as it is end in ".0"? */
+static bool key_has_fraction_zero(const struct map *map, const struct bytes *parts)
+{
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        bool fraction = parts[i].len > 2 && memcmp(parts[i].data + parts[i].len - 2, ".0", 2) == 0;
+        if (!fraction && !map_is_key_text(map, i, parts[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* The key is no mapped one as it stands. In a row, 007 is 7. Other records may come from an export, whose
  * user:007 must not overwrite user:7: of their keys we correct only the 8.0 of data frames. */
 static bool row_fit_similar_key(struct table_row *t, struct record *record)
@@ -103,8 +115,7 @@ static bool row_fit_similar_key(struct table_row *t, struct record *record)
             map_count_splits(map, key, key_part_has_shape, parts) == 0) {
             continue;
         }
-        if ((record->is_row || memmem(key.data, key.len, ".0", 2) != NULL) &&
-            key_respell(t, map, record, parts)) {
+        if ((record->is_row || key_has_fraction_zero(map, parts)) && key_respell(t, map, record, parts)) {
             t->missed = NULL;
             return true;
         }

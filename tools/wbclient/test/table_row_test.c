@@ -47,6 +47,7 @@ static void read_example(const struct example *e, struct buf *out)
         .ignore = e->ignore,
         .null_text = e->null_text,
         .expires_name = e->expires_name,
+        .decimal_comma = e->style.decimal == ',',
         .key_name = e->key_name};
     struct table_row row = {.maps = maps, .style = e->style};
     enum record_result result = RECORD_NONE;
@@ -122,6 +123,9 @@ static void columns_are_those_of_the_mapping(void **state)
         {"id,made,name,pass word\n1,2026-01-01,Ann,", "user:1 name=Ann", USERS, .ignore = "made,pass word"},
         {"id,\"it's, so\"\n1,", "!!--ignore 'it s  so'", USERS},
         {"id,\"it's, so\"\n1,", "user:1 id=1", USERS, .ignore = "it s  so"},
+        {"id,name,password\n1,a,b", "!!no column \"pasword\"", USERS, .ignore = "pasword"},
+        {"{\"id\":1,\"until\":5}", "!\"untl\" of --expires", USERS, .expires_name = "untl"},
+        {"{\"id\":1,\"until\":null}", "user:1 id=1", USERS, .expires_name = "until"},
         {"id,until\n1,", "!!--expires", USERS},
         {"id,until\n1,", "!!no column \"untl\"", USERS, .expires_name = "untl"},
         {"id,until\n1,2100-01-01 00:00:00+00", "user:1 id=1 expires", USERS, .expires_name = "until"},
@@ -146,6 +150,7 @@ static void an_empty_cell_is_null(void **state)
         {"id,name\n1,", "!NOT NULL", USERS},
         {"id,city\n1,NULL", "!--null 'NULL'", USERS},
         {"id,city\n1,\\N", "user:1 id=1 -city", USERS, .null_text = "\\N"},
+        {"id\tcity\n1\ta\\nb", "!COPY's text format", USERS, .null_text = "\\N"},
         {"id,city\n1,NULL", "user:1 city=NULL", USERS, .null_text = ""},
     };
     check_examples(examples, sizeof examples / sizeof *examples);
@@ -160,6 +165,7 @@ static void a_key_reaches_its_row_or_is_named(void **state)
         {"id,name\n1:2,a", "!is no number", USERS},
         {"id,name\nTotal,a", "!is no number", USERS},
         {"id,name\n1.23457E+11,a", "!lost its last digits", USERS},
+        {"id,name\n1.23457e+11,a", "!lost its last digits", USERS},
         {"id,price\n3000000000,1", "!no row of prices", .pattern = "price:<id>"},
         {"id,name\n8.0,a", "user:8.0:cart name=a", .pattern = "user:<id>:cart"},
         {"day,tag\n25.12.2026 00:00,a", "day:2026-12-25:a day=2026-12-25", .pattern = "day:<day>:<tag>"},
@@ -183,6 +189,7 @@ static void a_number_with_two_readings_is_refused(void **state)
         {"id,visits\n1,1.000", "!1.000 (--decimal .) or 1000", USERS},
         {"id,sum\n1,\"1,5\"", "!give --decimal ,", USERS},
         {"id,sum\n1,1.234", "user:1 sum=1234", USERS, .style.decimal = ','},
+        {"{\"id\":1,\"sum\":1.234}", "!has a decimal point", USERS, .style.decimal = ','},
         {"id;sum\n1;1,234", "user:1 sum=1234", USERS, .style.decimal = '.'},
         {"id;sum\n1;1,5", "!decimal mark '.'", USERS, .style.decimal = '.'},
         {"id,visits\n1,3.5", "!no whole number", USERS},
@@ -210,6 +217,7 @@ static void a_date_with_two_readings_is_refused(void **state)
         {"id,born\n1,03/04/26", "!four digits", USERS},
         {"id,born\n1,04-Mar-26", "!is no date", USERS},
         {"id,born\n1,Wed 03/04/2026", "!is no date", USERS},
+        {"id,seen\n1,2026-04 12:00", "!is no date", USERS},
         {"id,born\n1,46085", "!is no date", USERS},
         {"id,born\n1,2026-02-29", "!no day", USERS},
     };
