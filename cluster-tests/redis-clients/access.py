@@ -376,7 +376,7 @@ def reload_affects_open_connections(site):
     os.remove(site.folder + "/password")
     site.reload(USERS, 'slow_request_ms = "misplaced"', " reload-failed ")
     status = site.native("app").call(status={})
-    has(str(status), " in milliseconds, not ... (the node")
+    has(str(status), "(shown to admins)")
     site.reload(USERS)
 
 

@@ -1,5 +1,5 @@
-/* The steps of a rescue: lock the folders, make sure that no leader flushes any more, choose each group's best
- * log, flush, save the keys that are left, and report. */
+/* The steps of a rescue: lock the folders, make sure that no leader flushes any more, choose each group's
+ * best log, flush, save the keys that are left, and report. */
 #include "node/rescue/rescue.h"
 
 #include <errno.h>

@@ -1,5 +1,5 @@
-/* The journal is a series of records: CRC of the rest (4 bytes), length of the content (4), content. The first
- * record is a struct journal_header, the others are log entries. */
+/* The journal is a series of records: CRC of the rest (4 bytes), length of the content (4), content. The
+ * first record is a struct journal_header, the others are log entries. */
 #include "node/rescue/rescue_log.h"
 
 #include <errno.h>

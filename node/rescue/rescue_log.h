@@ -1,8 +1,8 @@
 /* One group during a rescue: its state, as one data folder's log gives it, and the log's continuation.
  *
  * The rescue leads the group alone, so that the ordinary flush writes the keys. What that flush proposes goes
- * into a journal, the file rescue-GROUP in the data folder, and applies as soon as it is on disk. A rescue that
- * was interrupted replays its journal, and so writes nothing twice.
+ * into a journal, the file rescue-GROUP in the data folder, and applies as soon as it is on disk. A rescue
+ * that was interrupted replays its journal, and so writes nothing twice.
  *
  * The journal's term and indexes are far above those of the log. A node of the old cluster that returns is
  * fenced, and never takes a batch of the rescue for one of its own.

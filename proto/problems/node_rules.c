@@ -291,8 +291,7 @@ static void rule_refusals(const struct survey *s, struct problems *out)
         {STATUS_HALTED, "Repair what halts the flush."},
         {STATUS_NO_SPACE, "Free space on the nodes' disks."},
         {STATUS_TIMEOUT, "Find out what they wait for: see docs/slow-requests.md."},
-        {STATUS_NOMEM, "Read the log of the node."},
-        {STATUS_INTERNAL, "Read the log of the node."},
+        {STATUS_CORRUPT, "The node's log names the rows that cannot be read."},
     };
     for (size_t r = 0; r < sizeof rows / sizeof *rows; r++) {
         uint32_t nodes = 0;

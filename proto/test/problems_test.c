@@ -325,6 +325,8 @@ static void refusals_count_only_if_the_cluster_is_the_cause(void **state)
     expect_everywhere("", NULL);
     w.refusals.cause = TEXT("OVERLOADED");
     expect_everywhere("requests-refused 1 3", "*40 requests with OVERLOADED*");
+    w.refusals.cause = TEXT("CORRUPT");
+    expect_everywhere("requests-refused 1 3", "*40 requests with CORRUPT*");
 }
 
 static void what_a_node_says_of_itself_is_passed_on(void **state)

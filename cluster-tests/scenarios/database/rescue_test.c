@@ -127,6 +127,7 @@ static void an_older_folder_never_overwrites_newer_rows(void **state)
     cache(a, "MSET {k}changed old {k}deleted old", "OK");
     cluster_wait_caught_up(a->cluster, 1);
     cluster_stop_node(a->cluster, 1);
+    a->redis.node = cluster_other_leader(a->cluster, app_group_of(a, "{k}"), 1) - 1;
     cache_soon(a, "SET {k}changed new", "OK");
     cache(a, "DEL {k}deleted", "1");
     app_pause_flush(a, false);
