@@ -1,8 +1,9 @@
 /* A node whose data folder was emptied has no vote until it is up to date, so nothing acknowledged is lost.
- * A majority of emptied nodes is refused, and the way out in docs/recovery.md works. */
+ * A majority of emptied nodes is refused, and --accept-loss is a way out. */
 #include "cluster-tests/harness/scenario.h"
 
 #include <signal.h>
+#include <stdio.h>
 
 #include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/verify.h"
@@ -204,6 +205,48 @@ static void an_emptied_majority_is_refused_until_the_loss_is_accepted(void **sta
     s->passed = true;
 }
 
+/* ---- An older copy that is noticed too late ---- */
+
+static void run_in_cluster_folder(const struct cluster *c, const char *command)
+{
+    char output[1024];
+    assert_int_equal(
+        program_run(WORDS("sh", "-ec", "cd \"$0\"; eval \"$1\"", c->dir, command), output, sizeof output), 0);
+}
+
+static void a_node_that_was_cut_off_reports_the_writes_that_an_older_copy_has_lost(void **state)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    /* No election may raise the term between the copy and the writes. */
+    cluster_start(c, &(struct cluster_options){.groups = "1",
+                         .settings = {NO_FLUSH, "raft.spread_stable_ms=0", "raft.election_timeout_ms=1000"}});
+    unsigned leader = cluster_leader(c, 0), restored = 1 + leader % 3, absent = 1 + restored % 3;
+    cluster_pause(c, restored);
+    char command[64];
+    snprintf(command, sizeof command, "cp -a node-%u copy", restored);
+    run_in_cluster_folder(c, command);
+    kill(c->pids[absent], SIGKILL);
+    kill(c->pids[restored], SIGCONT);
+    cluster_kill(c, absent);
+    s->ledger = ledger_create("lost", KEYS);
+    write_each(c, s->ledger, AWAIT_MS);
+
+    say("node %u is put back, and elects a leader with node %u", restored, absent);
+    cluster_pause(c, leader);
+    cluster_kill(c, restored);
+    snprintf(command, sizeof command, "rm -r node-%u; mv copy node-%u", restored, restored);
+    run_in_cluster_folder(c, command);
+    cluster_start_node(c, restored, NULL);
+    cluster_start_node(c, absent, NULL);
+    cluster_other_leader(c, 0, leader);
+    cluster_resume(c, leader);
+    cluster_log_wait(c, leader, 0, WORDS(" writes-in-doubt ", "Start this node again"));
+    cluster_restart(c, leader);
+    program_wbclient_wait(c, "status", WORDS("WRITES IN DOUBT"));
+    s->passed = true;
+}
+
 int main(int argc, char **argv)
 {
     struct scenario_options options;
@@ -212,6 +255,7 @@ int main(int argc, char **argv)
         scenario_test(no_order_of_starts_loses_a_write, &options),
         scenario_test(an_emptied_node_catches_up_under_load, &options),
         scenario_test(an_emptied_majority_is_refused_until_the_loss_is_accepted, &options),
+        scenario_test(a_node_that_was_cut_off_reports_the_writes_that_an_older_copy_has_lost, &options),
     };
     return cmocka_run_group_tests_name("emptied", tests, NULL, NULL);
 }
