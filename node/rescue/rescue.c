@@ -30,9 +30,10 @@ struct rescue {
     struct fence_survey survey;
     struct rescue_log *logs[LIMIT_GROUPS];
     char file_path[PATH_MAX];
-    FILE *file;    /* for the keys that are not written; NULL: not open */
-    uint64_t left; /* such keys */
-    uint64_t lost; /* see state.lost */
+    FILE *file;              /* for the keys that are not written; NULL: not open */
+    uint64_t left;           /* such keys */
+    uint64_t written_before; /* keys of batches that PostgreSQL had already: the flush counts them, too */
+    uint64_t lost;           /* see state.lost */
     bool any_log;
     uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before */
 };
@@ -174,6 +175,10 @@ static void rescue_report_log(struct rescue *r, const struct rescue_log *log)
             " %s for each: none is written.", log->verdict == RESCUE_BEHIND ? behind_reason : foreign_reason);
     } else if (log->verdict >= RESCUE_FITS) {
         complete_ms = log->complete_ms > complete_ms ? log->complete_ms : complete_ms;
+        list_for_each (it, next, &state->batches) {
+            const struct state_batch *batch = list_entry(it, struct state_batch, link);
+            r->written_before += batch->id <= fence->last_batch ? batch->rows : 0;
+        }
         if (fence->last_batch < state->last_batch) {
             printf(" PostgreSQL has gone back in time: retained keys are written, too.");
         }
@@ -200,6 +205,7 @@ static void rescue_report_end(struct rescue *r)
     if (r->config->dry_run) {
         printf("\nThis was a dry run: nothing was changed.\n");
     } else {
+        written -= r->written_before < written ? r->written_before : written;
         printf("\n%" PRIu64 " %s written to PostgreSQL.\n", written, keys_were(written));
     }
     if (r->left > 0 && !r->config->dry_run) {
@@ -210,9 +216,13 @@ static void rescue_report_end(struct rescue *r)
     }
     char text[TIME_TEXT_BYTES];
     printf("Writes that were acknowledged from %s on may be missing.\n", format_time(r->complete_ms, text));
-    if (!r->config->dry_run) {
-        printf("Next: move all data folders aside, and start the nodes with --adopt (docs/rescue.md).\n");
+    if (r->config->dry_run) {
+        return;
     }
+    if (r->left > 0) {
+        printf("First read the reasons in that file: after a repair, another run may write those keys.\n");
+    }
+    printf("Next: move all data folders aside, and start the nodes with --adopt (docs/rescue.md).\n");
 }
 
 /* ---- The steps ---- */

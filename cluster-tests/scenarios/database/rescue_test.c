@@ -65,7 +65,8 @@ static void interrupt_a_rescue(struct app *a)
     pid_t pid;
     assert_int_equal(
         posix_spawn(&pid, WBNODE, NULL, NULL, (char *const *)(uintptr_t)WORDS(RESCUE), environ), 0);
-    sql_soon(a, "SELECT count(*), (SELECT count(*) FROM orders) FROM wb.entry", "300|20");
+    sql_soon(a, "SELECT count(*), (SELECT count(*) FROM orders), (SELECT count(*) FROM users) FROM wb.entry",
+        "300|20|21");
     assert_int_equal(kill(pid, SIGKILL), 0);
     assert_int_equal(waitpid(pid, NULL, 0), pid);
     PQfinish(locker);
@@ -104,7 +105,8 @@ static void one_folder_saves_keys_and_rows(void **state)
 
     interrupt_a_rescue(a);
     sql(a, "UPDATE users SET name = 'Later' WHERE id = 100", "");
-    expect_run(WORDS(RESCUE), 4, "*1 key was NOT written*not-written.jsonl*acknowledged from 20*--adopt*");
+    expect_run(WORDS(RESCUE), 4,
+        "*\n1 key was written*1 key was NOT written*not-written.jsonl*acknowledged from 20*--adopt*");
     sql(a, "SELECT count(*), sum(convert_from(value, 'UTF8')::numeric) FROM wb.entry", "300|44850");
     sql(a, "SELECT name, visits FROM users WHERE id IN (42, 100, 119) ORDER BY id", "Ann|4 Later|0 New|0");
     sql(a, "SELECT fresh_as_of FROM wb.freshness", fresh);
