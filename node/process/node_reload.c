@@ -127,8 +127,8 @@ static void log_keys_that_need_restart(const struct node *n, const struct config
     buf_deinit(&names);
 }
 
-/* Every user can read the status. So it ends where the error begins to quote the file, in which a password
- * may stand in the wrong place. */
+/* The error goes into the status, and so over the network. Cut it where it begins to quote the file, in which
+ * a password may stand in the wrong place. */
 static void set_reload_error(struct node *n, const char *error)
 {
     size_t len = 0;

@@ -57,12 +57,12 @@ static bool rescue_lock_folders(struct rescue *r)
     for (unsigned i = 0; i < r->config->n_folders; i++) {
         const char *folder = r->config->folders[i];
         char path[PATH_MAX];
+        snprintf(path, sizeof path, "%s/identity", folder);
+        int create = access(path, F_OK) == 0 ? O_CREAT : 0; /* a copy of a data folder may lack the lock */
         snprintf(path, sizeof path, "%s/lock", folder);
-        r->locks[i] = open(path, O_RDONLY | O_CLOEXEC);
+        r->locks[i] = open(path, O_RDONLY | O_CLOEXEC | create, 0600);
         if (r->locks[i] < 0) {
-            return rescue_fail(
-                "cannot open %s: %s. Name a node's whole data folder, and run the rescue as its "
-                "owner",
+            return rescue_fail("cannot open %s: %s. Name a node's whole data folder, and run as its owner",
                 path, strerror(errno));
         }
         if (flock(r->locks[i], LOCK_EX | LOCK_NB) != 0) {
