@@ -1,11 +1,10 @@
 include(sql/embed.cmake)
 
 # The core: plain data in, plain data out.
-wb_core(flush_core
-  fields_json.c flush_batch.c flush_error.c flush_quarantine.c flush_plan.c flush_session.c
-  flush_session_fresh.c flush_session_maps.c flush_session_rows.c flush_slots.c schema.c table_read.c
-  table_write.c table_write_search.c table_write_sql.c flush_session_claim.c flush_session_rest.c
-  sql_qualify.c table_sql.c)
+wb_core(flush_core fields_json.c flush_batch.c flush_error.c flush_plan.c flush_quarantine.c flush_session.c
+  flush_session_claim.c flush_session_fresh.c flush_session_maps.c flush_session_rest.c flush_session_rows.c
+  flush_slots.c schema.c sql_qualify.c tables/table_read.c tables/table_sql.c tables/table_write.c
+  tables/table_write_search.c tables/table_write_sql.c)
 target_link_libraries(flush_core PUBLIC proto_core)
 
 foreach(name flush_batch_test flush_error_test flush_quarantine_test flush_plan_test flush_slots_test
@@ -16,7 +15,7 @@ wb_test(fields_json_test SOURCES test/fields_json_test.c LIBS flush_core PkgConf
 foreach(name flush_session_test flush_session_rows_test flush_session_heartbeat_test)
   wb_test(${name} SOURCES test/${name}.c test/flush_session_test_help.c LIBS flush_core)
 endforeach()
-wb_fuzz(fields_json_fuzz CORES flush_core proto_core)
+wb_fuzz(test/fields_json_fuzz.c CORES flush_core proto_core)
 if(WB_FUZZ)
   target_link_libraries(fields_json_fuzz PRIVATE PkgConfig::JANSSON)
 endif()

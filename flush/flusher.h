@@ -1,5 +1,5 @@
-/* The database as the flush's core sees it: libpq in a node (flush/pg/pg_flusher.h), a fake in the simulator.
- * One flusher serves one group, and has at most one connection.
+/* The database as the flush's core sees it: libpq in a node (flush/pg/flush/pg_flusher.h), a fake in the
+ * simulator. One flusher serves one group, and has at most one connection.
  *
  * Each call except disconnect and release is followed by exactly one event, never from within the call.
  * After disconnect, no event of an earlier call follows. After `failed` the connection is closed, and

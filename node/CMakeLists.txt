@@ -6,6 +6,7 @@ add_subdirectory(redis_port)
 add_subdirectory(client_port)
 add_subdirectory(http_port)
 add_subdirectory(rescue)
+add_subdirectory(config)
 add_subdirectory(process)
 
 add_executable(wbnode main.c)

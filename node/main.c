@@ -10,8 +10,8 @@
 
 #include "flush/schema.h"
 #include "node/access/password.h"
-#include "node/process/config.h"
-#include "node/process/config_values.h"
+#include "node/config/config.h"
+#include "node/config/config_values.h"
 #include "node/process/hash_password.h"
 #include "node/process/join.h"
 #include "node/process/listen.h"

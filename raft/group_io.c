@@ -5,7 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "raft/replica.h"
+#include "raft/replica/replica.h"
 
 struct snapshot_fill {
     uv_work_t work; /* the first member */

@@ -11,8 +11,8 @@
 #define WB_RAFT_GROUP_IO_H
 
 #include "raft/group_transport.h"
-#include "raft/links.h"
-#include "raft/snapshot_sender.h"
+#include "raft/peer/links.h"
+#include "raft/libraft/snapshot_sender.h"
 
 struct group_io {
     union { /* each layer begins with the one before it here */

@@ -6,7 +6,7 @@
 
 #include <raft/uv.h>
 
-#include "raft/peer_port.h"
+#include "raft/peer/peer_port.h"
 
 enum { GROUP_TRANSPORT_RETRY_MS = 200 };
 

@@ -9,8 +9,8 @@
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 #include "proto/limits.h"
-#include "raft/background_free.h"
-#include "raft/segment_fill.h"
+#include "raft/libraft/background_free.h"
+#include "raft/libraft/segment_fill.h"
 
 enum {
     REPLAY_TURN_BYTES = 1024 * 1024,        /* of all groups: some milliseconds of work */

@@ -6,7 +6,7 @@
 
 #include <uv.h>
 
-#include "raft/roster.h"
+#include "raft/members/roster.h"
 
 struct peer_trust;
 struct raft_host;

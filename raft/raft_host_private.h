@@ -2,9 +2,9 @@
 #ifndef WB_RAFT_RAFT_HOST_PRIVATE_H
 #define WB_RAFT_RAFT_HOST_PRIVATE_H
 
-#include "raft/data_dir.h"
+#include "raft/disk/data_dir.h"
 #include "raft/group_io.h"
-#include "raft/log_folder.h"
+#include "raft/disk/log_folder.h"
 #include "raft/raft_host.h"
 #include "raft/spread.h"
 

@@ -5,29 +5,30 @@ function(wb_program NAME)
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endfunction()
 
-wb_core(wbclient_core wbclient/args.c wbclient/words.c wbclient/record.c
-        wbclient/record_csv.c wbclient/record_json.c wbclient/record_row.c wbclient/cell.c
-        wbclient/table_row.c wbclient/suggest.c)
+wb_core(wbclient_core wbclient/args.c wbclient/suggest.c wbclient/transfer/cell.c wbclient/transfer/record.c
+  wbclient/transfer/record_csv.c wbclient/transfer/record_json.c wbclient/transfer/record_row.c
+  wbclient/transfer/table_row.c wbclient/words.c)
 target_link_libraries(wbclient_core PUBLIC proto_core PkgConfig::JANSSON ${CSV_LIBRARY})
-wb_fuzz(record_fuzz CORES wbclient_core proto_core)
+wb_fuzz(wbclient/transfer/test/record_fuzz.c CORES wbclient_core proto_core)
 if(WB_FUZZ)
   target_link_libraries(record_fuzz PRIVATE PkgConfig::JANSSON ${CSV_LIBRARY})
 endif()
-wb_program(wbclient wbclient/main.c wbclient/session.c wbclient/commands.c wbclient/commands_key.c
-           wbclient/commands_many.c wbclient/output.c wbclient/status.c wbclient/status_json.c
-           wbclient/upgrade.c wbclient/flush.c wbclient/maps.c wbclient/tls.c
-           wbclient/key_status.c wbclient/quarantine.c wbclient/verify.c wbclient/repl.c
-           wbclient/command_line.c wbclient/pipe.c wbclient/lines.c wbclient/batch.c wbclient/redis_probe.c
-           wbclient/import.c wbclient/export.c wbclient/whole_file.c wbclient/commands_hash.c
-           wbclient/import_writer.c wbclient/node.c wbclient/node_view.c wbclient/node_wait.c)
+wb_program(wbclient wbclient/admin/flush.c wbclient/admin/node.c wbclient/admin/node_view.c
+  wbclient/admin/node_wait.c wbclient/admin/quarantine.c wbclient/admin/status.c wbclient/admin/status_json.c
+  wbclient/admin/upgrade.c wbclient/admin/verify.c wbclient/batch.c wbclient/command_line.c
+  wbclient/commands.c wbclient/keys/commands_hash.c wbclient/keys/commands_key.c wbclient/keys/commands_many.c
+  wbclient/keys/key_status.c wbclient/lines.c wbclient/main.c wbclient/maps.c wbclient/output.c
+  wbclient/pipe.c wbclient/redis_probe.c wbclient/repl.c wbclient/session.c wbclient/tls.c
+  wbclient/transfer/export.c wbclient/transfer/import.c wbclient/transfer/import_writer.c
+  wbclient/transfer/whole_file.c)
 target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core proto_resolver PkgConfig::EDIT)
 target_sources(wbclient PRIVATE wbclient/top/top.c wbclient/top/sample.c wbclient/top/page.c
-               wbclient/top/text.c wbclient/top/screen.c wbclient/advice.c)
+               wbclient/top/text.c wbclient/top/screen.c wbclient/admin/advice.c)
 target_link_libraries(wbclient PRIVATE PkgConfig::NCURSES Threads::Threads)
 wb_test(wbclient_words_test SOURCES wbclient/test/words_test.c LIBS wbclient_core)
 wb_test(wbclient_args_test SOURCES wbclient/test/args_test.c LIBS wbclient_core)
-wb_test(wbclient_table_row_test SOURCES wbclient/test/table_row_test.c LIBS wbclient_core)
-wb_test(wbclient_upgrade_test SOURCES wbclient/test/upgrade_test.c ../rpc/client/test/fake_node.c
+wb_test(wbclient_table_row_test SOURCES wbclient/transfer/test/table_row_test.c LIBS wbclient_core)
+wb_test(wbclient_upgrade_test SOURCES wbclient/admin/test/upgrade_test.c ../rpc/client/test/fake_node.c
         LIBS rpc_core Threads::Threads)
 
 wb_core(wbbench_core wbbench/histogram.c wbbench/keys.c wbbench/wire.c wbbench/route.c

@@ -6,12 +6,12 @@
 #include <string.h>
 
 #include "flush/flush_error.h"
-#include "node/group/transaction_internal.h"
-#include "node/group/upgrade.h"
+#include "node/group/requests/transaction_internal.h"
+#include "node/group/admin/upgrade.h"
 #include "node/state/state_internal.h"
 #include "proto/base/check.h"
-#include "raft/replica_private.h"
-#include "raft/roster.h"
+#include "raft/replica/replica_private.h"
+#include "raft/members/roster.h"
 
 static enum sim_defect active;
 /* 1 + the writes so far of the transaction that is being evaluated; 0: there is none. */

@@ -35,7 +35,8 @@ enum sim_defect {
     SIM_KEPT_NOT_REWOUND, /* after time travel, flushed columns are not written again */
     SIM_MERGES_OLD_ROW,   /* a row that was loaded before a flush is merged into the copy after it */
     SIM_GONE_STAYS_NAMED, /* columns stay named when others have deleted their row */
-    /* only in runs with member changes: libraft without one of raft/replica_configuration.c's answers */
+    /* only in runs with member changes: libraft without one of raft/libraft/replica_configuration.c's
+     * answers */
     SIM_PLAIN_RECV,          /* it gets a configuration amid other entries */
     SIM_COMMIT_HIDDEN,       /* it gets a configuration before the commit of the previous one */
     SIM_STANDBY_NEVER_VOTES, /* also if it has missed its promotion */

@@ -16,7 +16,7 @@
 
 #include "cluster-tests/sim/fake_db.h"
 #include "cluster-tests/sim/sim_outcome.h"
-#include "node/group/operation.h"
+#include "node/group/requests/operation.h"
 #include "node/state/state.h"
 #include "proto/log.pb-c.h"
 

@@ -7,8 +7,8 @@
 #include "cluster-tests/sim/sim_history.h"
 #include "cluster-tests/sim/sim_io.h"
 #include "node/group/group_host.h"
-#include "node/group/transaction.h"
-#include "raft/roster.h"
+#include "node/group/requests/transaction.h"
+#include "raft/members/roster.h"
 
 enum { SIM_CLIENTS_MAX = 6, SIM_OP_KEYS_MAX = 4, SIM_BURST_MAX = 6, SIM_COPIES = 8, SIM_DONE_MAX = 128 };
 

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "proto/base/alloc.h"
-#include "raft/member_survey.h"
+#include "raft/members/member_survey.h"
 
 enum {
     OPERATOR_MAX_US = 120 * 1000,

@@ -7,7 +7,7 @@
 #include <raft.h>
 
 #include "cluster-tests/sim/sim_clock.h"
-#include "raft/link_codec.h"
+#include "raft/peer/link_codec.h"
 
 enum { SIM_NODES_MAX = 16, SIM_GROUPS_MAX = 4 };
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cluster-tests/sim/sim_table.h"
-#include "node/group/group_admin.h"
+#include "node/group/admin/group_admin.h"
 #include "proto/base/alloc.h"
 
 enum {

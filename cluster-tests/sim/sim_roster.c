@@ -1,4 +1,4 @@
-/* A node's roster, as raft/raft_host.c and raft/peer_port.c run it in the product: greetings over the
+/* A node's roster, as raft/raft_host.c and raft/peer/peer_port.c run it in the product: greetings over the
  * simulated network, and data folders that are lost.
  *
  * Raft messages need no handshake here. So more arrives than in the product: also what was sent to or from a

@@ -8,7 +8,7 @@
 
 #include "cluster-tests/sim/sim_table.h"
 #include "node/group/group_internal.h"
-#include "node/group/row_write.h"
+#include "node/group/requests/row_write.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"

@@ -1,15 +1,15 @@
 # The shell: libpq on libuv.
-wb_shell(flush_shell
-  pg_fence_survey.c pg_load_table.c pg_loader_tables.c
-  pg_connect_error.c pg_connection.c pg_fence.c pg_flusher.c pg_load_answer.c pg_load_request.c pg_loader.c
-  pg_result.c pg_statements.c pg_fence_acquire.c pg_fence_migrate.c pg_migrator.c pg_watcher.c
-  pg_dsn.c pg_dial.c pg_pooler_check.c pg_server_check.c pg_tables.c)
+wb_shell(flush_shell flush/pg_fence.c flush/pg_fence_acquire.c flush/pg_fence_migrate.c
+  flush/pg_fence_survey.c flush/pg_flusher.c flush/pg_migrator.c flush/pg_statements.c flush/pg_tables.c
+  load/pg_load_answer.c load/pg_load_request.c load/pg_load_table.c load/pg_loader.c load/pg_loader_tables.c
+  load/pg_watcher.c pg_connect_error.c pg_connection.c pg_dial.c pg_dsn.c pg_pooler_check.c pg_result.c
+  pg_server_check.c)
 target_link_libraries(flush_shell PUBLIC flush_core proto_shell PkgConfig::UV PkgConfig::PQ PkgConfig::SSL
                       proto_name_lookup)
 
 wb_test(pg_connect_error_test SOURCES test/pg_connect_error_test.c LIBS flush_shell)
 wb_test(pg_dsn_test SOURCES test/pg_dsn_test.c LIBS flush_shell)
-wb_fuzz(pg_dsn_fuzz CORES proto_core)
+wb_fuzz(test/pg_dsn_fuzz.c CORES proto_core)
 if(WB_FUZZ)
   target_sources(pg_dsn_fuzz PRIVATE pg_dsn.c)
   target_link_libraries(pg_dsn_fuzz PRIVATE PkgConfig::PQ)
@@ -40,29 +40,32 @@ wb_test(pg_proxy_test SOURCES test/pg_proxy_test.c LIBS pg_proxy)
 
 add_library(flusher_probe STATIC test/flusher_probe.c test/loader_probe.c)
 target_link_libraries(flusher_probe PUBLIC flush_shell pg_test_server pg_proxy PkgConfig::CMOCKA)
-foreach(name flush_error_pg_test pg_cut_test pg_fence_test pg_flusher_test pg_hash_test pg_isolate_test
-             pg_loader_rows_test pg_loader_test pg_heartbeat_test pg_fence_lock_test schema_pg_test)
-  wb_test(${name} SOURCES test/${name}.c LIBS flusher_probe LABELS database)
+foreach(source test/flush_error_pg test/schema_pg flush/test/pg_cut flush/test/pg_fence flush/test/pg_flusher
+               flush/test/pg_hash flush/test/pg_isolate flush/test/pg_heartbeat flush/test/pg_fence_lock
+               load/test/pg_loader_rows load/test/pg_loader)
+  get_filename_component(name ${source}_test NAME)
+  wb_test(${name} SOURCES ${source}_test.c LIBS flusher_probe LABELS database)
 endforeach()
 foreach(name pg_table_write_test pg_table_write_random_test)
-  wb_test(${name} SOURCES test/${name}.c test/write_probe.c LIBS flusher_probe LABELS database)
+  wb_test(${name} SOURCES flush/test/${name}.c flush/test/write_probe.c LIBS flusher_probe LABELS database)
 endforeach()
 add_library(connection_probe STATIC test/connection_probe.c)
 target_link_libraries(connection_probe PUBLIC flush_shell pg_test_server pg_proxy)
-foreach(name pg_connection_test pg_watcher_test pg_pooler_check_test pg_server_check_test)
+foreach(name pg_connection_test pg_pooler_check_test pg_server_check_test)
   wb_test(${name} SOURCES test/${name}.c LIBS connection_probe LABELS database)
 endforeach()
+wb_test(pg_watcher_test SOURCES load/test/pg_watcher_test.c LIBS connection_probe LABELS database)
 foreach(name pg_load_table_test pg_loader_tables_test)
-  wb_test(${name} SOURCES test/${name}.c test/table_load_probe.c LIBS flusher_probe LABELS database)
+  wb_test(${name} SOURCES load/test/${name}.c load/test/table_load_probe.c LIBS flusher_probe LABELS database)
 endforeach()
 foreach(name search_path_test map_rights_test)
-  wb_test(${name} SOURCES test/${name}.c test/table_load_probe.c test/write_probe.c LIBS flusher_probe
-          LABELS database)
+  wb_test(${name} SOURCES test/${name}.c load/test/table_load_probe.c flush/test/write_probe.c LIBS
+          flusher_probe LABELS database)
 endforeach()
 wb_test(pg_dial_test SOURCES test/pg_dial_test.c test/tls_proxy.c LIBS connection_probe LABELS database)
 target_link_options(pg_dial_test PRIVATE LINKER:--wrap=getaddrinfo)
 wb_test(pg_migrator_test
-        SOURCES test/pg_migrator_test.c ${CMAKE_SOURCE_DIR}/cluster-tests/harness/next_schema.c
+        SOURCES flush/test/pg_migrator_test.c ${CMAKE_SOURCE_DIR}/cluster-tests/harness/next_schema.c
         LIBS flusher_probe LABELS database)
 target_link_options(pg_migrator_test PRIVATE LINKER:--wrap=schema_step_sql)
 add_library(catalog_probe STATIC test/catalog_probe.c)

@@ -4,7 +4,7 @@
 #define WB_NODE_CLIENT_PORT_H
 
 #include "node/access/access.h"
-#include "node/group/cursors.h"
+#include "node/group/requests/cursors.h"
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/client_port/client_port_internal.h"
-#include "node/group/group_admin.h"
+#include "node/group/admin/group_admin.h"
 #include "proto/limits.h"
 #include "proto/pb.h"
 

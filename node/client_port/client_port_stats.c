@@ -1,6 +1,6 @@
 /* Measures each request when its response is ready, and counts the refusals. */
 #include "node/client_port/client_port.h"
-#include "node/group/group_admin.h"
+#include "node/group/admin/group_admin.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 

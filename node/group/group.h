@@ -29,7 +29,7 @@
 
 #include "flush/flush_session.h"
 #include "flush/loader.h"
-#include "node/group/operation.h"
+#include "node/group/requests/operation.h"
 #include "node/latency/latency.h"
 #include "node/state/state.h"
 #include "proto/base/status.h"
@@ -277,8 +277,8 @@ void group_evict(struct group *g, uint64_t bytes);
 void group_invalidate_key(struct group *g, struct bytes key);
 void group_invalidate_all(struct group *g);
 
-/* Called by the replica; see struct replica_ops in raft/replica.h. @now_ms as in group_turn; 0 while the log
- * is replayed from disk. */
+/* Called by the replica; see struct replica_ops in raft/replica/replica.h. @now_ms as in group_turn; 0 while
+ * the log is replayed from disk. */
 void group_on_apply(struct group *g, uint64_t index, struct bytes entry, uint64_t now_ms);
 enum status group_on_restore(struct group *g, struct bytes snapshot);
 void group_on_leader_ready(struct group *g, uint64_t term, uint64_t now_ms);

@@ -1,5 +1,5 @@
 /* Decides the probe /settled: may the next node be restarted? The rules are those of `wbclient ready`
- * (tools/wbclient/node_wait.c), applied to the statuses that this node gets every second.
+ * (tools/wbclient/admin/node_wait.c), applied to the statuses that this node gets every second.
  *
  * A follower's commit index ends where its own log ends, so only the leader knows how far behind a follower
  * is. And in a busy cluster a follower is always a little behind. So each tick notes the leaders' commit

@@ -1,28 +1,15 @@
-wb_core(config_core config_text.c)
-target_link_libraries(config_core PUBLIC proto_core)
-wb_fuzz(config_text_fuzz CORES config_core proto_core)
-
-wb_shell(node_shell
-  config_tls.c node_tls.c
-  config_peers.c node_peers.c node_outcomes.c join.c node_members.c node_member_changes.c
-  config.c config_errors.c config_nodes.c config_rules.c config_values.c listen.c
-  config_memory.c config_secrets.c
-  config_keys.c config_users.c hash_password.c node_access.c node_reload.c
-  node.c node_memory.c node_log_events.c node_redis.c node_group.c node_status.c node_slow.c node_http.c
-  node_database_probe.c
-  node_database_watch.c node_upgrade.c node_clock.c out_of_memory.c service_manager.c)
+wb_shell(node_shell hash_password.c join.c listen.c node.c node_access.c node_clock.c node_database_probe.c
+  node_database_watch.c node_group.c node_http.c node_log_events.c node_member_changes.c node_members.c
+  node_memory.c node_outcomes.c node_peers.c node_redis.c node_reload.c node_slow.c node_status.c node_tls.c
+  node_upgrade.c out_of_memory.c service_manager.c)
 target_compile_definitions(node_shell PUBLIC WB_VERSION="${PROJECT_VERSION}")
-target_link_libraries(node_shell PUBLIC access_shell client_port http_port redis_port raft_shell flush_shell
-                      rescue_shell
-                      PRIVATE config_core PkgConfig::CONFUSE PkgConfig::SSL)
+target_link_libraries(node_shell PUBLIC config_shell access_shell client_port http_port redis_port raft_shell
+                      flush_shell rescue_shell PRIVATE PkgConfig::SSL)
 
-wb_test(config_test SOURCES test/config_test.c LIBS node_shell test_certificates)
-wb_test(config_mistakes_test SOURCES test/config_mistakes_test.c LIBS node_shell)
 wb_test(node_tls_test SOURCES test/node_tls_test.c LIBS node_shell test_certificates)
 wb_test(out_of_memory_test SOURCES test/out_of_memory_test.c LIBS node_shell)
 wb_test(wbnode_test SOURCES test/wbnode_test.c LIBS test_certificates)
 if(BUILD_TESTING)
-  target_compile_definitions(config_test PRIVATE WB_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
   target_compile_definitions(wbnode_test PRIVATE WBNODE_PATH="$<TARGET_FILE:wbnode>")
   set_tests_properties(out_of_memory_test PROPERTIES
     ENVIRONMENT "ASAN_OPTIONS=allocator_may_return_null=1;TSAN_OPTIONS=allocator_may_return_null=1")

@@ -4,7 +4,7 @@
 
 #include "proto/base/clock.h"
 #include "proto/level.h"
-#include "raft/members_query.h"
+#include "raft/members/members_query.h"
 
 /* The node that is asked may be starting, or may not have applied the new list yet. */
 enum { JOIN_TIMEOUT_MS = 30 * 1000, JOIN_PAUSE_MS = 200 };

@@ -6,8 +6,8 @@
 
 #include <uv.h>
 
-#include "node/process/config.h"
-#include "raft/data_dir.h"
+#include "node/config/config.h"
+#include "raft/disk/data_dir.h"
 
 /* Read the folder into @out, and take the id from there if @config has none. False, with @errmsg: the folder
  * cannot be used, or neither it nor @config says which node this is and where the others are. */

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/process/config_values.h"
+#include "node/config/config_values.h"
 #include "proto/base/check.h"
 #include "rpc/codec/address.h"
 

@@ -2,7 +2,7 @@
 #ifndef WB_NODE_LISTEN_H
 #define WB_NODE_LISTEN_H
 
-#include "node/process/config.h"
+#include "node/config/config.h"
 
 /* Return false, with @errmsg, if this machine does not have the address that @port is to listen on. A name
  * that others are told is not resolved: it may exist only once the node runs. Takes no port from anybody. */

@@ -4,7 +4,7 @@
 
 #include <uv.h>
 
-#include "node/process/config.h"
+#include "node/config/config.h"
 #include "proto/base/log.h"
 #include "proto/base/status.h"
 

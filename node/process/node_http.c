@@ -9,7 +9,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 #include "proto/pb.h"
-#include "raft/links.h"
+#include "raft/peer/links.h"
 
 /* How long a node stays ready without any leader: longer than an election takes. */
 enum { LEADERLESS_MS = 2000, LEADERLESS_TIMEOUTS = 3 };

@@ -3,10 +3,10 @@
 #define WB_NODE_NODE_INTERNAL_H
 
 #include "flush/pg/pg_dial.h"
-#include "flush/pg/pg_flusher.h"
-#include "flush/pg/pg_loader.h"
-#include "flush/pg/pg_migrator.h"
-#include "flush/pg/pg_watcher.h"
+#include "flush/pg/flush/pg_flusher.h"
+#include "flush/pg/load/pg_loader.h"
+#include "flush/pg/flush/pg_migrator.h"
+#include "flush/pg/load/pg_watcher.h"
 #include "node/access/access.h"
 #include "node/client_port/client_port.h"
 #include "node/redis_port/redis_port.h"

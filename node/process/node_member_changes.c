@@ -5,7 +5,7 @@
 #include "node/process/node_internal.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
-#include "raft/member_survey.h"
+#include "raft/members/member_survey.h"
 
 /* A node that was added and never starts must not cost a survey in each turn. */
 enum { SURVEY_MS = 50 };

@@ -6,7 +6,7 @@
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
 #include "proto/pb.h"
-#include "raft/links.h"
+#include "raft/peer/links.h"
 
 enum { REFUSALS_PERIOD_MS = 10 * 1000 }; /* see StatusReply.recent_refusals */
 

@@ -1,7 +1,7 @@
 /* Carries out the plans of upgrade.h: migrates the SQL schema, and raises the level of the groups. */
 #include <string.h>
 
-#include "node/group/upgrade.h"
+#include "node/group/admin/upgrade.h"
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
 

@@ -1,7 +1,7 @@
 /* FLUSHDB and FLUSHALL: list the keys of this node's groups, and delete them by ordinary writes, no faster
  * than the flush makes room. The listing is followed by a scan of memory, which finds the copies of rows that
  * others have deleted in the database. */
-#include "node/group/transaction.h"
+#include "node/group/requests/transaction.h"
 #include "node/redis_port/commands/cluster_view.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/redis_port_walk.h"

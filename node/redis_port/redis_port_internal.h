@@ -16,7 +16,7 @@
 #ifndef WB_NODE_REDIS_PORT_INTERNAL_H
 #define WB_NODE_REDIS_PORT_INTERNAL_H
 
-#include "node/group/cursors.h"
+#include "node/group/requests/cursors.h"
 #include "node/redis_port/redis_port.h"
 #include "node/redis_port/commands/command.h"
 #include "node/redis_port/commands/script_store.h"

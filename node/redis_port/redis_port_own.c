@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/redis_port/redis_port_internal.h"
-#include "node/group/group_admin.h"
+#include "node/group/admin/group_admin.h"
 #include "proto/base/clock.h"
 
 enum { WAIT_MS_MAX = 60 * 60 * 1000 };

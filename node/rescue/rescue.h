@@ -3,7 +3,7 @@
 #ifndef WB_NODE_RESCUE_H
 #define WB_NODE_RESCUE_H
 
-#include "flush/pg/pg_flusher.h"
+#include "flush/pg/flush/pg_flusher.h"
 #include "node/group/group.h"
 
 enum { RESCUE_EXIT_KEYS_LEFT = 4 };

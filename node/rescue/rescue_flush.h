@@ -2,7 +2,7 @@
 #ifndef WB_NODE_RESCUE_FLUSH_H
 #define WB_NODE_RESCUE_FLUSH_H
 
-#include "flush/pg/pg_flusher.h"
+#include "flush/pg/flush/pg_flusher.h"
 #include "node/rescue/rescue_log.h"
 
 /* @logs has one for each of the @n groups. @flusher is the configuration of each one's flusher, but for

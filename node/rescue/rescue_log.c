@@ -12,12 +12,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "flush/pg/pg_flusher.h"
+#include "flush/pg/flush/pg_flusher.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 #include "proto/log_entry.h"
-#include "raft/crc.h"
-#include "raft/log_folder.h"
+#include "raft/libraft/crc.h"
+#include "raft/disk/log_folder.h"
 
 #define INDEX_GAP (UINT64_C(1) << 32)
 enum { TERM_GAP = 1 << 20, RECORD_PREFIX_BYTES = 8 };

@@ -11,9 +11,9 @@
 #ifndef WB_NODE_RESCUE_LOG_H
 #define WB_NODE_RESCUE_LOG_H
 
-#include "flush/pg/pg_fence_survey.h"
+#include "flush/pg/flush/pg_fence_survey.h"
 #include "node/group/group.h"
-#include "raft/log_salvage.h"
+#include "raft/disk/log_salvage.h"
 
 /* How a log relates to the database. */
 enum rescue_verdict {

@@ -19,8 +19,8 @@ foreach(name evict_test sessions_model_test sessions_test state_check_test state
 endforeach()
 wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)
 wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
-wb_fuzz(value_change_fuzz CORES state_core proto_core)
-wb_fuzz(state_fuzz CORES state_core proto_core)
+wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
+wb_fuzz(test/state_fuzz.c CORES state_core proto_core)
 if(WB_FUZZ)
   target_link_libraries(state_fuzz PRIVATE group_core) # it applies entries through a group
 endif()

@@ -6,9 +6,9 @@
 
 #include <cmocka.h>
 
-#include "raft/cluster_clock.h"
-#include "raft/handshake.h"
-#include "raft/lease.h"
+#include "raft/members/cluster_clock.h"
+#include "raft/peer/handshake.h"
+#include "raft/replica/lease.h"
 #include "raft/send_window.h"
 #include "raft/spread.h"
 

@@ -6,5 +6,5 @@ target_link_libraries(http_core PUBLIC proto_core PkgConfig::SSL PRIVATE ${HTTP_
 
 wb_test(rpc_core_test SOURCES test/rpc_core_test.c LIBS rpc_core client_core)
 wb_test(resp_test SOURCES test/resp_test.c LIBS rpc_core)
-wb_fuzz(frame_fuzz CORES rpc_core proto_core)
-wb_fuzz(resp_parser_fuzz CORES rpc_core proto_core)
+wb_fuzz(test/frame_fuzz.c CORES rpc_core proto_core)
+wb_fuzz(test/resp_parser_fuzz.c CORES rpc_core proto_core)

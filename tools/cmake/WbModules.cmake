@@ -97,14 +97,15 @@ function(wb_protobuf OUT)
   set(${OUT} ${sources} PARENT_SCOPE)
 endfunction()
 
-# wb_fuzz(NAME CORES ... [LIBS ...]): a libFuzzer program of test/NAME.c, in the build folder's fuzz/; only
+# wb_fuzz(test/NAME.c CORES ... [LIBS ...]): the libFuzzer program NAME, in the build folder's fuzz/; only
 # with -DWB_FUZZ=ON. The cores' sources are built again, with the fuzzer's instrumentation, which their
 # archives don't have.
 option(WB_FUZZ "Build the fuzz targets (clang only)" OFF)
 if(WB_FUZZ AND NOT CMAKE_C_COMPILER_ID MATCHES "Clang")
   message(FATAL_ERROR "WB_FUZZ needs clang: configure with -DCMAKE_C_COMPILER=clang")
 endif()
-function(wb_fuzz NAME)
+function(wb_fuzz SOURCE)
+  get_filename_component(NAME ${SOURCE} NAME_WE)
   cmake_parse_arguments(F "" "" "CORES;LIBS" ${ARGN})
   if(NOT WB_FUZZ)
     return()
@@ -116,7 +117,7 @@ function(wb_fuzz NAME)
     list(TRANSFORM parts PREPEND "${dir}/" REGEX "^[^/]")
     list(APPEND sources ${parts})
   endforeach()
-  add_executable(${NAME} test/${NAME}.c ${sources})
+  add_executable(${NAME} ${SOURCE} ${sources})
   add_dependencies(${NAME} ${F_CORES}) # their generated sources
   target_link_libraries(${NAME} PRIVATE PkgConfig::PROTOBUF_C PkgConfig::XXHASH ${F_LIBS})
   target_compile_options(${NAME} PRIVATE -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -g -O1)

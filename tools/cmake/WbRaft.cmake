@@ -1,6 +1,6 @@
 # libraft as our libraries link it: wb_raft. Its archive, when the package has one, with the checksum of its
-# disk format replaced (raft/crc.h), and the end of its asynchronous writers (raft/aio_end.h); else the
-# shared library as it is. Its licence allows linking in both ways.
+# disk format replaced (raft/libraft/crc.h), and the end of its writers (raft/libraft/aio_end.h);
+# else the shared library as it is. Its licence allows linking in both ways.
 add_library(wb_raft INTERFACE)
 find_library(WB_RAFT_ARCHIVE NAMES libraft.a HINTS ${RAFT_LIBRARY_DIRS} ${RAFT_LIBDIR})
 find_library(WB_LZ4 NAMES lz4) # what the archive needs beside libuv

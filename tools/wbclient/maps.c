@@ -7,7 +7,7 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
-#include "tools/wbclient/status_view.h"
+#include "tools/wbclient/admin/status_view.h"
 
 struct maps *maps_from_status(const struct wbcache_status *status)
 {

@@ -6,7 +6,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/buf.h"
 #include "proto/fields.h"
-#include "tools/wbclient/record.h"
+#include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
 
 void output_set_bytes(json_t *object, const char *name, struct bytes b)

@@ -42,8 +42,8 @@ enum {
 /* What grows besides: malloc's pools and what they lose between large buffers that come and go, one answer
  * that is being written, the log in memory. */
 #define SLACK_BYTES (48 * MIB)
-/* The answers of PostgreSQL that are being read (flush/pg/pg_load_request.h), twice: libpq's buffer, and its
- * result. */
+/* The answers of PostgreSQL that are being read (flush/pg/load/pg_load_request.h), twice: libpq's buffer, and
+ * its result. */
 #define LOAD_BYTES (16 * MIB)
 
 static void expect_growth(const struct siege *g, uint64_t most)

@@ -24,7 +24,7 @@ enum {
     ELECTION_MS = 300, /* the default */
 };
 
-/* As in raft/lease.c: a tenth is the margin. */
+/* As in raft/replica/lease.c: a tenth is the margin. */
 static uint64_t lease_ms(unsigned election_timeout_ms)
 {
     return election_timeout_ms - election_timeout_ms / 10;

@@ -11,7 +11,7 @@
 #include "cluster-tests/harness/address.h"
 #include "cluster-tests/harness/verify.h"
 #include "proto/tls/test/certificates.h"
-#include "raft/handshake.h"
+#include "raft/peer/handshake.h"
 
 enum { KEYS = 2000, WRITES = 20, AWAIT_MS = 60000, TEXT_BYTES = 4096, PATH_BYTES = 256 };
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "cluster-tests/sim/sim_io.h"
-#include "raft/replica.h"
+#include "raft/replica/replica.h"
 
 enum { WORLD_ELECTION_MS = 300, WORLD_WRITES_MAX = 8192 };
 

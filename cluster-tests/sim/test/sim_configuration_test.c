@@ -1,5 +1,5 @@
-/* libraft's faults with configurations (raft/replica_configuration.c). Each case runs with our answer, and
- * without it. */
+/* libraft's faults with configurations (raft/libraft/replica_configuration.c). Each case runs with our
+ * answer, and without it. */
 #include <string.h>
 
 #include "cluster-tests/sim/sim_defects.h"

@@ -3,7 +3,7 @@
 #define WB_FLUSH_FLUSHER_PROBE_H
 
 #include "flush/flush_batch.h"
-#include "flush/pg/pg_flusher.h"
+#include "flush/pg/flush/pg_flusher.h"
 #include "flush/pg/test/test_database.h"
 
 enum probe_event {

@@ -2,7 +2,7 @@
 #ifndef WB_FLUSH_LOADER_PROBE_H
 #define WB_FLUSH_LOADER_PROBE_H
 
-#include "flush/pg/pg_loader.h"
+#include "flush/pg/load/pg_loader.h"
 
 enum { LOADER_PROBE_TOKENS = 512, LOADER_PROBE_KEYS = 16 };
 

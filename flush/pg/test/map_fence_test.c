@@ -12,7 +12,7 @@
 
 #include "flush/pg/test/catalog_probe.h"
 #include "flush/schema.h"
-#include "flush/table_write_sql.h"
+#include "flush/tables/table_write_sql.h"
 
 #define MAP   "SELECT wb.map('u:<id>', 'users', '{*}', replaces => true);"
 #define ALTER "ALTER TABLE users "

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "flush/pg/test/table_load_probe.h"
-#include "flush/pg/test/write_probe.h"
+#include "flush/pg/load/test/table_load_probe.h"
+#include "flush/pg/flush/test/write_probe.h"
 
 #define NODE_OWNS_WB                                                                                         \
     "ALTER TABLE wb.meta OWNER TO node; GRANT USAGE ON SCHEMA wb, public TO node;"                           \

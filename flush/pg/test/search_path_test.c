@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "flush/pg/test/table_load_probe.h"
-#include "flush/pg/test/write_probe.h"
+#include "flush/pg/load/test/table_load_probe.h"
+#include "flush/pg/flush/test/write_probe.h"
 #include "flush/schema.h"
 #include "flush/sql_qualify.h"
 

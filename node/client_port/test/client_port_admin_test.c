@@ -11,7 +11,7 @@
 
 #include "node/client_port/client_port.h"
 #include "node/client_port/client_port_admin.h"
-#include "node/group/group_admin.h"
+#include "node/group/admin/group_admin.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
 

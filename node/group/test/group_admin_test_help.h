@@ -2,7 +2,7 @@
 #ifndef WB_NODE_GROUP_ADMIN_TEST_HELP_H
 #define WB_NODE_GROUP_ADMIN_TEST_HELP_H
 
-#include "node/group/group_admin.h"
+#include "node/group/admin/group_admin.h"
 #include "node/group/test/group_fixture.h"
 
 struct admin_ask {

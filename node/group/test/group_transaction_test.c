@@ -10,7 +10,7 @@
 
 #include "node/group/test/group_fixture.h"
 #include "node/group/group_internal.h"
-#include "node/group/transaction.h"
+#include "node/group/requests/transaction.h"
 
 enum { KEYS_MAX = 3000 };
 

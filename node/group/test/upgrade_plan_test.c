@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/group/upgrade.h"
+#include "node/group/admin/upgrade.h"
 
 static void the_level_rises_only_when_nothing_is_in_the_way(void **state)
 {

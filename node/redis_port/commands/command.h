@@ -12,7 +12,7 @@
 
 #include "node/redis_port/commands/client.h"
 #include "node/redis_port/commands/node_view.h"
-#include "node/group/transaction.h"
+#include "node/group/requests/transaction.h"
 #include "rpc/codec/resp_writer.h"
 
 struct redis_command;

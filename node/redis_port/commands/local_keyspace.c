@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/group/cursors.h"
+#include "node/group/requests/cursors.h"
 #include "node/redis_port/commands/glob.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/local_util.h"

@@ -5,7 +5,7 @@ target_link_libraries(script_core PUBLIC redis_core PkgConfig::LUA m)
 
 wb_test(script_test SOURCES test/script_test.c LIBS script_core)
 wb_test(script_library_test SOURCES test/script_library_test.c LIBS script_core PkgConfig::LUA_CJSON)
-wb_fuzz(script_fuzz CORES script_core LIBS redis_core PkgConfig::LUA m)
+wb_fuzz(test/script_fuzz.c CORES script_core LIBS redis_core PkgConfig::LUA m)
 if(WB_FUZZ)
   target_compile_definitions(script_fuzz PRIVATE FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION)
 endif()

@@ -1,5 +1,5 @@
-/* Runs Lua scripts as Redis 7.0 does, as functions of a transaction (node/group/transaction.h). Pure: how
- * long a script may run is for its host to say. */
+/* Runs Lua scripts as Redis 7.0 does, as functions of a transaction (node/group/requests/transaction.h).
+ * Pure: how long a script may run is for its host to say. */
 #ifndef WB_NODE_SCRIPT_H
 #define WB_NODE_SCRIPT_H
 

@@ -15,7 +15,7 @@
 #include "node/rescue/rescue_log.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
-#include "raft/test/test_segment.h"
+#include "raft/libraft/test/test_segment.h"
 
 enum { TERM = 3 };
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "tools/wbclient/args.h"
-#include "tools/wbclient/node_view.h"
+#include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/words.h"
 
 enum { CHART_ROWS = 3, CHART_STEPS = 8, CHART_LABEL_COLUMNS = 9, KEY_BYTES_SHOWN = 48 };

@@ -5,7 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "tools/wbclient/node_view.h"
+#include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/output.h"
 
 /* The earlier status of @node; NULL if its counters cannot be compared with that. */

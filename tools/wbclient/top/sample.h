@@ -5,8 +5,8 @@
 #include "proto/base/buf.h"
 #include "proto/limits.h"
 #include "proto/traffic.h"
-#include "tools/wbclient/advice.h"
-#include "tools/wbclient/status_view.h"
+#include "tools/wbclient/admin/advice.h"
+#include "tools/wbclient/admin/status_view.h"
 
 enum { TOP_REFUSED_MAX = 3 };
 

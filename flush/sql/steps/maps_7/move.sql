@@ -25,7 +25,7 @@ BEGIN
             inserted := format($f$pg_catalog.decode(pg_catalog.encode(%s, 'escape'), 'hex')$f$, p_literal);
         END IF;
         matches := format('%I OPERATOR(pg_catalog.=) %s', c.name, inserted);
-        IF wb.map_added_key_type(c) IN ('enum', 'citext') THEN -- see flush/table_sql.c
+        IF wb.map_added_key_type(c) IN ('enum', 'citext') THEN -- see flush/tables/table_sql.c
             SELECT format('%I::%s.%I OPERATOR(%s.=) %s', c.name, typnamespace::regnamespace, typname,
                        CASE typtype WHEN 'e' THEN 'pg_catalog' ELSE typnamespace::regnamespace END, inserted)
               INTO matches FROM pg_type WHERE oid = c.type;
@@ -37,7 +37,7 @@ BEGIN
         inserted := 'pg_catalog.now()';
     ELSIF c.role = 'expires' AND p_literal IS NULL THEN -- the key never expires, and the column is NOT NULL
         inserted := (wb.map_move_column(m, c, '''infinity''')).inserted;
-    ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN -- the limit is that of flush/table_sql.c
+    ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN -- the limit is that of table_sql.c
         inserted := least(
             floor(extract(epoch FROM btrim(p_literal, '''')::timestamptz) * 1000), 253402300799000);
         updated := inserted;

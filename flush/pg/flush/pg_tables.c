@@ -1,0 +1,530 @@
+#include "flush/pg/flush/pg_tables.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/flush_error.h"
+#include "flush/pg/pg_result.h"
+#include "flush/tables/table_write.h"
+#include "flush/tables/table_write_search.h"
+#include "flush/tables/table_write_sql.h"
+#include "proto/base/alloc.h"
+
+_Static_assert((int)PG_PARAMS_MAX >= (int)TABLE_WRITE_PARAMS_MAX, "a parameter for each field");
+
+/* How long a batch that yields waits for a lock: long enough for a transaction that is about to commit, and
+ * far below deadlock_timeout. Once a lock was met, its further tries do not wait at all. */
+enum { YIELD_MS = 50, YIELD_AT_ONCE_MS = 1 };
+
+/* A statement that was sent. */
+struct step {
+    enum step_kind {
+        STEP_PLAIN,    /* no row can make it fail */
+        STEP_ROWS,     /* it writes rows of `part` */
+        STEP_DEFERRED, /* it checks the deferred constraints of a try */
+        STEP_TABLES,   /* it locks the tables */
+        STEP_PROBE,    /* it is one of those that lock `part` */
+    } kind;
+    const struct table_part *part;
+    bool returns;   /* its result is a list of places */
+    bool *prepared; /* it only prepares; this is to be cleared if that fails */
+};
+
+struct pg_table_batch {
+    struct pg_tables *tables;
+    uint64_t id;
+    bool isolate, yields, contended, again;
+    struct table_write write;
+    struct table_search search; /* an ordinary batch is just the first try */
+    struct buf steps;           /* of struct step, oldest first */
+    uint8_t *exact;
+    uint8_t *row_tables; /* for the search */
+    bool probing;        /* the rows are being locked, and no try has begun */
+    bool lock_met;
+    /* The current try. */
+    bool has_table_rows;
+    bool refused;
+    bool refused_deferred;
+    struct flush_error refusal;
+};
+
+void pg_tables_blame_rows(struct flush_error *error)
+{
+    const char *state = error->sqlstate;
+    if (strncmp(state, "42", 2) == 0 || strncmp(state, "0A", 2) == 0 || strncmp(state, "3F", 2) == 0) {
+        error->class = FLUSH_ERROR_ROW;
+    }
+}
+
+void pg_tables_blame_mappings(struct flush_error *error)
+{
+    pg_tables_blame_rows(error);
+    error->class = error->class == FLUSH_ERROR_ROW ? FLUSH_ERROR_MAPS : error->class;
+}
+
+static void batch_execute(
+    struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps);
+
+/* @b NULL: in a heartbeat. */
+static void tables_send_check_of(
+    struct pg_tables *t, struct pg_table_batch *b, const struct map *const *maps, uint32_t n)
+{
+    struct buf ids = {0}, facts = {0}, oids = {0};
+    struct pg_params ps = {.n = 0};
+    pg_array_begin(&ids, PG_OID_INT8, n, false);
+    pg_array_begin(&facts, PG_OID_INT8, n, false);
+    pg_array_begin(&oids, PG_OID_INT8, n, false);
+    for (uint32_t i = 0; i < n; i++) {
+        pg_array_int8(&oids, maps[i]->def->table_oid);
+        pg_array_int8(&ids, (int64_t)maps[i]->def->id);
+        pg_array_int8(&facts, (int64_t)maps[i]->def->facts);
+    }
+    CHECK(!ids.failed && !facts.failed && !oids.failed);
+    pg_params_int8(&ps, t->maps->generation);
+    pg_params_bytes(&ps, PG_OID_INT8_ARRAY, buf_bytes(&ids));
+    pg_params_bytes(&ps, PG_OID_INT8_ARRAY, buf_bytes(&facts));
+    if (b == NULL) {
+        pg_connection_query(t->conn, t->fence->sql[SCHEMA_CHECK_UNCHANGED], &ps);
+    } else {
+        pg_params_bytes(&ps, PG_OID_INT8_ARRAY, buf_bytes(&oids));
+        batch_execute(b, SCHEMA_CHECK_ALTERED, (struct step){.kind = STEP_PLAIN}, &ps);
+    }
+    buf_deinit(&oids);
+    buf_deinit(&ids);
+    buf_deinit(&facts);
+}
+
+int pg_tables_send_check(struct pg_tables *t)
+{
+    const struct map *all[MAPS_MAX];
+    uint32_t n = maps_count(t->maps);
+    if (n == 0) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        all[i] = &t->maps->all[i];
+    }
+    tables_send_check_of(t, NULL, all, n);
+    return 1;
+}
+
+static void tables_send_lock_timeout(struct pg_tables *t, unsigned most_ms)
+{
+    unsigned usual_ms = pg_connection_limits(t->conn)->lock_timeout_ms;
+    char sql[64];
+    snprintf(sql, sizeof sql, "SET LOCAL lock_timeout = %u", usual_ms < most_ms ? usual_ms : most_ms);
+    pg_connection_query(t->conn, sql, NULL);
+}
+
+void pg_tables_send_patience(struct pg_tables *t, bool yields)
+{
+    tables_send_lock_timeout(t, yields ? YIELD_MS : UINT_MAX);
+}
+
+struct pg_table_batch *pg_table_batch_create(struct pg_tables *t, const struct flush_batch *batch, bool again)
+{
+    struct pg_table_batch *b = xmalloc(sizeof *b);
+    *b = (struct pg_table_batch){.tables = t,
+        .id = batch->id,
+        .isolate = batch->isolate,
+        .yields = batch->yields,
+        .contended = batch->contended,
+        .again = again};
+    table_write_init(&b->write, batch, t->maps);
+    table_search_init(&b->search, b->write.n_rows);
+    b->exact = xcalloc((b->write.places + 7) / 8 + 1, 1);
+    b->row_tables = xmalloc(b->write.n_rows + 1);
+    for (uint32_t i = 0; i < b->write.n_rows; i++) {
+        const struct map *map = b->write.rows[i].part->map;
+        b->row_tables[i] = (uint8_t)(map != NULL ? map->index : MAPS_MAX);
+    }
+    b->search.tables = b->row_tables;
+    b->search.thorough_from = batch->retry ? 0 : MAPS_MAX;
+    return b;
+}
+
+void pg_table_batch_destroy(struct pg_table_batch *b)
+{
+    if (b != NULL) {
+        table_write_deinit(&b->write);
+        table_search_deinit(&b->search);
+        buf_deinit(&b->steps);
+        free(b->exact);
+        free(b->row_tables);
+        free(b);
+    }
+}
+
+/* ---- Sending ---- */
+
+/* Lock tables as a write does. To parse a statement takes its locks, and checks no rights: LOCK TABLE would
+ * need a right on the whole table, and not only on its columns. A NULL in @maps stands for table entry. */
+static void tables_send_lock_of(struct pg_tables *t, const struct map *const *maps, uint32_t n)
+{
+    struct buf sql = {0};
+    for (uint32_t i = 0; i < n; i++) {
+        buf_printf(&sql, "%s t%" PRIu32 " AS (DELETE FROM %s%s)", i == 0 ? "WITH" : ",", i,
+            maps[i] != NULL ? maps[i]->def->sql_table : t->fence->schema, maps[i] != NULL ? "" : ".entry");
+    }
+    buf_printf(&sql, " SELECT");
+    pg_connection_prepare(t->conn, "", (const char *)sql.data, NULL, 0);
+    buf_deinit(&sql);
+}
+
+void pg_table_batch_send_lock(struct pg_table_batch *b)
+{
+    tables_send_lock_of(b->tables, b->write.tables, b->write.n_tables);
+}
+
+static void batch_expect(struct pg_table_batch *b, struct step step)
+{
+    buf_append(&b->steps, &step, sizeof step);
+    CHECK(!b->steps.failed);
+}
+
+static void batch_send_text(struct pg_table_batch *b, const char *sql)
+{
+    pg_connection_query(b->tables->conn, sql, NULL);
+    batch_expect(b, (struct step){.kind = STEP_PLAIN});
+}
+
+static void batch_send_lock_timeout(struct pg_table_batch *b, unsigned ms)
+{
+    tables_send_lock_timeout(b->tables, ms);
+    batch_expect(b, (struct step){.kind = STEP_PLAIN});
+}
+
+/* The number of the statement that writes the rows of @part, or that @locks them. */
+static uint32_t part_statement(const struct table_part *part, bool locks)
+{
+    return SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * part->map->index + (locks ? 2 : 0) +
+           (part->deletes ? 1 : 0);
+}
+
+static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct table_part *part)
+{
+    if (number < SCHEMA_SQL_COUNT) {
+        return xstrdup(t->fence->sql[number]);
+    }
+    if (number == part_statement(part, true)) {
+        return table_write_lock_sql(part->map, part->deletes);
+    }
+    return part->deletes ? table_write_delete_sql(part->map) : table_write_sql(part->map, t->fence->schema);
+}
+
+/* Execute the statement @number, which is one of the schema, or of the part of @step. Prepare it the first
+ * time. */
+static void batch_execute(
+    struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps)
+{
+    struct pg_tables *t = b->tables;
+    char name[32];
+    snprintf(name, sizeof name, "wb_table_%" PRIu32, number);
+    if (!t->prepared[number]) {
+        char *sql = tables_sql(t, number, step.part);
+        pg_connection_prepare(t->conn, name, sql, NULL, 0);
+        free(sql);
+        t->prepared[number] = true;
+        batch_expect(
+            b, (struct step){.kind = step.kind, .part = step.part, .prepared = &t->prepared[number]});
+    }
+    pg_connection_execute(t->conn, name, ps);
+    batch_expect(b, step);
+}
+
+static void batch_execute_on_table(struct pg_table_batch *b, struct step step, const struct pg_params *ps)
+{
+    struct pg_params settings = {.n = 0};
+    pg_params_bool(&settings, table_write_needs_bitmap_scan(step.part->map));
+    batch_execute(b, SCHEMA_TABLE_SETTINGS, (struct step){.kind = STEP_PLAIN}, &settings);
+    batch_execute(b, part_statement(step.part, step.kind == STEP_PROBE), step, ps);
+}
+
+static void free_arrays(struct buf *arrays, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        buf_deinit(&arrays[i]);
+    }
+    free(arrays);
+}
+
+/* Send the statement for @n rows of one part. */
+static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint32_t n)
+{
+    const struct table_part *part = b->write.rows[rows[0]].part;
+    struct step step = {.kind = STEP_ROWS, .part = part, .returns = part->final};
+    struct buf *arrays = xcalloc(part->n_params, sizeof *arrays);
+    struct pg_params ps = {.n = 0};
+    for (uint32_t i = 0; i < part->n_params; i++) {
+        table_write_param(&b->write, rows, n, i, &arrays[i]);
+        pg_params_bytes(&ps, InvalidOid, buf_bytes(&arrays[i])); /* a prepared statement has its types */
+    }
+    if (part->map == NULL) {
+        const char *upsert = part->n_params == 4 ? PG_STATEMENT_UPSERT : PG_STATEMENT_UPSERT_HASHES;
+        pg_connection_execute(b->tables->conn, part->deletes ? PG_STATEMENT_DELETE : upsert, &ps);
+        batch_expect(b, step);
+    } else {
+        batch_execute_on_table(b, step, &ps);
+        if (part->map->def->time_zone != NULL) {
+            batch_send_text(b, "SET LOCAL TimeZone = 'UTC'");
+        }
+        b->has_table_rows = true;
+    }
+    free_arrays(arrays, part->n_params);
+}
+
+/* Keep what was done since the savepoint wb_try, unless it has failed. A try that passes moves the savepoint
+ * behind itself, so the rollback can be sent before the result is known. The session thus never waits in a
+ * failed transaction, where the connection's checks would fail. */
+static void batch_end_try(struct pg_table_batch *b)
+{
+    batch_send_text(b, "RELEASE wb_try");
+    batch_send_text(b, "SAVEPOINT wb_try");
+    pg_connection_sync(b->tables->conn);
+    batch_send_text(b, "ROLLBACK TO wb_try");
+}
+
+/* Lock the table of one part, and those of its @n rows that are free. */
+static void batch_send_probe(struct pg_table_batch *b, const uint32_t *rows, uint32_t n)
+{
+    const struct table_part *part = b->write.rows[rows[0]].part;
+    struct step step = {.kind = STEP_PROBE, .part = part};
+    tables_send_lock_of(b->tables, &part->map, 1);
+    batch_expect(b, step);
+    uint32_t n_params = 1 + (part->map != NULL ? part->map->n_keys : 1);
+    struct buf *arrays = xcalloc(n_params, sizeof *arrays);
+    struct pg_params ps = {.n = 0};
+    pg_array_begin(&arrays[0], PG_OID_INT4, n, false);
+    for (uint32_t i = 0; i < n; i++) {
+        pg_array_int4(&arrays[0], rows[i]);
+    }
+    CHECK(!arrays[0].failed);
+    for (uint32_t i = 0; i < n_params; i++) {
+        if (i > 0) {
+            table_write_param(&b->write, rows, n, table_part_first_key(part) + i - 1, &arrays[i]);
+        }
+        pg_params_bytes(&ps, InvalidOid, buf_bytes(&arrays[i]));
+    }
+    step.returns = true;
+    if (part->map == NULL) {
+        batch_execute(b, SCHEMA_LOCK_ENTRIES, step, &ps);
+    } else {
+        batch_execute_on_table(b, step, &ps);
+    }
+    free_arrays(arrays, n_params);
+    batch_end_try(b);
+}
+
+/* Call @send for the rows of each part in the current try. */
+static void batch_each_part(
+    struct pg_table_batch *b, void (*send)(struct pg_table_batch *b, const uint32_t *rows, uint32_t n))
+{
+    const uint32_t *rows = b->search.rows;
+    for (uint32_t first = 0, i = 1; i <= b->search.n; i++) {
+        if (i == b->search.n || b->write.rows[rows[i]].part != b->write.rows[rows[first]].part) {
+            send(b, &rows[first], i - first);
+            first = i;
+        }
+    }
+}
+
+static void batch_send_parts(struct pg_table_batch *b)
+{
+    if (b->write.deferrable || b->isolate) {
+        batch_send_text(b, "SET CONSTRAINTS ALL DEFERRED");
+    }
+    batch_each_part(b, batch_send_part);
+}
+
+static void batch_send_try(struct pg_table_batch *b)
+{
+    b->has_table_rows = false;
+    b->refused = false;
+    if (b->search.rewind) {
+        batch_send_text(b, "ROLLBACK TO wb_rows");
+        batch_send_text(b, "SAVEPOINT wb_try");
+    }
+    if (b->lock_met) {
+        batch_send_lock_timeout(b, YIELD_AT_ONCE_MS);
+    }
+    batch_send_parts(b);
+    pg_connection_query(b->tables->conn, b->tables->fence->sql[SCHEMA_CONSTRAINTS_IMMEDIATE], NULL);
+    batch_expect(b, (struct step){.kind = STEP_DEFERRED});
+    batch_end_try(b);
+}
+
+static void batch_send_writes(struct pg_table_batch *b)
+{
+    if (b->yields) {
+        batch_send_lock_timeout(b, YIELD_MS);
+    }
+    if (b->write.n_tables > 0) {
+        if (b->yields) { /* behind the fence row: with this timeout, the order cannot cause a deadlock */
+            pg_table_batch_send_lock(b);
+            batch_expect(b, (struct step){.kind = STEP_TABLES});
+        }
+        tables_send_check_of(b->tables, b, b->write.tables, b->write.n_tables);
+    }
+    if (!b->isolate) {
+        batch_send_parts(b);
+        return;
+    }
+    /* What the fence row has deferred is no row's fault. */
+    batch_send_text(b, b->tables->fence->sql[SCHEMA_CONSTRAINTS_IMMEDIATE]);
+    batch_send_text(b, "SAVEPOINT wb_rows");
+    batch_send_text(b, "SAVEPOINT wb_try");
+    batch_send_try(b);
+}
+
+/* The rows that the probes lock stay locked when the batch is sent again, so others cannot take them
+ * meanwhile. */
+void pg_table_batch_send_rows(struct pg_table_batch *b)
+{
+    b->probing = b->contended && !b->again;
+    if (b->probing) {
+        batch_send_lock_timeout(b, YIELD_AT_ONCE_MS);
+        batch_send_text(b, "SAVEPOINT wb_try");
+        batch_each_part(b, batch_send_probe);
+        batch_send_text(b, "RELEASE wb_try");
+    }
+    if (b->isolate && b->yields) {
+        batch_send_text(b, b->again ? "ROLLBACK TO wb_batch" : "SAVEPOINT wb_batch");
+    }
+    if (!b->probing) {
+        batch_send_writes(b);
+    }
+}
+
+/* ---- Results ---- */
+
+bool pg_table_batch_pending(const struct pg_table_batch *b)
+{
+    return b->steps.len > 0;
+}
+
+static void batch_set_locked(struct pg_table_batch *b, uint32_t row)
+{
+    struct flush_error error;
+    flush_error_set(&error, FLUSH_ERROR_TRANSIENT, SQLSTATE_LOCKED, "others hold a lock");
+    table_search_refuse(&b->search, row, &error, false);
+    b->lock_met = true;
+}
+
+static void batch_read_places(struct pg_table_batch *b, const struct step *step, const PGresult *result)
+{
+    struct bytes array;
+    if (!pg_result_bytes(result, 0, 0, &array)) {
+        return;
+    }
+    for (size_t at = PG_ARRAY_HEADER_BYTES; at + 8 <= array.len && load_be32(array.data + at) == 4; at += 8) {
+        uint32_t place = load_be32(array.data + at + 4);
+        if (step->kind == STEP_PROBE && place < b->write.n_rows) {
+            batch_set_locked(b, place);
+        } else if (step->kind == STEP_ROWS && place < b->write.places) {
+            b->exact[place / 8] |= (uint8_t)(1U << place % 8);
+        }
+    }
+}
+
+/* Returns whether the batch goes on. */
+static bool batch_on_error(
+    struct pg_table_batch *b, const struct step *step, const PGresult *result, struct flush_error *error)
+{
+    bool mapped =
+        step->part != NULL ? step->part->map != NULL : step->kind == STEP_DEFERRED && b->has_table_rows;
+    bool of_rows = step->kind != STEP_PLAIN && step->kind != STEP_TABLES;
+    struct flush_error found;
+    pg_result_write_error(result, NULL, &found);
+    if (mapped) {
+        pg_tables_blame_rows(&found);
+    }
+    bool locked = b->yields && (strcmp(found.sqlstate, SQLSTATE_LOCKED) == 0 ||
+                                   (b->contended && strcmp(found.sqlstate, SQLSTATE_SLOW) == 0));
+    if (b->isolate && of_rows && (locked || found.class == FLUSH_ERROR_ROW)) {
+        pg_result_refusal(result, mapped, &b->refusal);
+        b->refusal.class = FLUSH_ERROR_ROW;
+        b->refused = true;
+        b->refused_deferred = step->kind == STEP_DEFERRED;
+        if (locked) {
+            memcpy(b->refusal.sqlstate, SQLSTATE_LOCKED, sizeof b->refusal.sqlstate);
+            b->lock_met = true;
+        }
+        for (uint32_t i = 0; locked && step->kind == STEP_PROBE && i < b->write.n_rows; i++) {
+            if (b->write.rows[i].part == step->part) {
+                batch_set_locked(b, i); /* the whole table is locked */
+            }
+        }
+        return true; /* the search finds any other cause of a failed probe */
+    }
+    if (step->kind == STEP_TABLES) {
+        pg_tables_blame_mappings(&found);
+    }
+    flush_error_set(error, found.class, found.sqlstate, "batch %" PRIu64 ": %s", b->id, found.message);
+    error->in_rows = of_rows || (step->kind == STEP_TABLES && locked);
+    return false;
+}
+
+/* All statements so far are answered. */
+static void batch_continue(struct pg_table_batch *b)
+{
+    if (b->probing) {
+        b->probing = false;
+        if (b->lock_met) {
+            return; /* it will be sent again */
+        }
+        batch_send_writes(b);
+    } else if (b->write.n_rows > 0 &&
+               table_search_next(&b->search, b->refused ? &b->refusal : NULL, b->refused_deferred)) {
+        batch_send_try(b);
+    } else {
+        return;
+    }
+    pg_connection_sync(b->tables->conn);
+}
+
+bool pg_table_batch_result(struct pg_table_batch *b, const PGresult *result, struct flush_error *error)
+{
+    struct step step;
+    memcpy(&step, b->steps.data, sizeof step);
+    buf_consume(&b->steps, sizeof step);
+    if (!pg_result_ok(result)) {
+        bool skipped = b->refused && PQresultStatus(result) == PGRES_PIPELINE_ABORTED;
+        if (step.prepared != NULL) {
+            *step.prepared = false;
+        }
+        if (!skipped && !batch_on_error(b, &step, result, error)) {
+            return false;
+        }
+    } else if (step.returns) {
+        batch_read_places(b, &step, result);
+    }
+    if (b->isolate && !pg_table_batch_pending(b)) {
+        batch_continue(b);
+    }
+    return true;
+}
+
+struct bytes pg_table_batch_exact(const struct pg_table_batch *b)
+{
+    bool one_try = !b->isolate || (b->search.tries == 1 && !b->refused);
+    return bytes_of(b->exact, one_try ? (b->write.places + 7) / 8 : 0);
+}
+
+const struct flush_fault *pg_table_batch_faults(struct pg_table_batch *b, uint32_t *n, uint32_t *tries)
+{
+    struct flush_fault *faults = arena_alloc(&b->write.arena, (b->write.n_rows + 1) * sizeof *faults);
+    *n = 0;
+    *tries = b->search.tries;
+    for (uint32_t i = 0; i < b->write.n_rows; i++) {
+        const struct table_refusal *refusal = b->search.refusals[i];
+        if (refusal != NULL) {
+            struct flush_fault *fault = &faults[(*n)++];
+            *fault = (struct flush_fault){.key = b->write.rows[i].key, .message = refusal->error.message};
+            memcpy(fault->sqlstate, refusal->error.sqlstate, sizeof fault->sqlstate);
+        }
+    }
+    return faults;
+}

@@ -1,0 +1,205 @@
+#include "flush/pg/load/pg_load_request.h"
+
+#include <stdlib.h>
+
+#include "flush/pg/pg_time.h"
+#include "flush/schema.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+#define STATEMENT_LOAD    "wb_load"
+#define STATEMENT_LIST    "wb_list"
+#define STATEMENT_LIMIT   "wb_find_limit"
+#define STATEMENT_EXPIRED "wb_find_expired"
+#define STATEMENT_TABLE   "wb_begin_table_read"
+
+/* So a load of a single key always succeeds. */
+_Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)LIMIT_VALUE_BYTES, "one key's value must fit");
+_Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)PG_LOAD_FIELDS_BYTES_MAX, "one key's fields must fit");
+
+/* Offsets in an array of keys: the number of elements, and the first element, which follows the header. */
+enum { ARRAY_COUNT = 12, ARRAY_KEYS = PG_ARRAY_HEADER_BYTES };
+
+static void append_key_array(struct buf *out, const struct bytes *keys, uint32_t n)
+{
+    pg_array_begin(out, PG_OID_BYTEA, n, false);
+    for (uint32_t i = 0; i < n; i++) {
+        pg_array_bytes(out, keys[i]);
+    }
+    CHECK(!out->failed);
+}
+
+/* Return the length of the array up to the end of its first @n keys. */
+static size_t key_array_bytes(const struct buf *array, uint32_t n)
+{
+    size_t at = ARRAY_KEYS;
+    for (uint32_t i = 0; i < n; i++) {
+        at += 4 + (size_t)load_be32(array->data + at);
+    }
+    return at;
+}
+
+static struct pg_load_request *load_request_create(enum pg_load_kind kind, uint64_t token)
+{
+    struct pg_load_request *r = xcalloc(1, sizeof *r);
+    r->kind = kind;
+    r->token = token;
+    list_init(&r->link);
+    buf_init(&r->keys);
+    return r;
+}
+
+struct pg_load_request *pg_load_request_keys(
+    uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n)
+{
+    CHECK(n <= LIMIT_REQUEST_KEYS);
+    struct pg_load_request *r = load_request_create(PG_LOAD_KEYS, token);
+    r->id = *id;
+    r->n = n;
+    append_key_array(&r->keys, keys, n);
+    return r;
+}
+
+struct pg_load_request *pg_load_request_list(
+    uint64_t token, const struct flush_identity *id, const struct load_range *range)
+{
+    struct pg_load_request *r = load_request_create(PG_LOAD_LIST, token);
+    r->id = *id;
+    r->keys_max = range->rows_max;
+    r->first_len = range->first.len;
+    buf_append(&r->keys, range->first.data, range->first.len);
+    buf_append(&r->keys, range->last.data, range->last.len);
+    CHECK(!r->keys.failed);
+    return r;
+}
+
+struct pg_load_request *pg_load_request_expired(uint64_t token, uint64_t before_ms, uint32_t keys_max)
+{
+    struct pg_load_request *r = load_request_create(PG_LOAD_EXPIRED, token);
+    r->before_ms = before_ms;
+    r->keys_max = keys_max;
+    return r;
+}
+
+struct pg_load_request *pg_load_request_for_table(struct pg_load_request *r, const struct map *map)
+{
+    CHECK(map->def->broken == NULL);
+    maps_ref(map->owner);
+    r->map = map;
+    return r;
+}
+
+void pg_load_request_free(struct pg_load_request *r)
+{
+    if (r->map != NULL) {
+        maps_unref(r->map->owner);
+    }
+    buf_deinit(&r->keys);
+    free(r);
+}
+
+void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)
+{
+    static const Oid load[] = {
+        PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA_ARRAY, PG_OID_INT4, PG_OID_INT4};
+    static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4};
+    static const Oid list[] = {
+        PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
+    static const Oid limit[] = {PG_OID_TEXT}, table[] = {PG_OID_INT4};
+    pg_connection_prepare(c, STATEMENT_LOAD, sql[SCHEMA_LOAD], load, 6);
+    pg_connection_prepare(c, STATEMENT_LIST, sql[SCHEMA_LIST], list, 7);
+    pg_connection_prepare(c, STATEMENT_LIMIT, sql[SCHEMA_LIMIT_TIME], limit, 1);
+    pg_connection_prepare(c, STATEMENT_EXPIRED, sql[SCHEMA_FIND_EXPIRED], expired, 5);
+    pg_connection_prepare(c, STATEMENT_TABLE, sql[SCHEMA_BEGIN_TABLE_READ], table, 1);
+}
+
+void pg_load_request_begin_table(struct pg_connection *c, unsigned timeout_ms)
+{
+    struct pg_params ps = {.n = 0};
+    pg_params_int4(&ps, timeout_ms);
+    pg_connection_execute(c, STATEMENT_TABLE, &ps);
+}
+
+void pg_load_request_ask_for(struct pg_load_request *r, uint32_t keys_max)
+{
+    r->asked = r->n < keys_max ? r->n : keys_max;
+    uint32_t share = PG_LOAD_ANSWER_BYTES / (r->asked == 0 ? 1 : r->asked);
+    r->value_bytes_max = share < LIMIT_VALUE_BYTES ? share : LIMIT_VALUE_BYTES;
+    r->fields_bytes_max = share < PG_LOAD_FIELDS_BYTES_MAX ? share : PG_LOAD_FIELDS_BYTES_MAX;
+}
+
+void pg_load_request_add_identity(const struct pg_load_request *r, struct pg_params *ps)
+{
+    pg_params_int4(ps, r->id.group);
+    pg_params_uuid(ps, r->id.cluster_id);
+    pg_params_int4(ps, r->id.group_count);
+}
+
+static void load_request_send_keys(struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max)
+{
+    pg_load_request_ask_for(r, keys_max);
+    struct bytes keys = buf_bytes(&r->keys);
+    if (r->asked < r->n) {
+        store_be32(r->keys.data + ARRAY_COUNT, r->asked);
+        keys.len = key_array_bytes(&r->keys, r->asked);
+    }
+    struct pg_params ps = {.n = 0};
+    pg_load_request_add_identity(r, &ps);
+    pg_params_bytes(&ps, PG_OID_BYTEA_ARRAY, keys);
+    pg_params_int4(&ps, r->value_bytes_max);
+    pg_params_int4(&ps, r->fields_bytes_max);
+    pg_connection_execute(c, STATEMENT_LOAD, &ps);
+    pg_connection_sync(c);
+}
+
+static void load_request_send_list(const struct pg_load_request *r, struct pg_connection *c)
+{
+    struct pg_params ps = {.n = 0};
+    pg_load_request_add_identity(r, &ps);
+    pg_params_bytes(&ps, PG_OID_BYTEA, bytes_of(r->keys.data, r->first_len));
+    pg_params_bytes(&ps, PG_OID_BYTEA, bytes_of(r->keys.data + r->first_len, r->keys.len - r->first_len));
+    pg_params_int4(&ps, LIMIT_KEY_BYTES);
+    pg_params_int8(&ps, r->keys_max);
+    pg_connection_execute(c, STATEMENT_LIST, &ps);
+    pg_connection_sync(c);
+}
+
+/* The two statements are one implicit transaction. The sync ends it, and with it the time limit. */
+static void load_request_send_expired(struct pg_load_request *r, struct pg_connection *c, const char *limit)
+{
+    struct pg_params time_limit = {.n = 0}, ps = {.n = 0};
+    pg_params_text(&time_limit, limit);
+    pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));
+    pg_params_int8(&ps, r->keys_max);
+    pg_params_int4(&ps, LIMIT_KEY_BYTES);
+    pg_params_int4(&ps, LIMIT_VALUE_BYTES);
+    pg_params_int4(&ps, PG_LOAD_FIELDS_BYTES_MAX);
+    pg_connection_execute(c, STATEMENT_LIMIT, &time_limit);
+    pg_connection_execute(c, STATEMENT_EXPIRED, &ps);
+    pg_connection_sync(c);
+}
+
+void pg_load_request_send(
+    struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max, const char *limit)
+{
+    if (r->kind == PG_LOAD_KEYS) {
+        load_request_send_keys(r, c, keys_max);
+    } else if (r->kind == PG_LOAD_LIST) {
+        load_request_send_list(r, c);
+    } else {
+        load_request_send_expired(r, c, limit);
+    }
+}
+
+void pg_load_request_add_unsent(const struct pg_load_request *r, struct pg_load_answer *answer)
+{
+    if (r->asked == r->n) {
+        return;
+    }
+    size_t at = key_array_bytes(&r->keys, r->asked);
+    for (uint32_t i = r->asked; i < r->n; i++) {
+        uint32_t len = load_be32(r->keys.data + at);
+        pg_load_answer_add_later(answer, bytes_of(r->keys.data + at + 4, len));
+        at += 4 + (size_t)len;
+    }
+}

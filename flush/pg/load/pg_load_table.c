@@ -1,0 +1,233 @@
+#include "flush/pg/load/pg_load_table.h"
+
+#include <stdlib.h>
+
+#include "flush/pg/pg_result.h"
+#include "flush/pg/pg_time.h"
+#include "flush/tables/table_read.h"
+#include "proto/base/alloc.h"
+
+_Static_assert(4 + MAP_KEY_FIELDS_MAX <= PG_PARAMS_MAX, "each column of a key is a parameter");
+
+/* The first @n keys of a load; the array is malloc'd for the caller. */
+static struct bytes *request_keys(const struct pg_load_request *r, uint32_t n)
+{
+    struct bytes *keys = xcalloc((size_t)n + 1, sizeof *keys);
+    size_t at = PG_ARRAY_HEADER_BYTES;
+    for (uint32_t i = 0; i < n; i++) {
+        keys[i] = bytes_of(r->keys.data + at + 4, load_be32(r->keys.data + at));
+        at += 4 + keys[i].len;
+    }
+    return keys;
+}
+
+/* ---- Parameters ---- */
+
+void pg_load_table_prepare(
+    const struct pg_load_request *r, struct pg_connection *c, const char *name, const char *fence)
+{
+    Oid types[PG_PARAMS_MAX] = {PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_INT4};
+    int n = 4;
+    for (uint32_t i = 0; i < r->map->n_keys; i++) {
+        types[n++] = PG_OID_TEXT_ARRAY;
+    }
+    char *sql = table_read_load_sql(r->map, fence);
+    pg_connection_prepare(c, name, sql, types, n);
+    free(sql);
+}
+
+void pg_load_table_send_keys(
+    struct pg_load_request *r, struct pg_connection *c, const char *name, uint32_t keys_max)
+{
+    pg_load_request_ask_for(r, r->unreadable ? 1 : keys_max);
+    uint32_t n = r->unreadable ? 0 : r->asked, n_columns = r->map->n_keys;
+    struct bytes *keys = request_keys(r, n), parts[MAP_KEY_FIELDS_MAX];
+    struct buf columns[MAP_KEY_FIELDS_MAX] = {0};
+    for (uint32_t k = 0; k < n_columns; k++) {
+        pg_array_begin(&columns[k], PG_OID_TEXT, n, false);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        CHECK(map_split_key(r->map, keys[i], parts));
+        for (uint32_t k = 0; k < n_columns; k++) {
+            pg_array_bytes(&columns[k], parts[k]);
+        }
+    }
+    struct pg_params ps = {.n = 0};
+    pg_load_request_add_identity(r, &ps);
+    pg_params_int4(&ps, r->value_bytes_max);
+    for (uint32_t k = 0; k < n_columns; k++) {
+        CHECK(!columns[k].failed);
+        pg_params_bytes(&ps, PG_OID_TEXT_ARRAY, buf_bytes(&columns[k]));
+    }
+    pg_connection_execute(c, name, &ps);
+    for (uint32_t k = 0; k < n_columns; k++) {
+        buf_deinit(&columns[k]);
+    }
+    free(keys);
+}
+
+void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connection *c, const char *fence)
+{
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    struct pg_params ps = {.n = 0};
+    bool after = map_split_key(r->map, buf_bytes(&r->keys), parts);
+    pg_load_request_add_identity(r, &ps);
+    pg_params_int8(&ps, r->keys_max);
+    for (uint32_t k = 0; after && k < r->map->n_keys; k++) {
+        pg_params_bytes(&ps, PG_OID_TEXT, parts[k]);
+    }
+    char *sql = table_read_list_sql(r->map, fence, after);
+    pg_connection_query(c, sql, &ps);
+    free(sql);
+}
+
+void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c)
+{
+    struct pg_params ps = {.n = 0};
+    pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));
+    pg_params_int8(&ps, r->keys_max);
+    char *sql = table_read_expired_sql(r->map);
+    pg_connection_query(c, sql, &ps);
+    free(sql);
+}
+
+/* ---- Results ---- */
+
+static void table_answer_texts(const PGresult *result, int i, int column, uint32_t n, struct bytes *texts)
+{
+    for (uint32_t k = 0; k < n; k++) {
+        if (!pg_result_bytes(result, i, column + (int)k, &texts[k])) {
+            texts[k] = (struct bytes){0};
+        }
+    }
+}
+
+/* The key whose texts begin at @column; empty if the row has none. */
+static struct bytes table_answer_key(
+    struct pg_load_answer *a, const struct map *map, const PGresult *result, int i, int column)
+{
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    struct buf *key = &a->built[a->n_built++];
+    table_answer_texts(result, i, column, map->n_keys, parts);
+    return map_join_key(map, parts, key) ? buf_bytes(key) : (struct bytes){0};
+}
+
+/* Fill @row, except for its key and value. Returns TABLE_READ_USABLE. */
+static bool table_answer_row(const struct map *map, const PGresult *result, int i, struct load_row *row)
+{
+    int64_t number;
+    bool usable;
+    row->type = map->def->is_string ? VALUE_STRING : VALUE_HASH;
+    if (pg_result_int8(result, i, TABLE_READ_VERSION, &number) && number > 0) {
+        row->version = (uint64_t)number;
+    }
+    if (pg_result_int8(result, i, TABLE_READ_EXPIRES, &number)) {
+        row->expires_at_ms = pg_time_to_unix_ms(number);
+    }
+    return pg_result_bool(result, i, TABLE_READ_USABLE, &usable) && usable;
+}
+
+/* The server has measured only the texts, and in its own encoding: so the value is measured again, against
+ * the limit and the *@room that the answer has left. */
+static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_load_request *r,
+    const PGresult *result, int i, struct bytes key, size_t *room)
+{
+    const struct map *map = r->map;
+    struct load_row row = {.key = key};
+    struct buf *value = &a->built[a->n_built++];
+    bool sent = table_answer_row(map, result, i, &row);
+    if (sent && map->def->is_string && pg_result_is_null(result, i, TABLE_READ_TEXTS)) {
+        a->null_rows[a->result.null_rows_n++] = row;
+        return;
+    }
+    if (sent) {
+        struct bytes texts[MAP_FIELDS_MAX];
+        CHECK(map_split_key(map, key, texts));
+        table_answer_texts(result, i, TABLE_READ_TEXTS, map->n_fields - map->n_keys, texts + map->n_keys);
+        map_join_value(map, texts, value);
+    }
+    if (sent ? value->len > LIMIT_VALUE_BYTES : r->value_bytes_max == LIMIT_VALUE_BYTES) {
+        a->bad[a->result.bad_n++] = key;
+    } else if (!sent || value->len > *room) {
+        buf_deinit(value);
+        a->left_out++;
+        pg_load_answer_add_later(a, key);
+    } else {
+        *room -= value->len;
+        row.value = value->len == 0 ? bytes_from_text("") : buf_bytes(value);
+        a->rows[a->result.n++] = row;
+    }
+}
+
+static bool table_answer_read_load(
+    struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result, int n)
+{
+    struct bytes *keys = request_keys(r, r->asked);
+    size_t room = PG_LOAD_ANSWER_BYTES;
+    bool good = (uint32_t)n + r->unreadable <= r->asked;
+    if (r->unreadable) {
+        a->bad[a->result.bad_n++] = keys[0];
+    }
+    for (int i = 0; good && i < n; i++) {
+        int64_t number;
+        good = pg_result_int8(result, i, TABLE_READ_NUMBER, &number) && number >= 1 && number <= r->asked;
+        if (good) {
+            table_answer_add_loaded(a, r, result, i, keys[number - 1], &room);
+        }
+    }
+    a->absent = r->asked - a->result.n - a->result.bad_n - a->left_out;
+    free(keys);
+    return good;
+}
+
+/* The statement cannot tell all rows without a key: an inet may run into the text behind it. The next page
+ * begins behind the last row that has one. */
+static bool table_answer_read_list(
+    struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result, int n)
+{
+    struct bytes last = {0};
+    for (int i = 0; i < n; i++) {
+        struct load_row row = {.key = table_answer_key(a, r->map, result, i, TABLE_READ_TEXTS)};
+        if (row.key.len == 0) {
+            continue;
+        }
+        last = row.key;
+        if (table_answer_row(r->map, result, i, &row)) {
+            a->rows[a->result.n++] = row;
+        }
+    }
+    if (n == 0 || (uint32_t)n < r->keys_max) {
+        return true;
+    }
+    pg_load_answer_add_later(a, last);
+    return last.len > 0;
+}
+
+static bool table_answer_read_expired(struct pg_load_answer *a, const struct map *map, const PGresult *result)
+{
+    for (int i = 0; i < PQntuples(result); i++) {
+        struct bytes key = table_answer_key(a, map, result, i, 1);
+        if (!pg_result_bool(result, i, 0, &a->result.in_recovery)) {
+            return false;
+        }
+        if (key.len > 0) {
+            pg_load_answer_add_later(a, key);
+        }
+    }
+    return true;
+}
+
+bool pg_load_table_read(struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result)
+{
+    *a = (struct pg_load_answer){0};
+    pg_load_answer_reserve(a, (size_t)PQntuples(result) + 1, r->n - r->asked);
+    if (r->kind == PG_LOAD_EXPIRED) {
+        return table_answer_read_expired(a, r->map, result);
+    }
+    if (!pg_load_answer_read_fence(result, &a->result)) {
+        return false;
+    }
+    int n = pg_result_is_null(result, 0, TABLE_READ_NUMBER) ? 0 : PQntuples(result);
+    return r->kind == PG_LOAD_LIST ? table_answer_read_list(a, r, result, n)
+                                   : table_answer_read_load(a, r, result, n);
+}

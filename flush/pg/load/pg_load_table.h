@@ -1,0 +1,20 @@
+/* The parameters and the results of the statements in flush/tables/table_read.h. */
+#ifndef WB_FLUSH_PG_LOAD_TABLE_H
+#define WB_FLUSH_PG_LOAD_TABLE_H
+
+#include "flush/pg/load/pg_load_request.h"
+
+/* Each of these queues one statement for a request that has a mapping. @fence is SCHEMA_LOAD_FENCE. */
+void pg_load_table_prepare(
+    const struct pg_load_request *r, struct pg_connection *c, const char *name, const char *fence);
+/* For at most @keys_max keys; for none if the first is unreadable. */
+void pg_load_table_send_keys(
+    struct pg_load_request *r, struct pg_connection *c, const char *name, uint32_t keys_max);
+void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connection *c, const char *fence);
+void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c);
+
+/* Read the answer to any of the three, like pg_load_answer_read(). It borrows from @r. The keys that a search
+ * has found are in `later`. */
+bool pg_load_table_read(struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result);
+
+#endif

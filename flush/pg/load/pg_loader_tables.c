@@ -1,0 +1,369 @@
+/* The loader's requests for mapped tables. Each is a transaction of its own, and its errors are its own.
+ *
+ *     held -> sent -> answered, or failed
+ *       ^------/      the table is locked, or fewer keys must be asked for
+ *
+ * Whatever waits in the server delays all other loads. So a statement hardly waits for a lock: the requests
+ * of a locked table are held here, and one of them tries again from time to time. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/flush_error.h"
+#include "flush/pg/pg_connection_internal.h"
+#include "flush/pg/load/pg_load_table.h"
+#include "flush/pg/load/pg_loader_internal.h"
+#include "flush/pg/pg_result.h"
+#include "proto/base/alloc.h"
+#include "proto/base/clock.h"
+#include "proto/level.h"
+
+enum {
+    TABLE_SENT_MAX = 16, /* so many requests can run into a new lock */
+    LOCK_RETRY_MS = 100,
+    SEARCH_REST_MS = 30000, /* after a search that ran out of time */
+    TABLE_LOG_MS = 10000,   /* the shortest time between two lines on a table */
+};
+
+/* What this connection knows of one definition of a mapping. */
+struct loader_table {
+    struct list link; /* in pg_loader.tables */
+    uint64_t hash;
+    char statement[32]; /* the name of its load */
+    bool prepared;
+    bool searching;    /* a search is sent */
+    uint32_t requests; /* held or sent */
+    uint32_t sent;
+    uint32_t keys_per_load;
+    uint64_t locked_since_ms; /* 0: not locked */
+    uint64_t next_try_ms;     /* if locked */
+    uint64_t next_search_ms;
+    uint64_t next_log_ms;
+};
+
+/* ---- Tables ---- */
+
+static void loader_free_table(struct pg_loader *l, struct loader_table *t)
+{
+    list_remove(&t->link);
+    l->n_tables--;
+    free(t);
+}
+
+void loader_forget_tables(struct pg_loader *l)
+{
+    uv_timer_stop(&l->lock_retry);
+    list_for_each (it, next, &l->tables) {
+        loader_free_table(l, list_entry(it, struct loader_table, link));
+    }
+}
+
+static void loader_on_deallocated(void *data, const PGresult *result)
+{
+    (void)data;
+    (void)result; /* no name is used twice, so a failure does no harm */
+}
+
+static void loader_evict_tables(struct pg_loader *l)
+{
+    list_for_each (it, next, &l->tables) {
+        struct loader_table *t = list_entry(it, struct loader_table, link);
+        if (l->n_tables < PG_LOADER_TABLES_MAX || t->requests > 0) {
+            continue;
+        }
+        if (t->prepared) {
+            char sql[64];
+            snprintf(sql, sizeof sql, "DEALLOCATE %s", t->statement);
+            pg_connection_ask(l->conn, sql, NULL, loader_on_deallocated, NULL);
+        }
+        loader_free_table(l, t);
+    }
+}
+
+static struct loader_table *loader_use_table(struct pg_loader *l, const struct map *map)
+{
+    for (struct list *it = l->tables.prev; it != &l->tables; it = it->prev) {
+        struct loader_table *t = list_entry(it, struct loader_table, link);
+        if (t->hash == map->hash) {
+            list_remove(it);
+            list_push_back(&l->tables, it);
+            return t;
+        }
+    }
+    loader_evict_tables(l);
+    struct loader_table *t = xmalloc(sizeof *t);
+    *t = (struct loader_table){.hash = map->hash, .keys_per_load = LIMIT_REQUEST_KEYS};
+    snprintf(t->statement, sizeof t->statement, "wb_table_%" PRIu64, ++l->tables_made);
+    list_push_back(&l->tables, &t->link);
+    l->n_tables++;
+    return t;
+}
+
+static bool table_may_log(struct loader_table *t)
+{
+    uint64_t now_ms = clock_boot_ms();
+    if (now_ms < t->next_log_ms) {
+        return false;
+    }
+    t->next_log_ms = now_ms + TABLE_LOG_MS;
+    return true;
+}
+
+/* ---- Sending ---- */
+
+static void loader_fail_table_request(
+    struct pg_loader *l, struct pg_load_request *r, const struct flush_error *error)
+{
+    r->table->requests--;
+    loader_fail_request(l, r, error);
+}
+
+/* Only a mapping that needs the level can rely on policies, and its schema has the function. */
+static void loader_begin_table_read(struct pg_loader *l, struct pg_load_request *r, unsigned timeout_ms)
+{
+    pg_load_request_begin_table(l->conn, timeout_ms);
+    if (r->map->def->level >= LEVEL_SHARED_TABLES) {
+        struct pg_params ps = {.n = 0};
+        pg_params_bytes(&ps, PG_OID_TEXT, bytes_from_text(r->map->def->sql_table));
+        pg_connection_query(l->conn, l->sql[SCHEMA_TRUST_POLICIES], &ps);
+        r->results_due++;
+    }
+}
+
+static void loader_send_table_request(struct pg_loader *l, struct pg_load_request *r)
+{
+    struct loader_table *t = r->table;
+    const char *fence = l->sql[SCHEMA_LOAD_FENCE];
+    list_remove(&r->link);
+    list_push_back(&l->sent, &r->link);
+    t->sent++;
+    r->refused = false;
+    r->results_due = 2;
+    if (r->kind == PG_LOAD_EXPIRED) {
+        t->searching = true;
+        loader_begin_table_read(l, r, PG_LOADER_TABLE_FIND_TIMEOUT_MS);
+        pg_load_table_send_expired(r, l->conn);
+    } else if (r->kind == PG_LOAD_LIST) {
+        loader_begin_table_read(l, r, PG_LOADER_FIND_TIMEOUT_MS);
+        pg_load_table_send_list(r, l->conn, fence);
+    } else {
+        loader_begin_table_read(l, r, 0);
+        if (!t->prepared) {
+            r->results_due++;
+            pg_load_table_prepare(r, l->conn, t->statement, fence);
+        }
+        uint32_t keys_max =
+            r->keys_max == 0 || r->keys_max > t->keys_per_load ? t->keys_per_load : r->keys_max;
+        pg_load_table_send_keys(r, l->conn, t->statement, keys_max);
+    }
+    pg_connection_sync(l->conn);
+}
+
+static void loader_on_lock_retry(uv_timer_t *timer);
+
+static void loader_send_if_due(struct pg_loader *l, struct pg_load_request *r, uint64_t now_ms)
+{
+    const struct loader_table *t = r->table;
+    bool search = r->kind == PG_LOAD_EXPIRED, locked = t->locked_since_ms != 0;
+    bool alone = locked || (r->kind == PG_LOAD_KEYS && !t->prepared);
+    if (search && now_ms < t->next_search_ms) {
+        loader_fail_table_request(l, r, &r->error);
+    } else if (locked && now_ms < t->next_try_ms) {
+        if (!uv_is_active((uv_handle_t *)&l->lock_retry)) {
+            uv_timer_start(&l->lock_retry, loader_on_lock_retry, t->next_try_ms - now_ms, 0);
+        }
+    } else if (t->sent < (alone ? 1 : TABLE_SENT_MAX) && !(search && t->searching)) {
+        loader_send_table_request(l, r);
+    }
+}
+
+static void loader_send_held(struct pg_loader *l)
+{
+    uint64_t now_ms = clock_boot_ms();
+    list_for_each (it, next, &l->held) {
+        loader_send_if_due(l, list_entry(it, struct pg_load_request, link), now_ms);
+    }
+}
+
+static void loader_on_lock_retry(uv_timer_t *timer)
+{
+    loader_send_held(timer->data);
+}
+
+static void loader_hold(struct pg_loader *l, struct pg_load_request *r)
+{
+    list_remove(&r->link);
+    list_push_back(&l->held, &r->link);
+}
+
+void loader_add_table_request(struct pg_loader *l, struct pg_load_request *r)
+{
+    uint64_t now_ms = clock_boot_ms();
+    struct loader_table *t = loader_use_table(l, r->map);
+    if (t->requests++ == 0 && now_ms > t->next_try_ms + PG_LOADER_LOCK_PATIENCE_MS) {
+        t->locked_since_ms = 0; /* nobody has looked for a while: a lock may be a new one */
+    }
+    r->table = t;
+    loader_hold(l, r);
+    loader_send_if_due(l, r, now_ms);
+}
+
+/* ---- Errors ---- */
+
+static void loader_log_table_error(struct pg_loader *l, const struct pg_load_request *r)
+{
+    if (table_may_log(r->table)) {
+        log_warn(l->config.logger, r->kind == PG_LOAD_EXPIRED ? "find-expired-failed" : "table-load-failed",
+            "class=%s sqlstate=%s message=\"%s\"", flush_error_class_name(r->error.class), r->error.sqlstate,
+            r->error.message);
+    }
+}
+
+static void loader_on_table_locked(struct pg_loader *l, struct pg_load_request *r)
+{
+    struct loader_table *t = r->table;
+    uint64_t now_ms = clock_boot_ms();
+    t->next_try_ms = now_ms + LOCK_RETRY_MS;
+    t->locked_since_ms = t->locked_since_ms == 0 ? now_ms : t->locked_since_ms;
+    loader_hold(l, r);
+    if (now_ms - t->locked_since_ms < PG_LOADER_LOCK_PATIENCE_MS) {
+        return;
+    }
+    flush_error_set(&r->error, FLUSH_ERROR_TRANSIENT, "55P03",
+        "%s has been locked for %" PRIu64 " ms, as by ALTER TABLE: try again when that has ended",
+        r->map->def->sql_table, now_ms - t->locked_since_ms);
+    loader_log_table_error(l, r);
+    list_for_each (it, next, &l->held) {
+        struct pg_load_request *held = list_entry(it, struct pg_load_request, link);
+        if (held->table == t) {
+            loader_fail_table_request(l, held, &r->error);
+        }
+    }
+}
+
+/* A key or a row cannot be converted between UTF-8 and the database's encoding. Ask for fewer keys, until it
+ * is alone; then for none, because the answer that calls it bad needs the fence row. */
+static void loader_on_table_row_error(struct pg_loader *l, struct pg_load_request *r)
+{
+    r->unreadable = r->asked == 1;
+    r->keys_max = r->asked / 2;
+    loader_hold(l, r);
+}
+
+/* 42501 is a missing right, or row security. */
+static bool table_has_another_shape(const char *sqlstate)
+{
+    return (strncmp(sqlstate, "42", 2) == 0 && strcmp(sqlstate, "42501") != 0) ||
+           strcmp(sqlstate, "3F000") == 0;
+}
+
+static void loader_on_table_error(struct pg_loader *l, struct pg_load_request *r)
+{
+    if (strcmp(r->error.sqlstate, "55P03") == 0) {
+        loader_on_table_locked(l, r);
+        return;
+    }
+    r->table->locked_since_ms = 0;
+    if (r->error.class == FLUSH_ERROR_ROW && r->asked > 0 && !r->unreadable) {
+        loader_on_table_row_error(l, r);
+        return;
+    }
+    if (table_has_another_shape(r->error.sqlstate)) {
+        r->error.class = FLUSH_ERROR_MAPS;
+    } else if (r->kind == PG_LOAD_EXPIRED && strcmp(r->error.sqlstate, "57014") == 0) {
+        r->table->next_search_ms = clock_boot_ms() + SEARCH_REST_MS;
+        flush_error_set(&r->error, FLUSH_ERROR_TRANSIENT, "57014",
+            "%s: the search for expired rows takes more than %d ms: create an index on %s",
+            r->map->def->sql_table, PG_LOADER_TABLE_FIND_TIMEOUT_MS, r->map->def->sql_expires);
+    }
+    loader_log_table_error(l, r);
+    loader_fail_table_request(l, r, &r->error);
+}
+
+/* ---- Results ---- */
+
+static void loader_log_bad_table_row(struct pg_loader *l, const struct pg_load_request *r, struct bytes key)
+{
+    char text[136];
+    struct flush_error why = r->error;
+    if (!r->unreadable) {
+        flush_error_set(&why, FLUSH_ERROR_ROW, NULL,
+            "%s: the mapped columns of this row have more than %d bytes", r->map->def->sql_table,
+            LIMIT_VALUE_BYTES);
+    }
+    loader_key_as_hex(key, text, sizeof text);
+    log_warn(l->config.logger, "table-row-unreadable", "key=%s key_bytes=%zu message=\"%s\"", text, key.len,
+        why.message);
+}
+
+/* The event may close the loader, but only the loop frees it. */
+static void loader_finish_table_request(
+    struct pg_loader *l, struct pg_load_request *r, struct pg_load_answer *a)
+{
+    list_remove(&r->link);
+    r->table->requests--;
+    if (a->result.in_recovery) {
+        loader_go_down_in_recovery(l);
+    } else if (a->result.bad_n > 0 && table_may_log(r->table)) {
+        loader_log_bad_table_row(l, r, a->bad[0]);
+    }
+    loader_send_held(l); /* before those that the event adds */
+    if (r->kind == PG_LOAD_EXPIRED) {
+        l->events->expired_found(l->data, r->token, a->later, a->result.in_recovery ? 0 : a->result.later_n);
+    } else {
+        pg_load_request_add_unsent(r, a);
+        l->events->loaded(l->data, r->token, &a->result);
+    }
+    pg_load_request_free(r);
+}
+
+static void loader_on_table_answer(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
+{
+    struct pg_load_answer answer;
+    r->table->locked_since_ms = 0;
+    if (!pg_load_table_read(&answer, r, result)) {
+        flush_error_set(&r->error, FLUSH_ERROR_MAPS, NULL,
+            "%s: the rows do not fit the mapping, or the fence row is invalid", r->map->def->sql_table);
+        loader_on_table_error(l, r);
+    } else if (r->kind == PG_LOAD_KEYS && !loader_adapt_load_size(&r->table->keys_per_load, r, &answer)) {
+        loader_hold(l, r);
+    } else {
+        loader_finish_table_request(l, r, &answer);
+    }
+    pg_load_answer_deinit(&answer);
+}
+
+/* Is the session of no more use? 26000: it has lost its prepared statements. */
+static bool error_ends_session(const PGresult *result, const struct flush_error *error)
+{
+    const char *severity = PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED);
+    return severity == NULL || strcmp(severity, "ERROR") != 0 || strcmp(error->sqlstate, "26000") == 0;
+}
+
+void loader_on_table_result(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
+{
+    if (PQresultStatus(result) == PGRES_COMMAND_OK) {
+        r->table->prepared = true; /* all other statements are queries */
+    } else if (!pg_result_ok(result) && !r->refused) {
+        struct flush_error error;
+        pg_result_error(result, "load", &error);
+        if (error_ends_session(result, &error)) {
+            loader_go_down(l, &error);
+            return;
+        }
+        r->refused = true;
+        pg_result_error(result, r->map->def->sql_table, &r->error);
+    }
+    if (--r->results_due > 0) {
+        return;
+    }
+    r->table->sent--;
+    r->table->searching = r->table->searching && r->kind != PG_LOAD_EXPIRED;
+    if (r->refused) {
+        loader_on_table_error(l, r);
+    } else {
+        loader_on_table_answer(l, r, result);
+    }
+    loader_send_held(l);
+}

@@ -1,0 +1,374 @@
+/* Connect, LISTEN, query whether the triggers are installed, then receive notifications.
+ *
+ * The query follows the commit of LISTEN. So PostgreSQL notifies us of all later changes, and `all` covers
+ * the earlier ones. The watcher repeats the query every few seconds, and after each "*", which
+ * <schema>.watch() itself sends. */
+#include "flush/pg/load/pg_watcher.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/flush_error.h"
+#include "flush/pg/pg_result.h"
+#include "flush/schema.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+/* PostgreSQL's payloads have at most 7,999 bytes (NOTIFY_PAYLOAD_MAX_LENGTH), two for each byte of a key. */
+enum { KEY_BYTES_MAX = 4000 };
+
+struct pg_watcher {
+    struct pg_connection_config config; /* owned */
+    const struct pg_watcher_events *events;
+    void *data;
+    char *listen_sql, *watched_sql, *watched_maps_sql;
+    char *channel;
+    char *table;  /* quoted */
+    char *schema; /* as configured */
+    unsigned ask_ms, backoff_min_ms, backoff_max_ms, backoff_ms;
+
+    struct pg_connection *conn; /* NULL while waiting for the next attempt */
+    bool listen_answered;       /* conn has answered LISTEN */
+    unsigned queries_pending;   /* queries for `installed` that conn has not answered */
+    bool query_again;           /* a notification has come since the pending query was sent */
+    bool listening, installed;  /* as last reported */
+    bool failure_logged;        /* until the next success */
+    bool missing_logged;        /* until the trigger is installed */
+    bool asking_for_maps;       /* the pending query is the second one, for mapped tables */
+    bool entry_watched;         /* as conn last answered */
+    int64_t maps_state;         /* likewise; see SCHEMA_WATCHED_MAPS */
+    bool missed;                /* a trigger is new to conn, so earlier changes were not notified */
+    bool unwatched_logged;      /* until all mapped tables have their triggers */
+
+    uv_timer_t timer;    /* until the next query, or the next attempt to connect */
+    unsigned open_parts; /* the timer and connections that are not closed */
+    bool closing;
+    void (*close_cb)(void *data);
+    void *close_data;
+};
+
+static void watcher_on_timer(uv_timer_t *timer);
+
+/* ---- reporting ---- */
+
+static void watcher_set_state(struct pg_watcher *w, bool listening, bool installed)
+{
+    if (w->closing || (listening == w->listening && installed == w->installed)) {
+        return;
+    }
+    w->listening = listening;
+    w->installed = installed;
+    w->events->state(w->data, listening, installed);
+}
+
+bool pg_watcher_hears_tables(const struct pg_watcher *w)
+{
+    return w->listening && !w->unwatched_logged;
+}
+
+static void watcher_report_all(struct pg_watcher *w)
+{
+    if (!w->closing) {
+        w->events->all(w->data);
+    }
+}
+
+/* ---- disconnecting ---- */
+
+static void watcher_disconnect(struct pg_watcher *w)
+{
+    pg_connection_close(w->conn);
+    w->conn = NULL;
+    w->listen_answered = false;
+    w->queries_pending = 0;
+    w->asking_for_maps = false;
+    w->entry_watched = false;
+    w->maps_state = 0;
+    w->query_again = false;
+}
+
+static void watcher_go_down(struct pg_watcher *w, const struct flush_error *error)
+{
+    watcher_disconnect(w);
+    if (!w->failure_logged) {
+        w->failure_logged = true;
+        log_warn(w->config.logger, "watcher-down", "class=%s sqlstate=%s message=\"%s\"",
+            flush_error_class_name(error->class), error->sqlstate, error->message);
+    }
+    unsigned delay_ms = pg_connection_next_delay_ms(&w->backoff_ms, w->backoff_max_ms);
+    uv_timer_start(&w->timer, watcher_on_timer, delay_ms, 0);
+    watcher_set_state(w, false, false);
+}
+
+static void watcher_on_lost(void *data, const struct flush_error *error)
+{
+    watcher_go_down(data, error);
+}
+
+/* ---- is the trigger installed? ---- */
+
+static void watcher_query_installed(struct pg_watcher *w)
+{
+    uv_timer_stop(&w->timer);
+    w->queries_pending++;
+    struct pg_params ps = {.n = 0};
+    pg_params_text(&ps, w->table);
+    pg_connection_query(w->conn, w->watched_sql, &ps);
+    pg_connection_sync(w->conn);
+}
+
+static void watcher_on_ready(void *data)
+{
+    struct pg_watcher *w = data;
+    pg_connection_query(w->conn, w->listen_sql, NULL);
+    pg_connection_sync(w->conn); /* LISTEN takes effect when it commits */
+    watcher_query_installed(w);
+}
+
+static void watcher_log_installed(struct pg_watcher *w, bool installed)
+{
+    if (!installed && !w->missing_logged) {
+        log_warn(w->config.logger, "watch-not-installed",
+            "message=\"changes by others are not reported, as their trigger is not installed:"
+            " run SELECT %s.watch(true) in the database\"",
+            w->schema);
+    } else if (installed && w->missing_logged) {
+        log_info(
+            w->config.logger, "watch-installed", "message=\"changes by others are reported from now on\"");
+    }
+    w->missing_logged = !installed;
+}
+
+static void watcher_on_installed(struct pg_watcher *w, bool installed)
+{
+    bool missed = w->missed;
+    w->missed = false;
+    w->queries_pending--;
+    w->backoff_ms = w->backoff_min_ms;
+    if (!w->listening) {
+        log_info(w->config.logger, "watcher-up", "backend=%d installed=%s",
+            pg_connection_backend_pid(w->conn), installed ? "true" : "false");
+        w->failure_logged = false;
+    }
+    if (w->query_again) {
+        w->query_again = false;
+        watcher_query_installed(w);
+    } else {
+        uv_timer_start(&w->timer, watcher_on_timer, w->ask_ms, 0);
+    }
+    watcher_log_installed(w, w->entry_watched);
+    watcher_set_state(w, true, installed);
+    if (missed) {
+        watcher_report_all(w);
+    }
+}
+
+/* Process the result of SCHEMA_WATCHED. False if it is malformed. */
+static bool watcher_on_entry_result(struct pg_watcher *w, const PGresult *result)
+{
+    bool watched;
+    if (!pg_result_bool(result, 0, 0, &watched) || !pg_result_bool(result, 0, 1, &w->asking_for_maps)) {
+        return false;
+    }
+    w->missed |= watched && !w->entry_watched;
+    w->entry_watched = watched;
+    if (w->asking_for_maps) {
+        pg_connection_query(w->conn, w->watched_maps_sql, NULL);
+        pg_connection_sync(w->conn);
+    } else {
+        watcher_on_installed(w, watched);
+    }
+    return true;
+}
+
+/* The same for SCHEMA_WATCHED_MAPS. */
+static bool watcher_on_maps_result(struct pg_watcher *w, const PGresult *result)
+{
+    int64_t state;
+    if (!pg_result_int8(result, 0, 0, &state)) {
+        return false;
+    }
+    struct bytes table;
+    bool unwatched = pg_result_bytes(result, 0, 1, &table);
+    if (unwatched && !w->unwatched_logged) {
+        log_warn(w->config.logger, "watch-not-installed",
+            "message=\"changes by others in %.*s are not reported, as a trigger is missing or disabled:"
+            " run the call that %s.maps shows for it\"",
+            (int)table.len, (const char *)table.data, w->schema);
+    } else if (!unwatched && w->unwatched_logged) {
+        log_info(w->config.logger, "watch-installed", "message=\"all mapped tables have their triggers\"");
+    }
+    w->unwatched_logged = unwatched;
+    w->missed |= state != 0 && state != w->maps_state;
+    w->maps_state = state;
+    w->asking_for_maps = false;
+    watcher_on_installed(w, w->entry_watched && !unwatched);
+    return true;
+}
+
+static void watcher_on_result(void *data, PGresult *result)
+{
+    struct pg_watcher *w = data;
+    struct flush_error error;
+    if (!pg_result_ok(result)) {
+        pg_result_error(result, "watch", &error);
+        watcher_go_down(w, &error);
+    } else if (!w->listen_answered) {
+        w->listen_answered = true;
+    } else if (!(w->asking_for_maps ? watcher_on_maps_result(w, result)
+                                    : watcher_on_entry_result(w, result))) {
+        flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the database's answer was not understood");
+        watcher_go_down(w, &error);
+    }
+    PQclear(result);
+}
+
+/* ---- notifications ---- */
+
+static int key_digit(char c)
+{
+    return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+}
+
+/* Parse the hexadecimal digits of @payload. False if they are not those of a key. An empty payload is
+ * none: it could be an empty key, or come from a NOTIFY by hand. */
+static bool parse_key(const char *payload, uint8_t out[KEY_BYTES_MAX], size_t *len)
+{
+    size_t digits = strlen(payload);
+    if (digits == 0 || digits % 2 != 0 || digits / 2 > KEY_BYTES_MAX) {
+        return false;
+    }
+    for (size_t i = 0; i < digits / 2; i++) {
+        int high = key_digit(payload[2 * i]), low = key_digit(payload[2 * i + 1]);
+        if (high < 0 || low < 0) {
+            return false;
+        }
+        out[i] = (uint8_t)(high << 4 | low);
+    }
+    *len = digits / 2;
+    return true;
+}
+
+static void watcher_on_notified(void *data, const char *channel, const char *payload)
+{
+    struct pg_watcher *w = data;
+    uint8_t key[KEY_BYTES_MAX];
+    size_t len;
+    if (strcmp(channel, w->channel) != 0) {
+        return;
+    }
+    if (parse_key(payload, key, &len)) {
+        w->events->changed(w->data, bytes_of(key, len));
+        return;
+    }
+    if (w->queries_pending == 0) {
+        watcher_query_installed(w); /* the trigger may have been installed or removed */
+    } else {
+        w->query_again = true;
+    }
+    watcher_report_all(w);
+}
+
+/* ---- create and close ---- */
+
+static void watcher_on_part_closed(struct pg_watcher *w)
+{
+    w->open_parts--;
+    if (!w->closing || w->open_parts > 0) {
+        return;
+    }
+    void (*cb)(void *data) = w->close_cb;
+    void *data = w->close_data;
+    free(w->listen_sql);
+    free(w->watched_sql);
+    free(w->watched_maps_sql);
+    free(w->channel);
+    free(w->table);
+    free(w->schema);
+    pg_connection_config_free(&w->config);
+    free(w);
+    if (cb != NULL) {
+        cb(data);
+    }
+}
+
+static void watcher_on_connection_closed(void *data)
+{
+    watcher_on_part_closed(data);
+}
+
+static void watcher_on_timer_closed(uv_handle_t *handle)
+{
+    watcher_on_part_closed(handle->data);
+}
+
+static const struct pg_connection_events connection_events = {
+    .ready = watcher_on_ready,
+    .result = watcher_on_result,
+    .notified = watcher_on_notified,
+    .lost = watcher_on_lost,
+    .closed = watcher_on_connection_closed,
+};
+
+static void watcher_connect(struct pg_watcher *w)
+{
+    w->open_parts++;
+    w->conn = pg_connection_open(&w->config, &connection_events, w);
+}
+
+static void watcher_on_timer(uv_timer_t *timer)
+{
+    struct pg_watcher *w = timer->data;
+    if (w->conn == NULL) {
+        watcher_connect(w);
+    } else {
+        watcher_query_installed(w);
+    }
+}
+
+struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_config *config,
+    const struct pg_watcher_events *events, void *data)
+{
+    const char *schema = config->schema == NULL ? SCHEMA_DEFAULT_NAME : config->schema;
+    if (!schema_name_valid(schema)) {
+        return NULL;
+    }
+    struct pg_watcher *w = xcalloc(1, sizeof *w);
+    char name[64];
+    snprintf(name, sizeof name, "wbcache node=%" PRIu64 " watch", config->node_id);
+    w->config = pg_connection_config_copy(&(struct pg_connection_config){.loop = loop,
+        .dsn = config->dsn,
+        .application_name = name,
+        .limits = config->limits,
+        .checks = {.group_count = config->group_count},
+        .logger = config->logger});
+    w->listen_sql = schema_sql(SCHEMA_LISTEN, schema);
+    w->watched_sql = schema_sql(SCHEMA_WATCHED, schema);
+    w->watched_maps_sql = schema_sql(SCHEMA_WATCHED_MAPS, schema);
+    w->channel = schema_channel(schema);
+    w->table = schema_quoted(schema, "entry");
+    w->schema = xstrdup(schema);
+    w->events = events;
+    w->data = data;
+    w->ask_ms = config->ask_ms == 0 ? 5000 : config->ask_ms;
+    w->backoff_min_ms = config->backoff_min_ms == 0 ? 50 : config->backoff_min_ms;
+    w->backoff_max_ms = config->backoff_max_ms == 0 ? 5000 : config->backoff_max_ms;
+    w->backoff_ms = w->backoff_min_ms;
+    uv_timer_init(loop, &w->timer);
+    w->timer.data = w;
+    w->open_parts = 1;
+    watcher_connect(w);
+    return w;
+}
+
+void pg_watcher_close(struct pg_watcher *w, void (*cb)(void *data), void *data)
+{
+    CHECK(!w->closing);
+    w->closing = true;
+    w->close_cb = cb;
+    w->close_data = data;
+    watcher_disconnect(w);
+    uv_close((uv_handle_t *)&w->timer, watcher_on_timer_closed);
+}

@@ -1,0 +1,281 @@
+#include "flush/tables/table_read.h"
+
+#include <stdio.h>
+
+#include "flush/pg/pg_array.h"
+#include "flush/tables/table_sql.h"
+#include "proto/base/check.h"
+#include "proto/limits.h"
+
+enum {
+    OID_VARCHAR = 1043,
+    STORED_BYTES_MAX = 16 * LIMIT_VALUE_BYTES, /* no row that is larger has texts within the limit */
+    FIELD_LENGTHS_BYTES = 5,                   /* of a name and its text in a hash, at most */
+};
+
+/* Matches UTF-8 (RFC 3629, section 4) in a database whose characters are bytes. */
+static const char utf8_pattern[] = "^(?:[\\x01-\\x7f]|(?:[\\xc2-\\xdf]|\\xe0[\\xa0-\\xbf]|\\xed[\\x80-\\x9f]|"
+                                   "(?:[\\xe1-\\xec\\xee\\xef]|\\xf0[\\x90-\\xbf]|[\\xf1-\\xf3][\\x80-\\xbf]|"
+                                   "\\xf4[\\x80-\\x8f])[\\x80-\\xbf])[\\x80-\\xbf])*$";
+
+static const char *column_name(const struct map *map, uint32_t i)
+{
+    return map->fields[i].def->sql_column;
+}
+
+/* ---- Expressions on the row t ---- */
+
+/* Unlike a cast, COALESCE is refused if the column has got a type of another kind. @column may be NULL. */
+static void sql_add_typed(struct buf *sql, const char *column, const char *type)
+{
+    if (column == NULL) {
+        buf_printf(sql, "NULL::pg_catalog.%s", type);
+    } else {
+        buf_printf(sql, "COALESCE(t.%s, NULL::pg_catalog.%s)::pg_catalog.%s", column, type, type);
+    }
+}
+
+static void sql_add_text(struct buf *sql, const struct map *map, uint32_t i)
+{
+    if (i < map->n_keys) {
+        table_sql_key_text(sql, map->fields[i].def, column_name(map, i));
+        buf_printf(sql, " COLLATE pg_catalog.\"C\"");
+    } else if (map->fields[i].def->type_oid == PG_OID_BYTEA) {
+        sql_add_typed(sql, column_name(map, i), "bytea");
+    } else {
+        buf_printf(sql, "t.%s::pg_catalog.text COLLATE pg_catalog.\"C\"", column_name(map, i));
+    }
+}
+
+static void sql_add_texts(struct buf *sql, const struct map *map, uint32_t from, uint32_t to)
+{
+    for (uint32_t i = from; i < to; i++) {
+        buf_printf(sql, ", ");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, " AS c%u", i);
+    }
+}
+
+static void sql_add_version_and_expiry(struct buf *sql, const struct map *map)
+{
+    sql_add_typed(sql, map->def->sql_version, "int8");
+    buf_printf(sql, " AS version, ");
+    if (map->def->sql_expires != NULL) {
+        table_sql_expiry(sql, map->def, map->def->sql_expires);
+    } else {
+        buf_printf(sql, "NULL::pg_catalog.timestamptz");
+    }
+    buf_printf(sql, " AS expires");
+}
+
+/* With @null_rows, a row counts even if the column of its string is NULL. */
+static void sql_add_exists(struct buf *sql, const struct map *map, bool null_rows)
+{
+    buf_printf(sql, "true");
+    if (map->def->sql_deleted != NULL) {
+        buf_printf(sql, " AND t.%s IS NULL", map->def->sql_deleted);
+    }
+    if (map->def->is_string && !null_rows) {
+        buf_printf(sql, " AND t.%s IS NOT NULL", column_name(map, map->n_keys));
+    }
+}
+
+static void sql_add_text_is_key_part(struct buf *sql, const struct map *map, uint32_t i)
+{
+    buf_printf(sql, "(pg_catalog.getdatabaseencoding() <> 'SQL_ASCII' OR ");
+    sql_add_text(sql, map, i);
+    buf_printf(sql, " ~ ");
+    table_sql_literal(sql, utf8_pattern);
+    buf_printf(sql, ") AND ");
+    if (i + 1 < map->n_keys) {
+        buf_printf(sql, "pg_catalog.strpos(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, " || ");
+        table_sql_literal(sql, map->fields[i].def->suffix);
+        buf_printf(sql, ", ");
+        table_sql_literal(sql, map->fields[i].def->suffix);
+        buf_printf(sql, ") > pg_catalog.length(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, ") AND ");
+    }
+}
+
+/* What map_join_key decides. IS TRUE keeps these conditions from the choice of an index. */
+static void sql_add_has_key(struct buf *sql, const struct map *map)
+{
+    size_t literal_bytes = map->prefix.len;
+    buf_printf(sql, "(");
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        literal_bytes += map->fields[i].suffix.len;
+        Wbmap__Field__KeyType type = map->fields[i].def->key_type;
+        if (type == WBMAP__FIELD__KEY_TYPE__DATE || type == WBMAP__FIELD__KEY_TYPE__TIMESTAMPTZ ||
+            type == WBMAP__FIELD__KEY_TYPE__TIMESTAMP) {
+            buf_printf(sql, "t.%s >= '0001-01-01' AND t.%s < '10000-01-01' AND ", column_name(map, i),
+                column_name(map, i));
+        } else if (type == WBMAP__FIELD__KEY_TYPE__TEXT || type == WBMAP__FIELD__KEY_TYPE__CHAR ||
+                   type == WBMAP__FIELD__KEY_TYPE__ENUM || type == WBMAP__FIELD__KEY_TYPE__BYTEA ||
+                   type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+            sql_add_text_is_key_part(sql, map, i);
+        }
+    }
+    for (uint32_t i = 0; i < map->n_keys; i++) { /* textsend converts to the client's encoding */
+        buf_printf(sql, "pg_catalog.octet_length(pg_catalog.textsend(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, ")) + ");
+    }
+    buf_printf(sql, "%zu <= %d) IS TRUE", literal_bytes, LIMIT_KEY_BYTES);
+}
+
+/* Whether the value is within the limit. A large column that would have to be printed counts with its stored
+ * size, as in SCHEMA_FIND_EXPIRED. */
+static void sql_add_value_fits(struct buf *sql, const struct map *map)
+{
+    bool hash = !map->def->is_string;
+    buf_printf(sql, "%d::pg_catalog.int8", hash ? 4 : 0);
+    for (uint32_t i = hash ? 0 : map->n_keys; i < map->n_fields; i++) {
+        uint32_t type = map->fields[i].def->type_oid;
+        const char *column = column_name(map, i);
+        buf_printf(sql, " + CASE WHEN t.%s IS NULL THEN 0", column);
+        if (type != PG_OID_TEXT && type != OID_VARCHAR && type != PG_OID_BYTEA) {
+            buf_printf(sql,
+                " WHEN pg_catalog.pg_column_size(t.%s) > 8192 THEN pg_catalog.pg_column_size(t.%s)", column,
+                column);
+        }
+        buf_printf(sql, " ELSE pg_catalog.octet_length(");
+        sql_add_text(sql, map, i);
+        buf_printf(sql, ") + %zu END", hash ? map->fields[i].name.len + FIELD_LENGTHS_BYTES : 0);
+    }
+    buf_printf(sql, " <= %d", LIMIT_VALUE_BYTES);
+}
+
+/* ---- Statements ---- */
+
+/* A query for the texts of t, without a row if they are too long. The stored size is asked first, so that a
+ * load of many keys does not print large rows in vain. OFFSET 0 has each text printed only once. */
+static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
+{
+    buf_printf(sql, "SELECT * FROM (SELECT true AS fits");
+    sql_add_texts(sql, map, map->n_keys, map->n_fields);
+    buf_printf(sql, " WHERE 0::pg_catalog.int8");
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        buf_printf(sql, " + COALESCE(pg_catalog.pg_column_size(t.%s), 0)", column_name(map, i));
+    }
+    buf_printf(sql, " <= CASE WHEN $4 < %d THEN $4 ELSE %d END OFFSET 0) AS x WHERE 0::pg_catalog.int8",
+        LIMIT_VALUE_BYTES, STORED_BYTES_MAX);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        buf_printf(sql, " + COALESCE(pg_catalog.octet_length(x.c%u), 0)", i);
+    }
+    buf_printf(sql, " <= $4");
+}
+
+/* Find the row of the key k. LIMIT 1 leaves the planner only a look-up for each key. In a table that it
+ * believes small, it would as soon read the whole of another index that contains a column of the key. ORDER
+ * BY rules those out, as sorts are off; with a plain = instead of ANY, it would be dropped as needless. */
+static void sql_add_look_up(struct buf *sql, const struct map *map)
+{
+    uint32_t first = 0;
+    while (first + 1 < map->n_keys && map->fields[first].def->index_position != 0) {
+        first++;
+    }
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        char text[16];
+        snprintf(text, sizeof text, "k.c%u", i);
+        buf_printf(sql, "%s", i == 0 ? " WHERE " : " AND ");
+        table_sql_key_matches(sql, map->fields[i].def, text, i == first);
+    }
+    buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first));
+}
+
+/* The test for deleted rows is outside the look-up, where no partial index seems to fit. */
+char *table_read_load_sql(const struct map *map, const char *fence)
+{
+    struct buf sql = {0};
+    buf_printf(&sql, "SELECT f.*, k.n, r.version, r.expires, r.fits");
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        buf_printf(&sql, ", r.c%u", i);
+    }
+    buf_printf(&sql, " FROM (%s) AS f LEFT JOIN (ROWS FROM (", fence);
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        buf_printf(&sql, "%spg_catalog.unnest($%u::pg_catalog.text[])", i == 0 ? "" : ", ", 5 + i);
+    }
+    buf_printf(&sql, ") WITH ORDINALITY AS k (");
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        buf_printf(&sql, "c%u, ", i);
+    }
+    buf_printf(&sql, "n) JOIN LATERAL (SELECT v.*, ");
+    sql_add_version_and_expiry(&sql, map);
+    buf_printf(&sql, ", ");
+    sql_add_exists(&sql, map, !map->def->creates);
+    buf_printf(&sql, " AS live FROM %s AS t LEFT JOIN LATERAL (", map->def->sql_table);
+    sql_add_bounded_texts(&sql, map);
+    buf_printf(&sql, ") AS v ON true");
+    sql_add_look_up(&sql, map);
+    buf_printf(&sql, ") AS r ON r.live) ON true");
+    return (char *)sql.data;
+}
+
+/* The key's columns, or their @parameters, in the order of the index. */
+static void sql_add_index_order(struct buf *sql, const struct map *map, bool parameters)
+{
+    const char *comma = "";
+    for (uint32_t position = 0; position < MAP_KEY_FIELDS_MAX; position++) {
+        for (uint32_t i = 0; i < map->n_keys; i++) {
+            if (map->fields[i].def->index_position % MAP_KEY_FIELDS_MAX != position) {
+                continue;
+            }
+            buf_printf(sql, "%s", comma);
+            if (parameters) {
+                char text[16];
+                snprintf(text, sizeof text, "$%u", 5 + i);
+                table_sql_key_value(sql, map->fields[i].def, text);
+            } else {
+                table_sql_key_column(sql, map->fields[i].def, column_name(map, i));
+            }
+            comma = ", ";
+        }
+    }
+}
+
+char *table_read_list_sql(const struct map *map, const char *fence, bool after)
+{
+    struct buf sql = {0};
+    buf_printf(&sql,
+        "SELECT * FROM (%s) AS f LEFT JOIN (SELECT pg_catalog.row_number() OVER (), * FROM (SELECT ", fence);
+    sql_add_version_and_expiry(&sql, map);
+    buf_printf(&sql, ", ");
+    sql_add_exists(&sql, map, false);
+    sql_add_texts(&sql, map, 0, map->n_keys);
+    buf_printf(&sql, " FROM %s AS t WHERE ", map->def->sql_table);
+    sql_add_has_key(&sql, map);
+    if (after) {
+        buf_printf(&sql, " AND (");
+        sql_add_index_order(&sql, map, false);
+        buf_printf(&sql, ")");
+        table_sql_key_operator(&sql, map->fields[0].def, ">");
+        buf_printf(&sql, "(");
+        sql_add_index_order(&sql, map, true);
+        buf_printf(&sql, ")");
+    }
+    buf_printf(&sql, " ORDER BY ");
+    sql_add_index_order(&sql, map, false);
+    buf_printf(&sql, " LIMIT $4) AS page) AS r ON true ORDER BY %d", TABLE_READ_NUMBER + 1);
+    return (char *)sql.data;
+}
+
+char *table_read_expired_sql(const struct map *map)
+{
+    struct buf sql = {0};
+    CHECK(map->def->sql_expires != NULL);
+    buf_printf(&sql, "SELECT pg_catalog.pg_is_in_recovery()");
+    sql_add_texts(&sql, map, 0, map->n_keys);
+    buf_printf(&sql, " FROM %s AS t WHERE ", map->def->sql_table);
+    table_sql_expires_before(&sql, map->def, "$1");
+    buf_printf(&sql, " AND ");
+    sql_add_exists(&sql, map, false);
+    buf_printf(&sql, " AND ");
+    sql_add_has_key(&sql, map);
+    buf_printf(&sql, " AND ");
+    sql_add_value_fits(&sql, map);
+    buf_printf(&sql, " ORDER BY t.%s LIMIT $2", map->def->sql_expires);
+    return (char *)sql.data;
+}

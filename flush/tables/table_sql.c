@@ -1,0 +1,152 @@
+#include "flush/tables/table_sql.h"
+
+#include <string.h>
+
+#include "proto/map_types.h"
+
+/* Milliseconds since 1970 are an expiry from 1973 to the last second of 9999. Smaller numbers may be seconds,
+ * by which rows would be deleted too early, or marks such as 0 and -1. */
+#define EXPIRY_MS_MIN   "100000000000"
+#define EXPIRY_MS_NEVER "253402300799000"
+
+void table_sql_literal(struct buf *out, const char *text)
+{
+    buf_printf(out, "E'");
+    for (const char *c = text; *c != '\0'; c++) {
+        if (*c == '\'' || *c == '\\') {
+            buf_append_u8(out, (uint8_t)*c);
+        }
+        buf_append_u8(out, (uint8_t)*c);
+    }
+    buf_printf(out, "'");
+}
+
+/* ---- Keys ---- */
+
+void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *column)
+{
+    switch (key->key_type) {
+    case WBMAP__FIELD__KEY_TYPE__BYTEA:
+        buf_printf(out, "encode(t.%s::bytea, 'hex')", column);
+        break;
+    case WBMAP__FIELD__KEY_TYPE__INET: /* a cast to text would add /32 */
+        buf_printf(out, "abbrev(t.%s::inet)", column);
+        break;
+    case WBMAP__FIELD__KEY_TYPE__CITEXT: /* as citext compares, whatever the column's collation is */
+        buf_printf(out, "lower(t.%s::text COLLATE \"default\")", column);
+        break;
+    default:
+        buf_printf(out, "t.%s::text", column);
+    }
+}
+
+/* A domain over an enum has no operators. For a domain over citext, others could create operators in the
+ * extension's schema that fit better than the extension's. */
+void table_sql_key_column(struct buf *out, const Wbmap__Field *key, const char *column)
+{
+    buf_printf(out, "t.%s", column);
+    if (key->key_type == WBMAP__FIELD__KEY_TYPE__ENUM || key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+        buf_printf(out, "::%s", key->sql_type);
+    }
+}
+
+void table_sql_key_value(struct buf *out, const Wbmap__Field *key, const char *text)
+{
+    if (key->key_type == WBMAP__FIELD__KEY_TYPE__BYTEA) {
+        buf_printf(out, "decode(%s, 'hex')", text);
+    } else if (key->key_type == WBMAP__FIELD__KEY_TYPE__TEXT) {
+        buf_printf(out, "%s", text); /* an array of varchar would prune no partitions */
+    } else {
+        buf_printf(out, "%s::%s", text, key->sql_type);
+    }
+}
+
+/* The operators of citext are in the schema of the type. Those of pg_catalog would compare it as a text. */
+void table_sql_key_operator(struct buf *out, const Wbmap__Field *key, const char *name)
+{
+    const char *dot = key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT ? strrchr(key->sql_type, '.') : NULL;
+    if (dot != NULL) {
+        buf_printf(out, " OPERATOR(%.*s.%s) ", (int)(dot - key->sql_type), key->sql_type, name);
+    } else {
+        buf_printf(out, " OPERATOR(pg_catalog.%s) ", name);
+    }
+}
+
+void table_sql_key_matches(struct buf *out, const Wbmap__Field *key, const char *text, bool any)
+{
+    table_sql_key_column(out, key, key->sql_column);
+    table_sql_key_operator(out, key, "=");
+    buf_printf(out, "%s", any ? "ANY (ARRAY[" : "");
+    table_sql_key_value(out, key, text);
+    buf_printf(out, "%s", any ? "])" : "");
+    if (key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+        buf_printf(out, " AND ");
+        table_sql_is_lower_case(out, text);
+    }
+}
+
+void table_sql_is_lower_case(struct buf *out, const char *text)
+{
+    buf_printf(out, "lower(%s) = %s", text, text);
+}
+
+/* ---- Expiry ---- */
+
+static bool expiry_is_local(const Wbmap__Map *def)
+{
+    return def->expires_type == MAP_TYPE_TIMESTAMP && def->time_zone != NULL;
+}
+
+/* Begin a conversion between timestamp and timestamptz. Of a local time that occurs twice, PostgreSQL takes
+ * the later, so no row expires too early. */
+static void begin_in_zone(struct buf *out, const Wbmap__Map *def)
+{
+    buf_printf(out, "timezone(");
+    table_sql_literal(out, def->time_zone);
+    buf_printf(out, ", ");
+}
+
+/* Unlike a cast, coalesce is refused if the column has got a type of another kind. to_timestamp takes a
+ * float, which is exact only for whole seconds. */
+void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column)
+{
+    if (def->expires_type == MAP_TYPE_INT8) {
+        buf_printf(out,
+            "CASE WHEN t.%s >= " EXPIRY_MS_MIN " AND t.%s < " EXPIRY_MS_NEVER
+            " THEN to_timestamp(t.%s::int8 / 1000) + (t.%s::int8 %% 1000 * '1 ms'::interval) END",
+            column, column, column, column);
+    } else if (expiry_is_local(def)) {
+        begin_in_zone(out, def);
+        buf_printf(out, "coalesce(t.%s, NULL::timestamp)::timestamp)", column);
+    } else {
+        buf_printf(out, "coalesce(t.%s, NULL::timestamptz)::timestamptz", column);
+    }
+}
+
+void table_sql_expiry_value(struct buf *out, const Wbmap__Map *def, const char *time)
+{
+    if (def->expires_type == MAP_TYPE_INT8) {
+        buf_printf(out,
+            "CASE WHEN %s IS NOT NULL THEN least(greatest(extract(epoch FROM %s) * 1000, " EXPIRY_MS_MIN
+            "), " EXPIRY_MS_NEVER ")::int8 END",
+            time, time);
+    } else if (expiry_is_local(def)) {
+        begin_in_zone(out, def);
+        buf_printf(out, "%s)", time);
+    } else {
+        buf_printf(out, "%s", time);
+    }
+}
+
+void table_sql_expires_before(struct buf *out, const Wbmap__Map *def, const char *time)
+{
+    buf_printf(out, "t.%s < ", def->sql_expires);
+    table_sql_expiry_value(out, def, time);
+    if (def->expires_type == MAP_TYPE_INT8) {
+        buf_printf(out, " AND t.%s >= " EXPIRY_MS_MIN, def->sql_expires);
+    } else if (expiry_is_local(def)) { /* where summer time begins or ends, the two orders differ */
+        buf_printf(out, " AND ");
+        table_sql_expiry(out, def, def->sql_expires);
+        buf_printf(out, " < %s", time);
+    }
+}

@@ -1,0 +1,312 @@
+#include "flush/tables/table_write.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/pg/pg_array.h"
+#include "flush/pg/pg_time.h"
+#include "flush/tables/table_write_sql.h"
+#include "proto/base/check.h"
+#include "proto/base/integer.h"
+#include "proto/base/utf8.h"
+
+static struct bytes write_copy(struct table_write *w, struct bytes from)
+{
+    if (from.len == 0) {
+        return from.data == NULL ? from : bytes_from_text("");
+    }
+    return bytes_of(memcpy(arena_alloc(&w->arena, from.len), from.data, from.len), from.len);
+}
+
+static struct bytes write_number(struct table_write *w, uint64_t number, size_t len)
+{
+    uint8_t *data = arena_alloc(&w->arena, 8);
+    store_be32(data, (uint32_t)(number >> 32));
+    store_be32(data + 4, (uint32_t)number);
+    return bytes_of(data + 8 - len, len);
+}
+
+static struct table_part *write_add_part(struct table_write *w, const struct map *map, bool deletes)
+{
+    struct table_part *part = &w->parts[w->n_parts++];
+    *part = (struct table_part){.map = map,
+        .deletes = deletes,
+        .types = arena_alloc(&w->arena, TABLE_WRITE_PARAMS_MAX * sizeof *part->types)};
+    return part;
+}
+
+static struct table_write_row *write_add_row(struct table_write *w, const struct table_part *part)
+{
+    struct table_write_row *row = &w->rows[w->n_rows++];
+    size_t size = part->n_params * sizeof *row->elements;
+    *row = (struct table_write_row){.part = part, .elements = memset(arena_alloc(&w->arena, size), 0, size)};
+    return row;
+}
+
+/* ---- Rows of table entry ---- */
+
+/* Split the batch's arrays into their elements again. */
+static void write_add_entries(struct table_write *w, const struct flush_batch *b, bool deletes)
+{
+    const struct buf *arrays[] = {
+        deletes ? &b->deleted : &b->keys, &b->values, &b->versions, &b->expires, &b->fields};
+    uint32_t n = deletes ? b->deletes : b->upserts;
+    if (n == 0) {
+        return;
+    }
+    struct table_part *part = write_add_part(w, NULL, deletes);
+    struct table_write_row *rows = &w->rows[w->n_rows];
+    uint32_t n_params = deletes ? 1 : b->hashes == 0 ? 4 : 5;
+    part->n_params = n_params;
+    for (uint32_t i = 0; i < n; i++) {
+        write_add_row(w, part);
+    }
+    for (uint32_t param = 0; param < n_params; param++) {
+        const uint8_t *at = b->isolate ? write_copy(w, buf_bytes(arrays[param])).data : arrays[param]->data;
+        part->types[param] = load_be32(at + 8); /* see pg_array_begin */
+        at += PG_ARRAY_HEADER_BYTES;
+        for (uint32_t i = 0; i < n; i++) {
+            uint32_t len = load_be32(at);
+            if (len != UINT32_MAX) {
+                rows[i].elements[param] = bytes_of(at + 4, len);
+            }
+            at += 4 + rows[i].elements[param].len;
+            rows[i].key = rows[i].elements[0];
+        }
+    }
+}
+
+/* ---- Rows of mapped tables ---- */
+
+enum { PARAM_PLACE, PARAM_CONDITION, PARAM_FIELDS }; /* see table_write_sql.h */
+
+/* Added to the place of a delete that a write follows: only the write tells whether the row is exact. */
+enum { PLACE_IGNORED = 1 << 30 };
+
+/* The statements of a table, in their order. */
+enum phase { PHASE_WRITES, PHASE_DELETES, PHASE_REMAKES, PHASES };
+
+static bool row_is_in_phase(const struct flush_table_row *row, enum phase phase)
+{
+    if (row->row.deleted) {
+        return phase == PHASE_DELETES;
+    }
+    return ((row->named & NAMED_DELETED) != 0) == (phase != PHASE_WRITES);
+}
+
+uint32_t table_part_first_key(const struct table_part *part)
+{
+    return part->map != NULL ? PARAM_FIELDS : 0;
+}
+
+static bool part_has_version(const struct table_part *part)
+{
+    return part->map->def->sql_version != NULL && (!part->deletes || part->map->def->sql_deleted != NULL);
+}
+
+static void part_set_types(struct table_part *part)
+{
+    const struct map *map = part->map;
+    part->types[part->n_params++] = PG_OID_INT4;
+    part->types[part->n_params++] = part->deletes ? PG_OID_TIMESTAMPTZ : PG_OID_INT8;
+    for (uint32_t i = 0; i < (part->deletes ? map->n_keys : map->n_fields); i++) {
+        part->types[part->n_params++] = table_write_field_type(&map->fields[i]);
+    }
+    if (map->def->sql_expires != NULL && !part->deletes) {
+        part->types[part->n_params++] = PG_OID_TIMESTAMPTZ;
+    }
+    if (part_has_version(part)) {
+        part->types[part->n_params++] = PG_OID_INT8;
+    }
+}
+
+static bool text_is_valid(struct bytes text)
+{
+    for (size_t at = 0, n; at < text.len; at += n) {
+        n = utf8_character_bytes(text.data + at, text.len - at);
+        if (n == 0 || text.data[at] == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void write_fill_values(
+    struct table_write *w, struct table_write_row *row, const struct flush_table_row *from, bool copy)
+{
+    const struct map *map = row->part->map;
+    struct bytes *texts = &row->elements[PARAM_FIELDS];
+    uint64_t named = from->named & ~TABLE_WRITE_INCOMPLETE;
+    map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, texts);
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        /* The server checks each text as it arrives, even one that an update does not need. */
+        if ((named & map->fields[i].bit) == 0 && row->part->types[PARAM_FIELDS + i] == PG_OID_TEXT &&
+            !text_is_valid(texts[i])) {
+            texts[i] = bytes_of(NULL, 0);
+            named |= TABLE_WRITE_INCOMPLETE;
+        }
+    }
+    row->elements[PARAM_CONDITION] = write_number(w, named, 8);
+    if (map->def->sql_expires != NULL && from->row.expires_at_ms != 0) {
+        texts[map->n_fields] = write_number(w, (uint64_t)pg_time_from_unix_ms(from->row.expires_at_ms), 8);
+    }
+}
+
+static void write_fill_delete(
+    struct table_write *w, struct table_write_row *row, const struct flush_table_row *from)
+{
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    CHECK(map_split_key(row->part->map, row->key, parts));
+    memcpy(&row->elements[PARAM_FIELDS], parts, row->part->map->n_keys * sizeof *parts);
+    if ((from->named & NAMED_DELETED) == 0) {
+        int64_t before = pg_time_from_unix_ms(from->row.expires_at_ms + 1); /* a load rounds down */
+        row->elements[PARAM_CONDITION] = write_number(w, (uint64_t)before, 8);
+    }
+}
+
+static void write_add_table_row(
+    struct table_write *w, const struct table_part *part, const struct flush_table_row *from, bool copy)
+{
+    struct table_write_row *row = write_add_row(w, part);
+    row->key = copy ? write_copy(w, from->row.key) : from->row.key;
+    uint32_t place = part->deletes && !from->row.deleted ? from->place + PLACE_IGNORED : from->place;
+    row->elements[PARAM_PLACE] = write_number(w, place, 4);
+    w->places = from->place < w->places ? w->places : from->place + 1;
+    if (part->deletes) {
+        write_fill_delete(w, row, from);
+    } else {
+        write_fill_values(w, row, from, copy);
+    }
+    for (uint32_t i = PARAM_FIELDS; i < PARAM_FIELDS + part->map->n_keys; i++) {
+        if (part->types[i] == PG_OID_INT8) {
+            int64_t number;
+            CHECK(integer_parse(row->elements[i], &number));
+            row->elements[i] = write_number(w, (uint64_t)number, 8);
+        }
+    }
+    if (part_has_version(part)) {
+        row->elements[part->n_params - 1] = write_number(w, from->row.version, 8);
+    }
+}
+
+/* Integers by their value: the order in which a careful application locks rows, too. */
+static int write_compare_rows(const void *a, const void *b)
+{
+    const struct table_write_row *x = a, *y = b;
+    for (uint32_t i = PARAM_FIELDS; i < PARAM_FIELDS + x->part->map->n_keys; i++) {
+        int order = bytes_compare(x->elements[i], y->elements[i]);
+        if (order != 0) {
+            bool signs_differ = x->part->types[i] == PG_OID_INT8 &&
+                                ((x->elements[i].data[0] ^ y->elements[i].data[0]) & 0x80) != 0;
+            return (order < 0) != signs_differ ? -1 : 1;
+        }
+    }
+    return 0;
+}
+
+static void write_add_table(
+    struct table_write *w, const struct flush_batch *b, const struct map *map, enum phase phase)
+{
+    struct table_part *part = write_add_part(w, map, phase == PHASE_DELETES);
+    uint32_t first = w->n_rows;
+    part_set_types(part);
+    for (uint32_t i = 0; i < b->n_table_rows; i++) {
+        const struct flush_table_row *row = &b->table_rows[i];
+        if (row->map->index == map->index && row_is_in_phase(row, phase)) {
+            write_add_table_row(w, part, row, b->isolate);
+        }
+    }
+    qsort(&w->rows[first], w->n_rows - first, sizeof *w->rows, write_compare_rows);
+}
+
+/* ---- The batch ---- */
+
+static void write_list_table(struct table_write *w, const struct map *map)
+{
+    uint32_t at = w->n_tables++;
+    for (; at > 0 && w->tables[at - 1]->def->table_oid > map->def->table_oid; at--) {
+        w->tables[at] = w->tables[at - 1];
+    }
+    w->tables[at] = map;
+    w->deferrable = w->deferrable || map->def->deferrable;
+}
+
+/* An AFTER trigger may change any table, and as late as at COMMIT. A cascade brings no deleted row back. */
+static void write_mark_final_parts(struct table_write *w)
+{
+    bool triggers = false, later = false;
+    for (uint32_t i = 0; i < w->n_tables; i++) {
+        triggers = triggers || w->tables[i]->def->after_triggers;
+    }
+    for (uint32_t i = w->n_parts; i-- > 0;) {
+        struct table_part *part = &w->parts[i];
+        if (part->map != NULL) {
+            bool cascades = part->map->def->cascades_itself || (part->map->def->cascades && later);
+            part->final = !triggers && (part->deletes || !cascades);
+        }
+        later = later || part->map != NULL || part->deletes;
+    }
+}
+
+void table_write_init(struct table_write *w, const struct flush_batch *batch, const struct maps *maps)
+{
+    bool used[PHASES][MAPS_MAX] = {{false}};
+    uint32_t n_maps = maps_count(maps);
+    size_t n_rows = (size_t)batch->upserts + batch->deletes;
+    for (uint32_t i = 0; i < batch->n_table_rows; i++) {
+        const struct map *map = batch->table_rows[i].map;
+        CHECK(map->index < n_maps && maps->all[map->index].hash == map->hash);
+        CHECK(map->def->broken == NULL);
+        for (enum phase phase = 0; phase < PHASES; phase++) {
+            if (row_is_in_phase(&batch->table_rows[i], phase)) {
+                used[phase][map->index] = true;
+                n_rows++;
+            }
+        }
+    }
+    *w = (struct table_write){.n_rows = 0};
+    arena_init(&w->arena);
+    w->rows = arena_alloc(&w->arena, (n_rows + 1) * sizeof *w->rows);
+    w->parts = arena_alloc(&w->arena, PHASES * ((size_t)n_maps + 1) * sizeof *w->parts);
+    for (uint32_t i = 0; i < n_maps; i++) {
+        if (used[PHASE_WRITES][i] || used[PHASE_DELETES][i]) {
+            write_list_table(w, &maps->all[i]);
+        }
+        if (used[PHASE_WRITES][i]) {
+            write_add_table(w, batch, &maps->all[i], PHASE_WRITES);
+        }
+    }
+    write_add_entries(w, batch, false);
+    write_add_entries(w, batch, true);
+    for (uint32_t i = n_maps; i-- > 0;) {
+        if (used[PHASE_DELETES][i]) {
+            write_add_table(w, batch, &maps->all[i], PHASE_DELETES);
+        }
+    }
+    for (uint32_t i = 0; i < n_maps; i++) {
+        if (used[PHASE_REMAKES][i]) {
+            write_add_table(w, batch, &maps->all[i], PHASE_REMAKES);
+        }
+    }
+    write_mark_final_parts(w);
+}
+
+void table_write_deinit(struct table_write *w)
+{
+    arena_deinit(&w->arena);
+}
+
+void table_write_param(
+    const struct table_write *w, const uint32_t *rows, uint32_t n, uint32_t param, struct buf *out)
+{
+    pg_array_begin(out, w->rows[rows[0]].part->types[param], n, true);
+    for (uint32_t i = 0; i < n; i++) {
+        struct bytes element = w->rows[rows[i]].elements[param];
+        if (element.data == NULL) {
+            pg_array_null(out);
+        } else {
+            pg_array_bytes(out, element);
+        }
+    }
+    CHECK(!out->failed);
+}

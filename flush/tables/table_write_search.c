@@ -1,0 +1,160 @@
+#include "flush/tables/table_write_search.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/flush_error.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+enum {
+    HANDFUL = 4,          /* so few rows are tried one by one: halving them takes no fewer tries */
+    KEPT_MAX = 48,        /* more than 64 subtransactions slow down all visibility checks of the server */
+    JOINT_ROWS_MAX = 5000 /* step 2 is quadratic: this is enough for about 100 rows that are really bad */
+};
+
+static void search_push(struct table_search *s, uint32_t end)
+{
+    CHECK(s->depth < sizeof s->ends / sizeof s->ends[0]);
+    s->ends[s->depth++] = end;
+}
+
+/* Select the next range. Its rows may have been refused before a rewind. */
+static bool search_select_range(struct table_search *s)
+{
+    for (s->n = 0; s->depth > 0; s->at = s->ends[--s->depth]) {
+        for (uint32_t i = s->at; i < s->ends[s->depth - 1]; i++) {
+            if (s->refusals[i] == NULL) {
+                s->rows[s->n++] = i;
+            }
+        }
+        if (s->n > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool search_select_dependent(struct table_search *s)
+{
+    s->n = 0;
+    for (uint32_t i = 0; i < s->n_rows; i++) {
+        if (s->refusals[i] != NULL && s->refusals[i]->dependent) {
+            s->rows[s->n++] = i;
+        }
+    }
+    return s->n > 0 && s->n_rows > 1 && s->joint_rows < JOINT_ROWS_MAX;
+}
+
+void table_search_init(struct table_search *s, uint32_t n_rows)
+{
+    *s = (struct table_search){.n_rows = n_rows,
+        .rows = xcalloc(n_rows + 1, sizeof *s->rows),
+        .refusals = xcalloc(n_rows + 1, sizeof(struct table_refusal *))};
+    search_push(s, n_rows);
+    search_select_range(s);
+}
+
+void table_search_deinit(struct table_search *s)
+{
+    for (uint32_t i = 0; i < s->n_rows; i++) {
+        free(s->refusals[i]);
+    }
+    free(s->refusals);
+    free(s->rows);
+}
+
+/* A foreign key, a unique or an exclusion constraint. */
+static bool concerns_another_row(const char *sqlstate)
+{
+    return strcmp(sqlstate, "23503") == 0 || strcmp(sqlstate, "23505") == 0 || strcmp(sqlstate, "23P01") == 0;
+}
+
+void table_search_refuse(
+    struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent)
+{
+    s->refusals[row] = xrealloc(s->refusals[row], sizeof(struct table_refusal));
+    *s->refusals[row] = (struct table_refusal){*error, dependent};
+}
+
+/* @row was just refused. */
+static void search_count_streak(struct table_search *s, uint32_t row)
+{
+    const struct flush_error *error = &s->refusals[row]->error;
+    bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
+    bool like = s->streak > 0 && s->tables[row] == s->tables[s->streak_row] &&
+                strcmp(error->sqlstate, s->refusals[s->streak_row]->error.sqlstate) == 0;
+    s->streak = like ? s->streak + 1 : 1;
+    s->streak_row = row;
+    if (s->streak < TABLE_SEARCH_STREAK || (s->tables[row] >= s->thorough_from && !locked)) {
+        return;
+    }
+    struct flush_error untried;
+    flush_error_set(&untried, error->class, error->sqlstate,
+        "not tried yet, because %d rows of its table before it were refused, the last with: %s",
+        TABLE_SEARCH_STREAK, error->message);
+    for (uint32_t i = row + 1; i < s->n_rows; i++) {
+        if (s->tables[i] == s->tables[row] && s->refusals[i] == NULL) {
+            table_search_refuse(s, i, &untried, false);
+        }
+    }
+}
+
+static void search_on_range(struct table_search *s, const struct flush_error *error, bool deferred)
+{
+    s->no_rewinds = s->no_rewinds || (s->rewind && error != NULL); /* these rows pass only in pieces */
+    s->rewind = false;
+    if (error == NULL) {
+        s->at = s->ends[--s->depth];
+        s->streak = 0;
+        /* Replace the subtransactions by one that writes all their rows. */
+        if (++s->kept >= KEPT_MAX && !s->no_rewinds) {
+            search_push(s, s->at);
+            s->at = 0;
+            s->kept = 0;
+            s->rewind = true;
+        }
+    } else if (s->n == 1) {
+        bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
+        table_search_refuse(
+            s, s->rows[0], error, !locked && (deferred || concerns_another_row(error->sqlstate)));
+        if (s->tables != NULL) {
+            search_count_streak(s, s->rows[0]);
+        }
+    } else if (s->n > HANDFUL) {
+        search_push(s, s->rows[s->n / 2]);
+    } else {
+        for (uint32_t i = s->n - 1; i > 0; i--) {
+            search_push(s, s->rows[i]);
+        }
+    }
+}
+
+/* Returns whether another try makes sense. */
+static bool search_on_joint(struct table_search *s, const struct flush_error *error)
+{
+    bool explained = false;
+    s->joint_rows += s->n;
+    for (uint32_t i = 0; i < s->n; i++) {
+        struct table_refusal **refusal = &s->refusals[s->rows[i]];
+        if (error == NULL) {
+            free(*refusal);
+            *refusal = NULL;
+        } else if (strcmp((*refusal)->error.message, error->message) == 0 &&
+                   (*refusal)->error.hidden == error->hidden) {
+            (*refusal)->dependent = false;
+            explained = true;
+        }
+    }
+    return explained;
+}
+
+bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred)
+{
+    s->tries++;
+    if (s->depth == 0) {
+        return search_on_joint(s, error) && search_select_dependent(s);
+    }
+    search_on_range(s, error, deferred);
+    return search_select_range(s) || search_select_dependent(s);
+}

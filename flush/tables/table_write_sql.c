@@ -1,0 +1,560 @@
+/* In the statements, t is the table and r the rows that were sent: n is the place, m what is named, cN the
+ * text of field N, e the expiry and v the version. Columns are qualified wherever t is visible, so that no
+ * name of the application's can be mistaken for one of these. */
+#include "flush/tables/table_write_sql.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "flush/flush_error.h"
+#include "flush/pg/pg_array.h"
+#include "flush/tables/table_sql.h"
+#include "proto/map_types.h"
+
+#define EXACT_ROWS "SELECT n FROM done WHERE exact"
+
+/* Each item of a list ends with ", ": remove the last. */
+static void end_list(struct buf *out)
+{
+    out->len -= strlen(", ");
+}
+
+/* The expression for the text of a field in r. */
+struct sent {
+    char text[16];
+};
+
+static struct sent sent_field(uint32_t i)
+{
+    struct sent sent;
+    snprintf(sent.text, sizeof sent.text, "r.c%u", i);
+    return sent;
+}
+
+uint32_t table_write_field_type(const struct map_field *field)
+{
+    Wbmap__Field__KeyType key = field->def->key_type;
+    if (field->def->role != WBMAP__FIELD__ROLE__KEY) {
+        return field->def->type_oid == PG_OID_BYTEA ? PG_OID_BYTEA : PG_OID_TEXT;
+    }
+    bool integer = key == WBMAP__FIELD__KEY_TYPE__INT2 || key == WBMAP__FIELD__KEY_TYPE__INT4 ||
+                   key == WBMAP__FIELD__KEY_TYPE__INT8;
+    return integer ? PG_OID_INT8 : PG_OID_TEXT;
+}
+
+bool table_write_needs_bitmap_scan(const struct map *map)
+{
+    return map->n_keys > 1;
+}
+
+/* ---- Parts of both statements ---- */
+
+/* The first @n fields, from parameter @param on. Returns the next one. */
+static uint32_t put_field_arrays(struct buf *out, const struct map *map, uint32_t n, uint32_t param)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        uint32_t type = table_write_field_type(&map->fields[i]);
+        const char *other = type == PG_OID_INT8 ? "int8" : "bytea";
+        buf_printf(
+            out, ", pg_catalog.unnest($%u::%s[]) AS c%u", param++, type == PG_OID_TEXT ? "text" : other, i);
+    }
+    return param;
+}
+
+/* unnest is cheaper in the select list than in FROM, which first copies the elements. */
+static void put_rows(struct buf *out, const struct map *map, bool deletes)
+{
+    buf_printf(out,
+        "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n, pg_catalog.unnest($2::%s",
+        deletes ? "timestamptz[]) AS e" : "int8[]) AS m");
+    uint32_t param = put_field_arrays(out, map, deletes ? map->n_keys : map->n_fields, 3);
+    if (map->def->sql_expires != NULL && !deletes) {
+        buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS e", param++);
+    }
+    if (map->def->sql_version != NULL && (!deletes || map->def->sql_deleted != NULL)) {
+        buf_printf(out, ", pg_catalog.unnest($%u::int8[]) AS v", param);
+    }
+    buf_printf(out, ")");
+}
+
+/* Without sequential scans, the planner would still read a whole index if it takes the table for tiny, but
+ * only if its order suits a merge join: ANY rules that out. For several columns, ANY may use just the first,
+ * so these get a bitmap scan, which is never made of a whole index, and costs a tenth more. */
+static void put_key_matches(struct buf *out, const struct map *map)
+{
+    bool any = !table_write_needs_bitmap_scan(map);
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        buf_printf(out, "%s", i == 0 ? "" : " AND ");
+        table_sql_key_matches(out, map->fields[i].def, sent_field(i).text, any);
+    }
+}
+
+/* Here and below, coalesce hides a condition from other indexes. */
+static void put_live_row_matches(struct buf *out, const struct map *map)
+{
+    put_key_matches(out, map);
+    if (map->def->sql_deleted != NULL) {
+        buf_printf(out, " AND coalesce(t.%s IS NULL, false)", map->def->sql_deleted);
+    }
+}
+
+static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
+{
+    if (def->sql_version != NULL) {
+        buf_printf(out, "%s = r.v, ", def->sql_version);
+    }
+    for (size_t i = 0; i < def->n_sql_counters; i++) {
+        buf_printf(out, "%s = (coalesce(t.%s, 0) + 1), ", def->sql_counters[i], def->sql_counters[i]);
+    }
+    for (size_t i = 0; i < def->n_sql_clocks; i++) {
+        buf_printf(out, "%s = pg_catalog.now(), ", def->sql_clocks[i]);
+    }
+}
+
+/* The statement has its plan when it begins to run. It resets the planner's settings before it asks for the
+ * first row of a WITH query, and so before any trigger or foreign key makes a plan. At that moment it also
+ * sets @time_zone, unless that is NULL. */
+static void put_result_begin(struct buf *out, const char *time_zone, const char *select)
+{
+    static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
+        "enable_nestloop", "jit", "plan_cache_mode"};
+    buf_printf(out, "\nSELECT CASE WHEN ARRAY[");
+    for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
+        buf_printf(out, "pg_catalog.set_config('%s', NULL, true), ", settings[i]);
+    }
+    if (time_zone != NULL) {
+        buf_printf(out, "pg_catalog.set_config('TimeZone', ");
+        table_sql_literal(out, time_zone);
+        buf_printf(out, ", true), ");
+    }
+    end_list(out);
+    buf_printf(out, "] IS NOT NULL\nTHEN ARRAY(%s", select);
+}
+
+static char *put_result_end(struct buf *out)
+{
+    buf_printf(out, ") END");
+    return (char *)out->data; /* the buf is forgotten: its memory is the caller's now */
+}
+
+/* ---- Writes ---- */
+
+static bool is_among(const char *column, char *const *columns, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(columns[i], column) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_column(const Wbmap__Field *field, const char *column)
+{
+    return column != NULL && strcmp(field->sql_column, column) == 0;
+}
+
+/* What @field gets in place of NULL. NULL: nothing. */
+static const char *field_default(const Wbmap__Map *def, const Wbmap__Field *field)
+{
+    if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks) ||
+        is_column(field, def->sql_created)) {
+        return "now()";
+    }
+    return is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ? "0" : field->sql_default;
+}
+
+static bool is_field(const Wbmap__Map *def, const char *column)
+{
+    for (size_t i = 0; i < def->n_fields; i++) {
+        if (strcmp(def->fields[i]->sql_column, column) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the statement's zone is not UTC, and could change the text of @field or its meaning. */
+static bool needs_utc(const Wbmap__Map *def, const Wbmap__Field *field)
+{
+    switch (field->type_oid) {
+    case MAP_TYPE_TIMESTAMPTZ:
+    case MAP_TYPE_TIMESTAMPTZ_ARRAY:
+    case MAP_TYPE_TIMETZ:
+    case MAP_TYPE_TIMETZ_ARRAY:
+    case MAP_TYPE_TSTZRANGE:
+    case MAP_TYPE_TSTZRANGE_ARRAY:
+    case MAP_TYPE_TSTZMULTIRANGE:
+    case MAP_TYPE_TSTZMULTIRANGE_ARRAY:
+        return def->time_zone != NULL;
+    default: /* the application's own types may contain one of these */
+        return def->time_zone != NULL && field->type_oid >= MAP_TYPE_BUILT_IN_END &&
+               field->role != WBMAP__FIELD__ROLE__KEY;
+    }
+}
+
+/* The cast is to a type without a length, which would cut silently. The assignment then checks the length. */
+static void put_value(struct buf *out, const struct map *map, const char *schema, uint32_t i, bool or_default)
+{
+    const Wbmap__Field *def = map->fields[i].def;
+    const char *otherwise = or_default ? field_default(map->def, def) : NULL;
+    if (i < map->n_keys) {
+        table_sql_key_value(out, def, sent_field(i).text);
+        return;
+    }
+    buf_printf(out, "%s", otherwise != NULL ? "coalesce(" : "");
+    if (needs_utc(map->def, def)) {
+        buf_printf(out, "%s.map_from_utc_text(r.c%u, NULL::%s)", schema, i, def->sql_type);
+    } else {
+        buf_printf(out, "r.c%u::%s", i, def->sql_type);
+    }
+    if (otherwise != NULL) {
+        buf_printf(out, ", (%s)::%s)", otherwise, def->sql_type);
+    }
+}
+
+/* The columns of t that a load reads, named as in r; d is the mark of a soft delete. */
+static void put_stored(struct buf *out, const struct map *map)
+{
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        buf_printf(out, "t.%s AS c%u, ", map->fields[i].def->sql_column, i);
+    }
+    const char *columns[] = {map->def->sql_expires, map->def->sql_version, map->def->sql_deleted};
+    for (size_t i = 0; i < 3; i++) {
+        if (columns[i] != NULL) {
+            buf_printf(out, "t.%s AS %c, ", columns[i], "evd"[i]);
+        }
+    }
+    end_list(out);
+}
+
+/* The @column of t that has field @i, in the type in which that field is sent. */
+static void put_as_sent(
+    struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *column)
+{
+    if (table_write_field_type(&map->fields[i]) != PG_OID_TEXT) {
+        buf_printf(out, "t.%s", column);
+        return;
+    }
+    if (needs_utc(map->def, map->fields[i].def)) {
+        buf_printf(out, "%s.map_to_utc_text(t.%s)", schema, column);
+    } else if (i < map->n_keys) {
+        table_sql_key_text(out, map->fields[i].def, column);
+    } else {
+        buf_printf(out, "t.%s::text", column);
+    }
+    buf_printf(out, " COLLATE \"C\"");
+}
+
+/* Is t just what was sent? @renamed: its columns are those of put_stored, and its key is r's. */
+static void put_exact(struct buf *out, const struct map *map, const char *schema, bool renamed)
+{
+    const Wbmap__Map *def = map->def;
+    buf_printf(out, "r.m >= 0");
+    for (uint32_t i = renamed ? map->n_keys : 0; i < map->n_fields; i++) {
+        char name[16];
+        snprintf(name, sizeof name, "c%u", i);
+        const char *column = renamed ? name : map->fields[i].def->sql_column;
+        buf_printf(out, " AND coalesce(");
+        put_as_sent(out, map, schema, i, column);
+        buf_printf(out, " = r.%s, ", name);
+        put_as_sent(out, map, schema, i, column);
+        buf_printf(out, " IS NULL AND r.%s IS NULL)", name);
+    }
+    if (def->sql_expires != NULL) {
+        buf_printf(out, " AND date_trunc('milliseconds', coalesce(");
+        table_sql_expiry(out, def, renamed ? "e" : def->sql_expires);
+        buf_printf(out, ", 'infinity')) = coalesce(r.e, 'infinity')");
+    }
+    if (def->sql_version != NULL) {
+        buf_printf(out, " AND t.%s = r.v", renamed ? "v" : def->sql_version);
+    }
+    if (def->sql_deleted != NULL) {
+        buf_printf(out, " AND t.%s IS NULL", renamed ? "d" : def->sql_deleted);
+    }
+}
+
+static void put_expiry_value(struct buf *out, const Wbmap__Map *def)
+{
+    table_sql_expiry_value(out, def, def->expires_not_null ? "coalesce(r.e, 'infinity')" : "r.e");
+}
+
+/* Begin an assignment. A row that is revived keeps nothing of what the cache writes. */
+static void put_if_named(struct buf *out, const Wbmap__Map *def, const char *column, uint64_t bit)
+{
+    buf_printf(out, "%s = CASE WHEN r.m & %" PRIu64 "::int8 <> 0", column, bit);
+    if (def->sql_deleted != NULL) {
+        buf_printf(out, " OR t.%s IS NOT NULL", def->sql_deleted);
+    }
+    buf_printf(out, " THEN ");
+}
+
+static void put_refuse_incomplete(struct buf *out, const char *schema)
+{
+    buf_printf(out, "%s.map_refuse_row('22021', 'a field is not valid UTF-8, or has a NUL byte')", schema);
+}
+
+static void put_assignments(struct buf *out, const struct map *map, const char *schema)
+{
+    const Wbmap__Map *def = map->def;
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        if (field->bit != 0) {
+            put_if_named(out, def, field->def->sql_column, field->bit);
+            put_value(out, map, schema, i, field->def->not_null);
+            buf_printf(out, " ELSE t.%s::%s END, ", field->def->sql_column, field->def->sql_type);
+        }
+    }
+    if (def->sql_expires != NULL) {
+        put_if_named(out, def, def->sql_expires, NAMED_EXPIRY);
+        put_expiry_value(out, def);
+        buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
+    }
+    if (def->sql_deleted != NULL) {
+        buf_printf(out, "%s = CASE WHEN r.m >= 0 OR t.%s IS NULL THEN NULL WHEN ", def->sql_deleted,
+            def->sql_deleted);
+        put_refuse_incomplete(out, schema);
+        buf_printf(out, " THEN NULL::timestamptz END, ");
+    }
+    put_version_and_bumps(out, def);
+}
+
+/* `done`: the rows that exist. */
+static void put_update(struct buf *out, const struct map *map, const char *schema)
+{
+    const Wbmap__Map *def = map->def;
+    struct buf set = {0};
+    put_assignments(&set, map, schema);
+    if (set.len == 0) {
+        buf_printf(out, ",\ndone AS (SELECT r.n, found.exact FROM r, LATERAL (SELECT ");
+        put_exact(out, map, schema, false);
+        buf_printf(out, " AS exact FROM %s AS t WHERE ", def->sql_table);
+        put_key_matches(out, map);
+        buf_printf(out, " OFFSET 0) AS found)");
+        return;
+    }
+    end_list(&set);
+    buf_printf(
+        out, ",\ndone AS (UPDATE %s AS t SET %.*s\nFROM r WHERE ", def->sql_table, (int)set.len, set.data);
+    buf_deinit(&set);
+    if (def->sql_deleted != NULL && def->creates) {
+        put_key_matches(out, map);
+        buf_printf(out, " AND coalesce(t.%s IS NULL OR r.m & %" PRIu64 " <> 0, false)", def->sql_deleted,
+            NAMED_MADE);
+    } else {
+        put_live_row_matches(out, map);
+    }
+    buf_printf(out, "\nRETURNING r.n, ");
+    put_exact(out, map, schema, false);
+    buf_printf(out, " AS exact)");
+}
+
+static bool is_inserted(const struct map *map, uint32_t i, bool with_identities)
+{
+    const Wbmap__Field *field = map->fields[i].def;
+    return !field->generated && (with_identities || i < map->n_keys || !field->identity) &&
+           !is_column(field, map->def->sql_expires) && !is_column(field, map->def->sql_version) &&
+           !is_column(field, map->def->sql_deleted);
+}
+
+/* A @column that is also a field gets its value from put_value. */
+static void put_filled(
+    struct buf *columns, struct buf *values, const Wbmap__Map *def, const char *column, const char *value)
+{
+    if (column != NULL && !is_field(def, column)) {
+        buf_printf(columns, "%s, ", column);
+        buf_printf(values, "%s, ", value);
+    }
+}
+
+/* No ON CONFLICT, which costs a third more: a row that somebody inserts at this moment raises 23505, and
+ * isolation then updates it. */
+static void put_insert(struct buf *out, const struct map *map, const char *schema, bool with_identities)
+{
+    const Wbmap__Map *def = map->def;
+    struct buf values = {0};
+    buf_printf(out, ",\n%s AS (INSERT INTO %s AS t (", with_identities ? "made" : "numbered", def->sql_table);
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        if (is_inserted(map, i, with_identities)) {
+            buf_printf(out, "%s, ", map->fields[i].def->sql_column);
+            put_value(&values, map, schema, i, true);
+            buf_printf(&values, ", ");
+        }
+    }
+    if (def->sql_expires != NULL) {
+        buf_printf(out, "%s, ", def->sql_expires);
+        put_expiry_value(&values, def);
+        buf_printf(&values, ", ");
+    }
+    if (def->sql_version != NULL) {
+        buf_printf(out, "%s, ", def->sql_version);
+        buf_printf(&values, "r.v, ");
+    }
+    for (size_t i = 0; i < def->n_sql_clocks; i++) {
+        put_filled(out, &values, def, def->sql_clocks[i], "now()");
+    }
+    for (size_t i = 0; i < def->n_sql_zeroed; i++) {
+        put_filled(out, &values, def, def->sql_zeroed[i], "0");
+    }
+    put_filled(out, &values, def, def->sql_created, "now()");
+    end_list(out);
+    buf_printf(out, ") OVERRIDING SYSTEM VALUE\nSELECT ");
+    buf_append(out, values.data, values.len);
+    buf_deinit(&values);
+    end_list(out);
+    buf_printf(out, " FROM missing AS r WHERE %s(true", with_identities ? "" : "NOT ");
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        if (map->fields[i].def->identity) {
+            buf_printf(out, " AND r.c%u IS NOT NULL", i);
+        }
+    }
+    buf_printf(out, ")\nRETURNING ");
+    put_stored(out, map);
+    buf_printf(out, ")");
+}
+
+/* Refuse a new row that has met one of others. The subquery sees the table as it was before the update, and
+ * is needed for rows that exist without being a key: those marked as deleted, and strings that are NULL. */
+static void put_refuse_taken(struct buf *out, const struct map *map, const char *schema)
+{
+    buf_printf(out,
+        " UNION ALL SELECT n FROM r WHERE CASE WHEN m & %" PRIu64
+        " = 0 OR NOT n = ANY (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
+        NAMED_NEW, map->def->sql_table);
+    put_live_row_matches(out, map);
+    if (map->def->is_string) {
+        buf_printf(out, " AND coalesce(t.%s IS NOT NULL, false)", map->fields[map->n_keys].def->sql_column);
+    }
+    buf_printf(out,
+        " OFFSET 0) THEN %s.map_refuse_row('" SQLSTATE_TAKEN
+        "', 'the cache made this key as a new row, but others have inserted a row with the same key; "
+        "drop the key from the quarantine to keep their row') END",
+        schema);
+}
+
+/* Cases of `missing`. Such a key matches no row, and its insert would make the row of another key. */
+static void put_refuse_upper_case(struct buf *out, const struct map *map, const char *schema)
+{
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        if (map->fields[i].def->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+            buf_printf(out, " WHEN NOT ");
+            table_sql_is_lower_case(out, sent_field(i).text);
+            buf_printf(out,
+                " THEN %s.map_refuse_row('22023', 'a citext in a key must be in lower case: "
+                "drop this key from the quarantine, and spell it as lower() does')",
+                schema);
+        }
+    }
+}
+
+/* NOT IN and FULL JOIN cannot become nested loops, however few rows the planner expects. */
+char *table_write_sql(const struct map *map, const char *schema)
+{
+    struct buf sql = {0}, *out = &sql;
+    put_rows(out, map, false);
+    put_update(out, map, schema);
+    if (!map->def->creates) {
+        put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+        return put_result_end(out);
+    }
+    buf_printf(out,
+        ",\nmissing AS (SELECT * FROM r"
+        " WHERE (SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
+        " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
+        NAMED_MADE);
+    put_refuse_upper_case(out, map, schema);
+    /* A trigger BEFORE UPDATE FOR EACH ROW (19) may have skipped an update that changes nothing. */
+    buf_printf(out,
+        " WHEN EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32
+        "' AND tgtype & 19 = 19) AND (SELECT ",
+        map->def->table_oid);
+    put_exact(out, map, schema, false);
+    buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
+    put_live_row_matches(out, map);
+    buf_printf(out, ") THEN false WHEN m >= 0 THEN true ELSE ");
+    put_refuse_incomplete(out, schema);
+    buf_printf(out, " END)");
+    put_insert(out, map, schema, true);
+    /* An INSERT of its own leaves unknown identities out: nextval would need a privilege on the sequence. */
+    bool identities = false;
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        identities = identities || map->fields[i].def->identity;
+    }
+    if (identities) {
+        put_insert(out, map, schema, false);
+    }
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    put_refuse_taken(out, map, schema);
+    buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
+        identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
+    for (uint32_t i = 0; i < map->n_keys; i++) {
+        char name[16];
+        snprintf(name, sizeof name, "c%u", i);
+        buf_printf(out, " AND ");
+        table_sql_key_column(out, map->fields[i].def, name);
+        table_sql_key_operator(out, map->fields[i].def, "=");
+        put_value(out, map, schema, i, false);
+    }
+    buf_printf(out,
+        "\nWHERE CASE WHEN t.c0 IS NULL THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
+        "', 'a trigger skipped the new row, or its key was stored differently') ELSE ",
+        schema);
+    put_exact(out, map, schema, true);
+    buf_printf(out, " END");
+    return put_result_end(out);
+}
+
+/* ---- Deletes ---- */
+
+char *table_write_delete_sql(const struct map *map)
+{
+    const Wbmap__Map *def = map->def;
+    struct buf sql = {0}, *out = &sql;
+    put_rows(out, map, true);
+    if (def->sql_deleted == NULL) {
+        buf_printf(out, ",\ndone AS (DELETE FROM %s AS t USING r WHERE ", def->sql_table);
+    } else {
+        buf_printf(out, ",\ndone AS (UPDATE %s AS t SET ", def->sql_table);
+        put_version_and_bumps(out, def);
+        buf_printf(out, "%s = pg_catalog.now() FROM r WHERE ", def->sql_deleted);
+    }
+    put_live_row_matches(out, map);
+    /* Without the column, no row expires. */
+    buf_printf(out, " AND coalesce(r.e IS NULL");
+    if (def->sql_expires != NULL) {
+        buf_printf(out, " OR ");
+        table_sql_expires_before(out, def, "r.e");
+    }
+    if (def->sql_deleted == NULL) {
+        buf_printf(out, ", false) RETURNING r.n, true AS exact)");
+    } else {
+        buf_printf(out, ", false) RETURNING r.n, t.%s IS NOT NULL AS exact)", def->sql_deleted);
+    }
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    buf_printf(out,
+        " UNION ALL SELECT n FROM r WHERE CASE WHEN NOT n = ANY (SELECT n FROM done)"
+        " THEN NOT EXISTS (SELECT FROM %s AS t WHERE ",
+        def->sql_table);
+    put_live_row_matches(out, map);
+    buf_printf(out, " OFFSET 0) END");
+    return put_result_end(out);
+}
+
+/* ---- Locks ---- */
+
+char *table_write_lock_sql(const struct map *map, bool deletes)
+{
+    struct buf sql = {0}, *out = &sql;
+    buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($1::int4[]) AS n");
+    put_field_arrays(out, map, map->n_keys, 2);
+    buf_printf(out, ")");
+    put_result_begin(out, NULL, "SELECT n FROM r");
+    buf_printf(out, " WHERE CASE WHEN EXISTS (SELECT FROM %s AS t WHERE ", map->def->sql_table);
+    put_key_matches(out, map);
+    buf_printf(out, " FOR %s SKIP LOCKED) THEN false ELSE EXISTS (SELECT FROM %s AS t WHERE ",
+        deletes ? "UPDATE" : "NO KEY UPDATE", map->def->sql_table);
+    put_key_matches(out, map);
+    buf_printf(out, " OFFSET 0) END");
+    return put_result_end(out);
+}

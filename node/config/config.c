@@ -1,0 +1,490 @@
+/* Reads the configuration with libconfuse. Each option is a row of a table: its type, default and range. A
+ * single value is checked in the callback that parses it, because libconfuse knows the line number only
+ * there; rules between options are checked at the end (config_nodes.c, config_rules.c). */
+#include "node/config/config.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "flush/pg/pg_dsn.h"
+#include "node/config/config_internal.h"
+#include "node/config/config_values.h"
+#include "proto/base/alloc.h"
+#include "proto/base/buf.h"
+#include "proto/base/check.h"
+
+/* ---- The options ---- */
+
+enum number_kind {
+    NUMBER_COUNT, /* digits */
+    NUMBER_MS,    /* digits */
+    NUMBER_SIZE,  /* digits, optionally with KiB, MiB, GiB or TiB */
+};
+
+struct number_option {
+    const char *section; /* "root" for the top level of the file, as libconfuse calls it */
+    const char *name;
+    size_t at;   /* in struct config */
+    size_t size; /* of the member: unsigned or uint64_t */
+    enum number_kind kind;
+    uint64_t standard; /* the default */
+    uint64_t min;
+    uint64_t max;
+};
+
+#define MEMBER(member)    offsetof(struct config, member), sizeof(((struct config *)0)->member)
+#define TOP(name)         "root", #name, MEMBER(name)
+#define IN(section, name) #section, #name, MEMBER(section.name)
+
+enum { MINUTE_MS = 60 * 1000, DAY_MS = 24 * 60 * MINUTE_MS };
+
+static const struct number_option numbers[] = {
+    {TOP(node_id), NUMBER_COUNT, 0, 1, UINT32_MAX}, /* 0: not given */
+    {TOP(groups), NUMBER_COUNT, 3, 1, LIMIT_GROUPS},
+    {TOP(slow_request_ms), NUMBER_MS, 1000, 0, DAY_MS},
+    {IN(raft, election_timeout_ms), NUMBER_MS, 300, 50, MINUTE_MS},
+    {IN(raft, heartbeat_ms), NUMBER_MS, 50, 5, MINUTE_MS},
+    {IN(raft, snapshot_log_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
+    /* The minimum is more than libraft sends to a follower at a time (32). With less, a leader that missed
+     * the follower's answers never catches it up again after a snapshot, or crashes. */
+    {IN(raft, snapshot_trailing), NUMBER_COUNT, 8192, 64, 10 * 1000 * 1000},
+    {IN(raft, spread_stable_ms), NUMBER_MS, 3000, 0, DAY_MS},
+    {IN(raft, upgrade_wait_ms), NUMBER_MS, MINUTE_MS, 0, DAY_MS},
+    {IN(raft, gather_ms), NUMBER_MS, 2, 0, 100},
+    {IN(raft, state_check_ms), NUMBER_MS, 30000, 0, DAY_MS},
+    {IN(flush, age_ms), NUMBER_MS, 500, 0, DAY_MS},
+    {IN(flush, batch_rows), NUMBER_COUNT, 5000, 1, 100 * 1000},
+    {IN(flush, table_batch_rows), NUMBER_COUNT, 500, 1, 100 * 1000},
+    {IN(flush, batch_bytes), NUMBER_SIZE, 4 * MIB, 4 * KIB, 128 * MIB},
+    {IN(flush, in_flight), NUMBER_COUNT, 2, 1, 16},
+    {IN(flush, retry_min_ms), NUMBER_MS, 50, 1, DAY_MS},
+    {IN(flush, retry_max_ms), NUMBER_MS, 3000, 1, DAY_MS},
+    {IN(flush, connect_timeout_ms), NUMBER_MS, 3000, 1, DAY_MS},
+    {IN(flush, lock_timeout_ms), NUMBER_MS, 5000, 0, DAY_MS},
+    {IN(flush, statement_timeout_ms), NUMBER_MS, 60000, 0, DAY_MS},
+    {IN(flush, expiry_sweep_ms), NUMBER_MS, 5000, 0, DAY_MS},
+    {IN(flush, note_ms), NUMBER_MS, 1000, 10, MINUTE_MS},
+    {IN(flush, retention_s), NUMBER_COUNT, 120, 0, DAY_MS / 1000},
+    {IN(flush, retention_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
+    {IN(flush, connections), NUMBER_COUNT, 4, 1, 256},
+    {IN(flush, quarantine_retry_min_ms), NUMBER_MS, 1000, 1, DAY_MS},
+    {IN(flush, quarantine_retry_max_ms), NUMBER_MS, 5 * MINUTE_MS, 1, DAY_MS},
+    {IN(redis, request_timeout_ms), NUMBER_MS, 5000, 10, DAY_MS},
+    {IN(redis, leader_wait_ms), NUMBER_MS, 1500, 0, DAY_MS},
+    {IN(redis, slowlog_ms), NUMBER_MS, 10, 1, DAY_MS},
+    {IN(redis, script_ms), NUMBER_MS, 100, 10, MINUTE_MS},
+    {IN(limits, memory_max), NUMBER_SIZE, DERIVED, MEMORY_MAX_LEAST, TIB},
+    {IN(limits, dirty_bytes), NUMBER_SIZE, DERIVED, 64 * KIB, TIB},
+    {IN(limits, dirty_entries), NUMBER_COUNT, DERIVED, 1, UINT64_C(1000) * 1000 * 1000},
+    {IN(limits, sessions), NUMBER_COUNT, 10000, 1, 1000 * 1000},
+    {IN(limits, session_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
+    {IN(limits, connections), NUMBER_COUNT, 10000, 1, 1000 * 1000},
+    {IN(limits, requests_per_connection), NUMBER_COUNT, 4096, 1, 1000 * 1000},
+    {IN(limits, output_bytes), NUMBER_SIZE, 8 * MIB, 4 * KIB, TIB},
+    {IN(limits, client_bytes), NUMBER_SIZE, 256 * MIB, MIB, TIB},
+    {IN(limits, idle_timeout_ms), NUMBER_MS, 0, 0, DAY_MS},
+    {IN(limits, frame_timeout_ms), NUMBER_MS, 10000, 0, DAY_MS},
+    {IN(limits, disk_free_min_bytes), NUMBER_SIZE, 256 * MIB, 0, TIB},
+};
+enum { NUMBERS = sizeof numbers / sizeof numbers[0] };
+
+struct text_option {
+    const char *name;     /* all are at the top level */
+    const char *standard; /* the default; NULL: it must be given */
+    bool (*good)(const char *text);
+    const char *must_be;
+};
+static const struct text_option texts[] = {
+    {"cluster", "wbcache", config_is_cluster_name, "1 to 64 letters, digits, '.', '_' or '-'"},
+    {"data_dir", NULL, config_is_not_empty, "the path of a folder"},
+    {"database", NULL, config_is_not_empty,
+        "a connection string, such as \"host=db1 dbname=shop user=wbcache\""},
+    {"schema", "wb", config_is_identifier,
+        "1 to 63 lower case letters, digits or '_', and not begin with a digit"},
+    {"log_level", "info", config_is_log_level, "error, warn, info or debug"},
+    {"join", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
+    {"peer_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
+    {"client_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
+    {"redis_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
+    {"http_listen", "", config_is_port_or_address_or_empty, "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
+};
+enum { TEXTS = sizeof texts / sizeof texts[0] };
+
+/* Sections that hold numbers only; the other kind of section is `node`. */
+static const char *const sections[] = {"raft", "flush", "redis", "limits"};
+enum { SECTIONS = sizeof sections / sizeof sections[0] };
+
+/* Libconfuse accepts the end of the file as the end of an open section. So this option is appended to the
+ * text: every section knows it, but only the top level accepts it. */
+#define END "end-of-file"
+enum { FILE_BYTES_MAX = 1024 * 1024, READ_BYTES = 16 * 1024 };
+_Static_assert(NUMBERS + TEXTS + ADDRESSES_MAX + 16 <= GIVEN_MAX, "room for every option");
+
+/* ---- Callbacks that parse values ---- */
+
+static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
+{
+    const struct number_option *row = NULL;
+    for (size_t i = 0; i < NUMBERS; i++) {
+        if (strcmp(numbers[i].section, cfg->name) == 0 && strcmp(numbers[i].name, opt->name) == 0) {
+            row = &numbers[i];
+        }
+    }
+    CHECK(row != NULL);
+    if (config_given_twice(cfg, opt)) {
+        return -1;
+    }
+    bool size = row->kind == NUMBER_SIZE;
+    uint64_t n;
+    bool parsed =
+        size ? config_parse_size(text, &n) : config_parse_digits(text, strlen(text), UINT64_MAX, &n);
+    if (!parsed || n < row->min || n > row->max) {
+        return config_refuse(cfg, "%s must be a %s from %" PRIu64 " to %" PRIu64 "%s, not \"%s\"", opt->name,
+            size ? "size" : "whole number", row->min, row->max,
+            size                     ? " in bytes (or with KiB, MiB, GiB)"
+            : row->kind == NUMBER_MS ? " in milliseconds"
+                                     : "",
+            config_shown(text));
+    }
+    if (strcmp(opt->name, "node_id") == 0) {
+        load_of(cfg)->node_id_line = cfg->line;
+    }
+    *(long *)result = (long)n;
+    return 0;
+}
+
+/* Nobody means a folder with such a name. But if it exists, a node has its data there. */
+static bool check_folder_name(cfg_t *cfg, const char *path)
+{
+    if ((path[0] != '~' && path[0] != '$' && !config_begins_with_typographic_quote(path)) ||
+        access(path, F_OK) == 0) {
+        return true;
+    }
+    return config_error(load_of(cfg), cfg->line,
+        "data_dir begins with ~, $ or a typographic quote, which would be part of the folder's name: write "
+        "the whole path, or \"${HOME}/...\" in double quotes");
+}
+
+static int parse_text_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
+{
+    const struct text_option *row = NULL;
+    for (size_t i = 0; i < TEXTS; i++) {
+        if (strcmp(texts[i].name, opt->name) == 0) {
+            row = &texts[i];
+        }
+    }
+    CHECK(row != NULL);
+    if (config_given_twice(cfg, opt)) {
+        return -1;
+    }
+    if (!row->good(text)) {
+        return config_refuse(cfg, "%s must be %s, not \"%s\"", opt->name, row->must_be, config_shown(text));
+    }
+    char why[256];
+    if (strcmp(opt->name, "database") == 0 && !pg_dsn_check(text, why, sizeof why)) {
+        return config_refuse(cfg, "database: %s%s", why,
+            strstr(text, "\xc2\xa0") != NULL ? " (it has a no-break space: type its blanks again)" : "");
+    }
+    if (strcmp(opt->name, "database") == 0) {
+        config_check_passfile(load_of(cfg), cfg->line, text);
+    }
+    if (strcmp(opt->name, "data_dir") == 0 && !check_folder_name(cfg, text)) {
+        return -1;
+    }
+    *(const char **)result = text; /* libconfuse copies it */
+    return 0;
+}
+
+static int parse_bool_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
+{
+    if (config_given_twice(cfg, opt)) {
+        return -1;
+    }
+    int yes = cfg_parse_boolean(text);
+    if (yes < 0) {
+        return config_refuse(cfg, "%s must be true or false, not \"%s\"", opt->name, config_shown(text));
+    }
+    *(cfg_bool_t *)result = yes ? cfg_true : cfg_false;
+    return 0;
+}
+
+static int parse_end_marker(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
+{
+    if (strcmp(cfg->name, "root") != 0) {
+        return config_refuse(cfg, "section %s is not closed", cfg->name);
+    }
+    *(long *)result = 0;
+    return config_given_twice(cfg, opt) ? -1 : 0;
+}
+
+/* ---- Whole sequences ---- */
+
+enum { OPTIONS_MAX = NUMBERS + TEXTS + 16 };
+
+static cfg_opt_t context_option(struct load *load)
+{
+    cfg_opt_t opt = CFG_PTR_CB(CONTEXT, NULL, CFGF_NONE, NULL, NULL);
+    opt.simple_value.ptr = (void *)load;
+    return opt;
+}
+
+/* Append the numbers of @section to @opts, then what every section has. */
+static void add_numbers(cfg_opt_t *opts, size_t n, const char *section, struct load *load)
+{
+    for (size_t i = 0; i < NUMBERS; i++) {
+        if (strcmp(numbers[i].section, section) == 0) {
+            opts[n++] = (cfg_opt_t)CFG_INT_CB(
+                numbers[i].name, (long)numbers[i].standard, CFGF_NONE, parse_number_option);
+        }
+    }
+    opts[n++] = (cfg_opt_t)CFG_INT_CB(END, 0, CFGF_NONE, parse_end_marker);
+    opts[n++] = context_option(load);
+    opts[n++] = (cfg_opt_t)CFG_END();
+    CHECK(n <= OPTIONS_MAX);
+}
+
+/* Describe the file to libconfuse, which copies the descriptions. */
+static cfg_t *create_config_parser(struct load *load)
+{
+    cfg_opt_t sub[SECTIONS][OPTIONS_MAX];
+    cfg_opt_t top[OPTIONS_MAX];
+    cfg_opt_t node[] = {CFG_STR_CB("peer", NULL, CFGF_NONE, config_parse_address),
+        CFG_STR_CB("client", NULL, CFGF_NONE, config_parse_address),
+        CFG_STR_CB("redis", NULL, CFGF_NONE, config_parse_address),
+        CFG_INT_CB(END, 0, CFGF_NONE, parse_end_marker), context_option(load), CFG_END()};
+    size_t n = 0;
+    for (size_t i = 0; i < TEXTS; i++) {
+        top[n++] = (cfg_opt_t)CFG_STR_CB(texts[i].name, texts[i].standard, CFGF_NONE, parse_text_option);
+    }
+    top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_few_nodes", cfg_false, CFGF_NONE, parse_bool_option);
+    top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_flushdb", cfg_false, CFGF_NONE, parse_bool_option);
+    top[n++] = (cfg_opt_t)CFG_BOOL_CB("watch", cfg_false, CFGF_NONE, parse_bool_option);
+    top[n++] = (cfg_opt_t)CFG_BOOL_CB("quorum_reads", cfg_false, CFGF_NONE, parse_bool_option);
+    top[n++] = (cfg_opt_t)CFG_SEC("node", node, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
+    cfg_opt_t user[OPTIONS_MAX];
+    add_numbers(user, config_user_options(user), "user", load);
+    top[n++] = (cfg_opt_t)CFG_SEC("user", user, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
+    for (size_t i = 0; i < SECTIONS; i++) {
+        add_numbers(sub[i], 0, sections[i], load);
+        /* MULTI, so that a second section is reported instead of replacing the first. */
+        top[n++] = (cfg_opt_t)CFG_SEC(sections[i], sub[i], CFGF_MULTI);
+    }
+    cfg_opt_t peers[OPTIONS_MAX];
+    add_numbers(peers, config_peers_options(peers), "peers", load);
+    top[n++] = (cfg_opt_t)CFG_SEC("peers", peers, CFGF_MULTI);
+    cfg_opt_t tls[OPTIONS_MAX];
+    add_numbers(tls, config_tls_options(tls), "tls", load);
+    top[n++] = (cfg_opt_t)CFG_SEC("tls", tls, CFGF_MULTI);
+    add_numbers(top, n, "root", load);
+    cfg_t *cfg = cfg_init(top, CFGF_NONE);
+    CHECK(cfg != NULL);
+    load->root = cfg;
+    cfg_set_error_function(cfg, config_on_confuse_error);
+    return cfg;
+}
+
+static void read_number_options(cfg_t *cfg, struct config *out)
+{
+    for (size_t i = 0; i < NUMBERS; i++) {
+        const struct number_option *row = &numbers[i];
+        bool top = strcmp(row->section, "root") == 0;
+        cfg_t *section = top                               ? cfg
+                         : cfg_size(cfg, row->section) > 0 ? cfg_getnsec(cfg, row->section, 0)
+                                                           : NULL;
+        uint64_t n = section != NULL ? (uint64_t)cfg_getint(section, row->name) : row->standard;
+        char *at = (char *)out + row->at;
+        if (row->size == sizeof(uint64_t)) {
+            memcpy(at, &n, sizeof n);
+        } else {
+            CHECK(row->size == sizeof(unsigned) && n <= UINT32_MAX);
+            unsigned small = (unsigned)n;
+            memcpy(at, &small, sizeof small);
+        }
+    }
+}
+
+static bool check_single_sections(struct load *load, cfg_t *cfg)
+{
+    for (size_t i = 0; i < SECTIONS; i++) {
+        if (cfg_size(cfg, sections[i]) > 1) {
+            return config_error(
+                load, cfg_getnsec(cfg, sections[i], 1)->line, "section %s is given twice", sections[i]);
+        }
+    }
+    return true;
+}
+
+static bool check_required_options(struct load *load, cfg_t *cfg, const struct config *c)
+{
+    if (c->node_id == 0 && cfg_size(cfg, "node") > 0) {
+        return config_error(load, cfg->line, "node_id is missing: which of the nodes is this one?");
+    }
+    for (size_t i = 0; i < TEXTS; i++) {
+        if (cfg_getstr(cfg, texts[i].name) == NULL) {
+            return config_error(
+                load, cfg->line, "%s is missing: it must be %s", texts[i].name, texts[i].must_be);
+        }
+    }
+    return true;
+}
+
+static void read_text_options(cfg_t *cfg, struct config *out)
+{
+    out->cluster = xstrdup(cfg_getstr(cfg, "cluster"));
+    out->join = cfg_getstr(cfg, "join")[0] != '\0' ? xstrdup(cfg_getstr(cfg, "join")) : NULL;
+    out->data_dir = xstrdup(cfg_getstr(cfg, "data_dir"));
+    out->database = xstrdup(cfg_getstr(cfg, "database"));
+    out->schema = xstrdup(cfg_getstr(cfg, "schema"));
+    out->log_level = (enum log_level)log_level_parse(cfg_getstr(cfg, "log_level"));
+}
+
+/* Append the content of the file to @out. (When libconfuse reads a file itself, a read error ends the
+ * process.) */
+static enum status read_config_file(struct load *load, struct buf *out)
+{
+    FILE *file = fopen(load->path, "re");
+    size_t n = 1;
+    while (file != NULL && n > 0 && out->len <= FILE_BYTES_MAX) {
+        uint8_t *room = buf_reserve(out, READ_BYTES);
+        CHECK(room != NULL);
+        n = fread(room, 1, READ_BYTES, file);
+        out->len += n;
+    }
+    if (file == NULL || ferror(file)) {
+        snprintf(load->errmsg, load->len, "%s: cannot be read: %s", load->path, strerror(errno));
+    }
+    enum status status = file == NULL || ferror(file) ? STATUS_IO : STATUS_OK;
+    if (file != NULL) {
+        fclose(file);
+    }
+    return status;
+}
+
+static bool parse_config_text(struct load *load, cfg_t *cfg, struct buf *text)
+{
+    if (text->len > FILE_BYTES_MAX) {
+        return config_error(load, 1, "this is no configuration file: it is longer than 1 MiB");
+    }
+    if (!config_text_decode(text)) {
+        return config_error(load, 1, "this is no text in UTF-8 or UTF-16: save the file as UTF-8");
+    }
+    config_text_scan((char *)text->data, getenv, &load->findings);
+    if (load->findings.lost_protection_line != 0) {
+        return config_error(load, load->findings.lost_protection_line,
+            "this comment is not closed, and hides a section user, tls or peers: */ is missing");
+    }
+    if (load->findings.ignored.line != 0) {
+        config_warn(load, load->findings.ignored.line, "%s", load->findings.ignored.message);
+    }
+    if (text->len > 0 && text->data[text->len - 1] != '\n') {
+        buf_append_u8(text, '\n');
+    }
+    buf_append(text, END " = 0", sizeof END " = 0"); /* with its terminator */
+    CHECK(!text->failed);
+    if (cfg_parse_buf(cfg, (const char *)text->data) != CFG_SUCCESS) {
+        return config_error(load, cfg->line, "this is not understood");
+    }
+    return !load->failed;
+}
+
+static bool read_config(struct load *load, cfg_t *cfg, struct config *out)
+{
+    read_number_options(cfg, out);
+    config_derive_limits(out, load->memory_bytes);
+    out->variable_line = load->findings.variable_line;
+    out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
+    out->allow_flushdb = cfg_getbool(cfg, "allow_flushdb") == cfg_true;
+    out->watch = cfg_getbool(cfg, "watch") == cfg_true;
+    out->quorum_reads = cfg_getbool(cfg, "quorum_reads") == cfg_true;
+    if (!check_single_sections(load, cfg) || !check_required_options(load, cfg, out) ||
+        !config_read_nodes(load, cfg, out) || !config_check_numbers(load, cfg, out) ||
+        !config_read_tls(load, cfg, &out->tls) || !config_read_peers(load, cfg, out)) {
+        return false;
+    }
+    if (!config_read_users(load, cfg, out)) {
+        return false;
+    }
+    read_text_options(cfg, out);
+    config_read_keys(load, out);
+    return true;
+}
+
+enum status config_load(const char *path, struct config *out, char *errmsg, size_t len)
+{
+    return config_load_for_memory(path, config_available_memory(""), out, errmsg, len);
+}
+
+enum status config_load_for_memory(
+    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
+{
+    struct config config = {0};
+    struct load load = {
+        .path = path, .errmsg = errmsg, .len = len, .config = &config, .memory_bytes = memory_bytes};
+    struct buf text;
+    buf_init(&text);
+    enum status status = read_config_file(&load, &text);
+    if (status == STATUS_OK) {
+        cfg_t *cfg = create_config_parser(&load);
+        if (parse_config_text(&load, cfg, &text) && read_config(&load, cfg, &config)) {
+            config.path = xstrdup(path);
+            config.warning = load.warning;
+            *out = config;
+        } else {
+            config_deinit(&config);
+            free(load.warning);
+            status = STATUS_INVALID;
+        }
+        cfg_free(cfg);
+    }
+    for (unsigned i = 0; i < load.n_addresses; i++) {
+        free(load.addresses[i].text);
+    }
+    buf_deinit(&load.secret);
+    buf_deinit(&text);
+    return status;
+}
+
+void config_deinit(struct config *config)
+{
+    config_free_nodes(config);
+    free(config->join);
+    for (unsigned i = 0; i < CONFIG_PORTS; i++) {
+        free(config->listen[i]);
+    }
+    for (unsigned i = 0; i < config->n_users; i++) {
+        user_deinit(&config->users[i]);
+    }
+    free(config->users);
+    free(config->keys);
+    free(config->warning);
+    for (unsigned i = 0; i < config->n_advice; i++) {
+        free(config->advice[i]);
+    }
+    free(config->path);
+    free(config->cluster);
+    free(config->data_dir);
+    free(config->database);
+    free(config->schema);
+    peer_trust_deinit(&config->peers);
+    tls_context_unref(config->tls.context);
+    *config = (struct config){0};
+}
+
+const struct config_node *config_find_node(const struct config *config, uint64_t id)
+{
+    for (unsigned i = 0; i < config->n_nodes; i++) {
+        if (config->nodes[i].id == id) {
+            return &config->nodes[i];
+        }
+    }
+    return NULL;
+}
+
+const struct config_node *config_self(const struct config *config)
+{
+    return config_find_node(config, config->node_id);
+}

@@ -1,0 +1,170 @@
+/* The configuration file of a node, read at its start and by a reload. wbnode.conf.example explains every
+ * option; the format is that of libconfuse. */
+#ifndef WB_NODE_CONFIG_H
+#define WB_NODE_CONFIG_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "node/access/user.h"
+#include "proto/base/log.h"
+#include "proto/base/status.h"
+#include "proto/members.h"
+#include "proto/tls/tls_context.h"
+#include "raft/peer/peer_trust.h"
+
+enum config_port { CONFIG_PEER, CONFIG_CLIENT, CONFIG_REDIS, CONFIG_HTTP, CONFIG_PORTS };
+
+/* A node, with the addresses that others are told. */
+struct config_node {
+    uint64_t id;
+    char *peer;   /* HOST:PORT, an IPv6 host in brackets */
+    char *client; /* the same */
+    char *redis;  /* the same; NULL: no node has one */
+};
+
+struct config_raft {
+    unsigned election_timeout_ms;
+    unsigned heartbeat_ms;
+    uint64_t snapshot_log_bytes;
+    unsigned snapshot_trailing; /* log entries */
+    unsigned spread_stable_ms;  /* 0: leaders are not spread */
+    unsigned upgrade_wait_ms;
+    unsigned gather_ms;
+    unsigned state_check_ms; /* 0: never */
+};
+
+struct config_flush {
+    unsigned age_ms;
+    unsigned batch_rows;
+    unsigned table_batch_rows;
+    uint64_t batch_bytes;
+    unsigned in_flight;
+    unsigned retry_min_ms;
+    unsigned retry_max_ms;
+    unsigned connect_timeout_ms;
+    /* also how long an old leader's session may keep the fence row locked; 0: 5,000 */
+    unsigned lock_timeout_ms;
+    unsigned statement_timeout_ms; /* 0: 30,000 */
+    unsigned expiry_sweep_ms;      /* 0: never */
+    /* interval of an idle group's fence heartbeat, which also publishes how fresh the database is */
+    unsigned note_ms;
+    uint64_t retention_bytes; /* of each group */
+    unsigned retention_s;     /* 0: flushed keys are not kept */
+    unsigned connections;     /* shared by the flushes of all groups of this node */
+    unsigned quarantine_retry_min_ms;
+    unsigned quarantine_retry_max_ms;
+};
+
+struct config_redis {
+    unsigned request_timeout_ms; /* a command without a result by then is answered with an error */
+    unsigned leader_wait_ms;     /* how long a command waits while its group has no leader */
+    unsigned slowlog_ms;         /* a command that takes this long is slow */
+    unsigned script_ms;          /* the processor time after which a script is ended */
+};
+
+struct config_limits {
+    uint64_t memory_max;    /* bytes: keys, values and their overhead, in all groups */
+    uint64_t dirty_bytes;   /* of each group */
+    uint64_t dirty_entries; /* of each group */
+    uint64_t sessions;      /* of each group */
+    uint64_t session_bytes; /* of each group */
+    unsigned connections;
+    unsigned requests_per_connection;
+    uint64_t output_bytes;     /* of each connection */
+    uint64_t client_bytes;     /* of all connections together */
+    unsigned idle_timeout_ms;  /* 0: never */
+    unsigned frame_timeout_ms; /* 0: never */
+    uint64_t disk_free_min_bytes;
+};
+
+/* A key that the file sets. */
+struct config_key {
+    char name[128]; /* KEY, SECTION.KEY or SECTION.TITLE.KEY */
+    uint64_t hash;  /* of its value */
+};
+
+/* With what peer_trust_accepts_itself says. */
+#define CONFIG_PEERS_REFUSE "the other nodes would refuse the certificate of this node: %s (docs/peers.md)"
+
+enum { CONFIG_ADVICE_MAX = 8 };
+
+struct config {
+    char *path; /* of the configuration file */
+    /* NULL, or "FILE:LINE: ..." of a mistake with which a cluster may be running: --check and a reload
+     * refuse it, the start only logs it. */
+    char *warning;
+    /* "FILE:LINE: ..." of settings that may be meant, but are risky: they are told, and refuse nothing. */
+    char *advice[CONFIG_ADVICE_MAX];
+    unsigned n_advice;
+    int variable_line; /* of the first ${NAME}; 0: the file has none */
+    uint64_t
+        memory_bytes; /* that the process may use, if they have lowered the default of memory_max; or 0 */
+    char *cluster;
+    uint64_t node_id; /* 0: not given, which needs a file without nodes */
+    char *join;       /* a member's peer address, or NULL */
+    char *data_dir;
+    unsigned groups;
+    char *database; /* a connection string for libpq */
+    char *schema;   /* a plain SQL identifier: lower case, needs no quotes */
+    enum log_level log_level;
+    unsigned slow_request_ms; /* 0: none is logged */
+    bool allow_flushdb;
+    bool allow_few_nodes;
+    bool quorum_reads;
+    bool watch;                            /* listen for rows that other programs change */
+    struct config_node nodes[LIMIT_NODES]; /* in the order of the file; one of them is node_id's */
+    unsigned n_nodes;                      /* may be 0, until config_set_nodes */
+    char *listen[CONFIG_PORTS];            /* NULL: not given; see config_listen_address */
+    struct user *users;
+    unsigned n_users;
+    struct config_key *keys;
+    unsigned n_keys;
+    struct peer_trust peers;
+    struct tls_policy tls; /* with a reference to its context */
+    struct config_raft raft;
+    struct config_flush flush;
+    struct config_redis redis;
+    struct config_limits limits;
+};
+
+/* Read and check the file at @path. Returns OK with *@out set, which owns its strings until config_deinit.
+ * Otherwise *@out is unchanged and @errmsg (@len bytes) has the reason: INVALID, "FILE:LINE: ..." for an
+ * error in the file; IO, without a line, if it cannot be read. One thread at a time: libconfuse's scanner has
+ * global state. */
+enum status config_load(const char *path, struct config *out, char *errmsg, size_t len);
+/* The same for a process that may use @memory_bytes. */
+enum status config_load_for_memory(
+    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len);
+/* The least of the machine's memory and the limits of this process's cgroups; UINT64_MAX: not known. /proc
+ * and /sys are looked for in @root, which is "" outside of tests. */
+uint64_t config_available_memory(const char *root);
+/* Log each advice as the event config-advice. */
+void config_log_advice(const struct config *config, const struct logger *logger);
+/* Free the strings of a loaded configuration. */
+void config_deinit(struct config *config);
+
+/* Return the entry of the node with this id, borrowed from @config, or NULL. */
+const struct config_node *config_find_node(const struct config *config, uint64_t id);
+/* Return the entry of this node (node_id), borrowed from @config; NULL without nodes. */
+const struct config_node *config_self(const struct config *config);
+
+/* The nodes as a list of version 0. */
+void config_members(const struct config *config, struct members *out);
+/* Have both the same addresses? @member may be NULL. */
+bool config_node_equals(const struct config_node *node, const struct member *member);
+/* Replace the nodes by those of @list. Returns whether the file has other ones. */
+bool config_set_nodes(struct config *config, const struct members *list);
+
+/* NULL: the file does not set it. */
+const struct config_key *config_find_key(const struct config *config, const char *name);
+
+/* "peer", "client", "redis" or "http". */
+const char *config_port_name(enum config_port port);
+/* Where others reach @port of @node, and where this node listens on it. Borrowed; NULL: it is closed.
+ * The HTTP port is never announced. */
+const char *config_announced(const struct config_node *node, enum config_port port);
+const char *config_listen_address(const struct config *config, enum config_port port);
+
+#endif

@@ -1,0 +1,115 @@
+/* What the files config*.c share while a configuration is loaded. */
+#ifndef WB_NODE_CONFIG_INTERNAL_H
+#define WB_NODE_CONFIG_INTERNAL_H
+
+#include <confuse.h>
+
+#include "node/config/config.h"
+#include "node/config/config_text.h"
+
+#define KIB UINT64_C(1024)
+#define MIB (1024 * KIB)
+#define TIB (1024 * 1024 * MIB)
+
+#define MEMORY_MAX_LEAST (16 * MIB)
+
+/* The default of an option that config_derive_limits() computes. */
+enum { DERIVED = 0 };
+enum { ADDRESSES_MAX = 3 * LIMIT_NODES, GIVEN_MAX = 256 + 5 * USERS_MAX };
+
+struct seen_address {
+    char *text; /* owned */
+    int line;
+};
+
+struct load {
+    const char *path;
+    cfg_t *root;
+    struct config_findings findings;
+    char *errmsg;
+    size_t len;
+    bool failed;
+    char *warning; /* owned; see struct config */
+    struct config *config;
+    uint64_t memory_bytes;
+    struct buf secret; /* of the file that was read last */
+    int node_id_line;
+    struct seen_address addresses[ADDRESSES_MAX];
+    unsigned n_addresses;
+    const cfg_opt_t *given[GIVEN_MAX]; /* options that the file has set so far */
+    unsigned n_given;
+};
+
+/* A hidden option of every section, through which the callbacks find the struct load. The file cannot set it,
+ * because its name is not a word of libconfuse's syntax. */
+#define CONTEXT "(context)"
+
+static inline struct load *load_of(cfg_t *cfg)
+{
+    return (void *)cfg_getopt(cfg, CONTEXT)->simple_value.ptr;
+}
+
+/* ---- config_errors.c: only the first error and the first warning are kept ---- */
+
+/* Returns false. */
+bool config_error(struct load *load, int line, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* For a callback of libconfuse, in the line that it reads. Returns -1, as the callback must. */
+int config_refuse(cfg_t *cfg, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void config_warn(struct load *load, int line, const char *format, ...) __attribute__((format(printf, 3, 4)));
+void config_advise(struct load *load, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args);
+/* Return @text, or "..." if it may be a misplaced part of a connection string, with its password. */
+const char *config_shown(const char *text);
+bool config_is_given(const struct load *load, const cfg_opt_t *opt);
+/* Report an error if the file has set @opt before: libconfuse would silently use the last value. */
+bool config_given_twice(cfg_t *cfg, const cfg_opt_t *opt);
+
+/* ---- config_keys.c ---- */
+
+/* Note the keys that config_given_twice has seen. */
+void config_read_keys(const struct load *load, struct config *out);
+
+/* ---- config_secrets.c ---- */
+
+/* Is @opt the option @name, or NAME_file? */
+bool config_is_option(const cfg_opt_t *opt, const char *name);
+/* For a callback: @text, or for an option NAME_file the secret in the file @text, which is valid until the
+ * next call. NULL: an error is reported. */
+const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *text);
+/* Set *@out to the value of @name or NAME_file, or to NULL. Both together are an error. */
+bool config_get_secret(struct load *load, cfg_t *section, const char *name, char **out);
+void config_check_passfile(struct load *load, int line, const char *dsn);
+
+/* ---- config_users.c ---- */
+
+/* Put the options of a section `user` into @opts, and return their number. */
+size_t config_user_options(cfg_opt_t *opts);
+bool config_read_users(struct load *load, cfg_t *cfg, struct config *out);
+
+/* ---- config_nodes.c ---- */
+
+int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result);
+/* Set the nodes and the addresses to listen on; @out has its numbers and switches already. */
+bool config_read_nodes(struct load *load, cfg_t *cfg, struct config *out);
+void config_free_nodes(struct config *config);
+
+/* ---- config_tls.c ---- */
+
+/* Put the options of the section `tls` into @opts, and return their number. */
+size_t config_tls_options(cfg_opt_t *opts);
+bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out);
+void config_check_validity(struct load *load, int line, const char *path, struct tls_validity valid);
+
+/* ---- config_peers.c ---- */
+
+size_t config_peers_options(cfg_opt_t *opts);
+/* @out has its nodes and its section `tls` already. */
+bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out);
+
+/* ---- config_rules.c ---- */
+
+void config_derive_limits(struct config *c, uint64_t memory_bytes);
+bool config_check_numbers(struct load *load, cfg_t *cfg, const struct config *c);
+
+#endif

@@ -1,0 +1,201 @@
+/* The node sections of a configuration, whose addresses others are told, and where this node listens. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "node/config/config_internal.h"
+#include "node/config/config_values.h"
+#include "proto/base/alloc.h"
+
+int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
+{
+    struct load *load = load_of(cfg);
+    if (config_given_twice(cfg, opt)) {
+        return -1;
+    }
+    if (!config_is_address(text)) {
+        return config_refuse(
+            cfg, "%s must be " CONFIG_ADDRESS_FORM ", not \"%s\"", opt->name, config_shown(text));
+    }
+    if (config_host_kind(text) == HOST_ANY) { /* it does work among programs on one machine */
+        config_warn(load, cfg->line,
+            "%s is the address that others are told, and no other machine can connect to \"%s\": write the "
+            "node's name or address here, and %s_listen = \"%s\" outside of the sections",
+            opt->name, text, opt->name, text);
+    }
+    for (unsigned i = 0; i < load->n_addresses; i++) {
+        if (strcasecmp(load->addresses[i].text, text) == 0) {
+            return config_refuse(
+                cfg, "%s \"%s\" is already in use, in line %d", opt->name, text, load->addresses[i].line);
+        }
+    }
+    if (load->n_addresses == ADDRESSES_MAX) {
+        return config_refuse(cfg, "too many node sections: at most %d", LIMIT_NODES);
+    }
+    load->addresses[load->n_addresses++] = (struct seen_address){.text = xstrdup(text), .line = cfg->line};
+    *(const char **)result = text;
+    return 0;
+}
+
+static bool read_node_sections(struct load *load, cfg_t *cfg, struct config *out)
+{
+    for (unsigned i = 0; i < cfg_size(cfg, "node"); i++) {
+        cfg_t *section = cfg_getnsec(cfg, "node", i);
+        const char *title = cfg_title(section);
+        uint64_t id;
+        if (!config_parse_digits(title, strlen(title), UINT32_MAX, &id) || title[0] == '0') {
+            return config_error(load, section->line,
+                "a node's title must be its id, a whole number from 1 to %" PRIu32 ", not \"%s\"", UINT32_MAX,
+                config_shown(title));
+        }
+        if (i == LIMIT_NODES) {
+            return config_error(load, section->line, "too many node sections: at most %d", LIMIT_NODES);
+        }
+        const char *peer = cfg_getstr(section, "peer");
+        const char *client = cfg_getstr(section, "client");
+        if (peer == NULL || client == NULL) {
+            return config_error(load, section->line, "node \"%s\" needs a line %s = \"HOST:PORT\"", title,
+                peer == NULL ? "peer" : "client");
+        }
+        const char *redis = cfg_getstr(section, "redis");
+        if (i > 0 && (redis == NULL) != (out->nodes[0].redis == NULL)) {
+            return config_error(load, section->line,
+                "node \"%s\" has %s line redis = \"HOST:PORT\", and node \"%" PRIu64
+                "\" has %s: all nodes have one, or none",
+                title, redis == NULL ? "no" : "a", out->nodes[0].id, redis == NULL ? "one" : "none");
+        }
+        out->nodes[out->n_nodes++] = (struct config_node){.id = id,
+            .peer = xstrdup(peer),
+            .client = xstrdup(client),
+            .redis = redis == NULL ? NULL : xstrdup(redis)};
+    }
+    return true;
+}
+
+static bool check_node_list(struct load *load, cfg_t *cfg, const struct config *c)
+{
+    if (c->n_nodes == 0) {
+        return true; /* see join.h */
+    }
+    if (config_self(c) == NULL) {
+        return config_error(load, load->node_id_line,
+            "node_id is %" PRIu64 ", but there is no section node \"%" PRIu64 "\"", c->node_id, c->node_id);
+    }
+    if (c->n_nodes == 1) {
+        return config_error(load, cfg->line,
+            "one node is no cluster: describe 3 nodes, which may share a machine, or 2 with "
+            "allow_few_nodes = true");
+    }
+    if (c->n_nodes == 2 && !c->allow_few_nodes) {
+        return config_error(load, cfg->line,
+            "2 nodes cannot survive the loss of one: describe at least 3 nodes, or set allow_few_nodes = "
+            "true where losing data is acceptable");
+    }
+    return true;
+}
+
+static bool addresses_collide(const char *a, const char *b)
+{
+    return strcmp(strrchr(a, ':'), strrchr(b, ':')) == 0 &&
+           (strcasecmp(a, b) == 0 || config_host_kind(a) == HOST_ANY || config_host_kind(b) == HOST_ANY);
+}
+
+static bool read_listen_addresses(struct load *load, cfg_t *cfg, struct config *out)
+{
+    for (enum config_port port = 0; port < CONFIG_PORTS; port++) {
+        char name[32];
+        snprintf(name, sizeof name, "%s_listen", config_port_name(port));
+        const char *address = cfg_getstr(cfg, name);
+        if (address[0] == '\0') {
+            continue;
+        }
+        if (port != CONFIG_HTTP && out->n_nodes > 0 && config_announced(config_self(out), port) == NULL) {
+            return config_error(load, cfg->line, "%s needs a line %s = \"HOST:PORT\" in each node section",
+                name, config_port_name(port));
+        }
+        char loopback[sizeof "127.0.0.1:65535"];
+        snprintf(loopback, sizeof loopback, "127.0.0.1:%.5s", address);
+        out->listen[port] = xstrdup(strchr(address, ':') != NULL ? address : loopback);
+    }
+    for (enum config_port a = 0; a < CONFIG_PORTS; a++) {
+        for (enum config_port b = 0; out->listen[a] != NULL && b < CONFIG_PORTS; b++) {
+            const char *other = config_listen_address(out, b);
+            if (a != b && other != NULL && addresses_collide(out->listen[a], other)) {
+                return config_error(load, cfg->line,
+                    "%s_listen \"%s\" is already in use, by the %s port on \"%s\"", config_port_name(a),
+                    out->listen[a], config_port_name(b), other);
+            }
+        }
+    }
+    return true;
+}
+
+bool config_read_nodes(struct load *load, cfg_t *cfg, struct config *out)
+{
+    return read_node_sections(load, cfg, out) && check_node_list(load, cfg, out) &&
+           read_listen_addresses(load, cfg, out);
+}
+
+void config_free_nodes(struct config *config)
+{
+    for (unsigned i = 0; i < config->n_nodes; i++) {
+        free(config->nodes[i].peer);
+        free(config->nodes[i].client);
+        free(config->nodes[i].redis);
+    }
+}
+
+void config_members(const struct config *config, struct members *out)
+{
+    *out = (struct members){0};
+    for (unsigned i = 0; i < config->n_nodes; i++) {
+        const struct config_node *node = &config->nodes[i];
+        members_insert(out, node->id, node->peer, node->client, node->redis);
+    }
+}
+
+bool config_node_equals(const struct config_node *node, const struct member *member)
+{
+    return member != NULL && strcmp(node->peer, member->peer) == 0 &&
+           strcmp(node->client, member->client) == 0 &&
+           strcmp(node->redis != NULL ? node->redis : "", member->redis) == 0;
+}
+
+bool config_set_nodes(struct config *config, const struct members *list)
+{
+    bool differs = config->n_nodes > 0 && config->n_nodes != list->n_nodes;
+    for (unsigned i = 0; i < config->n_nodes; i++) {
+        differs = differs || !config_node_equals(&config->nodes[i], members_find(list, config->nodes[i].id));
+    }
+    config_free_nodes(config);
+    config->n_nodes = list->n_nodes;
+    for (unsigned i = 0; i < list->n_nodes; i++) {
+        const struct member *node = &list->nodes[i];
+        config->nodes[i] = (struct config_node){.id = node->id,
+            .peer = xstrdup(node->peer),
+            .client = xstrdup(node->client),
+            .redis = node->redis[0] != '\0' ? xstrdup(node->redis) : NULL};
+    }
+    return differs;
+}
+
+const char *config_port_name(enum config_port port)
+{
+    static const char *const names[CONFIG_PORTS] = {"peer", "client", "redis", "http"};
+    return names[port];
+}
+
+const char *config_announced(const struct config_node *node, enum config_port port)
+{
+    if (node == NULL) {
+        return NULL;
+    }
+    const char *addresses[CONFIG_PORTS] = {node->peer, node->client, node->redis, NULL};
+    return addresses[port];
+}
+
+const char *config_listen_address(const struct config *config, enum config_port port)
+{
+    return config->listen[port] != NULL ? config->listen[port] : config_announced(config_self(config), port);
+}

@@ -1,0 +1,140 @@
+/* Native operations on one key. The leader evaluates an operation once, against the newest proposed value of
+ * the key. Only the effect, the key's full new value, is replicated. Pure; reads no clock. */
+#ifndef WB_NODE_OPERATION_H
+#define WB_NODE_OPERATION_H
+
+#include "node/group/requests/transaction.h"
+#include "proto/base/buf.h"
+#include "proto/base/status.h"
+
+/* The last millisecond of the year 9999: later expiries become this one. PostgreSQL can store later times,
+ * but not every program that reads them can handle a year of five digits. */
+#define OPERATION_EXPIRES_AT_MAX_MS UINT64_C(253402300799999)
+
+enum operation_kind {
+    OPERATION_SET,
+    OPERATION_DEL,
+    OPERATION_INCR,
+    OPERATION_APPEND,
+    OPERATION_EXPIRE,
+    OPERATION_HASH,
+};
+
+/* What an OPERATION_HASH does with the fields that its `value` lists (proto/fields.h; a name may occur
+ * twice). It takes a condition and an expiry as a set does, and its result has a number. */
+enum operation_hash {
+    HASH_SET,     /* number: how many are new */
+    HASH_REPLACE, /* they become the key's whole value, whatever its type was; number: how many */
+    HASH_DEL,     /* number: how many existed. The key is deleted with its last field */
+    HASH_INCR,    /* add `delta` to the one field; number: the sum */
+};
+
+enum operation_condition {
+    CONDITION_NONE,
+    CONDITION_ABSENT,
+    CONDITION_PRESENT,
+    CONDITION_VERSION, /* the version is if_version; 0: the key does not exist */
+};
+
+enum operation_expire_if {
+    EXPIRE_ALWAYS,
+    EXPIRE_HAS_NONE,
+    EXPIRE_HAS_ONE,
+    EXPIRE_LATER, /* than the present expiry; none counts as infinitely late */
+    EXPIRE_EARLIER,
+};
+
+struct operation {
+    enum operation_kind kind;
+    enum operation_hash hash;
+    struct bytes key;
+    struct bytes value;                 /* set, append, hash; at most LIMIT_VALUE_BYTES */
+    int64_t delta;                      /* incr */
+    enum operation_condition condition; /* set, del */
+    uint64_t if_version;                /* CONDITION_VERSION */
+    bool return_old;                    /* set, del */
+    bool expires;                       /* set, expire: expire_ms is given; else the expiry is removed */
+    bool keep_expiry;                   /* set, without expire_ms: the expiry stays */
+    uint64_t expire_ms;                 /* since 1970, */
+    bool expire_relative;               /* ... or from the time of the evaluation on */
+    enum operation_expire_if only_if;   /* expire */
+    const struct map *map;              /* of the key, or NULL; set by row_write_operation */
+};
+
+/* What is to be replicated. */
+struct operation_effect {
+    enum { EFFECT_NONE, EFFECT_WRITE, EFFECT_DELETE } kind;
+    struct value *value; /* EFFECT_WRITE: a reference for the caller */
+    uint8_t type;
+    uint64_t expires_at_ms;
+    uint64_t named; /* of a mapped key: see maps.h */
+};
+
+/* What the client learns about one key. */
+struct operation_result {
+    /* The key exists (reads, failed operations), or existed (del, expire). True for set, incr and append. */
+    bool found;
+    bool written;    /* by this request */
+    bool has_number; /* incr */
+    bool has_length; /* append, and reads that inspect: `length` and `type` are set */
+    uint8_t type;
+    uint32_t length;
+    int64_t number;
+    /* If `written`: of this write; until the log index is known, its ordinal in the entry. Else of the
+     * present value; 0 when there is none. */
+    uint64_t version;
+    /* Reads, expire: the expiry that the key has now, also if that made the expire a delete; 0: never. */
+    uint64_t expires_at_ms;
+    struct value *value; /* a reference, or NULL. Reads: the value; return_old: the one before */
+};
+/* Release the reference, and set all fields to zero. */
+void operation_result_clear(struct operation_result *result);
+
+/* Must the present value be known to evaluate @op? If not, the evaluation does not look at it. */
+bool operation_needs_current(const struct operation *op);
+/* The most bytes that the value of @op's effect can have. */
+size_t operation_bytes_max(const struct operation *op, const struct transaction_value *now);
+
+/* Evaluate @op against @now, the key's present state, at the leader's time @stamp_ms. Fills *@result, which
+ * must be all zero, but for `written` and the version of the write: those are the caller's. The caller owns
+ * the references in *@effect and *@result.
+ *
+ *   OK         do what *@effect says. EFFECT_NONE: there is nothing to do, as when a key that does not exist
+ *              is deleted
+ *   AGAIN      the condition names a version, and the newest write has none yet: call again when it has one.
+ *              *@result stays zero
+ *   CONDITION_FAILED, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_BIG
+ *              do nothing. *@result describes the present value, with a reference to it if `return_old`. Its
+ *              version is 0 if it has none yet. `return_old` for a value that is no string is WRONG_TYPE
+ *
+ * Expiries:
+ *   - A set whose expiry is not after @stamp_ms is a delete, even if the key does not exist as far as we
+ *     know: a blind set must replace what the database may have. An expire of an existing key is a delete
+ *     likewise.
+ *   - A relative time that overflows, or any time beyond OPERATION_EXPIRES_AT_MAX_MS, becomes that maximum,
+ *     before conditions are checked.
+ *   - An expire of a key that does not exist does nothing, whatever its condition is. Without a time it asks
+ *     for `never`, which is later than any time.
+ *   - Incr and append keep the expiry. So do changes of fields that give no new one.
+ *
+ * A number is a signed 64-bit integer in the one spelling that Redis accepts (string2ll): "0", or an optional
+ * minus and digits that do not begin with 0. For mapped keys, see map_parse_integer. */
+enum status operation_evaluate(const struct operation *op, const struct transaction_value *now,
+    uint64_t stamp_ms, struct operation_effect *effect, struct operation_result *result);
+
+/* ---- operation_hash.c ---- */
+
+/* Is the value of @op, an OPERATION_HASH, a well-formed list of as many fields as it takes? All other
+ * functions rely on that. */
+bool operation_hash_valid(const struct operation *op);
+/* Does @op write or delete the value as a whole? An expire names no field at all. */
+bool operation_names_all_fields(const struct operation *op);
+/* Get the next *@name that @op lists, whether or not that field changes; borrowed from @op. Begin with *@at
+ * 0. False: there is none. A name may come twice. */
+bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name);
+/* For operation_evaluate: set *@out, if OK, to a reference to what @op makes of the hash @old. NULL stands
+ * for no fields in both. OK, NOT_A_NUMBER, OUT_OF_RANGE or TOO_BIG. */
+enum status operation_hash_apply(
+    const struct operation *op, struct value *old, struct value **out, int64_t *number);
+
+#endif

@@ -1,0 +1,111 @@
+/* What operations do to the fields of a hash. Types, conditions and expiry are left to operation.c. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/group/requests/operation.h"
+#include "node/state/value_hash.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "proto/base/integer.h"
+#include "proto/limits.h"
+#include "proto/maps.h"
+
+bool operation_names_all_fields(const struct operation *op)
+{
+    return op->kind == OPERATION_HASH ? op->hash == HASH_REPLACE : op->kind != OPERATION_EXPIRE;
+}
+
+bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name)
+{
+    struct field field;
+    if (op->kind != OPERATION_HASH || !fields_next(op->value, at, &field)) {
+        return false;
+    }
+    *name = field.name;
+    return true;
+}
+
+bool operation_hash_valid(const struct operation *op)
+{
+    size_t at = 0, n = 0;
+    for (struct bytes name; operation_next_field(op, &at, &name);) {
+        n++;
+    }
+    return at == op->value.len && n == fields_count(op->value) && (op->hash == HASH_INCR ? n == 1 : n > 0);
+}
+
+static uint32_t set_listed_fields(const struct operation *op, struct value *old, struct value **out)
+{
+    uint32_t n = fields_count(op->value);
+    struct field *fields = xmalloc(n * sizeof *fields);
+    for (size_t i = 0, at = 0; i < n; i++) {
+        CHECK(fields_next(op->value, &at, &fields[i]));
+    }
+    uint32_t added;
+    *out = value_hash_set(old, fields, n, &added);
+    free(fields);
+    return added;
+}
+
+static uint32_t remove_listed_fields(const struct operation *op, struct value *old, struct value **out)
+{
+    uint32_t n = fields_count(op->value);
+    struct bytes *names = xmalloc(n * sizeof *names);
+    for (size_t i = 0, at = 0; i < n; i++) {
+        CHECK(operation_next_field(op, &at, &names[i]));
+    }
+    uint32_t removed;
+    *out = value_hash_remove(old, names, n, &removed);
+    free(names);
+    return removed;
+}
+
+static enum status increment_listed_field(
+    const struct operation *op, struct value *old, struct value **out, int64_t *sum)
+{
+    struct field field;
+    size_t at = 0;
+    int64_t number = 0;
+    CHECK(operation_next_field(op, &at, &field.name));
+    if (value_hash_find(old, field.name, &field.value) &&
+        !map_parse_integer(op->map, field.name, field.value, &number)) {
+        return STATUS_NOT_A_NUMBER;
+    }
+    if (__builtin_add_overflow(number, op->delta, sum)) {
+        return STATUS_OUT_OF_RANGE;
+    }
+    char text[INTEGER_CHARS_MAX + 1];
+    snprintf(text, sizeof text, "%" PRId64, *sum);
+    field.value = bytes_from_text(text);
+    uint32_t added;
+    *out = value_hash_set(old, &field, 1, &added);
+    return STATUS_OK;
+}
+
+enum status operation_hash_apply(
+    const struct operation *op, struct value *old, struct value **out, int64_t *number)
+{
+    enum status status = STATUS_OK;
+    struct value *hash = NULL;
+    switch (op->hash) {
+    case HASH_SET:
+        *number = set_listed_fields(op, old, &hash);
+        break;
+    case HASH_REPLACE:
+        *number = set_listed_fields(op, NULL, &hash);
+        break;
+    case HASH_DEL:
+        *number = remove_listed_fields(op, old, &hash);
+        break;
+    case HASH_INCR:
+        status = increment_listed_field(op, old, &hash, number);
+        break;
+    }
+    if (hash != NULL && hash->len > LIMIT_VALUE_BYTES) {
+        value_unref(hash);
+        return STATUS_TOO_BIG;
+    }
+    *out = hash;
+    return status;
+}

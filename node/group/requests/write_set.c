@@ -1,0 +1,86 @@
+#include "node/group/requests/write_set.h"
+
+#include <string.h>
+
+void write_set_init(struct write_set *s, uint64_t hash_seed)
+{
+    /* Not all of it is set to zero: `few` is large, and most transactions are small. */
+    s->all = s->few;
+    s->n = 0;
+    s->cap = WRITE_SET_FEW;
+    s->value_bytes = 0;
+    s->buckets = NULL;
+    s->hash_seed = hash_seed;
+    arena_init(&s->arena);
+}
+
+void write_set_deinit(struct write_set *s)
+{
+    for (uint32_t i = 0; i < s->n; i++) {
+        value_unref(s->all[i].value);
+    }
+    arena_deinit(&s->arena);
+}
+
+static uint32_t *write_set_bucket(const struct write_set *s, struct bytes key)
+{
+    return &s->buckets[bytes_hash(key, s->hash_seed) & (s->cap - 1)];
+}
+
+struct transaction_write *write_set_find(const struct write_set *s, struct bytes key)
+{
+    if (s->buckets == NULL) {
+        for (uint32_t i = 0; i < s->n; i++) {
+            if (bytes_equal(s->all[i].key, key)) {
+                return &s->all[i];
+            }
+        }
+        return NULL;
+    }
+    for (uint32_t at = *write_set_bucket(s, key); at != 0; at = s->all[at - 1].next) {
+        if (bytes_equal(s->all[at - 1].key, key)) {
+            return &s->all[at - 1];
+        }
+    }
+    return NULL;
+}
+
+static void write_set_link(struct write_set *s, uint32_t i)
+{
+    uint32_t *bucket = write_set_bucket(s, s->all[i].key);
+    s->all[i].next = *bucket;
+    *bucket = i + 1;
+}
+
+static void write_set_grow(struct write_set *s)
+{
+    s->cap *= 2;
+    s->all = memcpy(arena_alloc(&s->arena, s->cap * sizeof *s->all), s->all, s->n * sizeof *s->all);
+    s->buckets = memset(arena_alloc(&s->arena, s->cap * sizeof *s->buckets), 0, s->cap * sizeof *s->buckets);
+    for (uint32_t i = 0; i < s->n; i++) {
+        write_set_link(s, i);
+    }
+}
+
+struct transaction_write *write_set_put(
+    struct write_set *s, struct bytes key, struct value *value, uint8_t type, uint64_t expires_at_ms)
+{
+    struct transaction_write *w = write_set_find(s, key);
+    if (w == NULL) {
+        if (s->n == s->cap) {
+            write_set_grow(s);
+        }
+        w = &s->all[s->n++];
+        *w = (struct transaction_write){.key = key};
+        if (s->buckets != NULL) {
+            write_set_link(s, s->n - 1);
+        }
+    }
+    s->value_bytes += value != NULL ? value->len : 0;
+    s->value_bytes -= w->value != NULL ? w->value->len : 0;
+    value_unref(w->value);
+    w->value = value;
+    w->type = type;
+    w->expires_at_ms = expires_at_ms;
+    return w;
+}

@@ -1,0 +1,138 @@
+#include "raft/disk/identity.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/level.h"
+
+const char *standing_name(enum standing standing)
+{
+    return standing == STANDING_VOTER ? "voter" : standing == STANDING_NEW ? "new" : "catching-up";
+}
+
+struct identity identity_of_new_folder(uint64_t random)
+{
+    return (struct identity){
+        .folder_id = random > FOLDER_ID_OF_FORMAT_1 ? random : ~random,
+        .standing = STANDING_NEW,
+        .level = LEVEL_MIN,
+    };
+}
+
+/* The place of @node_id, else the first free one. There is one more than a node has peers; should the list
+ * of nodes have been edited until all are used, the last one is used again. */
+static unsigned identity_place(const struct identity *self, uint64_t node_id)
+{
+    unsigned i = 0;
+    while (i < LIMIT_NODES - 1 && self->peers[i].node_id != node_id && self->peers[i].node_id != 0) {
+        i++;
+    }
+    return i;
+}
+
+bool identity_met_other_folder(const struct identity *self, uint64_t node_id, uint64_t folder_id)
+{
+    const struct identity_peer *peer = &self->peers[identity_place(self, node_id)];
+    return peer->node_id == node_id && (peer->folder_ids[0] != folder_id || peer->folder_ids[1] != 0);
+}
+
+bool identity_is_current(const struct identity *self, uint64_t node_id, uint64_t folder_id)
+{
+    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+        if (self->peers[i].node_id == node_id) {
+            return self->peers[i].folder_ids[0] == folder_id;
+        }
+    }
+    return false;
+}
+
+bool identity_is_replaced(const struct identity *self, uint64_t node_id, uint64_t folder_id)
+{
+    const struct identity_peer *peer = &self->peers[identity_place(self, node_id)];
+    for (unsigned i = 1; i < IDENTITY_FOLDERS_MAX; i++) {
+        if (peer->folder_ids[i] == folder_id) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool identity_remember(struct identity *self, uint64_t node_id, uint64_t folder_id, bool in_use)
+{
+    struct identity_peer *peer = &self->peers[identity_place(self, node_id)];
+    if (peer->node_id == node_id && (peer->folder_ids[0] == folder_id || !in_use)) {
+        return false;
+    }
+    peer->node_id = node_id;
+    memmove(&peer->folder_ids[1], &peer->folder_ids[0], sizeof peer->folder_ids - sizeof folder_id);
+    peer->folder_ids[0] = folder_id;
+    return true;
+}
+
+void identity_forget(struct identity *self, unsigned place)
+{
+    memmove(self->peers + place, self->peers + place + 1, (LIMIT_NODES - 1 - place) * sizeof self->peers[0]);
+    self->peers[LIMIT_NODES - 1] = (struct identity_peer){0};
+}
+
+void identity_print(const struct identity *self, char out[IDENTITY_TEXT_BYTES_MAX])
+{
+    _Static_assert(64 + LIMIT_NODES * (26 + 17 * IDENTITY_FOLDERS_MAX) < IDENTITY_TEXT_BYTES_MAX, "it fits");
+    char *end = out + IDENTITY_TEXT_BYTES_MAX;
+    out += snprintf(out, (size_t)(end - out), "folder=%016" PRIx64 "\nlevel=%" PRIu32 "\nstanding=%s",
+        self->folder_id, self->level, standing_name(self->standing));
+    for (unsigned i = 0; i < LIMIT_NODES && self->peers[i].node_id != 0; i++) {
+        const struct identity_peer *peer = &self->peers[i];
+        out += snprintf(out, (size_t)(end - out), "\npeer=%" PRIu64, peer->node_id);
+        for (unsigned j = 0; j < IDENTITY_FOLDERS_MAX && peer->folder_ids[j] != 0; j++) {
+            out += snprintf(out, (size_t)(end - out), " %016" PRIx64, peer->folder_ids[j]);
+        }
+    }
+    snprintf(out, (size_t)(end - out), "\n");
+}
+
+static bool identity_skip(const char **text, const char *prefix)
+{
+    bool found = strncmp(*text, prefix, strlen(prefix)) == 0;
+    *text += found ? strlen(prefix) : 0;
+    return found;
+}
+
+/* The number behind @prefix; 0 if the text does not go on with @prefix. */
+static uint64_t identity_number(const char **text, const char *prefix, int base)
+{
+    if (!identity_skip(text, prefix)) {
+        return 0;
+    }
+    char *end;
+    uint64_t number = strtoull(*text, &end, base);
+    *text = end;
+    return number;
+}
+
+/* Reads leniently, and then demands that the result prints as the same text. */
+bool identity_parse(const char *text, struct identity *out)
+{
+    const char *at = text;
+    struct identity self = {.folder_id = identity_number(&at, "folder=", 16)};
+    self.level = (uint32_t)identity_number(&at, "\nlevel=", 10);
+    identity_skip(&at, "\nstanding=");
+    while (!identity_skip(&at, standing_name(self.standing)) && self.standing < STANDING_VOTER) {
+        self.standing++;
+    }
+    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+        self.peers[i].node_id = identity_number(&at, "\npeer=", 10);
+        for (unsigned j = 0; j < IDENTITY_FOLDERS_MAX; j++) {
+            self.peers[i].folder_ids[j] = identity_number(&at, " ", 16);
+        }
+    }
+    char printed[IDENTITY_TEXT_BYTES_MAX];
+    identity_print(&self, printed);
+    if (strcmp(printed, text) != 0 || self.folder_id <= FOLDER_ID_OF_FORMAT_1 || self.level < LEVEL_MIN) {
+        return false;
+    }
+    *out = self;
+    return true;
+}

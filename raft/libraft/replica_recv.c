@@ -1,0 +1,293 @@
+/* Sees messages and ticks before libraft does: to know when a leader was heard, to keep a replica
+ * without a vote out of elections (its role in the configuration stays), and to avoid libraft's faults. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "raft/peer/link_codec.h"
+#include "raft/replica/replica_private.h"
+
+/* The library has no call for this, but a leader steps down when it sees a higher term. */
+static void step_down(struct replica *r)
+{
+    struct raft_message message = {.type = RAFT_APPEND_ENTRIES_RESULT,
+        .server_id = r->raft.id,
+        .server_address = r->raft.address,
+        .append_entries_result = {.term = raft_current_term(&r->raft) + 1}};
+    r->p->recv(r->raft.io, &message);
+    CHECK(r->raft.state == RAFT_FOLLOWER);
+}
+
+void replica_set_vote(struct replica *r, enum replica_vote vote)
+{
+    if (vote == REPLICA_VOTE_NONE) {
+        r->p->catch_up = (struct catch_up){0};
+        if (r->raft.state == RAFT_LEADER) {
+            step_down(r);
+        }
+    }
+    r->p->vote = vote;
+    if (r->p->started && vote == REPLICA_VOTE_FULL && r->p->contact_ms == 0) {
+        r->raft.election_timer_start += r->config.first_election_delay_ms; /* until a leader resets it */
+    }
+}
+
+/* NULL: replica_follow_after was not called for @node_id. */
+static const uint64_t *find_after_term(const struct catch_up *c, uint64_t node_id)
+{
+    for (unsigned i = 0; i < c->n_leaders; i++) {
+        if (c->leaders[i].node_id == node_id) {
+            return &c->leaders[i].after_term;
+        }
+    }
+    return NULL;
+}
+
+void replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term)
+{
+    struct catch_up *c = &r->p->catch_up;
+    if (find_after_term(c, node_id) == NULL) {
+        if (c->n_leaders == LIMIT_NODES) { /* members have changed; if the oldest is one, it is named again */
+            memmove(c->leaders, c->leaders + 1, --c->n_leaders * sizeof *c->leaders);
+        }
+        c->leaders[c->n_leaders].node_id = node_id;
+        c->leaders[c->n_leaders++].after_term = term;
+    }
+}
+
+uint64_t replica_ignored_term(const struct replica *r, uint64_t node_id)
+{
+    const uint64_t *term = find_after_term(&r->p->catch_up, node_id);
+    return term == NULL || replica_caught_up(r) ? 0 : *term;
+}
+
+bool replica_caught_up(const struct replica *r)
+{
+    return r->p->catch_up.done;
+}
+
+/* The term of a message that only a leader sends, else 0. */
+static raft_term leader_message_term(const struct raft_message *message)
+{
+    return message->type == RAFT_APPEND_ENTRIES     ? message->append_entries.term
+           : message->type == RAFT_INSTALL_SNAPSHOT ? message->install_snapshot.term
+                                                    : 0;
+}
+
+static bool follows_sender(const struct replica *r, const struct raft_message *message)
+{
+    const uint64_t *after_term = find_after_term(&r->p->catch_up, message->server_id);
+    return replica_caught_up(r) || (after_term != NULL && leader_message_term(message) > *after_term);
+}
+
+/* A candidate that was paused may hold the vote of a node that has since lost its folder. Its next tick
+ * starts another election; it must not win this one first. */
+static bool election_is_overdue(const struct replica *r)
+{
+    return r->raft.io->time(r->raft.io) >
+           r->raft.election_timer_start + (raft_time)REPLICA_VOTE_TIMEOUTS * r->config.election_timeout_ms;
+}
+
+/* Such a replica must not get results of votes. The library reads candidate_state.in_pre_vote in every state,
+ * and here that is a byte of the pointer to the leader's address. If it happens to be 0, the follower takes
+ * the term of a late pre-vote for a real one, and so deposes its leader. */
+static bool follows_a_leader(const struct replica *r)
+{
+    return r->raft.state == RAFT_FOLLOWER && r->raft.follower_state.current_leader.address != NULL;
+}
+
+static bool replica_accepts(const struct replica *r, const struct raft_message *message)
+{
+    enum replica_vote vote = r->p->vote;
+    switch (message->type) {
+    case RAFT_APPEND_ENTRIES:
+    case RAFT_INSTALL_SNAPSHOT:
+        return vote == REPLICA_VOTE_FULL || follows_sender(r, message);
+    case RAFT_REQUEST_VOTE:
+        return vote != REPLICA_VOTE_NONE;
+    case RAFT_REQUEST_VOTE_RESULT:
+        return vote == REPLICA_VOTE_FULL && !follows_a_leader(r) && !election_is_overdue(r);
+    case RAFT_APPEND_ENTRIES_RESULT:
+        return vote == REPLICA_VOTE_FULL && replica_takes_result_of(r, message->server_id);
+    default:
+        return vote == REPLICA_VOTE_FULL;
+    }
+}
+
+/* An entry of the leader's own term comes after all that it had when it was elected. */
+static void set_catch_up_index(struct catch_up *c, const struct raft_append_entries *append)
+{
+    if (append->term > c->term && append->prev_log_term == append->term) {
+        c->term = append->term;
+        c->index =
+            append->prev_log_index > append->leader_commit ? append->prev_log_index : append->leader_commit;
+    }
+}
+
+static void check_caught_up(struct replica *r)
+{
+    struct catch_up *c = &r->p->catch_up;
+    c->done = c->done || (c->term != 0 && c->term == raft_current_term(&r->raft) &&
+                             raft_last_applied(&r->raft) >= c->index && r->raft.last_stored >= c->index);
+}
+
+static struct replica *replica_of_io(const struct raft_io *io)
+{
+    return ((const struct raft *)io->data)->data;
+}
+
+/* The library rejects a pre-vote for a past term, but answers with the request's term: the candidate never
+ * learns ours. If only that candidate's log can win, nobody is ever elected. So give the request our term,
+ * and a log that is still rejected. */
+static void correct_outdated_pre_vote(const struct replica *r, struct raft_request_vote *request)
+{
+    if (request->pre_vote && request->term < r->raft.current_term) {
+        request->term = r->raft.current_term;
+        request->last_log_term = 0;
+    }
+}
+
+/* The library copies the entries' bytes, and frees the array and the batch of each message. */
+static void receive_in_pieces(struct replica *r, struct raft_message *message)
+{
+    struct raft_append_entries *rest = &message->append_entries;
+    for (;;) {
+        if (rest->entries[0].type == RAFT_CHANGE) {
+            replica_commit_previous_change(r, message);
+        }
+        unsigned n = replica_piece_length(rest);
+        if (n == rest->n_entries) {
+            r->p->recv(r->raft.io, message);
+            return;
+        }
+        struct raft_message piece = *message;
+        piece.append_entries.entries = xcalloc(n, sizeof *rest->entries);
+        piece.append_entries.n_entries = n;
+        void *batch = xmalloc(1);
+        for (unsigned i = 0; i < n; i++) {
+            piece.append_entries.entries[i] = rest->entries[i];
+            piece.append_entries.entries[i].batch = batch;
+        }
+        r->p->recv(r->raft.io, &piece);
+        rest->prev_log_index += n;
+        rest->prev_log_term = rest->entries[n - 1].term;
+        rest->n_entries -= n;
+        memmove(rest->entries, rest->entries + n, rest->n_entries * sizeof *rest->entries);
+    }
+}
+
+static void pass_to_library(struct replica *r, struct raft_message *message)
+{
+    if (message->type == RAFT_APPEND_ENTRIES && message->append_entries.n_entries > 0) {
+        receive_in_pieces(r, message);
+    } else if (message->type == RAFT_REQUEST_VOTE && replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
+        replica_receive_as_voter(r, message);
+    } else {
+        r->p->recv(r->raft.io, message);
+    }
+    if (message->type == RAFT_APPEND_ENTRIES_RESULT) {
+        replica_note_answer(r, message->server_id);
+    }
+}
+
+/* Does @append have another entry at an index that this replica has committed? Only a leader that was elected
+ * with a restored data folder can send that. The library would free the message twice. */
+static bool contradicts_committed(const struct replica *r, const struct raft_append_entries *append)
+{
+    const struct replica_private *p = r->p;
+    if (append->prev_log_index > p->committed.index) {
+        return false;
+    }
+    raft_index overlap = p->committed.index - append->prev_log_index;
+    overlap = overlap < append->n_entries ? overlap : append->n_entries;
+    return (overlap == 0 ? append->prev_log_term : append->entries[overlap - 1].term) > p->committed.term;
+}
+
+static void replica_on_message(struct raft_io *io, struct raft_message *message)
+{
+    struct replica *r = replica_of_io(io);
+    if (!replica_accepts(r, message)) {
+        link_message_release(message);
+        return;
+    }
+    if (raft_commit_index(&r->raft) > r->p->committed.index) {
+        r->p->committed.index = raft_commit_index(&r->raft);
+        r->p->committed.term = raft_current_term(&r->raft);
+    }
+    if (message->type == RAFT_APPEND_ENTRIES && contradicts_committed(r, &message->append_entries)) {
+        log_error(r->config.logger, "writes-in-doubt",
+            "group=%" PRIu32 " detail=\"the leader lacks entries that this node has applied. Start this node "
+            "again, and see docs/recovery.md\"",
+            r->config.group);
+        replica_fatal(r, "receive", RAFT_SHUTDOWN);
+    }
+    /* The library's election timer cannot tell this: it starts anew for other reasons, too. */
+    if (leader_message_term(message) != 0 && leader_message_term(message) >= raft_current_term(&r->raft)) {
+        r->p->contact_ms = io->time(io);
+        if (message->type == RAFT_APPEND_ENTRIES &&
+            message->append_entries.leader_commit > r->p->leader_commit) {
+            r->p->leader_commit = message->append_entries.leader_commit;
+        }
+    }
+    if (r->p->vote != REPLICA_VOTE_FULL && message->type == RAFT_APPEND_ENTRIES) {
+        set_catch_up_index(&r->p->catch_up, &message->append_entries);
+    }
+    if (message->type == RAFT_REQUEST_VOTE) {
+        correct_outdated_pre_vote(r, &message->request_vote);
+    }
+    if (message->type == RAFT_INSTALL_SNAPSHOT && !r->p->closing) {
+        replica_replay(r, UINT64_MAX); /* the library is about to free these entries */
+    }
+    pass_to_library(r, message);
+}
+
+void replica_forget_leader(struct replica *r)
+{
+    raft_free(r->raft.follower_state.current_leader.address);
+    r->raft.follower_state.current_leader.address = NULL;
+    r->raft.follower_state.current_leader.id = 0;
+}
+
+/* The library grants no vote while it knows a leader, and forgets one only when it starts an election. */
+static void forget_silent_leader(struct replica *r)
+{
+    if (follows_a_leader(r) &&
+        r->raft.io->time(r->raft.io) > r->p->contact_ms + r->config.election_timeout_ms) {
+        replica_forget_leader(r);
+    }
+}
+
+static void replica_on_tick(struct raft_io *io)
+{
+    struct replica *r = replica_of_io(io);
+    if (r->raft.state == RAFT_CANDIDATE) {
+        r->raft.candidate_state.disrupt_leader = false; /* a transfer is one election: see README.md */
+    }
+    if (r->p->vote != REPLICA_VOTE_FULL || replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
+        forget_silent_leader(r);
+    }
+    if (r->p->vote == REPLICA_VOTE_FULL) {
+        r->p->changes.due = true;
+        r->p->tick(io);
+        return;
+    }
+    /* All that a tick does on a follower is to start an election. */
+    r->raft.election_timer_start = io->time(io);
+    check_caught_up(r);
+}
+
+static int replica_io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb recv)
+{
+    struct replica *r = replica_of_io(io);
+    r->p->tick = tick;
+    r->p->recv = recv;
+    io->start = r->p->io_start;
+    return io->start(io, msecs, replica_on_tick, replica_on_message);
+}
+
+void replica_intercept_io(struct replica *r)
+{
+    r->p->io_start = r->raft.io->start;
+    r->raft.io->start = replica_io_start;
+}

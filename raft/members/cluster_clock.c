@@ -1,0 +1,49 @@
+#include "raft/members/cluster_clock.h"
+
+#include "proto/base/check.h"
+
+void cluster_clock_sample(
+    struct cluster_clock *c, uint64_t node_id, uint64_t wall_ms, uint64_t asked_ms, uint64_t now_ms)
+{
+    unsigned i = 0;
+    while (i < c->n_peers && c->node_ids[i] != node_id) {
+        i++;
+    }
+    if (i == c->n_peers) {
+        CHECK(c->n_peers < LIMIT_NODES - 1);
+        c->node_ids[c->n_peers++] = node_id;
+    } else if (now_ms - asked_ms > CLUSTER_CLOCK_TOLERANCE_MS / 2) {
+        return; /* the last sample is more exact */
+    }
+    c->offsets_ms[i] = wall_ms - now_ms; /* a delay makes it early, never late */
+}
+
+void cluster_clock_forget(struct cluster_clock *c, uint64_t node_id)
+{
+    for (unsigned i = 0; i < c->n_peers; i++) {
+        if (c->node_ids[i] == node_id) {
+            c->n_peers--;
+            c->node_ids[i] = c->node_ids[c->n_peers];
+            c->offsets_ms[i] = c->offsets_ms[c->n_peers];
+        }
+    }
+}
+
+uint64_t cluster_clock_wall_ms(const struct cluster_clock *c, uint64_t own_wall_ms, uint64_t now_ms)
+{
+    if (c->n_peers == 0) {
+        return 0;
+    }
+    uint64_t sorted[LIMIT_NODES] = {own_wall_ms};
+    for (unsigned i = 0; i < c->n_peers; i++) {
+        uint64_t wall_ms = now_ms + c->offsets_ms[i];
+        unsigned at = i + 1;
+        for (; at > 0 && sorted[at - 1] > wall_ms; at--) {
+            sorted[at] = sorted[at - 1];
+        }
+        sorted[at] = wall_ms;
+    }
+    uint64_t median = sorted[c->n_peers / 2];
+    uint64_t distance = median > own_wall_ms ? median - own_wall_ms : own_wall_ms - median;
+    return distance <= CLUSTER_CLOCK_TOLERANCE_MS ? own_wall_ms : median;
+}

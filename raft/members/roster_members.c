@@ -1,0 +1,155 @@
+/* Which list of members a roster follows, and who belongs to its cluster. */
+#include <string.h>
+
+#include "raft/members/roster_private.h"
+
+const char roster_removed_text[] =
+    "this node was removed from the cluster, and its id is never used again. Its data folder is no longer "
+    "needed. The machine can come back as a new node, with an empty folder: see wbclient node add";
+
+bool roster_has_list(const struct roster *r)
+{
+    return r->copy.members.version > 0;
+}
+
+bool roster_should_vote(const struct roster *r, uint64_t node_id)
+{
+    return members_find(&r->copy.members, node_id)->voter;
+}
+
+bool roster_is_joining(const struct roster *r)
+{
+    return r->identity.standing == STANDING_NEW &&
+           members_find(&r->copy.members, r->config.node_id)->state == MEMBER_JOINING;
+}
+
+static void forget_unlisted(struct roster *r)
+{
+    for (unsigned i = 0; i < r->n_peers; i++) {
+        if (members_find(&r->copy.members, r->peers[i].node_id) == NULL) {
+            cluster_clock_forget(&r->clock, r->peers[i].node_id);
+        }
+    }
+    for (unsigned i = LIMIT_NODES; roster_has_list(r) && i-- > 0;) {
+        if (members_find(&r->copy.members, r->identity.peers[i].node_id) == NULL) {
+            identity_forget(&r->identity, i);
+        }
+    }
+}
+
+void roster_set_replica_targets(struct roster *r)
+{
+    const struct members *list = &r->copy.members;
+    struct member_target target = {.version = list->version, .n_nodes = list->n_nodes};
+    for (unsigned i = 0; i < list->n_nodes; i++) {
+        uint64_t id = list->nodes[i].id;
+        target.nodes[i] = (struct member_target_node){
+            .id = id, .voter = list->nodes[i].voter, .no_vote = !roster_may_lead(r, id)};
+    }
+    for (uint32_t g = 0; g < r->config.group_count; g++) {
+        replica_set_target(r->config.replicas[g], &target);
+    }
+}
+
+void roster_take_peers_from_list(struct roster *r)
+{
+    forget_unlisted(r);
+    struct roster_peer peers[LIMIT_NODES];
+    unsigned n = 0;
+    for (unsigned i = 0; i < r->copy.members.n_nodes; i++) {
+        const struct member *node = &r->copy.members.nodes[i];
+        const struct roster_peer *known = roster_find_peer(r, node->id);
+        if (known != NULL) {
+            peers[n] = *known;
+            peers[n++].greet_ms = 0; /* it may lack the list */
+        } else if (node->id != r->config.node_id) {
+            enum standing standing = node->state == MEMBER_JOINING ? STANDING_NEW : STANDING_VOTER;
+            peers[n++] = (struct roster_peer){.node_id = node->id, .standing = standing};
+        }
+    }
+    memcpy(r->peers, peers, n * sizeof peers[0]);
+    r->n_peers = n;
+    roster_set_replica_targets(r);
+}
+
+/* The list in force stays, so that it always has this node. */
+void roster_leave_cluster(struct roster *r)
+{
+    r->copy.removed = true;
+    r->config.ops->save_members(r->config.data, &r->copy);
+    r->config.ops->removed(r->config.data, roster_removed_text);
+}
+
+void roster_set_members(struct roster *r, const struct members *list, uint64_t now_ms)
+{
+    if (list->version <= r->copy.members.version) {
+        return;
+    }
+    if (members_find(list, r->config.node_id) == NULL) {
+        if (members_is_gone(list, r->config.node_id) && !r->copy.removed) {
+            roster_leave_cluster(r);
+        }
+        return; /* or it is from before this node joined */
+    }
+    r->copy.members = *list;
+    r->config.ops->save_members(r->config.data, &r->copy);
+    roster_take_peers_from_list(r);
+    if (r->config.ops->members_changed != NULL) {
+        r->config.ops->members_changed(r->config.data);
+    }
+}
+
+void roster_set_cluster_tag(struct roster *r, uint64_t tag)
+{
+    if (tag == r->copy.cluster_tag) {
+        return;
+    }
+    if (roster_has_list(r) && r->copy.cluster_tag != 0) {
+        r->config.ops->refused(r->config.data,
+            "its log and its list of members are of different clusters: stop all nodes of the unwanted one, "
+            "then start this node with an empty folder");
+        return;
+    }
+    r->copy.cluster_tag = tag;
+    r->config.ops->save_members(r->config.data, &r->copy);
+}
+
+bool roster_levels_fit(const struct roster *r, const struct greeting *greeting)
+{
+    return greeting->level_max >= r->identity.level && greeting->level <= r->config.level_max;
+}
+
+static bool is_of_other_cluster(const struct roster *r, uint64_t node_id, const struct greeting *greeting)
+{
+    if (r->copy.cluster_tag == 0 || (!roster_has_list(r) && greeting->members.version == 0)) {
+        return false;
+    }
+    if (greeting->cluster_tag != 0 || greeting->members.version > 0) {
+        return greeting->cluster_tag != 0 && greeting->cluster_tag != r->copy.cluster_tag;
+    }
+    /* Emptied nodes whose files name only each other found a cluster that gets no tag. Only a voter can tell
+     * them from nodes that lag: by their folders. An old release has no tag either, and is told its level. */
+    return greeting->standing == STANDING_VOTER && roster_levels_fit(r, greeting) &&
+           !members_is_gone(&r->copy.members, node_id) &&
+           !(roster_votes(r) && identity_is_current(&r->identity, node_id, greeting->folder_id));
+}
+
+enum handshake_verdict roster_admit(
+    struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms)
+{
+    if (is_of_other_cluster(r, node_id, greeting)) {
+        return HANDSHAKE_CLUSTER_ID;
+    }
+    if (members_is_gone(&r->copy.members, node_id)) {
+        return HANDSHAKE_GONE;
+    }
+    const struct members *list = &greeting->members;
+    if (list->version > 0 && members_find(list, node_id) != NULL) {
+        r->list_holder_id = node_id;
+        if (greeting->cluster_tag == r->copy.cluster_tag && roster_levels_fit(r, greeting) &&
+            members_find(list, r->config.node_id) != NULL) {
+            roster_set_members(r, list, now_ms);
+        }
+    }
+    return roster_find_peer(r, node_id) != NULL ? HANDSHAKE_ACCEPTED : HANDSHAKE_SENDER;
+}

@@ -1,0 +1,136 @@
+/* The member step. A group is three strings with a letter for each node; node 1 leads.
+ *   roles, target   Voter, standby, p for spare, - for absent
+ *   health          . fit, x silent, b behind, n without a vote */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "raft/members/configuration_step.h"
+
+static const char role_letters[] = "-psV";
+
+struct situation {
+    struct member_view view;
+    struct member_target target;
+};
+
+static struct situation situation_of(const char *roles, const char *health, const char *target)
+{
+    struct situation s = {{.index = 1, .committed = true, .leader_id = 1, .last_index = 100}, {.version = 1}};
+    for (unsigned i = 0; roles[i] != '\0'; i++) {
+        if (roles[i] != '-') {
+            s.view.servers[s.view.n_servers++] = (struct member_server){.id = i + 1,
+                .role = (enum member_role)(strchr(role_letters, roles[i]) - role_letters),
+                .answers = health[i] != 'x',
+                .match = s.view.last_index - MEMBER_LAG_MAX - (health[i] == 'b')};
+        }
+        if (target[i] != '-') {
+            s.target.nodes[s.target.n_nodes++] =
+                (struct member_target_node){i + 1, target[i] == 'V', health[i] == 'n'};
+        }
+    }
+    return s;
+}
+
+static void assert_step(const struct situation *s, const char *expected)
+{
+    struct member_step step = member_next_step(&s->view, &s->target);
+    const char *word = step.action == MEMBER_DO_ASSIGN     ? member_role_name(step.role)
+                       : step.action == MEMBER_DO_TRANSFER ? "transfer"
+                                                           : member_wait_name(step.wait);
+    char text[32];
+    snprintf(text, sizeof text, "%s %u", word, (unsigned)step.node_id);
+    assert_string_equal(text, expected);
+}
+
+static void each_situation_has_its_step(void **state)
+{
+    static const char *const rows[][4] = {
+        {"VVVs", "..xx", "VVVs", "settled 0"},
+        {"VVV-", "...x", "VVVs", "spare 4"},
+        {"VVVp", "...x", "VVVs", "standby 4"},
+        {"VVVs", "....", "VVV-", "absent 4"},
+        {"VVVs", "....", "VV-V", "voter 4"},
+        {"VVVs", "..x.", "VV-V", "absent 3"},
+        {"VVVs", "..x.", "VVsV", "voter 4"},
+        {"VVVs", "..xb", "VV-V", "behind 4"},
+        {"VVVs", "...n", "VV-V", "no-vote 4"},
+        {"VVVs", "..x.", "VV-s", "too-few-voters 3"},
+        {"VVVs", ".bx.", "VV-V", "behind 2"},
+        {"VVVV", "....", "VVsV", "spare 3"},
+        {"VVVV", ".x..", "VVsV", "silent 2"},
+        {"VVVV", ".n..", "VVsV", "no-vote 2"},
+        {"VVVV", "....", "sVVV", "transfer 2"},
+        {"VVVVV", ".....", "sVVVs", "spare 5"},
+        {"VVVVV", "....x", "VVVss", "spare 5"},
+        {"VVVss", "...x.", "VVVVV", "voter 5"},
+        {"VVVVVs", ".....x", "VVVVsV", "silent 6"},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct situation s = situation_of(rows[i][0], rows[i][1], rows[i][2]);
+        assert_step(&s, rows[i][3]);
+    }
+}
+
+static void nothing_changes_unless_the_leader_is_sure(void **state)
+{
+    struct situation s = situation_of("VVVs", "..x.", "VV-V");
+    s.view.just_elected = true;
+    assert_step(&s, "silent 3");
+    s.view.committed = false;
+    assert_step(&s, "changing 0");
+    s.view.leader_id = 0;
+    assert_step(&s, "not-leader 0");
+    s.view.version = 2;
+    assert_step(&s, "old-list 0");
+}
+
+static void assert_safe(char *roles, const char *health, const char *target)
+{
+    struct situation s = situation_of(roles, health, target);
+    struct member_step step = member_next_step(&s.view, &s.target);
+    assert_int_equal(step.wait == MEMBER_SETTLED, strcmp(roles, target) == 0);
+    size_t at = step.node_id - 1;
+    if (step.action == MEMBER_DO_TRANSFER) {
+        assert_true(at != 0 && roles[at] == 'V' && health[at] == '.' && target[at] == 'V');
+    }
+    if (step.action != MEMBER_DO_ASSIGN || (roles[at] != 'V' && step.role != MEMBER_VOTER)) {
+        return;
+    }
+    roles[at] = role_letters[step.role];
+    unsigned voters = 0, fit = 0, silent = 0;
+    for (unsigned i = 0; roles[i] != '\0'; i++) {
+        voters += roles[i] == 'V';
+        fit += roles[i] == 'V' && health[i] == '.';
+        silent += roles[i] == 'V' && health[i] == 'x';
+    }
+    assert_true(at != 0 && voters >= 2 && fit > voters / 2);
+    assert_true(step.role == MEMBER_VOTER || health[at] == 'x' || (silent == 0 && voters >= 3));
+}
+
+static void no_target_for_five_nodes_costs_the_quorum(void **state)
+{
+    for (unsigned n = 0; n < 3 * 27 * 27 * 27 * 27; n++) {
+        char roles[6] = "V", health[6] = ".", target[6] = {"Vs-"[n % 3]};
+        for (unsigned i = 1, rest = n / 3; i < 5; i++, rest /= 27) {
+            roles[i] = "Vs-"[rest % 3];
+            health[i] = ".xb"[rest / 3 % 3];
+            target[i] = "Vs-"[rest / 9 % 3];
+        }
+        assert_safe(roles, health, target);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_situation_has_its_step),
+        cmocka_unit_test(nothing_changes_unless_the_leader_is_sure),
+        cmocka_unit_test(no_target_for_five_nodes_costs_the_quorum),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

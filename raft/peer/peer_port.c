@@ -1,0 +1,497 @@
+/* Incoming: accept, feed the opening (peer_opening.h) until it has a hello, judge that, write the ack, and if
+ * that accepts hand the socket over. Every ending of an incoming connection goes through incoming_close().
+ *
+ * Outgoing: peer_connect.h does the work; here the roster judges its result. */
+#include "raft/peer/peer_port.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "proto/base/clock.h"
+#include "proto/base/list.h"
+#include "proto/limits.h"
+#include "raft/peer/handshake.h"
+#include "raft/peer/peer_address.h"
+#include "raft/peer/peer_connect.h"
+#include "raft/peer/peer_log.h"
+
+enum {
+    BACKLOG = 128,
+    PENDING_OF_A_CROWD = 16, /* from one address */
+    TLS_READS_PER_TURN = 8,  /* each may cost a signature */
+};
+
+struct outgoing {
+    struct list link;
+    struct peer_port *port;
+    uint32_t group;
+    peer_port_dial_cb cb; /* NULL: only a greeting */
+    void *data;
+    uint64_t asked_ms;
+    uint64_t peer_id;
+    struct peer_connect *connect;
+    bool cancelled; /* it may have succeeded just before */
+};
+
+struct incoming {
+    struct list link; /* in peer_port.pending while the handshake runs */
+    struct peer_port *port;
+    uv_stream_t *stream; /* raft_malloc'd; NULL once handed over */
+    struct peer_opening opening;
+    uv_timer_t timer;
+    char from[INET6_ADDRSTRLEN];
+};
+
+struct peer_port {
+    struct peer_port_config config;
+    struct handshake_self self;
+    struct handshake_node nodes[LIMIT_NODES];
+    uv_tcp_t listener;
+    const struct peer_port_ops *ops; /* NULL before peer_port_serve, and once detached */
+    void *data;
+    struct list pending; /* of incoming, oldest first */
+    unsigned pending_count;
+    struct list dialing; /* of outgoing */
+    unsigned open;       /* the listener, and the outgoing and incoming connections that are not freed yet */
+    bool closing;
+    struct peer_trust trust;
+    struct peer_log log;
+    uint64_t turn_ms;
+    unsigned turn_reads; /* of incoming connections, in the turn of the loop that began then */
+    char chunk[PEER_OPENING_READ_BYTES];
+    void (*close_cb)(void *data);
+    void *close_data;
+};
+
+/* ---- Closing of the port ---- */
+
+static void port_handle_closed(struct peer_port *port)
+{
+    CHECK(port->open > 0);
+    if (--port->open > 0) {
+        return;
+    }
+    void (*cb)(void *) = port->close_cb;
+    void *data = port->close_data;
+    peer_trust_deinit(&port->trust);
+    free(port);
+    if (cb != NULL) {
+        cb(data);
+    }
+}
+
+/* ---- Incoming ---- */
+
+static void incoming_closed_cb(uv_handle_t *timer)
+{
+    struct incoming *in = timer->data;
+    struct peer_port *port = in->port;
+    free(in);
+    port_handle_closed(port);
+}
+
+static void incoming_close(struct incoming *in)
+{
+    list_remove(&in->link);
+    in->port->pending_count--;
+    if (in->stream != NULL) {
+        uv_close((uv_handle_t *)in->stream, (uv_close_cb)raft_free);
+    }
+    peer_opening_deinit(&in->opening);
+    uv_close((uv_handle_t *)&in->timer, incoming_closed_cb);
+}
+
+/* A sender or an address that is not known here may be in the list that the hello brings. */
+static enum handshake_verdict judge_sender(const struct peer_port *port, const struct handshake_hello *hello)
+{
+    enum handshake_verdict verdict = handshake_judge(&port->self, hello);
+    if (verdict != HANDSHAKE_ACCEPTED && verdict != HANDSHAKE_SENDER && verdict != HANDSHAKE_ADDRESS) {
+        return verdict;
+    }
+    if (port->ops == NULL) {
+        return HANDSHAKE_NOT_READY;
+    }
+    struct greeting greeting = hello->greeting;
+    const struct member *sender = members_find(&greeting.members, hello->sender_id);
+    if (hello->target_id == HANDSHAKE_ANY_NODE || sender == NULL ||
+        strcmp(sender->peer, hello->address) != 0) {
+        greeting.members.version = 0;
+    }
+    verdict = roster_admit(port->config.roster, hello->sender_id, &greeting, clock_boot_ms());
+    return verdict == HANDSHAKE_ACCEPTED ? handshake_judge(&port->self, hello) : verdict;
+}
+
+static void judge_hello(
+    const struct peer_port *port, const struct handshake_hello *hello, struct handshake_ack *ack)
+{
+    ack->verdict = judge_sender(port, hello);
+    if (ack->verdict != HANDSHAKE_ACCEPTED) {
+        return;
+    }
+    if (hello->target_id == HANDSHAKE_ANY_NODE) {
+        roster_greeting(port->config.roster, hello->sender_id, &ack->greeting);
+        return;
+    }
+    bool for_raft = hello->group != HANDSHAKE_NO_GROUP;
+    roster_on_hello(port->config.roster, hello->sender_id, &hello->greeting, for_raft, clock_boot_ms(), ack);
+    if (ack->verdict == HANDSHAKE_ACCEPTED) {
+        port->ops->greeted(port->data, hello->sender_id, &hello->greeting);
+    }
+}
+
+static void incoming_on_hello(struct incoming *in)
+{
+    struct peer_port *port = in->port;
+    struct peer_opening *o = &in->opening;
+    judge_hello(port, &o->hello, &o->ack);
+    peer_opening_answer(o);
+    bool written = peer_socket_write_opening(in->stream, o);
+    bool only_greets = o->hello.group == HANDSHAKE_NO_GROUP && !o->hello.greeting.opens_link;
+    if (o->ack.verdict != HANDSHAKE_ACCEPTED) {
+        peer_log_refused_here(&port->log, in->from, o);
+    } else if (written && !only_greets && o->hello.target_id != HANDSHAKE_ANY_NODE) {
+        struct peer_socket socket = peer_socket_take(in->stream, o);
+        in->stream = NULL;
+        log_debug(port->config.logger, "peer-accepted", "peer=%" PRIu64, o->peer_id);
+        port->ops->accepted(port->data, &o->hello, &socket);
+    }
+    incoming_close(in);
+}
+
+/* Many TLS handshakes at once must not delay heartbeats. Without a buffer, libuv reads in a later turn. */
+static void incoming_alloc_cb(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)
+{
+    struct peer_port *port = ((struct incoming *)handle->data)->port;
+    uint64_t now_ms = uv_now(handle->loop);
+    port->turn_reads = port->turn_ms == now_ms ? port->turn_reads + 1 : 1;
+    port->turn_ms = now_ms;
+    bool waits = port->trust.tls != NULL && port->turn_reads > TLS_READS_PER_TURN;
+    *buf = uv_buf_init(port->chunk, waits ? 0 : sizeof port->chunk);
+}
+
+static void incoming_read_cb(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
+{
+    struct incoming *in = stream->data;
+    if (n == 0 || n == UV_ENOBUFS) {
+        return;
+    }
+    if (n < 0) {
+        incoming_close(in);
+        return;
+    }
+    enum peer_opening_state state = peer_opening_receive(&in->opening, bytes_of(buf->base, (size_t)n));
+    if (state == PEER_OPENING_HAS_HELLO) {
+        incoming_on_hello(in);
+        return;
+    }
+    if (state == PEER_OPENING_REFUSED) {
+        peer_log_refused_here(&in->port->log, in->from, &in->opening);
+    }
+    if (!peer_socket_write_opening(stream, &in->opening) || state == PEER_OPENING_REFUSED) {
+        incoming_close(in);
+    }
+}
+
+static void incoming_timeout_cb(uv_timer_t *timer)
+{
+    incoming_close(timer->data);
+}
+
+/* A crowd from one address pushes out its own connections, not those of peers. */
+static void make_room_for(struct peer_port *port, const char *from)
+{
+    struct list *oldest_alike = NULL;
+    unsigned alike = 0;
+    list_for_each (node, tmp, &port->pending) {
+        if (strcmp(list_entry(node, struct incoming, link)->from, from) == 0 && alike++ == 0) {
+            oldest_alike = node;
+        }
+    }
+    peer_log_dropped(&port->log, PEER_PORT_PENDING_MAX);
+    struct list *dropped = alike >= PENDING_OF_A_CROWD ? oldest_alike : port->pending.next;
+    incoming_close(list_entry(dropped, struct incoming, link));
+}
+
+static bool remote_name(const uv_tcp_t *tcp, char *out, size_t len)
+{
+    struct sockaddr_storage address;
+    int address_len = sizeof address;
+    return uv_tcp_getpeername(tcp, (struct sockaddr *)&address, &address_len) == 0 &&
+           uv_ip_name((struct sockaddr *)&address, out, len) == 0;
+}
+
+static void connection_cb(uv_stream_t *listener, int status)
+{
+    struct peer_port *port = listener->data;
+    if (status != 0) {
+        peer_log_accept_failed(&port->log, uv_strerror(status));
+        return;
+    }
+    uv_tcp_t *tcp = raft_malloc(sizeof *tcp);
+    CHECK(tcp != NULL && uv_tcp_init(port->config.loop, tcp) == 0);
+    struct incoming *in = xcalloc(1, sizeof *in);
+    in->port = port;
+    in->stream = (uv_stream_t *)tcp;
+    peer_opening_accept(&in->opening, &port->self, &port->trust);
+    CHECK(uv_timer_init(port->config.loop, &in->timer) == 0);
+    tcp->data = in->timer.data = in;
+    port->open++;
+    list_push_back(&port->pending, &in->link);
+    port->pending_count++;
+    if (uv_accept(listener, in->stream) != 0 || !remote_name(tcp, in->from, sizeof in->from) ||
+        uv_read_start(in->stream, incoming_alloc_cb, incoming_read_cb) != 0) {
+        incoming_close(in);
+        return;
+    }
+    peer_socket_tune(tcp);
+    CHECK(uv_timer_start(&in->timer, incoming_timeout_cb, PEER_PORT_HANDSHAKE_TIMEOUT_MS, 0) == 0);
+    if (port->pending_count > PEER_PORT_PENDING_MAX) {
+        make_room_for(port, in->from);
+    }
+}
+
+static void close_pending(struct peer_port *port)
+{
+    list_for_each (node, tmp, &port->pending) {
+        incoming_close(list_entry(node, struct incoming, link));
+    }
+}
+
+/* ---- Outgoing ---- */
+
+/* Have both sides accepted each other? */
+static bool outgoing_accepted(const struct outgoing *out, const struct peer_connect_result *result)
+{
+    struct peer_port *port = out->port;
+    if (out->cancelled || port->ops == NULL) {
+        return false;
+    }
+    peer_log_dialed(&port->log, out->peer_id, out->group, result);
+    return result->error[0] == '\0' && roster_on_ack(port->config.roster, out->peer_id, &result->ack,
+                                           out->asked_ms, clock_boot_ms()) == HANDSHAKE_ACCEPTED;
+}
+
+static void outgoing_done_cb(void *data, struct peer_connect_result *result)
+{
+    struct outgoing *out = data;
+    struct peer_port *port = out->port;
+    list_remove(&out->link);
+    bool accepted = outgoing_accepted(out, result);
+    if (accepted) {
+        port->ops->greeted(port->data, out->peer_id, &result->ack.greeting);
+    }
+    if (result->socket.stream != NULL && (!accepted || out->cb == NULL)) {
+        peer_socket_close(&result->socket);
+    }
+    if (out->cb != NULL) {
+        out->cb(out->data, accepted ? &result->socket : NULL, &result->ack.greeting);
+    } else if (port->ops != NULL) {
+        roster_greeted(port->config.roster, out->peer_id, accepted);
+    }
+    free(out);
+    port_handle_closed(port);
+}
+
+/* Made when it is sent, so that the peer's clock is measured over one round trip. */
+static void outgoing_make_hello(void *data, struct handshake_hello *hello)
+{
+    struct outgoing *out = data;
+    const struct handshake_self *self = &out->port->self;
+    *hello = (struct handshake_hello){
+        .cluster_hash = self->cluster_hash,
+        .sender_id = self->node_id,
+        .target_id = out->peer_id,
+        .group_count = self->group_count,
+        .group = out->group,
+        .election_timeout_ms = self->election_timeout_ms,
+    };
+    snprintf(hello->address, sizeof hello->address, "%s", handshake_find_node(self, self->node_id)->address);
+    roster_greeting(out->port->config.roster, out->peer_id, &hello->greeting);
+    hello->greeting.opens_link = out->group == HANDSHAKE_NO_GROUP && out->cb != NULL;
+    out->asked_ms = clock_boot_ms();
+}
+
+void peer_port_dial(
+    struct peer_port *port, const struct replica_peer *peer, uint32_t group, peer_port_dial_cb cb, void *data)
+{
+    struct outgoing *out = xmalloc(sizeof *out);
+    *out = (struct outgoing){.port = port, .group = group, .cb = cb, .data = data, .peer_id = peer->id};
+    const struct peer_connect_config config = {
+        .loop = port->config.loop,
+        .self = &port->self,
+        .trust = &port->trust,
+        .peer_id = peer->id,
+        .timeout_ms = PEER_PORT_CONNECT_TIMEOUT_MS,
+        .make_hello = outgoing_make_hello,
+        .done = outgoing_done_cb,
+        .data = out,
+    };
+    out->connect = peer_connect_start(&config, peer->address);
+    list_push_back(&port->dialing, &out->link);
+    port->open++;
+}
+
+void peer_port_greet(struct peer_port *port, uint64_t node_id)
+{
+    const struct replica_peer peer = {
+        .id = node_id, .address = handshake_find_node(&port->self, node_id)->address};
+    peer_port_dial(port, &peer, HANDSHAKE_NO_GROUP, NULL, NULL);
+}
+
+static void cancel_dials(struct peer_port *port)
+{
+    list_for_each (node, tmp, &port->dialing) {
+        struct outgoing *out = list_entry(node, struct outgoing, link);
+        out->cancelled = true;
+        peer_connect_cancel(out->connect);
+    }
+}
+
+void peer_port_detach_roster(struct peer_port *port)
+{
+    port->ops = NULL;
+    cancel_dials(port);
+}
+
+const struct peer_failure *peer_port_failure(struct peer_port *port, uint64_t node_id)
+{
+    return peer_log_failure(&port->log, node_id);
+}
+
+void peer_port_set_peers(struct peer_port *port, const struct replica_peer *peers, unsigned n_peers)
+{
+    CHECK(n_peers <= LIMIT_NODES);
+    for (unsigned i = 0; i < n_peers; i++) {
+        port->nodes[i] = (struct handshake_node){.id = peers[i].id, .address = peers[i].address};
+    }
+    port->self.n_nodes = n_peers;
+    CHECK(handshake_find_node(&port->self, port->self.node_id) != NULL);
+    peer_log_forget(&port->log);
+}
+
+bool peer_port_set_trust(struct peer_port *port, const struct peer_trust *trust)
+{
+    bool changed = !peer_trust_equal(&port->trust, trust);
+    if (changed) {
+        close_pending(port);
+        cancel_dials(port);
+        peer_log_forget(&port->log);
+    }
+    peer_trust_deinit(&port->trust);
+    peer_trust_copy(&port->trust, trust);
+    return changed;
+}
+
+/* ---- Opening and closing ---- */
+
+static void listener_closed_cb(uv_handle_t *handle)
+{
+    port_handle_closed(handle->data);
+}
+
+/* Bind to the first address of @text that the machine has. */
+static int bind_to(struct peer_port *port, const struct peer_address *address)
+{
+    struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE};
+    uv_getaddrinfo_t resolve;
+    int rv = uv_getaddrinfo(port->config.loop, &resolve, NULL, address->host, address->port, &hints);
+    if (rv != 0) {
+        return rv;
+    }
+    rv = UV_EADDRNOTAVAIL;
+    for (struct addrinfo *a = resolve.addrinfo; a != NULL && rv != 0; a = a->ai_next) {
+        rv = uv_tcp_bind(&port->listener, a->ai_addr, 0);
+    }
+    uv_freeaddrinfo(resolve.addrinfo);
+    return rv;
+}
+
+static enum status listen_on_own_address(struct peer_port *port, char *errmsg, size_t len)
+{
+    const char *text = port->config.listen_address;
+    if (text == NULL) {
+        text = handshake_find_node(&port->self, port->self.node_id)->address;
+    }
+    struct peer_address address;
+    if (!peer_address_parse(text, &address)) {
+        snprintf(errmsg, len, "this node's peer address \"%s\" is not HOST:PORT", text);
+        return STATUS_INVALID;
+    }
+    int rv = bind_to(port, &address);
+    if (rv == 0) {
+        rv = uv_listen((uv_stream_t *)&port->listener, BACKLOG, connection_cb);
+    }
+    if (rv != 0) {
+        snprintf(errmsg, len,
+            "cannot listen for peers on %s: %s; it must be an address of this machine, on a "
+            "free port (see peer_listen)",
+            text, uv_strerror(rv));
+        return STATUS_IO;
+    }
+    return STATUS_OK;
+}
+
+enum status peer_port_open(
+    const struct peer_port_config *config, struct peer_port **out, char *errmsg, size_t len)
+{
+    struct peer_port *port = xcalloc(1, sizeof *port);
+    port->config = *config;
+    port->config.cluster = NULL;
+    port->self = (struct handshake_self){
+        .cluster_hash = handshake_cluster_hash(config->cluster),
+        .node_id = config->node_id,
+        .group_count = config->group_count,
+        .election_timeout_ms = config->election_timeout_ms,
+        .nodes = port->nodes,
+        .members = &config->roster->copy.members,
+    };
+    peer_port_set_peers(port, config->peers, config->n_peers);
+    if (config->trust != NULL) {
+        peer_trust_copy(&port->trust, config->trust);
+    }
+    port->log = (struct peer_log){.logger = config->logger, .self = &port->self, .roster = config->roster};
+    list_init(&port->pending);
+    list_init(&port->dialing);
+    CHECK(uv_tcp_init(config->loop, &port->listener) == 0);
+    port->listener.data = port;
+    port->open = 1;
+    enum status status = listen_on_own_address(port, errmsg, len);
+    if (status != STATUS_OK) {
+        peer_port_close(port, NULL, NULL);
+        return status;
+    }
+    *out = port;
+    return STATUS_OK;
+}
+
+void peer_port_serve(struct peer_port *port, const struct peer_port_ops *ops, void *data)
+{
+    port->ops = ops;
+    port->data = data;
+}
+
+int peer_port_listener(const struct peer_port *port)
+{
+    uv_os_fd_t fd;
+    CHECK(uv_fileno((const uv_handle_t *)&port->listener, &fd) == 0);
+    return fd;
+}
+
+unsigned peer_port_pending(const struct peer_port *port)
+{
+    return port->pending_count;
+}
+
+void peer_port_close(struct peer_port *port, void (*cb)(void *data), void *data)
+{
+    CHECK(!port->closing);
+    port->closing = true;
+    port->close_cb = cb;
+    port->close_data = data;
+    uv_close((uv_handle_t *)&port->listener, listener_closed_cb);
+    close_pending(port);
+}

@@ -1,0 +1,103 @@
+#include "tools/wbclient/admin/advice.h"
+
+#include <ctype.h>
+#include <stdio.h>
+
+#include "proto/pb.h"
+#include "tools/wbclient/maps.h"
+
+const Wbrpc__StatusReply *advice_reply(const struct wbcache_status *status, size_t node, struct arena *arena)
+{
+    const struct wbcache_node_details *details = wbcache_node_details(status, node);
+    if (details == NULL) {
+        return NULL;
+    }
+    return (const Wbrpc__StatusReply *)pb_unpack(
+        &wbrpc__status_reply__descriptor, bytes_of(details->encoded, details->encoded_len), arena);
+}
+
+void advice_find(const struct wbcache_status *status, struct problems *out)
+{
+    struct arena arena;
+    arena_init(&arena);
+    struct members list;
+    struct maps *maps = maps_from_status(status);
+    struct problems_input in = {.maps = maps};
+    for (size_t i = 0; i < status->n_nodes && i < PROBLEMS_NODES_MAX; i++) {
+        const struct wbcache_node_status *node = &status->nodes[i];
+        const Wbrpc__StatusReply *reply = advice_reply(status, i, &arena);
+        in.nodes[in.n_nodes++] =
+            (struct problems_node){node->node_id, node->client_address, reply, node->code};
+        if (reply != NULL &&
+            wbcache_node_details(status, i)->members_version == wbcache_members_version(status) &&
+            members_decode(pb_bytes(reply->members), &list)) {
+            in.members = &list;
+        }
+    }
+    problems_find(&in, out);
+    maps_unref(maps);
+    arena_deinit(&arena);
+}
+
+static const char *text_of(const struct buf *text)
+{
+    return (const char *)text->data;
+}
+
+void advice_write(const struct problem *p, const char *separator, struct buf *out)
+{
+    for (const char *c = problem_word(p->kind); *c != '\0'; c++) {
+        buf_printf(out, "%c", *c == '-' ? ' ' : toupper((unsigned char)*c));
+    }
+    buf_printf(out, ": %s.", text_of(&p->title));
+    if (p->text.len > 0) {
+        buf_printf(out, "%s%s", separator, text_of(&p->text));
+    }
+    if (p->quote.len > 0) {
+        buf_printf(out, "%s[%s]", separator, text_of(&p->quote));
+    }
+    if (p->todo.len > 0) {
+        buf_printf(out, "%s%s", separator, text_of(&p->todo));
+    }
+}
+
+void advice_print(const struct wbcache_status *status)
+{
+    struct problems problems;
+    advice_find(status, &problems);
+    for (size_t i = 0; i < problems.n; i++) {
+        struct buf text = {0};
+        advice_write(&problems.items[i], "\n  ", &text);
+        printf("\n%s\n", text_of(&text));
+        buf_deinit(&text);
+    }
+    problems_deinit(&problems);
+}
+
+static json_t *problem_json(const struct problem *p)
+{
+    json_t *nodes = json_array(), *groups = json_array();
+    for (unsigned i = 0; i < p->n_nodes; i++) {
+        json_array_append_new(nodes, json_integer((json_int_t)p->nodes[i]));
+    }
+    for (unsigned group = 0; group < LIMIT_GROUPS; group++) {
+        if (p->groups[group]) {
+            json_array_append_new(groups, json_integer(group));
+        }
+    }
+    return json_pack("{s:s, s:s, s:o, s:o, s:s, s:s, s:s, s:s}", "problem", problem_word(p->kind), "severity",
+        problem_severity_name(p->kind), "nodes", nodes, "groups", groups, "title", text_of(&p->title), "text",
+        text_of(&p->text), "quote", text_of(&p->quote), "todo", text_of(&p->todo));
+}
+
+json_t *advice_json(const struct wbcache_status *status)
+{
+    struct problems problems;
+    advice_find(status, &problems);
+    json_t *all = json_array();
+    for (size_t i = 0; i < problems.n; i++) {
+        json_array_append_new(all, problem_json(&problems.items[i]));
+    }
+    problems_deinit(&problems);
+    return all;
+}

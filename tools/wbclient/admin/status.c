@@ -1,0 +1,305 @@
+/* status and lag: the statuses of all nodes, combined for the whole cluster. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tools/wbclient/admin/advice.h"
+#include "tools/wbclient/args.h"
+#include "tools/wbclient/commands.h"
+#include "tools/wbclient/admin/node_view.h"
+#include "tools/wbclient/output.h"
+#include "tools/wbclient/admin/status_view.h"
+#include "tools/wbclient/tls.h"
+
+struct view status_leader(const struct wbcache_status *status, uint32_t group)
+{
+    struct view best = {NULL, NULL};
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const struct wbcache_node_status *node = &status->nodes[i];
+        for (size_t j = 0; node->code == WBCACHE_OK && j < node->n_groups; j++) {
+            const struct wbcache_group_status *g = &node->groups[j];
+            if (g->group == group && strcmp(g->role, "leader") == 0 &&
+                (best.group == NULL || g->term > best.group->term)) {
+                best = (struct view){node, g};
+            }
+        }
+    }
+    return best;
+}
+
+uint32_t status_group_count(const struct wbcache_status *status)
+{
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        if (status->nodes[i].code == WBCACHE_OK) {
+            return status->nodes[i].group_count;
+        }
+    }
+    return 0;
+}
+
+uint32_t status_ready_groups(const struct wbcache_status *status)
+{
+    uint32_t ready = 0;
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        const struct wbcache_group_status *g = status_leader(status, group).group;
+        ready += g != NULL && g->ready;
+    }
+    return ready;
+}
+
+uint64_t status_lag(const struct wbcache_group_status *g)
+{
+    return g->applied_index > g->flushed_index ? g->applied_index - g->flushed_index : 0;
+}
+
+const char *status_advice(const struct wbcache_group_status *g)
+{
+    return problem_flush_advice(strcmp(g->flush_state, "halted") == 0 ? "halt" : g->flush_error_class);
+}
+
+const struct wbcache_group_details *status_replica(
+    const struct wbcache_status *status, size_t node, uint32_t group)
+{
+    for (size_t i = 0; i < status->nodes[node].n_groups; i++) {
+        if (status->nodes[node].groups[i].group == group) {
+            return wbcache_group_details(status, node, i);
+        }
+    }
+    return NULL;
+}
+
+uint64_t status_set_aside(const struct wbcache_status *status, uint32_t group)
+{
+    const struct wbcache_node_status *leader = status_leader(status, group).node;
+    return leader != NULL ? status_replica(status, (size_t)(leader - status->nodes), group)->set_aside : 0;
+}
+
+const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status *status)
+{
+    const struct wbcache_node_status *leader = status_leader(status, 0).node;
+    return leader != NULL ? wbcache_node_details(status, (size_t)(leader - status->nodes))->upgrade : NULL;
+}
+
+/* ---- Printing for people ---- */
+
+static void print_nodes(const struct wbcache_status *status)
+{
+    printf("%-5s %-24s %-6s %-9s %11s %10s %18s %7s\n", "node", "address", "up", "uptime", "connections",
+        "memory", "cache", "to db");
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const struct wbcache_node_status *n = &status->nodes[i];
+        char id[24] = "?", database[24] = "-";
+        if (n->node_id != 0) {
+            snprintf(id, sizeof id, "%" PRIu64, n->node_id);
+        }
+        if (n->code == WBCACHE_OK) {
+            char cache[80] = "-";
+            if (n->memory_max_bytes != 0) { /* the keys' part of memory_max */
+                snprintf(cache, sizeof cache, "%s (%.0f %%)", human_bytes(n->cache_bytes).s,
+                    100.0 * (double)n->cache_bytes / (double)n->memory_max_bytes);
+            }
+            if (n->database_connections != 0) {
+                snprintf(database, sizeof database, "%" PRIu32 "/%" PRIu32, n->database_connections_used,
+                    n->database_connections);
+            }
+            printf("%-5s %-24s %-6s %-9s %11" PRIu64 " %10s %18s %7s%s\n", id, n->client_address, "yes",
+                human_ms(n->uptime_ms).s, n->connections, human_bytes(n->memory_bytes).s, cache, database,
+                node_view_votes(status, n->node_id) == 0 ? "  standby" : "");
+        } else {
+            printf("%-5s %-24s no     (%s)\n", id, n->client_address, wbcache_code_name(n->code));
+        }
+    }
+}
+
+static void print_group_header(void)
+{
+    printf("\n%-5s %-9s %-5s %6s %10s %10s %8s %8s %10s %8s  %s\n", "group", "role", "node", "term",
+        "applied", "flushed", "lag", "dirty", "bytes", "oldest", "flush");
+}
+
+static void print_group_status(const struct wbcache_node_status *node, const struct wbcache_group_status *g)
+{
+    bool paused = g->settings.paused && strcmp(g->flush_state, "active") == 0;
+    bool leader = strcmp(g->role, "leader") == 0;
+    printf("%-5" PRIu32 " %-9s %-5" PRIu64 " %6" PRIu64 " %10" PRIu64 " %10" PRIu64 " %8" PRIu64 " %8" PRIu64
+           " %10s %8s  %s%s\n",
+        g->group, leader && !g->ready ? "starting" : g->role, node->node_id, g->term, g->applied_index,
+        g->flushed_index, status_lag(g), g->dirty_entries, human_bytes(g->dirty_bytes).s,
+        human_ms(g->oldest_dirty_ms).s, paused ? "paused" : g->flush_state,
+        leader && !g->ready ? " (not ready)" : "");
+}
+
+static void print_followers(const struct wbcache_status *status, uint32_t group, struct view leader)
+{
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const struct wbcache_node_status *node = &status->nodes[i];
+        for (size_t j = 0; node->code == WBCACHE_OK && j < node->n_groups; j++) {
+            if (node->groups[j].group == group && &node->groups[j] != leader.group) {
+                struct wbcache_group_status shown = node->groups[j];
+                if (node_ids_have(wbcache_group_details(status, i, j)->standbys, node->node_id)) {
+                    shown.role = "standby";
+                }
+                print_group_status(node, &shown);
+            }
+        }
+    }
+}
+
+static void print_groups(const struct wbcache_status *status, bool all)
+{
+    uint32_t n = status_group_count(status);
+    print_group_header();
+    for (uint32_t group = 0; group < n; group++) {
+        struct view leader = status_leader(status, group);
+        if (leader.group != NULL) {
+            print_group_status(leader.node, leader.group);
+        } else {
+            printf("%-5" PRIu32 " no leader\n", group);
+        }
+        if (all) {
+            print_followers(status, group, leader);
+        }
+    }
+}
+
+/* Print how fresh PostgreSQL is. The time is by PostgreSQL's clock, the age by this machine's. */
+static void print_freshness(const struct wbcache_status *status)
+{
+    uint64_t now_ms = session_wall_ms();
+    printf("\n%-5s %-27s %9s %9s %11s %8s %10s %10s %8s\n", "group", "PostgreSQL is fresh as of", "ago",
+        "set aside", "quarantined", "lost", "retained", "bytes", "batches");
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        const struct wbcache_group_status *g = status_leader(status, group).group;
+        if (g == NULL) {
+            continue;
+        }
+        bool known = g->fresh_as_of_ms != 0 && !g->recovering;
+        uint64_t age_ms = now_ms > g->fresh_as_of_ms ? now_ms - g->fresh_as_of_ms : 0;
+        printf("%-5" PRIu32 " %-27s %9s %9" PRIu64 " %11" PRIu64 " %8" PRIu64 " %10" PRIu64 " %10s %8" PRIu64
+               "\n",
+            group,
+            known           ? human_time(g->fresh_as_of_ms).s
+            : g->recovering ? "not before it has recovered"
+                            : "not known yet",
+            known ? human_age(age_ms).s : "-", status_set_aside(status, group), g->quarantined, g->lost,
+            g->retained, human_bytes(g->retained_bytes).s, g->retained_batches);
+    }
+}
+
+/* ---- The commands ---- */
+
+bool status_cluster_is_away(struct session *s)
+{
+    if (s->unanswered && s->cache != NULL) {
+        struct wbcache_status *status;
+        wbcache_set_deadline(s->cache, 0); /* the user's may be too short to prove anything */
+        s->unanswered = wbcache_status(s->cache, &status) != WBCACHE_OK || status_ready_groups(status) == 0;
+        wbcache_set_deadline(s->cache, s->deadline_ms);
+        wbcache_status_free(status);
+    }
+    return s->unanswered;
+}
+
+int command_status(struct session *s, const struct bytes *args, size_t n)
+{
+    bool all = n == 1;
+    if (all && !bytes_equal(args[0], bytes_from_text("--all"))) {
+        return session_usage(s, "usage: status [--all]");
+    }
+    struct wbcache_status *status;
+    int code = wbcache_status(s->cache, &status);
+    if (code != WBCACHE_OK) {
+        wbcache_status_free(status);
+        return output_failure(s, code);
+    }
+    if (s->json) {
+        session_print_json(status_json(status));
+    } else {
+        print_nodes(status);
+        print_groups(status, all);
+        print_freshness(status);
+        tls_print_status(status);
+        advice_print(status);
+    }
+    bool serves = status_ready_groups(status) == status_group_count(status);
+    wbcache_status_free(status);
+    return serves ? EXIT_DONE : EXIT_FAILED;
+}
+
+struct lag {
+    uint64_t entries;
+    uint64_t dirty_entries;
+    uint64_t dirty_bytes;
+    uint64_t oldest_ms;
+    uint32_t unled;
+};
+
+static void lag_add(struct lag *total, const struct wbcache_group_status *g)
+{
+    total->entries += status_lag(g);
+    total->dirty_entries += g->dirty_entries;
+    total->dirty_bytes += g->dirty_bytes;
+    if (g->oldest_dirty_ms > total->oldest_ms) {
+        total->oldest_ms = g->oldest_dirty_ms;
+    }
+}
+
+static void print_lag_line(const char *what, const struct lag *l)
+{
+    printf("%-8s %8" PRIu64 " entries behind, %8" PRIu64 " dirty keys, %10s, oldest %s\n", what, l->entries,
+        l->dirty_entries, human_bytes(l->dirty_bytes).s, human_ms(l->oldest_ms).s);
+}
+
+static json_t *group_lag_json(const struct lag *l)
+{
+    json_t *o = json_object();
+    json_set_u64(o, "lag_entries", l->entries);
+    json_set_u64(o, "dirty_entries", l->dirty_entries);
+    json_set_u64(o, "dirty_bytes", l->dirty_bytes);
+    json_set_u64(o, "oldest_dirty_ms", l->oldest_ms);
+    return o;
+}
+
+int command_lag(struct session *s, const struct bytes *args, size_t n)
+{
+    struct wbcache_status *status;
+    int code = wbcache_status(s->cache, &status);
+    if (code != WBCACHE_OK) {
+        wbcache_status_free(status);
+        return output_failure(s, code);
+    }
+    struct lag total = {0};
+    json_t *groups = json_array();
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        struct view leader = status_leader(status, group);
+        struct lag one = {.unled = leader.group == NULL};
+        if (leader.group != NULL) {
+            lag_add(&one, leader.group);
+            lag_add(&total, leader.group);
+        }
+        total.unled += one.unled;
+        if (s->json) {
+            json_t *o = group_lag_json(&one);
+            json_set_u64(o, "group", group);
+            json_object_set_new(o, "known", json_boolean(!one.unled));
+            json_array_append_new(groups, o);
+        } else {
+            char name[24];
+            snprintf(name, sizeof name, "group %" PRIu32, group);
+            if (one.unled) {
+                printf("%-8s has no leader: its lag is not known\n", name);
+            } else {
+                print_lag_line(name, &one);
+            }
+        }
+    }
+    if (s->json) {
+        session_print_json(json_pack(
+            "{s:o, s:o, s:i}", "groups", groups, "total", group_lag_json(&total), "unled", (int)total.unled));
+    } else {
+        json_decref(groups);
+        print_lag_line(total.unled == 0 ? "total" : "known", &total);
+    }
+    wbcache_status_free(status);
+    return total.unled == 0 ? EXIT_DONE : EXIT_FAILED;
+}

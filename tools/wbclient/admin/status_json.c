@@ -1,0 +1,215 @@
+/* The cluster's status as JSON: everything that the library returns. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "tools/wbclient/admin/advice.h"
+#include "tools/wbclient/maps.h"
+#include "tools/wbclient/admin/node_view.h"
+#include "tools/wbclient/output.h"
+#include "tools/wbclient/admin/status_view.h"
+#include "tools/wbclient/tls.h"
+
+void json_set_u64(json_t *object, const char *name, uint64_t value)
+{
+    json_object_set_new(object, name, json_integer((json_int_t)value));
+}
+
+json_t *settings_json(const struct wbcache_flush_settings *settings)
+{
+    json_t *o = json_object();
+    if (settings->has_paused) {
+        json_object_set_new(o, "paused", json_boolean(settings->paused));
+    }
+#define SETTING(name)                                                                                        \
+    if (settings->has_##name) {                                                                              \
+        json_set_u64(o, #name, settings->name);                                                              \
+    }
+    SETTING(rows_per_second)
+    SETTING(batch_rows)
+    SETTING(batch_bytes)
+    SETTING(age_ms)
+#undef SETTING
+    return o;
+}
+
+/* For numbers that use all 64 bits: JSON's integers are signed. */
+static void json_set_hex(json_t *object, const char *name, uint64_t value)
+{
+    json_object_set_new(object, name, json_sprintf("%016" PRIx64, value));
+}
+
+static json_t *node_ids_json(struct wbcache_node_ids set)
+{
+    json_t *ids = json_array();
+    for (size_t i = 0; i < set.n; i++) {
+        json_array_append_new(ids, json_integer((json_int_t)set.ids[i]));
+    }
+    return ids;
+}
+
+static void json_set_group_details(json_t *o, const struct wbcache_group_details *details)
+{
+    json_set_u64(o, "level", details->level);
+    json_set_u64(o, "checked_index", details->checked_index);
+    json_set_u64(o, "differs_from", details->differs_from);
+    json_object_set_new(o, "voters", node_ids_json(details->voters));
+    json_object_set_new(o, "standbys", node_ids_json(details->standbys));
+    json_object_set_new(o, "silent", node_ids_json(details->silent));
+    json_object_set_new(o, "changing", json_boolean(details->changing));
+    json_object_set_new(o, "change_waits_for", json_string(details->change_waits_for));
+    json_set_u64(o, "change_node", details->change_node);
+    json_set_u64(o, "set_aside", details->set_aside);
+}
+
+static json_t *group_status_json(
+    const struct wbcache_group_status *g, const struct wbcache_group_details *details)
+{
+    json_t *o = json_object();
+    json_set_u64(o, "group", g->group);
+    json_object_set_new(o, "role", json_string(g->role));
+    json_object_set_new(o, "ready", json_boolean(g->ready));
+    json_object_set_new(o, "flush_state", json_string(g->flush_state));
+    json_object_set_new(o, "flush_error", json_string(g->flush_error));
+    json_object_set_new(o, "flush_error_class", json_string(g->flush_error_class));
+    json_object_set_new(o, "flush_error_sqlstate", json_string(g->flush_error_sqlstate));
+    json_object_set_new(o, "recovering", json_boolean(g->recovering));
+    json_object_set_new(o, "watched", json_boolean(g->watched));
+    json_object_set_new(o, "paused", json_boolean(g->settings.paused));
+    json_object_set_new(o, "flush_settings", settings_json(&g->settings));
+    json_set_u64(o, "lag_entries", status_lag(g));
+/* Every plain number of the struct under its own name. */
+#define NUMBER(name) json_set_u64(o, #name, g->name)
+    NUMBER(leader_id);
+    NUMBER(term);
+    NUMBER(last_index);
+    NUMBER(commit_index);
+    NUMBER(applied_index);
+    NUMBER(flushed_index);
+    NUMBER(last_batch);
+    NUMBER(dirty_entries);
+    NUMBER(dirty_bytes);
+    NUMBER(oldest_dirty_ms);
+    NUMBER(batches_in_flight);
+    NUMBER(entries);
+    NUMBER(bytes);
+    NUMBER(rows_flushed);
+    NUMBER(batches_flushed);
+    NUMBER(writes_applied);
+    NUMBER(loads);
+    NUMBER(epoch);
+    NUMBER(hits);
+    NUMBER(misses);
+    NUMBER(flush_failures);
+    NUMBER(fenced);
+    NUMBER(evicted);
+    NUMBER(expired);
+    NUMBER(expiring);
+    NUMBER(sessions);
+    NUMBER(session_results);
+    NUMBER(session_bytes);
+    NUMBER(contact_age_ms);
+    NUMBER(flush_error_ms);
+    NUMBER(quarantined);
+    NUMBER(retained);
+    NUMBER(retained_bytes);
+    NUMBER(retained_batches);
+    NUMBER(rewinds);
+    NUMBER(lost);
+    NUMBER(lost_ms);
+    NUMBER(fresh_as_of_ms);
+#undef NUMBER
+    json_set_hex(o, "state_hash", g->state_hash);
+    json_set_group_details(o, details);
+    return o;
+}
+
+/* Nodes of older releases report none. */
+static json_t *peers_json(const struct wbcache_status *status, size_t node)
+{
+    struct arena arena;
+    arena_init(&arena);
+    const Wbrpc__StatusReply *reply = advice_reply(status, node, &arena);
+    json_t *peers = json_array();
+    for (size_t i = 0; reply != NULL && i < reply->n_peers; i++) {
+        const Wbrpc__PeerStatus *peer = reply->peers[i];
+        json_t *o = json_pack("{s:I, s:b}", "id", (json_int_t)peer->node_id, "heard", peer->heard);
+        output_set_bytes(o, "failure", bytes_from_text(peer->failure != NULL ? peer->failure : ""));
+        json_array_append_new(peers, o);
+    }
+    arena_deinit(&arena);
+    return peers;
+}
+
+static json_t *node_status_json(const struct wbcache_status *status, size_t node)
+{
+    const struct wbcache_node_status *n = &status->nodes[node];
+    bool up = n->code == WBCACHE_OK;
+    json_t *o = json_object();
+    json_set_u64(o, "id", n->node_id);
+    json_object_set_new(o, "address", json_string(n->client_address));
+    json_object_set_new(o, "up", json_boolean(up));
+    json_object_set_new(o, "peer_address", json_string(n->peer_address));
+    json_object_set_new(o, "role", json_string(node_view_role(status, n->node_id)));
+    if (!up) {
+        json_object_set_new(o, "error", json_string(wbcache_code_name(n->code)));
+        return o;
+    }
+    json_object_set_new(o, "version", json_string(n->version));
+    json_object_set_new(o, "cluster_id", json_string(n->cluster_id));
+    json_set_u64(o, "uptime_ms", n->uptime_ms);
+    json_set_u64(o, "connections", n->connections);
+    json_set_u64(o, "memory_bytes", n->memory_bytes);
+    json_set_u64(o, "cache_bytes", n->cache_bytes);
+    json_set_u64(o, "memory_max_bytes", n->memory_max_bytes);
+    json_set_u64(o, "requests", n->requests);
+    json_set_u64(o, "database_connections", n->database_connections);
+    json_set_u64(o, "database_connections_used", n->database_connections_used);
+    const struct wbcache_node_details *details = wbcache_node_details(status, node);
+    json_set_u64(o, "members_version", details->members_version);
+    json_set_u64(o, "level_min", details->level_min);
+    json_set_u64(o, "level_max", details->level_max);
+    json_object_set_new(o, "tls", tls_status_json(details));
+    json_set_hex(o, "folder_id", details->folder_id);
+    json_object_set_new(o, "standing", json_string(details->standing));
+    json_object_set_new(o, "standing_detail", json_string(details->standing_detail));
+    json_object_set_new(o, "unprotected", json_boolean(details->unprotected));
+    json_object_set_new(o, "majority_emptied", json_boolean(details->majority_emptied));
+    json_object_set_new(o, "peers", peers_json(status, node));
+    json_t *groups = json_array();
+    for (size_t i = 0; i < n->n_groups; i++) {
+        json_array_append_new(
+            groups, group_status_json(&n->groups[i], wbcache_group_details(status, node, i)));
+    }
+    json_object_set_new(o, "groups", groups);
+    return o;
+}
+
+json_t *status_json(const struct wbcache_status *status)
+{
+    uint32_t count = status_group_count(status);
+    uint32_t ready = 0;
+    json_t *groups = json_array();
+    for (uint32_t group = 0; group < count; group++) {
+        struct view leader = status_leader(status, group);
+        json_t *g;
+        if (leader.group != NULL) {
+            size_t node = (size_t)(leader.node - status->nodes);
+            g = group_status_json(leader.group, status_replica(status, node, group));
+            json_object_set_new(g, "leader_address", json_string(leader.node->client_address));
+            ready += leader.group->ready;
+        } else {
+            g = json_pack("{s:i, s:i, s:b}", "group", (int)group, "leader_id", 0, "ready", 0);
+        }
+        json_array_append_new(groups, g);
+    }
+    json_t *nodes = json_array();
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        json_array_append_new(nodes, node_status_json(status, i));
+    }
+    json_t *o = json_pack("{s:i, s:i, s:o, s:o}", "group_count", (int)count, "ready_groups", (int)ready,
+        "groups", groups, "nodes", nodes);
+    maps_add_to_status_json(status, o);
+    json_object_set_new(o, "problems", advice_json(status));
+    return o;
+}

@@ -1,0 +1,369 @@
+#include "tools/wbclient/transfer/cell.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "proto/base/decimal.h"
+#include "proto/base/scan.h"
+#include "proto/map_types.h"
+#include "proto/maps.h"
+#include "tools/wbclient/words.h"
+
+#define DIGITS "0123456789"
+
+enum {
+    SHEET_DIGITS_MAX = 11,  /* a spreadsheet shows, and saves, a longer number as 1.23457E+11 */
+    DOUBLE_DIGITS_MAX = 15, /* that a data frame keeps of a number that it writes with .0 */
+};
+
+/* One conversion. */
+struct cell {
+    const struct cell_style *style;
+    const Wbmap__Field *field;
+    struct bytes text; /* without the blanks around it */
+    struct buf *out;
+    char *why;
+};
+
+__attribute__((format(printf, 2, 3))) static bool cell_refuse(const struct cell *c, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    vsnprintf(c->why, CELL_WHY_BYTES, format, args);
+    va_end(args);
+    return false;
+}
+
+static bool cell_keep(const struct cell *c)
+{
+    buf_clear(c->out);
+    buf_append(c->out, c->text.data, c->text.len);
+    return true;
+}
+
+/* The text has no form that we know. */
+static bool cell_is_unknown(const struct cell *c, const char *why)
+{
+    return c->style->of_row ? cell_refuse(c, "%s", why) : cell_keep(c);
+}
+
+static bool cell_has(struct bytes text, char c)
+{
+    return text.len > 0 && memchr(text.data, c, text.len) != NULL;
+}
+
+static bool cell_is_word(struct bytes text, const char *word)
+{
+    return scan_word(&text, word) && text.len == 0;
+}
+
+/* ---- Numbers ---- */
+
+static size_t number_take_digits(struct bytes *rest, struct buf *out)
+{
+    const uint8_t *first = rest->data;
+    size_t n = scan_all_of(rest, DIGITS);
+    buf_append(out, first, n);
+    return n;
+}
+
+/* The mark between thousands with which @rest begins, or NULL. */
+static const char *number_find_group_mark(struct bytes rest, char decimal)
+{
+    const char *const marks[] = {decimal == '.' ? "," : ".", " ", "'", "\u00a0", "\u202f", "\u2019"};
+    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+        if (bytes_begin_with(rest, bytes_from_text(marks[i]))) {
+            return marks[i];
+        }
+    }
+    return NULL;
+}
+
+/* Write @rest to @out as PostgreSQL reads numbers. False: it is no number with the mark @decimal. */
+static bool number_read(struct bytes rest, char decimal, struct buf *out)
+{
+    buf_clear(out);
+    if (scan_word(&rest, "\u2212") || scan_sign(&rest)) {
+        buf_append_u8(out, '-');
+    }
+    bool leading_zero = rest.len > 0 && rest.data[0] == '0';
+    size_t digits = number_take_digits(&rest, out);
+    const char *mark =
+        digits >= 1 && digits <= 3 && !leading_zero ? number_find_group_mark(rest, decimal) : NULL;
+    while (mark != NULL && scan_word(&rest, mark)) {
+        if (number_take_digits(&rest, out) != 3) {
+            return false;
+        }
+    }
+    if (scan_one_of(&rest, decimal == '.' ? "." : ",")) {
+        buf_append_u8(out, '.');
+        number_take_digits(&rest, out);
+    }
+    buf_append(out, rest.data, rest.len);
+    struct decimal d;
+    return (rest.len == 0 || (mark == NULL && scan_lower(rest.data[0]) == 'e')) &&
+           decimal_parse(buf_bytes(out), &d);
+}
+
+static bool number_is_special(struct bytes text)
+{
+    scan_sign(&text);
+    return cell_is_word(text, "nan") || cell_is_word(text, "inf") || cell_is_word(text, "infinity");
+}
+
+/* @point and @comma are the readings with these decimal marks; NULL: there is none. */
+static const struct buf *number_choose(
+    const struct cell *c, bool whole, const struct buf *point, const struct buf *comma)
+{
+    if (point == NULL && c->style->point_usual && c->style->decimal == 0) {
+        /* If we took it, a 1.234 elsewhere in the file would be misread. */
+        cell_refuse(c, "has a decimal comma, or points between thousands: give --decimal ,");
+        return NULL;
+    }
+    if (point == NULL || comma == NULL) {
+        return point != NULL ? point : comma;
+    }
+    if (bytes_equal(buf_bytes(point), buf_bytes(comma)) ||
+        (c->style->point_usual && !whole && cell_has(c->text, '.'))) {
+        return point;
+    }
+    cell_refuse(c, "can be %.*s (--decimal .) or %.*s (--decimal ,): give one of these options",
+        words_shown(buf_bytes(point)), (const char *)point->data, words_shown(buf_bytes(comma)),
+        (const char *)comma->data);
+    return NULL;
+}
+
+/* @plain is a result of number_read. */
+static bool number_write(const struct cell *c, bool whole, struct bytes plain)
+{
+    struct decimal d;
+    int64_t number;
+    (void)decimal_parse(plain, &d);
+    bool exact_type = whole || (c->field->type_oid == MAP_TYPE_NUMERIC && c->style->of_row);
+    bool rounded = cell_has(plain, 'E') || (cell_has(plain, 'e') && cell_has(plain, '.'));
+    bool by_sheet = rounded && d.weight > SHEET_DIGITS_MAX && (int64_t)d.n < d.weight;
+    bool by_double = whole && (cell_has(plain, '.') || cell_has(plain, 'e')) && d.weight > DOUBLE_DIGITS_MAX;
+    if (exact_type && d.n > 0 && (by_sheet || by_double)) {
+        return cell_refuse(c, "may have lost its last digits: save the column as text, with all digits");
+    }
+    if (!whole) {
+        buf_append(c->out, plain.data, plain.len);
+    } else if (decimal_to_integer(&d, &number)) {
+        buf_printf(c->out, "%" PRId64, number);
+    } else {
+        return cell_refuse(c, "is no whole number of 64 bits");
+    }
+    return true;
+}
+
+static bool cell_convert_number(const struct cell *c, bool whole)
+{
+    struct buf point = {0}, comma = {0};
+    bool by_point = c->style->decimal != ',' && number_read(c->text, '.', &point);
+    bool by_comma = c->style->decimal != '.' && number_read(c->text, ',', &comma);
+    bool good;
+    if (by_point || by_comma) {
+        const struct buf *plain = number_choose(c, whole, by_point ? &point : NULL, by_comma ? &comma : NULL);
+        good = plain != NULL && number_write(c, whole, buf_bytes(plain));
+    } else if (!whole && number_is_special(c->text)) {
+        good = cell_keep(c);
+    } else if (c->style->decimal != 0) {
+        good = cell_refuse(c, "is no number with the decimal mark '%c'", c->style->decimal);
+    } else {
+        good = cell_is_unknown(c, "is no number");
+    }
+    buf_deinit(&point);
+    buf_deinit(&comma);
+    return good;
+}
+
+/* ---- Dates ---- */
+
+struct date {
+    int year, month, day;
+};
+
+static bool date_exists(struct date d)
+{
+    return d.month >= 1 && d.month <= 12 && d.day >= 1 && d.day <= map_days_of_month(d.year, d.month);
+}
+
+/* Take up to 8 digits. Returns their number. */
+static size_t date_take_number(struct bytes *rest, int *out)
+{
+    size_t n = 0;
+    *out = 0;
+    for (int digit; n < 8 && (digit = scan_digit(rest, 10)) >= 0; n++) {
+        *out = *out * 10 + digit;
+    }
+    return n;
+}
+
+/* With an English month and a whole year, as in 4-Mar-2026, PostgreSQL has only one reading. */
+static bool date_is_in_words(struct bytes rest)
+{
+    static const char *const months[] = {
+        "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"};
+    bool month = false, year = false;
+    while (rest.len > 0) {
+        size_t before = rest.len;
+        for (size_t i = 0; i < sizeof months / sizeof *months; i++) {
+            month = scan_word(&rest, months[i]) || month;
+        }
+        year = scan_all_of(&rest, DIGITS) == 4 || year;
+        if (rest.len == before) {
+            rest = bytes_of(rest.data + 1, rest.len - 1);
+        }
+    }
+    return month && year;
+}
+
+/* @time is what follows the date. */
+static bool date_write(const struct cell *c, struct date d, struct bytes time)
+{
+    if (!date_exists(d)) {
+        return cell_is_unknown(c, "is no day of the calendar");
+    }
+    buf_printf(c->out, "%04d-%02d-%02d", d.year, d.month, d.day);
+    struct bytes after_midnight = time;
+    scan_all_of(&after_midnight, " t0:.");
+    if (c->field->type_oid != MAP_TYPE_DATE || after_midnight.len > 0) {
+        buf_append(c->out, time.data, time.len);
+    }
+    return true;
+}
+
+static bool date_write_year_last(const struct cell *c, const int numbers[3], struct bytes time)
+{
+    struct date dmy = {numbers[2], numbers[1], numbers[0]}, mdy = {numbers[2], numbers[0], numbers[1]};
+    if (c->style->date_order != CELL_ORDER_UNKNOWN) {
+        struct date said = c->style->date_order == CELL_DAY_FIRST ? dmy : mdy;
+        return date_exists(said) ? date_write(c, said, time)
+                                 : cell_refuse(c, "is no day of the calendar in the order of --date-order");
+    }
+    if (date_exists(dmy) && date_exists(mdy) && dmy.day != mdy.day) {
+        return cell_refuse(c,
+            "can be %04d-%02d-%02d (--date-order dmy) or %04d-%02d-%02d (--date-order mdy): give one of "
+            "these options",
+            dmy.year, dmy.month, dmy.day, mdy.year, mdy.month, mdy.day);
+    }
+    return date_write(c, date_exists(dmy) ? dmy : mdy, time);
+}
+
+static bool cell_convert_date(const struct cell *c)
+{
+    struct bytes rest = c->text;
+    int numbers[3] = {0};
+    size_t digits[3] = {date_take_number(&rest, &numbers[0])};
+    if (digits[0] == 8 && (rest.len == 0 || scan_lower(rest.data[0]) == 't' || rest.data[0] == ' ')) {
+        return date_write(
+            c, (struct date){numbers[0] / 10000, numbers[0] / 100 % 100, numbers[0] % 100}, rest);
+    }
+    for (size_t i = 1; i < 3 && digits[i - 1] > 0 && scan_all_of(&rest, "-/. ") > 0; i++) {
+        digits[i] = date_take_number(&rest, &numbers[i]);
+    }
+    if (digits[2] == 0 || (rest.len > 0 && rest.data[0] == ':')) {
+        bool known = date_is_in_words(c->text) || cell_is_word(c->text, "infinity") ||
+                     cell_is_word(c->text, "-infinity");
+        return known ? cell_keep(c) : cell_is_unknown(c, "is no date such as 2026-01-31");
+    }
+    if (digits[0] >= 4) {
+        return date_write(c, (struct date){numbers[0], numbers[1], numbers[2]}, rest);
+    }
+    return digits[2] == 4
+               ? date_write_year_last(c, numbers, rest)
+               : cell_refuse(c, "does not tell its year: save dates with four digits for the year");
+}
+
+/* ---- Other types ---- */
+
+/* PostgreSQL prints a bytea as \x and hexadecimal digits; a field of a hash has the bytes themselves. */
+static bool cell_convert_bytea(const struct cell *c)
+{
+    struct bytes rest = c->text;
+    bool good = scan_word(&rest, "\\x") || rest.len == 0;
+    while (good && rest.len > 0) {
+        int high = scan_digit(&rest, 16), low = scan_digit(&rest, 16);
+        good = high >= 0 && low >= 0;
+        buf_append_u8(c->out, (uint8_t)(high * 16 + low));
+    }
+    return good || cell_refuse(c, "is no bytea: write \\x, and two hexadecimal digits for each byte");
+}
+
+static bool cell_convert_to_lower(const struct cell *c, struct bytes text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        buf_append_u8(c->out, scan_lower(text.data[i]));
+    }
+    return true;
+}
+
+/* @text is the cell with its blanks. */
+static bool cell_convert_key_text(const struct cell *c, struct bytes text)
+{
+    switch (c->field->key_type) {
+    case WBMAP__FIELD__KEY_TYPE__UUID:
+        return cell_convert_to_lower(c, c->text);
+    case WBMAP__FIELD__KEY_TYPE__CITEXT:
+        return cell_convert_to_lower(c, text);
+    case WBMAP__FIELD__KEY_TYPE__BYTEA:
+        scan_word(&text, "\\x");
+        return cell_convert_to_lower(c, text);
+    case WBMAP__FIELD__KEY_TYPE__CHAR:
+        while (text.len > 0 && text.data[text.len - 1] == ' ') {
+            text.len--;
+        }
+        break;
+    default:
+        break;
+    }
+    buf_append(c->out, text.data, text.len);
+    return true;
+}
+
+bool cell_convert(const struct cell_style *style, const Wbmap__Field *field, struct bytes text,
+    struct buf *out, char why[CELL_WHY_BYTES])
+{
+    const struct cell c = {.style = style, .field = field, .text = scan_trim(text), .out = out, .why = why};
+    buf_clear(out);
+    switch (field->type_oid) {
+    case MAP_TYPE_INT2:
+    case MAP_TYPE_INT4:
+    case MAP_TYPE_INT8:
+        return cell_convert_number(&c, true);
+    case MAP_TYPE_FLOAT4:
+    case MAP_TYPE_FLOAT8:
+    case MAP_TYPE_NUMERIC:
+        return cell_convert_number(&c, false);
+    case MAP_TYPE_DATE:
+    case MAP_TYPE_TIMESTAMP:
+    case MAP_TYPE_TIMESTAMPTZ:
+        return cell_convert_date(&c);
+    default:
+        break;
+    }
+    if (field->role == WBMAP__FIELD__ROLE__KEY) {
+        return cell_convert_key_text(&c, text);
+    }
+    if (field->type_oid == MAP_TYPE_BYTEA && style->of_row) {
+        return cell_convert_bytea(&c);
+    }
+    buf_append(out, text.data, text.len);
+    return true;
+}
+
+bool cell_may_be_empty(const Wbmap__Field *field)
+{
+    static const char *const types[] = {"text", "character varying", "bpchar", "bytea", "bit varying"};
+    if (field->sql_type == NULL) {
+        return true; /* the mapping is broken */
+    }
+    for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+        if (strcmp(field->sql_type, types[i]) == 0) {
+            return true;
+        }
+    }
+    const char *schema_end = strrchr(field->sql_type, '.');
+    return strcmp(schema_end != NULL ? schema_end + 1 : field->sql_type, "citext") == 0;
+}

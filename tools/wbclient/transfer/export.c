@@ -1,0 +1,310 @@
+/* export and warm: a walk over all keys, evicted ones too.
+ *
+ * Each key is inspected, which loads it and tells its type, length and expiry. export then reads the values,
+ * as many at a time as their lengths allow. The version tells whether value and expiry belong together. */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "proto/base/alloc.h"
+#include "tools/wbclient/args.h"
+#include "tools/wbclient/commands.h"
+#include "tools/wbclient/maps.h"
+#include "tools/wbclient/output.h"
+#include "tools/wbclient/transfer/record.h"
+#include "tools/wbclient/transfer/whole_file.h"
+
+enum { READ_BYTES = 2 * 1024 * 1024, REREADS_MAX = 5, TYPE_CHANGES_MAX = 100, SCAN_TRIES = 3 };
+
+struct walk {
+    struct session *s;
+    struct bytes prefix;
+    struct batch batch;
+    uint64_t keys;
+    json_t *unlisted; /* for --json: the names of the mapped tables that were left out, or NULL */
+    /* export only */
+    const char *path; /* NULL: standard output */
+    enum record_format format;
+    struct whole_file file;
+    struct batch hashes; /* to be read */
+    struct wbcache_item items[BATCH_CALLS];
+};
+
+/* ---- Writing records. Each function returns an exit code. ---- */
+
+static int export_write_failed(struct walk *w, int error)
+{
+    return session_fail(w->s, WBCACHE_IO, "%s cannot be written: %s",
+        w->path != NULL ? w->path : "standard output", strerror(error));
+}
+
+static int export_write(struct walk *w, const struct record *record)
+{
+    if (w->format == RECORD_CSV) {
+        record_write_csv(w->file.out, record);
+    } else {
+        record_write_json(w->file.out, record);
+    }
+    w->keys += record->error == NULL;
+    return ferror(w->file.out) ? export_write_failed(w, errno) : EXIT_DONE;
+}
+
+static int export_hash(struct walk *w, struct bytes key, const struct wbcache_result *r)
+{
+    return export_write(w, &(struct record){.key = key,
+                               .value = bytes_of(r->value, r->value_len),
+                               .is_hash = true,
+                               .expires_at_ms = r->expires_at_ms});
+}
+
+/* The key was written since it was inspected. If its expiry never stops changing, take the last one seen. */
+static int export_changed_key(struct walk *w, struct bytes key, uint64_t expires_at_ms)
+{
+    struct wbcache_op op = {.kind = WBCACHE_OP_INSPECT, .key = key.data, .key_len = key.len};
+    void *value = NULL;
+    size_t len = 0;
+    int code = WBCACHE_OK;
+    bool settled = false;
+    for (int i = 0; i < REREADS_MAX && code == WBCACHE_OK && !settled; i++) {
+        struct wbcache_result r = {0};
+        uint64_t version = 0;
+        free(value);
+        value = NULL;
+        code = wbcache_get(w->s->cache, key.data, key.len, &value, &len, &version);
+        for (int k = 0; k < TYPE_CHANGES_MAX && code == WBCACHE_WRONG_TYPE; k++) {
+            struct wbcache_op all = {.kind = WBCACHE_OP_HGETALL, .key = key.data, .key_len = key.len};
+            code = wbcache_do(w->s->cache, &all, &r);
+            if (code == WBCACHE_OK) {
+                return export_hash(w, key, &r);
+            }
+            if (code == WBCACHE_WRONG_TYPE) {
+                code = wbcache_get(w->s->cache, key.data, key.len, &value, &len, &version);
+            }
+        }
+        if (code == WBCACHE_OK) {
+            code = wbcache_do(w->s->cache, &op, &r) == WBCACHE_OK && !r.found ? WBCACHE_NOT_FOUND : r.code;
+        }
+        settled = r.version == version || r.expires_at_ms == expires_at_ms;
+        expires_at_ms = r.expires_at_ms;
+    }
+    struct record record = {.key = key, .value = bytes_of(value, len), .expires_at_ms = expires_at_ms};
+    int result = code == WBCACHE_OK          ? export_write(w, &record)
+                 : code == WBCACHE_NOT_FOUND ? EXIT_DONE
+                                             : output_failure(w->s, code);
+    free(value);
+    return result;
+}
+
+static int export_strings(struct walk *w, const struct key_call *const *calls, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        w->items[i] = (struct wbcache_item){.key = calls[i]->op.key, .key_len = calls[i]->op.key_len};
+    }
+    (void)wbcache_mget(w->s->cache, w->items, n); /* a key that fails is read again on its own */
+    int result = EXIT_DONE;
+    for (size_t i = 0; i < n; i++) {
+        const struct wbcache_item *item = &w->items[i];
+        struct record record = {.key = bytes_of(item->key, item->key_len),
+            .value = bytes_of(item->value, item->value_len),
+            .expires_at_ms = calls[i]->result.expires_at_ms};
+        if (result == EXIT_DONE) {
+            bool same = item->code == WBCACHE_OK && item->version == calls[i]->result.version;
+            result =
+                same ? export_write(w, &record) : export_changed_key(w, record.key, record.expires_at_ms);
+        }
+        free(item->value);
+    }
+    return result;
+}
+
+static int export_hashes(struct walk *w)
+{
+    int result = EXIT_DONE;
+    batch_run_patiently(&w->hashes, w->s);
+    for (size_t i = 0; i < w->hashes.n && result == EXIT_DONE; i++) {
+        const struct key_call *call = &w->hashes.calls[i];
+        struct bytes key = bytes_of(call->op.key, call->op.key_len);
+        result = call->result.code == WBCACHE_OK ? export_hash(w, key, &call->result)
+                                                 : export_changed_key(w, key, 0);
+    }
+    batch_clear(&w->hashes);
+    return result;
+}
+
+/* ---- The walk ---- */
+
+static int walk_run_batch(struct walk *w)
+{
+    const struct key_call *strings[BATCH_CALLS];
+    size_t n = 0, bytes = 0;
+    int result = EXIT_DONE;
+    batch_run_patiently(&w->batch, w->s);
+    for (size_t i = 0; i < w->batch.n && result == EXIT_DONE; i++) {
+        const struct key_call *call = &w->batch.calls[i];
+        const struct wbcache_result *r = &call->result;
+        if (r->code != WBCACHE_OK) {
+            result = session_report(w->s, r->code, call->message);
+        } else if (!r->found || w->file.out == NULL) {
+            w->keys += r->found;
+        } else if (r->type != NULL && strcmp(r->type, "string") != 0) {
+            struct key_call all = {.op = call->op};
+            all.op.kind = WBCACHE_OP_HGETALL;
+            batch_add(&w->hashes, &all);
+            bytes += r->length;
+        } else {
+            strings[n++] = call;
+            bytes += r->length;
+        }
+        if (result == EXIT_DONE && (bytes >= READ_BYTES || i + 1 == w->batch.n)) {
+            result = n > 0 ? export_strings(w, strings, n) : EXIT_DONE;
+            result = result == EXIT_DONE ? export_hashes(w) : result;
+            n = bytes = 0;
+        }
+    }
+    batch_clear(&w->batch);
+    batch_clear(&w->hashes);
+    return result;
+}
+
+static int walk_step(struct walk *w, struct wbcache_scan *scan)
+{
+    int code = WBCACHE_TIMEOUT;
+    for (int i = 0; i < SCAN_TRIES && (code == WBCACHE_TIMEOUT || code == WBCACHE_OVERLOADED); i++) {
+        code = wbcache_scan_all(w->s->cache, scan);
+    }
+    if (code != WBCACHE_OK) {
+        return output_failure(w->s, code);
+    }
+    struct buf keys = {0}; /* the library's are valid only until its next call */
+    for (size_t i = 0; i < scan->n; i++) {
+        buf_append_be32(&keys, (uint32_t)scan->keys[i].key_len);
+        buf_append(&keys, scan->keys[i].key, scan->keys[i].key_len);
+    }
+    int result = keys.failed ? session_fail(w->s, WBCACHE_NOMEM, "out of memory") : EXIT_DONE;
+    for (size_t at = 0; at < keys.len && result == EXIT_DONE;) {
+        struct key_call call = {
+            .op = {
+                .kind = WBCACHE_OP_INSPECT, .key = keys.data + at + 4, .key_len = load_be32(keys.data + at)}};
+        batch_add(&w->batch, &call);
+        at += 4 + call.op.key_len;
+        if (w->batch.n == BATCH_CALLS || at == keys.len) {
+            result = walk_run_batch(w);
+        }
+    }
+    buf_deinit(&keys);
+    return result;
+}
+
+static int walk_all_steps(struct walk *w)
+{
+    struct wbcache_scan scan = {.prefix = w->prefix.data, .prefix_len = w->prefix.len};
+    int result = EXIT_DONE;
+    (void)wbcache_flush(w->s->cache); /* or keys on their way to PostgreSQL may be listed twice */
+    while (!scan.done && result == EXIT_DONE) {
+        result = walk_step(w, &scan);
+        if (!w->s->stdout_taken || !w->s->terminal) {
+            session_progress(w->s, w->keys, "read");
+        }
+    }
+    session_progress_end(w->s);
+    if (result == EXIT_DONE) {
+        output_prefix_note(w->s, w->prefix, w->keys);
+        w->unlisted = maps_note_unlisted(w->s, w->prefix);
+    }
+    return result;
+}
+
+/* ---- The commands ---- */
+
+int command_warm(struct session *s, const struct bytes *args, size_t n)
+{
+    struct walk *w = xcalloc(1, sizeof *w);
+    w->s = s;
+    w->prefix = args[0];
+    int result = walk_all_steps(w);
+    if (s->json) {
+        session_print_json(json_pack("{s:b, s:I, s:o*}", "ok", result == EXIT_DONE, "warmed",
+            (json_int_t)w->keys, "unlisted", w->unlisted));
+    } else {
+        printf("%s warmed%s\n", human_count(w->keys).s, result == EXIT_DONE ? "" : ", then STOPPED");
+    }
+    free(w);
+    return result;
+}
+
+static bool export_parse_words(struct walk *w, const struct bytes *args, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (args_is(args[i], "--prefix") && i + 1 < n) {
+            w->prefix = args[++i];
+        } else if (args_is(args[i], "--format") && i + 1 < n &&
+                   record_format_of(args[i + 1]) != RECORD_DETECT) {
+            w->format = record_format_of(args[++i]);
+        } else if (w->path == NULL && args_is_file(args[i])) {
+            w->path = (const char *)args[i].data;
+        } else {
+            return false;
+        }
+    }
+    if (w->path != NULL && (strcmp(w->path, "-") == 0 || strcmp(w->path, "/dev/stdout") == 0)) {
+        w->path = NULL;
+    }
+    const char *dot = w->path != NULL ? strrchr(w->path, '.') : NULL;
+    if (w->format == RECORD_DETECT) {
+        w->format = dot != NULL && strcasecmp(dot, ".csv") == 0 ? RECORD_CSV : RECORD_JSON;
+    }
+    return true;
+}
+
+static void export_print_counts(const struct walk *w, bool finished)
+{
+    FILE *to = w->path != NULL ? stdout : stderr;
+    const char *name = w->path != NULL ? w->path : "standard output";
+    if (w->s->json) {
+        session_report_json(w->s, json_pack("{s:b, s:b, s:I, s:o*}", "ok", finished, "finished", finished,
+                                      "exported", (json_int_t)w->keys, "unlisted", w->unlisted));
+    } else if (!finished) {
+        session_say(w->s, "the export to %s FAILED after %s keys", name, human_count(w->keys).s);
+    } else {
+        fprintf(to, "%s exported to %s\n", human_count(w->keys).s, name);
+    }
+}
+
+static int export_to_file(struct walk *w)
+{
+    session_catch_endings(w->s);
+    int error = whole_file_open(&w->file, w->path);
+    if (error != 0) {
+        return export_write_failed(w, error);
+    }
+    if (w->format == RECORD_CSV) {
+        record_write_csv_header(w->file.out);
+    }
+    int result = session_connect(w->s);
+    if (result == EXIT_DONE) {
+        result = walk_all_steps(w);
+    }
+    if (result != EXIT_DONE && !ferror(w->file.out)) { /* what went into a pipe cannot be taken back */
+        (void)export_write(w, &(struct record){.error = "the export failed here"});
+    }
+    error = whole_file_close(&w->file, result == EXIT_DONE);
+    if (error != 0 && result == EXIT_DONE) {
+        result = export_write_failed(w, error);
+    }
+    export_print_counts(w, result == EXIT_DONE);
+    return result;
+}
+
+int command_export(struct session *s, const struct bytes *args, size_t n)
+{
+    struct walk *w = xcalloc(1, sizeof *w);
+    w->s = s;
+    bool good = export_parse_words(w, args, n);
+    s->stdout_taken = good && w->path == NULL;
+    int result =
+        good ? export_to_file(w) : session_usage(s, "usage: export [FILE] [--prefix P] [--format jsonl|csv]");
+    s->stdout_taken = false;
+    free(w);
+    return result;
+}

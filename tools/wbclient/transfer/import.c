@@ -1,0 +1,345 @@
+/* import: set the keys of a file. A bad record is named and left out; a failing cluster ends the import.
+ *
+ *   lines.h -> record.h -> table_row.h -> import_writer.h */
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "proto/base/alloc.h"
+#include "tools/wbclient/args.h"
+#include "tools/wbclient/commands.h"
+#include "tools/wbclient/transfer/import_writer.h"
+#include "tools/wbclient/lines.h"
+#include "tools/wbclient/maps.h"
+#include "tools/wbclient/output.h"
+#include "tools/wbclient/admin/status_view.h"
+
+enum { POLL_MS = 100 };
+
+struct import {
+    struct session *s;
+    const char *path, *encoding;
+    bool merge, replace; /* neither: rows are merged, other records replace */
+    struct lines lines;
+    struct record_reader reader;
+    struct maps *maps;
+    bool maps_known;
+    struct table_row row;
+    struct import_writer writer;
+    uint64_t expired;
+    /* for the notes */
+    bool saw_rows, replaced_unasked;
+    const char *read_only; /* see table_row.h */
+};
+
+/* ---- Options ---- */
+
+/* The options whose texts need parsing. */
+struct import_words {
+    const char *format, *decimal, *date_order;
+};
+
+/* Where the word behind the option @name goes; NULL: there is no such option. */
+static const char **import_option_text(struct import *im, struct import_words *words, struct bytes name)
+{
+    struct record_reader *r = &im->reader;
+    const struct {
+        const char *name;
+        const char **text;
+    } options[] = {{"--format", &words->format}, {"--encoding", &im->encoding}, {"--key", &r->key_name},
+        {"--value", &r->value_name}, {"--columns", &r->columns}, {"--pattern", &r->pattern},
+        {"--ignore", &r->ignore}, {"--expires", &r->expires_name}, {"--null", &r->null_text},
+        {"--decimal", &words->decimal}, {"--date-order", &words->date_order}};
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
+        if (args_is(name, options[i].name)) {
+            return options[i].text;
+        }
+    }
+    return NULL;
+}
+
+/* Returns NULL, or what is wrong. */
+static const char *import_apply_words(struct import *im, const struct import_words *words)
+{
+    struct record_reader *r = &im->reader;
+    if (words->format != NULL &&
+        (r->format = record_format_of(bytes_from_text(words->format))) == RECORD_DETECT) {
+        return "--format is jsonl or csv";
+    }
+    if (words->decimal != NULL) {
+        if (strcmp(words->decimal, ".") != 0 && strcmp(words->decimal, ",") != 0) {
+            return "--decimal is . or ,";
+        }
+        im->row.style.decimal = words->decimal[0];
+        im->reader.decimal_comma = words->decimal[0] == ',';
+    }
+    if (words->date_order != NULL) {
+        struct bytes order = bytes_from_text(words->date_order);
+        if (!args_is(order, "dmy") && !args_is(order, "mdy")) {
+            return "--date-order is dmy or mdy";
+        }
+        im->row.style.date_order = args_is(order, "dmy") ? CELL_DAY_FIRST : CELL_MONTH_FIRST;
+    }
+    if (r->pattern != NULL && !record_pattern_valid(r->pattern)) {
+        return "--pattern names columns between < and >, such as 'user:<id>'";
+    }
+    if (r->pattern != NULL && (r->key_name != NULL || r->value_name != NULL)) {
+        return "give --pattern, or --key and --value, not both";
+    }
+    return im->merge && im->replace ? "give --merge or --replace, not both" : NULL;
+}
+
+/* Returns an exit code. */
+static int import_parse_words(struct import *im, const struct bytes *args, size_t n)
+{
+    struct import_words words = {0};
+    for (size_t i = 0; i < n; i++) {
+        const char **text = import_option_text(im, &words, args[i]);
+        if (text != NULL && i + 1 < n) {
+            *text = (const char *)args[++i].data;
+        } else if (args_is(args[i], "--dry-run")) {
+            im->writer.dry_run = true;
+        } else if (args_is(args[i], "--merge")) {
+            im->merge = true;
+        } else if (args_is(args[i], "--replace")) {
+            im->replace = true;
+        } else if (im->path == NULL && args_is_file(args[i])) {
+            im->path = (const char *)args[i].data;
+        } else {
+            return session_usage(im->s, "import: \"%.60s\" %s; see help import", (const char *)args[i].data,
+                text != NULL ? "needs a value" : "is no option, and there can be only one FILE");
+        }
+    }
+    const char *problem = import_apply_words(im, &words);
+    return problem == NULL ? EXIT_DONE : session_usage(im->s, "import: %s", problem);
+}
+
+static int import_open(struct import *im)
+{
+    if (im->encoding != NULL && !lines_set_encoding(&im->lines, im->encoding)) {
+        return session_usage(im->s, "there is no encoding \"%s\"; `iconv -l` lists them", im->encoding);
+    }
+    bool piped = im->path == NULL || strcmp(im->path, "-") == 0;
+    if (piped && (im->s->shell || (im->path == NULL && isatty(STDIN_FILENO)))) {
+        return session_usage(im->s, "import needs a FILE here; see help import");
+    }
+    im->lines.cr_ends_line = true;
+    im->lines.fd = piped ? STDIN_FILENO : open(im->path, O_RDONLY | O_CLOEXEC);
+    if (im->lines.fd < 0) {
+        return session_fail(im->s, WBCACHE_IO, "%s cannot be read: %s", im->path, strerror(errno));
+    }
+    return im->writer.dry_run ? EXIT_DONE : session_connect(im->s);
+}
+
+/* ---- Records ---- */
+
+/* Get the mappings. A node that has not applied its log yet knows none: so a leader must be ready. */
+static void import_learn_maps(struct import *im, uint64_t line)
+{
+    struct session *s = im->s;
+    uint64_t until_ms = session_now_ms() + s->deadline_ms;
+    if (session_connect(s) != EXIT_DONE) {
+        im->writer.stopped_at = line;
+        return;
+    }
+    while (!im->maps_known && im->writer.stopped_at == 0) {
+        struct wbcache_status *status;
+        int code = wbcache_status(s->cache, &status);
+        bool late = session_now_ms() >= until_ms || s->signal != 0;
+        if (code != WBCACHE_OK && (code != WBCACHE_UNAVAILABLE || late)) {
+            import_writer_stop(&im->writer, line, code, wbcache_errmsg(s->cache));
+        } else if (code == WBCACHE_OK && status_ready_groups(status) > 0) {
+            im->row.maps = im->maps = maps_from_status(status);
+            im->maps_known = true;
+        } else if (late) {
+            import_writer_stop(&im->writer, line, WBCACHE_UNAVAILABLE, "no group has a ready leader");
+        } else {
+            session_sleep_ms(POLL_MS);
+        }
+        wbcache_status_free(status);
+    }
+}
+
+static void import_record(struct import *im, uint64_t line, struct record record)
+{
+    struct import_writer *w = &im->writer;
+    if (!im->maps_known && (!w->dry_run || (record.is_row && session_cluster(im->s) != NULL))) {
+        import_learn_maps(im, line);
+    }
+    if (w->stopped_at != 0) {
+        return;
+    }
+    if (record.expires_at_ms != 0 && record.expires_at_ms <= session_wall_ms()) {
+        im->expired++;
+        return;
+    }
+    enum record_result result = table_row_fit(&im->row, &record);
+    if (result == RECORD_FATAL) {
+        import_writer_run(w);
+        import_writer_stop(w, line, WBCACHE_INVALID, im->row.problem);
+    } else if (result == RECORD_REFUSED) {
+        import_writer_refuse(w, line, im->row.problem);
+    } else {
+        im->saw_rows = im->saw_rows || record.is_row;
+        im->read_only = im->read_only != NULL ? im->read_only : im->row.read_only;
+        if (record.is_hash && !record.is_row && !im->merge && !im->replace) {
+            im->replaced_unasked = true;
+        }
+        import_writer_add(w, line, &record, &im->row, im->merge || (record.is_row && !im->replace));
+    }
+}
+
+static void import_read(struct import *im)
+{
+    struct record_reader *reader = &im->reader;
+    struct import_writer *w = &im->writer;
+    for (enum lines_result got = LINES_LINE; got != LINES_END && w->stopped_at == 0;) {
+        struct bytes line;
+        got = im->s->signal != 0 ? LINES_FAILED : lines_next(&im->lines, true, &line);
+        enum record_result result = got == LINES_LINE  ? record_read(reader, line)
+                                    : got == LINES_END ? record_read_end(reader)
+                                                       : RECORD_NONE;
+        if (got != LINES_LINE || result == RECORD_FATAL) {
+            import_writer_run(w);
+        }
+        if (got == LINES_FAILED) {
+            import_writer_stop(
+                w, im->lines.number + 1, WBCACHE_IO, im->s->signal != 0 ? "interrupted" : im->lines.problem);
+        } else if (result == RECORD_FATAL) {
+            import_writer_stop(w, reader->first_line, WBCACHE_INVALID, reader->problem);
+        } else if (result == RECORD_READ) {
+            import_record(im, reader->first_line, reader->record);
+        } else if (result == RECORD_REFUSED) {
+            import_writer_refuse(w, reader->first_line, reader->problem);
+        }
+        if (im->lines.number % 64 == 0) {
+            session_progress(im->s, w->imported, w->dry_run ? "checked" : "imported");
+        }
+    }
+    session_progress_end(im->s);
+}
+
+/* ---- The end ---- */
+
+static void import_print_notes(const struct import *im)
+{
+    struct session *s = im->s;
+    if (im->reader.ignored[0] != '\0') {
+        session_say(s, "note: fields that were ignored:%s; --pattern makes hashes of all, see help import",
+            im->reader.ignored);
+    }
+    if (im->read_only != NULL) {
+        session_say(
+            s, "note: fields that are mapped in reads, such as \"%s\", were not written", im->read_only);
+    }
+    if (im->replaced_unasked) {
+        session_say(s, "note: a record replaces its whole hash, and so empties the fields that it lacks; "
+                       "--merge keeps them");
+    }
+    if (im->writer.dry_run && im->saw_rows) {
+        session_say(s, "note: %s",
+            im->maps_known ? "a dry run checks no lengths, ranges or constraints of mapped tables"
+                           : "without a cluster, rows are not checked against mapped tables");
+    }
+    if (im->lines.number == 0 && im->writer.stopped_at == 0) {
+        session_say(s, "note: the input is empty");
+    }
+    if (im->reader.titles > 0 && im->reader.format != RECORD_DETECT) {
+        session_say(s, "note: title lines that were ignored: %u", im->reader.titles);
+    }
+}
+
+static void import_print_json(const struct import *im)
+{
+    const struct import_writer *w = &im->writer;
+    json_t *tables = json_object();
+    for (uint32_t i = 0; i < maps_count(im->maps); i++) {
+        if (w->in_table[i] > 0) {
+            json_set_u64(tables, im->maps->all[i].def->sql_table, w->in_table[i]);
+        }
+    }
+    json_t *o =
+        json_pack("{s:b, s:b}", "ok", w->worst == EXIT_DONE && w->stopped_at == 0, "dry_run", w->dry_run);
+    json_set_u64(o, "imported", w->imported);
+    json_set_u64(o, "expired", im->expired);
+    json_set_u64(o, "refused", w->refused);
+    json_object_set_new(
+        o, "stopped_at_line", w->stopped_at != 0 ? json_integer((json_int_t)w->stopped_at) : json_null());
+    json_set_u64(o, "quarantined", w->quarantined);
+    json_object_set_new(o, "tables", tables);
+    json_set_u64(o, "not_flushed", w->not_flushed);
+    json_set_u64(o, "ordinary", w->ordinary);
+    json_set_u64(o, "missed", w->missed);
+    session_print_json(o);
+}
+
+static void import_print_places(const struct import *im)
+{
+    const struct import_writer *w = &im->writer;
+    for (uint32_t i = 0; i < maps_count(im->maps); i++) {
+        if (w->in_table[i] > 0) {
+            printf("  %s", human_count(w->in_table[i]).s);
+            output_labeled(
+                w->dry_run ? " for the table " : " reached the table ", im->maps->all[i].def->sql_table);
+            putchar('\n');
+        }
+    }
+    if (w->not_flushed > 0) {
+        printf("  %s not yet seen in PostgreSQL, which may still refuse them: run `wbclient flush`, then "
+               "`wbclient quarantine list`\n",
+            human_count(w->not_flushed).s);
+    }
+    if (w->ordinary > 0 && im->maps_known && (w->ordinary < w->imported || im->saw_rows || w->missed > 0)) {
+        printf("  %s as ordinary %s, in no mapped table\n", human_count(w->ordinary).s,
+            im->reader.pattern != NULL || im->reader.csv.has_rows ? "hashes" : "keys");
+    }
+}
+
+static void import_print_counts(const struct import *im)
+{
+    const struct import_writer *w = &im->writer;
+    printf("%s %simported, %s already expired, %s refused", human_count(w->imported).s,
+        w->dry_run ? "would be " : "", human_count(im->expired).s, human_count(w->refused).s);
+    if (w->quarantined > 0) {
+        printf(", %s in quarantine", human_count(w->quarantined).s);
+    }
+    puts(w->named > IMPORT_LINES_SHOWN ? " (--json names them all)" : "");
+    import_print_places(im);
+    if (w->stopped_at != 0) {
+        printf("STOPPED at line %" PRIu64 ". The import can be repeated from the start.\n", w->stopped_at);
+    }
+}
+
+int command_import(struct session *s, const struct bytes *args, size_t n)
+{
+    struct import *im = xcalloc(1, sizeof *im);
+    const struct import_writer *w = &im->writer;
+    im->s = im->writer.s = s;
+    int result = import_parse_words(im, args, n);
+    if (result == EXIT_DONE) {
+        result = import_open(im);
+    }
+    if (result == EXIT_DONE) {
+        session_catch_endings(s);
+        import_read(im);
+        import_print_notes(im);
+        if (s->json) {
+            import_print_json(im);
+        } else {
+            import_print_counts(im);
+        }
+        result = w->stopped_at != 0 || w->refused > 0 || w->missed > 0 ? EXIT_FAILED : w->worst;
+    }
+    if (im->lines.fd > STDIN_FILENO) {
+        close(im->lines.fd);
+    }
+    lines_deinit(&im->lines);
+    record_reader_deinit(&im->reader);
+    table_row_deinit(&im->row);
+    maps_unref(im->maps);
+    free(im);
+    return result;
+}

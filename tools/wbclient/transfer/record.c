@@ -1,0 +1,340 @@
+#include "tools/wbclient/transfer/record.h"
+
+#include <stdarg.h>
+#include <string.h>
+#include <time.h>
+
+#include "proto/fields.h"
+#include "proto/limits.h"
+#include "tools/wbclient/args.h"
+#include "tools/wbclient/words.h"
+
+#define YEAR_1973_MS UINT64_C(100000000000) /* as seconds it is the year 5138 */
+#define YEAR_9999_MS UINT64_C(253402300799999)
+
+static const char *const field_names[FIELD_NONE] = {"key", "value", "key_hex", "value_hex", "fields",
+    "fields_hex", "expires_at", "expires_at_ms", "ttl", "ttl_ms", "escaped", "error"};
+
+enum record_format record_format_of(struct bytes name)
+{
+    bool json = args_is(name, "jsonl") || args_is(name, "json");
+    return json ? RECORD_JSON : args_is(name, "csv") ? RECORD_CSV : RECORD_DETECT;
+}
+
+enum record_result record_refuse(struct record_reader *r, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    if (r->problem[0] == '\0') {
+        vsnprintf(r->problem, sizeof r->problem, format, args);
+    }
+    va_end(args);
+    return RECORD_REFUSED;
+}
+
+static void record_refuse_field(struct record_reader *r, enum record_field field, const char *why)
+{
+    struct bytes text = buf_bytes(&r->fields[field]);
+    record_refuse(
+        r, "%s is \"%.*s\": %s", field_names[field], words_shown(text), (const char *)text.data, why);
+}
+
+/* "Expires At" and "expiresAt" are spellings of expires_at. */
+static bool name_is_spelling_of(struct bytes name, const char *field)
+{
+    size_t i = 0;
+    for (; *field != '\0' && i < name.len; field++) {
+        if (*field == '_') {
+            i += name.data[i] == '_' || name.data[i] == ' ' || name.data[i] == '-';
+        } else if ((name.data[i++] | 0x20) != *field) {
+            return false;
+        }
+    }
+    return *field == '\0' && i == name.len;
+}
+
+static enum record_field field_of_name(const struct record_reader *r, struct bytes name)
+{
+    if (record_is_left_out(r, name)) {
+        return FIELD_LEFT_OUT;
+    }
+    if (r->expires_name != NULL && record_names_match(name, bytes_from_text(r->expires_name))) {
+        return FIELD_EXPIRES_AT;
+    }
+    for (enum record_field field = FIELD_KEY; r->pattern == NULL && name.len > 0 && field < FIELD_NONE;
+         field++) {
+        const char *chosen = field == FIELD_KEY ? r->key_name : field == FIELD_VALUE ? r->value_name : NULL;
+        if (chosen != NULL ? args_is(name, chosen) : name_is_spelling_of(name, field_names[field])) {
+            return field;
+        }
+    }
+    return FIELD_NONE;
+}
+
+enum record_field record_field_of(struct record_reader *r, struct bytes name)
+{
+    enum record_field field = field_of_name(r, words_trim(name));
+    if (field == FIELD_VALUE || field == FIELD_VALUE_HEX || field == FIELD_HASH || field == FIELD_HASH_HEX) {
+        r->names_value = true;
+    }
+    return field;
+}
+
+void record_note_ignored(struct record_reader *r, struct bytes hash)
+{
+    struct field f;
+    for (size_t at = 0; fields_next(hash, &at, &f);) {
+        char quoted[WORDS_SHOWN_BYTES + 4];
+        size_t used = strlen(r->ignored);
+        snprintf(quoted, sizeof quoted, " \"%.*s\"", words_shown(f.name), (const char *)f.name.data);
+        if (f.name.len > 0 && field_of_name(r, f.name) == FIELD_NONE && strstr(r->ignored, quoted) == NULL &&
+            used + strlen(quoted) < sizeof r->ignored) {
+            memcpy(r->ignored + used, quoted, strlen(quoted) + 1);
+        }
+    }
+}
+
+/* With --key id, a table would become the keys 1 and 2: that needs a pattern. */
+bool record_is_row(const struct record_reader *r, bool has_cells)
+{
+    return r->pattern != NULL || (has_cells && r->given[FIELD_KEY] && !r->names_value &&
+                                     r->key_name == NULL && r->value_name == NULL);
+}
+
+void record_begin(struct record_reader *r)
+{
+    for (size_t i = 0; i < FIELD_NONE; i++) {
+        buf_clear(&r->fields[i]);
+        r->given[i] = false;
+    }
+    r->names_value = false;
+    buf_clear(&r->hash);
+    buf_clear(&r->nulls);
+    r->record = (struct record){0};
+    r->problem[0] = '\0';
+    r->first_line = r->lines;
+}
+
+/* ---- Keys and values ---- */
+
+void record_write_hex(FILE *out, struct bytes b)
+{
+    static const char digits[] = "0123456789abcdef";
+    for (size_t i = 0; i < b.len; i++) {
+        putc(digits[b.data[i] >> 4], out);
+        putc(digits[b.data[i] & 15], out);
+    }
+}
+
+struct bytes record_decode_hex(struct record_reader *r, enum record_field field, struct buf *b)
+{
+    struct bytes hex = words_trim(buf_bytes(b));
+    size_t len = 0;
+    for (size_t i = hex.len >= 2 && memcmp(hex.data, "\\x", 2) == 0 ? 2 : 0; i < hex.len; i += 2) {
+        int high = words_hex_digit(hex.data[i]),
+            low = i + 1 < hex.len ? words_hex_digit(hex.data[i + 1]) : -1;
+        if (high < 0 || low < 0) {
+            record_refuse(r, "%s must have two hexadecimal digits for each byte", field_names[field]);
+            break;
+        }
+        b->data[len++] = (uint8_t)(high << 4 | low);
+    }
+    return bytes_of(b->data, len);
+}
+
+static struct bytes record_bytes(
+    struct record_reader *r, enum record_field plain, enum record_field hex, size_t max)
+{
+    const char *name = field_names[plain];
+    struct bytes b = buf_bytes(&r->fields[plain]);
+    if (!r->given[plain] && !r->given[hex]) {
+        record_refuse(r,
+            "the %s is missing or null; if it has another name, give --%s NAME. To make hashes of rows such "
+            "as {\"id\":1,\"name\":\"Ann\"}, give --pattern 'user:<id>'",
+            name, name);
+    } else if (r->fields[hex].len > 0 && b.len > 0) {
+        record_refuse(r, "give %s or %s, not both", name, field_names[hex]);
+    } else if (r->fields[hex].len > 0) {
+        b = record_decode_hex(r, hex, &r->fields[hex]);
+    } else if (b.len > 0 && b.data[0] == '\'' &&
+               args_is(words_trim(buf_bytes(&r->fields[FIELD_ESCAPED])), "apostrophe")) {
+        b = bytes_of(b.data + 1, b.len - 1);
+    }
+    if (b.len > max) {
+        record_refuse(r, "the %s has %zu bytes; the limit is %zu", name, b.len, max);
+    }
+    return b;
+}
+
+static bool text_is_null(struct bytes text)
+{
+    return text.len == 0 || args_is(text, "null") || args_is(text, "\\N");
+}
+
+static void record_read_value(struct record_reader *r)
+{
+    for (enum record_field field = FIELD_HASH; field <= FIELD_HASH_HEX; field++) {
+        struct bytes text = words_trim(buf_bytes(&r->fields[field]));
+        if (text_is_null(text)) {
+            continue;
+        }
+        if (r->record.is_hash || !text_is_null(buf_bytes(&r->fields[FIELD_VALUE])) ||
+            !text_is_null(buf_bytes(&r->fields[FIELD_VALUE_HEX]))) {
+            record_refuse(r, "give only one of value, value_hex, fields and fields_hex");
+        }
+        record_read_hash(r, text, field == FIELD_HASH_HEX);
+        r->record.is_hash = true;
+    }
+    r->record.value = r->record.is_hash ? buf_bytes(&r->hash)
+                                        : record_bytes(r, FIELD_VALUE, FIELD_VALUE_HEX, LIMIT_VALUE_BYTES);
+}
+
+/* ---- Expiry ---- */
+
+/* Parse a time of ISO 8601 with its zone, also as PostgreSQL and human_time write it. */
+static bool parse_time(struct bytes b, uint64_t *out_ms)
+{
+    char text[64] = "";
+    if (b.len >= sizeof text || b.len < sizeof "2000-01-01" || b.data[4] != '-') {
+        return false;
+    }
+    memcpy(text, b.data, b.len);
+    struct tm t = {0}, zone = {0};
+    const char *at = strptime(text, text[10] == 'T' ? "%Y-%m-%dT%H:%M" : "%Y-%m-%d %H:%M", &t);
+    if (at != NULL && *at == ':') {
+        at = strptime(at, ":%S", &t);
+    }
+    if (at == NULL) {
+        return false;
+    }
+    int64_t ms = 0;
+    if (*at == '.') {
+        at++;
+        for (int64_t scale = 100; *at >= '0' && *at <= '9'; scale /= 10) {
+            ms += (*at++ - '0') * scale;
+        }
+    }
+    at = strptime(at, strcmp(at, " UTC") == 0 ? " UTC" : "%z", &zone);
+    int day = t.tm_mday; /* timegm makes March of February 30 */
+    ms += ((int64_t)timegm(&t) - zone.tm_gmtoff) * 1000;
+    *out_ms = ms > 0 ? (uint64_t)ms : 1;
+    return at == text + b.len && t.tm_mday == day;
+}
+
+/* Data frames write whole numbers as 60.0 in a column that has gaps. */
+static bool parse_whole(struct bytes b, uint64_t min, uint64_t max, uint64_t *out)
+{
+    if (b.len > 2 && memcmp(b.data + b.len - 2, ".0", 2) == 0) {
+        b.len -= 2;
+    }
+    return args_number(b, max, out) && *out >= min;
+}
+
+/* Returns NULL, or what @field takes. */
+static const char *record_parse_expiry(struct record *record, enum record_field field, struct bytes text)
+{
+    if (field == FIELD_EXPIRES_AT_MS) {
+        return parse_whole(text, YEAR_1973_MS, YEAR_9999_MS, &record->expires_at_ms)
+                   ? NULL
+                   : "give milliseconds since 1970 in digits, or nothing; seconds belong in expires_at";
+    }
+    if (field == FIELD_EXPIRES_AT) {
+        if (parse_whole(text, YEAR_1973_MS / 1000, YEAR_1973_MS, &record->expires_at_ms)) {
+            record->expires_at_ms *= 1000;
+            return NULL;
+        }
+        return parse_time(text, &record->expires_at_ms)
+                   ? NULL
+                   : "give a time with its zone, like 2030-01-31T12:00:00Z, seconds since 1970, or nothing";
+    }
+    uint64_t scale = field == FIELD_TTL ? 1000 : 1;
+    if (!parse_whole(text, 1, YEAR_9999_MS / scale, &record->ttl_ms)) {
+        return "give a whole number above 0 in digits; nothing or -1 for no expiry";
+    }
+    record->ttl_ms *= scale;
+    return NULL;
+}
+
+static void record_read_expiry(struct record_reader *r)
+{
+    bool seen = false;
+    for (enum record_field field = FIELD_EXPIRES_AT; field <= FIELD_TTL_MS; field++) {
+        struct bytes text = words_trim(buf_bytes(&r->fields[field]));
+        if (text_is_null(text) || args_is(text, "-1") || args_is(text, "infinity")) {
+            continue;
+        }
+        const char *why = seen ? "give only one expiry" : record_parse_expiry(&r->record, field, text);
+        if (why != NULL) {
+            record_refuse_field(r, field, why);
+        }
+        seen = true;
+    }
+}
+
+/* ---- Records ---- */
+
+enum record_result record_finish(struct record_reader *r, bool is_row)
+{
+    for (size_t i = 0; i < FIELD_NONE; i++) {
+        if (r->fields[i].failed) {
+            return record_refuse(r, "out of memory");
+        }
+    }
+    if (words_trim(buf_bytes(&r->fields[FIELD_ERROR])).len > 0) {
+        record_refuse_field(r, FIELD_ERROR, "the file is not complete");
+    }
+    if (is_row) {
+        record_finish_row(r);
+    }
+    if (r->format == RECORD_CSV && r->fields[FIELD_KEY].len == 0 && r->fields[FIELD_KEY_HEX].len == 0) {
+        record_refuse(r, "the key is empty; if that is meant, write \\x in a column key_hex");
+    }
+    r->record.key = record_bytes(r, FIELD_KEY, FIELD_KEY_HEX, LIMIT_KEY_BYTES);
+    if (!is_row) {
+        record_read_value(r);
+    }
+    r->record.nulls = r->record.is_hash ? buf_bytes(&r->nulls) : bytes_of(NULL, 0);
+    record_read_expiry(r);
+    return r->problem[0] == '\0' ? RECORD_READ : RECORD_REFUSED;
+}
+
+enum record_result record_read(struct record_reader *r, struct bytes line)
+{
+    struct bytes text = words_trim(line);
+    r->lines++;
+    if (r->csv.row_bytes == 0) {
+        record_begin(r);
+        if (text.len == 0) {
+            return RECORD_NONE;
+        }
+    }
+    if (r->format == RECORD_DETECT && r->columns == NULL && (text.data[0] == '{' || text.data[0] == '[')) {
+        r->format = RECORD_JSON; /* other lines are titles, until one is a header of CSV */
+    }
+    if (r->csv.row_bytes + line.len > RECORD_BYTES_MAX) {
+        record_refuse(r, "the record is longer than 8 MiB: is a closing quote or a line end missing?");
+    } else if (memchr(line.data, 0, line.len) != NULL) {
+        record_refuse(
+            r, "this is not text: unpack it, or save it as CSV; for UTF-16 give --encoding UTF-16LE");
+    } else if (!words_is_utf8(line)) {
+        record_refuse(r, "this is not UTF-8: name the file's encoding, such as --encoding windows-1252");
+    } else {
+        return r->format == RECORD_JSON ? record_read_json(r, text) : record_read_csv(r, line);
+    }
+    return RECORD_FATAL;
+}
+
+void record_reader_deinit(struct record_reader *r)
+{
+    for (size_t i = 0; i < FIELD_NONE; i++) {
+        buf_deinit(&r->fields[i]);
+    }
+    buf_deinit(&r->hash);
+    buf_deinit(&r->nulls);
+    buf_deinit(&r->key_cells);
+    buf_deinit(&r->csv.names);
+    buf_deinit(&r->csv.header);
+    if (r->csv.ready) {
+        csv_free(&r->csv.parser);
+    }
+}

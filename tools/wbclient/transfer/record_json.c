@@ -1,0 +1,204 @@
+/* Records as JSON lines. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "proto/fields.h"
+#include "tools/wbclient/transfer/record.h"
+#include "tools/wbclient/words.h"
+
+static void write_member(FILE *out, const char *name, struct bytes b)
+{
+    json_t *text = json_stringn(b.len > 0 ? (const char *)b.data : "", b.len); /* NULL unless it is UTF-8 */
+    if (text != NULL) {
+        fprintf(out, "\"%s\":", name);
+        (void)json_dumpf(text, out, JSON_ENCODE_ANY);
+        json_decref(text);
+    } else {
+        fprintf(out, "\"%s_hex\":\"", name);
+        record_write_hex(out, b);
+        putc('"', out);
+    }
+}
+
+bool record_hash_needs_hex(struct bytes hash, enum record_format format)
+{
+    struct field f;
+    for (size_t at = 0; fields_next(hash, &at, &f);) {
+        /* Many readers of JSON, also ours, refuse a 0 in a name. */
+        if (!words_is_utf8(f.name) || !words_is_utf8(f.value) || memchr(f.name.data, 0, f.name.len) != NULL ||
+            (format == RECORD_CSV && !(words_harmless(f.name) && words_harmless(f.value)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static json_t *hash_part_json(struct bytes b, bool hex)
+{
+    if (!hex) {
+        return json_stringn((const char *)b.data, b.len);
+    }
+    char *digits = xmalloc(2 * b.len + 1);
+    for (size_t i = 0; i < b.len; i++) {
+        snprintf(digits + 2 * i, 3, "%02x", b.data[i]);
+    }
+    json_t *text = json_stringn(digits, 2 * b.len);
+    free(digits);
+    return text;
+}
+
+json_t *record_hash_json(struct bytes hash, bool hex)
+{
+    json_t *object = json_object();
+    struct field f;
+    for (size_t at = 0; fields_next(hash, &at, &f);) {
+        json_t *name = hash_part_json(f.name, hex);
+        CHECK(json_object_set_new(object, json_string_value(name), hash_part_json(f.value, hex)) == 0);
+        json_decref(name);
+    }
+    return object;
+}
+
+void record_write_json(FILE *out, const struct record *record)
+{
+    putc('{', out);
+    write_member(out, "key", record->key);
+    putc(',', out);
+    if (record->error != NULL) {
+        write_member(out, "error", bytes_from_text(record->error));
+    } else if (record->is_hash) {
+        bool hex = record_hash_needs_hex(record->value, RECORD_JSON);
+        json_t *object = record_hash_json(record->value, hex);
+        fputs(hex ? "\"fields_hex\":" : "\"fields\":", out);
+        (void)json_dumpf(object, out, JSON_COMPACT);
+        json_decref(object);
+    } else {
+        write_member(out, "value", record->value);
+    }
+    if (record->expires_at_ms != 0) {
+        fprintf(out, ",\"expires_at_ms\":%" PRIu64, record->expires_at_ms);
+    }
+    fputs("}\n", out);
+}
+
+/* The object is read member by member, so that a value that is no string keeps its own text: printed again,
+ * 19.90 would be 19.899999999999999. */
+
+static bool take_sign(struct bytes *rest, char sign)
+{
+    bool found = rest->len > 0 && rest->data[0] == sign;
+    if (found) {
+        *rest = words_trim(bytes_of(rest->data + 1, rest->len - 1));
+    }
+    return found;
+}
+
+/* *@text is a string's content, which the result owns, or another value's source. NULL: refused. */
+static json_t *take_value(struct record_reader *r, struct bytes *rest, struct bytes *text)
+{
+    json_error_t error;
+    json_t *value = json_loadb((const char *)rest->data, rest->len,
+        JSON_DECODE_ANY | JSON_DISABLE_EOF_CHECK | JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL, &error);
+    if (value == NULL) {
+        record_refuse(r, "this is not JSON: %s", error.text);
+        return NULL;
+    }
+    size_t len = (size_t)error.position;
+    *text = json_is_string(value) ? bytes_of(json_string_value(value), json_string_length(value))
+                                  : bytes_of(rest->data, len);
+    *rest = words_trim(bytes_of(rest->data + len, rest->len - len));
+    return value;
+}
+
+typedef void on_member(struct record_reader *r, struct bytes name, struct bytes text);
+
+/* Pass each member to @use; the data of a null is NULL. False: @rest is not one object with members. */
+static bool read_object(struct record_reader *r, struct bytes rest, on_member *use)
+{
+    bool good = take_sign(&rest, '{') && !take_sign(&rest, '}');
+    for (bool more = good; more; more = good && take_sign(&rest, ',')) {
+        struct bytes name_text = {0}, text = {0};
+        json_t *name = take_value(r, &rest, &name_text);
+        json_t *value = json_is_string(name) && take_sign(&rest, ':') ? take_value(r, &rest, &text) : NULL;
+        good = value != NULL;
+        if (r->decimal_comma && json_is_number(value) && memchr(text.data, '.', text.len) != NULL) {
+            record_refuse(r, "the JSON number %.*s has a decimal point, which --decimal , would misread",
+                words_shown(text), (const char *)text.data);
+        }
+        if (good) {
+            use(r, name_text, json_is_null(value) ? bytes_of(NULL, 0) : text);
+        }
+        json_decref(name);
+        json_decref(value);
+    }
+    return good && take_sign(&rest, '}') && rest.len == 0;
+}
+
+static void hash_on_hex_member(struct record_reader *r, struct bytes name, struct bytes text)
+{
+    struct buf own_name = {0}, own_text = {0};
+    buf_append(&own_name, name.data, name.len);
+    buf_append(&own_text, text.data, text.len);
+    r->hash.failed |= own_name.failed || own_text.failed;
+    record_hash_add(text.data != NULL ? &r->hash : &r->nulls, record_decode_hex(r, FIELD_HASH_HEX, &own_name),
+        record_decode_hex(r, FIELD_HASH_HEX, &own_text));
+    buf_deinit(&own_name);
+    buf_deinit(&own_text);
+}
+
+void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
+{
+    buf_clear(&r->hash);
+    buf_clear(&r->nulls);
+    bool good = read_object(r, object, hex ? hash_on_hex_member : record_add_cell);
+    if (r->hash.failed || r->nulls.failed) {
+        record_refuse(r, "out of memory");
+    } else if (!good || r->hash.len == 0) {
+        record_refuse(r, "fields must be a JSON object with at least one value, such as {\"city\":\"Oslo\"}");
+    } else if (r->hash.len > LIMIT_VALUE_BYTES) {
+        record_refuse(r, "the hash has %zu bytes; the limit is %d", r->hash.len, LIMIT_VALUE_BYTES);
+    } else if (!fields_valid(buf_bytes(&r->hash))) {
+        record_refuse(r, "a field of the hash is given twice");
+    }
+}
+
+static void record_on_member(struct record_reader *r, struct bytes name, struct bytes text)
+{
+    enum record_field field = record_field_of(r, name);
+    r->names_expiry = r->names_expiry || field == FIELD_EXPIRES_AT;
+    if (field == FIELD_NONE) {
+        record_add_cell(r, words_trim(name), text);
+    } else if (field != FIELD_LEFT_OUT && text.data != NULL) {
+        if (r->given[field]) {
+            record_refuse(r, "\"%.*s\" is given twice", (int)name.len, (const char *)name.data);
+        }
+        r->given[field] = true;
+        buf_append(&r->fields[field], text.data, text.len);
+    }
+}
+
+enum record_result record_read_json(struct record_reader *r, struct bytes line)
+{
+    if (line.data[0] == '[' || (line.data[0] == '{' && line.len == 1)) {
+        record_refuse(r, "each line must be one whole object: convert the file with jq -c '%s'",
+            line.data[0] == '[' ? ".[]" : ".");
+        return RECORD_FATAL;
+    }
+    r->names_expiry = false;
+    if (!read_object(r, line, record_on_member)) {
+        return record_refuse(r, "this is not one JSON object, such as {\"key\":\"a\",\"value\":\"1\"}");
+    }
+    if (r->expires_name != NULL && !r->names_expiry) {
+        return record_refuse(r, "\"%.64s\" of --expires is missing: null means no expiry", r->expires_name);
+    }
+    bool is_row = record_is_row(r, r->hash.len > 0 || r->nulls.len > 0);
+    if (!is_row) {
+        record_note_ignored(r, buf_bytes(&r->hash));
+    }
+    return record_finish(r, is_row);
+}
