@@ -31,3 +31,8 @@ wb_test(log_writes_test SOURCES test/log_writes_test.c LIBS proto_core)
 add_test(NAME includes COMMAND ${CMAKE_SOURCE_DIR}/tools/check-includes ${CMAKE_SOURCE_DIR})
 set_tests_properties(includes PROPERTIES LABELS "unit")
 wb_fuzz(test/login_fuzz.c CORES proto_core)
+
+if(BUILD_TESTING)
+  add_library(test_runner STATIC test/test.c test/test_main.c)
+  target_link_libraries(test_runner PUBLIC PkgConfig::CMOCKA)
+endif()

@@ -12,15 +12,10 @@
 #ifndef WB_CLUSTER_TESTS_SCENARIO_H
 #define WB_CLUSTER_TESTS_SCENARIO_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include "cluster-tests/harness/cluster.h"
 #include "cluster-tests/harness/ledger.h"
 #include "cluster-tests/harness/load.h"
+#include "proto/test/test.h"
 
 struct scenario_options {
     unsigned rounds;  /* --rounds N, WBCACHE_TEST_ROUNDS */

@@ -1,15 +1,11 @@
 #include "cluster-tests/harness/sql.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "proto/base/buf.h"
+#include "proto/test/test.h"
 
 /* Drop notices, such as those of a server that is shut down. */
 static void ignore_notice(void *data, const PGresult *notice)

@@ -1,19 +1,15 @@
 #include "cluster-tests/harness/verify.h"
 
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "cluster-tests/harness/scenario.h"
 #include "cluster-tests/harness/sql.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/test/test.h"
 
 enum {
     ONE_WRITER = 1000, /* the thread in marks of write_one */

@@ -4,6 +4,7 @@
 #define WB_FLUSH_ARRAY_READER_H
 
 #include "proto/base/buf.h"
+#include "proto/test/test.h"
 
 struct array_reader {
     const uint8_t *p;

@@ -1,17 +1,14 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
 #include <jansson.h>
 
 #include "flush/fields_json.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
 #include "proto/test/seed.h"
+#include "proto/test/test.h"
 
 /* Encode a hash with one field. */
 static void make_one(struct buf *out, struct bytes name, struct bytes value)
@@ -33,9 +30,8 @@ static void assert_json(struct bytes encoded, const char *expected)
     buf_deinit(&json);
 }
 
-static void text_is_written_as_it_is_and_other_bytes_in_hex(void **state)
+TEST(text_is_written_as_it_is_and_other_bytes_in_hex)
 {
-    (void)state;
     static const struct {
         const char *value;
         size_t len;
@@ -78,9 +74,8 @@ static void text_is_written_as_it_is_and_other_bytes_in_hex(void **state)
     }
 }
 
-static void fields_keep_their_order(void **state)
+TEST(fields_keep_their_order)
 {
-    (void)state;
     const struct field fields[] = {{bytes_from_text("b"), bytes_from_text("1")},
         {bytes_from_text("a"), bytes_from_text("")}, {bytes_from_text(""), bytes_from_text("3")}};
     struct buf hash;
@@ -104,9 +99,8 @@ static void assert_read(const char *text, const void *expected, size_t len)
     buf_deinit(&hash);
 }
 
-static void hex_texts_are_decoded_and_others_kept_as_they_are(void **state)
+TEST(hex_texts_are_decoded_and_others_kept_as_they_are)
 {
-    (void)state;
     assert_read("", "", 0);
     assert_read("12.5", "12.5", 4);
     assert_read("\\x00fF", "\0\xff", 2);
@@ -123,9 +117,8 @@ static void hex_texts_are_decoded_and_others_kept_as_they_are(void **state)
     assert_read("\\x:/", "\\x:/", 4);
 }
 
-static void objects_that_the_cache_cannot_have_written_are_refused(void **state)
+TEST(objects_that_the_cache_cannot_have_written_are_refused)
 {
-    (void)state;
     struct buf hash;
     buf_init(&hash);
     assert_false(fields_json_read(NULL, 0, &hash));
@@ -148,9 +141,8 @@ static void objects_that_the_cache_cannot_have_written_are_refused(void **state)
 /* 4 bytes of count, 1 + 1 of the name, 3 of the value's length. */
 enum { LONGEST_VALUE = LIMIT_VALUE_BYTES - 4 - 2 - 3 };
 
-static void a_hash_of_the_maximum_length_is_read_and_a_longer_one_refused(void **state)
+TEST(a_hash_of_the_maximum_length_is_read_and_a_longer_one_refused)
 {
-    (void)state;
     uint8_t *text = xmalloc(2 + 2 * (size_t)(LONGEST_VALUE + 1));
     memset(text, 'f', 2 + 2 * (size_t)(LONGEST_VALUE + 1));
     struct bytes texts[] = {bytes_from_text("n"), bytes_of(text, LONGEST_VALUE)};
@@ -233,9 +225,8 @@ static void read_with_jansson(const struct buf *json, struct buf *out)
     json_decref(object);
 }
 
-static void random_hashes_go_to_json_and_back(void **state)
+TEST(random_hashes_go_to_json_and_back)
 {
-    (void)state;
     uint64_t first = test_seed();
     for (uint64_t i = 0; i < 3000; i++) {
         random_state = first + i;
@@ -253,17 +244,4 @@ static void random_hashes_go_to_json_and_back(void **state)
         buf_deinit(&json);
         buf_deinit(&hash);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(text_is_written_as_it_is_and_other_bytes_in_hex),
-        cmocka_unit_test(fields_keep_their_order),
-        cmocka_unit_test(hex_texts_are_decoded_and_others_kept_as_they_are),
-        cmocka_unit_test(objects_that_the_cache_cannot_have_written_are_refused),
-        cmocka_unit_test(a_hash_of_the_maximum_length_is_read_and_a_longer_one_refused),
-        cmocka_unit_test(random_hashes_go_to_json_and_back),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

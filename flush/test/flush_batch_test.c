@@ -1,14 +1,10 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/flush_batch.h"
 #include "flush/pg/pg_time.h"
 #include "flush/test/array_reader.h"
+#include "proto/test/test.h"
 
 static int64_t read_int8(struct array_reader *r)
 {
@@ -33,9 +29,8 @@ static struct flush_row row(
         .expires_at_ms = expires};
 }
 
-static void the_arrays_contain_the_rows_sorted_by_key(void **state)
+TEST(the_arrays_contain_the_rows_sorted_by_key)
 {
-    (void)state;
     struct flush_row rows[] = {
         row("b", 1, "two", 20, 0),
         row("\xff", 1, "", UINT64_C(0x7fffffffffffffff), 1),
@@ -97,9 +92,8 @@ static void the_arrays_contain_the_rows_sorted_by_key(void **state)
     flush_batch_deinit(&b);
 }
 
-static void a_hash_has_fields_and_no_value(void **state)
+TEST(a_hash_has_fields_and_no_value)
 {
-    (void)state;
     static const char hash[] = "\1\0\0\0\1f\1\xff"; /* one field, f */
     struct flush_row rows[] = {
         row("c", 1, "string", 3, 0), row("b", 1, "", 2, 0), row("a", 1, "", 1, 0), row("d", 1, "", 4, 0)};
@@ -139,9 +133,8 @@ static void a_hash_has_fields_and_no_value(void **state)
     flush_batch_deinit(&b);
 }
 
-static void an_empty_list_is_an_array_without_dimensions(void **state)
+TEST(an_empty_list_is_an_array_without_dimensions)
 {
-    (void)state;
     struct flush_batch b;
     flush_batch_init(&b);
     flush_batch_build(&b, 2, 1, NULL, 0);
@@ -156,9 +149,8 @@ static void an_empty_list_is_an_array_without_dimensions(void **state)
     flush_batch_deinit(&b);
 }
 
-static void the_batch_keeps_its_bytes_when_the_rows_change(void **state)
+TEST(the_batch_keeps_its_bytes_when_the_rows_change)
 {
-    (void)state;
     char value[] = "before";
     struct flush_row rows[] = {row("k", 1, "", 1, 0)};
     rows[0].value = bytes_of(value, 6);
@@ -173,9 +165,8 @@ static void the_batch_keeps_its_bytes_when_the_rows_change(void **state)
     flush_batch_deinit(&b);
 }
 
-static void the_null_flag_is_set_only_if_some_row_never_expires(void **state)
+TEST(the_null_flag_is_set_only_if_some_row_never_expires)
 {
-    (void)state;
     struct flush_row rows[] = {row("a", 1, "", 1, 5), row("b", 1, "", 2, 6)};
     struct flush_batch b;
     flush_batch_init(&b);
@@ -187,9 +178,8 @@ static void the_null_flag_is_set_only_if_some_row_never_expires(void **state)
     flush_batch_deinit(&b);
 }
 
-static void times_are_converted_to_postgresql_and_back(void **state)
+TEST(times_are_converted_to_postgresql_and_back)
 {
-    (void)state;
     const uint64_t last = (uint64_t)(PG_TIME_END / 1000) + PG_TIME_EPOCH_MS - 1;
     static const uint64_t times[] = {
         1, 999, PG_TIME_EPOCH_MS - 1, PG_TIME_EPOCH_MS, PG_TIME_EPOCH_MS + 1, UINT64_C(1767225600123)};
@@ -206,9 +196,8 @@ static void times_are_converted_to_postgresql_and_back(void **state)
 }
 
 /* Compare neighbours among many random keys. */
-static void keys_are_sorted_like_bytea(void **state)
+TEST(keys_are_sorted_like_bytea)
 {
-    (void)state;
     enum { N = 2000 };
     static struct flush_row rows[N];
     static uint8_t bytes[N][6];
@@ -241,9 +230,8 @@ static void keys_are_sorted_like_bytea(void **state)
 
 /* Keys that differ within, and behind, the eight bytes that are compared first, and keys that are prefixes
  * of others. */
-static void keys_with_a_common_prefix_are_sorted_by_the_rest(void **state)
+TEST(keys_with_a_common_prefix_are_sorted_by_the_rest)
 {
-    (void)state;
     static const struct {
         const char *key;
         size_t len;
@@ -278,19 +266,4 @@ static void keys_with_a_common_prefix_are_sorted_by_the_rest(void **state)
         }
         flush_batch_deinit(&b);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_arrays_contain_the_rows_sorted_by_key),
-        cmocka_unit_test(a_hash_has_fields_and_no_value),
-        cmocka_unit_test(an_empty_list_is_an_array_without_dimensions),
-        cmocka_unit_test(the_batch_keeps_its_bytes_when_the_rows_change),
-        cmocka_unit_test(the_null_flag_is_set_only_if_some_row_never_expires),
-        cmocka_unit_test(times_are_converted_to_postgresql_and_back),
-        cmocka_unit_test(keys_are_sorted_like_bytea),
-        cmocka_unit_test(keys_with_a_common_prefix_are_sorted_by_the_rest),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
 #include <regex.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/flush_error.h"
+#include "proto/test/test.h"
 
 static const struct {
     const char *sqlstate;
@@ -69,9 +65,8 @@ static const struct {
     {"57P05", FLUSH_ERROR_OUTAGE},
 };
 
-static void each_sqlstate_has_its_class(void **state)
+TEST(each_sqlstate_has_its_class)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++) {
         if (flush_error_classify(expected[i].sqlstate) != expected[i].class) {
             fail_msg("%s is %s", expected[i].sqlstate,
@@ -81,9 +76,8 @@ static void each_sqlstate_has_its_class(void **state)
 }
 
 /* The server must isolate exactly the refusals. Tries each known code with each of its characters changed. */
-static void the_row_pattern_matches_exactly_the_row_errors(void **state)
+TEST(the_row_pattern_matches_exactly_the_row_errors)
 {
-    (void)state;
     char *pattern = flush_error_row_pattern();
     char posix[1024]; /* without the final % */
     snprintf(posix, sizeof posix, "^%.*s", (int)strlen(pattern) - 1, pattern);
@@ -105,9 +99,8 @@ static void the_row_pattern_matches_exactly_the_row_errors(void **state)
 }
 
 /* PostgreSQL would refuse half a character when the message is written to table quarantine. */
-static void a_message_is_not_cut_within_a_character(void **state)
+TEST(a_message_is_not_cut_within_a_character)
 {
-    (void)state;
     static const char *const characters[] = {"\xc3\xa9", "\xe2\x82\xac", "\xf0\x9f\x98\x80"};
     struct flush_error e;
     for (size_t i = 0; i < 3; i++) {
@@ -128,9 +121,8 @@ static void a_message_is_not_cut_within_a_character(void **state)
     }
 }
 
-static void a_message_becomes_one_line_that_fits(void **state)
+TEST(a_message_becomes_one_line_that_fits)
 {
-    (void)state;
     struct flush_error e;
     flush_error_set(&e, FLUSH_ERROR_ROW, "23505", "  first\n\tsecond %d\r\n\n", 2);
     assert_string_equal(e.message, "first second 2");
@@ -147,9 +139,8 @@ static void a_message_becomes_one_line_that_fits(void **state)
     assert_string_equal(e.message, "");
 }
 
-static void a_cluster_id_is_written_as_a_uuid(void **state)
+TEST(a_cluster_id_is_written_as_a_uuid)
 {
-    (void)state;
     uint8_t id[CLUSTER_ID_BYTES];
     char text[CLUSTER_ID_TEXT_BYTES];
     for (int i = 0; i < CLUSTER_ID_BYTES; i++) {
@@ -157,16 +148,4 @@ static void a_cluster_id_is_written_as_a_uuid(void **state)
     }
     cluster_id_text(id, text);
     assert_string_equal(text, "00112233-4455-6677-8899-aabbccddeeff");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_sqlstate_has_its_class),
-        cmocka_unit_test(the_row_pattern_matches_exactly_the_row_errors),
-        cmocka_unit_test(a_message_is_not_cut_within_a_character),
-        cmocka_unit_test(a_message_becomes_one_line_that_fits),
-        cmocka_unit_test(a_cluster_id_is_written_as_a_uuid),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,5 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include "flush/flush_plan.h"
+#include "proto/test/test.h"
 
 static const struct flush_settings settings = {.age_ms = 500, .batch_rows = 1000};
 
@@ -18,9 +12,8 @@ static bool due(struct flush_demand demand, uint64_t first_dirty, uint64_t stamp
     return flush_plan_row_due(&settings, &demand, first_dirty, stamp, now);
 }
 
-static void a_row_is_due_at_the_flush_age(void **state)
+TEST(a_row_is_due_at_the_flush_age)
 {
-    (void)state;
     struct flush_demand none = {0};
     assert_false(due(none, 7, 10000, 10000));
     assert_false(due(none, 7, 10000, 10499));
@@ -28,17 +21,15 @@ static void a_row_is_due_at_the_flush_age(void **state)
     assert_false(due(none, 7, 10000, 9000)); /* a stamp in the future is not due */
 }
 
-static void a_row_that_a_request_waits_for_is_due_at_once(void **state)
+TEST(a_row_that_a_request_waits_for_is_due_at_once)
 {
-    (void)state;
     struct flush_demand demand = {.upto_index = 7};
     assert_true(due(demand, 7, 10000, 10000));
     assert_false(due(demand, 8, 10000, 10000));
 }
 
-static void all_rows_are_due_when_half_of_the_budget_is_used(void **state)
+TEST(all_rows_are_due_when_half_of_the_budget_is_used)
 {
-    (void)state;
     struct flush_demand bytes = {.dirty_bytes = 500, .dirty_bytes_max = 1000, .dirty_entries_max = 100};
     assert_false(due(bytes, 7, 10000, 10000));
     bytes.dirty_bytes = 501;
@@ -47,22 +38,10 @@ static void all_rows_are_due_when_half_of_the_budget_is_used(void **state)
     assert_true(due(entries, 7, 10000, 10000));
 }
 
-static void rows_near_the_flush_age_go_with_older_ones(void **state)
+TEST(rows_near_the_flush_age_go_with_older_ones)
 {
-    (void)state;
     assert_int_equal(flush_plan_along_ms(&settings), 375);
     struct flush_settings at_once = {.age_ms = 0}, soon = {.age_ms = 1};
     assert_int_equal(flush_plan_along_ms(&at_once), 0);
     assert_int_equal(flush_plan_along_ms(&soon), 1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_row_is_due_at_the_flush_age),
-        cmocka_unit_test(rows_near_the_flush_age_go_with_older_ones),
-        cmocka_unit_test(a_row_that_a_request_waits_for_is_due_at_once),
-        cmocka_unit_test(all_rows_are_due_when_half_of_the_budget_is_used),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

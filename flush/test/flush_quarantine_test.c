@@ -1,20 +1,15 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/flush_quarantine.h"
 #include "flush/pg/pg_time.h"
 #include "flush/test/array_reader.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/test/test.h"
 
-static void rows_become_arrays_of_their_columns(void **state)
+TEST(rows_become_arrays_of_their_columns)
 {
-    (void)state;
     const struct flush_quarantined rows[] = {
         {.key = bytes_from_text("a"),
             .value = bytes_from_text("one"),
@@ -78,9 +73,8 @@ static void make_hash(struct buf *out, struct bytes value)
     fields_end(out, 1);
 }
 
-static void a_hash_is_copied_as_its_fields(void **state)
+TEST(a_hash_is_copied_as_its_fields)
 {
-    (void)state;
     struct buf hash;
     make_hash(&hash, bytes_from_text("\xff"));
     const struct flush_quarantined rows[] = {
@@ -120,9 +114,8 @@ static void a_hash_is_copied_as_its_fields(void **state)
 }
 
 /* The limit counts what is sent: two digits for each byte. */
-static void hashes_beyond_the_size_limit_are_left_out(void **state)
+TEST(hashes_beyond_the_size_limit_are_left_out)
 {
-    (void)state;
     enum { BIG = 1024 * 1024 - 64, FIT = FLUSH_QUARANTINE_VALUE_BYTES_MAX / (2 * BIG) };
     struct flush_quarantined rows[FIT + 2];
     uint8_t *value = xcalloc(1, BIG);
@@ -148,9 +141,8 @@ static void hashes_beyond_the_size_limit_are_left_out(void **state)
     free(value);
 }
 
-static void an_empty_quarantine_is_arrays_without_elements(void **state)
+TEST(an_empty_quarantine_is_arrays_without_elements)
 {
-    (void)state;
     struct flush_quarantine_arrays a;
     struct array_reader r;
     bool nulls;
@@ -161,9 +153,8 @@ static void an_empty_quarantine_is_arrays_without_elements(void **state)
 }
 
 /* One statement has a limited number of rows and of bytes. */
-static void values_beyond_the_size_limit_are_left_out(void **state)
+TEST(values_beyond_the_size_limit_are_left_out)
 {
-    (void)state;
     enum {
         N = FLUSH_QUARANTINE_ROWS_MAX + 1,
         BIG = 1024 * 1024,
@@ -197,9 +188,8 @@ static void values_beyond_the_size_limit_are_left_out(void **state)
     free(rows);
 }
 
-static void bytes_that_are_not_utf8_are_replaced(void **state)
+TEST(bytes_that_are_not_utf8_are_replaced)
 {
-    (void)state;
     static const struct {
         const char *text, *expected;
     } cases[] = {
@@ -228,17 +218,4 @@ static void bytes_that_are_not_utf8_are_replaced(void **state)
         }
         flush_quarantine_deinit(&a);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(rows_become_arrays_of_their_columns),
-        cmocka_unit_test(a_hash_is_copied_as_its_fields),
-        cmocka_unit_test(hashes_beyond_the_size_limit_are_left_out),
-        cmocka_unit_test(an_empty_quarantine_is_arrays_without_elements),
-        cmocka_unit_test(values_beyond_the_size_limit_are_left_out),
-        cmocka_unit_test(bytes_that_are_not_utf8_are_replaced),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

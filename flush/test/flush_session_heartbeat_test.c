@@ -1,18 +1,11 @@
 /* A session's fence heartbeats, quarantine copies, and published freshness. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include "flush/test/flush_session_test_help.h"
+#include "proto/test/test.h"
 
 /* ---- Heartbeats ---- */
 
-static void heartbeats_are_periodic_and_copy_a_changed_quarantine(void **state)
+TEST(heartbeats_are_periodic_and_copy_a_changed_quarantine)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     assert_int_equal(f.wake_ms, START_MS + 700);
@@ -49,9 +42,8 @@ static void heartbeats_are_periodic_and_copy_a_changed_quarantine(void **state)
     session_fixture_deinit(&f);
 }
 
-static void the_quarantine_is_copied_again_after_a_reconnect(void **state)
+TEST(the_quarantine_is_copied_again_after_a_reconnect)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     on_failed(&f, FLUSH_ERROR_OUTAGE, "", "gone");
@@ -62,9 +54,8 @@ static void the_quarantine_is_copied_again_after_a_reconnect(void **state)
 
 /* ---- Freshness ---- */
 
-static void a_clock_value_becomes_a_sample_with_the_next_valid_lease(void **state)
+TEST(a_clock_value_becomes_a_sample_with_the_next_valid_lease)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_init(&f, 0);
     f.view.born = f.view.claimed = true;
@@ -95,9 +86,8 @@ static void a_clock_value_becomes_a_sample_with_the_next_valid_lease(void **stat
     session_fixture_deinit(&f);
 }
 
-static void a_server_clock_that_is_set_back_publishes_nothing_older(void **state)
+TEST(a_server_clock_that_is_set_back_publishes_nothing_older)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     f.view.lease_valid = true;
@@ -117,9 +107,8 @@ static void a_server_clock_that_is_set_back_publishes_nothing_older(void **state
     session_fixture_deinit(&f);
 }
 
-static void many_samples_are_thinned_out_and_stay_true(void **state)
+TEST(many_samples_are_thinned_out_and_stay_true)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     f.view.lease_valid = true;
@@ -141,9 +130,8 @@ static void many_samples_are_thinned_out_and_stay_true(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_sample_does_not_outlive_its_connection(void **state)
+TEST(a_sample_does_not_outlive_its_connection)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     f.view.lease_valid = true;
@@ -159,9 +147,8 @@ static void a_sample_does_not_outlive_its_connection(void **state)
 }
 
 /* The new server has neither the quarantine copy nor the old one's clock. */
-static void a_database_replaced_while_the_group_rested_gets_a_new_copy(void **state)
+TEST(a_database_replaced_while_the_group_rested_gets_a_new_copy)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     f.view.lease_valid = true;
@@ -185,9 +172,8 @@ static void a_database_replaced_while_the_group_rested_gets_a_new_copy(void **st
     session_fixture_deinit(&f);
 }
 
-static void an_idle_group_publishes_its_freshness_before_it_rests(void **state)
+TEST(an_idle_group_publishes_its_freshness_before_it_rests)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f); /* its first heartbeat was sent without a valid lease */
     f.wanted = true;
@@ -201,19 +187,4 @@ static void an_idle_group_publishes_its_freshness_before_it_rests(void **state)
     session_turn(&f);
     assert_calls(&f, "release");
     session_fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_database_replaced_while_the_group_rested_gets_a_new_copy),
-        cmocka_unit_test(heartbeats_are_periodic_and_copy_a_changed_quarantine),
-        cmocka_unit_test(the_quarantine_is_copied_again_after_a_reconnect),
-        cmocka_unit_test(a_clock_value_becomes_a_sample_with_the_next_valid_lease),
-        cmocka_unit_test(a_server_clock_that_is_set_back_publishes_nothing_older),
-        cmocka_unit_test(many_samples_are_thinned_out_and_stay_true),
-        cmocka_unit_test(a_sample_does_not_outlive_its_connection),
-        cmocka_unit_test(an_idle_group_publishes_its_freshness_before_it_rests),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,22 +1,17 @@
 /* How a session handles bad rows: isolation, quarantine, retries, and smaller batches. */
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/test/flush_session_test_help.h"
 #include "proto/level.h"
+#include "proto/test/test.h"
 
 /* ---- Bad rows ---- */
 
-static void a_bad_row_is_in_the_log_before_its_batch_commits(void **state)
+TEST(a_bad_row_is_in_the_log_before_its_batch_commits)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 10);
@@ -55,9 +50,8 @@ static void a_bad_row_is_in_the_log_before_its_batch_commits(void **state)
     session_fixture_deinit(&f);
 }
 
-static void thousands_of_faults_are_proposed_in_parts(void **state)
+TEST(thousands_of_faults_are_proposed_in_parts)
 {
-    (void)state;
     struct session_fixture f;
     enum { FAULTS = 5000 };
     char message[101], want[64];
@@ -95,9 +89,8 @@ static void thousands_of_faults_are_proposed_in_parts(void **state)
     session_fixture_deinit(&f);
 }
 
-static void faults_not_yet_proposed_are_dropped_on_a_disconnect(void **state)
+TEST(faults_not_yet_proposed_are_dropped_on_a_disconnect)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 10);
@@ -116,9 +109,8 @@ static void faults_not_yet_proposed_are_dropped_on_a_disconnect(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_row_refused_only_at_commit_is_found_by_halving_the_batch(void **state)
+TEST(a_row_refused_only_at_commit_is_found_by_halving_the_batch)
 {
-    (void)state;
     struct session_fixture f;
     enum { ROWS = 40, ATTEMPTS_MAX = 2 * 7 };
     uint32_t rows = ROWS;
@@ -157,9 +149,8 @@ static void a_row_refused_only_at_commit_is_found_by_halving_the_batch(void **st
     session_fixture_deinit(&f);
 }
 
-static void a_condemned_batch_that_did_commit_is_flushed(void **state)
+TEST(a_condemned_batch_that_did_commit_is_flushed)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 1);
@@ -171,9 +162,8 @@ static void a_condemned_batch_that_did_commit_is_flushed(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_batch_that_takes_too_long_is_halved_and_grows_again(void **state)
+TEST(a_batch_that_takes_too_long_is_halved_and_grows_again)
 {
-    (void)state;
     struct session_fixture f;
     static const char *const begins[] = {"BEGIN 32", "BEGIN 16", "BEGIN 16", "BEGIN 32", "BEGIN 64"};
     static const uint32_t rows[] = {32, 16, 16, 32, 64};
@@ -305,9 +295,8 @@ static void session_fixture_cutting(struct session_fixture *f)
     assert_begins(f, "BEGIN 32", CUT); /* half of the limit, not of the batch's length */
 }
 
-static void slow_batches_that_may_cut_end_with_one_row(void **state)
+TEST(slow_batches_that_may_cut_end_with_one_row)
 {
-    (void)state;
     struct session_fixture f;
     static const struct {
         const char *next;
@@ -330,9 +319,8 @@ static void slow_batches_that_may_cut_end_with_one_row(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_longer_batch_refused_at_commit_is_cut_down_to_one_row(void **state)
+TEST(a_longer_batch_refused_at_commit_is_cut_down_to_one_row)
 {
-    (void)state;
     struct session_fixture f;
     static const struct {
         const char *begin;
@@ -360,9 +348,8 @@ static void a_longer_batch_refused_at_commit_is_cut_down_to_one_row(void **state
     session_fixture_deinit(&f);
 }
 
-static void a_batch_within_its_limit_is_not_cut(void **state)
+TEST(a_batch_within_its_limit_is_not_cut)
 {
-    (void)state;
     static const struct {
         const char *begin;
         uint32_t rows;
@@ -385,9 +372,8 @@ static void a_batch_within_its_limit_is_not_cut(void **state)
     }
 }
 
-static void a_timeout_never_cuts_a_transaction(void **state)
+TEST(a_timeout_never_cuts_a_transaction)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     assert_begins(&f, "BEGIN 64", WHOLE);
@@ -401,9 +387,8 @@ static void a_timeout_never_cuts_a_transaction(void **state)
 }
 
 /* The newest limit belongs to a batch that has not begun yet. */
-static void the_limit_of_the_next_batch_does_not_apply_to_the_one_before(void **state)
+TEST(the_limit_of_the_next_batch_does_not_apply_to_the_one_before)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     assert_begins(&f, "BEGIN 64", WHOLE);
@@ -419,9 +404,8 @@ static void the_limit_of_the_next_batch_does_not_apply_to_the_one_before(void **
     session_fixture_deinit(&f);
 }
 
-static void deadlocks_and_outages_never_cut_a_transaction(void **state)
+TEST(deadlocks_and_outages_never_cut_a_transaction)
 {
-    (void)state;
     static const struct {
         enum flush_error_class class;
         const char *sqlstate;
@@ -449,9 +433,8 @@ static void deadlocks_and_outages_never_cut_a_transaction(void **state)
     }
 }
 
-static void locked_rows_are_set_aside_and_their_batch_is_sent_again(void **state)
+TEST(locked_rows_are_set_aside_and_their_batch_is_sent_again)
 {
-    (void)state;
     const struct flush_fault faults[] = {
         {.key = bytes_from_text("child"), .sqlstate = "23503", .message = "its parent is missing"},
         {.key = bytes_from_text("parent"), .sqlstate = "55P03", .message = "locked"}};
@@ -483,9 +466,8 @@ static void locked_rows_are_set_aside_and_their_batch_is_sent_again(void **state
     session_fixture_deinit(&f);
 }
 
-static void batches_are_cut_until_the_queue_is_empty(void **state)
+TEST(batches_are_cut_until_the_queue_is_empty)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_cutting(&f);
     apply_begin(&f, 12, 32);
@@ -511,9 +493,8 @@ static void batches_are_cut_until_the_queue_is_empty(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_new_term_begins_without_cuts(void **state)
+TEST(a_new_term_begins_without_cuts)
 {
-    (void)state;
     static const uint8_t new_cluster_id[CLUSTER_ID_BYTES] = {9};
     struct session_fixture f;
     session_fixture_cutting(&f);
@@ -528,9 +509,8 @@ static void a_new_term_begins_without_cuts(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_retry_is_not_cut_and_does_not_affect_other_batches(void **state)
+TEST(a_retry_is_not_cut_and_does_not_affect_other_batches)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_cutting(&f);
     apply_begin(&f, 12, 0);
@@ -551,9 +531,8 @@ static void a_retry_is_not_cut_and_does_not_affect_other_batches(void **state)
 }
 
 /* No retry is longer than its limit; if one were, it would not affect ordinary batches. */
-static void a_retry_longer_than_its_limit_cuts_no_other_batch(void **state)
+TEST(a_retry_longer_than_its_limit_cuts_no_other_batch)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     assert_retries(&f, "RETRY 64");
@@ -565,9 +544,8 @@ static void a_retry_longer_than_its_limit_cuts_no_other_batch(void **state)
 
 /* ---- Retries of quarantined keys ---- */
 
-static void a_retry_is_isolated_and_sent_alone(void **state)
+TEST(a_retry_is_isolated_and_sent_alone)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 5);
@@ -603,9 +581,8 @@ static void a_retry_is_isolated_and_sent_alone(void **state)
     session_fixture_deinit(&f);
 }
 
-static void retries_alternate_with_other_rows(void **state)
+TEST(retries_alternate_with_other_rows)
 {
-    (void)state;
     struct session_fixture f;
     enum { ROUNDS = 60, GAP_MAX = 10 };
     unsigned retries = 0, since_retry = 0;
@@ -646,9 +623,8 @@ static void retries_alternate_with_other_rows(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_mapping_waits_for_the_level_that_it_needs(void **state)
+TEST(a_mapping_waits_for_the_level_that_it_needs)
 {
-    (void)state;
     Wbmap__Field key = WBMAP__FIELD__INIT, *fields[] = {&key};
     key.name = key.sql_column = (char *)"id";
     key.sql_type = (char *)"bpchar";
@@ -683,31 +659,4 @@ static void a_mapping_waits_for_the_level_that_it_needs(void **state)
     assert_int_equal(f.s.commands.n, 1);
     session_fixture_deinit(&f);
     maps_unref(row.maps);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_mapping_waits_for_the_level_that_it_needs),
-        cmocka_unit_test(a_bad_row_is_in_the_log_before_its_batch_commits),
-        cmocka_unit_test(thousands_of_faults_are_proposed_in_parts),
-        cmocka_unit_test(faults_not_yet_proposed_are_dropped_on_a_disconnect),
-        cmocka_unit_test(a_row_refused_only_at_commit_is_found_by_halving_the_batch),
-        cmocka_unit_test(a_condemned_batch_that_did_commit_is_flushed),
-        cmocka_unit_test(a_batch_that_takes_too_long_is_halved_and_grows_again),
-        cmocka_unit_test(slow_batches_that_may_cut_end_with_one_row),
-        cmocka_unit_test(a_longer_batch_refused_at_commit_is_cut_down_to_one_row),
-        cmocka_unit_test(a_batch_within_its_limit_is_not_cut),
-        cmocka_unit_test(a_timeout_never_cuts_a_transaction),
-        cmocka_unit_test(the_limit_of_the_next_batch_does_not_apply_to_the_one_before),
-        cmocka_unit_test(deadlocks_and_outages_never_cut_a_transaction),
-        cmocka_unit_test(locked_rows_are_set_aside_and_their_batch_is_sent_again),
-        cmocka_unit_test(batches_are_cut_until_the_queue_is_empty),
-        cmocka_unit_test(a_new_term_begins_without_cuts),
-        cmocka_unit_test(a_retry_is_not_cut_and_does_not_affect_other_batches),
-        cmocka_unit_test(a_retry_longer_than_its_limit_cuts_no_other_batch),
-        cmocka_unit_test(a_retry_is_isolated_and_sent_alone),
-        cmocka_unit_test(retries_alternate_with_other_rows),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

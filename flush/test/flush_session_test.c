@@ -1,20 +1,15 @@
 /* A session from start to stop: claim, settling, batches, resting, failures. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/test/flush_session_test_help.h"
+#include "proto/test/test.h"
 
 /* ---- Claim ---- */
 
-static void a_new_cluster_inspects_claims_and_acquires_the_fence(void **state)
+TEST(a_new_cluster_inspects_claims_and_acquires_the_fence)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_init(&f, 0);
     session_turn(&f);
@@ -41,9 +36,8 @@ static void a_new_cluster_inspects_claims_and_acquires_the_fence(void **state)
     assert_calls(&f, "disconnect");
 }
 
-static void a_late_claim_by_group_0_ends_the_inspection_of_another_group(void **state)
+TEST(a_late_claim_by_group_0_ends_the_inspection_of_another_group)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_init(&f, 1);
     session_turn(&f);
@@ -55,9 +49,8 @@ static void a_late_claim_by_group_0_ends_the_inspection_of_another_group(void **
     session_fixture_deinit(&f);
 }
 
-static void a_foreign_database_halts_a_leader_with_a_valid_lease(void **state)
+TEST(a_foreign_database_halts_a_leader_with_a_valid_lease)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_init(&f, 0);
     session_turn(&f);
@@ -83,9 +76,8 @@ struct settling {
     const char *proposed;
 };
 
-static void the_fence_row_settles_every_batch_in_flight(void **state)
+TEST(the_fence_row_settles_every_batch_in_flight)
 {
-    (void)state;
     static const struct settling rows[] = {
         {4, 7, {5, 7}, 4, "ABORT 5"},                    /* nothing was committed */
         {4, 7, {5, 7}, 5, "FLUSHED 5<-4; ABORT 7"},      /* one was */
@@ -122,9 +114,8 @@ static void the_fence_row_settles_every_batch_in_flight(void **state)
     }
 }
 
-static void a_database_newer_than_the_log_halts_the_flush(void **state)
+TEST(a_database_newer_than_the_log_halts_the_flush)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_init(&f, 0);
     f.view = (struct flush_view){.born = true, .claimed = true, .last_batch = 4, .newest_batch = 9};
@@ -139,9 +130,8 @@ static void a_database_newer_than_the_log_halts_the_flush(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_begin_that_applies_after_a_disconnect_is_aborted(void **state)
+TEST(a_begin_that_applies_after_a_disconnect_is_aborted)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     f.view.rows_due = 3;
@@ -159,9 +149,8 @@ static void a_begin_that_applies_after_a_disconnect_is_aborted(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_seen_commit_is_proposed_after_a_disconnect(void **state)
+TEST(a_seen_commit_is_proposed_after_a_disconnect)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 3);
@@ -174,9 +163,8 @@ static void a_seen_commit_is_proposed_after_a_disconnect(void **state)
 
 /* ---- Batches ---- */
 
-static void full_batches_are_pipelined_and_small_ones_wait(void **state)
+TEST(full_batches_are_pipelined_and_small_ones_wait)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 10);
@@ -212,9 +200,8 @@ static void full_batches_are_pipelined_and_small_ones_wait(void **state)
 
 /* ---- Resting ---- */
 
-static void an_idle_group_releases_a_wanted_connection_until_something_is_due(void **state)
+TEST(an_idle_group_releases_a_wanted_connection_until_something_is_due)
 {
-    (void)state;
     struct session_fixture f;
     for (int why = 0; why < 3; why++) {
         session_fixture_active(&f);
@@ -242,9 +229,8 @@ static void an_idle_group_releases_a_wanted_connection_until_something_is_due(vo
     }
 }
 
-static void a_busy_group_keeps_a_wanted_connection_for_a_while(void **state)
+TEST(a_busy_group_keeps_a_wanted_connection_for_a_while)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     f.wanted = true;
@@ -273,9 +259,8 @@ static void a_busy_group_keeps_a_wanted_connection_for_a_while(void **state)
 
 /* ---- Failures ---- */
 
-static void an_outage_backs_off_with_jitter_and_keeps_its_start_time(void **state)
+TEST(an_outage_backs_off_with_jitter_and_keeps_its_start_time)
 {
-    (void)state;
     struct session_fixture f;
     uint64_t delay = RETRY_MIN_MS;
     bool jitter = false;
@@ -309,9 +294,8 @@ static void an_outage_backs_off_with_jitter_and_keeps_its_start_time(void **stat
     session_fixture_deinit(&f);
 }
 
-static void a_halted_session_retries_slowly_and_fencing_is_counted(void **state)
+TEST(a_halted_session_retries_slowly_and_fencing_is_counted)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     on_failed(&f, FLUSH_ERROR_HALT, "42P01", "relation does not exist");
@@ -333,9 +317,8 @@ static void a_halted_session_retries_slowly_and_fencing_is_counted(void **state)
     session_fixture_deinit(&f);
 }
 
-static void a_suspicion_acquires_the_fence_again_at_most_every_few_seconds(void **state)
+TEST(a_suspicion_acquires_the_fence_again_at_most_every_few_seconds)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     flush_session_suspect(&f.s, "a load saw another server");
@@ -359,9 +342,8 @@ static void a_suspicion_acquires_the_fence_again_at_most_every_few_seconds(void 
     session_fixture_deinit(&f);
 }
 
-static void the_flusher_is_not_called_after_stop(void **state)
+TEST(the_flusher_is_not_called_after_stop)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 10);
@@ -378,9 +360,8 @@ static void the_flusher_is_not_called_after_stop(void **state)
 }
 
 /* The fence is acquired each time, and each time the next batch fails. */
-static void an_error_that_returns_with_every_batch_keeps_its_start_time(void **state)
+TEST(an_error_that_returns_with_every_batch_keeps_its_start_time)
 {
-    (void)state;
     struct session_fixture f;
     session_fixture_active(&f);
     begin_and_send(&f, 8, 5);
@@ -396,26 +377,4 @@ static void an_error_that_returns_with_every_batch_keeps_its_start_time(void **s
     }
     assert_int_equal(f.s.error_since_ms, since);
     session_fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_error_that_returns_with_every_batch_keeps_its_start_time),
-        cmocka_unit_test(a_new_cluster_inspects_claims_and_acquires_the_fence),
-        cmocka_unit_test(a_late_claim_by_group_0_ends_the_inspection_of_another_group),
-        cmocka_unit_test(a_foreign_database_halts_a_leader_with_a_valid_lease),
-        cmocka_unit_test(the_fence_row_settles_every_batch_in_flight),
-        cmocka_unit_test(a_database_newer_than_the_log_halts_the_flush),
-        cmocka_unit_test(a_begin_that_applies_after_a_disconnect_is_aborted),
-        cmocka_unit_test(a_seen_commit_is_proposed_after_a_disconnect),
-        cmocka_unit_test(full_batches_are_pipelined_and_small_ones_wait),
-        cmocka_unit_test(an_idle_group_releases_a_wanted_connection_until_something_is_due),
-        cmocka_unit_test(a_busy_group_keeps_a_wanted_connection_for_a_while),
-        cmocka_unit_test(an_outage_backs_off_with_jitter_and_keeps_its_start_time),
-        cmocka_unit_test(a_halted_session_retries_slowly_and_fencing_is_counted),
-        cmocka_unit_test(a_suspicion_acquires_the_fence_again_at_most_every_few_seconds),
-        cmocka_unit_test(the_flusher_is_not_called_after_stop),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

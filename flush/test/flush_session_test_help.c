@@ -1,17 +1,13 @@
 #include "flush/test/flush_session_test_help.h"
 
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/flush_batch.h"
 #include "flush/flush_error.h"
+#include "proto/test/test.h"
 
 /* ---- The flusher: it records its calls ---- */
 

@@ -1,11 +1,5 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include "flush/flush_slots.h"
+#include "proto/test/test.h"
 
 struct slot_user {
     struct flush_slot slot;
@@ -26,9 +20,8 @@ static void slots_start(struct flush_slots *s, unsigned max, struct slot_user *u
     }
 }
 
-static void the_group_that_waited_longest_is_next(void **state)
+TEST(the_group_that_waited_longest_is_next)
 {
-    (void)state;
     struct flush_slots s;
     struct slot_user u[4];
     slots_start(&s, 2, u, 4);
@@ -48,9 +41,8 @@ static void the_group_that_waited_longest_is_next(void **state)
     assert_int_equal(u[0].granted, 0); /* it was acquired at once, so nothing is granted later */
 }
 
-static void a_group_that_stops_waiting_is_skipped(void **state)
+TEST(a_group_that_stops_waiting_is_skipped)
 {
-    (void)state;
     struct flush_slots s;
     struct slot_user u[3];
     slots_start(&s, 1, u, 3);
@@ -65,9 +57,8 @@ static void a_group_that_stops_waiting_is_skipped(void **state)
     assert_int_equal(s.used, 1);
 }
 
-static void more_slots_admit_waiting_groups_and_fewer_are_reclaimed(void **state)
+TEST(more_slots_admit_waiting_groups_and_fewer_are_reclaimed)
 {
-    (void)state;
     struct flush_slots s;
     struct slot_user u[3];
     slots_start(&s, 1, u, 3);
@@ -87,14 +78,4 @@ static void more_slots_admit_waiting_groups_and_fewer_are_reclaimed(void **state
     flush_slots_release(&s, &u[2].slot);
     assert_int_equal(u[0].granted, 1);
     assert_false(flush_slots_wanted(&s));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_group_that_waited_longest_is_next),
-        cmocka_unit_test(a_group_that_stops_waiting_is_skipped),
-        cmocka_unit_test(more_slots_admit_waiting_groups_and_fewer_are_reclaimed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

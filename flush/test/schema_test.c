@@ -1,17 +1,12 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/schema.h"
+#include "proto/test/test.h"
 
-static void names_are_quoted_as_identifiers(void **state)
+TEST(names_are_quoted_as_identifiers)
 {
-    (void)state;
     char *text = schema_quoted("we\"ird; DROP", "entry");
     assert_string_equal(text, "\"we\"\"ird; DROP\".\"entry\"");
     free(text);
@@ -24,9 +19,8 @@ static void names_are_quoted_as_identifiers(void **state)
 }
 
 /* The function's body is a string constant: quotes and backslashes in the schema's name must not end it. */
-static void a_name_cannot_end_a_function_body(void **state)
+TEST(a_name_cannot_end_a_function_body)
 {
-    (void)state;
     char *text = schema_sql(SCHEMA_CREATE_ADVANCE, "o'n\\e");
     const char *body = strstr(text, " AS E'");
     assert_non_null(body);
@@ -54,9 +48,8 @@ static void assert_no_name_of_the_files(const char *sql)
     assert_null(strstr(sql, "$$"));
 }
 
-static void every_statement_is_for_the_schema_of_that_name(void **state)
+TEST(every_statement_is_for_the_schema_of_that_name)
 {
-    (void)state;
     for (int i = 0; i < SCHEMA_SQL_COUNT; i++) {
         char *text = schema_sql((enum schema_sql)i, "other");
         assert_true(strlen(text) > 0);
@@ -65,9 +58,8 @@ static void every_statement_is_for_the_schema_of_that_name(void **state)
     }
 }
 
-static void the_channel_is_named_after_the_schema(void **state)
+TEST(the_channel_is_named_after_the_schema)
 {
-    (void)state;
     char *text = schema_channel("wb");
     assert_string_equal(text, "wbcache_wb");
     free(text);
@@ -80,9 +72,8 @@ static void the_channel_is_named_after_the_schema(void **state)
 }
 
 /* PostgreSQL truncates longer identifiers, and refuses longer channels. Schemas must not share a channel. */
-static void channels_of_long_names_fit_and_differ(void **state)
+TEST(channels_of_long_names_fit_and_differ)
 {
-    (void)state;
     char a[64], b[64];
     memset(a, 'n', 63);
     a[63] = '\0';
@@ -112,9 +103,8 @@ static void channels_of_long_names_fit_and_differ(void **state)
     free(of_a);
 }
 
-static void every_older_version_can_be_migrated_and_no_other(void **state)
+TEST(every_older_version_can_be_migrated_and_no_other)
 {
-    (void)state;
     assert_null(schema_migration_sql(0, "wb"));
     assert_null(schema_migration_sql(-1, "wb"));
     assert_null(schema_migration_sql(SCHEMA_VERSION, "wb"));
@@ -130,9 +120,8 @@ static void every_older_version_can_be_migrated_and_no_other(void **state)
     }
 }
 
-static void names_of_1_to_63_bytes_are_valid(void **state)
+TEST(names_of_1_to_63_bytes_are_valid)
 {
-    (void)state;
     char name[65];
     memset(name, 'n', sizeof name);
     name[63] = '\0';
@@ -142,18 +131,4 @@ static void names_of_1_to_63_bytes_are_valid(void **state)
     name[63] = 'n';
     name[64] = '\0';
     assert_false(schema_name_valid(name));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(names_are_quoted_as_identifiers),
-        cmocka_unit_test(a_name_cannot_end_a_function_body),
-        cmocka_unit_test(every_statement_is_for_the_schema_of_that_name),
-        cmocka_unit_test(the_channel_is_named_after_the_schema),
-        cmocka_unit_test(channels_of_long_names_fit_and_differ),
-        cmocka_unit_test(every_older_version_can_be_migrated_and_no_other),
-        cmocka_unit_test(names_of_1_to_63_bytes_are_valid),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,17 +1,12 @@
 /* The leaf helpers: varints, decimal integers, the hash table. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "proto/base/hash_table.h"
 #include "proto/base/integer.h"
 #include "proto/base/list.h"
 #include "proto/base/varint.h"
+#include "proto/test/test.h"
 
 /* ---- Varints ---- */
 
@@ -32,9 +27,8 @@ static const struct {
 };
 enum { VARINTS = sizeof varints / sizeof varints[0] };
 
-static void varints_have_the_bytes_of_protobuf(void **state)
+TEST(varints_have_the_bytes_of_protobuf)
 {
-    (void)state;
     for (size_t i = 0; i < VARINTS; i++) {
         uint8_t raw[VARINT_BYTES_MAX];
         size_t len = varint_size(varints[i].value);
@@ -44,9 +38,8 @@ static void varints_have_the_bytes_of_protobuf(void **state)
     }
 }
 
-static void varints_are_read_exactly_and_not_when_cut_off(void **state)
+TEST(varints_are_read_exactly_and_not_when_cut_off)
 {
-    (void)state;
     for (size_t i = 0; i < VARINTS; i++) {
         uint8_t raw[VARINT_BYTES_MAX + 1] = {0};
         size_t len = varint_size(varints[i].value);
@@ -67,9 +60,8 @@ static void varints_are_read_exactly_and_not_when_cut_off(void **state)
     }
 }
 
-static void only_the_strict_reader_refuses_other_spellings(void **state)
+TEST(only_the_strict_reader_refuses_other_spellings)
 {
-    (void)state;
     const struct {
         const char *encoded;
         size_t len;
@@ -98,9 +90,8 @@ static void only_the_strict_reader_refuses_other_spellings(void **state)
 
 /* ---- Integers ---- */
 
-static void integers_have_one_spelling(void **state)
+TEST(integers_have_one_spelling)
 {
-    (void)state;
     const struct {
         const char *text;
         int64_t number;
@@ -147,9 +138,8 @@ static uint64_t hash_of(unsigned number)
     return (number / 2 + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15) >> 7;
 }
 
-static void a_table_finds_what_is_in_it_while_it_grows_and_shrinks(void **state)
+TEST(a_table_finds_what_is_in_it_while_it_grows_and_shrinks)
 {
-    (void)state;
     enum { N = 20000 };
     struct hash_table t = {0};
     struct element *elements = calloc(N, sizeof *elements);
@@ -181,9 +171,8 @@ static void a_table_finds_what_is_in_it_while_it_grows_and_shrinks(void **state)
     free(elements);
 }
 
-static void an_element_can_take_the_place_of_another(void **state)
+TEST(an_element_can_take_the_place_of_another)
 {
-    (void)state;
     struct hash_table t = {0};
     struct element elements[3] = {{.number = 0}, {.number = 1}, {.number = 2}}, new = {.number = 9};
     for (int i = 0; i < 3; i++) {
@@ -196,17 +185,4 @@ static void an_element_can_take_the_place_of_another(void **state)
     assert_ptr_equal(find(&t, 5, 0), &elements[0]);
     assert_ptr_equal(find(&t, 5, 2), &elements[2]);
     hash_table_deinit(&t);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(varints_have_the_bytes_of_protobuf),
-        cmocka_unit_test(varints_are_read_exactly_and_not_when_cut_off),
-        cmocka_unit_test(only_the_strict_reader_refuses_other_spellings),
-        cmocka_unit_test(integers_have_one_spelling),
-        cmocka_unit_test(a_table_finds_what_is_in_it_while_it_grows_and_shrinks),
-        cmocka_unit_test(an_element_can_take_the_place_of_another),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

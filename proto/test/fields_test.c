@@ -1,14 +1,11 @@
 /* The fields of hashes. The random part prints the seed of a failure; give it as the only argument to run
  * that seed alone. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <inttypes.h>
 #include <stdio.h>
-#include <cmocka.h>
 
 #include "proto/test/fields_test_model.h"
 #include "proto/test/seed.h"
+#include "proto/test/test.h"
 
 #define BYTES(literal) bytes_of(literal, sizeof(literal) - 1)
 
@@ -62,7 +59,7 @@ static uint32_t set(struct buf *hash, const char *words)
     return added;
 }
 
-static void the_encoding_is_as_documented(void **state)
+TEST(the_encoding_is_as_documented)
 {
     struct buf out;
     uint8_t value[300];
@@ -80,7 +77,7 @@ static void the_encoding_is_as_documented(void **state)
     buf_deinit(&out);
 }
 
-static void damaged_hashes_are_not_valid(void **state)
+TEST(damaged_hashes_are_not_valid)
 {
     const struct {
         const char *why;
@@ -137,7 +134,7 @@ static void damaged_hashes_are_not_valid(void **state)
     assert_true(fields_valid(BYTES("\x01\0\0\0\0\0")));
 }
 
-static void truncated_hashes_are_not_valid(void **state)
+TEST(truncated_hashes_are_not_valid)
 {
     struct buf hash;
     buf_init(&hash);
@@ -152,7 +149,7 @@ static void truncated_hashes_are_not_valid(void **state)
     buf_deinit(&hash);
 }
 
-static void changed_fields_keep_their_places(void **state)
+TEST(changed_fields_keep_their_places)
 {
     struct buf hash;
     buf_init(&hash);
@@ -165,7 +162,7 @@ static void changed_fields_keep_their_places(void **state)
     buf_deinit(&hash);
 }
 
-static void the_last_of_several_changes_of_a_field_counts(void **state)
+TEST(the_last_of_several_changes_of_a_field_counts)
 {
     struct buf hash;
     buf_init(&hash);
@@ -176,7 +173,7 @@ static void the_last_of_several_changes_of_a_field_counts(void **state)
     buf_deinit(&hash);
 }
 
-static void a_field_that_was_removed_and_set_again_is_the_last(void **state)
+TEST(a_field_that_was_removed_and_set_again_is_the_last)
 {
     struct buf hash, out;
     buf_init(&hash);
@@ -191,7 +188,7 @@ static void a_field_that_was_removed_and_set_again_is_the_last(void **state)
     buf_deinit(&out);
 }
 
-static void removing_the_last_field_leaves_no_bytes(void **state)
+TEST(removing_the_last_field_leaves_no_bytes)
 {
     struct buf hash, out;
     buf_init(&hash);
@@ -207,7 +204,7 @@ static void removing_the_last_field_leaves_no_bytes(void **state)
     buf_deinit(&out);
 }
 
-static void no_bytes_are_a_hash_without_fields(void **state)
+TEST(no_bytes_are_a_hash_without_fields)
 {
     struct field field;
     struct bytes value, name = BYTES("");
@@ -220,7 +217,7 @@ static void no_bytes_are_a_hash_without_fields(void **state)
     assert_true(fields_equal(bytes_of(NULL, 0), bytes_of(NULL, 0)));
 }
 
-static void an_empty_value_is_found(void **state)
+TEST(an_empty_value_is_found)
 {
     struct buf hash;
     struct bytes names[] = {BYTES("b"), BYTES("x"), BYTES("a"), BYTES("b")}, values[4];
@@ -237,7 +234,7 @@ static void an_empty_value_is_found(void **state)
     buf_deinit(&hash);
 }
 
-static void hashes_are_equal_in_any_order(void **state)
+TEST(hashes_are_equal_in_any_order)
 {
     const struct {
         const char *a, *b;
@@ -336,7 +333,7 @@ static void check_many(const struct names *names)
     buf_deinit(&rest);
 }
 
-static void large_hashes_give_the_same_results_as_small_ones(void **state)
+TEST(large_hashes_give_the_same_results_as_small_ones)
 {
     struct names *names = xcalloc(1, sizeof *names);
     for (uint32_t i = 0; i < 4000; i++) {
@@ -346,7 +343,7 @@ static void large_hashes_give_the_same_results_as_small_ones(void **state)
     free(names);
 }
 
-static void colliding_names_give_the_same_results(void **state)
+TEST(colliding_names_give_the_same_results)
 {
     struct names *names = xcalloc(1, sizeof *names);
     add_colliding(names, 600, 11); /* the index of 600 has 2048 places */
@@ -356,7 +353,7 @@ static void colliding_names_give_the_same_results(void **state)
 
 /* The index is made of names that collide too little to matter; those that are looked up use its allowance
  * up. */
-static void names_that_collide_with_changes_give_the_same_results(void **state)
+TEST(names_that_collide_with_changes_give_the_same_results)
 {
     struct names *changes = xcalloc(1, sizeof *changes), *there = xcalloc(1, sizeof *there);
     struct buf hash, out;
@@ -396,7 +393,7 @@ static uint8_t next_random(void *data)
     return (uint8_t)(z ^ (z >> 31));
 }
 
-static void changes_give_the_same_results_as_a_plain_array(void **state)
+TEST(changes_give_the_same_results_as_a_plain_array)
 {
     for (uint64_t seed = test_seed(), end = seed + SEEDS; seed < end; seed++) {
         uint64_t random = seed_wanted != 0 ? seed_wanted : seed;
@@ -417,21 +414,5 @@ static void changes_give_the_same_results_as_a_plain_array(void **state)
 int main(int argc, char **argv)
 {
     seed_wanted = argc > 1 ? strtoull(argv[1], NULL, 10) : 0;
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_encoding_is_as_documented),
-        cmocka_unit_test(damaged_hashes_are_not_valid),
-        cmocka_unit_test(truncated_hashes_are_not_valid),
-        cmocka_unit_test(changed_fields_keep_their_places),
-        cmocka_unit_test(the_last_of_several_changes_of_a_field_counts),
-        cmocka_unit_test(a_field_that_was_removed_and_set_again_is_the_last),
-        cmocka_unit_test(removing_the_last_field_leaves_no_bytes),
-        cmocka_unit_test(no_bytes_are_a_hash_without_fields),
-        cmocka_unit_test(an_empty_value_is_found),
-        cmocka_unit_test(hashes_are_equal_in_any_order),
-        cmocka_unit_test(large_hashes_give_the_same_results_as_small_ones),
-        cmocka_unit_test(colliding_names_give_the_same_results),
-        cmocka_unit_test(names_that_collide_with_changes_give_the_same_results),
-        cmocka_unit_test(changes_give_the_same_results_as_a_plain_array),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

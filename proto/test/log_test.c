@@ -1,13 +1,9 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/base/log.h"
+#include "proto/test/test.h"
 
 /* Return what follows the event in the line; valid until the next call. */
 __attribute__((format(printf, 1, 2))) static const char *logged(const char *format, ...)
@@ -22,13 +18,13 @@ __attribute__((format(printf, 1, 2))) static const char *logged(const char *form
     return strstr(line, "event ") + strlen("event ");
 }
 
-static void plain_values_are_written_as_they_are(void **state)
+TEST(plain_values_are_written_as_they_are)
 {
     assert_string_equal(logged("a=%d b=%s c=\"%s\" d=%s", 1, "", "", "x"), "a=1 b= c=\"\" d=x\n");
     assert_string_equal(logged("a=\"set b=%d%%\" %s", 5, "c=\"x y\""), "a=\"set b=5%\" c=\"x y\"\n");
 }
 
-static void value_stays_one_value_on_one_line(void **state)
+TEST(value_stays_one_value_on_one_line)
 {
     assert_string_equal(logged("a=\"%s\" b=%d", "x\" b=\"\\", 2), "a=\"x\\\" b=\\\"\\\\\" b=2\n");
     assert_string_equal(logged("a=\"%.*s\"", 5, "x\r\n\tyz"), "a=\"x   y\"\n");
@@ -36,7 +32,7 @@ static void value_stays_one_value_on_one_line(void **state)
     assert_string_equal(logged("a=%s", "x\ny"), "a=\"x y\"\n");
 }
 
-static void quotes_are_closed_wherever_a_line_is_cut(void **state)
+TEST(quotes_are_closed_wherever_a_line_is_cut)
 {
     char quotes[2060];
     memset(quotes, '"', sizeof quotes);
@@ -48,14 +44,4 @@ static void quotes_are_closed_wherever_a_line_is_cut(void **state)
         }
         assert_true(unescaped == 2 || unescaped == 4 || unescaped == 6);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(plain_values_are_written_as_they_are),
-        cmocka_unit_test(value_stays_one_value_on_one_line),
-        cmocka_unit_test(quotes_are_closed_wherever_a_line_is_cut),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/log_writes.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 enum { WRITES_MAX = 40, BYTES_MAX = 300 };
 
@@ -88,9 +83,8 @@ static void assert_same(const struct buf *a, const struct buf *b)
     assert_memory_equal(a->data, b->data, a->len);
 }
 
-static void entries_are_encoded_as_by_protobuf_and_decoded(void **state)
+TEST(entries_are_encoded_as_by_protobuf_and_decoded)
 {
-    (void)state;
     for (uint32_t seed = 0; seed < 300; seed++) {
         struct sample s;
         struct buf ours, theirs, again;
@@ -114,9 +108,8 @@ static void entries_are_encoded_as_by_protobuf_and_decoded(void **state)
     }
 }
 
-static void damaged_bytes_are_decoded_as_by_protobuf_or_left_to_it(void **state)
+TEST(damaged_bytes_are_decoded_as_by_protobuf_or_left_to_it)
 {
-    (void)state;
     unsigned taken = 0, taken_tied = 0;
     for (uint32_t seed = 0; seed < 20000; seed++) {
         struct sample s;
@@ -163,9 +156,8 @@ static Wblog__Write *make_one(struct sample *s)
     return s->list[0];
 }
 
-static void a_write_is_tied_exactly_when_protobuf_says_so(void **state)
+TEST(a_write_is_tied_exactly_when_protobuf_says_so)
 {
-    (void)state;
     static const struct {
         protobuf_c_boolean has, tied, all_fields;
     } rows[] = {{0, 0, 0}, {1, 0, 0}, {1, 1, 0}, {0, 0, 1}, {1, 0, 1}, {1, 1, 1}, {0, 1, 0}};
@@ -202,9 +194,8 @@ static void a_write_is_tied_exactly_when_protobuf_says_so(void **state)
 }
 
 /* The flag is the last byte. */
-static void other_flag_values_are_decoded_as_by_protobuf_or_left_to_it(void **state)
+TEST(other_flag_values_are_decoded_as_by_protobuf_or_left_to_it)
 {
-    (void)state;
     for (unsigned flag = 0; flag < 256; flag++) {
         struct sample s;
         struct buf raw, ours, theirs;
@@ -233,9 +224,8 @@ static void other_flag_values_are_decoded_as_by_protobuf_or_left_to_it(void **st
     }
 }
 
-static void other_commands_are_left_to_protobuf(void **state)
+TEST(other_commands_are_left_to_protobuf)
 {
-    (void)state;
     struct sample s;
     struct buf raw;
     struct arena arena;
@@ -261,16 +251,4 @@ static void other_commands_are_left_to_protobuf(void **state)
     assert_null(log_writes_decode(bytes_of(NULL, 0), &arena));
     buf_deinit(&raw);
     arena_deinit(&arena);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(entries_are_encoded_as_by_protobuf_and_decoded),
-        cmocka_unit_test(damaged_bytes_are_decoded_as_by_protobuf_or_left_to_it),
-        cmocka_unit_test(a_write_is_tied_exactly_when_protobuf_says_so),
-        cmocka_unit_test(other_flag_values_are_decoded_as_by_protobuf_or_left_to_it),
-        cmocka_unit_test(other_commands_are_left_to_protobuf),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

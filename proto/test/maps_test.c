@@ -1,16 +1,12 @@
 /* Test mappings: their limits, keys and values. pg_load_table_test.c compares spellings with a server. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/fields.h"
 #include "proto/limits.h"
 #include "proto/test/maps_test_draft.h"
+#include "proto/test/test.h"
 
 static struct draft d;
 
@@ -28,9 +24,8 @@ static void assert_bytes(struct bytes bytes, const char *text)
     assert_true(bytes_equal(bytes, bytes_from_text(text)));
 }
 
-static void limits_are_exact(void **state)
+TEST(limits_are_exact)
 {
-    (void)state;
     static const unsigned cases[][4] = {{0, 1, 0, false}, {1, 0, 0, true}, {8, 56, 192, true},
         {9, 0, 0, false}, {1, 57, 0, false}, {1, 0, 256, false}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -44,9 +39,8 @@ static void limits_are_exact(void **state)
     assert_false(draft_is_valid());
 }
 
-static void invalid_mappings_are_refused(void **state)
+TEST(invalid_mappings_are_refused)
 {
-    (void)state;
     draft_init(&d, 2, 2, 0);
     d.message.generation = 0;
     assert_false(draft_is_valid());
@@ -70,9 +64,8 @@ static void invalid_mappings_are_refused(void **state)
     assert_false(draft_is_valid());
 }
 
-static void the_encoding_decides_what_is_equal(void **state)
+TEST(the_encoding_decides_what_is_equal)
 {
-    (void)state;
     draft_init(&d, 1, MAP_WRITTEN_FIELDS_MAX, 1);
     struct maps *a = maps_create(&d.message), *same = maps_decode(a->encoded);
     d.map.has_facts = true;
@@ -88,9 +81,8 @@ static void the_encoding_decides_what_is_equal(void **state)
     maps_unref(other);
 }
 
-static void a_text_ends_at_its_suffix(void **state)
+TEST(a_text_ends_at_its_suffix)
 {
-    (void)state;
     static const char *const cases[][3] = {{"k:a::b}", "a", "b"}, {"k:::}", "", ""},
         {"k:a:::b::}}", "a", ":b::}"}, {"k:ä:::€}", "ä", ":€"}, {""}, {"k:"}, {"k:a:b}"}, {"k:a::b"},
         {"K:a::b}"}, {"k:\xff::}"}, {"k:::\xc3}"}};
@@ -110,9 +102,8 @@ static void a_text_ends_at_its_suffix(void **state)
     maps_unref(maps);
 }
 
-static void an_address_may_contain_its_suffix(void **state)
+TEST(an_address_may_contain_its_suffix)
 {
-    (void)state;
     static const char *const cases[][4] = {{"k:10.0.0.1:80:a:b", "10.0.0.1", "80", "a:b"},
         {"k:::1:80:x", "::1", "80", "x"}, {"k::::80:", "::", "80", ""}, {"k:f::1:2:3:4", "f::1:2", "3", "4"},
         {"k:fe80::1/64:80:1:x", "fe80::1/64", "80", "1:x"}, {"k:::1:80"}, {"k:::01:80:x"}};
@@ -131,9 +122,8 @@ static void an_address_may_contain_its_suffix(void **state)
     maps_unref(maps);
 }
 
-static void a_row_has_no_key_that_is_too_long_or_of_another_row(void **state)
+TEST(a_row_has_no_key_that_is_too_long_or_of_another_row)
 {
-    (void)state;
     char text[LIMIT_KEY_BYTES];
     memset(text, 'x', sizeof text);
     struct bytes parts[] = {bytes_of("a:", 1), bytes_of(text, LIMIT_KEY_BYTES - strlen("k:a:"))};
@@ -149,9 +139,8 @@ static void a_row_has_no_key_that_is_too_long_or_of_another_row(void **state)
     maps_unref(maps);
 }
 
-static void values_tell_empty_texts_from_null(void **state)
+TEST(values_tell_empty_texts_from_null)
 {
-    (void)state;
     struct bytes key = bytes_from_text("k:7"), texts[3] = {bytes_from_text("8"), {0}, bytes_from_text("")};
     struct buf value = {0};
     draft_init(&d, 1, 1, 1);
@@ -175,18 +164,4 @@ static void values_tell_empty_texts_from_null(void **state)
     maps_unref(hash);
     maps_unref(fewer);
     maps_unref(string);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(limits_are_exact),
-        cmocka_unit_test(invalid_mappings_are_refused),
-        cmocka_unit_test(the_encoding_decides_what_is_equal),
-        cmocka_unit_test(a_text_ends_at_its_suffix),
-        cmocka_unit_test(an_address_may_contain_its_suffix),
-        cmocka_unit_test(a_row_has_no_key_that_is_too_long_or_of_another_row),
-        cmocka_unit_test(values_tell_empty_texts_from_null),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,9 @@
 /* The list of nodes, and the rules for its changes. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/members_change.h"
+#include "proto/test/test.h"
 
 /* A list is written with a letter for each id from 1 on: Voter, Standby, Joining, Drained, Leaving, or - for
  * gone. In lower case: the node does not answer. Both groups have followed the list. */
@@ -71,7 +67,7 @@ struct row {
     }
 #define NEW_ADDRESSES .peer = "new:1", .client = "[::1]:2"
 
-static void a_change_is_made_once_however_often_it_is_asked_for(void **state)
+TEST(a_change_is_made_once_however_often_it_is_asked_for)
 {
     static const struct row rows[] = {
         {"VVV", ON(ADD, 4, NEW_ADDRESSES), "VVVJ"},
@@ -99,7 +95,7 @@ static void a_change_is_made_once_however_often_it_is_asked_for(void **state)
     }
 }
 
-static void a_refusal_names_its_cause(void **state)
+TEST(a_refusal_names_its_cause)
 {
     static const struct row rows[] = {
         {"VVVJ", ON(DRAIN, 3), "3 replicas need 3 nodes, 2 would be left"},
@@ -136,7 +132,7 @@ static void a_refusal_names_its_cause(void **state)
     }
 }
 
-static void a_node_goes_only_when_every_group_can_spare_it(void **state)
+TEST(a_node_goes_only_when_every_group_can_spare_it)
 {
     const struct members_change replace = ON(REPLACE, 3, .new_id = 5);
     struct world w;
@@ -153,7 +149,7 @@ static void a_node_goes_only_when_every_group_can_spare_it(void **state)
     assert_list(&w.next, "VVV-");
 }
 
-static void a_node_is_up_when_it_has_caught_up_and_may_take_a_dead_ones_vote(void **state)
+TEST(a_node_is_up_when_it_has_caught_up_and_may_take_a_dead_ones_vote)
 {
     struct world w;
     world_init(&w, "VvVjJ");
@@ -164,7 +160,7 @@ static void a_node_is_up_when_it_has_caught_up_and_may_take_a_dead_ones_vote(voi
     assert_list(&w.next, "VSVJV");
 }
 
-static void a_standby_is_not_cut_off_if_its_promotion_would_end_the_quorum(void **state)
+TEST(a_standby_is_not_cut_off_if_its_promotion_would_end_the_quorum)
 {
     struct world w;
     world_init(&w, "VvVs");
@@ -176,7 +172,7 @@ static void a_standby_is_not_cut_off_if_its_promotion_would_end_the_quorum(void 
     assert_false(members_advance(&w.m, &w.view, &w.next));
 }
 
-static void an_edited_file_does_not_become_the_first_list(void **state)
+TEST(an_edited_file_does_not_become_the_first_list)
 {
     struct world w;
     world_init(&w, "VVV");
@@ -185,7 +181,7 @@ static void an_edited_file_does_not_become_the_first_list(void **state)
     assert_int_equal(decide(&w, &(struct members_change)ON(ADD, 4, NEW_ADDRESSES)), MEMBERS_REFUSED);
 }
 
-static void the_largest_list_is_encoded_and_forgets_no_removed_id(void **state)
+TEST(the_largest_list_is_encoded_and_forgets_no_removed_id)
 {
     enum { REMOVED = 200 };
     char address[MEMBER_ADDRESS_BYTES];
@@ -207,18 +203,4 @@ static void the_largest_list_is_encoded_and_forgets_no_removed_id(void **state)
     assert_false(members_is_gone(&back, INT32_MAX) || members_is_gone(&back, UINT32_MAX));
     assert_string_equal(back.nodes[8].redis, address);
     buf_deinit(&encoded);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_change_is_made_once_however_often_it_is_asked_for),
-        cmocka_unit_test(a_refusal_names_its_cause),
-        cmocka_unit_test(a_node_goes_only_when_every_group_can_spare_it),
-        cmocka_unit_test(a_node_is_up_when_it_has_caught_up_and_may_take_a_dead_ones_vote),
-        cmocka_unit_test(a_standby_is_not_cut_off_if_its_promotion_would_end_the_quorum),
-        cmocka_unit_test(an_edited_file_does_not_become_the_first_list),
-        cmocka_unit_test(the_largest_list_is_encoded_and_forgets_no_removed_id),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

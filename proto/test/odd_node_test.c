@@ -1,13 +1,8 @@
 /* Which node is the odd one, by the reports of a comparison with leader 1 at index 9. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "proto/problems/odd_node.h"
+#include "proto/test/test.h"
 
-static void a_node_is_named_only_when_the_reports_outvote_it(void **state)
+TEST(a_node_is_named_only_when_the_reports_outvote_it)
 {
     static const struct {
         const char *name;
@@ -32,12 +27,4 @@ static void a_node_is_named_only_when_the_reports_outvote_it(void **state)
             fail_msg("%s", rows[i].name);
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_node_is_named_only_when_the_reports_outvote_it),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

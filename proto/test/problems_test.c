@@ -1,14 +1,10 @@
 /* Which problems the statuses of a cluster give. Usage: problems_test docs/operations.md */
 #include <fnmatch.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/problems/problems.h"
+#include "proto/test/test.h"
 
 #define TEXT(literal) ((char *)(uintptr_t)(literal))
 
@@ -148,7 +144,7 @@ static void expect_everywhere(const char *words, const char *pattern)
     }
 }
 
-static void only_a_cluster_that_bears_a_failure_has_no_problem(void **state)
+TEST(only_a_cluster_that_bears_a_failure_has_no_problem)
 {
     begin(3);
     expect_everywhere("", NULL);
@@ -164,7 +160,7 @@ static void only_a_cluster_that_bears_a_failure_has_no_problem(void **state)
     expect_everywhere("no-answer 4, no-answer 5, no-spare", NULL);
 }
 
-static void a_wrong_secret_is_named_with_its_reason(void **state)
+TEST(a_wrong_secret_is_named_with_its_reason)
 {
     begin(3);
     isolate(3, true);
@@ -173,7 +169,7 @@ static void a_wrong_secret_is_named_with_its_reason(void **state)
     expect(3, "no-majority 3, cut-off 3", NULL);
 }
 
-static void only_a_client_can_tell_a_closed_peer_port_from_a_dead_node(void **state)
+TEST(only_a_client_can_tell_a_closed_peer_port_from_a_dead_node)
 {
     begin(3);
     isolate(3, false);
@@ -182,7 +178,7 @@ static void only_a_client_can_tell_a_closed_peer_port_from_a_dead_node(void **st
     expect(3, "no-majority 3, no-answer 1, no-answer 2", NULL);
 }
 
-static void all_agree_on_one_cut_link(void **state)
+TEST(all_agree_on_one_cut_link)
 {
     begin(3);
     cut(2, 3, false);
@@ -195,7 +191,7 @@ static void all_agree_on_one_cut_link(void **state)
     expect_everywhere("link-cut 2 3", NULL);
 }
 
-static void nodes_of_the_older_release_are_judged_without_their_peers(void **state)
+TEST(nodes_of_the_older_release_are_judged_without_their_peers)
 {
     begin(3);
     w.nodes[3].status.n_peers = 0;
@@ -209,7 +205,7 @@ static void nodes_of_the_older_release_are_judged_without_their_peers(void **sta
     expect(1, "old-release 3", NULL);
 }
 
-static void a_node_that_only_the_client_misses_keeps_its_vote(void **state)
+TEST(a_node_that_only_the_client_misses_keeps_its_vote)
 {
     begin(3);
     w.nodes[3].code = STATUS_UNAVAILABLE;
@@ -223,7 +219,7 @@ static void a_node_that_only_the_client_misses_keeps_its_vote(void **state)
     expect(CLIENT, "login-refused 2, tls-refused 3", NULL);
 }
 
-static void missing_leaders_are_critical(void **state)
+TEST(missing_leaders_are_critical)
 {
     begin(3);
     leader->ready = false;
@@ -235,7 +231,7 @@ static void missing_leaders_are_critical(void **state)
     expect(CLIENT, "no-majority, no-answer 1, no-answer 2, no-answer 3", "no node answers*");
 }
 
-static void a_replica_that_cannot_step_in_is_no_spare(void **state)
+TEST(a_replica_that_cannot_step_in_is_no_spare)
 {
     begin(3);
     w.nodes[2].groups[1].applied_index -= 10000;
@@ -248,7 +244,7 @@ static void a_replica_that_cannot_step_in_is_no_spare(void **state)
     expect_everywhere("majority-emptied 2, no-vote 2, no-spare", NULL);
 }
 
-static void a_replaced_node_is_only_a_missing_vote(void **state)
+TEST(a_replaced_node_is_only_a_missing_vote)
 {
     begin(3);
     kill_node(2);
@@ -271,7 +267,7 @@ static void fail_flush(Wbrpc__GroupStatus *g, const char *state, const char *cla
     g->flush_error_ms = 7000;
 }
 
-static void flush_errors_are_told_apart(void **state)
+TEST(flush_errors_are_told_apart)
 {
     begin(3);
     fail_flush(&w.nodes[2].groups[0], "off", "outage"); /* a former leader */
@@ -293,7 +289,7 @@ static void flush_errors_are_told_apart(void **state)
     expect_everywhere("database-away", NULL);
 }
 
-static void a_late_flush_is_explained_by_its_cause(void **state)
+TEST(a_late_flush_is_explained_by_its_cause)
 {
     begin(3);
     leader->flush_settings = &w.settings;
@@ -315,7 +311,7 @@ static void a_late_flush_is_explained_by_its_cause(void **state)
     expect_everywhere("rows-lost, recovering, quarantine", "*7 rows*refuses 2 rows*");
 }
 
-static void refusals_count_only_if_the_cluster_is_the_cause(void **state)
+TEST(refusals_count_only_if_the_cluster_is_the_cause)
 {
     begin(3);
     w.refusal_list = &w.refusals;
@@ -329,7 +325,7 @@ static void refusals_count_only_if_the_cluster_is_the_cause(void **state)
     expect_everywhere("requests-refused 1 3", "*40 requests with CORRUPT*");
 }
 
-static void what_a_node_says_of_itself_is_passed_on(void **state)
+TEST(what_a_node_says_of_itself_is_passed_on)
 {
     begin(3);
     first->disk_low = first->unprotected = w.nodes[2].status.unprotected = first->certificate_expires_soon =
@@ -341,7 +337,7 @@ static void what_a_node_says_of_itself_is_passed_on(void **state)
         "*Node 2 is the odd one*an old folder*");
 }
 
-static void mappings_are_broken_or_unwatched(void **state)
+TEST(mappings_are_broken_or_unwatched)
 {
     begin(3);
     w.def = (Wbmap__Map){.pattern = TEXT("user:<id>"), .sql_table = TEXT("users")};
@@ -353,7 +349,7 @@ static void mappings_are_broken_or_unwatched(void **state)
     expect_everywhere("broken-mapping, database-away, unwatched 3", "*user:<id> to users: no column*");
 }
 
-static void words_from_outside_are_only_in_quotes_with_their_readers(void **state)
+TEST(words_from_outside_are_only_in_quotes_with_their_readers)
 {
     begin(3);
     w.def = (Wbmap__Map){.pattern = TEXT("secret"), .sql_table = TEXT("secret"), .broken = TEXT("secret")};
@@ -374,7 +370,7 @@ static void words_from_outside_are_only_in_quotes_with_their_readers(void **stat
     problems_deinit(&problems);
 }
 
-static void the_manual_has_each_word_and_the_worst_come_first(void **state)
+TEST(the_manual_has_each_word_and_the_worst_come_first)
 {
     static char manual[100 * 1000];
     FILE *file = fopen(manual_path, "re");
@@ -394,23 +390,5 @@ static void the_manual_has_each_word_and_the_worst_come_first(void **state)
 int main(int argc, char **argv)
 {
     manual_path = argc > 1 ? argv[1] : "docs/operations.md";
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(only_a_cluster_that_bears_a_failure_has_no_problem),
-        cmocka_unit_test(a_wrong_secret_is_named_with_its_reason),
-        cmocka_unit_test(only_a_client_can_tell_a_closed_peer_port_from_a_dead_node),
-        cmocka_unit_test(all_agree_on_one_cut_link),
-        cmocka_unit_test(nodes_of_the_older_release_are_judged_without_their_peers),
-        cmocka_unit_test(a_node_that_only_the_client_misses_keeps_its_vote),
-        cmocka_unit_test(missing_leaders_are_critical),
-        cmocka_unit_test(a_replica_that_cannot_step_in_is_no_spare),
-        cmocka_unit_test(a_replaced_node_is_only_a_missing_vote),
-        cmocka_unit_test(flush_errors_are_told_apart),
-        cmocka_unit_test(a_late_flush_is_explained_by_its_cause),
-        cmocka_unit_test(refusals_count_only_if_the_cluster_is_the_cause),
-        cmocka_unit_test(what_a_node_says_of_itself_is_passed_on),
-        cmocka_unit_test(mappings_are_broken_or_unwatched),
-        cmocka_unit_test(words_from_outside_are_only_in_quotes_with_their_readers),
-        cmocka_unit_test(the_manual_has_each_word_and_the_worst_come_first),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

@@ -1,10 +1,5 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "proto/base/list.h"
 #include "proto/frame.h"
@@ -12,11 +7,11 @@
 #include "proto/log_entry.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
+#include "proto/test/test.h"
 
 /* The published check value of CRC16/XMODEM, and slots that the Redis Cluster documentation names. */
-static void slots_match_the_published_vectors(void **state)
+TEST(slots_match_the_published_vectors)
 {
-    (void)state;
     assert_int_equal(crc16_xmodem(bytes_from_text("123456789")), 0x31c3);
     assert_int_equal(slot_of(bytes_from_text("123456789")), 0x31c3);
     assert_int_equal(slot_of(bytes_from_text("foo")), 12182);
@@ -25,9 +20,8 @@ static void slots_match_the_published_vectors(void **state)
     assert_int_equal(slot_of(bytes_from_text("")), 0);
 }
 
-static void only_the_first_whole_tag_is_hashed(void **state)
+TEST(only_the_first_whole_tag_is_hashed)
 {
-    (void)state;
     uint16_t user = slot_of(bytes_from_text("user1000"));
     assert_int_equal(slot_of(bytes_from_text("{user1000}.following")), user);
     assert_int_equal(slot_of(bytes_from_text("a{user1000}b{zap}")), user);
@@ -38,9 +32,8 @@ static void only_the_first_whole_tag_is_hashed(void **state)
     assert_int_equal(slot_of(open_tag), crc16_xmodem(open_tag) % SLOT_COUNT);
 }
 
-static void every_slot_is_in_exactly_its_groups_range(void **state)
+TEST(every_slot_is_in_exactly_its_groups_range)
 {
-    (void)state;
     for (uint32_t groups = 1; groups <= LIMIT_GROUPS; groups++) {
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
             uint32_t group = slot_group((uint16_t)slot, groups);
@@ -50,9 +43,8 @@ static void every_slot_is_in_exactly_its_groups_range(void **state)
     }
 }
 
-static void every_truncation_of_a_frame_asks_for_more(void **state)
+TEST(every_truncation_of_a_frame_asks_for_more)
 {
-    (void)state;
     struct buf b;
     buf_init(&b);
     frame_begin(&b, 5);
@@ -70,9 +62,8 @@ static void every_truncation_of_a_frame_asks_for_more(void **state)
     buf_deinit(&b);
 }
 
-static void a_frame_may_have_the_limits_length_and_no_more(void **state)
+TEST(a_frame_may_have_the_limits_length_and_no_more)
 {
-    (void)state;
     struct {
         uint32_t len;
         enum status want;
@@ -109,9 +100,8 @@ static void encode_write(struct buf *out, const char *key, const char *value)
     log_entry_encode(&entry, out);
 }
 
-static void a_log_entry_is_padded_and_decoded(void **state)
+TEST(a_log_entry_is_padded_and_decoded)
 {
-    (void)state;
     char value[32] = "";
     for (size_t len = 0; len < 17; len++) {
         memset(value, 'v', len);
@@ -132,9 +122,8 @@ static void a_log_entry_is_padded_and_decoded(void **state)
     }
 }
 
-static void a_truncated_or_foreign_log_entry_is_refused(void **state)
+TEST(a_truncated_or_foreign_log_entry_is_refused)
 {
-    (void)state;
     struct buf raw;
     buf_init(&raw);
     encode_write(&raw, "key", "value");
@@ -155,9 +144,8 @@ static void a_truncated_or_foreign_log_entry_is_refused(void **state)
     buf_deinit(&raw);
 }
 
-static void arena_memory_is_aligned_and_survives_growth(void **state)
+TEST(arena_memory_is_aligned_and_survives_growth)
 {
-    (void)state;
     struct arena a;
     arena_init(&a);
     for (int round = 0; round < 3; round++) {
@@ -174,9 +162,8 @@ static void arena_memory_is_aligned_and_survives_growth(void **state)
     arena_deinit(&a);
 }
 
-static void splicing_keeps_the_order(void **state)
+TEST(splicing_keeps_the_order)
 {
-    (void)state;
     struct list a, b, nodes[4];
     list_init(&a);
     list_init(&b);
@@ -194,20 +181,4 @@ static void splicing_keeps_the_order(void **state)
     list_splice_back(&b, &a);
     assert_true(list_empty(&a));
     assert_ptr_equal(list_pop_front(&b), &nodes[0]);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(slots_match_the_published_vectors),
-        cmocka_unit_test(only_the_first_whole_tag_is_hashed),
-        cmocka_unit_test(every_slot_is_in_exactly_its_groups_range),
-        cmocka_unit_test(every_truncation_of_a_frame_asks_for_more),
-        cmocka_unit_test(a_frame_may_have_the_limits_length_and_no_more),
-        cmocka_unit_test(a_log_entry_is_padded_and_decoded),
-        cmocka_unit_test(a_truncated_or_foreign_log_entry_is_refused),
-        cmocka_unit_test(arena_memory_is_aligned_and_survives_growth),
-        cmocka_unit_test(splicing_keeps_the_order),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

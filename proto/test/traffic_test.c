@@ -1,16 +1,12 @@
 /* Refusals and latency from the differences of two statuses. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "proto/traffic.h"
 
 static char down[] = "DATABASE_DOWN", overloaded[] = "OVERLOADED";
 
-static void refusals_are_summed_by_cause_and_second(void **state)
+TEST(refusals_are_summed_by_cause_and_second)
 {
     Wbrpc__RefusalCount old = {.cause = down, .count = 10};
     Wbrpc__RefusalCount new[] = {{.cause = overloaded, .count = 4}, {.cause = down, .count = 30}};
@@ -31,7 +27,7 @@ static void refusals_are_summed_by_cause_and_second(void **state)
     assert_int_equal(sum.causes[1].refused, 20);
 }
 
-static void causes_beyond_the_limit_count_in_the_sum(void **state)
+TEST(causes_beyond_the_limit_count_in_the_sum)
 {
     struct traffic sum = {0};
     for (unsigned i = 0; i <= TRAFFIC_CAUSES_MAX; i++) {
@@ -43,7 +39,7 @@ static void causes_beyond_the_limit_count_in_the_sum(void **state)
     assert_int_equal(sum.refused, TRAFFIC_CAUSES_MAX + 1);
 }
 
-static void latency_is_that_of_the_new_requests(void **state)
+TEST(latency_is_that_of_the_new_requests)
 {
     uint64_t old[TRAFFIC_BUCKETS] = {[3] = 9, [20] = 1000};
     uint64_t new[TRAFFIC_BUCKETS + 1] = {[6] = 98, [12] = 2, [20] = 1000, [TRAFFIC_BUCKETS] = 500};
@@ -55,14 +51,4 @@ static void latency_is_that_of_the_new_requests(void **state)
     traffic_add_between(&t, &before, &now);
     assert_int_equal(traffic_latency_us(&t, 0.5), 64);
     assert_int_equal(traffic_latency_us(&t, 0.99), 4096);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(refusals_are_summed_by_cause_and_second),
-        cmocka_unit_test(causes_beyond_the_limit_count_in_the_sum),
-        cmocka_unit_test(latency_is_that_of_the_new_requests),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

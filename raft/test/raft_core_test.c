@@ -1,11 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/members/cluster_clock.h"
 #include "raft/peer/handshake.h"
 #include "raft/replica/lease.h"
@@ -14,7 +10,7 @@
 
 /* ---- lease ---- */
 
-static void a_lease_lasts_an_election_timeout_less_a_tenth_from_the_proposal(void **state)
+TEST(a_lease_lasts_an_election_timeout_less_a_tenth_from_the_proposal)
 {
     struct lease l;
     lease_init(&l, 1000, 0);
@@ -25,7 +21,7 @@ static void a_lease_lasts_an_election_timeout_less_a_tenth_from_the_proposal(voi
     assert_false(lease_valid(&l, 5900));
 }
 
-static void an_older_entry_never_shortens_the_lease(void **state)
+TEST(an_older_entry_never_shortens_the_lease)
 {
     struct lease l;
     lease_init(&l, 1000, 0);
@@ -34,7 +30,7 @@ static void an_older_entry_never_shortens_the_lease(void **state)
     assert_true(lease_valid(&l, 5899));
 }
 
-static void a_void_lease_is_renewed_only_by_what_was_proposed_after(void **state)
+TEST(a_void_lease_is_renewed_only_by_what_was_proposed_after)
 {
     struct lease l;
     lease_init(&l, 1000, 0);
@@ -48,7 +44,7 @@ static void a_void_lease_is_renewed_only_by_what_was_proposed_after(void **state
     assert_true(lease_valid(&l, 5101));
 }
 
-static void no_lease_soon_after_the_start(void **state)
+TEST(no_lease_soon_after_the_start)
 {
     struct lease l;
     lease_init(&l, 1000, 7000);
@@ -59,7 +55,7 @@ static void no_lease_soon_after_the_start(void **state)
 
 /* ---- send window ---- */
 
-static void the_window_refuses_over_its_limits_and_opens_again(void **state)
+TEST(the_window_refuses_over_its_limits_and_opens_again)
 {
     struct send_window w;
     send_window_init(&w, 3, 100);
@@ -76,7 +72,7 @@ static void the_window_refuses_over_its_limits_and_opens_again(void **state)
     assert_true(send_window_take(&w, sixty));
 }
 
-static void a_message_alone_is_never_too_big(void **state)
+TEST(a_message_alone_is_never_too_big)
 {
     struct send_window w;
     send_window_init(&w, 3, 100);
@@ -87,7 +83,7 @@ static void a_message_alone_is_never_too_big(void **state)
     assert_true(send_window_take(&w, (struct send_cost){.bytes = 1}));
 }
 
-static void one_snapshot_at_a_time_and_heartbeats_pass_it(void **state)
+TEST(one_snapshot_at_a_time_and_heartbeats_pass_it)
 {
     struct send_window w;
     send_window_init(&w, 3, 100);
@@ -146,7 +142,7 @@ static void assert_same_greeting(const struct greeting *a, const struct greeting
     assert_memory_equal(&a->seen, &b->seen, sizeof a->seen);
 }
 
-static void a_hello_comes_back_as_it_was_and_every_truncation_wants_more(void **state)
+TEST(a_hello_comes_back_as_it_was_and_every_truncation_wants_more)
 {
     static const size_t lengths[] = {1, 3, HANDSHAKE_ADDRESS_BYTES_MAX};
     for (size_t i = 0; i < 3; i++) {
@@ -187,7 +183,7 @@ static enum handshake_verdict verdict_with_byte(size_t at, uint8_t value)
     return verdict;
 }
 
-static void strange_bytes_are_told_from_another_version(void **state)
+TEST(strange_bytes_are_told_from_another_version)
 {
     assert_int_equal(verdict_with_byte(0, 'G'), HANDSHAKE_GARBAGE);
     assert_int_equal(verdict_with_byte(7, 0), HANDSHAKE_GARBAGE);
@@ -204,7 +200,7 @@ static void strange_bytes_are_told_from_another_version(void **state)
     assert_int_equal(handshake_hello_parse(bytes_from_text("GET"), &out, &size, &verdict), STATUS_CORRUPT);
 }
 
-static void each_difference_is_refused_with_its_own_reason(void **state)
+TEST(each_difference_is_refused_with_its_own_reason)
 {
     struct handshake_hello h = some_hello();
     assert_int_equal(handshake_judge(&self, &h), HANDSHAKE_ACCEPTED);
@@ -233,7 +229,7 @@ static void each_difference_is_refused_with_its_own_reason(void **state)
     assert_int_equal(handshake_judge(&self, &h), HANDSHAKE_ELECTION_TIMEOUT);
 }
 
-static void an_ack_carries_each_verdict_and_anything_else_is_garbage(void **state)
+TEST(an_ack_carries_each_verdict_and_anything_else_is_garbage)
 {
     for (int v = 0; v <= HANDSHAKE_VERDICTS; v++) {
         struct handshake_ack in = {(enum handshake_verdict)v, some_hello().greeting}, out = {0};
@@ -319,7 +315,7 @@ static void expect_rest(const struct world *w)
     assert_false(spread_plan(&w->s, w->views, w->now_ms, &move));
 }
 
-static void only_voters_are_given_groups(void **state)
+TEST(only_voters_are_given_groups)
 {
     struct world w;
     world_init(&w, 3);
@@ -333,7 +329,7 @@ static void only_voters_are_given_groups(void **state)
     expect_rest(&w);
 }
 
-static void groups_go_home_one_by_one_with_a_pause_between(void **state)
+TEST(groups_go_home_one_by_one_with_a_pause_between)
 {
     struct world w;
     world_init(&w, 3);
@@ -351,7 +347,7 @@ static void groups_go_home_one_by_one_with_a_pause_between(void **state)
     expect_rest(&w);
 }
 
-static void a_peer_that_breaks_off_has_to_be_stable_again(void **state)
+TEST(a_peer_that_breaks_off_has_to_be_stable_again)
 {
     struct world w;
     world_init(&w, 3);
@@ -366,7 +362,7 @@ static void a_peer_that_breaks_off_has_to_be_stable_again(void **state)
     expect_move(&w, 1, 2);
 }
 
-static void a_peer_that_gets_a_snapshot_has_to_be_stable_again(void **state)
+TEST(a_peer_that_gets_a_snapshot_has_to_be_stable_again)
 {
     struct world w;
     world_init(&w, 2);
@@ -377,7 +373,7 @@ static void a_peer_that_gets_a_snapshot_has_to_be_stable_again(void **state)
     expect_move(&w, 1, 2);
 }
 
-static void a_target_that_lags_is_not_given_anything(void **state)
+TEST(a_target_that_lags_is_not_given_anything)
 {
     struct world w;
     world_init(&w, 2);
@@ -388,7 +384,7 @@ static void a_target_that_lags_is_not_given_anything(void **state)
     expect_move(&w, 1, 2);
 }
 
-static void the_groups_of_a_node_that_is_away_are_shared_evenly_and_then_rest(void **state)
+TEST(the_groups_of_a_node_that_is_away_are_shared_evenly_and_then_rest)
 {
     struct world w;
     world_init(&w, 6);
@@ -408,7 +404,7 @@ static void the_groups_of_a_node_that_is_away_are_shared_evenly_and_then_rest(vo
     assert_int_equal(w.views[3].leader_id, 1);
 }
 
-static void an_odd_group_without_a_home_stays_where_it_is(void **state)
+TEST(an_odd_group_without_a_home_stays_where_it_is)
 {
     struct world w;
     world_init(&w, 3);
@@ -417,7 +413,7 @@ static void an_odd_group_without_a_home_stays_where_it_is(void **state)
     expect_rest(&w); /* loads 2 and 1: no better the other way round */
 }
 
-static void a_group_that_was_just_taken_over_is_not_given_away(void **state)
+TEST(a_group_that_was_just_taken_over_is_not_given_away)
 {
     struct world w;
     world_init(&w, 3);
@@ -482,7 +478,7 @@ static unsigned moves_of_two(unsigned away, const uint64_t leaders[3])
     return moves;
 }
 
-static void two_remaining_nodes_do_not_swap_groups_for_nothing(void **state)
+TEST(two_remaining_nodes_do_not_swap_groups_for_nothing)
 {
     const struct {
         unsigned away;
@@ -498,7 +494,7 @@ static void two_remaining_nodes_do_not_swap_groups_for_nothing(void **state)
     }
 }
 
-static void a_leader_that_does_not_answer_is_old_news(void **state)
+TEST(a_leader_that_does_not_answer_is_old_news)
 {
     struct world w;
     world_init(&w, 3);
@@ -515,7 +511,7 @@ static void a_leader_that_does_not_answer_is_old_news(void **state)
     expect_rest(&w); /* by loads of 4, 1 and 1 node 2 would be given one */
 }
 
-static void no_load_is_compared_while_a_leader_is_not_known(void **state)
+TEST(no_load_is_compared_while_a_leader_is_not_known)
 {
     struct world w;
     world_init(&w, 6);
@@ -528,7 +524,7 @@ static void no_load_is_compared_while_a_leader_is_not_known(void **state)
     expect_move(&w, 2, 2);
 }
 
-static void a_failed_transfer_waits_longer_each_time(void **state)
+TEST(a_failed_transfer_waits_longer_each_time)
 {
     struct world w;
     world_init(&w, 2);
@@ -548,7 +544,7 @@ static void a_failed_transfer_waits_longer_each_time(void **state)
     }
 }
 
-static void handing_over_prefers_the_follower_with_most_of_the_log(void **state)
+TEST(handing_over_prefers_the_follower_with_most_of_the_log)
 {
     struct world w;
     world_init(&w, 1);
@@ -562,7 +558,7 @@ static void handing_over_prefers_the_follower_with_most_of_the_log(void **state)
 
 /* ---- cluster_clock ---- */
 
-static void the_time_is_that_of_most_clocks_and_of_two_the_earlier(void **state)
+TEST(the_time_is_that_of_most_clocks_and_of_two_the_earlier)
 {
     static const struct {
         uint64_t own_s, peers_s[4], expected_s;
@@ -589,7 +585,7 @@ static void the_time_is_that_of_most_clocks_and_of_two_the_earlier(void **state)
 
 /* ---- spread with low disks ---- */
 
-static void a_low_disk_gives_groups_away_at_once_but_only_to_a_peer_with_room(void **state)
+TEST(a_low_disk_gives_groups_away_at_once_but_only_to_a_peer_with_room)
 {
     struct world w;
     world_init(&w, 2);
@@ -607,7 +603,7 @@ static void a_low_disk_gives_groups_away_at_once_but_only_to_a_peer_with_room(vo
     expect_rest(&w);
 }
 
-static void a_home_with_a_low_disk_is_away_until_it_has_had_room_for_a_while(void **state)
+TEST(a_home_with_a_low_disk_is_away_until_it_has_had_room_for_a_while)
 {
     struct world w;
     world_init(&w, 2);
@@ -622,7 +618,7 @@ static void a_home_with_a_low_disk_is_away_until_it_has_had_room_for_a_while(voi
 
 /* ---- spread without the database ---- */
 
-static void without_the_database_groups_go_only_to_a_peer_that_is_proven_to_reach_it(void **state)
+TEST(without_the_database_groups_go_only_to_a_peer_that_is_proven_to_reach_it)
 {
     struct world w;
     world_init(&w, 2);
@@ -636,7 +632,7 @@ static void without_the_database_groups_go_only_to_a_peer_that_is_proven_to_reac
     expect_move(&w, 0, 3);
 }
 
-static void a_home_without_the_database_is_away_but_better_than_a_low_disk(void **state)
+TEST(a_home_without_the_database_is_away_but_better_than_a_low_disk)
 {
     struct world w;
     world_init(&w, 2);
@@ -653,40 +649,4 @@ static void a_home_without_the_database_is_away_but_better_than_a_low_disk(void 
     expect_rest(&w);
     pass(&w, STABLE_MS, 2, 3);
     expect_move(&w, 1, 2);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_lease_lasts_an_election_timeout_less_a_tenth_from_the_proposal),
-        cmocka_unit_test(an_older_entry_never_shortens_the_lease),
-        cmocka_unit_test(a_void_lease_is_renewed_only_by_what_was_proposed_after),
-        cmocka_unit_test(no_lease_soon_after_the_start),
-        cmocka_unit_test(the_window_refuses_over_its_limits_and_opens_again),
-        cmocka_unit_test(a_message_alone_is_never_too_big),
-        cmocka_unit_test(one_snapshot_at_a_time_and_heartbeats_pass_it),
-        cmocka_unit_test(a_hello_comes_back_as_it_was_and_every_truncation_wants_more),
-        cmocka_unit_test(strange_bytes_are_told_from_another_version),
-        cmocka_unit_test(each_difference_is_refused_with_its_own_reason),
-        cmocka_unit_test(an_ack_carries_each_verdict_and_anything_else_is_garbage),
-        cmocka_unit_test(without_the_database_groups_go_only_to_a_peer_that_is_proven_to_reach_it),
-        cmocka_unit_test(a_home_without_the_database_is_away_but_better_than_a_low_disk),
-        cmocka_unit_test(only_voters_are_given_groups),
-        cmocka_unit_test(groups_go_home_one_by_one_with_a_pause_between),
-        cmocka_unit_test(a_peer_that_breaks_off_has_to_be_stable_again),
-        cmocka_unit_test(a_peer_that_gets_a_snapshot_has_to_be_stable_again),
-        cmocka_unit_test(a_target_that_lags_is_not_given_anything),
-        cmocka_unit_test(the_groups_of_a_node_that_is_away_are_shared_evenly_and_then_rest),
-        cmocka_unit_test(an_odd_group_without_a_home_stays_where_it_is),
-        cmocka_unit_test(a_group_that_was_just_taken_over_is_not_given_away),
-        cmocka_unit_test(two_remaining_nodes_do_not_swap_groups_for_nothing),
-        cmocka_unit_test(a_leader_that_does_not_answer_is_old_news),
-        cmocka_unit_test(no_load_is_compared_while_a_leader_is_not_known),
-        cmocka_unit_test(a_failed_transfer_waits_longer_each_time),
-        cmocka_unit_test(handing_over_prefers_the_follower_with_most_of_the_log),
-        cmocka_unit_test(the_time_is_that_of_most_clocks_and_of_two_the_earlier),
-        cmocka_unit_test(a_low_disk_gives_groups_away_at_once_but_only_to_a_peer_with_room),
-        cmocka_unit_test(a_home_with_a_low_disk_is_away_until_it_has_had_room_for_a_while),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/test/test_cluster.h"
 
 static struct replica *replica_of(struct test_node *n, uint32_t group)
@@ -26,7 +22,7 @@ static struct replica_info info_of(struct test_node *n, uint32_t group)
     return info;
 }
 
-static void elects_a_leader_per_group_and_applies_the_same_everywhere(void **state)
+TEST(elects_a_leader_per_group_and_applies_the_same_everywhere)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -47,7 +43,7 @@ static void elects_a_leader_per_group_and_applies_the_same_everywhere(void **sta
     test_cluster_close(&c);
 }
 
-static void a_follower_proposes_nothing_and_names_the_leader(void **state)
+TEST(a_follower_proposes_nothing_and_names_the_leader)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -64,7 +60,7 @@ static void a_follower_proposes_nothing_and_names_the_leader(void **state)
     test_cluster_close(&c);
 }
 
-static void an_idle_leader_renews_its_lease_by_a_barrier(void **state)
+TEST(an_idle_leader_renews_its_lease_by_a_barrier)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -84,7 +80,7 @@ static uint64_t contact_age_of(struct test_node *n)
     return replica_contact_age_ms(replica_of(n, 0));
 }
 
-static void a_followers_contact_age_grows_only_while_it_hears_no_leader(void **state)
+TEST(a_followers_contact_age_grows_only_while_it_hears_no_leader)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -112,7 +108,7 @@ static void a_followers_contact_age_grows_only_while_it_hears_no_leader(void **s
     test_cluster_close(&c);
 }
 
-static void a_leaders_contact_age_is_0_under_its_lease_and_counts_from_its_end(void **state)
+TEST(a_leaders_contact_age_is_0_under_its_lease_and_counts_from_its_end)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -132,7 +128,7 @@ static void a_leaders_contact_age_is_0_under_its_lease_and_counts_from_its_end(v
     test_cluster_close(&c);
 }
 
-static void a_transfer_voids_the_lease_ends_leadership_and_loses_no_entry(void **state)
+TEST(a_transfer_voids_the_lease_ends_leadership_and_loses_no_entry)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -162,7 +158,7 @@ static void a_transfer_voids_the_lease_ends_leadership_and_loses_no_entry(void *
     test_cluster_close(&c);
 }
 
-static void a_transfer_to_a_dead_node_is_given_up_and_this_node_stays_the_leader(void **state)
+TEST(a_transfer_to_a_dead_node_is_given_up_and_this_node_stays_the_leader)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -180,7 +176,7 @@ static void a_transfer_to_a_dead_node_is_given_up_and_this_node_stays_the_leader
     test_cluster_close(&c);
 }
 
-static void a_role_lost_and_regained_between_two_polls_still_ends_the_office(void **state)
+TEST(a_role_lost_and_regained_between_two_polls_still_ends_the_office)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -207,7 +203,7 @@ static void a_role_lost_and_regained_between_two_polls_still_ends_the_office(voi
     test_cluster_close(&c);
 }
 
-static void the_others_go_on_when_the_leader_closes_and_it_catches_up_from_its_disk(void **state)
+TEST(the_others_go_on_when_the_leader_closes_and_it_catches_up_from_its_disk)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -227,7 +223,7 @@ static void the_others_go_on_when_the_leader_closes_and_it_catches_up_from_its_d
     test_cluster_close(&c);
 }
 
-static void everything_is_there_after_all_nodes_restart(void **state)
+TEST(everything_is_there_after_all_nodes_restart)
 {
     struct test_cluster c;
     test_cluster_open(&c, 2);
@@ -249,7 +245,7 @@ static void everything_is_there_after_all_nodes_restart(void **state)
     test_cluster_close(&c);
 }
 
-static void a_follower_far_behind_comes_back_by_a_snapshot(void **state)
+TEST(a_follower_far_behind_comes_back_by_a_snapshot)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -280,7 +276,7 @@ static void a_follower_far_behind_comes_back_by_a_snapshot(void **state)
     test_cluster_close(&c);
 }
 
-static void an_idle_log_is_compacted_on_request(void **state)
+TEST(an_idle_log_is_compacted_on_request)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -299,7 +295,7 @@ static void an_idle_log_is_compacted_on_request(void **state)
     test_cluster_close(&c);
 }
 
-static void a_node_applies_and_closes_while_its_snapshot_is_filled(void **state)
+TEST(a_node_applies_and_closes_while_its_snapshot_is_filled)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -324,7 +320,7 @@ static void a_node_applies_and_closes_while_its_snapshot_is_filled(void **state)
 
 /* A follower's commit index can go back below what has applied; the library would label the snapshot with it.
  */
-static void no_snapshot_is_taken_under_an_index_that_its_state_is_beyond(void **state)
+TEST(no_snapshot_is_taken_under_an_index_that_its_state_is_beyond)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -341,7 +337,7 @@ static void no_snapshot_is_taken_under_an_index_that_its_state_is_beyond(void **
     test_cluster_close(&c);
 }
 
-static void barriers_alone_make_a_snapshot_due(void **state)
+TEST(barriers_alone_make_a_snapshot_due)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -361,7 +357,7 @@ static void set_flag(void *data)
     *(bool *)data = true;
 }
 
-static void a_node_that_shuts_down_hands_all_its_groups_over(void **state)
+TEST(a_node_that_shuts_down_hands_all_its_groups_over)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -380,7 +376,7 @@ static void a_node_that_shuts_down_hands_all_its_groups_over(void **state)
     test_cluster_close(&c);
 }
 
-static void handing_over_ends_by_its_timeout_when_nobody_is_there(void **state)
+TEST(handing_over_ends_by_its_timeout_when_nobody_is_there)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -423,7 +419,7 @@ static unsigned transfers_logged(const struct test_node *n, uint32_t group)
     return times_logged(n, line);
 }
 
-static void nodes_that_all_stop_at_once_try_each_group_twice_and_are_done(void **state)
+TEST(nodes_that_all_stop_at_once_try_each_group_twice_and_are_done)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -449,7 +445,7 @@ static void nodes_that_all_stop_at_once_try_each_group_twice_and_are_done(void *
 
 /* The node that hands over does not close here, so that in the end it gets its group back: but not before the
  * heir has led it for spread_stable_ms. */
-static void a_group_taken_over_is_not_given_back_at_once(void **state)
+TEST(a_group_taken_over_is_not_given_back_at_once)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -466,7 +462,7 @@ static void a_group_taken_over_is_not_given_back_at_once(void **state)
     test_cluster_close(&c);
 }
 
-static void leaders_spread_and_spread_again_when_a_node_returns(void **state)
+TEST(leaders_spread_and_spread_again_when_a_node_returns)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -481,7 +477,7 @@ static void leaders_spread_and_spread_again_when_a_node_returns(void **state)
     test_cluster_close(&c);
 }
 
-static void a_full_disk_refuses_proposals_and_says_so(void **state)
+TEST(a_full_disk_refuses_proposals_and_says_so)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -498,7 +494,7 @@ static void a_full_disk_refuses_proposals_and_says_so(void **state)
     test_cluster_close(&c);
 }
 
-static void a_long_log_is_applied_in_slices_before_its_leader_is_ready(void **state)
+TEST(a_long_log_is_applied_in_slices_before_its_leader_is_ready)
 {
     enum { ENTRIES = 64, ENTRY_BYTES = 128 * 1024, ENTRIES_OF_A_TURN = 8 };
     struct test_cluster c;
@@ -531,7 +527,7 @@ static bool node_1_knows_that_3_is_low(struct test_cluster *c)
     return raft_host_roster(c->nodes[0].host)->peers[1].disk_low;
 }
 
-static void groups_go_to_the_only_node_with_room_also_without_spreading(void **state)
+TEST(groups_go_to_the_only_node_with_room_also_without_spreading)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -551,7 +547,7 @@ static void groups_go_to_the_only_node_with_room_also_without_spreading(void **s
     test_cluster_close(&c);
 }
 
-static void the_groups_of_a_new_cluster_are_born_at_home(void **state)
+TEST(the_groups_of_a_new_cluster_are_born_at_home)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -562,35 +558,4 @@ static void the_groups_of_a_new_cluster_are_born_at_home(void **state)
         assert_ptr_equal(wait_leader(&c, g), &c.nodes[g]);
     }
     test_cluster_close(&c);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(elects_a_leader_per_group_and_applies_the_same_everywhere),
-        cmocka_unit_test(a_follower_proposes_nothing_and_names_the_leader),
-        cmocka_unit_test(an_idle_leader_renews_its_lease_by_a_barrier),
-        cmocka_unit_test(a_followers_contact_age_grows_only_while_it_hears_no_leader),
-        cmocka_unit_test(a_leaders_contact_age_is_0_under_its_lease_and_counts_from_its_end),
-        cmocka_unit_test(a_transfer_voids_the_lease_ends_leadership_and_loses_no_entry),
-        cmocka_unit_test(a_transfer_to_a_dead_node_is_given_up_and_this_node_stays_the_leader),
-        cmocka_unit_test(a_role_lost_and_regained_between_two_polls_still_ends_the_office),
-        cmocka_unit_test(the_others_go_on_when_the_leader_closes_and_it_catches_up_from_its_disk),
-        cmocka_unit_test(everything_is_there_after_all_nodes_restart),
-        cmocka_unit_test(a_follower_far_behind_comes_back_by_a_snapshot),
-        cmocka_unit_test(an_idle_log_is_compacted_on_request),
-        cmocka_unit_test(a_node_applies_and_closes_while_its_snapshot_is_filled),
-        cmocka_unit_test(no_snapshot_is_taken_under_an_index_that_its_state_is_beyond),
-        cmocka_unit_test(barriers_alone_make_a_snapshot_due),
-        cmocka_unit_test(a_node_that_shuts_down_hands_all_its_groups_over),
-        cmocka_unit_test(handing_over_ends_by_its_timeout_when_nobody_is_there),
-        cmocka_unit_test(nodes_that_all_stop_at_once_try_each_group_twice_and_are_done),
-        cmocka_unit_test(a_group_taken_over_is_not_given_back_at_once),
-        cmocka_unit_test(leaders_spread_and_spread_again_when_a_node_returns),
-        cmocka_unit_test(a_full_disk_refuses_proposals_and_says_so),
-        cmocka_unit_test(a_long_log_is_applied_in_slices_before_its_leader_is_ready),
-        cmocka_unit_test(groups_go_to_the_only_node_with_room_also_without_spreading),
-        cmocka_unit_test(the_groups_of_a_new_cluster_are_born_at_home),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

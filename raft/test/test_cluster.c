@@ -3,8 +3,6 @@
 #include <arpa/inet.h>
 #include <ftw.h>
 #include <signal.h>
-#include <stdarg.h>
-#include <setjmp.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -12,8 +10,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-
-#include <cmocka.h>
+#include "proto/test/test.h"
 
 enum { GUARD_MS = 60 * 1000 };
 

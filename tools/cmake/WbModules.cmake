@@ -66,7 +66,7 @@ function(wb_test NAME)
     return()
   endif()
   add_executable(${NAME} ${T_SOURCES})
-  target_link_libraries(${NAME} PRIVATE ${T_LIBS} PkgConfig::CMOCKA)
+  target_link_libraries(${NAME} PRIVATE ${T_LIBS} test_runner)
   # Optimising a test takes longer than it saves. Without it, gcc can only guess the lengths of texts.
   target_compile_options(${NAME} PRIVATE -O0 $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
   add_test(NAME ${NAME} COMMAND ${NAME} ${T_ARGS})

@@ -1,15 +1,11 @@
 /* The ledger judges the scenarios, so it has tests of its own. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include <pthread.h>
 
 #include "cluster-tests/harness/ledger.h"
+#include "proto/test/test.h"
 
 enum { VALUE_BYTES = 200 };
 
@@ -38,7 +34,7 @@ static enum ledger_verdict judge_nothing(struct ledger *l, uint32_t key)
     return ledger_judge(l, key, false, 0, bytes_of(NULL, 0), NULL, 0);
 }
 
-static void a_key_name_gives_its_number(void **state)
+TEST_WITH(a_key_name_gives_its_number, setup, teardown)
 {
     struct ledger *l = *state;
     char name[LEDGER_KEY_BYTES];
@@ -51,7 +47,7 @@ static void a_key_name_gives_its_number(void **state)
     assert_int_equal(ledger_key_number(l, bytes_from_text("")), -1);
 }
 
-static void a_changed_value_is_recognised(void **state)
+TEST_WITH(a_changed_value_is_recognised, setup, teardown)
 {
     struct ledger *l = *state;
     struct mark mark = ledger_mark(l, 7, 1234567);
@@ -77,7 +73,7 @@ static void a_changed_value_is_recognised(void **state)
     assert_false(ledger_value_mark(l, 2, bytes_of(value, 10), &back));
 }
 
-static void only_the_newest_acknowledged_write_is_right(void **state)
+TEST_WITH(only_the_newest_acknowledged_write_is_right, setup, teardown)
 {
     struct ledger *l = *state;
     assert_int_equal(judge_nothing(l, 0), LEDGER_NEWEST);
@@ -95,7 +91,7 @@ static void only_the_newest_acknowledged_write_is_right(void **state)
     assert_int_equal(ledger_totals(l).keys_written, 1);
 }
 
-static void a_write_of_unknown_outcome_may_be_read_or_not(void **state)
+TEST_WITH(a_write_of_unknown_outcome_may_be_read_or_not, setup, teardown)
 {
     struct ledger *l = *state;
     struct mark sure = ledger_mark(l, 1, 1);
@@ -108,7 +104,7 @@ static void a_write_of_unknown_outcome_may_be_read_or_not(void **state)
     assert_int_equal(judge(l, 1, 50, unsure), LEDGER_WRONG);
 }
 
-static void a_refused_write_must_not_be_read(void **state)
+TEST_WITH(a_refused_write_must_not_be_read, setup, teardown)
 {
     struct ledger *l = *state;
     struct mark refused = ledger_mark(l, 1, 1);
@@ -117,7 +113,7 @@ static void a_refused_write_must_not_be_read(void **state)
     assert_int_equal(ledger_totals(l).refused, 1);
 }
 
-static void acknowledgements_out_of_order_keep_the_highest_version(void **state)
+TEST_WITH(acknowledgements_out_of_order_keep_the_highest_version, setup, teardown)
 {
     struct ledger *l = *state;
     struct mark first = ledger_mark(l, 1, 1);
@@ -128,7 +124,7 @@ static void acknowledgements_out_of_order_keep_the_highest_version(void **state)
     assert_int_equal(ledger_totals(l).violations, 0);
 }
 
-static void a_version_that_does_not_grow_is_a_violation(void **state)
+TEST_WITH(a_version_that_does_not_grow_is_a_violation, setup, teardown)
 {
     struct ledger *l = *state;
     struct mark first = ledger_mark(l, 1, 1);
@@ -139,7 +135,7 @@ static void a_version_that_does_not_grow_is_a_violation(void **state)
     assert_non_null(strstr(ledger_violation(l), "k:00000000"));
 }
 
-static void a_repeated_version_is_a_violation(void **state)
+TEST_WITH(a_repeated_version_is_a_violation, setup, teardown)
 {
     struct ledger *l = *state;
     struct mark first = ledger_mark(l, 1, 1);
@@ -149,7 +145,7 @@ static void a_repeated_version_is_a_violation(void **state)
     assert_int_equal(ledger_totals(l).violations, 1);
 }
 
-static void a_row_is_as_old_as_the_oldest_write_that_it_lacks(void **state)
+TEST_WITH(a_row_is_as_old_as_the_oldest_write_that_it_lacks, setup, teardown)
 {
     struct ledger *l = *state;
     ledger_keep_history(l);
@@ -168,7 +164,7 @@ static void a_row_is_as_old_as_the_oldest_write_that_it_lacks(void **state)
     assert_int_equal(ledger_oldest_missing_ms(l, 1, 0), 0);
 }
 
-static void the_history_is_ordered_by_version(void **state)
+TEST_WITH(the_history_is_ordered_by_version, setup, teardown)
 {
     struct ledger *l = *state;
     ledger_keep_history(l);
@@ -195,7 +191,7 @@ static void *write_many(void *arg)
     return NULL;
 }
 
-static void threads_do_not_lose_each_others_writes(void **state)
+TEST_WITH(threads_do_not_lose_each_others_writes, setup, teardown)
 {
     struct ledger *l = *state;
     pthread_t threads[4];
@@ -210,23 +206,4 @@ static void threads_do_not_lose_each_others_writes(void **state)
     assert_int_equal(ledger_totals(l).acknowledged, 8000);
     assert_int_equal(ledger_totals(l).violations, 0);
     assert_int_equal(ledger_version(l, 0), 2000 * 4 + 3);
-}
-
-int main(void)
-{
-#define ledger_unit_test(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
-    const struct CMUnitTest tests[] = {
-        ledger_unit_test(a_key_name_gives_its_number),
-        ledger_unit_test(a_changed_value_is_recognised),
-        ledger_unit_test(only_the_newest_acknowledged_write_is_right),
-        ledger_unit_test(a_write_of_unknown_outcome_may_be_read_or_not),
-        ledger_unit_test(a_refused_write_must_not_be_read),
-        ledger_unit_test(acknowledgements_out_of_order_keep_the_highest_version),
-        ledger_unit_test(a_version_that_does_not_grow_is_a_violation),
-        ledger_unit_test(a_repeated_version_is_a_violation),
-        ledger_unit_test(a_row_is_as_old_as_the_oldest_write_that_it_lacks),
-        ledger_unit_test(the_history_is_ordered_by_version),
-        ledger_unit_test(threads_do_not_lose_each_others_writes),
-    };
-    return cmocka_run_group_tests_name("ledger", tests, NULL, NULL);
 }

@@ -1,9 +1,5 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <cmocka.h>
-
 #include "cluster-tests/history/counter_sum.h"
+#include "proto/test/test.h"
 
 static int setup(void **state)
 {
@@ -43,7 +39,7 @@ static struct counter_sum sum_of_k(const struct history *h, int64_t value)
     return counter_sum(h, bytes_from_text("k"), value);
 }
 
-static void without_unknown_increments_the_value_must_be_the_sum(void **state)
+TEST_WITH(without_unknown_increments_the_value_must_be_the_sum, setup, teardown)
 {
     struct history *h = *state;
     acknowledged(h, "k", 5);
@@ -60,7 +56,7 @@ static void without_unknown_increments_the_value_must_be_the_sum(void **state)
     assert_false(sum_of_k(h, 103).possible); /* another key's */
 }
 
-static void each_unknown_increment_may_have_happened_once(void **state)
+TEST_WITH(each_unknown_increment_may_have_happened_once, setup, teardown)
 {
     struct history *h = *state;
     acknowledged(h, "k", 10);
@@ -74,7 +70,7 @@ static void each_unknown_increment_may_have_happened_once(void **state)
     assert_int_equal(sum_of_k(h, 10).unknown_count, 2);
 }
 
-static void a_failed_increment_adds_nothing(void **state)
+TEST_WITH(a_failed_increment_adds_nothing, setup, teardown)
 {
     struct history *h = *state;
     const struct history_result result = {.outcome = HISTORY_OUT_OF_RANGE};
@@ -83,7 +79,7 @@ static void a_failed_increment_adds_nothing(void **state)
     assert_false(sum_of_k(h, 9).possible);
 }
 
-static void with_huge_unknown_deltas_only_the_bounds_are_checked(void **state)
+TEST_WITH(with_huge_unknown_deltas_only_the_bounds_are_checked, setup, teardown)
 {
     struct history *h = *state;
     unknown(h, "k", 1000000);
@@ -91,17 +87,4 @@ static void with_huge_unknown_deltas_only_the_bounds_are_checked(void **state)
     assert_true(sum_of_k(h, 999).possible);
     assert_false(sum_of_k(h, 1000001).possible);
     assert_false(sum_of_k(h, -1).possible);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            without_unknown_increments_the_value_must_be_the_sum, setup, teardown),
-        cmocka_unit_test_setup_teardown(each_unknown_increment_may_have_happened_once, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_failed_increment_adds_nothing, setup, teardown),
-        cmocka_unit_test_setup_teardown(
-            with_huge_unknown_deltas_only_the_bounds_are_checked, setup, teardown),
-    };
-    return cmocka_run_group_tests_name("counter_sum", tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/history/test/linear_test_help.h"
+#include "proto/test/test.h"
 
 static int setup(void **state)
 {
@@ -67,7 +62,7 @@ static void assert_file(const struct script *s, const char *expected)
     history_deinit(&again);
 }
 
-static void every_operation_has_its_line(void **state)
+TEST_WITH(every_operation_has_its_line, setup, teardown)
 {
     struct script *s = *state;
     script_get(s, 1, 2, "x", 3);
@@ -124,7 +119,7 @@ static void every_operation_has_its_line(void **state)
         "{\"client\":15,\"op\":\"set\",\"key\":\"k\",\"arg\":{\"value\":\"u\"},\"start_ns\":16}\n");
 }
 
-static void lines_are_in_the_order_of_start(void **state)
+TEST_WITH(lines_are_in_the_order_of_start, setup, teardown)
 {
     struct script *s = *state;
     script_del(s, 9, 0, false, 0);
@@ -133,7 +128,7 @@ static void lines_are_in_the_order_of_start(void **state)
                    "{\"client\":0,\"op\":\"del\",\"key\":\"k\",\"arg\":{},\"start_ns\":9}\n");
 }
 
-static void bytes_that_are_not_text_are_written_as_base64(void **state)
+TEST_WITH(bytes_that_are_not_text_are_written_as_base64, setup, teardown)
 {
     struct script *s = *state;
     s->key = "\xc3\xa4\"\n"; /* text */
@@ -156,7 +151,7 @@ static void bytes_that_are_not_text_are_written_as_base64(void **state)
 #undef LINE
 }
 
-static void a_failed_operation_is_not_in_the_history(void **state)
+TEST_WITH(a_failed_operation_is_not_in_the_history, setup, teardown)
 {
     struct script *s = *state;
     struct history_arg arg = {.value = bytes_from_text("x")};
@@ -173,7 +168,7 @@ static void a_failed_operation_is_not_in_the_history(void **state)
                    "{\"client\":3,\"op\":\"del\",\"key\":\"k\",\"arg\":{},\"start_ns\":3}\n");
 }
 
-static void recorders_are_merged(void **state)
+TEST_WITH(recorders_are_merged, setup, teardown)
 {
     struct script *s = *state;
     struct script other;
@@ -194,9 +189,8 @@ static void recorders_are_merged(void **state)
         "{\"client\":1,\"op\":\"set\",\"key\":\"k\",\"arg\":{\"value\":\"y\"},\"start_ns\":7}\n");
 }
 
-static void a_full_history_refuses_new_operations(void **state)
+TEST(a_full_history_refuses_new_operations)
 {
-    (void)state;
     struct history h, merged;
     history_init(&h, 4096);
     history_init(&merged, 2048);
@@ -217,7 +211,7 @@ static void a_full_history_refuses_new_operations(void **state)
     history_deinit(&h);
 }
 
-static void a_number_above_the_limit_is_refused(void **state)
+TEST_WITH(a_number_above_the_limit_is_refused, setup, teardown)
 {
     struct script *s = *state;
     script_set(s, 1, 2, "x", (uint64_t)INT64_MAX + 1);
@@ -227,7 +221,7 @@ static void a_number_above_the_limit_is_refused(void **state)
     fclose(out);
 }
 
-static void a_full_disk_is_reported(void **state)
+TEST_WITH(a_full_disk_is_reported, setup, teardown)
 {
     struct script *s = *state;
     script_set(s, 1, 2, "x", 1);
@@ -237,9 +231,8 @@ static void a_full_disk_is_reported(void **state)
     fclose(out);
 }
 
-static void an_empty_file_is_an_empty_history(void **state)
+TEST(an_empty_file_is_an_empty_history)
 {
-    (void)state;
     struct history h;
     char why[256];
     assert_int_equal(read_text(&h, "", 0, why), STATUS_OK);
@@ -249,9 +242,8 @@ static void an_empty_file_is_an_empty_history(void **state)
 
 #define GOOD "{\"client\":1,\"op\":\"del\",\"key\":\"k\",\"arg\":{},\"start_ns\":7}\n"
 
-static void errors_in_a_file_name_their_line(void **state)
+TEST(errors_in_a_file_name_their_line)
 {
-    (void)state;
 #define SET_LINE(value)                                                                                      \
     "{\"client\":1,\"op\":\"set\",\"key\":\"k\",\"arg\":{\"value\":" value "},\"start_ns\":7}\n"
 #define CAS_LINE(arg) "{\"client\":1,\"op\":\"cas\",\"key\":\"k\",\"arg\":{" arg "},\"start_ns\":7}\n"
@@ -345,7 +337,7 @@ static void errors_in_a_file_name_their_line(void **state)
     }
 }
 
-static void every_truncated_file_is_refused(void **state)
+TEST_WITH(every_truncated_file_is_refused, setup, teardown)
 {
     struct script *s = *state;
     script_cas(s, 1, 2, "5", "\xff", false, 9);
@@ -362,7 +354,7 @@ static void every_truncated_file_is_refused(void **state)
     free(text);
 }
 
-static void a_file_beyond_the_limit_is_refused(void **state)
+TEST_WITH(a_file_beyond_the_limit_is_refused, setup, teardown)
 {
     struct script *s = *state;
     for (uint64_t i = 0; i < 100; i++) {
@@ -379,24 +371,4 @@ static void a_file_beyond_the_limit_is_refused(void **state)
     fclose(in);
     free(text);
     history_deinit(&h);
-}
-
-int main(void)
-{
-#define script_test(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
-    const struct CMUnitTest tests[] = {
-        script_test(every_operation_has_its_line),
-        script_test(lines_are_in_the_order_of_start),
-        script_test(bytes_that_are_not_text_are_written_as_base64),
-        script_test(a_failed_operation_is_not_in_the_history),
-        script_test(recorders_are_merged),
-        cmocka_unit_test(a_full_history_refuses_new_operations),
-        script_test(a_number_above_the_limit_is_refused),
-        script_test(a_full_disk_is_reported),
-        cmocka_unit_test(an_empty_file_is_an_empty_history),
-        cmocka_unit_test(errors_in_a_file_name_their_line),
-        script_test(every_truncated_file_is_refused),
-        script_test(a_file_beyond_the_limit_is_refused),
-    };
-    return cmocka_run_group_tests_name("history", tests, NULL, NULL);
 }

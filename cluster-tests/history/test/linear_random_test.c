@@ -4,18 +4,13 @@
  *
  *     linear_random_test [SEED [CASES]]      the cases have the seeds from SEED on */
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "cluster-tests/history/linear.h"
 #include "cluster-tests/history/test/linear_naive.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static uint64_t first_seed = 1;
 static uint64_t cases = 6000;
@@ -286,9 +281,8 @@ static struct profile draw_small(uint64_t *seed)
     return p;
 }
 
-static void small_histories_agree_with_trying_every_order(void **state)
+TEST(small_histories_agree_with_trying_every_order)
 {
-    (void)state;
     uint64_t results[3] = {0};
     for (uint64_t seed = first_seed; seed < first_seed + cases; seed++) {
         uint64_t random = seed;
@@ -370,27 +364,23 @@ static const struct profile mixture = {.ops = ROUND_OPS,
     .unknown_percent = 1,
     .weights = {10, 4, 1, 2, 4, 4, 1}};
 
-static void long_histories_of_registers_are_checked(void **state)
+TEST(long_histories_of_registers_are_checked)
 {
-    (void)state;
     assert_long("registers", &registers);
 }
 
-static void long_histories_of_counters_are_checked(void **state)
+TEST(long_histories_of_counters_are_checked)
 {
-    (void)state;
     assert_long("counters", &counters);
 }
 
-static void long_histories_of_strings_are_checked(void **state)
+TEST(long_histories_of_strings_are_checked)
 {
-    (void)state;
     assert_long("strings", &strings);
 }
 
-static void long_histories_of_everything_are_checked(void **state)
+TEST(long_histories_of_everything_are_checked)
 {
-    (void)state;
     assert_long("mixture", &mixture);
 }
 
@@ -398,12 +388,5 @@ int main(int argc, char **argv)
 {
     first_seed = argc > 1 ? strtoull(argv[1], NULL, 10) : first_seed;
     cases = argc > 2 ? strtoull(argv[2], NULL, 10) : cases;
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(small_histories_agree_with_trying_every_order),
-        cmocka_unit_test(long_histories_of_registers_are_checked),
-        cmocka_unit_test(long_histories_of_counters_are_checked),
-        cmocka_unit_test(long_histories_of_strings_are_checked),
-        cmocka_unit_test(long_histories_of_everything_are_checked),
-    };
-    return cmocka_run_group_tests_name("linear_random", tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

@@ -1,14 +1,9 @@
 /* Histories written by hand: which ones are linearizable, and how a violation is explained. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/history/test/linear_test_help.h"
+#include "proto/test/test.h"
 
 /* Check that the history is not linearizable, and that the explanation contains @words. */
 static void assert_explained(const struct script *s, const char *words)
@@ -23,13 +18,13 @@ static void assert_explained(const struct script *s, const char *words)
     linear_report_deinit(&report);
 }
 
-static void an_empty_history_is_linearizable(void **state)
+TEST_WITH(an_empty_history_is_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     assert_linearizable(s);
 }
 
-static void sequential_operations_are_linearizable(void **state)
+TEST_WITH(sequential_operations_are_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_get(s, 10, 11, NULL, 0);
@@ -48,7 +43,7 @@ static void sequential_operations_are_linearizable(void **state)
     assert_linearizable(s);
 }
 
-static void a_read_during_a_write_may_return_the_old_or_the_new_value(void **state)
+TEST_WITH(a_read_during_a_write_may_return_the_old_or_the_new_value, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "old", 1);
@@ -58,7 +53,7 @@ static void a_read_during_a_write_may_return_the_old_or_the_new_value(void **sta
     assert_linearizable(s);
 }
 
-static void a_stale_read_is_not_linearizable(void **state)
+TEST_WITH(a_stale_read_is_not_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "old", 0);
@@ -67,7 +62,7 @@ static void a_stale_read_is_not_linearizable(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_read_must_not_return_an_older_value_than_an_earlier_read(void **state)
+TEST_WITH(a_read_must_not_return_an_older_value_than_an_earlier_read, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "old", 0);
@@ -77,7 +72,7 @@ static void a_read_must_not_return_an_older_value_than_an_earlier_read(void **st
     assert_not_linearizable(s);
 }
 
-static void an_operation_that_starts_when_another_ends_is_concurrent_to_it(void **state)
+TEST_WITH(an_operation_that_starts_when_another_ends_is_concurrent_to_it, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "x", 0);
@@ -87,7 +82,7 @@ static void an_operation_that_starts_when_another_ends_is_concurrent_to_it(void 
     assert_not_linearizable(s);
 }
 
-static void a_lost_update_is_not_linearizable(void **state)
+TEST_WITH(a_lost_update_is_not_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "1", 0);
@@ -96,7 +91,7 @@ static void a_lost_update_is_not_linearizable(void **state)
     assert_not_linearizable(s);
 }
 
-static void an_increment_applied_twice_is_not_linearizable(void **state)
+TEST_WITH(an_increment_applied_twice_is_not_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_incr(s, 10, 20, 1, 1, 0);
@@ -105,7 +100,7 @@ static void an_increment_applied_twice_is_not_linearizable(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_deleted_value_must_not_come_back(void **state)
+TEST_WITH(a_deleted_value_must_not_come_back, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "x", 0);
@@ -116,7 +111,7 @@ static void a_deleted_value_must_not_come_back(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_value_that_was_never_written_is_not_linearizable(void **state)
+TEST_WITH(a_value_that_was_never_written_is_not_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "x", 0);
@@ -124,7 +119,7 @@ static void a_value_that_was_never_written_is_not_linearizable(void **state)
     assert_not_linearizable(s);
 }
 
-static void two_conditions_on_one_version_cannot_both_succeed(void **state)
+TEST_WITH(two_conditions_on_one_version_cannot_both_succeed, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "x", 5);
@@ -135,7 +130,7 @@ static void two_conditions_on_one_version_cannot_both_succeed(void **state)
     assert_not_linearizable(s);
 }
 
-static void two_operations_cannot_both_create_a_key(void **state)
+TEST_WITH(two_operations_cannot_both_create_a_key, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_cas(s, 10, 20, "absent", "a", true, 0);
@@ -146,7 +141,7 @@ static void two_operations_cannot_both_create_a_key(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_failed_condition_must_have_been_false(void **state)
+TEST_WITH(a_failed_condition_must_have_been_false, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_cas(s, 10, 20, "present", "a", false, 0);
@@ -159,7 +154,7 @@ static void a_failed_condition_must_have_been_false(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_failed_increment_must_fit_the_value(void **state)
+TEST_WITH(a_failed_increment_must_fit_the_value, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "01", 1);
@@ -172,14 +167,14 @@ static void a_failed_increment_must_fit_the_value(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_sum_beyond_an_overflow_is_not_linearizable(void **state)
+TEST_WITH(a_sum_beyond_an_overflow_is_not_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_incr(s, 10, 20, 2, INT64_MIN, 0);
     assert_not_linearizable(s);
 }
 
-static void an_unknown_write_may_have_happened(void **state)
+TEST_WITH(an_unknown_write_may_have_happened, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 0, "x", 0);
@@ -189,7 +184,7 @@ static void an_unknown_write_may_have_happened(void **state)
     assert_linearizable(s);
 }
 
-static void an_unknown_write_happens_at_most_once(void **state)
+TEST_WITH(an_unknown_write_happens_at_most_once, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 0, "x", 0);
@@ -199,7 +194,7 @@ static void an_unknown_write_happens_at_most_once(void **state)
     assert_not_linearizable(s);
 }
 
-static void an_unknown_write_cannot_happen_before_it_started(void **state)
+TEST_WITH(an_unknown_write_cannot_happen_before_it_started, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_get(s, 10, 20, "x", 0);
@@ -207,7 +202,7 @@ static void an_unknown_write_cannot_happen_before_it_started(void **state)
     assert_not_linearizable(s);
 }
 
-static void an_unknown_write_that_was_read_is_not_undone(void **state)
+TEST_WITH(an_unknown_write_that_was_read_is_not_undone, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 0);
@@ -217,7 +212,7 @@ static void an_unknown_write_that_was_read_is_not_undone(void **state)
     assert_not_linearizable(s);
 }
 
-static void any_number_of_unknown_increments_may_have_happened(void **state)
+TEST_WITH(any_number_of_unknown_increments_may_have_happened, script_setup, script_teardown)
 {
     struct script *s = *state;
     for (uint64_t i = 0; i < 100; i++) {
@@ -231,7 +226,7 @@ static void any_number_of_unknown_increments_may_have_happened(void **state)
     assert_not_linearizable(s);
 }
 
-static void unknown_deletes_and_conditions_may_have_happened(void **state)
+TEST_WITH(unknown_deletes_and_conditions_may_have_happened, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 5);
@@ -246,7 +241,7 @@ static void unknown_deletes_and_conditions_may_have_happened(void **state)
     assert_not_linearizable(s);
 }
 
-static void unknown_writes_use_up_versions(void **state)
+TEST_WITH(unknown_writes_use_up_versions, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 5);
@@ -263,7 +258,7 @@ static void unknown_writes_use_up_versions(void **state)
     assert_not_linearizable(s);
 }
 
-static void an_operation_without_an_end_is_unknown(void **state)
+TEST_WITH(an_operation_without_an_end_is_unknown, script_setup, script_teardown)
 {
     struct script *s = *state;
     size_t handle;
@@ -274,7 +269,7 @@ static void an_operation_without_an_end_is_unknown(void **state)
     assert_linearizable(s);
 }
 
-static void keys_are_checked_separately(void **state)
+TEST_WITH(keys_are_checked_separately, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "x", 0);
@@ -285,7 +280,7 @@ static void keys_are_checked_separately(void **state)
     assert_explained(s, "key \"other\" is not linearizable");
 }
 
-static void a_read_of_an_older_version_is_not_linearizable(void **state)
+TEST_WITH(a_read_of_an_older_version_is_not_linearizable, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 7);
@@ -295,7 +290,7 @@ static void a_read_of_an_older_version_is_not_linearizable(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_later_write_must_have_a_newer_version(void **state)
+TEST_WITH(a_later_write_must_have_a_newer_version, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 7);
@@ -303,7 +298,7 @@ static void a_later_write_must_have_a_newer_version(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_conditional_write_must_have_a_newer_version(void **state)
+TEST_WITH(a_conditional_write_must_have_a_newer_version, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 7);
@@ -311,7 +306,7 @@ static void a_conditional_write_must_have_a_newer_version(void **state)
     assert_not_linearizable(s);
 }
 
-static void two_writes_cannot_have_the_same_version(void **state)
+TEST_WITH(two_writes_cannot_have_the_same_version, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 7);
@@ -319,7 +314,7 @@ static void two_writes_cannot_have_the_same_version(void **state)
     assert_not_linearizable(s);
 }
 
-static void a_version_has_only_one_value(void **state)
+TEST_WITH(a_version_has_only_one_value, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 7);
@@ -328,7 +323,7 @@ static void a_version_has_only_one_value(void **state)
     assert_not_linearizable(s);
 }
 
-static void versions_must_rise_in_the_order_of_the_reads(void **state)
+TEST_WITH(versions_must_rise_in_the_order_of_the_reads, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 100, "a", 8);
@@ -338,7 +333,7 @@ static void versions_must_rise_in_the_order_of_the_reads(void **state)
     assert_explained(s, "This operation has no place");
 }
 
-static void the_explanation_shows_the_operation_and_its_context(void **state)
+TEST_WITH(the_explanation_shows_the_operation_and_its_context, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 1000000, 2000000, "a", 0);
@@ -359,7 +354,7 @@ static void the_explanation_shows_the_operation_and_its_context(void **state)
 }
 
 /* None of the many orders of the unknown ones gives the last length. */
-static void a_search_beyond_its_limits_is_too_hard(void **state)
+TEST_WITH(a_search_beyond_its_limits_is_too_hard, script_setup, script_teardown)
 {
     struct script *s = *state;
     char value[16];
@@ -384,7 +379,7 @@ static void a_search_beyond_its_limits_is_too_hard(void **state)
     linear_report_deinit(&report);
 }
 
-static void a_thousand_unknown_writes_are_not_too_hard(void **state)
+TEST_WITH(a_thousand_unknown_writes_are_not_too_hard, script_setup, script_teardown)
 {
     struct script *s = *state;
     char value[16];
@@ -402,7 +397,7 @@ static void a_thousand_unknown_writes_are_not_too_hard(void **state)
     linear_report_deinit(&report);
 }
 
-static void an_increment_may_follow_an_unknown_write_of_zero(void **state)
+TEST_WITH(an_increment_may_follow_an_unknown_write_of_zero, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 0);
@@ -411,7 +406,7 @@ static void an_increment_may_follow_an_unknown_write_of_zero(void **state)
     assert_linearizable(s);
 }
 
-static void equal_values_with_different_versions_are_different_states(void **state)
+TEST_WITH(equal_values_with_different_versions_are_different_states, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "y", 5); /* done first, it leaves no room for three more before version 8 */
@@ -423,7 +418,7 @@ static void equal_values_with_different_versions_are_different_states(void **sta
     assert_linearizable(s);
 }
 
-static void a_condition_may_need_the_version_of_an_unread_append(void **state)
+TEST_WITH(a_condition_may_need_the_version_of_an_unread_append, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 1);
@@ -434,7 +429,7 @@ static void a_condition_may_need_the_version_of_an_unread_append(void **state)
     assert_linearizable(s);
 }
 
-static void an_increment_may_need_an_unread_append(void **state)
+TEST_WITH(an_increment_may_need_an_unread_append, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "1", 1);
@@ -445,7 +440,7 @@ static void an_increment_may_need_an_unread_append(void **state)
     assert_linearizable(s);
 }
 
-static void an_unread_append_may_have_created_the_key(void **state)
+TEST_WITH(an_unread_append_may_have_created_the_key, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_append(s, 10, 0, "bbb", 0, 0);
@@ -455,7 +450,7 @@ static void an_unread_append_may_have_created_the_key(void **state)
     assert_linearizable(s);
 }
 
-static void a_read_without_a_version_may_come_before_the_next_version(void **state)
+TEST_WITH(a_read_without_a_version_may_come_before_the_next_version, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_set(s, 10, 20, "a", 1);
@@ -466,7 +461,7 @@ static void a_read_without_a_version_may_come_before_the_next_version(void **sta
     assert_linearizable(s);
 }
 
-static void an_empty_value_is_not_an_absent_key(void **state)
+TEST_WITH(an_empty_value_is_not_an_absent_key, script_setup, script_teardown)
 {
     struct script *s = *state;
     script_append(s, 10, 20, "", 0, 0);
@@ -476,52 +471,4 @@ static void an_empty_value_is_not_an_absent_key(void **state)
     assert_linearizable(s);
     script_get(s, 90, 91, NULL, 0);
     assert_not_linearizable(s);
-}
-
-int main(void)
-{
-#define script_test(f) cmocka_unit_test_setup_teardown(f, script_setup, script_teardown)
-    const struct CMUnitTest tests[] = {
-        script_test(an_empty_history_is_linearizable),
-        script_test(sequential_operations_are_linearizable),
-        script_test(a_read_during_a_write_may_return_the_old_or_the_new_value),
-        script_test(a_stale_read_is_not_linearizable),
-        script_test(a_read_must_not_return_an_older_value_than_an_earlier_read),
-        script_test(an_operation_that_starts_when_another_ends_is_concurrent_to_it),
-        script_test(a_lost_update_is_not_linearizable),
-        script_test(an_increment_applied_twice_is_not_linearizable),
-        script_test(a_deleted_value_must_not_come_back),
-        script_test(a_value_that_was_never_written_is_not_linearizable),
-        script_test(two_conditions_on_one_version_cannot_both_succeed),
-        script_test(two_operations_cannot_both_create_a_key),
-        script_test(a_failed_condition_must_have_been_false),
-        script_test(a_failed_increment_must_fit_the_value),
-        script_test(a_sum_beyond_an_overflow_is_not_linearizable),
-        script_test(an_unknown_write_may_have_happened),
-        script_test(an_unknown_write_happens_at_most_once),
-        script_test(an_unknown_write_cannot_happen_before_it_started),
-        script_test(an_unknown_write_that_was_read_is_not_undone),
-        script_test(any_number_of_unknown_increments_may_have_happened),
-        script_test(unknown_deletes_and_conditions_may_have_happened),
-        script_test(unknown_writes_use_up_versions),
-        script_test(an_operation_without_an_end_is_unknown),
-        script_test(keys_are_checked_separately),
-        script_test(a_read_of_an_older_version_is_not_linearizable),
-        script_test(a_later_write_must_have_a_newer_version),
-        script_test(a_conditional_write_must_have_a_newer_version),
-        script_test(two_writes_cannot_have_the_same_version),
-        script_test(a_version_has_only_one_value),
-        script_test(versions_must_rise_in_the_order_of_the_reads),
-        script_test(the_explanation_shows_the_operation_and_its_context),
-        script_test(a_search_beyond_its_limits_is_too_hard),
-        script_test(a_thousand_unknown_writes_are_not_too_hard),
-        script_test(an_increment_may_follow_an_unknown_write_of_zero),
-        script_test(equal_values_with_different_versions_are_different_states),
-        script_test(a_condition_may_need_the_version_of_an_unread_append),
-        script_test(an_increment_may_need_an_unread_append),
-        script_test(an_unread_append_may_have_created_the_key),
-        script_test(a_read_without_a_version_may_come_before_the_next_version),
-        script_test(an_empty_value_is_not_an_absent_key),
-    };
-    return cmocka_run_group_tests_name("linear", tests, NULL, NULL);
 }

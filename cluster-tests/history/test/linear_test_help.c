@@ -1,15 +1,10 @@
 #include "cluster-tests/history/test/linear_test_help.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/base/check.h"
+#include "proto/test/test.h"
 
 void script_init(struct script *s)
 {

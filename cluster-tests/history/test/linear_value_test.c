@@ -1,16 +1,9 @@
 /* Values and their numbers. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
 #include "cluster-tests/history/linear_value.h"
+#include "proto/test/test.h"
 
-static void equal_bytes_have_equal_numbers(void **state)
+TEST(equal_bytes_have_equal_numbers)
 {
-    (void)state;
     struct linear_values v;
     linear_values_init(&v);
     uint32_t ab = linear_value_append(&v, linear_value_of(&v, bytes_from_text("a")), bytes_from_text("b"));
@@ -27,9 +20,8 @@ static void equal_bytes_have_equal_numbers(void **state)
     linear_values_deinit(&v);
 }
 
-static void only_canonical_numbers_are_numbers(void **state)
+TEST(only_canonical_numbers_are_numbers)
 {
-    (void)state;
     static const struct {
         const char *text;
         bool is_number;
@@ -60,13 +52,4 @@ static void only_canonical_numbers_are_numbers(void **state)
     }
     assert_false(v.items[linear_value_of(&v, bytes_of("1\0", 2))].is_number);
     linear_values_deinit(&v);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(equal_bytes_have_equal_numbers),
-        cmocka_unit_test(only_canonical_numbers_are_numbers),
-    };
-    return cmocka_run_group_tests_name("linear_value", tests, NULL, NULL);
 }

@@ -1,11 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <string.h>
 
 #include "cluster-tests/redis-conformance/compare.h"
+#include "proto/test/test.h"
 
 static struct reply read_reply(const char *text)
 {
@@ -15,7 +11,7 @@ static struct reply read_reply(const char *text)
     return r;
 }
 
-static void every_truncated_reply_is_partial(void **state)
+TEST(every_truncated_reply_is_partial)
 {
     static const char *const replies[] = {"+OK\r\n", "-ERR no\r\n", ":-12\r\n", "$3\r\na\r\n\r\n",
         "$0\r\n\r\n", "$-1\r\n", "*-1\r\n", "*0\r\n", "*2\r\n$1\r\na\r\n*1\r\n:1\r\n", "_\r\n", ",1.5\r\n",
@@ -29,7 +25,7 @@ static void every_truncated_reply_is_partial(void **state)
     }
 }
 
-static void invalid_reply_is_garbage(void **state)
+TEST(invalid_reply_is_garbage)
 {
     static const char *const garbage[] = {"OK\r\n", "\r\n", "+OK\n", "$a\r\n", "$-2\r\n", "$1\r\nab\r\n",
         "*x\r\n", "%-1\r\n", "*1\r\nx", "$\r\n", "$ 1\r\na\r\n"};
@@ -39,7 +35,7 @@ static void invalid_reply_is_garbage(void **state)
     }
 }
 
-static void children_are_returned_one_after_another(void **state)
+TEST(children_are_returned_one_after_another)
 {
     struct reply map = read_reply("%2\r\n+a\r\n*2\r\n:1\r\n:2\r\n$1\r\nb\r\n_\r\n");
     assert_int_equal(map.children, 4);
@@ -111,7 +107,7 @@ static const struct {
     {COMPARE_ERROR_OF, "+OK\r\n", "-ERR full\r\n", false, "OOM ", NULL},
 };
 
-static void comparers_accept_only_what_they_describe(void **state)
+TEST(comparers_accept_only_what_they_describe)
 {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct reply reference = read_reply(rows[i].reference), ours = read_reply(rows[i].ours);
@@ -121,15 +117,4 @@ static void comparers_accept_only_what_they_describe(void **state)
             fail_msg("row %zu, comparer '%s'", i, compare_name(rows[i].kind));
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_truncated_reply_is_partial),
-        cmocka_unit_test(invalid_reply_is_garbage),
-        cmocka_unit_test(children_are_returned_one_after_another),
-        cmocka_unit_test(comparers_accept_only_what_they_describe),
-    };
-    return cmocka_run_group_tests_name("redis_reply", tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cluster-tests/redis-conformance/generator.h"
 #include "cluster-tests/redis-conformance/script.h"
+#include "proto/test/test.h"
 
 /* Read @text as a script. Returns the result of script_read. */
 static bool read_text(struct script *s, const char *text)
@@ -24,7 +20,7 @@ static bool read_text(struct script *s, const char *text)
     return ok;
 }
 
-static void words_marks_and_tags_are_parsed(void **state)
+TEST(words_marks_and_tags_are_parsed)
 {
     struct script s;
     assert_true(
@@ -61,7 +57,7 @@ static void words_marks_and_tags_are_parsed(void **state)
     script_free(&s);
 }
 
-static void invalid_lines_are_rejected(void **state)
+TEST(invalid_lines_are_rejected)
 {
     static const char *const bad[] = {"PING\n", "== a\n<nobody> PING\n", "== a\nECHO \"x\n",
         "== a\nECHO \"\\y\"\n", "== a\n<2>\n", "== a\n<has PING\n", "== a\nECHO ~9999999999x\n",
@@ -82,7 +78,7 @@ static void encode_all(const struct steps *steps, struct buf *out)
     }
 }
 
-static void sequence_depends_only_on_its_seed_and_number(void **state)
+TEST(sequence_depends_only_on_its_seed_and_number)
 {
     for (uint64_t number = 0; number < 200; number++) {
         struct arena arena;
@@ -108,14 +104,4 @@ static void sequence_depends_only_on_its_seed_and_number(void **state)
         buf_deinit(&c);
         arena_deinit(&arena);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(words_marks_and_tags_are_parsed),
-        cmocka_unit_test(invalid_lines_are_rejected),
-        cmocka_unit_test(sequence_depends_only_on_its_seed_and_number),
-    };
-    return cmocka_run_group_tests_name("redis_script", tests, NULL, NULL);
 }

@@ -37,10 +37,9 @@ static void finish(struct client *c, const struct flush_quarantine *copy)
     fake_flusher_ops.finish(&c->flusher, &heartbeat, copy);
 }
 
-static void a_batch_with_a_bad_row_fails_as_a_whole(void **state)
+TEST(a_batch_with_a_bad_row_fails_as_a_whole)
 {
     static const int whens[] = {FAKE_AT_STATEMENT, FAKE_AT_COMMIT, FAKE_COMMIT_ONLY};
-    (void)state;
     for (unsigned i = 0; i < sizeof whens / sizeof *whens; i++) {
         struct world w;
         struct rule rule = rule_of("x", whens[i]);
@@ -57,9 +56,8 @@ static void a_batch_with_a_bad_row_fails_as_a_whole(void **state)
     }
 }
 
-static void an_isolating_batch_names_its_bad_rows_and_waits(void **state)
+TEST(an_isolating_batch_names_its_bad_rows_and_waits)
 {
-    (void)state;
     struct world w;
     struct rule rule = rule_of("x", FAKE_AT_COMMIT);
     world_init(&w, 1);
@@ -90,9 +88,8 @@ static void an_isolating_batch_names_its_bad_rows_and_waits(void **state)
     world_deinit(&w);
 }
 
-static void isolation_misses_errors_that_only_the_commit_finds(void **state)
+TEST(isolation_misses_errors_that_only_the_commit_finds)
 {
-    (void)state;
     struct world w;
     struct rule rule = rule_of("x", FAKE_COMMIT_ONLY);
     world_init(&w, 1);
@@ -110,9 +107,8 @@ static void isolation_misses_errors_that_only_the_commit_finds(void **state)
     world_deinit(&w);
 }
 
-static void an_isolating_batch_is_rolled_back_when_its_client_disconnects(void **state)
+TEST(an_isolating_batch_is_rolled_back_when_its_client_disconnects)
 {
-    (void)state;
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct world w;
         world_init(&w, seed);
@@ -131,9 +127,8 @@ static void an_isolating_batch_is_rolled_back_when_its_client_disconnects(void *
 
 /* ---- Heartbeats ---- */
 
-static void a_heartbeat_changes_only_the_fence_row(void **state)
+TEST(a_heartbeat_changes_only_the_fence_row)
 {
-    (void)state;
     struct world w;
     world_init(&w, 1);
     w.db.clock_offset_us = -5000000;
@@ -153,9 +148,8 @@ static void a_heartbeat_changes_only_the_fence_row(void **state)
 
 /* ---- Locks ---- */
 
-static void waiting_for_a_foreign_lock_times_out(void **state)
+TEST(waiting_for_a_foreign_lock_times_out)
 {
-    (void)state;
     struct world w;
     world_init(&w, 1);
     fill(&w, "old");
@@ -176,9 +170,8 @@ static void waiting_for_a_foreign_lock_times_out(void **state)
     world_deinit(&w);
 }
 
-static void a_batch_waiting_for_a_locked_table_keeps_its_fence_lock(void **state)
+TEST(a_batch_waiting_for_a_locked_table_keeps_its_fence_lock)
 {
-    (void)state;
     struct world w;
     world_init(&w, 1);
     fill(&w, "old");
@@ -200,9 +193,8 @@ static void a_batch_waiting_for_a_locked_table_keeps_its_fence_lock(void **state
     world_deinit(&w);
 }
 
-static void a_batch_that_yields_leaves_out_a_locked_row_and_can_be_sent_again(void **state)
+TEST(a_batch_that_yields_leaves_out_a_locked_row_and_can_be_sent_again)
 {
-    (void)state;
     struct world w;
     world_init(&w, 1);
     fill(&w, "old");
@@ -228,9 +220,8 @@ static void a_batch_that_yields_leaves_out_a_locked_row_and_can_be_sent_again(vo
     world_deinit(&w);
 }
 
-static void a_second_acquisition_terminates_a_frozen_older_backend(void **state)
+TEST(a_second_acquisition_terminates_a_frozen_older_backend)
 {
-    (void)state;
     struct world w;
     world_init(&w, 1);
     fill(&w, "old");
@@ -252,9 +243,8 @@ static void a_second_acquisition_terminates_a_frozen_older_backend(void **state)
 
 /* ---- Time travel, standbys ---- */
 
-static void a_database_goes_back_in_time_and_forward_again(void **state)
+TEST(a_database_goes_back_in_time_and_forward_again)
 {
-    (void)state;
     struct world w;
     struct fake_content early, late;
     world_init(&w, 1);
@@ -282,9 +272,8 @@ static void a_database_goes_back_in_time_and_forward_again(void **state)
     world_deinit(&w);
 }
 
-static void a_standby_refuses_the_flush(void **state)
+TEST(a_standby_refuses_the_flush)
 {
-    (void)state;
     struct world w;
     world_init(&w, 1);
     fill(&w, "old");
@@ -302,9 +291,8 @@ static void a_standby_refuses_the_flush(void **state)
 
 /* ---- Shared connections ---- */
 
-static void a_flusher_waits_for_a_free_connection(void **state)
+TEST(a_flusher_waits_for_a_free_connection)
 {
-    (void)state;
     struct world w;
     struct fake_slots slots;
     world_init(&w, 1);
@@ -327,9 +315,8 @@ static void a_flusher_waits_for_a_free_connection(void **state)
     world_deinit(&w);
 }
 
-static void an_inspection_gives_its_connection_back(void **state)
+TEST(an_inspection_gives_its_connection_back)
 {
-    (void)state;
     struct world w;
     struct fake_slots slots;
     world_init(&w, 1);
@@ -340,24 +327,4 @@ static void an_inspection_gives_its_connection_back(void **state)
     claim(&w);
     assert_int_equal(slots.free, 1);
     world_deinit(&w);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_batch_with_a_bad_row_fails_as_a_whole),
-        cmocka_unit_test(an_isolating_batch_names_its_bad_rows_and_waits),
-        cmocka_unit_test(isolation_misses_errors_that_only_the_commit_finds),
-        cmocka_unit_test(an_isolating_batch_is_rolled_back_when_its_client_disconnects),
-        cmocka_unit_test(a_heartbeat_changes_only_the_fence_row),
-        cmocka_unit_test(waiting_for_a_foreign_lock_times_out),
-        cmocka_unit_test(a_batch_waiting_for_a_locked_table_keeps_its_fence_lock),
-        cmocka_unit_test(a_batch_that_yields_leaves_out_a_locked_row_and_can_be_sent_again),
-        cmocka_unit_test(a_second_acquisition_terminates_a_frozen_older_backend),
-        cmocka_unit_test(a_database_goes_back_in_time_and_forward_again),
-        cmocka_unit_test(a_standby_refuses_the_flush),
-        cmocka_unit_test(a_flusher_waits_for_a_free_connection),
-        cmocka_unit_test(an_inspection_gives_its_connection_back),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,7 +3,7 @@
 #include "flush/flush_batch.h"
 #include "proto/fields.h"
 
-static void an_empty_database_can_be_claimed(void **state)
+TEST(an_empty_database_can_be_claimed)
 {
     struct world w;
     world_init(&w, 1);
@@ -22,7 +22,7 @@ static void an_empty_database_can_be_claimed(void **state)
     world_deinit(&w);
 }
 
-static void acquiring_without_a_fence_row_halts(void **state)
+TEST(acquiring_without_a_fence_row_halts)
 {
     struct world w;
     world_init(&w, 1);
@@ -33,7 +33,7 @@ static void acquiring_without_a_fence_row_halts(void **state)
     world_deinit(&w);
 }
 
-static void batches_are_written_in_order(void **state)
+TEST(batches_are_written_in_order)
 {
     struct world w;
     world_init(&w, 1);
@@ -58,7 +58,7 @@ static void batches_are_written_in_order(void **state)
     world_deinit(&w);
 }
 
-static void a_wrong_predecessor_writes_nothing(void **state)
+TEST(a_wrong_predecessor_writes_nothing)
 {
     struct world w;
     world_init(&w, 1);
@@ -74,7 +74,7 @@ static void a_wrong_predecessor_writes_nothing(void **state)
     world_deinit(&w);
 }
 
-static void an_older_epoch_and_an_older_term_are_fenced(void **state)
+TEST(an_older_epoch_and_an_older_term_are_fenced)
 {
     struct world w;
     world_init(&w, 1);
@@ -92,7 +92,7 @@ static void an_older_epoch_and_an_older_term_are_fenced(void **state)
     world_deinit(&w);
 }
 
-static void acquiring_waits_for_a_pending_commit(void **state)
+TEST(acquiring_waits_for_a_pending_commit)
 {
     struct world w;
     world_init(&w, 1);
@@ -114,7 +114,7 @@ static void acquiring_waits_for_a_pending_commit(void **state)
 
 /* The client disconnects with its commit pending: that may still commit, but not after the next
  * acquisition of the fence. */
-static void a_dead_clients_batch_commits_before_the_next_acquisition_or_never(void **state)
+TEST(a_dead_clients_batch_commits_before_the_next_acquisition_or_never)
 {
     unsigned came = 0, never = 0;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -143,7 +143,7 @@ static void a_dead_clients_batch_commits_before_the_next_acquisition_or_never(vo
     assert_true(came > 0 && never > 0);
 }
 
-static void answers_can_be_lost_but_not_invented(void **state)
+TEST(answers_can_be_lost_but_not_invented)
 {
     unsigned lost = 0, rolled_back = 0, answered = 0;
     for (uint64_t seed = 1; seed <= 200; seed++) {
@@ -167,7 +167,7 @@ static void answers_can_be_lost_but_not_invented(void **state)
     assert_true(lost > 0 && rolled_back > 0 && answered > 0);
 }
 
-static void a_server_that_goes_down_commits_nothing_more(void **state)
+TEST(a_server_that_goes_down_commits_nothing_more)
 {
     struct world w;
     world_init(&w, 1);
@@ -190,7 +190,7 @@ static void a_server_that_goes_down_commits_nothing_more(void **state)
     world_deinit(&w);
 }
 
-static void no_answer_arrives_after_disconnect(void **state)
+TEST(no_answer_arrives_after_disconnect)
 {
     struct world w;
     world_init(&w, 1);
@@ -268,7 +268,7 @@ static void make_hash(struct buf *out, const char *const *texts)
 
 static const struct loader_events load_events = {on_loaded, on_load_failed, on_expired_found};
 
-static void a_load_reads_rows_and_fence_at_one_moment(void **state)
+TEST(a_load_reads_rows_and_fence_at_one_moment)
 {
     struct world w;
     struct heard_load heard = {0};
@@ -299,7 +299,7 @@ static void a_load_reads_rows_and_fence_at_one_moment(void **state)
 }
 
 /* PostgreSQL does not keep the order of the fields of a hash. */
-static void a_hash_comes_back_with_its_fields_in_another_order(void **state)
+TEST(a_hash_comes_back_with_its_fields_in_another_order)
 {
     static const char *const written[] = {"long", "1", "b", "\xff", "a", "3"}, *const kept[] = {"a", "3", "b",
                                                                                    "\xff", "long", "1"};
@@ -352,7 +352,7 @@ static void a_hash_comes_back_with_its_fields_in_another_order(void **state)
     buf_deinit(&expected);
 }
 
-static void rows_beyond_the_load_limit_are_postponed(void **state)
+TEST(rows_beyond_the_load_limit_are_postponed)
 {
     struct world w;
     struct heard_load heard = {0};
@@ -379,7 +379,7 @@ static void rows_beyond_the_load_limit_are_postponed(void **state)
     world_deinit(&w);
 }
 
-static void expired_rows_are_found_earliest_first(void **state)
+TEST(expired_rows_are_found_earliest_first)
 {
     struct world w;
     struct heard_load heard = {0};
@@ -418,25 +418,4 @@ static void expired_rows_are_found_earliest_first(void **state)
     run(&w);
     assert_int_equal(heard.searched, 3);
     world_deinit(&w);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_empty_database_can_be_claimed),
-        cmocka_unit_test(acquiring_without_a_fence_row_halts),
-        cmocka_unit_test(batches_are_written_in_order),
-        cmocka_unit_test(a_wrong_predecessor_writes_nothing),
-        cmocka_unit_test(an_older_epoch_and_an_older_term_are_fenced),
-        cmocka_unit_test(acquiring_waits_for_a_pending_commit),
-        cmocka_unit_test(a_dead_clients_batch_commits_before_the_next_acquisition_or_never),
-        cmocka_unit_test(answers_can_be_lost_but_not_invented),
-        cmocka_unit_test(a_server_that_goes_down_commits_nothing_more),
-        cmocka_unit_test(no_answer_arrives_after_disconnect),
-        cmocka_unit_test(a_load_reads_rows_and_fence_at_one_moment),
-        cmocka_unit_test(a_hash_comes_back_with_its_fields_in_another_order),
-        cmocka_unit_test(rows_beyond_the_load_limit_are_postponed),
-        cmocka_unit_test(expired_rows_are_found_earliest_first),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

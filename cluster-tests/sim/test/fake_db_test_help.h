@@ -2,14 +2,10 @@
 #ifndef WB_SIM_FAKE_DB_TEST_HELP_H
 #define WB_SIM_FAKE_DB_TEST_HELP_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/sim/fake_db.h"
+#include "proto/test/test.h"
 
 /* One client, and the events that it got. */
 struct client {

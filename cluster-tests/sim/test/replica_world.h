@@ -3,13 +3,8 @@
 #ifndef WB_SIM_REPLICA_WORLD_H
 #define WB_SIM_REPLICA_WORLD_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "cluster-tests/sim/sim_io.h"
+#include "proto/test/test.h"
 #include "raft/replica/replica.h"
 
 enum { WORLD_ELECTION_MS = 300, WORLD_WRITES_MAX = 8192 };

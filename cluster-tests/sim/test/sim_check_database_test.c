@@ -1,15 +1,11 @@
 /* Checks of the database against the log, and of its fence row: each check accepts a correct run and finds
  * a wrong one. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "cluster-tests/sim/sim_history.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 enum { N_KEYS = 2 };
 
@@ -228,9 +224,8 @@ static void says_fresh(struct story *s, int64_t ago_us, uint64_t in_quarantine)
 
 /* ---- Quarantine ---- */
 
-static void a_refused_row_that_the_log_names_passes(void **state)
+TEST(a_refused_row_that_the_log_names_passes)
 {
-    (void)state;
     struct story s;
     begin(&s);
     set(&s, "key0");
@@ -242,9 +237,8 @@ static void a_refused_row_that_the_log_names_passes(void **state)
     assert_passes(&s);
 }
 
-static void a_commit_before_the_log_names_the_refused_row_is_caught(void **state)
+TEST(a_commit_before_the_log_names_the_refused_row_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     set(&s, "key0");
@@ -252,9 +246,8 @@ static void a_commit_before_the_log_names_the_refused_row_is_caught(void **state
     assert_fails_with(&s, "the log does not name the row");
 }
 
-static void a_refused_row_counted_as_flushed_is_caught(void **state)
+TEST(a_refused_row_counted_as_flushed_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     set(&s, "key0");
@@ -264,9 +257,8 @@ static void a_refused_row_counted_as_flushed_is_caught(void **state)
     assert_fails_with(&s, "is flushed");
 }
 
-static void a_false_quarantine_answer_is_caught(void **state)
+TEST(a_false_quarantine_answer_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     flush_one(&s);
@@ -278,9 +270,8 @@ static void a_false_quarantine_answer_is_caught(void **state)
 
 /* ---- Time travel ---- */
 
-static void the_log_is_not_checked_before_it_has_the_rewind(void **state)
+TEST(the_log_is_not_checked_before_it_has_the_rewind)
 {
-    (void)state;
     struct story s;
     begin(&s);
     flush_one(&s);
@@ -306,9 +297,8 @@ static void rewind_forgetfully(struct story *s, uint64_t lost)
     see_rewind(s, 0);
 }
 
-static void a_write_that_is_forgotten_too_early_is_caught(void **state)
+TEST(a_write_that_is_forgotten_too_early_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     flush_one(&s);
@@ -331,9 +321,8 @@ static void lose_one(struct story *s, uint64_t counted)
     rewind_forgetfully(s, counted);
 }
 
-static void an_uncounted_loss_is_caught(void **state)
+TEST(an_uncounted_loss_is_caught)
 {
-    (void)state;
     struct story s;
     lose_one(&s, 1);
     assert_int_equal(s.history.groups[0].losses, 1);
@@ -347,9 +336,8 @@ static void an_uncounted_loss_is_caught(void **state)
 
 /* The answer to a commit is lost, and a standby without it takes over: the row goes again in another batch,
  * without a rewind. When the first database returns, that batch is counted, although the row is there. */
-static void a_row_of_two_batches_may_be_counted_although_it_is_there(void **state)
+TEST(a_row_of_two_batches_may_be_counted_although_it_is_there)
 {
-    (void)state;
     struct story s;
     uint64_t versions[SIM_KEYS_MAX];
     begin(&s);
@@ -373,9 +361,8 @@ static void a_row_of_two_batches_may_be_counted_although_it_is_there(void **stat
     assert_passes(&s);
 }
 
-static void a_row_that_was_counted_before_it_was_lost_is_not_counted_again(void **state)
+TEST(a_row_that_was_counted_before_it_was_lost_is_not_counted_again)
 {
-    (void)state;
     for (uint64_t counted = 0; counted < 2; counted++) {
         struct story s;
         uint64_t versions[SIM_KEYS_MAX];
@@ -409,9 +396,8 @@ static void a_row_that_was_counted_before_it_was_lost_is_not_counted_again(void 
     }
 }
 
-static void a_counted_row_is_excused_when_the_database_changes_during_the_rewind(void **state)
+TEST(a_counted_row_is_excused_when_the_database_changes_during_the_rewind)
 {
-    (void)state;
     for (int newer_is_back = 0; newer_is_back < 2; newer_is_back++) {
         struct story s;
         begin(&s);
@@ -433,9 +419,8 @@ static void a_counted_row_is_excused_when_the_database_changes_during_the_rewind
     }
 }
 
-static void only_a_rewritten_or_lost_row_excuses_half_of_a_move(void **state)
+TEST(only_a_rewritten_or_lost_row_excuses_half_of_a_move)
 {
-    (void)state;
     enum { NO_EXCUSE, REWRITTEN, PARTNER_LOST, PARTNER_DROPPED, CASES };
     for (int why = 0; why < CASES; why++) {
         struct story s;
@@ -459,9 +444,8 @@ static void only_a_rewritten_or_lost_row_excuses_half_of_a_move(void **state)
     }
 }
 
-static void a_write_skipped_by_a_rewind_is_caught(void **state)
+TEST(a_write_skipped_by_a_rewind_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     flush_one(&s);
@@ -473,9 +457,8 @@ static void a_write_skipped_by_a_rewind_is_caught(void **state)
     end(&s);
 }
 
-static void a_rewind_without_time_travel_is_caught(void **state)
+TEST(a_rewind_without_time_travel_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     flush_one(&s);
@@ -487,9 +470,8 @@ static void a_rewind_without_time_travel_is_caught(void **state)
 
 /* ---- fresh_as_of ---- */
 
-static void a_true_fresh_as_of_passes(void **state)
+TEST(a_true_fresh_as_of_passes)
 {
-    (void)state;
     struct story s;
     begin(&s);
     uint64_t version = set(&s, "key0");
@@ -502,9 +484,8 @@ static void a_true_fresh_as_of_passes(void **state)
     assert_passes(&s);
 }
 
-static void a_false_fresh_as_of_is_caught(void **state)
+TEST(a_false_fresh_as_of_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     tell(&s, set(&s, "key0"));
@@ -512,9 +493,8 @@ static void a_false_fresh_as_of_is_caught(void **state)
     assert_fails_with(&s, "fresh_as_of is");
 }
 
-static void fresh_as_of_excludes_rows_counted_as_quarantined(void **state)
+TEST(fresh_as_of_excludes_rows_counted_as_quarantined)
 {
-    (void)state;
     for (uint64_t counted = 0; counted < 2; counted++) {
         struct story s;
         begin(&s);
@@ -530,9 +510,8 @@ static void fresh_as_of_excludes_rows_counted_as_quarantined(void **state)
     }
 }
 
-static void a_fresh_as_of_that_goes_back_is_caught(void **state)
+TEST(a_fresh_as_of_that_goes_back_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     says_fresh(&s, 1000, 0);
@@ -540,36 +519,10 @@ static void a_fresh_as_of_that_goes_back_is_caught(void **state)
     assert_fails_with(&s, "goes back");
 }
 
-static void a_fresh_as_of_in_the_future_is_caught(void **state)
+TEST(a_fresh_as_of_in_the_future_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     says_fresh(&s, -1, 0);
     assert_fails_with(&s, "in the future");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_refused_row_that_the_log_names_passes),
-        cmocka_unit_test(a_commit_before_the_log_names_the_refused_row_is_caught),
-        cmocka_unit_test(a_refused_row_counted_as_flushed_is_caught),
-        cmocka_unit_test(a_false_quarantine_answer_is_caught),
-        cmocka_unit_test(the_log_is_not_checked_before_it_has_the_rewind),
-        cmocka_unit_test(a_write_that_is_forgotten_too_early_is_caught),
-        cmocka_unit_test(an_uncounted_loss_is_caught),
-        cmocka_unit_test(a_write_skipped_by_a_rewind_is_caught),
-        cmocka_unit_test(a_rewind_without_time_travel_is_caught),
-        cmocka_unit_test(a_true_fresh_as_of_passes),
-        cmocka_unit_test(a_false_fresh_as_of_is_caught),
-        cmocka_unit_test(fresh_as_of_excludes_rows_counted_as_quarantined),
-        cmocka_unit_test(a_fresh_as_of_that_goes_back_is_caught),
-        cmocka_unit_test(a_fresh_as_of_in_the_future_is_caught),
-        cmocka_unit_test(a_row_of_two_batches_may_be_counted_although_it_is_there),
-        cmocka_unit_test(a_row_that_was_counted_before_it_was_lost_is_not_counted_again),
-        cmocka_unit_test(a_counted_row_is_excused_when_the_database_changes_during_the_rewind),
-        cmocka_unit_test(only_a_rewritten_or_lost_row_excuses_half_of_a_move),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
 /* Results of clients, checked against the log: each check accepts a correct result and finds a wrong one. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "cluster-tests/sim/sim_history.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 /* The kinds of the keys that the tests use. */
 #define PLAIN    "key0"
@@ -119,9 +115,8 @@ static void check_result(struct story *s, unsigned key, struct operation op, str
     sim_history_check_update(&s->history, key, &op, &before, &result);
 }
 
-static void a_list_that_was_appended_to_passes(void **state)
+TEST(a_list_that_was_appended_to_passes)
 {
-    (void)state;
     struct story s;
     begin(&s);
     sim_history_serial(&s.history);
@@ -135,9 +130,8 @@ static void a_list_that_was_appended_to_passes(void **state)
     end(&s);
 }
 
-static void an_append_that_loses_another_is_caught(void **state)
+TEST(an_append_that_loses_another_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     sim_history_serial(&s.history);
@@ -147,9 +141,8 @@ static void an_append_that_loses_another_is_caught(void **state)
     assert_fails_with(&s, "no value that a client could have written");
 }
 
-static void an_append_that_happens_twice_is_caught(void **state)
+TEST(an_append_that_happens_twice_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     sim_history_serial(&s.history);
@@ -158,9 +151,8 @@ static void an_append_that_happens_twice_is_caught(void **state)
     assert_fails_with(&s, "executed twice");
 }
 
-static void a_sum_that_differs_from_the_log_is_caught(void **state)
+TEST(a_sum_that_differs_from_the_log_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     apply_text(&s, 2, COUNTER, "5", 0);
@@ -171,9 +163,8 @@ static void a_sum_that_differs_from_the_log_is_caught(void **state)
     assert_fails_with(&s, "not its result");
 }
 
-static void a_delete_without_a_request_is_caught(void **state)
+TEST(a_delete_without_a_request_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     apply_text(&s, 2, COUNTER, "5", 0);
@@ -183,9 +174,8 @@ static void a_delete_without_a_request_is_caught(void **state)
 
 /* ---- Conditions ---- */
 
-static void a_set_under_a_condition_that_did_not_hold_is_caught(void **state)
+TEST(a_set_under_a_condition_that_did_not_hold_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     uint64_t first = sim_history_serial(&s.history), second = sim_history_serial(&s.history);
@@ -198,9 +188,8 @@ static void a_set_under_a_condition_that_did_not_hold_is_caught(void **state)
     assert_fails_with(&s, "not its result");
 }
 
-static void a_refusal_under_a_condition_that_holds_is_caught(void **state)
+TEST(a_refusal_under_a_condition_that_holds_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     uint64_t version = apply(&s, 2, sim_history_serial(&s.history));
@@ -214,9 +203,8 @@ static void a_refusal_under_a_condition_that_holds_is_caught(void **state)
 
 /* ---- Sessions ---- */
 
-static void two_outcomes_of_one_request_are_caught(void **state)
+TEST(two_outcomes_of_one_request_are_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     s.session = 7;
@@ -229,9 +217,8 @@ static void two_outcomes_of_one_request_are_caught(void **state)
     assert_fails_with(&s, "two outcomes");
 }
 
-static void a_request_that_was_refused_and_happens_later_is_caught(void **state)
+TEST(a_request_that_was_refused_and_happens_later_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     sim_history_request_refused(&s.history, 0, 7, 1);
@@ -256,9 +243,8 @@ static void read_expiring(struct story *s, struct sim_before before, bool found,
     sim_history_check_read(&s->history, EXPIRING_KEY, &before, found, version, bytes_of(NULL, 0));
 }
 
-static void a_key_may_expire_when_a_stamp_says_so(void **state)
+TEST(a_key_may_expire_when_a_stamp_says_so)
 {
-    (void)state;
     struct story s;
     uint64_t version = expiring(&s);
     read_expiring(&s, sim_history_before(&s.history, EXPIRING_KEY), true, version);
@@ -271,9 +257,8 @@ static void a_key_may_expire_when_a_stamp_says_so(void **state)
     end(&s);
 }
 
-static void a_key_that_expires_before_its_stamp_is_caught(void **state)
+TEST(a_key_that_expires_before_its_stamp_is_caught)
 {
-    (void)state;
     struct story s;
     uint64_t version = expiring(&s);
     read_expiring(&s, sim_history_before(&s.history, EXPIRING_KEY), true, version);
@@ -283,9 +268,8 @@ static void a_key_that_expires_before_its_stamp_is_caught(void **state)
     assert_fails_with(&s, "is absent");
 }
 
-static void a_read_of_an_expired_key_is_caught(void **state)
+TEST(a_read_of_an_expired_key_is_caught)
 {
-    (void)state;
     struct story s;
     uint64_t version = expiring(&s);
     s.stamp_ms = 100;
@@ -294,9 +278,8 @@ static void a_read_of_an_expired_key_is_caught(void **state)
     assert_fails_with(&s, "the log was at");
 }
 
-static void a_key_that_comes_back_is_caught(void **state)
+TEST(a_key_that_comes_back_is_caught)
 {
-    (void)state;
     struct story s;
     uint64_t version = expiring(&s);
     struct sim_before early = sim_history_before(&s.history, EXPIRING_KEY);
@@ -310,9 +293,8 @@ static void a_key_that_comes_back_is_caught(void **state)
     assert_fails_with(&s, "and that it was gone");
 }
 
-static void a_key_deleted_before_its_expiry_is_caught(void **state)
+TEST(a_key_deleted_before_its_expiry_is_caught)
 {
-    (void)state;
     struct story s;
     expiring(&s);
     s.stamp_ms = 99;
@@ -320,9 +302,8 @@ static void a_key_deleted_before_its_expiry_is_caught(void **state)
     assert_fails_with(&s, "it has not expired");
 }
 
-static void a_relative_expiry_from_another_time_is_caught(void **state)
+TEST(a_relative_expiry_from_another_time_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     sim_history_serial(&s.history);
@@ -341,9 +322,8 @@ static void a_relative_expiry_from_another_time_is_caught(void **state)
     assert_fails_with(&s, "not its result");
 }
 
-static void a_stamp_that_goes_back_is_caught(void **state)
+TEST(a_stamp_that_goes_back_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     s.stamp_ms = 50;
@@ -355,9 +335,8 @@ static void a_stamp_that_goes_back_is_caught(void **state)
 
 /* ---- Stale reads, flushed answers ---- */
 
-static void a_stale_read_may_be_old_but_not_invented(void **state)
+TEST(a_stale_read_may_be_old_but_not_invented)
 {
-    (void)state;
     struct story s;
     begin(&s);
     uint64_t first = sim_history_serial(&s.history), second = sim_history_serial(&s.history);
@@ -369,9 +348,8 @@ static void a_stale_read_may_be_old_but_not_invented(void **state)
     assert_fails_with(&s, "a stale read answered version");
 }
 
-static void a_stale_read_of_an_expired_value_is_caught(void **state)
+TEST(a_stale_read_of_an_expired_value_is_caught)
 {
-    (void)state;
     struct story s;
     uint64_t version = expiring(&s);
     s.stamp_ms = 100;
@@ -380,38 +358,11 @@ static void a_stale_read_of_an_expired_value_is_caught(void **state)
     assert_fails_with(&s, "a stale read of 100");
 }
 
-static void an_answer_that_says_flushed_too_early_is_caught(void **state)
+TEST(an_answer_that_says_flushed_too_early_is_caught)
 {
-    (void)state;
     struct story s;
     begin(&s);
     uint64_t version = apply(&s, 2, sim_history_serial(&s.history));
     sim_history_check_flushed(&s.history, PLAIN_KEY, NULL, version);
     assert_fails_with(&s, "answered as flushed");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_list_that_was_appended_to_passes),
-        cmocka_unit_test(an_append_that_loses_another_is_caught),
-        cmocka_unit_test(an_append_that_happens_twice_is_caught),
-        cmocka_unit_test(a_sum_that_differs_from_the_log_is_caught),
-        cmocka_unit_test(a_delete_without_a_request_is_caught),
-        cmocka_unit_test(a_set_under_a_condition_that_did_not_hold_is_caught),
-        cmocka_unit_test(a_refusal_under_a_condition_that_holds_is_caught),
-        cmocka_unit_test(two_outcomes_of_one_request_are_caught),
-        cmocka_unit_test(a_request_that_was_refused_and_happens_later_is_caught),
-        cmocka_unit_test(a_key_may_expire_when_a_stamp_says_so),
-        cmocka_unit_test(a_key_that_expires_before_its_stamp_is_caught),
-        cmocka_unit_test(a_read_of_an_expired_key_is_caught),
-        cmocka_unit_test(a_key_that_comes_back_is_caught),
-        cmocka_unit_test(a_key_deleted_before_its_expiry_is_caught),
-        cmocka_unit_test(a_relative_expiry_from_another_time_is_caught),
-        cmocka_unit_test(a_stamp_that_goes_back_is_caught),
-        cmocka_unit_test(a_stale_read_may_be_old_but_not_invented),
-        cmocka_unit_test(a_stale_read_of_an_expired_value_is_caught),
-        cmocka_unit_test(an_answer_that_says_flushed_too_early_is_caught),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,11 @@
 /* Checks of transactions: each check accepts a correct result and finds a wrong one. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "cluster-tests/sim/sim_history.h"
 #include "proto/fields.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 /* The kinds of the keys that the tests use. */
 #define PLAIN "key0"
@@ -125,7 +121,7 @@ static void apply_hash(struct story *s, uint64_t index, const char *one, const c
 
 /* ---- The log ---- */
 
-static void moves_between_accounts_pass(void **state)
+TEST(moves_between_accounts_pass)
 {
     struct story s;
     begin(&s);
@@ -134,7 +130,7 @@ static void moves_between_accounts_pass(void **state)
     assert_passes(&s);
 }
 
-static void half_a_move_is_caught(void **state)
+TEST(half_a_move_is_caught)
 {
     struct story s;
     begin(&s);
@@ -144,7 +140,7 @@ static void half_a_move_is_caught(void **state)
 }
 
 /* Found although the sum is zero. */
-static void halves_of_two_moves_are_caught(void **state)
+TEST(halves_of_two_moves_are_caught)
 {
     struct story s;
     begin(&s);
@@ -152,7 +148,7 @@ static void halves_of_two_moves_are_caught(void **state)
     assert_fails_with(&s, "half of a transaction");
 }
 
-static void several_appends_in_one_entry_pass(void **state)
+TEST(several_appends_in_one_entry_pass)
 {
     struct story s;
     begin(&s);
@@ -161,7 +157,7 @@ static void several_appends_in_one_entry_pass(void **state)
     assert_passes(&s);
 }
 
-static void fields_that_are_set_one_after_the_other_pass(void **state)
+TEST(fields_that_are_set_one_after_the_other_pass)
 {
     struct story s;
     begin(&s);
@@ -171,7 +167,7 @@ static void fields_that_are_set_one_after_the_other_pass(void **state)
     assert_passes(&s);
 }
 
-static void a_field_that_goes_back_is_caught(void **state)
+TEST(a_field_that_goes_back_is_caught)
 {
     struct story s;
     begin(&s);
@@ -181,7 +177,7 @@ static void a_field_that_goes_back_is_caught(void **state)
     assert_fails_with(&s, "executed twice");
 }
 
-static void a_field_that_is_lost_is_caught(void **state)
+TEST(a_field_that_is_lost_is_caught)
 {
     struct story s;
     begin(&s);
@@ -198,7 +194,7 @@ static void check_acknowledged(struct story *s, uint64_t index, uint64_t serial,
 }
 
 /* Another transaction of the same entry may replace the write. */
-static void a_replaced_write_passes(void **state)
+TEST(a_replaced_write_passes)
 {
     struct story s;
     begin(&s);
@@ -208,7 +204,7 @@ static void a_replaced_write_passes(void **state)
     assert_passes(&s);
 }
 
-static void a_write_that_is_in_no_entry_is_caught(void **state)
+TEST(a_write_that_is_in_no_entry_is_caught)
 {
     struct story s;
     begin(&s);
@@ -218,7 +214,7 @@ static void a_write_that_is_in_no_entry_is_caught(void **state)
     assert_fails_with(&s, "which does not write it");
 }
 
-static void a_write_that_is_in_another_entry_is_caught(void **state)
+TEST(a_write_that_is_in_another_entry_is_caught)
 {
     struct story s;
     begin(&s);
@@ -228,7 +224,7 @@ static void a_write_that_is_in_another_entry_is_caught(void **state)
     assert_fails_with(&s, "but its value is in that at 2");
 }
 
-static void a_watched_key_that_changed_meanwhile_is_caught(void **state)
+TEST(a_watched_key_that_changed_meanwhile_is_caught)
 {
     struct story s;
     begin(&s);
@@ -242,7 +238,7 @@ static void a_watched_key_that_changed_meanwhile_is_caught(void **state)
     assert_fails_with(&s, "that needed it to be of version");
 }
 
-static void a_watched_key_that_existed_after_all_is_caught(void **state)
+TEST(a_watched_key_that_existed_after_all_is_caught)
 {
     struct story s;
     begin(&s);
@@ -263,7 +259,7 @@ static void look_after(struct story *s, struct sim_before *before)
     *before = sim_history_before(&s->history, PLAIN_KEY);
 }
 
-static void a_read_of_an_old_version_is_caught(void **state)
+TEST(a_read_of_an_old_version_is_caught)
 {
     struct story s;
     struct sim_before before;
@@ -274,7 +270,7 @@ static void a_read_of_an_old_version_is_caught(void **state)
     assert_fails_with(&s, "was known before it asked");
 }
 
-static void a_false_absence_is_caught(void **state)
+TEST(a_false_absence_is_caught)
 {
     struct story s;
     struct sim_before before;
@@ -285,7 +281,7 @@ static void a_false_absence_is_caught(void **state)
 
 /* A delete that was replaced within its entry is visible to requests that began before the entry was
  * applied, and to no later ones. */
-static void a_replaced_delete_is_visible_to_earlier_requests(void **state)
+TEST(a_replaced_delete_is_visible_to_earlier_requests)
 {
     struct story s;
     struct sim_before before;
@@ -298,26 +294,4 @@ static void a_replaced_delete_is_visible_to_earlier_requests(void **state)
     before = sim_history_before(&s.history, PLAIN_KEY);
     sim_history_check_transaction_read(&s.history, PLAIN_KEY, &before, false, true, 0, bytes_of(NULL, 0));
     assert_fails_with(&s, "is absent");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(moves_between_accounts_pass),
-        cmocka_unit_test(half_a_move_is_caught),
-        cmocka_unit_test(halves_of_two_moves_are_caught),
-        cmocka_unit_test(several_appends_in_one_entry_pass),
-        cmocka_unit_test(fields_that_are_set_one_after_the_other_pass),
-        cmocka_unit_test(a_field_that_goes_back_is_caught),
-        cmocka_unit_test(a_field_that_is_lost_is_caught),
-        cmocka_unit_test(a_replaced_write_passes),
-        cmocka_unit_test(a_write_that_is_in_no_entry_is_caught),
-        cmocka_unit_test(a_write_that_is_in_another_entry_is_caught),
-        cmocka_unit_test(a_watched_key_that_changed_meanwhile_is_caught),
-        cmocka_unit_test(a_watched_key_that_existed_after_all_is_caught),
-        cmocka_unit_test(a_read_of_an_old_version_is_caught),
-        cmocka_unit_test(a_false_absence_is_caught),
-        cmocka_unit_test(a_replaced_delete_is_visible_to_earlier_requests),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -39,7 +39,7 @@ static struct raft_append_entries head_of(raft_term term, raft_index previous, r
     return (struct raft_append_entries){.term = term, .prev_log_index = previous, .leader_commit = commit};
 }
 
-static void a_configuration_amid_other_entries_has_its_own_index(void **state)
+TEST(a_configuration_amid_other_entries_has_its_own_index)
 {
     for (int bare = 0; bare <= 1; bare++) {
         struct world w = {0};
@@ -58,7 +58,7 @@ static void a_configuration_amid_other_entries_has_its_own_index(void **state)
 }
 
 /* With the commit index 1 the leader has restarted, and does not know that the first change is committed. */
-static void a_truncation_takes_back_only_the_last_change(void **state)
+TEST(a_truncation_takes_back_only_the_last_change)
 {
     for (int bare = 0; bare <= 1; bare++) {
         for (raft_index commit = 1; commit <= 2; commit++) {
@@ -76,7 +76,7 @@ static void a_truncation_takes_back_only_the_last_change(void **state)
     }
 }
 
-static void a_change_that_replaces_another_does_not_commit_it(void **state)
+TEST(a_change_that_replaces_another_does_not_commit_it)
 {
     struct world w = {0};
     sim_defect_set(SIM_SOUND);
@@ -90,7 +90,7 @@ static void a_change_that_replaces_another_does_not_commit_it(void **state)
     world_end(&w);
 }
 
-static void a_snapshot_after_a_start_has_the_configuration_of_its_index(void **state)
+TEST(a_snapshot_after_a_start_has_the_configuration_of_its_index)
 {
     for (int bare = 0; bare <= 1; bare++) {
         for (raft_index commit = 2; commit <= 4; commit += 2) {
@@ -131,7 +131,7 @@ static bool elects_next_leader(struct world *w, uint64_t within_ms)
     return elected;
 }
 
-static void a_standby_that_missed_its_promotion_votes(void **state)
+TEST(a_standby_that_missed_its_promotion_votes)
 {
     for (int bare = 0; bare <= 1; bare++) {
         struct world w = {0};
@@ -164,7 +164,7 @@ static bool survives_demotion(uint64_t seed)
     return elects_next_leader(&w, 4000);
 }
 
-static void a_voter_hears_of_its_demotion_only_after_the_commit(void **state)
+TEST(a_voter_hears_of_its_demotion_only_after_the_commit)
 {
     for (int bare = 0; bare <= 1; bare++) {
         sim_defect_set(bare ? SIM_SPARE_IS_FED : SIM_SOUND);
@@ -176,7 +176,7 @@ static void a_voter_hears_of_its_demotion_only_after_the_commit(void **state)
     }
 }
 
-static void a_standby_gets_no_entry_of_a_leader_that_has_committed_none(void **state)
+TEST(a_standby_gets_no_entry_of_a_leader_that_has_committed_none)
 {
     for (int bare = 0; bare <= 1; bare++) {
         struct world w = {.writes = true};
@@ -198,18 +198,4 @@ static void a_standby_gets_no_entry_of_a_leader_that_has_committed_none(void **s
         assert_int_equal(disk->entries[disk->n - 1].term == w.servers[1].disk.term, bare);
         world_end(&w);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_configuration_amid_other_entries_has_its_own_index),
-        cmocka_unit_test(a_truncation_takes_back_only_the_last_change),
-        cmocka_unit_test(a_change_that_replaces_another_does_not_commit_it),
-        cmocka_unit_test(a_snapshot_after_a_start_has_the_configuration_of_its_index),
-        cmocka_unit_test(a_standby_that_missed_its_promotion_votes),
-        cmocka_unit_test(a_voter_hears_of_its_demotion_only_after_the_commit),
-        cmocka_unit_test(a_standby_gets_no_entry_of_a_leader_that_has_committed_none),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
 /* Checks of the log: each check accepts a correct run and finds a wrong one. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "cluster-tests/sim/sim_history.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 /* One group with a replica whose state follows what the test applies. */
 struct story {
@@ -114,7 +110,7 @@ static void assert_fails_with(struct story *s, const char *part)
     end(s);
 }
 
-static void a_correct_run_passes(void **state)
+TEST(a_correct_run_passes)
 {
     struct story s;
     char text[SIM_VALUE_BYTES];
@@ -138,7 +134,7 @@ static void a_correct_run_passes(void **state)
     end(&s);
 }
 
-static void different_entries_at_one_index_are_caught(void **state)
+TEST(different_entries_at_one_index_are_caught)
 {
     struct story s;
     begin(&s);
@@ -150,7 +146,7 @@ static void different_entries_at_one_index_are_caught(void **state)
     assert_fails_with(&s, "different entries");
 }
 
-static void different_states_at_one_index_are_caught(void **state)
+TEST(different_states_at_one_index_are_caught)
 {
     struct story s;
     begin(&s);
@@ -167,7 +163,7 @@ static void different_states_at_one_index_are_caught(void **state)
     assert_fails_with(&s, "different states");
 }
 
-static void a_snapshot_of_another_state_is_caught(void **state)
+TEST(a_snapshot_of_another_state_is_caught)
 {
     struct story s;
     begin(&s);
@@ -180,7 +176,7 @@ static void a_snapshot_of_another_state_is_caught(void **state)
     assert_fails_with(&s, "different states");
 }
 
-static void a_false_flushed_index_is_caught(void **state)
+TEST(a_false_flushed_index_is_caught)
 {
     struct story s;
     begin(&s);
@@ -194,7 +190,7 @@ static void a_false_flushed_index_is_caught(void **state)
     assert_fails_with(&s, "is flushed");
 }
 
-static void a_flushed_index_that_goes_back_is_caught(void **state)
+TEST(a_flushed_index_that_goes_back_is_caught)
 {
     struct story s;
     begin(&s);
@@ -213,7 +209,7 @@ static void a_flushed_index_that_goes_back_is_caught(void **state)
     assert_fails_with(&s, "went back");
 }
 
-static void a_database_that_goes_back_is_caught(void **state)
+TEST(a_database_that_goes_back_is_caught)
 {
     struct story s;
     begin(&s);
@@ -226,7 +222,7 @@ static void a_database_that_goes_back_is_caught(void **state)
     assert_fails_with(&s, "goes back");
 }
 
-static void a_batch_with_another_value_is_caught(void **state)
+TEST(a_batch_with_another_value_is_caught)
 {
     struct story s;
     begin(&s);
@@ -237,7 +233,7 @@ static void a_batch_with_another_value_is_caught(void **state)
     assert_fails_with(&s, "does not have the value");
 }
 
-static void an_acknowledged_write_that_the_log_does_not_have_is_caught(void **state)
+TEST(an_acknowledged_write_that_the_log_does_not_have_is_caught)
 {
     struct story s;
     begin(&s);
@@ -245,7 +241,7 @@ static void an_acknowledged_write_that_the_log_does_not_have_is_caught(void **st
     assert_fails_with(&s, "acknowledged");
 }
 
-static void a_refused_write_that_happened_is_caught(void **state)
+TEST(a_refused_write_that_happened_is_caught)
 {
     struct story s;
     begin(&s);
@@ -255,7 +251,7 @@ static void a_refused_write_that_happened_is_caught(void **state)
     assert_fails_with(&s, "was not written, but");
 }
 
-static void a_refused_write_that_happens_later_is_caught(void **state)
+TEST(a_refused_write_that_happens_later_is_caught)
 {
     struct story s;
     begin(&s);
@@ -265,7 +261,7 @@ static void a_refused_write_that_happens_later_is_caught(void **state)
     assert_fails_with(&s, "refused");
 }
 
-static void a_write_that_is_executed_twice_is_caught(void **state)
+TEST(a_write_that_is_executed_twice_is_caught)
 {
     struct story s;
     begin(&s);
@@ -275,7 +271,7 @@ static void a_write_that_is_executed_twice_is_caught(void **state)
     assert_fails_with(&s, "executed twice");
 }
 
-static void a_stale_read_is_caught(void **state)
+TEST(a_stale_read_is_caught)
 {
     struct story s;
     char text[SIM_VALUE_BYTES];
@@ -289,7 +285,7 @@ static void a_stale_read_is_caught(void **state)
     assert_fails_with(&s, "was answered with version");
 }
 
-static void a_read_that_misses_a_known_write_is_caught(void **state)
+TEST(a_read_that_misses_a_known_write_is_caught)
 {
     struct story s;
     begin(&s);
@@ -301,7 +297,7 @@ static void a_read_that_misses_a_known_write_is_caught(void **state)
     assert_fails_with(&s, "answered that it is absent");
 }
 
-static void a_read_of_an_invented_value_is_caught(void **state)
+TEST(a_read_of_an_invented_value_is_caught)
 {
     struct story s;
     char text[SIM_VALUE_BYTES];
@@ -313,7 +309,7 @@ static void a_read_of_an_invented_value_is_caught(void **state)
     assert_fails_with(&s, "the log has another value");
 }
 
-static void a_deleted_key_that_exists_is_caught(void **state)
+TEST(a_deleted_key_that_exists_is_caught)
 {
     struct story s;
     begin(&s);
@@ -324,7 +320,7 @@ static void a_deleted_key_that_exists_is_caught(void **state)
     assert_fails_with(&s, "exists");
 }
 
-static void a_flush_wait_that_ends_too_early_is_caught(void **state)
+TEST(a_flush_wait_that_ends_too_early_is_caught)
 {
     struct story s;
     begin(&s);
@@ -332,28 +328,4 @@ static void a_flush_wait_that_ends_too_early_is_caught(void **state)
     const struct sim_before floors[SIM_KEYS_MAX] = {before(apply(&s, 2, "key0", serial))};
     sim_history_check_flush_wait(&s.history, 0, floors);
     assert_fails_with(&s, "a wait for the flush");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_correct_run_passes),
-        cmocka_unit_test(different_entries_at_one_index_are_caught),
-        cmocka_unit_test(different_states_at_one_index_are_caught),
-        cmocka_unit_test(a_snapshot_of_another_state_is_caught),
-        cmocka_unit_test(a_false_flushed_index_is_caught),
-        cmocka_unit_test(a_flushed_index_that_goes_back_is_caught),
-        cmocka_unit_test(a_database_that_goes_back_is_caught),
-        cmocka_unit_test(a_batch_with_another_value_is_caught),
-        cmocka_unit_test(an_acknowledged_write_that_the_log_does_not_have_is_caught),
-        cmocka_unit_test(a_refused_write_that_happened_is_caught),
-        cmocka_unit_test(a_refused_write_that_happens_later_is_caught),
-        cmocka_unit_test(a_write_that_is_executed_twice_is_caught),
-        cmocka_unit_test(a_stale_read_is_caught),
-        cmocka_unit_test(a_read_that_misses_a_known_write_is_caught),
-        cmocka_unit_test(a_read_of_an_invented_value_is_caught),
-        cmocka_unit_test(a_deleted_key_that_exists_is_caught),
-        cmocka_unit_test(a_flush_wait_that_ends_too_early_is_caught),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

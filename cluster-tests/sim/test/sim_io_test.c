@@ -1,16 +1,12 @@
 /* Three real libraft servers on sim_io: they elect a leader, replicate, and survive faults of disk and
  * network. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "cluster-tests/sim/sim_io.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/test/test.h"
 
 enum { N = 3, COMMANDS_MAX = 4096 };
 
@@ -200,7 +196,7 @@ static void assert_equal_logs(struct world *w, uint64_t n)
     }
 }
 
-static void elects_a_leader_and_replicates(void **state)
+TEST(elects_a_leader_and_replicates)
 {
     struct world *w = world(1, 1000);
     int l = await_leader(w);
@@ -212,7 +208,7 @@ static void elects_a_leader_and_replicates(void **state)
     end(w);
 }
 
-static void a_cut_off_leader_is_replaced_and_rejoins(void **state)
+TEST(a_cut_off_leader_is_replaced_and_rejoins)
 {
     struct world *w = world(2, 1000);
     int old = await_leader(w);
@@ -235,7 +231,7 @@ static void a_cut_off_leader_is_replaced_and_rejoins(void **state)
     end(w);
 }
 
-static void a_one_way_cut_stops_only_that_direction(void **state)
+TEST(a_one_way_cut_stops_only_that_direction)
 {
     struct world *w = world(3, 1000);
     uint64_t delay_us;
@@ -245,7 +241,7 @@ static void a_one_way_cut_stops_only_that_direction(void **state)
     end(w);
 }
 
-static void a_restarted_server_has_what_was_committed(void **state)
+TEST(a_restarted_server_has_what_was_committed)
 {
     struct world *w = world(4, 1000);
     int l = await_leader(w);
@@ -266,7 +262,7 @@ static void a_restarted_server_has_what_was_committed(void **state)
     end(w);
 }
 
-static void a_server_far_behind_gets_a_snapshot(void **state)
+TEST(a_server_far_behind_gets_a_snapshot)
 {
     struct world *w = world(5, 16);
     int l = await_leader(w);
@@ -288,7 +284,7 @@ static void a_server_far_behind_gets_a_snapshot(void **state)
     end(w);
 }
 
-static void a_paused_server_receives_nothing_until_it_is_resumed(void **state)
+TEST(a_paused_server_receives_nothing_until_it_is_resumed)
 {
     struct world *w = world(6, 1000);
     int old = await_leader(w);
@@ -304,7 +300,7 @@ static void a_paused_server_receives_nothing_until_it_is_resumed(void **state)
 }
 
 /* With random crashes, lost messages and snapshots logs never differ, and no applied entry is lost. */
-static void random_crashes_never_lose_or_change_what_was_applied(void **state)
+TEST(random_crashes_never_lose_or_change_what_was_applied)
 {
     for (uint64_t seed = 1; seed <= 30; seed++) {
         struct world *w = world(seed, 8);
@@ -352,7 +348,7 @@ static void random_crashes_never_lose_or_change_what_was_applied(void **state)
     }
 }
 
-static void the_same_seed_gives_the_same_run(void **state)
+TEST(the_same_seed_gives_the_same_run)
 {
     uint64_t sent[2], now_us[2];
     for (int run = 0; run < 2; run++) {
@@ -370,19 +366,4 @@ static void the_same_seed_gives_the_same_run(void **state)
     }
     assert_int_equal(sent[0], sent[1]);
     assert_int_equal(now_us[0], now_us[1]);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(elects_a_leader_and_replicates),
-        cmocka_unit_test(a_cut_off_leader_is_replaced_and_rejoins),
-        cmocka_unit_test(a_one_way_cut_stops_only_that_direction),
-        cmocka_unit_test(a_restarted_server_has_what_was_committed),
-        cmocka_unit_test(a_server_far_behind_gets_a_snapshot),
-        cmocka_unit_test(a_paused_server_receives_nothing_until_it_is_resumed),
-        cmocka_unit_test(random_crashes_never_lose_or_change_what_was_applied),
-        cmocka_unit_test(the_same_seed_gives_the_same_run),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -48,7 +48,7 @@ static void begin_under_writes(struct world *w, unsigned n_founders, unsigned n_
     world_elect(w, 1);
 }
 
-static void a_living_voter_goes_after_the_promotion_and_a_dead_one_before(void **state)
+TEST(a_living_voter_goes_after_the_promotion_and_a_dead_one_before)
 {
     struct world w = {.snapshot_log_bytes = 2000};
     begin_under_writes(&w, 3, 5);
@@ -60,7 +60,7 @@ static void a_living_voter_goes_after_the_promotion_and_a_dead_one_before(void *
     world_end(&w);
 }
 
-static void two_dead_of_five_are_drained_and_the_living_keep_their_votes(void **state)
+TEST(two_dead_of_five_are_drained_and_the_living_keep_their_votes)
 {
     struct world w = {0};
     begin_under_writes(&w, 5, 6);
@@ -71,7 +71,7 @@ static void two_dead_of_five_are_drained_and_the_living_keep_their_votes(void **
     world_end(&w);
 }
 
-static void a_target_that_keeps_only_the_dead_is_not_followed(void **state)
+TEST(a_target_that_keeps_only_the_dead_is_not_followed)
 {
     struct world w = {0};
     begin_under_writes(&w, 5, 3);
@@ -82,7 +82,7 @@ static void a_target_that_keeps_only_the_dead_is_not_followed(void **state)
     world_end(&w);
 }
 
-static void a_dead_voter_is_replaced_among_nine_servers(void **state)
+TEST(a_dead_voter_is_replaced_among_nine_servers)
 {
     struct world w = {0};
     begin_under_writes(&w, 3, 10);
@@ -93,7 +93,7 @@ static void a_dead_voter_is_replaced_among_nine_servers(void **state)
     world_end(&w);
 }
 
-static void a_leader_with_an_older_list_removes_no_newer_server(void **state)
+TEST(a_leader_with_an_older_list_removes_no_newer_server)
 {
     struct world w = {0};
     begin_under_writes(&w, 3, 4);
@@ -107,7 +107,7 @@ static void a_leader_with_an_older_list_removes_no_newer_server(void **state)
     world_end(&w);
 }
 
-static void a_leader_changes_nothing_before_it_has_committed_in_its_term(void **state)
+TEST(a_leader_changes_nothing_before_it_has_committed_in_its_term)
 {
     struct world w = {0};
     world_begin(&w, 3, 3);
@@ -125,7 +125,7 @@ static void a_leader_changes_nothing_before_it_has_committed_in_its_term(void **
     world_end(&w);
 }
 
-static void a_standby_that_dies_in_its_promotion_does_not_block_other_changes(void **state)
+TEST(a_standby_that_dies_in_its_promotion_does_not_block_other_changes)
 {
     struct world w = {0};
     begin_under_writes(&w, 3, 4);
@@ -141,7 +141,7 @@ static void a_standby_that_dies_in_its_promotion_does_not_block_other_changes(vo
     world_end(&w);
 }
 
-static void a_follower_that_lagged_restarts_from_its_snapshot_with_the_right_voters(void **state)
+TEST(a_follower_that_lagged_restarts_from_its_snapshot_with_the_right_voters)
 {
     struct world w = {0};
     begin_under_writes(&w, 5, 6);
@@ -190,7 +190,7 @@ static void move_with_crash(uint64_t seed, const char *crash_at, const char *tar
     world_end(&w);
 }
 
-static void a_move_ends_though_the_leader_dies_after_any_of_its_entries(void **state)
+TEST(a_move_ends_though_the_leader_dies_after_any_of_its_entries)
 {
     for (uint64_t seed = 0; seed < 100; seed++) {
         const char *entries[] = {"VVVp", "VVVs", "VVVV", seed % 2 == 0 ? "-VVV" : "VV-V"};
@@ -200,7 +200,7 @@ static void a_move_ends_though_the_leader_dies_after_any_of_its_entries(void **s
     }
 }
 
-static void a_server_that_returns_by_a_snapshot_without_it_stays_and_votes(void **state)
+TEST(a_server_that_returns_by_a_snapshot_without_it_stays_and_votes)
 {
     struct world w = {0};
     begin_under_writes(&w, 4, 4);
@@ -221,7 +221,7 @@ static void a_server_that_returns_by_a_snapshot_without_it_stays_and_votes(void 
     world_end(&w);
 }
 
-static void a_removed_voter_that_asks_for_votes_changes_no_term(void **state)
+TEST(a_removed_voter_that_asks_for_votes_changes_no_term)
 {
     struct world w = {0};
     begin_under_writes(&w, 4, 4);
@@ -234,7 +234,7 @@ static void a_removed_voter_that_asks_for_votes_changes_no_term(void **state)
     world_end(&w);
 }
 
-static void standbys_uphold_neither_commits_nor_lease_nor_leadership(void **state)
+TEST(standbys_uphold_neither_commits_nor_lease_nor_leadership)
 {
     struct world w = {0};
     begin_under_writes(&w, 5, 5);
@@ -256,7 +256,7 @@ static void standbys_uphold_neither_commits_nor_lease_nor_leadership(void **stat
 }
 
 /* world_step checks the leases. */
-static void a_leader_that_is_cut_off_amid_changes_has_no_lease_when_the_next_writes(void **state)
+TEST(a_leader_that_is_cut_off_amid_changes_has_no_lease_when_the_next_writes)
 {
     for (uint64_t ms = 0; ms < 100; ms += 2) {
         struct world w = {.seed = ms};
@@ -273,7 +273,7 @@ static void a_leader_that_is_cut_off_amid_changes_has_no_lease_when_the_next_wri
     }
 }
 
-static void replicas_that_are_founded_after_their_start_write_the_bootstrap_entry(void **state)
+TEST(replicas_that_are_founded_after_their_start_write_the_bootstrap_entry)
 {
     const struct replica_peer peers[] = {{1, "n1"}, {2, "n2"}, {3, "n3"}};
     struct world w = {0};
@@ -292,25 +292,4 @@ static void replicas_that_are_founded_after_their_start_write_the_bootstrap_entr
         assert_true(bytes_equal(buf_bytes(&other->data), buf_bytes(&first->data)));
     }
     world_end(&w);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_living_voter_goes_after_the_promotion_and_a_dead_one_before),
-        cmocka_unit_test(two_dead_of_five_are_drained_and_the_living_keep_their_votes),
-        cmocka_unit_test(a_target_that_keeps_only_the_dead_is_not_followed),
-        cmocka_unit_test(a_dead_voter_is_replaced_among_nine_servers),
-        cmocka_unit_test(a_leader_with_an_older_list_removes_no_newer_server),
-        cmocka_unit_test(a_leader_changes_nothing_before_it_has_committed_in_its_term),
-        cmocka_unit_test(a_standby_that_dies_in_its_promotion_does_not_block_other_changes),
-        cmocka_unit_test(a_follower_that_lagged_restarts_from_its_snapshot_with_the_right_voters),
-        cmocka_unit_test(a_move_ends_though_the_leader_dies_after_any_of_its_entries),
-        cmocka_unit_test(a_server_that_returns_by_a_snapshot_without_it_stays_and_votes),
-        cmocka_unit_test(a_removed_voter_that_asks_for_votes_changes_no_term),
-        cmocka_unit_test(standbys_uphold_neither_commits_nor_lease_nor_leadership),
-        cmocka_unit_test(a_leader_that_is_cut_off_amid_changes_has_no_lease_when_the_next_writes),
-        cmocka_unit_test(replicas_that_are_founded_after_their_start_write_the_bootstrap_entry),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,8 @@
 /* Runs with member changes: they pass, reach what they are meant to, and find the planted defects. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/sim/sim.h"
+#include "proto/test/test.h"
 
 enum { DEFECT_SEEDS_MAX = 1500, REACH_SEEDS = 120 };
 
@@ -18,7 +14,7 @@ static void run(uint64_t seed, enum sim_defect defect, struct sim_result *r)
     }
 }
 
-static void the_same_seed_gives_the_same_run(void **state)
+TEST(the_same_seed_gives_the_same_run)
 {
     for (uint64_t seed = 1; seed <= 5; seed++) {
         struct sim_result one, two;
@@ -28,7 +24,7 @@ static void the_same_seed_gives_the_same_run(void **state)
     }
 }
 
-static void the_seeds_pass_and_reach_every_count(void **state)
+TEST(the_seeds_pass_and_reach_every_count)
 {
     struct sim_result r, sum = {0};
     for (uint64_t seed = 1; seed <= REACH_SEEDS; seed++) {
@@ -55,20 +51,10 @@ static void assert_caught(uint64_t first, enum sim_defect defect, const char *wo
     fail_msg("none of %d seeds found %s", DEFECT_SEEDS_MAX, sim_defect_name(defect));
 }
 
-static void the_faults_of_bare_libraft_are_caught(void **state)
+TEST(the_faults_of_bare_libraft_are_caught)
 {
     assert_caught(1, SIM_PLAIN_RECV, "wrong configuration");
     assert_caught(1, SIM_COMMIT_HIDDEN, "wrong configuration");
     assert_caught(1, SIM_SNAPSHOT_ANY_TIME, "wrong configuration");
     assert_caught(52, SIM_STANDBY_NEVER_VOTES, "elects no leader");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_same_seed_gives_the_same_run),
-        cmocka_unit_test(the_seeds_pass_and_reach_every_count),
-        cmocka_unit_test(the_faults_of_bare_libraft_are_caught),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -13,7 +13,7 @@ static void write_past_snapshots(struct world *w, struct server *leader)
     }
 }
 
-static void a_lost_snapshot_is_sent_again_also_if_the_leader_has_a_newer_one(void **state)
+TEST(a_lost_snapshot_is_sent_again_also_if_the_leader_has_a_newer_one)
 {
     struct world w = {.snapshot_log_bytes = 100};
     world_begin(&w, 3, 3);
@@ -45,7 +45,7 @@ static void align_leader_address(struct raft *raft)
     raft_free(old);
 }
 
-static void a_late_answer_to_a_pre_vote_does_not_raise_the_term_of_a_follower(void **state)
+TEST(a_late_answer_to_a_pre_vote_does_not_raise_the_term_of_a_follower)
 {
     struct raft_message heartbeat = {.type = RAFT_APPEND_ENTRIES,
         .server_id = 2,
@@ -66,7 +66,7 @@ static void a_late_answer_to_a_pre_vote_does_not_raise_the_term_of_a_follower(vo
     world_end(&w);
 }
 
-static void only_the_first_election_of_a_transfer_overrides_a_leader(void **state)
+TEST(only_the_first_election_of_a_transfer_overrides_a_leader)
 {
     struct world w = {0};
     world_begin(&w, 3, 3);
@@ -89,14 +89,4 @@ static void only_the_first_election_of_a_transfer_overrides_a_leader(void **stat
 
     assert_int_equal(raft_current_term(&w.servers[voter].replica.raft), term);
     world_end(&w);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_lost_snapshot_is_sent_again_also_if_the_leader_has_a_newer_one),
-        cmocka_unit_test(a_late_answer_to_a_pre_vote_does_not_raise_the_term_of_a_follower),
-        cmocka_unit_test(only_the_first_election_of_a_transfer_overrides_a_leader),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

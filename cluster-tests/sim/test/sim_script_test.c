@@ -1,11 +1,6 @@
 /* Runs with scripts: they pass, reach what they are meant to, and find the planted defects. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "cluster-tests/sim/sim.h"
+#include "proto/test/test.h"
 
 enum { DEFECT_SEEDS_MAX = 200, REACH_SEEDS = 4 };
 
@@ -17,7 +12,7 @@ static void run(uint64_t seed, enum sim_defect defect, struct sim_result *r)
     }
 }
 
-static void the_seeds_pass_reach_every_count_and_repeat(void **state)
+TEST(the_seeds_pass_reach_every_count_and_repeat)
 {
     struct sim_result r, again, sum = {0};
     for (uint64_t seed = 1; seed <= REACH_SEEDS; seed++) {
@@ -44,22 +39,12 @@ static void assert_caught(enum sim_defect defect)
     fail_msg("none of %d seeds found %s", DEFECT_SEEDS_MAX, sim_defect_name(defect));
 }
 
-static void a_key_that_is_used_without_its_load_is_caught(void **state)
+TEST(a_key_that_is_used_without_its_load_is_caught)
 {
     assert_caught(SIM_KEYS_UNLOADED);
 }
 
-static void a_draft_that_forgets_its_reads_is_caught(void **state)
+TEST(a_draft_that_forgets_its_reads_is_caught)
 {
     assert_caught(SIM_DRAFT_FORGETS);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_seeds_pass_reach_every_count_and_repeat),
-        cmocka_unit_test(a_key_that_is_used_without_its_load_is_caught),
-        cmocka_unit_test(a_draft_that_forgets_its_reads_is_caught),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

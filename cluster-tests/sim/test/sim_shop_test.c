@@ -1,15 +1,11 @@
 /* Runs with tables that the application uses, too: they pass, reach what they are meant to, and find the
  * planted defects. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/sim/sim.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 enum { DEFECT_SEEDS_MAX = 300, REACH_FIRST = 12, REACH_SEEDS = 4 };
 
@@ -25,7 +21,7 @@ static struct sim_result *run(uint64_t seed, struct sim_config config)
     return r;
 }
 
-static void the_seeds_pass_and_reach_every_count(void **state)
+TEST(the_seeds_pass_and_reach_every_count)
 {
     struct sim_result sum = {0};
     for (uint64_t seed = REACH_FIRST; seed < REACH_FIRST + REACH_SEEDS; seed++) {
@@ -39,7 +35,7 @@ static void the_seeds_pass_and_reach_every_count(void **state)
 }
 
 /* A second rewind reaches further back; a row with nothing to send is in a batch that fails at COMMIT. */
-static void seeds_of_rare_situations_pass(void **state)
+TEST(seeds_of_rare_situations_pass)
 {
     free(run(1582, (struct sim_config){0}));
     free(run(3587, (struct sim_config){0}));
@@ -60,35 +56,22 @@ static void assert_caught(uint64_t first, struct sim_config defect, const char *
     fail_msg("none of %d seeds found it", DEFECT_SEEDS_MAX);
 }
 
-static void overwriting_an_insert_of_the_application_is_caught(void **state)
+TEST(overwriting_an_insert_of_the_application_is_caught)
 {
     assert_caught(1, (struct sim_config){.defect = FAKE_DB_NEW_OVERWRITES}, "the application has inserted");
 }
 
-static void a_delete_that_overtakes_a_move_is_caught(void **state)
+TEST(a_delete_that_overtakes_a_move_is_caught)
 {
     assert_caught(1, (struct sim_config){.defect = FAKE_DB_CASCADES_UNORDERED}, "with its unmapped columns");
 }
 
-static void a_delete_that_is_not_done_again_is_caught(void **state)
+TEST(a_delete_that_is_not_done_again_is_caught)
 {
     assert_caught(23, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
 }
 
-static void a_transaction_that_a_lock_splits_is_caught(void **state)
+TEST(a_transaction_that_a_lock_splits_is_caught)
 {
     assert_caught(12, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_seeds_pass_and_reach_every_count),
-        cmocka_unit_test(seeds_of_rare_situations_pass),
-        cmocka_unit_test(overwriting_an_insert_of_the_application_is_caught),
-        cmocka_unit_test(a_delete_that_overtakes_a_move_is_caught),
-        cmocka_unit_test(a_delete_that_is_not_done_again_is_caught),
-        cmocka_unit_test(a_transaction_that_a_lock_splits_is_caught),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
 /* Runs with a mapped table: they pass, reach what they are meant to, and find the planted defects. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/sim/sim.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 enum { DEFECT_SEEDS_MAX = 200, REACH_SEEDS = 6 };
 
@@ -22,7 +18,7 @@ static struct sim_result *run(uint64_t seed, enum sim_defect defect)
     return r;
 }
 
-static void the_same_seed_gives_the_same_run(void **state)
+TEST(the_same_seed_gives_the_same_run)
 {
     struct sim_result *one = run(1, SIM_SOUND), *two = run(1, SIM_SOUND);
     assert_int_equal(one->trace_hash, two->trace_hash);
@@ -30,7 +26,7 @@ static void the_same_seed_gives_the_same_run(void **state)
     free(two);
 }
 
-static void the_seeds_pass_and_reach_every_count(void **state)
+TEST(the_seeds_pass_and_reach_every_count)
 {
     struct sim_result sum = {0};
     for (uint64_t seed = 1; seed <= REACH_SEEDS; seed++) {
@@ -60,53 +56,37 @@ static void assert_caught(uint64_t first, enum sim_defect defect, const char *wo
     fail_msg("none of %d seeds found it", DEFECT_SEEDS_MAX);
 }
 
-static void writing_all_columns_is_caught(void **state)
+TEST(writing_all_columns_is_caught)
 {
     assert_caught(1, SIM_NAMES_ALL, "no command has named");
 }
 
-static void bringing_back_a_deleted_row_is_caught(void **state)
+TEST(bringing_back_a_deleted_row_is_caught)
 {
     assert_caught(1, SIM_ALWAYS_MADE, "no command made it");
 }
 
-static void an_abort_that_forgets_columns_is_caught(void **state)
+TEST(an_abort_that_forgets_columns_is_caught)
 {
     assert_caught(1, SIM_ABORT_FORGETS, "does not store");
 }
 
-static void a_copy_that_is_not_restated_is_caught(void **state)
+TEST(a_copy_that_is_not_restated_is_caught)
 {
     assert_caught(1, SIM_NOT_RESTATED, "the copy differs");
 }
 
-static void a_rewind_that_forgets_columns_is_caught(void **state)
+TEST(a_rewind_that_forgets_columns_is_caught)
 {
     assert_caught(3, SIM_KEPT_NOT_REWOUND, "user:");
 }
 
-static void merging_an_old_row_is_caught(void **state)
+TEST(merging_an_old_row_is_caught)
 {
     assert_caught(2, SIM_MERGES_OLD_ROW, "user:");
 }
 
-static void naming_columns_of_a_deleted_row_is_caught(void **state)
+TEST(naming_columns_of_a_deleted_row_is_caught)
 {
     assert_caught(83, SIM_GONE_STAYS_NAMED, "no command has named");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_same_seed_gives_the_same_run),
-        cmocka_unit_test(the_seeds_pass_and_reach_every_count),
-        cmocka_unit_test(writing_all_columns_is_caught),
-        cmocka_unit_test(bringing_back_a_deleted_row_is_caught),
-        cmocka_unit_test(an_abort_that_forgets_columns_is_caught),
-        cmocka_unit_test(a_copy_that_is_not_restated_is_caught),
-        cmocka_unit_test(a_rewind_that_forgets_columns_is_caught),
-        cmocka_unit_test(merging_an_old_row_is_caught),
-        cmocka_unit_test(naming_columns_of_a_deleted_row_is_caught),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,11 @@
 /* The simulator itself: the same seed gives the same run, the runs reach every kind of fault, and all
  * planted defects are found. (The test wbsim_seeds runs seeds without defects.) */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "cluster-tests/sim/sim.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 enum { DEFECT_SEEDS_MAX = 500, REACH_SEEDS = 30 };
 

@@ -1,15 +1,11 @@
 #include "flush/pg/test/catalog_probe.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/pg_result.h"
+#include "proto/test/test.h"
 
 PGconn *catalog_session;
 struct probe catalog_flusher;
@@ -50,7 +46,6 @@ int catalog_stop(void **state)
 
 int catalog_reset(void **state)
 {
-    (void)state;
     catalog_run("ROLLBACK; RESET ROLE; RESET ALL; SET client_encoding = UTF8;"
                 "SELECT wb.unmap(pattern) FROM wb.mapping; DELETE FROM wb.entry;"
                 "DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO nodes, app;"

@@ -1,10 +1,8 @@
 #include "flush/pg/test/connection_probe.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
 #include <string.h>
 
-#include <cmocka.h>
+#include "proto/test/test.h"
 
 /* Each event stops the loop, which would otherwise wait for the next one. */
 static struct client *event(void *data)

@@ -1,8 +1,5 @@
 /* Test the table of flush_error.c against a real server: create each cause, check the class, SQLSTATE and
  * message that a flusher reports, remove the cause, and check that the same flusher continues. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,12 +7,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "flush/flush_error.h"
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static const struct flush_identity id = {.cluster_id = {1}, .group_count = 3};
 
@@ -150,9 +146,8 @@ static const struct {
     {"unknown in its class", RAISE("53999"), DROP_TRIGGER, FLUSH_ERROR_ROW, "53999", LEFT_OUT},
 };
 
-static void refused_statements_have_the_right_class_and_message(void **state)
+TEST(refused_statements_have_the_right_class_and_message)
 {
-    (void)state;
     const struct pg_limits limits = {.statement_timeout_ms = 400};
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         struct probe p;
@@ -171,9 +166,8 @@ static void refused_statements_have_the_right_class_and_message(void **state)
 
 /* ---- locks ---- */
 
-static void a_lock_held_by_others_is_a_transient_error(void **state)
+TEST(a_lock_held_by_others_is_a_transient_error)
 {
-    (void)state;
     const struct pg_limits limits = {.lock_timeout_ms = 100};
     struct probe p;
     open_as_careful(&p, &limits);
@@ -187,9 +181,8 @@ static void a_lock_held_by_others_is_a_transient_error(void **state)
 }
 
 /* The other session holds "l" and wants "k", which the flush holds while it waits for "l". */
-static void a_deadlock_is_a_transient_error(void **state)
+TEST(a_deadlock_is_a_transient_error)
 {
-    (void)state;
     struct probe p;
     open_as_careful(&p, NULL);
     send_two(&p, 2, 0);
@@ -217,9 +210,8 @@ static void a_deadlock_is_a_transient_error(void **state)
 
 /* ---- the server ---- */
 
-static void a_shutdown_during_a_batch_is_an_outage(void **state)
+TEST(a_shutdown_during_a_batch_is_an_outage)
 {
-    (void)state;
     for (int immediate = 0; immediate <= 1; immediate++) {
         struct probe p;
         open_as_careful(&p, NULL);
@@ -250,9 +242,8 @@ static void a_shutdown_during_a_batch_is_an_outage(void **state)
 
 /* The setting changes while the session is open: a flusher checks it only when it inspects, claims or
  * acquires. */
-static void a_server_that_becomes_read_only_is_an_outage(void **state)
+TEST(a_server_that_becomes_read_only_is_an_outage)
 {
-    (void)state;
     struct probe p;
     open_as_careful(&p, NULL);
     execute("ALTER SYSTEM SET default_transaction_read_only = on");
@@ -279,9 +270,8 @@ static void a_server_that_becomes_read_only_is_an_outage(void **state)
     probe_close(&p);
 }
 
-static void a_server_without_a_free_connection_is_an_outage(void **state)
+TEST(a_server_without_a_free_connection_is_an_outage)
 {
-    (void)state;
     struct probe p;
     open_as_careful(&p, NULL);
     probe_disconnect(&p);
@@ -294,9 +284,8 @@ static void a_server_without_a_free_connection_is_an_outage(void **state)
 }
 
 /* Uses a tablespace on a file system of 4 MB, which needs the right to mount one. */
-static void a_full_disk_is_an_outage(void **state)
+TEST(a_full_disk_is_an_outage)
 {
-    (void)state;
     struct probe p;
     char dir[128], sql[512], owner[64];
     snprintf(dir, sizeof dir, "%s/small", server.dir);
@@ -349,9 +338,8 @@ static void write_hba(const char *text)
     execute("SELECT pg_reload_conf()");
 }
 
-static void a_wrong_password_needs_an_operator(void **state)
+TEST(a_wrong_password_needs_an_operator)
 {
-    (void)state;
     struct probe p, q;
     char dsn[256];
     open_as_careful(&p, NULL);
@@ -385,9 +373,8 @@ static void a_wrong_password_needs_an_operator(void **state)
     probe_close(&p);
 }
 
-static void a_missing_database_needs_an_operator(void **state)
+TEST(a_missing_database_needs_an_operator)
 {
-    (void)state;
     struct probe p;
     char dsn[256];
     snprintf(dsn, sizeof dsn, "%s dbname=nosuch", server.dsn);
@@ -403,7 +390,6 @@ static void a_missing_database_needs_an_operator(void **state)
 
 static int start(void **state)
 {
-    (void)state;
     if (pg_test_server_start(&server) != 0) {
         return -1;
     }
@@ -413,7 +399,6 @@ static int start(void **state)
 
 static int stop(void **state)
 {
-    (void)state;
     char dir[128];
     snprintf(dir, sizeof dir, "%s/small", server.dir);
     pg_test_server_kill(&server);
@@ -424,16 +409,5 @@ static int stop(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(refused_statements_have_the_right_class_and_message),
-        cmocka_unit_test(a_lock_held_by_others_is_a_transient_error),
-        cmocka_unit_test(a_deadlock_is_a_transient_error),
-        cmocka_unit_test(a_shutdown_during_a_batch_is_an_outage),
-        cmocka_unit_test(a_server_that_becomes_read_only_is_an_outage),
-        cmocka_unit_test(a_server_without_a_free_connection_is_an_outage),
-        cmocka_unit_test(a_full_disk_is_an_outage),
-        cmocka_unit_test(a_wrong_password_needs_an_operator),
-        cmocka_unit_test(a_missing_database_needs_an_operator),
-    };
-    return cmocka_run_group_tests(tests, start, stop);
+    return test_run_all(start, stop);
 }

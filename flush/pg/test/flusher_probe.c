@@ -1,16 +1,12 @@
 #include "flush/pg/test/flusher_probe.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/flush_error.h"
 #include "flush/schema.h"
+#include "proto/test/test.h"
 
 static void record(struct probe *p, enum probe_event kind, uint64_t batch)
 {

@@ -1,15 +1,11 @@
 #include "flush/pg/test/loader_probe.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/flusher_probe.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 void loader_probe_load(struct loader_probe *w, uint64_t token, const struct bytes *keys, uint32_t n)
 {

@@ -1,14 +1,10 @@
 /* Test wb.map in a real server: its refusals and warnings, moves, and the triggers that it creates. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/catalog_probe.h"
+#include "proto/test/test.h"
 
 #define USERS  "'u:<id>', 'users', "
 #define ALL    USERS "'{*}'"
@@ -197,9 +193,8 @@ static const struct call refusals_with_icu[] = {
      "ALTER id TYPE text COLLATE c",
         ALL, "nondeterministic"}};
 
-static void what_cannot_work_is_refused(void **state)
+TEST_WITH(what_cannot_work_is_refused, catalog_reset, NULL)
 {
-    (void)state;
     check_calls(refusals, sizeof refusals / sizeof refusals[0], "ERROR");
     if (number("SELECT count(*) FROM pg_collation WHERE collprovider = 'i'") > 0) { /* a build with ICU */
         check_calls(refusals_with_icu, 1, "ERROR");
@@ -208,16 +203,14 @@ static void what_cannot_work_is_refused(void **state)
     catalog_expect("SELECT wb.forget('x')", "no mapping has the pattern 'x'");
 }
 
-static void only_what_may_surprise_gets_a_warning(void **state)
+TEST_WITH(only_what_may_surprise_gets_a_warning, catalog_reset, NULL)
 {
-    (void)state;
     check_calls(warnings, sizeof warnings / sizeof warnings[0], "WARNING");
     check_calls(accepted, sizeof accepted / sizeof accepted[0], NULL);
 }
 
-static void entries_move_into_their_rows(void **state)
+TEST_WITH(entries_move_into_their_rows, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER
         "ADD b bytea; INSERT INTO users VALUES (1, 'stays', 5);"
         "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM FROM line; RETURN NEW; END';"
@@ -232,18 +225,16 @@ static void entries_move_into_their_rows(void **state)
     assert_text("SELECT encode(string_agg(key, ' '), 'escape') FROM wb.entry", "u:04");
 }
 
-static void an_expiry_moves_into_milliseconds(void **state)
+TEST_WITH(an_expiry_moves_into_milliseconds, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ENTRY "(1, 'u:1', '', NULL, '2999-01-01 00:00:00.001Z'), (1, 'u:2', '', NULL, 'infinity');"
                       "SELECT wb.map(" USERS "value => 'name', expires => 'big', moves => true)");
     assert_text("SELECT array_agg(big ORDER BY id) FROM users", "{32472144000001,253402300799000}");
     assert_int_equal(catalog_acquire()->all[0].def->level, 5);
 }
 
-static void a_moved_entry_fills_created_and_counters_only_in_a_new_row(void **state)
+TEST_WITH(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(
         ALTER "ALTER n SET NOT NULL; INSERT INTO users (id, n) VALUES (1, 5);" ENTRY
               "(1, 'u:1', '', NULL, NULL), (1, 'u:2', '', NULL, NULL);"
@@ -254,9 +245,8 @@ static void a_moved_entry_fills_created_and_counters_only_in_a_new_row(void **st
     assert_non_null(strstr(def->sql_call, "bumps => '{n}', created => 'at'"));
 }
 
-static void the_zone_is_the_given_one_or_the_former_one_or_the_callers(void **state)
+TEST_WITH(the_zone_is_the_given_one_or_the_former_one_or_the_callers, catalog_reset, NULL)
 {
-    (void)state;
     catalog_expect("SET TimeZone = CET;" ALTER "ADD seen timestamp; SELECT wb.map(" ALL
                    ", bumps => '{seen}')",
         "takes this session's, Europe/Brussels");
@@ -272,9 +262,8 @@ static void the_zone_is_the_given_one_or_the_former_one_or_the_callers(void **st
     assert_non_null(strstr(def->sql_call, "time_zone => 'UTC'"));
 }
 
-static void entries_move_in_the_zone_of_the_mapping(void **state)
+TEST_WITH(entries_move_in_the_zone_of_the_mapping, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER "ADD ends timestamp, ADD made timestamp DEFAULT now();" ENTRY
                       "(1, 'u:1', NULL, '{\"at\": \"2026-01-01 08:00\", \"n\": 1}', '2999-01-01Z');"
                       "SELECT wb.map(" ALL ", expires => 'ends', time_zone => 'Asia/Tokyo', moves => true)");
@@ -289,9 +278,8 @@ static void notifies(const char *sql, const char *keys)
     assert_string_equal(catalog_notified(), keys);
 }
 
-static void changes_of_mapped_columns_are_notified_whatever_is_altered(void **state)
+TEST_WITH(changes_of_mapped_columns_are_notified_whatever_is_altered, catalog_reset, NULL)
 {
-    (void)state;
     notifies(ALTER "OWNER TO app, ADD j json; SELECT wb.map(" USERS "'{n, j}', deletes => 'at')", "* ");
     notifies("SELECT wb.forget('u:<id>')", "* ");
     notifies("SET ROLE app; INSERT INTO users VALUES (1), (2)", "u:1 u:2 ");
@@ -309,9 +297,8 @@ static void changes_of_mapped_columns_are_notified_whatever_is_altered(void **st
     notifies("INSERT INTO users VALUES (1)", "");
 }
 
-static void partitions_notify_under_any_settings(void **state)
+TEST_WITH(partitions_notify_under_any_settings, catalog_reset, NULL)
 {
-    (void)state;
     notifies("CREATE TABLE p (loop date, t text, PRIMARY KEY (loop, t)) PARTITION BY LIST (t);"
              "CREATE TABLE a PARTITION OF p FOR VALUES IN ('a'); ALTER TABLE p OWNER TO app;"
              "SELECT wb.map('p:<loop>:<t>', 'p', '{}')",
@@ -324,17 +311,15 @@ static void partitions_notify_under_any_settings(void **state)
     notifies("INSERT INTO b VALUES (repeat('x', 5000), 'infinity')", "");
 }
 
-static void the_flush_notifies_only_what_it_sets_off(void **state)
+TEST_WITH(the_flush_notifies_only_what_it_sets_off, catalog_reset, NULL)
 {
-    (void)state;
     notifies(FOREIGN_KEY " ON DELETE CASCADE;" MAP "SELECT wb.map('l:<owner>:<no>', 'line', '{}')", "* ");
     notifies("SET wbcache.flushing = on; INSERT INTO users VALUES (1); INSERT INTO line VALUES (1, 2)", "");
     notifies("DELETE FROM users", "l:1:2 ");
 }
 
-static void the_view_says_whether_a_table_is_watched(void **state)
+TEST_WITH(the_view_says_whether_a_table_is_watched, catalog_reset, NULL)
 {
-    (void)state;
     catalog_expect(MAP "SELECT watch FROM wb.maps", "UNWATCHED");
     catalog_expect("SET application_name = 'wbcache node=1 watch'; SELECT watch FROM wb.maps", "watched");
     catalog_expect(ALTER "DISABLE TRIGGER wbcache_truncated; SELECT watch FROM wb.maps", "UNWATCHED");
@@ -342,9 +327,8 @@ static void the_view_says_whether_a_table_is_watched(void **state)
     catalog_expect(ALTER "ENABLE TRIGGER ALL; SELECT message FROM wb.check_maps()", "without ALWAYS");
 }
 
-static void a_mapping_without_watch_leaves_the_table_alone(void **state)
+TEST_WITH(a_mapping_without_watch_leaves_the_table_alone, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(MAP "SELECT wb.map(" ALL ", watch => false, replaces => true)");
     assert_text("SELECT count(*) FROM pg_trigger WHERE tgrelid = 'users'::regclass", "0");
     assert_text("SELECT wb.map_triggers_state(m) FROM wb.mapping AS m", "0");
@@ -354,9 +338,8 @@ static void a_mapping_without_watch_leaves_the_table_alone(void **state)
     assert_non_null(strstr(catalog_acquire()->all[0].def->sql_call, "watch => false"));
 }
 
-static void a_virtual_column_follows_its_sources(void **state)
+TEST_WITH(a_virtual_column_follows_its_sources, catalog_reset, NULL)
 {
-    (void)state;
     if (PQserverVersion(catalog_session) < 180000) {
         skip();
     }
@@ -369,9 +352,8 @@ static void a_virtual_column_follows_its_sources(void **state)
     catalog_expect("SET application_name = 'wbcache node=1 watch'; SELECT watch FROM wb.maps", "watched");
 }
 
-static void keys_of_chars_enums_and_timestamps_move_and_notify(void **state)
+TEST_WITH(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(
         "CREATE TYPE kind AS ENUM ('view', 'click');"
         "CREATE TABLE k (c char(3), e kind, z timestamptz(1), s timestamp, v text, PRIMARY KEY (c, e, z, s));"
@@ -390,9 +372,8 @@ static void keys_of_chars_enums_and_timestamps_move_and_notify(void **state)
     catalog_expect("ALTER TABLE k ALTER c TYPE char(2); SELECT broken FROM wb.maps", "from character(3)");
 }
 
-static void keys_of_bytes_addresses_and_citexts_move_and_notify(void **state)
+TEST_WITH(keys_of_bytes_addresses_and_citexts_move_and_notify, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(
         CITEXT "CREATE TYPE kind AS ENUM ('view'); CREATE DOMAIN a_kind AS kind;"
                "CREATE TABLE k (b bytea, i inet, e a_kind, c citext, v text, PRIMARY KEY (b, i, e, c));"
@@ -408,9 +389,8 @@ static void keys_of_bytes_addresses_and_citexts_move_and_notify(void **state)
     assert_int_equal(catalog_acquire()->all[0].def->level, 5);
 }
 
-static void rights_on_columns_need_newer_nodes(void **state)
+TEST_WITH(rights_on_columns_need_newer_nodes, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run("UPDATE wb.meta SET readable_from = 6;" MAP);
     assert_text("SELECT readable_from FROM wb.meta", "6");
     assert_false(catalog_acquire()->all[0].def->has_level);
@@ -420,9 +400,8 @@ static void rights_on_columns_need_newer_nodes(void **state)
     assert_int_equal(catalog_acquire()->all[0].def->level, 5);
 }
 
-static void a_key_may_be_widened_but_not_narrowed(void **state)
+TEST_WITH(a_key_may_be_widened_but_not_narrowed, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER "ALTER id TYPE int;" MAP ALTER "ALTER id TYPE bigint");
     const Wbmap__Map *def = catalog_acquire()->all[0].def;
     assert_null(def->broken);
@@ -434,9 +413,8 @@ static void a_key_may_be_widened_but_not_narrowed(void **state)
     assert_null(catalog_acquire()->all[0].def->broken);
 }
 
-static void a_key_without_expiry_moves_into_a_not_null_column(void **state)
+TEST_WITH(a_key_without_expiry_moves_into_a_not_null_column, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(
         ALTER "ALTER at SET NOT NULL; CREATE TABLE ms (k int PRIMARY KEY, v text, e bigint NOT NULL);" ENTRY
               "(1, 'u:1', NULL, '{\"n\": 1}', NULL), (1, 'ms:1', 'x', NULL, NULL);"
@@ -445,9 +423,8 @@ static void a_key_without_expiry_moves_into_a_not_null_column(void **state)
     assert_text("SELECT concat_ws('|', at, e) FROM users, ms", "infinity|253402300799000");
 }
 
-static void a_broken_mapping_covers_the_same_keys(void **state)
+TEST_WITH(a_broken_mapping_covers_the_same_keys, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER "ALTER id TYPE int;" MAP ALTER "ALTER id TYPE bigint;"
                       "CREATE TYPE mood AS ENUM ('a', 'b'); CREATE TABLE e (m mood PRIMARY KEY, v text);"
                       "CREATE TABLE c (k char(4) PRIMARY KEY, v text);"
@@ -467,26 +444,5 @@ static void a_broken_mapping_covers_the_same_keys(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(what_cannot_work_is_refused, catalog_reset),
-        cmocka_unit_test_setup(only_what_may_surprise_gets_a_warning, catalog_reset),
-        cmocka_unit_test_setup(a_broken_mapping_covers_the_same_keys, catalog_reset),
-        cmocka_unit_test_setup(a_key_without_expiry_moves_into_a_not_null_column, catalog_reset),
-        cmocka_unit_test_setup(entries_move_into_their_rows, catalog_reset),
-        cmocka_unit_test_setup(an_expiry_moves_into_milliseconds, catalog_reset),
-        cmocka_unit_test_setup(a_moved_entry_fills_created_and_counters_only_in_a_new_row, catalog_reset),
-        cmocka_unit_test_setup(the_zone_is_the_given_one_or_the_former_one_or_the_callers, catalog_reset),
-        cmocka_unit_test_setup(entries_move_in_the_zone_of_the_mapping, catalog_reset),
-        cmocka_unit_test_setup(changes_of_mapped_columns_are_notified_whatever_is_altered, catalog_reset),
-        cmocka_unit_test_setup(partitions_notify_under_any_settings, catalog_reset),
-        cmocka_unit_test_setup(the_flush_notifies_only_what_it_sets_off, catalog_reset),
-        cmocka_unit_test_setup(the_view_says_whether_a_table_is_watched, catalog_reset),
-        cmocka_unit_test_setup(a_mapping_without_watch_leaves_the_table_alone, catalog_reset),
-        cmocka_unit_test_setup(a_virtual_column_follows_its_sources, catalog_reset),
-        cmocka_unit_test_setup(keys_of_chars_enums_and_timestamps_move_and_notify, catalog_reset),
-        cmocka_unit_test_setup(keys_of_bytes_addresses_and_citexts_move_and_notify, catalog_reset),
-        cmocka_unit_test_setup(rights_on_columns_need_newer_nodes, catalog_reset),
-        cmocka_unit_test_setup(a_key_may_be_widened_but_not_narrowed, catalog_reset),
-    };
-    return cmocka_run_group_tests(tests, catalog_start, catalog_stop);
+    return test_run_all(catalog_start, catalog_stop);
 }

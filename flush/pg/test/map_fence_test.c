@@ -1,18 +1,14 @@
 /* Test the mappings that come with the fence, in a real server: their content, changes and locks. */
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/catalog_probe.h"
 #include "flush/schema.h"
 #include "flush/tables/table_write_sql.h"
+#include "proto/test/test.h"
 
 #define MAP   "SELECT wb.map('u:<id>', 'users', '{*}', replaces => true);"
 #define ALTER "ALTER TABLE users "
@@ -35,9 +31,8 @@ static const char *check_sql(const struct maps *maps)
     return sql;
 }
 
-static void a_connection_from_before_the_migration_notices_each_generation(void **state)
+TEST_WITH(a_connection_from_before_the_migration_notices_each_generation, catalog_reset, NULL)
 {
-    (void)state;
     struct probe *p = &catalog_flusher;
     catalog_run("DROP SCHEMA wb CASCADE; SET ROLE nodes");
     for (int i = SCHEMA_CREATE_SCHEMA; i <= SCHEMA_COMMENTS; i++) {
@@ -71,9 +66,8 @@ static void a_connection_from_before_the_migration_notices_each_generation(void 
     assert_text("SELECT readable_from FROM wb.meta", "6");
 }
 
-static void fields_have_their_types_and_constant_defaults(void **state)
+TEST_WITH(fields_have_their_types_and_constant_defaults, catalog_reset, NULL)
 {
-    (void)state;
     static const struct {
         const char *definition, *type, *initial;
     } columns[] = {
@@ -114,9 +108,8 @@ static void fields_have_their_types_and_constant_defaults(void **state)
     catalog_run(check_sql(maps)); /* in a session with other settings */
 }
 
-static void all_arguments_arrive_and_the_call_recreates_them(void **state)
+TEST_WITH(all_arguments_arrive_and_the_call_recreates_them, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(
         ALTER "ADD gone timestamptz, ADD seen timestamp, ADD g int GENERATED ALWAYS AS (1) STORED,"
               " ADD i int GENERATED ALWAYS AS IDENTITY; CREATE TABLE page (k text PRIMARY KEY, body text);"
@@ -155,9 +148,8 @@ static void all_arguments_arrive_and_the_call_recreates_them(void **state)
     maps_unref(maps);
 }
 
-static void sequences_cascades_and_references_arrive(void **state)
+TEST_WITH(sequences_cascades_and_references_arrive, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(
         ALTER "ALTER name TYPE varchar(3), ADD boss bigint REFERENCES users;"
               "CREATE TABLE note (id serial PRIMARY KEY, a int, b bigint, hidden bigint REFERENCES users,"
@@ -177,9 +169,8 @@ static void sequences_cascades_and_references_arrive(void **state)
     assert_true(catalog_acquire()->all[1].def->deletes_cascade);
 }
 
-static void the_lock_statement_names_the_rows_that_others_hold(void **state)
+TEST_WITH(the_lock_statement_names_the_rows_that_others_hold, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(MAP "INSERT INTO users VALUES (1), (2), (3)");
     const struct map *map = &catalog_acquire()->all[0];
     PGconn *holder = PQconnectdb(server.dsn);
@@ -222,9 +213,8 @@ static const struct {
     {"DROP SCHEMA public CASCADE", "42P01"},
 };
 
-static void the_facts_change_with_the_table_and_only_then(void **state)
+TEST_WITH(the_facts_change_with_the_table_and_only_then, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER "ALTER name TYPE varchar(3);" MAP);
     struct maps *maps = maps_ref(catalog_acquire());
     catalog_run("VACUUM ANALYZE users");
@@ -251,9 +241,8 @@ static void the_facts_change_with_the_table_and_only_then(void **state)
     maps_unref(maps);
 }
 
-static void a_locked_table_stops_only_a_change_of_its_mapping(void **state)
+TEST_WITH(a_locked_table_stops_only_a_change_of_its_mapping, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER "ADD s serial, ALTER n SET DEFAULT 1, ADD g int GENERATED ALWAYS AS (n) STORED;"
                       "GRANT USAGE ON users_s_seq TO nodes;" MAP);
     PGconn *holder = PQconnectdb(server.dsn);
@@ -267,9 +256,8 @@ static void a_locked_table_stops_only_a_change_of_its_mapping(void **state)
 }
 
 /* The session is a batch that has locked its table, but not yet its fence row. */
-static void a_change_waits_for_a_batch_without_holding_the_fence_rows(void **state)
+TEST_WITH(a_change_waits_for_a_batch_without_holding_the_fence_rows, catalog_reset, NULL)
 {
-    (void)state;
     const char *const calls[] = {MAP, ALTER "RENAME n TO m;" MAP, "SELECT wb.unmap('u:<id>')"};
     PGconn *admin = PQconnectdb(server.dsn);
     catalog_run("ALTER FUNCTION wb.map RESET lock_timeout; ALTER FUNCTION wb.unmap RESET lock_timeout");
@@ -287,9 +275,8 @@ static void a_change_waits_for_a_batch_without_holding_the_fence_rows(void **sta
     PQfinish(admin);
 }
 
-static void a_batch_and_an_acquire_that_wait_for_a_change_see_it(void **state)
+TEST_WITH(a_batch_and_an_acquire_that_wait_for_a_change_see_it, catalog_reset, NULL)
 {
-    (void)state;
     struct probe *p = &catalog_flusher;
     struct flush_identity id = probe_cluster(1, 0, 0);
     catalog_acquire();
@@ -306,9 +293,8 @@ static void a_batch_and_an_acquire_that_wait_for_a_change_see_it(void **state)
     assert_string_equal(p->row.maps->all[0].def->fields[1]->sql_column, "other");
 }
 
-static void the_session_has_fixed_settings_only_with_mappings(void **state)
+TEST_WITH(the_session_has_fixed_settings_only_with_mappings, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run("CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS"
                 " $$ BEGIN RAISE USING CONSTRAINT = to_timestamp(0); END $$;"
                 "CREATE TRIGGER f BEFORE INSERT ON wb.entry EXECUTE FUNCTION f()");
@@ -328,9 +314,8 @@ static void run_program(const char *const argv[])
     assert_int_equal(status, 0);
 }
 
-static void mappings_survive_dump_and_restore(void **state)
+TEST_WITH(mappings_survive_dump_and_restore, catalog_reset, NULL)
 {
-    (void)state;
     catalog_run(ALTER "DROP name;" MAP);
     uint64_t generation = catalog_acquire()->generation;
     run_program((const char *[]){"pg_dump", "-Fc", "--no-sync", "-f", "dump", server.dsn, NULL});
@@ -349,9 +334,8 @@ static void mappings_survive_dump_and_restore(void **state)
 #define ODD        "W\"'%s\\ $$ $body$"
 #define ODD_QUOTED "\"W\"\"'%s\\ $$ $body$\""
 
-static void odd_names_stay_names(void **state)
+TEST_WITH(odd_names_stay_names, catalog_reset, NULL)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_cluster(1, 0, 0);
     probe_open_schema(&p, server.dsn, 0, NULL, ODD);
@@ -379,19 +363,5 @@ static void odd_names_stay_names(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(a_connection_from_before_the_migration_notices_each_generation, catalog_reset),
-        cmocka_unit_test_setup(fields_have_their_types_and_constant_defaults, catalog_reset),
-        cmocka_unit_test_setup(all_arguments_arrive_and_the_call_recreates_them, catalog_reset),
-        cmocka_unit_test_setup(sequences_cascades_and_references_arrive, catalog_reset),
-        cmocka_unit_test_setup(the_lock_statement_names_the_rows_that_others_hold, catalog_reset),
-        cmocka_unit_test_setup(the_facts_change_with_the_table_and_only_then, catalog_reset),
-        cmocka_unit_test_setup(a_locked_table_stops_only_a_change_of_its_mapping, catalog_reset),
-        cmocka_unit_test_setup(a_change_waits_for_a_batch_without_holding_the_fence_rows, catalog_reset),
-        cmocka_unit_test_setup(a_batch_and_an_acquire_that_wait_for_a_change_see_it, catalog_reset),
-        cmocka_unit_test_setup(the_session_has_fixed_settings_only_with_mappings, catalog_reset),
-        cmocka_unit_test_setup(mappings_survive_dump_and_restore, catalog_reset),
-        cmocka_unit_test_setup(odd_names_stay_names, catalog_reset),
-    };
-    return cmocka_run_group_tests(tests, catalog_start, catalog_stop);
+    return test_run_all(catalog_start, catalog_stop);
 }

@@ -1,16 +1,12 @@
 /* Give random patterns to wb.map in a real server, and compare its keys with those of proto/map_key.c.
  * WBCACHE_TEST_SEED chooses other patterns. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/catalog_probe.h"
 #include "proto/test/seed.h"
+#include "proto/test/test.h"
 
 #define UUID        "12345678-1234-1234-1234-123456789abc"
 #define PICK(texts) (texts)[draw(sizeof(texts) / sizeof(texts)[0])]
@@ -84,9 +80,8 @@ static void check_key(const struct map *map)
     assert_string_equal(catalog_run(sql), found == map ? "1" : "0");
 }
 
-static void a_pattern_is_refused_or_has_keys_of_its_own(void **state)
+TEST_WITH(a_pattern_is_refused_or_has_keys_of_its_own, catalog_reset, NULL)
 {
-    (void)state;
     char sql[2 * TEXT_BYTES], pattern[TEXT_BYTES];
     catalog_run("SET synchronous_commit = off; SET jit = off");
     for (int i = 0; i < TABLES; i++) {
@@ -123,8 +118,5 @@ int main(void)
 {
     random_state = test_seed();
     printf("WBCACHE_TEST_SEED=%llu\n", (unsigned long long)random_state);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(a_pattern_is_refused_or_has_keys_of_its_own, catalog_reset),
-    };
-    return cmocka_run_group_tests(tests, catalog_start, catalog_stop);
+    return test_run_all(catalog_start, catalog_stop);
 }

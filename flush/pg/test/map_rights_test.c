@@ -62,7 +62,6 @@ static void assert_says(PGconn *conn, const char *sql, const char *words)
 
 static void only_policies_that_show_all_rows_suffice(void **state)
 {
-    (void)state;
     static const char *const calls[][2] = {
         {MAP(""), ADVICE},
         {ADVICE ";" MAP(""), "shows"},
@@ -95,7 +94,6 @@ static void only_policies_that_show_all_rows_suffice(void **state)
 
 static void a_move_fails_on_a_row_that_is_hidden_from_the_caller(void **state)
 {
-    (void)state;
     execute(TABLE SHOW_ALL "ALTER TABLE t OWNER TO app, FORCE ROW LEVEL SECURITY;"
                            "ALTER TABLE part OWNER TO app;"
                            "INSERT INTO wb.entry (key, value, version) VALUES ('t:1', 'moved', 1)");
@@ -112,7 +110,6 @@ static void a_move_fails_on_a_row_that_is_hidden_from_the_caller(void **state)
 
 static void only_a_call_of_map_accepts_policies_and_keeps_older_nodes_out(void **state)
 {
-    (void)state;
     execute(
         TABLE SHOW_ALL "UPDATE wb.meta SET readable_from = 6; ALTER TABLE t DISABLE ROW LEVEL SECURITY;" MAP(
             "") "ALTER TABLE t ENABLE ROW LEVEL SECURITY");
@@ -125,7 +122,6 @@ static void only_a_call_of_map_accepts_policies_and_keeps_older_nodes_out(void *
 
 static void rows_are_written_unless_a_check_refuses_them(void **state)
 {
-    (void)state;
     write_open_as("node", NULL, TABLE SHOW_ALL SECOND "AS RESTRICTIVE WITH CHECK (v <> 'bad');" MAP(""));
     write_update("t:1", "new");
     write_delete("t:2");
@@ -149,7 +145,6 @@ static void assert_next_batch_notices(const char *change)
 
 static void no_batch_is_written_once_rows_are_hidden(void **state)
 {
-    (void)state;
     write_open_as("node", NULL, TABLE SHOW_ALL MAP(""));
     for (size_t i = 0; i < sizeof narrowings / sizeof narrowings[0]; i++) {
         assert_next_batch_notices(narrowings[i][0]);
@@ -162,7 +157,6 @@ static void no_batch_is_written_once_rows_are_hidden(void **state)
 /* This test makes schema wb anew, so it is the last one. */
 static void reads_fail_once_rows_are_hidden(void **state)
 {
-    (void)state;
     struct table_load_probe t;
     table_load_open(&t, "postgres", "user=node");
     table_load_map(&t, NODE_OWNS_WB TABLE SHOW_ALL MAP(", expires => 'e'"));

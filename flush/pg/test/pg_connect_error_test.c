@@ -1,14 +1,10 @@
 /* Messages of libpq 15, and others that later versions might write. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/pg_connect_error.h"
+#include "proto/test/test.h"
 
 #define SOCKET "connection to server on socket \"/run/.s.PGSQL.5432\" failed: "
 #define HOST   "connection to server at \"db2\" (10.0.0.2), port 5432 failed: "
@@ -24,9 +20,8 @@ static void check(const char *text, bool password_missing, enum flush_error_clas
     assert_string_equal(error.message, message);
 }
 
-static void the_sqlstate_sets_the_class_and_is_removed_from_the_message(void **state)
+TEST(the_sqlstate_sets_the_class_and_is_removed_from_the_message)
 {
-    (void)state;
     check(SOCKET "FATAL:  28P01: password authentication failed for user \"a\"\n" PLACE, false,
         FLUSH_ERROR_HALT, "28P01", SOCKET "FATAL: password authentication failed for user \"a\"");
     check(SOCKET "FATAL:  3D000: database \"none\" does not exist\nLOCATION:  InitPostgres, postinit.c:948\n",
@@ -40,18 +35,16 @@ static void the_sqlstate_sets_the_class_and_is_removed_from_the_message(void **s
         SOCKET "FATAL: sorry, too many clients already DETAIL: Ask later. HINT: Or not.");
 }
 
-static void the_severity_may_be_in_any_language(void **state)
+TEST(the_severity_may_be_in_any_language)
 {
-    (void)state;
     check(SOCKET "ВАЖНО:  28P01: пользователь не прошёл проверку\nПОЛОЖЕНИЕ:  auth_failed, auth.c:334\n",
         false, FLUSH_ERROR_HALT, "28P01", SOCKET "ВАЖНО: пользователь не прошёл проверку");
     check(SOCKET "SCHWERWIEGEND:  28000: kein Eintrag\nORT:  ClientAuthentication, auth.c:544", false,
         FLUSH_ERROR_HALT, "28000", SOCKET "SCHWERWIEGEND: kein Eintrag");
 }
 
-static void the_last_of_several_attempts_sets_the_class(void **state)
+TEST(the_last_of_several_attempts_sets_the_class)
 {
-    (void)state;
     check(SOCKET "FATAL:  28P01: no\n" PLACE HOST "Connection refused\n\tIs the server running?\n", false,
         FLUSH_ERROR_OUTAGE, "", SOCKET "FATAL: no " HOST "Connection refused Is the server running?");
     check(SOCKET "No such file or directory\n" HOST "FATAL:  3D000: no\n" PLACE, false, FLUSH_ERROR_HALT,
@@ -60,9 +53,8 @@ static void the_last_of_several_attempts_sets_the_class(void **state)
         FLUSH_ERROR_HALT, "28P01", SOCKET "FATAL: starting up " HOST "FATAL: no");
 }
 
-static void text_that_is_no_sqlstate_stays_in_the_message(void **state)
+TEST(text_that_is_no_sqlstate_stays_in_the_message)
 {
-    (void)state;
     const char *const texts[] = {
         SOCKET "server is not in hot standby mode",
         SOCKET "FATAL:  28P0: four",
@@ -87,25 +79,22 @@ static void text_that_is_no_sqlstate_stays_in_the_message(void **state)
         SOCKET "FATAL: see x, y.c:12 or : not");
 }
 
-static void an_invalid_connection_string_halts(void **state)
+TEST(an_invalid_connection_string_halts)
 {
-    (void)state;
     check(SOCKET "fe_sendauth: no password supplied\n", true, FLUSH_ERROR_HALT, "",
         SOCKET "fe_sendauth: no password supplied");
     check(SOCKET "FATAL:  22023: invalid value for parameter \"TimeZone\": \"x\"\n" PLACE, false,
         FLUSH_ERROR_HALT, "22023", SOCKET "FATAL: invalid value for parameter \"TimeZone\": \"x\"");
 }
 
-static void an_empty_message_is_an_outage(void **state)
+TEST(an_empty_message_is_an_outage)
 {
-    (void)state;
     check("", false, FLUSH_ERROR_OUTAGE, "", "the connection is gone");
 }
 
 /* Parse each prefix of a message; AddressSanitizer would report a read beyond its end. */
-static void any_truncated_message_is_parsed_safely(void **state)
+TEST(any_truncated_message_is_parsed_safely)
 {
-    (void)state;
     const char text[] = SOCKET "FATAL:  28P01: no\nDETAIL:  x\n" PLACE HOST "FATAL:  3D000: no\n" PLACE;
     for (size_t len = 0; len < sizeof text; len++) {
         char *cut = strndup(text, len);
@@ -115,18 +104,4 @@ static void any_truncated_message_is_parsed_safely(void **state)
                     strcmp(error.sqlstate, "3D000") == 0);
         free(cut);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_sqlstate_sets_the_class_and_is_removed_from_the_message),
-        cmocka_unit_test(the_severity_may_be_in_any_language),
-        cmocka_unit_test(the_last_of_several_attempts_sets_the_class),
-        cmocka_unit_test(text_that_is_no_sqlstate_stays_in_the_message),
-        cmocka_unit_test(an_invalid_connection_string_halts),
-        cmocka_unit_test(an_empty_message_is_an_outage),
-        cmocka_unit_test(any_truncated_message_is_parsed_safely),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,23 +1,18 @@
 /* Test a pg_connection against a real server: errors while connecting, the session's settings,
  * notifications. */
-#include <setjmp.h>
 #include <signal.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/pg_result.h"
 #include "flush/pg/test/connection_probe.h"
 #include "flush/pg/test/test_database.h"
+#include "proto/test/test.h"
 
 /* Write pg_hba.conf before the server starts, so that no test has to wait for a reload. */
 static int start_server_with_roles(void **state)
 {
-    (void)state;
     if (pg_test_server_start(&server) != 0) {
         return -1;
     }
@@ -55,9 +50,8 @@ static struct flush_error connect_and_fail(const char *dsn)
     return error;
 }
 
-static void a_refused_connection_has_the_servers_sqlstate_and_its_class(void **state)
+TEST(a_refused_connection_has_the_servers_sqlstate_and_its_class)
 {
-    (void)state;
     const struct {
         const char *dsn, *sqlstate, *words;
         enum flush_error_class class;
@@ -84,9 +78,8 @@ static void a_refused_connection_has_the_servers_sqlstate_and_its_class(void **s
     }
 }
 
-static void if_no_server_accepts_a_servers_own_error_sets_the_class(void **state)
+TEST(if_no_server_accepts_a_servers_own_error_sets_the_class)
 {
-    (void)state;
     char dsn[256];
     snprintf(dsn, sizeof dsn, "host=/nowhere,%s user=postgres dbname=none", server.dir);
     struct flush_error error = connect_and_fail(dsn);
@@ -104,9 +97,8 @@ static void if_no_server_accepts_a_servers_own_error_sets_the_class(void **state
     client_close(&c);
 }
 
-static void a_stopping_or_stopped_server_is_an_outage(void **state)
+TEST(a_stopping_or_stopped_server_is_an_outage)
 {
-    (void)state;
     PGconn *guest = PQconnectdb(server.dsn);
     assert_int_equal(PQstatus(guest), CONNECTION_OK);
     kill(server.pid, SIGTERM); /* a smart shutdown, which waits for the guest */
@@ -125,9 +117,8 @@ static void a_stopping_or_stopped_server_is_an_outage(void **state)
 
 /* ---- the session ---- */
 
-static void errors_are_not_verbose_after_connecting(void **state)
+TEST(errors_are_not_verbose_after_connecting)
 {
-    (void)state;
     struct client c;
     client_open_ready(&c, server.dsn);
     client_run(&c, "SELECT 1 / 0");
@@ -136,9 +127,8 @@ static void errors_are_not_verbose_after_connecting(void **state)
     client_close(&c);
 }
 
-static void a_backend_stops_its_statement_when_its_client_has_gone(void **state)
+TEST(a_backend_stops_its_statement_when_its_client_has_gone)
 {
-    (void)state;
     struct client c;
     client_open_ready(&c, server.dsn);
     client_run(&c, "SELECT pg_catalog.pg_advisory_lock(7)");
@@ -154,9 +144,8 @@ static void a_backend_stops_its_statement_when_its_client_has_gone(void **state)
     execute("SET lock_timeout = '50s'; SELECT pg_catalog.pg_advisory_lock(7)");
 }
 
-static void a_server_that_cannot_detect_a_lost_client_is_accepted(void **state)
+TEST(a_server_that_cannot_detect_a_lost_client_is_accepted)
 {
-    (void)state;
     struct client c;
     char dsn[256];
     snprintf(dsn, sizeof dsn, "host=%s dbname=postgres user=plain", server.dir);
@@ -170,9 +159,8 @@ static void a_server_that_cannot_detect_a_lost_client_is_accepted(void **state)
 
 /* ---- notifications ---- */
 
-static void notifications_arrive_while_idle_and_between_results(void **state)
+TEST(notifications_arrive_while_idle_and_between_results)
 {
-    (void)state;
     struct client c;
     client_open_ready(&c, server.dsn);
     client_run(&c, "LISTEN news");
@@ -200,9 +188,8 @@ static void notifications_arrive_while_idle_and_between_results(void **state)
     client_close(&c);
 }
 
-static void the_notified_event_may_close_the_connection(void **state)
+TEST(the_notified_event_may_close_the_connection)
 {
-    (void)state;
     struct client c;
     client_open_ready(&c, server.dsn);
     client_run(&c, "LISTEN news");
@@ -215,9 +202,8 @@ static void the_notified_event_may_close_the_connection(void **state)
     client_close(&c);
 }
 
-static void the_notified_event_is_optional(void **state)
+TEST(the_notified_event_is_optional)
 {
-    (void)state;
     struct client c;
     struct pg_connection_events events = client_events;
     events.notified = NULL;
@@ -234,16 +220,5 @@ static void the_notified_event_is_optional(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_refused_connection_has_the_servers_sqlstate_and_its_class),
-        cmocka_unit_test(if_no_server_accepts_a_servers_own_error_sets_the_class),
-        cmocka_unit_test(a_stopping_or_stopped_server_is_an_outage),
-        cmocka_unit_test(errors_are_not_verbose_after_connecting),
-        cmocka_unit_test(a_backend_stops_its_statement_when_its_client_has_gone),
-        cmocka_unit_test(a_server_that_cannot_detect_a_lost_client_is_accepted),
-        cmocka_unit_test(notifications_arrive_while_idle_and_between_results),
-        cmocka_unit_test(the_notified_event_may_close_the_connection),
-        cmocka_unit_test(the_notified_event_is_optional),
-    };
-    return cmocka_run_group_tests(tests, start_server_with_roles, destroy_server);
+    return test_run_all(start_server_with_roles, destroy_server);
 }

@@ -3,21 +3,18 @@
 #include <arpa/inet.h>
 #include <netdb.h>
 #include <semaphore.h>
-#include <setjmp.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/pg_dial.h"
 #include "flush/pg/test/connection_probe.h"
 #include "flush/pg/test/pg_proxy.h"
 #include "flush/pg/test/test_database.h"
 #include "flush/pg/test/tls_proxy.h"
+#include "proto/test/test.h"
 
 static sem_t resolver_asked, resolver_may_answer;
 
@@ -58,7 +55,6 @@ static void write_private_file(const char *name, const char *text)
 
 static int start_server_with_password(void **state)
 {
-    (void)state;
     signal(SIGPIPE, SIG_IGN);
     if (start_server(state) != 0) {
         return -1;
@@ -80,9 +76,8 @@ static int listen_silently(uint16_t port)
     return fd;
 }
 
-static void a_silent_address_is_left_and_not_tried_first_again(void **state)
+TEST(a_silent_address_is_left_and_not_tried_first_again)
 {
-    (void)state;
     static const char *const hosts[] = {"127.0.0.2,127.0.0.1", "two.invalid"};
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
     int silent = listen_silently(pg_proxy_port(proxy));
@@ -107,9 +102,8 @@ static void a_silent_address_is_left_and_not_tried_first_again(void **state)
     pg_proxy_stop(proxy);
 }
 
-static void a_host_that_fails_after_the_login_is_tried_last(void **state)
+TEST(a_host_that_fails_after_the_login_is_tried_last)
 {
-    (void)state;
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
     pg_proxy_arm_next(proxy,
         &(struct pg_fault){.place = PG_FAULT_AFTER_TAG, .from = PG_SERVER, .tag = "SELECT 1", .cut = true});
@@ -127,9 +121,8 @@ static void a_host_that_fails_after_the_login_is_tried_last(void **state)
     pg_proxy_stop(proxy);
 }
 
-static void a_silent_resolver_holds_up_neither_the_loop_nor_its_end(void **state)
+TEST(a_silent_resolver_holds_up_neither_the_loop_nor_its_end)
 {
-    (void)state;
     sem_init(&resolver_asked, 0, 0);
     sem_init(&resolver_may_answer, 0, 0);
     struct client c;
@@ -144,9 +137,8 @@ static void a_silent_resolver_holds_up_neither_the_loop_nor_its_end(void **state
     client_assert_lost(&c, FLUSH_ERROR_OUTAGE, "\"none.invalid\" cannot be resolved");
 }
 
-static void certificate_and_password_file_are_matched_with_the_name(void **state)
+TEST(certificate_and_password_file_are_matched_with_the_name)
 {
-    (void)state;
     struct tls_proxy *proxy = tls_proxy_start(server.dir, "db.invalid");
     write_private_file("pgpass", "127.0.0.1:*:*:*:wrong\ndb.invalid:*:*:alice:a 'b\\\\c\n");
     char dsn[512];
@@ -165,9 +157,8 @@ static void certificate_and_password_file_are_matched_with_the_name(void **state
     tls_proxy_stop(proxy);
 }
 
-static void a_password_with_quotes_reaches_the_server(void **state)
+TEST(a_password_with_quotes_reaches_the_server)
 {
-    (void)state;
     char dsn[256];
     snprintf(dsn, sizeof dsn, "postgres://alice:a%%20'b%%5Cc@/postgres?host=%s", server.dir);
     struct client c;
@@ -175,9 +166,8 @@ static void a_password_with_quotes_reaches_the_server(void **state)
     client_close(&c);
 }
 
-static void large_tls_records_are_read_to_their_end(void **state)
+TEST(large_tls_records_are_read_to_their_end)
 {
-    (void)state;
     struct tls_proxy *proxy = tls_proxy_start(server.dir, "db.invalid");
     char dsn[256];
     snprintf(dsn, sizeof dsn, "%s host=127.0.0.1 port=%u sslmode=require", server.dsn, tls_proxy_port(proxy));
@@ -195,13 +185,5 @@ static void large_tls_records_are_read_to_their_end(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_silent_address_is_left_and_not_tried_first_again),
-        cmocka_unit_test(a_host_that_fails_after_the_login_is_tried_last),
-        cmocka_unit_test(a_silent_resolver_holds_up_neither_the_loop_nor_its_end),
-        cmocka_unit_test(certificate_and_password_file_are_matched_with_the_name),
-        cmocka_unit_test(a_password_with_quotes_reaches_the_server),
-        cmocka_unit_test(large_tls_records_are_read_to_their_end),
-    };
-    return cmocka_run_group_tests(tests, start_server_with_password, destroy_server);
+    return test_run_all(start_server_with_password, destroy_server);
 }

@@ -1,15 +1,11 @@
 #include "flush/pg/pg_dsn.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stdint.h>
 #include <string.h>
 
-#include <cmocka.h>
+#include "proto/test/test.h"
 
-static void accepts_what_libpq_can_use(void **state)
+TEST(accepts_what_libpq_can_use)
 {
-    (void)state;
     static const char *const good[] = {"", "shop", "host=db1.invalid,::1,/run/postgresql port=5432,,5433",
         "host=a,b hostaddr=10.0.0.1, port=1 sslmode=verify-full", "user=me@server password='a b=\\' pwd=:@'",
         "postgresql://u:a%40b@[::1]:5432,db2/shop?sslmode=require", "postgres://db/shop?user=me@server",
@@ -23,9 +19,8 @@ static void accepts_what_libpq_can_use(void **state)
 }
 
 /* Each part of a password has "zq" in it. */
-static void names_the_mistake_and_never_the_password(void **state)
+TEST(names_the_mistake_and_never_the_password)
 {
-    (void)state;
     static const char *const bad[][2] = {
         {"host=a prt=5432 password=zq", "\"prt\""},
         {"postgres://u:zq@h/db?ssl_mode=require", "\"ssl_mode\""},
@@ -67,13 +62,4 @@ static void names_the_mistake_and_never_the_password(void **state)
             fail_msg("%s: %s", bad[i][0], message);
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(accepts_what_libpq_can_use),
-        cmocka_unit_test(names_the_mistake_and_never_the_password),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

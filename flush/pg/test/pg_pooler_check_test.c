@@ -1,18 +1,15 @@
 /* Test connections through a real PgBouncer: Debian's, or the one that PGBOUNCER names. Skipped without
  * one. */
-#include <setjmp.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/connection_probe.h"
 #include "flush/pg/test/test_database.h"
+#include "proto/test/test.h"
 
 static pid_t pooler;
 static char dsn[256], admin_dsn[256];
@@ -46,7 +43,6 @@ static void start_pooler(const char *settings)
 
 static int stop_pooler(void **state)
 {
-    (void)state;
     if (pooler > 0) {
         kill(pooler, SIGKILL);
         waitpid(pooler, NULL, 0);
@@ -79,9 +75,8 @@ static void assert_sessions_untouched(int n)
     }
 }
 
-static void shared_sessions_are_refused_and_left_untouched(void **state)
+TEST_WITH(shared_sessions_are_refused_and_left_untouched, NULL, stop_pooler)
 {
-    (void)state;
     static const struct {
         const char *settings;
         int sessions;
@@ -103,9 +98,8 @@ static void shared_sessions_are_refused_and_left_untouched(void **state)
     }
 }
 
-static void session_mode_works_up_to_the_last_session_of_the_pool(void **state)
+TEST_WITH(session_mode_works_up_to_the_last_session_of_the_pool, NULL, stop_pooler)
 {
-    (void)state;
     start_pooler("pool_mode = session\ndefault_pool_size = 2");
     struct client c[2];
     for (int i = 0; i < 2; i++) {
@@ -117,18 +111,16 @@ static void session_mode_works_up_to_the_last_session_of_the_pool(void **state)
     client_close(&c[1]);
 }
 
-static void a_pooler_that_refuses_the_witness_is_not_trusted(void **state)
+TEST_WITH(a_pooler_that_refuses_the_witness_is_not_trusted, NULL, stop_pooler)
 {
-    (void)state;
     start_pooler("pool_mode = transaction\nmax_client_conn = 1");
     struct client c;
     assert_false(client_connect(&c, (struct pg_connection_config){.dsn = dsn}));
     client_assert_lost(&c, FLUSH_ERROR_OUTAGE, "max_client_conn");
 }
 
-static void a_later_change_of_the_mode_is_noticed(void **state)
+TEST_WITH(a_later_change_of_the_mode_is_noticed, NULL, stop_pooler)
 {
-    (void)state;
     start_pooler("pool_mode = session\nserver_round_robin = 1");
     assert_sessions_untouched(3);
     struct client c;
@@ -140,11 +132,5 @@ static void a_later_change_of_the_mode_is_noticed(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(shared_sessions_are_refused_and_left_untouched, stop_pooler),
-        cmocka_unit_test_teardown(session_mode_works_up_to_the_last_session_of_the_pool, stop_pooler),
-        cmocka_unit_test_teardown(a_pooler_that_refuses_the_witness_is_not_trusted, stop_pooler),
-        cmocka_unit_test_teardown(a_later_change_of_the_mode_is_noticed, stop_pooler),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

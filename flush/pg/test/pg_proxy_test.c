@@ -1,10 +1,4 @@
 /* The proxy by itself: the test is both the clients and the server. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -15,6 +9,7 @@
 
 #include "flush/pg/test/pg_proxy.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 enum { CONNECTIONS = 2 };
 
@@ -97,7 +92,7 @@ static int close_bench(void **state)
     return 0;
 }
 
-static void messages_pass_both_ways_and_are_counted_on_the_chosen_connection(void **state)
+TEST_WITH(messages_pass_both_ways_and_are_counted_on_the_chosen_connection, open_bench, close_bench)
 {
     struct bench *b = *state;
     const struct pg_fault count_only = {.place = PG_FAULT_NOWHERE};
@@ -117,7 +112,7 @@ static void messages_pass_both_ways_and_are_counted_on_the_chosen_connection(voi
     assert_false(status.fired);
 }
 
-static void encryption_is_refused(void **state)
+TEST_WITH(encryption_is_refused, open_bench, close_bench)
 {
     struct bench *b = *state;
     int client = socket(AF_INET, SOCK_STREAM, 0);
@@ -128,7 +123,7 @@ static void encryption_is_refused(void **state)
     close(client);
 }
 
-static void a_query_is_cut_after_a_chosen_byte(void **state)
+TEST_WITH(a_query_is_cut_after_a_chosen_byte, open_bench, close_bench)
 {
     struct bench *b = *state;
     const struct pg_fault cut = {
@@ -148,7 +143,7 @@ static void a_query_is_cut_after_a_chosen_byte(void **state)
     expect_bytes(b->server[1], QUERY);
 }
 
-static void an_answer_is_cut_before_its_first_byte(void **state)
+TEST_WITH(an_answer_is_cut_before_its_first_byte, open_bench, close_bench)
 {
     struct bench *b = *state;
     const struct pg_fault cut = {.place = PG_FAULT_AFTER_BYTES, .from = PG_SERVER, .cut = true};
@@ -169,7 +164,7 @@ static void await_held(struct pg_proxy *p, uint64_t bytes)
     }
 }
 
-static void a_held_connection_delays_what_its_client_sends(void **state)
+TEST_WITH(a_held_connection_delays_what_its_client_sends, open_bench, close_bench)
 {
     struct bench *b = *state;
     pg_proxy_hold(b->proxy, b->client_port[0]);
@@ -190,26 +185,11 @@ static void a_held_connection_delays_what_its_client_sends(void **state)
     expect_bytes(b->server[0], QUERY);
 }
 
-static void closing_one_end_closes_the_other(void **state)
+TEST_WITH(closing_one_end_closes_the_other, open_bench, close_bench)
 {
     struct bench *b = *state;
     shutdown(b->client[0], SHUT_RDWR);
     expect_end(b->server[0]);
     shutdown(b->server[1], SHUT_RDWR);
     expect_end(b->client[1]);
-}
-
-#define ON_A_BENCH(test) cmocka_unit_test_setup_teardown(test, open_bench, close_bench)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        ON_A_BENCH(messages_pass_both_ways_and_are_counted_on_the_chosen_connection),
-        ON_A_BENCH(encryption_is_refused),
-        ON_A_BENCH(a_query_is_cut_after_a_chosen_byte),
-        ON_A_BENCH(an_answer_is_cut_before_its_first_byte),
-        ON_A_BENCH(a_held_connection_delays_what_its_client_sends),
-        ON_A_BENCH(closing_one_end_closes_the_other),
-    };
-    return cmocka_run_group_tests_name("pg_proxy", tests, NULL, NULL);
 }

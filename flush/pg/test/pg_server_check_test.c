@@ -1,20 +1,16 @@
 /* Test the checks of a full server and of old snapshots, with a role without privileges. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/connection_probe.h"
 #include "flush/pg/test/test_database.h"
+#include "proto/test/test.h"
 
 static char dsn[256];
 
 static int start_server_with_role(void **state)
 {
-    (void)state;
     if (start_server(state) != 0) {
         return -1;
     }
@@ -79,9 +75,8 @@ static void assert_gives_way(const char *limit_sql, int room)
     PQfinish(admin);
 }
 
-static void a_connection_gives_way_to_a_flush_at_each_kind_of_limit(void **state)
+TEST(a_connection_gives_way_to_a_flush_at_each_kind_of_limit)
 {
-    (void)state;
     assert_gives_way("ALTER ROLE app CONNECTION LIMIT 3", 3);
     assert_gives_way("ALTER DATABASE postgres CONNECTION LIMIT 4", 3);
     assert_gives_way("", 60); /* max_connections, less the 3 of superusers, and the admin's */
@@ -103,9 +98,8 @@ static void assert_logged(const char *words)
     }
 }
 
-static void the_holder_of_an_old_snapshot_is_named(void **state)
+TEST(the_holder_of_an_old_snapshot_is_named)
 {
-    (void)state;
     assert_logged(NULL); /* without a schema */
     execute("CREATE SCHEMA \"Wb\" AUTHORIZATION app;"
             " CREATE UNLOGGED TABLE \"Wb\".flush_state (filler char(100))");
@@ -122,9 +116,8 @@ static void the_holder_of_an_old_snapshot_is_named(void **state)
     PQfinish(dump);
 }
 
-static void a_role_that_may_not_check_keeps_its_connection(void **state)
+TEST(a_role_that_may_not_check_keeps_its_connection)
 {
-    (void)state;
     execute("REVOKE SELECT ON pg_stat_activity FROM PUBLIC");
     assert_logged("database-check-failed sqlstate=42501");
     execute("GRANT SELECT ON pg_stat_activity TO PUBLIC");
@@ -132,10 +125,5 @@ static void a_role_that_may_not_check_keeps_its_connection(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_connection_gives_way_to_a_flush_at_each_kind_of_limit),
-        cmocka_unit_test(the_holder_of_an_old_snapshot_is_named),
-        cmocka_unit_test(a_role_that_may_not_check_keeps_its_connection),
-    };
-    return cmocka_run_group_tests(tests, start_server_with_role, destroy_server);
+    return test_run_all(start_server_with_role, destroy_server);
 }

@@ -1,16 +1,12 @@
 /* Test the schema in a real server: migrations from older versions, and the notifications of changes. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
 #include "flush/schema.h"
+#include "proto/test/test.h"
 
 static void claim(struct probe *p, const struct flush_identity *id)
 {
@@ -109,9 +105,8 @@ static void must_name_the_migration(struct probe *p, const char *version)
     assert_non_null(strstr(p->error.message, "wbnode --config FILE --migration"));
 }
 
-static void an_older_schema_halts_until_it_is_migrated(void **state)
+TEST(an_older_schema_halts_until_it_is_migrated)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
     execute("DROP SCHEMA IF EXISTS wb CASCADE");
@@ -163,9 +158,8 @@ static void an_older_schema_halts_until_it_is_migrated(void **state)
     probe_close(&p);
 }
 
-static void objects_migrated_by_a_superuser_belong_to_the_nodes_role(void **state)
+TEST(objects_migrated_by_a_superuser_belong_to_the_nodes_role)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     for (int from = 2; from < SCHEMA_VERSION_BASE; from++) {
         struct probe p;
@@ -194,9 +188,8 @@ static void objects_migrated_by_a_superuser_belong_to_the_nodes_role(void **stat
     }
 }
 
-static void a_schema_of_any_name_is_migrated(void **state)
+TEST(a_schema_of_any_name_is_migrated)
 {
-    (void)state;
     static const char name[] = "we\"i'r\\d %s $x$ @~ \xc3\xa9";
     for (int from = 2; from < SCHEMA_VERSION_BASE; from++) {
         create_version(from);
@@ -213,9 +206,8 @@ static void a_schema_of_any_name_is_migrated(void **state)
     }
 }
 
-static void a_database_that_publishes_all_tables_is_created_and_migrated(void **state)
+TEST(a_database_that_publishes_all_tables_is_created_and_migrated)
 {
-    (void)state;
     struct probe p;
     execute("ALTER SYSTEM SET wal_level = logical");
     pg_test_server_stop(&server);
@@ -281,9 +273,8 @@ static void assert_watched(bool watched)
     PQfinish(conn);
 }
 
-static void only_changes_of_others_are_notified(void **state)
+TEST(only_changes_of_others_are_notified)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
     execute("DROP SCHEMA IF EXISTS wb CASCADE");
@@ -361,12 +352,5 @@ static void only_changes_of_others_are_notified(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_older_schema_halts_until_it_is_migrated),
-        cmocka_unit_test(objects_migrated_by_a_superuser_belong_to_the_nodes_role),
-        cmocka_unit_test(a_schema_of_any_name_is_migrated),
-        cmocka_unit_test(a_database_that_publishes_all_tables_is_created_and_migrated),
-        cmocka_unit_test(only_changes_of_others_are_notified),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

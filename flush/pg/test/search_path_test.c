@@ -73,7 +73,6 @@ static const char *try_as_node(const char *sql)
 
 static void the_path_hides_the_catalog(void **state)
 {
-    (void)state;
     assert_non_null(strstr(try_as_node("SELECT now()"), "is a procedure"));
     assert_non_null(strstr(try_as_node("SELECT 1 IS DISTINCT FROM 2"), "only a shell"));
     assert_non_null(strstr(try_as_node("SELECT 1::text"), "only a shell"));
@@ -89,7 +88,6 @@ static bool needs_types(enum schema_sql which)
 
 static void every_statement_can_be_prepared(void **state)
 {
-    (void)state;
     PGconn *conn = PQconnectdb(node_dsn);
     for (enum schema_sql which = 0; which < SCHEMA_SQL_COUNT; which++) {
         if (!needs_types(which)) {
@@ -105,7 +103,6 @@ static void every_statement_can_be_prepared(void **state)
 
 static void entries_are_written_and_their_triggers_run(void **state)
 {
-    (void)state;
     write_open_as("node", NULL,
         APPLICATION "ALTER TABLE wb.entry ADD CHECK (value <> 'bad'); SELECT wb.watch(true);"
                     "CREATE TRIGGER entry AFTER INSERT ON wb.entry FOR EACH ROW EXECUTE FUNCTION note();"
@@ -128,7 +125,6 @@ static void entries_are_written_and_their_triggers_run(void **state)
 
 static void tables_are_written_and_their_functions_run(void **state)
 {
-    (void)state;
     write_open_as("node", NULL, APPLICATION MAP_ITEM MAP_PAGE);
     write_make("item:1", "raw=x");
     write_make(PAGE, "text");
@@ -148,7 +144,6 @@ static void tables_are_written_and_their_functions_run(void **state)
 
 static void mappings_are_changed_and_their_triggers_run(void **state)
 {
-    (void)state;
     execute(APPLICATION "INSERT INTO item (id) VALUES (1)");
     execute("TRUNCATE noted; INSERT INTO wb.entry (key, version, fields)"
             " VALUES ('item:1', 1, '{\"n\": \"7\"}'), ('item:2', 1, '{\"n\": \"8\"}')");
@@ -163,7 +158,6 @@ static void mappings_are_changed_and_their_triggers_run(void **state)
 
 static void tables_are_read(void **state)
 {
-    (void)state;
     struct table_load_probe t;
     table_load_open(&t, "postgres", "user=node");
     table_load_sql(&t, APPLICATION "INSERT INTO item (id, ends) VALUES (1, '2000-01-01')");
@@ -179,7 +173,6 @@ static void tables_are_read(void **state)
 
 static void tables_with_rare_keys_and_times_are_moved_written_and_read(void **state)
 {
-    (void)state;
     const char *tables =
         "CREATE EXTENSION citext; CREATE TYPE kind AS ENUM ('a');"
         "CREATE TABLE k (b bytea, i inet, e kind, v timestamptz, ends timestamp, PRIMARY KEY (b, i, e));"
@@ -212,7 +205,6 @@ static void tables_with_rare_keys_and_times_are_moved_written_and_read(void **st
 
 static void the_schema_is_created_and_migrated(void **state)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, node_dsn, 0, NULL);
     probe_close(&p);

@@ -1,26 +1,22 @@
 #include "flush/pg/test/test_database.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
 #include <libpq-fe.h>
+
+#include "proto/test/test.h"
 
 struct pg_test_server server;
 
 int start_server(void **state)
 {
-    (void)state;
     return pg_test_server_start(&server);
 }
 
 int destroy_server(void **state)
 {
-    (void)state;
     pg_test_server_destroy(&server);
     return 0;
 }

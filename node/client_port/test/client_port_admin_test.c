@@ -1,19 +1,15 @@
 /* Requests of operators at the client port, with a fake group and a fake server: how a message becomes a
  * group request, how its result becomes a response, and what is rejected before it reaches the group. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "node/client_port/client_port.h"
 #include "node/client_port/client_port_admin.h"
 #include "node/group/admin/group_admin.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
+#include "proto/test/test.h"
 
 enum { GROUPS = 3, TAG = 0xbeef, RECEIVED_MS = 1000 };
 
@@ -190,7 +186,7 @@ static bool is(ProtobufCBinaryData data, const char *want)
 
 /* ---- key_status ---- */
 
-static void key_status_has_all_fields_or_only_that_the_key_is_not_in_memory(void **state)
+TEST_WITH(key_status_has_all_fields_or_only_that_the_key_is_not_in_memory, set_up, tear_down)
 {
     ProtobufCBinaryData keys[] = {text("{t}1"), text("{t}2"), text("{t}3")};
     Wbrpc__Keys msg = WBRPC__KEYS__INIT;
@@ -247,7 +243,7 @@ static void key_status_has_all_fields_or_only_that_the_key_is_not_in_memory(void
 
 /* ---- quarantine ---- */
 
-static void quarantine_list_ends_before_the_frame_is_full(void **state)
+TEST_WITH(quarantine_list_ends_before_the_frame_is_full, set_up, tear_down)
 {
     enum { ROWS = 10, VALUE = 1024 * 1024 };
     static char big[VALUE];
@@ -279,7 +275,7 @@ static void quarantine_list_ends_before_the_frame_is_full(void **state)
     assert_false(answer->quarantine->keys[0]->deleted);
 }
 
-static void quarantine_retry_and_drop_return_the_number_of_keys(void **state)
+TEST_WITH(quarantine_retry_and_drop_return_the_number_of_keys, set_up, tear_down)
 {
     ProtobufCBinaryData keys[] = {text("{t}1"), text("{t}2")};
     Wbrpc__Quarantine msg = WBRPC__QUARANTINE__INIT;
@@ -305,7 +301,7 @@ static void quarantine_retry_and_drop_return_the_number_of_keys(void **state)
     finish(STATUS_OK);
 }
 
-static void invalid_quarantine_requests_are_rejected(void **state)
+TEST_WITH(invalid_quarantine_requests_are_rejected, set_up, tear_down)
 {
     static ProtobufCBinaryData keys[LIMIT_REQUEST_KEYS + 1];
     Wbrpc__Quarantine msg = WBRPC__QUARANTINE__INIT;
@@ -344,7 +340,7 @@ static void invalid_quarantine_requests_are_rejected(void **state)
 
 /* ---- flush_control ---- */
 
-static void flush_settings_can_be_set_separately(void **state)
+TEST_WITH(flush_settings_can_be_set_separately, set_up, tear_down)
 {
     Wbrpc__FlushSettings set = WBRPC__FLUSH_SETTINGS__INIT;
     Wbrpc__FlushControl msg = WBRPC__FLUSH_CONTROL__INIT;
@@ -391,7 +387,7 @@ static void flush_settings_can_be_set_separately(void **state)
 
 /* ---- verify ---- */
 
-static void verify_accepts_only_cursors_of_this_node(void **state)
+TEST_WITH(verify_accepts_only_cursors_of_this_node, set_up, tear_down)
 {
     Wbrpc__Verify msg = WBRPC__VERIFY__INIT;
     msg.group = 1;
@@ -444,7 +440,7 @@ static void verify_accepts_only_cursors_of_this_node(void **state)
 
 /* ---- forget, node_control, and all requests ---- */
 
-static void forget_needs_a_version_for_each_key(void **state)
+TEST_WITH(forget_needs_a_version_for_each_key, set_up, tear_down)
 {
     ProtobufCBinaryData keys[] = {text("{t}1"), text("{t}2")};
     uint64_t versions[] = {5, 0};
@@ -475,7 +471,7 @@ static void forget_needs_a_version_for_each_key(void **state)
     assert_int_equal(bench->answer->status, STATUS_CROSS_GROUP);
 }
 
-static void database_connections_can_be_changed_within_limits(void **state)
+TEST_WITH(database_connections_can_be_changed_within_limits, set_up, tear_down)
 {
     Wbrpc__NodeControl msg = WBRPC__NODE_CONTROL__INIT;
     GIVE(NODE_CONTROL, &msg);
@@ -497,7 +493,7 @@ static void database_connections_can_be_changed_within_limits(void **state)
 }
 
 /* Only OK has results in its response, whatever the group left in the request. All of that is freed. */
-static void failed_request_names_the_leader_or_a_time_to_retry(void **state)
+TEST_WITH(failed_request_names_the_leader_or_a_time_to_retry, set_up, tear_down)
 {
     ProtobufCBinaryData key = text("x");
     Wbrpc__FlushControl msg = WBRPC__FLUSH_CONTROL__INIT;
@@ -522,7 +518,7 @@ static void failed_request_names_the_leader_or_a_time_to_retry(void **state)
     assert_int_equal(answer->n_key_states, 0);
 }
 
-static void operators_requests_cannot_be_stale_or_in_a_session_and_fail_while_stopping(void **state)
+TEST_WITH(operators_requests_cannot_be_stale_or_in_a_session_and_fail_while_stopping, set_up, tear_down)
 {
     Wbrpc__Request__OpCase cases[] = {WBRPC__REQUEST__OP_KEY_STATUS, WBRPC__REQUEST__OP_QUARANTINE,
         WBRPC__REQUEST__OP_FLUSH_CONTROL, WBRPC__REQUEST__OP_VERIFY, WBRPC__REQUEST__OP_FORGET,
@@ -548,23 +544,4 @@ static void operators_requests_cannot_be_stale_or_in_a_session_and_fail_while_st
     }
     assert_false(client_port_is_admin_request(WBRPC__REQUEST__OP_GET));
     assert_false(client_port_is_admin_request(WBRPC__REQUEST__OP_STATUS));
-}
-
-#define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(key_status_has_all_fields_or_only_that_the_key_is_not_in_memory),
-        TEST(quarantine_list_ends_before_the_frame_is_full),
-        TEST(quarantine_retry_and_drop_return_the_number_of_keys),
-        TEST(invalid_quarantine_requests_are_rejected),
-        TEST(flush_settings_can_be_set_separately),
-        TEST(verify_accepts_only_cursors_of_this_node),
-        TEST(forget_needs_a_version_for_each_key),
-        TEST(database_connections_can_be_changed_within_limits),
-        TEST(failed_request_names_the_leader_or_a_time_to_retry),
-        TEST(operators_requests_cannot_be_stale_or_in_a_session_and_fail_while_stopping),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,17 +3,13 @@
 #ifndef WB_NODE_CLIENT_PORT_TEST_HELP_H
 #define WB_NODE_CLIENT_PORT_TEST_HELP_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-#include <cmocka.h>
 
 #include "node/client_port/client_port.h"
 #include "node/group/test/group_fixture.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 /* SWEEP_MS: a request is certainly answered this long after its deadline. */
 enum { SCAN_TAG = 0xbeef, CONN = 7, DEADLINE_MS = 5000, STALE_AGE_MS = 1234, SWEEP_MS = 1000 };

@@ -1,16 +1,12 @@
 /* Configurations as people type and save them. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "node/config/config.h"
+#include "proto/test/test.h"
 
 #define NODES                                                                                                \
     "node_id = 1\n"                                                                                          \
@@ -55,7 +51,7 @@ static void expect(const char *text, const char *beginning)
     }
 }
 
-static void files_of_other_systems_are_read(void **state)
+TEST(files_of_other_systems_are_read)
 {
     expect("\xef\xbb\xbf" GOOD, "fine: /d");
     expect("# comment\rgroups = 0\r", "error:2: groups must be");
@@ -70,7 +66,7 @@ static void files_of_other_systems_are_read(void **state)
     assert_non_null(strstr(verdict_of(native, len - 1), "UTF-16"));
 }
 
-static void cause_is_named_in_its_line(void **state)
+TEST(cause_is_named_in_its_line)
 {
     expect("# a\n// b\n/* c\n */\ngroups = 0\n" GOOD, "error:5: groups must be");
     expect("database = \u201chost=a\u201d\n" DIR NODES, "error:1: these are typographic quotes");
@@ -99,7 +95,7 @@ static void cause_is_named_in_its_line(void **state)
 #define USER(body) "user a { " body " }\n" GOOD
 #define NOPASS     "nopass = true "
 
-static void doubtful_user_is_refused(void **state)
+TEST(doubtful_user_is_refused)
 {
     setenv("WB_PASSWORD", "x", 1);
     expect(USER(NOPASS "rights = {}"), "fine");
@@ -142,7 +138,7 @@ static void expect_without_secret(const char *text, const char *beginning)
     assert_null(strstr(verdict_of(text, strlen(text)), "hush"));
 }
 
-static void secrets_come_from_files_as_people_save_them(void **state)
+TEST(secrets_come_from_files_as_people_save_them)
 {
     static const struct {
         const char *text;
@@ -197,7 +193,7 @@ static void secrets_come_from_files_as_people_save_them(void **state)
     assert_true(unlink("hush") == 0 && chdir("/") == 0 && rmdir(dir) == 0);
 }
 
-static void mistake_that_a_cluster_can_run_with_is_a_warning(void **state)
+TEST(mistake_that_a_cluster_can_run_with_is_a_warning)
 {
     expect(
         "database = \"password=${WB_UNSET}\"\n" DIR NODES, "warning:1: the environment variable ${WB_UNSET}");
@@ -206,7 +202,7 @@ static void mistake_that_a_cluster_can_run_with_is_a_warning(void **state)
     expect(GOOD "node 4 { peer = h4:1 client = [0::0]:2 }", "warning:7: client is the address that others");
 }
 
-static void unusual_forms_are_not_taken_for_mistakes(void **state)
+TEST(unusual_forms_are_not_taken_for_mistakes)
 {
     expect("data_dir = \"${WB_UNSET:-/e}/\\${WB_UNSET}\"\n" DB NODES, "fine: /e/${WB_UNSET}");
     expect("data_dir = '/${WB_UNSET}' # it's ${WB_UNSET}\n" DB NODES, "fine: /${WB_UNSET}");
@@ -215,7 +211,7 @@ static void unusual_forms_are_not_taken_for_mistakes(void **state)
     expect("database = \"host=a\n port=1\"\ngroups = 0\n" DIR NODES, "error:3: groups must be");
 }
 
-static void folder_named_tilde_that_exists_is_kept(void **state)
+TEST(folder_named_tilde_that_exists_is_kept)
 {
     char dir[] = "/tmp/wbnode-config-XXXXXX";
     assert_non_null(mkdtemp(dir));
@@ -224,7 +220,7 @@ static void folder_named_tilde_that_exists_is_kept(void **state)
     assert_true(rmdir("~") == 0 && chdir("/") == 0 && rmdir(dir) == 0);
 }
 
-static void no_message_shows_a_part_of_the_password(void **state)
+TEST(no_message_shows_a_part_of_the_password)
 {
     static const char *const around[][2] = {{"database = \"host=a password=", "\""},
         {"database = 'password=", "'"}, {"database = password=", ""}, {"database = postgres://u:", "@h/d"},
@@ -245,7 +241,7 @@ static void no_message_shows_a_part_of_the_password(void **state)
     }
 }
 
-static void addresses_to_listen_on_are_checked(void **state)
+TEST(addresses_to_listen_on_are_checked)
 {
     expect("peer_listen = 0.0.0.0:2 client_listen = [::]:1\n" GOOD, "fine");
     expect("peer_listen = 0.0.0.0\n" GOOD, "error:1: peer_listen must be HOST:PORT");
@@ -256,28 +252,11 @@ static void addresses_to_listen_on_are_checked(void **state)
     expect("redis_listen = 0.0.0.0:3\n" GOOD, "error:8: redis_listen needs a line redis");
 }
 
-static void host_has_up_to_255_characters(void **state)
+TEST(host_has_up_to_255_characters)
 {
     for (int len = 255; len <= 256; len++) {
         char text[1024];
         snprintf(text, sizeof text, GOOD "node 4 { peer = h%0*d:65535 client = h4:2 }", len - 1, 0);
         expect(text, len == 255 ? "fine" : "error:7: peer must be HOST:PORT (a host of up to 255");
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(files_of_other_systems_are_read),
-        cmocka_unit_test(doubtful_user_is_refused),
-        cmocka_unit_test(secrets_come_from_files_as_people_save_them),
-        cmocka_unit_test(cause_is_named_in_its_line),
-        cmocka_unit_test(mistake_that_a_cluster_can_run_with_is_a_warning),
-        cmocka_unit_test(unusual_forms_are_not_taken_for_mistakes),
-        cmocka_unit_test(folder_named_tilde_that_exists_is_kept),
-        cmocka_unit_test(no_message_shows_a_part_of_the_password),
-        cmocka_unit_test(addresses_to_listen_on_are_checked),
-        cmocka_unit_test(host_has_up_to_255_characters),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

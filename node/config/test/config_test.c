@@ -2,18 +2,14 @@
  * shows only what it tests. FILE stands for the file's path. */
 #include <ftw.h>
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "node/config/config.h"
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 
 /* Lines 1 to 6. */
@@ -61,7 +57,7 @@ static enum status load_text(const char *text, struct config *out, char *errmsg,
     return load_for_memory(text, UINT64_MAX, out, errmsg, len);
 }
 
-static void minimal_file_gets_all_defaults(void **state)
+TEST(minimal_file_gets_all_defaults)
 {
     struct config c;
     char errmsg[512];
@@ -120,7 +116,7 @@ static void minimal_file_gets_all_defaults(void **state)
     config_deinit(&c);
 }
 
-static void every_option_can_be_set(void **state)
+TEST(every_option_can_be_set)
 {
     struct config c;
     char errmsg[512];
@@ -184,7 +180,7 @@ static void every_option_can_be_set(void **state)
     config_deinit(&c);
 }
 
-static void sizes_can_have_units(void **state)
+TEST(sizes_can_have_units)
 {
     struct {
         const char *text;
@@ -206,7 +202,7 @@ static void sizes_can_have_units(void **state)
 }
 
 /* Unset limits are a part of memory_max, within bounds; set ones are kept. */
-static void unset_limits_are_derived_from_memory_max(void **state)
+TEST(unset_limits_are_derived_from_memory_max)
 {
     enum { KIB = 1024, MIB = 1024 * 1024 };
     struct {
@@ -243,7 +239,7 @@ static void unset_limits_are_derived_from_memory_max(void **state)
     }
 }
 
-static void format_of_addresses_is_checked(void **state)
+TEST(format_of_addresses_is_checked)
 {
     struct {
         const char *address;
@@ -296,7 +292,7 @@ static void format_of_addresses_is_checked(void **state)
     }
 }
 
-static void every_error_is_reported_with_its_line(void **state)
+TEST(every_error_is_reported_with_its_line)
 {
     struct {
         const char *text;
@@ -458,7 +454,7 @@ static void every_error_is_reported_with_its_line(void **state)
     }
 }
 
-static void more_than_nine_nodes_are_an_error(void **state)
+TEST(more_than_nine_nodes_are_an_error)
 {
     for (int n = 8; n <= 12; n++) {
         char text[2048] = "node_id = 1\ndata_dir = \"/d\"\ndatabase = \"x\"\n";
@@ -478,7 +474,7 @@ static void more_than_nine_nodes_are_an_error(void **state)
     }
 }
 
-static void line_ends_comments_and_variables_are_parsed(void **state)
+TEST(line_ends_comments_and_variables_are_parsed)
 {
     setenv("WBNODE_CONFIG_TEST", "secret", 1);
     const char *rows[] = {"groups = 7\r\n", "groups = 7", "# x\n// x\n/* x\n x */ groups = 7 # x",
@@ -499,7 +495,7 @@ static void line_ends_comments_and_variables_are_parsed(void **state)
     }
 }
 
-static void redis_address_of_each_node_is_read(void **state)
+TEST(redis_address_of_each_node_is_read)
 {
     for (int n = 3; n <= 10; n++) {
         char text[2048] = "node_id = 1\ndata_dir = \"/d\"\ndatabase = \"x\"\n";
@@ -520,7 +516,7 @@ static void redis_address_of_each_node_is_read(void **state)
     }
 }
 
-static void allow_few_nodes_permits_fewer_than_three(void **state)
+TEST(allow_few_nodes_permits_fewer_than_three)
 {
     struct config c;
     char errmsg[512];
@@ -532,7 +528,7 @@ static void allow_few_nodes_permits_fewer_than_three(void **state)
     config_deinit(&c);
 }
 
-static void unreadable_file_is_named_in_the_error(void **state)
+TEST(unreadable_file_is_named_in_the_error)
 {
     struct config c;
     char errmsg[512];
@@ -540,7 +536,7 @@ static void unreadable_file_is_named_in_the_error(void **state)
     assert_string_equal(errmsg, "/nonexistent/wbnode.conf: cannot be read: No such file or directory");
 }
 
-static void binary_or_oversized_file_is_rejected(void **state)
+TEST(binary_or_oversized_file_is_rejected)
 {
     struct config c;
     char errmsg[512];
@@ -550,7 +546,7 @@ static void binary_or_oversized_file_is_rejected(void **state)
     assert_string_equal(errmsg, "/dev/zero:1: this is no configuration file: it is longer than 1 MiB");
 }
 
-static void error_message_is_cut_to_the_buffer(void **state)
+TEST(error_message_is_cut_to_the_buffer)
 {
     struct file f;
     file_write(&f, GOOD "groups = 0\n");
@@ -565,7 +561,7 @@ static void error_message_is_cut_to_the_buffer(void **state)
     unlink(f.path);
 }
 
-static void example_file_loads_and_shows_all_defaults(void **state)
+TEST(example_file_loads_and_shows_all_defaults)
 {
     struct config c;
     char errmsg[512] = "";
@@ -614,7 +610,7 @@ static void example_file_loads_and_shows_all_defaults(void **state)
     config_deinit(&plain);
 }
 
-static void default_of_memory_max_follows_the_memory(void **state)
+TEST(default_of_memory_max_follows_the_memory)
 {
     static const struct {
         const char *text;
@@ -669,7 +665,7 @@ static int remove_one(const char *path, const struct stat *st, int type, struct 
     return remove(path);
 }
 
-static void memory_is_the_least_of_machine_and_cgroups(void **state)
+TEST(memory_is_the_least_of_machine_and_cgroups)
 {
     /* Each row adds a file to those above it. */
     static const struct {
@@ -702,7 +698,7 @@ static void memory_is_the_least_of_machine_and_cgroups(void **state)
 #define SECRET          "secret = hush-456789-123456789-123456789- "
 #define TLS(mode, name) "tls { mode = " mode " certificate = " name ".crt key = " name ".key ca = ca.crt }\n"
 
-static void peers_give_the_proof_that_is_configured(void **state)
+TEST(peers_give_the_proof_that_is_configured)
 {
     static const char *const cases[][2] = {
         {"", "[none]"},
@@ -783,7 +779,7 @@ static void load_trust(const char *settings, struct peer_trust *out)
     config_deinit(&c);
 }
 
-static void peer_settings_may_change_only_in_rounds(void **state)
+TEST(peer_settings_may_change_only_in_rounds)
 {
     /* The settings in force, the new ones, and the refusal. */
     static const char *const cases[][3] = {
@@ -833,29 +829,4 @@ static void peer_settings_may_change_only_in_rounds(void **state)
     }
     assert_int_equal(chdir("/"), 0);
     test_certificates_destroy(dir);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(minimal_file_gets_all_defaults),
-        cmocka_unit_test(every_option_can_be_set),
-        cmocka_unit_test(sizes_can_have_units),
-        cmocka_unit_test(unset_limits_are_derived_from_memory_max),
-        cmocka_unit_test(format_of_addresses_is_checked),
-        cmocka_unit_test(every_error_is_reported_with_its_line),
-        cmocka_unit_test(more_than_nine_nodes_are_an_error),
-        cmocka_unit_test(line_ends_comments_and_variables_are_parsed),
-        cmocka_unit_test(redis_address_of_each_node_is_read),
-        cmocka_unit_test(allow_few_nodes_permits_fewer_than_three),
-        cmocka_unit_test(unreadable_file_is_named_in_the_error),
-        cmocka_unit_test(binary_or_oversized_file_is_rejected),
-        cmocka_unit_test(error_message_is_cut_to_the_buffer),
-        cmocka_unit_test(example_file_loads_and_shows_all_defaults),
-        cmocka_unit_test(default_of_memory_max_follows_the_memory),
-        cmocka_unit_test(memory_is_the_least_of_machine_and_cgroups),
-        cmocka_unit_test(peer_settings_may_change_only_in_rounds),
-        cmocka_unit_test(peers_give_the_proof_that_is_configured),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,19 +1,14 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "node/group/gather.h"
+#include "proto/test/test.h"
 
-static void few_clients_never_wait(void **state)
+TEST(few_clients_never_wait)
 {
     struct gather g = {0};
     gather_applied(&g, 0x7f);
     assert_int_equal(gather_until_ms(&g, 1, 1, 100, 2), 0);
 }
 
-static void an_entry_waits_until_most_clients_are_back_or_it_is_large(void **state)
+TEST(an_entry_waits_until_most_clients_are_back_or_it_is_large)
 {
     struct gather g = {0};
     gather_applied(&g, 0xffff);
@@ -26,7 +21,7 @@ static void an_entry_waits_until_most_clients_are_back_or_it_is_large(void **sta
     assert_int_equal(gather_until_ms(&g, 1, 1, 103, 0), 0);
 }
 
-static void waits_in_vain_become_rare(void **state)
+TEST(waits_in_vain_become_rare)
 {
     struct gather g = {0};
     unsigned waits = 0;
@@ -36,14 +31,4 @@ static void waits_in_vain_become_rare(void **state)
         assert_int_equal(gather_until_ms(&g, 1, 1, now_ms + 2, 2), 0);
     }
     assert_in_range(waits, 10, 50);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(few_clients_never_wait),
-        cmocka_unit_test(an_entry_waits_until_most_clients_are_back_or_it_is_large),
-        cmocka_unit_test(waits_in_vain_become_rare),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

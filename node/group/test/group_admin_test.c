@@ -4,9 +4,8 @@
 
 /* ---- The state of a key ---- */
 
-static void key_status_follows_a_key_through_its_life(void **state)
+TEST(key_status_follows_a_key_through_its_life)
 {
-    (void)state;
     struct fixture f;
     struct ask w;
     fixture_init(&f, 0, false, true);
@@ -49,9 +48,8 @@ static void key_status_follows_a_key_through_its_life(void **state)
     fixture_deinit(&f);
 }
 
-static void key_status_distinguishes_absent_deleted_expired_and_unknown(void **state)
+TEST(key_status_distinguishes_absent_deleted_expired_and_unknown)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -82,9 +80,8 @@ static void key_status_distinguishes_absent_deleted_expired_and_unknown(void **s
     fixture_deinit(&f);
 }
 
-static void key_status_explains_a_quarantined_key(void **state)
+TEST(key_status_explains_a_quarantined_key)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     quarantine_now(&f, "bad", "v");
@@ -100,9 +97,8 @@ static void key_status_explains_a_quarantined_key(void **state)
     fixture_deinit(&f);
 }
 
-static void key_status_that_exceeds_a_message_is_rejected(void **state)
+TEST(key_status_that_exceeds_a_message_is_rejected)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -122,9 +118,8 @@ static void key_status_that_exceeds_a_message_is_rejected(void **state)
 
 /* ---- The quarantine ---- */
 
-static void the_list_shows_the_quarantine_oldest_first(void **state)
+TEST(the_list_shows_the_quarantine_oldest_first)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     char key[16];
@@ -159,9 +154,8 @@ static void the_list_shows_the_quarantine_oldest_first(void **state)
     fixture_deinit(&f);
 }
 
-static void a_list_ends_at_the_message_limit_and_keeps_its_values(void **state)
+TEST(a_list_ends_at_the_message_limit_and_keeps_its_values)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     char key[16];
@@ -192,9 +186,8 @@ static void a_list_ends_at_the_message_limit_and_keeps_its_values(void **state)
     fixture_deinit(&f);
 }
 
-static void retry_makes_the_given_keys_or_all_due_at_once(void **state)
+TEST(retry_makes_the_given_keys_or_all_due_at_once)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -222,9 +215,8 @@ static void retry_makes_the_given_keys_or_all_due_at_once(void **state)
 
 /* ---- Lease, deadline, leadership ---- */
 
-static void without_a_lease_an_answer_waits_for_a_barrier(void **state)
+TEST(without_a_lease_an_answer_waits_for_a_barrier)
 {
-    (void)state;
     static const enum group_admin_kind kinds[] = {
         ADMIN_KEY_STATUS, ADMIN_QUARANTINE_LIST, ADMIN_QUARANTINE_RETRY, ADMIN_CONTROL, ADMIN_VERIFY};
     for (unsigned i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
@@ -253,9 +245,8 @@ static void without_a_lease_an_answer_waits_for_a_barrier(void **state)
     }
 }
 
-static void a_follower_rejects_admin_requests(void **state)
+TEST(a_follower_rejects_admin_requests)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -268,9 +259,8 @@ static void a_follower_rejects_admin_requests(void **state)
     fixture_deinit(&f);
 }
 
-static void a_deadline_distinguishes_unknown_from_not_done(void **state)
+TEST(a_deadline_distinguishes_unknown_from_not_done)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask logged, blocked, unproved;
     fixture_init(&f, 0, false, true);
@@ -290,21 +280,4 @@ static void a_deadline_distinguishes_unknown_from_not_done(void **state)
     fixture_commit(&f, UINT32_MAX);
     assert_true(group_state(f.group)->control.paused);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(key_status_follows_a_key_through_its_life),
-        cmocka_unit_test(key_status_distinguishes_absent_deleted_expired_and_unknown),
-        cmocka_unit_test(key_status_explains_a_quarantined_key),
-        cmocka_unit_test(key_status_that_exceeds_a_message_is_rejected),
-        cmocka_unit_test(the_list_shows_the_quarantine_oldest_first),
-        cmocka_unit_test(a_list_ends_at_the_message_limit_and_keeps_its_values),
-        cmocka_unit_test(retry_makes_the_given_keys_or_all_due_at_once),
-        cmocka_unit_test(without_a_lease_an_answer_waits_for_a_barrier),
-        cmocka_unit_test(a_follower_rejects_admin_requests),
-        cmocka_unit_test(a_deadline_distinguishes_unknown_from_not_done),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

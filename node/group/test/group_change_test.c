@@ -91,7 +91,7 @@ static void propose(struct fixture *f, Wblog__Entry *entry)
     assert_int_equal(group_propose_entry(f->group, entry, 0, true, &index), STATUS_OK);
 }
 
-static void only_large_values_at_level_3_become_changes(void **state)
+TEST(only_large_values_at_level_3_become_changes)
 {
     struct fixture f;
     begin(&f, LEVEL_STATE_CHECKS, LARGE_BYTES);
@@ -102,7 +102,7 @@ static void only_large_values_at_level_3_become_changes(void **state)
     fixture_deinit(&f);
 }
 
-static void a_base_may_be_applied_in_flight_or_in_the_same_entry(void **state)
+TEST(a_base_may_be_applied_in_flight_or_in_the_same_entry)
 {
     struct fixture f;
     struct ask a;
@@ -119,7 +119,7 @@ static void a_base_may_be_applied_in_flight_or_in_the_same_entry(void **state)
     fixture_deinit(&f);
 }
 
-static void a_refused_write_is_no_base(void **state)
+TEST(a_refused_write_is_no_base)
 {
     struct fixture f;
     struct ask a;
@@ -133,7 +133,7 @@ static void a_refused_write_is_no_base(void **state)
     fixture_deinit(&f);
 }
 
-static void a_retained_value_is_a_base_and_a_clean_one_is_not(void **state)
+TEST(a_retained_value_is_a_base_and_a_clean_one_is_not)
 {
     for (unsigned retained = 0; retained <= 1; retained++) {
         struct fixture f;
@@ -146,7 +146,7 @@ static void a_retained_value_is_a_base_and_a_clean_one_is_not(void **state)
     }
 }
 
-static void behind_a_flushed_only_a_queued_value_is_a_base(void **state)
+TEST(behind_a_flushed_only_a_queued_value_is_a_base)
 {
     for (unsigned queued = 0; queued <= 1; queued++) {
         struct fixture f;
@@ -160,7 +160,7 @@ static void behind_a_flushed_only_a_queued_value_is_a_base(void **state)
     }
 }
 
-static void a_value_that_is_being_forgotten_is_no_base(void **state)
+TEST(a_value_that_is_being_forgotten_is_no_base)
 {
     struct fixture f;
     begin(&f, LEVEL_TABLES, LARGE_BYTES);
@@ -180,7 +180,7 @@ static void a_value_that_is_being_forgotten_is_no_base(void **state)
     fixture_deinit(&f);
 }
 
-static void behind_a_quarantine_drop_all_is_whole_and_fits_its_entry(void **state)
+TEST(behind_a_quarantine_drop_all_is_whole_and_fits_its_entry)
 {
     struct fixture f;
     begin(&f, LEVEL_TABLES, LARGE_BYTES);
@@ -210,7 +210,7 @@ static void assert_request_ok(struct group_request *r)
     assert_int_equal(r->status, STATUS_OK);
 }
 
-static void many_transactions_on_one_value_make_one_change(void **state)
+TEST(many_transactions_on_one_value_make_one_change)
 {
     enum { N = 30 };
     struct fixture f;
@@ -228,19 +228,4 @@ static void many_transactions_on_one_value_make_one_change(void **state)
     assert_commits(&f, "c");
     assert_int_equal(state_entry_value_len(state_find(&f.group->state, key)), LARGE_BYTES + N);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(only_large_values_at_level_3_become_changes),
-        cmocka_unit_test(a_base_may_be_applied_in_flight_or_in_the_same_entry),
-        cmocka_unit_test(a_refused_write_is_no_base),
-        cmocka_unit_test(a_retained_value_is_a_base_and_a_clean_one_is_not),
-        cmocka_unit_test(behind_a_flushed_only_a_queued_value_is_a_base),
-        cmocka_unit_test(a_value_that_is_being_forgotten_is_no_base),
-        cmocka_unit_test(behind_a_quarantine_drop_all_is_whole_and_fits_its_entry),
-        cmocka_unit_test(many_transactions_on_one_value_make_one_change),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

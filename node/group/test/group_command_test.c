@@ -3,9 +3,8 @@
 
 /* ---- Dropping quarantined keys ---- */
 
-static void a_drop_is_answered_with_its_count_when_it_has_applied(void **state)
+TEST(a_drop_is_answered_with_its_count_when_it_has_applied)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     struct ask w;
@@ -34,9 +33,8 @@ static void a_drop_is_answered_with_its_count_when_it_has_applied(void **state)
     fixture_deinit(&f);
 }
 
-static void a_drop_needs_keys(void **state)
+TEST(a_drop_needs_keys)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     struct bytes keys[ADMIN_DROP_KEYS_MAX + 1];
@@ -69,9 +67,8 @@ static void drop_many(struct fixture *f, struct admin_ask *x, char names[MANY][1
     ask_quarantine(f, x, ADMIN_QUARANTINE_DROP, keys, MANY);
 }
 
-static void a_long_drop_leaves_space_in_the_log(void **state)
+TEST(a_long_drop_leaves_space_in_the_log)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     char names[MANY][16];
@@ -88,9 +85,8 @@ static void a_long_drop_leaves_space_in_the_log(void **state)
     fixture_deinit(&f);
 }
 
-static void a_drop_interrupted_by_the_end_of_leadership_is_unknown(void **state)
+TEST(a_drop_interrupted_by_the_end_of_leadership_is_unknown)
 {
-    (void)state;
     /* number of applied entries before the interruption: in the log, between two parts, near the end */
     static const unsigned moments[] = {0, 1, 7, 8, 9, 16, 19};
     for (unsigned i = 0; i < sizeof moments / sizeof moments[0]; i++) {
@@ -110,9 +106,8 @@ static void a_drop_interrupted_by_the_end_of_leadership_is_unknown(void **state)
     }
 }
 
-static void a_command_that_cannot_be_proposed_is_not_executed(void **state)
+TEST(a_command_that_cannot_be_proposed_is_not_executed)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -132,9 +127,8 @@ static void a_command_that_cannot_be_proposed_is_not_executed(void **state)
     fixture_deinit(&f);
 }
 
-static void a_drop_whose_second_part_cannot_be_proposed_is_unknown(void **state)
+TEST(a_drop_whose_second_part_cannot_be_proposed_is_unknown)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     char names[MANY][16];
@@ -150,9 +144,8 @@ static void a_drop_whose_second_part_cannot_be_proposed_is_unknown(void **state)
 
 /* ---- Flush settings ---- */
 
-static void settings_are_merged_and_can_be_reset(void **state)
+TEST(settings_are_merged_and_can_be_reset)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -205,9 +198,8 @@ static void settings_are_merged_and_can_be_reset(void **state)
     fixture_deinit(&f);
 }
 
-static void concurrent_setting_changes_do_not_undo_each_other(void **state)
+TEST(concurrent_setting_changes_do_not_undo_each_other)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask pause, rows, age;
     fixture_init(&f, 0, false, true);
@@ -233,9 +225,8 @@ static void concurrent_setting_changes_do_not_undo_each_other(void **state)
     fixture_deinit(&f);
 }
 
-static void a_setting_change_of_an_old_term_does_not_block_new_ones(void **state)
+TEST(a_setting_change_of_an_old_term_does_not_block_new_ones)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask lost, x;
     fixture_init(&f, 0, false, true);
@@ -254,9 +245,8 @@ static void a_setting_change_of_an_old_term_does_not_block_new_ones(void **state
     fixture_deinit(&f);
 }
 
-static void settings_outside_the_stated_bounds_are_rejected(void **state)
+TEST(settings_outside_the_stated_bounds_are_rejected)
 {
-    (void)state;
     const struct {
         struct state_control c;
         bool good;
@@ -309,9 +299,8 @@ static void lose(struct fixture *f, const char *key)
     fixture_elect(f, 2, 0);
 }
 
-static void a_loss_is_acknowledged_with_its_count(void **state)
+TEST(a_loss_is_acknowledged_with_its_count)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -340,9 +329,8 @@ static void a_loss_is_acknowledged_with_its_count(void **state)
 
 /* ---- Forgetting ---- */
 
-static void forget_spares_dirty_keys_and_other_versions(void **state)
+TEST(forget_spares_dirty_keys_and_other_versions)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -367,9 +355,8 @@ static void forget_spares_dirty_keys_and_other_versions(void **state)
     fixture_deinit(&f);
 }
 
-static void many_keys_are_forgotten_in_several_entries(void **state)
+TEST(many_keys_are_forgotten_in_several_entries)
 {
-    (void)state;
     enum { N = LIMIT_REQUEST_KEYS };
     struct fixture f;
     struct admin_ask x;
@@ -409,9 +396,8 @@ static uint64_t some_number(uint32_t *seed)
     return edges[(*seed >> 8) % (sizeof edges / sizeof edges[0])];
 }
 
-static void any_arguments_get_exactly_one_answer(void **state)
+TEST(any_arguments_get_exactly_one_answer)
 {
-    (void)state;
     uint32_t seed = 20240501;
     print_message("seed %u\n", seed);
     struct fixture f;
@@ -478,7 +464,7 @@ static void any_arguments_get_exactly_one_answer(void **state)
     fixture_deinit(&f);
 }
 
-static void forget_key_also_drops_a_copy_that_it_did_not_know_of(void **state)
+TEST(forget_key_also_drops_a_copy_that_it_did_not_know_of)
 {
     struct fixture f;
     struct admin_ask x;
@@ -515,7 +501,7 @@ static void expect_the_sentence(struct group_request *r)
     list_entry(r, struct ask, r)->done = true;
 }
 
-static void a_refusal_keeps_its_sentence_while_it_waits_for_the_lease(void **state)
+TEST(a_refusal_keeps_its_sentence_while_it_waits_for_the_lease)
 {
     struct fixture f;
     struct bytes key = bytes_from_text("k");
@@ -546,7 +532,7 @@ static void ask_members(struct fixture *f, struct admin_ask *x, const struct mem
     fixture_turn(f);
 }
 
-static void of_two_lists_with_one_version_the_first_counts(void **state)
+TEST(of_two_lists_with_one_version_the_first_counts)
 {
     struct fixture f;
     struct admin_ask x, y;
@@ -569,28 +555,4 @@ static void of_two_lists_with_one_version_the_first_counts(void **state)
     assert_admin_done(&y, STATUS_UNAVAILABLE);
     assert_non_null(members_find(group_state(f.group)->members, 1));
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(of_two_lists_with_one_version_the_first_counts),
-        cmocka_unit_test(a_drop_is_answered_with_its_count_when_it_has_applied),
-        cmocka_unit_test(a_drop_needs_keys),
-        cmocka_unit_test(a_long_drop_leaves_space_in_the_log),
-        cmocka_unit_test(a_drop_interrupted_by_the_end_of_leadership_is_unknown),
-        cmocka_unit_test(a_command_that_cannot_be_proposed_is_not_executed),
-        cmocka_unit_test(a_drop_whose_second_part_cannot_be_proposed_is_unknown),
-        cmocka_unit_test(settings_are_merged_and_can_be_reset),
-        cmocka_unit_test(concurrent_setting_changes_do_not_undo_each_other),
-        cmocka_unit_test(a_setting_change_of_an_old_term_does_not_block_new_ones),
-        cmocka_unit_test(settings_outside_the_stated_bounds_are_rejected),
-        cmocka_unit_test(a_loss_is_acknowledged_with_its_count),
-        cmocka_unit_test(forget_spares_dirty_keys_and_other_versions),
-        cmocka_unit_test(many_keys_are_forgotten_in_several_entries),
-        cmocka_unit_test(any_arguments_get_exactly_one_answer),
-        cmocka_unit_test(forget_key_also_drops_a_copy_that_it_did_not_know_of),
-        cmocka_unit_test(a_refusal_keeps_its_sentence_while_it_waits_for_the_lease),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

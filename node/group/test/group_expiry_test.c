@@ -21,9 +21,8 @@ static void set_for_now(struct fixture *f, const char *key, uint64_t ms)
     assert_done(&a, STATUS_OK);
 }
 
-static void an_expired_key_disappears_for_readers_and_from_memory(void **state)
+TEST(an_expired_key_disappears_for_readers_and_from_memory)
 {
-    (void)state;
     struct fixture f;
     struct ask before, inspect, after, again;
     fixture_init(&f, 0, false, true);
@@ -47,9 +46,8 @@ static void an_expired_key_disappears_for_readers_and_from_memory(void **state)
     fixture_deinit(&f);
 }
 
-static void expired_keys_are_deleted_together_without_a_request(void **state)
+TEST(expired_keys_are_deleted_together_without_a_request)
 {
-    (void)state;
     struct fixture f;
     char key[16];
     fixture_init(&f, 0, false, true);
@@ -73,9 +71,8 @@ static void expired_keys_are_deleted_together_without_a_request(void **state)
     fixture_deinit(&f);
 }
 
-static void a_dirty_key_that_expires_does_not_reach_the_database(void **state)
+TEST(a_dirty_key_that_expires_does_not_reach_the_database)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_for_now(&f, "k", 20);
@@ -89,9 +86,8 @@ static void a_dirty_key_that_expires_does_not_reach_the_database(void **state)
     fixture_deinit(&f);
 }
 
-static void an_increment_of_an_expired_key_starts_at_zero(void **state)
+TEST(an_increment_of_an_expired_key_starts_at_zero)
 {
-    (void)state;
     struct fixture f;
     struct ask first, incr;
     fixture_init(&f, 0, false, true);
@@ -111,9 +107,8 @@ static void an_increment_of_an_expired_key_starts_at_zero(void **state)
     fixture_deinit(&f);
 }
 
-static void an_expired_row_is_a_miss_and_is_deleted(void **state)
+TEST(an_expired_row_is_a_miss_and_is_deleted)
 {
-    (void)state;
     struct fixture f;
     struct ask get;
     fixture_init(&f, 0, false, true);
@@ -132,9 +127,8 @@ static void an_expired_row_is_a_miss_and_is_deleted(void **state)
     fixture_deinit(&f);
 }
 
-static void a_follower_uses_committed_stamps_and_deletes_nothing(void **state)
+TEST(a_follower_uses_committed_stamps_and_deletes_nothing)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b;
     fixture_init(&f, 0, false, true);
@@ -155,9 +149,8 @@ static void a_follower_uses_committed_stamps_and_deletes_nothing(void **state)
     fixture_deinit(&f);
 }
 
-static void over_the_dirty_limit_expired_keys_are_hidden_but_not_deleted(void **state)
+TEST(over_the_dirty_limit_expired_keys_are_hidden_but_not_deleted)
 {
-    (void)state;
     struct fixture f;
     static char big[100 * 1024 + 1];
     char key[16];
@@ -192,18 +185,4 @@ static void over_the_dirty_limit_expired_keys_are_hidden_but_not_deleted(void **
     assert_int_equal(info.expired, 1); /* a read must get the correct answer */
     assert_true(f.proposals > before);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_expired_key_disappears_for_readers_and_from_memory),
-        cmocka_unit_test(expired_keys_are_deleted_together_without_a_request),
-        cmocka_unit_test(a_dirty_key_that_expires_does_not_reach_the_database),
-        cmocka_unit_test(an_increment_of_an_expired_key_starts_at_zero),
-        cmocka_unit_test(an_expired_row_is_a_miss_and_is_deleted),
-        cmocka_unit_test(a_follower_uses_committed_stamps_and_deletes_nothing),
-        cmocka_unit_test(over_the_dirty_limit_expired_keys_are_hidden_but_not_deleted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

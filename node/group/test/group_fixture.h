@@ -2,18 +2,14 @@
 #ifndef WB_NODE_GROUP_FIXTURE_H
 #define WB_NODE_GROUP_FIXTURE_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/flush_batch.h"
 #include "node/group/group.h"
 #include "proto/log_entry.h"
+#include "proto/test/test.h"
 
 struct logged {
     struct list link;

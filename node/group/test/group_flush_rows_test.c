@@ -1,16 +1,12 @@
 /* How a group handles refused rows, and how operators control its flush: the order of QUARANTINE and
  * COMMIT, the results of waiting requests, retries, the rate limit, pause, settings, heartbeats; and
  * transactions, whose rows stay in one batch. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/test/group_admin_test_help.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 
 static struct group_info info_of(const struct fixture *f)
 {
@@ -96,9 +92,8 @@ static struct flush_fault fault_of(const char *key)
         .key = bytes_from_text(key), .sqlstate = "23514", .message = "violates check \"positive\""};
 }
 
-static void the_quarantine_is_in_the_log_before_the_commit(void **state)
+TEST(the_quarantine_is_in_the_log_before_the_commit)
 {
-    (void)state;
     struct fixture f;
     struct waiter good, bad;
     fixture_init(&f, 0, false, true);
@@ -135,9 +130,8 @@ static void the_quarantine_is_in_the_log_before_the_commit(void **state)
     fixture_deinit(&f);
 }
 
-static void after_a_disconnect_before_the_commit_the_other_rows_are_written_again(void **state)
+TEST(after_a_disconnect_before_the_commit_the_other_rows_are_written_again)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     dirty(&f, 3);
@@ -169,9 +163,8 @@ static void after_a_disconnect_before_the_commit_the_other_rows_are_written_agai
     fixture_deinit(&f);
 }
 
-static void a_request_for_a_newer_value_waits_until_that_was_tried(void **state)
+TEST(a_request_for_a_newer_value_waits_until_that_was_tried)
 {
-    (void)state;
     struct fixture f;
     struct waiter first, second;
     fixture_init(&f, 0, false, true);
@@ -213,9 +206,8 @@ static void a_request_for_a_newer_value_waits_until_that_was_tried(void **state)
     fixture_deinit(&f);
 }
 
-static void a_refused_row_is_tried_again_with_back_off(void **state)
+TEST(a_refused_row_is_tried_again_with_back_off)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     quarantine_now(&f, "bad", "-1");
@@ -244,9 +236,8 @@ static void a_refused_row_is_tried_again_with_back_off(void **state)
     fixture_deinit(&f);
 }
 
-static void the_rate_limit_bounds_the_rows_per_second(void **state)
+TEST(the_rate_limit_bounds_the_rows_per_second)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     enum { PER_SECOND = 20, BURST = 2 };
@@ -278,9 +269,8 @@ static void the_rate_limit_bounds_the_rows_per_second(void **state)
     fixture_deinit(&f);
 }
 
-static void a_paused_flush_sends_nothing_and_reports_it(void **state)
+TEST(a_paused_flush_sends_nothing_and_reports_it)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     struct waiter w;
@@ -321,9 +311,8 @@ static void a_paused_flush_sends_nothing_and_reports_it(void **state)
     fixture_deinit(&f);
 }
 
-static void operators_settings_apply_at_once_and_to_the_next_leader(void **state)
+TEST(operators_settings_apply_at_once_and_to_the_next_leader)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     fixture_init(&f, 0, false, true);
@@ -371,9 +360,8 @@ static void operators_settings_apply_at_once_and_to_the_next_leader(void **state
     fixture_deinit(&f);
 }
 
-static void heartbeats_say_recovering_until_the_last_row_is_written(void **state)
+TEST(heartbeats_say_recovering_until_the_last_row_is_written)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     retain(&f, 1000000, 1 << 20);
@@ -442,9 +430,8 @@ static void apply_writes(struct fixture *f, uint32_t n, bool tied)
     fixture_apply(f, &entry);
 }
 
-static void a_transaction_waits_until_nothing_is_in_flight(void **state)
+TEST(a_transaction_waits_until_nothing_is_in_flight)
 {
-    (void)state;
     enum { ROWS = 10 }; /* a full batch, which may be sent behind another one */
     for (int tied = 0; tied < 2; tied++) {
         struct fixture f;
@@ -472,9 +459,8 @@ static void a_transaction_waits_until_nothing_is_in_flight(void **state)
     }
 }
 
-static void only_a_begin_with_cut_divides_a_transaction(void **state)
+TEST(only_a_begin_with_cut_divides_a_transaction)
 {
-    (void)state;
     static const struct {
         bool has_cut, cut;
         uint32_t rows;
@@ -503,9 +489,8 @@ static void only_a_begin_with_cut_divides_a_transaction(void **state)
     }
 }
 
-static void a_transaction_that_takes_too_long_stays_whole(void **state)
+TEST(a_transaction_that_takes_too_long_stays_whole)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     apply_writes(&f, 16, true);
@@ -525,22 +510,4 @@ static void a_transaction_that_takes_too_long_stays_whole(void **state)
     assert_int_equal(newest(&f)->upserts, 16);
     assert_int_equal(group_state(f.group)->tied, 0);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_quarantine_is_in_the_log_before_the_commit),
-        cmocka_unit_test(after_a_disconnect_before_the_commit_the_other_rows_are_written_again),
-        cmocka_unit_test(a_request_for_a_newer_value_waits_until_that_was_tried),
-        cmocka_unit_test(a_refused_row_is_tried_again_with_back_off),
-        cmocka_unit_test(the_rate_limit_bounds_the_rows_per_second),
-        cmocka_unit_test(a_paused_flush_sends_nothing_and_reports_it),
-        cmocka_unit_test(operators_settings_apply_at_once_and_to_the_next_leader),
-        cmocka_unit_test(heartbeats_say_recovering_until_the_last_row_is_written),
-        cmocka_unit_test(a_transaction_waits_until_nothing_is_in_flight),
-        cmocka_unit_test(only_a_begin_with_cut_divides_a_transaction),
-        cmocka_unit_test(a_transaction_that_takes_too_long_stays_whole),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
 /* How a group drives its flush: claim, fence, batches, failures, and a new leader that settles. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/test/group_fixture.h"
+#include "proto/test/test.h"
 
 static struct group_info info_of(const struct fixture *f)
 {
@@ -26,9 +22,8 @@ static void dirty(struct fixture *f, int n)
     }
 }
 
-static void a_new_cluster_claims_the_database_and_acquires_the_fence(void **state)
+TEST(a_new_cluster_claims_the_database_and_acquires_the_fence)
 {
-    (void)state;
     struct fixture f;
     struct ask early;
     fixture_init(&f, 0, false, false);
@@ -47,9 +42,8 @@ static void a_new_cluster_claims_the_database_and_acquires_the_fence(void **stat
     fixture_deinit(&f);
 }
 
-static void a_foreign_database_halts_the_flush_with_a_message(void **state)
+TEST(a_foreign_database_halts_the_flush_with_a_message)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, false);
     fixture_turn(&f);
@@ -67,9 +61,8 @@ static void a_foreign_database_halts_the_flush_with_a_message(void **state)
     fixture_deinit(&f);
 }
 
-static void a_leader_without_a_lease_does_not_refuse_its_successors_claim(void **state)
+TEST(a_leader_without_a_lease_does_not_refuse_its_successors_claim)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, false);
     fixture_turn(&f);
@@ -82,9 +75,8 @@ static void a_leader_without_a_lease_does_not_refuse_its_successors_claim(void *
     fixture_deinit(&f);
 }
 
-static void an_adopted_database_determines_the_version_base(void **state)
+TEST(an_adopted_database_determines_the_version_base)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, true, false);
     fixture_turn(&f);
@@ -105,9 +97,8 @@ static void an_adopted_database_determines_the_version_base(void **state)
     fixture_deinit(&f);
 }
 
-static void a_database_whose_versions_are_used_up_is_not_adopted(void **state)
+TEST(a_database_whose_versions_are_used_up_is_not_adopted)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, true, false);
     fixture_turn(&f);
@@ -117,9 +108,8 @@ static void a_database_whose_versions_are_used_up_is_not_adopted(void **state)
     fixture_deinit(&f);
 }
 
-static void other_groups_adopt_the_identity_of_group_0(void **state)
+TEST(other_groups_adopt_the_identity_of_group_0)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 1, false, false);
     fixture_turn(&f);
@@ -141,9 +131,8 @@ static void other_groups_adopt_the_identity_of_group_0(void **state)
 
 /* It may be this cluster: group 0 may have claimed it, and this node not know that yet. So the flush is
  * not halted. */
-static void other_groups_report_why_group_0_cannot_claim(void **state)
+TEST(other_groups_report_why_group_0_cannot_claim)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 1, false, false);
     fixture_turn(&f);
@@ -165,9 +154,8 @@ static void other_groups_report_why_group_0_cannot_claim(void **state)
     fixture_deinit(&f);
 }
 
-static void rows_wait_for_the_flush_age_and_coalesce(void **state)
+TEST(rows_wait_for_the_flush_age_and_coalesce)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     for (int i = 0; i < 50; i++) {
@@ -190,9 +178,8 @@ static void rows_wait_for_the_flush_age_and_coalesce(void **state)
     fixture_deinit(&f);
 }
 
-static void rows_near_the_flush_age_are_included_and_younger_ones_wait(void **state)
+TEST(rows_near_the_flush_age_are_included_and_younger_ones_wait)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "old", "v");
@@ -219,9 +206,8 @@ static void rows_near_the_flush_age_are_included_and_younger_ones_wait(void **st
     fixture_deinit(&f);
 }
 
-static void a_row_that_a_request_waits_for_is_flushed_at_once(void **state)
+TEST(a_row_that_a_request_waits_for_is_flushed_at_once)
 {
-    (void)state;
     struct fixture f;
     struct ask clean, a;
     fixture_init(&f, 0, false, true);
@@ -242,9 +228,8 @@ static void a_row_that_a_request_waits_for_is_flushed_at_once(void **state)
     fixture_deinit(&f);
 }
 
-static void two_full_batches_may_be_in_flight(void **state)
+TEST(two_full_batches_may_be_in_flight)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     dirty(&f, 25);
@@ -268,9 +253,8 @@ static void two_full_batches_may_be_in_flight(void **state)
     fixture_deinit(&f);
 }
 
-static void a_failed_batch_is_settled_by_the_fence_row_and_written_again(void **state)
+TEST(a_failed_batch_is_settled_by_the_fence_row_and_written_again)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -297,9 +281,8 @@ static void a_failed_batch_is_settled_by_the_fence_row_and_written_again(void **
     fixture_deinit(&f);
 }
 
-static void a_commit_whose_answer_was_lost_is_settled_as_flushed(void **state)
+TEST(a_commit_whose_answer_was_lost_is_settled_as_flushed)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -317,9 +300,8 @@ static void a_commit_whose_answer_was_lost_is_settled_as_flushed(void **state)
     fixture_deinit(&f);
 }
 
-static void a_new_leader_settles_the_old_leaders_batches(void **state)
+TEST(a_new_leader_settles_the_old_leaders_batches)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     dirty(&f, 20);
@@ -346,9 +328,8 @@ static void a_new_leader_settles_the_old_leaders_batches(void **state)
     fixture_deinit(&f);
 }
 
-static void a_begin_that_applies_after_a_disconnect_is_settled(void **state)
+TEST(a_begin_that_applies_after_a_disconnect_is_settled)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v");
@@ -368,9 +349,8 @@ static void a_begin_that_applies_after_a_disconnect_is_settled(void **state)
     fixture_deinit(&f);
 }
 
-static void a_database_newer_than_the_log_halts_the_flush(void **state)
+TEST(a_database_newer_than_the_log_halts_the_flush)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -392,9 +372,8 @@ static void a_database_newer_than_the_log_halts_the_flush(void **state)
 }
 
 /* This group retains no flushed rows, so it cannot write the lost ones again: it counts them. */
-static void rows_lost_by_a_database_that_went_back_in_time_are_counted(void **state)
+TEST(rows_lost_by_a_database_that_went_back_in_time_are_counted)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -420,9 +399,8 @@ static void rows_lost_by_a_database_that_went_back_in_time_are_counted(void **st
     fixture_deinit(&f);
 }
 
-static void a_database_that_comes_back_only_in_part_is_reported_as_gone_back(void **state)
+TEST(a_database_that_comes_back_only_in_part_is_reported_as_gone_back)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     for (int i = 0; i < 2; i++) {
@@ -450,9 +428,8 @@ static void a_database_that_comes_back_only_in_part_is_reported_as_gone_back(voi
     fixture_deinit(&f);
 }
 
-static void a_fenced_leader_reports_it_and_retries_slowly(void **state)
+TEST(a_fenced_leader_reports_it_and_retries_slowly)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -466,9 +443,8 @@ static void a_fenced_leader_reports_it_and_retries_slowly(void **state)
     fixture_deinit(&f);
 }
 
-static void a_refusal_from_before_a_leader_change_is_still_reported(void **state)
+TEST(a_refusal_from_before_a_leader_change_is_still_reported)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -484,9 +460,8 @@ static void a_refusal_from_before_a_leader_change_is_still_reported(void **state
     fixture_deinit(&f);
 }
 
-static void a_load_from_an_older_database_is_discarded(void **state)
+TEST(a_load_from_an_older_database_is_discarded)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -506,9 +481,8 @@ static void a_load_from_an_older_database_is_discarded(void **state)
 }
 
 /* The loads' connection may stay on an old primary. Then loads fail, but the flush must go on. */
-static void loads_from_another_server_do_not_stop_the_flush(void **state)
+TEST(loads_from_another_server_do_not_stop_the_flush)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -546,9 +520,8 @@ static void loads_from_another_server_do_not_stop_the_flush(void **state)
     fixture_deinit(&f);
 }
 
-static void a_key_written_while_in_flight_is_flushed_again(void **state)
+TEST(a_key_written_while_in_flight_is_flushed_again)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v1");
@@ -568,9 +541,8 @@ static void a_key_written_while_in_flight_is_flushed_again(void **state)
     fixture_deinit(&f);
 }
 
-static void a_nearly_full_disk_stops_writes_but_not_the_flush(void **state)
+TEST(a_nearly_full_disk_stops_writes_but_not_the_flush)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v");
@@ -588,9 +560,8 @@ static void a_nearly_full_disk_stops_writes_but_not_the_flush(void **state)
     fixture_deinit(&f);
 }
 
-static void an_idle_group_writes_nothing_to_its_log(void **state)
+TEST(an_idle_group_writes_nothing_to_its_log)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     uint64_t index = f.last_index;
@@ -601,36 +572,4 @@ static void an_idle_group_writes_nothing_to_its_log(void **state)
     /* It does not ask to be called soon. */
     assert_true(group_turn(f.group, f.now_ms, f.now_ms) > f.now_ms + 1000000);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_new_cluster_claims_the_database_and_acquires_the_fence),
-        cmocka_unit_test(a_foreign_database_halts_the_flush_with_a_message),
-        cmocka_unit_test(a_leader_without_a_lease_does_not_refuse_its_successors_claim),
-        cmocka_unit_test(an_adopted_database_determines_the_version_base),
-        cmocka_unit_test(a_database_whose_versions_are_used_up_is_not_adopted),
-        cmocka_unit_test(other_groups_adopt_the_identity_of_group_0),
-        cmocka_unit_test(other_groups_report_why_group_0_cannot_claim),
-        cmocka_unit_test(rows_wait_for_the_flush_age_and_coalesce),
-        cmocka_unit_test(rows_near_the_flush_age_are_included_and_younger_ones_wait),
-        cmocka_unit_test(a_row_that_a_request_waits_for_is_flushed_at_once),
-        cmocka_unit_test(two_full_batches_may_be_in_flight),
-        cmocka_unit_test(a_failed_batch_is_settled_by_the_fence_row_and_written_again),
-        cmocka_unit_test(a_commit_whose_answer_was_lost_is_settled_as_flushed),
-        cmocka_unit_test(a_new_leader_settles_the_old_leaders_batches),
-        cmocka_unit_test(a_begin_that_applies_after_a_disconnect_is_settled),
-        cmocka_unit_test(a_database_newer_than_the_log_halts_the_flush),
-        cmocka_unit_test(rows_lost_by_a_database_that_went_back_in_time_are_counted),
-        cmocka_unit_test(a_fenced_leader_reports_it_and_retries_slowly),
-        cmocka_unit_test(a_refusal_from_before_a_leader_change_is_still_reported),
-        cmocka_unit_test(a_load_from_an_older_database_is_discarded),
-        cmocka_unit_test(loads_from_another_server_do_not_stop_the_flush),
-        cmocka_unit_test(a_key_written_while_in_flight_is_flushed_again),
-        cmocka_unit_test(a_nearly_full_disk_stops_writes_but_not_the_flush),
-        cmocka_unit_test(an_idle_group_writes_nothing_to_its_log),
-        cmocka_unit_test(a_database_that_comes_back_only_in_part_is_reported_as_gone_back),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -50,7 +50,7 @@ static int teardown(void **state)
     return 0;
 }
 
-static void a_group_without_work_gets_no_turn(void **state)
+TEST_WITH(a_group_without_work_gets_no_turn, setup, teardown)
 {
     struct two *t = *state;
     struct ask set;
@@ -69,7 +69,7 @@ static void a_group_without_work_gets_no_turn(void **state)
     assert_int_equal(t->resting.db_call, DB_TAKE);
 }
 
-static void one_search_finds_the_expired_rows_of_all_groups(void **state)
+TEST_WITH(one_search_finds_the_expired_rows_of_all_groups, setup, teardown)
 {
     struct two *t = *state;
     struct fixture *groups[] = {&t->active, &t->resting};
@@ -107,7 +107,7 @@ static int64_t heartbeat(struct two *t, bool confirmed)
     return fresh_us;
 }
 
-static void a_resting_group_stays_fresh_until_its_row_differs(void **state)
+TEST_WITH(a_resting_group_stays_fresh_until_its_row_differs, setup, teardown)
 {
     struct two *t = *state;
     assert_int_equal(heartbeat(t, true), 0); /* the server is not known yet */
@@ -120,7 +120,7 @@ static void a_resting_group_stays_fresh_until_its_row_differs(void **state)
     assert_int_equal(t->resting.db_call, DB_TAKE);
 }
 
-static void a_resting_group_without_a_lease_publishes_nothing(void **state)
+TEST_WITH(a_resting_group_without_a_lease_publishes_nothing, setup, teardown)
 {
     struct two *t = *state;
     t->resting.lease = false;
@@ -134,23 +134,11 @@ static void a_resting_group_without_a_lease_publishes_nothing(void **state)
     assert_int_not_equal(heartbeat(t, true), 0);
 }
 
-static void a_resting_group_connects_if_no_other_takes_it_along(void **state)
+TEST_WITH(a_resting_group_connects_if_no_other_takes_it_along, setup, teardown)
 {
     struct two *t = *state;
     heartbeat(t, true);
     fixture_depose(&t->active);
     pass(t, 3000);
     assert_int_equal(t->resting.db_call, DB_TAKE);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_group_without_work_gets_no_turn, setup, teardown),
-        cmocka_unit_test_setup_teardown(one_search_finds_the_expired_rows_of_all_groups, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_resting_group_stays_fresh_until_its_row_differs, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_resting_group_without_a_lease_publishes_nothing, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_resting_group_connects_if_no_other_takes_it_along, setup, teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,9 +3,8 @@
 
 /* ---- Loads under way ---- */
 
-static void an_invalidated_load_is_used_once_and_not_kept(void **state)
+TEST(an_invalidated_load_is_used_once_and_not_kept)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b;
     fixture_init(&f, 0, false, true);
@@ -23,9 +22,8 @@ static void an_invalidated_load_is_used_once_and_not_kept(void **state)
     fixture_deinit(&f);
 }
 
-static void a_row_that_changes_all_the_time_can_be_read(void **state)
+TEST(a_row_that_changes_all_the_time_can_be_read)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -47,9 +45,8 @@ static void a_row_that_changes_all_the_time_can_be_read(void **state)
     fixture_deinit(&f);
 }
 
-static void an_invalidated_comparison_leaves_the_copy_stale(void **state)
+TEST(an_invalidated_comparison_leaves_the_copy_stale)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -70,9 +67,8 @@ static void an_invalidated_comparison_leaves_the_copy_stale(void **state)
 
 /* ---- Leadership ---- */
 
-static void waiting_for_a_forget_ends_with_the_leadership(void **state)
+TEST(waiting_for_a_forget_ends_with_the_leadership)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -93,9 +89,8 @@ static void waiting_for_a_forget_ends_with_the_leadership(void **state)
     fixture_deinit(&f);
 }
 
-static void a_forget_that_cannot_be_proposed_fails_the_read(void **state)
+TEST(a_forget_that_cannot_be_proposed_fails_the_read)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -116,9 +111,8 @@ static void a_forget_that_cannot_be_proposed_fails_the_read(void **state)
     fixture_deinit(&f);
 }
 
-static void many_changed_copies_are_forgotten_together(void **state)
+TEST(many_changed_copies_are_forgotten_together)
 {
-    (void)state;
     enum { KEYS = 600 }; /* more keys than one log entry contains */
     struct fixture f;
     fixture_init(&f, 0, false, true);
@@ -165,9 +159,8 @@ static void many_changed_copies_are_forgotten_together(void **state)
 
 /* ---- Sweeps ---- */
 
-static void after_a_truncate_no_clean_copy_answers_reads(void **state)
+TEST(after_a_truncate_no_clean_copy_answers_reads)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -201,9 +194,8 @@ static void after_a_truncate_no_clean_copy_answers_reads(void **state)
     fixture_deinit(&f);
 }
 
-static void keys_in_a_batch_are_invalidated_when_it_has_ended(void **state)
+TEST(keys_in_a_batch_are_invalidated_when_it_has_ended)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -222,9 +214,8 @@ static void keys_in_a_batch_are_invalidated_when_it_has_ended(void **state)
     fixture_deinit(&f);
 }
 
-static void a_large_table_is_swept_in_parts(void **state)
+TEST(a_large_table_is_swept_in_parts)
 {
-    (void)state;
     enum { KEYS = 20000, AT_ONCE = 1000 };
     struct fixture f;
     static struct ask asks[AT_ONCE];
@@ -263,9 +254,8 @@ static void a_large_table_is_swept_in_parts(void **state)
     fixture_deinit(&f);
 }
 
-static void a_change_during_a_retry_is_noticed(void **state)
+TEST(a_change_during_a_retry_is_noticed)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -324,21 +314,4 @@ static void a_change_during_a_retry_is_noticed(void **state)
     answer(&f, "k", "ours", entry(&f, "k")->version);
     assert_got(&a, "ours");
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_invalidated_load_is_used_once_and_not_kept),
-        cmocka_unit_test(a_row_that_changes_all_the_time_can_be_read),
-        cmocka_unit_test(an_invalidated_comparison_leaves_the_copy_stale),
-        cmocka_unit_test(waiting_for_a_forget_ends_with_the_leadership),
-        cmocka_unit_test(a_forget_that_cannot_be_proposed_fails_the_read),
-        cmocka_unit_test(many_changed_copies_are_forgotten_together),
-        cmocka_unit_test(after_a_truncate_no_clean_copy_answers_reads),
-        cmocka_unit_test(keys_in_a_batch_are_invalidated_when_it_has_ended),
-        cmocka_unit_test(a_large_table_is_swept_in_parts),
-        cmocka_unit_test(a_change_during_a_retry_is_noticed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,9 +4,8 @@
 
 /* ---- Clean and queued copies ---- */
 
-static void a_clean_copy_or_an_absence_is_dropped(void **state)
+TEST(a_clean_copy_or_an_absence_is_dropped)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -28,9 +27,8 @@ static void a_clean_copy_or_an_absence_is_dropped(void **state)
     fixture_deinit(&f);
 }
 
-static void a_queued_key_is_not_invalidated(void **state)
+TEST(a_queued_key_is_not_invalidated)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "ours");
@@ -42,9 +40,8 @@ static void a_queued_key_is_not_invalidated(void **state)
     fixture_deinit(&f);
 }
 
-static void a_change_during_a_batch_is_noticed_when_it_has_ended(void **state)
+TEST(a_change_during_a_batch_is_noticed_when_it_has_ended)
 {
-    (void)state;
     for (int retained = 0; retained < 2; retained++) {
         struct fixture f;
         struct ask a;
@@ -74,9 +71,8 @@ static void a_change_during_a_batch_is_noticed_when_it_has_ended(void **state)
     }
 }
 
-static void a_write_after_the_change_wins(void **state)
+TEST(a_write_after_the_change_wins)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "first");
@@ -93,9 +89,8 @@ static void a_write_after_the_change_wins(void **state)
 
 /* ---- Retained copies ---- */
 
-static void a_retained_copy_that_equals_its_row_stays(void **state)
+TEST(a_retained_copy_that_equals_its_row_stays)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -114,9 +109,8 @@ static void a_retained_copy_that_equals_its_row_stays(void **state)
     fixture_deinit(&f);
 }
 
-static void a_retained_copy_that_differs_is_removed_by_the_log(void **state)
+TEST(a_retained_copy_that_differs_is_removed_by_the_log)
 {
-    (void)state;
     const struct {
         const char *value;
         uint64_t more_version;
@@ -150,9 +144,8 @@ static void a_retained_copy_that_differs_is_removed_by_the_log(void **state)
     }
 }
 
-static void a_retained_tombstone_is_compared_too(void **state)
+TEST(a_retained_tombstone_is_compared_too)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -180,9 +173,8 @@ static void a_retained_tombstone_is_compared_too(void **state)
     fixture_deinit(&f);
 }
 
-static void a_write_before_the_forget_applies_makes_the_copy_valid(void **state)
+TEST(a_write_before_the_forget_applies_makes_the_copy_valid)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -199,9 +191,8 @@ static void a_write_before_the_forget_applies_makes_the_copy_valid(void **state)
     fixture_deinit(&f);
 }
 
-static void conditions_and_increments_reload_the_row(void **state)
+TEST(conditions_and_increments_reload_the_row)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -223,9 +214,8 @@ static void conditions_and_increments_reload_the_row(void **state)
     fixture_deinit(&f);
 }
 
-static void a_scan_omits_stale_copies(void **state)
+TEST(a_scan_omits_stale_copies)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -242,9 +232,8 @@ static void a_scan_omits_stale_copies(void **state)
     fixture_deinit(&f);
 }
 
-static void a_stale_read_returns_the_stale_copy(void **state)
+TEST(a_stale_read_returns_the_stale_copy)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -258,9 +247,8 @@ static void a_stale_read_returns_the_stale_copy(void **state)
     fixture_deinit(&f);
 }
 
-static void without_the_database_a_stale_copy_answers_no_read(void **state)
+TEST(without_the_database_a_stale_copy_answers_no_read)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -275,9 +263,8 @@ static void without_the_database_a_stale_copy_answers_no_read(void **state)
 
 /* ---- Expiry ---- */
 
-static void an_expired_stale_key_is_reloaded_before_its_delete(void **state)
+TEST(an_expired_stale_key_is_reloaded_before_its_delete)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -308,24 +295,4 @@ static void an_expired_stale_key_is_reloaded_before_its_delete(void **state)
     answer(&f, "k", "v", version);
     assert_got(&a, "v");
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_clean_copy_or_an_absence_is_dropped),
-        cmocka_unit_test(a_queued_key_is_not_invalidated),
-        cmocka_unit_test(a_change_during_a_batch_is_noticed_when_it_has_ended),
-        cmocka_unit_test(a_write_after_the_change_wins),
-        cmocka_unit_test(a_retained_copy_that_equals_its_row_stays),
-        cmocka_unit_test(a_retained_copy_that_differs_is_removed_by_the_log),
-        cmocka_unit_test(a_retained_tombstone_is_compared_too),
-        cmocka_unit_test(a_write_before_the_forget_applies_makes_the_copy_valid),
-        cmocka_unit_test(conditions_and_increments_reload_the_row),
-        cmocka_unit_test(a_scan_omits_stale_copies),
-        cmocka_unit_test(a_stale_read_returns_the_stale_copy),
-        cmocka_unit_test(without_the_database_a_stale_copy_answers_no_read),
-        cmocka_unit_test(an_expired_stale_key_is_reloaded_before_its_delete),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

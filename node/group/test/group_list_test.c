@@ -148,21 +148,21 @@ static void list_among_events(unsigned seed, unsigned kinds)
     fixture_deinit(&m.f);
 }
 
-static void each_key_is_listed_once_among_flushes_and_loads(void **state)
+TEST(each_key_is_listed_once_among_flushes_and_loads)
 {
     for (unsigned seed = 1; seed <= 100; seed++) {
         list_among_events(seed, EVICT);
     }
 }
 
-static void no_key_is_missed_or_revived_whatever_happens(void **state)
+TEST(no_key_is_missed_or_revived_whatever_happens)
 {
     for (unsigned seed = 1; seed <= 500; seed++) {
         list_among_events(seed, EVENTS);
     }
 }
 
-static void key_that_is_evicted_for_the_first_pass_only_is_listed(void **state)
+TEST(key_that_is_evicted_for_the_first_pass_only_is_listed)
 {
     struct model m;
     model_init(&m);
@@ -186,7 +186,7 @@ static void key_that_is_evicted_for_the_first_pass_only_is_listed(void **state)
     fixture_deinit(&m.f);
 }
 
-static void expired_row_is_not_listed_unless_memory_is_newer(void **state)
+TEST(expired_row_is_not_listed_unless_memory_is_newer)
 {
     struct model m;
     model_init(&m);
@@ -199,7 +199,7 @@ static void expired_row_is_not_listed_unless_memory_is_newer(void **state)
     fixture_deinit(&m.f);
 }
 
-static void step_fails_with_an_old_database_or_a_new_leader(void **state)
+TEST(step_fails_with_an_old_database_or_a_new_leader)
 {
     struct model m;
     model_init(&m);
@@ -215,7 +215,7 @@ static void step_fails_with_an_old_database_or_a_new_leader(void **state)
     fixture_deinit(&m.f);
 }
 
-static void slow_listing_keeps_its_cursor_until_too_many_are_open(void **state)
+TEST(slow_listing_keeps_its_cursor_until_too_many_are_open)
 {
     struct cursors c = {0};
     uint64_t position = 7, random = UINT64_MAX;
@@ -235,7 +235,7 @@ static void slow_listing_keeps_its_cursor_until_too_many_are_open(void **state)
     cursors_deinit(&c);
 }
 
-static void follower_lists_nothing_while_it_is_behind_the_database(void **state)
+TEST(follower_lists_nothing_while_it_is_behind_the_database)
 {
     struct model m;
     model_init(&m);
@@ -253,18 +253,4 @@ static void follower_lists_nothing_while_it_is_behind_the_database(void **state)
     }
     assert_int_equal(m.listed[0], 1);
     fixture_deinit(&m.f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_key_is_listed_once_among_flushes_and_loads),
-        cmocka_unit_test(no_key_is_missed_or_revived_whatever_happens),
-        cmocka_unit_test(key_that_is_evicted_for_the_first_pass_only_is_listed),
-        cmocka_unit_test(expired_row_is_not_listed_unless_memory_is_newer),
-        cmocka_unit_test(step_fails_with_an_old_database_or_a_new_leader),
-        cmocka_unit_test(slow_listing_keeps_its_cursor_until_too_many_are_open),
-        cmocka_unit_test(follower_lists_nothing_while_it_is_behind_the_database),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

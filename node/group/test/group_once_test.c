@@ -1,13 +1,9 @@
 /* Exactly once: a retry joins its first try, repeats the answer, or reports that the outcome is unknown. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/test/group_fixture.h"
+#include "proto/test/test.h"
 
 static const struct operation *incr(void)
 {
@@ -41,9 +37,8 @@ static void assert_counter(struct fixture *f, const char *value)
     assert_got(&get, value);
 }
 
-static void a_retry_after_the_apply_gets_the_answer_of_the_first_try(void **state)
+TEST(a_retry_after_the_apply_gets_the_answer_of_the_first_try)
 {
-    (void)state;
     struct fixture f;
     struct ask first, again;
     with_counter(&f);
@@ -65,9 +60,8 @@ static void a_retry_after_the_apply_gets_the_answer_of_the_first_try(void **stat
     fixture_deinit(&f);
 }
 
-static void a_retry_joins_its_first_try_in_flight(void **state)
+TEST(a_retry_joins_its_first_try_in_flight)
 {
-    (void)state;
     struct fixture f;
     struct ask hold, first, again, third;
     with_counter(&f);
@@ -92,9 +86,8 @@ static void a_retry_joins_its_first_try_in_flight(void **state)
     fixture_deinit(&f);
 }
 
-static void a_first_try_that_arrives_after_its_retry_does_nothing(void **state)
+TEST(a_first_try_that_arrives_after_its_retry_does_nothing)
 {
-    (void)state;
     struct fixture f;
     struct ask retry, late, del;
     with_counter(&f);
@@ -116,9 +109,8 @@ static void a_first_try_that_arrives_after_its_retry_does_nothing(void **state)
     fixture_deinit(&f);
 }
 
-static void an_unknown_session_is_reported_under_the_lease(void **state)
+TEST(an_unknown_session_is_reported_under_the_lease)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     with_counter(&f);
@@ -134,9 +126,8 @@ static void an_unknown_session_is_reported_under_the_lease(void **state)
     fixture_deinit(&f);
 }
 
-static void a_sequence_below_the_floor_is_not_executed(void **state)
+TEST(a_sequence_below_the_floor_is_not_executed)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b, old;
     with_counter(&f);
@@ -154,9 +145,8 @@ static void a_sequence_below_the_floor_is_not_executed(void **state)
     fixture_deinit(&f);
 }
 
-static void sessions_opened_in_one_entry_have_different_ids(void **state)
+TEST(sessions_opened_in_one_entry_have_different_ids)
 {
-    (void)state;
     struct fixture f;
     struct ask a[3];
     with_counter(&f);
@@ -189,9 +179,8 @@ static void replicate(struct fixture *leader, struct fixture *follower)
     }
 }
 
-static void a_new_leader_repeats_the_answers_of_the_old_one(void **state)
+TEST(a_new_leader_repeats_the_answers_of_the_old_one)
 {
-    (void)state;
     for (int by_snapshot = 0; by_snapshot < 2; by_snapshot++) {
         struct fixture old, next;
         struct ask a, again, fresh;
@@ -240,18 +229,4 @@ static void a_new_leader_repeats_the_answers_of_the_old_one(void **state)
         fixture_deinit(&old);
         fixture_deinit(&next);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_retry_after_the_apply_gets_the_answer_of_the_first_try),
-        cmocka_unit_test(a_retry_joins_its_first_try_in_flight),
-        cmocka_unit_test(a_first_try_that_arrives_after_its_retry_does_nothing),
-        cmocka_unit_test(an_unknown_session_is_reported_under_the_lease),
-        cmocka_unit_test(a_sequence_below_the_floor_is_not_executed),
-        cmocka_unit_test(sessions_opened_in_one_entry_have_different_ids),
-        cmocka_unit_test(a_new_leader_repeats_the_answers_of_the_old_one),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* Requests of one connection to one key are done in the order in which they came, whatever some of them wait
  * for. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "node/group/group_internal.h"
 #include "node/group/test/group_fixture.h"
+#include "proto/test/test.h"
 
 static void settle(struct fixture *f)
 {
@@ -17,7 +12,7 @@ static void settle(struct fixture *f)
 }
 
 /* A later request stays behind, even if the load has ended before it came. */
-static void a_request_that_waited_for_a_load_is_before_later_ones(void **state)
+TEST(a_request_that_waited_for_a_load_is_before_later_ones)
 {
     struct fixture f;
     struct ask incr, set, get;
@@ -38,7 +33,7 @@ static void a_request_that_waited_for_a_load_is_before_later_ones(void **state)
 }
 
 /* Also of requests that wait for several keys. */
-static void loads_that_end_in_any_order_keep_the_order_of_requests(void **state)
+TEST(loads_that_end_in_any_order_keep_the_order_of_requests)
 {
     const struct bytes keys[] = {bytes_from_text("k"), bytes_from_text("l")};
     const struct operation both[] = {{.kind = OPERATION_INCR, .key = keys[0], .delta = 1},
@@ -71,7 +66,7 @@ static void loads_that_end_in_any_order_keep_the_order_of_requests(void **state)
 }
 
 /* The write makes the key known, but the connection's own earlier request still waits for the load. */
-static void a_write_of_another_connection_keeps_the_order_of_requests(void **state)
+TEST(a_write_of_another_connection_keeps_the_order_of_requests)
 {
     struct fixture f;
     struct ask incr, other, set, get;
@@ -102,7 +97,7 @@ static void load_in_vain(struct fixture *f, const char *key)
     group_invalidate_key(f->group, bytes_from_text(key));
 }
 
-static void a_key_that_must_be_loaded_twice_keeps_the_order_of_requests(void **state)
+TEST(a_key_that_must_be_loaded_twice_keeps_the_order_of_requests)
 {
     struct fixture f;
     struct ask get, set;
@@ -122,7 +117,7 @@ static void a_key_that_must_be_loaded_twice_keeps_the_order_of_requests(void **s
 }
 
 /* Another connection writes the key in the same turn: without care only the earlier request would wait. */
-static void a_write_while_a_key_is_loaded_again_keeps_the_order_of_requests(void **state)
+TEST(a_write_while_a_key_is_loaded_again_keeps_the_order_of_requests)
 {
     const struct operation both[] = {{.kind = OPERATION_INCR, .key = bytes_from_text("l"), .delta = 1},
         {.kind = OPERATION_SET, .key = bytes_from_text("k"), .value = bytes_from_text("20")}};
@@ -151,7 +146,7 @@ static void a_write_while_a_key_is_loaded_again_keeps_the_order_of_requests(void
 }
 
 /* The same for a load that fails: a blind write waited for it for the sake of its place only. */
-static void a_failed_load_keeps_the_order_of_requests(void **state)
+TEST(a_failed_load_keeps_the_order_of_requests)
 {
     struct fixture f;
     struct ask get, first, second, last;
@@ -171,7 +166,7 @@ static void a_failed_load_keeps_the_order_of_requests(void **state)
     fixture_deinit(&f);
 }
 
-static void requests_waiting_for_a_version_keep_their_place(void **state)
+TEST(requests_waiting_for_a_version_keep_their_place)
 {
     const struct operation compare = {.kind = OPERATION_SET,
         .key = bytes_from_text("k"),
@@ -201,7 +196,7 @@ static void requests_waiting_for_a_version_keep_their_place(void **state)
 }
 
 /* It is not left waiting when the entry, whose version it waits for, never was. */
-static void a_request_waiting_for_a_version_continues_when_the_log_refuses_the_entry(void **state)
+TEST(a_request_waiting_for_a_version_continues_when_the_log_refuses_the_entry)
 {
     const struct operation compare = {.kind = OPERATION_SET,
         .key = bytes_from_text("k"),
@@ -226,7 +221,7 @@ static void a_request_waiting_for_a_version_continues_when_the_log_refuses_the_e
 }
 
 /* It was executed by another try, and only waits for the flush now. */
-static void later_requests_do_not_wait_for_the_flush_of_a_retry(void **state)
+TEST(later_requests_do_not_wait_for_the_flush_of_a_retry)
 {
     const struct operation both[] = {{.kind = OPERATION_INCR, .key = bytes_from_text("k"), .delta = 1},
         {.kind = OPERATION_INCR, .key = bytes_from_text("l"), .delta = 1}};
@@ -255,7 +250,7 @@ static void later_requests_do_not_wait_for_the_flush_of_a_retry(void **state)
 }
 
 /* Another connection's write, which has not applied, was the reason for the answer before. */
-static void a_read_sees_what_the_request_before_it_has_seen(void **state)
+TEST(a_read_sees_what_the_request_before_it_has_seen)
 {
     const struct operation create = {.kind = OPERATION_SET,
         .key = bytes_from_text("k"),
@@ -278,7 +273,7 @@ static void a_read_sees_what_the_request_before_it_has_seen(void **state)
 }
 
 /* The first try is of another connection, and has not applied. */
-static void a_read_sees_the_write_of_a_retry_before_it(void **state)
+TEST(a_read_sees_the_write_of_a_retry_before_it)
 {
     const struct operation set = {
         .kind = OPERATION_SET, .key = bytes_from_text("k"), .value = bytes_from_text("1")};
@@ -299,7 +294,7 @@ static void a_read_sees_the_write_of_a_retry_before_it(void **state)
 }
 
 /* Expensive requests of others, which came later, are before the first request when the second is ready. */
-static void expensive_requests_of_others_do_not_change_the_order(void **state)
+TEST(expensive_requests_of_others_do_not_change_the_order)
 {
     enum { CONNECTIONS = 10, READS = 3 * CONNECTIONS, VALUE_BYTES = 1000 * 1000 };
     const struct operation both[] = {{.kind = OPERATION_INCR, .key = bytes_from_text("k"), .delta = 1},
@@ -346,7 +341,7 @@ static void expensive_requests_of_others_do_not_change_the_order(void **state)
 
 /* The last write does not fit into the open entry, which the log then refuses. The read is evaluated again,
  * still before that write. */
-static void a_read_of_a_refused_entry_keeps_its_place(void **state)
+TEST(a_read_of_a_refused_entry_keeps_its_place)
 {
     static char large[LIMIT_ENTRY_TARGET_BYTES + 1];
     struct fixture f;
@@ -367,24 +362,4 @@ static void a_read_of_a_refused_entry_keeps_its_place(void **state)
     settle(&f);
     assert_done(&last, STATUS_OK);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_request_that_waited_for_a_load_is_before_later_ones),
-        cmocka_unit_test(loads_that_end_in_any_order_keep_the_order_of_requests),
-        cmocka_unit_test(a_write_of_another_connection_keeps_the_order_of_requests),
-        cmocka_unit_test(a_key_that_must_be_loaded_twice_keeps_the_order_of_requests),
-        cmocka_unit_test(a_write_while_a_key_is_loaded_again_keeps_the_order_of_requests),
-        cmocka_unit_test(a_failed_load_keeps_the_order_of_requests),
-        cmocka_unit_test(requests_waiting_for_a_version_keep_their_place),
-        cmocka_unit_test(a_request_waiting_for_a_version_continues_when_the_log_refuses_the_entry),
-        cmocka_unit_test(later_requests_do_not_wait_for_the_flush_of_a_retry),
-        cmocka_unit_test(a_read_sees_what_the_request_before_it_has_seen),
-        cmocka_unit_test(a_read_sees_the_write_of_a_retry_before_it),
-        cmocka_unit_test(expensive_requests_of_others_do_not_change_the_order),
-        cmocka_unit_test(a_read_of_a_refused_entry_keeps_its_place),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -28,7 +28,7 @@ static uint64_t retained_after(struct fixture *f, uint64_t ms, bool database_ans
     return group_state(f->group)->retained;
 }
 
-static void retention_ends_only_when_the_database_answers(void **unused)
+TEST(retention_ends_only_when_the_database_answers)
 {
     struct fixture f;
     init_with_retained_key(&f, LEVEL_TABLES);
@@ -42,7 +42,7 @@ static void retention_ends_only_when_the_database_answers(void **unused)
     fixture_deinit(&f);
 }
 
-static void an_answer_just_before_a_failure_ends_no_retention(void **unused)
+TEST(an_answer_just_before_a_failure_ends_no_retention)
 {
     struct fixture f;
     init_with_retained_key(&f, LEVEL_TABLES);
@@ -53,20 +53,10 @@ static void an_answer_just_before_a_failure_ends_no_retention(void **unused)
     fixture_deinit(&f);
 }
 
-static void retention_lasts_at_a_level_without_trims(void **unused)
+TEST(retention_lasts_at_a_level_without_trims)
 {
     struct fixture f;
     init_with_retained_key(&f, LEVEL_STATE_CHECKS);
     assert_int_equal(retained_after(&f, BEYOND_RETENTION_MS, true), 1);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(retention_ends_only_when_the_database_answers),
-        cmocka_unit_test(retention_lasts_at_a_level_without_trims),
-        cmocka_unit_test(an_answer_just_before_a_failure_ends_no_retention),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -279,7 +279,7 @@ static int teardown(void **state)
 
 /* ---- Parents ---- */
 
-static void a_chain_arrives_without_a_pause_or_a_refused_retry(void **state)
+TEST_WITH(a_chain_arrives_without_a_pause_or_a_refused_retry, setup, teardown)
 {
     struct bench *b = *state;
     for (unsigned id = 1; id <= 400; id++) {
@@ -289,7 +289,7 @@ static void a_chain_arrives_without_a_pause_or_a_refused_retry(void **state)
     assert_int_equal(b->refusals, 0);
 }
 
-static void a_late_parent_wakes_a_chain_that_came_children_first(void **state)
+TEST_WITH(a_late_parent_wakes_a_chain_that_came_children_first, setup, teardown)
 {
     struct bench *b = *state;
     for (unsigned id = 100; id > 1; id--) {
@@ -317,7 +317,7 @@ static unsigned insert_chain_in_one_group(struct bench *b, unsigned rows, unsign
     return parent;
 }
 
-static void descendants_go_along_only_when_the_parent_has_arrived(void **state)
+TEST_WITH(descendants_go_along_only_when_the_parent_has_arrived, setup, teardown)
 {
     struct bench *b = *state;
     insert_chain_in_one_group(b, 200, 1);
@@ -328,7 +328,7 @@ static void descendants_go_along_only_when_the_parent_has_arrived(void **state)
     assert_int_equal(b->retry_rows_max, 200);
 }
 
-static void rows_that_reference_each_other_are_tried_together(void **state)
+TEST_WITH(rows_that_reference_each_other_are_tried_together, setup, teardown)
 {
     struct bench *b = *state;
     unsigned last = ROWS_MAX - 1;
@@ -341,7 +341,7 @@ static void rows_that_reference_each_other_are_tried_together(void **state)
     assert_stored_within(b, 3, SECOND);
 }
 
-static void a_child_does_not_wait_for_ever_for_a_parent_that_others_insert(void **state)
+TEST_WITH(a_child_does_not_wait_for_ever_for_a_parent_that_others_insert, setup, teardown)
 {
     struct bench *b = *state;
     insert(b, 1, 0, "bad");
@@ -352,7 +352,7 @@ static void a_child_does_not_wait_for_ever_for_a_parent_that_others_insert(void 
     assert_stored_within(b, 1, SECOND);
 }
 
-static void an_untried_row_whose_parent_is_there_goes_before_the_orphans(void **state)
+TEST_WITH(an_untried_row_whose_parent_is_there_goes_before_the_orphans, setup, teardown)
 {
     struct bench *b = *state;
     insert(b, 1, 0, "");
@@ -377,7 +377,7 @@ static void insert_rows_without_a_partition(struct bench *b)
     }
 }
 
-static void such_rows_are_tried_in_samples_and_arrive_soon_after_the_repair(void **state)
+TEST_WITH(such_rows_are_tried_in_samples_and_arrive_soon_after_the_repair, setup, teardown)
 {
     struct bench *b = *state;
     insert_rows_without_a_partition(b);
@@ -391,7 +391,7 @@ static void such_rows_are_tried_in_samples_and_arrive_soon_after_the_repair(void
     assert_stored_within(b, REFUSED_ROWS, 3 * SECOND);
 }
 
-static void an_untried_good_row_among_them_does_not_starve(void **state)
+TEST_WITH(an_untried_good_row_among_them_does_not_starve, setup, teardown)
 {
     struct bench *b = *state;
     b->untried = true;
@@ -400,7 +400,7 @@ static void an_untried_good_row_among_them_does_not_starve(void **state)
     assert_stored_within(b, 1, 5 * SECOND);
 }
 
-static void an_operator_or_a_write_does_not_wait_for_a_sample(void **state)
+TEST_WITH(an_operator_or_a_write_does_not_wait_for_a_sample, setup, teardown)
 {
     struct bench *b = *state;
     char text[KEY_BYTES];
@@ -419,7 +419,7 @@ static void an_operator_or_a_write_does_not_wait_for_a_sample(void **state)
 
 /* ---- Dropping a field ---- */
 
-static void a_row_is_tried_at_once_without_the_dropped_field(void **state)
+TEST_WITH(a_row_is_tried_at_once_without_the_dropped_field, setup, teardown)
 {
     struct bench *b = *state;
     b->stored[1] = true;
@@ -437,7 +437,7 @@ static void a_row_is_tried_at_once_without_the_dropped_field(void **state)
 }
 
 /* The copy lacks the field until it is loaded: a rewind must not write that as NULL. */
-static void a_rewind_does_not_write_a_dropped_field(void **state)
+TEST_WITH(a_rewind_does_not_write_a_dropped_field, setup, teardown)
 {
     struct bench *b = *state;
     struct fixture *f = group_of(b, 2);
@@ -457,24 +457,4 @@ static void a_rewind_does_not_write_a_dropped_field(void **state)
     assert_null(strstr(f->sent_rows, "f2"));
     assert_int_equal(group_state(f->group)->rewinds, 1);
     assert_int_equal(group_state(f->group)->lost, 1);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_chain_arrives_without_a_pause_or_a_refused_retry),
-        TEST(a_late_parent_wakes_a_chain_that_came_children_first),
-        TEST(descendants_go_along_only_when_the_parent_has_arrived),
-        TEST(rows_that_reference_each_other_are_tried_together),
-        TEST(a_child_does_not_wait_for_ever_for_a_parent_that_others_insert),
-        TEST(an_untried_row_whose_parent_is_there_goes_before_the_orphans),
-        TEST(such_rows_are_tried_in_samples_and_arrive_soon_after_the_repair),
-        TEST(an_untried_good_row_among_them_does_not_starve),
-        TEST(an_operator_or_a_write_does_not_wait_for_a_sample),
-        TEST(a_row_is_tried_at_once_without_the_dropped_field),
-        TEST(a_rewind_does_not_write_a_dropped_field),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

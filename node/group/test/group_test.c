@@ -1,9 +1,8 @@
 /* Tests how requests are evaluated, packed into log entries, answered and rejected. */
 #include "node/group/test/group_fixture.h"
 
-static void a_set_is_answered_when_its_entry_applies(void **state)
+TEST(a_set_is_answered_when_its_entry_applies)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -18,9 +17,8 @@ static void a_set_is_answered_when_its_entry_applies(void **state)
     fixture_deinit(&f);
 }
 
-static void sets_are_collected_while_an_entry_is_in_flight(void **state)
+TEST(sets_are_collected_while_an_entry_is_in_flight)
 {
-    (void)state;
     struct fixture f;
     struct ask a[6];
     fixture_init(&f, 0, false, true);
@@ -48,9 +46,8 @@ static void sets_are_collected_while_an_entry_is_in_flight(void **state)
     fixture_deinit(&f);
 }
 
-static void a_limited_number_of_full_entries_is_in_flight(void **state)
+TEST(a_limited_number_of_full_entries_is_in_flight)
 {
-    (void)state;
     struct fixture f;
     static struct ask a[40];
     fixture_init(&f, 0, false, true);
@@ -72,9 +69,8 @@ static void a_limited_number_of_full_entries_is_in_flight(void **state)
     fixture_deinit(&f);
 }
 
-static void a_get_waits_for_an_unapplied_write_of_its_own_connection_only(void **state)
+TEST(a_get_waits_for_an_unapplied_write_of_its_own_connection_only)
 {
-    (void)state;
     struct fixture f;
     struct ask set, own, other;
     fixture_init(&f, 0, false, true);
@@ -91,9 +87,8 @@ static void a_get_waits_for_an_unapplied_write_of_its_own_connection_only(void *
     fixture_deinit(&f);
 }
 
-static void a_get_without_a_lease_needs_a_later_barrier(void **state)
+TEST(a_get_without_a_lease_needs_a_later_barrier)
 {
-    (void)state;
     struct fixture f;
     struct ask first, second;
     fixture_init(&f, 0, false, true);
@@ -118,9 +113,8 @@ static void a_get_without_a_lease_needs_a_later_barrier(void **state)
     fixture_deinit(&f);
 }
 
-static void reads_under_the_lease_write_nothing(void **state)
+TEST(reads_under_the_lease_write_nothing)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v");
@@ -135,9 +129,8 @@ static void reads_under_the_lease_write_nothing(void **state)
     fixture_deinit(&f);
 }
 
-static void many_readers_of_one_missing_key_share_one_load(void **state)
+TEST(many_readers_of_one_missing_key_share_one_load)
 {
-    (void)state;
     struct fixture f;
     static struct ask a[1000];
     fixture_init(&f, 0, false, true);
@@ -162,9 +155,8 @@ static void many_readers_of_one_missing_key_share_one_load(void **state)
     fixture_deinit(&f);
 }
 
-static void misses_of_one_turn_are_one_select(void **state)
+TEST(misses_of_one_turn_are_one_select)
 {
-    (void)state;
     struct fixture f;
     static struct ask a[500];
     static char keys[500][16];
@@ -188,9 +180,8 @@ static void misses_of_one_turn_are_one_select(void **state)
     fixture_deinit(&f);
 }
 
-static void a_row_loaded_before_a_write_never_replaces_it(void **state)
+TEST(a_row_loaded_before_a_write_never_replaces_it)
 {
-    (void)state;
     struct fixture f;
     struct ask get, set;
     fixture_init(&f, 0, false, true);
@@ -204,9 +195,8 @@ static void a_row_loaded_before_a_write_never_replaces_it(void **state)
     fixture_deinit(&f);
 }
 
-static void a_failed_load_is_reported_and_the_next_read_retries(void **state)
+TEST(a_failed_load_is_reported_and_the_next_read_retries)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b;
     fixture_init(&f, 0, false, true);
@@ -222,9 +212,8 @@ static void a_failed_load_is_reported_and_the_next_read_retries(void **state)
     fixture_deinit(&f);
 }
 
-static void the_number_of_keys_being_loaded_is_limited(void **state)
+TEST(the_number_of_keys_being_loaded_is_limited)
 {
-    (void)state;
     enum { EACH = 4096, REQUESTS = 9 };
     struct fixture f;
     static struct ask a[REQUESTS];
@@ -251,9 +240,8 @@ static void the_number_of_keys_being_loaded_is_limited(void **state)
     fixture_deinit(&f);
 }
 
-static void del_reports_whether_the_key_existed(void **state)
+TEST(del_reports_whether_the_key_existed)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b, c;
     fixture_init(&f, 0, false, true);
@@ -280,9 +268,8 @@ static void del_reports_whether_the_key_existed(void **state)
     fixture_deinit(&f);
 }
 
-static void when_leadership_ends_writes_are_unknown_and_reads_redirected(void **state)
+TEST(when_leadership_ends_writes_are_unknown_and_reads_redirected)
 {
-    (void)state;
     struct fixture f;
     struct ask set, open, get, load, late;
     fixture_init(&f, 0, false, true);
@@ -310,9 +297,8 @@ static void when_leadership_ends_writes_are_unknown_and_reads_redirected(void **
     fixture_deinit(&f);
 }
 
-static void writes_of_a_rejected_entry_are_not_executed(void **state)
+TEST(writes_of_a_rejected_entry_are_not_executed)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b;
     fixture_init(&f, 0, false, true);
@@ -327,9 +313,8 @@ static void writes_of_a_rejected_entry_are_not_executed(void **state)
     fixture_deinit(&f);
 }
 
-static void a_del_that_saw_a_rejected_write_is_evaluated_again(void **state)
+TEST(a_del_that_saw_a_rejected_write_is_evaluated_again)
 {
-    (void)state;
     struct fixture f;
     struct ask first, set, fill, second;
     static char big[64 * 1024 - 55]; /* after the next write, the entry has no space for one more */
@@ -356,9 +341,8 @@ static void a_del_that_saw_a_rejected_write_is_evaluated_again(void **state)
     fixture_deinit(&f);
 }
 
-static void a_del_that_exceeds_an_entry_is_rejected(void **state)
+TEST(a_del_that_exceeds_an_entry_is_rejected)
 {
-    (void)state;
     enum { KEYS = 1100 };
     struct fixture f;
     struct ask a = {0};
@@ -385,9 +369,8 @@ static void a_del_that_exceeds_an_entry_is_rejected(void **state)
     fixture_deinit(&f);
 }
 
-static void over_the_dirty_limit_writes_are_rejected_with_a_retry_time(void **state)
+TEST(over_the_dirty_limit_writes_are_rejected_with_a_retry_time)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     static char big[100 * 1024 + 1];
@@ -407,9 +390,8 @@ static void over_the_dirty_limit_writes_are_rejected_with_a_retry_time(void **st
     fixture_deinit(&f);
 }
 
-static void a_deadline_leaves_a_write_unknown_and_a_read_timed_out(void **state)
+TEST(a_deadline_leaves_a_write_unknown_and_a_read_timed_out)
 {
-    (void)state;
     struct fixture f;
     struct ask set, get;
     fixture_init(&f, 0, false, true);
@@ -425,9 +407,8 @@ static void a_deadline_leaves_a_write_unknown_and_a_read_timed_out(void **state)
     fixture_deinit(&f);
 }
 
-static void a_follower_applies_what_the_leader_applies(void **state)
+TEST(a_follower_applies_what_the_leader_applies)
 {
-    (void)state;
     struct fixture leader, follower;
     fixture_init(&leader, 0, false, true);
     fixture_init(&follower, 0, false, false);
@@ -462,9 +443,8 @@ static void a_follower_applies_what_the_leader_applies(void **state)
     fixture_deinit(&leader);
 }
 
-static void a_clock_far_from_the_stamps_is_reported(void **state)
+TEST(a_clock_far_from_the_stamps_is_reported)
 {
-    (void)state;
     struct fixture f;
     int64_t offset;
     fixture_init(&f, 0, false, true);
@@ -474,31 +454,4 @@ static void a_clock_far_from_the_stamps_is_reported(void **state)
     assert_int_equal(offset, 120000);
     assert_true(group_clock_is_off(f.group, f.now_ms, f.now_ms - 120000, &offset));
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_set_is_answered_when_its_entry_applies),
-        cmocka_unit_test(sets_are_collected_while_an_entry_is_in_flight),
-        cmocka_unit_test(a_limited_number_of_full_entries_is_in_flight),
-        cmocka_unit_test(a_get_waits_for_an_unapplied_write_of_its_own_connection_only),
-        cmocka_unit_test(a_get_without_a_lease_needs_a_later_barrier),
-        cmocka_unit_test(reads_under_the_lease_write_nothing),
-        cmocka_unit_test(many_readers_of_one_missing_key_share_one_load),
-        cmocka_unit_test(misses_of_one_turn_are_one_select),
-        cmocka_unit_test(a_row_loaded_before_a_write_never_replaces_it),
-        cmocka_unit_test(a_failed_load_is_reported_and_the_next_read_retries),
-        cmocka_unit_test(the_number_of_keys_being_loaded_is_limited),
-        cmocka_unit_test(del_reports_whether_the_key_existed),
-        cmocka_unit_test(when_leadership_ends_writes_are_unknown_and_reads_redirected),
-        cmocka_unit_test(writes_of_a_rejected_entry_are_not_executed),
-        cmocka_unit_test(a_del_that_saw_a_rejected_write_is_evaluated_again),
-        cmocka_unit_test(a_del_that_exceeds_an_entry_is_rejected),
-        cmocka_unit_test(over_the_dirty_limit_writes_are_rejected_with_a_retry_time),
-        cmocka_unit_test(a_deadline_leaves_a_write_unknown_and_a_read_timed_out),
-        cmocka_unit_test(a_clock_far_from_the_stamps_is_reported),
-        cmocka_unit_test(a_follower_applies_what_the_leader_applies),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

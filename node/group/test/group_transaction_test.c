@@ -1,16 +1,12 @@
 /* Transactions: what they see and write, what they wait for, and their order. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/test/group_fixture.h"
 #include "node/group/group_internal.h"
 #include "node/group/requests/transaction.h"
+#include "proto/test/test.h"
 
 enum { KEYS_MAX = 3000 };
 
@@ -132,9 +128,8 @@ static const struct state_entry *entry(const struct fixture *f, const char *key)
     return state_find(group_state(f->group), bytes_from_text(key));
 }
 
-static void all_writes_of_a_transaction_are_in_one_entry(void **state)
+TEST(all_writes_of_a_transaction_are_in_one_entry)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
@@ -185,9 +180,8 @@ static void assert_tied(const struct fixture *f, const char *keys, uint64_t n)
     assert_int_equal(group_state(f->group)->tied, n);
 }
 
-static void only_writes_of_several_keys_are_tied(void **state)
+TEST(only_writes_of_several_keys_are_tied)
 {
-    (void)state;
     static const struct {
         const char *keys, *words, *proposed, *tied;
         uint64_t n;
@@ -226,9 +220,8 @@ static void only_writes_of_several_keys_are_tied(void **state)
 
 /* What comes while another entry is in flight is in the next one: a transaction that replaces a write there,
  * or is replaced. */
-static void a_write_that_replaces_a_tied_one_is_tied(void **state)
+TEST(a_write_that_replaces_a_tied_one_is_tied)
 {
-    (void)state;
     static const struct {
         const char *keys[2], *words[2], *proposed;
         uint64_t n;
@@ -260,9 +253,8 @@ static void a_write_that_replaces_a_tied_one_is_tied(void **state)
 }
 
 /* A native write, whose version the client gets, does not replace the tied one. */
-static void a_native_write_keeps_the_tie_of_its_key(void **state)
+TEST(a_native_write_keeps_the_tie_of_its_key)
 {
-    (void)state;
     struct fixture f;
     struct ask incr;
     fixture_init(&f, 0, false, true);
@@ -282,9 +274,8 @@ static void a_native_write_keeps_the_tie_of_its_key(void **state)
     fixture_deinit(&f);
 }
 
-static void a_failed_transaction_writes_nothing(void **state)
+TEST(a_failed_transaction_writes_nothing)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
@@ -297,9 +288,8 @@ static void a_failed_transaction_writes_nothing(void **state)
     fixture_deinit(&f);
 }
 
-static void deleting_a_missing_key_writes_nothing(void **state)
+TEST(deleting_a_missing_key_writes_nothing)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
@@ -318,9 +308,8 @@ static void deleting_a_missing_key_writes_nothing(void **state)
     fixture_deinit(&f);
 }
 
-static void a_transaction_does_not_wait_for_blind_keys(void **state)
+TEST(a_transaction_does_not_wait_for_blind_keys)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     struct script *blind = begin(&f, "!x", "put x 1", 1);
@@ -335,9 +324,8 @@ static void a_transaction_does_not_wait_for_blind_keys(void **state)
     fixture_deinit(&f);
 }
 
-static void a_transaction_that_needs_a_version_waits_for_it(void **state)
+TEST(a_transaction_that_needs_a_version_waits_for_it)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "other", "1"); /* known */
@@ -364,9 +352,8 @@ static void a_transaction_that_needs_a_version_waits_for_it(void **state)
     fixture_deinit(&f);
 }
 
-static void a_read_need_not_see_unacknowledged_writes(void **state)
+TEST(a_read_need_not_see_unacknowledged_writes)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "old");
@@ -384,9 +371,8 @@ static void a_read_need_not_see_unacknowledged_writes(void **state)
     fixture_deinit(&f);
 }
 
-static void a_transaction_runs_again_when_the_log_refuses_what_it_read(void **state)
+TEST(a_transaction_runs_again_when_the_log_refuses_what_it_read)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "old");
@@ -403,9 +389,8 @@ static void a_transaction_runs_again_when_the_log_refuses_what_it_read(void **st
 }
 
 /* What is over is gone when its delete is committed: not when the log refused that. */
-static void an_expired_key_is_not_gone_while_the_log_refuses_its_delete(void **state)
+TEST(an_expired_key_is_not_gone_while_the_log_refuses_its_delete)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     run_now(&f, "!a", "expire a 1000 x", "");
@@ -425,9 +410,8 @@ static void an_expired_key_is_not_gone_while_the_log_refuses_its_delete(void **s
     fixture_deinit(&f);
 }
 
-static void a_full_budget_refuses_only_writes(void **state)
+TEST(a_full_budget_refuses_only_writes)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
@@ -443,9 +427,8 @@ static void a_full_budget_refuses_only_writes(void **state)
     fixture_deinit(&f);
 }
 
-static void a_transaction_larger_than_an_entry_is_too_big(void **state)
+TEST(a_transaction_larger_than_an_entry_is_too_big)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     f.group->config.dirty_bytes_max = 64 << 20;
@@ -463,9 +446,8 @@ static void a_transaction_larger_than_an_entry_is_too_big(void **state)
     fixture_deinit(&f);
 }
 
-static void an_expiry_in_the_past_deletes(void **state)
+TEST(an_expiry_in_the_past_deletes)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
@@ -479,9 +461,8 @@ static void an_expiry_in_the_past_deletes(void **state)
     fixture_deinit(&f);
 }
 
-static void a_follower_answers_stale_transactions(void **state)
+TEST(a_follower_answers_stale_transactions)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
@@ -500,9 +481,8 @@ static void a_follower_answers_stale_transactions(void **state)
     fixture_deinit(&f);
 }
 
-static void a_proposed_write_is_unknown_when_leadership_ends(void **state)
+TEST(a_proposed_write_is_unknown_when_leadership_ends)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     struct script *sent = begin(&f, "!a", "put a 1", 1);
@@ -516,9 +496,8 @@ static void a_proposed_write_is_unknown_when_leadership_ends(void **state)
 }
 
 /* The other key of the first request is in memory: without care the write would be evaluated before it. */
-static void requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load(void **state)
+TEST(requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "old");
@@ -550,9 +529,8 @@ static void requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load(v
 }
 
 /* The last one's key is known before the second one is evaluated, which writes it. */
-static void requests_do_not_overtake_those_that_wait_behind_another(void **state)
+TEST(requests_do_not_overtake_those_that_wait_behind_another)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     struct script *both = begin(&f, "a b", "get a; get b", 1);
@@ -573,9 +551,8 @@ static void requests_do_not_overtake_those_that_wait_behind_another(void **state
     fixture_deinit(&f);
 }
 
-static void a_hot_key_is_in_an_entry_once(void **state)
+TEST(a_hot_key_is_in_an_entry_once)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "0");
@@ -599,9 +576,8 @@ static void a_hot_key_is_in_an_entry_once(void **state)
 }
 
 /* The client may compare with that version later. */
-static void a_write_whose_version_was_read_is_not_replaced(void **state)
+TEST(a_write_whose_version_was_read_is_not_replaced)
 {
-    (void)state;
     struct fixture f;
     struct ask got, incr;
     fixture_init(&f, 0, false, true);
@@ -625,9 +601,8 @@ static void a_write_whose_version_was_read_is_not_replaced(void **state)
     fixture_deinit(&f);
 }
 
-static void a_failed_load_ends_the_wait_behind_it(void **state)
+TEST(a_failed_load_ends_the_wait_behind_it)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "old");
@@ -641,9 +616,8 @@ static void a_failed_load_ends_the_wait_behind_it(void **state)
     fixture_deinit(&f);
 }
 
-static void a_native_read_of_a_hash_is_a_wrong_type(void **state)
+TEST(a_native_read_of_a_hash_is_a_wrong_type)
 {
-    (void)state;
     struct fixture f;
     struct ask get, incr, old, plain;
     fixture_init(&f, 0, false, true);
@@ -670,9 +644,8 @@ static void a_native_read_of_a_hash_is_a_wrong_type(void **state)
     fixture_deinit(&f);
 }
 
-static void a_transaction_can_write_thousands_of_keys(void **state)
+TEST(a_transaction_can_write_thousands_of_keys)
 {
-    (void)state;
     struct fixture f;
     static char names[KEYS_MAX * 8], words[KEYS_MAX * 32];
     fixture_init(&f, 0, false, true);
@@ -690,9 +663,8 @@ static void a_transaction_can_write_thousands_of_keys(void **state)
 }
 
 /* The delete that it finds in flight may never come to be: then it was not done for this one, either. */
-static void a_needless_delete_is_answered_after_the_pending_one(void **state)
+TEST(a_needless_delete_is_answered_after_the_pending_one)
 {
-    (void)state;
     struct fixture f;
     fixture_init(&f, 0, false, true);
     for (int lost = 0; lost < 2; lost++) {
@@ -714,10 +686,9 @@ static void a_needless_delete_is_answered_after_the_pending_one(void **state)
     fixture_deinit(&f);
 }
 
-static void the_version_of_a_hot_key_is_available_soon(void **state)
+TEST(the_version_of_a_hot_key_is_available_soon)
 {
     enum { ROUNDS = 8 };
-    (void)state;
     struct fixture f;
     struct ask writes[2 * ROUNDS];
     fixture_init(&f, 0, false, true);
@@ -740,10 +711,9 @@ static void the_version_of_a_hot_key_is_available_soon(void **state)
 
 /* Each look at such a hash takes a while, and the node must go on in between. In the order in which they
  * came. */
-static void the_work_of_a_turn_is_limited_for_large_hashes(void **state)
+TEST(the_work_of_a_turn_is_limited_for_large_hashes)
 {
     enum { LOOKS = 100 };
-    (void)state;
     struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
     fixture_init(&f, 0, false, true);
@@ -823,18 +793,16 @@ static void read_much(bool lease)
     fixture_deinit(&f);
 }
 
-static void the_work_of_a_turn_is_limited_for_large_reads(void **state)
+TEST(the_work_of_a_turn_is_limited_for_large_reads)
 {
-    (void)state;
     read_much(true);
     read_much(false);
 }
 
 /* Only the requests of one connection keep their order. */
-static void cheap_requests_do_not_queue_behind_expensive_ones(void **state)
+TEST(cheap_requests_do_not_queue_behind_expensive_ones)
 {
     enum { LOOKS = 100, MUCH = 1, OTHER = 2 };
-    (void)state;
     struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
     fixture_init(&f, 0, false, true);
@@ -863,39 +831,4 @@ static void cheap_requests_do_not_queue_behind_expensive_ones(void **state)
         assert_end(looks[i], STATUS_OK, "");
     }
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(all_writes_of_a_transaction_are_in_one_entry),
-        cmocka_unit_test(only_writes_of_several_keys_are_tied),
-        cmocka_unit_test(a_write_that_replaces_a_tied_one_is_tied),
-        cmocka_unit_test(a_native_write_keeps_the_tie_of_its_key),
-        cmocka_unit_test(a_failed_transaction_writes_nothing),
-        cmocka_unit_test(deleting_a_missing_key_writes_nothing),
-        cmocka_unit_test(a_transaction_does_not_wait_for_blind_keys),
-        cmocka_unit_test(a_transaction_that_needs_a_version_waits_for_it),
-        cmocka_unit_test(a_read_need_not_see_unacknowledged_writes),
-        cmocka_unit_test(a_transaction_runs_again_when_the_log_refuses_what_it_read),
-        cmocka_unit_test(an_expired_key_is_not_gone_while_the_log_refuses_its_delete),
-        cmocka_unit_test(a_full_budget_refuses_only_writes),
-        cmocka_unit_test(a_transaction_larger_than_an_entry_is_too_big),
-        cmocka_unit_test(an_expiry_in_the_past_deletes),
-        cmocka_unit_test(a_follower_answers_stale_transactions),
-        cmocka_unit_test(a_proposed_write_is_unknown_when_leadership_ends),
-        cmocka_unit_test(requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load),
-        cmocka_unit_test(requests_do_not_overtake_those_that_wait_behind_another),
-        cmocka_unit_test(a_hot_key_is_in_an_entry_once),
-        cmocka_unit_test(a_write_whose_version_was_read_is_not_replaced),
-        cmocka_unit_test(a_failed_load_ends_the_wait_behind_it),
-        cmocka_unit_test(a_native_read_of_a_hash_is_a_wrong_type),
-        cmocka_unit_test(a_transaction_can_write_thousands_of_keys),
-        cmocka_unit_test(a_needless_delete_is_answered_after_the_pending_one),
-        cmocka_unit_test(the_version_of_a_hot_key_is_available_soon),
-        cmocka_unit_test(the_work_of_a_turn_is_limited_for_large_hashes),
-        cmocka_unit_test(the_work_of_a_turn_is_limited_for_large_reads),
-        cmocka_unit_test(cheap_requests_do_not_queue_behind_expensive_ones),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,11 @@
 /* Updates: conditions, many of one key in flight, the order of a connection, budgets, write levels. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/test/group_fixture.h"
 #include "node/group/group_internal.h"
+#include "proto/test/test.h"
 
 static struct operation set_if(
     const char *key, const char *value, enum operation_condition condition, uint64_t version)
@@ -21,9 +17,8 @@ static struct operation set_if(
         .if_version = version};
 }
 
-static void increments_of_one_key_do_not_wait_for_each_other(void **state)
+TEST(increments_of_one_key_do_not_wait_for_each_other)
 {
-    (void)state;
     struct fixture f;
     static struct ask a[100];
     fixture_init(&f, 0, false, true);
@@ -46,9 +41,8 @@ static void increments_of_one_key_do_not_wait_for_each_other(void **state)
     fixture_deinit(&f);
 }
 
-static void if_version_compares_with_the_newest_write(void **state)
+TEST(if_version_compares_with_the_newest_write)
 {
-    (void)state;
     struct fixture f;
     struct ask first, right, wrong;
     fixture_init(&f, 0, false, true);
@@ -74,9 +68,8 @@ static void if_version_compares_with_the_newest_write(void **state)
     fixture_deinit(&f);
 }
 
-static void if_version_waits_until_the_newest_write_has_a_version(void **state)
+TEST(if_version_waits_until_the_newest_write_has_a_version)
 {
-    (void)state;
     struct fixture f;
     struct ask hold, set, cas, absent;
     fixture_init(&f, 0, false, true);
@@ -100,9 +93,8 @@ static void if_version_waits_until_the_newest_write_has_a_version(void **state)
     fixture_deinit(&f);
 }
 
-static void removing_no_expiry_returns_the_version_of_a_pending_write(void **state)
+TEST(removing_no_expiry_returns_the_version_of_a_pending_write)
 {
-    (void)state;
     struct fixture f;
     struct ask hold, set, persist;
     fixture_init(&f, 0, false, true);
@@ -125,9 +117,8 @@ static void removing_no_expiry_returns_the_version_of_a_pending_write(void **sta
 
 /* The version is that of a write in the open entry, which must be proposed to make room for the other
  * write. */
-static void a_version_stays_right_when_its_entry_is_proposed_to_make_room(void **state)
+TEST(a_version_stays_right_when_its_entry_is_proposed_to_make_room)
 {
-    (void)state;
     struct fixture f;
     struct ask hold, set, both;
     struct operation_result results[2] = {{0}};
@@ -154,9 +145,8 @@ static void a_version_stays_right_when_its_entry_is_proposed_to_make_room(void *
     fixture_deinit(&f);
 }
 
-static void an_answer_without_a_write_needs_the_lease(void **state)
+TEST(an_answer_without_a_write_needs_the_lease)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -172,9 +162,8 @@ static void an_answer_without_a_write_needs_the_lease(void **state)
     fixture_deinit(&f);
 }
 
-static void a_renewed_lease_serves_requests_that_came_after_the_barrier(void **state)
+TEST(a_renewed_lease_serves_requests_that_came_after_the_barrier)
 {
-    (void)state;
     struct fixture f;
     struct ask first, second;
     fixture_init(&f, 0, false, true);
@@ -194,9 +183,8 @@ static void a_renewed_lease_serves_requests_that_came_after_the_barrier(void **s
     fixture_deinit(&f);
 }
 
-static void a_get_keeps_its_place_between_the_sets_of_its_connection(void **state)
+TEST(a_get_keeps_its_place_between_the_sets_of_its_connection)
 {
-    (void)state;
     struct fixture f;
     struct ask s1, g1, s2, g2, d, g3;
     fixture_init(&f, 0, false, true);
@@ -219,9 +207,8 @@ static void a_get_keeps_its_place_between_the_sets_of_its_connection(void **stat
     fixture_deinit(&f);
 }
 
-static void a_get_from_two_pending_entries_returns_both_versions(void **state)
+TEST(a_get_from_two_pending_entries_returns_both_versions)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b;
     struct operation_result results[2] = {{0}};
@@ -250,9 +237,8 @@ static void a_get_from_two_pending_entries_returns_both_versions(void **state)
     fixture_deinit(&f);
 }
 
-static void reads_from_a_refused_entry_are_repeated(void **state)
+TEST(reads_from_a_refused_entry_are_repeated)
 {
-    (void)state;
     struct fixture f;
     struct ask hold, set, get;
     fixture_init(&f, 0, false, true);
@@ -282,9 +268,8 @@ static void submit_two(
     fixture_turn(f);
 }
 
-static void an_update_writes_all_keys_or_none(void **state)
+TEST(an_update_writes_all_keys_or_none)
 {
-    (void)state;
     struct fixture f;
     struct ask a, get;
     struct operation_result results[2] = {{0}};
@@ -308,9 +293,8 @@ static void an_update_writes_all_keys_or_none(void **state)
     fixture_deinit(&f);
 }
 
-static void a_condition_on_a_key_named_twice_is_refused(void **state)
+TEST(a_condition_on_a_key_named_twice_is_refused)
 {
-    (void)state;
     struct fixture f;
     struct ask a, after;
     struct operation_result results[2] = {{0}};
@@ -327,9 +311,8 @@ static void a_condition_on_a_key_named_twice_is_refused(void **state)
     fixture_deinit(&f);
 }
 
-static void a_failed_update_of_several_keys_leaks_no_memory(void **state)
+TEST(a_failed_update_of_several_keys_leaks_no_memory)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     struct operation_result results[3] = {{0}};
@@ -357,9 +340,8 @@ static void a_failed_update_of_several_keys_leaks_no_memory(void **state)
     fixture_deinit(&f);
 }
 
-static void a_read_sees_both_writes_of_an_update_or_none(void **state)
+TEST(a_read_sees_both_writes_of_an_update_or_none)
 {
-    (void)state;
     struct fixture f;
     struct ask write, both;
     struct operation_result written[2] = {{0}}, results[2] = {{0}};
@@ -383,9 +365,8 @@ static void a_read_sees_both_writes_of_an_update_or_none(void **state)
     fixture_deinit(&f);
 }
 
-static void too_big_is_answered_under_the_lease_and_remembered_for_retries(void **state)
+TEST(too_big_is_answered_under_the_lease_and_remembered_for_retries)
 {
-    (void)state;
     struct fixture f;
     struct ask first, retry, late, del;
     fixture_init(&f, 0, false, true);
@@ -417,9 +398,8 @@ static void too_big_is_answered_under_the_lease_and_remembered_for_retries(void 
     fixture_deinit(&f);
 }
 
-static void a_scan_holds_no_keys_while_it_waits_for_the_lease(void **state)
+TEST(a_scan_holds_no_keys_while_it_waits_for_the_lease)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -437,9 +417,8 @@ static void a_scan_holds_no_keys_while_it_waits_for_the_lease(void **state)
     fixture_deinit(&f);
 }
 
-static void a_set_does_not_overtake_a_read_that_waits_for_a_load(void **state)
+TEST(a_set_does_not_overtake_a_read_that_waits_for_a_load)
 {
-    (void)state;
     struct fixture f;
     struct ask get, del, set, other;
     fixture_init(&f, 0, false, true);
@@ -464,9 +443,8 @@ static void a_set_does_not_overtake_a_read_that_waits_for_a_load(void **state)
     fixture_deinit(&f);
 }
 
-static void a_set_behind_a_failed_load_succeeds(void **state)
+TEST(a_set_behind_a_failed_load_succeeds)
 {
-    (void)state;
     struct fixture f;
     struct ask get, set;
     fixture_init(&f, 0, false, true);
@@ -482,9 +460,8 @@ static void a_set_behind_a_failed_load_succeeds(void **state)
     fixture_deinit(&f);
 }
 
-static void over_budget_a_dirty_key_can_still_shrink_or_be_deleted(void **state)
+TEST(over_budget_a_dirty_key_can_still_shrink_or_be_deleted)
 {
-    (void)state;
     struct fixture f;
     static char big[100 * 1024 + 1];
     char key[16];
@@ -519,9 +496,8 @@ static void ask_flushed(struct fixture *f, struct ask *a, const char *key)
     fixture_turn(f);
 }
 
-static void a_flushed_write_is_answered_when_it_is_in_the_database(void **state)
+TEST(a_flushed_write_is_answered_when_it_is_in_the_database)
 {
-    (void)state;
     struct fixture f;
     struct ask a, w;
     fixture_init(&f, 0, false, true);
@@ -544,9 +520,8 @@ static void a_flushed_write_is_answered_when_it_is_in_the_database(void **state)
     fixture_deinit(&f);
 }
 
-static void a_flushed_write_past_its_deadline_is_reported_as_replicated(void **state)
+TEST(a_flushed_write_past_its_deadline_is_reported_as_replicated)
 {
-    (void)state;
     struct fixture f;
     struct ask a, w;
     fixture_init(&f, 0, false, true);
@@ -562,9 +537,8 @@ static void a_flushed_write_past_its_deadline_is_reported_as_replicated(void **s
     fixture_deinit(&f);
 }
 
-static void a_flushed_write_is_reported_as_replicated_when_leadership_ends(void **state)
+TEST(a_flushed_write_is_reported_as_replicated_when_leadership_ends)
 {
-    (void)state;
     struct fixture f;
     struct ask a, b;
     fixture_init(&f, 0, false, true);
@@ -577,9 +551,8 @@ static void a_flushed_write_is_reported_as_replicated_when_leadership_ends(void 
     fixture_deinit(&f);
 }
 
-static void a_scan_returns_the_keys_with_the_prefix(void **state)
+TEST(a_scan_returns_the_keys_with_the_prefix)
 {
-    (void)state;
     struct fixture f;
     struct ask a;
     fixture_init(&f, 0, false, true);
@@ -596,9 +569,8 @@ static void a_scan_returns_the_keys_with_the_prefix(void **state)
     fixture_deinit(&f);
 }
 
-static void any_replica_answers_a_stale_read(void **state)
+TEST(any_replica_answers_a_stale_read)
 {
-    (void)state;
     struct fixture f;
     struct ask a, miss, late;
     fixture_init(&f, 0, false, true);
@@ -621,9 +593,8 @@ static void any_replica_answers_a_stale_read(void **state)
 }
 
 /* It would show the row, then apply older writes of the same key, and show those. */
-static void a_replica_behind_the_database_does_not_read_through(void **state)
+TEST(a_replica_behind_the_database_does_not_read_through)
 {
-    (void)state;
     struct fixture f;
     struct ask early, late;
     fixture_init(&f, 0, false, true);
@@ -642,9 +613,8 @@ static void a_replica_behind_the_database_does_not_read_through(void **state)
     fixture_deinit(&f);
 }
 
-static void an_invalid_row_fails_only_its_readers(void **state)
+TEST(an_invalid_row_fails_only_its_readers)
 {
-    (void)state;
     struct fixture f;
     struct ask bad, good, later;
     fixture_init(&f, 0, false, true);
@@ -673,9 +643,8 @@ static void an_invalid_row_fails_only_its_readers(void **state)
     fixture_deinit(&f);
 }
 
-static void a_postponed_load_without_waiters_is_dropped(void **state)
+TEST(a_postponed_load_without_waiters_is_dropped)
 {
-    (void)state;
     struct fixture f;
     struct ask get;
     fixture_init(&f, 0, false, true);
@@ -690,38 +659,4 @@ static void a_postponed_load_without_waiters_is_dropped(void **state)
     assert_int_equal(f.loads, 1);
     assert_null(state_find(group_state(f.group), key)); /* the key does not count as missing */
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(increments_of_one_key_do_not_wait_for_each_other),
-        cmocka_unit_test(if_version_compares_with_the_newest_write),
-        cmocka_unit_test(if_version_waits_until_the_newest_write_has_a_version),
-        cmocka_unit_test(removing_no_expiry_returns_the_version_of_a_pending_write),
-        cmocka_unit_test(a_version_stays_right_when_its_entry_is_proposed_to_make_room),
-        cmocka_unit_test(an_answer_without_a_write_needs_the_lease),
-        cmocka_unit_test(a_renewed_lease_serves_requests_that_came_after_the_barrier),
-        cmocka_unit_test(a_get_keeps_its_place_between_the_sets_of_its_connection),
-        cmocka_unit_test(a_get_from_two_pending_entries_returns_both_versions),
-        cmocka_unit_test(reads_from_a_refused_entry_are_repeated),
-        cmocka_unit_test(an_update_writes_all_keys_or_none),
-        cmocka_unit_test(a_condition_on_a_key_named_twice_is_refused),
-        cmocka_unit_test(a_failed_update_of_several_keys_leaks_no_memory),
-        cmocka_unit_test(a_read_sees_both_writes_of_an_update_or_none),
-        cmocka_unit_test(too_big_is_answered_under_the_lease_and_remembered_for_retries),
-        cmocka_unit_test(a_scan_holds_no_keys_while_it_waits_for_the_lease),
-        cmocka_unit_test(a_set_does_not_overtake_a_read_that_waits_for_a_load),
-        cmocka_unit_test(a_set_behind_a_failed_load_succeeds),
-        cmocka_unit_test(over_budget_a_dirty_key_can_still_shrink_or_be_deleted),
-        cmocka_unit_test(a_flushed_write_is_answered_when_it_is_in_the_database),
-        cmocka_unit_test(a_flushed_write_past_its_deadline_is_reported_as_replicated),
-        cmocka_unit_test(a_flushed_write_is_reported_as_replicated_when_leadership_ends),
-        cmocka_unit_test(a_scan_returns_the_keys_with_the_prefix),
-        cmocka_unit_test(any_replica_answers_a_stale_read),
-        cmocka_unit_test(a_replica_behind_the_database_does_not_read_through),
-        cmocka_unit_test(a_postponed_load_without_waiters_is_dropped),
-        cmocka_unit_test(an_invalid_row_fails_only_its_readers),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

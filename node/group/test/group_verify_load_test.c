@@ -2,9 +2,8 @@
  * reported as differences. */
 #include "node/group/test/group_verify_test_help.h"
 
-static void dirty_keys_are_counted_and_not_compared(void **state)
+TEST(dirty_keys_are_counted_and_not_compared)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -78,9 +77,8 @@ static void delete_and_flush_during_load(struct fixture *f, struct table *t)
     settle_batches(f);
 }
 
-static void changes_during_the_load_are_no_differences(void **state)
+TEST(changes_during_the_load_are_no_differences)
 {
-    (void)state;
     static void (*const changes[])(struct fixture * f, struct table * t) = {write_during_load,
         write_and_flush_during_load, commit_without_an_answer_during_load, abort_during_load,
         write_in_the_log_during_load, delete_and_flush_during_load};
@@ -107,9 +105,8 @@ static void changes_during_the_load_are_no_differences(void **state)
 }
 
 /* The absence left memory and came back unchanged: only the version of the row shows that we wrote it. */
-static void an_absence_written_and_deleted_during_the_load_is_loaded_again(void **state)
+TEST(an_absence_written_and_deleted_during_the_load_is_loaded_again)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -135,9 +132,8 @@ static void an_absence_written_and_deleted_during_the_load_is_loaded_again(void 
     fixture_deinit(&f);
 }
 
-static void rows_loaded_before_a_rewind_are_loaded_again(void **state)
+TEST(rows_loaded_before_a_rewind_are_loaded_again)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -160,9 +156,8 @@ static void rows_loaded_before_a_rewind_are_loaded_again(void **state)
     fixture_deinit(&f);
 }
 
-static void postponed_rows_are_loaded_again(void **state)
+TEST(postponed_rows_are_loaded_again)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -186,9 +181,8 @@ static void postponed_rows_are_loaded_again(void **state)
     fixture_deinit(&f);
 }
 
-static void a_postponed_key_that_is_written_is_not_loaded_again(void **state)
+TEST(a_postponed_key_that_is_written_is_not_loaded_again)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -219,9 +213,8 @@ static void a_postponed_key_that_is_written_is_not_loaded_again(void **state)
     fixture_deinit(&f);
 }
 
-static void a_stale_copy_is_not_compared(void **state)
+TEST(a_stale_copy_is_not_compared)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -243,9 +236,8 @@ static void a_stale_copy_is_not_compared(void **state)
     fixture_deinit(&f);
 }
 
-static void a_key_that_is_forgotten_during_the_load_is_not_compared(void **state)
+TEST(a_key_that_is_forgotten_during_the_load_is_not_compared)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0}, nothing;
     struct admin_ask x;
@@ -260,19 +252,4 @@ static void a_key_that_is_forgotten_during_the_load_is_not_compared(void **state
     assert_int_equal(x.a.n_differences, 0);
     assert_admin_done(&x, STATUS_OK);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(dirty_keys_are_counted_and_not_compared),
-        cmocka_unit_test(changes_during_the_load_are_no_differences),
-        cmocka_unit_test(an_absence_written_and_deleted_during_the_load_is_loaded_again),
-        cmocka_unit_test(rows_loaded_before_a_rewind_are_loaded_again),
-        cmocka_unit_test(postponed_rows_are_loaded_again),
-        cmocka_unit_test(a_postponed_key_that_is_written_is_not_loaded_again),
-        cmocka_unit_test(a_stale_copy_is_not_compared),
-        cmocka_unit_test(a_key_that_is_forgotten_during_the_load_is_not_compared),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -238,9 +238,8 @@ static void one_storm(struct storm *s, uint32_t seed)
     fixture_deinit(&s->f);
 }
 
-static void writing_flushing_and_verifying_at_once_reports_nothing(void **state)
+TEST(writing_flushing_and_verifying_at_once_reports_nothing)
 {
-    (void)state;
     uint32_t seed = 20240607;
     uint64_t compared = 0, dirty = 0, done = 0;
     struct storm *s = calloc(1, sizeof *s);
@@ -254,12 +253,4 @@ static void writing_flushing_and_verifying_at_once_reports_nothing(void **state)
     }
     assert_true(done > 100 && compared > 100 && dirty > 100);
     free(s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(writing_flushing_and_verifying_at_once_reports_nothing),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,9 +4,8 @@
 
 /* ---- Differences ---- */
 
-static void equal_keys_are_not_reported(void **state)
+TEST(equal_keys_are_not_reported)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -27,9 +26,8 @@ static void equal_keys_are_not_reported(void **state)
     fixture_deinit(&f);
 }
 
-static void each_kind_of_difference_is_found(void **state)
+TEST(each_kind_of_difference_is_found)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -90,9 +88,8 @@ static void each_kind_of_difference_is_found(void **state)
     fixture_deinit(&f);
 }
 
-static void expired_on_both_sides_counts_as_equal(void **state)
+TEST(expired_on_both_sides_counts_as_equal)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -124,9 +121,8 @@ static void expired_on_both_sides_counts_as_equal(void **state)
     fixture_deinit(&f);
 }
 
-static void prefix_and_sample_select_the_keys(void **state)
+TEST(prefix_and_sample_select_the_keys)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -167,9 +163,8 @@ static void prefix_and_sample_select_the_keys(void **state)
     fixture_deinit(&f);
 }
 
-static void consecutive_requests_visit_every_key_once(void **state)
+TEST(consecutive_requests_visit_every_key_once)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     char key[TEXT_MAX];
@@ -208,9 +203,8 @@ static void consecutive_requests_visit_every_key_once(void **state)
     fixture_deinit(&f);
 }
 
-static void a_request_ends_early_with_large_values(void **state)
+TEST(a_request_ends_early_with_large_values)
 {
-    (void)state;
     struct fixture f;
     struct admin_ask x;
     char key[TEXT_MAX];
@@ -239,9 +233,8 @@ static void a_request_ends_early_with_large_values(void **state)
 
 /* ---- Failures ---- */
 
-static void an_unsuitable_database_ends_the_comparison(void **state)
+TEST(an_unsuitable_database_ends_the_comparison)
 {
-    (void)state;
     const struct load_result results[] = {
         {.in_recovery = true, .fence_found = true, .last_batch = UINT64_MAX}, {.fence_found = false},
         {.fence_found = true, .last_batch = 1}};
@@ -263,9 +256,8 @@ static void an_unsuitable_database_ends_the_comparison(void **state)
     }
 }
 
-static void a_failed_load_ends_the_comparison_with_its_message(void **state)
+TEST(a_failed_load_ends_the_comparison_with_its_message)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x;
@@ -278,9 +270,8 @@ static void a_failed_load_ends_the_comparison_with_its_message(void **state)
     fixture_deinit(&f);
 }
 
-static void rows_that_arrive_after_the_request_ended_are_ignored(void **state)
+TEST(rows_that_arrive_after_the_request_ended_are_ignored)
 {
-    (void)state;
     for (int leadership = 0; leadership < 2; leadership++) {
         struct fixture f;
         struct table t = {0};
@@ -307,9 +298,8 @@ static void rows_that_arrive_after_the_request_ended_are_ignored(void **state)
 }
 
 /* Another leader may have written the row since, so the result needs the lease. */
-static void without_a_lease_the_result_waits_for_a_barrier(void **state)
+TEST(without_a_lease_the_result_waits_for_a_barrier)
 {
-    (void)state;
     for (int deposed = 0; deposed < 2; deposed++) {
         struct fixture f;
         struct table t = {0};
@@ -335,9 +325,8 @@ static void without_a_lease_the_result_waits_for_a_barrier(void **state)
     }
 }
 
-static void the_number_of_concurrent_comparisons_is_limited(void **state)
+TEST(the_number_of_concurrent_comparisons_is_limited)
 {
-    (void)state;
     struct fixture f;
     struct table t = {0};
     struct admin_ask x[ADMIN_VERIFY_MAX + 1];
@@ -356,22 +345,4 @@ static void the_number_of_concurrent_comparisons_is_limited(void **state)
     table_answer_newest(&f, &t);
     assert_admin_done(&x[0], STATUS_OK);
     fixture_deinit(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(equal_keys_are_not_reported),
-        cmocka_unit_test(each_kind_of_difference_is_found),
-        cmocka_unit_test(expired_on_both_sides_counts_as_equal),
-        cmocka_unit_test(prefix_and_sample_select_the_keys),
-        cmocka_unit_test(consecutive_requests_visit_every_key_once),
-        cmocka_unit_test(a_request_ends_early_with_large_values),
-        cmocka_unit_test(an_unsuitable_database_ends_the_comparison),
-        cmocka_unit_test(a_failed_load_ends_the_comparison_with_its_message),
-        cmocka_unit_test(rows_that_arrive_after_the_request_ended_are_ignored),
-        cmocka_unit_test(without_a_lease_the_result_waits_for_a_barrier),
-        cmocka_unit_test(the_number_of_concurrent_comparisons_is_limited),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

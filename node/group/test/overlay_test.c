@@ -1,12 +1,8 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <stdio.h>
 
-#include <cmocka.h>
-
 #include "node/group/overlay.h"
+#include "proto/test/test.h"
 
 static struct bytes k(const char *text)
 {
@@ -25,9 +21,8 @@ static void assert_newest(const struct overlay *o, const char *key, const char *
     assert_true(bytes_equal(value_bytes(w->value), k(value)));
 }
 
-static void the_newest_write_of_a_key_is_found(void **state)
+TEST(the_newest_write_of_a_key_is_found)
 {
-    (void)state;
     struct overlay o;
     overlay_init(&o, 1);
     assert_null(overlay_find(&o, k("a")));
@@ -47,9 +42,8 @@ static void the_newest_write_of_a_key_is_found(void **state)
     overlay_deinit(&o);
 }
 
-static void a_refused_write_uncovers_the_pending_one_below(void **state)
+TEST(a_refused_write_uncovers_the_pending_one_below)
 {
-    (void)state;
     struct overlay o;
     overlay_init(&o, 1);
     add(&o, "a", "1", 1);
@@ -66,9 +60,8 @@ static void a_refused_write_uncovers_the_pending_one_below(void **state)
     overlay_deinit(&o);
 }
 
-static void a_refused_write_does_not_uncover_one_that_has_applied(void **state)
+TEST(a_refused_write_does_not_uncover_one_that_has_applied)
 {
-    (void)state;
     struct overlay o;
     overlay_init(&o, 1);
     add(&o, "a", "1", 1);
@@ -81,9 +74,8 @@ static void a_refused_write_does_not_uncover_one_that_has_applied(void **state)
     overlay_deinit(&o);
 }
 
-static void writes_of_several_connections_are_marked(void **state)
+TEST(writes_of_several_connections_are_marked)
 {
-    (void)state;
     struct overlay o;
     overlay_init(&o, 1);
     assert_false(add(&o, "a", "1", 1)->many);
@@ -95,9 +87,8 @@ static void writes_of_several_connections_are_marked(void **state)
     overlay_deinit(&o);
 }
 
-static void thousands_of_pending_keys_are_found_and_removed(void **state)
+TEST(thousands_of_pending_keys_are_found_and_removed)
 {
-    (void)state;
     struct overlay o;
     overlay_init(&o, 7);
     char key[32];
@@ -121,9 +112,8 @@ static void thousands_of_pending_keys_are_found_and_removed(void **state)
     overlay_deinit(&o);
 }
 
-static void a_replaced_write_leaves_no_trace(void **state)
+TEST(a_replaced_write_leaves_no_trace)
 {
-    (void)state;
     struct overlay o;
     overlay_init(&o, 1);
     struct pending_write *w = add(&o, "a", "first", 1);
@@ -145,17 +135,4 @@ static void a_replaced_write_leaves_no_trace(void **state)
     proposal_destroy(overlay_refused(&o));
     assert_int_equal(o.bytes, 0);
     overlay_deinit(&o);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_newest_write_of_a_key_is_found),
-        cmocka_unit_test(a_refused_write_uncovers_the_pending_one_below),
-        cmocka_unit_test(a_refused_write_does_not_uncover_one_that_has_applied),
-        cmocka_unit_test(writes_of_several_connections_are_marked),
-        cmocka_unit_test(thousands_of_pending_keys_are_found_and_removed),
-        cmocka_unit_test(a_replaced_write_leaves_no_trace),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,23 +1,16 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "node/group/stamp.h"
+#include "proto/test/test.h"
 
-static void stamps_follow_monotonic_time(void **state)
+TEST(stamps_follow_monotonic_time)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 500, false);
     assert_int_equal(stamp_now(&c, 500, 1000000), 1000000);
     assert_int_equal(stamp_now(&c, 600, 1000100), 1000100);
 }
 
-static void own_stamps_that_apply_late_do_not_slow_time(void **state)
+TEST(own_stamps_that_apply_late_do_not_slow_time)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, false);
     for (uint64_t now = 10; now <= 1000; now += 10) {
@@ -27,9 +20,8 @@ static void own_stamps_that_apply_late_do_not_slow_time(void **state)
     assert_int_equal(stamp_now(&c, 1010, 1001010), 1001010);
 }
 
-static void a_wall_clock_slightly_ahead_is_approached_slowly(void **state)
+TEST(a_wall_clock_slightly_ahead_is_approached_slowly)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, false);
     assert_int_equal(stamp_now(&c, 80, 1000000 + 80 + 1000), 1000000 + 80 + 10);
@@ -41,9 +33,8 @@ static void a_wall_clock_slightly_ahead_is_approached_slowly(void **state)
     assert_int_equal(stamp_offset_ms(&c, 20000, wall + (20000 - 19920)), 0);
 }
 
-static void a_wall_clock_slightly_behind_slows_time_but_never_reverses_it(void **state)
+TEST(a_wall_clock_slightly_behind_slows_time_but_never_reverses_it)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, false);
     uint64_t last = 0;
@@ -55,9 +46,8 @@ static void a_wall_clock_slightly_behind_slows_time_but_never_reverses_it(void *
     assert_true(last < 1000000 + 5000 - 400);
 }
 
-static void a_wall_clock_far_away_is_not_followed(void **state)
+TEST(a_wall_clock_far_away_is_not_followed)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, false);
     uint64_t years = 1000ull * 60 * 60 * 24 * 365;
@@ -66,9 +56,8 @@ static void a_wall_clock_far_away_is_not_followed(void **state)
     assert_true(stamp_offset_ms(&c, 2000, 1000000 + years) > STAMP_BOUND_MS);
 }
 
-static void after_a_restart_a_wall_clock_that_is_ahead_is_used(void **state)
+TEST(after_a_restart_a_wall_clock_that_is_ahead_is_used)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, true);
     assert_int_equal(stamp_now(&c, 10, 9000000), 9000000);
@@ -77,9 +66,8 @@ static void after_a_restart_a_wall_clock_that_is_ahead_is_used(void **state)
     assert_true(stamp_now(&d, 10, 500) >= 1000000);
 }
 
-static void uptime_is_not_the_time_since_the_last_stamp(void **state)
+TEST(uptime_is_not_the_time_since_the_last_stamp)
 {
-    (void)state;
     const uint64_t month = 1000ull * 60 * 60 * 24 * 30;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, true); /* from a snapshot, so the monotonic time is unknown */
@@ -92,28 +80,12 @@ static void uptime_is_not_the_time_since_the_last_stamp(void **state)
     assert_int_equal(stamp_now(&late, month + 10, 500), 2000000);
 }
 
-static void stamps_never_go_below_those_of_the_old_leader(void **state)
+TEST(stamps_never_go_below_those_of_the_old_leader)
 {
-    (void)state;
     struct stamp_clock c = {0};
     stamp_observe(&c, 1000000, 0, false);
     stamp_observe(&c, 1000099, 100, false); /* a millisecond old: it does not set the clock */
     uint64_t stamp = stamp_now(&c, 101, 1000000 + 101 - 1000);
     assert_true(stamp >= 1000099);
     assert_true(stamp_now(&c, 110, 1000000 + 110 - 1000) >= stamp);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(stamps_follow_monotonic_time),
-        cmocka_unit_test(own_stamps_that_apply_late_do_not_slow_time),
-        cmocka_unit_test(a_wall_clock_slightly_ahead_is_approached_slowly),
-        cmocka_unit_test(a_wall_clock_slightly_behind_slows_time_but_never_reverses_it),
-        cmocka_unit_test(a_wall_clock_far_away_is_not_followed),
-        cmocka_unit_test(after_a_restart_a_wall_clock_that_is_ahead_is_used),
-        cmocka_unit_test(stamps_never_go_below_those_of_the_old_leader),
-        cmocka_unit_test(uptime_is_not_the_time_since_the_last_stamp),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

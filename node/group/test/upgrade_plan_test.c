@@ -1,14 +1,10 @@
 /* When the feature level rises. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/admin/upgrade.h"
+#include "proto/test/test.h"
 
-static void the_level_rises_only_when_nothing_is_in_the_way(void **state)
+TEST(the_level_rises_only_when_nothing_is_in_the_way)
 {
     /* Nodes 1 and 2 can run level 2, and have answered for long. */
     static const struct {
@@ -46,12 +42,4 @@ static void the_level_rises_only_when_nothing_is_in_the_way(void **state)
         assert_int_equal(upgrade_plan(&view).schema_version, cases[i].schema_wanted);
         assert_non_null(strstr(words, cases[i].words));
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_level_rises_only_when_nothing_is_in_the_way),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,19 +1,15 @@
 /* The pure parts of the HTTP port: requests, metrics, the overview. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "node/http_port/metrics.h"
 #include "node/http_port/test/test_status.h"
+#include "proto/test/test.h"
 #include "rpc/codec/http_message.h"
 
 #define assert_text(b, text) assert_true(bytes_equal(b, bytes_from_text(text)))
 #define assert_has(b, text)  assert_non_null(memmem((b).data, (b).len, text, strlen(text)))
 
-static void a_request_is_complete_with_its_last_byte(void **state)
+TEST(a_request_is_complete_with_its_last_byte)
 {
     struct bytes input =
         bytes_from_text("GET /a?b HTTP/1.1\r\nhOST: [::1]:80\r\nAuthorization: basic YTpiOmM= \r\n\r\nGET");
@@ -32,7 +28,7 @@ static void a_request_is_complete_with_its_last_byte(void **state)
     assert_text(password, "b:c");
 }
 
-static void refuses_bodies_and_what_is_ambiguous(void **state)
+TEST(refuses_bodies_and_what_is_ambiguous)
 {
     static const struct {
         const char *request;
@@ -62,7 +58,7 @@ static void refuses_bodies_and_what_is_ambiguous(void **state)
     }
 }
 
-static void each_field_of_the_status_has_one_row(void **state)
+TEST(each_field_of_the_status_has_one_row)
 {
     const ProtobufCMessageDescriptor *messages[METRIC_EXTRA] = {
         [METRIC_NODE] = &wbrpc__status_reply__descriptor,
@@ -84,7 +80,7 @@ static void each_field_of_the_status_has_one_row(void **state)
     }
 }
 
-static void metrics_have_seconds_and_cumulative_buckets(void **state)
+TEST(metrics_have_seconds_and_cumulative_buckets)
 {
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     status.uptime_ms = 12034;
@@ -106,7 +102,7 @@ static void metrics_have_seconds_and_cumulative_buckets(void **state)
     buf_deinit(&out);
 }
 
-static void the_flush_error_of_a_former_leader_is_no_metric(void **state)
+TEST(the_flush_error_of_a_former_leader_is_no_metric)
 {
     Wbrpc__GroupStatus group = WBRPC__GROUP_STATUS__INIT;
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
@@ -122,7 +118,7 @@ static void the_flush_error_of_a_former_leader_is_no_metric(void **state)
     }
 }
 
-static void a_write_counts_once_and_reads_on_every_node(void **state)
+TEST(a_write_counts_once_and_reads_on_every_node)
 {
     struct overview o;
     test_overview_init(&o);
@@ -138,7 +134,7 @@ static void a_write_counts_once_and_reads_on_every_node(void **state)
     overview_deinit(&o);
 }
 
-static void the_newest_leader_speaks_for_a_group_until_it_is_silent(void **state)
+TEST(the_newest_leader_speaks_for_a_group_until_it_is_silent)
 {
     struct overview o;
     test_overview_init(&o);
@@ -149,7 +145,7 @@ static void the_newest_leader_speaks_for_a_group_until_it_is_silent(void **state
     overview_deinit(&o);
 }
 
-static void the_history_keeps_the_newest_samples(void **state)
+TEST(the_history_keeps_the_newest_samples)
 {
     struct overview o;
     test_overview_init(&o);
@@ -163,19 +159,4 @@ static void the_history_keeps_the_newest_samples(void **state)
     assert_has(out, ",[0,0,0,0,1000,0,null,null,null]]");
     buf_deinit(&out);
     overview_deinit(&o);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_request_is_complete_with_its_last_byte),
-        cmocka_unit_test(refuses_bodies_and_what_is_ambiguous),
-        cmocka_unit_test(each_field_of_the_status_has_one_row),
-        cmocka_unit_test(metrics_have_seconds_and_cumulative_buckets),
-        cmocka_unit_test(the_flush_error_of_a_former_leader_is_no_metric),
-        cmocka_unit_test(a_write_counts_once_and_reads_on_every_node),
-        cmocka_unit_test(the_newest_leader_speaks_for_a_group_until_it_is_silent),
-        cmocka_unit_test(the_history_keeps_the_newest_samples),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,8 @@
 /* The problems and the traffic on the page and in the metrics. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/http_port/test/test_status.h"
+#include "proto/test/test.h"
 
 static bool page_has(const struct overview *o, bool sees_messages, const char *text)
 {
@@ -29,7 +25,7 @@ static void tell_with(struct overview *o, Wbrpc__GroupStatus group, Wbrpc__Statu
     buf_deinit(&packed);
 }
 
-static void quotes_reach_only_those_who_may_see_them(void **state)
+TEST(quotes_reach_only_those_who_may_see_them)
 {
     struct overview o;
     test_overview_init(&o);
@@ -42,7 +38,7 @@ static void quotes_reach_only_those_who_may_see_them(void **state)
     overview_deinit(&o);
 }
 
-static void the_page_has_refusals_hits_and_latency(void **state)
+TEST(the_page_has_refusals_hits_and_latency)
 {
     struct overview o;
     test_overview_init(&o);
@@ -60,7 +56,7 @@ static void the_page_has_refusals_hits_and_latency(void **state)
     overview_deinit(&o);
 }
 
-static void a_follower_tells_of_a_leader_that_this_node_does_not_hear(void **state)
+TEST(a_follower_tells_of_a_leader_that_this_node_does_not_hear)
 {
     struct overview o;
     test_overview_init(&o);
@@ -70,7 +66,7 @@ static void a_follower_tells_of_a_leader_that_this_node_does_not_hear(void **sta
     overview_deinit(&o);
 }
 
-static void each_kind_of_problem_is_one_series(void **state)
+TEST(each_kind_of_problem_is_one_series)
 {
     struct overview o;
     test_overview_init(&o); /* nodes 2 and 3 have not answered */
@@ -84,15 +80,4 @@ static void each_kind_of_problem_is_one_series(void **state)
         "wbcache_problem{problem=\"no-answer\",severity=\"warning\"} 1\n");
     buf_deinit(&out);
     overview_deinit(&o);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(quotes_reach_only_those_who_may_see_them),
-        cmocka_unit_test(the_page_has_refusals_hits_and_latency),
-        cmocka_unit_test(a_follower_tells_of_a_leader_that_this_node_does_not_hear),
-        cmocka_unit_test(each_kind_of_problem_is_one_series),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
 /* The probe /settled, as node 1 answers it. Node 2 leads both groups. */
 #include "node/http_port/settled.h"
-
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
+#include "proto/test/test.h"
 
 #define TEXT(literal) ((char *)(uintptr_t)(literal))
 
@@ -76,7 +71,7 @@ static void start_settled(struct cluster *c, unsigned nodes, unsigned voters)
     assert_reason(c, "");
 }
 
-static void a_restarted_node_must_reach_the_commit_index_of_the_leader(void **state)
+TEST(a_restarted_node_must_reach_the_commit_index_of_the_leader)
 {
     struct cluster c;
     start(&c, 3, 3);
@@ -94,7 +89,7 @@ static void a_restarted_node_must_reach_the_commit_index_of_the_leader(void **st
     assert_reason(&c, "");
 }
 
-static void followers_of_a_busy_leader_may_be_a_round_behind_and_no_more(void **state)
+TEST(followers_of_a_busy_leader_may_be_a_round_behind_and_no_more)
 {
     struct cluster c;
     start_settled(&c, 3, 3);
@@ -110,7 +105,7 @@ static void followers_of_a_busy_leader_may_be_a_round_behind_and_no_more(void **
     assert_reason(&c, "node 1 is 10 log entries behind in group 0");
 }
 
-static void an_old_status_proves_nothing(void **state)
+TEST(an_old_status_proves_nothing)
 {
     struct cluster c;
     start_settled(&c, 3, 3);
@@ -121,7 +116,7 @@ static void an_old_status_proves_nothing(void **state)
     assert_reason(&c, "node 3 does not answer");
 }
 
-static void every_voter_must_follow_the_leader_and_have_its_vote(void **state)
+TEST(every_voter_must_follow_the_leader_and_have_its_vote)
 {
     struct cluster c;
     start_settled(&c, 5, 5);
@@ -136,7 +131,7 @@ static void every_voter_must_follow_the_leader_and_have_its_vote(void **state)
     assert_reason(&c, "node 1 has no contact with the leader of group 1");
 }
 
-static void a_standby_counts_only_for_its_own_probe(void **state)
+TEST(a_standby_counts_only_for_its_own_probe)
 {
     struct cluster c;
     start_settled(&c, 4, 3);
@@ -150,7 +145,7 @@ static void a_standby_counts_only_for_its_own_probe(void **state)
     assert_reason(&c, "node 4 began with an empty folder, and may not vote yet");
 }
 
-static void the_voters_must_be_final_and_able_to_spare_one(void **state)
+TEST(the_voters_must_be_final_and_able_to_spare_one)
 {
     struct cluster c;
     start_settled(&c, 4, 3);
@@ -161,17 +156,4 @@ static void the_voters_must_be_final_and_able_to_spare_one(void **state)
     start(&c, 2, 2);
     run_round(&c, 100, 100);
     assert_reason(&c, "group 0 has only 2 voters, and needs them all");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_restarted_node_must_reach_the_commit_index_of_the_leader),
-        cmocka_unit_test(followers_of_a_busy_leader_may_be_a_round_behind_and_no_more),
-        cmocka_unit_test(an_old_status_proves_nothing),
-        cmocka_unit_test(every_voter_must_follow_the_leader_and_have_its_vote),
-        cmocka_unit_test(a_standby_counts_only_for_its_own_probe),
-        cmocka_unit_test(the_voters_must_be_final_and_able_to_spare_one),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

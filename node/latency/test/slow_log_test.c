@@ -1,12 +1,8 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/latency/slow_log.h"
+#include "proto/test/test.h"
 
 struct bench {
     char text[16384];
@@ -50,7 +46,7 @@ static unsigned count(const struct bench *b, const char *part)
     return n;
 }
 
-static void the_queue_has_the_rest_of_the_time(void **state)
+TEST_WITH(the_queue_has_the_rest_of_the_time, set_up, tear_down)
 {
     add(*state, NULL, 0, 999);
     assert_int_equal(count(*state, "\n"), 0);
@@ -60,7 +56,7 @@ static void the_queue_has_the_rest_of_the_time(void **state)
         1);
 }
 
-static void any_key_stays_one_short_value(void **state)
+TEST_WITH(any_key_stays_one_short_value, set_up, tear_down)
 {
     uint8_t zeros[1024] = {0};
     struct bytes odd = bytes_from_text("a \"\n\033[2J%\x9b"), longest = bytes_of(zeros, sizeof zeros);
@@ -71,7 +67,7 @@ static void any_key_stays_one_short_value(void **state)
     assert_int_equal(count(*state, "%00...\" "), 1);
 }
 
-static void a_flood_gets_a_few_lines_and_a_count(void **state)
+TEST_WITH(a_flood_gets_a_few_lines_and_a_count, set_up, tear_down)
 {
     struct bench *b = *state;
     for (unsigned i = 0; i < 1000; i++) {
@@ -84,14 +80,4 @@ static void a_flood_gets_a_few_lines_and_a_count(void **state)
     add(b, NULL, SLOW_LOG_PERIOD_MS + 1, 1000);
     slow_log_turn(&b->log, UINT64_MAX);
     assert_int_equal(count(b, "\n"), SLOW_LOG_LINES_PER_PERIOD + 2);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(the_queue_has_the_rest_of_the_time, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(any_key_stays_one_short_value, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_flood_gets_a_few_lines_and_a_count, set_up, tear_down),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
 /* The section `tls`, and what a node says about its certificate. Runs in the certificates' folder. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "node/process/node_internal.h"
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 
 #define FILES(name)    " certificate = " name ".crt key = " name ".key ca = ca.crt "
@@ -28,7 +23,7 @@ static enum status load(const char *section, struct config *out)
     return config_load("conf", out, error, sizeof error);
 }
 
-static void refuses_a_section_that_would_not_give_tls(void **state)
+TEST(refuses_a_section_that_would_not_give_tls)
 {
     static const char *const cases[][2] = {
         {"mode = on", "conf:4: mode must be off, optional or required"},
@@ -46,7 +41,7 @@ static void refuses_a_section_that_would_not_give_tls(void **state)
     }
 }
 
-static void warns_once_about_its_certificate(void **state)
+TEST(warns_once_about_its_certificate)
 {
     static const struct {
         int days;
@@ -85,12 +80,8 @@ static void warns_once_about_its_certificate(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(refuses_a_section_that_would_not_give_tls),
-        cmocka_unit_test(warns_once_about_its_certificate),
-    };
     char *dir = test_certificates_create();
-    int failed = chdir(dir) != 0 || cmocka_run_group_tests(tests, NULL, NULL) != 0;
+    int failed = chdir(dir) != 0 || test_run_all(NULL, NULL) != 0;
     test_certificates_destroy(dir);
     return failed;
 }

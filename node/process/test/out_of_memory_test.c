@@ -1,6 +1,3 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,11 +8,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cmocka.h>
 #include <raft.h>
 
 #include "node/process/out_of_memory.h"
 #include "proto/base/buf.h"
+#include "proto/test/test.h"
 
 enum { MUCH_BYTES = 512 * 1024 * 1024 };
 
@@ -63,23 +60,14 @@ static void allocate_absurd_length(void)
     raft_malloc((size_t)MUCH_BYTES * 4);
 }
 
-static void failed_allocation_is_named_and_ends_the_process(void **state)
+TEST(failed_allocation_is_named_and_ends_the_process)
 {
     expect_words(grow_buffer, SIGABRT);
     expect_words(allocate_in_libraft, SIGABRT);
     expect_words(abort_like_libuv, SIGABRT);
 }
 
-static void absurd_length_from_a_peer_does_not_end_it(void **state)
+TEST(absurd_length_from_a_peer_does_not_end_it)
 {
     expect_words(allocate_absurd_length, 0);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(failed_allocation_is_named_and_ends_the_process),
-        cmocka_unit_test(absurd_length_from_a_peer_does_not_end_it),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

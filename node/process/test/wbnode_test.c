@@ -1,9 +1,6 @@
 /* Tests wbnode as a process: the limit of open files, --check, reloads, and that it stops cleanly. It runs
  * without its peers and without a database, so it leads no group. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,8 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 
 enum { NODES = 3, PORTS = 2 * NODES, GROUPS = 3, OWN_FILES = 256 + GROUPS * (16 + 4 * NODES) };
@@ -135,7 +131,7 @@ static int daemon_end(struct daemon *d)
     return WEXITSTATUS(status);
 }
 
-static void limit_of_open_files_is_raised_for_the_configured_connections(void **state)
+TEST(limit_of_open_files_is_raised_for_the_configured_connections)
 {
     struct daemon d;
     daemon_start(&d, 100, 3000, 1000);
@@ -146,7 +142,7 @@ static void limit_of_open_files_is_raised_for_the_configured_connections(void **
     assert_int_equal(daemon_end(&d), 0);
 }
 
-static void fewer_connections_are_allowed_and_logged_if_the_limit_cannot_be_raised(void **state)
+TEST(fewer_connections_are_allowed_and_logged_if_the_limit_cannot_be_raised)
 {
     struct daemon d;
     daemon_start(&d, 100, 1000, 1000);
@@ -161,7 +157,7 @@ static void fewer_connections_are_allowed_and_logged_if_the_limit_cannot_be_rais
     assert_int_equal(daemon_end(&d), 0);
 }
 
-static void node_does_not_start_with_too_few_open_files_for_itself(void **state)
+TEST(node_does_not_start_with_too_few_open_files_for_itself)
 {
     struct daemon d;
     daemon_start(&d, 100, OWN_FILES, 1000);
@@ -171,7 +167,7 @@ static void node_does_not_start_with_too_few_open_files_for_itself(void **state)
     assert_int_equal(daemon_end(&d), 1);
 }
 
-static void hang_up_reloads_even_under_nohup(void **state)
+TEST(hang_up_reloads_even_under_nohup)
 {
     struct daemon d;
     signal(SIGHUP, SIG_IGN);
@@ -229,7 +225,7 @@ static void expect_checked(const struct daemon *d, const char *more, int exit_st
 #define HASH(text) "user a { rights = {} password_hash = '" text "' }\n"
 #define DIGITS_43  "123456789.123456789.123456789.123456789.123"
 
-static void check_and_reload_say_what_would_not_work(void **state)
+TEST(check_and_reload_say_what_would_not_work)
 {
     char *certificates = test_certificates_create();
     assert_int_equal(chdir(certificates), 0);
@@ -253,16 +249,4 @@ static void check_and_reload_say_what_would_not_work(void **state)
     assert_int_equal(daemon_end(&d), 0);
     assert_int_equal(chdir("/"), 0);
     test_certificates_destroy(certificates);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(limit_of_open_files_is_raised_for_the_configured_connections),
-        cmocka_unit_test(fewer_connections_are_allowed_and_logged_if_the_limit_cannot_be_raised),
-        cmocka_unit_test(node_does_not_start_with_too_few_open_files_for_itself),
-        cmocka_unit_test(hang_up_reloads_even_under_nohup),
-        cmocka_unit_test(check_and_reload_say_what_would_not_work),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

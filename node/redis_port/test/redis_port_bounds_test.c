@@ -14,7 +14,7 @@ enum { BUDGET_BYTES = 16 * 1024 }; /* multi_bytes_max of redis_bench */
 
 /* A client may send a read right after WATCH. If the read returned an older value than the watched version, a
  * transaction based on it would overwrite a value that the client never saw. */
-static void read_after_watch_is_not_older_than_the_watched_version(void **state)
+TEST(read_after_watch_is_not_older_than_the_watched_version)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -55,7 +55,7 @@ static struct redis_call_of_test *watch_many(struct redis_bench *b, void *conn, 
     return redis_bench_send_args(b, conn, args, n + 1);
 }
 
-static void pipelined_watches_respect_the_limit(void **state)
+TEST(pipelined_watches_respect_the_limit)
 {
     enum { EACH = 100 };
     struct redis_bench b;
@@ -72,7 +72,7 @@ static void pipelined_watches_respect_the_limit(void **state)
     redis_bench_deinit(&b);
 }
 
-static void watched_keys_count_as_memory(void **state)
+TEST(watched_keys_count_as_memory)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -105,7 +105,7 @@ static void watched_keys_count_as_memory(void **state)
 }
 
 /* Replies are composed when the values are read, and sent when it is certain that this node still leads. */
-static void replies_that_cannot_be_sent_yet_respect_the_memory_limit(void **state)
+TEST(replies_that_cannot_be_sent_yet_respect_the_memory_limit)
 {
     enum { GETS = 10, BIG = 5000 };
     static char value[BIG];
@@ -135,7 +135,7 @@ static void replies_that_cannot_be_sent_yet_respect_the_memory_limit(void **stat
     redis_bench_deinit(&b);
 }
 
-static void commands_over_all_keys_are_spread_over_turns(void **state)
+TEST(commands_over_all_keys_are_spread_over_turns)
 {
     enum { KEYS = 3000, WALKS = 100 };
     static char names[KEYS][16];
@@ -201,7 +201,7 @@ static void commands_over_all_keys_are_spread_over_turns(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_fails_if_it_reads_large_hashes_too_often(void **state)
+TEST(transaction_fails_if_it_reads_large_hashes_too_often)
 {
     enum { BIG = 1000 * 1000 };
     static char value[BIG];
@@ -226,7 +226,7 @@ static void transaction_fails_if_it_reads_large_hashes_too_often(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_without_keys_fails_if_its_reply_is_too_large(void **state)
+TEST(transaction_without_keys_fails_if_its_reply_is_too_large)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -240,7 +240,7 @@ static void transaction_without_keys_fails_if_its_reply_is_too_large(void **stat
     redis_bench_deinit(&b);
 }
 
-static void transaction_can_use_a_key_many_times(void **state)
+TEST(transaction_can_use_a_key_many_times)
 {
     enum { INCRS = 4200 };
     struct redis_bench b;
@@ -258,19 +258,4 @@ static void transaction_can_use_a_key_many_times(void **state)
     assert_begins(redis_bench_ask(&b, b.conn, "EXEC"), "*4400\r\n:1\r\n:2\r\n");
     assert_asked(&b, "GET a", "$4\r\n4400\r\n");
     redis_bench_deinit(&b);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(read_after_watch_is_not_older_than_the_watched_version),
-        cmocka_unit_test(pipelined_watches_respect_the_limit),
-        cmocka_unit_test(watched_keys_count_as_memory),
-        cmocka_unit_test(replies_that_cannot_be_sent_yet_respect_the_memory_limit),
-        cmocka_unit_test(commands_over_all_keys_are_spread_over_turns),
-        cmocka_unit_test(transaction_fails_if_it_reads_large_hashes_too_often),
-        cmocka_unit_test(transaction_without_keys_fails_if_its_reply_is_too_large),
-        cmocka_unit_test(transaction_can_use_a_key_many_times),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -14,7 +14,7 @@ static void for_keys(struct redis_bench *b, unsigned n, bool set)
     }
 }
 
-static void randomkey_is_even_among_many_deleted_keys(void **state)
+TEST(randomkey_is_even_among_many_deleted_keys)
 {
     struct redis_bench b;
     unsigned seen[3] = {0};
@@ -34,7 +34,7 @@ static void randomkey_is_even_among_many_deleted_keys(void **state)
     redis_bench_deinit(&b);
 }
 
-static void database_is_asked_for_the_prefix_and_later_commands_wait(void **state)
+TEST(database_is_asked_for_the_prefix_and_later_commands_wait)
 {
     struct redis_bench b;
     const struct load_row rows[] = {{.key = bytes_from_text("a*b1"), .type = VALUE_HASH},
@@ -54,7 +54,7 @@ static void database_is_asked_for_the_prefix_and_later_commands_wait(void **stat
     redis_bench_deinit(&b);
 }
 
-static void old_leader_lists_its_keys_once_there_is_a_new_one(void **state)
+TEST(old_leader_lists_its_keys_once_there_is_a_new_one)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -71,7 +71,7 @@ static void old_leader_lists_its_keys_once_there_is_a_new_one(void **state)
     redis_bench_deinit(&b);
 }
 
-static void flushdb_needs_its_setting(void **state)
+TEST(flushdb_needs_its_setting)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -85,7 +85,7 @@ static void flushdb_needs_its_setting(void **state)
     redis_bench_deinit(&b);
 }
 
-static void flushdb_says_when_it_could_not_finish(void **state)
+TEST(flushdb_says_when_it_could_not_finish)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -122,7 +122,7 @@ static void init_with_two_masters(struct redis_bench *b)
     redis_bench_ask(b, b->conn, "CLUSTER SLOTS");
 }
 
-static void flushdb_reports_once_that_a_group_went_to_a_known_master(void **state)
+TEST(flushdb_reports_once_that_a_group_went_to_a_known_master)
 {
     struct redis_bench b;
     init_with_two_masters(&b);
@@ -137,7 +137,7 @@ static void flushdb_reports_once_that_a_group_went_to_a_known_master(void **stat
     redis_bench_deinit(&b);
 }
 
-static void write_behind_a_long_walk_has_its_full_time(void **state)
+TEST(write_behind_a_long_walk_has_its_full_time)
 {
     struct redis_bench b;
     init_with_two_masters(&b);
@@ -177,14 +177,14 @@ static const char *flushdb_during_election(struct redis_bench *b, uint32_t group
     return (const char *)clear->reply.data;
 }
 
-static void walk_goes_on_while_another_group_has_no_leader(void **state)
+TEST(walk_goes_on_while_another_group_has_no_leader)
 {
     struct redis_bench b;
     assert_string_equal(flushdb_during_election(&b, 2), "+OK\r\n");
     redis_bench_deinit(&b);
 }
 
-static void walk_that_comes_to_a_group_without_a_leader_says_it_is_unfinished(void **state)
+TEST(walk_that_comes_to_a_group_without_a_leader_says_it_is_unfinished)
 {
     struct redis_bench b;
     assert_begins(
@@ -192,7 +192,7 @@ static void walk_that_comes_to_a_group_without_a_leader_says_it_is_unfinished(vo
     redis_bench_deinit(&b);
 }
 
-static void a_read_behind_forget_loads_the_row(void **state)
+TEST(a_read_behind_forget_loads_the_row)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -206,21 +206,4 @@ static void a_read_behind_forget_loads_the_row(void **state)
     assert_asked(&b, "WB.FORGET k", ":0\r\n");
     assert_asked(&b, "GET k", "$1\r\nv\r\n");
     redis_bench_deinit(&b);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(randomkey_is_even_among_many_deleted_keys),
-        cmocka_unit_test(database_is_asked_for_the_prefix_and_later_commands_wait),
-        cmocka_unit_test(old_leader_lists_its_keys_once_there_is_a_new_one),
-        cmocka_unit_test(flushdb_needs_its_setting),
-        cmocka_unit_test(flushdb_says_when_it_could_not_finish),
-        cmocka_unit_test(flushdb_reports_once_that_a_group_went_to_a_known_master),
-        cmocka_unit_test(write_behind_a_long_walk_has_its_full_time),
-        cmocka_unit_test(walk_goes_on_while_another_group_has_no_leader),
-        cmocka_unit_test(walk_that_comes_to_a_group_without_a_leader_says_it_is_unfinished),
-        cmocka_unit_test(a_read_behind_forget_loads_the_row),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,7 +9,7 @@
 #define OK        "+OK\r\n"
 #define QUEUED    "+QUEUED\r\n"
 
-static void transcripts_equal_those_of_redis(void **state)
+TEST(transcripts_equal_those_of_redis)
 {
     /* clang-format off */
     static const char *const lines[] = {
@@ -113,7 +113,7 @@ static void transcripts_equal_those_of_redis(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_is_one_log_entry_and_atomic(void **state)
+TEST(transaction_is_one_log_entry_and_atomic)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -137,7 +137,7 @@ static void transaction_is_one_log_entry_and_atomic(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_fails_if_a_watched_key_was_written(void **state)
+TEST(transaction_fails_if_a_watched_key_was_written)
 {
     static const char *const changes[] = {"SET a 2", "DEL a", "INCR a", "PEXPIRE a 100000"};
     struct redis_bench b;
@@ -160,7 +160,7 @@ static void transaction_fails_if_a_watched_key_was_written(void **state)
     redis_bench_deinit(&b);
 }
 
-static void missing_key_can_be_watched(void **state)
+TEST(missing_key_can_be_watched)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -179,7 +179,7 @@ static void missing_key_can_be_watched(void **state)
     redis_bench_deinit(&b);
 }
 
-static void watch_sees_a_write_in_flight(void **state)
+TEST(watch_sees_a_write_in_flight)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -194,7 +194,7 @@ static void watch_sees_a_write_in_flight(void **state)
     redis_bench_deinit(&b);
 }
 
-static void watched_key_of_another_slot_is_crossslot(void **state)
+TEST(watched_key_of_another_slot_is_crossslot)
 {
     /* clang-format off */
     static const char *const lines[] = {
@@ -219,7 +219,7 @@ static void watched_key_of_another_slot_is_crossslot(void **state)
     redis_bench_deinit(&b);
 }
 
-static void exec_waits_for_the_watch_before_it(void **state)
+TEST(exec_waits_for_the_watch_before_it)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -257,7 +257,7 @@ static void exec_waits_for_the_watch_before_it(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_fails_if_the_watch_before_it_failed(void **state)
+TEST(transaction_fails_if_the_watch_before_it_failed)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -277,7 +277,7 @@ static void transaction_fails_if_the_watch_before_it_failed(void **state)
     redis_bench_deinit(&b);
 }
 
-static void watch_dropped_before_its_reply_has_no_effect(void **state)
+TEST(watch_dropped_before_its_reply_has_no_effect)
 {
     static const char *const words[] = {"UNWATCH", "RESET"};
     struct redis_bench b;
@@ -293,7 +293,7 @@ static void watch_dropped_before_its_reply_has_no_effect(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_waits_for_a_leader_as_a_whole(void **state)
+TEST(transaction_waits_for_a_leader_as_a_whole)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -320,7 +320,7 @@ static void transaction_waits_for_a_leader_as_a_whole(void **state)
     redis_bench_deinit(&b);
 }
 
-static void hello_in_a_transaction_changes_the_protocol_of_later_replies(void **state)
+TEST(hello_in_a_transaction_changes_the_protocol_of_later_replies)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -339,7 +339,7 @@ static void hello_in_a_transaction_changes_the_protocol_of_later_replies(void **
 }
 
 /* The client sends more commands before the reply to EXEC, which waits for a load. */
-static void commands_wait_for_a_transaction_that_reads_connection_settings(void **state)
+TEST(commands_wait_for_a_transaction_that_reads_connection_settings)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -363,7 +363,7 @@ static void commands_wait_for_a_transaction_that_reads_connection_settings(void 
     redis_bench_deinit(&b);
 }
 
-static void queued_commands_respect_the_memory_limit(void **state)
+TEST(queued_commands_respect_the_memory_limit)
 {
     enum { BIG = 10 * 1024 };
     static char value[BIG];
@@ -388,7 +388,7 @@ static void queued_commands_respect_the_memory_limit(void **state)
     redis_bench_deinit(&b);
 }
 
-static void client_reply_is_an_error_in_a_transaction(void **state)
+TEST(client_reply_is_an_error_in_a_transaction)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -399,7 +399,7 @@ static void client_reply_is_an_error_in_a_transaction(void **state)
 }
 
 /* The server refuses a command above command_bytes_max, so the port never gets it. */
-static void transaction_fails_if_the_server_refused_one_of_its_commands(void **state)
+TEST(transaction_fails_if_the_server_refused_one_of_its_commands)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -428,26 +428,4 @@ static void transaction_fails_if_the_server_refused_one_of_its_commands(void **s
     assert_asked(&b, "SET a 4", QUEUED);
     assert_asked(&b, "EXEC", "*1\r\n+OK\r\n");
     redis_bench_deinit(&b);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(transcripts_equal_those_of_redis),
-        cmocka_unit_test(transaction_is_one_log_entry_and_atomic),
-        cmocka_unit_test(transaction_fails_if_a_watched_key_was_written),
-        cmocka_unit_test(missing_key_can_be_watched),
-        cmocka_unit_test(watch_sees_a_write_in_flight),
-        cmocka_unit_test(watched_key_of_another_slot_is_crossslot),
-        cmocka_unit_test(exec_waits_for_the_watch_before_it),
-        cmocka_unit_test(transaction_fails_if_the_watch_before_it_failed),
-        cmocka_unit_test(watch_dropped_before_its_reply_has_no_effect),
-        cmocka_unit_test(transaction_waits_for_a_leader_as_a_whole),
-        cmocka_unit_test(hello_in_a_transaction_changes_the_protocol_of_later_replies),
-        cmocka_unit_test(commands_wait_for_a_transaction_that_reads_connection_settings),
-        cmocka_unit_test(queued_commands_respect_the_memory_limit),
-        cmocka_unit_test(client_reply_is_an_error_in_a_transaction),
-        cmocka_unit_test(transaction_fails_if_the_server_refused_one_of_its_commands),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

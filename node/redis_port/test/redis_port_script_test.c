@@ -71,7 +71,7 @@ static void await_load(unsigned loads)
     }
 }
 
-static void a_script_runs_again_when_the_keys_it_found_are_loaded(void **state)
+TEST_WITH(a_script_runs_again_when_the_keys_it_found_are_loaded, begin, end)
 {
     assert_asked(b, "set {a} 0", "+OK\r\n");
     b->answer_loads = false;
@@ -89,7 +89,7 @@ static void a_script_runs_again_when_the_keys_it_found_are_loaded(void **state)
     assert_asked(b, "mget {a} {a}2", "*2\r\n$1\r\n1\r\n$1\r\n7\r\n");
 }
 
-static void a_script_that_waits_for_a_load_is_not_overtaken_on_other_keys(void **state)
+TEST_WITH(a_script_that_waits_for_a_load_is_not_overtaken_on_other_keys, begin, end)
 {
     assert_asked(b, "set {a}1 before", "+OK\r\n");
     b->answer_loads = false;
@@ -101,7 +101,7 @@ static void a_script_that_waits_for_a_load_is_not_overtaken_on_other_keys(void *
     await_reply(later);
 }
 
-static void others_go_on_while_a_long_script_runs_and_see_nothing_of_it(void **state)
+TEST_WITH(others_go_on_while_a_long_script_runs_and_see_nothing_of_it, begin, end)
 {
     struct redis_call_of_test *call = send_script(b->conn, INCR HOLD "return n", "a");
     struct redis_call_of_test *later = redis_bench_send(b, b->conn, "get a");
@@ -113,7 +113,7 @@ static void others_go_on_while_a_long_script_runs_and_see_nothing_of_it(void **s
     assert_string_equal(await_reply(later), "$1\r\n1\r\n");
 }
 
-static void a_long_script_runs_again_if_its_key_has_changed(void **state)
+TEST_WITH(a_long_script_runs_again_if_its_key_has_changed, begin, end)
 {
     for (int turns = 1; turns <= 10; turns += 9) { /* at once, and in slices */
         b->wall_ms = 0;
@@ -128,7 +128,7 @@ static void a_long_script_runs_again_if_its_key_has_changed(void **state)
     }
 }
 
-static void a_script_that_is_cut_off_has_done_nothing(void **state)
+TEST_WITH(a_script_that_is_cut_off_has_done_nothing, begin, end)
 {
     static const char *const cases[][2] = {
         {INCR "while true do end", "-ERR the script ran for longer than redis.script_ms"},
@@ -151,7 +151,7 @@ static void a_script_that_is_cut_off_has_done_nothing(void **state)
     assert_asked(b, "get a", "$1\r\n1\r\n");
 }
 
-static void an_endless_script_gets_a_small_share_of_the_time(void **state)
+TEST_WITH(an_endless_script_gets_a_small_share_of_the_time, begin, end)
 {
     uint64_t began_ms = b->f.now_ms;
     await_reply(send_script(b->conn, "while true do end", NULL));
@@ -161,7 +161,7 @@ static void an_endless_script_gets_a_small_share_of_the_time(void **state)
     assert_true(b->f.now_ms - began_ms >= TIMEOUT_MS * 3 / 4);
 }
 
-static void only_errors_after_much_work_come_late(void **state)
+TEST_WITH(only_errors_after_much_work_come_late, begin, end)
 {
     uint64_t began_ms = b->f.now_ms;
     assert_begins(await_reply(send_script(b->conn, "error('at once')", NULL)), "-ERR");
@@ -170,7 +170,7 @@ static void only_errors_after_much_work_come_late(void **state)
     assert_true(b->f.now_ms > began_ms);
 }
 
-static void script_kill_ends_long_scripts(void **state)
+TEST_WITH(script_kill_ends_long_scripts, begin, end)
 {
     struct redis_call_of_test *call = send_script(b->conn, INCR HOLD, "a");
     redis_bench_settle(b);
@@ -180,7 +180,7 @@ static void script_kill_ends_long_scripts(void **state)
     assert_asked(b, "script kill", "-NOTBUSY No scripts in execution right now.\r\n");
 }
 
-static void long_scripts_end_at_their_deadline(void **state)
+TEST_WITH(long_scripts_end_at_their_deadline, begin, end)
 {
     enum { N = 6 }; /* more than run at once */
     void *conns[N];
@@ -201,7 +201,7 @@ static void long_scripts_end_at_their_deadline(void **state)
     assert_string_equal(await_reply(behind), ":1\r\n");
 }
 
-static void a_long_script_follows_the_leader(void **state)
+TEST_WITH(a_long_script_follows_the_leader, begin, end)
 {
     struct redis_call_of_test *call = send_script(b->conn, INCR HOLD "return n", "a");
     redis_bench_settle(b);
@@ -220,7 +220,7 @@ static void a_long_script_follows_the_leader(void **state)
     assert_reply(call, "-MOVED 15495 10.0.0.2:7002\r\n");
 }
 
-static void a_follower_redirects_by_the_first_key_and_runs_what_has_none(void **state)
+TEST_WITH(a_follower_redirects_by_the_first_key_and_runs_what_has_none, begin, end)
 {
     assert_asked(b, "set a 1", "+OK\r\n");
     b->leader = 1;
@@ -234,7 +234,7 @@ static void a_follower_redirects_by_the_first_key_and_runs_what_has_none(void **
     assert_string_equal(await_reply(send_script(b->conn, reads, "a")), "*2\r\n$1\r\n1\r\n$-1\r\n");
 }
 
-static void a_long_script_without_keys_keeps_its_place(void **state)
+TEST_WITH(a_long_script_without_keys_keeps_its_place, begin, end)
 {
     struct redis_call_of_test *call = send_script(b->conn, HOLD "return redis.call('incr', 'a')", NULL);
     struct redis_call_of_test *later = redis_bench_send(b, b->conn, "set a 5");
@@ -244,7 +244,7 @@ static void a_long_script_without_keys_keeps_its_place(void **state)
     assert_string_equal(await_reply(later), "+OK\r\n");
 }
 
-static void a_watched_key_that_changes_during_a_long_script_fails_its_transaction(void **state)
+TEST_WITH(a_watched_key_that_changes_during_a_long_script_fails_its_transaction, begin, end)
 {
     assert_asked(b, "watch {a}1", "+OK\r\n");
     assert_asked(b, "multi", "+OK\r\n");
@@ -257,13 +257,13 @@ static void a_watched_key_that_changes_during_a_long_script_fails_its_transactio
     assert_asked(b, "get a", "$-1\r\n");
 }
 
-static void a_transaction_cannot_kill_itself(void **state)
+TEST_WITH(a_transaction_cannot_kill_itself, begin, end)
 {
     assert_asked(b, "multi", "+OK\r\n");
     assert_asked(b, "script kill", "-ERR Command not allowed inside a transaction\r\n");
 }
 
-static void a_change_of_the_user_waits_for_earlier_scripts(void **state)
+TEST_WITH(a_change_of_the_user_waits_for_earlier_scripts, begin, end)
 {
     struct redis_call_of_test *call = send_script(b->conn, INCR HOLD, "a");
     struct redis_call_of_test *reset = redis_bench_send(b, b->conn, "reset");
@@ -274,7 +274,7 @@ static void a_change_of_the_user_waits_for_earlier_scripts(void **state)
     assert_string_equal(await_reply(reset), "+RESET\r\n");
 }
 
-static void a_read_on_a_follower_waits_behind_a_long_script(void **state)
+TEST_WITH(a_read_on_a_follower_waits_behind_a_long_script, begin, end)
 {
     assert_asked(b, "set a 1", "+OK\r\n");
     assert_asked(b, "readonly", "+OK\r\n");
@@ -288,7 +288,7 @@ static void a_read_on_a_follower_waits_behind_a_long_script(void **state)
     assert_string_equal(await_reply(later), "$1\r\n1\r\n");
 }
 
-static void a_key_that_is_made_of_the_time_is_loaded_once(void **state)
+TEST_WITH(a_key_that_is_made_of_the_time_is_loaded_once, begin, end)
 {
     assert_asked(b, "set a 1", "+OK\r\n");
     unsigned loads = b->f.loads;
@@ -303,7 +303,7 @@ static void a_key_that_is_made_of_the_time_is_loaded_once(void **state)
     assert_reply(call, ":1\r\n");
 }
 
-static void a_node_that_stops_ends_its_long_scripts(void **state)
+TEST_WITH(a_node_that_stops_ends_its_long_scripts, begin, end)
 {
     struct redis_call_of_test *keyed = send_script(b->conn, INCR HOLD, "a");
     struct redis_call_of_test *keyless = send_script(other, HOLD, NULL);
@@ -311,30 +311,4 @@ static void a_node_that_stops_ends_its_long_scripts(void **state)
     redis_port_stop(b->port);
     assert_begins(await_reply(keyed), "-CLUSTERDOWN");
     assert_begins(await_reply(keyless), "-CLUSTERDOWN");
-}
-
-int main(void)
-{
-#define TEST(function) cmocka_unit_test_setup_teardown(function, begin, end)
-    const struct CMUnitTest tests[] = {
-        TEST(a_script_runs_again_when_the_keys_it_found_are_loaded),
-        TEST(a_script_that_waits_for_a_load_is_not_overtaken_on_other_keys),
-        TEST(others_go_on_while_a_long_script_runs_and_see_nothing_of_it),
-        TEST(a_long_script_runs_again_if_its_key_has_changed),
-        TEST(a_script_that_is_cut_off_has_done_nothing),
-        TEST(an_endless_script_gets_a_small_share_of_the_time),
-        TEST(only_errors_after_much_work_come_late),
-        TEST(script_kill_ends_long_scripts),
-        TEST(long_scripts_end_at_their_deadline),
-        TEST(a_long_script_follows_the_leader),
-        TEST(a_follower_redirects_by_the_first_key_and_runs_what_has_none),
-        TEST(a_long_script_without_keys_keeps_its_place),
-        TEST(a_watched_key_that_changes_during_a_long_script_fails_its_transaction),
-        TEST(a_transaction_cannot_kill_itself),
-        TEST(a_change_of_the_user_waits_for_earlier_scripts),
-        TEST(a_read_on_a_follower_waits_behind_a_long_script),
-        TEST(a_key_that_is_made_of_the_time_is_loaded_once),
-        TEST(a_node_that_stops_ends_its_long_scripts),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -53,7 +53,7 @@ static void assert_counted(struct redis_bench *b, const char *name, int calls, i
     assert_has(ask(b, "INFO commandstats"), line);
 }
 
-static void calls_failures_and_rejections_are_counted_until_a_reset(void **state)
+TEST_WITH(calls_failures_and_rejections_are_counted_until_a_reset, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     ASK(b, "SET s a", "GET s", "GET", "CLIENT REPLY SKIP", "HGET s f", "MGET a b", "NOSUCH", "CLIENT NOSUCH");
@@ -78,7 +78,7 @@ static void calls_failures_and_rejections_are_counted_until_a_reset(void **state
     assert_null(strstr(info, "cmdstat_get"));
 }
 
-static void queued_commands_count_once_and_only_if_they_ran(void **state)
+TEST_WITH(queued_commands_count_once_and_only_if_they_ran, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     ASK(b, "MULTI", "APPEND s a", "HGET s f", "PING", "EXEC");
@@ -93,14 +93,14 @@ static void queued_commands_count_once_and_only_if_they_ran(void **state)
     assert_has(ask(b, "INFO"), "errorstat_WRONGTYPE:count=1\r\n");
 }
 
-static void read_that_needs_a_load_is_no_hit(void **state)
+TEST_WITH(read_that_needs_a_load_is_no_hit, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     ASK(b, "SET a 1", "GET a", "GET b");
     assert_has(ask(b, "INFO stats"), "keyspace_hits:1\r\nkeyspace_misses:1\r\n");
 }
 
-static void error_codes_are_bounded(void **state)
+TEST_WITH(error_codes_are_bounded, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     for (int i = 0; i < 100; i++) {
@@ -114,7 +114,7 @@ static void error_codes_are_bounded(void **state)
     assert_null(strstr(info, "errorstat_E64_"));
 }
 
-static void write_that_waits_for_its_quorum_is_slow(void **state)
+TEST_WITH(write_that_waits_for_its_quorum_is_slow, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     ASK(b, "CLIENT SETNAME me", "SET a 1");
@@ -143,7 +143,7 @@ static void store_and_commit(struct redis_bench *b, unsigned disk_ms, unsigned q
     redis_bench_turn(b);
 }
 
-static void log_divides_the_time_of_a_write(void **state)
+TEST_WITH(log_divides_the_time_of_a_write, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     b->answer_loads = false;
@@ -156,7 +156,7 @@ static void log_divides_the_time_of_a_write(void **state)
                          "queue_ms=3.000 disk_ms=10.000 quorum_ms=20.000 database_ms=40.000\n");
 }
 
-static void write_behind_an_entry_waits_for_what_that_waits_for(void **state)
+TEST_WITH(write_behind_an_entry_waits_for_what_that_waits_for, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     redis_bench_send(b, b->conn, "SET a 1");
@@ -170,7 +170,7 @@ static void write_behind_an_entry_waits_for_what_that_waits_for(void **state)
     assert_has(log_text, "total_ms=33.000 queue_ms=0.000 disk_ms=11.000 quorum_ms=22.000 ");
 }
 
-static void wait_for_a_leader_counts_as_quorum(void **state)
+TEST_WITH(wait_for_a_leader_counts_as_quorum, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     fixture_depose(&b->f);
@@ -184,7 +184,7 @@ static void wait_for_a_leader_counts_as_quorum(void **state)
     assert_has(log_text, "CLUSTERDOWN total_ms=2000.000 queue_ms=0.000 disk_ms=0.000 quorum_ms=2000.000 ");
 }
 
-static void log_has_the_key_of_exec_and_no_other_argument(void **state)
+TEST_WITH(log_has_the_key_of_exec_and_no_other_argument, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     b->age_ms = SLOWLOG_MS;
@@ -195,7 +195,7 @@ static void log_has_the_key_of_exec_and_no_other_argument(void **state)
     assert_null(strstr(log_text, "command=auth"));
 }
 
-static void pipeline_shares_readings_of_the_clock(void **state)
+TEST_WITH(pipeline_shares_readings_of_the_clock, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     ask(b, "SET a 1");
@@ -209,7 +209,7 @@ static void pipeline_shares_readings_of_the_clock(void **state)
     assert_counted(b, "get", 64, 0, 0);
 }
 
-static void slow_log_has_no_passwords(void **state)
+TEST_WITH(slow_log_has_no_passwords, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     b->age_ms = SLOWLOG_MS;
@@ -223,7 +223,7 @@ static void slow_log_has_no_passwords(void **state)
     assert_null(strstr(log, "secret"));
 }
 
-static void slow_log_is_bounded(void **state)
+TEST_WITH(slow_log_is_bounded, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     char key[130];
@@ -247,7 +247,7 @@ static void slow_log_is_bounded(void **state)
     assert_asked(b, "SLOWLOG GET", "*0\r\n");
 }
 
-static void avg_ttl_is_the_mean_of_the_keys_that_expire(void **state)
+TEST_WITH(avg_ttl_is_the_mean_of_the_keys_that_expire, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     b->wall_ms = 4000000000000;
@@ -261,7 +261,7 @@ static void avg_ttl_is_the_mean_of_the_keys_that_expire(void **state)
     assert_in_range(strtoul(strrchr(ask(b, "INFO keyspace"), '=') + 1, NULL, 10), 190000, 210000);
 }
 
-static void rate_is_that_between_the_last_two_samples(void **state)
+TEST_WITH(rate_is_that_between_the_last_two_samples, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     redis_bench_pass(b, 1000);
@@ -289,7 +289,7 @@ static const char *eval(struct redis_bench *b, const char *script)
     return (const char *)call->reply.data;
 }
 
-static void refusals_are_counted_once_by_their_cause(void **state)
+TEST_WITH(refusals_are_counted_once_by_their_cause, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     struct outcomes seen = {0};
@@ -319,35 +319,10 @@ static void refusals_are_counted_once_by_their_cause(void **state)
     assert_refused(b, &seen, STATUS_UNAVAILABLE, 1);
 }
 
-static void latency_of_keys_has_a_transaction_once_and_outlasts_a_reset(void **state)
+TEST_WITH(latency_of_keys_has_a_transaction_once_and_outlasts_a_reset, set_up, tear_down)
 {
     struct redis_bench *b = *state;
     ASK(b, "SET s a", "PING", "MULTI", "GET s", "GET s", "EXEC", "MULTI", "PING", "EXEC", "CONFIG RESETSTAT");
     eval(b, "return redis.call('GET', KEYS[1])");
     assert_int_equal(redis_port_outcomes(b->port)->keyed.count, 3);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(calls_failures_and_rejections_are_counted_until_a_reset),
-        TEST(queued_commands_count_once_and_only_if_they_ran),
-        TEST(read_that_needs_a_load_is_no_hit),
-        TEST(error_codes_are_bounded),
-        TEST(refusals_are_counted_once_by_their_cause),
-        TEST(latency_of_keys_has_a_transaction_once_and_outlasts_a_reset),
-        TEST(write_that_waits_for_its_quorum_is_slow),
-        TEST(pipeline_shares_readings_of_the_clock),
-        TEST(slow_log_has_no_passwords),
-        TEST(log_divides_the_time_of_a_write),
-        TEST(write_behind_an_entry_waits_for_what_that_waits_for),
-        TEST(wait_for_a_leader_counts_as_quorum),
-        TEST(log_has_the_key_of_exec_and_no_other_argument),
-        TEST(slow_log_is_bounded),
-        TEST(avg_ttl_is_the_mean_of_the_keys_that_expire),
-        TEST(rate_is_that_between_the_last_two_samples),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

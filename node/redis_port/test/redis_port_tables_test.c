@@ -191,7 +191,7 @@ static int teardown(void **state)
     return 0;
 }
 
-static void a_flush_writes_what_was_named_even_if_the_copy_had_it(void **state)
+TEST_WITH(a_flush_writes_what_was_named_even_if_the_copy_had_it, setup, teardown)
 {
     struct table_bench *t = *state;
     ask_loading(t, "HSET user:1 city Oslo", "city Oslo visits 3", ":0\r\n");
@@ -207,7 +207,7 @@ static void a_flush_writes_what_was_named_even_if_the_copy_had_it(void **state)
     ASK("RANDOMKEY", "$-1");
 }
 
-static void a_new_hash_is_made_and_begins_with_the_defaults(void **state)
+TEST_WITH(a_new_hash_is_made_and_begins_with_the_defaults, setup, teardown)
 {
     struct table_bench *t = *state;
     ask_loading(t, "HINCRBY user:1 visits 1", NULL, ":11\r\n");
@@ -232,7 +232,7 @@ static void ask_long_script(struct table_bench *t, const char *code, const char 
     assert_begins((const char *)call->reply.data, reply);
 }
 
-static void scripts_name_columns_and_are_refused_as_a_whole(void **state)
+TEST_WITH(scripts_name_columns_and_are_refused_as_a_whole, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -242,7 +242,7 @@ static void scripts_name_columns_and_are_refused_as_a_whole(void **state)
     assert_sends(t, "user:1 visits=4;");
 }
 
-static void a_forbidden_write_refuses_its_whole_transaction(void **state)
+TEST_WITH(a_forbidden_write_refuses_its_whole_transaction, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -265,7 +265,7 @@ static void a_forbidden_write_refuses_its_whole_transaction(void **state)
     assert_int_equal(state_of(t)->queued_entries, 0);
 }
 
-static void a_restated_copy_is_used_only_while_the_database_is_away(void **state)
+TEST_WITH(a_restated_copy_is_used_only_while_the_database_is_away, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -281,7 +281,7 @@ static void a_restated_copy_is_used_only_while_the_database_is_away(void **state
     assert_int_equal(state_of(t)->retained, 1);
 }
 
-static void a_notification_during_a_reload_is_not_lost(void **state)
+TEST_WITH(a_notification_during_a_reload_is_not_lost, setup, teardown)
 {
     struct table_bench *t = *state;
     ask_loading(t, "HSET user:1 name Bo", NULL, ":1\r\n");
@@ -293,7 +293,7 @@ static void a_notification_during_a_reload_is_not_lost(void **state)
     ask_loading(t, "HGET user:1 name", "name Cy", "$2\r\nCy\r\n");
 }
 
-static void a_key_that_stays_dirty_gets_the_columns_of_others(void **state)
+TEST_WITH(a_key_that_stays_dirty_gets_the_columns_of_others, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -313,7 +313,7 @@ static void a_key_that_stays_dirty_gets_the_columns_of_others(void **state)
     assert_sends(t, "");
 }
 
-static void a_row_from_before_a_flush_is_not_merged(void **state)
+TEST_WITH(a_row_from_before_a_flush_is_not_merged, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -328,7 +328,7 @@ static void a_row_from_before_a_flush_is_not_merged(void **state)
     ASK("HINCRBY user:1 visits 1", ":5");
 }
 
-static void a_rewind_names_what_was_flushed(void **state)
+TEST_WITH(a_rewind_names_what_was_flushed, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -343,7 +343,7 @@ static void a_rewind_names_what_was_flushed(void **state)
     assert_sends(t, "user:1 made city=Rome visits=4;");
 }
 
-static void the_row_decides_an_expiry_only_if_it_has_it(void **state)
+TEST_WITH(the_row_decides_an_expiry_only_if_it_has_it, setup, teardown)
 {
     struct table_bench *t = *state;
     t->map.sql_expires = TEXT("until");
@@ -360,7 +360,7 @@ static void the_row_decides_an_expiry_only_if_it_has_it(void **state)
     assert_sends(t, "user:1 deleted;");
 }
 
-static void a_replaced_mapping_converts_dirty_rows(void **state)
+TEST_WITH(a_replaced_mapping_converts_dirty_rows, setup, teardown)
 {
     struct table_bench *t = *state;
     t->map.n_fields = 3;
@@ -378,7 +378,7 @@ static void a_replaced_mapping_converts_dirty_rows(void **state)
     assert_sends(t, "user:1 town=Rome visits=4;");
 }
 
-static void writes_from_before_a_mapping_reach_the_table_and_deletes_do_not(void **state)
+TEST_WITH(writes_from_before_a_mapping_reach_the_table_and_deletes_do_not, setup, teardown)
 {
     struct table_bench *t = *state;
     remap(t, false);
@@ -393,7 +393,7 @@ static void writes_from_before_a_mapping_reach_the_table_and_deletes_do_not(void
     assert_int_equal(state_of(t)->quarantined, 2);
 }
 
-static void a_load_waits_for_the_mappings_of_its_database(void **state)
+TEST_WITH(a_load_waits_for_the_mappings_of_its_database, setup, teardown)
 {
     struct table_bench *t = *state;
     remap(t, false);
@@ -406,7 +406,7 @@ static void a_load_waits_for_the_mappings_of_its_database(void **state)
     assert_reply(call, ":4\r\n");
 }
 
-static void rows_of_a_broken_mapping_wait_for_its_repair(void **state)
+TEST_WITH(rows_of_a_broken_mapping_wait_for_its_repair, setup, teardown)
 {
     struct table_bench *t = *state;
     load_user(t);
@@ -422,7 +422,7 @@ static void rows_of_a_broken_mapping_wait_for_its_repair(void **state)
     assert_sends(t, "user:1 city=Rome;");
 }
 
-static void refused_rows_of_a_table_leave_room_for_other_keys(void **state)
+TEST_WITH(refused_rows_of_a_table_leave_room_for_other_keys, setup, teardown)
 {
     struct table_bench *t = *state;
     static const char large[300 << 10];
@@ -441,7 +441,7 @@ static void refused_rows_of_a_table_leave_room_for_other_keys(void **state)
         strstr((const char *)call->reply.data, "too many rows of users are in quarantine: it is gone"));
 }
 
-static void a_database_with_older_mappings_halts_the_flush(void **state)
+TEST_WITH(a_database_with_older_mappings_halts_the_flush, setup, teardown)
 {
     struct table_bench *t = *state;
     struct group_info info;
@@ -452,7 +452,7 @@ static void a_database_with_older_mappings_halts_the_flush(void **state)
     assert_non_null(strstr(info.flush_error, "wbclient maps --sql"));
 }
 
-static void an_expired_copy_does_not_reset_a_prolonged_row(void **state)
+TEST_WITH(an_expired_copy_does_not_reset_a_prolonged_row, setup, teardown)
 {
     struct table_bench *t = *state;
     t->map.sql_expires = TEXT("until");
@@ -465,7 +465,7 @@ static void an_expired_copy_does_not_reset_a_prolonged_row(void **state)
     assert_sends(t, "user:1 city=Rome visits=1;");
 }
 
-static void the_expiry_of_a_key_from_before_the_mapping_deletes_no_row(void **state)
+TEST_WITH(the_expiry_of_a_key_from_before_the_mapping_deletes_no_row, setup, teardown)
 {
     struct table_bench *t = *state;
     remap(t, false);
@@ -478,7 +478,7 @@ static void the_expiry_of_a_key_from_before_the_mapping_deletes_no_row(void **st
     load_user(t);
 }
 
-static void writes_do_not_follow_a_mapping_to_other_rows(void **state)
+TEST_WITH(writes_do_not_follow_a_mapping_to_other_rows, setup, teardown)
 {
     struct table_bench *t = *state;
     ask_loading(t, "DEL user:1", "name Ann", ":1\r\n");
@@ -490,7 +490,7 @@ static void writes_do_not_follow_a_mapping_to_other_rows(void **state)
     assert_int_equal(state_of(t)->quarantined, 1);
 }
 
-static void a_write_after_a_delete_names_no_field_that_is_added_later(void **state)
+TEST_WITH(a_write_after_a_delete_names_no_field_that_is_added_later, setup, teardown)
 {
     struct table_bench *t = *state;
     t->map.n_fields = 3;
@@ -502,7 +502,7 @@ static void a_write_after_a_delete_names_no_field_that_is_added_later(void **sta
     assert_sends(t, "user:1 made name=Bo city=NULL;");
 }
 
-static void a_delete_does_not_overtake_earlier_writes(void **state)
+TEST_WITH(a_delete_does_not_overtake_earlier_writes, setup, teardown)
 {
     struct table_bench *t = *state;
     ask_loading(t, "HSET user:1 name Bo", "name Ann", ":0\r\n");
@@ -514,7 +514,7 @@ static void a_delete_does_not_overtake_earlier_writes(void **state)
     assert_string_equal(t->b.f.sent_rows, "user:1 deleted;user:2 made name=Cy;");
 }
 
-static void keepttl_does_not_name_the_expiry(void **state)
+TEST_WITH(keepttl_does_not_name_the_expiry, setup, teardown)
 {
     struct table_bench *t = *state;
     t->map.has_is_string = t->map.is_string = 1;
@@ -548,7 +548,7 @@ static void invalidate_user(struct table_bench *t)
     settle(t);
 }
 
-static void a_row_whose_string_is_null_is_a_row_unless_it_has_expired(void **state)
+TEST_WITH(a_row_whose_string_is_null_is_a_row_unless_it_has_expired, setup, teardown)
 {
     struct table_bench *t = *state;
     t->map.has_is_string = t->map.is_string = 1;
@@ -593,7 +593,7 @@ static void quarantine_new_row(struct table_bench *t)
     answer(t, NULL);
 }
 
-static void a_write_behind_a_drop_from_the_quarantine_makes_its_row(void **state)
+TEST_WITH(a_write_behind_a_drop_from_the_quarantine_makes_its_row, setup, teardown)
 {
     struct table_bench *t = *state;
     struct bytes key = bytes_from_text("user:1");
@@ -605,7 +605,7 @@ static void a_write_behind_a_drop_from_the_quarantine_makes_its_row(void **state
     assert_sends(t, "user:1 made name=Bo;");
 }
 
-static void a_drop_from_the_quarantine_does_not_overtake_a_write(void **state)
+TEST_WITH(a_drop_from_the_quarantine_does_not_overtake_a_write, setup, teardown)
 {
     struct table_bench *t = *state;
     struct bytes key = bytes_from_text("user:1");
@@ -616,38 +616,4 @@ static void a_drop_from_the_quarantine_does_not_overtake_a_write(void **state)
     settle(t);
     assert_admin_done(&drop, STATUS_OK);
     assert_sends(t, "user:1 made name=Bo city=Rome;");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_flush_writes_what_was_named_even_if_the_copy_had_it),
-        TEST(a_new_hash_is_made_and_begins_with_the_defaults),
-        TEST(scripts_name_columns_and_are_refused_as_a_whole),
-        TEST(a_forbidden_write_refuses_its_whole_transaction),
-        TEST(a_restated_copy_is_used_only_while_the_database_is_away),
-        TEST(a_notification_during_a_reload_is_not_lost),
-        TEST(a_key_that_stays_dirty_gets_the_columns_of_others),
-        TEST(a_row_from_before_a_flush_is_not_merged),
-        TEST(a_rewind_names_what_was_flushed),
-        TEST(the_row_decides_an_expiry_only_if_it_has_it),
-        TEST(a_replaced_mapping_converts_dirty_rows),
-        TEST(writes_from_before_a_mapping_reach_the_table_and_deletes_do_not),
-        TEST(a_load_waits_for_the_mappings_of_its_database),
-        TEST(rows_of_a_broken_mapping_wait_for_its_repair),
-        TEST(refused_rows_of_a_table_leave_room_for_other_keys),
-        TEST(a_database_with_older_mappings_halts_the_flush),
-        TEST(an_expired_copy_does_not_reset_a_prolonged_row),
-        TEST(the_expiry_of_a_key_from_before_the_mapping_deletes_no_row),
-        TEST(writes_do_not_follow_a_mapping_to_other_rows),
-        TEST(a_write_after_a_delete_names_no_field_that_is_added_later),
-        TEST(a_delete_does_not_overtake_earlier_writes),
-        TEST(keepttl_does_not_name_the_expiry),
-        TEST(a_row_whose_string_is_null_is_a_row_unless_it_has_expired),
-        TEST(a_write_behind_a_drop_from_the_quarantine_makes_its_row),
-        TEST(a_drop_from_the_quarantine_does_not_overtake_a_write),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -12,7 +12,7 @@
 
 /* ---- Commands ---- */
 
-static void write_is_answered_after_it_was_applied(void **state)
+TEST(write_is_answered_after_it_was_applied)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -25,7 +25,7 @@ static void write_is_answered_after_it_was_applied(void **state)
     redis_bench_deinit(&b);
 }
 
-static void command_sees_earlier_writes_of_its_connection(void **state)
+TEST(command_sees_earlier_writes_of_its_connection)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -44,7 +44,7 @@ static void command_sees_earlier_writes_of_its_connection(void **state)
     redis_bench_deinit(&b);
 }
 
-static void invalid_commands_get_the_errors_of_redis(void **state)
+TEST(invalid_commands_get_the_errors_of_redis)
 {
     /* clang-format off */
     static const char *const lines[] = {
@@ -67,7 +67,7 @@ static void invalid_commands_get_the_errors_of_redis(void **state)
     redis_bench_deinit(&b);
 }
 
-static void unsupported_command_gets_the_reason(void **state)
+TEST(unsupported_command_gets_the_reason)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -77,7 +77,7 @@ static void unsupported_command_gets_the_reason(void **state)
     redis_bench_deinit(&b);
 }
 
-static void keys_can_be_empty_but_not_too_long_or_too_many(void **state)
+TEST(keys_can_be_empty_but_not_too_long_or_too_many)
 {
     enum { MANY = 4098 };
     static char key[LIMIT_KEY_BYTES + 1];
@@ -106,7 +106,7 @@ static void keys_can_be_empty_but_not_too_long_or_too_many(void **state)
     redis_bench_deinit(&b);
 }
 
-static void too_large_reply_is_an_error(void **state)
+TEST(too_large_reply_is_an_error)
 {
     enum { BIG = 500 * 1024, TIMES = 100 };
     static char value[BIG];
@@ -136,7 +136,7 @@ static void too_large_reply_is_an_error(void **state)
 
 /* ---- Outcomes ---- */
 
-static void write_over_the_dirty_limit_is_oom(void **state)
+TEST(write_over_the_dirty_limit_is_oom)
 {
     enum { BIG = 600 * 1024 };
     static char value[BIG];
@@ -154,7 +154,7 @@ static void write_over_the_dirty_limit_is_oom(void **state)
     redis_bench_deinit(&b);
 }
 
-static void miss_without_the_database_is_an_error(void **state)
+TEST(miss_without_the_database_is_an_error)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -169,7 +169,7 @@ static void miss_without_the_database_is_an_error(void **state)
     redis_bench_deinit(&b);
 }
 
-static void slow_command_ends_as_timeout_or_unknown(void **state)
+TEST(slow_command_ends_as_timeout_or_unknown)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -185,7 +185,7 @@ static void slow_command_ends_as_timeout_or_unknown(void **state)
     redis_bench_deinit(&b);
 }
 
-static void write_is_unknown_if_its_leader_loses_leadership(void **state)
+TEST(write_is_unknown_if_its_leader_loses_leadership)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -197,7 +197,7 @@ static void write_is_unknown_if_its_leader_loses_leadership(void **state)
     redis_bench_deinit(&b);
 }
 
-static void write_on_a_full_disk_is_nospace(void **state)
+TEST(write_on_a_full_disk_is_nospace)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -206,7 +206,7 @@ static void write_on_a_full_disk_is_nospace(void **state)
     redis_bench_deinit(&b);
 }
 
-static void transaction_larger_than_a_log_entry_is_too_big(void **state)
+TEST(transaction_larger_than_a_log_entry_is_too_big)
 {
     enum { BIG = 600 * 1024 };
     static char value[BIG];
@@ -223,7 +223,7 @@ static void transaction_larger_than_a_log_entry_is_too_big(void **state)
 
 /* ---- Another leader ---- */
 
-static void follower_redirects_to_the_leader_but_reads_after_readonly(void **state)
+TEST(follower_redirects_to_the_leader_but_reads_after_readonly)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -247,7 +247,7 @@ static void follower_redirects_to_the_leader_but_reads_after_readonly(void **sta
     redis_bench_deinit(&b);
 }
 
-static void lost_leadership_before_the_reply_is_moved(void **state)
+TEST(lost_leadership_before_the_reply_is_moved)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -258,7 +258,7 @@ static void lost_leadership_before_the_reply_is_moved(void **state)
     redis_bench_deinit(&b);
 }
 
-static void commands_wait_for_a_leader_and_run_in_order(void **state)
+TEST(commands_wait_for_a_leader_and_run_in_order)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -282,7 +282,7 @@ static void commands_wait_for_a_leader_and_run_in_order(void **state)
     redis_bench_deinit(&b);
 }
 
-static void waiting_commands_are_redirected_to_a_new_leader(void **state)
+TEST(waiting_commands_are_redirected_to_a_new_leader)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -298,7 +298,7 @@ static void waiting_commands_are_redirected_to_a_new_leader(void **state)
     redis_bench_deinit(&b);
 }
 
-static void commands_wait_for_a_leader_for_a_limited_time(void **state)
+TEST(commands_wait_for_a_leader_for_a_limited_time)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -311,7 +311,7 @@ static void commands_wait_for_a_leader_for_a_limited_time(void **state)
     redis_bench_deinit(&b);
 }
 
-static void commands_wait_until_a_new_group_is_ready(void **state)
+TEST(commands_wait_until_a_new_group_is_ready)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -330,7 +330,7 @@ static void commands_wait_until_a_new_group_is_ready(void **state)
 }
 
 /* The log rejects the write, while a later read of the same connection waits for the database. */
-static void overtaken_write_is_not_retried(void **state)
+TEST(overtaken_write_is_not_retried)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -351,7 +351,7 @@ static void overtaken_write_is_not_retried(void **state)
     redis_bench_deinit(&b);
 }
 
-static void write_that_was_not_overtaken_is_retried(void **state)
+TEST(write_that_was_not_overtaken_is_retried)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -367,7 +367,7 @@ static void write_that_was_not_overtaken_is_retried(void **state)
 
 /* ---- Connections ---- */
 
-static void replies_can_be_switched_off(void **state)
+TEST(replies_can_be_switched_off)
 {
     /* clang-format off */
     static const char *const lines[] = {
@@ -394,7 +394,7 @@ static void replies_can_be_switched_off(void **state)
     redis_bench_deinit(&b);
 }
 
-static void commands_after_quit_are_not_run(void **state)
+TEST(commands_after_quit_are_not_run)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -412,7 +412,7 @@ static void commands_after_quit_are_not_run(void **state)
     redis_bench_deinit(&b);
 }
 
-static void connection_can_close_with_pending_commands(void **state)
+TEST(connection_can_close_with_pending_commands)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -439,7 +439,7 @@ static void connection_can_close_with_pending_commands(void **state)
     redis_bench_deinit(&b);
 }
 
-static void stopping_node_closes_its_connections(void **state)
+TEST(stopping_node_closes_its_connections)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -466,7 +466,7 @@ static void stopping_node_closes_its_connections(void **state)
     redis_bench_deinit(&b);
 }
 
-static void commands_waiting_for_a_leader_fail_when_the_node_stops(void **state)
+TEST(commands_waiting_for_a_leader_fail_when_the_node_stops)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -482,7 +482,7 @@ static void commands_waiting_for_a_leader_fail_when_the_node_stops(void **state)
 
 /* ---- Keys in memory ---- */
 
-static void scan_returns_every_key_once(void **state)
+TEST(scan_returns_every_key_once)
 {
     enum { N = 200 };
     struct redis_bench b;
@@ -518,7 +518,7 @@ static void scan_returns_every_key_once(void **state)
 
 /* ---- Commands of wbcache ---- */
 
-static void wb_flushed_returns_whether_the_database_has_a_key(void **state)
+TEST(wb_flushed_returns_whether_the_database_has_a_key)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -542,7 +542,7 @@ static void wb_flushed_returns_whether_the_database_has_a_key(void **state)
     redis_bench_deinit(&b);
 }
 
-static void wb_waitflush_waits_for_the_database_or_the_timeout(void **state)
+TEST(wb_waitflush_waits_for_the_database_or_the_timeout)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -570,7 +570,7 @@ static void wb_waitflush_waits_for_the_database_or_the_timeout(void **state)
     redis_bench_deinit(&b);
 }
 
-static void wb_waitflush_ends_with_its_connection(void **state)
+TEST(wb_waitflush_ends_with_its_connection)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -592,7 +592,7 @@ static void wb_waitflush_ends_with_its_connection(void **state)
     redis_bench_deinit(&b);
 }
 
-static void wb_lag_returns_how_far_the_group_is_behind(void **state)
+TEST(wb_lag_returns_how_far_the_group_is_behind)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
@@ -605,7 +605,7 @@ static void wb_lag_returns_how_far_the_group_is_behind(void **state)
     redis_bench_deinit(&b);
 }
 
-static void http_request_closes_the_connection_before_its_body_is_read(void **state)
+TEST(http_request_closes_the_connection_before_its_body_is_read)
 {
     static const char *const heads[] = {"POST / HTTP/1.1", "post /", "Host: example"};
     for (size_t i = 0; i < 3; i++) {
@@ -622,42 +622,4 @@ static void http_request_closes_the_connection_before_its_body_is_read(void **st
         redis_bench_disconnect(&b, other);
         redis_bench_deinit(&b);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(write_is_answered_after_it_was_applied),
-        cmocka_unit_test(command_sees_earlier_writes_of_its_connection),
-        cmocka_unit_test(invalid_commands_get_the_errors_of_redis),
-        cmocka_unit_test(unsupported_command_gets_the_reason),
-        cmocka_unit_test(keys_can_be_empty_but_not_too_long_or_too_many),
-        cmocka_unit_test(too_large_reply_is_an_error),
-        cmocka_unit_test(write_over_the_dirty_limit_is_oom),
-        cmocka_unit_test(miss_without_the_database_is_an_error),
-        cmocka_unit_test(slow_command_ends_as_timeout_or_unknown),
-        cmocka_unit_test(write_is_unknown_if_its_leader_loses_leadership),
-        cmocka_unit_test(write_on_a_full_disk_is_nospace),
-        cmocka_unit_test(transaction_larger_than_a_log_entry_is_too_big),
-        cmocka_unit_test(follower_redirects_to_the_leader_but_reads_after_readonly),
-        cmocka_unit_test(lost_leadership_before_the_reply_is_moved),
-        cmocka_unit_test(commands_wait_for_a_leader_and_run_in_order),
-        cmocka_unit_test(waiting_commands_are_redirected_to_a_new_leader),
-        cmocka_unit_test(commands_wait_for_a_leader_for_a_limited_time),
-        cmocka_unit_test(commands_wait_until_a_new_group_is_ready),
-        cmocka_unit_test(overtaken_write_is_not_retried),
-        cmocka_unit_test(write_that_was_not_overtaken_is_retried),
-        cmocka_unit_test(replies_can_be_switched_off),
-        cmocka_unit_test(commands_after_quit_are_not_run),
-        cmocka_unit_test(http_request_closes_the_connection_before_its_body_is_read),
-        cmocka_unit_test(connection_can_close_with_pending_commands),
-        cmocka_unit_test(stopping_node_closes_its_connections),
-        cmocka_unit_test(commands_waiting_for_a_leader_fail_when_the_node_stops),
-        cmocka_unit_test(scan_returns_every_key_once),
-        cmocka_unit_test(wb_flushed_returns_whether_the_database_has_a_key),
-        cmocka_unit_test(wb_waitflush_waits_for_the_database_or_the_timeout),
-        cmocka_unit_test(wb_waitflush_ends_with_its_connection),
-        cmocka_unit_test(wb_lag_returns_how_far_the_group_is_behind),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,16 +3,12 @@
 #ifndef WB_NODE_REDIS_PORT_TEST_HELP_H
 #define WB_NODE_REDIS_PORT_TEST_HELP_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <cmocka.h>
-
 #include "node/redis_port/redis_port.h"
 #include "node/group/test/group_fixture.h"
+#include "proto/test/test.h"
 
 /* SWEEP_MS: a request is certainly answered this long after its deadline. */
 enum { TIMEOUT_MS = 5000, LEADER_WAIT_MS = 1500, SWEEP_MS = 1000, SLOWLOG_MS = 10, CALLS_MAX = 512 };

@@ -1,20 +1,15 @@
 /* Which logs a rescue trusts, its journal, and its file. The rescue of real folders is in rescue_test. */
 #include <limits.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "node/rescue/rescue_file.h"
 #include "node/rescue/rescue_log.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 #include "raft/libraft/test/test_segment.h"
 
 enum { TERM = 3 };
@@ -112,14 +107,14 @@ static enum rescue_verdict verdict_with_fence(uint64_t term, uint64_t last_batch
     return verdict;
 }
 
-static void a_log_fits_a_database_at_any_of_its_batches(void **state)
+TEST_WITH(a_log_fits_a_database_at_any_of_its_batches, write_log, NULL)
 {
     assert_int_equal(verdict_with_fence(TERM, 8), RESCUE_FITS);
     assert_int_equal(verdict_with_fence(TERM + 1, 4), RESCUE_FITS);
     assert_int_equal(verdict_with_fence(TERM + 1, 0), RESCUE_FITS);
 }
 
-static void a_log_is_behind_a_batch_that_it_does_not_know(void **state)
+TEST_WITH(a_log_is_behind_a_batch_that_it_does_not_know, write_log, NULL)
 {
     assert_int_equal(verdict_with_fence(TERM, 11), RESCUE_BEHIND);
     assert_int_equal(verdict_with_fence(TERM + 1, 7), RESCUE_BEHIND);
@@ -128,14 +123,14 @@ static void a_log_is_behind_a_batch_that_it_does_not_know(void **state)
     assert_int_equal(verdict_with_fence(TERM, 4), RESCUE_FOREIGN);
 }
 
-static void a_later_leader_may_have_begun_another_batch_at_an_uncommitted_index(void **state)
+TEST_WITH(a_later_leader_may_have_begun_another_batch_at_an_uncommitted_index, write_log, NULL)
 {
     assert_int_equal(verdict_with_fence(TERM + 1, 8), RESCUE_BEHIND);
     write_mark(8);
     assert_int_equal(verdict_with_fence(TERM + 1, 8), RESCUE_FITS);
 }
 
-static void a_log_is_complete_up_to_its_last_committed_entry(void **state)
+TEST_WITH(a_log_is_complete_up_to_its_last_committed_entry, write_log, NULL)
 {
     struct rescue_log *log = rescue_log_load(".", &config, &survey);
     assert_int_equal(log->salvage.last_index, 10);
@@ -154,7 +149,7 @@ static uint64_t lead_and_end(uint64_t *term)
     return entries;
 }
 
-static void a_journal_counts_only_while_its_term_holds_the_fence(void **state)
+TEST_WITH(a_journal_counts_only_while_its_term_holds_the_fence, write_log, NULL)
 {
     uint64_t term, same;
     survey.groups[0] = (struct surveyed_fence){.term = TERM, .last_batch = 8};
@@ -174,7 +169,7 @@ static void a_journal_counts_only_while_its_term_holds_the_fence(void **state)
     assert_int_equal(verdict_with_fence(term + 1, 8), RESCUE_BEHIND);
 }
 
-static void the_file_has_each_dirty_key_once(void **state)
+TEST_WITH(the_file_has_each_dirty_key_once, write_log, NULL)
 {
     struct rescue_log *log = rescue_log_load(".", &config, &survey);
     char *text;
@@ -199,16 +194,7 @@ int main(void)
         perror(folder);
         return 1;
     }
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(a_log_fits_a_database_at_any_of_its_batches, write_log),
-        cmocka_unit_test_setup(a_log_is_behind_a_batch_that_it_does_not_know, write_log),
-        cmocka_unit_test_setup(
-            a_later_leader_may_have_begun_another_batch_at_an_uncommitted_index, write_log),
-        cmocka_unit_test_setup(a_log_is_complete_up_to_its_last_committed_entry, write_log),
-        cmocka_unit_test_setup(a_journal_counts_only_while_its_term_holds_the_fence, write_log),
-        cmocka_unit_test_setup(the_file_has_each_dirty_key_once, write_log),
-    };
-    int failures = cmocka_run_group_tests_name("rescue_log", tests, NULL, NULL);
+    int failures = test_run_all(NULL, NULL);
     unlink("group-0/open-1");
     unlink("group-0/" LOG_MARK_NAME);
     rmdir("group-0");

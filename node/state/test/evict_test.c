@@ -1,14 +1,10 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-#include <cmocka.h>
 
 #include "node/state/evict.h"
 #include "node/state/state.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 /* Entries 0..n-1. In these tests key_len is the size of an entry, and version its number. */
 struct fixture {
@@ -106,7 +102,7 @@ static void fill_main(struct fixture *f, uint32_t n)
 
 /* ---- Order ---- */
 
-static void an_empty_policy_chooses_nothing(void **unused)
+TEST(an_empty_policy_chooses_nothing)
 {
     struct fixture f;
     fixture_init(&f, 1);
@@ -117,7 +113,7 @@ static void an_empty_policy_chooses_nothing(void **unused)
     fixture_deinit(&f);
 }
 
-static void unused_entries_are_evicted_in_order_of_arrival(void **unused)
+TEST(unused_entries_are_evicted_in_order_of_arrival)
 {
     struct fixture f;
     fixture_init(&f, 40);
@@ -128,7 +124,7 @@ static void unused_entries_are_evicted_in_order_of_arrival(void **unused)
     fixture_deinit(&f);
 }
 
-static void an_entry_used_once_outlives_newer_ones(void **unused)
+TEST(an_entry_used_once_outlives_newer_ones)
 {
     struct fixture f;
     fixture_init(&f, 20);
@@ -144,7 +140,7 @@ static void an_entry_used_once_outlives_newer_ones(void **unused)
     fixture_deinit(&f);
 }
 
-static void up_to_three_uses_are_counted(void **unused)
+TEST(up_to_three_uses_are_counted)
 {
     struct fixture f;
     fixture_init(&f, 10);
@@ -162,7 +158,7 @@ static void up_to_three_uses_are_counted(void **unused)
     fixture_deinit(&f);
 }
 
-static void new_entries_get_a_tenth_of_the_bytes(void **unused)
+TEST(new_entries_get_a_tenth_of_the_bytes)
 {
     struct {
         uint32_t size; /* of the new entry; the main queue has 9 entries of 100 bytes */
@@ -182,7 +178,7 @@ static void new_entries_get_a_tenth_of_the_bytes(void **unused)
 
 /* ---- Entries that become dirty ---- */
 
-static void any_entry_can_be_removed_even_the_next_to_be_evicted(void **unused)
+TEST(any_entry_can_be_removed_even_the_next_to_be_evicted)
 {
     for (uint32_t gone = 0; gone < 12; gone++) {
         struct fixture f;
@@ -204,7 +200,7 @@ static void any_entry_can_be_removed_even_the_next_to_be_evicted(void **unused)
     }
 }
 
-static void an_entry_keeps_its_rank_while_it_is_dirty(void **unused)
+TEST(an_entry_keeps_its_rank_while_it_is_dirty)
 {
     struct fixture f;
     fixture_init(&f, 100);
@@ -226,7 +222,7 @@ static void an_entry_keeps_its_rank_while_it_is_dirty(void **unused)
     fixture_deinit(&f);
 }
 
-static void uses_while_dirty_count(void **unused)
+TEST(uses_while_dirty_count)
 {
     struct fixture f;
     fixture_init(&f, 20);
@@ -243,7 +239,7 @@ static void uses_while_dirty_count(void **unused)
 
 /* ---- Ghosts ---- */
 
-static void an_entry_reloaded_soon_after_eviction_stays(void **unused)
+TEST(an_entry_reloaded_soon_after_eviction_stays)
 {
     enum { HELD = 1000, BACK = 500, LATER = 5000 };
     struct fixture f;
@@ -267,7 +263,7 @@ static void an_entry_reloaded_soon_after_eviction_stays(void **unused)
     fixture_deinit(&f);
 }
 
-static void an_entry_reloaded_late_counts_as_new(void **unused)
+TEST(an_entry_reloaded_late_counts_as_new)
 {
     struct fixture f;
     fixture_init(&f, 20000);
@@ -287,7 +283,7 @@ static void an_entry_reloaded_late_counts_as_new(void **unused)
     fixture_deinit(&f);
 }
 
-static void the_memory_for_ghosts_is_bounded_and_freed(void **unused)
+TEST(the_memory_for_ghosts_is_bounded_and_freed)
 {
     struct fixture f;
     fixture_init(&f, 30000);
@@ -314,7 +310,7 @@ static void the_memory_for_ghosts_is_bounded_and_freed(void **unused)
     fixture_deinit(&f);
 }
 
-static void the_memory_for_ghosts_grows_with_the_entries(void **unused)
+TEST(the_memory_for_ghosts_grows_with_the_entries)
 {
     struct fixture f;
     fixture_init(&f, 10000);
@@ -356,7 +352,7 @@ static uint32_t scan(uint32_t distance_of_used)
     return lost;
 }
 
-static void a_scan_evicts_few_used_entries(void **unused)
+TEST(a_scan_evicts_few_used_entries)
 {
     assert_int_equal(scan(4), 0);
     /* A series of used entries reaches the limit of some choices, each of which then evicts a used one. */
@@ -364,7 +360,7 @@ static void a_scan_evicts_few_used_entries(void **unused)
 }
 
 /* All entries were used: a single choice does not examine all of them, and the total work stays bounded. */
-static void each_choice_examines_a_bounded_number_of_entries(void **unused)
+TEST(each_choice_examines_a_bounded_number_of_entries)
 {
     enum { N = 50000 };
     struct fixture f;
@@ -439,7 +435,7 @@ static void model_step(struct fixture *f, struct model *m, uint64_t random)
     }
 }
 
-static void no_entry_is_lost_or_chosen_twice(void **unused)
+TEST(no_entry_is_lost_or_chosen_twice)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct fixture f;
@@ -462,26 +458,4 @@ static void no_entry_is_lost_or_chosen_twice(void **unused)
         assert_int_equal(evict_bytes(f.v), empty);
         fixture_deinit(&f);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_empty_policy_chooses_nothing),
-        cmocka_unit_test(unused_entries_are_evicted_in_order_of_arrival),
-        cmocka_unit_test(an_entry_used_once_outlives_newer_ones),
-        cmocka_unit_test(up_to_three_uses_are_counted),
-        cmocka_unit_test(new_entries_get_a_tenth_of_the_bytes),
-        cmocka_unit_test(any_entry_can_be_removed_even_the_next_to_be_evicted),
-        cmocka_unit_test(an_entry_keeps_its_rank_while_it_is_dirty),
-        cmocka_unit_test(uses_while_dirty_count),
-        cmocka_unit_test(an_entry_reloaded_soon_after_eviction_stays),
-        cmocka_unit_test(an_entry_reloaded_late_counts_as_new),
-        cmocka_unit_test(the_memory_for_ghosts_is_bounded_and_freed),
-        cmocka_unit_test(the_memory_for_ghosts_grows_with_the_entries),
-        cmocka_unit_test(a_scan_evicts_few_used_entries),
-        cmocka_unit_test(each_choice_examines_a_bounded_number_of_entries),
-        cmocka_unit_test(no_entry_is_lost_or_chosen_twice),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -296,7 +296,7 @@ static void run_seed(uint64_t seed)
 static uint64_t seed_wanted; /* set by main; 0: all seeds */
 static uint64_t seed_running;
 
-static void replicas_agree_with_the_reference_after_every_step(void **unused)
+static void replicas_agree_with_the_reference_after_every_step(void **state)
 {
     for (uint64_t seed = test_seed(), end = seed + SEEDS; seed < end; seed++) {
         seed_running = seed_wanted != 0 ? seed_wanted : seed;
@@ -309,7 +309,7 @@ static void replicas_agree_with_the_reference_after_every_step(void **unused)
 }
 
 /* Print the seed; also runs after a failure. */
-static int print_seed(void **unused)
+static int print_seed(void **state)
 {
     if (seed_running != 0) {
         print_message(

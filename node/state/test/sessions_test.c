@@ -65,7 +65,7 @@ static void open_all(struct sessions *s, uint64_t first, uint64_t last)
 
 /* ---- Looking up results ---- */
 
-static void an_executed_sequence_has_its_result(void **unused)
+TEST(an_executed_sequence_has_its_result)
 {
     struct sessions s;
     const struct session_result *r = NULL;
@@ -85,7 +85,7 @@ static void an_executed_sequence_has_its_result(void **unused)
     sessions_deinit(&s);
 }
 
-static void an_unknown_session_is_expired_and_its_results_are_ignored(void **unused)
+TEST(an_unknown_session_is_expired_and_its_results_are_ignored)
 {
     struct sessions s;
     sessions_init(&s);
@@ -100,7 +100,7 @@ static void an_unknown_session_is_expired_and_its_results_are_ignored(void **unu
     sessions_deinit(&s);
 }
 
-static void a_session_belongs_to_the_first_tag(void **unused)
+TEST(a_session_belongs_to_the_first_tag)
 {
     const uint64_t low = UINT64_C(5) << SESSION_TAG_SHIFT | 1, high = UINT64_C(6) << SESSION_TAG_SHIFT | 1;
     struct sessions s;
@@ -121,7 +121,7 @@ static void a_session_belongs_to_the_first_tag(void **unused)
     sessions_deinit(&s);
 }
 
-static void the_lowest_and_the_highest_number_are_no_sequences(void **unused)
+TEST(the_lowest_and_the_highest_number_are_no_sequences)
 {
     struct sessions s;
     sessions_init(&s);
@@ -139,7 +139,7 @@ static void the_lowest_and_the_highest_number_are_no_sequences(void **unused)
     sessions_deinit(&s);
 }
 
-static void two_sessions_can_use_the_same_sequence(void **unused)
+TEST(two_sessions_can_use_the_same_sequence)
 {
     struct sessions s;
     const struct session_result *r = NULL;
@@ -157,7 +157,7 @@ static void two_sessions_can_use_the_same_sequence(void **unused)
 
 /* ---- Forgetting ---- */
 
-static void results_that_are_no_longer_awaited_are_forgotten(void **unused)
+TEST(results_that_are_no_longer_awaited_are_forgotten)
 {
     struct sessions s;
     sessions_init(&s);
@@ -176,7 +176,7 @@ static void results_that_are_no_longer_awaited_are_forgotten(void **unused)
     sessions_deinit(&s);
 }
 
-static void a_result_behind_an_awaited_one_is_kept(void **unused)
+TEST(a_result_behind_an_awaited_one_is_kept)
 {
     struct sessions s;
     sessions_init(&s);
@@ -192,7 +192,7 @@ static void a_result_behind_an_awaited_one_is_kept(void **unused)
     sessions_deinit(&s);
 }
 
-static void a_result_that_is_not_awaited_is_not_kept(void **unused)
+TEST(a_result_that_is_not_awaited_is_not_kept)
 {
     struct sessions s;
     sessions_init(&s);
@@ -210,7 +210,7 @@ static uint64_t room_for(uint64_t sessions, uint64_t n)
     return sessions * SESSION_BYTES + n * (SESSION_RESULT_BYTES + 1);
 }
 
-static void over_the_byte_limit_the_oldest_result_is_forgotten(void **unused)
+TEST(over_the_byte_limit_the_oldest_result_is_forgotten)
 {
     struct sessions s;
     sessions_init(&s);
@@ -238,7 +238,7 @@ static void over_the_byte_limit_the_oldest_result_is_forgotten(void **unused)
     sessions_deinit(&s);
 }
 
-static void a_result_that_can_never_fit_displaces_no_other(void **unused)
+TEST(a_result_that_can_never_fit_displaces_no_other)
 {
     struct sessions s;
     sessions_init(&s);
@@ -260,7 +260,7 @@ static void a_result_that_can_never_fit_displaces_no_other(void **unused)
     sessions_deinit(&s);
 }
 
-static void over_the_session_limit_the_least_recently_used_is_forgotten(void **unused)
+TEST(over_the_session_limit_the_least_recently_used_is_forgotten)
 {
     struct sessions s;
     sessions_init(&s);
@@ -282,7 +282,7 @@ static void over_the_session_limit_the_least_recently_used_is_forgotten(void **u
     sessions_deinit(&s);
 }
 
-static void sessions_leave_half_of_the_bytes_to_results(void **unused)
+TEST(sessions_leave_half_of_the_bytes_to_results)
 {
     struct sessions s;
     sessions_init(&s);
@@ -294,7 +294,7 @@ static void sessions_leave_half_of_the_bytes_to_results(void **unused)
     sessions_deinit(&s);
 }
 
-static void lower_limits_apply_at_once(void **unused)
+TEST(lower_limits_apply_at_once)
 {
     struct sessions s;
     sessions_init(&s);
@@ -337,7 +337,7 @@ static void open_twice(void *data)
     sessions_apply_open(data, 1);
 }
 
-static void executing_a_sequence_twice_or_opening_an_id_twice_aborts(void **unused)
+TEST(executing_a_sequence_twice_or_opening_an_id_twice_aborts)
 {
     struct sessions s;
     sessions_init(&s);
@@ -353,7 +353,7 @@ static void check_it(void *data)
     sessions_check(data);
 }
 
-static void sessions_check_finds_each_kind_of_damage(void **unused)
+TEST(sessions_check_finds_each_kind_of_damage)
 {
     struct sessions s;
     const uint8_t zeros[300] = {0};
@@ -403,7 +403,7 @@ static void sessions_check_finds_each_kind_of_damage(void **unused)
 
 /* ---- Restoring ---- */
 
-static void invalid_sessions_and_results_are_not_restored(void **unused)
+TEST(invalid_sessions_and_results_are_not_restored)
 {
     struct sessions s;
     sessions_init(&s);
@@ -434,7 +434,7 @@ static void invalid_sessions_and_results_are_not_restored(void **unused)
     sessions_deinit(&s);
 }
 
-static void moved_sessions_are_complete(void **unused)
+TEST(moved_sessions_are_complete)
 {
     struct sessions s, to, none, empty;
     sessions_init(&s);
@@ -457,7 +457,7 @@ static void moved_sessions_are_complete(void **unused)
 
 /* Add and remove many sessions and results: each must be found while it exists, and the tables must
  * follow. */
-static void tables_grow_and_shrink_with_their_contents(void **unused)
+TEST(tables_grow_and_shrink_with_their_contents)
 {
     enum { MANY = 5000 };
     struct sessions s;
@@ -497,7 +497,7 @@ static size_t longest_chain(const struct hash_table *t)
     return longest;
 }
 
-static void regular_ids_and_sequences_spread_over_the_buckets(void **unused)
+TEST(regular_ids_and_sequences_spread_over_the_buckets)
 {
     for (uint64_t shift = 0; shift < 40; shift += 8) {
         struct sessions s;
@@ -514,30 +514,4 @@ static void regular_ids_and_sequences_spread_over_the_buckets(void **unused)
         assert_true(longest_chain(&s.by_id) <= 12);
         sessions_deinit(&s);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_executed_sequence_has_its_result),
-        cmocka_unit_test(an_unknown_session_is_expired_and_its_results_are_ignored),
-        cmocka_unit_test(a_session_belongs_to_the_first_tag),
-        cmocka_unit_test(the_lowest_and_the_highest_number_are_no_sequences),
-        cmocka_unit_test(two_sessions_can_use_the_same_sequence),
-        cmocka_unit_test(results_that_are_no_longer_awaited_are_forgotten),
-        cmocka_unit_test(a_result_behind_an_awaited_one_is_kept),
-        cmocka_unit_test(a_result_that_is_not_awaited_is_not_kept),
-        cmocka_unit_test(over_the_byte_limit_the_oldest_result_is_forgotten),
-        cmocka_unit_test(a_result_that_can_never_fit_displaces_no_other),
-        cmocka_unit_test(over_the_session_limit_the_least_recently_used_is_forgotten),
-        cmocka_unit_test(sessions_leave_half_of_the_bytes_to_results),
-        cmocka_unit_test(lower_limits_apply_at_once),
-        cmocka_unit_test(executing_a_sequence_twice_or_opening_an_id_twice_aborts),
-        cmocka_unit_test(sessions_check_finds_each_kind_of_damage),
-        cmocka_unit_test(invalid_sessions_and_results_are_not_restored),
-        cmocka_unit_test(moved_sessions_are_complete),
-        cmocka_unit_test(tables_grow_and_shrink_with_their_contents),
-        cmocka_unit_test(regular_ids_and_sequences_spread_over_the_buckets),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

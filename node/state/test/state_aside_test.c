@@ -37,7 +37,7 @@ static void restore_own_snapshot(struct state *s)
     buf_deinit(&snapshot);
 }
 
-static void others_pass_a_key_that_holds_the_flushed_index(void **unused)
+TEST(others_pass_a_key_that_holds_the_flushed_index)
 {
     struct state s;
     init(&s);
@@ -64,7 +64,7 @@ static void others_pass_a_key_that_holds_the_flushed_index(void **unused)
     state_deinit(&s);
 }
 
-static void a_transaction_waits_whole_and_a_later_one_joins_it(void **unused)
+TEST(a_transaction_waits_whole_and_a_later_one_joins_it)
 {
     struct state s;
     init(&s);
@@ -82,7 +82,7 @@ static void a_transaction_waits_whole_and_a_later_one_joins_it(void **unused)
     state_deinit(&s);
 }
 
-static void a_key_that_was_written_again_takes_its_transaction_back_to_the_queue(void **unused)
+TEST(a_key_that_was_written_again_takes_its_transaction_back_to_the_queue)
 {
     struct state s;
     init(&s);
@@ -98,7 +98,7 @@ static void a_key_that_was_written_again_takes_its_transaction_back_to_the_queue
     state_deinit(&s);
 }
 
-static void a_refusal_ends_the_mark_and_a_lock_leaves_a_key_in_quarantine(void **unused)
+TEST(a_refusal_ends_the_mark_and_a_lock_leaves_a_key_in_quarantine)
 {
     struct state s;
     init(&s);
@@ -119,15 +119,4 @@ static void a_refusal_ends_the_mark_and_a_lock_leaves_a_key_in_quarantine(void *
     assert_int_equal(s.quarantined, 1);
     assert_int_equal(state_flushed_index(&s), 11);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(others_pass_a_key_that_holds_the_flushed_index),
-        cmocka_unit_test(a_transaction_waits_whole_and_a_later_one_joins_it),
-        cmocka_unit_test(a_key_that_was_written_again_takes_its_transaction_back_to_the_queue),
-        cmocka_unit_test(a_refusal_ends_the_mark_and_a_lock_leaves_a_key_in_quarantine),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

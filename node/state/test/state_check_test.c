@@ -268,7 +268,7 @@ static void spoil_and_check(void *data)
     state_check_invariants(&s);
 }
 
-static void every_violated_invariant_aborts_with_its_text(void **unused)
+TEST(every_violated_invariant_aborts_with_its_text)
 {
     struct row rows[] = {
         {swap_queue, "are ordered by first_dirty"},
@@ -326,12 +326,4 @@ static void every_violated_invariant_aborts_with_its_text(void **unused)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         assert_aborts(spoil_and_check, &rows[i], rows[i].text);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_violated_invariant_aborts_with_its_text),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,7 +4,7 @@
 
 /* ---- Loading and forgetting ---- */
 
-static void a_write_turns_an_absence_into_an_entry(void **unused)
+TEST(a_write_turns_an_absence_into_an_entry)
 {
     struct state s;
     state_init(&s, 1);
@@ -21,7 +21,7 @@ static void a_write_turns_an_absence_into_an_entry(void **unused)
     state_deinit(&s);
 }
 
-static void a_clean_copy_replaces_only_an_absence(void **unused)
+TEST(a_clean_copy_replaces_only_an_absence)
 {
     struct state s;
     state_init(&s, 1);
@@ -52,7 +52,7 @@ static void a_clean_copy_replaces_only_an_absence(void **unused)
     state_deinit(&s);
 }
 
-static void an_absence_replaces_nothing(void **unused)
+TEST(an_absence_replaces_nothing)
 {
     struct state s;
     state_init(&s, 1);
@@ -76,7 +76,7 @@ static void forget(void *data)
     state_forget(s, find(s, "a"));
 }
 
-static void only_clean_entries_can_be_forgotten(void **unused)
+TEST(only_clean_entries_can_be_forgotten)
 {
     struct state s;
     state_init(&s, 1);
@@ -99,9 +99,8 @@ static void only_clean_entries_can_be_forgotten(void **unused)
     state_deinit(&s);
 }
 
-static void the_oldest_absences_are_forgotten_beyond_the_limit(void **unused)
+TEST(the_oldest_absences_are_forgotten_beyond_the_limit)
 {
-    (void)unused;
     struct state s;
     state_init(&s, 1);
     char key[16];
@@ -130,7 +129,7 @@ static void assert_in_memory(const struct state *s, const char *keys[], size_t n
     assert_string_equal(got, want);
 }
 
-static void clean_bytes_count_clean_entries_with_a_value(void **unused)
+TEST(clean_bytes_count_clean_entries_with_a_value)
 {
     struct state s;
     state_init(&s, 1);
@@ -167,7 +166,7 @@ static void clean_bytes_count_clean_entries_with_a_value(void **unused)
     state_deinit(&s);
 }
 
-static void eviction_stops_when_enough_bytes_are_free(void **unused)
+TEST(eviction_stops_when_enough_bytes_are_free)
 {
     struct {
         uint64_t of_ten; /* bytes to free, in tenths of an entry's size, for ten entries */
@@ -193,7 +192,7 @@ static void eviction_stops_when_enough_bytes_are_free(void **unused)
     }
 }
 
-static void dirty_entries_are_never_evicted(void **unused)
+TEST(dirty_entries_are_never_evicted)
 {
     const char *keys[] = {"queued", "batched", "both", "tombstone", "flushed", "loaded"};
     struct state s;
@@ -226,7 +225,7 @@ static void dirty_entries_are_never_evicted(void **unused)
     state_deinit(&s);
 }
 
-static void absences_are_evicted_after_clean_entries_oldest_first(void **unused)
+TEST(absences_are_evicted_after_clean_entries_oldest_first)
 {
     const char *keys[] = {"n1", "clean", "n2", "n3"};
     const char *left[] = {"n1 clean n2 n3", "n1 n2 n3", "n2 n3", "n3", ""};
@@ -247,7 +246,7 @@ static void absences_are_evicted_after_clean_entries_oldest_first(void **unused)
     state_deinit(&s);
 }
 
-static void used_entries_outlive_unused_ones(void **unused)
+TEST(used_entries_outlive_unused_ones)
 {
     struct {
         const char *name;
@@ -277,7 +276,7 @@ static void used_entries_outlive_unused_ones(void **unused)
     }
 }
 
-static void a_dirty_entry_can_be_touched_and_still_be_flushed_and_evicted(void **unused)
+TEST(a_dirty_entry_can_be_touched_and_still_be_flushed_and_evicted)
 {
     struct state s;
     state_init(&s, 1);
@@ -296,7 +295,7 @@ static void a_dirty_entry_can_be_touched_and_still_be_flushed_and_evicted(void *
 }
 
 /* A reader has a reference to the value of an entry that is evicted. */
-static void an_evicted_value_lives_as_long_as_its_references(void **unused)
+TEST(an_evicted_value_lives_as_long_as_its_references)
 {
     struct state s;
     state_init(&s, 1);
@@ -309,7 +308,7 @@ static void an_evicted_value_lives_as_long_as_its_references(void **unused)
     state_deinit(&s);
 }
 
-static void evicting_everything_frees_all_memory(void **unused)
+TEST(evicting_everything_frees_all_memory)
 {
     struct state s;
     state_init(&s, 1);
@@ -340,24 +339,4 @@ static void evicting_everything_frees_all_memory(void **unused)
     assert_int_equal(memory(&s), empty);
     assert_null(state_next_expiring(&s));
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_write_turns_an_absence_into_an_entry),
-        cmocka_unit_test(a_clean_copy_replaces_only_an_absence),
-        cmocka_unit_test(an_absence_replaces_nothing),
-        cmocka_unit_test(only_clean_entries_can_be_forgotten),
-        cmocka_unit_test(the_oldest_absences_are_forgotten_beyond_the_limit),
-        cmocka_unit_test(clean_bytes_count_clean_entries_with_a_value),
-        cmocka_unit_test(eviction_stops_when_enough_bytes_are_free),
-        cmocka_unit_test(dirty_entries_are_never_evicted),
-        cmocka_unit_test(absences_are_evicted_after_clean_entries_oldest_first),
-        cmocka_unit_test(used_entries_outlive_unused_ones),
-        cmocka_unit_test(a_dirty_entry_can_be_touched_and_still_be_flushed_and_evicted),
-        cmocka_unit_test(an_evicted_value_lives_as_long_as_its_references),
-        cmocka_unit_test(evicting_everything_frees_all_memory),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -16,7 +16,7 @@ static void assert_filled(const struct value *value, int len, char fill)
     value_unref(want);
 }
 
-static void a_flushed_key_of_116_bytes_takes_less_than_200(void **unused)
+TEST(a_flushed_key_of_116_bytes_takes_less_than_200)
 {
     enum { KEYS = 20000 };
     struct state s;
@@ -67,7 +67,7 @@ static void overwrite(const char *key, int before, int after, int stage, int var
     value_unref(held);
 }
 
-static void every_shape_can_follow_every_other(void **unused)
+TEST(every_shape_can_follow_every_other)
 {
     enum { MAX = STATE_INSIDE_BYTES_MAX };
     static const int lengths[] = {-1, 0, 4, 88, 100, MAX, MAX + 1, 1000};
@@ -84,7 +84,7 @@ static void every_shape_can_follow_every_other(void **unused)
     }
 }
 
-static void a_key_can_be_written_with_its_own_value(void **unused)
+TEST(a_key_can_be_written_with_its_own_value)
 {
     struct state s;
     state_init(&s, 1);
@@ -98,7 +98,7 @@ static void a_key_can_be_written_with_its_own_value(void **unused)
     state_deinit(&s);
 }
 
-static void a_value_with_too_many_references_is_copied(void **unused)
+TEST(a_value_with_too_many_references_is_copied)
 {
     struct value *v = filled(3, 'v');
     v->refs = VALUE_REFS_MAX;
@@ -110,7 +110,7 @@ static void a_value_with_too_many_references_is_copied(void **unused)
     value_unref(copy);
 }
 
-static void a_pool_reuses_records_and_frees_empty_blocks(void **unused)
+TEST(a_pool_reuses_records_and_frees_empty_blocks)
 {
     enum { N = 20000 };
     static uint64_t *records[N];
@@ -135,16 +135,4 @@ static void a_pool_reuses_records_and_frees_empty_blocks(void **unused)
     }
     assert_int_equal(pool_bytes(p), 0);
     pool_destroy(p);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_flushed_key_of_116_bytes_takes_less_than_200),
-        cmocka_unit_test(every_shape_can_follow_every_other),
-        cmocka_unit_test(a_key_can_be_written_with_its_own_value),
-        cmocka_unit_test(a_value_with_too_many_references_is_copied),
-        cmocka_unit_test(a_pool_reuses_records_and_frees_empty_blocks),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -22,7 +22,7 @@ static void assert_next(const struct state *s, const char *key, uint64_t expires
     assert_int_equal(state_entry_expires_at_ms(next), expires_at_ms);
 }
 
-static void the_next_to_expire_is_the_earliest_whether_clean_or_dirty(void **unused)
+TEST(the_next_to_expire_is_the_earliest_whether_clean_or_dirty)
 {
     struct state s;
     state_init(&s, 1);
@@ -43,7 +43,7 @@ static void the_next_to_expire_is_the_earliest_whether_clean_or_dirty(void **unu
     state_deinit(&s);
 }
 
-static void an_expiry_that_changes_moves_the_entry(void **unused)
+TEST(an_expiry_that_changes_moves_the_entry)
 {
     struct state s;
     state_init(&s, 1);
@@ -66,7 +66,7 @@ static void an_expiry_that_changes_moves_the_entry(void **unused)
     state_deinit(&s);
 }
 
-static void a_forgotten_entry_no_longer_expires(void **unused)
+TEST(a_forgotten_entry_no_longer_expires)
 {
     struct state s;
     state_init(&s, 1);
@@ -89,7 +89,7 @@ static void a_forgotten_entry_no_longer_expires(void **unused)
     state_deinit(&s);
 }
 
-static void flushing_keeps_the_expiry(void **unused)
+TEST(flushing_keeps_the_expiry)
 {
     struct state s;
     state_init(&s, 1);
@@ -115,7 +115,7 @@ static struct bytes number_key(uint32_t i, char room[16])
     return bytes_of(room, (size_t)snprintf(room, 16, "%" PRIu32, i));
 }
 
-static void entries_come_out_in_the_order_of_their_expiry(void **unused)
+TEST(entries_come_out_in_the_order_of_their_expiry)
 {
     enum { KEYS = 20000 };
     struct state s;
@@ -152,7 +152,7 @@ static void entries_come_out_in_the_order_of_their_expiry(void **unused)
 }
 
 /* Compare the heap with a search through all times. */
-static void the_top_is_the_earliest_after_every_random_change(void **unused)
+TEST(the_top_is_the_earliest_after_every_random_change)
 {
     enum { KEYS = 300, CHANGES = 30000 };
     struct state s;
@@ -188,17 +188,4 @@ static void the_top_is_the_earliest_after_every_random_change(void **unused)
         }
     }
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_next_to_expire_is_the_earliest_whether_clean_or_dirty),
-        cmocka_unit_test(an_expiry_that_changes_moves_the_entry),
-        cmocka_unit_test(a_forgotten_entry_no_longer_expires),
-        cmocka_unit_test(flushing_keeps_the_expiry),
-        cmocka_unit_test(entries_come_out_in_the_order_of_their_expiry),
-        cmocka_unit_test(the_top_is_the_earliest_after_every_random_change),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

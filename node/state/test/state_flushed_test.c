@@ -18,9 +18,8 @@ static void put_and_flush(struct state *s, uint64_t index, const char *key, cons
     assert_true(flushed(s, index + 2, index + 1, s->last_batch));
 }
 
-static void flushed_rows_are_retained_until_they_are_too_old(void **unused)
+TEST(flushed_rows_are_retained_until_they_are_too_old)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, 10, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");
@@ -39,9 +38,8 @@ static void flushed_rows_are_retained_until_they_are_too_old(void **unused)
     state_deinit(&s);
 }
 
-static void retention_ends_only_when_a_batch_is_flushed(void **unused)
+TEST(retention_ends_only_when_a_batch_is_flushed)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, 10, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");
@@ -52,9 +50,8 @@ static void retention_ends_only_when_a_batch_is_flushed(void **unused)
     state_deinit(&s);
 }
 
-static void over_the_memory_limit_the_oldest_rows_are_released(void **unused)
+TEST(over_the_memory_limit_the_oldest_rows_are_released)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, 2 * (STATE_RETAINED_BYTES + 2));
     put_and_flush(&s, 1, "a", "1");
@@ -66,9 +63,8 @@ static void over_the_memory_limit_the_oldest_rows_are_released(void **unused)
     state_deinit(&s);
 }
 
-static void a_rewind_makes_later_rows_dirty_again_in_order(void **unused)
+TEST(a_rewind_makes_later_rows_dirty_again_in_order)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");  /* batch 2 */
@@ -92,9 +88,8 @@ static void a_rewind_makes_later_rows_dirty_again_in_order(void **unused)
     state_deinit(&s);
 }
 
-static void batches_in_flight_are_aborted_by_a_rewind(void **unused)
+TEST(batches_in_flight_are_aborted_by_a_rewind)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");
@@ -109,9 +104,8 @@ static void batches_in_flight_are_aborted_by_a_rewind(void **unused)
     state_deinit(&s);
 }
 
-static void rows_that_were_not_retained_are_counted_as_lost(void **unused)
+TEST(rows_that_were_not_retained_are_counted_as_lost)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, STATE_RETAINED_BYTES + 2);
     put_and_flush(&s, 1, "a", "1");  /* batch 2 */
@@ -140,9 +134,8 @@ static void rows_that_were_not_retained_are_counted_as_lost(void **unused)
     state_deinit(&older);
 }
 
-static void a_key_that_was_flushed_again_is_not_counted_as_lost(void **unused)
+TEST(a_key_that_was_flushed_again_is_not_counted_as_lost)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, 5, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1"); /* batch 2 */
@@ -154,9 +147,8 @@ static void a_key_that_was_flushed_again_is_not_counted_as_lost(void **unused)
     state_deinit(&s);
 }
 
-static void the_newer_database_may_come_back(void **unused)
+TEST(the_newer_database_may_come_back)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1"); /* batch 2 */
@@ -170,9 +162,8 @@ static void the_newer_database_may_come_back(void **unused)
 }
 
 /* "a" was in batch 2, in 5 again; the first rewind leaves what batch 2 had. */
-static void a_second_rewind_goes_further_back_for_what_is_dirty_already(void **unused)
+TEST(a_second_rewind_goes_further_back_for_what_is_dirty_already)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1"); /* batch 2 */
@@ -185,9 +176,8 @@ static void a_second_rewind_goes_further_back_for_what_is_dirty_already(void **u
     state_deinit(&s);
 }
 
-static void a_newer_database_that_came_back_can_lose_rows(void **unused)
+TEST(a_newer_database_that_came_back_can_lose_rows)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, 0);
     put_and_flush(&s, 1, "a", "1"); /* batch 2 */
@@ -203,9 +193,8 @@ static void a_newer_database_that_came_back_can_lose_rows(void **unused)
     state_deinit(&s);
 }
 
-static void a_rewind_to_an_unknown_batch_is_ignored(void **unused)
+TEST(a_rewind_to_an_unknown_batch_is_ignored)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");
@@ -215,9 +204,8 @@ static void a_rewind_to_an_unknown_batch_is_ignored(void **unused)
     state_deinit(&s);
 }
 
-static void the_oldest_records_are_merged(void **unused)
+TEST(the_oldest_records_are_merged)
 {
-    (void)unused;
     struct state s;
     char key[16];
     enum { BATCHES = STATE_FLUSHED_MAX + 10 };
@@ -240,9 +228,8 @@ static void the_oldest_records_are_merged(void **unused)
 }
 
 /* Merging an undone record with an older one that is not undone must not forget retained rows. */
-static void records_are_merged_after_a_rewind_too(void **unused)
+TEST(records_are_merged_after_a_rewind_too)
 {
-    (void)unused;
     struct state s, other;
     char key[16];
     init_with_retention(&s, LONG_MS, UINT64_MAX);
@@ -271,9 +258,8 @@ static void records_are_merged_after_a_rewind_too(void **unused)
 }
 
 /* w1@1 is flushed, w2@4 refused; the database goes back to before w1, w2 is accepted, and lost again. */
-static void a_rewind_backdates_quarantined_keys(void **unused)
+TEST(a_rewind_backdates_quarantined_keys)
 {
-    (void)unused;
     struct state s;
     struct bytes bad[] = {bytes_from_text("bad")};
     init_with_retention(&s, LONG_MS, UINT64_MAX);
@@ -294,9 +280,8 @@ static void a_rewind_backdates_quarantined_keys(void **unused)
     state_deinit(&s);
 }
 
-static void a_retained_copy_can_be_forgotten(void **unused)
+TEST(a_retained_copy_can_be_forgotten)
 {
-    (void)unused;
     struct state s;
     init_with_retention(&s, LONG_MS, UINT64_MAX);
     put_and_flush(&s, 1, "a", "1");
@@ -314,7 +299,7 @@ static void a_retained_copy_can_be_forgotten(void **unused)
     state_deinit(&s);
 }
 
-static void a_trim_ends_old_retention_in_parts(void **unused)
+TEST(a_trim_ends_old_retention_in_parts)
 {
     struct state s;
     init_retaining(&s);
@@ -339,27 +324,4 @@ static void a_trim_ends_old_retention_in_parts(void **unused)
     assert_true(rewind_to(&s, 55, 0));
     assert_int_equal(s.lost, 3);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_trim_ends_old_retention_in_parts),
-        cmocka_unit_test(flushed_rows_are_retained_until_they_are_too_old),
-        cmocka_unit_test(retention_ends_only_when_a_batch_is_flushed),
-        cmocka_unit_test(over_the_memory_limit_the_oldest_rows_are_released),
-        cmocka_unit_test(a_rewind_makes_later_rows_dirty_again_in_order),
-        cmocka_unit_test(batches_in_flight_are_aborted_by_a_rewind),
-        cmocka_unit_test(rows_that_were_not_retained_are_counted_as_lost),
-        cmocka_unit_test(a_key_that_was_flushed_again_is_not_counted_as_lost),
-        cmocka_unit_test(the_newer_database_may_come_back),
-        cmocka_unit_test(a_second_rewind_goes_further_back_for_what_is_dirty_already),
-        cmocka_unit_test(a_newer_database_that_came_back_can_lose_rows),
-        cmocka_unit_test(a_rewind_to_an_unknown_batch_is_ignored),
-        cmocka_unit_test(the_oldest_records_are_merged),
-        cmocka_unit_test(records_are_merged_after_a_rewind_too),
-        cmocka_unit_test(a_rewind_backdates_quarantined_keys),
-        cmocka_unit_test(a_retained_copy_can_be_forgotten),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,8 @@
 /* What depends on the feature level: snapshots, session ids, digests. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/state/state.h"
+#include "proto/test/test.h"
 
 static void init_cluster(struct state *s, uint8_t id_byte, uint32_t level)
 {
@@ -40,7 +36,7 @@ static int reload(struct state *s)
     return format;
 }
 
-static void sessions_and_a_hold_survive_snapshots_of_both_formats(void **state)
+TEST(sessions_and_a_hold_survive_snapshots_of_both_formats)
 {
     struct state s;
     init_cluster(&s, 0xff, 1);
@@ -63,7 +59,7 @@ static void sessions_and_a_hold_survive_snapshots_of_both_formats(void **state)
     state_deinit(&s);
 }
 
-static void clusters_with_equal_logs_and_version_bases_share_no_session_id(void **state)
+TEST(clusters_with_equal_logs_and_version_bases_share_no_session_id)
 {
     struct state a, b;
     init_cluster(&a, 1, 2);
@@ -92,7 +88,7 @@ static uint64_t digest_after(const char *entry, uint32_t n, int fill)
     return digest;
 }
 
-static void digests_tell_other_values_logs_and_sizes(void **state)
+TEST(digests_tell_other_values_logs_and_sizes)
 {
     assert_int_equal(digest_after("a", 1, 'x'), digest_after("a", 1, 'x'));
     assert_int_not_equal(digest_after("a", 1, 'x'), digest_after("a", 1, 'y'));
@@ -102,7 +98,7 @@ static void digests_tell_other_values_logs_and_sizes(void **state)
     assert_int_not_equal(large, digest_after("a", 34, 'x'));
 }
 
-static void the_list_of_nodes_needs_its_level_and_survives_a_snapshot(void **state)
+TEST(the_list_of_nodes_needs_its_level_and_survives_a_snapshot)
 {
     struct members m = {.version = 1};
     struct buf encoded;
@@ -118,15 +114,4 @@ static void the_list_of_nodes_needs_its_level_and_survives_a_snapshot(void **sta
     assert_string_equal(members_find(s.members, 7)->redis, "a:3");
     buf_deinit(&encoded);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_list_of_nodes_needs_its_level_and_survives_a_snapshot),
-        cmocka_unit_test(sessions_and_a_hold_survive_snapshots_of_both_formats),
-        cmocka_unit_test(clusters_with_equal_logs_and_version_bases_share_no_session_id),
-        cmocka_unit_test(digests_tell_other_values_logs_and_sizes),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

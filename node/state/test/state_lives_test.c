@@ -84,7 +84,7 @@ static void toggle(struct state *s, uint64_t make, size_t n, uint64_t *batches)
     }
 }
 
-static void only_the_row_of_an_earlier_life_is_deleted(void **unused)
+TEST(only_the_row_of_an_earlier_life_is_deleted)
 {
     const struct {
         size_t writes, kept;
@@ -103,7 +103,7 @@ static void only_the_row_of_an_earlier_life_is_deleted(void **unused)
     }
 }
 
-static void a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further(void **unused)
+TEST(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further)
 {
     struct state s;
     uint64_t batches[5];
@@ -115,7 +115,7 @@ static void a_delete_that_was_not_needed_is_done_when_the_database_goes_back_fur
     state_deinit(&s);
 }
 
-static void an_abandoned_database_has_only_its_own_batches(void **unused)
+TEST(an_abandoned_database_has_only_its_own_batches)
 {
     struct state s;
     uint64_t batches[4];
@@ -131,7 +131,7 @@ static void an_abandoned_database_has_only_its_own_batches(void **unused)
     state_deinit(&s);
 }
 
-static void beyond_the_remembered_lives_a_row_stays_and_is_counted(void **unused)
+TEST(beyond_the_remembered_lives_a_row_stays_and_is_counted)
 {
     struct state s;
     uint64_t batches[2 * ROW_LIVES_MAX + 1];
@@ -142,7 +142,7 @@ static void beyond_the_remembered_lives_a_row_stays_and_is_counted(void **unused
     state_deinit(&s);
 }
 
-static void a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them(void **unused)
+TEST(a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them)
 {
     struct state s;
     uint64_t batches[2 * ROW_LIVES_MAX + 2];
@@ -156,7 +156,7 @@ static void a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them(voi
 }
 
 /* The upsert may have met a row of the application, which the delete then meant. */
-static void the_delete_of_such_a_key_is_always_sent_again(void **unused)
+TEST(the_delete_of_such_a_key_is_always_sent_again)
 {
     struct state s;
     uint64_t batches[5];
@@ -166,7 +166,7 @@ static void the_delete_of_such_a_key_is_always_sent_again(void **unused)
     state_deinit(&s);
 }
 
-static void a_timeline_lacks_what_each_fork_has_abandoned(void **unused)
+TEST(a_timeline_lacks_what_each_fork_has_abandoned)
 {
     struct timeline t = {0};
     timeline_fork(&t, 30, 10); /* 40 and 50 continue from 10 */
@@ -183,18 +183,4 @@ static void a_timeline_lacks_what_each_fork_has_abandoned(void **unused)
         assert_false(timeline_has(&t, 101 + 10 * i, 100 + 10 * i));
         assert_true(timeline_has(&t, 101 + 10 * i, 95 + 10 * i));
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(only_the_row_of_an_earlier_life_is_deleted),
-        cmocka_unit_test(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further),
-        cmocka_unit_test(an_abandoned_database_has_only_its_own_batches),
-        cmocka_unit_test(beyond_the_remembered_lives_a_row_stays_and_is_counted),
-        cmocka_unit_test(a_key_that_is_always_an_upsert_is_deleted_again_also_beyond_them),
-        cmocka_unit_test(the_delete_of_such_a_key_is_always_sent_again),
-        cmocka_unit_test(a_timeline_lacks_what_each_fork_has_abandoned),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

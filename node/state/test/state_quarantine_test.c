@@ -14,9 +14,8 @@ static void make_one(struct state *s)
     assert_true(flushed(s, 6, 4, 0));
 }
 
-static void a_refused_row_blocks_neither_other_rows_nor_f(void **unused)
+TEST(a_refused_row_blocks_neither_other_rows_nor_f)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     assert_int_equal(state_flushed_index(&s), 6);
@@ -34,9 +33,8 @@ static void a_refused_row_blocks_neither_other_rows_nor_f(void **unused)
     state_deinit(&s);
 }
 
-static void only_keys_of_the_batch_can_be_quarantined(void **unused)
+TEST(only_keys_of_the_batch_can_be_quarantined)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "a", "1");
@@ -49,9 +47,8 @@ static void only_keys_of_the_batch_can_be_quarantined(void **unused)
     state_deinit(&s);
 }
 
-static void a_batch_of_bad_rows_only_can_still_be_flushed(void **unused)
+TEST(a_batch_of_bad_rows_only_can_still_be_flushed)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "a", "1");
@@ -65,9 +62,8 @@ static void a_batch_of_bad_rows_only_can_still_be_flushed(void **unused)
     state_deinit(&s);
 }
 
-static void a_write_replaces_the_refused_value(void **unused)
+TEST(a_write_replaces_the_refused_value)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     put(&s, 7, "bad", "good");
@@ -86,9 +82,8 @@ static void a_write_replaces_the_refused_value(void **unused)
     state_deinit(&s);
 }
 
-static void a_write_during_a_retry_is_queued(void **unused)
+TEST(a_write_during_a_retry_is_queued)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     assert_non_null(retry(&s, 7, "bad"));
@@ -100,9 +95,8 @@ static void a_write_during_a_retry_is_queued(void **unused)
     state_deinit(&s);
 }
 
-static void an_aborted_retry_returns_to_the_quarantine(void **unused)
+TEST(an_aborted_retry_returns_to_the_quarantine)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     assert_non_null(retry(&s, 7, "bad"));
@@ -115,9 +109,8 @@ static void an_aborted_retry_returns_to_the_quarantine(void **unused)
     state_deinit(&s);
 }
 
-static void a_row_that_is_refused_again_keeps_its_oldest_write(void **unused)
+TEST(a_row_that_is_refused_again_keeps_its_oldest_write)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     assert_non_null(retry(&s, 7, "bad"));
@@ -134,9 +127,8 @@ static void a_row_that_is_refused_again_keeps_its_oldest_write(void **unused)
     state_deinit(&s);
 }
 
-static void a_refused_key_waits_with_its_newest_value(void **unused)
+TEST(a_refused_key_waits_with_its_newest_value)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "bad", "1");
@@ -150,9 +142,8 @@ static void a_refused_key_waits_with_its_newest_value(void **unused)
     state_deinit(&s);
 }
 
-static void a_dropped_key_is_forgotten(void **unused)
+TEST(a_dropped_key_is_forgotten)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     uint64_t version = find(&s, "bad")->version;
@@ -170,9 +161,8 @@ static void a_dropped_key_is_forgotten(void **unused)
     state_deinit(&s);
 }
 
-static void a_retry_that_a_rewind_undoes_is_dirty_from_its_oldest_write_on(void **unused)
+TEST(a_retry_that_a_rewind_undoes_is_dirty_from_its_oldest_write_on)
 {
-    (void)unused;
     struct state s;
     make_one(&s);
     put(&s, 7, "d", "4");
@@ -187,9 +177,8 @@ static void a_retry_that_a_rewind_undoes_is_dirty_from_its_oldest_write_on(void 
     state_deinit(&s);
 }
 
-static void a_key_in_quarantine_stays_there_in_a_rewind(void **unused)
+TEST(a_key_in_quarantine_stays_there_in_a_rewind)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "bad", "good once");
@@ -207,9 +196,8 @@ static void a_key_in_quarantine_stays_there_in_a_rewind(void **unused)
     state_deinit(&s);
 }
 
-static void a_long_message_is_cut(void **unused)
+TEST(a_long_message_is_cut)
 {
-    (void)unused;
     struct state s;
     char text[2000];
     memset(text, 'x', sizeof text - 1);
@@ -226,9 +214,8 @@ static void a_long_message_is_cut(void **unused)
 }
 
 /* Every kind of place: x retained, queued; bad in quarantine; worse in a retry, and written since. */
-static void a_snapshot_contains_the_quarantine(void **unused)
+TEST(a_snapshot_contains_the_quarantine)
 {
-    (void)unused;
     struct state s, other;
     make_one(&s);
     put(&s, 7, "worse", "1");
@@ -272,9 +259,8 @@ static void a_snapshot_contains_the_quarantine(void **unused)
     state_deinit(&other);
 }
 
-static void a_dropped_key_whose_older_value_is_lost_is_counted(void **unused)
+TEST(a_dropped_key_whose_older_value_is_lost_is_counted)
 {
-    (void)unused;
     struct state s;
     state_init(&s, 1);
     state_apply_retention(&s, 1000000, 0);
@@ -294,25 +280,4 @@ static void a_dropped_key_whose_older_value_is_lost_is_counted(void **unused)
     assert_true(state_apply_rewind(&s, 0));
     assert_int_equal(s.lost, 2); /* "good once" and c */
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_dropped_key_whose_older_value_is_lost_is_counted),
-        cmocka_unit_test(a_refused_row_blocks_neither_other_rows_nor_f),
-        cmocka_unit_test(only_keys_of_the_batch_can_be_quarantined),
-        cmocka_unit_test(a_batch_of_bad_rows_only_can_still_be_flushed),
-        cmocka_unit_test(a_write_replaces_the_refused_value),
-        cmocka_unit_test(a_write_during_a_retry_is_queued),
-        cmocka_unit_test(an_aborted_retry_returns_to_the_quarantine),
-        cmocka_unit_test(a_row_that_is_refused_again_keeps_its_oldest_write),
-        cmocka_unit_test(a_refused_key_waits_with_its_newest_value),
-        cmocka_unit_test(a_dropped_key_is_forgotten),
-        cmocka_unit_test(a_retry_that_a_rewind_undoes_is_dirty_from_its_oldest_write_on),
-        cmocka_unit_test(a_key_in_quarantine_stays_there_in_a_rewind),
-        cmocka_unit_test(a_long_message_is_cut),
-        cmocka_unit_test(a_snapshot_contains_the_quarantine),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -76,7 +76,7 @@ static uint64_t scan_all(struct fixture *f, uint32_t steps)
     return calls;
 }
 
-static void a_scan_of_an_empty_state_ends(void **state)
+TEST_WITH(a_scan_of_an_empty_state_ends, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     assert_int_equal(scan(f, 0, UINT32_MAX), 0);
@@ -85,7 +85,7 @@ static void a_scan_of_an_empty_state_ends(void **state)
     assert_int_equal(f->visits, 0);
 }
 
-static void a_scan_visits_exactly_the_present_keys(void **state)
+TEST_WITH(a_scan_visits_exactly_the_present_keys, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     for (uint32_t n = 0; n < 3000; n += 1 + n / 4) {
@@ -101,7 +101,7 @@ static void a_scan_visits_exactly_the_present_keys(void **state)
     }
 }
 
-static void tombstones_and_absences_are_not_visited(void **state)
+TEST_WITH(tombstones_and_absences_are_not_visited, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     put(&f->s, 1, "1", "dirty");
@@ -116,7 +116,7 @@ static void tombstones_and_absences_are_not_visited(void **state)
     assert_memory_equal(f->seen, want, sizeof want);
 }
 
-static void a_call_takes_at_most_the_given_steps_and_one_chain(void **state)
+TEST_WITH(a_call_takes_at_most_the_given_steps_and_one_chain, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     for (uint32_t i = 0; i < 20000; i++) {
@@ -143,7 +143,7 @@ static uint64_t calls_max(const struct state_table *t, uint32_t steps)
            1;
 }
 
-static void the_number_of_calls_is_bounded_by_the_table(void **state)
+TEST_WITH(the_number_of_calls_is_bounded_by_the_table, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     for (uint32_t i = 0; i < 20000; i++) {
@@ -245,7 +245,7 @@ static void scan_among_changes(struct fixture *f, struct keys *k, uint64_t *rand
     }
 }
 
-static void keys_that_stay_are_visited_once_during_resizes(void **state)
+TEST_WITH(keys_that_stay_are_visited_once_during_resizes, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     struct keys *k = calloc(1, sizeof *k);
@@ -265,7 +265,7 @@ static void keys_that_stay_are_visited_once_during_resizes(void **state)
 }
 
 /* Go through all sizes of a table, growing and shrinking, within one scan each. */
-static void a_scan_continues_over_many_resizes(void **state)
+TEST_WITH(a_scan_continues_over_many_resizes, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     for (uint32_t i = 0; i < 100; i++) {
@@ -301,7 +301,7 @@ static void a_scan_continues_over_many_resizes(void **state)
     }
 }
 
-static void any_number_is_a_valid_cursor(void **state)
+TEST_WITH(any_number_is_a_valid_cursor, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     const uint64_t edges[] = {
@@ -329,7 +329,7 @@ static void any_number_is_a_valid_cursor(void **state)
 }
 
 /* A restore replaces the table, but keeps the seed: a scan under way must visit keys that are in both. */
-static void a_scan_continues_after_a_restore(void **state)
+TEST_WITH(a_scan_continues_after_a_restore, make_fixture, free_fixture)
 {
     struct fixture *f = *state;
     char room[16];
@@ -354,21 +354,4 @@ static void a_scan_continues_after_a_restore(void **state)
         assert_int_equal(f->seen[i], 1);
     }
     buf_deinit(&raw);
-}
-
-int main(void)
-{
-#define SCAN_TEST(name) cmocka_unit_test_setup_teardown(name, make_fixture, free_fixture)
-    const struct CMUnitTest tests[] = {
-        SCAN_TEST(a_scan_of_an_empty_state_ends),
-        SCAN_TEST(a_scan_visits_exactly_the_present_keys),
-        SCAN_TEST(tombstones_and_absences_are_not_visited),
-        SCAN_TEST(a_call_takes_at_most_the_given_steps_and_one_chain),
-        SCAN_TEST(the_number_of_calls_is_bounded_by_the_table),
-        SCAN_TEST(keys_that_stay_are_visited_once_during_resizes),
-        SCAN_TEST(a_scan_continues_over_many_resizes),
-        SCAN_TEST(any_number_is_a_valid_cursor),
-        SCAN_TEST(a_scan_continues_after_a_restore),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -48,7 +48,7 @@ static void witness_deinit(struct witness *w)
     state_deinit(&w->s);
 }
 
-static void every_truncation_and_extension_is_rejected(void **unused)
+TEST(every_truncation_and_extension_is_rejected)
 {
     struct state s;
     build_snapshot_state(&s);
@@ -71,7 +71,7 @@ static void every_truncation_and_extension_is_rejected(void **unused)
     state_deinit(&s);
 }
 
-static void every_flipped_bit_is_rejected(void **unused)
+TEST(every_flipped_bit_is_rejected)
 {
     struct state s;
     build_snapshot_state(&s);
@@ -97,7 +97,7 @@ static uint64_t next_random(uint64_t *seed)
     return z ^ (z >> 31);
 }
 
-static void a_snapshot_of_another_format_is_rejected(void **unused)
+TEST(a_snapshot_of_another_format_is_rejected)
 {
     struct state s;
     state_init(&s, 1);
@@ -118,7 +118,7 @@ static void a_snapshot_of_another_format_is_rejected(void **unused)
 
 /* Damage the message and correct its checksum: if it is still accepted, it must be a sound state that gives
  * exactly these bytes. */
-static void damage_with_a_valid_checksum_is_rejected_or_harmless(void **unused)
+TEST(damage_with_a_valid_checksum_is_rejected_or_harmless)
 {
     struct state s;
     build_snapshot_state(&s);
@@ -258,7 +258,7 @@ static ProtobufCMessageUnknownField unknown_field = {
     X("place and entry of two indexes", m->batches[0]->places[1]->entry->first_dirty = 2)                    \
     X("place and entry of two stamps", m->batches[0]->places[1]->entry->dirty_stamp_ms++)
 
-static void impossible_snapshots_are_rejected(void **unused)
+TEST(impossible_snapshots_are_rejected)
 {
     struct state s;
     build_snapshot_state(&s);
@@ -287,16 +287,4 @@ static void impossible_snapshots_are_rejected(void **unused)
     buf_deinit(&good);
     witness_deinit(&w);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_truncation_and_extension_is_rejected),
-        cmocka_unit_test(every_flipped_bit_is_rejected),
-        cmocka_unit_test(a_snapshot_of_another_format_is_rejected),
-        cmocka_unit_test(damage_with_a_valid_checksum_is_rejected_or_harmless),
-        cmocka_unit_test(impossible_snapshots_are_rejected),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

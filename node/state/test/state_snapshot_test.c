@@ -4,7 +4,7 @@
 #include "proto/pb.h"
 #include "proto/snapshot.pb-c.h"
 
-static void a_restored_state_is_the_same_and_holds_nothing_else(void **unused)
+TEST(a_restored_state_is_the_same_and_holds_nothing_else)
 {
     struct state s, other;
     build_snapshot_state(&s);
@@ -86,7 +86,7 @@ static void build_tied(struct state *s)
     assert_flush(s, "[3: a@1 b@2] a@4 c@4 d@5");
 }
 
-static void ties_survive_a_restore(void **unused)
+TEST(ties_survive_a_restore)
 {
     struct state s, other;
     build_tied(&s);
@@ -125,7 +125,7 @@ static void ties_survive_a_restore(void **unused)
 }
 
 /* States that differ only in a tie have different hashes. */
-static void a_tie_changes_the_hash(void **unused)
+TEST(a_tie_changes_the_hash)
 {
     struct state s;
     state_init(&s, 1);
@@ -140,7 +140,7 @@ static void a_tie_changes_the_hash(void **unused)
     state_deinit(&s);
 }
 
-static void a_retry_is_answered_as_before_after_a_restore(void **unused)
+TEST(a_retry_is_answered_as_before_after_a_restore)
 {
     struct state s, other;
     const struct session_result *r = NULL;
@@ -163,7 +163,7 @@ static void a_retry_is_answered_as_before_after_a_restore(void **unused)
     state_deinit(&other);
 }
 
-static void an_empty_state_can_be_restored(void **unused)
+TEST(an_empty_state_can_be_restored)
 {
     struct state s, other;
     state_init(&s, 1);
@@ -184,7 +184,7 @@ static void an_empty_state_can_be_restored(void **unused)
     state_deinit(&other);
 }
 
-static void a_snapshot_is_a_header_and_a_protobuf_message(void **unused)
+TEST(a_snapshot_is_a_header_and_a_protobuf_message)
 {
     struct state s;
     build_snapshot_state(&s);
@@ -211,7 +211,7 @@ static void a_snapshot_is_a_header_and_a_protobuf_message(void **unused)
     state_deinit(&s);
 }
 
-static void big_values_make_the_hash_expensive(void **unused)
+TEST(big_values_make_the_hash_expensive)
 {
     struct state s;
     state_init(&s, 1);
@@ -227,7 +227,7 @@ static void big_values_make_the_hash_expensive(void **unused)
     state_deinit(&s);
 }
 
-static void sessions_make_the_hash_expensive(void **unused)
+TEST(sessions_make_the_hash_expensive)
 {
     enum { HALF = 5000 };
     struct state s;
@@ -251,7 +251,7 @@ static void sessions_make_the_hash_expensive(void **unused)
     state_deinit(&s);
 }
 
-static void only_replicated_data_changes_the_hash(void **unused)
+TEST(only_replicated_data_changes_the_hash)
 {
     struct state s;
     build_snapshot_state(&s);
@@ -299,7 +299,7 @@ static void only_replicated_data_changes_the_hash(void **unused)
     state_deinit(&s);
 }
 
-static void the_largest_key_and_value_can_be_restored(void **unused)
+TEST(the_largest_key_and_value_can_be_restored)
 {
     static const uint8_t big[LIMIT_VALUE_BYTES];
     struct state s, other;
@@ -318,7 +318,7 @@ static void the_largest_key_and_value_can_be_restored(void **unused)
     state_deinit(&other);
 }
 
-static void a_draft_has_the_values_of_its_beginning(void **unused)
+TEST(a_draft_has_the_values_of_its_beginning)
 {
     const char *keys[] = {"retained", "batched", "small", "queued"};
     const size_t lengths[] = {STATE_INSIDE_BYTES_MAX + 1, 3000, STATE_INSIDE_BYTES_MAX, 2000};
@@ -356,22 +356,4 @@ static void a_draft_has_the_values_of_its_beginning(void **unused)
     }
     buf_deinit(&raw);
     state_deinit(&other);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_restored_state_is_the_same_and_holds_nothing_else),
-        cmocka_unit_test(ties_survive_a_restore),
-        cmocka_unit_test(a_tie_changes_the_hash),
-        cmocka_unit_test(a_retry_is_answered_as_before_after_a_restore),
-        cmocka_unit_test(an_empty_state_can_be_restored),
-        cmocka_unit_test(a_snapshot_is_a_header_and_a_protobuf_message),
-        cmocka_unit_test(big_values_make_the_hash_expensive),
-        cmocka_unit_test(sessions_make_the_hash_expensive),
-        cmocka_unit_test(only_replicated_data_changes_the_hash),
-        cmocka_unit_test(a_draft_has_the_values_of_its_beginning),
-        cmocka_unit_test(the_largest_key_and_value_can_be_restored),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

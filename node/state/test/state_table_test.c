@@ -19,7 +19,7 @@ static struct state_entry *find_number(const struct state *s, uint32_t i)
     return state_find(s, key_of(i, room));
 }
 
-static void a_growing_table_moves_a_bounded_part_per_insertion(void **unused)
+TEST(a_growing_table_moves_a_bounded_part_per_insertion)
 {
     struct state s;
     state_init(&s, 42);
@@ -47,7 +47,7 @@ static void a_growing_table_moves_a_bounded_part_per_insertion(void **unused)
     state_deinit(&s);
 }
 
-static void every_key_is_found_during_a_resize(void **unused)
+TEST(every_key_is_found_during_a_resize)
 {
     struct state s;
     state_init(&s, 43);
@@ -73,7 +73,7 @@ static void every_key_is_found_during_a_resize(void **unused)
     state_deinit(&s);
 }
 
-static void an_emptied_table_frees_its_memory(void **unused)
+TEST(an_emptied_table_frees_its_memory)
 {
     struct state s;
     state_init(&s, 44);
@@ -94,7 +94,7 @@ static void an_emptied_table_frees_its_memory(void **unused)
     state_deinit(&s);
 }
 
-static void a_table_shrinks_when_most_keys_are_removed(void **unused)
+TEST(a_table_shrinks_when_most_keys_are_removed)
 {
     struct state s;
     state_init(&s, 45);
@@ -115,7 +115,7 @@ static void a_table_shrinks_when_most_keys_are_removed(void **unused)
 
 /* Insert and remove around the size at which the table grows: each resize must end before the next one is
  * due, so that chains stay short for any mix. */
-static void resizes_end_before_the_next_is_due(void **unused)
+TEST(resizes_end_before_the_next_is_due)
 {
     struct state s;
     state_init(&s, 46);
@@ -138,7 +138,7 @@ static void resizes_end_before_the_next_is_due(void **unused)
     state_deinit(&s);
 }
 
-static void hashes_depend_on_the_seed(void **unused)
+TEST(hashes_depend_on_the_seed)
 {
     struct state a, b;
     state_init(&a, 1);
@@ -151,7 +151,7 @@ static void hashes_depend_on_the_seed(void **unused)
     state_deinit(&b);
 }
 
-static void keys_with_equal_hashes_are_distinguished(void **unused)
+TEST(keys_with_equal_hashes_are_distinguished)
 {
     struct state_table *t = state_table_create(0);
     struct state_entry *e[3];
@@ -172,18 +172,4 @@ static void keys_with_equal_hashes_are_distinguished(void **unused)
     for (size_t i = 0; i < 3; i++) {
         free(e[i]);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_growing_table_moves_a_bounded_part_per_insertion),
-        cmocka_unit_test(every_key_is_found_during_a_resize),
-        cmocka_unit_test(an_emptied_table_frees_its_memory),
-        cmocka_unit_test(a_table_shrinks_when_most_keys_are_removed),
-        cmocka_unit_test(resizes_end_before_the_next_is_due),
-        cmocka_unit_test(hashes_depend_on_the_seed),
-        cmocka_unit_test(keys_with_equal_hashes_are_distinguished),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,7 +6,7 @@ static const uint8_t cluster_id[CLUSTER_ID_BYTES] = {1, 2, 3};
 
 /* ---- Writes ---- */
 
-static void keys_queue_in_the_order_of_their_first_write(void **unused)
+TEST(keys_queue_in_the_order_of_their_first_write)
 {
     struct state s;
     state_init(&s, 1);
@@ -19,7 +19,7 @@ static void keys_queue_in_the_order_of_their_first_write(void **unused)
     state_deinit(&s);
 }
 
-static void rewriting_a_queued_key_keeps_its_place_and_first_dirty(void **unused)
+TEST(rewriting_a_queued_key_keeps_its_place_and_first_dirty)
 {
     struct state s;
     state_init(&s, 1);
@@ -39,7 +39,7 @@ static void rewriting_a_queued_key_keeps_its_place_and_first_dirty(void **unused
     state_deinit(&s);
 }
 
-static void the_second_of_two_writes_in_one_entry_wins(void **unused)
+TEST(the_second_of_two_writes_in_one_entry_wins)
 {
     struct state s;
     state_init(&s, 1);
@@ -53,7 +53,7 @@ static void the_second_of_two_writes_in_one_entry_wins(void **unused)
     state_deinit(&s);
 }
 
-static void a_version_is_the_base_plus_index_and_ordinal(void **unused)
+TEST(a_version_is_the_base_plus_index_and_ordinal)
 {
     struct state s;
     state_init(&s, 1);
@@ -79,7 +79,7 @@ static void a_version_is_the_base_plus_index_and_ordinal(void **unused)
     state_deinit(&s);
 }
 
-static void every_delete_leaves_a_tombstone(void **unused)
+TEST(every_delete_leaves_a_tombstone)
 {
     struct state s;
     state_init(&s, 1);
@@ -102,7 +102,7 @@ static void every_delete_leaves_a_tombstone(void **unused)
     state_deinit(&s);
 }
 
-static void a_delete_removes_the_expiry(void **unused)
+TEST(a_delete_removes_the_expiry)
 {
     struct state s;
     state_init(&s, 1);
@@ -115,7 +115,7 @@ static void a_delete_removes_the_expiry(void **unused)
     state_deinit(&s);
 }
 
-static void empty_keys_and_values_are_valid(void **unused)
+TEST(empty_keys_and_values_are_valid)
 {
     struct state s;
     state_init(&s, 1);
@@ -130,7 +130,7 @@ static void empty_keys_and_values_are_valid(void **unused)
 
 /* ---- Batches ---- */
 
-static void a_key_written_while_in_a_batch_is_queued_again(void **unused)
+TEST(a_key_written_while_in_a_batch_is_queued_again)
 {
     struct state s;
     state_init(&s, 1);
@@ -147,7 +147,7 @@ static void a_key_written_while_in_a_batch_is_queued_again(void **unused)
     state_deinit(&s);
 }
 
-static void a_batch_contains_the_head_of_the_queue_within_its_limits(void **unused)
+TEST(a_batch_contains_the_head_of_the_queue_within_its_limits)
 {
     struct {
         uint32_t rows_max;
@@ -181,7 +181,7 @@ static void a_batch_contains_the_head_of_the_queue_within_its_limits(void **unus
     }
 }
 
-static void a_batch_stops_before_a_key_that_is_still_in_flight(void **unused)
+TEST(a_batch_stops_before_a_key_that_is_still_in_flight)
 {
     struct state s;
     state_init(&s, 1);
@@ -200,7 +200,7 @@ static void a_batch_stops_before_a_key_that_is_still_in_flight(void **unused)
     state_deinit(&s);
 }
 
-static void an_empty_queue_gives_no_batch(void **unused)
+TEST(an_empty_queue_gives_no_batch)
 {
     struct state s;
     state_init(&s, 1);
@@ -211,7 +211,7 @@ static void an_empty_queue_gives_no_batch(void **unused)
     state_deinit(&s);
 }
 
-static void flushed_keys_are_clean_unless_queued_again(void **unused)
+TEST(flushed_keys_are_clean_unless_queued_again)
 {
     struct state s;
     state_init(&s, 1);
@@ -230,7 +230,7 @@ static void flushed_keys_are_clean_unless_queued_again(void **unused)
     state_deinit(&s);
 }
 
-static void a_flushed_tombstone_is_freed_unless_queued_again(void **unused)
+TEST(a_flushed_tombstone_is_freed_unless_queued_again)
 {
     struct {
         const char *name;
@@ -262,7 +262,7 @@ static void a_flushed_tombstone_is_freed_unless_queued_again(void **unused)
     }
 }
 
-static void only_the_oldest_batch_after_its_predecessor_can_be_flushed(void **unused)
+TEST(only_the_oldest_batch_after_its_predecessor_can_be_flushed)
 {
     struct {
         uint64_t batch, predecessor;
@@ -283,7 +283,7 @@ static void only_the_oldest_batch_after_its_predecessor_can_be_flushed(void **un
     }
 }
 
-static void an_abort_returns_all_later_batches_in_order(void **unused)
+TEST(an_abort_returns_all_later_batches_in_order)
 {
     struct {
         uint64_t from;
@@ -317,7 +317,7 @@ static void an_abort_returns_all_later_batches_in_order(void **unused)
     }
 }
 
-static void an_aborted_key_keeps_its_older_place_and_its_newest_value(void **unused)
+TEST(an_aborted_key_keeps_its_older_place_and_its_newest_value)
 {
     struct state s;
     state_init(&s, 1);
@@ -336,7 +336,7 @@ static void an_aborted_key_keeps_its_older_place_and_its_newest_value(void **unu
     state_deinit(&s);
 }
 
-static void references_keep_the_values_of_a_batch_alive(void **unused)
+TEST(references_keep_the_values_of_a_batch_alive)
 {
     struct state s;
     state_init(&s, 1);
@@ -353,7 +353,7 @@ static void references_keep_the_values_of_a_batch_alive(void **unused)
 
 /* ---- The flushed index ---- */
 
-static void f_follows_the_oldest_unflushed_write(void **unused)
+TEST(f_follows_the_oldest_unflushed_write)
 {
     struct state s;
     state_init(&s, 1);
@@ -387,7 +387,7 @@ static void f_follows_the_oldest_unflushed_write(void **unused)
     state_deinit(&s);
 }
 
-static void the_stamp_never_decreases(void **unused)
+TEST(the_stamp_never_decreases)
 {
     struct state s;
     state_init(&s, 1);
@@ -412,7 +412,7 @@ static void apply_lower_index(void *data)
     state_apply_begin(s, s->applied_index - 1, 1);
 }
 
-static void an_index_that_does_not_rise_aborts(void **unused)
+TEST(an_index_that_does_not_rise_aborts)
 {
     struct state s;
     state_init(&s, 1);
@@ -423,7 +423,7 @@ static void an_index_that_does_not_rise_aborts(void **unused)
     state_deinit(&s);
 }
 
-static void a_second_genesis_or_claimed_is_ignored(void **unused)
+TEST(a_second_genesis_or_claimed_is_ignored)
 {
     const uint8_t other[CLUSTER_ID_BYTES] = {9};
     struct state s;
@@ -441,32 +441,4 @@ static void a_second_genesis_or_claimed_is_ignored(void **unused)
     assert_false(state_apply_claimed(&s));
     assert_true(s.claimed);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(keys_queue_in_the_order_of_their_first_write),
-        cmocka_unit_test(rewriting_a_queued_key_keeps_its_place_and_first_dirty),
-        cmocka_unit_test(the_second_of_two_writes_in_one_entry_wins),
-        cmocka_unit_test(a_version_is_the_base_plus_index_and_ordinal),
-        cmocka_unit_test(every_delete_leaves_a_tombstone),
-        cmocka_unit_test(a_delete_removes_the_expiry),
-        cmocka_unit_test(empty_keys_and_values_are_valid),
-        cmocka_unit_test(a_key_written_while_in_a_batch_is_queued_again),
-        cmocka_unit_test(a_batch_contains_the_head_of_the_queue_within_its_limits),
-        cmocka_unit_test(a_batch_stops_before_a_key_that_is_still_in_flight),
-        cmocka_unit_test(an_empty_queue_gives_no_batch),
-        cmocka_unit_test(flushed_keys_are_clean_unless_queued_again),
-        cmocka_unit_test(a_flushed_tombstone_is_freed_unless_queued_again),
-        cmocka_unit_test(only_the_oldest_batch_after_its_predecessor_can_be_flushed),
-        cmocka_unit_test(an_abort_returns_all_later_batches_in_order),
-        cmocka_unit_test(an_aborted_key_keeps_its_older_place_and_its_newest_value),
-        cmocka_unit_test(references_keep_the_values_of_a_batch_alive),
-        cmocka_unit_test(f_follows_the_oldest_unflushed_write),
-        cmocka_unit_test(the_stamp_never_decreases),
-        cmocka_unit_test(an_index_that_does_not_rise_aborts),
-        cmocka_unit_test(a_second_genesis_or_claimed_is_ignored),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

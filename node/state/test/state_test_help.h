@@ -4,19 +4,15 @@
 #define WB_NODE_STATE_TEST_HELP_H
 
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "node/state/evict.h"
 #include "node/state/state.h"
 #include "node/state/state_check.h"
 #include "node/state/state_internal.h"
+#include "proto/test/test.h"
 
 /* In these tests the stamp of a log entry follows from its index. */
 uint64_t stamp_of(uint64_t index);

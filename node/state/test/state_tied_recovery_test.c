@@ -3,9 +3,8 @@
 
 /* ---- Quarantine ---- */
 
-static void a_refused_key_is_untied_and_the_others_stay_tied(void **unused)
+TEST(a_refused_key_is_untied_and_the_others_stay_tied)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "abc");
@@ -22,9 +21,8 @@ static void a_refused_key_is_untied_and_the_others_stay_tied(void **unused)
     state_deinit(&s);
 }
 
-static void a_refused_key_that_was_written_again_is_untied(void **unused)
+TEST(a_refused_key_that_was_written_again_is_untied)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "a", "1");
@@ -40,9 +38,8 @@ static void a_refused_key_that_was_written_again_is_untied(void **unused)
     state_deinit(&s);
 }
 
-static void a_key_written_during_its_retry_can_be_tied(void **unused)
+TEST(a_key_written_during_its_retry_can_be_tied)
 {
-    (void)unused;
     for (int refused = 0; refused < 2; refused++) {
         struct state s;
         init_retaining(&s);
@@ -68,9 +65,8 @@ static void a_key_written_during_its_retry_can_be_tied(void **unused)
     }
 }
 
-static void only_queued_keys_can_be_tied(void **unused)
+TEST(only_queued_keys_can_be_tied)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     at(&s, 1);
@@ -86,9 +82,8 @@ static void only_queued_keys_can_be_tied(void **unused)
 
 /* ---- Rewinds ---- */
 
-static void a_rewind_keeps_the_ties_of_queued_keys(void **unused)
+TEST(a_rewind_keeps_the_ties_of_queued_keys)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "x", "1");
@@ -111,9 +106,8 @@ static void a_rewind_keeps_the_ties_of_queued_keys(void **unused)
 
 /* Until the database has recovered it may have only a part of the undone transaction, but not of a new
  * one. */
-static void an_undone_batch_is_flushed_again(void **unused)
+TEST(an_undone_batch_is_flushed_again)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -140,9 +134,8 @@ static void an_undone_batch_is_flushed_again(void **unused)
 }
 
 /* A key that is in the database, and queued with a newer value: the tie belongs to the newer value. */
-static void a_flushed_key_that_is_queued_again_stays_tied_after_a_rewind(void **unused)
+TEST(a_flushed_key_that_is_queued_again_stays_tied_after_a_rewind)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "b", "1");
@@ -160,9 +153,8 @@ static void a_flushed_key_that_is_queued_again_stays_tied_after_a_rewind(void **
 }
 
 /* Keys that were tied when they were flushed, and not written since, are no longer tied. */
-static void a_rewind_ties_nothing_that_was_flushed(void **unused)
+TEST(a_rewind_ties_nothing_that_was_flushed)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -172,19 +164,4 @@ static void a_rewind_ties_nothing_that_was_flushed(void **unused)
     assert_flush(&s, "a@1 b@1");
     assert_int_equal(s.tied, 0);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_refused_key_is_untied_and_the_others_stay_tied),
-        cmocka_unit_test(a_refused_key_that_was_written_again_is_untied),
-        cmocka_unit_test(a_key_written_during_its_retry_can_be_tied),
-        cmocka_unit_test(only_queued_keys_can_be_tied),
-        cmocka_unit_test(a_rewind_keeps_the_ties_of_queued_keys),
-        cmocka_unit_test(an_undone_batch_is_flushed_again),
-        cmocka_unit_test(a_flushed_key_that_is_queued_again_stays_tied_after_a_rewind),
-        cmocka_unit_test(a_rewind_ties_nothing_that_was_flushed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

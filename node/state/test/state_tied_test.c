@@ -16,9 +16,8 @@ static bool begin_cut(struct state *s, uint64_t index, uint32_t rows_max, uint64
 
 /* ---- Where a batch ends ---- */
 
-static void the_keys_of_a_transaction_are_in_one_batch_whatever_the_limits(void **unused)
+TEST(the_keys_of_a_transaction_are_in_one_batch_whatever_the_limits)
 {
-    (void)unused;
     for (int by_bytes = 0; by_bytes < 2; by_bytes++) {
         struct state s;
         init_retaining(&s);
@@ -32,9 +31,8 @@ static void the_keys_of_a_transaction_are_in_one_batch_whatever_the_limits(void 
     }
 }
 
-static void a_limit_of_no_rows_gives_no_batch(void **unused)
+TEST(a_limit_of_no_rows_gives_no_batch)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -44,9 +42,8 @@ static void a_limit_of_no_rows_gives_no_batch(void **unused)
 }
 
 /* Each row is of 2 bytes. */
-static void a_batch_ends_before_a_transaction_that_it_cannot_hold(void **unused)
+TEST(a_batch_ends_before_a_transaction_that_it_cannot_hold)
 {
-    (void)unused;
     static const struct {
         uint64_t rows_max;
         const char *want;
@@ -72,9 +69,8 @@ static void a_batch_ends_before_a_transaction_that_it_cannot_hold(void **unused)
     }
 }
 
-static void older_rows_are_flushed_first_then_the_transaction(void **unused)
+TEST(older_rows_are_flushed_first_then_the_transaction)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "x", "1");
@@ -88,9 +84,8 @@ static void older_rows_are_flushed_first_then_the_transaction(void **unused)
     state_deinit(&s);
 }
 
-static void transactions_that_share_keys_go_together(void **unused)
+TEST(transactions_that_share_keys_go_together)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -104,9 +99,8 @@ static void transactions_that_share_keys_go_together(void **unused)
 }
 
 /* Its first_dirty, and so its place, comes from the older write. */
-static void a_transaction_with_an_older_key_includes_the_rows_between(void **unused)
+TEST(a_transaction_with_an_older_key_includes_the_rows_between)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "w", "1");
@@ -122,9 +116,8 @@ static void a_transaction_with_an_older_key_includes_the_rows_between(void **unu
     state_deinit(&s);
 }
 
-static void a_later_single_write_does_not_untie(void **unused)
+TEST(a_later_single_write_does_not_untie)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -137,9 +130,8 @@ static void a_later_single_write_does_not_untie(void **unused)
 }
 
 /* A cluster that adopted a database has high versions. */
-static void a_version_base_makes_no_difference(void **unused)
+TEST(a_version_base_makes_no_difference)
 {
-    (void)unused;
     const uint8_t cluster_id[CLUSTER_ID_BYTES] = {1};
     struct state s;
     init_retaining(&s);
@@ -155,9 +147,8 @@ static void a_version_base_makes_no_difference(void **unused)
 /* ---- Batches that may split transactions ---- */
 
 /* Each row is of 2 bytes. */
-static void a_cut_batch_obeys_its_limits(void **unused)
+TEST(a_cut_batch_obeys_its_limits)
 {
-    (void)unused;
     static const struct {
         uint32_t rows_max;
         uint64_t bytes_max;
@@ -187,9 +178,8 @@ static void a_cut_batch_obeys_its_limits(void **unused)
     }
 }
 
-static void the_rest_of_a_cut_transaction_stays_together(void **unused)
+TEST(the_rest_of_a_cut_transaction_stays_together)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "abc");
@@ -207,9 +197,8 @@ static void the_rest_of_a_cut_transaction_stays_together(void **unused)
     state_deinit(&s);
 }
 
-static void an_abort_rejoins_a_cut_transaction(void **unused)
+TEST(an_abort_rejoins_a_cut_transaction)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "abc");
@@ -224,9 +213,8 @@ static void an_abort_rejoins_a_cut_transaction(void **unused)
     state_deinit(&s);
 }
 
-static void a_cut_batch_ends_before_a_key_that_is_in_flight(void **unused)
+TEST(a_cut_batch_ends_before_a_key_that_is_in_flight)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "b", "1");
@@ -241,9 +229,8 @@ static void a_cut_batch_ends_before_a_key_that_is_in_flight(void **unused)
 
 /* ---- While something is in flight ---- */
 
-static void nothing_begins_while_another_batch_is_in_flight(void **unused)
+TEST(nothing_begins_while_another_batch_is_in_flight)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "w", "1");
@@ -261,9 +248,8 @@ static void nothing_begins_while_another_batch_is_in_flight(void **unused)
     state_deinit(&s);
 }
 
-static void nothing_begins_while_one_of_the_keys_is_in_flight(void **unused)
+TEST(nothing_begins_while_one_of_the_keys_is_in_flight)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "b", "1");
@@ -277,9 +263,8 @@ static void nothing_begins_while_one_of_the_keys_is_in_flight(void **unused)
     state_deinit(&s);
 }
 
-static void an_abort_restores_ties(void **unused)
+TEST(an_abort_restores_ties)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -294,9 +279,8 @@ static void an_abort_restores_ties(void **unused)
     state_deinit(&s);
 }
 
-static void an_abort_keeps_the_ties_of_later_writes(void **unused)
+TEST(an_abort_keeps_the_ties_of_later_writes)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "a", "1");
@@ -311,9 +295,8 @@ static void an_abort_keeps_the_ties_of_later_writes(void **unused)
     state_deinit(&s);
 }
 
-static void flushed_keys_are_no_longer_tied(void **unused)
+TEST(flushed_keys_are_no_longer_tied)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put_transaction(&s, 1, "ab");
@@ -357,9 +340,8 @@ static void put_large(struct state *s, uint64_t index, uint32_t n, uint32_t row_
     put_large_from(s, index, n, row_bytes, 0);
 }
 
-static void a_transaction_with_too_many_bytes_is_cut(void **unused)
+TEST(a_transaction_with_too_many_bytes_is_cut)
 {
-    (void)unused;
     enum { MORE = 2, FIT = STATE_WHOLE_BYTES_MAX / LIMIT_VALUE_BYTES };
     struct state s;
     init_retaining(&s);
@@ -375,9 +357,8 @@ static void a_transaction_with_too_many_bytes_is_cut(void **unused)
     state_deinit(&s);
 }
 
-static void one_byte_over_the_limit_cuts_a_transaction(void **unused)
+TEST(one_byte_over_the_limit_cuts_a_transaction)
 {
-    (void)unused;
     enum { ROWS = STATE_WHOLE_BYTES_MAX / LIMIT_VALUE_BYTES };
     for (uint32_t more = 0; more < 2; more++) {
         struct state s;
@@ -399,9 +380,8 @@ static void one_byte_over_the_limit_cuts_a_transaction(void **unused)
 }
 
 /* Older rows that fill the limits are flushed first; the transaction stays for the next batch. */
-static void rows_before_a_too_large_transaction_are_flushed_alone(void **unused)
+TEST(rows_before_a_too_large_transaction_are_flushed_alone)
 {
-    (void)unused;
     struct state s;
     init_retaining(&s);
     put(&s, 1, "w", "1");
@@ -414,9 +394,8 @@ static void rows_before_a_too_large_transaction_are_flushed_alone(void **unused)
 }
 
 /* The limits would allow one more row, but it belongs to a transaction that does not fit. */
-static void a_series_over_the_limit_is_cut_between_transactions(void **unused)
+TEST(a_series_over_the_limit_is_cut_between_transactions)
 {
-    (void)unused;
     enum { FIT = STATE_WHOLE_BYTES_MAX / LIMIT_VALUE_BYTES, BEFORE = FIT - 1, TOGETHER = 2 };
     struct state s;
     init_retaining(&s);
@@ -432,9 +411,8 @@ static void a_series_over_the_limit_is_cut_between_transactions(void **unused)
 }
 
 /* Each entry shares one key with the previous one, which ties all of them together. */
-static void a_transaction_with_too_many_rows_is_cut(void **unused)
+TEST(a_transaction_with_too_many_rows_is_cut)
 {
-    (void)unused;
     enum { MORE = 3 };
     struct state s;
     init_retaining(&s);
@@ -454,33 +432,4 @@ static void a_transaction_with_too_many_rows_is_cut(void **unused)
     assert_int_equal(s.batched_entries, STATE_WHOLE_ROWS_MAX);
     assert_int_equal(s.tied, MORE);
     state_deinit(&s);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_keys_of_a_transaction_are_in_one_batch_whatever_the_limits),
-        cmocka_unit_test(a_limit_of_no_rows_gives_no_batch),
-        cmocka_unit_test(a_batch_ends_before_a_transaction_that_it_cannot_hold),
-        cmocka_unit_test(older_rows_are_flushed_first_then_the_transaction),
-        cmocka_unit_test(transactions_that_share_keys_go_together),
-        cmocka_unit_test(a_transaction_with_an_older_key_includes_the_rows_between),
-        cmocka_unit_test(a_later_single_write_does_not_untie),
-        cmocka_unit_test(a_version_base_makes_no_difference),
-        cmocka_unit_test(a_cut_batch_obeys_its_limits),
-        cmocka_unit_test(the_rest_of_a_cut_transaction_stays_together),
-        cmocka_unit_test(an_abort_rejoins_a_cut_transaction),
-        cmocka_unit_test(a_cut_batch_ends_before_a_key_that_is_in_flight),
-        cmocka_unit_test(nothing_begins_while_another_batch_is_in_flight),
-        cmocka_unit_test(nothing_begins_while_one_of_the_keys_is_in_flight),
-        cmocka_unit_test(an_abort_restores_ties),
-        cmocka_unit_test(an_abort_keeps_the_ties_of_later_writes),
-        cmocka_unit_test(flushed_keys_are_no_longer_tied),
-        cmocka_unit_test(a_transaction_with_too_many_bytes_is_cut),
-        cmocka_unit_test(one_byte_over_the_limit_cuts_a_transaction),
-        cmocka_unit_test(rows_before_a_too_large_transaction_are_flushed_alone),
-        cmocka_unit_test(a_series_over_the_limit_is_cut_between_transactions),
-        cmocka_unit_test(a_transaction_with_too_many_rows_is_cut),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,16 +1,12 @@
 /* Large values: a leader edits them, and a follower gets the changes. fields.h is the model for hashes. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/state/value_change.h"
 #include "node/state/value_hash.h"
 #include "proto/limits.h"
+#include "proto/test/test.h"
 
 enum { NAMES = 600, NAMES_AT_ONCE_MAX = 40, TEXT_BYTES_MAX = 150, STEPS = 2000 };
 
@@ -108,7 +104,7 @@ static uint32_t edit_hash(struct pair *p, struct value **hash, bool remove)
     return n;
 }
 
-static void a_hash_follows_its_model_and_its_changes_are_small(void **state)
+TEST(a_hash_follows_its_model_and_its_changes_are_small)
 {
     struct pair p = {.seed = 1};
     for (unsigned step = 0; step < STEPS; step++) {
@@ -124,7 +120,7 @@ static void a_hash_follows_its_model_and_its_changes_are_small(void **state)
     replicate(&p, NULL, VALUE_HASH);
 }
 
-static void the_changes_of_a_string_are_small(void **state)
+TEST(the_changes_of_a_string_are_small)
 {
     struct pair p = {.seed = 2};
     replicate(&p, zeros(1), VALUE_STRING);
@@ -140,7 +136,7 @@ static void the_changes_of_a_string_are_small(void **state)
     replicate(&p, NULL, VALUE_STRING);
 }
 
-static void too_many_differences_make_no_change(void **state)
+TEST(too_many_differences_make_no_change)
 {
     enum { LEN = 400000 };
     for (size_t n = VALUE_CHANGE_SPLICES_MAX; n <= VALUE_CHANGE_SPLICES_MAX + 1; n++) {
@@ -158,7 +154,7 @@ static void too_many_differences_make_no_change(void **state)
     }
 }
 
-static void a_change_is_refused_unless_it_is_whole_and_has_its_base(void **state)
+TEST(a_change_is_refused_unless_it_is_whole_and_has_its_base)
 {
     struct value *old = zeros(LIMIT_VALUE_BYTES), *new = zeros(LIMIT_VALUE_BYTES);
     struct value *shorter = zeros(LIMIT_VALUE_BYTES - 1), *too_long = zeros(LIMIT_VALUE_BYTES + 1);
@@ -182,15 +178,4 @@ static void a_change_is_refused_unless_it_is_whole_and_has_its_base(void **state
     value_unref(new);
     value_unref(shorter);
     value_unref(too_long);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_hash_follows_its_model_and_its_changes_are_small),
-        cmocka_unit_test(the_changes_of_a_string_are_small),
-        cmocka_unit_test(too_many_differences_make_no_change),
-        cmocka_unit_test(a_change_is_refused_unless_it_is_whole_and_has_its_base),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,8 @@
 /* Two streams in memory, and the files that contexts are made of. Runs in the certificates' folder. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 #include "proto/tls/tls_private.h"
 
@@ -65,7 +60,7 @@ static struct tls_context *context_of(const char *name)
     return test_certificate_context(".", name, "ca");
 }
 
-static void carries_bytes_however_they_are_cut(void **state)
+TEST(carries_bytes_however_they_are_cut)
 {
     static uint8_t text[2 * TLS_RECORD_BYTES + 7];
     for (size_t i = 0; i < sizeof text; i++) {
@@ -90,7 +85,7 @@ static void carries_bytes_however_they_are_cut(void **state)
     pair_deinit(&p);
 }
 
-static void both_ends_learn_why_a_handshake_fails(void **state)
+TEST(both_ends_learn_why_a_handshake_fails)
 {
     static const struct {
         const char *client, *host, *server;
@@ -125,7 +120,7 @@ static void both_ends_learn_why_a_handshake_fails(void **state)
     }
 }
 
-static void accepts_tls_1_2_and_nothing_older(void **state)
+TEST(accepts_tls_1_2_and_nothing_older)
 {
     for (int version = TLS1_1_VERSION; version <= TLS1_2_VERSION; version++) {
         struct tls_context *old = context_of(NULL);
@@ -149,7 +144,7 @@ static void note_client(const SSL *ssl, int where, int result)
     last_client = (SSL *)ssl;
 }
 
-static void key_updates_are_limited(void **state)
+TEST(key_updates_are_limited)
 {
     struct pair p;
     struct tls_context *client = context_of(NULL);
@@ -178,7 +173,7 @@ static void join_files(const char *path, const char *first, const char *between,
     fclose(out);
 }
 
-static void a_chain_is_sent_and_expires_with_its_first_part(void **state)
+TEST(a_chain_is_sent_and_expires_with_its_first_part)
 {
     char error[TLS_ERROR_BYTES];
     test_certificate_write(".", (struct test_certificate){.name = "middle", .issuer = "ca", .days = 2});
@@ -195,7 +190,7 @@ static void a_chain_is_sent_and_expires_with_its_first_part(void **state)
     pair_deinit(&p);
 }
 
-static void names_what_is_wrong_with_a_file(void **state)
+TEST(names_what_is_wrong_with_a_file)
 {
     static const struct {
         struct tls_files files;
@@ -231,16 +226,8 @@ static void names_what_is_wrong_with_a_file(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(carries_bytes_however_they_are_cut),
-        cmocka_unit_test(both_ends_learn_why_a_handshake_fails),
-        cmocka_unit_test(accepts_tls_1_2_and_nothing_older),
-        cmocka_unit_test(key_updates_are_limited),
-        cmocka_unit_test(a_chain_is_sent_and_expires_with_its_first_part),
-        cmocka_unit_test(names_what_is_wrong_with_a_file),
-    };
     char *dir = test_certificates_create();
-    int failed = chdir(dir) != 0 || cmocka_run_group_tests(tests, NULL, NULL) != 0;
+    int failed = chdir(dir) != 0 || test_run_all(NULL, NULL) != 0;
     test_certificates_destroy(dir);
     return failed;
 }

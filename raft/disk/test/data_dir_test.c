@@ -2,16 +2,12 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/disk/data_dir.h"
 #include "raft/test/test_cluster.h"
 
@@ -43,7 +39,7 @@ static void remove_dir(const char *dir)
     assert_int_equal(system(command), 0);
 }
 
-static void a_new_folder_is_created_and_known_again(void **state)
+TEST(a_new_folder_is_created_and_known_again)
 {
     char base[32];
     char path[64];
@@ -69,7 +65,7 @@ static void a_new_folder_is_created_and_known_again(void **state)
     remove_dir(base);
 }
 
-static void damaged_starts_are_refused(void **state)
+TEST(damaged_starts_are_refused)
 {
     char path[32], command[128], errmsg[512] = "";
     struct data_dir d;
@@ -85,7 +81,7 @@ static void damaged_starts_are_refused(void **state)
     remove_dir(path);
 }
 
-static void a_file_system_without_unnamed_files_is_refused_by_name(void **state)
+TEST(a_file_system_without_unnamed_files_is_refused_by_name)
 {
     char path[] = "/dev/shm/wb-data-XXXXXX";
     char errmsg[512] = "";
@@ -101,7 +97,7 @@ static void a_file_system_without_unnamed_files_is_refused_by_name(void **state)
     remove_dir(path);
 }
 
-static void a_folder_in_use_is_refused(void **state)
+TEST(a_folder_in_use_is_refused)
 {
     char base[32];
     char errmsg[512] = "";
@@ -117,7 +113,7 @@ static void a_folder_in_use_is_refused(void **state)
     remove_dir(base);
 }
 
-static void the_folder_of_somebody_else_is_refused(void **state)
+TEST(the_folder_of_somebody_else_is_refused)
 {
     static const struct data_dir_owner others[] = {
         {.cluster = "shop2", .node_id = 2, .group_count = 3},
@@ -139,7 +135,7 @@ static void the_folder_of_somebody_else_is_refused(void **state)
     remove_dir(base);
 }
 
-static void a_log_without_an_identity_is_refused(void **state)
+TEST(a_log_without_an_identity_is_refused)
 {
     char base[32];
     char path[64];
@@ -177,7 +173,7 @@ static struct identity identity_in(const char *dir)
 
 #define OWNER_LINES "cluster=shop\nnode=2\ngroups=3\n"
 
-static void a_folder_of_format_1_votes_if_it_has_all_logs(void **state)
+TEST(a_folder_of_format_1_votes_if_it_has_all_logs)
 {
     char base[32];
     make_dir(base);
@@ -199,7 +195,7 @@ static void a_folder_of_format_1_votes_if_it_has_all_logs(void **state)
     remove_dir(base);
 }
 
-static void an_identity_that_is_damaged_or_too_new_is_refused(void **state)
+TEST(an_identity_that_is_damaged_or_too_new_is_refused)
 {
     static const char *const cases[][2] = {
         {"junk", "damaged"},
@@ -221,7 +217,7 @@ static void an_identity_that_is_damaged_or_too_new_is_refused(void **state)
     remove_dir(base);
 }
 
-static void strange_names_and_places_are_refused(void **state)
+TEST(strange_names_and_places_are_refused)
 {
     char errmsg[1024] = "";
     struct data_dir d;
@@ -246,7 +242,7 @@ static enum status create(
     return raft_host_create(&own, &n->host, errmsg, len);
 }
 
-static void a_host_that_cannot_be_created_says_why_and_leaves_nothing(void **state)
+TEST(a_host_that_cannot_be_created_says_why_and_leaves_nothing)
 {
     struct test_cluster c;
     char errmsg[1024] = "";
@@ -300,7 +296,7 @@ static void damage_segment(const struct test_node *n)
     globfree(&found);
 }
 
-static void a_damaged_log_is_refused_with_the_way_back(void **state)
+TEST(a_damaged_log_is_refused_with_the_way_back)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -334,7 +330,7 @@ static uint64_t marked_index(const struct test_node *n)
     return load_le64(mark);
 }
 
-static void a_node_whose_torn_end_was_acknowledged_catches_up_before_it_votes(void **state)
+TEST(a_node_whose_torn_end_was_acknowledged_catches_up_before_it_votes)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -354,23 +350,4 @@ static void a_node_whose_torn_end_was_acknowledged_catches_up_before_it_votes(vo
     assert_int_equal(test_standing(n), STANDING_CATCHING_UP);
     TEST_WAIT(&c, test_standing(n) == STANDING_VOTER && test_applied(&c, 0, 5));
     test_cluster_close(&c);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_new_folder_is_created_and_known_again),
-        cmocka_unit_test(a_file_system_without_unnamed_files_is_refused_by_name),
-        cmocka_unit_test(damaged_starts_are_refused),
-        cmocka_unit_test(a_folder_in_use_is_refused),
-        cmocka_unit_test(the_folder_of_somebody_else_is_refused),
-        cmocka_unit_test(a_log_without_an_identity_is_refused),
-        cmocka_unit_test(a_folder_of_format_1_votes_if_it_has_all_logs),
-        cmocka_unit_test(an_identity_that_is_damaged_or_too_new_is_refused),
-        cmocka_unit_test(strange_names_and_places_are_refused),
-        cmocka_unit_test(a_host_that_cannot_be_created_says_why_and_leaves_nothing),
-        cmocka_unit_test(a_damaged_log_is_refused_with_the_way_back),
-        cmocka_unit_test(a_node_whose_torn_end_was_acknowledged_catches_up_before_it_votes),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

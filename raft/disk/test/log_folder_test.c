@@ -3,19 +3,15 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include <cmocka.h>
 #include <raft.h>
 #include <raft/uv.h>
 
 #include "proto/base/buf.h"
+#include "proto/test/test.h"
 #include "raft/libraft/crc.h"
 #include "raft/disk/log_folder.h"
 #include "raft/libraft/test/test_segment.h"
@@ -275,7 +271,7 @@ static uint64_t expect_salvaged(uint64_t first, uint64_t last, const char *damag
 
 /* ---- Tests ---- */
 
-static void a_salvage_reads_the_log_that_a_start_would(void **state)
+TEST(a_salvage_reads_the_log_that_a_start_would)
 {
     assert_int_equal(
         expect_salvaged(1, 40, "", "1-9^2, 10-20^3, open-9 21-30^3, open-10 31-40^5, mark 33"), 33);
@@ -287,7 +283,7 @@ static void a_salvage_reads_the_log_that_a_start_would(void **state)
     expect_salvaged(13, 40, "", "snapshot 12^2, 10-15^2, 10-20^2, 16-30^4, open-1 31-40^4");
 }
 
-static void a_salvage_reads_up_to_the_first_damage(void **state)
+TEST(a_salvage_reads_up_to_the_first_damage)
 {
     expect_salvaged(1, 10, "open-1 is torn", "1-1^1, open-1 2-11^2, spoil open-1 400, mark 11");
     expect_salvaged(1, 3, "offset 88", "1-1^1, open-1 2-11^2, spoil open-1 120, open-2 12-13^2");
@@ -300,7 +296,7 @@ static void a_salvage_reads_up_to_the_first_damage(void **state)
         10, 20, "is damaged", "snapshot 9^2, 1-15^2, snapshot 15^2, spoil snapshot-2-15-0 1, 16-20^2");
 }
 
-static void a_salvage_never_guesses_the_indexes_of_open_segments(void **state)
+TEST(a_salvage_never_guesses_the_indexes_of_open_segments)
 {
     expect_salvaged(51, 50, "are missing", "1-9^2, snapshot 50^4, open-1 61-99^4");
     expect_salvaged(
@@ -309,7 +305,7 @@ static void a_salvage_never_guesses_the_indexes_of_open_segments(void **state)
     assert_int_equal(expect_salvaged(1, 20, "had reached index 30", "1-9^2, open-1 10-20^2, mark 30"), 9);
 }
 
-static void a_sound_log_is_kept(void **state)
+TEST(a_sound_log_is_kept)
 {
     expect_log(1, 40, "1-9^2, 10-20^3, open-9 21-30^3, open-10 31-40^5, mark 40");
     expect_log(10, 30, "snapshot 5^2, snapshot 20^3, 10-20^3, open-1 21-30^3");
@@ -317,7 +313,7 @@ static void a_sound_log_is_kept(void **state)
     expect_log(1, 9, "1-9^2, mark 9, spoil stored 1");
 }
 
-static void an_interrupted_install_is_finished(void **state)
+TEST(an_interrupted_install_is_finished)
 {
     expect_log(51, 50, "1-9^2, 10-20^2, snapshot 50^4, mark 20");
     /* The old log was longer than the snapshot. */
@@ -326,14 +322,14 @@ static void an_interrupted_install_is_finished(void **state)
     expect_log(51, 50, "51-70^2, snapshot 50^4");
 }
 
-static void half_a_snapshot_does_not_count(void **state)
+TEST(half_a_snapshot_does_not_count)
 {
     expect_log(1, 9, "1-9^2, snapshot 50^4, remove snapshot-4-50-0");
     expect_log(1, 20, "1-9^2, open-1 10-20^2, snapshot 9^2, remove snapshot-2-9-0.meta");
     expect_log(51, 60, "snapshot 9^2, remove snapshot-2-9-0.meta, snapshot 50^4, open-1 51-60^4");
 }
 
-static void an_interrupted_truncation_is_finished(void **state)
+TEST(an_interrupted_truncation_is_finished)
 {
     expect_log(1, 15, "1-9^2, 10-15^2, 10-20^2, 21-30^2, 31-40^2, mark 15");
     expect_log(1, 15, "1-9^2, 10-15^2, 21-30^2, 31-40^2");
@@ -341,7 +337,7 @@ static void an_interrupted_truncation_is_finished(void **state)
     expect_log(1, 20, "1-9^2, 10-20^2, tmp-10-15 10-12^2");
 }
 
-static void what_libraft_alone_has_made_of_these_is_repaired_if_the_indexes_are_known(void **state)
+TEST(what_libraft_alone_has_made_of_these_is_repaired_if_the_indexes_are_known)
 {
     expect_log(51, 50, "1-9^2, snapshot 50^4, remove open-9");
     expect_log(51, 70, "1-9^2, 10-20^2, snapshot 50^4, 51-60^4, open-1 61-70^5");
@@ -349,14 +345,14 @@ static void what_libraft_alone_has_made_of_these_is_repaired_if_the_indexes_are_
     expect_damage("first index of open-1", "1-9^2, snapshot 50^4, open-1 51-99^4");
 }
 
-static void an_interrupted_first_start_begins_again(void **state)
+TEST(an_interrupted_first_start_begins_again)
 {
     expect_log(1, 0, "remove open-9, remove metadata2, version 1^1");
     expect_log(1, 0, "remove open-9, remove metadata2, resize metadata1 0");
     expect_log(1, 1, "1-1^1, version 1^1, resize metadata2 0, resize metadata2 32");
 }
 
-static void a_torn_end_is_cut(void **state)
+TEST(a_torn_end_is_cut)
 {
     expect_log(1, 11, "1-1^1, open-1 2-11^2, resize open-1 416"); /* 8 bytes are left */
     expect_log(1, 10, "1-1^1, open-1 2-11^2, resize open-1 400");
@@ -367,7 +363,7 @@ static void a_torn_end_is_cut(void **state)
     assert_int_equal(losses, 1);
 }
 
-static void damaged_segments_are_refused(void **state)
+TEST(damaged_segments_are_refused)
 {
     expect_damage("open-1 is damaged at offset 88", "1-1^1, open-1 2-11^2, spoil open-1 120");
     expect_damage("open-1 is damaged at offset 488", "1-1^1, open-1 2-99^2, zero open-1 512, mark 14");
@@ -379,7 +375,7 @@ static void damaged_segments_are_refused(void **state)
     expect_damage("overlaps", "1-9^2, 5-20^2");
 }
 
-static void missing_files_are_refused(void **state)
+TEST(missing_files_are_refused)
 {
     expect_damage("does not continue", "1-9^2, 21-30^5");
     expect_damage("does not continue", "1-9^2, 21-30^2, open-1 31-40^2");
@@ -390,7 +386,7 @@ static void missing_files_are_refused(void **state)
     expect_damage("second file", "snapshot 9^2, snapshot 50^4, remove snapshot-4-50-0, open-1 51-60^4");
 }
 
-static void damaged_metadata_and_snapshots_are_refused(void **state)
+TEST(damaged_metadata_and_snapshots_are_refused)
 {
     expect_damage("metadata2", "1-9^2, remove metadata2");
     expect_damage("metadata2", "1-9^2, resize metadata2 16");
@@ -426,20 +422,5 @@ static int remove_folder(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_salvage_reads_the_log_that_a_start_would),
-        cmocka_unit_test(a_salvage_reads_up_to_the_first_damage),
-        cmocka_unit_test(a_salvage_never_guesses_the_indexes_of_open_segments),
-        cmocka_unit_test(a_sound_log_is_kept),
-        cmocka_unit_test(an_interrupted_install_is_finished),
-        cmocka_unit_test(half_a_snapshot_does_not_count),
-        cmocka_unit_test(an_interrupted_truncation_is_finished),
-        cmocka_unit_test(what_libraft_alone_has_made_of_these_is_repaired_if_the_indexes_are_known),
-        cmocka_unit_test(an_interrupted_first_start_begins_again),
-        cmocka_unit_test(a_torn_end_is_cut),
-        cmocka_unit_test(damaged_segments_are_refused),
-        cmocka_unit_test(missing_files_are_refused),
-        cmocka_unit_test(damaged_metadata_and_snapshots_are_refused),
-    };
-    return cmocka_run_group_tests(tests, enter_folder, remove_folder);
+    return test_run_all(enter_folder, remove_folder);
 }

@@ -1,12 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/libraft/crc.h"
 
 enum { BYTES_MAX = 4096 + 64 };
@@ -20,9 +15,8 @@ static void fill(uint8_t *bytes, size_t n, unsigned seed)
     }
 }
 
-static void is_librafts_function_at_every_length_and_place(void **state)
+TEST(is_librafts_function_at_every_length_and_place)
 {
-    (void)state;
     uint8_t *bytes = malloc(BYTES_MAX + 16);
     for (size_t size = 0; size <= 600; size++) {
         fill(bytes, BYTES_MAX + 16, (unsigned)size);
@@ -37,9 +31,8 @@ static void is_librafts_function_at_every_length_and_place(void **state)
     free(bytes);
 }
 
-static void goes_on_from_where_it_stopped(void **state)
+TEST(goes_on_from_where_it_stopped)
 {
-    (void)state;
     uint8_t bytes[300];
     fill(bytes, sizeof bytes, 7);
     for (size_t cut = 0; cut <= sizeof bytes; cut++) {
@@ -49,9 +42,8 @@ static void goes_on_from_where_it_stopped(void **state)
     }
 }
 
-static void sees_every_flipped_bit(void **state)
+TEST(sees_every_flipped_bit)
 {
-    (void)state;
     uint8_t bytes[128];
     fill(bytes, sizeof bytes, 11);
     unsigned crc = __wrap_byteCrc32(bytes, sizeof bytes, 0);
@@ -60,14 +52,4 @@ static void sees_every_flipped_bit(void **state)
         assert_int_not_equal(__wrap_byteCrc32(bytes, sizeof bytes, 0), crc);
         bytes[bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(is_librafts_function_at_every_length_and_place),
-        cmocka_unit_test(goes_on_from_where_it_stopped),
-        cmocka_unit_test(sees_every_flipped_bit),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

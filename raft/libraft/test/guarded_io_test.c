@@ -1,16 +1,12 @@
 /* The guards around a raft_io, on an implementation that does what the test says. */
-#include <setjmp.h>
 #include <signal.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/libraft/snapshot_sender.h"
 
 static const struct replica_peer peers[] = {{1, "here:1"}, {2, "there:2"}};
@@ -211,7 +207,7 @@ static int reset(void **state)
     return 0;
 }
 
-static void time_is_asked_afresh(void **state)
+TEST_WITH(time_is_asked_afresh, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -220,7 +216,7 @@ static void time_is_asked_afresh(void **state)
     assert_true(f.g.io.time(&f.g.io) == 43);
 }
 
-static void a_peer_that_does_not_read_gets_no_more_than_the_window(void **state)
+TEST_WITH(a_peer_that_does_not_read_gets_no_more_than_the_window, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -244,7 +240,7 @@ static void a_peer_that_does_not_read_gets_no_more_than_the_window(void **state)
     assert_int_equal(last_status, 0);
 }
 
-static void a_peer_is_replaced_while_a_message_to_it_is_under_way(void **state)
+TEST_WITH(a_peer_is_replaced_while_a_message_to_it_is_under_way, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -274,7 +270,7 @@ static struct raft_message append_of(raft_term term, raft_index prev, unsigned n
     return m;
 }
 
-static void an_empty_append_right_behind_what_it_follows_is_not_sent(void **state)
+TEST_WITH(an_empty_append_right_behind_what_it_follows_is_not_sent, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -318,7 +314,7 @@ static void an_empty_append_right_behind_what_it_follows_is_not_sent(void **stat
     }
 }
 
-static void a_second_snapshot_to_a_peer_waits_for_the_first(void **state)
+TEST_WITH(a_second_snapshot_to_a_peer_waits_for_the_first, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -335,7 +331,7 @@ static void a_second_snapshot_to_a_peer_waits_for_the_first(void **state)
     f.send_cbs[1](f.sends[1], 0);
 }
 
-static void a_snapshot_is_sent_with_the_term_of_what_was_read(void **state)
+TEST_WITH(a_snapshot_is_sent_with_the_term_of_what_was_read, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -357,7 +353,7 @@ static void a_snapshot_is_sent_with_the_term_of_what_was_read(void **state)
     f.send_cbs[0](f.sends[0], 0);
 }
 
-static void a_send_that_fails_at_once_is_a_lost_message(void **state)
+TEST_WITH(a_send_that_fails_at_once_is_a_lost_message, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -370,7 +366,7 @@ static void a_send_that_fails_at_once_is_a_lost_message(void **state)
     assert_int_equal(last_status, RAFT_NOMEM);
 }
 
-static void a_peer_counts_as_heard_when_its_message_comes(void **state)
+TEST_WITH(a_peer_counts_as_heard_when_its_message_comes, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -397,7 +393,7 @@ static void receive_snapshot(struct fake *f)
     }
 }
 
-static void a_snapshot_that_meets_another_is_dropped(void **state)
+TEST_WITH(a_snapshot_that_meets_another_is_dropped, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -411,7 +407,7 @@ static void a_snapshot_that_meets_another_is_dropped(void **state)
     assert_int_equal(f.received, 1);
 }
 
-static void after_the_close_nothing_is_started_and_a_failed_read_is_no_crash(void **state)
+TEST_WITH(after_the_close_nothing_is_started_and_a_failed_read_is_no_crash, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -429,7 +425,7 @@ static void after_the_close_nothing_is_started_and_a_failed_read_is_no_crash(voi
     assert_int_equal(last_status, RAFT_CANCELED);
 }
 
-static void what_ends_while_closing_is_passed_on(void **state)
+TEST_WITH(what_ends_while_closing_is_passed_on, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -446,7 +442,7 @@ static void what_ends_while_closing_is_passed_on(void **state)
 
 /* ---- Calls that do not end ---- */
 
-static void appends_that_end_one_after_another_are_no_stall(void **state)
+TEST_WITH(appends_that_end_one_after_another_are_no_stall, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -461,7 +457,7 @@ static void appends_that_end_one_after_another_are_no_stall(void **state)
     assert_int_equal(f.ticks, (12 * GUARDED_IO_APPEND_MS_MAX - 10 * TICK_MS) / TICK_MS);
 }
 
-static void the_time_that_the_process_was_stopped_is_no_stall(void **state)
+TEST_WITH(the_time_that_the_process_was_stopped_is_no_stall, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -474,7 +470,7 @@ static void the_time_that_the_process_was_stopped_is_no_stall(void **state)
     assert_int_equal(callbacks, 1);
 }
 
-static void a_snapshot_that_cannot_be_written_is_told_again_and_again(void **state)
+TEST_WITH(a_snapshot_that_cannot_be_written_is_told_again_and_again, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -582,7 +578,7 @@ static void provoke(struct fake *f, enum disk_error what)
     }
 }
 
-static void a_barrier_carries_nothing_of_our_memory(void **state)
+TEST_WITH(a_barrier_carries_nothing_of_our_memory, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -598,7 +594,7 @@ static void a_barrier_carries_nothing_of_our_memory(void **state)
     f.append_cb(f.append, 0);
 }
 
-static void every_disk_error_ends_the_process(void **state)
+TEST_WITH(every_disk_error_ends_the_process, reset, NULL)
 {
     for (int what = 0; what < DISK_ERRORS; what++) {
         pid_t pid = fork();
@@ -618,7 +614,7 @@ static void every_disk_error_ends_the_process(void **state)
     }
 }
 
-static void a_commit_that_no_entry_follows_is_announced_once(void **state)
+TEST(a_commit_that_no_entry_follows_is_announced_once)
 {
     struct fake f;
     fake_init(&f);
@@ -641,7 +637,7 @@ static void a_commit_that_no_entry_follows_is_announced_once(void **state)
     f.send_cbs[1](f.sends[1], 0);
 }
 
-static void what_would_be_falsely_acknowledged_to_an_older_term_is_dropped(void **state)
+TEST_WITH(what_would_be_falsely_acknowledged_to_an_older_term_is_dropped, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -667,7 +663,7 @@ static struct raft_io_snapshot_get *ask_to_send_snapshot(struct fake *f)
     return f->get;
 }
 
-static void a_snapshot_is_not_read_again_while_it_is_read_or_sent(void **state)
+TEST_WITH(a_snapshot_is_not_read_again_while_it_is_read_or_sent, reset, NULL)
 {
     struct fake f;
     fake_init(&f);
@@ -684,30 +680,4 @@ static void a_snapshot_is_not_read_again_while_it_is_read_or_sent(void **state)
         assert_int_equal(f.snapshot_term, 7 + i);
         f.send_cbs[i](f.sends[i], RAFT_NOCONNECTION);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(a_peer_is_replaced_while_a_message_to_it_is_under_way, reset),
-        cmocka_unit_test_setup(time_is_asked_afresh, reset),
-        cmocka_unit_test_setup(a_peer_that_does_not_read_gets_no_more_than_the_window, reset),
-        cmocka_unit_test_setup(an_empty_append_right_behind_what_it_follows_is_not_sent, reset),
-        cmocka_unit_test_setup(a_second_snapshot_to_a_peer_waits_for_the_first, reset),
-        cmocka_unit_test_setup(a_snapshot_is_sent_with_the_term_of_what_was_read, reset),
-        cmocka_unit_test_setup(a_send_that_fails_at_once_is_a_lost_message, reset),
-        cmocka_unit_test_setup(a_peer_counts_as_heard_when_its_message_comes, reset),
-        cmocka_unit_test_setup(a_snapshot_that_meets_another_is_dropped, reset),
-        cmocka_unit_test_setup(what_would_be_falsely_acknowledged_to_an_older_term_is_dropped, reset),
-        cmocka_unit_test_setup(a_snapshot_is_not_read_again_while_it_is_read_or_sent, reset),
-        cmocka_unit_test_setup(after_the_close_nothing_is_started_and_a_failed_read_is_no_crash, reset),
-        cmocka_unit_test_setup(what_ends_while_closing_is_passed_on, reset),
-        cmocka_unit_test_setup(appends_that_end_one_after_another_are_no_stall, reset),
-        cmocka_unit_test_setup(the_time_that_the_process_was_stopped_is_no_stall, reset),
-        cmocka_unit_test_setup(a_snapshot_that_cannot_be_written_is_told_again_and_again, reset),
-        cmocka_unit_test_setup(a_barrier_carries_nothing_of_our_memory, reset),
-        cmocka_unit_test_setup(every_disk_error_ends_the_process, reset),
-        cmocka_unit_test(a_commit_that_no_entry_follows_is_announced_once),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,8 +8,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/libraft/segment_fill.h"
 
 enum { FILE_BYTES = 1024 * 1024 };
@@ -61,7 +56,7 @@ static void assert_written(int fd, off_t size)
     assert_int_equal(lseek(fd, 0, SEEK_HOLE), size);
 }
 
-static void an_allocated_file_has_been_written_with_zeros(void **state)
+TEST_WITH(an_allocated_file_has_been_written_with_zeros, make_folder, remove_folder)
 {
     int fd = make_file(*state);
     int flags = fcntl(fd, F_GETFL);
@@ -74,7 +69,7 @@ static void an_allocated_file_has_been_written_with_zeros(void **state)
     close(fd);
 }
 
-static void a_length_that_is_no_multiple_of_a_block_is_filled_as_well(void **state)
+TEST_WITH(a_length_that_is_no_multiple_of_a_block_is_filled_as_well, make_folder, remove_folder)
 {
     int fd = make_file(*state);
     assert_int_equal(posix_fallocate(fd, 0, FILE_BYTES + 100), 0);
@@ -82,7 +77,7 @@ static void a_length_that_is_no_multiple_of_a_block_is_filled_as_well(void **sta
     close(fd);
 }
 
-static void no_zeros_are_written_where_writes_are_copied(void **state)
+TEST_WITH(no_zeros_are_written_where_writes_are_copied, make_folder, remove_folder)
 {
     int fd = make_file(*state);
     char byte = 'x';
@@ -96,7 +91,7 @@ static void no_zeros_are_written_where_writes_are_copied(void **state)
     close(fd);
 }
 
-static void what_cannot_be_is_refused(void **state)
+TEST_WITH(what_cannot_be_is_refused, make_folder, remove_folder)
 {
     int fd = make_file(*state);
     assert_int_equal(posix_fallocate(fd, -1, FILE_BYTES), EINVAL);
@@ -108,14 +103,5 @@ static void what_cannot_be_is_refused(void **state)
 int main(void)
 {
     segment_fill_link();
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            an_allocated_file_has_been_written_with_zeros, make_folder, remove_folder),
-        cmocka_unit_test_setup_teardown(
-            a_length_that_is_no_multiple_of_a_block_is_filled_as_well, make_folder, remove_folder),
-        cmocka_unit_test_setup_teardown(
-            no_zeros_are_written_where_writes_are_copied, make_folder, remove_folder),
-        cmocka_unit_test_setup_teardown(what_cannot_be_is_refused, make_folder, remove_folder),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

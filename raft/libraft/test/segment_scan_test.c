@@ -1,11 +1,6 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/libraft/test/test_segment.h"
 
 enum { BATCHES = 10, SECTORS = 10, FILE_BYTES = SECTORS * SEGMENT_SECTOR_BYTES };
@@ -36,7 +31,7 @@ static struct segment_scan scan_sample(const struct sample *s)
     return segment_scan(bytes_of(s->file, FILE_BYTES), 0);
 }
 
-static void no_subset_of_a_writes_sectors_is_damage(void **state)
+TEST(no_subset_of_a_writes_sectors_is_damage)
 {
     const struct sample whole = make_sample();
     for (unsigned durable = 0; durable < BATCHES; durable++) {
@@ -53,7 +48,7 @@ static void no_subset_of_a_writes_sectors_is_damage(void **state)
     }
 }
 
-static void every_flipped_bit_before_the_last_batch_is_damage(void **state)
+TEST(every_flipped_bit_before_the_last_batch_is_damage)
 {
     struct sample s = make_sample();
     for (size_t bit = 0; bit < 8 * s.ends[BATCHES - 1]; bit++) {
@@ -63,7 +58,7 @@ static void every_flipped_bit_before_the_last_batch_is_damage(void **state)
     }
 }
 
-static void batches_inside_a_torn_one_do_not_count(void **state)
+TEST(batches_inside_a_torn_one_do_not_count)
 {
     struct sample s = make_sample();
     for (size_t end = s.ends[BATCHES] - 1; end > s.ends[BATCHES - 1]; end--) {
@@ -74,7 +69,7 @@ static void batches_inside_a_torn_one_do_not_count(void **state)
 }
 
 /* A quadratic search would take hours. */
-static void the_search_ends_when_long_headers_seem_to_begin_everywhere(void **state)
+TEST(the_search_ends_when_long_headers_seem_to_begin_everywhere)
 {
     struct buf file = {0};
     while (file.len < 32 * 1024 * 1024) {
@@ -82,15 +77,4 @@ static void the_search_ends_when_long_headers_seem_to_begin_everywhere(void **st
     }
     assert_int_equal(segment_scan(buf_bytes(&file), 0).tail, SEGMENT_TAIL_TORN);
     buf_deinit(&file);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_subset_of_a_writes_sectors_is_damage),
-        cmocka_unit_test(every_flipped_bit_before_the_last_batch_is_damage),
-        cmocka_unit_test(batches_inside_a_torn_one_do_not_count),
-        cmocka_unit_test(the_search_ends_when_long_headers_seem_to_begin_everywhere),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
 /* The member step. A group is three strings with a letter for each node; node 1 leads.
  *   roles, target   Voter, standby, p for spare, - for absent
  *   health          . fit, x silent, b behind, n without a vote */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/members/configuration_step.h"
 
 static const char role_letters[] = "-psV";
@@ -47,7 +43,7 @@ static void assert_step(const struct situation *s, const char *expected)
     assert_string_equal(text, expected);
 }
 
-static void each_situation_has_its_step(void **state)
+TEST(each_situation_has_its_step)
 {
     static const char *const rows[][4] = {
         {"VVVs", "..xx", "VVVs", "settled 0"},
@@ -76,7 +72,7 @@ static void each_situation_has_its_step(void **state)
     }
 }
 
-static void nothing_changes_unless_the_leader_is_sure(void **state)
+TEST(nothing_changes_unless_the_leader_is_sure)
 {
     struct situation s = situation_of("VVVs", "..x.", "VV-V");
     s.view.just_elected = true;
@@ -112,7 +108,7 @@ static void assert_safe(char *roles, const char *health, const char *target)
     assert_true(step.role == MEMBER_VOTER || health[at] == 'x' || (silent == 0 && voters >= 3));
 }
 
-static void no_target_for_five_nodes_costs_the_quorum(void **state)
+TEST(no_target_for_five_nodes_costs_the_quorum)
 {
     for (unsigned n = 0; n < 3 * 27 * 27 * 27 * 27; n++) {
         char roles[6] = "V", health[6] = ".", target[6] = {"Vs-"[n % 3]};
@@ -123,14 +119,4 @@ static void no_target_for_five_nodes_costs_the_quorum(void **state)
         }
         assert_safe(roles, health, target);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_situation_has_its_step),
-        cmocka_unit_test(nothing_changes_unless_the_leader_is_sure),
-        cmocka_unit_test(no_target_for_five_nodes_costs_the_quorum),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

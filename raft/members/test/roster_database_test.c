@@ -1,10 +1,5 @@
 /* When a peer is proven to reach the database while this node does not. Times are milliseconds. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/members/roster_private.h"
 
 static struct roster r;
@@ -35,7 +30,7 @@ static int lose_the_database_at_1000(void **state)
     return 0;
 }
 
-static void a_success_of_the_peer_between_two_failures_is_proof_while_it_lasts(void **state)
+TEST_WITH(a_success_of_the_peer_between_two_failures_is_proof_while_it_lasts, lose_the_database_at_1000, NULL)
 {
     hear(1100, 2000);
     assert_false(proven(2000));
@@ -47,14 +42,14 @@ static void a_success_of_the_peer_between_two_failures_is_proof_while_it_lasts(v
     assert_false(proven(14000)); /* it has not probed again */
 }
 
-static void the_beginning_of_an_outage_is_no_proof(void **state)
+TEST_WITH(the_beginning_of_an_outage_is_no_proof, lose_the_database_at_1000, NULL)
 {
     hear(900, 2000);
     probe(ROSTER_PROBE_FAILED, 3000);
     assert_false(proven(3100));
 }
 
-static void the_end_of_an_outage_is_no_proof_also_not_for_the_next_outage(void **state)
+TEST_WITH(the_end_of_an_outage_is_no_proof_also_not_for_the_next_outage, lose_the_database_at_1000, NULL)
 {
     hear(3100, 3200);
     roster_note_probe(&r, ROSTER_PROBE_FAILED, 3000, 4000); /* it began before the end */
@@ -66,14 +61,15 @@ static void the_end_of_an_outage_is_no_proof_also_not_for_the_next_outage(void *
     assert_false(proven(5500));
 }
 
-static void a_peer_that_tells_nothing_is_no_proof(void **state)
+TEST_WITH(a_peer_that_tells_nothing_is_no_proof, lose_the_database_at_1000, NULL)
 {
     hear(0, 2000);
     probe(ROSTER_PROBE_FAILED, 3000);
     assert_false(proven(3100));
 }
 
-static void probes_go_on_only_while_this_node_or_a_leading_peer_lacks_the_database(void **state)
+TEST_WITH(
+    probes_go_on_only_while_this_node_or_a_leading_peer_lacks_the_database, lose_the_database_at_1000, NULL)
 {
     assert_true(roster_wants_probe(&r, 2000));
     probe(ROSTER_PROBE_UNDECIDED, 3000);
@@ -83,18 +79,4 @@ static void probes_go_on_only_while_this_node_or_a_leading_peer_lacks_the_databa
     peer->leads = true;
     assert_true(roster_wants_probe(&r, 4000));
     assert_false(roster_wants_probe(&r, 9000));
-}
-
-#define TEST(f) cmocka_unit_test_setup(f, lose_the_database_at_1000)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(a_success_of_the_peer_between_two_failures_is_proof_while_it_lasts),
-        TEST(the_beginning_of_an_outage_is_no_proof),
-        TEST(the_end_of_an_outage_is_no_proof_also_not_for_the_next_outage),
-        TEST(a_peer_that_tells_nothing_is_no_proof),
-        TEST(probes_go_on_only_while_this_node_or_a_leading_peer_lacks_the_database),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

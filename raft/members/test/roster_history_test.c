@@ -1,12 +1,8 @@
 /* Older copies of a data folder are noticed, and nothing else is taken for one. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/raft_host_private.h"
 #include "raft/test/test_cluster.h"
 
@@ -17,7 +13,7 @@ static bool lacks(const struct folder_history *h, uint64_t start_ms, uint64_t en
     return folder_history_lacks(h, (struct folder_position){.start_ms = start_ms, .entries = entries}, 90);
 }
 
-static void a_folder_lacks_foreign_starts_and_entries_that_the_next_start_did_not_find(void **state)
+TEST(a_folder_lacks_foreign_starts_and_entries_that_the_next_start_did_not_find)
 {
     struct folder_history h = {0};
     folder_history_add(&h, 1000, 0, false);
@@ -30,7 +26,7 @@ static void a_folder_lacks_foreign_starts_and_entries_that_the_next_start_did_no
     assert_int_equal(folder_history_entries_after(&h, (struct folder_position){.start_ms = 6000}), 70);
 }
 
-static void many_starts_and_a_clock_that_goes_back_raise_no_alarm(void **state)
+TEST(many_starts_and_a_clock_that_goes_back_raise_no_alarm)
 {
     enum { STARTS = 3 * FOLDER_HISTORY_STARTS };
     struct folder_history h = {0};
@@ -102,7 +98,7 @@ static void expect_no_doubt(struct test_cluster *c)
     }
 }
 
-static void a_restored_node_elects_no_witness_that_lacks_a_write(void **state)
+TEST(a_restored_node_elects_no_witness_that_lacks_a_write)
 {
     struct test_cluster c;
     struct test_node *leader = open_with_entries(&c), *n = test_other(&c, leader),
@@ -129,7 +125,7 @@ static void a_restored_node_elects_no_witness_that_lacks_a_write(void **state)
     test_cluster_close(&c);
 }
 
-static void a_copy_of_a_running_node_is_noticed_by_its_entries_and_catches_up(void **state)
+TEST(a_copy_of_a_running_node_is_noticed_by_its_entries_and_catches_up)
 {
     struct test_cluster c;
     struct test_node *leader = open_with_entries(&c), *n = test_other(&c, leader);
@@ -145,7 +141,7 @@ static void a_copy_of_a_running_node_is_noticed_by_its_entries_and_catches_up(vo
     test_cluster_close(&c);
 }
 
-static void a_copy_that_is_noticed_too_late_is_reported_by_both_sides(void **state)
+TEST(a_copy_that_is_noticed_too_late_is_reported_by_both_sides)
 {
     struct test_cluster c;
     struct test_node *leader = open_with_entries(&c), *n = test_other(&c, leader),
@@ -175,7 +171,7 @@ static void a_copy_that_is_noticed_too_late_is_reported_by_both_sides(void **sta
     test_cluster_close(&c);
 }
 
-static void a_truncation_and_a_power_cut_of_all_nodes_raise_no_alarm(void **state)
+TEST(a_truncation_and_a_power_cut_of_all_nodes_raise_no_alarm)
 {
     struct test_cluster c;
     struct test_node *old = open_with_entries(&c), *a = test_other(&c, old), *b = test_other(&c, a);
@@ -204,17 +200,4 @@ static void a_truncation_and_a_power_cut_of_all_nodes_raise_no_alarm(void **stat
     }
     expect_no_doubt(&c);
     test_cluster_close(&c);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_folder_lacks_foreign_starts_and_entries_that_the_next_start_did_not_find),
-        cmocka_unit_test(many_starts_and_a_clock_that_goes_back_raise_no_alarm),
-        cmocka_unit_test(a_restored_node_elects_no_witness_that_lacks_a_write),
-        cmocka_unit_test(a_copy_of_a_running_node_is_noticed_by_its_entries_and_catches_up),
-        cmocka_unit_test(a_copy_that_is_noticed_too_late_is_reported_by_both_sides),
-        cmocka_unit_test(a_truncation_and_a_power_cut_of_all_nodes_raise_no_alarm),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

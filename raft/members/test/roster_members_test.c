@@ -1,13 +1,9 @@
 /* Hosts that follow a list of members, with real folders and sockets. The test plays group 0's part. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "proto/base/clock.h"
+#include "proto/test/test.h"
 #include "raft/members/members_query.h"
 #include "raft/raft_host_private.h"
 #include "raft/test/test_cluster.h"
@@ -89,7 +85,7 @@ static struct member *replace(struct test_node *n, uint64_t id, struct test_node
     return added;
 }
 
-static void a_replacement_joins_and_has_no_vote_when_it_is_emptied_later(void **state)
+TEST(a_replacement_joins_and_has_no_vote_when_it_is_emptied_later)
 {
     struct test_node *a = open_founders(), *n = test_other(&c, a), *b = test_other(&c, n);
     test_node_close(n);
@@ -122,7 +118,7 @@ static void a_replacement_joins_and_has_no_vote_when_it_is_emptied_later(void **
     test_cluster_close(&c);
 }
 
-static void a_lagging_node_learns_the_list_from_a_node_that_it_never_heard_of(void **state)
+TEST(a_lagging_node_learns_the_list_from_a_node_that_it_never_heard_of)
 {
     struct test_node *a = open_founders(), *n = test_other(&c, a), *lagging = test_other(&c, n);
     uint64_t old_id = n->id;
@@ -141,7 +137,7 @@ static void a_lagging_node_learns_the_list_from_a_node_that_it_never_heard_of(vo
     test_cluster_close(&c);
 }
 
-static void a_join_that_stops_between_its_first_term_and_its_first_entry_goes_on(void **state)
+TEST(a_join_that_stops_between_its_first_term_and_its_first_entry_goes_on)
 {
     struct test_node *a = open_founders(), *n = test_other(&c, a);
     test_node_close(n);
@@ -158,7 +154,7 @@ static void a_join_that_stops_between_its_first_term_and_its_first_entry_goes_on
     test_cluster_close(&c);
 }
 
-static void a_removed_node_is_told_and_its_folder_remembers(void **state)
+TEST(a_removed_node_is_told_and_its_folder_remembers)
 {
     struct test_node *a = open_founders(), *n = test_other(&c, a);
     members_erase(&list, n->id);
@@ -182,7 +178,7 @@ static void a_removed_node_is_told_and_its_folder_remembers(void **state)
     test_cluster_close(&c);
 }
 
-static void the_loss_of_voters_that_were_to_be_demoted_can_be_accepted(void **state)
+TEST(the_loss_of_voters_that_were_to_be_demoted_can_be_accepted)
 {
     open_founders();
     list.nodes[1].voter = list.nodes[2].voter = false;
@@ -212,7 +208,7 @@ static struct roster *open_alone(void)
     return roster_of(&c.nodes[0]);
 }
 
-static void a_node_that_is_killed_before_its_first_term_starts_again(void **state)
+TEST(a_node_that_is_killed_before_its_first_term_starts_again)
 {
     open_alone();
     struct test_node *n = &c.nodes[0];
@@ -236,7 +232,7 @@ static void answer(struct roster *r, uint64_t id, enum standing standing)
     roster_poll(r, now_ms);
 }
 
-static void with_a_list_empty_folders_found_no_cluster_and_only_voters_are_a_majority(void **state)
+TEST(with_a_list_empty_folders_found_no_cluster_and_only_voters_are_a_majority)
 {
     struct roster *r = open_alone();
     add_joining(4, c.nodes[1].address);
@@ -257,7 +253,7 @@ static void with_a_list_empty_folders_found_no_cluster_and_only_voters_are_a_maj
     test_cluster_close(&c);
 }
 
-static void nodes_that_come_and_go_leave_nothing_behind(void **state)
+TEST(nodes_that_come_and_go_leave_nothing_behind)
 {
     struct roster *r = open_alone();
     answer(r, 2, STANDING_VOTER);
@@ -274,7 +270,7 @@ static void nodes_that_come_and_go_leave_nothing_behind(void **state)
     test_cluster_close(&c);
 }
 
-static void older_lists_and_those_of_another_cluster_are_ignored(void **state)
+TEST(older_lists_and_those_of_another_cluster_are_ignored)
 {
     struct roster *r = open_alone();
     roster_set_cluster_tag(r, 11);
@@ -308,7 +304,7 @@ static enum handshake_verdict hello(struct roster *r, uint64_t id, struct greeti
     return ack.verdict;
 }
 
-static void founders_of_a_second_cluster_do_not_replace_the_real_folders(void **state)
+TEST(founders_of_a_second_cluster_do_not_replace_the_real_folders)
 {
     struct roster *r = open_alone();
     r->identity.standing = STANDING_VOTER;
@@ -324,7 +320,7 @@ static void founders_of_a_second_cluster_do_not_replace_the_real_folders(void **
     test_cluster_close(&c);
 }
 
-static void the_list_of_a_stranger_only_holds_off_founding(void **state)
+TEST(the_list_of_a_stranger_only_holds_off_founding)
 {
     struct roster *r = open_alone();
     add_joining(4, c.nodes[1].address);
@@ -341,7 +337,7 @@ static void the_list_of_a_stranger_only_holds_off_founding(void **state)
     test_cluster_close(&c);
 }
 
-static void a_list_keeps_its_tag(void **state)
+TEST(a_list_keeps_its_tag)
 {
     struct roster *r = open_alone();
     roster_set_cluster_tag(r, 11);
@@ -352,7 +348,7 @@ static void a_list_keeps_its_tag(void **state)
     test_cluster_close(&c);
 }
 
-static void a_stray_hello_changes_nothing(void **state)
+TEST(a_stray_hello_changes_nothing)
 {
     struct roster *r = open_alone();
     roster_set_cluster_tag(r, 11);
@@ -368,7 +364,7 @@ static void a_stray_hello_changes_nothing(void **state)
     test_cluster_close(&c);
 }
 
-static void a_late_hello_of_a_lost_folder_does_not_replace_the_new_one(void **state)
+TEST(a_late_hello_of_a_lost_folder_does_not_replace_the_new_one)
 {
     struct roster *r = open_alone();
     roster_set_cluster_tag(r, 11);
@@ -381,32 +377,10 @@ static void a_late_hello_of_a_lost_folder_does_not_replace_the_new_one(void **st
     test_cluster_close(&c);
 }
 
-static void advice_names_the_way_out(void **state)
+TEST(advice_names_the_way_out)
 {
     char text[ROSTER_TEXT_BYTES];
     roster_explain(&(struct roster){.majority_emptied = true}, text);
     assert_non_null(strstr(text, "standby"));
     assert_non_null(strstr(handshake_verdict_text(HANDSHAKE_ADDRESS), "restart"));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_replacement_joins_and_has_no_vote_when_it_is_emptied_later),
-        cmocka_unit_test(a_lagging_node_learns_the_list_from_a_node_that_it_never_heard_of),
-        cmocka_unit_test(a_join_that_stops_between_its_first_term_and_its_first_entry_goes_on),
-        cmocka_unit_test(a_removed_node_is_told_and_its_folder_remembers),
-        cmocka_unit_test(a_node_that_is_killed_before_its_first_term_starts_again),
-        cmocka_unit_test(the_loss_of_voters_that_were_to_be_demoted_can_be_accepted),
-        cmocka_unit_test(with_a_list_empty_folders_found_no_cluster_and_only_voters_are_a_majority),
-        cmocka_unit_test(nodes_that_come_and_go_leave_nothing_behind),
-        cmocka_unit_test(older_lists_and_those_of_another_cluster_are_ignored),
-        cmocka_unit_test(founders_of_a_second_cluster_do_not_replace_the_real_folders),
-        cmocka_unit_test(the_list_of_a_stranger_only_holds_off_founding),
-        cmocka_unit_test(a_list_keeps_its_tag),
-        cmocka_unit_test(a_stray_hello_changes_nothing),
-        cmocka_unit_test(a_late_hello_of_a_lost_folder_does_not_replace_the_new_one),
-        cmocka_unit_test(advice_names_the_way_out),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,7 @@
 /* Who may vote, and who is refused: hosts with real folders and sockets. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/test/test_cluster.h"
 
 /* Returns the leader. */
@@ -33,7 +29,7 @@ static void swap_folder(struct test_node *n, bool back)
     test_node_open(n);
 }
 
-static void a_new_cluster_waits_for_all_nodes(void **state)
+TEST(a_new_cluster_waits_for_all_nodes)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -46,7 +42,7 @@ static void a_new_cluster_waits_for_all_nodes(void **state)
     test_cluster_close(&c);
 }
 
-static void an_emptied_node_catches_up_from_a_new_leader_and_its_old_folder_is_refused(void **state)
+TEST(an_emptied_node_catches_up_from_a_new_leader_and_its_old_folder_is_refused)
 {
     struct test_cluster c;
     struct test_node *leader = open_with_entries(&c), *n = test_other(&c, leader);
@@ -74,7 +70,7 @@ static struct test_node *empty_the_majority(struct test_cluster *c)
     return survivor;
 }
 
-static void an_emptied_majority_goes_on_when_a_folder_is_back(void **state)
+TEST(an_emptied_majority_goes_on_when_a_folder_is_back)
 {
     struct test_cluster c;
     struct test_node *a = test_other(&c, empty_the_majority(&c));
@@ -84,7 +80,7 @@ static void an_emptied_majority_goes_on_when_a_folder_is_back(void **state)
     test_cluster_close(&c);
 }
 
-static void an_emptied_majority_that_accepts_the_loss_elects_the_survivor(void **state)
+TEST(an_emptied_majority_that_accepts_the_loss_elects_the_survivor)
 {
     struct test_cluster c;
     struct test_node *a = test_other(&c, empty_the_majority(&c));
@@ -103,7 +99,7 @@ static uint64_t known_leader(struct test_node *n)
     return info.leader_id;
 }
 
-static void the_first_message_of_a_new_folder_replaces_the_old_one(void **state)
+TEST(the_first_message_of_a_new_folder_replaces_the_old_one)
 {
     struct test_cluster c;
     struct test_node *n = test_other(&c, open_with_entries(&c));
@@ -115,7 +111,7 @@ static void the_first_message_of_a_new_folder_replaces_the_old_one(void **state)
     test_cluster_close(&c);
 }
 
-static void the_survivor_is_elected_again_if_it_restarts_before_the_others_have_caught_up(void **state)
+TEST(the_survivor_is_elected_again_if_it_restarts_before_the_others_have_caught_up)
 {
     struct test_cluster c;
     struct test_node *survivor = empty_the_majority(&c), *a = test_other(&c, survivor);
@@ -129,7 +125,7 @@ static void the_survivor_is_elected_again_if_it_restarts_before_the_others_have_
     test_cluster_close(&c);
 }
 
-static void two_voters_elect_the_one_with_the_longer_log_though_its_term_is_lower(void **state)
+TEST(two_voters_elect_the_one_with_the_longer_log_though_its_term_is_lower)
 {
     struct test_cluster c;
     struct test_node *longer = open_with_entries(&c), *shorter = test_other(&c, longer);
@@ -147,7 +143,7 @@ static void two_voters_elect_the_one_with_the_longer_log_though_its_term_is_lowe
     test_cluster_close(&c);
 }
 
-static void a_node_that_cannot_run_the_level_is_refused_with_both_levels(void **state)
+TEST(a_node_that_cannot_run_the_level_is_refused_with_both_levels)
 {
     struct test_cluster c;
     struct test_node *leader = open_with_entries(&c), *n = test_other(&c, leader);
@@ -159,19 +155,4 @@ static void a_node_that_cannot_run_the_level_is_refused_with_both_levels(void **
     assert_true(test_logged(leader, "level=2 level_max=2 peer_level=1 peer_level_max=1"));
     assert_string_equal(leader->refused, "");
     test_cluster_close(&c);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_new_cluster_waits_for_all_nodes),
-        cmocka_unit_test(an_emptied_node_catches_up_from_a_new_leader_and_its_old_folder_is_refused),
-        cmocka_unit_test(an_emptied_majority_goes_on_when_a_folder_is_back),
-        cmocka_unit_test(an_emptied_majority_that_accepts_the_loss_elects_the_survivor),
-        cmocka_unit_test(the_first_message_of_a_new_folder_replaces_the_old_one),
-        cmocka_unit_test(the_survivor_is_elected_again_if_it_restarts_before_the_others_have_caught_up),
-        cmocka_unit_test(two_voters_elect_the_one_with_the_longer_log_though_its_term_is_lower),
-        cmocka_unit_test(a_node_that_cannot_run_the_level_is_refused_with_both_levels),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

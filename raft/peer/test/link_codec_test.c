@@ -1,12 +1,8 @@
 /* The frames of a link. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/peer/test/test_messages.h"
 
 static enum status decode_message(struct bytes input, struct link_frame *out)
@@ -43,7 +39,7 @@ static void expect_payload(struct raft_message *m)
     }
 }
 
-static void every_message_arrives_as_it_was_with_its_last_byte(void **state)
+TEST(every_message_arrives_as_it_was_with_its_last_byte)
 {
     for (size_t i = 0; i < TEST_MESSAGES; i++) {
         struct buf wire = {0};
@@ -59,7 +55,7 @@ static void every_message_arrives_as_it_was_with_its_last_byte(void **state)
     }
 }
 
-static void a_body_of_another_length_is_refused(void **state)
+TEST(a_body_of_another_length_is_refused)
 {
     for (size_t i = 0; i < TEST_MESSAGES; i++) {
         struct buf wire = {0};
@@ -75,7 +71,7 @@ static void a_body_of_another_length_is_refused(void **state)
     }
 }
 
-static void a_field_beyond_its_limit_is_refused(void **state)
+TEST(a_field_beyond_its_limit_is_refused)
 {
     static const struct {
         uint8_t message, at, value;
@@ -104,7 +100,7 @@ static void a_field_beyond_its_limit_is_refused(void **state)
     }
 }
 
-static void parts_must_make_up_one_append_entries(void **state)
+TEST(parts_must_make_up_one_append_entries)
 {
     enum { SECOND = LINK_HEAD_BYTES + 8 + 16 };
     static const struct {
@@ -130,15 +126,4 @@ static void parts_must_make_up_one_append_entries(void **state)
         }
         buf_deinit(&wire);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_message_arrives_as_it_was_with_its_last_byte),
-        cmocka_unit_test(a_body_of_another_length_is_refused),
-        cmocka_unit_test(a_field_beyond_its_limit_is_refused),
-        cmocka_unit_test(parts_must_make_up_one_append_entries),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

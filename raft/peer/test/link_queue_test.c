@@ -1,12 +1,8 @@
 /* The order in which entries and heartbeats of several groups leave for a peer. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "raft/peer/link_queue.h"
 
 enum { GROUPS = 3, SMALL = 8, TWO_PARTS = LINK_PIECE_BYTES + 8, LARGE = LIMIT_ENTRY_BYTES, COMMIT = 7 };
@@ -79,7 +75,7 @@ static const char *write_once(void)
     return (const char *)transcript.data;
 }
 
-static void small_entries_are_not_queued(void **state)
+TEST_WITH(small_entries_are_not_queued, setup, teardown)
 {
     add(0, 10, 2, SMALL);
     add(1, 20, 1, SMALL);
@@ -88,7 +84,7 @@ static void small_entries_are_not_queued(void **state)
     assert_string_equal(write_once(), "a10+2 b20+1 a12+0");
 }
 
-static void groups_take_turns_and_each_keeps_its_order(void **state)
+TEST_WITH(groups_take_turns_and_each_keeps_its_order, setup, teardown)
 {
     add(0, 10, 2, TWO_PARTS);
     add(0, 12, 1, SMALL);
@@ -101,7 +97,7 @@ static void groups_take_turns_and_each_keeps_its_order(void **state)
     assert_true(link_queue_is_empty(&queue));
 }
 
-static void a_heartbeat_overtakes_entries_and_names_the_last_one_that_was_sent(void **state)
+TEST_WITH(a_heartbeat_overtakes_entries_and_names_the_last_one_that_was_sent, setup, teardown)
 {
     add(0, 10, 2, TWO_PARTS);
     add(0, 12, 0, 0);
@@ -115,7 +111,7 @@ static void a_heartbeat_overtakes_entries_and_names_the_last_one_that_was_sent(v
     assert_string_equal(write_once(), "a12+0");
 }
 
-static void a_repeated_batch_becomes_a_heartbeat_until_it_is_written(void **state)
+TEST_WITH(a_repeated_batch_becomes_a_heartbeat_until_it_is_written, setup, teardown)
 {
     add(0, 10, 1, TWO_PARTS);
     assert_string_equal(write_once(), "a.");
@@ -127,7 +123,7 @@ static void a_repeated_batch_becomes_a_heartbeat_until_it_is_written(void **stat
     assert_string_equal(write_once(), "a10+2 a12+0");
 }
 
-static void an_earlier_batch_or_a_later_term_replaces_the_queue(void **state)
+TEST_WITH(an_earlier_batch_or_a_later_term_replaces_the_queue, setup, teardown)
 {
     add(0, 10, 8, LARGE);
     assert_string_equal(write_once(), "a.");
@@ -139,7 +135,7 @@ static void an_earlier_batch_or_a_later_term_replaces_the_queue(void **state)
     assert_string_equal(write_once(), "a11+0");
 }
 
-static void a_full_queue_loses_entries_of_its_group_only_and_leaves_no_gap(void **state)
+TEST_WITH(a_full_queue_loses_entries_of_its_group_only_and_leaves_no_gap, setup, teardown)
 {
     assert_true(add(0, 0, 32, LARGE));
     assert_false(add(0, 32, 1, SMALL));
@@ -153,7 +149,7 @@ static void a_full_queue_loses_entries_of_its_group_only_and_leaves_no_gap(void 
     assert_true(add(0, 32, 1, SMALL));
 }
 
-static void an_older_release_gets_whole_entries_in_turns(void **state)
+TEST_WITH(an_older_release_gets_whole_entries_in_turns, setup, teardown)
 {
     link_queue_init(&queue, false);
     add(0, 10, 2, LARGE);
@@ -162,20 +158,4 @@ static void an_older_release_gets_whole_entries_in_turns(void **state)
     add(0, 12, 0, 0);
     assert_string_equal(write_once(), "a11+0 b20+1");
     assert_string_equal(write_once(), "a11+1");
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(small_entries_are_not_queued),
-        TEST(groups_take_turns_and_each_keeps_its_order),
-        TEST(a_heartbeat_overtakes_entries_and_names_the_last_one_that_was_sent),
-        TEST(a_repeated_batch_becomes_a_heartbeat_until_it_is_written),
-        TEST(an_earlier_batch_or_a_later_term_replaces_the_queue),
-        TEST(a_full_queue_loses_entries_of_its_group_only_and_leaves_no_gap),
-        TEST(an_older_release_gets_whole_entries_in_turns),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

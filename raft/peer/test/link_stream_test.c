@@ -1,13 +1,9 @@
 /* Both ends of a link's connection, on a socket pair. The test makes the turns and the ticks. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 #include "raft/peer/link_stream.h"
 #include "raft/peer/test/test_messages.h"

@@ -1,17 +1,13 @@
 /* The links between hosts with real folders and sockets. */
 #include <semaphore.h>
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdatomic.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
 #include "proto/base/check.h"
+#include "proto/test/test.h"
 #include "raft/peer/links.h"
 #include "raft/raft_host_private.h"
 #include "raft/test/test_cluster.h"
@@ -47,7 +43,7 @@ static void count_failed_dial(void *data, struct peer_socket *socket, const stru
     *(unsigned *)data += socket == NULL;
 }
 
-static void a_silent_name_server_delays_neither_a_write_nor_the_close(void **state)
+TEST(a_silent_name_server_delays_neither_a_write_nor_the_close)
 {
     enum { DIALS = 40 }; /* more than libuv's pool has threads */
     assert_int_equal(sem_init(&may_answer, 0, 0), 0);
@@ -70,7 +66,7 @@ static void a_silent_name_server_delays_neither_a_write_nor_the_close(void **sta
 }
 
 /* The first connection gets into the backlog and no answer; later ones do not even connect. */
-static void a_silent_first_address_does_not_hide_the_second(void **state)
+TEST(a_silent_first_address_does_not_hide_the_second)
 {
     silent_address = (struct sockaddr_in){.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t len = sizeof silent_address;
@@ -103,7 +99,7 @@ static unsigned connection_ends(struct test_cluster *c)
     return sockets - TEST_NODES;
 }
 
-static void a_pair_has_one_connection_for_all_groups_also_after_a_restart(void **state)
+TEST(a_pair_has_one_connection_for_all_groups_also_after_a_restart)
 {
     struct test_cluster c;
     test_cluster_open(&c, 3);
@@ -136,7 +132,7 @@ static unsigned disconnections(const struct test_node *n)
     return count;
 }
 
-static void a_voters_folder_at_another_address_gets_no_entries(void **state)
+TEST(a_voters_folder_at_another_address_gets_no_entries)
 {
     struct test_cluster c;
     struct test_node *n = open_with_one_entry(&c);
@@ -152,7 +148,7 @@ static void a_voters_folder_at_another_address_gets_no_entries(void **state)
     test_cluster_close(&c);
 }
 
-static void a_node_that_has_lost_its_address_gives_way_to_its_replacement(void **state)
+TEST(a_node_that_has_lost_its_address_gives_way_to_its_replacement)
 {
     struct test_cluster c;
     struct test_node *old = open_with_one_entry(&c);
@@ -167,7 +163,7 @@ static void a_node_that_has_lost_its_address_gives_way_to_its_replacement(void *
     test_cluster_close(&c);
 }
 
-static void a_link_ends_when_its_folder_is_replaced(void **state)
+TEST(a_link_ends_when_its_folder_is_replaced)
 {
     struct test_cluster c;
     struct test_node *n = open_with_one_entry(&c), *leader = test_leader(&c, 0);
@@ -177,7 +173,7 @@ static void a_link_ends_when_its_folder_is_replaced(void **state)
     test_cluster_close(&c);
 }
 
-static void the_pause_grows_with_the_absence_up_to_a_limit(void **state)
+TEST(the_pause_grows_with_the_absence_up_to_a_limit)
 {
     assert_int_equal(links_pause_ms(0), 100);
     assert_int_equal(links_pause_ms(8000), 1100);
@@ -195,7 +191,7 @@ static void keep_status(void *data, uint64_t node_id, struct bytes status)
     buf_append(data, status.data, status.len);
 }
 
-static void a_peer_tells_its_status(void **state)
+TEST(a_peer_tells_its_status)
 {
     static const struct links_status_ops ops = {.write = write_own_address, .receive = keep_status};
     struct test_cluster c;
@@ -212,7 +208,7 @@ static void a_peer_tells_its_status(void **state)
 }
 
 /* Node 2 keeps the connection of node 1, and closes its own. */
-static void a_crossing_dial_does_not_replace_the_one_that_has_won(void **state)
+TEST(a_crossing_dial_does_not_replace_the_one_that_has_won)
 {
     struct test_cluster c;
     open_with_one_entry(&c);
@@ -237,20 +233,4 @@ static void a_crossing_dial_does_not_replace_the_one_that_has_won(void **state)
     uv_update_time(&c.loop);
     assert_int_equal(disconnections(n), before);
     test_cluster_close(&c);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_peer_tells_its_status),
-        cmocka_unit_test(a_silent_name_server_delays_neither_a_write_nor_the_close),
-        cmocka_unit_test(a_silent_first_address_does_not_hide_the_second),
-        cmocka_unit_test(a_pair_has_one_connection_for_all_groups_also_after_a_restart),
-        cmocka_unit_test(a_voters_folder_at_another_address_gets_no_entries),
-        cmocka_unit_test(a_node_that_has_lost_its_address_gives_way_to_its_replacement),
-        cmocka_unit_test(a_link_ends_when_its_folder_is_replaced),
-        cmocka_unit_test(the_pause_grows_with_the_absence_up_to_a_limit),
-        cmocka_unit_test(a_crossing_dial_does_not_replace_the_one_that_has_won),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,7 @@
 /* What counts as a proof between two nodes. Node 1 dials node 2. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 #include "raft/peer/test/test_openings.h"
 
@@ -73,7 +69,7 @@ static void expect_refusal_by(const struct peer_opening *o, enum handshake_verdi
     assert_refused(o, verdict);
 }
 
-static void one_shared_secret_is_enough(void **state)
+TEST(one_shared_secret_is_enough)
 {
     static const char *const pairs[][2] = {{"a", "a"}, {"ab", "b"}, {"b", "ab"}, {"ab", "ca"}};
     for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
@@ -84,7 +80,7 @@ static void one_shared_secret_is_enough(void **state)
     expect_proof(PEER_PROOF_SECRET);
 }
 
-static void a_dialer_without_the_secret_gets_a_nonce_and_a_verdict(void **state)
+TEST(a_dialer_without_the_secret_gets_a_nonce_and_a_verdict)
 {
     begin(test_secrets("ab"), test_secrets("cd"));
     expect_refusal_by(&acceptor, HANDSHAKE_PROOF);
@@ -96,7 +92,7 @@ static void a_dialer_without_the_secret_gets_a_nonce_and_a_verdict(void **state)
     expect_refusal_by(&acceptor, HANDSHAKE_PROOF);
 }
 
-static void an_acceptor_without_the_secret_gets_no_hello_and_is_not_believed(void **state)
+TEST(an_acceptor_without_the_secret_gets_no_hello_and_is_not_believed)
 {
     begin(test_secrets("a"), (struct peer_trust){0});
     expect_refusal_by(&dialer, HANDSHAKE_PROOF);
@@ -109,7 +105,7 @@ static void an_acceptor_without_the_secret_gets_no_hello_and_is_not_believed(voi
     }
 }
 
-static void a_replay_proves_nothing(void **state)
+TEST(a_replay_proves_nothing)
 {
     begin(test_secrets("a"), test_secrets("a"));
     expect_proof(PEER_PROOF_SECRET);
@@ -120,7 +116,7 @@ static void a_replay_proves_nothing(void **state)
     assert_refused(&dialer, HANDSHAKE_PROOF);
 }
 
-static void a_reflection_proves_nothing(void **state)
+TEST(a_reflection_proves_nothing)
 {
     begin(test_secrets("a"), (struct peer_trust){0});
     talk(1);
@@ -129,7 +125,7 @@ static void a_reflection_proves_nothing(void **state)
     assert_refused(&dialer, HANDSHAKE_PROOF);
 }
 
-static void a_proof_is_for_one_pair_of_one_cluster(void **state)
+TEST(a_proof_is_for_one_pair_of_one_cluster)
 {
     static const unsigned others[] = {0, 1, 3};
     for (size_t i = 0; i < 3; i++) {
@@ -161,7 +157,7 @@ static void forward(
     buf_deinit(&on);
 }
 
-static void a_proof_does_not_pass_from_one_tls_session_to_another(void **state)
+TEST(a_proof_does_not_pass_from_one_tls_session_to_another)
 {
     begin(with_tls(test_secrets("a"), "n1"), with_tls(test_secrets("a"), "n2"));
     struct buf first = {0};
@@ -178,7 +174,7 @@ static void a_proof_does_not_pass_from_one_tls_session_to_another(void **state)
     buf_deinit(&first);
 }
 
-static void only_the_nodes_own_certificate_proves_it(void **state)
+TEST(only_the_nodes_own_certificate_proves_it)
 {
     begin(certified("n1"), certified("n2"));
     expect_proof(PEER_PROOF_CERTIFICATE);
@@ -195,7 +191,7 @@ static void only_the_nodes_own_certificate_proves_it(void **state)
     expect_refusal_by(&dialer, HANDSHAKE_PROOF);
 }
 
-static void a_configured_name_takes_the_place_of_the_hosts(void **state)
+TEST(a_configured_name_takes_the_place_of_the_hosts)
 {
     struct peer_trust a = certified("node"), b = certified("node");
     strcpy(a.certificate_name, "localhost");
@@ -204,7 +200,7 @@ static void a_configured_name_takes_the_place_of_the_hosts(void **state)
     expect_proof(PEER_PROOF_CERTIFICATE);
 }
 
-static void neither_end_goes_below_what_it_requires(void **state)
+TEST(neither_end_goes_below_what_it_requires)
 {
     begin(test_secrets("a"), with_tls(test_secrets("a"), "n2"));
     expect_refusal_by(&acceptor, HANDSHAKE_TLS_REQUIRED);
@@ -217,7 +213,7 @@ static void neither_end_goes_below_what_it_requires(void **state)
     assert_true(peer_trust_weaker_way(&acceptor_trust, &way) && way == PEER_WAY_BARE);
 }
 
-static void an_endless_tls_handshake_is_refused(void **state)
+TEST(an_endless_tls_handshake_is_refused)
 {
     begin((struct peer_trust){0}, certified("n2"));
     static const uint8_t head[] = {TLS_FIRST_BYTE, 3, 1, 0, 4, 1, 1, 0, 0}; /* a ClientHello of 64 KiB */
@@ -229,7 +225,7 @@ static void an_endless_tls_handshake_is_refused(void **state)
     assert_refused(&acceptor, HANDSHAKE_GARBAGE);
 }
 
-static void a_proof_for_any_node_is_only_for_a_question(void **state)
+TEST(a_proof_for_any_node_is_only_for_a_question)
 {
     begin(test_secrets("a"), test_secrets("a"));
     dialer.acceptor_id = HANDSHAKE_ANY_NODE;
@@ -242,7 +238,7 @@ static void a_proof_for_any_node_is_only_for_a_question(void **state)
     assert_int_equal(dialer.ack.verdict, HANDSHAKE_PROOF);
 }
 
-static void a_removal_is_believed_only_of_a_proven_node(void **state)
+TEST(a_removal_is_believed_only_of_a_proven_node)
 {
     static const struct members list = {.gone = {1}, .n_gone = 1};
     const struct handshake_self without_dialer = {7, 2, 1, 300, test_nodes + 1, 2, &list};
@@ -269,22 +265,7 @@ int main(void)
     for (size_t i = 0; i < sizeof certificates / sizeof certificates[0]; i++) {
         test_certificate_write(dir, certificates[i]);
     }
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(one_shared_secret_is_enough),
-        cmocka_unit_test(a_dialer_without_the_secret_gets_a_nonce_and_a_verdict),
-        cmocka_unit_test(an_acceptor_without_the_secret_gets_no_hello_and_is_not_believed),
-        cmocka_unit_test(a_replay_proves_nothing),
-        cmocka_unit_test(a_reflection_proves_nothing),
-        cmocka_unit_test(a_proof_is_for_one_pair_of_one_cluster),
-        cmocka_unit_test(a_proof_does_not_pass_from_one_tls_session_to_another),
-        cmocka_unit_test(only_the_nodes_own_certificate_proves_it),
-        cmocka_unit_test(a_configured_name_takes_the_place_of_the_hosts),
-        cmocka_unit_test(neither_end_goes_below_what_it_requires),
-        cmocka_unit_test(an_endless_tls_handshake_is_refused),
-        cmocka_unit_test(a_proof_for_any_node_is_only_for_a_question),
-        cmocka_unit_test(a_removal_is_believed_only_of_a_proven_node),
-    };
-    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    int failed = test_run_all(NULL, NULL);
     begin((struct peer_trust){0}, (struct peer_trust){0});
     buf_deinit(&dialer_sent);
     buf_deinit(&acceptor_sent);

@@ -1,14 +1,10 @@
 /* Who may talk to a node on its peer port, and what strangers can do there. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/base/check.h"
 #include "proto/level.h"
+#include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 #include "raft/peer/handshake.h"
 #include "raft/peer/peer_address.h"
@@ -96,7 +92,7 @@ static struct test_node *wait_leader(struct test_cluster *c)
 
 /* ---- Strangers ---- */
 
-static void garbage_is_closed_at_once_and_nobody_else_notices(void **state)
+TEST(garbage_is_closed_at_once_and_nobody_else_notices)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -117,7 +113,7 @@ static void garbage_is_closed_at_once_and_nobody_else_notices(void **state)
     test_cluster_close(&c);
 }
 
-static void a_silent_connection_is_closed_by_its_timeout(void **state)
+TEST(a_silent_connection_is_closed_by_its_timeout)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -131,7 +127,7 @@ static void a_silent_connection_is_closed_by_its_timeout(void **state)
     test_cluster_close(&c);
 }
 
-static void too_many_strangers_push_out_the_oldest(void **state)
+TEST(too_many_strangers_push_out_the_oldest)
 {
     enum { MORE = 8 };
     struct test_cluster c;
@@ -153,7 +149,7 @@ static void too_many_strangers_push_out_the_oldest(void **state)
     test_cluster_close(&c);
 }
 
-static void a_peer_of_another_version_gets_an_answer_that_says_so(void **state)
+TEST(a_peer_of_another_version_gets_an_answer_that_says_so)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -192,7 +188,7 @@ static void expect_refusal(struct test_cluster *c, const struct raft_host_config
     test_cluster_close(c);
 }
 
-static void another_cluster_name_is_refused_with_its_reason(void **state)
+TEST(another_cluster_name_is_refused_with_its_reason)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -201,7 +197,7 @@ static void another_cluster_name_is_refused_with_its_reason(void **state)
     expect_refusal(&c, &config, "CLUSTER");
 }
 
-static void another_group_count_is_refused_with_its_reason(void **state)
+TEST(another_group_count_is_refused_with_its_reason)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -210,7 +206,7 @@ static void another_group_count_is_refused_with_its_reason(void **state)
     expect_refusal(&c, &config, "GROUP_COUNT");
 }
 
-static void another_election_timeout_is_refused_with_its_reason(void **state)
+TEST(another_election_timeout_is_refused_with_its_reason)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -228,7 +224,7 @@ static unsigned count_of(const char *text, const char *what)
     return n;
 }
 
-static void a_refused_peer_that_keeps_trying_does_not_flood_the_log(void **state)
+TEST(a_refused_peer_that_keeps_trying_does_not_flood_the_log)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -261,7 +257,7 @@ static void a_refused_peer_that_keeps_trying_does_not_flood_the_log(void **state
 
 /* ---- Names ---- */
 
-static void peers_are_found_by_name_too(void **state)
+TEST(peers_are_found_by_name_too)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -277,7 +273,7 @@ static void peers_are_found_by_name_too(void **state)
     test_cluster_close(&c);
 }
 
-static void addresses_are_host_and_port_with_ipv6_in_brackets(void **state)
+TEST(addresses_are_host_and_port_with_ipv6_in_brackets)
 {
     struct peer_address a;
     assert_true(peer_address_parse("10.0.0.1:9000", &a));
@@ -314,7 +310,7 @@ static void pose_as_node_3(
     buf_deinit(&bytes);
 }
 
-static void no_kind_of_hello_changes_anything_without_a_proof(void **state)
+TEST(no_kind_of_hello_changes_anything_without_a_proof)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -337,7 +333,7 @@ static void no_kind_of_hello_changes_anything_without_a_proof(void **state)
     test_cluster_close(&c);
 }
 
-static void librafts_connections_are_for_old_releases_and_end_when_a_proof_is_required(void **state)
+TEST(librafts_connections_are_for_old_releases_and_end_when_a_proof_is_required)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -367,7 +363,7 @@ static bool is_linked(const struct test_node *n, unsigned peer_id, const char *h
     return last != NULL && strncmp(last + len, how, strlen(how)) == 0;
 }
 
-static void links_follow_the_trust_and_end_with_their_secret(void **state)
+TEST(links_follow_the_trust_and_end_with_their_secret)
 {
     char *dir = test_certificates_create();
     struct test_cluster c;
@@ -392,24 +388,4 @@ static void links_follow_the_trust_and_end_with_their_secret(void **state)
     test_cluster_close(&c);
     peer_trust_deinit(&trust);
     test_certificates_destroy(dir);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(garbage_is_closed_at_once_and_nobody_else_notices),
-        cmocka_unit_test(a_silent_connection_is_closed_by_its_timeout),
-        cmocka_unit_test(too_many_strangers_push_out_the_oldest),
-        cmocka_unit_test(a_peer_of_another_version_gets_an_answer_that_says_so),
-        cmocka_unit_test(another_cluster_name_is_refused_with_its_reason),
-        cmocka_unit_test(another_group_count_is_refused_with_its_reason),
-        cmocka_unit_test(another_election_timeout_is_refused_with_its_reason),
-        cmocka_unit_test(a_refused_peer_that_keeps_trying_does_not_flood_the_log),
-        cmocka_unit_test(peers_are_found_by_name_too),
-        cmocka_unit_test(addresses_are_host_and_port_with_ipv6_in_brackets),
-        cmocka_unit_test(no_kind_of_hello_changes_anything_without_a_proof),
-        cmocka_unit_test(librafts_connections_are_for_old_releases_and_end_when_a_proof_is_required),
-        cmocka_unit_test(links_follow_the_trust_and_end_with_their_secret),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

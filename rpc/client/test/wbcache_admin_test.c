@@ -1,15 +1,11 @@
 /* libwbcache's calls for operators, against nodes that do as a group's leader would: what is asked, by whom
  * it is answered, and how it is shown. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/slot.h"
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -276,7 +272,7 @@ static void move_leaders(struct fixture *f)
     }
 }
 
-static void the_state_of_a_key_is_returned(void **state)
+TEST(the_state_of_a_key_is_returned)
 {
     struct fixture f;
     struct wbcache_key_state key;
@@ -297,7 +293,7 @@ static void the_state_of_a_key_is_returned(void **state)
     stop(&f);
 }
 
-static void the_quarantine_is_listed_over_all_groups_in_steps(void **state)
+TEST(the_quarantine_is_listed_over_all_groups_in_steps)
 {
     struct fixture f;
     struct wbcache_quarantine list = {.count = 2};
@@ -325,7 +321,7 @@ static void the_quarantine_is_listed_over_all_groups_in_steps(void **state)
     stop(&f);
 }
 
-static void a_refused_row_is_returned_with_its_value(void **state)
+TEST(a_refused_row_is_returned_with_its_value)
 {
     struct fixture f;
     struct wbcache_quarantined row;
@@ -351,7 +347,7 @@ static struct wbcache_key *many_keys(void)
     return keys;
 }
 
-static void keys_are_sent_to_the_leaders_of_their_groups(void **state)
+TEST(keys_are_sent_to_the_leaders_of_their_groups)
 {
     struct fixture f;
     uint64_t count = 99;
@@ -373,7 +369,7 @@ static void keys_are_sent_to_the_leaders_of_their_groups(void **state)
 }
 
 /* Long keys: a request is cut by bytes before it is cut by number. */
-static void a_request_is_never_longer_than_a_frame(void **state)
+TEST(a_request_is_never_longer_than_a_frame)
 {
     enum { LONG = 1024, TIMES = 3000 };
     static char text[TIMES][LONG];
@@ -397,7 +393,7 @@ static void a_request_is_never_longer_than_a_frame(void **state)
     stop(&f);
 }
 
-static void settings_are_changed_one_by_one_and_returned_together(void **state)
+TEST(settings_are_changed_one_by_one_and_returned_together)
 {
     struct fixture f;
     struct wbcache_flush_state now;
@@ -422,7 +418,7 @@ static void settings_are_changed_one_by_one_and_returned_together(void **state)
 }
 
 /* A request is retried only if executing it twice is harmless. */
-static void after_a_lost_answer_only_drop_and_acknowledge_are_unknown(void **state)
+TEST(after_a_lost_answer_only_drop_and_acknowledge_are_unknown)
 {
     struct fixture f;
     uint64_t count;
@@ -445,7 +441,7 @@ static void after_a_lost_answer_only_drop_and_acknowledge_are_unknown(void **sta
     stop(&f);
 }
 
-static void an_answer_without_the_requested_data_is_an_error(void **state)
+TEST(an_answer_without_the_requested_data_is_an_error)
 {
     struct fixture f;
     struct wbcache_key_state key;
@@ -462,7 +458,7 @@ static void an_answer_without_the_requested_data_is_an_error(void **state)
     stop(&f);
 }
 
-static void connections_are_set_on_one_node_or_on_each(void **state)
+TEST(connections_are_set_on_one_node_or_on_each)
 {
     struct fixture f;
     start(&f);
@@ -504,7 +500,7 @@ static int on_step(void *data, const struct wbcache_verify *step)
     return ++w->steps == w->stop_at ? WBCACHE_TIMEOUT : WBCACHE_OK;
 }
 
-static void verify_goes_through_all_groups_and_counts(void **state)
+TEST(verify_goes_through_all_groups_and_counts)
 {
     struct fixture f;
     start(&f);
@@ -542,19 +538,17 @@ static void verify_while_a_leader_changes(bool older_nodes)
     stop(&f);
 }
 
-static void when_a_leader_changes_its_group_is_compared_again_and_counted_once(void **state)
+TEST(when_a_leader_changes_its_group_is_compared_again_and_counted_once)
 {
-    (void)state;
     verify_while_a_leader_changes(false);
 }
 
-static void a_comparison_begins_again_when_an_older_node_refuses_its_cursor(void **state)
+TEST(a_comparison_begins_again_when_an_older_node_refuses_its_cursor)
 {
-    (void)state;
     verify_while_a_leader_changes(true);
 }
 
-static void the_callback_can_end_a_verification(void **state)
+TEST(the_callback_can_end_a_verification)
 {
     struct fixture f;
     start(&f);
@@ -577,7 +571,7 @@ static enum fake_action refuse(
     return FAKE_ANSWER;
 }
 
-static void a_write_that_the_database_refuses_is_quarantined(void **state)
+TEST(a_write_that_the_database_refuses_is_quarantined)
 {
     struct plan plan = {0};
     struct fake_cluster cluster;
@@ -600,25 +594,4 @@ static void a_write_that_the_database_refuses_is_quarantined(void **state)
     assert_int_equal(plan.steps, 2);
     wbcache_close(cache);
     fake_cluster_stop(&cluster);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_state_of_a_key_is_returned),
-        cmocka_unit_test(the_quarantine_is_listed_over_all_groups_in_steps),
-        cmocka_unit_test(a_refused_row_is_returned_with_its_value),
-        cmocka_unit_test(keys_are_sent_to_the_leaders_of_their_groups),
-        cmocka_unit_test(a_request_is_never_longer_than_a_frame),
-        cmocka_unit_test(settings_are_changed_one_by_one_and_returned_together),
-        cmocka_unit_test(after_a_lost_answer_only_drop_and_acknowledge_are_unknown),
-        cmocka_unit_test(an_answer_without_the_requested_data_is_an_error),
-        cmocka_unit_test(connections_are_set_on_one_node_or_on_each),
-        cmocka_unit_test(verify_goes_through_all_groups_and_counts),
-        cmocka_unit_test(when_a_leader_changes_its_group_is_compared_again_and_counted_once),
-        cmocka_unit_test(a_comparison_begins_again_when_an_older_node_refuses_its_cursor),
-        cmocka_unit_test(the_callback_can_end_a_verification),
-        cmocka_unit_test(a_write_that_the_database_refuses_is_quarantined),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

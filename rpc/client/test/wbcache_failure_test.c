@@ -1,15 +1,11 @@
 /* libwbcache against nodes that redirect, refuse, fall silent and die: what is retried, and what is
  * UNKNOWN. Without sessions; see wbcache_session_test.c for those. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -140,9 +136,8 @@ static int get(struct fixture *f)
     return code;
 }
 
-static void a_redirect_is_followed_at_once_and_remembered(void **state)
+TEST(a_redirect_is_followed_at_once_and_remembered)
 {
-    (void)state;
     struct fixture f = {.plan = {.leader = 2, .name_leader = true}};
     start(&f, leader_only, 10000);
     assert_int_equal(set(&f), WBCACHE_OK);
@@ -162,9 +157,8 @@ static enum fake_action abdicate(
     return leader_only(node, request, response);
 }
 
-static void after_a_redirect_without_a_leader_the_topology_is_asked(void **state)
+TEST(after_a_redirect_without_a_leader_the_topology_is_asked)
 {
-    (void)state;
     struct fixture f = {.plan = {.leader = 3}};
     start(&f, abdicate, 10000);
     assert_int_equal(set(&f), WBCACHE_OK);
@@ -173,9 +167,8 @@ static void after_a_redirect_without_a_leader_the_topology_is_asked(void **state
     stop(&f);
 }
 
-static void nodes_that_redirect_to_each_other_are_not_asked_without_pauses(void **state)
+TEST(nodes_that_redirect_to_each_other_are_not_asked_without_pauses)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 1000000}};
     start(&f, ping_pong, 300);
     int code = set(&f);
@@ -191,9 +184,8 @@ static void nodes_that_redirect_to_each_other_are_not_asked_without_pauses(void 
     stop(&g);
 }
 
-static void calls_wait_until_a_leader_is_known(void **state)
+TEST(calls_wait_until_a_leader_is_known)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 0}};
     char addresses[128];
     struct wbcache_options options = {.deadline_ms = OPEN_MS, .no_sessions = true};
@@ -215,9 +207,8 @@ static void calls_wait_until_a_leader_is_known(void **state)
     stop(&f);
 }
 
-static void refused_writes_are_retried(void **state)
+TEST(refused_writes_are_retried)
 {
-    (void)state;
     const int rows[] = {WBCACHE_UNAVAILABLE, WBCACHE_OVERLOADED, WBCACHE_SHUTTING_DOWN, WBCACHE_NO_SPACE};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fixture f = {.plan = {.fail_first = 3, .status = rows[i]}};
@@ -228,9 +219,8 @@ static void refused_writes_are_retried(void **state)
     }
 }
 
-static void an_overloaded_node_gets_the_pause_that_it_asks_for(void **state)
+TEST(an_overloaded_node_gets_the_pause_that_it_asks_for)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 1, .status = WBCACHE_OVERLOADED, .retry_after_ms = 150}};
     start(&f, fail_then_serve, 10000);
     assert_int_equal(set(&f), WBCACHE_OK);
@@ -244,9 +234,8 @@ static void an_overloaded_node_gets_the_pause_that_it_asks_for(void **state)
     stop(&g);
 }
 
-static void permanent_errors_are_not_retried(void **state)
+TEST(permanent_errors_are_not_retried)
 {
-    (void)state;
     const int rows[] = {
         WBCACHE_HALTED, WBCACHE_DATABASE_DOWN, WBCACHE_INVALID, WBCACHE_TOO_BIG, WBCACHE_UNKNOWN};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -258,9 +247,8 @@ static void permanent_errors_are_not_retried(void **state)
     }
 }
 
-static void after_a_lost_connection_a_write_is_unknown_and_a_read_is_retried(void **state)
+TEST(after_a_lost_connection_a_write_is_unknown_and_a_read_is_retried)
 {
-    (void)state;
     for (int garbage = 0; garbage < 2; garbage++) {
         enum fake_action action = garbage ? FAKE_GARBAGE : FAKE_DROP;
         struct fixture f = {.plan = {.fail_first = 1, .action = action}};
@@ -278,9 +266,8 @@ static void after_a_lost_connection_a_write_is_unknown_and_a_read_is_retried(voi
     }
 }
 
-static void writes_without_an_answer_before_a_goodbye_are_retried(void **state)
+TEST(writes_without_an_answer_before_a_goodbye_are_retried)
 {
-    (void)state;
     enum { WRITES = 20 };
     struct fixture f = {.plan = {.fail_first = 1, .action = FAKE_GOODBYE}};
     start(&f, fail_then_serve, 10000);
@@ -315,9 +302,8 @@ static enum fake_action leave(
     return FAKE_GOODBYE;
 }
 
-static void after_a_goodbye_the_client_finds_the_next_leader(void **state)
+TEST(after_a_goodbye_the_client_finds_the_next_leader)
 {
-    (void)state;
     struct fixture f = {0};
     start(&f, leave, 10000);
     assert_int_equal(set(&f), WBCACHE_OK);
@@ -327,9 +313,8 @@ static void after_a_goodbye_the_client_finds_the_next_leader(void **state)
     stop(&f);
 }
 
-static void a_goodbye_on_an_idle_connection_does_not_disturb_the_next_write(void **state)
+TEST(a_goodbye_on_an_idle_connection_does_not_disturb_the_next_write)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 0}};
     start(&f, fail_then_serve, 10000);
     assert_int_equal(set(&f), WBCACHE_OK);
@@ -344,9 +329,8 @@ static void a_goodbye_on_an_idle_connection_does_not_disturb_the_next_write(void
     stop(&f);
 }
 
-static void a_read_with_an_unknown_result_is_retried(void **state)
+TEST(a_read_with_an_unknown_result_is_retried)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 2, .status = WBCACHE_UNKNOWN}};
     start(&f, fail_then_serve, 10000);
     assert_int_equal(get(&f), WBCACHE_OK);
@@ -354,9 +338,8 @@ static void a_read_with_an_unknown_result_is_retried(void **state)
     stop(&f);
 }
 
-static void a_connection_closed_while_idle_does_not_disturb_the_next_write(void **state)
+TEST(a_connection_closed_while_idle_does_not_disturb_the_next_write)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 0}};
     start(&f, fail_then_serve, 10000);
     assert_int_equal(set(&f), WBCACHE_OK);
@@ -377,9 +360,8 @@ static enum fake_action silence(
     return node->id == 1 ? FAKE_SILENCE : FAKE_ANSWER;
 }
 
-static void a_deadline_is_kept_and_sent_to_the_node(void **state)
+TEST(a_deadline_is_kept_and_sent_to_the_node)
 {
-    (void)state;
     struct fixture f = {0};
     start(&f, silence, 120);
     for (int write = 0; write < 2; write++) {
@@ -394,9 +376,8 @@ static void a_deadline_is_kept_and_sent_to_the_node(void **state)
     stop(&f);
 }
 
-static void a_paused_leader_blocks_neither_reads_nor_new_writes(void **state)
+TEST(a_paused_leader_blocks_neither_reads_nor_new_writes)
 {
-    (void)state;
     struct fixture f = {0};
     struct wbcache_reply reply;
     char before, after;
@@ -419,9 +400,8 @@ static void a_paused_leader_blocks_neither_reads_nor_new_writes(void **state)
     stop(&f);
 }
 
-static void one_slow_call_does_not_make_a_node_suspect(void **state)
+TEST(one_slow_call_does_not_make_a_node_suspect)
 {
-    (void)state;
     struct fixture f = {0};
     struct wbcache_reply reply;
     start(&f, silence, 3000);
@@ -442,9 +422,8 @@ static enum fake_action answer_big(
     return FAKE_ANSWER;
 }
 
-static void an_answer_that_comes_slowly_is_requested_only_once(void **state)
+TEST(an_answer_that_comes_slowly_is_requested_only_once)
 {
-    (void)state;
     struct fixture f = {0};
     start(&f, answer_big, 10000);
     f.cluster.nodes[0].slow = true;
@@ -464,9 +443,8 @@ static uint64_t processor_ms(void)
     return (uint64_t)t.tv_sec * 1000 + (uint64_t)t.tv_nsec / 1000000;
 }
 
-static void waiting_costs_no_processor_time(void **state)
+TEST(waiting_costs_no_processor_time)
 {
-    (void)state;
     struct fixture f = {0};
     struct wbcache_reply reply;
     start(&f, silence, 600);
@@ -485,9 +463,8 @@ static void waiting_costs_no_processor_time(void **state)
     stop(&f);
 }
 
-static void a_stopped_seed_does_not_prevent_opening(void **state)
+TEST(a_stopped_seed_does_not_prevent_opening)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 0}};
     char addresses[128];
     fake_cluster_start(&f.cluster, 1, fail_then_serve, &f.plan);
@@ -499,9 +476,8 @@ static void a_stopped_seed_does_not_prevent_opening(void **state)
     stop(&f);
 }
 
-static void no_node_at_all_is_unavailable_by_the_deadline(void **state)
+TEST(no_node_at_all_is_unavailable_by_the_deadline)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 0}};
     start(&f, fail_then_serve, 300);
     for (int i = 0; i < FAKE_NODES; i++) {
@@ -521,9 +497,8 @@ static void no_node_at_all_is_unavailable_by_the_deadline(void **state)
 
 /* Failover: the leader dies with writes under way; the next ones must not wait longer than for a new leader.
  */
-static void after_a_leader_dies_writes_continue_at_the_next_one(void **state)
+TEST(after_a_leader_dies_writes_continue_at_the_next_one)
 {
-    (void)state;
     struct fixture f = {.plan = {.fail_first = 0}};
     start(&f, fail_then_serve, 10000);
     for (int i = 0; i < 100; i++) {
@@ -539,32 +514,4 @@ static void after_a_leader_dies_writes_continue_at_the_next_one(void **state)
     assert_int_equal(set(&f), WBCACHE_OK);
     print_message("failover seen by the client after %llu ms\n", (unsigned long long)(now_ms() - begin));
     stop(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_redirect_is_followed_at_once_and_remembered),
-        cmocka_unit_test(after_a_redirect_without_a_leader_the_topology_is_asked),
-        cmocka_unit_test(nodes_that_redirect_to_each_other_are_not_asked_without_pauses),
-        cmocka_unit_test(calls_wait_until_a_leader_is_known),
-        cmocka_unit_test(refused_writes_are_retried),
-        cmocka_unit_test(an_overloaded_node_gets_the_pause_that_it_asks_for),
-        cmocka_unit_test(permanent_errors_are_not_retried),
-        cmocka_unit_test(after_a_lost_connection_a_write_is_unknown_and_a_read_is_retried),
-        cmocka_unit_test(writes_without_an_answer_before_a_goodbye_are_retried),
-        cmocka_unit_test(after_a_goodbye_the_client_finds_the_next_leader),
-        cmocka_unit_test(a_goodbye_on_an_idle_connection_does_not_disturb_the_next_write),
-        cmocka_unit_test(a_read_with_an_unknown_result_is_retried),
-        cmocka_unit_test(a_connection_closed_while_idle_does_not_disturb_the_next_write),
-        cmocka_unit_test(a_deadline_is_kept_and_sent_to_the_node),
-        cmocka_unit_test(a_paused_leader_blocks_neither_reads_nor_new_writes),
-        cmocka_unit_test(one_slow_call_does_not_make_a_node_suspect),
-        cmocka_unit_test(an_answer_that_comes_slowly_is_requested_only_once),
-        cmocka_unit_test(waiting_costs_no_processor_time),
-        cmocka_unit_test(a_stopped_seed_does_not_prevent_opening),
-        cmocka_unit_test(no_node_at_all_is_unavailable_by_the_deadline),
-        cmocka_unit_test(after_a_leader_dies_writes_continue_at_the_next_one),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

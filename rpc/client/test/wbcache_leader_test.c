@@ -1,14 +1,10 @@
 /* libwbcache's sessions while leaders come, go, stop and forget: a write keeps its session and its number at
  * the next leader, calls keep their order, and nothing waits longer than it must. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -120,9 +116,8 @@ static enum fake_action take_and_die(
     return FAKE_ANSWER;
 }
 
-static void a_retry_at_the_next_leader_has_the_same_sequence_number(void **state)
+TEST(a_retry_at_the_next_leader_has_the_same_sequence_number)
 {
-    (void)state;
     struct fixture f = {0};
     start(&f, take_and_die, 10000);
     for (int i = 0; i < 4; i++) {
@@ -163,9 +158,8 @@ static enum fake_action refuse_a_until_d(
     return FAKE_ANSWER;
 }
 
-static void each_write_names_the_first_sequence_that_is_still_pending(void **state)
+TEST(each_write_names_the_first_sequence_that_is_still_pending)
 {
-    (void)state;
     struct fixture f = {.plan = {.refuse = 1}};
     struct wbcache_reply reply;
     start(&f, refuse_a_until_d, 10000);
@@ -201,9 +195,8 @@ static enum fake_action answer_unless_node_one(
 
 /* The leader is stopped with a write in its hands, and another one leads: the write goes there, long before
  * its deadline. Without it, it would be unknown then. */
-static void a_write_pending_at_a_stopped_leader_moves_to_the_next_one(void **state)
+TEST(a_write_pending_at_a_stopped_leader_moves_to_the_next_one)
 {
-    (void)state;
     for (int flushed = 0; flushed < 2; flushed++) {
         struct fixture f = {0};
         struct wbcache_reply reply;
@@ -255,9 +248,8 @@ static enum fake_action drop_then_refuse(
     return FAKE_ANSWER;
 }
 
-static void after_a_lost_answer_refusals_of_retries_are_not_reported(void **state)
+TEST(after_a_lost_answer_refusals_of_retries_are_not_reported)
 {
-    (void)state;
     const int rows[] = {WBCACHE_OVERLOADED, WBCACHE_TIMEOUT, WBCACHE_NOT_LEADER, WBCACHE_UNAVAILABLE,
         WBCACHE_DATABASE_DOWN, WBCACHE_NO_SPACE, WBCACHE_HALTED, WBCACHE_CORRUPT};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -273,9 +265,8 @@ static void after_a_lost_answer_refusals_of_retries_are_not_reported(void **stat
     }
 }
 
-static void the_answer_to_a_retry_is_the_result(void **state)
+TEST(the_answer_to_a_retry_is_the_result)
 {
-    (void)state;
     const int rows[] = {
         WBCACHE_NOT_A_NUMBER, WBCACHE_OUT_OF_RANGE, WBCACHE_WRONG_TYPE, WBCACHE_TOO_BIG, WBCACHE_INVALID};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -310,9 +301,8 @@ static enum fake_action refuse_openings(
 }
 
 /* Many writes wait for a session that no node opens. Each of them ends at its own deadline. */
-static void writes_without_a_session_end_at_their_deadline(void **state)
+TEST(writes_without_a_session_end_at_their_deadline)
 {
-    (void)state;
     const int rows[] = {WBCACHE_NOT_LEADER, WBCACHE_UNAVAILABLE, WBCACHE_OVERLOADED, WBCACHE_NO_SPACE};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct fixture f = {.plan = {.opening_status = rows[i]}};
@@ -336,9 +326,8 @@ static void writes_without_a_session_end_at_their_deadline(void **state)
 }
 
 /* A write that came late is not ended by the deadline of the opening that an earlier one began. */
-static void a_write_can_wait_longer_than_the_request_for_its_session(void **state)
+TEST(a_write_can_wait_longer_than_the_request_for_its_session)
 {
-    (void)state;
     struct fixture f = {.plan = {.opening_status = WBCACHE_NOT_LEADER}};
     struct wbcache_reply reply;
     char first, second;
@@ -365,9 +354,8 @@ static void a_write_can_wait_longer_than_the_request_for_its_session(void **stat
     stop(&f);
 }
 
-static void opening_a_session_is_not_retried_before_the_requested_pause(void **state)
+TEST(opening_a_session_is_not_retried_before_the_requested_pause)
 {
-    (void)state;
     struct fixture f = {.plan = {.opening_status = WBCACHE_OVERLOADED, .retry_after_ms = 60000}};
     start(&f, refuse_openings, 200);
     pthread_mutex_lock(&f.cluster.lock);
@@ -378,9 +366,8 @@ static void opening_a_session_is_not_retried_before_the_requested_pause(void **s
     stop(&f);
 }
 
-static void the_error_says_why_a_session_cannot_be_opened(void **state)
+TEST(the_error_says_why_a_session_cannot_be_opened)
 {
-    (void)state;
     struct fixture f = {.plan = {.opening_status = WBCACHE_HALTED}};
     start(&f, refuse_openings, 10000);
     pthread_mutex_lock(&f.cluster.lock);
@@ -408,9 +395,8 @@ static enum fake_action forget(
     return FAKE_ANSWER;
 }
 
-static void writes_of_an_expired_session_keep_their_order_in_the_new_one(void **state)
+TEST(writes_of_an_expired_session_keep_their_order_in_the_new_one)
 {
-    (void)state;
     static const char *const keys[] = {"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"};
     enum { N = sizeof keys / sizeof keys[0] };
     for (int round = 0; round < 10; round++) {
@@ -442,31 +428,12 @@ static void writes_of_an_expired_session_keep_their_order_in_the_new_one(void **
 }
 
 /* Each new session is forgotten before its first write: the nodes are not asked without a pause. */
-static void sessions_that_expire_at_once_are_opened_with_pauses(void **state)
+TEST(sessions_that_expire_at_once_are_opened_with_pauses)
 {
-    (void)state;
     struct fixture f = {.plan = {.forgotten = UINT64_MAX}};
     start(&f, forget, 300);
     assert_int_equal(set(&f, "k"), WBCACHE_UNAVAILABLE);
     assert_true(f.cluster.sessions >= 2);
     assert_true(f.cluster.sessions < 100); /* pauses of 5 ms at least */
     stop(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_retry_at_the_next_leader_has_the_same_sequence_number),
-        cmocka_unit_test(each_write_names_the_first_sequence_that_is_still_pending),
-        cmocka_unit_test(a_write_pending_at_a_stopped_leader_moves_to_the_next_one),
-        cmocka_unit_test(after_a_lost_answer_refusals_of_retries_are_not_reported),
-        cmocka_unit_test(the_answer_to_a_retry_is_the_result),
-        cmocka_unit_test(writes_without_a_session_end_at_their_deadline),
-        cmocka_unit_test(a_write_can_wait_longer_than_the_request_for_its_session),
-        cmocka_unit_test(opening_a_session_is_not_retried_before_the_requested_pause),
-        cmocka_unit_test(the_error_says_why_a_session_cannot_be_opened),
-        cmocka_unit_test(writes_of_an_expired_session_keep_their_order_in_the_new_one),
-        cmocka_unit_test(sessions_that_expire_at_once_are_opened_with_pauses),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

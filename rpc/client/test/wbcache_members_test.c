@@ -1,11 +1,7 @@
 /* A handle follows the list of nodes. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -40,7 +36,7 @@ static size_t known_after_reconnect(struct fake_cluster *c, struct wbcache *cach
     return known_nodes(cache);
 }
 
-static void new_nodes_are_learnt_unasked_and_only_a_newer_list_drops_them(void **state)
+TEST(new_nodes_are_learnt_unasked_and_only_a_newer_list_drops_them)
 {
     struct fake_cluster c;
     struct wbcache *cache;
@@ -60,12 +56,4 @@ static void new_nodes_are_learnt_unasked_and_only_a_newer_list_drops_them(void *
     assert_int_equal(known_after_reconnect(&c, cache), 3);
     wbcache_close(cache);
     fake_cluster_stop(&c);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(new_nodes_are_learnt_unasked_and_only_a_newer_list_drops_them),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,16 +2,12 @@
  * would hang the test. */
 #include <netdb.h>
 #include <semaphore.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -69,7 +65,7 @@ static int set_patiently(struct wbcache *cache)
     return wbcache_set(cache, "k", 1, "v", 1, NULL);
 }
 
-static void neither_a_deadline_nor_the_close_waits_for_the_name_server(void **state)
+TEST_WITH(neither_a_deadline_nor_the_close_waits_for_the_name_server, setup, teardown)
 {
     struct wbcache *cache;
     assert_int_equal(wbcache_open(&cache, named, &impatient), WBCACHE_UNAVAILABLE);
@@ -78,7 +74,7 @@ static void neither_a_deadline_nor_the_close_waits_for_the_name_server(void **st
     answer_question();
 }
 
-static void a_node_with_an_ip_address_serves_meanwhile(void **state)
+TEST_WITH(a_node_with_an_ip_address_serves_meanwhile, setup, teardown)
 {
     char both[128];
     snprintf(both, sizeof both, "%s,%s", named, cluster.nodes[1].address);
@@ -90,7 +86,7 @@ static void a_node_with_an_ip_address_serves_meanwhile(void **state)
     answer_question();
 }
 
-static void an_answer_that_comes_after_the_connect_timeout_is_used(void **state)
+TEST_WITH(an_answer_that_comes_after_the_connect_timeout_is_used, setup, teardown)
 {
     struct wbcache *cache;
     const struct wbcache_options options = {.deadline_ms = 1300};
@@ -100,7 +96,7 @@ static void an_answer_that_comes_after_the_connect_timeout_is_used(void **state)
     wbcache_close(cache);
 }
 
-static void the_child_of_a_fork_asks_again(void **state)
+TEST_WITH(the_child_of_a_fork_asks_again, setup, teardown)
 {
     struct wbcache *cache;
     assert_int_equal(
@@ -117,17 +113,4 @@ static void the_child_of_a_fork_asks_again(void **state)
     wbcache_close(cache);
     sem_post(&asked);
     answer_question();
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            neither_a_deadline_nor_the_close_waits_for_the_name_server, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_node_with_an_ip_address_serves_meanwhile, setup, teardown),
-        cmocka_unit_test_setup_teardown(
-            an_answer_that_comes_after_the_connect_timeout_is_used, setup, teardown),
-        cmocka_unit_test_setup_teardown(the_child_of_a_fork_asks_again, setup, teardown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,9 @@
 /* libwbcache's operations: what each puts on the wire, and what its answer becomes. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -112,9 +108,8 @@ static enum fake_action check(
 #define KEY   .key = "k", .key_len = 1
 #define VALUE .value = "value", .value_len = 5
 
-static void every_option_of_an_operation_is_sent(void **state)
+TEST(every_option_of_an_operation_is_sent)
 {
-    (void)state;
     const struct wanted rows[] = {
         {.op = {.kind = WBCACHE_OP_GET, KEY}, .op_case = WBRPC__REQUEST__OP_GET},
         {.op = {.kind = WBCACHE_OP_GET, KEY, .stale = true}, .op_case = WBRPC__REQUEST__OP_GET},
@@ -194,9 +189,8 @@ static void every_option_of_an_operation_is_sent(void **state)
     fake_cluster_stop(&cluster);
 }
 
-static void an_invalid_operation_is_not_sent(void **state)
+TEST(an_invalid_operation_is_not_sent)
 {
-    (void)state;
     const struct wbcache_op rows[] = {
         {.kind = (enum wbcache_op_kind)99, KEY},
         {.kind = WBCACHE_OP_SET, KEY, VALUE, .condition = (enum wbcache_condition)4},
@@ -247,9 +241,8 @@ static enum fake_action answer_fully(
     return FAKE_ANSWER;
 }
 
-static void every_field_of_an_answer_is_returned(void **state)
+TEST(every_field_of_an_answer_is_returned)
 {
-    (void)state;
     struct fake_cluster cluster;
     struct wbcache_result result;
     fake_cluster_start(&cluster, 1, answer_fully, NULL);
@@ -295,9 +288,8 @@ static enum fake_action fail_condition(
     return FAKE_ANSWER;
 }
 
-static void a_failed_condition_returns_the_present_version(void **state)
+TEST(a_failed_condition_returns_the_present_version)
 {
-    (void)state;
     struct fake_cluster cluster;
     struct wbcache_result result;
     int status = WBCACHE_CONDITION_FAILED;
@@ -349,9 +341,8 @@ static enum fake_action delete_some(
     return FAKE_ANSWER;
 }
 
-static void mdel_returns_for_each_key_whether_it_existed(void **state)
+TEST(mdel_returns_for_each_key_whether_it_existed)
 {
-    (void)state;
     enum { N = 60 };
     struct fake_cluster cluster;
     struct wbcache_item items[N] = {0};
@@ -398,9 +389,8 @@ static enum fake_action flush_only_group_zero(
     return FAKE_ANSWER;
 }
 
-static void waiting_for_the_flush_returns_the_flushed_index(void **state)
+TEST(waiting_for_the_flush_returns_the_flushed_index)
 {
-    (void)state;
     struct fake_cluster cluster;
     uint64_t flushed = 1;
     fake_cluster_start(&cluster, 2, flush_only_group_zero, NULL);
@@ -426,9 +416,8 @@ static enum fake_action silent(
     return FAKE_SILENCE;
 }
 
-static void a_wait_without_an_answer_is_not_flushed_at_the_deadline(void **state)
+TEST(a_wait_without_an_answer_is_not_flushed_at_the_deadline)
 {
-    (void)state;
     struct fake_cluster cluster;
     uint64_t flushed = 1;
     fake_cluster_start(&cluster, 1, silent, NULL);
@@ -440,9 +429,8 @@ static void a_wait_without_an_answer_is_not_flushed_at_the_deadline(void **state
     fake_cluster_stop(&cluster);
 }
 
-static void a_wait_at_a_suspect_node_is_not_flushed_at_the_deadline(void **state)
+TEST(a_wait_at_a_suspect_node_is_not_flushed_at_the_deadline)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 1, silent, NULL);
     struct wbcache *cache = open_cache(&cluster, 1000);
@@ -465,9 +453,8 @@ static enum fake_action flush_at_node_two(
 }
 
 /* The flush waits at a leader that is stopped: it goes on at the next one. */
-static void a_flush_moves_away_from_a_stopped_leader(void **state)
+TEST(a_flush_moves_away_from_a_stopped_leader)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 1, flush_at_node_two, NULL);
     struct wbcache *cache = open_cache(&cluster, 8000);
@@ -497,9 +484,8 @@ static enum fake_action stale_by_followers(
     return FAKE_ANSWER;
 }
 
-static void stale_reads_take_turns_between_followers_that_can_answer(void **state)
+TEST(stale_reads_take_turns_between_followers_that_can_answer)
 {
-    (void)state;
     struct fake_cluster cluster;
     unsigned cannot = 0;
     struct wbcache_op op = {.kind = WBCACHE_OP_GET, KEY, .stale = true};
@@ -534,9 +520,8 @@ static void stale_reads_take_turns_between_followers_that_can_answer(void **stat
     fake_cluster_stop(&cluster);
 }
 
-static void stale_reads_need_no_leader(void **state)
+TEST(stale_reads_need_no_leader)
 {
-    (void)state;
     struct fake_cluster cluster;
     unsigned cannot = 0;
     struct wbcache_op op = {.kind = WBCACHE_OP_GET, KEY, .stale = true};
@@ -549,22 +534,4 @@ static void stale_reads_need_no_leader(void **state)
     assert_int_equal(wbcache_do(cache, &op, NULL), WBCACHE_OK);
     wbcache_close(cache);
     fake_cluster_stop(&cluster);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_option_of_an_operation_is_sent),
-        cmocka_unit_test(an_invalid_operation_is_not_sent),
-        cmocka_unit_test(every_field_of_an_answer_is_returned),
-        cmocka_unit_test(a_failed_condition_returns_the_present_version),
-        cmocka_unit_test(mdel_returns_for_each_key_whether_it_existed),
-        cmocka_unit_test(waiting_for_the_flush_returns_the_flushed_index),
-        cmocka_unit_test(a_wait_without_an_answer_is_not_flushed_at_the_deadline),
-        cmocka_unit_test(a_wait_at_a_suspect_node_is_not_flushed_at_the_deadline),
-        cmocka_unit_test(a_flush_moves_away_from_a_stopped_leader),
-        cmocka_unit_test(stale_reads_take_turns_between_followers_that_can_answer),
-        cmocka_unit_test(stale_reads_need_no_leader),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,9 @@
 /* libwbcache's scans, against nodes that keep cursors of their own and refuse each other's. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -123,9 +119,8 @@ static void assert_seen(const struct fixture *f, unsigned groups, unsigned times
     }
 }
 
-static void a_scan_returns_every_key_of_every_group(void **state)
+TEST(a_scan_returns_every_key_of_every_group)
 {
-    (void)state;
     struct fixture f = {0};
     start(&f, 3);
     scan_all(&f);
@@ -148,22 +143,19 @@ static void scan_while_a_leader_changes(bool older_nodes)
     stop(&f);
 }
 
-static void when_a_leader_changes_the_scan_of_its_group_begins_again(void **state)
+TEST(when_a_leader_changes_the_scan_of_its_group_begins_again)
 {
-    (void)state;
     scan_while_a_leader_changes(false);
 }
 
-static void a_scan_begins_again_when_an_older_node_refuses_its_cursor(void **state)
+TEST(a_scan_begins_again_when_an_older_node_refuses_its_cursor)
 {
-    (void)state;
     scan_while_a_leader_changes(true);
 }
 
 /* Stale scans may be answered by any node; but one that goes from node to node would never get anywhere. */
-static void a_stale_scan_stays_with_the_node_that_it_began_at(void **state)
+TEST(a_stale_scan_stays_with_the_node_that_it_began_at)
 {
-    (void)state;
     struct fixture f = {.plan = {.stale = true}};
     start(&f, 3);
     unsigned all = 0;
@@ -180,9 +172,8 @@ static void a_stale_scan_stays_with_the_node_that_it_began_at(void **state)
     stop(&f);
 }
 
-static void a_stale_scan_continues_at_another_node_when_its_node_is_lost(void **state)
+TEST(a_stale_scan_continues_at_another_node_when_its_node_is_lost)
 {
-    (void)state;
     struct fixture f = {.plan = {.stale = true}};
     struct wbcache_scan scan = {.stale = true};
     start(&f, 1);
@@ -207,9 +198,8 @@ static void a_stale_scan_continues_at_another_node_when_its_node_is_lost(void **
     stop(&f);
 }
 
-static void invalid_scans_are_refused(void **state)
+TEST(invalid_scans_are_refused)
 {
-    (void)state;
     struct fixture f = {0};
     start(&f, 1);
     struct wbcache_scan scan = {.prefix_len = 1};
@@ -218,17 +208,4 @@ static void invalid_scans_are_refused(void **state)
     assert_int_equal(wbcache_scan(f.cache, &scan), WBCACHE_INVALID);
     assert_int_equal(f.plan.steps, 0);
     stop(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_scan_returns_every_key_of_every_group),
-        cmocka_unit_test(when_a_leader_changes_the_scan_of_its_group_begins_again),
-        cmocka_unit_test(a_scan_begins_again_when_an_older_node_refuses_its_cursor),
-        cmocka_unit_test(a_stale_scan_stays_with_the_node_that_it_began_at),
-        cmocka_unit_test(a_stale_scan_continues_at_another_node_when_its_node_is_lost),
-        cmocka_unit_test(invalid_scans_are_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

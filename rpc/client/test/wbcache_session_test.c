@@ -1,14 +1,10 @@
 /* libwbcache's sessions, against nodes that remember what they executed: writes are tried again until their
  * outcome is known, and executed once. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -133,9 +129,8 @@ static int incr(struct fixture *f, int64_t *sum)
     return wbcache_incr(f->cache, "n", 1, 1, sum, NULL);
 }
 
-static void writes_have_rising_numbers_in_one_session(void **state)
+TEST(writes_have_rising_numbers_in_one_session)
 {
-    (void)state;
     struct fixture f;
     int64_t sum = 0;
     start(&f, &(struct memory){0}, 10000, 0);
@@ -150,9 +145,8 @@ static void writes_have_rising_numbers_in_one_session(void **state)
     stop(&f);
 }
 
-static void a_handle_that_only_reads_opens_no_session(void **state)
+TEST(a_handle_that_only_reads_opens_no_session)
 {
-    (void)state;
     struct fixture f;
     bool exists;
     start(&f, &(struct memory){0}, 10000, 0);
@@ -161,9 +155,8 @@ static void a_handle_that_only_reads_opens_no_session(void **state)
     stop(&f);
 }
 
-static void a_write_whose_answer_is_lost_is_executed_once(void **state)
+TEST(a_write_whose_answer_is_lost_is_executed_once)
 {
-    (void)state;
     const struct {
         enum fake_action action;
         int status;
@@ -194,9 +187,8 @@ static void a_write_whose_answer_is_lost_is_executed_once(void **state)
     }
 }
 
-static void after_an_unknown_result_a_refusal_is_not_reported(void **state)
+TEST(after_an_unknown_result_a_refusal_is_not_reported)
 {
-    (void)state;
     struct fixture f;
     int64_t sum = 0;
     /* Executed, and the answer lost; then nothing but refusals. */
@@ -220,9 +212,8 @@ static void after_an_unknown_result_a_refusal_is_not_reported(void **state)
     stop(&f);
 }
 
-static void an_expired_session_is_replaced(void **state)
+TEST(an_expired_session_is_replaced)
 {
-    (void)state;
     struct fixture f;
     int64_t sum = 0;
     start(&f, &(struct memory){0}, 10000, 0);
@@ -251,9 +242,8 @@ static enum fake_action forget_after_executing(
     return FAKE_ANSWER;
 }
 
-static void a_write_that_may_be_done_is_unknown_when_its_session_expires(void **state)
+TEST(a_write_that_may_be_done_is_unknown_when_its_session_expires)
 {
-    (void)state;
     struct fixture f;
     int64_t sum = 0;
     start(&f, &(struct memory){0}, 10000, 0);
@@ -265,9 +255,8 @@ static void a_write_that_may_be_done_is_unknown_when_its_session_expires(void **
     stop(&f);
 }
 
-static void later_calls_do_not_overtake_the_first_write(void **state)
+TEST(later_calls_do_not_overtake_the_first_write)
 {
-    (void)state;
     struct fixture f;
     struct wbcache_reply reply;
     static char tags[6];
@@ -285,9 +274,8 @@ static void later_calls_do_not_overtake_the_first_write(void **state)
     stop(&f);
 }
 
-static void increments_are_counted_once_though_connections_are_lost(void **state)
+TEST(increments_are_counted_once_though_connections_are_lost)
 {
-    (void)state;
     enum { N = 10000, WINDOW = 256 };
     for (int executed = 0; executed < 2; executed++) { /* what goes wrong: the answer, or the request */
         struct fixture f;
@@ -337,9 +325,8 @@ static enum fake_action flushed_by_the_next_leader(
     return FAKE_ANSWER;
 }
 
-static void a_write_with_level_flushed_waits_at_the_next_leader(void **state)
+TEST(a_write_with_level_flushed_waits_at_the_next_leader)
 {
-    (void)state;
     struct wbcache_op op = {
         .kind = WBCACHE_OP_INCR, .key = "n", .key_len = 1, .delta = 1, .level = WBCACHE_FLUSHED};
     for (int never = 0; never < 2; never++) {
@@ -364,10 +351,9 @@ static void a_write_with_level_flushed_waits_at_the_next_leader(void **state)
 }
 
 /* As from a busy machine, or through a slow link. */
-static void a_request_that_is_received_slowly_is_sent_only_once(void **state)
+TEST(a_request_that_is_received_slowly_is_sent_only_once)
 {
     enum { MIB = 1024 * 1024 };
-    (void)state;
     struct fixture f;
     char *value = calloc(1, MIB);
     start(&f, &(struct memory){0}, 10000, 0);
@@ -394,7 +380,7 @@ static enum fake_action older_node(
     return m->tries++ == 0 ? FAKE_DROP : FAKE_ANSWER;
 }
 
-static void an_older_node_cannot_deny_an_earlier_write_to_a_hash(void **state)
+TEST(an_older_node_cannot_deny_an_earlier_write_to_a_hash)
 {
     struct fixture f;
     start(&f, &(struct memory){0}, 10000, 0);
@@ -413,22 +399,4 @@ static void an_older_node_cannot_deny_an_earlier_write_to_a_hash(void **state)
     assert_int_equal(code, WBCACHE_INVALID);
     assert_non_null(strstr(wbcache_errmsg(f.cache), "its end"));
     stop(&f);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(writes_have_rising_numbers_in_one_session),
-        cmocka_unit_test(a_handle_that_only_reads_opens_no_session),
-        cmocka_unit_test(a_write_whose_answer_is_lost_is_executed_once),
-        cmocka_unit_test(after_an_unknown_result_a_refusal_is_not_reported),
-        cmocka_unit_test(an_expired_session_is_replaced),
-        cmocka_unit_test(a_write_that_may_be_done_is_unknown_when_its_session_expires),
-        cmocka_unit_test(later_calls_do_not_overtake_the_first_write),
-        cmocka_unit_test(increments_are_counted_once_though_connections_are_lost),
-        cmocka_unit_test(a_write_with_level_flushed_waits_at_the_next_leader),
-        cmocka_unit_test(a_request_that_is_received_slowly_is_sent_only_once),
-        cmocka_unit_test(an_older_node_cannot_deny_an_earlier_write_to_a_hash),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

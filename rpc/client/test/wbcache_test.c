@@ -1,14 +1,10 @@
 /* libwbcache against nodes that work: successful calls, and refused arguments. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/limits.h"
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 #include "rpc/client/wbcache.h"
 
@@ -29,9 +25,8 @@ static struct wbcache *open_cache(struct fake_cluster *cluster, unsigned deadlin
     return cache;
 }
 
-static void one_key_is_set_read_and_deleted(void **state)
+TEST(one_key_is_set_read_and_deleted)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, serve_all, NULL);
     struct wbcache *cache = open_cache(&cluster, 0, 0);
@@ -63,9 +58,8 @@ static void one_key_is_set_read_and_deleted(void **state)
     fake_cluster_stop(&cluster);
 }
 
-static void invalid_cluster_addresses_are_refused_with_an_explanation(void **state)
+TEST(invalid_cluster_addresses_are_refused_with_an_explanation)
 {
-    (void)state;
     const char *bad[] = {"", "host", "host:0", ":7101", "a:1,,b:2", "a:1,", "::1:7101", "a:1 b:2", "a:99999"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct wbcache *cache = NULL;
@@ -84,9 +78,8 @@ static void invalid_cluster_addresses_are_refused_with_an_explanation(void **sta
     wbcache_close(NULL);
 }
 
-static void the_environment_names_the_cluster_when_the_caller_does_not(void **state)
+TEST(the_environment_names_the_cluster_when_the_caller_does_not)
 {
-    (void)state;
     struct fake_cluster cluster;
     char addresses[128];
     fake_cluster_start(&cluster, 1, serve_all, NULL);
@@ -100,9 +93,8 @@ static void the_environment_names_the_cluster_when_the_caller_does_not(void **st
     fake_cluster_stop(&cluster);
 }
 
-static void arguments_beyond_the_limits_are_not_sent(void **state)
+TEST(arguments_beyond_the_limits_are_not_sent)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 1, serve_all, NULL);
     /* 1 MiB needs several attempts on a busy machine. */
@@ -137,9 +129,8 @@ static enum fake_action too_big_over_100(
     return FAKE_ANSWER;
 }
 
-static void mget_reads_from_all_groups_and_splits_large_answers(void **state)
+TEST(mget_reads_from_all_groups_and_splits_large_answers)
 {
-    (void)state;
     enum { N = 1500 };
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, too_big_over_100, NULL);
@@ -180,9 +171,8 @@ static enum fake_action node_two_is_halted(
     return FAKE_ANSWER;
 }
 
-static void mset_returns_a_code_for_each_item(void **state)
+TEST(mset_returns_a_code_for_each_item)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, node_two_is_halted, NULL);
     struct wbcache *cache = open_cache(&cluster, 0, 0);
@@ -212,9 +202,8 @@ static void mset_returns_a_code_for_each_item(void **state)
     fake_cluster_stop(&cluster);
 }
 
-static void an_mset_too_big_for_one_entry_is_refused_and_the_other_groups_are_written(void **state)
+TEST(an_mset_too_big_for_one_entry_is_refused_and_the_other_groups_are_written)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, serve_all, NULL);
     /* 1 MiB needs several attempts on a busy machine. */
@@ -242,9 +231,8 @@ static void an_mset_too_big_for_one_entry_is_refused_and_the_other_groups_are_wr
     fake_cluster_stop(&cluster);
 }
 
-static void ten_thousand_pipelined_calls_are_each_answered_once(void **state)
+TEST(ten_thousand_pipelined_calls_are_each_answered_once)
 {
-    (void)state;
     enum { N = 10000 };
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, serve_all, NULL);
@@ -282,9 +270,8 @@ static void ten_thousand_pipelined_calls_are_each_answered_once(void **state)
     fake_cluster_stop(&cluster);
 }
 
-static void a_handle_can_be_closed_with_calls_pending(void **state)
+TEST(a_handle_can_be_closed_with_calls_pending)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, serve_all, NULL);
     struct wbcache *cache = open_cache(&cluster, 0, 0);
@@ -316,9 +303,8 @@ static enum fake_action status_of_two(
     return FAKE_ANSWER;
 }
 
-static void status_shows_which_node_does_not_answer(void **state)
+TEST(status_shows_which_node_does_not_answer)
 {
-    (void)state;
     struct fake_cluster cluster;
     fake_cluster_start(&cluster, 3, status_of_two, NULL);
     struct wbcache *cache = open_cache(&cluster, 300, 0);
@@ -345,21 +331,4 @@ static void status_shows_which_node_does_not_answer(void **state)
     wbcache_status_free(status);
     wbcache_close(cache);
     fake_cluster_stop(&cluster);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(one_key_is_set_read_and_deleted),
-        cmocka_unit_test(invalid_cluster_addresses_are_refused_with_an_explanation),
-        cmocka_unit_test(the_environment_names_the_cluster_when_the_caller_does_not),
-        cmocka_unit_test(arguments_beyond_the_limits_are_not_sent),
-        cmocka_unit_test(mget_reads_from_all_groups_and_splits_large_answers),
-        cmocka_unit_test(mset_returns_a_code_for_each_item),
-        cmocka_unit_test(an_mset_too_big_for_one_entry_is_refused_and_the_other_groups_are_written),
-        cmocka_unit_test(ten_thousand_pipelined_calls_are_each_answered_once),
-        cmocka_unit_test(a_handle_can_be_closed_with_calls_pending),
-        cmocka_unit_test(status_shows_which_node_does_not_answer),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

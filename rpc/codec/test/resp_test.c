@@ -1,15 +1,11 @@
 /* The Redis protocol's two cores: the parser (transcripts of what comes out, for every cutting of the input)
  * and the writer (in both versions of the protocol). */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/base/buf.h"
+#include "proto/test/test.h"
 #include "rpc/codec/resp_parser.h"
 #include "rpc/codec/resp_writer.h"
 
@@ -185,7 +181,7 @@ static const struct row rows[] = {
     {TEXT("GET / HTTP/1.1\r\nHost: x\r\n\r\n"), "[GET|/|HTTP/1.1][Host:|x]()"},
 };
 
-static void the_commands_do_not_depend_on_the_pieces_of_input(void **state)
+TEST(the_commands_do_not_depend_on_the_pieces_of_input)
 {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct bytes input = bytes_of(rows[i].input, rows[i].len);
@@ -197,7 +193,7 @@ static void the_commands_do_not_depend_on_the_pieces_of_input(void **state)
     }
 }
 
-static void truncated_input_gives_no_other_commands(void **state)
+TEST(truncated_input_gives_no_other_commands)
 {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         for (size_t len = 0; len < rows[i].len; len++) {
@@ -224,7 +220,7 @@ static struct buf line_of(const char *head, char c, size_t len, const char *tail
     return line;
 }
 
-static void the_longest_line_does_not_depend_on_the_pieces(void **state)
+TEST(the_longest_line_does_not_depend_on_the_pieces)
 {
     struct {
         const char *before, *head;
@@ -259,7 +255,7 @@ static void the_longest_line_does_not_depend_on_the_pieces(void **state)
     }
 }
 
-static void a_command_above_the_limit_is_skipped(void **state)
+TEST(a_command_above_the_limit_is_skipped)
 {
     const char *text = "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$11\r\n*1\r\n$1\r\nx\r\n\r\nPING\r\n";
     struct bytes input = bytes_of(text, strlen(text));
@@ -275,7 +271,7 @@ static void a_command_above_the_limit_is_skipped(void **state)
         "!ERR Protocol error: invalid bulk length");
 }
 
-static void the_name_of_a_skipped_command_is_returned(void **state)
+TEST(the_name_of_a_skipped_command_is_returned)
 {
     for (size_t len = RESP_NAME_BYTES - 1; len <= RESP_NAME_BYTES + 2; len++) {
         char head[32], want[RESP_NAME_BYTES + 20];
@@ -290,7 +286,7 @@ static void the_name_of_a_skipped_command_is_returned(void **state)
     }
 }
 
-static void a_skipped_command_uses_no_memory(void **state)
+TEST(a_skipped_command_uses_no_memory)
 {
     struct resp_parser p;
     struct arena arena;
@@ -317,7 +313,7 @@ static void a_skipped_command_uses_no_memory(void **state)
     resp_parser_deinit(&p);
 }
 
-static void large_counts_and_lengths_allocate_nothing(void **state)
+TEST(large_counts_and_lengths_allocate_nothing)
 {
     struct {
         const char *input;
@@ -352,7 +348,7 @@ static struct buf array_of(unsigned n)
     return input;
 }
 
-static void memory_for_many_arguments_is_freed(void **state)
+TEST(memory_for_many_arguments_is_freed)
 {
     struct resp_parser p;
     resp_parser_init(&p, MIB);
@@ -377,7 +373,7 @@ static void memory_for_many_arguments_is_freed(void **state)
     resp_parser_deinit(&p);
 }
 
-static void arguments_without_quotes_are_borrowed(void **state)
+TEST(arguments_without_quotes_are_borrowed)
 {
     const char *inputs[] = {"*2\r\n$3\r\nGET\r\n$3\r\nkey\r\n", "GET key\r\n", "GET \"key\"\r\n"};
     for (int i = 0; i < 3; i++) {
@@ -398,7 +394,7 @@ static void arguments_without_quotes_are_borrowed(void **state)
     }
 }
 
-static void a_line_of_quotes_needs_no_more_memory_than_others(void **state)
+TEST(a_line_of_quotes_needs_no_more_memory_than_others)
 {
     struct resp_parser p;
     struct arena arena;
@@ -422,7 +418,7 @@ static void a_line_of_quotes_needs_no_more_memory_than_others(void **state)
     resp_parser_deinit(&p);
 }
 
-static void a_broken_stream_stays_broken(void **state)
+TEST(a_broken_stream_stays_broken)
 {
     struct resp_parser p;
     struct arena arena;
@@ -507,7 +503,7 @@ static void put_verbatim(struct resp_writer *w)
     resp_verbatim(w, bytes_from_text("a\r\nb"));
 }
 
-static void replies_are_as_in_redis_in_both_protocols(void **state)
+TEST(replies_are_as_in_redis_in_both_protocols)
 {
     struct {
         void (*put)(struct resp_writer *w);
@@ -544,7 +540,7 @@ static void replies_are_as_in_redis_in_both_protocols(void **state)
     }
 }
 
-static void long_error_texts_are_cut(void **state)
+TEST(long_error_texts_are_cut)
 {
     char text[3000];
     struct buf out;
@@ -556,24 +552,4 @@ static void long_error_texts_are_cut(void **state)
     assert_int_equal(out.len, 1 + 1024 + 2);
     assert_memory_equal(out.data + out.len - 3, "x\r\n", 3);
     buf_deinit(&out);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_commands_do_not_depend_on_the_pieces_of_input),
-        cmocka_unit_test(truncated_input_gives_no_other_commands),
-        cmocka_unit_test(the_longest_line_does_not_depend_on_the_pieces),
-        cmocka_unit_test(a_command_above_the_limit_is_skipped),
-        cmocka_unit_test(the_name_of_a_skipped_command_is_returned),
-        cmocka_unit_test(a_skipped_command_uses_no_memory),
-        cmocka_unit_test(large_counts_and_lengths_allocate_nothing),
-        cmocka_unit_test(memory_for_many_arguments_is_freed),
-        cmocka_unit_test(arguments_without_quotes_are_borrowed),
-        cmocka_unit_test(a_line_of_quotes_needs_no_more_memory_than_others),
-        cmocka_unit_test(a_broken_stream_stays_broken),
-        cmocka_unit_test(replies_are_as_in_redis_in_both_protocols),
-        cmocka_unit_test(long_error_texts_are_cut),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,10 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/frame.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 #include "rpc/codec/address.h"
 #include "rpc/client/call_rules.h"
 #include "rpc/client/cluster_map.h"
@@ -28,9 +24,8 @@ static char *field(const char *s)
 
 /* ---- address ---- */
 
-static void addresses_split_at_the_last_colon(void **state)
+TEST(addresses_split_at_the_last_colon)
 {
-    (void)state;
     struct {
         const char *in, *host, *port;
     } rows[] = {{"10.0.0.1:7101", "10.0.0.1", "7101"}, {"db.example:0", "db.example", "0"},
@@ -43,9 +38,8 @@ static void addresses_split_at_the_last_colon(void **state)
     }
 }
 
-static void bad_addresses_are_refused(void **state)
+TEST(bad_addresses_are_refused)
 {
-    (void)state;
     const char *rows[] = {"", "host", "host:", "host:65536", "host:999999", "host:-1", "host:80a", "::1:80",
         "[]:80", "[::1:80", "[::1]80", "[::1]", "a b:80", "host :80", "a\tb:80", "]:1", "[a]b:1", ":"};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -62,9 +56,8 @@ static void bad_addresses_are_refused(void **state)
     assert_int_equal(address_parse(bytes_of(host, ADDRESS_HOST_BYTES + 2), &a), STATUS_INVALID);
 }
 
-static void a_list_returns_every_item_even_empty_ones(void **state)
+TEST(a_list_returns_every_item_even_empty_ones)
 {
-    (void)state;
     struct bytes list = text(" a:1 ,,b:2\n,");
     const char *want[] = {"a:1", "", "b:2", ""};
     struct bytes item;
@@ -93,9 +86,8 @@ static void feed(struct conn_input *in, struct bytes data)
     }
 }
 
-static void frames_do_not_depend_on_the_pieces_of_input(void **state)
+TEST(frames_do_not_depend_on_the_pieces_of_input)
 {
-    (void)state;
     struct buf stream;
     buf_init(&stream);
     size_t sizes[] = {1, 5, 4092, 4096, 70000, 2};
@@ -129,9 +121,8 @@ static void frames_do_not_depend_on_the_pieces_of_input(void **state)
     buf_deinit(&stream);
 }
 
-static void an_announced_length_allocates_nothing(void **state)
+TEST(an_announced_length_allocates_nothing)
 {
-    (void)state;
     struct conn_input in;
     conn_input_init(&in, 4 * 1024 * 1024);
     struct bytes payload;
@@ -145,9 +136,8 @@ static void an_announced_length_allocates_nothing(void **state)
     conn_input_deinit(&in);
 }
 
-static void after_an_invalid_length_no_frame_is_returned(void **state)
+TEST(after_an_invalid_length_no_frame_is_returned)
 {
-    (void)state;
     const char *lengths[] = {"\xff\xff\xff\xff", "\x00\x00\x00\x00", "\x00\x00\x00\x65"};
     for (size_t i = 0; i < 3; i++) {
         struct conn_input in;
@@ -165,9 +155,8 @@ static void after_an_invalid_length_no_frame_is_returned(void **state)
 
 /* ---- request_codec ---- */
 
-static void a_request_built_in_two_steps_is_decoded(void **state)
+TEST(a_request_built_in_two_steps_is_decoded)
 {
-    (void)state;
     Wbrpc__KeyValue entry = WBRPC__KEY_VALUE__INIT;
     Wbrpc__KeyValue *one = &entry;
     Wbrpc__Set set = WBRPC__SET__INIT;
@@ -214,9 +203,8 @@ static void a_request_built_in_two_steps_is_decoded(void **state)
     buf_deinit(&body);
 }
 
-static void each_attempt_of_a_write_has_its_own_session_fields(void **state)
+TEST(each_attempt_of_a_write_has_its_own_session_fields)
 {
-    (void)state;
     const struct request_once rows[] = {
         {1, 1, 1, false},
         {UINT64_MAX, UINT64_MAX, UINT64_MAX, true},
@@ -295,9 +283,8 @@ static void fill(struct buf *out, size_t n, struct bytes piece, size_t more, str
     }
 }
 
-static void lists_have_a_limit_for_keys_and_options(void **state)
+TEST(lists_have_a_limit_for_keys_and_options)
 {
-    (void)state;
     const struct bytes key = {(const uint8_t *)"\x0a\x00", 2}, option = {(const uint8_t *)"\x20\x01", 2};
     const struct bytes entry = {(const uint8_t *)"\x0a\x04\x0a\x00\x12\x00", 6};
     const struct bytes incr = {(const uint8_t *)"\x0a\x00\x10\x02", 4};
@@ -377,9 +364,8 @@ static enum status decode_keys(size_t n, uint64_t *id, size_t *memory)
     return s;
 }
 
-static void keys_are_counted_before_anything_is_allocated_for_them(void **state)
+TEST(keys_are_counted_before_anything_is_allocated_for_them)
 {
-    (void)state;
     uint64_t id;
     size_t memory;
     assert_int_equal(decode_keys(LIMIT_REQUEST_KEYS, &id, &memory), STATUS_OK);
@@ -390,9 +376,8 @@ static void keys_are_counted_before_anything_is_allocated_for_them(void **state)
     assert_int_equal(memory, 0);
 }
 
-static void a_flood_of_unknown_fields_is_refused(void **state)
+TEST(a_flood_of_unknown_fields_is_refused)
 {
-    (void)state;
     struct buf raw;
     buf_init(&raw);
     buf_append(&raw, "\x08\x05", 2);
@@ -410,9 +395,8 @@ static void a_flood_of_unknown_fields_is_refused(void **state)
     buf_deinit(&raw);
 }
 
-static void bytes_without_valid_fields_are_refused(void **state)
+TEST(bytes_without_valid_fields_are_refused)
 {
-    (void)state;
     struct {
         const char *bytes;
         size_t len;
@@ -475,9 +459,8 @@ static const Wbrpc__TopologyReply *topology(
     return &t->reply;
 }
 
-static void a_topology_names_nodes_and_leaders(void **state)
+TEST(a_topology_names_nodes_and_leaders)
 {
-    (void)state;
     struct cluster_map map;
     struct topology t;
     cluster_map_init(&map);
@@ -495,9 +478,8 @@ static void a_topology_names_nodes_and_leaders(void **state)
     assert_int_equal(cluster_map_group(&map, SLOT_COUNT - 1), 2);
 }
 
-static void a_redirect_counts_until_its_node_refuses(void **state)
+TEST(a_redirect_counts_until_its_node_refuses)
 {
-    (void)state;
     struct cluster_map map;
     struct topology t;
     cluster_map_init(&map);
@@ -521,9 +503,8 @@ static void a_redirect_counts_until_its_node_refuses(void **state)
     assert_int_equal(cluster_map_redirect(&map, 0, "nonsense"), CLUSTER_MAP_NO_NODE);
 }
 
-static void an_old_answer_does_not_bring_a_dead_leader_back(void **state)
+TEST(an_old_answer_does_not_bring_a_dead_leader_back)
 {
-    (void)state;
     struct cluster_map map;
     struct topology t;
     cluster_map_init(&map);
@@ -540,9 +521,8 @@ static void an_old_answer_does_not_bring_a_dead_leader_back(void **state)
     assert_int_equal(cluster_map_leader(&map, 0), first);
 }
 
-static void a_topology_that_contradicts_itself_changes_nothing(void **state)
+TEST(a_topology_that_contradicts_itself_changes_nothing)
 {
-    (void)state;
     struct cluster_map map, before;
     struct topology t;
     cluster_map_init(&map);
@@ -578,9 +558,8 @@ static void a_topology_that_contradicts_itself_changes_nothing(void **state)
     }
 }
 
-static void the_map_has_a_limit_for_nodes(void **state)
+TEST(the_map_has_a_limit_for_nodes)
 {
-    (void)state;
     struct cluster_map map;
     cluster_map_init(&map);
     char address[32];
@@ -594,9 +573,8 @@ static void the_map_has_a_limit_for_nodes(void **state)
 
 /* ---- call_rules ---- */
 
-static void without_a_session_only_writes_that_were_not_done_are_retried(void **state)
+TEST(without_a_session_only_writes_that_were_not_done_are_retried)
 {
-    (void)state;
     enum { REPORT = CALL_NEXT_REPORT, REDIRECT = CALL_NEXT_REDIRECT, RETRY = CALL_NEXT_RETRY };
     struct {
         int status, write_next, write_code, read_next, read_code;
@@ -631,9 +609,8 @@ static void without_a_session_only_writes_that_were_not_done_are_retried(void **
 }
 
 /* In a session, before and after some try may have been executed. */
-static void in_a_session_writes_are_retried_until_the_result_is_known(void **state)
+TEST(in_a_session_writes_are_retried_until_the_result_is_known)
 {
-    (void)state;
     enum { REPORT = CALL_NEXT_REPORT, REDIRECT = CALL_NEXT_REDIRECT, RETRY = CALL_NEXT_RETRY };
     struct {
         int status, first_next, first_code, again_next, again_code;
@@ -675,9 +652,8 @@ static void in_a_session_writes_are_retried_until_the_result_is_known(void **sta
     assert_int_equal(call_judge_deadline(first, false, STATUS_OVERLOADED), STATUS_OVERLOADED);
 }
 
-static void pauses_double_up_to_their_limit_and_differ(void **state)
+TEST(pauses_double_up_to_their_limit_and_differ)
 {
-    (void)state;
     for (unsigned attempt = 0; attempt < 100; attempt++) {
         uint32_t whole = attempt < 4 ? 10u << attempt : 100;
         for (uint64_t random = 0; random < 200; random++) {
@@ -687,31 +663,4 @@ static void pauses_double_up_to_their_limit_and_differ(void **state)
         assert_int_equal(backoff_ms(attempt, 10, 100, 0), whole);
         assert_int_equal(backoff_ms(attempt, 10, 100, whole / 2), whole - whole / 2);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(addresses_split_at_the_last_colon),
-        cmocka_unit_test(bad_addresses_are_refused),
-        cmocka_unit_test(a_list_returns_every_item_even_empty_ones),
-        cmocka_unit_test(frames_do_not_depend_on_the_pieces_of_input),
-        cmocka_unit_test(an_announced_length_allocates_nothing),
-        cmocka_unit_test(after_an_invalid_length_no_frame_is_returned),
-        cmocka_unit_test(a_request_built_in_two_steps_is_decoded),
-        cmocka_unit_test(each_attempt_of_a_write_has_its_own_session_fields),
-        cmocka_unit_test(lists_have_a_limit_for_keys_and_options),
-        cmocka_unit_test(keys_are_counted_before_anything_is_allocated_for_them),
-        cmocka_unit_test(a_flood_of_unknown_fields_is_refused),
-        cmocka_unit_test(bytes_without_valid_fields_are_refused),
-        cmocka_unit_test(a_topology_names_nodes_and_leaders),
-        cmocka_unit_test(a_redirect_counts_until_its_node_refuses),
-        cmocka_unit_test(an_old_answer_does_not_bring_a_dead_leader_back),
-        cmocka_unit_test(a_topology_that_contradicts_itself_changes_nothing),
-        cmocka_unit_test(the_map_has_a_limit_for_nodes),
-        cmocka_unit_test(without_a_session_only_writes_that_were_not_done_are_retried),
-        cmocka_unit_test(in_a_session_writes_are_retried_until_the_result_is_known),
-        cmocka_unit_test(pauses_double_up_to_their_limit_and_differ),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

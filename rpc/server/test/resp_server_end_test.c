@@ -27,7 +27,7 @@ static void say_part(int fd, size_t announced, size_t sent)
 
 /* ---- Clients that do not read ---- */
 
-static void a_client_that_never_reads_uses_limited_memory(void **state)
+TEST(a_client_that_never_reads_uses_limited_memory)
 {
     enum { N = 800, REPLY = 64 * KIB, OUTPUT_MAX = MIB };
     struct resp_fixture *r =
@@ -51,7 +51,7 @@ static void a_client_that_never_reads_uses_limited_memory(void **state)
 }
 
 /* They are no output yet, but they are in memory. */
-static void replies_that_wait_for_earlier_ones_count_as_output(void **state)
+TEST(replies_that_wait_for_earlier_ones_count_as_output)
 {
     enum { REPLY = 300 * KIB };
     struct resp_fixture *r =
@@ -70,7 +70,7 @@ static void replies_that_wait_for_earlier_ones_count_as_output(void **state)
     resp_fixture_stop(r);
 }
 
-static void over_the_budget_a_client_that_does_not_read_is_closed(void **state)
+TEST(over_the_budget_a_client_that_does_not_read_is_closed)
 {
     enum { MAX = MIB };
     struct resp_fixture *r = resp_fixture_start(
@@ -90,7 +90,7 @@ static void over_the_budget_a_client_that_does_not_read_is_closed(void **state)
     resp_fixture_stop(r);
 }
 
-static void over_the_budget_long_replies_become_errors(void **state)
+TEST(over_the_budget_long_replies_become_errors)
 {
     /* The kernel takes these replies at once. With longer ones, a client that gets no processor time for a
      * second would be closed. */
@@ -118,7 +118,7 @@ static void over_the_budget_long_replies_become_errors(void **state)
 
 /* ---- Clients that do not finish ---- */
 
-static void an_idle_connection_is_closed_without_last_words(void **state)
+TEST(an_idle_connection_is_closed_without_last_words)
 {
     struct resp_fixture *r =
         resp_fixture_start(false, false, &(struct resp_server_config){.idle_timeout_ms = 80});
@@ -129,7 +129,7 @@ static void an_idle_connection_is_closed_without_last_words(void **state)
     resp_fixture_stop(r);
 }
 
-static void an_unfinished_command_ends_its_connection_with_an_error(void **state)
+TEST(an_unfinished_command_ends_its_connection_with_an_error)
 {
     struct resp_fixture *r = resp_fixture_start(
         false, false, &(struct resp_server_config){.frame_timeout_ms = 100, .command_bytes_max = KIB});
@@ -144,7 +144,7 @@ static void an_unfinished_command_ends_its_connection_with_an_error(void **state
     resp_fixture_stop(r);
 }
 
-static void memory_grows_with_received_bytes_not_with_announced_lengths(void **state)
+TEST(memory_grows_with_received_bytes_not_with_announced_lengths)
 {
     enum { N = 64 };
     struct resp_fixture *r =
@@ -168,7 +168,7 @@ static void memory_grows_with_received_bytes_not_with_announced_lengths(void **s
     resp_fixture_stop(r);
 }
 
-static void over_the_budget_unfinished_commands_end_their_connections(void **state)
+TEST(over_the_budget_unfinished_commands_end_their_connections)
 {
     enum { MAX = 600 * KIB };
     struct resp_fixture *r =
@@ -188,7 +188,7 @@ static void over_the_budget_unfinished_commands_end_their_connections(void **sta
     resp_fixture_stop(r);
 }
 
-static void a_command_larger_than_the_budget_is_refused(void **state)
+TEST(a_command_larger_than_the_budget_is_refused)
 {
     struct resp_fixture *r =
         resp_fixture_start(false, false, &(struct resp_server_config){.client_bytes_max = 256 * KIB});
@@ -213,7 +213,7 @@ static void expect_lines(int fd, unsigned n)
 }
 
 /* A refusal is sent after the replies to earlier commands, so it would use more memory, not less. */
-static void over_the_budget_nothing_is_refused_behind_a_pending_command(void **state)
+TEST(over_the_budget_nothing_is_refused_behind_a_pending_command)
 {
     enum { N = 20, PINGS = 2000, MAX = 256 * KIB, SHARE = 32 * KIB, SETTLE_TURNS = 8 };
     struct resp_fixture *r =
@@ -243,7 +243,7 @@ static void over_the_budget_nothing_is_refused_behind_a_pending_command(void **s
     resp_fixture_stop(r);
 }
 
-static void random_bytes_do_not_disturb_other_clients(void **state)
+TEST(random_bytes_do_not_disturb_other_clients)
 {
     enum { N = 300, BYTES = 2000 };
     struct resp_fixture *r = resp_fixture_start(
@@ -271,7 +271,7 @@ static void random_bytes_do_not_disturb_other_clients(void **state)
 
 /* ---- Ends ---- */
 
-static void a_reply_after_its_connection_has_gone_is_dropped(void **state)
+TEST(a_reply_after_its_connection_has_gone_is_dropped)
 {
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
     struct linger reset = {.l_onoff = 1};
@@ -295,7 +295,7 @@ static void a_reply_after_its_connection_has_gone_is_dropped(void **state)
 
 /* The second client's input is not read, because it has reached requests_max, so its end of file is not
  * read either. */
-static void a_client_that_has_gone_away_is_closed_though_its_commands_are_pending(void **state)
+TEST(a_client_that_has_gone_away_is_closed_though_its_commands_are_pending)
 {
     struct resp_fixture *r = resp_fixture_start(
         true, false, &(struct resp_server_config){.requests_max = 4, .frame_timeout_ms = 100});
@@ -314,7 +314,7 @@ static void a_client_that_has_gone_away_is_closed_though_its_commands_are_pendin
 }
 
 /* Answered, but behind one that is not: these replies never get their turn. */
-static void replies_that_wait_for_earlier_ones_are_freed_with_their_connection(void **state)
+TEST(replies_that_wait_for_earlier_ones_are_freed_with_their_connection)
 {
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
     struct linger reset = {.l_onoff = 1};
@@ -343,7 +343,7 @@ static void replies_that_wait_for_earlier_ones_are_freed_with_their_connection(v
     resp_fixture_stop(r);
 }
 
-static void closing_sends_pending_replies_and_nothing_else(void **state)
+TEST(closing_sends_pending_replies_and_nothing_else)
 {
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
     r->f->grace_ms = 20000;
@@ -358,7 +358,7 @@ static void closing_sends_pending_replies_and_nothing_else(void **state)
     assert_int_equal(resp_fixture_join(r), 2);
 }
 
-static void closing_without_grace_waits_only_for_the_handler(void **state)
+TEST(closing_without_grace_waits_only_for_the_handler)
 {
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
     int fd = client_dial(r->f);
@@ -373,7 +373,7 @@ static void closing_without_grace_waits_only_for_the_handler(void **state)
     resp_fixture_join(r);
 }
 
-static void every_opened_connection_is_closed_once(void **state)
+TEST(every_opened_connection_is_closed_once)
 {
     enum { N = 200 };
     struct resp_fixture *r =
@@ -402,24 +402,5 @@ static void every_opened_connection_is_closed_once(void **state)
 int main(void)
 {
     signal(SIGPIPE, SIG_IGN);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_client_that_never_reads_uses_limited_memory),
-        cmocka_unit_test(replies_that_wait_for_earlier_ones_count_as_output),
-        cmocka_unit_test(over_the_budget_a_client_that_does_not_read_is_closed),
-        cmocka_unit_test(over_the_budget_long_replies_become_errors),
-        cmocka_unit_test(an_idle_connection_is_closed_without_last_words),
-        cmocka_unit_test(an_unfinished_command_ends_its_connection_with_an_error),
-        cmocka_unit_test(memory_grows_with_received_bytes_not_with_announced_lengths),
-        cmocka_unit_test(over_the_budget_unfinished_commands_end_their_connections),
-        cmocka_unit_test(a_command_larger_than_the_budget_is_refused),
-        cmocka_unit_test(over_the_budget_nothing_is_refused_behind_a_pending_command),
-        cmocka_unit_test(random_bytes_do_not_disturb_other_clients),
-        cmocka_unit_test(a_reply_after_its_connection_has_gone_is_dropped),
-        cmocka_unit_test(a_client_that_has_gone_away_is_closed_though_its_commands_are_pending),
-        cmocka_unit_test(replies_that_wait_for_earlier_ones_are_freed_with_their_connection),
-        cmocka_unit_test(closing_sends_pending_replies_and_nothing_else),
-        cmocka_unit_test(closing_without_grace_waits_only_for_the_handler),
-        cmocka_unit_test(every_opened_connection_is_closed_once),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

@@ -45,7 +45,7 @@ static void expect_echo(int fd, char c, size_t len)
     free(body);
 }
 
-static void commands_can_be_inline_and_arrive_byte_by_byte(void **state)
+TEST(commands_can_be_inline_and_arrive_byte_by_byte)
 {
     struct resp_fixture *r = resp_fixture_start(false, false, &(struct resp_server_config){0});
     int fd = client_dial(r->f);
@@ -62,7 +62,7 @@ static void commands_can_be_inline_and_arrive_byte_by_byte(void **state)
     resp_fixture_stop(r);
 }
 
-static void replies_are_in_the_order_of_the_commands(void **state)
+TEST(replies_are_in_the_order_of_the_commands)
 {
     enum { N = 500 };
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
@@ -88,7 +88,7 @@ static void replies_are_in_the_order_of_the_commands(void **state)
     resp_fixture_stop(r);
 }
 
-static void a_hundred_thousand_pipelined_commands_use_limited_memory(void **state)
+TEST(a_hundred_thousand_pipelined_commands_use_limited_memory)
 {
     enum { N = 100000, MAX = 16 };
     struct resp_fixture *r = resp_fixture_start(
@@ -112,7 +112,7 @@ static void a_hundred_thousand_pipelined_commands_use_limited_memory(void **stat
 }
 
 /* However much the others send: their commands are done in many turns, and between them come those of all. */
-static void clients_that_send_little_are_served_between_the_others(void **state)
+TEST(clients_that_send_little_are_served_between_the_others)
 {
     enum { MANY = 20, COMMANDS = 20000, PER_TURN = 5000 };
     struct resp_fixture *r = resp_fixture_start(false, false,
@@ -149,7 +149,7 @@ static void clients_that_send_little_are_served_between_the_others(void **state)
     resp_fixture_stop(r);
 }
 
-static void at_requests_max_commands_wait_for_an_answer(void **state)
+TEST(at_requests_max_commands_wait_for_an_answer)
 {
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){.requests_max = 4});
     int fd = client_dial(r->f), other = client_dial(r->f);
@@ -170,7 +170,7 @@ static void at_requests_max_commands_wait_for_an_answer(void **state)
     resp_fixture_stop(r);
 }
 
-static void commands_of_all_sizes_keep_their_bytes_until_they_are_answered(void **state)
+TEST(commands_of_all_sizes_keep_their_bytes_until_they_are_answered)
 {
     size_t sizes[] = {0, 1, 100, 4000, 8 * KIB, 20 * KIB, 64 * KIB, 300 * KIB, MIB, 3, 9 * KIB, 7};
     enum { N = sizeof sizes / sizeof sizes[0] };
@@ -194,7 +194,7 @@ static void commands_of_all_sizes_keep_their_bytes_until_they_are_answered(void 
     resp_fixture_stop(r);
 }
 
-static void empty_commands_get_no_reply(void **state)
+TEST(empty_commands_get_no_reply)
 {
     struct resp_fixture *r = resp_fixture_start(false, false, &(struct resp_server_config){0});
     int fd = client_dial(r->f);
@@ -205,7 +205,7 @@ static void empty_commands_get_no_reply(void **state)
     resp_fixture_stop(r);
 }
 
-static void a_protocol_error_ends_the_connection_after_pending_replies(void **state)
+TEST(a_protocol_error_ends_the_connection_after_pending_replies)
 {
     struct {
         const char *bytes, *error;
@@ -236,7 +236,7 @@ static void a_protocol_error_ends_the_connection_after_pending_replies(void **st
     resp_fixture_stop(r);
 }
 
-static void a_command_that_is_too_big_gets_an_error_in_its_turn(void **state)
+TEST(a_command_that_is_too_big_gets_an_error_in_its_turn)
 {
     struct resp_fixture *r =
         resp_fixture_start(true, false, &(struct resp_server_config){.command_bytes_max = 100 * KIB});
@@ -261,7 +261,7 @@ static void a_command_that_is_too_big_gets_an_error_in_its_turn(void **state)
     resp_fixture_stop(r);
 }
 
-static void commands_behind_quit_are_not_executed(void **state)
+TEST(commands_behind_quit_are_not_executed)
 {
     struct resp_fixture *r = resp_fixture_start(false, false, &(struct resp_server_config){0});
     int fd = client_dial(r->f);
@@ -271,7 +271,7 @@ static void commands_behind_quit_are_not_executed(void **state)
     resp_fixture_stop(r);
 }
 
-static void commands_pending_behind_quit_get_no_reply(void **state)
+TEST(commands_pending_behind_quit_get_no_reply)
 {
     struct resp_fixture *r = resp_fixture_start(true, false, &(struct resp_server_config){0});
     int fd = client_dial(r->f);
@@ -282,7 +282,7 @@ static void commands_pending_behind_quit_get_no_reply(void **state)
     resp_fixture_stop(r);
 }
 
-static void over_connections_max_the_error_is_as_in_redis(void **state)
+TEST(over_connections_max_the_error_is_as_in_redis)
 {
     struct resp_fixture *r =
         resp_fixture_start(false, true, &(struct resp_server_config){.connections_max = 1});
@@ -295,7 +295,7 @@ static void over_connections_max_the_error_is_as_in_redis(void **state)
     resp_fixture_stop(r);
 }
 
-static void connections_are_listed_with_addresses_and_memory(void **state)
+TEST(connections_are_listed_with_addresses_and_memory)
 {
     struct resp_fixture *r = resp_fixture_start(false, false, &(struct resp_server_config){0});
     struct sockaddr_in mine = {0};
@@ -341,7 +341,7 @@ static void connections_are_listed_with_addresses_and_memory(void **state)
     resp_fixture_stop(r);
 }
 
-static void an_ipv4_client_on_an_ipv6_socket_has_an_ipv4_address(void **state)
+TEST(an_ipv4_client_on_an_ipv6_socket_has_an_ipv4_address)
 {
     struct resp_fixture *r = resp_fixture_start(false, false, &(struct resp_server_config){.address = ":0"});
     int fd = client_dial(r->f);
@@ -356,21 +356,5 @@ static void an_ipv4_client_on_an_ipv6_socket_has_an_ipv4_address(void **state)
 int main(void)
 {
     signal(SIGPIPE, SIG_IGN);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(commands_can_be_inline_and_arrive_byte_by_byte),
-        cmocka_unit_test(replies_are_in_the_order_of_the_commands),
-        cmocka_unit_test(a_hundred_thousand_pipelined_commands_use_limited_memory),
-        cmocka_unit_test(clients_that_send_little_are_served_between_the_others),
-        cmocka_unit_test(at_requests_max_commands_wait_for_an_answer),
-        cmocka_unit_test(commands_of_all_sizes_keep_their_bytes_until_they_are_answered),
-        cmocka_unit_test(empty_commands_get_no_reply),
-        cmocka_unit_test(a_protocol_error_ends_the_connection_after_pending_replies),
-        cmocka_unit_test(a_command_that_is_too_big_gets_an_error_in_its_turn),
-        cmocka_unit_test(commands_behind_quit_are_not_executed),
-        cmocka_unit_test(commands_pending_behind_quit_get_no_reply),
-        cmocka_unit_test(over_connections_max_the_error_is_as_in_redis),
-        cmocka_unit_test(connections_are_listed_with_addresses_and_memory),
-        cmocka_unit_test(an_ipv4_client_on_an_ipv6_socket_has_an_ipv4_address),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

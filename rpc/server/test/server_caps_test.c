@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-static void a_connection_over_the_limit_is_told_so_and_closed(void **state)
+TEST(a_connection_over_the_limit_is_told_so_and_closed)
 {
     struct fixture *f = fixture_create(false, 0);
     fixture_watch_log(f);
@@ -34,7 +34,7 @@ static void a_connection_over_the_limit_is_told_so_and_closed(void **state)
 }
 
 /* Input that is not read must not cause a reset before the client has read the reason. */
-static void a_refused_connection_reads_the_reason_though_it_sent_a_request(void **state)
+TEST(a_refused_connection_reads_the_reason_though_it_sent_a_request)
 {
     struct fixture *f = fixture_create(false, 0);
     fixture_start(f, &(struct rpc_server_config){.connections_max = 1});
@@ -52,7 +52,7 @@ static void a_refused_connection_reads_the_reason_though_it_sent_a_request(void 
     fixture_stop(f);
 }
 
-static void over_requests_max_the_socket_is_not_read(void **state)
+TEST(over_requests_max_the_socket_is_not_read)
 {
     struct fixture *f = fixture_create(true, 0);
     fixture_start(f, &(struct rpc_server_config){.requests_max = 4});
@@ -81,7 +81,7 @@ static void over_requests_max_the_socket_is_not_read(void **state)
     fixture_stop(f);
 }
 
-static void a_client_that_never_reads_uses_limited_memory(void **state)
+TEST(a_client_that_never_reads_uses_limited_memory)
 {
     enum { N = 800, ANSWER = 64 * 1024, OUTPUT_MAX = 1024 * 1024 };
     struct fixture *f = fixture_create(false, ANSWER);
@@ -105,7 +105,7 @@ static void a_client_that_never_reads_uses_limited_memory(void **state)
     fixture_stop(f);
 }
 
-static void a_client_that_does_not_read_is_closed_after_the_idle_timeout(void **state)
+TEST(a_client_that_does_not_read_is_closed_after_the_idle_timeout)
 {
     struct fixture *f = fixture_create(false, 1024 * 1024);
     fixture_start(f, &(struct rpc_server_config){.output_max = 1024 * 1024, .idle_timeout_ms = 80});
@@ -140,7 +140,7 @@ static void count_overloaded(void *data, const Wbrpc__Response *response)
     }
 }
 
-static void long_answers_that_are_not_read_become_overloaded(void **state)
+TEST(long_answers_that_are_not_read_become_overloaded)
 {
     enum { N = 200, ANSWER = 255 * 1024, OUTPUT_MAX = 64 * 1024 };
     struct fixture *f = fixture_create(true, ANSWER);
@@ -165,7 +165,7 @@ static void long_answers_that_are_not_read_become_overloaded(void **state)
 }
 
 /* An executed write must not be reported as refused. */
-static void long_answers_to_writes_that_do_not_fit_are_unknown(void **state)
+TEST(long_answers_to_writes_that_do_not_fit_are_unknown)
 {
     enum { N = 20, ANSWER = 255 * 1024, OUTPUT_MAX = 64 * 1024 };
     struct fixture *f = fixture_create(true, ANSWER);
@@ -192,14 +192,5 @@ static void long_answers_to_writes_that_do_not_fit_are_unknown(void **state)
 int main(void)
 {
     signal(SIGPIPE, SIG_IGN);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_connection_over_the_limit_is_told_so_and_closed),
-        cmocka_unit_test(a_refused_connection_reads_the_reason_though_it_sent_a_request),
-        cmocka_unit_test(over_requests_max_the_socket_is_not_read),
-        cmocka_unit_test(a_client_that_never_reads_uses_limited_memory),
-        cmocka_unit_test(a_client_that_does_not_read_is_closed_after_the_idle_timeout),
-        cmocka_unit_test(long_answers_that_are_not_read_become_overloaded),
-        cmocka_unit_test(long_answers_to_writes_that_do_not_fit_are_unknown),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-static void an_idle_connection_is_closed_in_the_middle_of_a_frame(void **state)
+TEST(an_idle_connection_is_closed_in_the_middle_of_a_frame)
 {
     struct fixture *f = fixture_create(false, 0);
     fixture_start(f, &(struct rpc_server_config){.idle_timeout_ms = 80});
@@ -17,7 +17,7 @@ static void an_idle_connection_is_closed_in_the_middle_of_a_frame(void **state)
     fixture_stop(f);
 }
 
-static void a_connection_that_waits_for_its_answer_is_not_idle(void **state)
+TEST(a_connection_that_waits_for_its_answer_is_not_idle)
 {
     struct fixture *f = fixture_create(true, 0);
     fixture_start(f, &(struct rpc_server_config){.idle_timeout_ms = 80});
@@ -32,7 +32,7 @@ static void a_connection_that_waits_for_its_answer_is_not_idle(void **state)
     fixture_stop(f);
 }
 
-static void a_reply_after_its_connection_has_gone_is_dropped(void **state)
+TEST(a_reply_after_its_connection_has_gone_is_dropped)
 {
     struct fixture *f = fixture_create(true, 100000);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -53,7 +53,7 @@ static void a_reply_after_its_connection_has_gone_is_dropped(void **state)
     fixture_stop(f);
 }
 
-static void closing_waits_for_pending_requests(void **state)
+TEST(closing_waits_for_pending_requests)
 {
     struct fixture *f = fixture_create(true, 10);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -69,7 +69,7 @@ static void closing_waits_for_pending_requests(void **state)
     assert_int_equal(fixture_join(f), 1);
 }
 
-static void requests_after_the_goodbye_are_discarded_without_a_reset(void **state)
+TEST(requests_after_the_goodbye_are_discarded_without_a_reset)
 {
     struct fixture *f = fixture_create(false, 10);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -88,7 +88,7 @@ static void requests_after_the_goodbye_are_discarded_without_a_reset(void **stat
     assert_int_equal(fixture_join(f), 1);
 }
 
-static void requests_behind_the_limit_are_not_executed_before_the_goodbye(void **state)
+TEST(requests_behind_the_limit_are_not_executed_before_the_goodbye)
 {
     struct fixture *f = fixture_create(true, 0);
     fixture_start(f, &(struct rpc_server_config){.requests_max = 2});
@@ -110,7 +110,7 @@ static void requests_behind_the_limit_are_not_executed_before_the_goodbye(void *
     assert_int_equal(fixture_join(f), 2);
 }
 
-static void the_grace_ends_for_a_client_that_does_not_close(void **state)
+TEST(the_grace_ends_for_a_client_that_does_not_close)
 {
     struct fixture *f = fixture_create(false, 10);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -123,7 +123,7 @@ static void the_grace_ends_for_a_client_that_does_not_close(void **state)
     client_expect_goodbye(fd);
 }
 
-static void closing_without_grace_waits_only_for_the_handler(void **state)
+TEST(closing_without_grace_waits_only_for_the_handler)
 {
     struct fixture *f = fixture_create(true, 10);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -142,15 +142,5 @@ static void closing_without_grace_waits_only_for_the_handler(void **state)
 int main(void)
 {
     signal(SIGPIPE, SIG_IGN);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_idle_connection_is_closed_in_the_middle_of_a_frame),
-        cmocka_unit_test(a_connection_that_waits_for_its_answer_is_not_idle),
-        cmocka_unit_test(a_reply_after_its_connection_has_gone_is_dropped),
-        cmocka_unit_test(closing_waits_for_pending_requests),
-        cmocka_unit_test(requests_after_the_goodbye_are_discarded_without_a_reset),
-        cmocka_unit_test(requests_behind_the_limit_are_not_executed_before_the_goodbye),
-        cmocka_unit_test(the_grace_ends_for_a_client_that_does_not_close),
-        cmocka_unit_test(closing_without_grace_waits_only_for_the_handler),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

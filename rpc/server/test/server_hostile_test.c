@@ -12,7 +12,7 @@ enum { KIB = 1024, MIB = 1024 * 1024, FRAME_TIMEOUT_MS = 100 };
 
 /* ---- Unfinished messages ---- */
 
-static void an_unfinished_message_ends_its_connection_with_an_error(void **state)
+TEST(an_unfinished_message_ends_its_connection_with_an_error)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){.frame_timeout_ms = FRAME_TIMEOUT_MS});
@@ -32,7 +32,7 @@ static void an_unfinished_message_ends_its_connection_with_an_error(void **state
     fixture_stop(f);
 }
 
-static void the_time_for_a_message_does_not_restart_with_each_byte(void **state)
+TEST(the_time_for_a_message_does_not_restart_with_each_byte)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){.frame_timeout_ms = FRAME_TIMEOUT_MS});
@@ -49,7 +49,7 @@ static void the_time_for_a_message_does_not_restart_with_each_byte(void **state)
     fixture_stop(f);
 }
 
-static void the_time_for_a_message_does_not_run_while_it_is_not_read(void **state)
+TEST(the_time_for_a_message_does_not_run_while_it_is_not_read)
 {
     struct fixture *f = fixture_create(true, 5);
     fixture_start(f, &(struct rpc_server_config){.requests_max = 1, .frame_timeout_ms = FRAME_TIMEOUT_MS});
@@ -75,7 +75,7 @@ static void the_time_for_a_message_does_not_run_while_it_is_not_read(void **stat
     fixture_stop(f);
 }
 
-static void a_length_above_the_limit_is_refused_at_once(void **state)
+TEST(a_length_above_the_limit_is_refused_at_once)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -90,7 +90,7 @@ static void a_length_above_the_limit_is_refused_at_once(void **state)
     fixture_stop(f);
 }
 
-static void memory_grows_with_received_bytes_not_with_announced_lengths(void **state)
+TEST(memory_grows_with_received_bytes_not_with_announced_lengths)
 {
     enum { N = 64 };
     struct fixture *f = fixture_create(false, 5);
@@ -115,7 +115,7 @@ static void memory_grows_with_received_bytes_not_with_announced_lengths(void **s
     fixture_stop(f);
 }
 
-static void the_memory_of_a_big_message_is_freed(void **state)
+TEST(the_memory_of_a_big_message_is_freed)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -137,7 +137,7 @@ static void the_memory_of_a_big_message_is_freed(void **state)
 
 /* ---- client_bytes_max ---- */
 
-static void over_the_budget_connections_with_unfinished_messages_are_closed(void **state)
+TEST(over_the_budget_connections_with_unfinished_messages_are_closed)
 {
     enum { N = 40, SENT = 200 * KIB, MAX = MIB };
     struct fixture *f = fixture_create(false, 5);
@@ -177,7 +177,7 @@ static void over_the_budget_connections_with_unfinished_messages_are_closed(void
     fixture_stop(f);
 }
 
-static void over_the_budget_the_largest_connection_is_closed_first(void **state)
+TEST(over_the_budget_the_largest_connection_is_closed_first)
 {
     enum { FIRST = 100 * KIB, MAX = 600 * KIB };
     struct fixture *f = fixture_create(false, 5);
@@ -199,7 +199,7 @@ static void over_the_budget_the_largest_connection_is_closed_first(void **state)
     fixture_stop(f);
 }
 
-static void over_the_budget_a_long_pipeline_waits(void **state)
+TEST(over_the_budget_a_long_pipeline_waits)
 {
     enum { N = 800, MAX = 256 * KIB };
     struct fixture *f = fixture_create(true, 5);
@@ -249,7 +249,7 @@ static int fill_with_requests(struct fixture *f, unsigned n, size_t bytes)
     return fd;
 }
 
-static void a_message_that_waits_for_memory_continues_when_there_is_some(void **state)
+TEST(a_message_that_waits_for_memory_continues_when_there_is_some)
 {
     enum { MAX = 256 * KIB };
     struct fixture *f = fixture_create(true, 5);
@@ -265,7 +265,7 @@ static void a_message_that_waits_for_memory_continues_when_there_is_some(void **
     fixture_stop(f);
 }
 
-static void over_the_budget_only_large_requests_are_refused(void **state)
+TEST(over_the_budget_only_large_requests_are_refused)
 {
     enum { MAX = 256 * KIB };
     struct fixture *f = fixture_create(true, 5);
@@ -290,7 +290,7 @@ static void over_the_budget_only_large_requests_are_refused(void **state)
 }
 
 /* Or several would wait for each other. */
-static void a_message_larger_than_the_budget_is_refused(void **state)
+TEST(a_message_larger_than_the_budget_is_refused)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){.client_bytes_max = 256 * KIB});
@@ -304,7 +304,7 @@ static void a_message_larger_than_the_budget_is_refused(void **state)
 }
 
 /* It may still have the buffers of busier times. */
-static void over_the_budget_buffers_of_earlier_requests_do_not_count(void **state)
+TEST(over_the_budget_buffers_of_earlier_requests_do_not_count)
 {
     enum { MAX = 256 * KIB, BUSY = 3000 };
     struct fixture *f = fixture_create(false, 5);
@@ -330,7 +330,7 @@ static void over_the_budget_buffers_of_earlier_requests_do_not_count(void **stat
     fixture_stop(f);
 }
 
-static void over_the_budget_a_client_that_does_not_read_is_closed(void **state)
+TEST(over_the_budget_a_client_that_does_not_read_is_closed)
 {
     enum { DEAF = 3, ANSWER = 250 * KIB, MAX = MIB };
     struct fixture *f = fixture_create(false, ANSWER);
@@ -362,7 +362,7 @@ static void over_the_budget_a_client_that_does_not_read_is_closed(void **state)
 
 /* ---- Many at once ---- */
 
-static void many_new_connections_do_not_delay_existing_ones(void **state)
+TEST(many_new_connections_do_not_delay_existing_ones)
 {
     enum { CROWD = 400 };
     struct fixture *f = fixture_create(false, 5);
@@ -391,7 +391,7 @@ static void many_new_connections_do_not_delay_existing_ones(void **state)
     fixture_stop(f);
 }
 
-static void without_file_descriptors_accepting_pauses_and_is_logged_once(void **state)
+TEST(without_file_descriptors_accepting_pauses_and_is_logged_once)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_watch_log(f);
@@ -429,7 +429,7 @@ static void without_file_descriptors_accepting_pauses_and_is_logged_once(void **
     fixture_stop(f);
 }
 
-static void random_bytes_end_their_own_connection_only(void **state)
+TEST(random_bytes_end_their_own_connection_only)
 {
     enum { N = 300, BYTES = 2000 };
     struct fixture *f = fixture_create(false, 5);
@@ -462,24 +462,5 @@ static void random_bytes_end_their_own_connection_only(void **state)
 int main(void)
 {
     signal(SIGPIPE, SIG_IGN);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_unfinished_message_ends_its_connection_with_an_error),
-        cmocka_unit_test(the_time_for_a_message_does_not_restart_with_each_byte),
-        cmocka_unit_test(the_time_for_a_message_does_not_run_while_it_is_not_read),
-        cmocka_unit_test(a_length_above_the_limit_is_refused_at_once),
-        cmocka_unit_test(memory_grows_with_received_bytes_not_with_announced_lengths),
-        cmocka_unit_test(the_memory_of_a_big_message_is_freed),
-        cmocka_unit_test(over_the_budget_connections_with_unfinished_messages_are_closed),
-        cmocka_unit_test(over_the_budget_the_largest_connection_is_closed_first),
-        cmocka_unit_test(over_the_budget_a_long_pipeline_waits),
-        cmocka_unit_test(a_message_that_waits_for_memory_continues_when_there_is_some),
-        cmocka_unit_test(over_the_budget_only_large_requests_are_refused),
-        cmocka_unit_test(a_message_larger_than_the_budget_is_refused),
-        cmocka_unit_test(over_the_budget_buffers_of_earlier_requests_do_not_count),
-        cmocka_unit_test(over_the_budget_a_client_that_does_not_read_is_closed),
-        cmocka_unit_test(many_new_connections_do_not_delay_existing_ones),
-        cmocka_unit_test(without_file_descriptors_accepting_pauses_and_is_logged_once),
-        cmocka_unit_test(random_bytes_end_their_own_connection_only),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

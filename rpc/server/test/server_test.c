@@ -6,7 +6,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-static void a_request_that_arrives_byte_by_byte_is_answered(void **state)
+TEST(a_request_that_arrives_byte_by_byte_is_answered)
 {
     struct fixture *f = fixture_create(false, 5);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -27,7 +27,7 @@ static void a_request_that_arrives_byte_by_byte_is_answered(void **state)
     fixture_stop(f);
 }
 
-static void thousands_of_pipelined_requests_are_answered_in_order(void **state)
+TEST(thousands_of_pipelined_requests_are_answered_in_order)
 {
     enum { N = 5000 };
     struct fixture *f = fixture_create(false, 5);
@@ -48,7 +48,7 @@ static void thousands_of_pipelined_requests_are_answered_in_order(void **state)
     fixture_stop(f);
 }
 
-static void an_invalid_message_is_answered_and_ends_the_connection(void **state)
+TEST(an_invalid_message_is_answered_and_ends_the_connection)
 {
     struct {
         const char *bytes;
@@ -76,7 +76,7 @@ static void an_invalid_message_is_answered_and_ends_the_connection(void **state)
     fixture_stop(f);
 }
 
-static void an_unknown_operation_is_invalid_and_the_connection_stays(void **state)
+TEST(an_unknown_operation_is_invalid_and_the_connection_stays)
 {
     struct fixture *f = fixture_create(false, 0);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -90,7 +90,7 @@ static void an_unknown_operation_is_invalid_and_the_connection_stays(void **stat
     fixture_stop(f);
 }
 
-static void too_many_keys_are_refused_and_the_connection_stays(void **state)
+TEST(too_many_keys_are_refused_and_the_connection_stays)
 {
     struct fixture *f = fixture_create(false, 0);
     struct buf body, out;
@@ -115,7 +115,7 @@ static void too_many_keys_are_refused_and_the_connection_stays(void **state)
     fixture_stop(f);
 }
 
-static void an_answer_above_the_limit_for_frames_becomes_too_big(void **state)
+TEST(an_answer_above_the_limit_for_frames_becomes_too_big)
 {
     struct fixture *f = fixture_create(false, LIMIT_FRAME_BYTES);
     fixture_start(f, &(struct rpc_server_config){0});
@@ -131,7 +131,7 @@ static void never_called(void *data, struct rpc_request *request)
     fail();
 }
 
-static void an_address_that_cannot_be_used_is_refused_with_an_explanation(void **state)
+TEST(an_address_that_cannot_be_used_is_refused_with_an_explanation)
 {
     uv_loop_t loop;
     char errmsg[256];
@@ -153,7 +153,7 @@ static void an_address_that_cannot_be_used_is_refused_with_an_explanation(void *
     fixture_stop(f);
 }
 
-static void a_server_can_listen_on_a_name_or_on_every_address(void **state)
+TEST(a_server_can_listen_on_a_name_or_on_every_address)
 {
     const char *rows[] = {"localhost:0", ":0"};
     for (size_t i = 0; i < 2; i++) {
@@ -173,15 +173,5 @@ static void a_server_can_listen_on_a_name_or_on_every_address(void **state)
 int main(void)
 {
     signal(SIGPIPE, SIG_IGN);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_request_that_arrives_byte_by_byte_is_answered),
-        cmocka_unit_test(thousands_of_pipelined_requests_are_answered_in_order),
-        cmocka_unit_test(an_invalid_message_is_answered_and_ends_the_connection),
-        cmocka_unit_test(an_unknown_operation_is_invalid_and_the_connection_stays),
-        cmocka_unit_test(too_many_keys_are_refused_and_the_connection_stays),
-        cmocka_unit_test(an_answer_above_the_limit_for_frames_becomes_too_big),
-        cmocka_unit_test(an_address_that_cannot_be_used_is_refused_with_an_explanation),
-        cmocka_unit_test(a_server_can_listen_on_a_name_or_on_every_address),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

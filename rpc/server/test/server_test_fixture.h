@@ -4,21 +4,18 @@
 #ifndef WB_RPC_SERVER_TEST_FIXTURE_H
 #define WB_RPC_SERVER_TEST_FIXTURE_H
 
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include <pthread.h>
 
-#include <cmocka.h>
 #include <uv.h>
 
 #include "proto/base/log.h"
 #include "proto/base/status.h"
+#include "proto/test/test.h"
 
 enum { HELD_MAX = 4096 };
 

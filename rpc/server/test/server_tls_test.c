@@ -88,7 +88,7 @@ static void hang_up(struct client *c)
     buf_deinit(&c->wire);
 }
 
-static void a_slow_reader_gets_all_answers_after_it_has_ended_its_side(void **state)
+TEST(a_slow_reader_gets_all_answers_after_it_has_ended_its_side)
 {
     enum { GETS = 40, ANSWER_BYTES = 300 * 1000 };
     struct fixture *f =
@@ -112,7 +112,7 @@ static void a_slow_reader_gets_all_answers_after_it_has_ended_its_side(void **st
     stop(f);
 }
 
-static void a_stricter_policy_ends_connections_after_their_answers(void **state)
+TEST(a_stricter_policy_ends_connections_after_their_answers)
 {
     struct fixture *f = start(fixture_create(true, 1), TLS_OPTIONAL, (struct rpc_server_config){0});
     struct client c;
@@ -135,7 +135,7 @@ static void a_stricter_policy_ends_connections_after_their_answers(void **state)
     stop(f);
 }
 
-static void silence_and_unfinished_handshakes_and_records_have_a_deadline(void **state)
+TEST(silence_and_unfinished_handshakes_and_records_have_a_deadline)
 {
     struct fixture *f =
         start(fixture_create(false, 1), TLS_REQUIRED, (struct rpc_server_config){.frame_timeout_ms = 2000});
@@ -171,7 +171,7 @@ static unsigned crowd_says_hello(struct client *crowd, struct fixture *f)
     return turns;
 }
 
-static void many_handshakes_are_spread_over_turns(void **state)
+TEST(many_handshakes_are_spread_over_turns)
 {
     struct fixture *f =
         start(fixture_create(false, 1), TLS_REQUIRED, (struct rpc_server_config){.connections_max = CROWD});
@@ -187,7 +187,7 @@ static void many_handshakes_are_spread_over_turns(void **state)
     stop(f);
 }
 
-static void handshakes_wait_for_memory(void **state)
+TEST(handshakes_wait_for_memory)
 {
     enum { MIB = 1024 * 1024 };
     struct fixture *f = fixture_create(false, 1);
@@ -203,7 +203,7 @@ static void handshakes_wait_for_memory(void **state)
     stop(f);
 }
 
-static void a_full_node_is_not_taken_for_one_without_tls(void **state)
+TEST(a_full_node_is_not_taken_for_one_without_tls)
 {
     struct fixture *f =
         start(fixture_create(false, 1), TLS_OPTIONAL, (struct rpc_server_config){.connections_max = 1});
@@ -223,20 +223,12 @@ static void a_full_node_is_not_taken_for_one_without_tls(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_slow_reader_gets_all_answers_after_it_has_ended_its_side),
-        cmocka_unit_test(a_stricter_policy_ends_connections_after_their_answers),
-        cmocka_unit_test(silence_and_unfinished_handshakes_and_records_have_a_deadline),
-        cmocka_unit_test(many_handshakes_are_spread_over_turns),
-        cmocka_unit_test(handshakes_wait_for_memory),
-        cmocka_unit_test(a_full_node_is_not_taken_for_one_without_tls),
-    };
     signal(SIGPIPE, SIG_IGN);
     char *dir = test_certificates_create();
     node_context = test_certificate_context(dir, "node", "ca");
     client_context = test_certificate_context(dir, NULL, "ca");
     test_certificates_destroy(dir);
-    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    int failed = test_run_all(NULL, NULL);
     tls_context_unref(node_context);
     tls_context_unref(client_context);
     return failed;

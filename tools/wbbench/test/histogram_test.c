@@ -1,11 +1,6 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbbench/histogram.h"
 
 static struct histogram h;
@@ -16,14 +11,14 @@ static int empty(void **state)
     return 0;
 }
 
-static void an_empty_histogram_says_zero(void **state)
+TEST_WITH(an_empty_histogram_says_zero, empty, NULL)
 {
     assert_int_equal(histogram_percentile(&h, 50), 0);
     assert_int_equal(histogram_percentile(&h, 100), 0);
     assert_true(histogram_mean(&h) == 0);
 }
 
-static void small_values_are_exact(void **state)
+TEST_WITH(small_values_are_exact, empty, NULL)
 {
     for (uint64_t v = 0; v < 256; v++) {
         histogram_add(&h, v);
@@ -38,7 +33,7 @@ static void small_values_are_exact(void **state)
 
 /* One value alone must come back at most 1 % too large, and never too small. @max hides nothing: a second,
  * larger value keeps the percentile from being cut to it. */
-static void any_value_comes_back_within_one_percent(void **state)
+TEST_WITH(any_value_comes_back_within_one_percent, empty, NULL)
 {
     uint64_t x = 88172645463325252ULL; /* xorshift64 from a fixed seed */
     for (int i = 0; i < 20000; i++) {
@@ -55,7 +50,7 @@ static void any_value_comes_back_within_one_percent(void **state)
     }
 }
 
-static void the_edges_of_powers_of_two_fall_in_order(void **state)
+TEST_WITH(the_edges_of_powers_of_two_fall_in_order, empty, NULL)
 {
     for (unsigned bit = 0; bit < 64; bit++) {
         uint64_t at = (uint64_t)1 << bit;
@@ -74,7 +69,7 @@ static void the_edges_of_powers_of_two_fall_in_order(void **state)
     }
 }
 
-static void percentiles_cut_where_the_ranks_say(void **state)
+TEST_WITH(percentiles_cut_where_the_ranks_say, empty, NULL)
 {
     for (int i = 0; i < 990; i++) {
         histogram_add(&h, 100);
@@ -90,16 +85,4 @@ static void percentiles_cut_where_the_ranks_say(void **state)
     assert_int_equal(histogram_percentile(&h, 99.9), 200);
     assert_int_equal(histogram_percentile(&h, 99.95), 1000000);
     assert_int_equal(histogram_percentile(&h, 100), 1000000);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(an_empty_histogram_says_zero, empty),
-        cmocka_unit_test_setup(small_values_are_exact, empty),
-        cmocka_unit_test_setup(any_value_comes_back_within_one_percent, empty),
-        cmocka_unit_test_setup(the_edges_of_powers_of_two_fall_in_order, empty),
-        cmocka_unit_test_setup(percentiles_cut_where_the_ranks_say, empty),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,9 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbbench/keys.h"
 
-static void every_key_of_a_small_set_comes_up_and_none_other(void **state)
+TEST(every_key_of_a_small_set_comes_up_and_none_other)
 {
     for (int d = KEYS_UNIFORM; d <= KEYS_SEQUENTIAL; d++) {
         for (uint64_t count = 1; count <= 7; count++) {
@@ -27,7 +22,7 @@ static void every_key_of_a_small_set_comes_up_and_none_other(void **state)
     }
 }
 
-static void one_seed_gives_one_sequence(void **state)
+TEST(one_seed_gives_one_sequence)
 {
     struct keys a;
     struct keys b;
@@ -44,7 +39,7 @@ static void one_seed_gives_one_sequence(void **state)
     assert_true(same < 5);
 }
 
-static void uniform_fills_tenths_evenly(void **state)
+TEST(uniform_fills_tenths_evenly)
 {
     struct keys k;
     unsigned tenths[10] = {0};
@@ -58,7 +53,7 @@ static void uniform_fills_tenths_evenly(void **state)
 }
 
 /* With theta 0.99 and 1,000 keys, P(rank 0) = 1 / zeta(1000, 0.99) = 0.1296 and P(rank 1) = 0.0653. */
-static void zipf_favours_the_first_ranks_as_the_formula_says(void **state)
+TEST(zipf_favours_the_first_ranks_as_the_formula_says)
 {
     struct keys k;
     unsigned ranks[1000] = {0};
@@ -71,7 +66,7 @@ static void zipf_favours_the_first_ranks_as_the_formula_says(void **state)
     assert_true(ranks[1] > ranks[10] && ranks[10] > ranks[500]);
 }
 
-static void zipf_scatters_each_rank_to_a_key_of_its_own(void **state)
+TEST(zipf_scatters_each_rank_to_a_key_of_its_own)
 {
     struct keys a;
     struct keys b;
@@ -93,16 +88,4 @@ static void zipf_scatters_each_rank_to_a_key_of_its_own(void **state)
         rank_of[key] = rank;
     }
     assert_true(moved > 10000);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_key_of_a_small_set_comes_up_and_none_other),
-        cmocka_unit_test(one_seed_gives_one_sequence),
-        cmocka_unit_test(uniform_fills_tenths_evenly),
-        cmocka_unit_test(zipf_favours_the_first_ranks_as_the_formula_says),
-        cmocka_unit_test(zipf_scatters_each_rank_to_a_key_of_its_own),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbbench/route.h"
 
 static struct route route;
@@ -40,7 +35,7 @@ static bool learn(uint32_t group_count, const uint64_t *leaders, size_t n)
     return route_learn(&route, &reply);
 }
 
-static void takes_a_list_of_nodes_and_each_once(void **state)
+TEST(takes_a_list_of_nodes_and_each_once)
 {
     assert_true(route_init(&route, "a:1,b:1,,a:1,"));
     assert_int_equal(route.nodes.n, 2);
@@ -50,7 +45,7 @@ static void takes_a_list_of_nodes_and_each_once(void **state)
     assert_false(route_init(&route, "a:1,b:1,c:1,d:1,e:1,f:1,g:1,h:1,i:1,j:1"));
 }
 
-static void learns_leaders_and_new_nodes(void **state)
+TEST(learns_leaders_and_new_nodes)
 {
     assert_true(route_init(&route, "b:1"));
     assert_true(learn(3, (const uint64_t[]){1, 2, 3}, 3));
@@ -60,7 +55,7 @@ static void learns_leaders_and_new_nodes(void **state)
     assert_int_equal(route.nodes.n, 3);
 }
 
-static void an_unknown_leader_does_not_erase_a_known_one(void **state)
+TEST(an_unknown_leader_does_not_erase_a_known_one)
 {
     assert_true(route_init(&route, "a:1"));
     assert_true(learn(3, (const uint64_t[]){1, 2, 3}, 3));
@@ -69,7 +64,7 @@ static void an_unknown_leader_does_not_erase_a_known_one(void **state)
     assert_int_equal(route.leaders[1], known);
 }
 
-static void a_node_that_is_gone_leads_nothing(void **state)
+TEST(a_node_that_is_gone_leads_nothing)
 {
     assert_true(route_init(&route, "a:1,b:1"));
     assert_true(learn(3, (const uint64_t[]){1, 2, 1}, 3));
@@ -79,7 +74,7 @@ static void a_node_that_is_gone_leads_nothing(void **state)
     assert_int_equal(route.leaders[2], ROUTE_NONE);
 }
 
-static void nonsense_is_refused(void **state)
+TEST(nonsense_is_refused)
 {
     assert_true(route_init(&route, "a:1"));
     assert_false(learn(0, NULL, 0));
@@ -92,24 +87,11 @@ static void nonsense_is_refused(void **state)
     assert_int_equal(node_list_add(&route.nodes, bytes_of(NULL, 0)), ROUTE_NONE);
 }
 
-static void keys_map_to_groups_by_their_slots(void **state)
+TEST(keys_map_to_groups_by_their_slots)
 {
     assert_true(route_init(&route, "a:1"));
     assert_true(learn(3, NULL, 0));
     /* Slot of "123456789" is 12739 (the check value of CRC16/XMODEM, 0x31c3): the last third of 16384. */
     assert_int_equal(route_group(&route, bytes_from_text("123456789")), 2);
     assert_int_equal(route_group(&route, bytes_from_text("{123456789}x")), 2);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(takes_a_list_of_nodes_and_each_once),
-        cmocka_unit_test(learns_leaders_and_new_nodes),
-        cmocka_unit_test(an_unknown_leader_does_not_erase_a_known_one),
-        cmocka_unit_test(a_node_that_is_gone_leads_nothing),
-        cmocka_unit_test(nonsense_is_refused),
-        cmocka_unit_test(keys_map_to_groups_by_their_slots),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,15 +1,10 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "proto/client.pb-c.h"
 #include "proto/frame.h"
 #include "proto/pb.h"
+#include "proto/test/test.h"
 #include "tools/wbbench/wire.h"
 
 /* The one whole frame in @raw, decoded by protobuf-c. */
@@ -24,7 +19,7 @@ static Wbrpc__Request *decode(const struct buf *raw, struct arena *arena)
     return r;
 }
 
-static void a_patched_set_decodes_to_what_was_meant(void **state)
+TEST(a_patched_set_decodes_to_what_was_meant)
 {
     static const size_t value_lens[] = {0, 1, 100, 127, 128, 20000, 1 << 20};
     static const size_t key_lens[] = {1, 16, 127, 128, 1024};
@@ -61,7 +56,7 @@ static void a_patched_set_decodes_to_what_was_meant(void **state)
     free(value);
 }
 
-static void a_patched_get_decodes_to_what_was_meant(void **state)
+TEST(a_patched_get_decodes_to_what_was_meant)
 {
     struct wire_template t;
     struct buf out;
@@ -107,7 +102,7 @@ static void pack_answer(struct buf *out)
     pb_pack(&r.base, out);
 }
 
-static void reads_what_protobuf_writes(void **state)
+TEST(reads_what_protobuf_writes)
 {
     struct buf raw;
     struct wire_answer a;
@@ -126,7 +121,7 @@ static void reads_what_protobuf_writes(void **state)
 
 /* A prefix may happen to be a whole, shorter message; it must never be read beyond its end (the sanitizer
  * sees that: each prefix is a block of its own). */
-static void every_truncation_is_refused_or_shorter(void **state)
+TEST(every_truncation_is_refused_or_shorter)
 {
     struct buf raw;
     buf_init(&raw);
@@ -144,7 +139,7 @@ static void every_truncation_is_refused_or_shorter(void **state)
     buf_deinit(&raw);
 }
 
-static void garbage_is_refused(void **state)
+TEST(garbage_is_refused)
 {
     static const char *const garbage[] = {
         "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff", /* a tag without an end */
@@ -157,16 +152,4 @@ static void garbage_is_refused(void **state)
         assert_false(wire_answer_parse(bytes_from_text(garbage[i]), &a));
     }
     assert_false(wire_answer_parse(bytes_of(NULL, 0), &a));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_patched_set_decodes_to_what_was_meant),
-        cmocka_unit_test(a_patched_get_decodes_to_what_was_meant),
-        cmocka_unit_test(reads_what_protobuf_writes),
-        cmocka_unit_test(every_truncation_is_refused_or_shorter),
-        cmocka_unit_test(garbage_is_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

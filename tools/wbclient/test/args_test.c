@@ -1,19 +1,13 @@
 /* What operators may write for a setting, and how numbers are shown to them. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/suggest.h"
 
-static void a_setting_is_a_name_and_a_number_with_a_unit(void **state)
+TEST(a_setting_is_a_name_and_a_number_with_a_unit)
 {
-    (void)state;
     struct wbcache_flush_settings s = {0};
     assert_null(args_setting(bytes_from_text("age=2s"), &s));
     assert_true(s.has_age_ms && s.age_ms == 2000 && !s.has_batch_rows && !s.has_paused);
@@ -33,9 +27,8 @@ static void a_setting_is_a_name_and_a_number_with_a_unit(void **state)
     assert_true(s.has_rows_per_second && s.rows_per_second == 0);
 }
 
-static void an_invalid_setting_gives_an_error_and_changes_nothing(void **state)
+TEST(an_invalid_setting_gives_an_error_and_changes_nothing)
 {
-    (void)state;
     static const struct {
         const char *word, *says;
     } rows[] = {{"", "a setting is"}, {"=", "a setting is"}, {"age", "a setting is"},
@@ -55,9 +48,8 @@ static void an_invalid_setting_gives_an_error_and_changes_nothing(void **state)
     }
 }
 
-static void a_number_has_only_digits_and_a_limit(void **state)
+TEST(a_number_has_only_digits_and_a_limit)
 {
-    (void)state;
     uint64_t n = 77;
     assert_true(args_number(bytes_from_text("0"), 5, &n) && n == 0);
     assert_true(args_number(bytes_from_text("18446744073709551615"), UINT64_MAX, &n) && n == UINT64_MAX);
@@ -73,9 +65,8 @@ static void a_number_has_only_digits_and_a_limit(void **state)
     assert_true(args_is(bytes_from_text("--All"), "--all") && !args_is(bytes_from_text("--al"), "--all"));
 }
 
-static void numbers_are_formatted_for_people(void **state)
+TEST(numbers_are_formatted_for_people)
 {
-    (void)state;
     assert_string_equal(human_bytes(0).s, "0 B");
     assert_string_equal(human_bytes(1536).s, "1.5 KiB");
     assert_string_equal(human_bytes(200 * 1024 * 1024).s, "200 MiB");
@@ -93,7 +84,7 @@ static void numbers_are_formatted_for_people(void **state)
     assert_string_equal(human_time(UINT64_C(253402300799999)).s, "9999-12-31 23:59:59.999 UTC");
 }
 
-static void a_host_alone_gets_the_default_port(void **state)
+TEST(a_host_alone_gets_the_default_port)
 {
     static const char *const rows[][2] = {{"a", "a:7101"},
         {"a:1, 10.0.0.2 ,[::1]", "a:1,10.0.0.2:7101,[::1]:7101"}, {"[::1]:2", "[::1]:2"}, {"::1", "::1"},
@@ -105,7 +96,7 @@ static void a_host_alone_gets_the_default_port(void **state)
     }
 }
 
-static void a_mistyped_option_gets_the_nearest_one(void **state)
+TEST(a_mistyped_option_gets_the_nearest_one)
 {
     static const char *const rows[][2] = {{"--jsno", "--json"}, {"-json", "--json"},
         {"--DRYRUN", "--dry-run"}, {"--drirun", "--dry-run"}, {"--tls-cer", "--tls-cert"}, {"--yaml", ""},
@@ -115,17 +106,4 @@ static void a_mistyped_option_gets_the_nearest_one(void **state)
         suggest_options(&meant, "[--json] or --dry-run, --tls-ca FILE, --tls-cert");
         assert_true(bytes_equal(meant.best, bytes_from_text(rows[i][1])));
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_setting_is_a_name_and_a_number_with_a_unit),
-        cmocka_unit_test(an_invalid_setting_gives_an_error_and_changes_nothing),
-        cmocka_unit_test(a_number_has_only_digits_and_a_limit),
-        cmocka_unit_test(numbers_are_formatted_for_people),
-        cmocka_unit_test(a_host_alone_gets_the_default_port),
-        cmocka_unit_test(a_mistyped_option_gets_the_nearest_one),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbclient/words.h"
 
 static void assert_word(const struct words *w, size_t i, const char *data, size_t len)
@@ -17,7 +12,7 @@ static void assert_word(const struct words *w, size_t i, const char *data, size_
     assert_int_equal(w->items[i].data[len], 0);
 }
 
-static void words_are_split_at_blanks(void **state)
+TEST(words_are_split_at_blanks)
 {
     struct words w;
     words_init(&w);
@@ -29,7 +24,7 @@ static void words_are_split_at_blanks(void **state)
     words_deinit(&w);
 }
 
-static void an_empty_line_or_a_comment_has_no_words(void **state)
+TEST(an_empty_line_or_a_comment_has_no_words)
 {
     static const char *const lines[] = {"", "   ", "\n", "# set a b", "  # x"};
     struct words w;
@@ -43,7 +38,7 @@ static void an_empty_line_or_a_comment_has_no_words(void **state)
     words_deinit(&w);
 }
 
-static void quotes_can_contain_blanks_any_byte_and_nothing(void **state)
+TEST(quotes_can_contain_blanks_any_byte_and_nothing)
 {
     struct words w;
     words_init(&w);
@@ -58,7 +53,7 @@ static void quotes_can_contain_blanks_any_byte_and_nothing(void **state)
     words_deinit(&w);
 }
 
-static void broken_quoting_is_refused_and_leaves_no_words(void **state)
+TEST(broken_quoting_is_refused_and_leaves_no_words)
 {
     static const char *const lines[] = {"a \"b", "'", "a \"\\", "\"\\x1\"", "\"\\x", "\"\\xg0\"", "\"\\q\""};
     struct words w;
@@ -70,7 +65,7 @@ static void broken_quoting_is_refused_and_leaves_no_words(void **state)
     words_deinit(&w);
 }
 
-static void every_byte_survives_quoting_and_splitting(void **state)
+TEST(every_byte_survives_quoting_and_splitting)
 {
     uint8_t all[256];
     for (int i = 0; i < 256; i++) {
@@ -88,7 +83,7 @@ static void every_byte_survives_quoting_and_splitting(void **state)
     buf_deinit(&line);
 }
 
-static void more_words_than_the_limit_are_refused(void **state)
+TEST(more_words_than_the_limit_are_refused)
 {
     struct buf line;
     buf_init(&line);
@@ -105,7 +100,7 @@ static void more_words_than_the_limit_are_refused(void **state)
     buf_deinit(&line);
 }
 
-static void control_characters_are_not_harmless(void **state)
+TEST(control_characters_are_not_harmless)
 {
     static const char *const harmless[] = {
         "", "apples", "two\nlines\tand a tab", "gr\xc3\xbc\xc3\x9f \xe2\x82\xac"};
@@ -122,7 +117,7 @@ static void control_characters_are_not_harmless(void **state)
     assert_false(words_harmless(bytes_of("a\0b", 3)));
 }
 
-static void the_name_in_front_of_a_message_is_removed(void **state)
+TEST(the_name_in_front_of_a_message_is_removed)
 {
     static const struct {
         const char *message;
@@ -139,19 +134,4 @@ static void the_name_in_front_of_a_message_is_removed(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_string_equal(words_behind_name(rows[i].message, "UNKNOWN"), rows[i].shown);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(words_are_split_at_blanks),
-        cmocka_unit_test(an_empty_line_or_a_comment_has_no_words),
-        cmocka_unit_test(quotes_can_contain_blanks_any_byte_and_nothing),
-        cmocka_unit_test(broken_quoting_is_refused_and_leaves_no_words),
-        cmocka_unit_test(every_byte_survives_quoting_and_splitting),
-        cmocka_unit_test(control_characters_are_not_harmless),
-        cmocka_unit_test(the_name_in_front_of_a_message_is_removed),
-        cmocka_unit_test(more_words_than_the_limit_are_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,11 +1,6 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbdemo/ledger.h"
 
 static struct ledger ledger;
@@ -30,7 +25,7 @@ static enum ledger_verdict judge(uint32_t key, uint32_t sequence, uint64_t versi
     return ledger_judge(&ledger, key, bytes_of(value, LEDGER_VALUE_BYTES), version);
 }
 
-static void only_the_last_acknowledged_write_is_right(void **state)
+TEST_WITH(only_the_last_acknowledged_write_is_right, make, drop)
 {
     uint32_t first = ledger_begin(&ledger, 3);
     ledger_acknowledged(&ledger, 3, 100);
@@ -43,7 +38,7 @@ static void only_the_last_acknowledged_write_is_right(void **state)
     assert_int_equal(ledger_judge(&ledger, 3, bytes_of(NULL, 0), 0), LEDGER_MISSING);
 }
 
-static void an_unknown_write_may_be_there_or_not(void **state)
+TEST_WITH(an_unknown_write_may_be_there_or_not, make, drop)
 {
     uint32_t acked = ledger_begin(&ledger, 1);
     ledger_acknowledged(&ledger, 1, 7);
@@ -59,7 +54,7 @@ static void an_unknown_write_may_be_there_or_not(void **state)
     assert_int_equal(ledger_judge(&ledger, 2, bytes_of(NULL, 0), 0), LEDGER_UNTOUCHED);
 }
 
-static void a_refused_write_leaves_no_trace(void **state)
+TEST_WITH(a_refused_write_leaves_no_trace, make, drop)
 {
     uint32_t sequence = ledger_begin(&ledger, 4);
     assert_false(ledger_writable(&ledger, 4));
@@ -68,7 +63,7 @@ static void a_refused_write_leaves_no_trace(void **state)
     assert_int_equal(judge(4, sequence, 1), LEDGER_UNTOUCHED);
 }
 
-static void another_runs_value_is_wrong(void **state)
+TEST_WITH(another_runs_value_is_wrong, make, drop)
 {
     struct ledger other;
     char value[LEDGER_VALUE_BYTES + 1];
@@ -80,7 +75,7 @@ static void another_runs_value_is_wrong(void **state)
     ledger_deinit(&other);
 }
 
-static void keys_are_found_again_by_their_text(void **state)
+TEST_WITH(keys_are_found_again_by_their_text, make, drop)
 {
     char text[LEDGER_KEY_BYTES + 1];
     for (uint32_t i = 0; i < 10; i++) {
@@ -92,16 +87,4 @@ static void keys_are_found_again_by_their_text(void **state)
     assert_int_equal(ledger_key_number(&ledger, bytes_from_text("omed:00000001")), -1);
     assert_int_equal(ledger_key_number(&ledger, bytes_from_text("demo:       1")), -1);
     assert_int_equal(ledger_key_number(&ledger, bytes_from_text("demo:0000001x")), -1);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(only_the_last_acknowledged_write_is_right, make, drop),
-        cmocka_unit_test_setup_teardown(an_unknown_write_may_be_there_or_not, make, drop),
-        cmocka_unit_test_setup_teardown(a_refused_write_leaves_no_trace, make, drop),
-        cmocka_unit_test_setup_teardown(another_runs_value_is_wrong, make, drop),
-        cmocka_unit_test_setup_teardown(keys_are_found_again_by_their_text, make, drop),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,13 +1,9 @@
 /* What replies mean to the judge: tables of a form, a reply, and what it must come to. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "cluster-tests/harness/clients/redis_call.h"
+#include "proto/test/test.h"
 
 static const struct redis_object counter = {.kind = REDIS_COUNTER, .name = "c"};
 static const struct redis_object text = {.kind = REDIS_TEXT, .name = "t"};
@@ -84,9 +80,8 @@ static void expect_wrong(struct redis_outcome out)
     assert_non_null(out.why);
 }
 
-static void a_read_returns_a_value_or_nothing(void **state)
+TEST(a_read_returns_a_value_or_nothing)
 {
-    (void)state;
     expect_read(RESULT_OF(text, READ, "$3\r\nabc\r\n"), "abc");
     expect_read(RESULT_OF(text, READ, "$-1\r\n"), NULL);
     expect_read(RESULT_OF(field, READ, "$0\r\n\r\n"), "");
@@ -97,9 +92,8 @@ static void a_read_returns_a_value_or_nothing(void **state)
     expect_wrong(RESULT_OF(text, READ, "-ERR something\r\n"));
 }
 
-static void parts_of_different_writes_are_wrong(void **state)
+TEST(parts_of_different_writes_are_wrong)
 {
-    (void)state;
     expect_read(RESULT_OF(family, READ, "*3\r\n$1\r\nx\r\n$1\r\nx\r\n$1\r\nx\r\n"), "x");
     expect_read(RESULT_OF(record, READ_MULTI, "*3\r\n$-1\r\n$-1\r\n$-1\r\n"), NULL);
     expect_wrong(RESULT_OF(family, READ, "*3\r\n$1\r\nx\r\n$1\r\ny\r\n$1\r\nx\r\n"));
@@ -115,9 +109,8 @@ static void parts_of_different_writes_are_wrong(void **state)
     expect_wrong(RESULT_OF(record, READ_ALL, "*2\r\n$4\r\nname\r\n$1\r\nx\r\n"));
 }
 
-static void a_follower_may_lack_some_keys_but_not_mix_writes(void **state)
+TEST(a_follower_may_lack_some_keys_but_not_mix_writes)
 {
-    (void)state;
     static const char gap[] = "*3\r\n$1\r\nx\r\n$-1\r\n$1\r\nx\r\n";
     static const char mix[] = "*3\r\n$1\r\nx\r\n$-1\r\n$1\r\ny\r\n";
     static const char none[] = "*3\r\n$-1\r\n$-1\r\n$-1\r\n";
@@ -135,9 +128,8 @@ static void a_follower_may_lack_some_keys_but_not_mix_writes(void **state)
     expect_wrong(redis_call_stale_result(&read, &r));
 }
 
-static void a_write_reports_its_condition(void **state)
+TEST(a_write_reports_its_condition)
 {
-    (void)state;
     expect_single(RESULT_OF(text, WRITE, "+OK\r\n"), HISTORY_SET);
     expect_single(RESULT_OF(family, WRITE, "+OK\r\n"), HISTORY_SET);
     expect_single(RESULT_OF(family, WRITE_MULTI, "*3\r\n+OK\r\n+OK\r\n+OK\r\n"), HISTORY_SET);
@@ -157,9 +149,8 @@ static void a_write_reports_its_condition(void **state)
     expect_cas(RESULT_OF(text, WRITE_PRESENT, "$-1\r\n"), HISTORY_IF_PRESENT, HISTORY_CONDITION_FAILED);
 }
 
-static void a_swap_returns_the_old_value(void **state)
+TEST(a_swap_returns_the_old_value)
 {
-    (void)state;
     expect_swap(RESULT_OF(text, SWAP, "$3\r\nold\r\n"), "old");
     expect_cas(RESULT_OF(text, SWAP, "$-1\r\n"), HISTORY_IF_ABSENT, HISTORY_OK);
     expect_swap(RESULT_OF(text, SWAP_MULTI, "*2\r\n$3\r\nold\r\n+OK\r\n"), "old");
@@ -182,9 +173,8 @@ static struct redis_outcome result_of_change(
     return redis_call_result(&last_call, &r);
 }
 
-static void a_watched_change_is_a_swap_or_a_sum(void **state)
+TEST(a_watched_change_is_a_swap_or_a_sum)
 {
-    (void)state;
     expect_swap(result_of_change(&text, "old", "*1\r\n+OK\r\n"), "old");
     expect_cas(result_of_change(&family, NULL, "*1\r\n+OK\r\n"), HISTORY_IF_ABSENT, HISTORY_OK);
     expect_swap(result_of_change(&record, "old", "*1\r\n:0\r\n"), "old");
@@ -200,9 +190,8 @@ static void a_watched_change_is_a_swap_or_a_sum(void **state)
     assert_int_equal(result_of_change(&counter, "17", "*-1\r\n").answer, REDIS_ANSWER_CONFLICT);
 }
 
-static void increments_of_a_transaction_add_up(void **state)
+TEST(increments_of_a_transaction_add_up)
 {
-    (void)state;
     struct redis_outcome out = RESULT_OF(counter, ADD, ":12\r\n");
     expect_single(out, HISTORY_INCR);
     assert_int_equal(out.effects[0].result.number, 12);
@@ -220,18 +209,16 @@ static void increments_of_a_transaction_add_up(void **state)
     expect_wrong(RESULT_OF(text, ADD, "-WRONGTYPE Operation against a key\r\n"));
 }
 
-static void an_append_returns_the_length(void **state)
+TEST(an_append_returns_the_length)
 {
-    (void)state;
     struct redis_outcome out = RESULT_OF(text, APPEND, ":9\r\n");
     expect_single(out, HISTORY_APPEND);
     assert_int_equal(out.effects[0].result.length, 9);
     expect_wrong(RESULT_OF(text, APPEND, ":2\r\n")); /* shorter than what was appended */
 }
 
-static void a_removal_deletes_all_parts_or_none(void **state)
+TEST(a_removal_deletes_all_parts_or_none)
 {
-    (void)state;
     struct redis_outcome out = RESULT_OF(family, REMOVE, ":3\r\n");
     expect_single(out, HISTORY_DEL);
     assert_true(out.effects[0].result.found);
@@ -243,9 +230,8 @@ static void a_removal_deletes_all_parts_or_none(void **state)
     expect_wrong(RESULT_OF(record, REMOVE_FIELDS, ":2\r\n"));
 }
 
-static void errors_about_a_call_are_recognised(void **state)
+TEST(errors_about_a_call_are_recognised)
 {
-    (void)state;
     assert_int_equal(RESULT_OF(text, READ, "-MOVED 7 127.0.0.1:7001\r\n").answer, REDIS_ANSWER_MOVED);
     assert_int_equal(
         RESULT_OF(text, WRITE, "-CLUSTERDOWN The cluster is down\r\n").answer, REDIS_ANSWER_CLUSTERDOWN);
@@ -261,9 +247,8 @@ static void errors_about_a_call_are_recognised(void **state)
     }
 }
 
-static void a_write_without_a_reply_is_unknown(void **state)
+TEST(a_write_without_a_reply_is_unknown)
 {
-    (void)state;
     for (unsigned form = 0; form < REDIS_FORMS; form++) {
         struct redis_call call = call_of(&text, (enum redis_form)form);
         struct redis_effect effect;
@@ -286,9 +271,8 @@ static void expect_bytes(struct buf *out, const char *raw, size_t len)
 }
 #define EXPECT_BYTES(out, raw) expect_bytes(out, raw, sizeof raw - 1)
 
-static void commands_are_encoded_with_all_parts(void **state)
+TEST(commands_are_encoded_with_all_parts)
 {
-    (void)state;
     struct buf out;
     buf_init(&out);
     struct redis_call call = call_of(&family, REDIS_FORM_WRITE);
@@ -312,9 +296,8 @@ static void commands_are_encoded_with_all_parts(void **state)
     buf_deinit(&out);
 }
 
-static void the_percentages_of_each_kind_add_up(void **state)
+TEST(the_percentages_of_each_kind_add_up)
 {
-    (void)state;
     for (unsigned kind = 0; kind < REDIS_KINDS; kind++) {
         unsigned sum = 0;
         for (unsigned form = 0; form < REDIS_FORMS; form++) {
@@ -323,24 +306,4 @@ static void the_percentages_of_each_kind_add_up(void **state)
         assert_int_equal(sum, 100);
         assert_int_equal(redis_form_percent((enum redis_kind)kind, REDIS_FORM_CHANGE), 0);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_read_returns_a_value_or_nothing),
-        cmocka_unit_test(parts_of_different_writes_are_wrong),
-        cmocka_unit_test(a_follower_may_lack_some_keys_but_not_mix_writes),
-        cmocka_unit_test(a_write_reports_its_condition),
-        cmocka_unit_test(a_swap_returns_the_old_value),
-        cmocka_unit_test(a_watched_change_is_a_swap_or_a_sum),
-        cmocka_unit_test(increments_of_a_transaction_add_up),
-        cmocka_unit_test(an_append_returns_the_length),
-        cmocka_unit_test(a_removal_deletes_all_parts_or_none),
-        cmocka_unit_test(errors_about_a_call_are_recognised),
-        cmocka_unit_test(a_write_without_a_reply_is_unknown),
-        cmocka_unit_test(commands_are_encoded_with_all_parts),
-        cmocka_unit_test(the_percentages_of_each_kind_add_up),
-    };
-    return cmocka_run_group_tests_name("redis_call", tests, NULL, NULL);
 }

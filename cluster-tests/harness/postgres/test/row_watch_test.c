@@ -1,10 +1,4 @@
 /* The watch itself, on a table that a test changes by hand. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <cmocka.h>
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +7,7 @@
 #include "flush/pg/test/pg_test_server.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "proto/test/test.h"
 
 struct table {
     struct pg_test_server server;
@@ -66,7 +61,7 @@ static void put(struct table *t, int key, int version)
     row_watch_await(t->watch);
 }
 
-static void growing_versions_are_no_error(void **state)
+TEST_WITH(growing_versions_are_no_error, setup, teardown)
 {
     struct table *t = *state;
     put(t, 0, 10);
@@ -78,7 +73,7 @@ static void growing_versions_are_no_error(void **state)
     assert_int_equal(n.failures, 0);
 }
 
-static void a_decreasing_version_is_detected(void **state)
+TEST_WITH(a_decreasing_version_is_detected, setup, teardown)
 {
     struct table *t = *state;
     put(t, 0, 20);
@@ -88,7 +83,7 @@ static void a_decreasing_version_is_detected(void **state)
     assert_non_null(strstr(n.problem, "w:00000000 went from version 20 to 10"));
 }
 
-static void a_deleted_row_is_detected(void **state)
+TEST_WITH(a_deleted_row_is_detected, setup, teardown)
 {
     struct table *t = *state;
     put(t, 2, 20);
@@ -99,7 +94,7 @@ static void a_deleted_row_is_detected(void **state)
     assert_non_null(strstr(n.problem, "w:00000002 went from version 20 to 0"));
 }
 
-static void the_age_of_a_row_is_that_of_its_oldest_missing_write(void **state)
+TEST_WITH(the_age_of_a_row_is_that_of_its_oldest_missing_write, setup, teardown)
 {
     struct table *t = *state;
     uint64_t now_ms = clock_boot_ms();
@@ -117,7 +112,7 @@ static void the_age_of_a_row_is_that_of_its_oldest_missing_write(void **state)
     assert_in_range(n.age_max_ms, 40000, 80000);
 }
 
-static void a_missing_table_is_empty_but_a_missing_server_is_a_failure(void **state)
+TEST_WITH(a_missing_table_is_empty_but_a_missing_server_is_a_failure, setup, teardown)
 {
     struct table *t = *state;
     sql_run_or_fail(t->conn, "DROP SCHEMA wb CASCADE");
@@ -134,13 +129,5 @@ static void a_missing_table_is_empty_but_a_missing_server_is_a_failure(void **st
 
 int main(void)
 {
-#define watch_test(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
-    const struct CMUnitTest tests[] = {
-        watch_test(growing_versions_are_no_error),
-        watch_test(a_decreasing_version_is_detected),
-        watch_test(a_deleted_row_is_detected),
-        watch_test(the_age_of_a_row_is_that_of_its_oldest_missing_write),
-        watch_test(a_missing_table_is_empty_but_a_missing_server_is_a_failure),
-    };
-    return cmocka_run_group_tests_name("row_watch", tests, group_setup, group_teardown);
+    return test_run_all(group_setup, group_teardown);
 }

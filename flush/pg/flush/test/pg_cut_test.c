@@ -1,19 +1,15 @@
 /* Test a flusher behind a proxy that cuts the connection at any position of a flush or an acquire, or
  * sends unexpected answers. The flusher must report one failure, and the next acquire must find out which
  * batches are committed. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/pg_proxy.h"
 #include "flush/pg/test/test_database.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 /* A flush sends three messages for each of five statements, and a Sync. The server answers with three
  * messages for each statement, one row, and a ReadyForQuery. */
@@ -132,7 +128,7 @@ static const struct pg_fault count_only = {.place = PG_FAULT_NOWHERE};
 /* ---- the end of a session ---- */
 
 /* The error arrives between the results of the COMMIT and its sync, where it belongs to no statement. */
-static void a_fatal_error_after_a_commit_is_one_failure(void **state)
+TEST_WITH(a_fatal_error_after_a_commit_is_one_failure, open_bench, close_bench)
 {
     struct bench *b = *state;
     struct buf fatal_error;
@@ -174,7 +170,7 @@ static void cut_flush(struct bench *b, const struct pg_fault *fault)
     flush_until(b, id);
 }
 
-static void a_flush_cut_anywhere_fails_once_and_the_next_acquire_knows_its_outcome(void **state)
+TEST_WITH(a_flush_cut_anywhere_fails_once_and_the_next_acquire_knows_its_outcome, open_bench, close_bench)
 {
     struct bench *b = *state;
     for (int side = PG_CLIENT; side <= PG_SERVER; side++) {
@@ -197,7 +193,7 @@ static void a_flush_cut_anywhere_fails_once_and_the_next_acquire_knows_its_outco
     }
 }
 
-static void when_pipelined_batches_are_cut_the_first_ones_are_committed(void **state)
+TEST_WITH(when_pipelined_batches_are_cut_the_first_ones_are_committed, open_bench, close_bench)
 {
     struct bench *b = *state;
     enum { BATCHES = 3 };
@@ -219,7 +215,7 @@ static void when_pipelined_batches_are_cut_the_first_ones_are_committed(void **s
     assert_true(fault.position > BATCHES * 5 * 3);
 }
 
-static void an_acquire_cut_anywhere_fails_once_and_can_be_repeated(void **state)
+TEST_WITH(an_acquire_cut_anywhere_fails_once_and_can_be_repeated, open_bench, close_bench)
 {
     struct bench *b = *state;
     flush_until(b, 1);
@@ -249,7 +245,7 @@ static void reset_connection(void *proxy)
 
 /* libpq reads the result of the first COMMIT while it writes the second batch, so no socket event
  * announces it; then a write fails. */
-static void a_connection_that_ends_while_a_batch_is_being_sent_fails_once(void **state)
+TEST_WITH(a_connection_that_ends_while_a_batch_is_being_sent_fails_once, open_bench, close_bench)
 {
     struct bench *b = *state;
     uint8_t *value = xcalloc(1, LIMIT_VALUE_BYTES);
@@ -277,7 +273,7 @@ static void a_connection_that_ends_while_a_batch_is_being_sent_fails_once(void *
 
 /* ---- unexpected answers ---- */
 
-static void notices_at_any_position_change_nothing(void **state)
+TEST_WITH(notices_at_any_position_change_nothing, open_bench, close_bench)
 {
     struct bench *b = *state;
     struct buf notice;
@@ -293,7 +289,7 @@ static void notices_at_any_position_change_nothing(void **state)
     buf_deinit(&notice);
 }
 
-static void a_commit_answered_with_rollback_is_a_failure(void **state)
+TEST_WITH(a_commit_answered_with_rollback_is_a_failure, open_bench, close_bench)
 {
     struct bench *b = *state;
     struct buf rollback;
@@ -338,7 +334,7 @@ static void acquire_with_fault(struct bench *b, const struct pg_fault *fault)
 
 /* At each position, add a surplus answer or replace the right one. The flusher must neither crash nor
  * report a false commit. */
-static void unexpected_answers_never_count_as_success(void **state)
+TEST_WITH(unexpected_answers_never_count_as_success, open_bench, close_bench)
 {
     struct bench *b = *state;
     struct buf complete;
@@ -362,7 +358,7 @@ static void unexpected_answers_never_count_as_success(void **state)
 }
 
 /* Only between statements: within the rows of a result, libpq would leak memory. */
-static void an_early_ready_for_query_is_a_failure(void **state)
+TEST_WITH(an_early_ready_for_query_is_a_failure, open_bench, close_bench)
 {
     struct bench *b = *state;
     static const char *const tags[] = {"BEGIN", "SELECT 1", "INSERT 0 2", "DELETE 0"};
@@ -387,7 +383,7 @@ static void an_early_ready_for_query_is_a_failure(void **state)
     buf_deinit(&ready);
 }
 
-static void a_surplus_answer_after_a_commit_is_a_failure(void **state)
+TEST_WITH(a_surplus_answer_after_a_commit_is_a_failure, open_bench, close_bench)
 {
     struct bench *b = *state;
     struct buf twice;
@@ -417,21 +413,7 @@ static int stop(void **state)
     return destroy_server(state);
 }
 
-#define ON_A_BENCH(test) cmocka_unit_test_setup_teardown(test, open_bench, close_bench)
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        ON_A_BENCH(a_fatal_error_after_a_commit_is_one_failure),
-        ON_A_BENCH(a_flush_cut_anywhere_fails_once_and_the_next_acquire_knows_its_outcome),
-        ON_A_BENCH(when_pipelined_batches_are_cut_the_first_ones_are_committed),
-        ON_A_BENCH(an_acquire_cut_anywhere_fails_once_and_can_be_repeated),
-        ON_A_BENCH(a_connection_that_ends_while_a_batch_is_being_sent_fails_once),
-        ON_A_BENCH(notices_at_any_position_change_nothing),
-        ON_A_BENCH(a_commit_answered_with_rollback_is_a_failure),
-        ON_A_BENCH(unexpected_answers_never_count_as_success),
-        ON_A_BENCH(an_early_ready_for_query_is_a_failure),
-        ON_A_BENCH(a_surplus_answer_after_a_commit_is_a_failure),
-    };
-    return cmocka_run_group_tests(tests, start, stop);
+    return test_run_all(start, stop);
 }

@@ -1,16 +1,12 @@
 /* Test an acquire of a locked fence row against a real server: it ends the group's own frozen backends,
  * and no others. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
+#include "proto/test/test.h"
 
 static const struct pg_limits short_limits = {.lock_timeout_ms = 200};
 
@@ -33,9 +29,8 @@ static void acquire_must_time_out(struct probe *p, const struct flush_identity *
     assert_string_equal(p->error.sqlstate, "55P03");
 }
 
-static void the_second_acquire_ends_a_frozen_leaders_transaction(void **state)
+TEST(the_second_acquire_ends_a_frozen_leaders_transaction)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     leave_transaction_open(&old, 2, 0);
@@ -54,9 +49,8 @@ static void the_second_acquire_ends_a_frozen_leaders_transaction(void **state)
 }
 
 /* The frozen transaction is an acquire that has updated the row, but has not reached its COMMIT. */
-static void a_frozen_acquire_is_ended_too(void **state)
+TEST(a_frozen_acquire_is_ended_too)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     execute("CREATE FUNCTION wb.wait() RETURNS trigger LANGUAGE plpgsql AS"
@@ -79,9 +73,8 @@ static void a_frozen_acquire_is_ended_too(void **state)
     probe_close(&new);
 }
 
-static void locks_of_others_are_waited_for(void **state)
+TEST(locks_of_others_are_waited_for)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     PGconn *other = PQconnectdb(server.dsn);
@@ -100,9 +93,8 @@ static void locks_of_others_are_waited_for(void **state)
 
 /* Another backend of the group may also wait for the lock, and may be a newer leader's. It does not hold
  * the lock, and its own lock_timeout ends it. */
-static void a_backend_that_only_waits_is_not_ended(void **state)
+TEST(a_backend_that_only_waits_is_not_ended)
 {
-    (void)state;
     struct probe first, second;
     struct flush_identity id = probe_open_fresh(&first, server.dsn, 0, NULL);
     PGconn *other = PQconnectdb(server.dsn);
@@ -123,9 +115,8 @@ static void a_backend_that_only_waits_is_not_ended(void **state)
     probe_close(&second);
 }
 
-static void an_older_leader_ends_no_backend(void **state)
+TEST(an_older_leader_ends_no_backend)
 {
-    (void)state;
     struct probe new, old;
     struct flush_identity id = probe_open_fresh(&new, server.dsn, 0, NULL);
     probe_acquire(&new, &id, 5);
@@ -143,9 +134,8 @@ static void an_older_leader_ends_no_backend(void **state)
 }
 
 /* The advisory lock's number depends on group, cluster and schema. */
-static void only_the_groups_own_backends_are_ended(void **state)
+TEST(only_the_groups_own_backends_are_ended)
 {
-    (void)state;
     struct probe group1, other, frozen, new;
     probe_open_fresh(&group1, server.dsn, 1, NULL);
     struct flush_identity mine = probe_cluster(1, 0, 0);
@@ -176,9 +166,8 @@ static void only_the_groups_own_backends_are_ended(void **state)
 }
 
 /* The advisory lock only marks transactions: another session that holds it blocks no flush. */
-static void others_may_hold_the_groups_advisory_lock(void **state)
+TEST(others_may_hold_the_groups_advisory_lock)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     leave_transaction_open(&p, 2, 0);
@@ -199,9 +188,8 @@ static void others_may_hold_the_groups_advisory_lock(void **state)
 }
 
 /* The statement_timeout may be shorter than the lock_timeout. */
-static void a_statement_timeout_counts_like_a_lock_timeout(void **state)
+TEST(a_statement_timeout_counts_like_a_lock_timeout)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     leave_transaction_open(&old, 2, 0);
@@ -221,15 +209,5 @@ static void a_statement_timeout_counts_like_a_lock_timeout(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_second_acquire_ends_a_frozen_leaders_transaction),
-        cmocka_unit_test(a_frozen_acquire_is_ended_too),
-        cmocka_unit_test(locks_of_others_are_waited_for),
-        cmocka_unit_test(a_backend_that_only_waits_is_not_ended),
-        cmocka_unit_test(an_older_leader_ends_no_backend),
-        cmocka_unit_test(only_the_groups_own_backends_are_ended),
-        cmocka_unit_test(others_may_hold_the_groups_advisory_lock),
-        cmocka_unit_test(a_statement_timeout_counts_like_a_lock_timeout),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

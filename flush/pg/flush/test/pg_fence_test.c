@@ -1,20 +1,15 @@
 /* Test inspect, claim and acquire against a real server. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
 #include "flush/schema.h"
+#include "proto/test/test.h"
 
 static int empty_database(void **state)
 {
-    (void)state;
     execute("DROP SCHEMA IF EXISTS wb CASCADE");
     return 0;
 }
@@ -25,9 +20,8 @@ static void claim_as_empty(struct probe *p, const struct flush_identity *id)
     assert_int_equal(probe_next(p), PROBE_CLAIMED);
 }
 
-static void an_empty_database_is_inspected_claimed_and_acquired(void **state)
+TEST_WITH(an_empty_database_is_inspected_claimed_and_acquired, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 2, 0);
     struct probe p;
     probe_open(&p, server.dsn, 2, NULL);
@@ -51,9 +45,8 @@ static void an_empty_database_is_inspected_claimed_and_acquired(void **state)
     probe_close(&p);
 }
 
-static void a_claim_keeps_our_own_fence_rows(void **state)
+TEST_WITH(a_claim_keeps_our_own_fence_rows, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 1000);
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
@@ -82,9 +75,8 @@ static void a_claim_keeps_our_own_fence_rows(void **state)
     probe_close(&p);
 }
 
-static void a_claim_refuses_the_database_of_another_cluster(void **state)
+TEST_WITH(a_claim_refuses_the_database_of_another_cluster, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity theirs = probe_cluster(0xab, 0, 500), ours = probe_cluster(1, 0, UINT64_C(1) << 60);
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
@@ -107,9 +99,8 @@ static void a_claim_refuses_the_database_of_another_cluster(void **state)
     probe_close(&p);
 }
 
-static void adoption_rewrites_the_rows_and_fences_the_old_cluster(void **state)
+TEST_WITH(adoption_rewrites_the_rows_and_fences_the_old_cluster, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity old = probe_cluster(2, 0, 100), ours = probe_cluster(1, 0, 0);
     old.group_count = 5;
     struct probe p, q;
@@ -149,9 +140,8 @@ static void adoption_rewrites_the_rows_and_fences_the_old_cluster(void **state)
     probe_close(&p);
 }
 
-static void adoption_needs_a_version_base_above_all_that_was_written(void **state)
+TEST_WITH(adoption_needs_a_version_base_above_all_that_was_written, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity old = probe_cluster(2, 0, 100), ours = probe_cluster(1, 0, 0);
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
@@ -166,9 +156,8 @@ static void adoption_needs_a_version_base_above_all_that_was_written(void **stat
     probe_close(&p);
 }
 
-static void missing_fence_rows_or_tables_halt(void **state)
+TEST_WITH(missing_fence_rows_or_tables_halt, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 1, 0);
     struct probe p;
     probe_open(&p, server.dsn, 1, NULL);
@@ -195,9 +184,8 @@ static void missing_fence_rows_or_tables_halt(void **state)
 }
 
 /* Negative, missing and duplicate values. */
-static void an_invalid_fence_row_halts(void **state)
+TEST_WITH(an_invalid_fence_row_halts, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
@@ -219,9 +207,8 @@ static void an_invalid_fence_row_halts(void **state)
     probe_close(&p);
 }
 
-static void another_schema_version_halts_every_operation(void **state)
+TEST_WITH(another_schema_version_halts_every_operation, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
@@ -237,9 +224,8 @@ static void another_schema_version_halts_every_operation(void **state)
     probe_close(&p);
 }
 
-static void a_newer_term_keeps_the_fence(void **state)
+TEST_WITH(a_newer_term_keeps_the_fence, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
@@ -252,9 +238,8 @@ static void a_newer_term_keeps_the_fence(void **state)
 }
 
 /* Two clusters have found the database empty. One gets all of it. */
-static void only_one_of_two_concurrent_claims_succeeds(void **state)
+TEST_WITH(only_one_of_two_concurrent_claims_succeeds, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity a = probe_cluster(1, 0, 0), b = probe_cluster(2, 0, 0);
     struct probe p, q;
     probe_open(&p, server.dsn, 0, NULL);
@@ -275,9 +260,8 @@ static void only_one_of_two_concurrent_claims_succeeds(void **state)
     probe_close(&q);
 }
 
-static void a_schema_created_by_the_operator_is_enough(void **state)
+TEST_WITH(a_schema_created_by_the_operator_is_enough, empty_database, NULL)
 {
-    (void)state;
     execute("DROP ROLE IF EXISTS careful; CREATE ROLE careful LOGIN;"
             "CREATE SCHEMA wb AUTHORIZATION careful");
     char dsn[256];
@@ -295,9 +279,8 @@ static void a_schema_created_by_the_operator_is_enough(void **state)
     execute("DROP SCHEMA wb CASCADE; DROP ROLE careful");
 }
 
-static void a_locked_fence_row_is_a_transient_error(void **state)
+TEST_WITH(a_locked_fence_row_is_a_transient_error, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct pg_limits limits = {.lock_timeout_ms = 50};
     struct probe p;
@@ -312,9 +295,8 @@ static void a_locked_fence_row_is_a_transient_error(void **state)
     probe_close(&p);
 }
 
-static void a_read_only_server_is_an_outage(void **state)
+TEST_WITH(a_read_only_server_is_an_outage, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     char dsn[256];
     snprintf(dsn, sizeof dsn, "%s options='-c default_transaction_read_only=on'", server.dsn);
@@ -333,9 +315,8 @@ static void a_read_only_server_is_an_outage(void **state)
 }
 
 /* Restart the server as a standby, which accepts sessions (hot_standby). */
-static void every_operation_on_a_standby_is_an_outage(void **state)
+TEST_WITH(every_operation_on_a_standby_is_an_outage, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     char path[128], dsn[256];
     struct probe p;
@@ -367,9 +348,8 @@ static void every_operation_on_a_standby_is_an_outage(void **state)
     probe_close(&p);
 }
 
-static void a_schema_name_may_need_any_quoting(void **state)
+TEST_WITH(a_schema_name_may_need_any_quoting, empty_database, NULL)
 {
-    (void)state;
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
     probe_open_schema(&p, server.dsn, 0, NULL, "we\"i'r\\d $x$ \xc3\xa9");
@@ -389,22 +369,5 @@ static void a_schema_name_may_need_any_quoting(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(an_empty_database_is_inspected_claimed_and_acquired, empty_database),
-        cmocka_unit_test_setup(a_claim_keeps_our_own_fence_rows, empty_database),
-        cmocka_unit_test_setup(a_claim_refuses_the_database_of_another_cluster, empty_database),
-        cmocka_unit_test_setup(adoption_rewrites_the_rows_and_fences_the_old_cluster, empty_database),
-        cmocka_unit_test_setup(adoption_needs_a_version_base_above_all_that_was_written, empty_database),
-        cmocka_unit_test_setup(missing_fence_rows_or_tables_halt, empty_database),
-        cmocka_unit_test_setup(an_invalid_fence_row_halts, empty_database),
-        cmocka_unit_test_setup(another_schema_version_halts_every_operation, empty_database),
-        cmocka_unit_test_setup(a_newer_term_keeps_the_fence, empty_database),
-        cmocka_unit_test_setup(only_one_of_two_concurrent_claims_succeeds, empty_database),
-        cmocka_unit_test_setup(a_schema_created_by_the_operator_is_enough, empty_database),
-        cmocka_unit_test_setup(a_locked_fence_row_is_a_transient_error, empty_database),
-        cmocka_unit_test_setup(a_read_only_server_is_an_outage, empty_database),
-        cmocka_unit_test_setup(every_operation_on_a_standby_is_an_outage, empty_database),
-        cmocka_unit_test_setup(a_schema_name_may_need_any_quoting, empty_database),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,18 +1,14 @@
 /* Test batches against a real server: what they write, and which events follow. */
-#include <setjmp.h>
 #include <signal.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/pg_time.h"
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static int64_t fence_batch(void)
 {
@@ -31,9 +27,8 @@ static void terminate_flusher(void)
     assert_true(end_backends("wbcache%") >= 1);
 }
 
-static void a_batch_upserts_and_deletes_rows_and_advances_the_fence(void **state)
+TEST(a_batch_upserts_and_deletes_rows_and_advances_the_fence)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     struct flush_row rows[] = {probe_row("a", "1", 1), probe_row("b", "2", 2), probe_row("c", "3", 3)};
@@ -66,9 +61,8 @@ static int by_key(const void *a, const void *b)
     return bytes_compare(((const struct flush_row *)a)->key, ((const struct flush_row *)b)->key);
 }
 
-static void thousands_of_different_rows_are_written_correctly(void **state)
+TEST(thousands_of_different_rows_are_written_correctly)
 {
-    (void)state;
     enum { N = 5000, BIG = LIMIT_VALUE_BYTES };
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
@@ -128,9 +122,8 @@ static void thousands_of_different_rows_are_written_correctly(void **state)
     probe_close(&p);
 }
 
-static void pipelined_batches_commit_in_order(void **state)
+TEST(pipelined_batches_commit_in_order)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     for (uint64_t id = 1; id <= 10; id++) {
@@ -143,9 +136,8 @@ static void pipelined_batches_commit_in_order(void **state)
     probe_close(&p);
 }
 
-static void a_batch_with_the_wrong_predecessor_is_refused(void **state)
+TEST(a_batch_with_the_wrong_predecessor_is_refused)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     send_one(&p, 5, 0, "k", "good");
@@ -157,9 +149,8 @@ static void a_batch_with_the_wrong_predecessor_is_refused(void **state)
     probe_close(&p);
 }
 
-static void when_a_batch_fails_the_next_fails_and_neither_writes_anything(void **state)
+TEST(when_a_batch_fails_the_next_fails_and_neither_writes_anything)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     execute("ALTER TABLE wb.entry ADD CHECK (value <> 'poison')");
@@ -176,9 +167,8 @@ static void when_a_batch_fails_the_next_fails_and_neither_writes_anything(void *
     probe_close(&p);
 }
 
-static void a_deferred_constraint_that_fails_at_commit_fails_the_batch(void **state)
+TEST(a_deferred_constraint_that_fails_at_commit_fails_the_batch)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     execute("CREATE FUNCTION wb.refuse() RETURNS trigger LANGUAGE plpgsql AS"
@@ -194,9 +184,8 @@ static void a_deferred_constraint_that_fails_at_commit_fails_the_batch(void **st
     probe_close(&p);
 }
 
-static void an_old_holder_of_the_fence_changes_nothing(void **state)
+TEST(an_old_holder_of_the_fence_changes_nothing)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     send_one(&old, 3, 0, "k", "first");
@@ -215,9 +204,8 @@ static void an_old_holder_of_the_fence_changes_nothing(void **state)
 }
 
 /* The new leader's acquire waits for the old leader's transaction, and then reads its outcome. */
-static void an_acquire_waits_for_a_running_transaction(void **state)
+TEST(an_acquire_waits_for_a_running_transaction)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     PGconn *holder = PQconnectdb(server.dsn);
@@ -236,9 +224,8 @@ static void an_acquire_waits_for_a_running_transaction(void **state)
     probe_close(&new);
 }
 
-static void a_connection_cut_before_the_commit_writes_nothing(void **state)
+TEST(a_connection_cut_before_the_commit_writes_nothing)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     PGconn *holder = PQconnectdb(server.dsn);
@@ -258,9 +245,8 @@ static void a_connection_cut_before_the_commit_writes_nothing(void **state)
 
 /* The answer is already in our socket when the connection ends. The flusher reports the commit, then the
  * failure. */
-static void a_commit_answered_before_the_connection_was_cut_counts(void **state)
+TEST(a_commit_answered_before_the_connection_was_cut_counts)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     send_one(&p, 3, 0, "k", "v");
@@ -275,9 +261,8 @@ static void a_commit_answered_before_the_connection_was_cut_counts(void **state)
 }
 
 /* Nothing is pending, but a leader must learn that it has lost its connection. */
-static void the_loss_of_an_idle_connection_is_reported(void **state)
+TEST(the_loss_of_an_idle_connection_is_reported)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     terminate_flusher();
@@ -285,9 +270,8 @@ static void the_loss_of_an_idle_connection_is_reported(void **state)
     probe_close(&p);
 }
 
-static void a_stopped_server_is_an_outage_until_it_starts_again(void **state)
+TEST(a_stopped_server_is_an_outage_until_it_starts_again)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     send_one(&p, 3, 0, "k", "v");
@@ -305,9 +289,8 @@ static void a_stopped_server_is_an_outage_until_it_starts_again(void **state)
     probe_close(&p);
 }
 
-static void an_invalid_dsn_is_reported_by_an_event(void **state)
+TEST(an_invalid_dsn_is_reported_by_an_event)
 {
-    (void)state;
     static const char *const dsns[] = {
         "host=/nowhere port=1", "no such = thing = at all", "dbname=nosuch host=127.0.0.1 port=1"};
     struct flush_identity id = probe_cluster(1, 0, 0);
@@ -323,9 +306,8 @@ static void an_invalid_dsn_is_reported_by_an_event(void **state)
 }
 
 /* The listener never accepts: the kernel completes the connection, but no server answers. */
-static void connecting_to_a_silent_server_times_out(void **state)
+TEST(connecting_to_a_silent_server_times_out)
 {
-    (void)state;
     uv_loop_t loop;
     uv_tcp_t listener;
     struct sockaddr_in address;
@@ -351,9 +333,8 @@ static void connecting_to_a_silent_server_times_out(void **state)
     assert_int_equal(uv_loop_close(&loop), 0);
 }
 
-static void waiting_for_a_frozen_server_times_out(void **state)
+TEST(waiting_for_a_frozen_server_times_out)
 {
-    (void)state;
     struct pg_limits limits = {.answer_timeout_ms = 2000};
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, &limits);
@@ -367,9 +348,8 @@ static void waiting_for_a_frozen_server_times_out(void **state)
     probe_close(&p);
 }
 
-static void no_earlier_event_fires_after_a_disconnect(void **state)
+TEST(no_earlier_event_fires_after_a_disconnect)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     /* Disconnect after 0, 1, 2, ... turns of the loop, until the fence is acquired before that. */
@@ -407,17 +387,15 @@ static void no_earlier_event_fires_after_a_disconnect(void **state)
     probe_close(&p);
 }
 
-static void a_flusher_that_never_connected_closes(void **state)
+TEST(a_flusher_that_never_connected_closes)
 {
-    (void)state;
     struct probe p;
     probe_open(&p, server.dsn, 0, NULL);
     probe_close(&p);
 }
 
-static void a_session_turns_synchronous_commit_on(void **state)
+TEST(a_session_turns_synchronous_commit_on)
 {
-    (void)state;
     execute("ALTER SYSTEM SET synchronous_commit = off");
     execute("SELECT pg_reload_conf()");
     struct probe p;
@@ -441,25 +419,5 @@ static void a_session_turns_synchronous_commit_on(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_batch_upserts_and_deletes_rows_and_advances_the_fence),
-        cmocka_unit_test(thousands_of_different_rows_are_written_correctly),
-        cmocka_unit_test(pipelined_batches_commit_in_order),
-        cmocka_unit_test(a_batch_with_the_wrong_predecessor_is_refused),
-        cmocka_unit_test(when_a_batch_fails_the_next_fails_and_neither_writes_anything),
-        cmocka_unit_test(a_deferred_constraint_that_fails_at_commit_fails_the_batch),
-        cmocka_unit_test(an_old_holder_of_the_fence_changes_nothing),
-        cmocka_unit_test(an_acquire_waits_for_a_running_transaction),
-        cmocka_unit_test(a_connection_cut_before_the_commit_writes_nothing),
-        cmocka_unit_test(a_commit_answered_before_the_connection_was_cut_counts),
-        cmocka_unit_test(the_loss_of_an_idle_connection_is_reported),
-        cmocka_unit_test(a_stopped_server_is_an_outage_until_it_starts_again),
-        cmocka_unit_test(an_invalid_dsn_is_reported_by_an_event),
-        cmocka_unit_test(connecting_to_a_silent_server_times_out),
-        cmocka_unit_test(waiting_for_a_frozen_server_times_out),
-        cmocka_unit_test(no_earlier_event_fires_after_a_disconnect),
-        cmocka_unit_test(a_flusher_that_never_connected_closes),
-        cmocka_unit_test(a_session_turns_synchronous_commit_on),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,12 +1,7 @@
 /* Test hashes in a real server: their JSON, loading them again, encodings, refused ones. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/loader_probe.h"
@@ -14,6 +9,7 @@
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
 #include "proto/test/seed.h"
+#include "proto/test/test.h"
 
 /* ---- a flusher and a loader of one database ---- */
 
@@ -135,9 +131,8 @@ static void assert_string(struct test *t, const char *key, const char *expected)
 
 /* ---- JSON ---- */
 
-static void a_hash_becomes_a_json_object_of_strings(void **state)
+TEST(a_hash_becomes_a_json_object_of_strings)
 {
-    (void)state;
     static const char *const texts[] = {
         "name", "Ann \xc3\x84rger \"x\"", "photo", "\xff\xd8\x01", "odd", "\\x41", "empty", ""};
     struct test t;
@@ -157,9 +152,8 @@ static void a_hash_becomes_a_json_object_of_strings(void **state)
     close_test(&t);
 }
 
-static void a_key_can_change_between_string_and_hash(void **state)
+TEST(a_key_can_change_between_string_and_hash)
 {
-    (void)state;
     static const char *const texts[] = {"f", "1"}, *const others[] = {"g", "2", "h", "3"};
     struct test t;
     struct buf hash, other;
@@ -200,9 +194,8 @@ static void a_key_can_change_between_string_and_hash(void **state)
     close_test(&t);
 }
 
-static void a_row_has_either_a_value_or_fields(void **state)
+TEST(a_row_has_either_a_value_or_fields)
 {
-    (void)state;
     struct test t;
     open_test(&t);
     static const char *const rows[] = {"INSERT INTO wb.entry VALUES ('k', NULL, 1)",
@@ -282,9 +275,8 @@ static void check_row(void *data, const struct load_row *row)
     round->found++;
 }
 
-static void random_hashes_are_loaded_as_they_were_written(void **state)
+TEST(random_hashes_are_loaded_as_they_were_written)
 {
-    (void)state;
     random_state = test_seed();
     printf("WBCACHE_TEST_SEED=%llu\n", (unsigned long long)random_state);
     struct test t;
@@ -332,9 +324,8 @@ static void random_hashes_are_loaded_as_they_were_written(void **state)
 
 /* The longest hash in our format, and the one that is longest as JSON: many short names that are not
  * UTF-8. */
-static void the_longest_hashes_are_loaded_as_they_were_written(void **state)
+TEST(the_longest_hashes_are_loaded_as_they_were_written)
 {
-    (void)state;
     struct test t;
     struct buf hash;
     open_test(&t);
@@ -376,9 +367,8 @@ static void create_database(const char *name)
 }
 
 /* In an ordinary batch, an isolating one and a quarantine copy. */
-static void only_hashes_that_the_encoding_cannot_represent_are_refused(void **state)
+TEST(only_hashes_that_the_encoding_cannot_represent_are_refused)
 {
-    (void)state;
     static const char *const fine[] = {"caf\xc3\xa9", "\xc3\xbc", "bytes", "\xff"},
                              *const unknown[] = {"price", "\xe2\x82\xac 5", "tab", "\t"},
                              *const ascii[] = {"a", "\n"};
@@ -419,9 +409,8 @@ static void only_hashes_that_the_encoding_cannot_represent_are_refused(void **st
     buf_deinit(&plain);
 }
 
-static void a_sql_ascii_database_stores_and_returns_any_bytes(void **state)
+TEST(a_sql_ascii_database_stores_and_returns_any_bytes)
 {
-    (void)state;
     static const char *const texts[] = {"price", "\xe2\x82\xac 5", "bytes", "\xff"}, *const theirs[] = {
                                                                                          "f", "\xff\xe9"};
     struct test t;
@@ -448,9 +437,8 @@ static void a_sql_ascii_database_stores_and_returns_any_bytes(void **state)
 }
 
 /* The byte 0x81 is unassigned in WIN1252. */
-static void a_row_that_cannot_be_converted_to_utf8_fails_alone(void **state)
+TEST(a_row_that_cannot_be_converted_to_utf8_fails_alone)
 {
-    (void)state;
     static const char *const names[] = {"a", "b", "c"};
     struct test t;
     struct bytes keys[3];
@@ -478,9 +466,8 @@ static void a_row_that_cannot_be_converted_to_utf8_fails_alone(void **state)
 
 /* ---- refused hashes ---- */
 
-static void a_refused_hash_is_isolated_and_shown_in_quarantine(void **state)
+TEST(a_refused_hash_is_isolated_and_shown_in_quarantine)
 {
-    (void)state;
     static const char *const texts[] = {"age", "12"}, *const bads[] = {"age", "-1", "raw", "\xff"};
     struct test t;
     struct buf fine, bad;
@@ -531,9 +518,8 @@ static void a_refused_hash_is_isolated_and_shown_in_quarantine(void **state)
 
 /* ---- JSON written by others ---- */
 
-static void json_written_by_others_is_loaded_as_text(void **state)
+TEST(json_written_by_others_is_loaded_as_text)
 {
-    (void)state;
     static const char *const expected[] = {"n", "12.50", "b", "true", "o", "{\"x\": [1, null]}", "hex",
         "\x0a\xff", "no", "\\xzz", "odd", "\\x123", "up", "\xab"};
     struct test t;
@@ -565,9 +551,8 @@ static void insert_invalid_rows(void)
             "INSERT INTO wb.entry VALUES ('twice', NULL, 1, NULL, '{\"a\": 1, \"\\\\x61\": 2}')");
 }
 
-static void invalid_fields_are_reported_and_other_rows_are_loaded(void **state)
+TEST(invalid_fields_are_reported_and_other_rows_are_loaded)
 {
-    (void)state;
     static const char *const names[] = {"bad1", "bad2", "bad3", "bad4", "bad5", "bad6", "bad7", "bad8",
         "bad9", "twice", "good1", "good2", "none"};
     struct test t;
@@ -601,9 +586,8 @@ static void invalid_fields_are_reported_and_other_rows_are_loaded(void **state)
     close_test(&t);
 }
 
-static void expired_hashes_are_found_among_invalid_rows(void **state)
+TEST(expired_hashes_are_found_among_invalid_rows)
 {
-    (void)state;
     struct test t;
     open_test(&t);
     insert_invalid_rows();
@@ -623,19 +607,5 @@ static void expired_hashes_are_found_among_invalid_rows(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_hash_becomes_a_json_object_of_strings),
-        cmocka_unit_test(a_key_can_change_between_string_and_hash),
-        cmocka_unit_test(a_row_has_either_a_value_or_fields),
-        cmocka_unit_test(random_hashes_are_loaded_as_they_were_written),
-        cmocka_unit_test(the_longest_hashes_are_loaded_as_they_were_written),
-        cmocka_unit_test(only_hashes_that_the_encoding_cannot_represent_are_refused),
-        cmocka_unit_test(a_sql_ascii_database_stores_and_returns_any_bytes),
-        cmocka_unit_test(a_row_that_cannot_be_converted_to_utf8_fails_alone),
-        cmocka_unit_test(a_refused_hash_is_isolated_and_shown_in_quarantine),
-        cmocka_unit_test(json_written_by_others_is_loaded_as_text),
-        cmocka_unit_test(invalid_fields_are_reported_and_other_rows_are_loaded),
-        cmocka_unit_test(expired_hashes_are_found_among_invalid_rows),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,18 +1,14 @@
 /* Test what fenced transactions store about the cluster, against a real server: the columns of the fence
  * row, the view `freshness`, and the quarantine copy. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/pg_time.h"
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/test_database.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static void heartbeat(struct probe *p, const struct flush_heartbeat *heartbeat,
     const struct flush_quarantine *copy, uint64_t last)
@@ -31,9 +27,8 @@ static int64_t server_us(void)
 /* 2026-01-01 00:00:00 UTC, in seconds since 1970. */
 enum { T = 1767225600 };
 
-static void a_batch_stores_its_heartbeat_and_returns_the_servers_clock(void **state)
+TEST(a_batch_stores_its_heartbeat_and_returns_the_servers_clock)
 {
-    (void)state;
     struct probe p;
     int64_t before = server_us();
     probe_open_fresh(&p, server.dsn, 0, NULL);
@@ -65,9 +60,8 @@ static void a_batch_stores_its_heartbeat_and_returns_the_servers_clock(void **st
     probe_close(&p);
 }
 
-static void a_heartbeat_does_not_change_the_last_batch(void **state)
+TEST(a_heartbeat_does_not_change_the_last_batch)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     int64_t before = server_us();
@@ -90,9 +84,8 @@ static void a_heartbeat_does_not_change_the_last_batch(void **state)
     probe_close(&p);
 }
 
-static void a_heartbeat_with_the_wrong_last_batch_is_refused(void **state)
+TEST(a_heartbeat_with_the_wrong_last_batch_is_refused)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     probe_heartbeat(&p, &(struct flush_heartbeat){.quarantined = 9}, NULL, 1);
@@ -101,9 +94,8 @@ static void a_heartbeat_with_the_wrong_last_batch_is_refused(void **state)
     probe_close(&p);
 }
 
-static void an_old_leaders_heartbeat_is_fenced(void **state)
+TEST(an_old_leaders_heartbeat_is_fenced)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = probe_open_fresh(&old, server.dsn, 0, NULL);
     probe_open(&new, server.dsn, 0, NULL);
@@ -118,9 +110,8 @@ static void an_old_leaders_heartbeat_is_fenced(void **state)
 
 /* ---- the view ---- */
 
-static void freshness_is_the_oldest_of_all_groups_or_unknown(void **state)
+TEST(freshness_is_the_oldest_of_all_groups_or_unknown)
 {
-    (void)state;
     static const struct {
         const char *change, *row;
     } steps[] = {
@@ -165,9 +156,8 @@ static struct flush_quarantined bad(const char *key, const char *value, uint64_t
         .message = "it's refused \xe2\x82\xac"};
 }
 
-static void a_quarantine_copy_replaces_only_its_groups_rows(void **state)
+TEST(a_quarantine_copy_replaces_only_its_groups_rows)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     const struct flush_heartbeat two = {.quarantined = 2};
@@ -205,9 +195,8 @@ static void a_quarantine_copy_replaces_only_its_groups_rows(void **state)
 }
 
 /* The row may date from a time when the key belonged to another group. */
-static void a_quarantine_copy_replaces_the_same_key_of_another_group(void **state)
+TEST(a_quarantine_copy_replaces_the_same_key_of_another_group)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     execute("INSERT INTO wb.quarantine VALUES ('a', 2, false, 'o', 1, 9, '23505', 'm', 1, now(), now())");
@@ -218,9 +207,8 @@ static void a_quarantine_copy_replaces_the_same_key_of_another_group(void **stat
     probe_close(&p);
 }
 
-static void a_message_that_is_not_utf8_can_be_stored(void **state)
+TEST(a_message_that_is_not_utf8_can_be_stored)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     struct flush_quarantined row = bad("a", "1", 5);
@@ -231,9 +219,8 @@ static void a_message_that_is_not_utf8_can_be_stored(void **state)
     probe_close(&p);
 }
 
-static void a_quarantine_copy_can_have_ten_thousand_rows(void **state)
+TEST(a_quarantine_copy_can_have_ten_thousand_rows)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     struct flush_quarantined *rows = xcalloc(FLUSH_QUARANTINE_ROWS_MAX, sizeof *rows);
@@ -256,9 +243,8 @@ static void a_quarantine_copy_can_have_ten_thousand_rows(void **state)
     probe_close(&p);
 }
 
-static void a_released_flusher_can_acquire_again(void **state)
+TEST(a_released_flusher_can_acquire_again)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
     assert_false(pg_flusher_ops.wanted(p.flusher));
@@ -272,9 +258,8 @@ static void a_released_flusher_can_acquire_again(void **state)
     probe_close(&p);
 }
 
-static void a_resting_group_is_confirmed_only_if_its_row_is_unchanged(void **state)
+TEST(a_resting_group_is_confirmed_only_if_its_row_is_unchanged)
 {
-    (void)state;
     struct probe p;
     probe_open_fresh(&p, server.dsn, 0, NULL);
     execute("UPDATE wb.flush_state SET term = 2, epoch = 3, last_batch = 4 WHERE group_id > 0");
@@ -316,18 +301,5 @@ static void a_resting_group_is_confirmed_only_if_its_row_is_unchanged(void **sta
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_batch_stores_its_heartbeat_and_returns_the_servers_clock),
-        cmocka_unit_test(a_heartbeat_does_not_change_the_last_batch),
-        cmocka_unit_test(a_heartbeat_with_the_wrong_last_batch_is_refused),
-        cmocka_unit_test(an_old_leaders_heartbeat_is_fenced),
-        cmocka_unit_test(freshness_is_the_oldest_of_all_groups_or_unknown),
-        cmocka_unit_test(a_quarantine_copy_replaces_only_its_groups_rows),
-        cmocka_unit_test(a_quarantine_copy_replaces_the_same_key_of_another_group),
-        cmocka_unit_test(a_message_that_is_not_utf8_can_be_stored),
-        cmocka_unit_test(a_quarantine_copy_can_have_ten_thousand_rows),
-        cmocka_unit_test(a_resting_group_is_confirmed_only_if_its_row_is_unchanged),
-        cmocka_unit_test(a_released_flusher_can_acquire_again),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

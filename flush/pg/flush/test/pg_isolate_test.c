@@ -1,19 +1,15 @@
 /* Test isolating batches against a real server: they find the rows that it refuses, in few tries, and
  * write the others. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/flush_error.h"
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/pg_proxy.h"
 #include "flush/pg/test/test_database.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static const struct flush_heartbeat empty_heartbeat;
 
@@ -47,9 +43,8 @@ static void assert_fault(
     }
 }
 
-static void a_trigger_may_refuse_a_row_with_any_unknown_code(void **state)
+TEST(a_trigger_may_refuse_a_row_with_any_unknown_code)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     execute("CREATE FUNCTION wb.own() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
@@ -89,9 +84,8 @@ static int64_t tries(unsigned n, const char *bad)
     return t;
 }
 
-static void one_bad_row_of_a_thousand_needs_at_most_20_more_tries(void **state)
+TEST(one_bad_row_of_a_thousand_needs_at_most_20_more_tries)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     int64_t most = 0;
@@ -111,9 +105,8 @@ static void one_bad_row_of_a_thousand_needs_at_most_20_more_tries(void **state)
 }
 
 /* Each bad row needs a bisection of its own, but shares the first steps with others. */
-static void the_number_of_tries_depends_on_the_number_of_bad_rows(void **state)
+TEST(the_number_of_tries_depends_on_the_number_of_bad_rows)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     assert_true(tries(1000, "i IN (250, 750)") <= 1 + 2 * 20);
@@ -126,9 +119,8 @@ static void the_number_of_tries_depends_on_the_number_of_bad_rows(void **state)
 
 /* ---- refused rows ---- */
 
-static void bad_rows_are_reported_with_their_errors_and_the_others_are_written(void **state)
+TEST(bad_rows_are_reported_with_their_errors_and_the_others_are_written)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     struct flush_row rows[] = {probe_row("a", "fine", 1), probe_row("b", "bad", 2), probe_row("c", "fine", 3),
@@ -148,9 +140,8 @@ static void bad_rows_are_reported_with_their_errors_and_the_others_are_written(v
 
 /* The trigger names a table without its schema, so the function flush_isolate must not change the
  * search_path. */
-static void a_users_trigger_finds_its_tables_in_every_batch(void **state)
+TEST(a_users_trigger_finds_its_tables_in_every_batch)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     execute("DROP TABLE IF EXISTS public.audit; CREATE TABLE public.audit (key bytea);"
@@ -168,9 +159,8 @@ static void a_users_trigger_finds_its_tables_in_every_batch(void **state)
     probe_close(&p);
 }
 
-static void refused_deletions_are_isolated_too(void **state)
+TEST(refused_deletions_are_isolated_too)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     struct flush_row rows[] = {probe_row("a", "1", 1), probe_row("b", "2", 2), probe_row("c", "3", 3),
@@ -202,9 +192,8 @@ static void refused_deletions_are_isolated_too(void **state)
     probe_close(&p);
 }
 
-static void an_isolating_batch_checks_deferred_constraints_before_the_commit(void **state)
+TEST(an_isolating_batch_checks_deferred_constraints_before_the_commit)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = open_fresh(&p, server.dsn);
     execute(
@@ -226,9 +215,8 @@ static void an_isolating_batch_checks_deferred_constraints_before_the_commit(voi
 }
 
 /* Of two rows that exclude each other, only one is refused. */
-static void each_row_is_checked_against_those_already_written(void **state)
+TEST(each_row_is_checked_against_those_already_written)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     execute("CREATE UNIQUE INDEX ON wb.entry (value)");
@@ -242,9 +230,8 @@ static void each_row_is_checked_against_those_already_written(void **state)
 }
 
 /* The statement fails as a whole, but none of its rows is bad. */
-static void rows_that_are_accepted_one_by_one_are_not_refused(void **state)
+TEST(rows_that_are_accepted_one_by_one_are_not_refused)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     execute("CREATE FUNCTION wb.few() RETURNS trigger LANGUAGE plpgsql AS"
@@ -260,9 +247,8 @@ static void rows_that_are_accepted_one_by_one_are_not_refused(void **state)
 }
 
 /* WHEN OTHERS does not catch a failed ASSERT, so flush_isolate must name it. */
-static void a_failed_plpgsql_assertion_refuses_the_row(void **state)
+TEST(a_failed_plpgsql_assertion_refuses_the_row)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     execute("CREATE FUNCTION wb.check() RETURNS trigger LANGUAGE plpgsql AS"
@@ -277,9 +263,8 @@ static void a_failed_plpgsql_assertion_refuses_the_row(void **state)
 
 /* ---- errors that no row causes ---- */
 
-static void an_error_that_no_row_causes_fails_the_batch(void **state)
+TEST(an_error_that_no_row_causes_fails_the_batch)
 {
-    (void)state;
     static const struct {
         const char *sqlstate;
         enum flush_error_class class;
@@ -314,9 +299,8 @@ static void an_error_that_no_row_causes_fails_the_batch(void **state)
 }
 
 /* Isolating would never find a row. */
-static void a_constraint_error_that_no_row_causes_halts(void **state)
+TEST(a_constraint_error_that_no_row_causes_halts)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = open_fresh(&p, server.dsn);
     execute("ALTER TABLE wb.flush_state ADD CONSTRAINT mine CHECK (last_batch < 3)");
@@ -345,9 +329,8 @@ static void a_constraint_error_that_no_row_causes_halts(void **state)
 
 /* ---- the outcome of an isolating batch ---- */
 
-static void an_isolated_batch_that_is_not_finished_writes_nothing(void **state)
+TEST(an_isolated_batch_that_is_not_finished_writes_nothing)
 {
-    (void)state;
     struct probe p;
     struct flush_identity id = open_fresh(&p, server.dsn);
     struct flush_row rows[] = {probe_row("a", "1", 1), probe_row("b", "bad", 2)};
@@ -366,9 +349,8 @@ static void an_isolated_batch_that_is_not_finished_writes_nothing(void **state)
 }
 
 /* The old leader loses its connection during the bisection, or before its `finish`. */
-static void the_next_leader_isolates_from_the_beginning(void **state)
+TEST(the_next_leader_isolates_from_the_beginning)
 {
-    (void)state;
     struct probe old, new;
     struct flush_identity id = open_fresh(&old, server.dsn);
     struct flush_row rows[] = {probe_row("a", "1", 1), probe_row("b", "bad", 2), probe_row("c", "3", 3)};
@@ -399,9 +381,8 @@ static void the_next_leader_isolates_from_the_beginning(void **state)
     probe_close(&new);
 }
 
-static void a_row_is_written_once_the_constraint_is_gone(void **state)
+TEST(a_row_is_written_once_the_constraint_is_gone)
 {
-    (void)state;
     struct probe p;
     open_fresh(&p, server.dsn);
     struct flush_row row = probe_row("a", "bad", 1);
@@ -414,9 +395,8 @@ static void a_row_is_written_once_the_constraint_is_gone(void **state)
     probe_close(&p);
 }
 
-static void an_isolating_batch_cut_anywhere_is_committed_completely_or_not_at_all(void **state)
+TEST(an_isolating_batch_cut_anywhere_is_committed_completely_or_not_at_all)
 {
-    (void)state;
     char dsn[PG_PROXY_DSN_BYTES];
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
     assert_non_null(proxy);
@@ -481,23 +461,5 @@ static void an_isolating_batch_cut_anywhere_is_committed_completely_or_not_at_al
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_trigger_may_refuse_a_row_with_any_unknown_code),
-        cmocka_unit_test(one_bad_row_of_a_thousand_needs_at_most_20_more_tries),
-        cmocka_unit_test(the_number_of_tries_depends_on_the_number_of_bad_rows),
-        cmocka_unit_test(a_users_trigger_finds_its_tables_in_every_batch),
-        cmocka_unit_test(bad_rows_are_reported_with_their_errors_and_the_others_are_written),
-        cmocka_unit_test(refused_deletions_are_isolated_too),
-        cmocka_unit_test(an_isolating_batch_checks_deferred_constraints_before_the_commit),
-        cmocka_unit_test(each_row_is_checked_against_those_already_written),
-        cmocka_unit_test(rows_that_are_accepted_one_by_one_are_not_refused),
-        cmocka_unit_test(a_failed_plpgsql_assertion_refuses_the_row),
-        cmocka_unit_test(an_error_that_no_row_causes_fails_the_batch),
-        cmocka_unit_test(a_constraint_error_that_no_row_causes_halts),
-        cmocka_unit_test(an_isolated_batch_that_is_not_finished_writes_nothing),
-        cmocka_unit_test(the_next_leader_isolates_from_the_beginning),
-        cmocka_unit_test(a_row_is_written_once_the_constraint_is_gone),
-        cmocka_unit_test(an_isolating_batch_cut_anywhere_is_committed_completely_or_not_at_all),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,18 +1,14 @@
 /* Test migrations by the cluster, and flushers beside them, in a real server that publishes all its tables.
  * next_schema.c adds the step to version NEXT. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/flush/pg_migrator.h"
 #include "flush/pg/test/flusher_probe.h"
 #include "flush/pg/test/pg_proxy.h"
 #include "flush/schema.h"
+#include "proto/test/test.h"
 
 enum { BASE = SCHEMA_VERSION_BASE, NEXT = SCHEMA_VERSION + 1 };
 
@@ -109,7 +105,6 @@ static void run_until_blocked(struct run *r, int backends)
 
 static void a_migrated_schema_equals_a_new_one(void **state)
 {
-    (void)state;
     must_migrate("", SCHEMA_VERSION);
     char *migrated = query(probe_catalog_sql);
     probe_close(&probe);
@@ -120,7 +115,6 @@ static void a_migrated_schema_equals_a_new_one(void **state)
 
 static void a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there(void **state)
 {
-    (void)state;
     struct run r;
     PGconn *reader = hold("BEGIN; TABLE wb.flush_state");
     run_start(&r, "", NEXT);
@@ -133,7 +127,6 @@ static void a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there(void **st
 
 static void a_role_that_may_not_migrate_is_told_who_must(void **state)
 {
-    (void)state;
     static const char words[] = "superuser must run in the database what wbnode --config FILE --migration 4";
     execute("CREATE ROLE reader LOGIN IN ROLE pg_read_all_data;"
             "CREATE ROLE writer LOGIN IN ROLE pg_read_all_data, pg_write_all_data");
@@ -148,7 +141,6 @@ static void a_role_that_may_not_migrate_is_told_who_must(void **state)
 
 static void only_our_writable_database_is_migrated_and_only_from_the_base(void **state)
 {
-    (void)state;
     must_fail("options=-cdefault_transaction_read_only=on", 0, FLUSH_ERROR_OUTAGE, "read-only");
     must_fail("dbname=template1", 0, FLUSH_ERROR_HALT, "no fence rows");
     id.cluster_id[0]++;
@@ -162,7 +154,6 @@ static void only_our_writable_database_is_migrated_and_only_from_the_base(void *
 /* The step to NEXT would fail the second time. */
 static void concurrent_runs_and_an_operator_apply_each_step_once(void **state)
 {
-    (void)state;
     struct run a, b;
     PGconn *by_hand = hold("BEGIN; LOCK wb.meta IN SHARE UPDATE EXCLUSIVE MODE");
     run_start(&a, "", NEXT);
@@ -180,7 +171,6 @@ static void concurrent_runs_and_an_operator_apply_each_step_once(void **state)
 
 static void after_a_cut_connection_the_version_is_unknown_until_the_next_run(void **state)
 {
-    (void)state;
     static const char *const tags[] = {"LOCK TABLE", "DO", "COMMIT"};
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
     char dsn[PG_PROXY_DSN_BYTES];
@@ -198,7 +188,6 @@ static void after_a_cut_connection_the_version_is_unknown_until_the_next_run(voi
 
 static void a_flusher_works_before_during_and_after_each_step(void **state)
 {
-    (void)state;
     struct flush_row row = probe_row("k", "v", 1);
     uint64_t batch = 0;
     for (int version = BASE; version <= NEXT; version++) {
@@ -224,7 +213,6 @@ static void a_flusher_works_before_during_and_after_each_step(void **state)
 
 static void a_flusher_older_than_readable_from_halts(void **state)
 {
-    (void)state;
     must_migrate("", NEXT);
     execute("UPDATE wb.meta SET readable_from = schema_version");
     probe_inspect(&probe, &id);
@@ -238,7 +226,6 @@ static void a_flusher_older_than_readable_from_halts(void **state)
 
 static void closing_ends_a_run_without_done(void **state)
 {
-    (void)state;
     struct run r;
     run_start(&r, "", NEXT);
     run_close(&r);
@@ -261,7 +248,6 @@ static int start_publisher(void **state)
 
 static int setup(void **state)
 {
-    (void)state;
     id = probe_cluster(1, 0, 0);
     probe_create_base_schema();
     probe_open(&probe, server.dsn, 0, NULL);
@@ -270,7 +256,6 @@ static int setup(void **state)
 
 static int teardown(void **state)
 {
-    (void)state;
     probe_close(&probe);
     return 0;
 }

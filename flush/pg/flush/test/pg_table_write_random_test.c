@@ -244,7 +244,6 @@ static unsigned setting(const char *variable, unsigned fallback)
 
 static void odd_tables_end_up_as_the_model_says(void **state)
 {
-    (void)state;
     unsigned first = (unsigned)test_seed();
     model.conn = PQconnectdb(server.dsn);
     for (unsigned seed = first; seed < first + setting("WBCACHE_TEST_ROUNDS", 15); seed++) {

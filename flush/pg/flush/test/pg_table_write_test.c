@@ -21,7 +21,6 @@ static void create_function(const char *body)
 
 static void only_named_columns_change(void **state)
 {
-    (void)state;
     write_open(USERS "ALTER TABLE u ALTER secret SET NOT NULL, ALTER secret DROP DEFAULT");
     write_update("u:2", "~name=Bo|~city=Stale|visits=9");
     write_update("u:1", "~name=Ann|city=|~visits=3");
@@ -35,7 +34,6 @@ static void only_named_columns_change(void **state)
 
 static void an_unnamed_text_refuses_only_an_insert(void **state)
 {
-    (void)state;
     write_open(USERS);
     write_make("u:1", "name=A|~visits=abc|~born=x");
     write_make("u:2", "name=B|~city=Oslo|~visits=3|~born=\xff");
@@ -50,7 +48,6 @@ static void an_unnamed_text_refuses_only_an_insert(void **state)
 
 static void only_made_rows_are_inserted(void **state)
 {
-    (void)state;
     write_open(USERS "DELETE FROM u");
     write_make("u:3", "name=C|city");
     write_make("u:4", "name=D|~city=Bern|~visits=1|~born=1999");
@@ -61,7 +58,6 @@ static void only_made_rows_are_inserted(void **state)
 
 static void a_role_needs_only_the_privileges_that_its_mappings_use(void **state)
 {
-    (void)state;
     write_open_as("node", NULL,
         "CREATE TABLE a (id int PRIMARY KEY, v int); INSERT INTO a VALUES (1, 1);"
         "CREATE TABLE b (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v int,"
@@ -83,7 +79,6 @@ static void a_role_needs_only_the_privileges_that_its_mappings_use(void **state)
 
 static void a_swallowed_row_is_refused_if_made_and_else_not_exact(void **state)
 {
-    (void)state;
     create_function("IF NEW.id = 4 THEN NEW.id = 40; RETURN NEW; END IF; RETURN NULL;");
     write_open(
         USERS "CREATE TRIGGER f BEFORE INSERT OR UPDATE OR DELETE ON u FOR EACH ROW EXECUTE FUNCTION f()");
@@ -99,7 +94,6 @@ static void a_swallowed_row_is_refused_if_made_and_else_not_exact(void **state)
 
 static void a_suppressed_redundant_update_is_no_missing_row(void **state)
 {
-    (void)state;
     write_open("CREATE TABLE s (k text PRIMARY KEY, v text); INSERT INTO s VALUES ('a', 'x');"
                "CREATE TRIGGER z BEFORE UPDATE ON s FOR EACH ROW"
                " EXECUTE FUNCTION suppress_redundant_updates_trigger();"
@@ -111,7 +105,6 @@ static void a_suppressed_redundant_update_is_no_missing_row(void **state)
 
 static void a_refusal_shows_no_unmapped_column(void **state)
 {
-    (void)state;
     write_open("CREATE TABLE s (k text PRIMARY KEY, v text CHECK (v <> 'x'), p text DEFAULT 'secret');"
                "SELECT wb.map('s:<k>', 's', value => 'v')");
     write_make("s:a", "x");
@@ -122,7 +115,6 @@ static void a_refusal_shows_no_unmapped_column(void **state)
 
 static void writes_strings_bare_keys_and_partitions(void **state)
 {
-    (void)state;
     write_open("CREATE TABLE s (k varchar(9) PRIMARY KEY, v bytea);"
                "CREATE TABLE k (d date, u uuid, PRIMARY KEY (u, d));"
                "CREATE TABLE p (id int2 PRIMARY KEY, v text) PARTITION BY RANGE (id);"
@@ -149,7 +141,6 @@ static void writes_strings_bare_keys_and_partitions(void **state)
 
 static void writes_the_widest_mapping(void **state)
 {
-    (void)state;
     write_open("DO $$ BEGIN EXECUTE (SELECT 'CREATE TABLE w (id int PRIMARY KEY, e timestamptz, v bigint'"
                " || string_agg(', c' || g || ' int', '') || ')' FROM generate_series(1, 255) g); END $$;"
                "SELECT wb.map('w:<id>', 'w', fields => ARRAY(SELECT 'c' || generate_series(1, 56)),"
@@ -163,7 +154,6 @@ static void writes_the_widest_mapping(void **state)
 
 static void nothing_is_cut_silently(void **state)
 {
-    (void)state;
     static const char *const values[] = {
         "a=abcd", "b=1010", "c={abcd}", "d=abcd", "e={abcd}", "f=abcd", "g=1010"};
     write_open("CREATE DOMAIN code AS varchar(3); CREATE TABLE t (id int PRIMARY KEY, a varchar(3), b bit(3),"
@@ -194,7 +184,6 @@ static struct flush_table_row *expiring(struct flush_table_row *row, uint64_t at
 
 static void an_expired_row_stays_if_others_have_prolonged_it(void **state)
 {
-    (void)state;
     write_open("CREATE TABLE t (id int PRIMARY KEY, v text, e timestamptz);"
                "CREATE TABLE n (id int PRIMARY KEY, v text, e timestamptz NOT NULL);"
                "INSERT INTO t SELECT g, 'a', to_timestamp(5.0009) FROM generate_series(1, 4) g;"
@@ -217,7 +206,6 @@ static void an_expired_row_stays_if_others_have_prolonged_it(void **state)
 
 static void timestamps_without_a_zone_are_in_utc(void **state)
 {
-    (void)state;
     write_open("CREATE TABLE t (id int PRIMARY KEY, a text, e timestamp, gone timestamp);"
                "SELECT wb.map('t:<id>', 't', fields => '{a}', expires => 'e', deletes => 'gone')");
     expiring(write_make("t:1", "a=1"), 5000, 0);
@@ -229,7 +217,6 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
 
 static void clocks_are_those_of_the_mappings_zone(void **state)
 {
-    (void)state;
     create_function("NEW.fired = now(); RETURN NEW;");
     write_open("CREATE TABLE a (id int PRIMARY KEY, v text, e timestamp, gone timestamp, bumped timestamp,"
                " born timestamp DEFAULT now(), fired timestamp); CREATE TABLE b (LIKE a INCLUDING ALL);"
@@ -248,7 +235,6 @@ static void clocks_are_those_of_the_mappings_zone(void **state)
 
 static void in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time(void **state)
 {
-    (void)state;
     const char *winter = "t:2026-01-01 00:00:00+00", *summer = "t:2026-07-01 00:00:00+00";
     const uint64_t winter_ms = 1767225600000, summer_ms = 1782864000000;
     write_open("CREATE DOMAIN moment AS timestamptz;"
@@ -273,7 +259,6 @@ static void in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time(vo
 
 static void an_expiry_may_be_milliseconds(void **state)
 {
-    (void)state;
     const uint64_t time_ms = 1500000000123;
     write_open("CREATE TABLE t (id int PRIMARY KEY, v text, e bigint);"
                "CREATE TABLE n (id int PRIMARY KEY, v text, e bigint NOT NULL);"
@@ -297,7 +282,6 @@ static void an_expiry_may_be_milliseconds(void **state)
 
 static void keys_may_be_chars_enums_and_timestamps(void **state)
 {
-    (void)state;
     const char *key = "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00";
     write_open(
         "CREATE TYPE kind AS ENUM ('view', 'click');"
@@ -316,7 +300,6 @@ static void keys_may_be_chars_enums_and_timestamps(void **state)
 /* The trigger sees whether a statement has read all rows. */
 static void keys_may_be_bytes_addresses_and_citexts(void **state)
 {
-    (void)state;
     create_function("ASSERT (SELECT sum(pg_stat_get_xact_tuples_returned(oid)) < 500 FROM pg_class"
                     " WHERE relnamespace = 'public'::regnamespace); RETURN NULL;");
     write_open("CREATE EXTENSION citext; CREATE DOMAIN mail AS citext;"
@@ -342,7 +325,6 @@ static void keys_may_be_bytes_addresses_and_citexts(void **state)
 
 static void rights_on_the_mapped_columns_suffice(void **state)
 {
-    (void)state;
     write_open_as("node", NULL,
         "CREATE TABLE a (id int PRIMARY KEY, v int, secret text); INSERT INTO a VALUES (1, 1), (3, 3);"
         "GRANT SELECT (id, v), UPDATE (v), INSERT (id, v) ON a TO node;"
@@ -355,7 +337,6 @@ static void rights_on_the_mapped_columns_suffice(void **state)
 
 static void soft_deletes_versions_and_bumps(void **state)
 {
-    (void)state;
     const char *select = "SELECT a, b, e IS NULL, gone IS NULL, ver, n, at IS NULL FROM t";
     write_open("CREATE TABLE t (id int PRIMARY KEY, a text, b text, e timestamptz, gone timestamptz,"
                " ver bigint, n int, at timestamp);"
@@ -383,7 +364,6 @@ static void soft_deletes_versions_and_bumps(void **state)
 
 static void an_insert_fills_counters_and_created_and_an_update_leaves_created(void **state)
 {
-    (void)state;
     write_open("CREATE TABLE a (id int PRIMARY KEY, v text, n int NOT NULL, m int NOT NULL DEFAULT 7,"
                " at timestamp NOT NULL); CREATE TABLE b (LIKE a INCLUDING ALL);"
                "INSERT INTO a VALUES (1, '', 1, 1, '2000-01-01'); INSERT INTO b TABLE a;"
@@ -400,7 +380,6 @@ static void an_insert_fills_counters_and_created_and_an_update_leaves_created(vo
 
 static void rows_go_in_the_order_of_references_and_keys(void **state)
 {
-    (void)state;
     create_function("INSERT INTO seen (what) VALUES (concat(TG_TABLE_NAME, to_json(NEW)->>'id'));"
                     " RETURN coalesce(NEW, OLD);");
     write_open("CREATE TABLE c (id int PRIMARY KEY, p int); CREATE TABLE p (id int PRIMARY KEY, v int);"
@@ -424,7 +403,6 @@ static void rows_go_in_the_order_of_references_and_keys(void **state)
 
 static void a_row_that_may_change_later_is_not_exact(void **state)
 {
-    (void)state;
     write_open(
         USERS "CREATE TABLE c (id int PRIMARY KEY, u bigint REFERENCES u ON DELETE SET NULL);"
               "CREATE TABLE s (id int PRIMARY KEY, a int UNIQUE, b int REFERENCES s (a) ON UPDATE CASCADE);"
@@ -448,7 +426,6 @@ static void a_row_that_may_change_later_is_not_exact(void **state)
 /* The plans are made while the tables are empty. The trigger sees what the transaction has read so far. */
 static void rows_are_found_by_their_key_and_triggers_plan_as_always(void **state)
 {
-    (void)state;
     create_function("ASSERT NOT EXISTS (SELECT FROM pg_settings WHERE category LIKE 'Query Tuning%'"
                     " AND setting <> reset_val), 'settings'; ASSERT (SELECT"
                     " sum(pg_stat_get_xact_tuples_returned(oid)) < 500 FROM pg_class"
@@ -485,7 +462,6 @@ static void rows_are_found_by_their_key_and_triggers_plan_as_always(void **state
 
 static void batches_follow_each_other_and_may_be_empty(void **state)
 {
-    (void)state;
     write_open(USERS);
     write_commit("");
     write_isolate("");
@@ -503,7 +479,6 @@ static void batches_follow_each_other_and_may_be_empty(void **state)
 
 static void a_changed_table_is_noticed_before_any_row_is_written(void **state)
 {
-    (void)state;
     write_open(USERS);
     execute("ALTER TABLE u ALTER visits TYPE bigint");
     write_update("u:1", "visits=5000000000");
@@ -522,7 +497,6 @@ static void a_changed_table_is_noticed_before_any_row_is_written(void **state)
 
 static void a_locked_table_is_no_fault_of_rows_and_holds_up_no_heartbeat(void **state)
 {
-    (void)state;
     write_open_as("postgres", &(struct pg_limits){.lock_timeout_ms = 200}, USERS);
     PGconn *other = PQconnectdb(server.dsn);
     PQclear(PQexec(other, "BEGIN; SELECT FROM u FOR UPDATE"));
@@ -549,7 +523,6 @@ static void a_locked_table_is_no_fault_of_rows_and_holds_up_no_heartbeat(void **
 
 static void a_row_that_others_insert_at_that_moment_is_updated(void **state)
 {
-    (void)state;
     write_open(USERS);
     PGconn *other = PQconnectdb(server.dsn);
     PQclear(PQexec(other, "BEGIN; INSERT INTO u VALUES (3, 'Theirs', 'Bern')"));
@@ -566,7 +539,6 @@ static void a_row_that_others_insert_at_that_moment_is_updated(void **state)
 
 static void isolation_covers_tables_and_entries_in_one_transaction(void **state)
 {
-    (void)state;
     create_function("ASSERT NEW.key <> 'bad'; RETURN NEW;");
     write_open(USERS "CREATE TRIGGER f BEFORE INSERT ON wb.entry FOR EACH ROW EXECUTE FUNCTION f();"
                      "INSERT INTO wb.entry (key, value, version) VALUES ('old', '', 1);"
@@ -589,7 +561,6 @@ static void isolation_covers_tables_and_entries_in_one_transaction(void **state)
 
 static void rows_that_need_each_other_pass_beside_bad_ones(void **state)
 {
-    (void)state;
     write_open(
         "CREATE TABLE m (id int PRIMARY KEY, v int UNIQUE DEFERRABLE);"
         "INSERT INTO m SELECT g, g FROM generate_series(1, 9) g; CREATE TABLE a (id int PRIMARY KEY, v int);"
@@ -619,7 +590,6 @@ static void rows_that_need_each_other_pass_beside_bad_ones(void **state)
 
 static void a_broken_trigger_refuses_only_the_rows_of_its_table(void **state)
 {
-    (void)state;
     create_function("RAISE 'no' USING ERRCODE = NEW.v;");
     write_open(USERS
         "CREATE TABLE t (id int PRIMARY KEY, v text);"
@@ -650,7 +620,6 @@ static void a_broken_trigger_refuses_only_the_rows_of_its_table(void **state)
 
 static void many_bad_rows_leave_few_subtransactions(void **state)
 {
-    (void)state;
     write_open(
         "CREATE TABLE t (id int PRIMARY KEY, v int, n int); INSERT INTO t SELECT generate_series(1, 300);"
         "SELECT wb.map('t:<id>', 't', value => 'v', bumps => '{n}')");
@@ -666,7 +635,6 @@ static void many_bad_rows_leave_few_subtransactions(void **state)
 
 static void a_table_that_refuses_every_row_costs_few_statements(void **state)
 {
-    (void)state;
     write_open(
         "CREATE SEQUENCE tries; CREATE TABLE t (id int PRIMARY KEY, v int CHECK (nextval('tries') < 0));"
         "SELECT wb.map('t:<id>', 't', value => 'v')");
@@ -684,7 +652,6 @@ static void a_table_that_refuses_every_row_costs_few_statements(void **state)
 
 static void a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted(void **state)
 {
-    (void)state;
     write_open(USERS "CREATE TABLE c (id int PRIMARY KEY, u bigint REFERENCES u ON DELETE CASCADE);"
                      "INSERT INTO c VALUES (1, 1), (2, 1); SELECT wb.map('c:<id>', 'c', fields => '{u}')");
     write_make("u:1", "name=New")->named |= NAMED_DELETED;

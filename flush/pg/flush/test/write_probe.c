@@ -45,7 +45,6 @@ static void write_close(void)
 
 int write_teardown(void **state)
 {
-    (void)state;
     write_close();
     execute("SELECT wb.unmap(pattern) FROM wb.maps; DROP SCHEMA public CASCADE; CREATE SCHEMA public;"
             "GRANT USAGE ON SCHEMA public TO node; DELETE FROM wb.entry");

@@ -2,13 +2,8 @@
 #ifndef WB_FLUSH_WRITE_PROBE_H
 #define WB_FLUSH_WRITE_PROBE_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
 #include "flush/pg/test/flusher_probe.h"
+#include "proto/test/test.h"
 
 extern struct probe writer;
 

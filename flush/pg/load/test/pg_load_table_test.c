@@ -1,36 +1,29 @@
 /* Test what is read from mapped tables: texts, keys, sizes, encodings and query plans. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/load/pg_load_request.h"
 #include "flush/pg/load/test/table_load_probe.h"
+#include "proto/test/test.h"
 
 static struct table_load_probe t;
 static const struct loader_answer *const answer = &t.w.answers[0];
 
 static int set_up(void **state)
 {
-    (void)state;
     table_load_open(&t, "postgres", "");
     return 0;
 }
 
 static int tear_down(void **state)
 {
-    (void)state;
     table_load_close(&t);
     return 0;
 }
 
-static void a_row_is_a_hash_without_its_nulls(void **state)
+TEST_WITH(a_row_is_a_hash_without_its_nulls, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t, "CREATE TABLE u (name text, id int8 PRIMARY KEY, city text, secret text);"
                        " INSERT INTO u VALUES ('Ann', 1, '', 's'), (NULL, -2, NULL, 's');"
                        " SELECT wb.map('u:<id>', 'u', fields => '{name}', reads => '{town=city}');"
@@ -47,9 +40,8 @@ static void a_row_is_a_hash_without_its_nulls(void **state)
     assert_false(answer->result.fence_found);
 }
 
-static void texts_do_not_depend_on_the_settings_of_the_server(void **state)
+TEST_WITH(texts_do_not_depend_on_the_settings_of_the_server, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TYPE mood AS ENUM ('ok'); CREATE DOMAIN blob AS bytea;"
         " CREATE TABLE v (id date PRIMARY KEY, a varchar(9), b json, c bytea, d int, e numeric(10,2),"
@@ -70,9 +62,8 @@ static void texts_do_not_depend_on_the_settings_of_the_server(void **state)
     table_load_sql(&t, "ALTER ROLE postgres RESET ALL");
 }
 
-static void odd_names_stay_names(void **state)
+TEST_WITH(odd_names_stay_names, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TABLE \"A\"\" %s\\$$\" (\"select\" text, wb int2, \"a\"\"'b\" text, \"%n\\\" text,"
         " t text, c0 text, fits text, \"Until $1\" timestamptz, PRIMARY KEY (\"select\", wb));"
@@ -85,9 +76,8 @@ static void odd_names_stay_names(void **state)
     assert_string_equal(table_load_expired(&t, 9), "%s\"{,'\\%1");
 }
 
-static void timestamps_without_a_zone_are_in_utc(void **state)
+TEST_WITH(timestamps_without_a_zone_are_in_utc, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TABLE z (id int PRIMARY KEY, v text, e timestamp, d timestamp);"
         " INSERT INTO z VALUES (1, 'a', '1970-01-01 00:00:05', NULL), (2, 'b', NULL, '2000-01-01');"
@@ -99,9 +89,8 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
 
 /* The search is for the time before 2020-01-01 00:00 UTC. This zone then has 00:30, and goes back from 01:00
  * to 00:00 half an hour later. */
-static void a_local_expiry_follows_summer_time_and_is_never_early(void **state)
+TEST_WITH(a_local_expiry_follows_summer_time_and_is_never_early, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t, "CREATE TABLE z (id int PRIMARY KEY, e timestamp, v timestamptz DEFAULT 'epoch');"
                        " INSERT INTO z VALUES (1, '2019-12-31 23:59'), (2, '2020-01-01 00:10');"
                        " SELECT wb.map('z:<id>', 'z', value => 'v', expires => 'e',"
@@ -114,9 +103,8 @@ static void a_local_expiry_follows_summer_time_and_is_never_early(void **state)
     assert_string_equal(table_load_expired(&t, 9), "z:1");
 }
 
-static void a_bigint_expires_only_if_it_looks_like_milliseconds(void **state)
+TEST_WITH(a_bigint_expires_only_if_it_looks_like_milliseconds, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t, "CREATE TABLE z (id int PRIMARY KEY, v text DEFAULT 'v', e bigint);"
                        " INSERT INTO z (id, e) VALUES (1, 1500000000123), (2, 1500000000), (3, -1),"
                        " (4, 9223372036854775807), (5, 1577836800000);"
@@ -130,9 +118,8 @@ static void a_bigint_expires_only_if_it_looks_like_milliseconds(void **state)
     assert_string_equal(table_load_expired(&t, 9), "z:1");
 }
 
-static void keys_may_be_chars_enums_and_timestamps(void **state)
+TEST_WITH(keys_may_be_chars_enums_and_timestamps, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TYPE kind AS ENUM ('view', 'click');"
         "CREATE TABLE k (c char(3), e kind, z timestamptz(1), s timestamp, v text, PRIMARY KEY (c, e, z, s));"
@@ -147,9 +134,8 @@ static void keys_may_be_chars_enums_and_timestamps(void **state)
     assert_string_equal(table_load_list(&t, first, 9), "k:a:click:2026-05-01 08:00:00.5+00:2026-");
 }
 
-static void keys_may_be_bytes_addresses_and_domains_over_enums(void **state)
+TEST_WITH(keys_may_be_bytes_addresses_and_domains_over_enums, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TYPE kind AS ENUM ('view'); CREATE DOMAIN a_kind AS kind;"
         "CREATE TABLE k (e a_kind DEFAULT 'view', b bytea, i inet, t timestamptz, PRIMARY KEY (e, b, i));"
@@ -162,9 +148,8 @@ static void keys_may_be_bytes_addresses_and_domains_over_enums(void **state)
     assert_string_equal(table_load_expired(&t, 1), "k:0aff:10.0.0.1:view");
 }
 
-static void a_key_may_have_eight_columns(void **state)
+TEST_WITH(a_key_may_have_eight_columns, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t, "CREATE DOMAIN code AS varchar(2) CHECK (VALUE <> 'no');"
                        " CREATE TABLE w (a int2, b int4, c int8, d code, e text, f int, g int, h int,"
                        " PRIMARY KEY (h, g, f, e, d, c, b, a)) PARTITION BY HASH (a);"
@@ -178,9 +163,8 @@ static void a_key_may_have_eight_columns(void **state)
     assert_string_equal(table_load_list(&t, "w1:2:3:ab::6:7:7", 9), "w1:2:3:ab::6:7:8");
 }
 
-static void versions_expiry_and_deleted_rows(void **state)
+TEST_WITH(versions_expiry_and_deleted_rows, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TABLE s (id int PRIMARY KEY, v text, n int8, e timestamptz, d timestamptz);"
         " INSERT INTO s VALUES (1, 'a', 5, '1970-01-01 00:00:02.0039Z', NULL), (2, '', -1, 'infinity', NULL),"
@@ -202,9 +186,8 @@ static void versions_expiry_and_deleted_rows(void **state)
     assert_string_equal(table_load_expired(&t, 2), "s:5 s:1");
 }
 
-static void rows_without_a_key_clog_neither_searches_nor_lists(void **state)
+TEST_WITH(rows_without_a_key_clog_neither_searches_nor_lists, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TABLE k (a text, b date, v text, e timestamptz DEFAULT '2001-01-01', PRIMARY KEY (a, b));"
         " INSERT INTO k VALUES ('a::b', '2026-01-01'), ('a:', '2026-01-01'), ('a', 'infinity'),"
@@ -242,9 +225,8 @@ static void load_all(const char *prefix, uint32_t n, uint32_t rows, uint32_t bad
     assert_int_equal(bad, 0);
 }
 
-static void answers_are_bounded(void **state)
+TEST_WITH(answers_are_bounded, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t, "CREATE TABLE s (id int PRIMARY KEY, v text); CREATE TABLE h (LIKE s INCLUDING ALL);"
                        " INSERT INTO s SELECT g, repeat('v', 1048576 + g / 20) FROM generate_series(1, 21) g;"
                        " INSERT INTO h SELECT g, repeat('v', 2048) FROM generate_series(1, 4096) g;"
@@ -267,9 +249,8 @@ static void reopen_in_encoding(const char *encoding)
         " SELECT wb.map('s:<id>', 's', value => 'v', expires => 'e')");
 }
 
-static void what_cannot_be_converted_harms_only_its_key(void **state)
+TEST_WITH(what_cannot_be_converted_harms_only_its_key, set_up, tear_down)
 {
-    (void)state;
     reopen_in_encoding("win1252");
     assert_string_equal(table_load_list(&t, "", 9), "s:ä");
     assert_string_equal(table_load_expired(&t, 1), "s:ä");
@@ -280,9 +261,8 @@ static void what_cannot_be_converted_harms_only_its_key(void **state)
     load_all("s:", 9, 1, 2);
 }
 
-static void a_database_without_an_encoding_is_read_as_it_is(void **state)
+TEST_WITH(a_database_without_an_encoding_is_read_as_it_is, set_up, tear_down)
 {
-    (void)state;
     reopen_in_encoding("sql_ascii");
     table_load_sql(&t, "INSERT INTO s VALUES (E'a\\xff', ''), (E'a\\xed\\xa0\\x80', '');"
                        " INSERT INTO s VALUES ('€😀', E'\\xff', NULL)");
@@ -299,9 +279,8 @@ static void end_other_backends(void)
     }
 }
 
-static void only_indexes_are_used_whatever_the_statistics_say(void **state)
+TEST_WITH(only_indexes_are_used_whatever_the_statistics_say, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TABLE g (a varchar COLLATE \"POSIX\", b int, v text, e timestamptz, d timestamptz,"
         " PRIMARY KEY (b, a)) WITH (autovacuum_enabled = off);"
@@ -324,9 +303,8 @@ static void only_indexes_are_used_whatever_the_statistics_say(void **state)
         number("SELECT idx_scan FROM pg_stat_user_indexes WHERE indexrelname = 'g_pkey'"), 100, 200);
 }
 
-static void a_load_reads_only_the_partition_of_its_key(void **state)
+TEST_WITH(a_load_reads_only_the_partition_of_its_key, set_up, tear_down)
 {
-    (void)state;
     table_load_map(&t,
         "CREATE TABLE p (id varchar COLLATE \"POSIX\" PRIMARY KEY, v text) PARTITION BY HASH (id);"
         " CREATE TABLE p0 PARTITION OF p FOR VALUES WITH (MODULUS 2, REMAINDER 0);"
@@ -341,9 +319,8 @@ static void a_load_reads_only_the_partition_of_its_key(void **state)
         "(0,100,50)");
 }
 
-static void a_row_with_a_citext_has_one_key_in_lower_case(void **state)
+TEST_WITH(a_row_with_a_citext_has_one_key_in_lower_case, set_up, tear_down)
 {
-    (void)state;
     execute("CREATE DATABASE unicode TEMPLATE template0 LOCALE 'C.UTF-8'");
     table_load_close(&t);
     table_load_open(&t, "unicode", "");
@@ -372,9 +349,8 @@ static const char spellings_sql[] =
     " RETURN p = s AND (type <> 'date' OR length(s) = 10);" /* only the years 1 to 9999 have keys */
     " EXCEPTION WHEN data_exception THEN RETURN false; END $$";
 
-static void keys_have_exactly_the_spellings_that_the_server_prints(void **state)
+TEST_WITH(keys_have_exactly_the_spellings_that_the_server_prints, set_up, tear_down)
 {
-    (void)state;
     static const char *const types[] = {"int2", "int4", "int8", "uuid", "date", "text"};
     table_load_sql(&t, spellings_sql);
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
@@ -398,30 +374,5 @@ static void keys_have_exactly_the_spellings_that_the_server_prints(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_row_is_a_hash_without_its_nulls, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(texts_do_not_depend_on_the_settings_of_the_server, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(odd_names_stay_names, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(timestamps_without_a_zone_are_in_utc, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(
-            a_local_expiry_follows_summer_time_and_is_never_early, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(
-            a_bigint_expires_only_if_it_looks_like_milliseconds, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(keys_may_be_chars_enums_and_timestamps, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(
-            keys_may_be_bytes_addresses_and_domains_over_enums, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_row_with_a_citext_has_one_key_in_lower_case, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_key_may_have_eight_columns, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(versions_expiry_and_deleted_rows, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(
-            rows_without_a_key_clog_neither_searches_nor_lists, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(answers_are_bounded, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(what_cannot_be_converted_harms_only_its_key, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_database_without_an_encoding_is_read_as_it_is, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(only_indexes_are_used_whatever_the_statistics_say, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(
-            keys_have_exactly_the_spellings_that_the_server_prints, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_load_reads_only_the_partition_of_its_key, set_up, tear_down),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,12 +1,7 @@
 /* Test loads and searches in a real table: long values, rows written by others, expiry, query plans. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/load/pg_load_request.h"
 #include "flush/pg/test/flusher_probe.h"
@@ -14,12 +9,12 @@
 #include "flush/pg/test/test_database.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static struct flush_identity our_id;
 
 static int claim(void **state)
 {
-    (void)state;
     struct probe p;
     our_id = probe_open_fresh(&p, server.dsn, 0, NULL);
     probe_close(&p);
@@ -75,9 +70,8 @@ static unsigned load_all(struct loader_probe *w, uint32_t n, uint32_t rows)
     return loads;
 }
 
-static void the_longest_values_are_loaded_a_few_at_a_time(void **state)
+TEST_WITH(the_longest_values_are_loaded_a_few_at_a_time, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     insert_rows(1, 100, LIMIT_VALUE_BYTES);
     loader_probe_open(&w, server.dsn, &our_id, NULL);
@@ -87,9 +81,8 @@ static void the_longest_values_are_loaded_a_few_at_a_time(void **state)
 }
 
 /* 4096 values of 3000 bytes are 12 MB. None fits in its share of one answer, but half of them do. */
-static void values_slightly_too_long_are_loaded_in_two_halves(void **state)
+TEST_WITH(values_slightly_too_long_are_loaded_in_two_halves, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     insert_rows(1, LIMIT_REQUEST_KEYS, 3000);
     loader_probe_open(&w, server.dsn, &our_id, NULL);
@@ -97,9 +90,8 @@ static void values_slightly_too_long_are_loaded_in_two_halves(void **state)
     loader_probe_close(&w);
 }
 
-static void short_values_are_loaded_at_once_even_after_long_ones(void **state)
+TEST_WITH(short_values_are_loaded_at_once_even_after_long_ones, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     insert_rows(1, 3000, 100);
     loader_probe_open(&w, server.dsn, &our_id, NULL);
@@ -118,9 +110,8 @@ static void short_values_are_loaded_at_once_even_after_long_ones(void **state)
     loader_probe_close(&w);
 }
 
-static void a_long_value_does_not_delay_short_values_or_misses(void **state)
+TEST_WITH(a_long_value_does_not_delay_short_values_or_misses, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     insert_rows(1, 1, LIMIT_VALUE_BYTES);
     insert_rows(2, 500, 1000);
@@ -133,9 +124,8 @@ static void a_long_value_does_not_delay_short_values_or_misses(void **state)
     loader_probe_close(&w);
 }
 
-static void eight_of_the_longest_values_fit_in_one_answer(void **state)
+TEST_WITH(eight_of_the_longest_values_fit_in_one_answer, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     insert_rows(1, 8, LIMIT_VALUE_BYTES);
     loader_probe_open(&w, server.dsn, &our_id, NULL);
@@ -144,9 +134,8 @@ static void eight_of_the_longest_values_fit_in_one_answer(void **state)
     loader_probe_close(&w);
 }
 
-static void long_hashes_are_loaded_a_few_at_a_time(void **state)
+TEST_WITH(long_hashes_are_loaded_a_few_at_a_time, claim, NULL)
 {
-    (void)state;
     static const struct {
         unsigned keys, fields, value_bytes, loads_min, loads_max;
     } cases[] = {{20, 1, 1000000, 4, 12}, {24, 24000, 20, 4, 12}, {1000, 5, 100, 1, 1}};
@@ -168,9 +157,8 @@ static void long_hashes_are_loaded_a_few_at_a_time(void **state)
 
 /* ---- rows that others wrote ---- */
 
-static void invalid_rows_are_reported_and_others_are_loaded(void **state)
+TEST_WITH(invalid_rows_are_reported_and_others_are_loaded, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     char *log = NULL;
     size_t log_len = 0;
@@ -211,9 +199,8 @@ static void invalid_rows_are_reported_and_others_are_loaded(void **state)
     free(log);
 }
 
-static void extreme_expiry_times_are_converted(void **state)
+TEST_WITH(extreme_expiry_times_are_converted, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     execute("INSERT INTO wb.entry VALUES ('ever', 'v', 1, 'infinity'), ('never', 'v', 1, '-infinity'),"
             " ('old', 'v', 1, '0044-03-15 BC'), ('past', 'v', 1, '1970-01-01 00:00:01.0009+00')");
@@ -235,9 +222,8 @@ static const struct loader_answer *find(struct loader_probe *w, uint64_t before_
     return &w->answers[1];
 }
 
-static void expired_rows_are_found_earliest_first(void **state)
+TEST_WITH(expired_rows_are_found_earliest_first, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     execute("INSERT INTO wb.entry VALUES ('c', 'v', 1, '1970-01-01 00:00:03+00'), ('no', 'v', 1, NULL),"
             " ('a', 'v', 1, '1970-01-01 00:00:01+00'), ('b', repeat('v', 1048576)::bytea, 1,"
@@ -259,9 +245,8 @@ static void expired_rows_are_found_earliest_first(void **state)
 }
 
 /* The cache cannot delete invalid rows, so they would hide the others forever. */
-static void invalid_rows_do_not_hide_expired_ones(void **state)
+TEST_WITH(invalid_rows_do_not_hide_expired_ones, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     execute(
         "ALTER TABLE wb.entry DROP CONSTRAINT entry_has_value_or_fields, ALTER version DROP NOT NULL;"
@@ -279,9 +264,8 @@ static void invalid_rows_do_not_hide_expired_ones(void **state)
     loader_probe_close(&w);
 }
 
-static void a_search_that_times_out_does_not_affect_loads(void **state)
+TEST_WITH(a_search_that_times_out_does_not_affect_loads, claim, NULL)
 {
-    (void)state;
     static const char backends[] =
         "SELECT pid FROM pg_stat_activity WHERE application_name = 'wbcache node=7 loads'";
     struct loader_probe w;
@@ -318,9 +302,8 @@ static void a_search_that_times_out_does_not_affect_loads(void **state)
 }
 
 /* A load may wait longer for a lock than a search may run. */
-static void a_load_after_a_search_has_its_own_time_limit(void **state)
+TEST_WITH(a_load_after_a_search_has_its_own_time_limit, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     execute("INSERT INTO wb.entry VALUES ('a', 'apple', 11, '2000-01-01')");
     loader_probe_open(&w, server.dsn, &our_id, NULL);
@@ -333,9 +316,8 @@ static void a_load_after_a_search_has_its_own_time_limit(void **state)
     loader_probe_close(&w);
 }
 
-static void a_search_ends_even_if_the_database_is_down(void **state)
+TEST_WITH(a_search_ends_even_if_the_database_is_down, claim, NULL)
 {
-    (void)state;
     struct loader_probe w;
     loader_probe_open(&w, "host=/nowhere", &our_id, NULL);
     assert_int_equal(find(&w, 1000, 5)->events, 1); /* while connecting */
@@ -431,9 +413,8 @@ static void make_many_keys(void)
 
 /* The statements are planned while the table has three rows, when a sequential scan would be cheapest.
  * Then the table grows. */
-static void loads_of_any_size_use_the_primary_key(void **state)
+TEST_WITH(loads_of_any_size_use_the_primary_key, claim, NULL)
 {
-    (void)state;
     make_many_keys();
     insert_rows(1000001, 1000003, 5);
     execute("VACUUM ANALYZE wb.entry");
@@ -450,9 +431,8 @@ static void loads_of_any_size_use_the_primary_key(void **state)
 }
 
 /* The same for searches. A search for a few rows must not read all that have expired. */
-static void searches_of_any_size_use_the_expiry_index(void **state)
+TEST_WITH(searches_of_any_size_use_the_expiry_index, claim, NULL)
 {
-    (void)state;
     make_many_keys();
     PGconn *empty = plan_session();
     pages_of_find(empty, 10);
@@ -482,9 +462,8 @@ static void searches_of_any_size_use_the_expiry_index(void **state)
 }
 
 /* Long values are stored in hundreds of pages each (TOAST). Their lengths are known without reading those. */
-static void a_value_that_is_too_long_is_not_read(void **state)
+TEST_WITH(a_value_that_is_too_long_is_not_read, claim, NULL)
 {
-    (void)state;
     make_many_keys();
     execute("ALTER TABLE wb.entry ALTER value SET STORAGE EXTERNAL;"
             "INSERT INTO wb.entry SELECT int4send(g * 24), repeat('v', 1048576)::bytea, g, '2024-01-01'"
@@ -501,23 +480,5 @@ static void a_value_that_is_too_long_is_not_read(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(the_longest_values_are_loaded_a_few_at_a_time, claim),
-        cmocka_unit_test_setup(values_slightly_too_long_are_loaded_in_two_halves, claim),
-        cmocka_unit_test_setup(short_values_are_loaded_at_once_even_after_long_ones, claim),
-        cmocka_unit_test_setup(a_long_value_does_not_delay_short_values_or_misses, claim),
-        cmocka_unit_test_setup(eight_of_the_longest_values_fit_in_one_answer, claim),
-        cmocka_unit_test_setup(long_hashes_are_loaded_a_few_at_a_time, claim),
-        cmocka_unit_test_setup(invalid_rows_are_reported_and_others_are_loaded, claim),
-        cmocka_unit_test_setup(extreme_expiry_times_are_converted, claim),
-        cmocka_unit_test_setup(expired_rows_are_found_earliest_first, claim),
-        cmocka_unit_test_setup(invalid_rows_do_not_hide_expired_ones, claim),
-        cmocka_unit_test_setup(a_search_that_times_out_does_not_affect_loads, claim),
-        cmocka_unit_test_setup(a_load_after_a_search_has_its_own_time_limit, claim),
-        cmocka_unit_test_setup(a_search_ends_even_if_the_database_is_down, claim),
-        cmocka_unit_test_setup(loads_of_any_size_use_the_primary_key, claim),
-        cmocka_unit_test_setup(searches_of_any_size_use_the_expiry_index, claim),
-        cmocka_unit_test_setup(a_value_that_is_too_long_is_not_read, claim),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

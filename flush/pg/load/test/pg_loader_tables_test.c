@@ -1,16 +1,12 @@
 /* Test loads while mapped tables, mappings and the schema change, or are locked. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/pg/load/test/table_load_probe.h"
 #include "flush/schema.h"
 #include "proto/base/clock.h"
+#include "proto/test/test.h"
 
 #define LOADER_BACKEND                                                                                       \
     "FROM pg_stat_activity WHERE application_name LIKE '%loads' ORDER BY backend_start DESC"
@@ -20,7 +16,6 @@ static const struct loader_answer *const answer = &t.w.answers[0];
 
 static int set_up(void **state)
 {
-    (void)state;
     table_load_open(&t, "postgres", "user=reader");
     table_load_map(&t,
         "DROP ROLE IF EXISTS reader; CREATE ROLE reader LOGIN;"
@@ -34,7 +29,6 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    (void)state;
     table_load_close(&t);
     return 0;
 }
@@ -49,9 +43,8 @@ static void assert_generation_of_entries(uint64_t generation)
     assert_int_equal(answer->result.maps_generation, generation);
 }
 
-static void a_connection_from_before_the_migration_sees_the_first_mapping(void **state)
+TEST_WITH(a_connection_from_before_the_migration_sees_the_first_mapping, set_up, tear_down)
 {
-    (void)state;
     probe_create_base_schema();
     table_load_sql(&t, "GRANT pg_read_all_data TO reader");
     for (int version = SCHEMA_VERSION_BASE + 1; version <= SCHEMA_VERSION; version++) {
@@ -65,9 +58,8 @@ static void a_connection_from_before_the_migration_sees_the_first_mapping(void *
     assert_generation_of_entries(t.maps->generation);
 }
 
-static void a_table_that_changes_fails_alone(void **state)
+TEST_WITH(a_table_that_changes_fails_alone, set_up, tear_down)
 {
-    (void)state;
     static const char *const steps[][2] = {
         {"ALTER TABLE a RENAME v TO w", "maps 42703"}, /* before the statement is prepared */
         {"ALTER TABLE a RENAME w TO v", "a:1=1"},
@@ -106,9 +98,8 @@ static void start_locked_loads(unsigned n)
     assert_string_equal(table_load(&t, "b:1"), "b:1=2");
 }
 
-static void a_short_lock_is_waited_out(void **state)
+TEST_WITH(a_short_lock_is_waited_out, set_up, tear_down)
 {
-    (void)state;
     for (int prepared = 0; prepared < 2; prepared++) {
         start_locked_loads(100);
         table_load_sql(&t, "COMMIT");
@@ -119,9 +110,8 @@ static void a_short_lock_is_waited_out(void **state)
     }
 }
 
-static void a_long_lock_fails_the_loads_of_its_table(void **state)
+TEST_WITH(a_long_lock_fails_the_loads_of_its_table, set_up, tear_down)
 {
-    (void)state;
     assert_string_equal(table_load(&t, "a:1"), "a:1=1");
     uint64_t start_ms = clock_boot_ms();
     start_locked_loads(500);
@@ -133,9 +123,8 @@ static void a_long_lock_fails_the_loads_of_its_table(void **state)
     assert_string_equal(table_load(&t, "a:1"), "a:1=1");
 }
 
-static void held_loads_end_with_the_connection_and_with_the_loader(void **state)
+TEST_WITH(held_loads_end_with_the_connection_and_with_the_loader, set_up, tear_down)
 {
-    (void)state;
     start_locked_loads(3);
     execute("SELECT pg_terminate_backend(pid) " LOADER_BACKEND);
     loader_probe_run(&t.w, t.w.events + 3);
@@ -148,9 +137,8 @@ static void held_loads_end_with_the_connection_and_with_the_loader(void **state)
     table_load_open(&t, "postgres", "");
 }
 
-static void a_search_that_takes_too_long_is_not_repeated_soon(void **state)
+TEST_WITH(a_search_that_takes_too_long_is_not_repeated_soon, set_up, tear_down)
 {
-    (void)state;
     table_load_sql(&t,
         "CREATE SEQUENCE tries; ALTER TABLE a RENAME TO old;"
         " CREATE VIEW a AS SELECT * FROM old WHERE pg_sleep(100 * nextval('tries')) IS NOT NULL;"
@@ -164,9 +152,8 @@ static void a_search_that_takes_too_long_is_not_repeated_soon(void **state)
     assert_int_equal(number("SELECT last_value FROM tries"), 1);
 }
 
-static void two_generations_are_loaded_side_by_side(void **state)
+TEST_WITH(two_generations_are_loaded_side_by_side, set_up, tear_down)
 {
-    (void)state;
     table_load_start(&t, 1, "b:1");
     table_load_map(&t, "SELECT wb.map('b:<id>', 'b', fields => '{v}', replaces => true)");
     table_load_start(&t, 2, "b:1");
@@ -177,9 +164,8 @@ static void two_generations_are_loaded_side_by_side(void **state)
 }
 
 /* A view in the table's place shows the loader's own session. */
-static void prepared_statements_are_bounded_and_not_compiled(void **state)
+TEST_WITH(prepared_statements_are_bounded_and_not_compiled, set_up, tear_down)
 {
-    (void)state;
     table_load_sql(&t,
         "DROP TABLE a; CREATE VIEW a AS SELECT 1 AS id, count(*) || current_setting('jit') AS v, now() AS e"
         " FROM pg_prepared_statements WHERE name LIKE 'wb_table%'; GRANT SELECT ON a TO reader");
@@ -202,17 +188,5 @@ static void prepared_statements_are_bounded_and_not_compiled(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            a_connection_from_before_the_migration_sees_the_first_mapping, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_table_that_changes_fails_alone, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_short_lock_is_waited_out, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_long_lock_fails_the_loads_of_its_table, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(
-            held_loads_end_with_the_connection_and_with_the_loader, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(a_search_that_takes_too_long_is_not_repeated_soon, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(two_generations_are_loaded_side_by_side, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(prepared_statements_are_bounded_and_not_compiled, set_up, tear_down),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,12 +1,7 @@
 /* Test loads against a real server. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/flush_error.h"
 #include "flush/pg/test/flusher_probe.h"
@@ -15,6 +10,7 @@
 #include "flush/pg/test/test_database.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 static struct flush_identity our_id;
 
@@ -26,7 +22,6 @@ static void open_loader(struct loader_probe *w)
 /* Create our fence rows, with the last batch 42 in group 0, and the rows a, b and e. */
 static int fill(void **state)
 {
-    (void)state;
     struct probe p;
     our_id = probe_open_fresh(&p, server.dsn, 0, NULL);
     probe_close(&p);
@@ -36,9 +31,8 @@ static int fill(void **state)
     return 0;
 }
 
-static void an_answer_contains_hits_misses_and_the_fence_row(void **state)
+TEST_WITH(an_answer_contains_hits_misses_and_the_fence_row, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     open_loader(&w);
     struct loader_answer *a = loader_probe_one(&w, "a");
@@ -74,9 +68,8 @@ static void an_answer_contains_hits_misses_and_the_fence_row(void **state)
     loader_probe_close(&w);
 }
 
-static void thousands_of_keys_are_loaded_at_once(void **state)
+TEST_WITH(thousands_of_keys_are_loaded_at_once, fill, NULL)
 {
-    (void)state;
     execute("INSERT INTO wb.entry SELECT int4send(g) || '\\x00'::bytea, int4send(g), g, NULL"
             " FROM generate_series(1, 5000) g");
     enum { N = LIMIT_REQUEST_KEYS };
@@ -102,9 +95,8 @@ static void thousands_of_keys_are_loaded_at_once(void **state)
     loader_probe_close(&w);
 }
 
-static void concurrent_loads_share_one_connection(void **state)
+TEST_WITH(concurrent_loads_share_one_connection, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     open_loader(&w);
     struct bytes a = bytes_from_text("a"), none = bytes_from_text("none");
@@ -124,9 +116,8 @@ static void concurrent_loads_share_one_connection(void **state)
     loader_probe_close(&w);
 }
 
-static void loads_fail_fast_while_the_server_is_down(void **state)
+TEST_WITH(loads_fail_fast_while_the_server_is_down, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     open_loader(&w);
     assert_false(loader_probe_one(&w, "a")->failed);
@@ -149,9 +140,8 @@ static void loads_fail_fast_while_the_server_is_down(void **state)
     loader_probe_close(&w);
 }
 
-static void a_cut_connection_fails_pending_loads(void **state)
+TEST_WITH(a_cut_connection_fails_pending_loads, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     open_loader(&w);
     assert_false(loader_probe_one(&w, "a")->failed);
@@ -173,9 +163,8 @@ static void a_cut_connection_fails_pending_loads(void **state)
     loader_probe_close(&w);
 }
 
-static void a_missing_or_changed_table_halts(void **state)
+TEST_WITH(a_missing_or_changed_table_halts, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     execute("ALTER TABLE wb.entry RENAME TO hidden");
     open_loader(&w);
@@ -193,9 +182,8 @@ static void a_missing_or_changed_table_halts(void **state)
     loader_probe_close(&w);
 }
 
-static void an_invalid_fence_row_fails_loads(void **state)
+TEST_WITH(an_invalid_fence_row_fails_loads, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     open_loader(&w);
     execute("UPDATE wb.flush_state SET last_batch = -1"); /* unsigned, it would be above all batches */
@@ -242,9 +230,8 @@ static unsigned count_answers_with_fault(const struct pg_fault *fault)
     return answered;
 }
 
-static void each_load_gets_one_answer_if_the_connection_is_cut(void **state)
+TEST_WITH(each_load_gets_one_answer_if_the_connection_is_cut, fill, NULL)
 {
-    (void)state;
     struct pg_fault fault = {.place = PG_FAULT_AFTER_MESSAGE, .from = PG_SERVER, .position = 1, .cut = true};
     for (; count_answers_with_fault(&fault) < 3; fault.position++) {
     }
@@ -253,9 +240,8 @@ static void each_load_gets_one_answer_if_the_connection_is_cut(void **state)
 
 /* Between the answer to a load and that to its sync, the server sends a surplus answer, or a FATAL error
  * before it closes the session. */
-static void no_load_gets_the_answer_of_another(void **state)
+TEST_WITH(no_load_gets_the_answer_of_another, fill, NULL)
 {
-    (void)state;
     struct buf say;
     buf_init(&say);
     struct pg_fault fault = {.place = PG_FAULT_AFTER_TAG, .from = PG_SERVER, .tag = "SELECT 1"};
@@ -271,9 +257,8 @@ static void no_load_gets_the_answer_of_another(void **state)
 }
 
 /* The DSN allows standbys. The loader refuses this one until it is promoted. */
-static void a_standby_is_down_until_it_is_promoted(void **state)
+TEST_WITH(a_standby_is_down_until_it_is_promoted, fill, NULL)
 {
-    (void)state;
     char path[128], dsn[256];
     struct loader_probe w;
     pg_test_server_stop(&server);
@@ -346,16 +331,14 @@ static void demote_server(bool search)
     pg_proxy_stop(proxy);
 }
 
-static void the_loader_disconnects_from_a_server_in_recovery(void **state)
+TEST_WITH(the_loader_disconnects_from_a_server_in_recovery, fill, NULL)
 {
-    (void)state;
     demote_server(false);
     demote_server(true);
 }
 
-static void closing_fails_pending_loads(void **state)
+TEST_WITH(closing_fails_pending_loads, fill, NULL)
 {
-    (void)state;
     struct loader_probe w;
     struct bytes key = bytes_from_text("a");
     open_loader(&w); /* never used */
@@ -380,19 +363,5 @@ static void closing_fails_pending_loads(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(an_answer_contains_hits_misses_and_the_fence_row, fill),
-        cmocka_unit_test_setup(thousands_of_keys_are_loaded_at_once, fill),
-        cmocka_unit_test_setup(concurrent_loads_share_one_connection, fill),
-        cmocka_unit_test_setup(loads_fail_fast_while_the_server_is_down, fill),
-        cmocka_unit_test_setup(a_cut_connection_fails_pending_loads, fill),
-        cmocka_unit_test_setup(a_missing_or_changed_table_halts, fill),
-        cmocka_unit_test_setup(an_invalid_fence_row_fails_loads, fill),
-        cmocka_unit_test_setup(each_load_gets_one_answer_if_the_connection_is_cut, fill),
-        cmocka_unit_test_setup(no_load_gets_the_answer_of_another, fill),
-        cmocka_unit_test_setup(a_standby_is_down_until_it_is_promoted, fill),
-        cmocka_unit_test_setup(the_loader_disconnects_from_a_server_in_recovery, fill),
-        cmocka_unit_test_setup(closing_fails_pending_loads, fill),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

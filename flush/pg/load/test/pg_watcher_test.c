@@ -1,18 +1,14 @@
 /* Test a watcher against a real server. The expected events are written as a transcript: a key for
  * `changed`, "*" for `all`, and "[on]" (installed), "[listening]" or "[off]" for `state`. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/load/pg_watcher.h"
 #include "flush/pg/test/pg_proxy.h"
 #include "flush/pg/test/test_database.h"
 #include "flush/schema.h"
+#include "proto/test/test.h"
 
 static void execute_schema(enum schema_sql which, const char *schema)
 {
@@ -32,7 +28,6 @@ static void create_table(const char *schema)
 
 static int reset_table(void **state)
 {
-    (void)state;
     execute("DROP SCHEMA IF EXISTS wb CASCADE");
     create_table("wb");
     return 0;
@@ -152,9 +147,8 @@ static void terminate_watcher(void)
 
 /* ---- notifications ---- */
 
-static void the_keys_of_changed_rows_are_reported(void **state)
+TEST_WITH(the_keys_of_changed_rows_are_reported, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     listener_open(&e);
@@ -172,9 +166,8 @@ static void the_keys_of_changed_rows_are_reported(void **state)
     listener_close(&e);
 }
 
-static void keys_of_any_bytes_and_length_are_reported(void **state)
+TEST_WITH(keys_of_any_bytes_and_length_are_reported, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     listener_open(&e);
@@ -197,9 +190,8 @@ static void keys_of_any_bytes_and_length_are_reported(void **state)
     listener_close(&e);
 }
 
-static void changes_rolled_back_or_flushed_are_not_reported(void **state)
+TEST_WITH(changes_rolled_back_or_flushed_are_not_reported, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     listener_open(&e);
@@ -211,9 +203,8 @@ static void changes_rolled_back_or_flushed_are_not_reported(void **state)
     listener_close(&e);
 }
 
-static void an_invalid_notification_means_any_key(void **state)
+TEST_WITH(an_invalid_notification_means_any_key, reset_table, NULL)
 {
-    (void)state;
     const char *const payloads[] = {"*", "xyz", "616", "6G", "6 ", "\xc3\xa4\xc3\xb6"};
     struct listener e;
     char *channel = schema_channel("wb");
@@ -239,9 +230,8 @@ static void an_invalid_notification_means_any_key(void **state)
     listener_close(&e);
 }
 
-static void a_schema_of_any_name_has_its_own_channel(void **state)
+TEST_WITH(a_schema_of_any_name_has_its_own_channel, reset_table, NULL)
 {
-    (void)state;
     const char *const names[] = {"we\"i'r\\d $x$",
         "s3456789012345678901234567890123456789012345678901234567890123",
         "s34567890123456789012345678901234567890123456789012345678901xx"};
@@ -268,9 +258,8 @@ static void a_schema_of_any_name_has_its_own_channel(void **state)
 
 /* ---- is the trigger installed? ---- */
 
-static void installing_or_removing_the_trigger_is_reported_at_once(void **state)
+TEST_WITH(installing_or_removing_the_trigger_is_reported_at_once, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     listener_open_at(&e, server.dsn, NULL, 0, RARELY_MS);
     expect_events(&e, "[listening] ");
@@ -283,9 +272,8 @@ static void installing_or_removing_the_trigger_is_reported_at_once(void **state)
     listener_close(&e);
 }
 
-static void a_trigger_changed_without_a_notification_is_detected(void **state)
+TEST_WITH(a_trigger_changed_without_a_notification_is_detected, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     listener_open(&e);
@@ -299,9 +287,8 @@ static void a_trigger_changed_without_a_notification_is_detected(void **state)
     listener_close(&e);
 }
 
-static void the_schema_need_not_exist_yet(void **state)
+TEST_WITH(the_schema_need_not_exist_yet, reset_table, NULL)
 {
-    (void)state;
     execute("DROP SCHEMA wb CASCADE");
     struct listener e;
     listener_open_at(&e, server.dsn, NULL, 0, RARELY_MS);
@@ -314,9 +301,8 @@ static void the_schema_need_not_exist_yet(void **state)
 
 /* ---- lost connections ---- */
 
-static void after_a_lost_connection_any_key_may_have_changed(void **state)
+TEST_WITH(after_a_lost_connection_any_key_may_have_changed, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     listener_open(&e);
@@ -331,9 +317,8 @@ static void after_a_lost_connection_any_key_may_have_changed(void **state)
     listener_close(&e);
 }
 
-static void the_watcher_connects_when_the_database_starts(void **state)
+TEST_WITH(the_watcher_connects_when_the_database_starts, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     pg_test_server_stop(&server);
@@ -347,9 +332,8 @@ static void the_watcher_connects_when_the_database_starts(void **state)
     listener_close(&e);
 }
 
-static void a_dead_connection_is_detected(void **state)
+TEST_WITH(a_dead_connection_is_detected, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
     assert_non_null(proxy);
@@ -370,9 +354,8 @@ static void a_dead_connection_is_detected(void **state)
     pg_proxy_stop(proxy);
 }
 
-static void the_watcher_reconnects_after_a_cut_at_any_byte(void **state)
+TEST_WITH(the_watcher_reconnects_after_a_cut_at_any_byte, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
     assert_non_null(proxy);
@@ -402,9 +385,8 @@ static void the_watcher_reconnects_after_a_cut_at_any_byte(void **state)
 
 /* ---- closing ---- */
 
-static void every_event_may_close_the_watcher(void **state)
+TEST_WITH(every_event_may_close_the_watcher, reset_table, NULL)
 {
-    (void)state;
     const char *const moments[] = {"[on]", "*", "b"};
     struct listener e;
     execute("SELECT wb.watch(true)");
@@ -426,9 +408,8 @@ static void every_event_may_close_the_watcher(void **state)
     }
 }
 
-static void a_watcher_can_be_closed_in_any_state(void **state)
+TEST_WITH(a_watcher_can_be_closed_in_any_state, reset_table, NULL)
 {
-    (void)state;
     struct listener e;
     execute("SELECT wb.watch(true)");
     listener_open(&e); /* at once */
@@ -446,9 +427,8 @@ static void a_watcher_can_be_closed_in_any_state(void **state)
     listener_close(&e);
 }
 
-static void an_invalid_schema_name_is_refused(void **state)
+TEST_WITH(an_invalid_schema_name_is_refused, reset_table, NULL)
 {
-    (void)state;
     uv_loop_t loop;
     assert_int_equal(uv_loop_init(&loop), 0);
     const struct pg_watcher_config config = {.dsn = server.dsn, .schema = ""};
@@ -456,9 +436,8 @@ static void an_invalid_schema_name_is_refused(void **state)
     assert_int_equal(uv_loop_close(&loop), 0);
 }
 
-static void mapped_tables_are_watched_with_and_without_table_entry(void **state)
+TEST_WITH(mapped_tables_are_watched_with_and_without_table_entry, reset_table, NULL)
 {
-    (void)state;
     execute_schema(SCHEMA_CREATE_STATE, "wb");
     execute_schema(SCHEMA_CREATE_META, "wb");
     execute("INSERT INTO wb.meta VALUES (4)");
@@ -487,23 +466,5 @@ static void mapped_tables_are_watched_with_and_without_table_entry(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(the_keys_of_changed_rows_are_reported, reset_table),
-        cmocka_unit_test_setup(keys_of_any_bytes_and_length_are_reported, reset_table),
-        cmocka_unit_test_setup(changes_rolled_back_or_flushed_are_not_reported, reset_table),
-        cmocka_unit_test_setup(an_invalid_notification_means_any_key, reset_table),
-        cmocka_unit_test_setup(a_schema_of_any_name_has_its_own_channel, reset_table),
-        cmocka_unit_test_setup(installing_or_removing_the_trigger_is_reported_at_once, reset_table),
-        cmocka_unit_test_setup(a_trigger_changed_without_a_notification_is_detected, reset_table),
-        cmocka_unit_test_setup(the_schema_need_not_exist_yet, reset_table),
-        cmocka_unit_test_setup(after_a_lost_connection_any_key_may_have_changed, reset_table),
-        cmocka_unit_test_setup(the_watcher_connects_when_the_database_starts, reset_table),
-        cmocka_unit_test_setup(a_dead_connection_is_detected, reset_table),
-        cmocka_unit_test_setup(the_watcher_reconnects_after_a_cut_at_any_byte, reset_table),
-        cmocka_unit_test_setup(every_event_may_close_the_watcher, reset_table),
-        cmocka_unit_test_setup(a_watcher_can_be_closed_in_any_state, reset_table),
-        cmocka_unit_test_setup(an_invalid_schema_name_is_refused, reset_table),
-        cmocka_unit_test_setup(mapped_tables_are_watched_with_and_without_table_entry, reset_table),
-    };
-    return cmocka_run_group_tests(tests, start_server, destroy_server);
+    return test_run_all(start_server, destroy_server);
 }

@@ -1,16 +1,12 @@
 #include "flush/pg/load/test/table_load_probe.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "flush/flush_error.h"
 #include "proto/fields.h"
+#include "proto/test/test.h"
 
 /* Append @before, and the beginning of @bytes. */
 static void text_add(struct buf *text, const char *before, struct bytes bytes)

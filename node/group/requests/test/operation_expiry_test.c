@@ -1,9 +1,8 @@
 /* What operations do to expiries, as tables: the operation, the present value, the result. */
 #include "node/group/requests/test/operation_test_help.h"
 
-static void a_set_gives_keeps_or_removes_the_expiry(void **state)
+TEST(a_set_gives_keeps_or_removes_the_expiry)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.value = TEXT("v"), .expires = true, .expire_ms = NOW_MS + 1},
             .effect = {EFFECT_WRITE, "v", NOW_MS + 1},
@@ -31,9 +30,8 @@ static void a_set_gives_keeps_or_removes_the_expiry(void **state)
     check_rows(rows);
 }
 
-static void a_set_that_expires_at_once_is_a_blind_delete(void **state)
+TEST(a_set_that_expires_at_once_is_a_blind_delete)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.value = TEXT("v"), .expires = true, .expire_ms = NOW_MS},
             .effect = {.kind = EFFECT_DELETE},
@@ -58,9 +56,8 @@ static void a_set_that_expires_at_once_is_a_blind_delete(void **state)
     check_rows(rows);
 }
 
-static void an_expiry_is_at_most_the_maximum(void **state)
+TEST(an_expiry_is_at_most_the_maximum)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.value = TEXT("v"), .expires = true, .expire_ms = LAST_MS - 1},
             .effect = {EFFECT_WRITE, "v", LAST_MS - 1},
@@ -98,9 +95,8 @@ static void an_expiry_is_at_most_the_maximum(void **state)
     check_rows(rows);
 }
 
-static void an_expired_key_does_not_exist(void **state)
+TEST(an_expired_key_does_not_exist)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.value = TEXT("v"), .condition = CONDITION_ABSENT, .return_old = true},
             .now = {.value = "old", .version = 7, .expires_at_ms = NOW_MS},
@@ -129,9 +125,8 @@ static void an_expired_key_does_not_exist(void **state)
     check_rows(rows);
 }
 
-static void an_expire_changes_only_the_expiry(void **state)
+TEST(an_expire_changes_only_the_expiry)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_EXPIRE, .expires = true, .expire_ms = NOW_MS + 1}}, /* not there */
         {.op = {.kind = OPERATION_EXPIRE, .expires = true, .expire_ms = 1}},
@@ -156,9 +151,8 @@ static void an_expire_changes_only_the_expiry(void **state)
     check_rows(rows);
 }
 
-static void an_expire_in_the_past_deletes(void **state)
+TEST(an_expire_in_the_past_deletes)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_EXPIRE, .expires = true, .expire_ms = NOW_MS},
             .now = {.value = "v", .version = 7},
@@ -184,9 +178,8 @@ static void an_expire_in_the_past_deletes(void **state)
     check_rows(rows);
 }
 
-static void an_expire_without_a_time_removes_the_expiry(void **state)
+TEST(an_expire_without_a_time_removes_the_expiry)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_EXPIRE},
             .now = {.value = "v", .type = OTHER_TYPE, .version = 7, .expires_at_ms = NOW_MS + 5},
@@ -206,9 +199,8 @@ static void an_expire_without_a_time_removes_the_expiry(void **state)
     check_rows(rows);
 }
 
-static void an_expire_obeys_its_condition(void **state)
+TEST(an_expire_obeys_its_condition)
 {
-    (void)state;
     enum { OLD_MS = NOW_MS + 50, EARLIER_MS = OLD_MS - 1, LATER_MS = OLD_MS + 1, NEVER = 0 };
     static const struct {
         enum operation_expire_if only_if;
@@ -259,19 +251,4 @@ static void an_expire_obeys_its_condition(void **state)
         }
         check_row(&row, i);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_set_gives_keeps_or_removes_the_expiry),
-        cmocka_unit_test(a_set_that_expires_at_once_is_a_blind_delete),
-        cmocka_unit_test(an_expiry_is_at_most_the_maximum),
-        cmocka_unit_test(an_expired_key_does_not_exist),
-        cmocka_unit_test(an_expire_changes_only_the_expiry),
-        cmocka_unit_test(an_expire_in_the_past_deletes),
-        cmocka_unit_test(an_expire_without_a_time_removes_the_expiry),
-        cmocka_unit_test(an_expire_obeys_its_condition),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -63,7 +63,7 @@ static void check_hash_row(const struct hash_row *row)
     value_unref(after);
 }
 
-static void each_operation_has_its_effect(void **state)
+TEST(each_operation_has_its_effect)
 {
     const struct operation set = {.hash = HASH_SET}, replace = {.hash = HASH_REPLACE},
                            del = {.hash = HASH_DEL}, incr = {.hash = HASH_INCR, .delta = -5};
@@ -95,7 +95,7 @@ static void each_operation_has_its_effect(void **state)
     }
 }
 
-static void a_hash_may_reach_the_limit_of_a_value_but_not_pass_it(void **state)
+TEST(a_hash_may_reach_the_limit_of_a_value_but_not_pass_it)
 {
     static char full[LIMIT_VALUE_BYTES] = "a=";
     memset(full + 2, 'x', LIMIT_VALUE_BYTES - 9); /* 4 for the count, 2 for the name, 3 for this length */
@@ -103,7 +103,7 @@ static void a_hash_may_reach_the_limit_of_a_value_but_not_pass_it(void **state)
     check_hash_row(&(struct hash_row){.before = full, .fields = "=", .status = STATUS_TOO_BIG});
 }
 
-static void only_a_whole_list_is_valid(void **state)
+TEST(only_a_whole_list_is_valid)
 {
     static const uint8_t list[] = {2, 0, 0, 0, 1, 'a', 0, 1, 'b', 1, 'v', /* too much: */ 0, 0};
     for (size_t len = 0; len <= sizeof list; len++) {
@@ -114,7 +114,7 @@ static void only_a_whole_list_is_valid(void **state)
     }
 }
 
-static void an_operation_tells_the_fields_that_it_names(void **state)
+TEST(an_operation_tells_the_fields_that_it_names)
 {
     struct value *fields = fields_of("a= b=");
     struct operation op = {.kind = OPERATION_HASH, .hash = HASH_DEL, .value = value_bytes(fields)};
@@ -128,15 +128,4 @@ static void an_operation_tells_the_fields_that_it_names(void **state)
     op.kind = OPERATION_EXPIRE;
     assert_false(operation_next_field(&op, &(size_t){0}, &name) || operation_names_all_fields(&op));
     value_unref(fields);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_operation_has_its_effect),
-        cmocka_unit_test(a_hash_may_reach_the_limit_of_a_value_but_not_pass_it),
-        cmocka_unit_test(only_a_whole_list_is_valid),
-        cmocka_unit_test(an_operation_tells_the_fields_that_it_names),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

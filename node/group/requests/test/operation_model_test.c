@@ -316,7 +316,6 @@ static int give_seed(void **state)
 /* Runs after a failure, too: print its seed. */
 static int print_seed(void **state)
 {
-    (void)state;
     if (seed_running != 0) {
         print_message(
             "the last seed was %" PRIu64 ": give it as the argument to run it alone\n", seed_running);

@@ -3,9 +3,8 @@
 
 #include "proto/limits.h"
 
-static void a_set_replaces_any_value(void **state)
+TEST(a_set_replaces_any_value)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.value = TEXT("new")}, .effect = {EFFECT_WRITE, "new", 0}, .result = {.found = true}},
         {.op = {.value = TEXT("")}, .effect = {EFFECT_WRITE, "", 0}, .result = {.found = true}},
@@ -34,9 +33,8 @@ static void a_set_replaces_any_value(void **state)
     check_rows(rows);
 }
 
-static void a_set_obeys_its_condition(void **state)
+TEST(a_set_obeys_its_condition)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.value = TEXT("new"), .condition = CONDITION_ABSENT},
             .effect = {EFFECT_WRITE, "new", 0},
@@ -98,9 +96,8 @@ static void a_set_obeys_its_condition(void **state)
     check_rows(rows);
 }
 
-static void a_del_deletes_an_existing_key(void **state)
+TEST(a_del_deletes_an_existing_key)
 {
-    (void)state;
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_DEL}},
         {.op = {.kind = OPERATION_DEL, .return_old = true}},
@@ -141,9 +138,8 @@ static void a_del_deletes_an_existing_key(void **state)
     check_rows(rows);
 }
 
-static void an_incr_adds_to_a_number(void **state)
+TEST(an_incr_adds_to_a_number)
 {
-    (void)state;
 #define SUM(n) .result = {.found = true, .has_number = true, .number = (n) }
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_INCR, .delta = 1}, .effect = {EFFECT_WRITE, "1", 0}, SUM(1)},
@@ -187,9 +183,8 @@ static void an_incr_adds_to_a_number(void **state)
     check_rows(rows);
 }
 
-static void an_incr_beyond_64_bits_changes_nothing(void **state)
+TEST(an_incr_beyond_64_bits_changes_nothing)
 {
-    (void)state;
 #define REFUSED .status = STATUS_OUT_OF_RANGE, .result = {.found = true, .version = 7 }
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_INCR, .delta = 1},
@@ -231,9 +226,8 @@ static enum status number_status(struct bytes text, int64_t *number)
     return status;
 }
 
-static void a_number_has_one_spelling(void **state)
+TEST(a_number_has_one_spelling)
 {
-    (void)state;
     static const struct {
         const char *text;
         int64_t number;
@@ -261,9 +255,8 @@ static void a_number_has_one_spelling(void **state)
     }
 }
 
-static void an_append_extends_the_value(void **state)
+TEST(an_append_extends_the_value)
 {
-    (void)state;
 #define LENGTH(n) .result = {.found = true, .has_length = true, .length = (n) }
     static const struct row rows[] = {
         {.op = {.kind = OPERATION_APPEND, .value = TEXT("b")}, .effect = {EFFECT_WRITE, "b", 0}, LENGTH(1)},
@@ -285,9 +278,8 @@ static void an_append_extends_the_value(void **state)
     check_rows(rows);
 }
 
-static void operations_on_strings_refuse_other_types(void **state)
+TEST(operations_on_strings_refuse_other_types)
 {
-    (void)state;
 #define REFUSED                                                                                              \
     .now = {.value = "1", .type = OTHER_TYPE, .version = 7}, .status = STATUS_WRONG_TYPE, .result = {        \
         .found = true,                                                                                       \
@@ -306,9 +298,8 @@ static void operations_on_strings_refuse_other_types(void **state)
     check_rows(rows);
 }
 
-static void an_append_stops_at_the_largest_value(void **state)
+TEST(an_append_stops_at_the_largest_value)
 {
-    (void)state;
     enum { MAX = LIMIT_VALUE_BYTES };
     static const struct {
         size_t head, tail;
@@ -351,9 +342,8 @@ static void an_append_stops_at_the_largest_value(void **state)
     free(content);
 }
 
-static void only_a_plain_set_is_blind(void **state)
+TEST(only_a_plain_set_is_blind)
 {
-    (void)state;
     static const struct {
         struct operation op;
         bool needs;
@@ -374,21 +364,4 @@ static void only_a_plain_set_is_blind(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         assert_int_equal(operation_needs_current(&rows[i].op), rows[i].needs);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_set_replaces_any_value),
-        cmocka_unit_test(a_set_obeys_its_condition),
-        cmocka_unit_test(a_del_deletes_an_existing_key),
-        cmocka_unit_test(an_incr_adds_to_a_number),
-        cmocka_unit_test(an_incr_beyond_64_bits_changes_nothing),
-        cmocka_unit_test(a_number_has_one_spelling),
-        cmocka_unit_test(an_append_extends_the_value),
-        cmocka_unit_test(operations_on_strings_refuse_other_types),
-        cmocka_unit_test(an_append_stops_at_the_largest_value),
-        cmocka_unit_test(only_a_plain_set_is_blind),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

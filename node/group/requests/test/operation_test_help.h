@@ -3,16 +3,12 @@
 #define WB_NODE_OPERATION_TEST_HELP_H
 
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/requests/operation.h"
+#include "proto/test/test.h"
 
 enum { NOW_MS = 10000, OTHER_TYPE = 9 };
 #define LAST_MS OPERATION_EXPIRES_AT_MAX_MS

@@ -1,16 +1,12 @@
 /* Outcomes as bytes: the format is kept in logs and snapshots, so some of it is written out here. */
 #include <inttypes.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/group/requests/outcome.h"
 #include "proto/limits.h"
+#include "proto/test/test.h"
 
 #define BASE UINT64_C(0x123456789a0000)
 
@@ -105,9 +101,8 @@ static void assert_every_byte_more_is_refused(const struct buf *whole, uint32_t 
 
 /* ---- Bytes ---- */
 
-static void the_format_does_not_change(void **state)
+TEST(the_format_does_not_change)
 {
-    (void)state;
     struct value *value = value_create(bytes_from_text("old"));
     struct value *empty = value_create(bytes_from_text(""));
     const struct {
@@ -163,9 +158,8 @@ static void the_format_does_not_change(void **state)
     value_unref(empty);
 }
 
-static void the_decoder_refuses_what_the_encoder_does_not_make(void **state)
+TEST(the_decoder_refuses_what_the_encoder_does_not_make)
 {
-    (void)state;
     static const struct {
         const char *why;
         const char *bytes;
@@ -225,9 +219,8 @@ static void make_shape(unsigned shape, struct value *value, struct operation_res
 
 enum { SHAPES = 128 * 9 };
 
-static void every_combination_of_fields_survives_a_round_trip(void **state)
+TEST(every_combination_of_fields_survives_a_round_trip)
 {
-    (void)state;
     struct value *value = value_create(bytes_of("\0v", 2));
     struct buf out;
     buf_init(&out);
@@ -244,9 +237,8 @@ static void every_combination_of_fields_survives_a_round_trip(void **state)
     value_unref(value);
 }
 
-static void the_largest_value_survives_a_round_trip(void **state)
+TEST(the_largest_value_survives_a_round_trip)
 {
-    (void)state;
     uint8_t *content = malloc(LIMIT_VALUE_BYTES);
     assert_non_null(content);
     memset(content, 'x', LIMIT_VALUE_BYTES);
@@ -261,9 +253,8 @@ static void the_largest_value_survives_a_round_trip(void **state)
     free(content);
 }
 
-static void the_largest_number_of_results_survives_a_round_trip(void **state)
+TEST(the_largest_number_of_results_survives_a_round_trip)
 {
-    (void)state;
     enum { N = LIMIT_REQUEST_KEYS };
     struct value *value = value_create(bytes_from_text("v"));
     struct operation_result *results = new_results(N);
@@ -282,9 +273,8 @@ static void the_largest_number_of_results_survives_a_round_trip(void **state)
     value_unref(value);
 }
 
-static void a_truncated_result_frees_those_before_it(void **state)
+TEST(a_truncated_result_frees_those_before_it)
 {
-    (void)state;
     enum { N = 40 };
     struct value *value = value_create(bytes_from_text("value"));
     struct operation_result *results = new_results(N);
@@ -301,9 +291,8 @@ static void a_truncated_result_frees_those_before_it(void **state)
     value_unref(value);
 }
 
-static void no_results_have_no_bytes(void **state)
+TEST(no_results_have_no_bytes)
 {
-    (void)state;
     struct buf out;
     buf_init(&out);
     outcome_encode(NULL, 0, &out);
@@ -313,9 +302,8 @@ static void no_results_have_no_bytes(void **state)
     buf_deinit(&out);
 }
 
-static void encoding_appends(void **state)
+TEST(encoding_appends)
 {
-    (void)state;
     const struct operation_result result = {.found = true, .written = true, .version = 4};
     struct buf out;
     buf_init(&out);
@@ -326,9 +314,8 @@ static void encoding_appends(void **state)
 }
 
 /* The decoder refuses the changed bytes, or returns other results, which encode to these bytes. */
-static void a_changed_byte_is_refused_or_decodes_to_another_result(void **state)
+TEST(a_changed_byte_is_refused_or_decodes_to_another_result)
 {
-    (void)state;
     struct value *value = value_create(bytes_from_text("value"));
     struct operation_result results[3];
     make_shape(127 - 32, value, &results[0]);
@@ -365,20 +352,4 @@ static void a_changed_byte_is_refused_or_decodes_to_another_result(void **state)
         operation_result_clear(&results[i]);
     }
     value_unref(value);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_format_does_not_change),
-        cmocka_unit_test(the_decoder_refuses_what_the_encoder_does_not_make),
-        cmocka_unit_test(every_combination_of_fields_survives_a_round_trip),
-        cmocka_unit_test(the_largest_value_survives_a_round_trip),
-        cmocka_unit_test(the_largest_number_of_results_survives_a_round_trip),
-        cmocka_unit_test(a_truncated_result_frees_those_before_it),
-        cmocka_unit_test(no_results_have_no_bytes),
-        cmocka_unit_test(encoding_appends),
-        cmocka_unit_test(a_changed_byte_is_refused_or_decodes_to_another_result),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,19 +1,15 @@
 /* Compare what nodes decide on the texts of keys and fields with what a real server does. The texts are
  * random; WBCACHE_TEST_SEED chooses others. */
 #include <libpq-fe.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "flush/pg/test/test_database.h"
 #include "node/group/requests/column_text.h"
 #include "node/group/requests/key_spelling.h"
 #include "proto/test/maps_test_draft.h"
 #include "proto/test/seed.h"
+#include "proto/test/test.h"
 
 #define KEY_TYPE(name) WBMAP__FIELD__KEY_TYPE__##name
 
@@ -125,9 +121,8 @@ static struct maps *map_key_type(const struct key_case *c)
     return maps_create(&d.message);
 }
 
-static void keys_have_exactly_the_spellings_that_the_server_prints(void **state)
+TEST(keys_have_exactly_the_spellings_that_the_server_prints)
 {
-    (void)state;
     for (const struct key_case *c = key_cases; c < key_cases + sizeof key_cases / sizeof *c; c++) {
         struct maps *maps = map_key_type(c);
         PGresult *result = run("SELECT 'k:' || s, stored(s) = s FROM mutants(ARRAY(%s),"
@@ -172,9 +167,8 @@ static const struct key_case misspelled_cases[] = {
     {KEY_TYPE(CITEXT), "citext", "VALUES ('Ann@Example.org')", "s", "lower(v::text)"},
 };
 
-static void a_misspelled_key_is_told_the_spelling_of_its_row(void **state)
+TEST(a_misspelled_key_is_told_the_spelling_of_its_row)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof misspelled_cases / sizeof misspelled_cases[0]; i++) {
         struct maps *maps = map_key_type(&misspelled_cases[i]);
         PGresult *result = run("SELECT 'k:' || s, format('spell it \"k:%%s\"', stored(s)) FROM (%s) v (s)"
@@ -194,9 +188,8 @@ static void a_misspelled_key_is_told_the_spelling_of_its_row(void **state)
     }
 }
 
-static void other_keys_are_ordinary_or_refused_with_their_reason(void **state)
+TEST(other_keys_are_ordinary_or_refused_with_their_reason)
 {
-    (void)state;
     static char ok[] = "ok", *labels[] = {ok};
     static const struct {
         Wbmap__Field__KeyType types[2];
@@ -270,9 +263,8 @@ static const struct {
     {"int[]", "\"\",\"{}\"", "\"\",\" \"", "\\S"},
 };
 
-static void a_field_is_refused_only_if_the_server_refuses_it(void **state)
+TEST(a_field_is_refused_only_if_the_server_refuses_it)
 {
-    (void)state;
     for (size_t i = 0; i < sizeof column_cases / sizeof column_cases[0]; i++) {
         draft_init(&d, 1, 1, 0);
         use_type(&d.fields[1], column_cases[i].type, "s", "''");
@@ -295,9 +287,8 @@ static void a_field_is_refused_only_if_the_server_refuses_it(void **state)
     }
 }
 
-static void a_whole_number_is_counted_on_in_any_form_that_the_server_reads(void **state)
+TEST(a_whole_number_is_counted_on_in_any_form_that_the_server_reads)
 {
-    (void)state;
     draft_init(&d, 1, 1, 0);
     use_type(&d.fields[1], "numeric", "s",
         "CASE WHEN v = trunc(v) AND v BETWEEN -9223372036854775808 AND 9223372036854775807 THEN v::int8 END");
@@ -319,12 +310,5 @@ static void a_whole_number_is_counted_on_in_any_form_that_the_server_reads(void 
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(keys_have_exactly_the_spellings_that_the_server_prints),
-        cmocka_unit_test(a_misspelled_key_is_told_the_spelling_of_its_row),
-        cmocka_unit_test(other_keys_are_ordinary_or_refused_with_their_reason),
-        cmocka_unit_test(a_field_is_refused_only_if_the_server_refuses_it),
-        cmocka_unit_test(a_whole_number_is_counted_on_in_any_form_that_the_server_reads),
-    };
-    return cmocka_run_group_tests(tests, set_up, tear_down);
+    return test_run_all(set_up, tear_down);
 }

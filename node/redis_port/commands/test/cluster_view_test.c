@@ -1,18 +1,14 @@
 /* The cluster as Redis clients see it: ids, ranges and replicas. CLUSTER SLOTS, SHARDS and NODES must agree,
  * whichever nodes lead. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "node/redis_port/commands/cluster_view.h"
 #include "node/redis_port/commands/local.h"
 #include "proto/base/check.h"
 #include "proto/slot.h"
+#include "proto/test/test.h"
 
 struct fixture {
     struct redis_view_node nodes[LIMIT_NODES];
@@ -47,7 +43,7 @@ static void make_view(struct fixture *f, unsigned nodes, uint32_t groups)
         .now_us = 1000000000};
 }
 
-static void node_ids_are_forty_hex_digits_and_stable(void **state)
+TEST(node_ids_are_forty_hex_digits_and_stable)
 {
     char id[REDIS_NODE_ID_CHARS + 1];
     cluster_view_node_id("cache", 1, id);
@@ -57,7 +53,7 @@ static void node_ids_are_forty_hex_digits_and_stable(void **state)
     assert_string_equal(id, "76fe47dc2a883e4df01bb97c661bb9ee000284d0");
 }
 
-static void node_ids_differ_between_nodes_and_clusters(void **state)
+TEST(node_ids_differ_between_nodes_and_clusters)
 {
     static const char *const names[] = {"", "a", "b", "ab", "cache"};
     enum { N = 5 * LIMIT_NODES };
@@ -73,7 +69,7 @@ static void node_ids_differ_between_nodes_and_clusters(void **state)
     }
 }
 
-static void adjacent_ranges_are_merged(void **state)
+TEST(adjacent_ranges_are_merged)
 {
     struct fixture f;
     struct cluster_range ranges[CLUSTER_RANGES_MAX];
@@ -90,7 +86,7 @@ static void adjacent_ranges_are_merged(void **state)
     assert_int_equal(cluster_view_ranges(&f.view, ranges), 2);
 }
 
-static void node_without_groups_is_a_replica_of_a_master(void **state)
+TEST(node_without_groups_is_a_replica_of_a_master)
 {
     struct fixture f;
     make_view(&f, 5, 2);
@@ -104,7 +100,7 @@ static void node_without_groups_is_a_replica_of_a_master(void **state)
     assert_int_equal(cluster_view_master(&f.view, 4), 1);
 }
 
-static void returning_node_is_a_master_of_one_slot_and_of_no_keys(void **state)
+TEST(returning_node_is_a_master_of_one_slot_and_of_no_keys)
 {
     struct fixture f;
     struct cluster_range ranges[CLUSTER_RANGES_MAX];
@@ -131,7 +127,7 @@ static void returning_node_is_a_master_of_one_slot_and_of_no_keys(void **state)
     assert_true(cluster_view_expected_here(&f.view, &without, 1));
 }
 
-static void node_knows_whether_it_reaches_a_majority(void **state)
+TEST(node_knows_whether_it_reaches_a_majority)
 {
     struct fixture f;
     make_view(&f, 3, 1);
@@ -337,7 +333,7 @@ static void read_nodes(struct fixture *f, struct picture *p)
     buf_deinit(&reply);
 }
 
-static void slots_shards_and_nodes_agree_for_all_leaders(void **state)
+TEST(slots_shards_and_nodes_agree_for_all_leaders)
 {
     static struct picture slots, shards, nodes;
     unsigned seed = 20261123;
@@ -379,7 +375,7 @@ static void slots_shards_and_nodes_agree_for_all_leaders(void **state)
     }
 }
 
-static void shards_name_a_tls_port_only_with_tls(void **state)
+TEST(shards_name_a_tls_port_only_with_tls)
 {
     struct fixture f;
     make_view(&f, 3, 2);
@@ -393,7 +389,7 @@ static void shards_name_a_tls_port_only_with_tls(void **state)
     buf_deinit(&reply);
 }
 
-static void lines_have_the_format_of_redis(void **state)
+TEST(lines_have_the_format_of_redis)
 {
     struct fixture f;
     make_view(&f, 3, 2);
@@ -431,7 +427,7 @@ static void lines_have_the_format_of_redis(void **state)
     buf_deinit(&reply);
 }
 
-static void slots_stay_with_the_last_leader_during_an_election(void **state)
+TEST(slots_stay_with_the_last_leader_during_an_election)
 {
     struct fixture f;
     make_view(&f, 3, 1);
@@ -449,21 +445,4 @@ static void slots_stay_with_the_last_leader_during_an_election(void **state)
     reply = ask(&f, "info", NULL);
     assert_non_null(strstr((char *)reply.data, "cluster_state:fail\r\n"));
     buf_deinit(&reply);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(node_ids_are_forty_hex_digits_and_stable),
-        cmocka_unit_test(node_ids_differ_between_nodes_and_clusters),
-        cmocka_unit_test(shards_name_a_tls_port_only_with_tls),
-        cmocka_unit_test(adjacent_ranges_are_merged),
-        cmocka_unit_test(node_without_groups_is_a_replica_of_a_master),
-        cmocka_unit_test(returning_node_is_a_master_of_one_slot_and_of_no_keys),
-        cmocka_unit_test(node_knows_whether_it_reaches_a_majority),
-        cmocka_unit_test(slots_shards_and_nodes_agree_for_all_leaders),
-        cmocka_unit_test(lines_have_the_format_of_redis),
-        cmocka_unit_test(slots_stay_with_the_last_leader_during_an_election),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

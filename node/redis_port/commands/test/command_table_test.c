@@ -1,20 +1,16 @@
 /* The table of commands: searching it, the consistency of its rows, and COMMAND. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/redis_port/commands/local.h"
+#include "proto/test/test.h"
 
 static struct bytes b(const char *text)
 {
     return bytes_from_text(text);
 }
 
-static void every_row_is_found_by_its_name_in_any_case(void **state)
+TEST(every_row_is_found_by_its_name_in_any_case)
 {
     uint32_t n;
     const struct redis_command *rows = redis_commands(&n);
@@ -32,7 +28,7 @@ static void every_row_is_found_by_its_name_in_any_case(void **state)
     }
 }
 
-static void unknown_names_are_not_found(void **state)
+TEST(unknown_names_are_not_found)
 {
     static const char *const names[] = {"", "ge", "gett", "lpush", "client|id", "get ", "\xff",
         "a-name-that-is-longer-than-any-command-that-there-ever-was-in-redis"};
@@ -56,7 +52,7 @@ static bool is_session(const char *name)
     return false;
 }
 
-static void every_row_is_consistent(void **state)
+TEST(every_row_is_consistent)
 {
     uint32_t n;
     const struct redis_command *rows = redis_commands(&n);
@@ -92,7 +88,7 @@ static void every_row_is_consistent(void **state)
     }
 }
 
-static void subcommands_are_found_by_their_container(void **state)
+TEST(subcommands_are_found_by_their_container)
 {
     struct bytes list[] = {b("CLIENT"), b("List")};
     const struct redis_command *client = redis_command_find(list[0]);
@@ -111,7 +107,7 @@ static void subcommands_are_found_by_their_container(void **state)
     assert_string_equal(redis_command_sub(redis_command_find(command[0]), command, 1)->name, "command");
 }
 
-static void arity_decides_the_number_of_arguments(void **state)
+TEST(arity_decides_the_number_of_arguments)
 {
     const struct redis_command *get = redis_command_find(b("get")), *mset = redis_command_find(b("mset"));
     assert_false(redis_command_arity_fits(get, 1));
@@ -122,7 +118,7 @@ static void arity_decides_the_number_of_arguments(void **state)
     assert_true(redis_command_arity_fits(mset, UINT32_MAX));
 }
 
-static void keys_are_found_as_described_by_the_rows(void **state)
+TEST(keys_are_found_as_described_by_the_rows)
 {
     static const struct {
         const char *name;
@@ -157,7 +153,7 @@ static void keys_are_found_as_described_by_the_rows(void **state)
     assert_int_equal(two[1], 2);
 }
 
-static void unsupported_commands_have_a_reason(void **state)
+TEST(unsupported_commands_have_a_reason)
 {
     assert_string_equal(redis_refusal(b("LPUSH")), "values are strings or hashes, not lists");
     assert_non_null(redis_refusal(b("shutdown")));
@@ -169,7 +165,7 @@ static void unsupported_commands_have_a_reason(void **state)
     assert_null(redis_refusal(b("nosuch")));
 }
 
-static void no_command_is_both_supported_and_unsupported(void **state)
+TEST(no_command_is_both_supported_and_unsupported)
 {
     uint32_t n;
     const struct redis_command *rows = redis_commands(&n);
@@ -217,7 +213,7 @@ static const char *ask(unsigned protocol, const char *line)
     "%3|$5|flags|~2|+RO|+access|$12|begin_search|%2|$4|type|$5|index|$4|spec|%1|$5|index|:1|"                \
     "$9|find_keys|%2|$4|type|$5|range|$4|spec|%3|$7|lastkey|:0|$7|keystep|:1|$5|limit|:0|"
 
-static void command_info_has_the_shape_of_redis_in_both_protocols(void **state)
+TEST(command_info_has_the_shape_of_redis_in_both_protocols)
 {
     assert_string_equal(ask(2, "command info get nosuch"),
         "*2|*10|$3|get|:2|*2|+readonly|+fast|:1|:1|:1|*3|+@read|+@string|+@fast|*0|*1|" SPEC2 "*0|$-1|");
@@ -231,7 +227,7 @@ static void command_info_has_the_shape_of_redis_in_both_protocols(void **state)
     assert_string_equal(ask(2, "command info client|kill"), "*1|$-1|");
 }
 
-static void command_count_equals_the_length_of_command(void **state)
+TEST(command_count_equals_the_length_of_command)
 {
     char count[16], begin[16];
     strcpy(count, ask(2, "command count"));
@@ -242,7 +238,7 @@ static void command_count_equals_the_length_of_command(void **state)
     assert_memory_equal(ask(2, "command info"), begin, strlen(begin));
 }
 
-static void command_list_can_be_filtered(void **state)
+TEST(command_list_can_be_filtered)
 {
     assert_string_equal(ask(2, "command list filterby pattern SETn*"), "*1|$5|setnx|");
     assert_string_equal(ask(2, "command list filterby aclcat transaction"),
@@ -254,7 +250,7 @@ static void command_list_can_be_filtered(void **state)
     assert_non_null(strstr(ask(2, "command list"), "|$10|wb.flushed|"));
 }
 
-static void command_getkeys_returns_the_keys(void **state)
+TEST(command_getkeys_returns_the_keys)
 {
     assert_string_equal(ask(2, "command getkeys mset a b c d"), "*2|$1|a|$1|c|");
     assert_string_equal(ask(2, "command getkeys object encoding k"), "*1|$1|k|");
@@ -269,7 +265,7 @@ static void command_getkeys_returns_the_keys(void **state)
     assert_string_equal(ask(2, "command getkeysandflags set a b get"), "*1|*2|$1|a|*3|+RW|+access|+update|");
 }
 
-static void command_docs_describes_the_arguments(void **state)
+TEST(command_docs_describes_the_arguments)
 {
     assert_string_equal(ask(2, "command docs nosuch"), "*0|");
     assert_string_equal(ask(3, "command docs nosuch"), "%0|");
@@ -321,7 +317,7 @@ static const char *skip_reply(const char *at, const char *end)
     return next;
 }
 
-static void every_reply_of_command_is_well_formed(void **state)
+TEST(every_reply_of_command_is_well_formed)
 {
     static const char *const lines[] = {
         "command", "command docs", "command list", "command help", "client help"};
@@ -333,25 +329,4 @@ static void every_reply_of_command_is_well_formed(void **state)
             assert_ptr_equal(skip_reply(reply_lines, end), end);
         }
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_row_is_found_by_its_name_in_any_case),
-        cmocka_unit_test(unknown_names_are_not_found),
-        cmocka_unit_test(every_row_is_consistent),
-        cmocka_unit_test(subcommands_are_found_by_their_container),
-        cmocka_unit_test(arity_decides_the_number_of_arguments),
-        cmocka_unit_test(keys_are_found_as_described_by_the_rows),
-        cmocka_unit_test(unsupported_commands_have_a_reason),
-        cmocka_unit_test(no_command_is_both_supported_and_unsupported),
-        cmocka_unit_test(command_info_has_the_shape_of_redis_in_both_protocols),
-        cmocka_unit_test(command_count_equals_the_length_of_command),
-        cmocka_unit_test(command_list_can_be_filtered),
-        cmocka_unit_test(command_getkeys_returns_the_keys),
-        cmocka_unit_test(command_docs_describes_the_arguments),
-        cmocka_unit_test(every_reply_of_command_is_well_formed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

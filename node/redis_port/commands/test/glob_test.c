@@ -1,12 +1,8 @@
 /* Patterns. Each row was checked with a redis-server 7.0.15. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "node/redis_port/commands/glob.h"
+#include "proto/test/test.h"
 
 struct row {
     const char *pattern, *text;
@@ -22,7 +18,7 @@ static void check_rows(const struct row *rows, size_t n)
     }
 }
 
-static void ordinary_bytes_match_themselves(void **state)
+TEST(ordinary_bytes_match_themselves)
 {
     const struct row rows[] = {
         {"abc", "abc", true},
@@ -37,7 +33,7 @@ static void ordinary_bytes_match_themselves(void **state)
     check_rows(rows, sizeof rows / sizeof rows[0]);
 }
 
-static void star_matches_any_text_and_question_mark_any_byte(void **state)
+TEST(star_matches_any_text_and_question_mark_any_byte)
 {
     const struct row rows[] = {
         {"*", "a", true},
@@ -63,7 +59,7 @@ static void star_matches_any_text_and_question_mark_any_byte(void **state)
     check_rows(rows, sizeof rows / sizeof rows[0]);
 }
 
-static void class_matches_one_of_its_bytes(void **state)
+TEST(class_matches_one_of_its_bytes)
 {
     const struct row rows[] = {
         {"h[ae]llo", "hello", true},
@@ -92,7 +88,7 @@ static void class_matches_one_of_its_bytes(void **state)
     check_rows(rows, sizeof rows / sizeof rows[0]);
 }
 
-static void unclosed_class_ends_with_the_pattern(void **state)
+TEST(unclosed_class_ends_with_the_pattern)
 {
     const struct row rows[] = {
         {"[", "[", false},
@@ -111,7 +107,7 @@ static void unclosed_class_ends_with_the_pattern(void **state)
     check_rows(rows, sizeof rows / sizeof rows[0]);
 }
 
-static void backslash_escapes_the_next_byte(void **state)
+TEST(backslash_escapes_the_next_byte)
 {
     const struct row rows[] = {
         {"\\*", "*", true},
@@ -128,7 +124,7 @@ static void backslash_escapes_the_next_byte(void **state)
     check_rows(rows, sizeof rows / sizeof rows[0]);
 }
 
-static void only_the_empty_pattern_matches_the_empty_text(void **state)
+TEST(only_the_empty_pattern_matches_the_empty_text)
 {
     const struct row rows[] = {
         {"", "", true},
@@ -142,7 +138,7 @@ static void only_the_empty_pattern_matches_the_empty_text(void **state)
     check_rows(rows, sizeof rows / sizeof rows[0]);
 }
 
-static void ranges_compare_signed_bytes(void **state)
+TEST(ranges_compare_signed_bytes)
 {
     const struct row rows[] = {
         {"[\x01-\x7f]", "a", true},
@@ -159,7 +155,7 @@ static void ranges_compare_signed_bytes(void **state)
 }
 
 /* If every star tried all choices of those before it, this test would not end. */
-static void many_stars_do_not_multiply_the_time(void **state)
+TEST(many_stars_do_not_multiply_the_time)
 {
     static char pattern[401], text[4096];
     for (size_t i = 0; i < 400; i += 2) {
@@ -172,7 +168,7 @@ static void many_stars_do_not_multiply_the_time(void **state)
     assert_true(redis_glob(bytes_of(pattern, 401), bytes_of(text, sizeof text)));
 }
 
-static void matching_stops_at_the_limit_of_steps(void **state)
+TEST(matching_stops_at_the_limit_of_steps)
 {
     static char pattern[1003], text[1000];
     memset(pattern, 'x', sizeof pattern);
@@ -189,20 +185,4 @@ static void matching_stops_at_the_limit_of_steps(void **state)
     assert_false(redis_glob_within(bytes_of(pattern, 1003), bytes_of(text, 1000), &steps));
     assert_int_equal(steps, 0);
     assert_true(redis_glob(bytes_of(pattern, 1003), bytes_of(text, 1000)));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(ordinary_bytes_match_themselves),
-        cmocka_unit_test(star_matches_any_text_and_question_mark_any_byte),
-        cmocka_unit_test(class_matches_one_of_its_bytes),
-        cmocka_unit_test(unclosed_class_ends_with_the_pattern),
-        cmocka_unit_test(backslash_escapes_the_next_byte),
-        cmocka_unit_test(only_the_empty_pattern_matches_the_empty_text),
-        cmocka_unit_test(ranges_compare_signed_bytes),
-        cmocka_unit_test(many_stars_do_not_multiply_the_time),
-        cmocka_unit_test(matching_stops_at_the_limit_of_steps),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

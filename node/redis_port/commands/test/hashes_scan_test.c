@@ -1,16 +1,13 @@
 /* HSCAN and HRANDFIELD: transcripts where the reply equals that of Redis, and properties where it is
  * random. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 #define NOW_MS UINT64_C(1700000000000)
 
@@ -30,7 +27,7 @@ static int end(void **state)
 
 /* ---- HSCAN ---- */
 
-static void small_hash_is_scanned_in_one_step(void **state)
+TEST_WITH(small_hash_is_scanned_in_one_step, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a1 1 b 2 a2 3", ":3");
@@ -44,7 +41,7 @@ static void small_hash_is_scanned_in_one_step(void **state)
     assert_says(t, "HSCAN h 0 MATCH *", "*2 $1 0 *8 $2 a1 $1 1 $1 b $1 2 $2 a2 $1 3 $0  $1 4");
 }
 
-static void invalid_arguments_of_hscan_are_errors(void **state)
+TEST_WITH(invalid_arguments_of_hscan_are_errors, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a 1", ":1");
@@ -120,7 +117,7 @@ static uint64_t scan_step(
     return next;
 }
 
-static void scan_of_a_large_hash_returns_every_field_once(void **state)
+TEST_WITH(scan_of_a_large_hash_returns_every_field_once, begin, end)
 {
     enum { FIELDS = 2500 };
     const char *counts[] = {"1", "10", "300", "2400", "2500", "1000000"};
@@ -148,7 +145,7 @@ static void scan_of_a_large_hash_returns_every_field_once(void **state)
     assert_int_equal(n, 0);
 }
 
-static void scan_returns_lasting_fields_once_while_others_change(void **state)
+TEST_WITH(scan_returns_lasting_fields_once_while_others_change, begin, end)
 {
     /* f0 to f1499 stay, f1500 to f2999 are removed, and the others are added */
     enum { STAY = 1500, COME = 3000, ALL = 4000 };
@@ -173,7 +170,7 @@ static void scan_returns_lasting_fields_once_while_others_change(void **state)
     free(told);
 }
 
-static void scan_continues_after_the_hash_became_small(void **state)
+TEST_WITH(scan_continues_after_the_hash_became_small, begin, end)
 {
     struct transaction *t = *state;
     unsigned told[600] = {0};
@@ -190,7 +187,7 @@ static void scan_continues_after_the_hash_became_small(void **state)
     }
 }
 
-static void pattern_filters_the_fields_of_a_step(void **state)
+TEST_WITH(pattern_filters_the_fields_of_a_step, begin, end)
 {
     struct transaction *t = *state;
     unsigned matches = 0, steps = 0;
@@ -216,7 +213,7 @@ static void pattern_filters_the_fields_of_a_step(void **state)
 
 /* ---- HRANDFIELD ---- */
 
-static void invalid_arguments_of_hrandfield_are_errors(void **state)
+TEST_WITH(invalid_arguments_of_hrandfield_are_errors, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a 1 b 2", ":2");
@@ -267,41 +264,23 @@ static void assert_uniform(const unsigned *counts, unsigned expected, unsigned o
     }
 }
 
-static void single_random_fields_are_uniform(void **state)
+TEST_WITH(single_random_fields_are_uniform, begin, end)
 {
     unsigned counts[DRAWN_FROM] = {0};
     draw(*state, NULL, 1, true, counts);
     assert_uniform(counts, DRAWS / DRAWN_FROM, 180);
 }
 
-static void different_random_fields_are_uniform(void **state)
+TEST_WITH(different_random_fields_are_uniform, begin, end)
 {
     unsigned counts[DRAWN_FROM] = {0};
     draw(*state, "3", 3, true, counts);
     assert_uniform(counts, 3 * DRAWS / DRAWN_FROM, 275);
 }
 
-static void repeated_random_fields_are_uniform(void **state)
+TEST_WITH(repeated_random_fields_are_uniform, begin, end)
 {
     unsigned counts[DRAWN_FROM] = {0};
     draw(*state, "-25", 25, false, counts);
     assert_uniform(counts, 25 * DRAWS / DRAWN_FROM, 900);
-}
-
-int main(void)
-{
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-    const struct CMUnitTest tests[] = {
-        TEST(small_hash_is_scanned_in_one_step),
-        TEST(invalid_arguments_of_hscan_are_errors),
-        TEST(scan_of_a_large_hash_returns_every_field_once),
-        TEST(scan_returns_lasting_fields_once_while_others_change),
-        TEST(scan_continues_after_the_hash_became_small),
-        TEST(pattern_filters_the_fields_of_a_step),
-        TEST(invalid_arguments_of_hrandfield_are_errors),
-        TEST(single_random_fields_are_uniform),
-        TEST(different_random_fields_are_uniform),
-        TEST(repeated_random_fields_are_uniform),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

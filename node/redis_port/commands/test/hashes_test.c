@@ -1,15 +1,12 @@
 /* Commands on hashes: transcripts of Redis 7.0. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
+#include "proto/test/test.h"
 
 #define NOW_MS UINT64_C(1700000000000)
 
@@ -34,7 +31,7 @@ static void put_string(struct transaction *t, const char *key)
 
 /* ---- Set and get ---- */
 
-static void fields_can_be_set_and_read(void **state)
+TEST_WITH(fields_can_be_set_and_read, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a 1 b 2", ":2");
@@ -56,7 +53,7 @@ static void fields_can_be_set_and_read(void **state)
     assert_says(t, "HMGET h d e", "*2 $4 four $1 5");
 }
 
-static void names_and_values_can_be_empty_or_any_bytes(void **state)
+TEST_WITH(names_and_values_can_be_empty_or_any_bytes, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h \"\" \"\"", ":1");
@@ -72,7 +69,7 @@ static void names_and_values_can_be_empty_or_any_bytes(void **state)
     assert_memory_equal(reply.data, "$2\r\n\xff\0\r\n", 8);
 }
 
-static void fields_are_in_the_order_of_insertion(void **state)
+TEST_WITH(fields_are_in_the_order_of_insertion, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a 1 b 2 c 3", ":3");
@@ -83,7 +80,7 @@ static void fields_are_in_the_order_of_insertion(void **state)
     assert_says(t, "HKEYS h", "*3 $1 b $1 c $1 a");
 }
 
-static void removing_the_last_field_deletes_the_key(void **state)
+TEST_WITH(removing_the_last_field_deletes_the_key, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a 1 b 2 c 3", ":3");
@@ -97,7 +94,7 @@ static void removing_the_last_field_deletes_the_key(void **state)
     assert_says(t, "HDEL h a", ":0");
 }
 
-static void setting_an_equal_value_is_a_write(void **state)
+TEST_WITH(setting_an_equal_value_is_a_write, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HSET h a 1", ":1");
@@ -109,7 +106,7 @@ static void setting_an_equal_value_is_a_write(void **state)
     assert_int_equal(t->writes, writes);
 }
 
-static void writes_of_fields_keep_the_expiry(void **state)
+TEST_WITH(writes_of_fields_keep_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     const char *lines[] = {
@@ -138,7 +135,7 @@ static void writes_of_fields_keep_the_expiry(void **state)
 
 /* ---- Errors ---- */
 
-static void missing_key_is_an_empty_hash(void **state)
+TEST_WITH(missing_key_is_an_empty_hash, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HGET h a", "$-1");
@@ -158,7 +155,7 @@ static void missing_key_is_an_empty_hash(void **state)
     assert_int_equal(t->n, 0);
 }
 
-static void key_of_another_type_is_an_error(void **state)
+TEST_WITH(key_of_another_type_is_an_error, begin, end)
 {
     struct transaction *t = *state;
     const char *lines[] = {"HSET s a 1", "HMSET s a 1", "HSETNX s a 1", "HGET s a", "HMGET s a", "HGETALL s",
@@ -171,7 +168,7 @@ static void key_of_another_type_is_an_error(void **state)
     assert_int_equal(t->keys[0].type, VALUE_STRING);
 }
 
-static void arguments_are_checked_before_the_type_of_the_key(void **state)
+TEST_WITH(arguments_are_checked_before_the_type_of_the_key, begin, end)
 {
     struct transaction *t = *state;
     put_string(t, "s");
@@ -185,7 +182,7 @@ static void arguments_are_checked_before_the_type_of_the_key(void **state)
     assert_says(t, "HRANDFIELD s 1 x", "-ERR syntax error");
 }
 
-static void too_large_hash_is_an_error(void **state)
+TEST_WITH(too_large_hash_is_an_error, begin, end)
 {
     enum { HEADER = 4 + 1 + 1 + 3 }; /* the count; "a" with its length; the value's length */
     struct transaction *t = *state;
@@ -226,7 +223,7 @@ static void too_large_hash_is_an_error(void **state)
 
 /* ---- Protocol 3 ---- */
 
-static void protocol_3_has_maps_and_pairs(void **state)
+TEST_WITH(protocol_3_has_maps_and_pairs, begin, end)
 {
     struct transaction *t = *state;
     assert_string_equal(fake_run(t, 3, "HGETALL", "h", NULL), "%0\r\n");
@@ -249,7 +246,7 @@ static void protocol_3_has_maps_and_pairs(void **state)
 
 /* ---- Numbers ---- */
 
-static void hincrby_adds_integers(void **state)
+TEST_WITH(hincrby_adds_integers, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HINCRBY h n 5", ":5");
@@ -267,7 +264,7 @@ static void hincrby_adds_integers(void **state)
     assert_says(t, "HKEYS h", "*4 $1 n $1 x $5 empty $1 m");
 }
 
-static void hincrbyfloat_adds_decimals(void **state)
+TEST_WITH(hincrbyfloat_adds_decimals, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "HINCRBYFLOAT h f 10.5", "$4 10.5");
@@ -282,25 +279,4 @@ static void hincrbyfloat_adds_decimals(void **state)
     assert_says(t, "HINCRBYFLOAT h f nan", "-ERR value is not a valid float");
     assert_says(t, "HINCRBYFLOAT h f -inf", "-ERR value is NaN or Infinity");
     assert_says(t, "HGET h f", "$4 5000");
-}
-
-int main(void)
-{
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-    const struct CMUnitTest tests[] = {
-        TEST(fields_can_be_set_and_read),
-        TEST(names_and_values_can_be_empty_or_any_bytes),
-        TEST(fields_are_in_the_order_of_insertion),
-        TEST(removing_the_last_field_deletes_the_key),
-        TEST(setting_an_equal_value_is_a_write),
-        TEST(writes_of_fields_keep_the_expiry),
-        TEST(missing_key_is_an_empty_hash),
-        TEST(key_of_another_type_is_an_error),
-        TEST(arguments_are_checked_before_the_type_of_the_key),
-        TEST(too_large_hash_is_an_error),
-        TEST(protocol_3_has_maps_and_pairs),
-        TEST(hincrby_adds_integers),
-        TEST(hincrbyfloat_adds_decimals),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,14 +1,11 @@
 /* Commands for keys of any type: transcripts of Redis 7.0. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "proto/fields.h"
+#include "proto/test/test.h"
 
 #define NOW_MS         UINT64_C(1700000000000)
 #define NOT_AN_INTEGER "-ERR value is not an integer or out of range"
@@ -46,7 +43,7 @@ static void put_hash(
     buf_deinit(&fields);
 }
 
-static void exists_counts_repeated_keys_and_del_does_not(void **state)
+TEST_WITH(exists_counts_repeated_keys_and_del_does_not, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t, "hash", 1, 1, 1);
@@ -60,7 +57,7 @@ static void exists_counts_repeated_keys_and_del_does_not(void **state)
     assert_int_equal(t->writes, writes);
 }
 
-static void type_returns_the_type_of_the_value(void **state)
+TEST_WITH(type_returns_the_type_of_the_value, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t, "hash", 1, 1, 1);
@@ -72,7 +69,7 @@ static void type_returns_the_type_of_the_value(void **state)
 
 /* ---- Times to live ---- */
 
-static void expire_has_four_variants(void **state)
+TEST_WITH(expire_has_four_variants, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t, "k", 1, 1, 1);
@@ -88,7 +85,7 @@ static void expire_has_four_variants(void **state)
     assert_says(t, "EXPIRE none 7", ":0");
 }
 
-static void ttl_has_four_variants(void **state)
+TEST_WITH(ttl_has_four_variants, begin, end)
 {
     struct transaction *t = *state;
     static const char *const commands[] = {"TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME"};
@@ -111,7 +108,7 @@ static void ttl_has_four_variants(void **state)
     assert_says(t, "TTL k", ":-2");
 }
 
-static void past_expiry_deletes_the_key(void **state)
+TEST_WITH(past_expiry_deletes_the_key, begin, end)
 {
     struct transaction *t = *state;
     static const char *const lines[] = {"EXPIRE k 0", "EXPIRE k -1", "EXPIRE k -9223372036854775",
@@ -128,7 +125,7 @@ static void past_expiry_deletes_the_key(void **state)
     assert_says(t, "EXISTS k", ":1");
 }
 
-static void too_large_expiries_are_rejected_before_the_key_is_read(void **state)
+TEST_WITH(too_large_expiries_are_rejected_before_the_key_is_read, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "EXPIRE none 9223372036854776", "-ERR invalid expire time in 'expire' command");
@@ -142,7 +139,7 @@ static void too_large_expiries_are_rejected_before_the_key_is_read(void **state)
     assert_says(t, "EXPIRE none x", NOT_AN_INTEGER);
 }
 
-static void times_beyond_the_year_9999_are_taken_as_its_end(void **state)
+TEST_WITH(times_beyond_the_year_9999_are_taken_as_its_end, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v", "+OK");
@@ -154,7 +151,7 @@ static void times_beyond_the_year_9999_are_taken_as_its_end(void **state)
     assert_says(t, "PEXPIRETIME k", ":253402300799998");
 }
 
-static void expire_accepts_conditions(void **state)
+TEST_WITH(expire_accepts_conditions, begin, end)
 {
     struct transaction *t = *state;
     static const struct {
@@ -198,7 +195,7 @@ static void expire_accepts_conditions(void **state)
     assert_says(t, "PEXPIRE k -5 GT", ":0");
 }
 
-static void incompatible_conditions_are_rejected_before_other_errors(void **state)
+TEST_WITH(incompatible_conditions_are_rejected_before_other_errors, begin, end)
 {
     struct transaction *t = *state;
     const char *with_nx = "-ERR NX and XX, GT or LT options at the same time are not compatible";
@@ -213,7 +210,7 @@ static void incompatible_conditions_are_rejected_before_other_errors(void **stat
     assert_says(t, "EXPIRE none x EX 10", "-ERR Unsupported option EX");
 }
 
-static void error_repeats_an_unknown_option_up_to_a_nul_without_line_ends(void **state)
+TEST_WITH(error_repeats_an_unknown_option_up_to_a_nul_without_line_ends, begin, end)
 {
     struct transaction *t = *state;
     char option[3000], want[3100] = "-ERR Unsupported option ";
@@ -228,7 +225,7 @@ static void error_repeats_an_unknown_option_up_to_a_nul_without_line_ends(void *
     assert_true(bytes_equal(fake_run_args(t, 2, args, 4), bytes_from_text(want)));
 }
 
-static void persist_removes_the_expiry(void **state)
+TEST_WITH(persist_removes_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "PERSIST none", ":0");
@@ -243,7 +240,7 @@ static void persist_removes_the_expiry(void **state)
 
 /* ---- RENAME and COPY ---- */
 
-static void rename_keeps_type_and_expiry(void **state)
+TEST_WITH(rename_keeps_type_and_expiry, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t, "from", 1, 1, 1);
@@ -263,7 +260,7 @@ static void rename_keeps_type_and_expiry(void **state)
     assert_says(t, "RENAMENX from new", "-ERR no such key");
 }
 
-static void rename_to_the_same_key_writes_nothing(void **state)
+TEST_WITH(rename_to_the_same_key_writes_nothing, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "RENAME k k", "-ERR no such key");
@@ -275,7 +272,7 @@ static void rename_to_the_same_key_writes_nothing(void **state)
     assert_says(t, "PTTL k", ":10");
 }
 
-static void copy_keeps_type_and_expiry(void **state)
+TEST_WITH(copy_keeps_type_and_expiry, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t, "from", 1, 1, 1);
@@ -294,7 +291,7 @@ static void copy_keeps_type_and_expiry(void **state)
     assert_says(t, "GET to", "$1 v");
 }
 
-static void copy_accepts_only_database_0(void **state)
+TEST_WITH(copy_accepts_only_database_0, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v", "+OK");
@@ -318,7 +315,7 @@ static void copy_accepts_only_database_0(void **state)
 
 /* ---- OBJECT and MEMORY ---- */
 
-static void encodings_are_those_of_redis(void **state)
+TEST_WITH(encodings_are_those_of_redis, begin, end)
 {
     struct transaction *t = *state;
     static const struct {
@@ -348,7 +345,7 @@ static void encodings_are_those_of_redis(void **state)
     assert_says(t, "OBJECT ENCODING h", "$9 hashtable");
 }
 
-static void small_integers_are_shared_objects(void **state)
+TEST_WITH(small_integers_are_shared_objects, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t, "h", 1, 1, 1);
@@ -361,7 +358,7 @@ static void small_integers_are_shared_objects(void **state)
     assert_says(t, "OBJECT REFCOUNT e", ":1");
 }
 
-static void idletime_and_freq_are_errors_or_null_without_a_key(void **state)
+TEST_WITH(idletime_and_freq_are_errors_or_null_without_a_key, begin, end)
 {
     struct transaction *t = *state;
     static const char *const subcommands[] = {"ENCODING", "REFCOUNT", "IDLETIME", "FREQ"};
@@ -384,7 +381,7 @@ static long long usage(struct transaction *t, const char *key)
     return atoll(reply + 1);
 }
 
-static void memory_usage_grows_with_key_and_value(void **state)
+TEST_WITH(memory_usage_grows_with_key_and_value, begin, end)
 {
     struct transaction *t = *state;
     /* in the allocator's steps of 16 bytes */
@@ -394,7 +391,7 @@ static void memory_usage_grows_with_key_and_value(void **state)
     assert_int_equal(usage(t, "k0123456789abcdef"), usage(t, "k"));
 }
 
-static void memory_usage_checks_its_options_first(void **state)
+TEST_WITH(memory_usage_checks_its_options_first, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "MEMORY USAGE none", "$-1");
@@ -407,7 +404,7 @@ static void memory_usage_checks_its_options_first(void **state)
 
 /* ---- Errors that all commands share ---- */
 
-static void error_for_an_unknown_command_has_its_first_arguments(void **state)
+TEST_WITH(error_for_an_unknown_command_has_its_first_arguments, begin, end)
 {
     static const struct {
         uint32_t n;
@@ -443,33 +440,4 @@ static void error_for_an_unknown_command_has_its_first_arguments(void **state)
     buf_append_u8(&out, '\0');
     assert_string_equal((const char *)out.data, "-ERR unknown subcommand 'Foo'. Try OBJECT HELP.\r\n");
     buf_deinit(&out);
-}
-
-int main(void)
-{
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-    const struct CMUnitTest tests[] = {
-        TEST(exists_counts_repeated_keys_and_del_does_not),
-        TEST(type_returns_the_type_of_the_value),
-        TEST(expire_has_four_variants),
-        TEST(ttl_has_four_variants),
-        TEST(past_expiry_deletes_the_key),
-        TEST(too_large_expiries_are_rejected_before_the_key_is_read),
-        TEST(times_beyond_the_year_9999_are_taken_as_its_end),
-        TEST(expire_accepts_conditions),
-        TEST(incompatible_conditions_are_rejected_before_other_errors),
-        TEST(error_repeats_an_unknown_option_up_to_a_nul_without_line_ends),
-        TEST(persist_removes_the_expiry),
-        TEST(rename_keeps_type_and_expiry),
-        TEST(rename_to_the_same_key_writes_nothing),
-        TEST(copy_keeps_type_and_expiry),
-        TEST(copy_accepts_only_database_0),
-        TEST(encodings_are_those_of_redis),
-        TEST(small_integers_are_shared_objects),
-        TEST(idletime_and_freq_are_errors_or_null_without_a_key),
-        TEST(memory_usage_grows_with_key_and_value),
-        TEST(memory_usage_checks_its_options_first),
-        TEST(error_for_an_unknown_command_has_its_first_arguments),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

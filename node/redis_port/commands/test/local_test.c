@@ -1,18 +1,14 @@
 /* Local commands: transcripts of a Redis 7.0.15 in cluster mode, but for values of this node. Replies have |
  * for line ends. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include "node/redis_port/commands/cluster_view.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/stats.h"
 #include "proto/slot.h"
+#include "proto/test/test.h"
 #include "proto/value_type.h"
 
 enum { KEYS_MAX = 256 };
@@ -232,7 +228,7 @@ static void transcript(struct fixture *f, const struct line *lines, size_t n)
     "%7|$6|server|$5|redis|$7|version|$6|7.0.15|$5|proto|:3|$2|id|:8|$4|mode|$7|cluster|$4|role|$6|master|$" \
     "7|modules|*0|"
 
-static void hello_selects_the_protocol(void **state)
+TEST_WITH(hello_selects_the_protocol, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"hello", HELLO2("$6|master|")}, {"hello 2", HELLO2("$6|master|")}, {"HELLO 3", HELLO3},
@@ -244,7 +240,7 @@ static void hello_selects_the_protocol(void **state)
     assert_string_equal(run(f, "hello 2"), HELLO2("$7|replica|"));
 }
 
-static void hello_has_the_errors_of_redis(void **state)
+TEST_WITH(hello_has_the_errors_of_redis, set_up, tear_down)
 {
     TRANSCRIPT(*state, {"hello 4", "-NOPROTO unsupported protocol version|"},
         {"hello 1", "-NOPROTO unsupported protocol version|"},
@@ -260,14 +256,14 @@ static void hello_has_the_errors_of_redis(void **state)
     assert_null(f->client->name);
 }
 
-static void default_user_can_log_in_with_any_password(void **state)
+TEST_WITH(default_user_can_log_in_with_any_password, set_up, tear_down)
 {
     TRANSCRIPT(*state, {"auth x", "+OK|"}, {"auth default x", "+OK|"},
         {"auth x y", "-WRONGPASS invalid username-password pair or user is disabled.|"},
         {"auth x y z", "-ERR syntax error|"}, {"auth", "-ERR wrong number of arguments for 'auth' command|"});
 }
 
-static void ping_echo_select_and_the_like_reply(void **state)
+TEST_WITH(ping_echo_select_and_the_like_reply, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"ping", "+PONG|"}, {"ping a", "$1|a|"},
@@ -285,7 +281,7 @@ static void ping_echo_select_and_the_like_reply(void **state)
     assert_true(f->client->asking);
 }
 
-static void wait_returns_at_once(void **state)
+TEST_WITH(wait_returns_at_once, set_up, tear_down)
 {
     TRANSCRIPT(*state, {"wait 0 0", ":1|"}, {"wait 5 1000", ":1|"},
         {"wait x 0", "-ERR value is not an integer or out of range|"},
@@ -300,7 +296,7 @@ static void wait_returns_at_once(void **state)
         {"waitaof 0 0 -1", "-ERR timeout is negative|"});
 }
 
-static void client_can_set_its_name(void **state)
+TEST_WITH(client_can_set_its_name, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"client getname", "$-1|"}, {"client setname ok!~", "+OK|"}, {"client getname", "$4|ok!~|"},
@@ -338,7 +334,7 @@ static const char *text_of(const char *reply)
     return strchr(reply, '|') + 1;
 }
 
-static void client_list_shows_connections(void **state)
+TEST_WITH(client_list_shows_connections, set_up, tear_down)
 {
     struct fixture *f = *state;
     run(f, "client setname me");
@@ -361,7 +357,7 @@ static void client_list_shows_connections(void **state)
     assert_non_null(strstr(run(f, "client info"), " multi=3 "));
 }
 
-static void client_list_has_the_errors_of_redis(void **state)
+TEST_WITH(client_list_has_the_errors_of_redis, set_up, tear_down)
 {
     TRANSCRIPT(*state, {"client list type replica", "$0||"}, {"client list type pubsub", "$0||"},
         {"client list type nosuch", "-ERR Unknown client type 'nosuch'|"},
@@ -371,7 +367,7 @@ static void client_list_has_the_errors_of_redis(void **state)
         {"client no-evict x", "-ERR syntax error|"});
 }
 
-static void unsupported_subcommands_get_the_reason(void **state)
+TEST_WITH(unsupported_subcommands_get_the_reason, set_up, tear_down)
 {
     TRANSCRIPT(*state,
         {"client kill x", "-ERR CLIENT KILL is not supported: connections are closed by their clients, "
@@ -383,7 +379,7 @@ static void unsupported_subcommands_get_the_reason(void **state)
                                        "set in the configuration file|"});
 }
 
-static void config_get_finds_names_and_patterns(void **state)
+TEST_WITH(config_get_finds_names_and_patterns, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"config get save", "*2|$4|save|$0||"}, {"config get SAVE", "*2|$4|SAVE|$0||"},
@@ -402,7 +398,7 @@ static void config_get_finds_names_and_patterns(void **state)
     assert_string_equal(run_args(f, args, 3), "%0|");
 }
 
-static void info_returns_the_requested_sections(void **state)
+TEST_WITH(info_returns_the_requested_sections, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"info nosuch", "$0||"}, {"info cluster", "$30|# Cluster|cluster_enabled:1||"},
@@ -431,7 +427,7 @@ static void info_returns_the_requested_sections(void **state)
     assert_string_equal(run(f, "info cluster"), "=34|txt:# Cluster|cluster_enabled:1||");
 }
 
-static void info_names_the_master_of_a_replica(void **state)
+TEST_WITH(info_names_the_master_of_a_replica, set_up, tear_down)
 {
     struct fixture *f = *state;
     f->leader[0] = f->leader[1] = 2;
@@ -443,7 +439,7 @@ static void info_names_the_master_of_a_replica(void **state)
     assert_string_equal(run(f, "role"), "*5|$5|slave|$8|10.0.0.3|:7002|$9|connected|:201|");
 }
 
-static void info_role_and_shards_agree_on_offsets(void **state)
+TEST_WITH(info_role_and_shards_agree_on_offsets, set_up, tear_down)
 {
     struct fixture *f = *state;
     f->leader[1] = 0;
@@ -455,7 +451,7 @@ static void info_role_and_shards_agree_on_offsets(void **state)
     assert_non_null(strstr(run(f, "cluster shards"), "replica|$18|replication-offset|:190|"));
 }
 
-static void lastsave_is_the_time_of_the_oldest_dirty_write(void **state)
+TEST_WITH(lastsave_is_the_time_of_the_oldest_dirty_write, set_up, tear_down)
 {
     struct fixture *f = *state;
     f->view.now_us = 1700000000011000;
@@ -463,7 +459,7 @@ static void lastsave_is_the_time_of_the_oldest_dirty_write(void **state)
     assert_non_null(strstr(run(f, "info"), "|rdb_last_save_time:1699999999|"));
 }
 
-static void latency_keeps_the_worst_of_each_of_the_last_seconds(void **state)
+TEST_WITH(latency_keeps_the_worst_of_each_of_the_last_seconds, set_up, tear_down)
 {
     struct fixture *f = *state;
     struct bytes name = bytes_from_text("ping");
@@ -481,7 +477,7 @@ static void latency_keeps_the_worst_of_each_of_the_last_seconds(void **state)
         {"latency latest", "*0|"});
 }
 
-static void write_behind_section_sums_the_groups_led_by_this_node(void **state)
+TEST_WITH(write_behind_section_sums_the_groups_led_by_this_node, set_up, tear_down)
 {
     struct fixture *f = *state;
     const char *text = run(f, "info writebehind");
@@ -492,7 +488,7 @@ static void write_behind_section_sums_the_groups_led_by_this_node(void **state)
     assert_non_null(strstr(text, "|group1_flush_error:first line  # second line|"));
 }
 
-static void scan_returns_the_keys_in_steps(void **state)
+TEST_WITH(scan_returns_the_keys_in_steps, set_up, tear_down)
 {
     struct fixture *f = *state;
     add_key(f, "a1", VALUE_STRING);
@@ -506,7 +502,7 @@ static void scan_returns_the_keys_in_steps(void **state)
         {"scan +2", "*2|$1|0|*1|$2|b1|"}, {"scan 18446744073709551615", "*2|$1|0|*0|"});
 }
 
-static void scan_has_the_errors_of_redis(void **state)
+TEST_WITH(scan_has_the_errors_of_redis, set_up, tear_down)
 {
     TRANSCRIPT(*state, {"scan x", "-ERR invalid cursor|"}, {"scan 0x", "-ERR invalid cursor|"},
         {"scan -", "-ERR invalid cursor|"}, {"scan 18446744073709551616", "-ERR invalid cursor|"},
@@ -516,7 +512,7 @@ static void scan_has_the_errors_of_redis(void **state)
         {"scan 0 match", "-ERR syntax error|"}, {"scan 0 type", "-ERR syntax error|"});
 }
 
-static void scan_step_is_limited_for_any_count(void **state)
+TEST_WITH(scan_step_is_limited_for_any_count, set_up, tear_down)
 {
     struct fixture *f = *state;
     run(f, "scan 0");
@@ -528,7 +524,7 @@ static void scan_step_is_limited_for_any_count(void **state)
     assert_int_equal(f->looks_asked, LIMIT_SCAN_LOOKS);
 }
 
-static void scan_step_skips_empty_places(void **state)
+TEST_WITH(scan_step_skips_empty_places, set_up, tear_down)
 {
     struct fixture *f = *state;
     for (unsigned i = 0; i < 100; i++) {
@@ -542,7 +538,7 @@ static void scan_step_skips_empty_places(void **state)
         {"scan 0 count 2 type hash", "*2|$3|102|*1|$1|b|"});
 }
 
-static void keys_and_dbsize_see_all(void **state)
+TEST_WITH(keys_and_dbsize_see_all, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"keys *", "*0|"}, {"dbsize", ":0|"});
@@ -558,7 +554,7 @@ static void keys_and_dbsize_see_all(void **state)
         {"dbsize", ":200001|"});
 }
 
-static void keys_of_a_slot_are_counted_and_returned(void **state)
+TEST_WITH(keys_of_a_slot_are_counted_and_returned, set_up, tear_down)
 {
     struct fixture *f = *state;
     add_key(f, "a", VALUE_STRING); /* of slot 15495 */
@@ -575,7 +571,7 @@ static void keys_of_a_slot_are_counted_and_returned(void **state)
         {"cluster getkeysinslot 1 x", "-ERR value is not an integer or out of range|"});
 }
 
-static void other_local_commands_reply(void **state)
+TEST_WITH(other_local_commands_reply, set_up, tear_down)
 {
     struct fixture *f = *state;
     TRANSCRIPT(f, {"client getredir", ":-1|"},
@@ -587,7 +583,7 @@ static void other_local_commands_reply(void **state)
     assert_non_null(strstr(run(f, "object help"), "|+HELP|+    List the subcommands.|"));
 }
 
-static void reset_client_is_like_a_new_one(void **state)
+TEST_WITH(reset_client_is_like_a_new_one, set_up, tear_down)
 {
     struct fixture *f = *state;
     run(f, "hello 3 setname a");
@@ -603,7 +599,7 @@ static void reset_client_is_like_a_new_one(void **state)
     assert_int_equal(f->client->queued, 0);
 }
 
-static void client_names_have_a_maximum_length(void **state)
+TEST_WITH(client_names_have_a_maximum_length, set_up, tear_down)
 {
     static char name[1025];
     struct fixture *f = *state;
@@ -618,7 +614,7 @@ static void client_names_have_a_maximum_length(void **state)
     assert_int_equal(strlen(f->client->name), 1024);
 }
 
-static void too_expensive_pattern_is_an_error(void **state)
+TEST_WITH(too_expensive_pattern_is_an_error, set_up, tear_down)
 {
     static char pattern[4 * 1024 * 1024];
     struct fixture *f = *state;
@@ -635,39 +631,4 @@ static void too_expensive_pattern_is_an_error(void **state)
     const char *refused = "-ERR the pattern takes too long to compare: use a simpler one|";
     assert_string_equal(run_args(f, keys, 2), refused);
     assert_string_equal(run_args(f, scan, 4), refused);
-}
-
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        TEST(hello_selects_the_protocol),
-        TEST(hello_has_the_errors_of_redis),
-        TEST(default_user_can_log_in_with_any_password),
-        TEST(ping_echo_select_and_the_like_reply),
-        TEST(wait_returns_at_once),
-        TEST(client_can_set_its_name),
-        TEST(client_list_shows_connections),
-        TEST(client_list_has_the_errors_of_redis),
-        TEST(unsupported_subcommands_get_the_reason),
-        TEST(config_get_finds_names_and_patterns),
-        TEST(info_returns_the_requested_sections),
-        TEST(info_names_the_master_of_a_replica),
-        TEST(info_role_and_shards_agree_on_offsets),
-        TEST(lastsave_is_the_time_of_the_oldest_dirty_write),
-        TEST(latency_keeps_the_worst_of_each_of_the_last_seconds),
-        TEST(write_behind_section_sums_the_groups_led_by_this_node),
-        TEST(scan_returns_the_keys_in_steps),
-        TEST(scan_has_the_errors_of_redis),
-        TEST(scan_step_is_limited_for_any_count),
-        TEST(scan_step_skips_empty_places),
-        TEST(keys_and_dbsize_see_all),
-        TEST(keys_of_a_slot_are_counted_and_returned),
-        TEST(other_local_commands_reply),
-        TEST(reset_client_is_like_a_new_one),
-        TEST(client_names_have_a_maximum_length),
-        TEST(too_expensive_pattern_is_an_error),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,17 +2,15 @@
 #include "node/redis_port/commands/number.h"
 
 #include <math.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
+
+#include "proto/test/test.h"
 
 /* A literal that may have any bytes. */
 #define BYTES(literal) bytes_of(literal, sizeof(literal) - 1)
 
-static void integers_have_only_one_form(void **state)
+TEST(integers_have_only_one_form)
 {
     static const struct {
         const char *text;
@@ -33,7 +31,7 @@ static void integers_have_only_one_form(void **state)
     }
 }
 
-static void invalid_integer_is_rejected_and_sets_nothing(void **state)
+TEST(invalid_integer_is_rejected_and_sets_nothing)
 {
     const struct bytes rows[] = {BYTES(""), BYTES("-"), BYTES("-0"), BYTES("00"), BYTES("01"), BYTES("-01"),
         BYTES("+1"), BYTES(" 1"), BYTES("1 "), BYTES("1\0"), BYTES("1.0"), BYTES("1e3"), BYTES("0x10"),
@@ -60,7 +58,7 @@ static const char *again(const char *text)
     return out;
 }
 
-static void floats_are_written_without_an_exponent_and_without_trailing_zeros(void **state)
+TEST(floats_are_written_without_an_exponent_and_without_trailing_zeros)
 {
     static const struct {
         const char *text, *want;
@@ -89,7 +87,7 @@ static void floats_are_written_without_an_exponent_and_without_trailing_zeros(vo
     }
 }
 
-static void invalid_float_is_rejected_and_sets_nothing(void **state)
+TEST(invalid_float_is_rejected_and_sets_nothing)
 {
     const struct bytes rows[] = {BYTES(""), BYTES(" 1"), BYTES("1 "), BYTES("\t1"), BYTES("1\0"), BYTES("x"),
         BYTES("."), BYTES("1e"), BYTES("1,5"), BYTES("nan"), BYTES("-NAN"), BYTES("nan(1)"), BYTES("1e5000"),
@@ -103,7 +101,7 @@ static void invalid_float_is_rejected_and_sets_nothing(void **state)
     }
 }
 
-static void infinity_can_be_parsed_but_not_formatted(void **state)
+TEST(infinity_can_be_parsed_but_not_formatted)
 {
     char out[REDIS_FLOAT_CHARS];
     long double number;
@@ -114,7 +112,7 @@ static void infinity_can_be_parsed_but_not_formatted(void **state)
     assert_int_equal(redis_format_float((long double)NAN, out), 0);
 }
 
-static void number_that_loses_precision_is_accepted(void **state)
+TEST(number_that_loses_precision_is_accepted)
 {
     long double number;
     assert_true(redis_parse_float(BYTES("1e-4940"), &number)); /* subnormal, but not 0 */
@@ -128,7 +126,7 @@ static void number_that_loses_precision_is_accepted(void **state)
     assert_false(redis_parse_float(bytes_of(zeros, sizeof zeros), &number));
 }
 
-static void largest_float_fits_the_buffer(void **state)
+TEST(largest_float_fits_the_buffer)
 {
     char out[REDIS_FLOAT_CHARS];
     size_t len = redis_format_float(-__LDBL_MAX__, out);
@@ -138,7 +136,7 @@ static void largest_float_fits_the_buffer(void **state)
     assert_null(strchr(out, 'e'));
 }
 
-static void words_are_compared_without_case_up_to_a_nul(void **state)
+TEST(words_are_compared_without_case_up_to_a_nul)
 {
     assert_true(redis_word_is(BYTES("keepttl"), "keepttl"));
     assert_true(redis_word_is(BYTES("KeepTTL"), "keepttl"));
@@ -149,19 +147,4 @@ static void words_are_compared_without_case_up_to_a_nul(void **state)
     assert_false(redis_word_is(BYTES("n\0x"), "nx"));
     assert_false(redis_word_is(BYTES(""), "nx"));
     assert_false(redis_word_is(BYTES("nx"), ""));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(integers_have_only_one_form),
-        cmocka_unit_test(invalid_integer_is_rejected_and_sets_nothing),
-        cmocka_unit_test(floats_are_written_without_an_exponent_and_without_trailing_zeros),
-        cmocka_unit_test(invalid_float_is_rejected_and_sets_nothing),
-        cmocka_unit_test(infinity_can_be_parsed_but_not_formatted),
-        cmocka_unit_test(number_that_loses_precision_is_accepted),
-        cmocka_unit_test(largest_float_fits_the_buffer),
-        cmocka_unit_test(words_are_compared_without_case_up_to_a_nul),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,8 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/redis_port/commands/script_store.h"
+#include "proto/test/test.h"
 
 static struct script_store store;
 static struct buf errors;
@@ -27,7 +23,7 @@ static bool is_stored(const struct script *script)
     return found == script;
 }
 
-static void a_flood_of_scripts_pushes_out_only_unused_ones_of_its_kind(void **state)
+TEST(a_flood_of_scripts_pushes_out_only_unused_ones_of_its_kind)
 {
     script_store_init(&store, 1);
     struct script *unused = add(-1, false), *used = add(-2, false), *loaded = add(-3, false);
@@ -47,20 +43,11 @@ static void a_flood_of_scripts_pushes_out_only_unused_ones_of_its_kind(void **st
     script_unref(loaded);
 }
 
-static void a_script_that_is_too_long_is_refused(void **state)
+TEST(a_script_that_is_too_long_is_refused)
 {
     script_store_init(&store, 1);
     assert_null(
         script_store_add(&store, bytes_of(text, sizeof text), true, &(struct resp_writer){.out = &errors}));
     assert_true(bytes_begin_with(buf_bytes(&errors), bytes_from_text("-ERR the script is too long")));
     buf_deinit(&errors);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_flood_of_scripts_pushes_out_only_unused_ones_of_its_kind),
-        cmocka_unit_test(a_script_that_is_too_long_is_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

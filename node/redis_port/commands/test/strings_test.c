@@ -1,15 +1,12 @@
 /* Commands on strings: transcripts of Redis 7.0. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "proto/fields.h"
 #include "proto/limits.h"
+#include "proto/test/test.h"
 
 #define NOW_MS         UINT64_C(1700000000000)
 #define WRONGTYPE      "-WRONGTYPE Operation against a key holding the wrong kind of value"
@@ -44,7 +41,7 @@ static void put_hash(struct transaction *t)
 
 /* ---- SET ---- */
 
-static void set_replaces_the_value_and_removes_the_expiry(void **state)
+TEST_WITH(set_replaces_the_value_and_removes_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v", "+OK");
@@ -60,7 +57,7 @@ static void set_replaces_the_value_and_removes_the_expiry(void **state)
     assert_says(t, "PTTL hash", ":-1");
 }
 
-static void set_accepts_four_forms_of_expiry(void **state)
+TEST_WITH(set_accepts_four_forms_of_expiry, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v EX 7", "+OK");
@@ -75,7 +72,7 @@ static void set_accepts_four_forms_of_expiry(void **state)
     assert_says(t, "TTL k", ":20");
 }
 
-static void set_with_a_past_expiry_deletes_the_key(void **state)
+TEST_WITH(set_with_a_past_expiry_deletes_the_key, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v", "+OK");
@@ -85,7 +82,7 @@ static void set_with_a_past_expiry_deletes_the_key(void **state)
     assert_says(t, "EXISTS k", ":0");
 }
 
-static void set_rejects_invalid_expiries(void **state)
+TEST_WITH(set_rejects_invalid_expiries, begin, end)
 {
     struct transaction *t = *state;
     static const char *const times[] = {"EX 0", "EX -1", "PX 0", "PX -9223372036854775808", "EXAT 0",
@@ -102,7 +99,7 @@ static void set_rejects_invalid_expiries(void **state)
     assert_says(t, "EXISTS k", ":0");
 }
 
-static void times_beyond_the_year_9999_are_taken_as_its_end(void **state)
+TEST_WITH(times_beyond_the_year_9999_are_taken_as_its_end, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v PXAT 9223372036854775807", "+OK");
@@ -115,7 +112,7 @@ static void times_beyond_the_year_9999_are_taken_as_its_end(void **state)
     assert_says(t, "PEXPIRETIME k", ":253402300799999");
 }
 
-static void nx_and_xx_depend_on_the_existence_of_the_key(void **state)
+TEST_WITH(nx_and_xx_depend_on_the_existence_of_the_key, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k 1 XX", "$-1");
@@ -132,7 +129,7 @@ static void nx_and_xx_depend_on_the_existence_of_the_key(void **state)
     assert_string_equal(fake_run(t, 3, "SET", "k", "5", "NX", NULL), "_\r\n");
 }
 
-static void get_option_returns_the_old_value_in_any_case(void **state)
+TEST_WITH(get_option_returns_the_old_value_in_any_case, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k 1 GET", "$-1");
@@ -150,7 +147,7 @@ static void get_option_returns_the_old_value_in_any_case(void **state)
     assert_says(t, "SET hash v NX", "$-1");
 }
 
-static void keepttl_keeps_the_expiry(void **state)
+TEST_WITH(keepttl_keeps_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k 1 KEEPTTL", "+OK");
@@ -163,7 +160,7 @@ static void keepttl_keeps_the_expiry(void **state)
     assert_says(t, "PTTL hash", ":5000");
 }
 
-static void options_that_exclude_each_other_are_a_syntax_error(void **state)
+TEST_WITH(options_that_exclude_each_other_are_a_syntax_error, begin, end)
 {
     struct transaction *t = *state;
     static const char *const options[] = {"NX XX", "XX NX", "EX 1 PX 1", "PX 1 EXAT 1", "EX 1 KEEPTTL",
@@ -184,7 +181,7 @@ static bool blind(const char *a, const char *b)
     return redis_set_blind(args, 5);
 }
 
-static void set_is_blind_without_conditions_get_and_keepttl(void **state)
+TEST_WITH(set_is_blind_without_conditions_get_and_keepttl, begin, end)
 {
     assert_true(redis_set_blind((struct bytes[3]){{0}}, 3));
     assert_true(blind("EX", "10"));
@@ -196,7 +193,7 @@ static void set_is_blind_without_conditions_get_and_keepttl(void **state)
     assert_true(redis_always_blind(NULL, 0));
 }
 
-static void older_variants_of_set(void **state)
+TEST_WITH(older_variants_of_set, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SETEX k 5 v", "+OK");
@@ -218,7 +215,7 @@ static void older_variants_of_set(void **state)
 
 /* ---- GETEX and GETDEL ---- */
 
-static void getex_changes_only_the_expiry(void **state)
+TEST_WITH(getex_changes_only_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v", "+OK");
@@ -236,7 +233,7 @@ static void getex_changes_only_the_expiry(void **state)
     assert_says(t, "EXISTS k", ":0");
 }
 
-static void getex_checks_options_then_the_key_then_the_expiry(void **state)
+TEST_WITH(getex_checks_options_then_the_key_then_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t);
@@ -253,7 +250,7 @@ static void getex_checks_options_then_the_key_then_the_expiry(void **state)
     assert_says(t, "PTTL k", ":-1");
 }
 
-static void getdel_deletes_the_key(void **state)
+TEST_WITH(getdel_deletes_the_key, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k v", "+OK");
@@ -266,7 +263,7 @@ static void getdel_deletes_the_key(void **state)
 
 /* ---- Several keys ---- */
 
-static void mget_returns_null_for_other_types(void **state)
+TEST_WITH(mget_returns_null_for_other_types, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t);
@@ -279,7 +276,7 @@ static void mget_returns_null_for_other_types(void **state)
     assert_says(t, "STRLEN none", ":0");
 }
 
-static void msetnx_sets_all_or_nothing(void **state)
+TEST_WITH(msetnx_sets_all_or_nothing, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "MSETNX a 1 b 2 a 3", ":1");
@@ -295,7 +292,7 @@ static void msetnx_sets_all_or_nothing(void **state)
 
 /* ---- Numbers ---- */
 
-static void incr_and_decr_keep_the_expiry(void **state)
+TEST_WITH(incr_and_decr_keep_the_expiry, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "INCR k", ":1");
@@ -310,7 +307,7 @@ static void incr_and_decr_keep_the_expiry(void **state)
     assert_says(t, "DECR none", ":-1");
 }
 
-static void incr_of_a_text_is_an_error(void **state)
+TEST_WITH(incr_of_a_text_is_an_error, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t);
@@ -326,7 +323,7 @@ static void incr_of_a_text_is_an_error(void **state)
     assert_says(t, "INCRBYFLOAT k 1", "-ERR value is not a valid float");
 }
 
-static void incr_beyond_64_bits_is_an_error(void **state)
+TEST_WITH(incr_beyond_64_bits_is_an_error, begin, end)
 {
     struct transaction *t = *state;
     const char *overflow = "-ERR increment or decrement would overflow";
@@ -344,7 +341,7 @@ static void incr_beyond_64_bits_is_an_error(void **state)
     assert_says(t, "GET k", "$4 -inf");
 }
 
-static void floats_are_added_as_long_doubles(void **state)
+TEST_WITH(floats_are_added_as_long_doubles, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k 0.1", "+OK");
@@ -357,7 +354,7 @@ static void floats_are_added_as_long_doubles(void **state)
 
 /* ---- Ranges ---- */
 
-static void getrange_accepts_offsets_from_both_ends(void **state)
+TEST_WITH(getrange_accepts_offsets_from_both_ends, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t);
@@ -384,7 +381,7 @@ static void getrange_accepts_offsets_from_both_ends(void **state)
     assert_says(t, "GETRANGE hash 0 0", WRONGTYPE);
 }
 
-static void setrange_overwrites_and_pads_with_zeros(void **state)
+TEST_WITH(setrange_overwrites_and_pads_with_zeros, begin, end)
 {
     struct transaction *t = *state;
     assert_says(t, "SET k hello PX 100", "+OK");
@@ -400,7 +397,7 @@ static void setrange_overwrites_and_pads_with_zeros(void **state)
     assert_says(t, "GET new", "$1 x");
 }
 
-static void setrange_checks_offset_then_type_then_length(void **state)
+TEST_WITH(setrange_checks_offset_then_type_then_length, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t);
@@ -414,7 +411,7 @@ static void setrange_checks_offset_then_type_then_length(void **state)
     assert_says(t, "SETRANGE k 9223372036854775807 \"\"", ":3");
 }
 
-static void append_extends_the_string(void **state)
+TEST_WITH(append_extends_the_string, begin, end)
 {
     struct transaction *t = *state;
     put_hash(t);
@@ -446,7 +443,7 @@ static bool too_long(struct transaction *t, const char *const *words, uint32_t n
     return refused;
 }
 
-static void strings_cannot_exceed_the_maximum_length(void **state)
+TEST_WITH(strings_cannot_exceed_the_maximum_length, begin, end)
 {
     struct transaction *t = *state;
     static const char *const lines[][4] = {{"set", "k"}, {"setnx", "k"}, {"getset", "k"},
@@ -469,37 +466,4 @@ static void strings_cannot_exceed_the_maximum_length(void **state)
     assert_says(t, "SETRANGE k 1048575 x", ":1048576");
     assert_says(t, "GETRANGE k -1 -1", "$1 x");
     assert_says(t, "SETRANGE none 1048575 x", ":1048576");
-}
-
-int main(void)
-{
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
-    const struct CMUnitTest tests[] = {
-        TEST(set_replaces_the_value_and_removes_the_expiry),
-        TEST(set_accepts_four_forms_of_expiry),
-        TEST(set_with_a_past_expiry_deletes_the_key),
-        TEST(set_rejects_invalid_expiries),
-        TEST(times_beyond_the_year_9999_are_taken_as_its_end),
-        TEST(nx_and_xx_depend_on_the_existence_of_the_key),
-        TEST(get_option_returns_the_old_value_in_any_case),
-        TEST(keepttl_keeps_the_expiry),
-        TEST(options_that_exclude_each_other_are_a_syntax_error),
-        TEST(set_is_blind_without_conditions_get_and_keepttl),
-        TEST(older_variants_of_set),
-        TEST(getex_changes_only_the_expiry),
-        TEST(getex_checks_options_then_the_key_then_the_expiry),
-        TEST(getdel_deletes_the_key),
-        TEST(mget_returns_null_for_other_types),
-        TEST(msetnx_sets_all_or_nothing),
-        TEST(incr_and_decr_keep_the_expiry),
-        TEST(incr_of_a_text_is_an_error),
-        TEST(incr_beyond_64_bits_is_an_error),
-        TEST(floats_are_added_as_long_doubles),
-        TEST(getrange_accepts_offsets_from_both_ends),
-        TEST(setrange_overwrites_and_pads_with_zeros),
-        TEST(setrange_checks_offset_then_type_then_length),
-        TEST(append_extends_the_string),
-        TEST(strings_cannot_exceed_the_maximum_length),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

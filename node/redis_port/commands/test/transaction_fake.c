@@ -1,14 +1,11 @@
 #include "node/redis_port/commands/test/transaction_fake.h"
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-#include <cmocka.h>
 
 #include "node/state/state.h"
 #include "proto/base/alloc.h"
+#include "proto/test/test.h"
 
 void fake_transaction_init(struct transaction *t, uint64_t now_ms)
 {

@@ -1,18 +1,15 @@
 /* Our patterns and our cjson give the results and errors of Lua's own and of lua-cjson, on random texts.
  * Usage: script_library_test [SEED] */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
 #include <lauxlib.h>
 #include <lua-cjson.h>
 #include <lualib.h>
 
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/scripts/test/script_test_help.h"
+#include "proto/test/test.h"
 
 enum { ROUNDS = 40000, TEXTS = 4 };
 
@@ -98,7 +95,7 @@ static void compare_with_originals(const char *script, const struct recipe recip
     script_engine_destroy(e);
 }
 
-static void patterns_match_as_in_lua(void **state)
+TEST(patterns_match_as_in_lua)
 {
     static const char *const subjects[] = {
         "a", "a", "b", "b", "A", "1", " ", "(", ")", "]", "-", "^", "\xe4", ""};
@@ -119,7 +116,7 @@ static void patterns_match_as_in_lua(void **state)
             RECIPE(starts, 1, 1)});
 }
 
-static void json_is_as_in_lua_cjson(void **state)
+TEST(json_is_as_in_lua_cjson)
 {
     static const char *const tokens[] = {"{", "}", "[", "[", "]", "]", ",", ",", ":", " \n", "\"a\"",
         "\"a\":", "{\"b\":[1,{}]}", "[[[2]],null]", "\"", "1", "0", "-", "+", ".5", "e3", "e999", "x1",
@@ -147,7 +144,5 @@ static void json_is_as_in_lua_cjson(void **state)
 int main(int argc, char **argv)
 {
     seed = argc > 1 ? strtoull(argv[1], NULL, 10) : seed;
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(patterns_match_as_in_lua), cmocka_unit_test(json_is_as_in_lua_cjson)};
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

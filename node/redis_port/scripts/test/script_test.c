@@ -1,13 +1,9 @@
 /* The sandbox: every script ends, within its memory, and leaves nothing behind. What scripts return is
  * compared with a real Redis in cluster-tests/redis-conformance. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "node/redis_port/scripts/test/script_test_help.h"
+#include "proto/test/test.h"
 
 enum { MANY_POLLS = 1000 * 1000, FEW_POLLS = 3000 };
 
@@ -54,7 +50,7 @@ static void assert_all_end(const char *const *codes, unsigned polls, enum script
 
 #define DOUBLED "local t = {1} for i = 1, 100 do t = {t, t} end "
 
-static void no_script_outlasts_its_polls(void **state)
+TEST(no_script_outlasts_its_polls)
 {
     assert_all_end(
         (const char *const[]){"while true do end", "local function f() return f() end f()",
@@ -89,7 +85,7 @@ static unsigned count_polls(const char *before, const char *code)
     return MANY_POLLS - run.polls_left;
 }
 
-static void slow_steps_on_large_values_are_polled(void **state)
+TEST(slow_steps_on_large_values_are_polled)
 {
     static const char compare[] =
         "local function compare(n) local a, x = ('1'):rep(2e6) for i = 1, n do x = a < a end end";
@@ -100,7 +96,7 @@ static void slow_steps_on_large_values_are_polled(void **state)
     assert_true(count_polls(EMPTIED, "cjson.encode(many)") > count_polls(EMPTIED, "") + 15);
 }
 
-static void no_script_outgrows_its_memory(void **state)
+TEST(no_script_outgrows_its_memory)
 {
     assert_all_end(
         (const char *const[]){"local s = 'x' while true do s = s .. s end",
@@ -120,7 +116,7 @@ static void no_script_outgrows_its_memory(void **state)
         MANY_POLLS, SCRIPT_NO_MEMORY);
 }
 
-static void no_reply_is_too_large_or_too_deep(void **state)
+TEST(no_reply_is_too_large_or_too_deep)
 {
     assert_all_end(
         (const char *const[]){"local t = {} t[1] = t return t", "local t = {} t.map = {[t] = t} return t",
@@ -129,7 +125,7 @@ static void no_reply_is_too_large_or_too_deep(void **state)
     assert_ends(DOUBLED "return t", FEW_POLLS, SCRIPT_INTERRUPTED);
 }
 
-static void overflows_of_the_libraries_are_errors(void **state)
+TEST(overflows_of_the_libraries_are_errors)
 {
     assert_returns("return unpack({}, -2^31, 2^31 - 1)", "-ERR user_script:1: too many results");
     assert_returns("return bit.tohex(255, -2^31)", "$8\r\n000000FF");
@@ -146,7 +142,7 @@ static void overflows_of_the_libraries_are_errors(void **state)
     assert_ends("\033Lua", MANY_POLLS, SCRIPT_INVALID);
 }
 
-static void a_script_leaves_nothing_for_the_next(void **state)
+TEST(a_script_leaves_nothing_for_the_next)
 {
     assert_returns("cjson.encode_number_precision(1) cjson.encode_sparse_array(true) redis.setresp(3) "
                    "math.randomseed(7) ARGV.x = 1 return cjson.encode(1.25)",
@@ -169,7 +165,7 @@ static void a_script_leaves_nothing_for_the_next(void **state)
         ":12\r\n");
 }
 
-static void server_is_the_table_redis_as_in_valkey(void **state)
+TEST(server_is_the_table_redis_as_in_valkey)
 {
     assert_returns("return server == redis and server.call('echo', 'a')", "$1\r\na\r\n");
     assert_returns("local a, b, c = server.VALKEY_VERSION:match('^(%d+)%.(%d+)%.(%d+)$') "
@@ -177,7 +173,7 @@ static void server_is_the_table_redis_as_in_valkey(void **state)
         "$7\r\nwbcache\r\n");
 }
 
-static void compiled_scripts_do_not_use_up_the_memory(void **state)
+TEST(compiled_scripts_do_not_use_up_the_memory)
 {
     struct script_engine *small = script_engine_create(1024 * 1024, 256 * 1024);
     for (int i = 0; i < 10000; i++) {
@@ -192,15 +188,5 @@ static void compiled_scripts_do_not_use_up_the_memory(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(no_script_outlasts_its_polls),
-        cmocka_unit_test(slow_steps_on_large_values_are_polled),
-        cmocka_unit_test(no_script_outgrows_its_memory),
-        cmocka_unit_test(no_reply_is_too_large_or_too_deep),
-        cmocka_unit_test(overflows_of_the_libraries_are_errors),
-        cmocka_unit_test(a_script_leaves_nothing_for_the_next),
-        cmocka_unit_test(server_is_the_table_redis_as_in_valkey),
-        cmocka_unit_test(compiled_scripts_do_not_use_up_the_memory),
-    };
-    return cmocka_run_group_tests(tests, create_engine, destroy_engine);
+    return test_run_all(create_engine, destroy_engine);
 }

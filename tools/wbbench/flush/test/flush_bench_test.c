@@ -1,18 +1,13 @@
 /* The parts of `wbbench flush` that need neither a cluster nor a database. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/slot.h"
+#include "proto/test/test.h"
 #include "tools/wbbench/flush/flush_figures.h"
 #include "tools/wbbench/flush/flush_rows.h"
 
-static void every_key_comes_once_and_in_its_own_group(void **state)
+TEST(every_key_comes_once_and_in_its_own_group)
 {
     enum { N = 1000, GROUPS = 3 };
     struct flush_rows r;
@@ -36,7 +31,7 @@ static void every_key_comes_once_and_in_its_own_group(void **state)
     flush_rows_deinit(&r);
 }
 
-static void a_group_is_written_in_the_order_of_all(void **state)
+TEST(a_group_is_written_in_the_order_of_all)
 {
     enum { N = 500, GROUPS = 2 };
     struct flush_rows r;
@@ -53,7 +48,7 @@ static void a_group_is_written_in_the_order_of_all(void **state)
     flush_rows_deinit(&r);
 }
 
-static void each_seed_gives_an_order_of_its_own_and_always_the_same(void **state)
+TEST(each_seed_gives_an_order_of_its_own_and_always_the_same)
 {
     enum { N = 200 };
     struct flush_rows a, b;
@@ -69,7 +64,7 @@ static void each_seed_gives_an_order_of_its_own_and_always_the_same(void **state
     flush_rows_deinit(&b);
 }
 
-static void one_key_is_enough(void **state)
+TEST(one_key_is_enough)
 {
     struct flush_rows r;
     flush_rows_init(&r, 1, 1, false);
@@ -79,7 +74,7 @@ static void one_key_is_enough(void **state)
     flush_rows_deinit(&r);
 }
 
-static void a_value_begins_with_its_mark(void **state)
+TEST(a_value_begins_with_its_mark)
 {
     uint8_t a[100], b[100], short_one[FLUSH_MARK_BYTES];
     flush_rows_value(0xab, a, sizeof a);
@@ -103,7 +98,7 @@ static size_t read_header(const struct buf *b, uint32_t type, uint32_t n, bool h
     return 20;
 }
 
-static void arrays_hold_the_rows_sorted_by_key(void **state)
+TEST(arrays_hold_the_rows_sorted_by_key)
 {
     struct flush_rows r;
     flush_rows_init(&r, 10, 1, false);
@@ -138,7 +133,7 @@ static void arrays_hold_the_rows_sorted_by_key(void **state)
     flush_rows_deinit(&r);
 }
 
-static void medians_of_odd_and_even_numbers_of_runs(void **state)
+TEST(medians_of_odd_and_even_numbers_of_runs)
 {
     struct flush_side s = {0};
     assert_float_equal(flush_side_seconds(&s), 0, 0);
@@ -159,7 +154,7 @@ static void medians_of_odd_and_even_numbers_of_runs(void **state)
     assert_false(flush_side_add(&s, 1, 1));
 }
 
-static void the_peer_is_judged_at_its_best(void **state)
+TEST(the_peer_is_judged_at_its_best)
 {
     struct flush_part p = {.rows = 1000};
     assert_null(flush_part_best_peer(&p));
@@ -172,7 +167,7 @@ static void the_peer_is_judged_at_its_best(void **state)
     assert_float_equal(flush_part_ratio(&p), 0.75, 1e-9);
 }
 
-static void reads_the_processor_time_of_a_process(void **state)
+TEST(reads_the_processor_time_of_a_process)
 {
     struct flush_proc_stat s;
     assert_true(
@@ -186,20 +181,4 @@ static void reads_the_processor_time_of_a_process(void **state)
     assert_false(flush_proc_stat_parse("", &s));
     assert_false(flush_proc_stat_parse("41 postgres S 1", &s));
     assert_false(flush_proc_stat_parse("41 (postgres) S 40 41 41 0 -1 4194368 100 200 3 4 50 60", &s));
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_key_comes_once_and_in_its_own_group),
-        cmocka_unit_test(a_group_is_written_in_the_order_of_all),
-        cmocka_unit_test(each_seed_gives_an_order_of_its_own_and_always_the_same),
-        cmocka_unit_test(one_key_is_enough),
-        cmocka_unit_test(a_value_begins_with_its_mark),
-        cmocka_unit_test(arrays_hold_the_rows_sorted_by_key),
-        cmocka_unit_test(medians_of_odd_and_even_numbers_of_runs),
-        cmocka_unit_test(the_peer_is_judged_at_its_best),
-        cmocka_unit_test(reads_the_processor_time_of_a_process),
-    };
-    return cmocka_run_group_tests_name("flush_bench", tests, NULL, NULL);
 }

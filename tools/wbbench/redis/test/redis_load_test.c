@@ -1,14 +1,8 @@
 /* The load against a server of two nodes that lives in this process and answers as the test wants it. */
-#include <setjmp.h>
-#include <stdarg.h>
 #include <stdatomic.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <cmocka.h>
 
 #include <netinet/in.h>
 #include <pthread.h>
@@ -17,6 +11,7 @@
 
 #include "proto/base/buf.h"
 #include "proto/slot.h"
+#include "proto/test/test.h"
 #include "tools/wbbench/redis/redis_load.h"
 #include "tools/wbbench/redis/redis_reply.h"
 
@@ -220,7 +215,7 @@ static uint64_t errors(const char *word)
     return 0;
 }
 
-static void a_cluster_is_loaded_at_the_right_nodes(void **state)
+TEST_WITH(a_cluster_is_loaded_at_the_right_nodes, start_server, stop_server)
 {
     struct redis_load_options o = usual;
     o.cluster = true;
@@ -235,7 +230,7 @@ static void a_cluster_is_loaded_at_the_right_nodes(void **state)
     assert_true(result.generator_seconds > 0);
 }
 
-static void filling_sets_each_key_once_whatever_the_slots_say(void **state)
+TEST_WITH(filling_sets_each_key_once_whatever_the_slots_say, start_server, stop_server)
 {
     struct redis_load_options o = usual;
     o.cluster = true;
@@ -249,7 +244,7 @@ static void filling_sets_each_key_once_whatever_the_slots_say(void **state)
     assert_true(result.moved > 0);
 }
 
-static void a_moved_is_followed_and_makes_it_ask_again(void **state)
+TEST_WITH(a_moved_is_followed_and_makes_it_ask_again, start_server, stop_server)
 {
     struct redis_load_options o = usual;
     o.cluster = true;
@@ -261,7 +256,7 @@ static void a_moved_is_followed_and_makes_it_ask_again(void **state)
     assert_true(s.slots_asked > 1);
 }
 
-static void nodes_that_point_at_each_other_end_it(void **state)
+TEST_WITH(nodes_that_point_at_each_other_end_it, start_server, stop_server)
 {
     struct redis_load_options o = usual;
     o.cluster = true;
@@ -279,7 +274,7 @@ static struct redis_load_options alone(void)
     return o;
 }
 
-static void each_set_is_done_when_its_waitaof_is(void **state)
+TEST_WITH(each_set_is_done_when_its_waitaof_is, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.wait = REDIS_WAIT_EACH;
@@ -289,7 +284,7 @@ static void each_set_is_done_when_its_waitaof_is(void **state)
     assert_int_equal(result.total, s.sets[1]);
 }
 
-static void one_waitaof_confirms_a_burst(void **state)
+TEST_WITH(one_waitaof_confirms_a_burst, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     for (o.wait = REDIS_WAIT_BURST; o.wait <= REDIS_WAIT_AFTER; o.wait++) {
@@ -302,7 +297,7 @@ static void one_waitaof_confirms_a_burst(void **state)
     }
 }
 
-static void a_waitaof_after_its_sets_is_not_sent_before_their_answers(void **state)
+TEST_WITH(a_waitaof_after_its_sets_is_not_sent_before_their_answers, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.wait = REDIS_WAIT_AFTER;
@@ -313,7 +308,7 @@ static void a_waitaof_after_its_sets_is_not_sent_before_their_answers(void **sta
     assert_int_equal(s.waits, 0);
 }
 
-static void a_waitaof_that_says_less_is_an_error_and_no_operation(void **state)
+TEST_WITH(a_waitaof_that_says_less_is_an_error_and_no_operation, start_server, stop_server)
 {
     static const struct {
         const char *answer, *word;
@@ -331,7 +326,7 @@ static void a_waitaof_that_says_less_is_an_error_and_no_operation(void **state)
     assert_string_equal(result.last_error, "ERR WAITAOF cannot be used when");
 }
 
-static void errors_are_counted_by_their_first_word(void **state)
+TEST_WITH(errors_are_counted_by_their_first_word, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     s.refuse_every = 10;
@@ -345,7 +340,7 @@ static void errors_are_counted_by_their_first_word(void **state)
     }
 }
 
-static void reads_are_checked(void **state)
+TEST_WITH(reads_are_checked, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.command = REDIS_GET;
@@ -365,7 +360,7 @@ static void reads_are_checked(void **state)
     assert_int_equal(result.total, 0);
 }
 
-static void a_connection_that_breaks_ends_it(void **state)
+TEST_WITH(a_connection_that_breaks_ends_it, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.measured_ms = 60000;
@@ -374,7 +369,7 @@ static void a_connection_that_breaks_ends_it(void **state)
     assert_true(errors("(connection lost)") > 0);
 }
 
-static void what_is_no_redis_ends_it(void **state)
+TEST_WITH(what_is_no_redis_ends_it, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.measured_ms = 60000;
@@ -389,7 +384,7 @@ static void what_is_no_redis_ends_it(void **state)
     assert_true(errors("(answer to nothing)") > 0);
 }
 
-static void a_server_that_falls_silent_ends_it(void **state)
+TEST_WITH(a_server_that_falls_silent_ends_it, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.measured_ms = 60000;
@@ -399,7 +394,7 @@ static void a_server_that_falls_silent_ends_it(void **state)
     assert_true(errors("(no answer)") > 0);
 }
 
-static void nobody_there_is_an_error(void **state)
+TEST_WITH(nobody_there_is_an_error, start_server, stop_server)
 {
     struct redis_load_options o = usual;
     char errmsg[256] = "";
@@ -425,7 +420,7 @@ static void nobody_there_is_an_error(void **state)
     close(fd);
 }
 
-static void the_processor_time_of_processes_is_read(void **state)
+TEST_WITH(the_processor_time_of_processes_is_read, start_server, stop_server)
 {
     struct redis_load_options o = alone();
     o.measured_ms = 500; /* many of the kernel's ticks */
@@ -435,28 +430,4 @@ static void the_processor_time_of_processes_is_read(void **state)
     run(o);
     assert_true(result.kind_seconds[0] > 0);
     assert_true(result.kind_seconds[1] < 0);
-}
-
-#define SERVED(test) cmocka_unit_test_setup_teardown(test, start_server, stop_server)
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        SERVED(a_cluster_is_loaded_at_the_right_nodes),
-        SERVED(filling_sets_each_key_once_whatever_the_slots_say),
-        SERVED(a_moved_is_followed_and_makes_it_ask_again),
-        SERVED(nodes_that_point_at_each_other_end_it),
-        SERVED(each_set_is_done_when_its_waitaof_is),
-        SERVED(one_waitaof_confirms_a_burst),
-        SERVED(a_waitaof_after_its_sets_is_not_sent_before_their_answers),
-        SERVED(a_waitaof_that_says_less_is_an_error_and_no_operation),
-        SERVED(errors_are_counted_by_their_first_word),
-        SERVED(reads_are_checked),
-        SERVED(a_connection_that_breaks_ends_it),
-        SERVED(what_is_no_redis_ends_it),
-        SERVED(a_server_that_falls_silent_ends_it),
-        SERVED(nobody_there_is_an_error),
-        SERVED(the_processor_time_of_processes_is_read),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

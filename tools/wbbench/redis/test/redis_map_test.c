@@ -1,12 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbbench/redis/redis_map.h"
 
 static struct redis_map map;
@@ -30,7 +25,7 @@ static bool moved(const char *text, int *node)
 #define HOST_A "$1\r\na\r\n"
 #define HOST_B "$1\r\nb\r\n"
 
-static void learns_the_masters_and_not_their_replicas(void **state)
+TEST(learns_the_masters_and_not_their_replicas)
 {
     assert_true(redis_map_init(&map, "a:7"));
     assert_true(learn("*2\r\n*4\r\n:0\r\n:99\r\n*4\r\n" HOST_A ":7\r\n$2\r\nid\r\n*0\r\n*4\r\n" HOST_B
@@ -43,7 +38,7 @@ static void learns_the_masters_and_not_their_replicas(void **state)
     assert_int_equal(map.owners[16383], 1);
 }
 
-static void a_master_without_a_host_is_where_the_answer_came_from(void **state)
+TEST(a_master_without_a_host_is_where_the_answer_came_from)
 {
     assert_true(redis_map_init(&map, "h:7"));
     assert_true(learn("*2\r\n" RANGE("0", "1", "$0\r\n\r\n", "8") RANGE("2", "16383", "$-1\r\n", "9")));
@@ -51,7 +46,7 @@ static void a_master_without_a_host_is_where_the_answer_came_from(void **state)
     assert_string_equal(map.nodes.addresses[map.owners[2]], "h:9");
 }
 
-static void what_leaves_a_slot_without_a_master_changes_nothing(void **state)
+TEST(what_leaves_a_slot_without_a_master_changes_nothing)
 {
     static const char *const wrong[] = {
         "-ERR This instance has cluster support disabled\r\n",
@@ -76,7 +71,7 @@ static void what_leaves_a_slot_without_a_master_changes_nothing(void **state)
     }
 }
 
-static void a_moved_slot_has_a_new_owner(void **state)
+TEST(a_moved_slot_has_a_new_owner)
 {
     int node = -7;
     assert_true(redis_map_init(&map, "a:7"));
@@ -94,7 +89,7 @@ static void a_moved_slot_has_a_new_owner(void **state)
     assert_int_equal(node, 0);
 }
 
-static void what_is_no_moved_is_left_alone(void **state)
+TEST(what_is_no_moved_is_left_alone)
 {
     static const char *const others[] = {"ASK 1 b:9", "MOVED", "MOVED 1", "MOVED 16384 b:9", "MOVED x b:9",
         "MOVED 1 b", "MOVED 1 b:", "MOVED 1 b:0", "MOVED 1 b:70000", "CLUSTERDOWN The cluster is down", ""};
@@ -113,7 +108,7 @@ static void what_is_no_moved_is_left_alone(void **state)
     assert_int_equal(map.nodes.n, 1);
 }
 
-static void each_key_is_with_the_node_that_has_its_slot(void **state)
+TEST(each_key_is_with_the_node_that_has_its_slot)
 {
     enum { N = 1000 };
     uint16_t *slots = malloc(N * sizeof *slots);
@@ -148,17 +143,4 @@ static void each_key_is_with_the_node_that_has_its_slot(void **state)
     redis_keys_sort(&k, &map);
     assert_int_equal(redis_keys_of(&k, 1), 10);
     redis_keys_deinit(&k);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(learns_the_masters_and_not_their_replicas),
-        cmocka_unit_test(a_master_without_a_host_is_where_the_answer_came_from),
-        cmocka_unit_test(what_leaves_a_slot_without_a_master_changes_nothing),
-        cmocka_unit_test(a_moved_slot_has_a_new_owner),
-        cmocka_unit_test(what_is_no_moved_is_left_alone),
-        cmocka_unit_test(each_key_is_with_the_node_that_has_its_slot),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,12 +1,7 @@
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <cmocka.h>
-
+#include "proto/test/test.h"
 #include "tools/wbbench/redis/redis_reply.h"
 
 static enum status parse(const char *text, struct redis_reply *out, size_t *consumed)
@@ -36,7 +31,7 @@ static struct redis_reply whole(const char *text)
     return r;
 }
 
-static void each_kind_of_reply_is_taken_whole(void **state)
+TEST(each_kind_of_reply_is_taken_whole)
 {
     struct redis_reply r = whole("+OK\r\n");
     assert_int_equal(r.kind, REDIS_STATUS);
@@ -60,7 +55,7 @@ static void each_kind_of_reply_is_taken_whole(void **state)
     assert_true(bytes_equal(r.text, bytes_from_text(":1\r\n*1\r\n$1\r\nx\r\n*0\r\n")));
 }
 
-static void what_is_no_reply_is_corrupt(void **state)
+TEST(what_is_no_reply_is_corrupt)
 {
     static const char *const broken[] = {"HTTP/1.1 400\r\n", "%1\r\n", "\r\n", "+OK\rx", "$x\r\n", "$\r\n",
         "$-2\r\n", ":\r\n", ":1x\r\n", ":--1\r\n", ":-\r\n", ":9223372036854775808\r\n", "$3\r\nabcd\r\n",
@@ -83,7 +78,7 @@ static void what_is_no_reply_is_corrupt(void **state)
     free(line);
 }
 
-static void an_error_is_known_by_its_first_word(void **state)
+TEST(an_error_is_known_by_its_first_word)
 {
     char word[8];
     redis_error_word(bytes_from_text("OOM command not allowed"), word, sizeof word);
@@ -98,7 +93,7 @@ static void an_error_is_known_by_its_first_word(void **state)
     assert_string_equal(word, "");
 }
 
-static void only_one_and_one_or_more_is_synced(void **state)
+TEST(only_one_and_one_or_more_is_synced)
 {
     static const struct {
         const char *text;
@@ -110,15 +105,4 @@ static void only_one_and_one_or_more_is_synced(void **state)
         struct redis_reply r = whole(rows[i].text);
         assert_int_equal(redis_reply_is_synced(&r), rows[i].synced);
     }
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_kind_of_reply_is_taken_whole),
-        cmocka_unit_test(what_is_no_reply_is_corrupt),
-        cmocka_unit_test(an_error_is_known_by_its_first_word),
-        cmocka_unit_test(only_one_and_one_or_more_is_synced),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

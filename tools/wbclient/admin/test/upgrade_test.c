@@ -1,15 +1,11 @@
 /* wbclient's upgrade and status, and the library below them, against fake nodes: the states that a healthy
  * cluster of one version does not show. */
 #include <fnmatch.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <sys/wait.h>
 
-#include <cmocka.h>
-
 #include "proto/base/status.h"
+#include "proto/test/test.h"
 #include "rpc/client/test/fake_node.h"
 
 enum { GROUPS = 2 };
@@ -114,26 +110,26 @@ static void expect(struct plan plan, const char *arguments, int exit_code, const
     }
 }
 
-static void the_lowest_level_and_every_node_are_shown(void **state)
+TEST(the_lowest_level_and_every_node_are_shown)
 {
     struct plan plan = {.state = "blocked", .third_down = true};
     expect(plan, "upgrade", 0, "level   1\n*blocked: why*version 7*1.2.3 *1 to 2\n3 *does not answer*");
     expect(plan, "--json upgrade", 0, "{?level?:1,?state?:?blocked?,*?level_max?:2},{?id?:3,*:0}]}\n");
 }
 
-static void a_hold_is_retried_at_the_next_leader(void **state)
+TEST(a_hold_is_retried_at_the_next_leader)
 {
     struct plan plan = {.state = "current", .leader_moves = true};
     expect(plan, "upgrade hold", 0, "*held    yes*");
 }
 
-static void go_asks_again_while_the_leader_waits(void **state)
+TEST(go_asks_again_while_the_leader_waits)
 {
     struct plan plan = {.state = "waiting", .held = true, .rises_at = 2};
     expect(plan, "upgrade go --timeout 30", 0, "level   2\n*held    no*");
 }
 
-static void go_fails_while_a_group_is_behind(void **state)
+TEST(go_fails_while_a_group_is_behind)
 {
     struct plan plan = {.state = "blocked", .held = true};
     expect(plan, "upgrade go --timeout 1", 4, "*blocked: why*released all the same*");
@@ -141,7 +137,7 @@ static void go_fails_while_a_group_is_behind(void **state)
     expect(plan, "--json upgrade go --timeout 1", 4, "{?level?:1,*?held?:false,*?error?:?TIMEOUT?*");
 }
 
-static void old_nodes_are_voters_at_level_one(void **state)
+TEST(old_nodes_are_voters_at_level_one)
 {
     struct plan plan = {0};
     expect(plan, "upgrade", 0, "level   1\n*without feature levels*1.2.3 * 1\n");
@@ -149,7 +145,7 @@ static void old_nodes_are_voters_at_level_one(void **state)
     expect(plan, "--json status", 0, "*?level_min?:1,?level_max?:1,*?standing?:?voter?*");
 }
 
-static void control_characters_from_a_node_are_quoted(void **state)
+TEST(control_characters_from_a_node_are_quoted)
 {
     struct plan plan = {.state = "migrating", .schema_error = "\033c"};
     expect(plan, "upgrade", 0, "*failed: \"\\x1bc\"*");
@@ -159,14 +155,14 @@ static void control_characters_from_a_node_are_quoted(void **state)
 }
 
 /* Under the sanitizers a leak changes the exit code. */
-static void a_status_that_no_node_gives_is_freed(void **state)
+TEST(a_status_that_no_node_gives_is_freed)
 {
     struct plan plan = {.refuses_status = true};
     expect(plan, "status", 4, "wbclient: UNAVAILABLE*");
     expect(plan, "lag", 4, "wbclient: UNAVAILABLE*");
 }
 
-static void emptied_folders_are_shown_even_without_a_leader(void **state)
+TEST(emptied_folders_are_shown_even_without_a_leader)
 {
     struct plan plan = {.state = "current", .emptied = 1};
     expect(plan, "status", 0, "*0\n\nNO VOTE: node 1 is new.*empty*NO SPARE*");
@@ -176,7 +172,7 @@ static void emptied_folders_are_shown_even_without_a_leader(void **state)
     expect(plan, "upgrade", 0, "*unknown: group 0 has no ready leader*");
 }
 
-static void replicas_that_differ_are_shown_with_the_odd_node(void **state)
+TEST(replicas_that_differ_are_shown_with_the_odd_node)
 {
     struct plan plan = {.state = "current", .differs_from = {2, 0, 0}};
     expect(plan, "status", 0, "*group 1 at index 9, reported by node 1 against leader 2.*Node 1 is*aside*");
@@ -185,20 +181,4 @@ static void replicas_that_differ_are_shown_with_the_odd_node(void **state)
     expect(plan, "status", 0, "*by nodes 1, 3 against leader 2.*Node 2 is the odd one*");
     plan.third_down = true;
     expect(plan, "status", 0, "*cannot be told yet*");
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_lowest_level_and_every_node_are_shown),
-        cmocka_unit_test(a_hold_is_retried_at_the_next_leader),
-        cmocka_unit_test(go_asks_again_while_the_leader_waits),
-        cmocka_unit_test(go_fails_while_a_group_is_behind),
-        cmocka_unit_test(old_nodes_are_voters_at_level_one),
-        cmocka_unit_test(control_characters_from_a_node_are_quoted),
-        cmocka_unit_test(a_status_that_no_node_gives_is_freed),
-        cmocka_unit_test(emptied_folders_are_shown_even_without_a_leader),
-        cmocka_unit_test(replicas_that_differ_are_shown_with_the_odd_node),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

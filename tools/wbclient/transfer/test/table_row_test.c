@@ -1,13 +1,8 @@
 /* From the text of a file to what import writes: rows, their keys, and their cells for a mapped table. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <string.h>
 
-#include <cmocka.h>
-
 #include "proto/fields.h"
+#include "proto/test/test.h"
 #include "tools/test/sample_maps.h"
 #include "tools/wbclient/transfer/table_row.h"
 
@@ -85,7 +80,7 @@ static void check_examples(const struct example *examples, size_t n)
     }
 }
 
-static void a_pattern_makes_a_hash_of_the_other_columns(void **state)
+TEST(a_pattern_makes_a_hash_of_the_other_columns)
 {
     static const struct example examples[] = {
         {"a,Sku No,value,ttl\n3.0,007,x,5", "item:007:3.0 value=x ttl=5", .pattern = "item:<sku_no>:<a>"},
@@ -115,7 +110,7 @@ static void a_pattern_makes_a_hash_of_the_other_columns(void **state)
                  record_pattern_valid("<<a>"));
 }
 
-static void columns_are_those_of_the_mapping(void **state)
+TEST(columns_are_those_of_the_mapping)
 {
     static const struct example examples[] = {
         {"ID,NAME,home_town\n1,Ann,Oslo", "user:1 name=Ann city=Oslo", USERS},
@@ -139,7 +134,7 @@ static void columns_are_those_of_the_mapping(void **state)
     check_examples(examples, sizeof examples / sizeof *examples);
 }
 
-static void an_empty_cell_is_null(void **state)
+TEST(an_empty_cell_is_null)
 {
     static const struct example examples[] = {
         {"id,city,visits\n1,,", "user:1 id=1 -city -visits", USERS},
@@ -156,7 +151,7 @@ static void an_empty_cell_is_null(void **state)
     check_examples(examples, sizeof examples / sizeof *examples);
 }
 
-static void a_key_reaches_its_row_or_is_named(void **state)
+TEST(a_key_reaches_its_row_or_is_named)
 {
     static const struct example examples[] = {
         {"id,name\n007,a", "user:7 name=a", USERS},
@@ -177,7 +172,7 @@ static void a_key_reaches_its_row_or_is_named(void **state)
     check_examples(examples, sizeof examples / sizeof *examples);
 }
 
-static void a_number_with_two_readings_is_refused(void **state)
+TEST(a_number_with_two_readings_is_refused)
 {
     static const struct example examples[] = {
         {"id,visits,sum\n1,3.0,1.234", "user:1 visits=3 sum=1.234", USERS},
@@ -202,7 +197,7 @@ static void a_number_with_two_readings_is_refused(void **state)
     check_examples(examples, sizeof examples / sizeof *examples);
 }
 
-static void a_date_with_two_readings_is_refused(void **state)
+TEST(a_date_with_two_readings_is_refused)
 {
     static const struct example examples[] = {
         {"id,born\n1,03/04/2026", "!2026-04-03 (--date-order dmy) or 2026-03-04 (--date-order mdy)", USERS},
@@ -222,17 +217,4 @@ static void a_date_with_two_readings_is_refused(void **state)
         {"id,born\n1,2026-02-29", "!no day", USERS},
     };
     check_examples(examples, sizeof examples / sizeof *examples);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_pattern_makes_a_hash_of_the_other_columns),
-        cmocka_unit_test(columns_are_those_of_the_mapping),
-        cmocka_unit_test(an_empty_cell_is_null),
-        cmocka_unit_test(a_key_reaches_its_row_or_is_named),
-        cmocka_unit_test(a_number_with_two_readings_is_refused),
-        cmocka_unit_test(a_date_with_two_readings_is_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }
