@@ -171,7 +171,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
             state_touch(e); /* the first write does not count as a use; see evict_touch */
         }
     }
-    uint64_t version = s->version_base + (s->applied_index << 16 | ordinal);
+    uint64_t version = state_version(s, s->applied_index, ordinal);
     e = state_assign(s, e, type, value, version, expires_at_ms);
     if (!e->pinned) {
         state_pin(s, e);

@@ -164,6 +164,13 @@ struct state {
     struct pool *pins;
 };
 
+/* The version of the write at position @ordinal in the log entry @index. Versions are unique and rise with
+ * the log. */
+static inline uint64_t state_version(const struct state *s, uint64_t index, uint32_t ordinal)
+{
+    return s->version_base + (index << 16 | ordinal);
+}
+
 /* What a retained entry counts in addition to its key and value. Replicated: not tied to the layout. */
 enum { STATE_RETAINED_BYTES = 256 };
 /* Flushed batches that are remembered. Beyond that the two oldest are merged. */
@@ -206,7 +213,7 @@ bool state_apply_genesis(
     struct state *s, const uint8_t cluster_id[CLUSTER_ID_BYTES], uint32_t group_count, uint64_t version_base);
 bool state_apply_claimed(struct state *s);
 /* Apply the @ordinal'th write of the log entry. @value NULL deletes; otherwise its reference passes to the
- * state. Returns the version: version_base + (applied_index << 16 | ordinal). */
+ * state. Returns the version of the write. */
 uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, uint8_t type,
     struct value *value, uint64_t expires_at_ms);
 /* Mark @key, just written, as part of a transaction with several keys: all of them must reach the database in
