@@ -16,22 +16,14 @@ add_library(sim_cluster STATIC
             sim_check_members.c sim_members.c sim_script.c sim_check_shop.c sim_shop.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber)
-# The defects that are made by putting other functions in the place of the product's: see sim_defects.c.
-target_link_options(sim_cluster INTERFACE
-                    "LINKER:--wrap=loads_key_written,--wrap=group_expire_if_due,--wrap=group_answer"
-                    "LINKER:--wrap=state_apply_rewind,--wrap=state_apply_begin,--wrap=flush_session_turn"
-                    "LINKER:--wrap=group_eval_transaction,--wrap=overlay_add,--wrap=group_wait_misses"
-                    "LINKER:--wrap=group_change_note_proposed,--wrap=group_change_apply"
-                    "LINKER:--wrap=group_eval_read,--wrap=state_apply_tie,--wrap=upgrade_plan"
-                    "LINKER:--wrap=identity_met_other_folder,--wrap=replica_follow_after"
-                    "LINKER:--wrap=row_write_operation,--wrap=state_apply_named,--wrap=state_row_flushed"
-                    "LINKER:--wrap=state_apply_flush_abort,--wrap=state_row_rewound,--wrap=loads_key_flushed"
-                    "LINKER:--wrap=replica_piece_length,--wrap=replica_commit_previous_change"
-                    "LINKER:--wrap=replica_receive_as_voter,--wrap=replica_configuration_fits_snapshot"
-                    "LINKER:--wrap=replica_takes_result_of"
-                    "LINKER:--wrap=group_key_is_ready,--wrap=transaction_draft_get"
-                    "LINKER:--wrap=transaction_get,--undefined=__wrap_transaction_get"
-                    "LINKER:--wrap=state_apply_row_gone,--undefined=__wrap_row_write_operation")
+# The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
+foreach(source sim_defects.c sim_script.c sim_table_client.c)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
+  file(READ ${source} text)
+  string(REGEX MATCHALL "__wrap_[a-z_]+\\(" wrappers "${text}")
+  list(TRANSFORM wrappers REPLACE "__wrap_([a-z_]+)." "LINKER:--wrap=\\1,--undefined=__wrap_\\1")
+  target_link_options(sim_cluster INTERFACE ${wrappers})
+endforeach()
 
 add_executable(wbsim wbsim.c)
 target_link_libraries(wbsim PRIVATE sim_cluster)

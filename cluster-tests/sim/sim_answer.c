@@ -59,7 +59,7 @@ static void check_repeated_answer(struct sim_attempt *t)
         wrote = wrote || t->results[i].written;
     }
     /* The result of a first attempt that wrote nothing is not remembered: a retry may find another one. */
-    if (wrote || t->request.retry) {
+    if (wrote || (t->request.op == GROUP_UPDATE && t->request.update.retry)) {
         check_same_answer(op, &op->answer, &now);
     }
 }
@@ -270,8 +270,8 @@ static void record_result(struct sim_op *op, unsigned i, const struct sim_attemp
 static void count_result(struct sim_op *op, const struct sim_attempt *t, bool done)
 {
     struct sim_result *result = op->sim->result;
-    bool writes =
-        op->kind == SIM_UPDATE || (op->kind == SIM_TRANSACTION && t != NULL && !t->request.read_only);
+    bool writes = op->kind == SIM_UPDATE ||
+                  (op->kind == SIM_TRANSACTION && t != NULL && !t->request.transaction.read_only);
     result->acknowledged += writes && done;
     result->unknown += t == NULL;
     result->refused += t != NULL && !done;

@@ -1,7 +1,7 @@
 /* Checks the tables of fake_shop.h against what the clerks have written. Of the cluster it uses only what a
  * user sees: the count of lost rows, the quarantine, and the copies that reads would return. */
 #include "cluster-tests/sim/sim_shop.h"
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 
 enum { ARRIVAL_US = 1500 * 1000, REFUSED_WAIT_US = 15 * 1000 * 1000 };
 
@@ -89,8 +89,9 @@ static const char *judge_row(const struct sim_shop *shop, unsigned id, const str
         bool orphan = shop_is_doc(id) && wish->row.life == 0;
         return row.life == SHOP_FOREIGN_LIFE || orphan ? NULL : "is in quarantine without a conflict";
     }
-    e = group_find_fresh(leader, bytes_from_text(key.chars));
-    if (e != NULL && !state_entry_restated(e)) {
+    struct key_lookup k;
+    key_lookup(&leader->context, bytes_from_text(key.chars), VIEW_APPLIED, 0, &k);
+    if (e != NULL && k.state != KEY_NOT_LOADED && !state_entry_restated(e)) {
         copy = e->has_value ? shop_row_of_hash(value_bytes(state_entry_value(e))) : copy;
         if (!shop_rows_match(copy, row)) {
             return "differs from its copy";

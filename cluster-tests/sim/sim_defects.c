@@ -6,16 +6,21 @@
 #include <string.h>
 
 #include "flush/flush_error.h"
-#include "node/group/requests/transaction_internal.h"
 #include "node/group/admin/upgrade.h"
+#include "node/group/requests/evaluator.h"
+#include "node/group/requests/transaction_internal.h"
 #include "node/state/state_internal.h"
 #include "proto/base/check.h"
 #include "raft/replica/replica_private.h"
 #include "raft/members/roster.h"
 
 static enum sim_defect active;
-/* 1 + the writes so far of the transaction that is being evaluated; 0: there is none. */
-static unsigned split_writes;
+/* The request that is being evaluated. */
+static struct evaluation {
+    const struct open_entry *entry; /* NULL: there is none */
+    enum group_op op;
+    unsigned writes; /* that it has added to the open entry */
+} evaluation;
 static bool base_was_missing;
 
 const char *sim_defect_name(enum sim_defect defect)
@@ -68,26 +73,23 @@ bool sim_defect_base_was_missing(void)
     return base_was_missing;
 }
 
-void __real_group_change_note_proposed(struct group *g, const Wblog__Entry *entry, uint64_t index);
-void __wrap_group_change_note_proposed(struct group *g, const Wblog__Entry *entry, uint64_t index);
-void __wrap_group_change_note_proposed(struct group *g, const Wblog__Entry *entry, uint64_t index)
+__typeof__(log_changes_note_proposed) __real_log_changes_note_proposed, __wrap_log_changes_note_proposed;
+void __wrap_log_changes_note_proposed(struct log_changes *c, const Wblog__Entry *entry, uint64_t index)
 {
     if (active != SIM_BASE_UNGUARDED) {
-        __real_group_change_note_proposed(g, entry, index);
+        __real_log_changes_note_proposed(c, entry, index);
     }
 }
 
-struct value *__real_group_change_apply(struct state *s, const Wblog__Write *w, struct value *proposed);
-struct value *__wrap_group_change_apply(struct state *s, const Wblog__Write *w, struct value *proposed);
-struct value *__wrap_group_change_apply(struct state *s, const Wblog__Write *w, struct value *proposed)
+__typeof__(log_change_apply) __real_log_change_apply, __wrap_log_change_apply;
+struct value *__wrap_log_change_apply(struct state *s, const Wblog__Write *w, struct value *proposed)
 {
-    struct value *value = __real_group_change_apply(s, w, proposed);
+    struct value *value = __real_log_change_apply(s, w, proposed);
     base_was_missing = base_was_missing || value == NULL;
     return value != NULL ? value : value_create(bytes_of(NULL, 0));
 }
 
-void __real_loads_key_written(struct loads *l, struct bytes key);
-void __wrap_loads_key_written(struct loads *l, struct bytes key);
+__typeof__(loads_key_written) __real_loads_key_written, __wrap_loads_key_written;
 void __wrap_loads_key_written(struct loads *l, struct bytes key)
 {
     if (active != SIM_LOADS_LIVE) {
@@ -95,20 +97,30 @@ void __wrap_loads_key_written(struct loads *l, struct bytes key)
     }
 }
 
-enum evaluated __real_group_expire_if_due(struct group *g, struct bytes key, uint64_t stamp_ms);
-enum evaluated __wrap_group_expire_if_due(struct group *g, struct bytes key, uint64_t stamp_ms);
-enum evaluated __wrap_group_expire_if_due(struct group *g, struct bytes key, uint64_t stamp_ms)
+__typeof__(evaluator_run) __real_evaluator_run, __wrap_evaluator_run;
+enum evaluated __wrap_evaluator_run(struct evaluator *e, struct group_request *r)
 {
-    return active == SIM_LOCAL_EXPIRY ? EVALUATED : __real_group_expire_if_due(g, key, stamp_ms);
+    evaluation = (struct evaluation){.entry = e->entry, .op = r->op};
+    enum evaluated evaluated = __real_evaluator_run(e, r);
+    evaluation.entry = NULL;
+    return evaluated;
 }
 
-void __real_group_answer(struct group *g, struct group_request *r, enum status status, struct proposal *seen);
-void __wrap_group_answer(struct group *g, struct group_request *r, enum status status, struct proposal *seen);
-void __wrap_group_answer(struct group *g, struct group_request *r, enum status status, struct proposal *seen)
+__typeof__(open_entry_expire_key) __real_open_entry_expire_key, __wrap_open_entry_expire_key;
+bool __wrap_open_entry_expire_key(struct open_entry *e, struct bytes key)
 {
-    __real_group_answer(g, r, status, seen);
+    if (active == SIM_LOCAL_EXPIRY && evaluation.entry != NULL) {
+        return true;
+    }
+    return __real_open_entry_expire_key(e, key);
+}
+
+__typeof__(request_answer) __real_request_answer, __wrap_request_answer;
+void __wrap_request_answer(struct group_request *r, enum status status, struct proposal *seen)
+{
+    __real_request_answer(r, status, seen);
     if (active == SIM_CAPTURES_UNPROVED && seen != NULL) {
-        r->lease_proved = true; /* it is not finished yet: it waits in seen's list of readers */
+        r->progress.lease_proved = true; /* it is not finished yet: it waits in seen's list of readers */
     }
 }
 
@@ -121,8 +133,7 @@ static void forget_batch(struct state *s, struct state_batch *b)
     }
 }
 
-bool __real_state_apply_rewind(struct state *s, uint64_t last_batch);
-bool __wrap_state_apply_rewind(struct state *s, uint64_t last_batch);
+__typeof__(state_apply_rewind) __real_state_apply_rewind, __wrap_state_apply_rewind;
 bool __wrap_state_apply_rewind(struct state *s, uint64_t last_batch)
 {
     if (active == SIM_REWIND_FORGETS && last_batch != s->last_batch) {
@@ -133,8 +144,7 @@ bool __wrap_state_apply_rewind(struct state *s, uint64_t last_batch)
     return __real_state_apply_rewind(s, last_batch);
 }
 
-void __real_state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms);
-void __wrap_state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms);
+__typeof__(state_apply_begin) __real_state_apply_begin, __wrap_state_apply_begin;
 void __wrap_state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms)
 {
     __real_state_apply_begin(s, index, stamp_ms);
@@ -143,8 +153,7 @@ void __wrap_state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms
     }
 }
 
-uint64_t __real_flush_session_turn(struct flush_session *s, const struct flush_view *view, uint64_t now_ms);
-uint64_t __wrap_flush_session_turn(struct flush_session *s, const struct flush_view *view, uint64_t now_ms);
+__typeof__(flush_session_turn) __real_flush_session_turn, __wrap_flush_session_turn;
 uint64_t __wrap_flush_session_turn(struct flush_session *s, const struct flush_view *view, uint64_t now_ms)
 {
     struct flush_view seen = *view;
@@ -155,8 +164,7 @@ uint64_t __wrap_flush_session_turn(struct flush_session *s, const struct flush_v
     return __real_flush_session_turn(s, &seen, now_ms);
 }
 
-void __real_state_apply_tie(struct state *s, struct bytes key);
-void __wrap_state_apply_tie(struct state *s, struct bytes key);
+__typeof__(state_apply_tie) __real_state_apply_tie, __wrap_state_apply_tie;
 void __wrap_state_apply_tie(struct state *s, struct bytes key)
 {
     if (active != SIM_UNTIED) {
@@ -164,77 +172,57 @@ void __wrap_state_apply_tie(struct state *s, struct bytes key)
     }
 }
 
-enum evaluated __real_group_eval_transaction(struct group *g, struct group_request *r);
-enum evaluated __wrap_group_eval_transaction(struct group *g, struct group_request *r);
-enum evaluated __wrap_group_eval_transaction(struct group *g, struct group_request *r)
-{
-    split_writes = 1;
-    enum evaluated evaluated = __real_group_eval_transaction(g, r);
-    split_writes = 0;
-    return evaluated;
-}
-
-struct pending_write *__real_overlay_add(struct overlay *o, struct bytes key, uint8_t type,
-    struct value *value, uint64_t expires_at_ms, uint64_t conn_id);
-struct pending_write *__wrap_overlay_add(struct overlay *o, struct bytes key, uint8_t type,
-    struct value *value, uint64_t expires_at_ms, uint64_t conn_id);
-struct pending_write *__wrap_overlay_add(struct overlay *o, struct bytes key, uint8_t type,
+__typeof__(open_entry_add_write) __real_open_entry_add_write, __wrap_open_entry_add_write;
+struct pending_write *__wrap_open_entry_add_write(struct open_entry *e, struct bytes key, uint8_t type,
     struct value *value, uint64_t expires_at_ms, uint64_t conn_id)
 {
-    if (active == SIM_TRANSACTIONS_SPLIT && split_writes != 0 && split_writes++ > 1) {
-        group_propose_open(list_entry(o, struct group, overlay));
+    if (active == SIM_TRANSACTIONS_SPLIT && evaluation.entry != NULL && evaluation.op == GROUP_TRANSACTION &&
+        evaluation.writes++ > 0) {
+        open_entry_propose(e);
     }
-    return __real_overlay_add(o, key, type, value, expires_at_ms, conn_id);
+    return __real_open_entry_add_write(e, key, type, value, expires_at_ms, conn_id);
 }
 
-bool __real_group_wait_misses(struct group *g, struct group_request *r);
-bool __wrap_group_wait_misses(struct group *g, struct group_request *r);
-bool __wrap_group_wait_misses(struct group *g, struct group_request *r)
+__typeof__(request_order_wait_for_keys) __real_request_order_wait_for_keys,
+    __wrap_request_order_wait_for_keys;
+bool __wrap_request_order_wait_for_keys(
+    struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
 {
-    const uint64_t lone = UINT64_C(1) << 32; /* from here on, a connection with this request only */
+    if (active != SIM_OVERTAKING) {
+        return __real_request_order_wait_for_keys(o, r, stamp_ms, only);
+    }
     uint64_t conn_id = r->conn_id;
-    r->conn_id = active == SIM_OVERTAKING ? lone + r->number : conn_id;
-    bool waits = __real_group_wait_misses(g, r);
+    r->conn_id = (UINT64_C(1) << 32) + r->progress.number; /* a connection with this request only */
+    bool waits = __real_request_order_wait_for_keys(o, r, stamp_ms, only);
     r->conn_id = conn_id;
     return waits;
 }
 
-enum evaluated __real_group_eval_read(struct group *g, struct group_request *r);
-enum evaluated __wrap_group_eval_read(struct group *g, struct group_request *r);
-enum evaluated __wrap_group_eval_read(struct group *g, struct group_request *r)
+__typeof__(transaction_pin_version) __real_transaction_pin_version, __wrap_transaction_pin_version;
+uint32_t __wrap_transaction_pin_version(struct transaction *t, struct bytes key)
 {
-    struct pending_write *replaceable[LIMIT_REQUEST_KEYS];
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < r->n && active == SIM_TOLD_REPLACED; i++) {
-        struct pending_write *w = overlay_find(&g->overlay, r->keys[i]);
-        if (w != NULL && w->replaceable && w->proposal == g->overlay.open) {
-            replaceable[n++] = w;
-        }
+    struct pending_write *w = overlay_find(&t->context->overlay, key);
+    bool replaceable = w != NULL && w->replaceable;
+    uint32_t ordinal = __real_transaction_pin_version(t, key);
+    if (active == SIM_TOLD_REPLACED && replaceable && t->request->op == GROUP_READ) {
+        w->replaceable = true;
     }
-    const struct proposal *open = g->overlay.open;
-    enum evaluated evaluated = __real_group_eval_read(g, r);
-    for (uint32_t i = 0; i < n && g->overlay.open == open; i++) {
-        replaceable[i]->replaceable = true;
-    }
-    return evaluated;
+    return ordinal;
 }
 
-bool __real_identity_met_other_folder(const struct identity *self, uint64_t node_id, uint64_t folder_id);
-bool __wrap_identity_met_other_folder(const struct identity *self, uint64_t node_id, uint64_t folder_id);
+__typeof__(identity_met_other_folder) __real_identity_met_other_folder, __wrap_identity_met_other_folder;
 bool __wrap_identity_met_other_folder(const struct identity *self, uint64_t node_id, uint64_t folder_id)
 {
     return active != SIM_WIPED_VOTES && __real_identity_met_other_folder(self, node_id, folder_id);
 }
 
-void __real_replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term);
-void __wrap_replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term);
+__typeof__(replica_follow_after) __real_replica_follow_after, __wrap_replica_follow_after;
 void __wrap_replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term)
 {
     __real_replica_follow_after(r, node_id, active == SIM_WIPED_FOLLOWS_ANY ? 0 : term);
 }
 
-struct upgrade_plan __real_upgrade_plan(const struct upgrade_view *view);
-struct upgrade_plan __wrap_upgrade_plan(const struct upgrade_view *view);
+__typeof__(upgrade_plan) __real_upgrade_plan, __wrap_upgrade_plan;
 struct upgrade_plan __wrap_upgrade_plan(const struct upgrade_view *view)
 {
     struct upgrade_view seen = *view;
@@ -244,8 +232,7 @@ struct upgrade_plan __wrap_upgrade_plan(const struct upgrade_view *view)
 
 /* ---- Mapped rows ---- */
 
-void __real_state_apply_named(struct state *s, struct bytes key, uint64_t named);
-void __wrap_state_apply_named(struct state *s, struct bytes key, uint64_t named);
+__typeof__(state_apply_named) __real_state_apply_named, __wrap_state_apply_named;
 void __wrap_state_apply_named(struct state *s, struct bytes key, uint64_t named)
 {
     named |= active == SIM_NAMES_ALL ? maps_find(s->maps, key)->field_bits : 0;
@@ -253,8 +240,7 @@ void __wrap_state_apply_named(struct state *s, struct bytes key, uint64_t named)
     __real_state_apply_named(s, key, named);
 }
 
-bool __real_state_apply_flush_abort(struct state *s, uint64_t from_batch);
-bool __wrap_state_apply_flush_abort(struct state *s, uint64_t from_batch);
+__typeof__(state_apply_flush_abort) __real_state_apply_flush_abort, __wrap_state_apply_flush_abort;
 bool __wrap_state_apply_flush_abort(struct state *s, uint64_t from_batch)
 {
     const struct state_batch *b = active == SIM_ABORT_FORGETS ? state_batch_find(s, from_batch) : NULL;
@@ -268,15 +254,13 @@ bool __wrap_state_apply_flush_abort(struct state *s, uint64_t from_batch)
     return __real_state_apply_flush_abort(s, from_batch);
 }
 
-void __real_state_row_flushed(struct state *s, struct state_row *row, bool exact);
-void __wrap_state_row_flushed(struct state *s, struct state_row *row, bool exact);
+__typeof__(state_row_flushed) __real_state_row_flushed, __wrap_state_row_flushed;
 void __wrap_state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
     __real_state_row_flushed(s, row, exact || active == SIM_NOT_RESTATED);
 }
 
-void __real_state_row_rewound(struct state_entry *e, bool undone);
-void __wrap_state_row_rewound(struct state_entry *e, bool undone);
+__typeof__(state_row_rewound) __real_state_row_rewound, __wrap_state_row_rewound;
 void __wrap_state_row_rewound(struct state_entry *e, bool undone)
 {
     if (active == SIM_KEPT_NOT_REWOUND && state_entry_row(e) != NULL) {
@@ -285,8 +269,7 @@ void __wrap_state_row_rewound(struct state_entry *e, bool undone)
     __real_state_row_rewound(e, undone);
 }
 
-void __real_loads_key_flushed(struct loads *l, struct bytes key);
-void __wrap_loads_key_flushed(struct loads *l, struct bytes key);
+__typeof__(loads_key_flushed) __real_loads_key_flushed, __wrap_loads_key_flushed;
 void __wrap_loads_key_flushed(struct loads *l, struct bytes key)
 {
     if (active != SIM_MERGES_OLD_ROW) {
@@ -294,8 +277,7 @@ void __wrap_loads_key_flushed(struct loads *l, struct bytes key)
     }
 }
 
-void __real_state_apply_row_gone(struct state *s, struct bytes key);
-void __wrap_state_apply_row_gone(struct state *s, struct bytes key);
+__typeof__(state_apply_row_gone) __real_state_apply_row_gone, __wrap_state_apply_row_gone;
 void __wrap_state_apply_row_gone(struct state *s, struct bytes key)
 {
     if (active != SIM_GONE_STAYS_NAMED) {
@@ -303,15 +285,14 @@ void __wrap_state_apply_row_gone(struct state *s, struct bytes key)
     }
 }
 
-unsigned __real_replica_piece_length(const struct raft_append_entries *append);
-unsigned __wrap_replica_piece_length(const struct raft_append_entries *append);
+__typeof__(replica_piece_length) __real_replica_piece_length, __wrap_replica_piece_length;
 unsigned __wrap_replica_piece_length(const struct raft_append_entries *append)
 {
     return active == SIM_PLAIN_RECV ? append->n_entries : __real_replica_piece_length(append);
 }
 
-void __real_replica_commit_previous_change(struct replica *r, const struct raft_message *piece);
-void __wrap_replica_commit_previous_change(struct replica *r, const struct raft_message *piece);
+__typeof__(replica_commit_previous_change) __real_replica_commit_previous_change,
+    __wrap_replica_commit_previous_change;
 void __wrap_replica_commit_previous_change(struct replica *r, const struct raft_message *piece)
 {
     if (active != SIM_COMMIT_HIDDEN) {
@@ -319,8 +300,7 @@ void __wrap_replica_commit_previous_change(struct replica *r, const struct raft_
     }
 }
 
-void __real_replica_receive_as_voter(struct replica *r, struct raft_message *request);
-void __wrap_replica_receive_as_voter(struct replica *r, struct raft_message *request);
+__typeof__(replica_receive_as_voter) __real_replica_receive_as_voter, __wrap_replica_receive_as_voter;
 void __wrap_replica_receive_as_voter(struct replica *r, struct raft_message *request)
 {
     if (active == SIM_STANDBY_NEVER_VOTES) {
@@ -330,36 +310,34 @@ void __wrap_replica_receive_as_voter(struct replica *r, struct raft_message *req
     }
 }
 
-bool __real_replica_configuration_fits_snapshot(const struct replica *r);
-bool __wrap_replica_configuration_fits_snapshot(const struct replica *r);
+__typeof__(replica_configuration_fits_snapshot) __real_replica_configuration_fits_snapshot,
+    __wrap_replica_configuration_fits_snapshot;
 bool __wrap_replica_configuration_fits_snapshot(const struct replica *r)
 {
     return active == SIM_SNAPSHOT_ANY_TIME || __real_replica_configuration_fits_snapshot(r);
 }
 
-bool __real_replica_takes_result_of(const struct replica *r, uint64_t node_id);
-bool __wrap_replica_takes_result_of(const struct replica *r, uint64_t node_id);
+__typeof__(replica_takes_result_of) __real_replica_takes_result_of, __wrap_replica_takes_result_of;
 bool __wrap_replica_takes_result_of(const struct replica *r, uint64_t node_id)
 {
     return active == SIM_SPARE_IS_FED || __real_replica_takes_result_of(r, node_id);
 }
 
-bool __real_group_key_is_ready(struct group *g, const struct group_request *r, uint32_t i, uint64_t stamp_ms);
-bool __wrap_group_key_is_ready(struct group *g, const struct group_request *r, uint32_t i, uint64_t stamp_ms);
-bool __wrap_group_key_is_ready(struct group *g, const struct group_request *r, uint32_t i, uint64_t stamp_ms)
+__typeof__(request_order_key_is_ready) __real_request_order_key_is_ready, __wrap_request_order_key_is_ready;
+bool __wrap_request_order_key_is_ready(
+    const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k)
 {
-    return active == SIM_KEYS_UNLOADED || __real_group_key_is_ready(g, r, i, stamp_ms);
+    return active == SIM_KEYS_UNLOADED || __real_request_order_key_is_ready(g, r, i, k);
 }
 
-void __real_transaction_draft_get(struct transaction *t, struct bytes key, struct transaction_value *out);
-void __wrap_transaction_draft_get(struct transaction *t, struct bytes key, struct transaction_value *out);
-void __wrap_transaction_draft_get(struct transaction *t, struct bytes key, struct transaction_value *out)
+__typeof__(transaction_adopt) __real_transaction_adopt, __wrap_transaction_adopt;
+bool __wrap_transaction_adopt(struct transaction *t, const struct transaction *draft)
 {
-    if (active != SIM_DRAFT_FORGETS) {
-        __real_transaction_draft_get(t, key, out);
-        return;
+    uint32_t reads = draft->reads->n;
+    if (active == SIM_DRAFT_FORGETS) {
+        draft->reads->n = 0;
     }
-    struct group_current c;
-    group_current(t->group, key, t->stamp_ms, &c);
-    *out = c.now;
+    bool adopted = __real_transaction_adopt(t, draft);
+    draft->reads->n = reads;
+    return adopted;
 }

@@ -200,21 +200,42 @@ static void on_request_arrived(struct sim_event *event)
 static void set_session(struct sim_op *op, struct sim_attempt *t)
 {
     enum sim_defect defect = op->sim->config->node_defect;
-    if (op->session == 0 || defect == SIM_SESSIONS_IGNORED) {
+    if (op->kind != SIM_UPDATE || op->session == 0 || defect == SIM_SESSIONS_IGNORED) {
         return;
     }
-    t->request.session = op->session;
-    t->request.sequence = op->sequence;
-    t->request.first_awaited = op->sequence;
+    t->request.update.session = op->session;
+    t->request.update.sequence = op->sequence;
+    t->request.update.first_awaited = op->sequence;
     struct sim_session *s = &op->client->sessions[op->group];
     list_for_each (it, next, &s->awaited) {
         const struct sim_op *other = list_entry(it, struct sim_op, of_session);
         if (other->session == op->session) { /* not of an earlier session */
-            t->request.first_awaited = other->sequence;
+            t->request.update.first_awaited = other->sequence;
             break;
         }
     }
-    t->request.retry = op->uncertain && defect != SIM_REFUSALS_FORGOTTEN;
+    t->request.update.retry = op->uncertain && defect != SIM_REFUSALS_FORGOTTEN;
+}
+
+/* Fill the part of the request that belongs to its kind. */
+static void set_kind(struct sim_op *op, struct sim_attempt *t)
+{
+    struct group_request *r = &t->request;
+    if (r->op == GROUP_READ) {
+        r->read.inspect = op->inspect;
+    } else if (r->op == GROUP_UPDATE) {
+        r->update.operations = op->operations;
+    } else if (r->op == GROUP_SCAN) {
+        r->scan = &t->scan;
+    } else if (r->op == GROUP_WAIT) {
+        r->wait_index = op->wait_index;
+    } else if (r->op == GROUP_TRANSACTION) {
+        r->transaction = (struct group_transaction){
+            .evaluate = sim_transaction_evaluate, .blind = op->blind, .read_only = true};
+        for (unsigned i = 0; i < op->n; i++) {
+            r->transaction.read_only = r->transaction.read_only && op->acts[i] == SIM_READ;
+        }
+    }
 }
 
 static void send_attempt(struct sim_op *op, unsigned node)
@@ -229,7 +250,6 @@ static void send_attempt(struct sim_op *op, unsigned node)
         [SIM_OPEN] = GROUP_OPEN_SESSION,
         [SIM_TRANSACTION] = GROUP_TRANSACTION,
     };
-    bool looks_only = true;
     struct sim_attempt *t = xcalloc(1, sizeof *t);
     t->op = op;
     t->node = node;
@@ -237,20 +257,11 @@ static void send_attempt(struct sim_op *op, unsigned node)
         .conn_id = op->client == NULL ? 0 : op->client->index + 1,
         .n = op->n,
         .stale = op->stale,
-        .inspect = op->inspect,
         .keys = op->names,
-        .operations = op->operations,
-        .level = op->flushed ? GROUP_FLUSHED : GROUP_REPLICATED,
-        .wait_index = op->wait_index,
+        .durability = op->flushed ? GROUP_FLUSHED : GROUP_REPLICATED,
         .results = op->kind == SIM_TRANSACTION ? NULL : t->results,
-        .evaluate = sim_transaction_evaluate,
-        .blind = op->blind,
-        .scan = &t->scan,
         .done = on_request_done};
-    for (unsigned i = 0; i < op->n; i++) {
-        looks_only = looks_only && op->acts[i] == SIM_READ;
-    }
-    t->request.read_only = op->kind == SIM_TRANSACTION && looks_only;
+    set_kind(op, t);
     sim_script_choose(t);
     if (op->scan != NULL) {
         t->scan = (struct group_scan){.cursor = op->scan->cursor,

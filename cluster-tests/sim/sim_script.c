@@ -125,7 +125,7 @@ static void run_script(struct sim_attempt *t, struct transaction *tx, struct scr
         describe_act(t->op, i, texts[i], &argv[i * WORDS_PER_KEY]);
     }
     enum script_end end = script_run(engine, &(struct script_call){.script = &script,
-                                                 .read_only = t->request.read_only,
+                                                 .read_only = t->request.transaction.read_only,
                                                  .argv = argv,
                                                  .n_argv = t->op->n * WORDS_PER_KEY,
                                                  .t = tx,
@@ -206,8 +206,8 @@ void sim_script_choose(struct sim_attempt *t)
     if (sim->config->scripts && t->op->kind == SIM_TRANSACTION && !t->op->watches &&
         sim_chance(&sim->clock, SCRIPT_PERMILLE)) {
         t->script.is_long = sim_chance(&sim->clock, LONG_PERMILLE);
-        t->request.evaluate = evaluate_script;
-        t->request.open_keys = true;
+        t->request.transaction.evaluate = evaluate_script;
+        t->request.transaction.open_keys = true;
         t->request.n = 1;
     }
 }

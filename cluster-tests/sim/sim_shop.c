@@ -95,7 +95,7 @@ static void clerk_send(struct shop_clerk *c)
         c->request.op = GROUP_TRANSACTION;
         c->request.n = 1;
         c->request.keys = &c->key;
-        c->request.evaluate = evaluate_write;
+        c->request.transaction.evaluate = evaluate_write;
     }
     group_submit(s->group, &c->request);
     sim_node_schedule_turn(s->node);

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 #include "proto/slot.h"
 
@@ -251,13 +251,14 @@ static bool copy_may_differ(const struct sim_table *t, unsigned id)
 /* Does the leader @s know of everything that has happened to the database, and has it acted on that? */
 static bool leader_is_informed(const struct sim_table *t, const struct sim_replica *s)
 {
-    const struct group *g = s->group;
+    const struct group_context *g = &s->group->context;
+    const struct invalidation *invalidation = &s->group->invalidation;
     const struct fake_content *content = &t->sim->db.content;
     return g->state.applied_index == t->sim->history.groups[s->index].newest && g->state.maps != NULL &&
            g->state.maps->generation == content->table.catalog.generation &&
            g->state.last_batch == content->fences[s->index].last_batch && list_empty(&t->notifications) &&
-           g->loads.n == 0 && list_empty(&g->loads.invalidated) && g->invalidation.n == 0 &&
-           !g->invalidation.sweeping && !g->invalidation.sweep_later;
+           g->loads.n == 0 && list_empty(&g->loads.invalidated) && invalidation->n == 0 &&
+           !invalidation->sweeping && !invalidation->sweep_later;
 }
 
 void sim_table_check_copies(struct sim_table *t)
@@ -267,9 +268,11 @@ void sim_table_check_copies(struct sim_table *t)
         if (s == NULL || copy_may_differ(t, id) || !leader_is_informed(t, s)) {
             continue;
         }
-        const struct state_entry *e = group_find_fresh(s->group, fake_user_key(id));
-        if (e != NULL && !state_entry_dirty(e) && !state_entry_restated(e) &&
-            overlay_find(&s->group->overlay, fake_user_key(id)) == NULL) {
+        struct key_lookup k;
+        key_lookup(&s->group->context, fake_user_key(id), VIEW_NEWEST, 0, &k);
+        const struct state_entry *e = k.entry;
+        if (k.state != KEY_NOT_LOADED && k.pending == NULL && !state_entry_dirty(e) &&
+            !state_entry_restated(e)) {
             struct fake_user copy = user_of_value(state_entry_value(e), state_entry_expires_at_ms(e));
             sim_table_check_copy(t, id, &copy);
         }

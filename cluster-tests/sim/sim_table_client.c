@@ -7,8 +7,7 @@
 #include <string.h>
 
 #include "cluster-tests/sim/sim_table.h"
-#include "node/group/group_internal.h"
-#include "node/group/requests/row_write.h"
+#include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"
@@ -49,7 +48,7 @@ static void observe_part(struct request_part *p, const struct map *map, const st
     const struct operation_effect *effect)
 {
     struct row_command *c = &p->command;
-    const struct proposal *open = p->request->group->overlay.open;
+    const struct proposal *open = p->request->group->context.overlay.open;
     p->proposal = open != NULL ? open->seq : 0;
     c->position = open != NULL ? open->n_writes : 0;
     c->saw = user_of_value(now->value, now->expires_at_ms);
@@ -67,14 +66,17 @@ static void observe_part(struct request_part *p, const struct map *map, const st
     }
 }
 
-/* The linker puts this in the place of row_write_operation: see sim_defects.c. */
-__typeof__(row_write_operation) __real_row_write_operation, __wrap_row_write_operation;
-enum status __wrap_row_write_operation(struct row_write *w, const struct operation *op,
-    const struct transaction_value *now, uint64_t stamp_ms, struct operation_effect *effect,
-    struct operation_result *result)
+/* The linker puts this in the place of operation_evaluate: see sim_defects.c. Only native updates of mapped
+ * keys have op->map. */
+__typeof__(operation_evaluate) __real_operation_evaluate, __wrap_operation_evaluate;
+enum status __wrap_operation_evaluate(const struct operation *op, const struct transaction_value *now,
+    uint64_t stamp_ms, struct operation_effect *effect, struct operation_result *result)
 {
-    enum status status = __real_row_write_operation(w, op, now, stamp_ms, effect, result);
-    observe_part(list_entry((void *)(uintptr_t)op->key.data, struct request_part, key), w->map, now, effect);
+    enum status status = __real_operation_evaluate(op, now, stamp_ms, effect, result);
+    if (op->map != NULL) {
+        observe_part(
+            list_entry((void *)(uintptr_t)op->key.data, struct request_part, key), op->map, now, effect);
+    }
     return status;
 }
 
@@ -130,7 +132,7 @@ static void check_answer(struct table_request *r, uint32_t i)
     if (c->wrote && r->request.index > row->acknowledged) {
         row->acknowledged = r->request.index;
     }
-    if (r->request.read_only && !r->request.stale) {
+    if (request_is_read_only(&r->request) && !r->request.stale) {
         sim_table_check_read(t, c, r->parts[i].acknowledged);
     }
     if (r->reads_back) {
@@ -190,12 +192,12 @@ static void proposal_free(struct table_proposal *p)
 void sim_table_proposed(const struct sim_replica *s, uint64_t index)
 {
     struct sim_table *t = s->node->sim->table;
-    struct proposal *open = s->group->overlay.open;
+    struct proposal *open = s->group->context.overlay.open;
     if (t == NULL || open == NULL) {
         return;
     }
     struct table_proposal *p = xmalloc(sizeof *p);
-    *p = (struct table_proposal){.group = s->index, .index = index, .term = s->group->term};
+    *p = (struct table_proposal){.group = s->index, .index = index, .term = s->group->context.term};
     list_push_back(&t->proposals, &p->link);
     list_for_each (it, next, &open->writers) {
         struct group_request *request = list_entry(it, struct group_request, link);
@@ -234,13 +236,17 @@ static struct table_request *request_create(struct sim_table *t, struct sim_repl
     r->group = s->group;
     r->request = (struct group_request){.op = op,
         .conn_id = FIRST_CONNECTION + sim_random(&t->sim->clock, CONNECTIONS),
-        .type = VALUE_HASH,
-        .read_only = true,
         .keys = r->keys,
-        .operations = r->operations,
         .results = op == GROUP_TRANSACTION ? NULL : r->results,
-        .evaluate = evaluate_transaction,
         .done = on_request_done};
+    if (op == GROUP_READ) {
+        r->request.read.type = VALUE_HASH;
+    } else if (op == GROUP_UPDATE) {
+        r->request.update.operations = r->operations;
+    } else {
+        r->request.transaction =
+            (struct group_transaction){.evaluate = evaluate_transaction, .read_only = true};
+    }
     return r;
 }
 
@@ -282,7 +288,9 @@ static void request_add(struct table_request *r, struct row_command c)
         encode_fields(&c, maps_find(group_state(r->group)->maps, key), &p->fields);
         op->value = buf_bytes(&p->fields);
     }
-    r->request.read_only = r->request.read_only && c.act == ROW_READ;
+    if (r->request.op == GROUP_TRANSACTION && c.act != ROW_READ) {
+        r->request.transaction.read_only = false;
+    }
 }
 
 static void request_submit(struct table_request *r, struct sim_replica *s)

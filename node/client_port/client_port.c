@@ -177,7 +177,7 @@ static void client_request_done(struct group_request *r)
     for (uint32_t i = 0; i < n; i++) {
         values[i] = r->results[i].value;
     }
-    if (r->scan != NULL) {
+    if (r->op == GROUP_SCAN) {
         buf_move(&scanned, &r->scan->keys);
     }
     rpc_reply(p->rpc, &response);
@@ -235,8 +235,8 @@ static void handle_read(
     }
     struct pending_request *p = pending_request_create(port, rpc, kind, GROUP_READ, n);
     p->r.stale = rpc->msg->stale;
-    p->r.inspect = kind == REQUEST_EXISTS || kind == REQUEST_INSPECT;
-    p->r.type = kind == REQUEST_HGET ? VALUE_HASH : VALUE_STRING;
+    p->r.read.inspect = kind == REQUEST_EXISTS || kind == REQUEST_INSPECT;
+    p->r.read.type = kind == REQUEST_HGET ? VALUE_HASH : VALUE_STRING;
     p->r.keys = keys;
     submit_client_request(p, group);
 }
@@ -344,13 +344,13 @@ static void submit_update(struct client_port *port, struct rpc_request *rpc, enu
         return;
     }
     struct pending_request *p = pending_request_create(port, rpc, kind, GROUP_UPDATE, n);
-    p->r.operations = operations;
-    p->r.level = msg->level == WBRPC__LEVEL__FLUSHED ? GROUP_FLUSHED : GROUP_REPLICATED;
+    p->r.update.operations = operations;
+    p->r.durability = msg->level == WBRPC__LEVEL__FLUSHED ? GROUP_FLUSHED : GROUP_REPLICATED;
     if (msg->once != NULL) {
-        p->r.session = msg->once->session;
-        p->r.sequence = msg->once->sequence;
-        p->r.first_awaited = msg->once->first_awaited;
-        p->r.retry = msg->once->retry;
+        p->r.update.session = msg->once->session;
+        p->r.update.sequence = msg->once->sequence;
+        p->r.update.first_awaited = msg->once->first_awaited;
+        p->r.update.retry = msg->once->retry;
         if (!client_port_own_sequence(port, rpc, &p->r)) {
             return;
         }

@@ -84,15 +84,15 @@ bool client_port_own_sequence(
     if (!access_has_users(port->access)) {
         return true;
     }
-    if (r->sequence >= UINT32_MAX) {
+    if (r->update.sequence >= UINT32_MAX) {
         client_port_answer(rpc, STATUS_SESSION_EXPIRED, "the session's sequences are used up: open another");
         return false;
     }
     struct bytes name = bytes_from_text(client_port_user(port, rpc)->name);
     uint64_t tag = bytes_equal(name, bytes_from_text(USER_DEFAULT)) ? 0 : bytes_hash(name, 0) | 1;
-    r->sequence |= tag << SESSION_TAG_SHIFT;
-    r->first_awaited |= tag << SESSION_TAG_SHIFT;
-    r->tagged = true;
+    r->update.sequence |= tag << SESSION_TAG_SHIFT;
+    r->update.first_awaited |= tag << SESSION_TAG_SHIFT;
+    r->update.tagged = true;
     return true;
 }
 

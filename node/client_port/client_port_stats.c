@@ -14,7 +14,7 @@ static const struct bytes *first_key(const struct group_request *r)
     if (r->op == GROUP_ADMIN) {
         return r->admin->n > 0 ? r->admin->keys : NULL;
     }
-    return r->op == GROUP_UPDATE ? &r->operations[0].key : r->keys;
+    return r->op == GROUP_UPDATE ? &r->update.operations[0].key : r->keys;
 }
 
 static void report_slow_request(

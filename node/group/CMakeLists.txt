@@ -1,12 +1,13 @@
-wb_core(group_core admin/group_admin.c admin/group_compare.c admin/group_level.c admin/group_members.c
-  admin/group_verify.c admin/upgrade.c database/group_aside.c database/group_batch.c database/group_expiry.c
-  database/group_flush.c database/group_invalidate.c database/group_load.c database/group_maps.c
-  database/group_reload.c database/group_resting.c database/group_retry.c database/loads.c gather.c group.c
-  group_apply.c group_change.c group_host.c overlay.c requests/column_text.c requests/cursors.c
-  requests/group_draft.c requests/group_keys.c requests/group_list.c requests/group_read.c
-  requests/group_request.c requests/group_transaction.c requests/group_update.c requests/group_waits.c
-  requests/key_spelling.c requests/operation.c requests/operation_hash.c requests/outcome.c
-  requests/row_write.c requests/write_set.c stamp.c)
+wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/upgrade.c
+  admin/verify.c database/aside.c database/database_reads.c database/expiry.c database/flush_driver.c
+  database/flush_due.c database/heartbeat.c database/invalidation.c database/loads.c
+  database/quarantine_retry.c database/read_through.c database/reload.c database/sent_batch.c group.c
+  group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
+  requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
+  requests/flush_waiters.c requests/key_spelling.c requests/native.c requests/open_entry.c
+  requests/operation.c requests/operation_hash.c requests/outcome.c requests/ready_queue.c
+  requests/request_order.c requests/request_queue.c requests/row_write.c requests/scan.c
+  requests/stopwatches.c requests/transaction.c requests/write_set.c stamp.c)
 target_link_libraries(group_core PUBLIC state_core flush_core)
 
 if(BUILD_TESTING)
@@ -14,10 +15,11 @@ if(BUILD_TESTING)
               test/group_fixture.c test/group_admin_test_help.c test/group_verify_test_help.c)
   target_link_libraries(group_test_help PUBLIC group_core PkgConfig::CMOCKA)
 endif()
-foreach(name overlay_test stamp_test upgrade_plan_test gather_test)
+foreach(name overlay_test stamp_test upgrade_plan_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_core)
 endforeach()
-foreach(name operation_expiry_test operation_model_test operation_test operation_hash_test outcome_test)
+foreach(name operation_expiry_test operation_model_test operation_test operation_hash_test outcome_test
+             commit_delay_test)
   wb_test(${name} SOURCES requests/test/${name}.c LIBS group_core)
 endforeach()
 foreach(name group_admin_test group_command_test group_expiry_test group_flush_rows_test group_flush_test
@@ -30,3 +32,4 @@ endforeach()
 wb_test(row_texts_pg_test SOURCES requests/test/row_texts_pg_test.c LIBS group_core pg_test_server LABELS
         database)
 wb_fuzz(requests/test/outcome_fuzz.c CORES group_core state_core flush_core proto_core)
+wb_no_circles(group_core)

@@ -1,529 +1,368 @@
-/* The life of a group and of its requests: submitting, waiting, finishing, deadlines; the turn, which drives
- * everything else; the start and the end of leadership. */
-#include "node/group/group.h"
-
-#include <stdarg.h>
-#include <stdio.h>
+/* Connects the parts of a group: creates them, gives each request and each event to its part, and drives them
+ * all in the turn. group_apply.c does the same for committed log entries. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "flush/flush_error.h"
-#include "node/group/group_internal.h"
+#include "node/group/database/database_reads.h"
+#include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/pb.h"
-
-/* libraft has at most 32 entries in flight to a follower, and slows down beyond that: leave space for
- * barriers and for the flush's commands. */
-enum { DEADLINE_CHECK_MS = 25, ENTRIES_IN_FLIGHT = 8 };
 
 struct group *group_create(const struct group_config *config, const struct group_env *env)
 {
-    struct group *g = xcalloc(1, sizeof *g);
-    g->config = *config;
-    g->env = *env;
-    if (g->config.entry_target_bytes == 0) {
-        g->config.entry_target_bytes = LIMIT_ENTRY_TARGET_BYTES;
-    }
-    if (g->config.entries_in_flight == 0) {
-        g->config.entries_in_flight = ENTRIES_IN_FLIGHT;
-    }
-    state_init(&g->state, config->hash_seed);
-    overlay_init(&g->overlay, config->hash_seed);
-    loads_init(&g->loads, config->hash_seed);
-    flush_session_init(&g->session, &config->flush, config->group, config->group_count, config->adopt,
-        config->random_seed, env->flusher, env->flusher_data);
-    arena_init(&g->apply_arena);
-    buf_init(&g->encode_buf);
-    buf_init(&g->outcome_buf);
-    list_init(&g->live);
-    list_init(&g->ready);
-    list_init(&g->ready_expensive);
-    list_init(&g->loading);
-    list_init(&g->paused);
-    list_init(&g->listing);
-    for (int i = 0; i < GROUP_BLOCKER_LISTS; i++) {
-        list_init(&g->blockers[i]);
-    }
-    list_init(&g->lease_next);
-    list_init(&g->lease_now);
-    list_init(&g->flush_waiters);
-    list_init(&g->admin_waiters);
-    return g;
+    struct group *group = xcalloc(1, sizeof *group);
+    struct group_context *g = &group->context;
+    struct request_queue *queue = &group->queue;
+    group_context_init(g, config, env);
+
+    request_queue_init(queue, g);
+    request_order_init(&group->order, queue);
+    flush_waiters_init(&group->flush_waiters, &g->state);
+    group->entry =
+        (struct open_entry){.context = g, .order = &group->order, .flush_waiters = &group->flush_waiters};
+    evaluator_init(&group->evaluator, &group->entry);
+    group->scans = (struct scans){.context = g, .queue = queue};
+
+    flush_driver_init(&group->flush, g);
+    group->read_through = (struct read_through){.context = g, .queue = queue, .entry = &group->entry};
+    group->reloads = (struct reloads){.context = g};
+    group->invalidation = (struct invalidation){.context = g};
+    group->expiry = (struct expiry){.entry = &group->entry};
+
+    group->cluster = (struct cluster_commands){.context = g};
+    group->compare = (struct replica_compare){.context = g};
+    group->admin = (struct admin){.context = g,
+        .queue = queue,
+        .retries = &group->flush.retries,
+        .cluster = &group->cluster,
+        .verifier = {.context = g, .queue = queue}};
+    arena_init(&group->apply_arena);
+    return group;
 }
 
-void group_destroy(struct group *g)
+void group_destroy(struct group *group)
 {
-    group_cancel_loads(g);
-    list_for_each (it, next, &g->paused) {
-        group_finish(g, list_entry(it, struct group_request, link), STATUS_SHUTTING_DOWN, NULL);
-    }
-    CHECK(!g->leader_ready && list_empty(&g->live));
-    flush_session_stop(&g->session);
-    flush_session_deinit(&g->session);
-    group_batch_deinit(&g->batch);
-    free(g->aside.last_batches);
-    loads_deinit(&g->loads);
-    group_invalidation_deinit(g);
-    overlay_deinit(&g->overlay);
-    state_deinit(&g->state);
-    arena_deinit(&g->apply_arena);
-    buf_deinit(&g->encode_buf);
-    buf_deinit(&g->outcome_buf);
-    free(g);
+    CHECK(!group->context.leader_ready);
+    request_queue_deinit(&group->queue);
+    evaluator_deinit(&group->evaluator);
+    flush_driver_deinit(&group->flush);
+    invalidation_deinit(&group->invalidation);
+    group_context_deinit(&group->context);
+    arena_deinit(&group->apply_arena);
+    free(group);
 }
 
-/* ---- The states of a request ---- */
+/* ---- Requests ---- */
 
-void group_move(struct group_request *r, enum request_where where, struct list *list)
+void group_submit(struct group *group, struct group_request *request)
 {
-    group_set_where(r, where);
-    list_remove(&r->link);
-    list_push_back(list, &r->link);
+    group_wake(&group->context);
+    request_queue_submit(&group->queue, request);
 }
 
-void group_explain_refusal(struct group_request *r, const char *format, ...)
+/* Refuse @r, which needs a leader, with the reason why this node does not serve. */
+static void refuse_unserved(const struct group_context *g, struct group_request *r)
 {
-    va_list args;
-    va_start(args, format);
-    r->refusal = xrealloc(r->refusal, LIMIT_REFUSAL_BYTES + 1);
-    vsnprintf(r->refusal, LIMIT_REFUSAL_BYTES + 1, format, args);
-    va_end(args);
-}
-
-void group_finish(struct group *g, struct group_request *r, enum status status, const char *message)
-{
-    group_set_where(r, AT_READY);
-    list_remove(&r->link);
-    list_remove(&r->live);
-    list_remove(&r->blockers);
-    loads_forget_request(r);
-    group_drop_added_keys(g, r);
-    if (status != STATUS_OK && status != STATUS_NOT_FLUSHED && status != STATUS_CONDITION_FAILED &&
-        status != STATUS_QUARANTINED) {
-        group_clear_results(r);
-    }
-    char *refusal = r->refusal; /* `done` may free @r */
-    r->status = status;
-    r->message = status == STATUS_INVALID && message == NULL ? refusal : message;
-    if (status == STATUS_UNAVAILABLE || status == STATUS_OVERLOADED) {
-        r->retry_after_ms = status == STATUS_OVERLOADED ? g->config.flush.age_ms / 4 + 10 : 50;
-    }
-    r->done(r);
-    free(refusal);
-}
-
-void group_submit(struct group *g, struct group_request *r)
-{
-    group_wake(g);
-    r->group = g;
-    r->where = AT_READY;
-    r->status = STATUS_OK;
-    r->message = NULL;
-    r->refusal = NULL;
-    r->added = NULL;
-    r->index = 0;
-    r->retry_after_ms = 0;
-    r->age_ms = 0;
-    r->answered = false;
-    r->loaded = false;
-    r->missed = false;
-    r->load_for_order = false;
-    r->lease_proved = false;
-    r->refused = false;
-    list_init(&r->link);
-    list_init(&r->load_waits);
-    list_init(&r->blockers);
-    r->number = ++g->last_number;
-    list_push_back(&g->live, &r->live);
-    group_move(r, AT_READY, &g->ready);
-}
-
-void group_wake_at(struct group *g, uint64_t at_ms)
-{
-    if (at_ms < g->wake_ms) {
-        g->wake_ms = at_ms;
+    const char *error = group_flush_error(g);
+    if (!g->leader_ready) {
+        request_abort(r, STATUS_NOT_LEADER, NULL);
+    } else if (error == NULL) {
+        request_abort(r, STATUS_UNAVAILABLE, "the cluster is being set up in the database");
+    } else {
+        /* The error's class decides, not the session's state: a halted session inspects the database again
+         * and again, and keeps its error meanwhile. */
+        request_abort(
+            r, g->flush.last_error.class == FLUSH_ERROR_HALT ? STATUS_HALTED : STATUS_UNAVAILABLE, error);
     }
 }
 
-void group_wait_flush(struct group *g, struct group_request *r, uint64_t index)
+/* Send the answer that @r has had since an earlier evaluation, if the lease allows. */
+static void send_held_answer(struct group *group, struct group_request *r)
 {
-    r->flush_index = index;
-    if (index > g->flush_upto) {
-        g->flush_upto = index;
-    }
-    group_move(r, AT_WAIT_FLUSH, &g->flush_waiters); /* answered in this turn if nothing is dirty */
-}
-
-/* Fail @r, which waits for the flush: its write is replicated, but may not be in the database. */
-static void request_fail_not_flushed(struct group *g, struct group_request *r)
-{
-    if (r->op == GROUP_WAIT) {
-        r->index = state_flushed_index(&g->state);
-    }
-    group_finish(g, r, STATUS_NOT_FLUSHED,
-        g->state.control.paused ? "the flush is paused: `wbclient flush resume` continues it"
-        : g->session.last_error.message[0] != '\0' ? g->session.last_error.message
-                                                   : NULL);
-}
-
-/* Fail @r: its deadline has passed. A write in the log becomes UNKNOWN. */
-static void request_time_out(struct group *g, struct group_request *r)
-{
-    if (r->op == GROUP_ADMIN) {
-        group_admin_end(g, r, STATUS_TIMEOUT, "the group did not answer in time");
-        return;
-    }
-    switch ((enum request_where)r->where) {
-    case AT_WAIT_APPLY:
-        group_finish(
-            g, r, STATUS_UNKNOWN, "no quorum acknowledged the write in time; it may still be executed");
-        return;
-    case AT_WAIT_FLUSH:
-        request_fail_not_flushed(g, r);
-        return;
-    case AT_WAIT_LOAD:
-        group_finish(g, r, STATUS_TIMEOUT, "the database did not answer in time");
-        return;
-    case AT_PAUSED:
-        group_resume(r); /* those behind it */
-        group_finish(g, r, STATUS_TIMEOUT, group_paused_too_long);
-        return;
-    default:
-        group_finish(g, r, STATUS_TIMEOUT, "the group did not answer in time");
-    }
-}
-
-static void check_deadlines(struct group *g)
-{
-    if (list_empty(&g->live)) {
-        return;
-    }
-    if (g->now_ms >= g->deadline_check_at_ms) {
-        g->deadline_check_at_ms = g->now_ms + DEADLINE_CHECK_MS;
-        list_for_each (it, next, &g->live) {
-            struct group_request *r = list_entry(it, struct group_request, live);
-            if (r->deadline_ms != 0 && r->deadline_ms <= g->now_ms) {
-                request_time_out(g, r);
-            }
+    /* After a barrier, thousands of reads can be due at once. Their values count as the turn's work. */
+    for (uint32_t i = 0; r->op == GROUP_READ && i < r->n; i++) {
+        if (r->results[i].value != NULL) {
+            group->queue.ready.turn_work += r->results[i].value->len;
         }
     }
-    group_wake_at(g, g->deadline_check_at_ms);
+    if (!request_waits_for_lease(r)) {
+        request_finish(r, r->status, r->message);
+    }
 }
 
-/* ---- Proposing ---- */
-
-uint64_t group_stamp(struct group *g)
+static enum evaluated evaluate_request(void *data, struct group_request *r)
 {
-    return stamp_now(&g->stamps, g->now_ms, g->wall_ms);
-}
-
-enum status group_propose_entry(
-    struct group *g, Wblog__Entry *entry, uint64_t seq, bool essential, uint64_t *index)
-{
-    entry->node_id = g->config.node_id;
-    entry->term = g->term;
-    entry->proposal = seq;
-    entry->stamp_ms = group_stamp(g);
-    buf_clear(&g->encode_buf);
-    log_entry_encode(entry, &g->encode_buf);
-    enum status status = g->env.propose(g->env.data, buf_bytes(&g->encode_buf), essential, index);
-    if (status == STATUS_OK) {
-        group_change_note_proposed(g, entry, *index);
+    struct group *group = data;
+    struct group_context *g = &group->context;
+    if (group_requests_are_held(g)) {
+        return NO_ROOM;
     }
-    if (g->encode_buf.cap > 4 * LIMIT_ENTRY_TARGET_BYTES) {
-        buf_deinit(&g->encode_buf);
+    list_remove(&r->blocking); /* it becomes a blocker again if it must wait again */
+    bool needs_leader = !r->stale || !(request_is_read_only(r) || r->op == GROUP_SCAN);
+    if (needs_leader && !group_serves(g)) {
+        refuse_unserved(g, r);
+        return EVALUATED;
     }
-    return status;
+    if (r->progress.answered) {
+        send_held_answer(group, r);
+        return EVALUATED;
+    }
+    switch (r->op) {
+    case GROUP_READ:
+    case GROUP_UPDATE:
+    case GROUP_TRANSACTION:
+        return evaluator_run(&group->evaluator, r);
+    case GROUP_OPEN_SESSION:
+        return open_entry_add_session(&group->entry, r);
+    case GROUP_SCAN:
+        scans_evaluate(&group->scans, r);
+        break;
+    case GROUP_WAIT:
+        flush_waiters_evaluate(&group->flush_waiters, r);
+        break;
+    case GROUP_ADMIN:
+        admin_evaluate(&group->admin, r);
+        break;
+    }
+    return EVALUATED;
 }
 
 /* ---- The turn ---- */
 
-/* Propose a barrier for the answers that were computed before. Later ones use the lease that it renews. */
-static void propose_barrier(struct group *g)
+/* The limits of sessions and of the retention are replicated, so that all replicas drop the same results and
+ * keys. A new leader proposes those of its configuration, unless the log has them already. */
+static void propose_limits(struct group *group)
 {
-    if (g->barrier_pending || (list_empty(&g->lease_next) && !g->barrier_wanted) || !g->leader_ready) {
-        return;
-    }
-    g->barrier_wanted = false;
-    if (group_lease_proves_reads(g)) {
-        list_for_each (it, next, &g->lease_next) {
-            group_move(list_entry(it, struct group_request, link), AT_READY, &g->ready);
-        }
-        group_wake_at(g, g->now_ms); /* there may be no other event soon */
-        return;
-    }
-    uint64_t token = g->barrier_token + 1;
-    if (g->env.barrier(g->env.data, token) != STATUS_OK) {
-        return;
-    }
-    g->barrier_token = token;
-    g->barrier_pending = true;
-    list_splice_back(&g->lease_now, &g->lease_next);
-}
-
-void group_on_barrier(struct group *g, uint64_t token)
-{
-    group_wake(g);
-    if (!g->leader_ready || token != g->barrier_token) {
-        return;
-    }
-    g->barrier_pending = false;
-    struct list *node;
-    while ((node = list_pop_front(&g->lease_now)) != NULL) {
-        struct group_request *r = list_entry(node, struct group_request, link);
-        r->lease_proved = true; /* it committed in our term after the read: we still led then */
-        group_move(r, AT_READY, &g->ready);
-    }
-}
-
-/* Find a write of @r that the database refuses; NULL: there is none. Set *@again if the key will be retried,
- * with what was written since. */
-static const struct state_quarantine *request_find_refused(
-    const struct group *g, const struct group_request *r, bool *again)
-{
-    if (r->op != GROUP_UPDATE || g->state.quarantined == 0) {
-        return NULL;
-    }
-    const struct state_quarantine *refused = NULL;
-    *again = false;
-    for (uint32_t i = 0; i < r->n; i++) {
-        const struct state_entry *e = state_find(&g->state, r->operations[i].key);
-        if (e != NULL && state_entry_quarantine(e) != NULL) {
-            refused = state_entry_quarantine(e);
-            *again = *again || state_entry_batch(e) != NULL || refused->refused_version != e->version;
-        }
-    }
-    return refused;
-}
-
-/* Is a write set aside that @r waits for? An update waits only for its own keys. */
-static bool request_waits_for_aside(const struct group *g, const struct group_request *r)
-{
-    if (r->flush_index <= state_flushed_index(&g->state)) {
-        return false;
-    }
-    for (uint32_t i = 0; r->op == GROUP_UPDATE && i < r->n; i++) {
-        const struct state_entry *e = state_find(&g->state, r->operations[i].key);
-        if (e != NULL && state_entry_aside(e) != NULL && e->pin->aside->first_dirty <= r->flush_index) {
-            return true;
-        }
-    }
-    return r->op != GROUP_UPDATE;
-}
-
-static void answer_flush_waiters(struct group *g)
-{
-    if (list_empty(&g->flush_waiters)) {
-        return;
-    }
-    uint64_t flushed = state_flushed_index(&g->state), passed = state_passed_index(&g->state);
-    uint64_t upto = 0;
-    list_for_each (it, next, &g->flush_waiters) {
-        struct group_request *r = list_entry(it, struct group_request, link);
-        if (r->flush_index <= passed) {
-            if ((r->refused && r->refused_changes == g->state.quarantine_changes) ||
-                request_waits_for_aside(g, r)) {
-                continue;
-            }
-            bool again = false;
-            const struct state_quarantine *refused = request_find_refused(g, r, &again);
-            r->refused = again;
-            r->refused_changes = g->state.quarantine_changes;
-            if (again) {
-                continue; /* checked again when the quarantine changes; the deadline ends it */
-            }
-            r->index = r->op == GROUP_WAIT ? flushed : r->index;
-            group_finish(g, r, refused == NULL ? STATUS_OK : STATUS_QUARANTINED,
-                refused == NULL ? NULL : refused->message);
-        } else if (r->flush_index > upto) {
-            upto = r->flush_index;
-        }
-    }
-    g->flush_upto = upto;
-}
-
-/* Does the log have the limits of this node's configuration? They are replicated so that all replicas forget
- * the same. */
-static bool limits_are_set(const struct group *g)
-{
+    struct group_context *g = &group->context;
+    const struct group_config *c = &g->config;
     const struct state *s = &g->state;
-    return s->sessions.limits_set && s->sessions.sessions_max == g->config.sessions_max &&
-           s->sessions.bytes_max == g->config.session_bytes_max && s->retention_set &&
-           s->retention_ms == g->config.retention_ms && s->retention_bytes == g->config.retention_bytes;
-}
-
-static void propose_limits(struct group *g)
-{
-    enum status status;
-    const char *message;
-    if (g->limits_proposed || g->config.sessions_max == 0 || !group_serves(g, &status, &message) ||
-        limits_are_set(g)) {
+    if (group->limits_proposed || c->sessions_max == 0 || !group_serves(g)) {
+        return;
+    }
+    if (s->sessions.limits_set && s->sessions.sessions_max == c->sessions_max &&
+        s->sessions.bytes_max == c->session_bytes_max && s->retention_set &&
+        s->retention_ms == c->retention_ms && s->retention_bytes == c->retention_bytes) {
         return;
     }
     Wblog__Limits limits = WBLOG__LIMITS__INIT;
     limits.has_retention_ms = limits.has_retention_bytes = 1;
-    limits.retention_ms = g->config.retention_ms;
-    limits.retention_bytes = g->config.retention_bytes;
-    limits.sessions_max = g->config.sessions_max;
-    limits.session_bytes_max = g->config.session_bytes_max;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    entry.command_case = WBLOG__ENTRY__COMMAND_LIMITS;
-    entry.limits = &limits;
-    uint64_t index;
-    g->limits_proposed = group_propose_entry(g, &entry, 0, true, &index) == STATUS_OK;
+    limits.retention_ms = c->retention_ms;
+    limits.retention_bytes = c->retention_bytes;
+    limits.sessions_max = c->sessions_max;
+    limits.session_bytes_max = c->session_bytes_max;
+    group->limits_proposed =
+        group_propose(g, LOG_COMMAND(LIMITS, limits, &limits), LOG_ESSENTIAL, NULL) == STATUS_OK;
 }
 
-static void propose_when_gathered(struct group *g)
+uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
 {
-    const struct proposal *open = g->overlay.open;
-    if (open == NULL || proposal_empty(open) || g->overlay.in_flight_count > 0) {
-        return;
-    }
-    uint64_t until_ms =
-        gather_until_ms(&g->gather, open->clients, open->n_writes, g->now_ms, g->config.gather_ms);
-    if (until_ms != 0) {
-        group_wake_at(g, until_ms);
-    } else {
-        group_propose_open(g);
-    }
-}
-
-uint64_t group_turn(struct group *g, uint64_t now_ms, uint64_t wall_ms)
-{
+    struct group_context *g = &group->context;
+    struct request_queue *queue = &group->queue;
     g->now_ms = now_ms;
     g->wall_ms = wall_ms;
     g->wake_ms = UINT64_MAX;
-    g->stopwatches.fresh = false;
+    queue->stopwatches.fresh = false;
     if (!g->leader_ready) {
-        flush_session_stop(&g->session);
+        flush_session_stop(&g->flush);
     }
-    propose_limits(g);
-    group_drop_outdated(g);
-    group_evaluate_ready(g);
-    if (!g->config.flush_only && !group_writes_are_held(g)) {
-        group_drive_expiry(g);
-        group_start_reloads(g);
+    propose_limits(group);
+    invalidation_drop_outdated(&group->invalidation);
+
+    ready_queue_run(&queue->ready, g, evaluate_request, group);
+    if (!g->config.flush_only && !group_requests_are_held(g)) {
+        expiry_turn(&group->expiry);
+        reloads_start(&group->reloads);
     }
-    propose_when_gathered(g);
-    propose_barrier(g);
-    group_send_loads(g);
-    answer_flush_waiters(g);
-    group_drive_flush(g);
-    group_drive_state_check(g);
-    check_deadlines(g);
-    if (group_has_ready(g)) {
-        group_wake_at(g, now_ms + 1);
+    open_entry_propose_when_due(&group->entry);
+    request_queue_propose_barrier(queue);
+    invalidation_turn(&group->invalidation);
+    read_through_turn(&group->read_through);
+
+    flush_waiters_answer(&group->flush_waiters);
+    flush_driver_turn(&group->flush, group->flush_waiters.upto_index);
+    if (group->flush.needs_lease) {
+        request_queue_want_barrier(queue); /* an idle group has nothing else that renews its lease */
     }
-    group_stopwatches_end_turn(g);
+    replica_compare_turn(&group->compare);
+    request_queue_end_turn(queue);
     return g->wake_ms;
 }
 
-/* ---- Snapshots ---- */
+/* ---- Events of the replica ---- */
 
-enum status group_on_restore(struct group *g, struct bytes snapshot)
+void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
 {
-    group_on_leader_ended(g);
-    group_cancel_loads(g);
+    struct group_context *g = &group->context;
+    group_wake(g);
+    CHECK(!g->leader_ready);
+    flush_session_stop(&g->flush); /* in case there was no turn since the last leadership */
+    /* The loads of a follower accept a database that has only the batches that the follower knew. */
+    request_queue_cancel_loads(&group->queue);
+    g->leader_ready = true;
+    g->term = term;
+    g->now_ms = now_ms;
+    group->limits_proposed = false;
+    flush_driver_on_leader_ready(&group->flush);
+}
+
+void group_on_leader_ended(struct group *group)
+{
+    struct group_context *g = &group->context;
+    group_wake(g);
+    if (!g->leader_ready) {
+        return;
+    }
+    g->leader_ready = false;
+    flush_driver_on_leader_ended(&group->flush);
+    if (g->overlay.open != NULL) { /* it was never proposed, so its writes are certainly not executed */
+        list_for_each (it, next, &g->overlay.open->writers) {
+            request_finish(list_entry(it, struct group_request, link), STATUS_NOT_LEADER, NULL);
+        }
+    }
+    request_queue_on_leader_ended(&group->queue);
+    struct proposal *p;
+    while ((p = overlay_abandon(&g->overlay)) != NULL) {
+        proposal_destroy(p);
+    }
+    group->flush_waiters.upto_index = 0;
+}
+
+void group_on_barrier(struct group *group, uint64_t token)
+{
+    group_wake(&group->context);
+    request_queue_on_barrier(&group->queue, token);
+}
+
+enum status group_on_restore(struct group *group, struct bytes snapshot)
+{
+    struct group_context *g = &group->context;
+    group_on_leader_ended(group);
+    request_queue_cancel_loads(&group->queue);
     enum status status = state_restore(&g->state, snapshot);
-    g->tables.changes++;
+    g->maps_changes++;
     if (status == STATUS_OK) {
         stamp_observe(&g->stamps, g->state.stamp_ms, 0, true);
     }
     return status;
 }
 
-/* ---- Leadership ---- */
+/* ---- Events of the database ---- */
 
-void group_on_leader_ready(struct group *g, uint64_t term, uint64_t now_ms)
+static void group_on_loaded(void *data, uint64_t token, const struct load_result *result)
 {
-    group_wake(g);
-    CHECK(!g->leader_ready);
-    flush_session_stop(&g->session); /* in case there was no turn since the last leadership */
-    /* a follower compares the database with an older batch than a leader must */
-    group_cancel_loads(g);
-    uint8_t new_cluster_id[CLUSTER_ID_BYTES];
-    g->leader_ready = true;
-    g->limits_proposed = false;
-    g->flush_pending = 0;
-    g->term = term;
-    g->now_ms = now_ms;
-    g->env.random(g->env.data, new_cluster_id, sizeof new_cluster_id);
-    flush_session_start(&g->session, term, new_cluster_id, now_ms);
+    struct group *group = data;
+    group_wake(&group->context);
+    if ((token & VERIFY_TOKEN) != 0) {
+        verifier_on_loaded(&group->admin.verifier, token, result);
+    } else if ((token & LISTING_TOKEN) != 0) {
+        scans_on_page(&group->scans, token, result);
+    } else {
+        read_through_on_loaded(&group->read_through, token, result);
+    }
 }
 
-void group_on_leader_ended(struct group *g)
+static void group_on_load_failed(void *data, uint64_t token, const struct flush_error *error)
 {
-    group_wake(g);
-    if (!g->leader_ready) {
-        return;
+    struct group *group = data;
+    group_wake(&group->context);
+    if ((token & VERIFY_TOKEN) != 0) {
+        verifier_on_failed(&group->admin.verifier, token, error);
+    } else if ((token & LISTING_TOKEN) != 0) {
+        scans_on_page_failed(&group->scans, token, error);
+    } else {
+        read_through_on_failed(&group->read_through, token, error);
     }
-    /* The next turn stops the flush session: an event that has arrived still counts. */
-    g->leader_ready = false;
-    group_retry_end(g);
-    if (g->overlay.open != NULL) { /* never proposed, so certainly not executed */
-        list_for_each (it, next, &g->overlay.open->writers) {
-            group_finish(g, list_entry(it, struct group_request, link), STATUS_NOT_LEADER, NULL);
-        }
-    }
-    list_for_each (it, next, &g->live) {
-        struct group_request *r = list_entry(it, struct group_request, live);
-        if (r->where == AT_WAIT_APPLY) {
-            group_finish(g, r, STATUS_UNKNOWN,
-                "leadership ended before the write was acknowledged; it may still be executed");
-        } else if (r->where == AT_WAIT_FLUSH && r->op == GROUP_UPDATE) {
-            request_fail_not_flushed(g, r);
-        } else if (r->op == GROUP_ADMIN && r->where != AT_READY) {
-            group_admin_end(g, r, STATUS_NOT_LEADER, NULL);
-        } else if (r->where != AT_READY && r->where != AT_WAIT_LOAD) {
-            group_finish(g, r, STATUS_NOT_LEADER, NULL);
-        }
-    }
-    struct proposal *p;
-    while ((p = overlay_abandon(&g->overlay)) != NULL) {
-        proposal_destroy(p);
-    }
-    group_cancel_loads(g);
-    g->barrier_pending = false;
-    g->barrier_token++; /* ignore a barrier of the old term */
-    g->flush_upto = 0;
 }
 
-/* ---- Memory ---- */
+static void group_on_expired_found(void *data, uint64_t token, const struct bytes *keys, uint32_t n)
+{
+    struct group *group = data;
+    expiry_search_on_found(&group->host->expiry_search, keys, n);
+}
 
-uint64_t group_memory(const struct group *g)
+const struct loader_events group_loader_events = {
+    .loaded = group_on_loaded, .load_failed = group_on_load_failed, .expired_found = group_on_expired_found};
+
+void group_set_flusher(struct group *group, void *flusher_data)
+{
+    CHECK(!group->context.leader_ready);
+    group->context.flush.flusher_data = flusher_data;
+}
+
+const struct flusher_events *group_flusher_events(void)
+{
+    return &flush_session_events;
+}
+
+void *group_flusher_events_data(struct group *group)
+{
+    return &group->context.flush;
+}
+
+void group_invalidate_key(struct group *group, struct bytes key)
+{
+    invalidation_add_key(&group->invalidation, key);
+}
+
+void group_invalidate_all(struct group *group)
+{
+    invalidation_add_all(&group->invalidation);
+}
+
+/* ---- Calls of the node ---- */
+
+void group_raise_level(struct group *group, uint32_t level)
+{
+    cluster_commands_raise_level(&group->cluster, level);
+}
+
+void group_propose_members(struct group *group, const struct members *next)
+{
+    cluster_commands_offer_members(&group->cluster, next);
+}
+
+void group_retry_all(struct group *group)
+{
+    quarantine_retries_force(&group->flush.retries);
+}
+
+void group_advance_clock(struct group *group, uint64_t now_ms, uint64_t wall_ms)
+{
+    group_wake(&group->context);
+    stamp_advance(&group->context.stamps, now_ms, wall_ms);
+}
+
+uint64_t group_memory(const struct group *group)
 {
     enum { LOAD_BYTES = 256 };
+    const struct group_context *g = &group->context;
     return g->state.bytes + g->state.sessions.bytes + g->overlay.bytes + (uint64_t)g->loads.n * LOAD_BYTES;
 }
 
-void group_evict(struct group *g, uint64_t bytes)
+void group_count_memory(struct group *group)
 {
-    g->evicted += state_evict(&g->state, bytes);
-    group_count_memory(g);
+    if (group->host != NULL) {
+        group->host->memory -= group->memory_counted;
+        group->memory_counted = group_memory(group);
+        group->host->memory += group->memory_counted;
+    }
+}
+
+void group_evict(struct group *group, uint64_t bytes)
+{
+    group->evicted += state_evict(&group->context.state, bytes);
+    group_count_memory(group);
 }
 
 /* ---- Queries ---- */
 
-bool group_identity(const struct group *g, struct flush_identity *out)
+void group_info(const struct group *group, uint64_t now_ms, struct group_info *out)
 {
-    const struct state *s = &g->state;
-    if (!s->born || !s->claimed) {
-        return false;
-    }
-    out->group = g->config.group;
-    out->group_count = s->group_count;
-    out->version_base = s->version_base;
-    memcpy(out->cluster_id, s->cluster_id, CLUSTER_ID_BYTES);
-    return true;
-}
-
-void group_info(const struct group *g, uint64_t now_ms, struct group_info *out)
-{
+    const struct group_context *g = &group->context;
     const struct state *s = &g->state;
     uint64_t oldest = state_oldest_dirty_stamp_ms(s);
     uint64_t stamp = stamp_uncorrected(&g->stamps, now_ms);
-    const struct flush_error *error = &g->session.last_error;
+    const struct flush_error *error = &g->flush.last_error;
     *out = (struct group_info){
         .leader_ready = g->leader_ready,
         .born = s->born,
@@ -537,13 +376,10 @@ void group_info(const struct group *g, uint64_t now_ms, struct group_info *out)
         .batches_in_flight = s->batch_count,
         .entries = s->entries,
         .bytes = s->bytes,
-        .flush_state = flush_session_state_name(g->session.state),
+        .flush_state = flush_session_state_name(g->flush.state),
         .flush_error = error->message,
-        .flush_error_class = error->message[0] == '\0' ? "" : flush_error_class_name(error->class),
-        .flush_error_sqlstate = error->message[0] == '\0' ? "" : error->sqlstate,
-        .flush_error_ms = error->message[0] == '\0' || now_ms < g->session.error_since_ms
-                              ? 0
-                              : now_ms - g->session.error_since_ms,
+        .flush_error_class = "",
+        .flush_error_sqlstate = "",
         .settings = group_flush_settings(g),
         .rows_per_second = s->control.has_rows_per_second ? s->control.rows_per_second : 0,
         .paused = s->control.paused,
@@ -555,70 +391,77 @@ void group_info(const struct group *g, uint64_t now_ms, struct group_info *out)
         .rewinds = s->rewinds,
         .lost = s->lost,
         .lost_ms = s->lost == 0 || stamp < s->lost_stamp_ms ? 0 : stamp - s->lost_stamp_ms,
-        .fresh_as_of_us = g->leader_ready ? g->session.published_us : 0,
-        .rows_flushed = g->rows_flushed,
-        .batches_flushed = g->batches_flushed,
-        .writes_applied = g->writes_applied,
-        .loads = g->load_selects,
-        .hits = g->hits,
-        .misses = g->misses,
-        .flush_failures = g->session.failures,
-        .fenced = g->session.fenced_count,
-        .epoch = g->session.epoch,
-        .evicted = g->evicted,
-        .expired = g->expired,
+        .fresh_as_of_us = g->leader_ready ? g->flush.published_us : 0,
+        .rows_flushed = group->flush.rows_flushed,
+        .batches_flushed = group->flush.batches_flushed,
+        .writes_applied = group->writes_applied,
+        .loads = group->read_through.selects,
+        .hits = group->evaluator.hits,
+        .misses = group->order.misses,
+        .flush_failures = g->flush.failures,
+        .fenced = g->flush.fenced_count,
+        .epoch = g->flush.epoch,
+        .evicted = group->evicted,
+        .expired = group->entry.expired,
         .expiring = s->expiring_n,
         .sessions = s->sessions.count,
         .session_results = s->sessions.result_count,
         .session_bytes = s->sessions.bytes,
         .clean_bytes = s->clean_bytes,
     };
+    if (group_flush_error(g) != NULL) {
+        out->flush_error_class = flush_error_class_name(error->class);
+        out->flush_error_sqlstate = error->sqlstate;
+        out->flush_error_ms = now_ms > g->flush.error_since_ms ? now_ms - g->flush.error_since_ms : 0;
+    }
 }
 
-void group_advance_clock(struct group *g, uint64_t now_ms, uint64_t wall_ms)
+bool group_identity(const struct group *group, struct flush_identity *out)
 {
-    group_wake(g);
-    stamp_advance(&g->stamps, now_ms, wall_ms);
+    return group_claimed_identity(&group->context, out);
 }
 
-bool group_clock_is_off(const struct group *g, uint64_t now_ms, uint64_t wall_ms, int64_t *offset_ms)
+bool group_clock_is_off(const struct group *group, uint64_t now_ms, uint64_t wall_ms, int64_t *offset_ms)
 {
-    *offset_ms = stamp_offset_ms(&g->stamps, now_ms, wall_ms);
-    return g->stamps.live && (*offset_ms > STAMP_BOUND_MS || *offset_ms < -STAMP_BOUND_MS);
+    const struct stamp_clock *stamps = &group->context.stamps;
+    *offset_ms = stamp_offset_ms(stamps, now_ms, wall_ms);
+    return stamps->live && (*offset_ms > STAMP_BOUND_MS || *offset_ms < -STAMP_BOUND_MS);
 }
 
-bool group_flushes(const struct group *g)
+int group_schema_version(const struct group *group, uint64_t *epoch)
 {
-    return g->session.state == FLUSH_ACTIVE;
+    const struct flush_session *s = &group->context.flush;
+    *epoch = s->state == FLUSH_RESTING ? s->rest.epoch : s->epoch;
+    return s->schema_version;
 }
 
-bool group_budget_is_short(const struct group *g)
+bool group_upgrade_is_urgent(const struct group *group)
 {
+    return cluster_commands_upgrade_is_urgent(&group->cluster);
+}
+
+const struct group_comparison *group_comparison(const struct group *group)
+{
+    return &group->compare.last;
+}
+
+bool group_flushes(const struct group *group)
+{
+    return group->context.flush.state == FLUSH_ACTIVE;
+}
+
+bool group_budget_is_short(const struct group *group)
+{
+    const struct group_context *g = &group->context;
     return group_over_budget(g, g->config.dirty_bytes_max / 4, g->config.dirty_entries_max / 4);
 }
 
-bool group_leads(const struct group *g)
+bool group_leads(const struct group *group)
 {
-    return g->leader_ready;
+    return group->context.leader_ready;
 }
 
-const struct state *group_state(const struct group *g)
+const struct state *group_state(const struct group *group)
 {
-    return &g->state;
-}
-
-void group_set_flusher(struct group *g, void *flusher_data)
-{
-    CHECK(!g->leader_ready);
-    g->session.flusher_data = flusher_data;
-}
-
-const struct flusher_events *group_flusher_events(void)
-{
-    return &flush_session_events;
-}
-
-void *group_flusher_events_data(struct group *g)
-{
-    return &g->session;
+    return &group->context.state;
 }

@@ -1,11 +1,14 @@
-/* Applies committed log entries to the cache state, on every replica, and answers those of our requests whose
- * writes or commands they contain. */
-#include "flush/flush_session.h"
-#include "node/group/group_internal.h"
+/* Applies committed log entries to the cache state, on every replica. On the leader that proposed an entry,
+ * it also tells the part that waits for it, such as the requests with writes in the entry. */
+#include <string.h>
+
+#include "node/group/group_private.h"
+#include "node/state/state_order.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
 
-static bool entry_is_ours(const struct group *g, const Wblog__Entry *entry)
+/* Did this node propose @entry in its present leadership? */
+static bool entry_is_ours(const struct group_context *g, const Wblog__Entry *entry)
 {
     return g->leader_ready && entry->node_id == g->config.node_id && entry->term == g->term;
 }
@@ -22,7 +25,8 @@ static void apply_sessions(struct state *s, uint64_t index, const Wblog__Writes 
     }
 }
 
-/* Prefetch the entries of the writes from the @i'th on, and the values of @ours. */
+/* Prefetch the entries of the writes from the @i'th on, and the values of @ours, the pending write for the
+ * @i'th (NULL on a follower). */
 static void prefetch_written(
     const struct state *s, const Wblog__Writes *writes, uint32_t i, const struct pending_write *ours)
 {
@@ -38,13 +42,14 @@ static void prefetch_written(
     state_fetch(s, keys, n);
 }
 
-static void apply_writes(struct group *g, uint64_t index, const Wblog__Entry *entry)
+static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry *entry)
 {
+    struct group_context *g = &group->context;
     struct proposal *p = NULL;
     if (entry_is_ours(g, entry)) {
         p = overlay_applied(&g->overlay, entry->proposal);
-        /* NULL: it was proposed before leadership ended and began again in this term; its requests got
-         * UNKNOWN. */
+        /* NULL: since the entry was proposed, leadership has ended and begun again in the same term. Its
+         * requests have got UNKNOWN. */
         CHECK(p == NULL || p->n_writes == entry->writes->n_writes);
     }
     const struct pending_write *ours = p == NULL ? NULL : p->first;
@@ -57,11 +62,12 @@ static void apply_writes(struct group *g, uint64_t index, const Wblog__Entry *en
         if (w->has_value) {
             value = ours != NULL ? value_ref(ours->value) : value_create(pb_bytes(w->value));
         } else if (w->has_change) {
-            value = group_change_apply(&g->state, w, ours != NULL ? ours->value : NULL);
+            value = log_change_apply(&g->state, w, ours != NULL ? ours->value : NULL);
             CHECK(value != NULL && "a committed change fits the value that its key has");
         }
         struct bytes key = pb_bytes(w->key);
         if (value == NULL && !w->has_named && g->state.maps != NULL) {
+            /* A reload has found that another program deleted the row. */
             state_apply_row_gone(&g->state, key);
         }
         state_apply_write(
@@ -73,31 +79,33 @@ static void apply_writes(struct group *g, uint64_t index, const Wblog__Entry *en
             state_apply_named(&g->state, key, w->named);
         }
         loads_key_written(&g->loads, key);
-        ours = ours == NULL ? NULL : ours->next;
+        if (ours != NULL) {
+            ours = ours->next;
+        }
     }
-    g->writes_applied += entry->writes->n_writes;
+    group->writes_applied += entry->writes->n_writes;
     apply_sessions(&g->state, index, entry->writes);
     if (p != NULL) {
-        gather_applied(&g->gather, p->clients | (g->overlay.open != NULL ? g->overlay.open->clients : 0));
-        group_answer_proposal(g, p, index);
-        proposal_destroy(p);
+        open_entry_on_applied(&group->entry, p, index);
     }
 }
 
 /* Begin a batch with the head of the queue, or with keys of the quarantine. */
-static void apply_flush_begin(struct group *g, const Wblog__Entry *entry)
+static void apply_flush_begin(struct group *group, const Wblog__Entry *entry)
 {
+    struct group_context *g = &group->context;
     const Wblog__FlushBegin *begin = entry->flush_begin;
     struct state_batch *batch;
     if (begin->n_quarantined > 0) {
-        struct bytes *keys = arena_alloc(&g->apply_arena, begin->n_quarantined * sizeof *keys);
+        struct bytes *keys = arena_alloc(&group->apply_arena, begin->n_quarantined * sizeof *keys);
         for (size_t i = 0; i < begin->n_quarantined; i++) {
             keys[i] = pb_bytes(begin->quarantined[i]);
         }
         batch = state_apply_flush_retry(&g->state, keys, (uint32_t)begin->n_quarantined);
+    } else if (begin->has_cut && begin->cut) {
+        batch = state_apply_flush_begin_cut(&g->state, begin->rows_max, begin->bytes_max);
     } else {
-        batch = (begin->has_cut && begin->cut ? state_apply_flush_begin_cut : state_apply_flush_begin)(
-            &g->state, begin->rows_max, begin->bytes_max);
+        batch = state_apply_flush_begin(&g->state, begin->rows_max, begin->bytes_max);
     }
     if (batch != NULL) {
         state_apply_order(&g->state, batch,
@@ -105,35 +113,45 @@ static void apply_flush_begin(struct group *g, const Wblog__Entry *entry)
                 .remakes_us = begin->has_remakes_us ? begin->remakes_us : UINT64_MAX});
     }
     if (entry_is_ours(g, entry)) {
-        group_flush_begun(g, batch);
+        flush_driver_on_begun(&group->flush, batch);
     }
 }
 
-static void apply_flushed(struct group *g, const Wblog__Flushed *flushed)
+/* Tell those who wait for mapped rows of @batch that the rows are in the database. */
+static void note_flushed_rows(struct group *group, const struct state_batch *batch)
 {
-    const struct state_batch *batch = state_batch_find(&g->state, flushed->batch);
-    uint32_t rows = batch == NULL ? 0 : batch->rows;
-    if (batch != NULL && g->loads.n > 0 && maps_count(g->state.maps) > 0) {
+    struct loads *loads = &group->context.loads;
+    if (loads->n > 0) {
         list_for_each (it, next, &batch->places) {
-            loads_key_flushed(&g->loads, state_entry_key(state_batch_entry(it)));
+            loads_key_flushed(loads, state_entry_key(state_batch_entry(it)));
         }
     }
-    if (batch != NULL) {
-        group_retry_note_flushed(g, batch);
+    if (group->host == NULL) {
+        quarantine_retries_on_flushed(&group->flush.retries, batch, true);
+        return;
+    }
+    for (uint32_t i = 0; i < group->host->siblings.n; i++) {
+        struct group *other = group->host->groups[i];
+        quarantine_retries_on_flushed(&other->flush.retries, batch, other == group);
+    }
+}
+
+static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
+{
+    struct group_context *g = &group->context;
+    const struct state_batch *batch = state_batch_find(&g->state, flushed->batch);
+    uint32_t rows = batch == NULL ? 0 : batch->rows;
+    if (batch != NULL && maps_count(g->state.maps) > 0) {
+        note_flushed_rows(group, batch);
     }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed_exact(
-            &g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact)) &&
-        g->leader_ready) {
-        g->rows_flushed += rows;
-        g->batches_flushed++;
-        if (g->state.batch_count == 0) {
-            group_batch_deinit(&g->batch);
-        }
+            &g->state, flushed->batch, flushed->predecessor, pb_bytes(flushed->exact))) {
+        flush_driver_on_flushed(&group->flush, rows);
     }
 }
 
-static void apply_quarantine(struct group *g, const Wblog__Entry *entry)
+static void apply_quarantine(struct group_context *g, const Wblog__Entry *entry)
 {
     const Wblog__Quarantine *q = entry->quarantine;
     for (size_t i = 0; i < q->n_faults; i++) {
@@ -141,24 +159,24 @@ static void apply_quarantine(struct group *g, const Wblog__Entry *entry)
             &g->state, q->batch, pb_bytes(q->faults[i]->key), q->faults[i]->sqlstate, q->faults[i]->message);
     }
     if (entry_is_ours(g, entry)) {
-        flush_session_quarantined(&g->session, q->batch, (uint32_t)q->n_faults);
+        flush_session_quarantined(&g->flush, q->batch, (uint32_t)q->n_faults);
     }
 }
 
-static void apply_set_aside(struct group *g, const Wblog__Entry *entry)
+static void apply_set_aside(struct group *group, const Wblog__Entry *entry)
 {
+    struct group_context *g = &group->context;
     const Wblog__SetAside *aside = entry->set_aside;
-    struct bytes *keys = arena_alloc(&g->apply_arena, (aside->n_keys + 1) * sizeof *keys);
+    struct bytes *keys = arena_alloc(&group->apply_arena, (aside->n_keys + 1) * sizeof *keys);
     for (size_t i = 0; i < aside->n_keys; i++) {
         keys[i] = pb_bytes(aside->keys[i]);
-        if (entry_is_ours(g, entry) && g->batch.rows != NULL) {
-            group_note_locked(g, keys[i], g->now_ms - g->batch.sent_ms);
+        if (entry_is_ours(g, entry)) {
+            flush_driver_on_locked(&group->flush, keys[i]);
         }
     }
     state_apply_set_aside(&g->state, aside->batch, keys, aside->n_keys);
-    if (entry_is_ours(g, entry) &&
-        flush_session_set_aside(&g->session, aside->batch, (uint32_t)aside->n_keys)) {
-        group_send_again(g, state_batch_find(&g->state, aside->batch));
+    if (entry_is_ours(g, entry)) {
+        flush_driver_on_set_aside(&group->flush, aside->batch, (uint32_t)aside->n_keys);
     }
 }
 
@@ -185,12 +203,14 @@ static void apply_control(struct state *s, const Wblog__FlushControl *c)
     state_apply_control(s, &control);
 }
 
-static bool apply_forget(struct group *g, const Wblog__Forget *forget)
+static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
 {
     bool effect = false;
     for (size_t i = 0; i < forget->n_keys; i++) {
         struct bytes key = pb_bytes(forget->keys[i]->key);
-        effect = state_apply_forget(&g->state, key, forget->keys[i]->version) || effect;
+        if (state_apply_forget(&g->state, key, forget->keys[i]->version)) {
+            effect = true;
+        }
         struct state_entry *e = state_find(&g->state, key);
         if (forget->keys[i]->version == FORGET_ANY_VERSION && e != NULL && state_entry_evictable(e)) {
             state_forget(&g->state, e);
@@ -208,55 +228,51 @@ static void apply_limits(struct state *s, const Wblog__Limits *limits)
     }
 }
 
-/* Fail the requests that wait for @key to be flushed: its quarantined value was discarded. */
-static void fail_discarded_waiters(struct group *g, struct bytes key)
+static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDrop *drop)
 {
-    list_for_each (it, next, &g->flush_waiters) {
-        struct group_request *r = list_entry(it, struct group_request, link);
-        for (uint32_t i = 0; r->op == GROUP_UPDATE && i < r->n; i++) {
-            if (bytes_equal(r->operations[i].key, key)) {
-                group_finish(g, r, STATUS_QUARANTINED,
-                    "the database refused the row, and an operator dropped it from the quarantine");
-                break;
-            }
-        }
-    }
-}
-
-static bool apply_quarantine_drop(struct group *g, const Wblog__QuarantineDrop *drop)
-{
+    struct group_context *g = &group->context;
     struct bytes key = pb_bytes(drop->key);
-    bool effect = drop->has_field ? state_apply_quarantine_drop_field(
-                                        &g->state, key, drop->version, pb_bytes(drop->field))
-                                  : state_apply_quarantine_drop(&g->state, key, drop->version);
+    bool effect;
+    if (drop->has_field) {
+        effect = state_apply_quarantine_drop_field(&g->state, key, drop->version, pb_bytes(drop->field));
+    } else {
+        effect = state_apply_quarantine_drop(&g->state, key, drop->version);
+    }
     loads_key_written(&g->loads, key);
     if (effect) {
-        fail_discarded_waiters(g, key);
+        flush_waiters_fail_key(&group->flush_waiters, key);
     }
     return effect;
 }
 
-/* Is it a command that group_drive_flush proposes? */
-static bool entry_is_of_flush_session(const Wblog__Entry *entry)
+static void apply_maps(struct group *group, struct bytes encoded)
 {
-    switch (entry->command_case) {
-    case WBLOG__ENTRY__COMMAND_GENESIS:
-    case WBLOG__ENTRY__COMMAND_CLAIMED:
-    case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
-    case WBLOG__ENTRY__COMMAND_FLUSHED:
-    case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
-    case WBLOG__ENTRY__COMMAND_QUARANTINE:
-    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
-    case WBLOG__ENTRY__COMMAND_REWIND:
-    case WBLOG__ENTRY__COMMAND_MAPS:
-        return true;
-    default:
-        return false;
+    struct group_context *g = &group->context;
+    struct maps *maps = maps_decode(encoded);
+    CHECK(maps != NULL || encoded.len == 0);
+    state_apply_maps(&g->state, maps);
+    /* What was known about the tables refers to the old mappings. */
+    g->maps_changes++;
+    g->hold = (struct log_mark){0};
+    memset(g->table_away_until_ms, 0, sizeof g->table_away_until_ms);
+    group->reloads.next_at_ms = 0;
+    group->read_through.resume_at_ms = 0;
+    invalidation_on_new_maps(&group->invalidation);
+}
+
+static void apply_reload(struct group_context *g, const Wblog__Reload *reload)
+{
+    for (size_t i = 0; i < reload->n_rows; i++) {
+        const Wblog__ReloadedRow *row = reload->rows[i];
+        state_apply_reload(&g->state, pb_bytes(row->key), row->old_version,
+            row->has_value ? value_create(pb_bytes(row->value)) : NULL, row->version, row->expires_at_ms);
+        loads_key_written(&g->loads, pb_bytes(row->key));
     }
 }
 
-static void apply_genesis(struct group *g, const Wblog__Entry *entry)
+static void apply_genesis(struct group *group, const Wblog__Entry *entry)
 {
+    struct group_context *g = &group->context;
     const Wblog__Genesis *genesis = entry->genesis;
     CHECK(genesis->cluster_id.len == CLUSTER_ID_BYTES);
     if (state_apply_genesis(
@@ -264,13 +280,15 @@ static void apply_genesis(struct group *g, const Wblog__Entry *entry)
         state_apply_level(&g->state, genesis->level);
     }
     if (entry_is_ours(g, entry) && level_max() > g->state.level) {
-        group_urge_upgrade(g); /* a new cluster has no release to go back to */
+        /* A new cluster need not stay compatible with an older release. */
+        cluster_commands_urge_upgrade(&group->cluster);
     }
 }
 
 /* The commands that concern neither keys nor the flush. */
-static bool apply_cluster_command(struct group *g, const Wblog__Entry *entry, uint64_t now_ms)
+static bool apply_cluster_command(struct group *group, const Wblog__Entry *entry, uint64_t now_ms)
 {
+    struct group_context *g = &group->context;
     switch (entry->command_case) {
     case WBLOG__ENTRY__COMMAND_MEMBERS:
         return state_apply_members(&g->state, pb_bytes(entry->members));
@@ -281,10 +299,10 @@ static bool apply_cluster_command(struct group *g, const Wblog__Entry *entry, ui
         state_apply_level_hold(&g->state, entry->level_hold->held);
         break;
     case WBLOG__ENTRY__COMMAND_STATE_CHECK:
-        group_apply_state_check(g, entry_is_ours(g, entry), now_ms);
+        replica_compare_on_check(&group->compare, entry_is_ours(g, entry), now_ms);
         break;
     case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
-        group_apply_state_digest(g, entry);
+        replica_compare_on_digest(&group->compare, entry);
         break;
     default:
         check_failed("a committed log entry has a command of a newer version", __FILE__, __LINE__);
@@ -293,24 +311,25 @@ static bool apply_cluster_command(struct group *g, const Wblog__Entry *entry, ui
 }
 
 /* Returns whether a command of an operator has changed the state. */
-static bool apply_command(struct group *g, uint64_t index, const Wblog__Entry *entry, uint64_t now_ms)
+static bool apply_command(struct group *group, uint64_t index, const Wblog__Entry *entry, uint64_t now_ms)
 {
+    struct group_context *g = &group->context;
     bool effect = false;
     switch (entry->command_case) {
     case WBLOG__ENTRY__COMMAND_WRITES:
-        apply_writes(g, index, entry);
+        apply_writes(group, index, entry);
         break;
     case WBLOG__ENTRY__COMMAND_GENESIS:
-        apply_genesis(g, entry);
+        apply_genesis(group, entry);
         break;
     case WBLOG__ENTRY__COMMAND_CLAIMED:
         state_apply_claimed(&g->state);
         break;
     case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
-        apply_flush_begin(g, entry);
+        apply_flush_begin(group, entry);
         break;
     case WBLOG__ENTRY__COMMAND_FLUSHED:
-        apply_flushed(g, entry->flushed);
+        apply_flushed(group, entry->flushed);
         break;
     case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
         state_apply_flush_abort(&g->state, entry->flush_abort->from_batch);
@@ -322,13 +341,13 @@ static bool apply_command(struct group *g, uint64_t index, const Wblog__Entry *e
         apply_quarantine(g, entry);
         break;
     case WBLOG__ENTRY__COMMAND_SET_ASIDE:
-        apply_set_aside(g, entry);
+        apply_set_aside(group, entry);
         break;
     case WBLOG__ENTRY__COMMAND_RESUME:
         apply_resume(&g->state, entry->resume);
         break;
     case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
-        effect = apply_quarantine_drop(g, entry->quarantine_drop);
+        effect = apply_quarantine_drop(group, entry->quarantine_drop);
         break;
     case WBLOG__ENTRY__COMMAND_REWIND:
         state_apply_rewind(&g->state, entry->rewind->last_batch);
@@ -347,23 +366,24 @@ static bool apply_command(struct group *g, uint64_t index, const Wblog__Entry *e
         effect = apply_forget(g, entry->forget);
         break;
     case WBLOG__ENTRY__COMMAND_MAPS:
-        group_apply_maps(g, pb_bytes(entry->maps));
+        apply_maps(group, pb_bytes(entry->maps));
         break;
     case WBLOG__ENTRY__COMMAND_RELOAD:
-        group_apply_reload(g, entry->reload);
+        apply_reload(g, entry->reload);
         break;
     default:
-        effect = apply_cluster_command(g, entry, now_ms);
+        effect = apply_cluster_command(group, entry, now_ms);
     }
     return effect;
 }
 
-void group_on_apply(struct group *g, uint64_t index, struct bytes raw, uint64_t now_ms)
+void group_on_apply(struct group *group, uint64_t index, struct bytes raw, uint64_t now_ms)
 {
+    struct group_context *g = &group->context;
     group_wake(g);
     Wblog__Entry *entry = NULL;
-    arena_reset(&g->apply_arena);
-    if (log_entry_decode(raw, &g->apply_arena, &entry) != STATUS_OK) {
+    arena_reset(&group->apply_arena);
+    if (log_entry_decode(raw, &group->apply_arena, &entry) != STATUS_OK) {
         check_failed(
             "a committed log entry cannot be decoded: it was written by a newer version, or it is corrupt",
             __FILE__, __LINE__);
@@ -371,12 +391,12 @@ void group_on_apply(struct group *g, uint64_t index, struct bytes raw, uint64_t 
     state_apply_begin(&g->state, index, entry->stamp_ms);
     state_apply_hash(&g->state, raw);
     stamp_observe(&g->stamps, entry->stamp_ms, now_ms, now_ms == 0);
-    bool effect = apply_command(g, index, entry, now_ms);
+    bool effect = apply_command(group, index, entry, now_ms);
     if (entry->command_case != WBLOG__ENTRY__COMMAND_WRITES) {
-        group_retry_review(g);
+        quarantine_retries_review(&group->flush.retries);
     }
     if (entry_is_ours(g, entry)) {
-        g->flush_pending -= entry_is_of_flush_session(entry) && g->flush_pending > 0 ? 1 : 0;
-        group_admin_applied(g, index, effect);
+        flush_driver_on_applied(&group->flush, entry);
+        admin_on_applied(&group->admin, index, effect);
     }
 }

@@ -1,6 +1,6 @@
 #include "node/group/group_host.h"
 
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "proto/base/check.h"
 
 enum { SLEEP_MAX_MS = 1000 };
@@ -13,53 +13,34 @@ static uint64_t earlier(uint64_t a_ms, uint64_t b_ms)
 void group_host_init(
     struct group_host *host, void (*turned)(void *data, uint32_t group, uint64_t now_ms), void *data)
 {
-    *host = (struct group_host){.turned = turned, .data = data};
-    list_init(&host->awake);
+    *host = (struct group_host){.turned = turned, .data = data, .expiry_search.groups = &host->siblings};
+    list_init(&host->siblings.awake);
 }
 
-void group_host_add(struct group_host *host, struct group *g)
+void group_host_add(struct group_host *host, struct group *group)
 {
-    CHECK(g->config.group == host->n && g->host == NULL);
-    g->host = host;
-    host->groups[host->n++] = g;
-    list_push_back(&host->awake, &g->awake_link);
-}
-
-void group_wake(struct group *g)
-{
-    struct group_host *host = g->host;
-    if (host == NULL || !list_empty(&g->awake_link)) {
-        return;
-    }
-    list_push_back(&host->awake, &g->awake_link);
-    host->woken = true;
-    /* Events compute delays from the time of the last turn. */
-    g->now_ms = g->session.now_ms = host->now_ms;
-    g->wall_ms = host->wall_ms;
+    struct group_context *g = &group->context;
+    CHECK(g->config.group == host->siblings.n && group->host == NULL);
+    group->host = host;
+    g->siblings = &host->siblings;
+    host->groups[host->siblings.n] = group;
+    host->siblings.all[host->siblings.n++] = g;
+    list_push_back(&host->siblings.awake, &g->awake_link);
 }
 
 void group_host_wake_all(struct group_host *host)
 {
-    for (uint32_t i = 0; i < host->n; i++) {
-        group_wake(host->groups[i]);
-    }
-}
-
-void group_count_memory(struct group *g)
-{
-    if (g->host != NULL) {
-        g->host->memory -= g->memory_counted;
-        g->memory_counted = group_memory(g);
-        g->host->memory += g->memory_counted;
+    for (uint32_t i = 0; i < host->siblings.n; i++) {
+        group_wake(host->siblings.all[i]);
     }
 }
 
 static void wake_due_groups(struct group_host *host)
 {
     host->wake_ms = UINT64_MAX;
-    for (uint32_t i = 0; i < host->n; i++) {
-        struct group *g = host->groups[i];
-        if (g->wake_ms <= host->now_ms) {
+    for (uint32_t i = 0; i < host->siblings.n; i++) {
+        struct group_context *g = host->siblings.all[i];
+        if (g->wake_ms <= host->siblings.now_ms) {
             group_wake(g);
         } else if (list_empty(&g->awake_link)) {
             host->wake_ms = earlier(host->wake_ms, g->wake_ms);
@@ -67,44 +48,47 @@ static void wake_due_groups(struct group_host *host)
     }
 }
 
-/* A flush in any other state gets events that do not pass the group, and must see that others wait for its
- * connection. */
-static bool group_may_sleep(const struct group *g)
+/* A group whose flush has or wants a connection stays awake: the flusher's events go directly to the session
+ * and wake nobody, and the session must notice when other groups wait for its connection. */
+static bool group_may_sleep(const struct group *group)
 {
-    return list_empty(&g->live) && (g->session.state == FLUSH_OFF || g->session.state == FLUSH_RESTING);
+    enum flush_session_state flush = group->context.flush.state;
+    return list_empty(&group->queue.live) && (flush == FLUSH_OFF || flush == FLUSH_RESTING);
 }
 
-static void visit_group(struct group_host *host, struct group *g)
+static void visit_group(struct group_host *host, struct group *group)
 {
-    group_turn(g, host->now_ms, host->wall_ms);
+    struct group_context *g = &group->context;
+    group_turn(group, host->siblings.now_ms, host->siblings.wall_ms);
     if (host->turned != NULL) {
-        host->turned(host->data, g->config.group, host->now_ms);
+        host->turned(host->data, g->config.group, host->siblings.now_ms);
     }
-    group_count_memory(g);
-    if (group_may_sleep(g)) {
+    group_count_memory(group);
+    if (group_may_sleep(group)) {
         list_remove(&g->awake_link);
-        group_wake_at(g, (host->now_ms / SLEEP_MAX_MS + 1) * SLEEP_MAX_MS); /* all in the same turn */
+        /* At the next full second, so that all sleeping groups share one wake-up. */
+        group_wake_at(g, (host->siblings.now_ms / SLEEP_MAX_MS + 1) * SLEEP_MAX_MS);
         host->wake_ms = earlier(host->wake_ms, g->wake_ms);
     }
 }
 
 uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall_ms)
 {
-    host->now_ms = now_ms;
-    host->wall_ms = wall_ms;
+    host->siblings.now_ms = now_ms;
+    host->siblings.wall_ms = wall_ms;
     if (now_ms >= host->wake_ms) {
         wake_due_groups(host);
     }
-    uint64_t wake_ms = group_host_sweep_expired(host);
+    uint64_t wake_ms = expiry_search_turn(&host->expiry_search);
     struct list due, *link;
     list_init(&due);
-    list_splice_back(&due, &host->awake);
-    host->woken = false;
+    list_splice_back(&due, &host->siblings.awake);
+    host->siblings.woken = false;
     while ((link = list_pop_front(&due)) != NULL) {
-        struct group *g = list_entry(link, struct group, awake_link);
-        list_push_back(&host->awake, link);
-        visit_group(host, g);
+        struct group_context *g = list_entry(link, struct group_context, awake_link);
+        list_push_back(&host->siblings.awake, link);
+        visit_group(host, host->groups[g->config.group]);
         wake_ms = earlier(wake_ms, g->wake_ms);
     }
-    return host->woken ? now_ms : earlier(wake_ms, host->wake_ms);
+    return host->siblings.woken ? now_ms : earlier(wake_ms, host->wake_ms);
 }

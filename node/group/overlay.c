@@ -104,7 +104,7 @@ struct pending_write *overlay_add(struct overlay *o, struct bytes key, uint8_t t
     }
     p->last = w;
     p->n_writes++;
-    p->clients |= gather_client_bit(conn_id);
+    p->clients |= commit_delay_client_bit(conn_id);
     size_t bytes = pending_write_bytes(w);
     p->bytes += bytes;
     o->bytes += bytes;
@@ -114,7 +114,7 @@ struct pending_write *overlay_add(struct overlay *o, struct bytes key, uint8_t t
     if (hidden != NULL) {
         w->older = hidden;
         w->older_seq = hidden->proposal->seq;
-        w->many = hidden->many || hidden->conn_id != conn_id;
+        w->shared = hidden->shared || hidden->conn_id != conn_id;
         hash_table_replace(&o->newest_writes, &hidden->in_table, &w->in_table);
     } else {
         hash_table_insert(&o->newest_writes, &w->in_table, hash);
@@ -131,9 +131,9 @@ void overlay_replace(struct overlay *o, struct pending_write *w, uint8_t type, s
     w->value = value;
     w->type = type;
     w->expires_at_ms = value == NULL ? 0 : expires_at_ms;
-    w->many = w->many || w->conn_id != conn_id;
+    pending_write_show(w, conn_id);
     w->conn_id = conn_id;
-    w->proposal->clients |= gather_client_bit(conn_id);
+    w->proposal->clients |= commit_delay_client_bit(conn_id);
     size_t after = pending_write_bytes(w);
     w->proposal->bytes = w->proposal->bytes - before + after;
     o->bytes = o->bytes - before + after;
@@ -148,7 +148,8 @@ void overlay_proposed(struct overlay *o, uint64_t index)
 }
 
 /* Remove @w from the table, if it is the newest write of its key. If @w was refused, the write that it hid is
- * the newest again, unless that has applied. If @w has applied, so have all older ones. */
+ * the newest again, unless that has applied. If @w has applied, all older writes of its key have applied,
+ * too. */
 static void unhide_older_write(struct overlay *o, struct pending_write *w, bool refused)
 {
     if (find_newest_write(o, w->key, w->in_table.hash) != w) {
@@ -170,45 +171,6 @@ static struct pending_write *reverse_writes(struct pending_write *first)
         reversed = w;
     }
     return reversed;
-}
-
-struct overlay_mark overlay_mark(const struct overlay *o)
-{
-    if (o->open == NULL) {
-        return (struct overlay_mark){0};
-    }
-    return (struct overlay_mark){.n_writes = o->open->n_writes, .arena = arena_mark(&o->open->arena)};
-}
-
-void overlay_undo(struct overlay *o, struct overlay_mark mark)
-{
-    struct proposal *p = o->open;
-    uint32_t n_writes = mark.n_writes;
-    if (p == NULL || p->n_writes == n_writes) {
-        return;
-    }
-    CHECK(n_writes < p->n_writes);
-    struct pending_write *kept = NULL, *w = p->first;
-    for (uint32_t i = 0; i < n_writes; i++) {
-        kept = w;
-        w = w->next;
-    }
-    /* From the newest back: a key can have been written twice. */
-    for (w = reverse_writes(w); w != NULL; w = w->next) {
-        size_t bytes = pending_write_bytes(w);
-        unhide_older_write(o, w, true);
-        p->bytes -= bytes;
-        o->bytes -= bytes;
-        value_unref(w->value);
-    }
-    p->last = kept;
-    p->n_writes = n_writes;
-    if (kept == NULL) {
-        p->first = NULL;
-    } else {
-        kept->next = NULL;
-    }
-    arena_rollback(&p->arena, mark.arena);
 }
 
 /* ---- Outcomes ---- */

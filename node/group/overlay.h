@@ -5,7 +5,7 @@
 #ifndef WB_NODE_OVERLAY_H
 #define WB_NODE_OVERLAY_H
 
-#include "node/group/gather.h"
+#include "node/group/requests/commit_delay.h"
 #include "node/state/state.h"
 #include "proto/base/arena.h"
 #include "proto/base/hash_table.h"
@@ -18,19 +18,19 @@ struct pending_write {
     struct bytes key;    /* in the proposal's arena */
     struct value *value; /* a reference; NULL: delete */
     uint64_t expires_at_ms;
-    uint64_t named; /* of a mapped key: see maps.h */
+    uint64_t named; /* of a mapped row: the changed columns (proto/maps.h) */
     uint8_t type;
     uint32_t ordinal; /* its place in the entry */
     uint64_t conn_id;
-    bool many;        /* another connection has seen it, or has written what it hides */
+    bool shared; /* another connection has seen it, or has written the key before: every read must see it */
     bool replaceable; /* no client will know its version: see overlay_replace */
     bool tied;        /* written by a transaction that wrote other keys, too */
     struct proposal *proposal;
     struct pending_write *next; /* in the proposal */
     /* private */
     struct hash_link in_table;   /* if it is the newest write of its key */
-    struct pending_write *older; /* the write it hides, */
-    uint64_t older_seq;          /* ... as long as this proposal has not applied */
+    struct pending_write *older; /* the previous pending write of the key, which this one hides */
+    uint64_t older_seq;          /* the proposal of `older`; once it has applied, `older` is invalid */
 };
 
 /* The outcome of a request with a session. */
@@ -46,17 +46,17 @@ struct pending_outcome {
 /* One log entry of writes. */
 struct proposal {
     struct list link; /* in overlay.in_flight */
-    uint64_t seq;
-    uint64_t index; /* its log index; 0 while it is open */
+    uint64_t seq;     /* rises with each proposal */
+    uint64_t index;   /* its log index; 0 while it is open */
     struct arena arena;
     struct pending_write *first, *last;
     uint32_t n_writes;
-    uint64_t clients; /* that wrote: see gather_client_bit */
+    uint64_t clients; /* the set of connections that wrote: see commit_delay_client_bit */
     struct pending_outcome *first_outcome, *last_outcome;
     uint32_t n_outcomes;
     uint32_t sessions_opened;
-    size_t bytes;        /* the size of the entry with whole values, about */
-    size_t spared_bytes; /* see group_room */
+    size_t bytes;        /* the approximate size of the entry, if all values are logged whole */
+    size_t spared_bytes; /* see struct entry_need */
     struct list writers; /* requests that its apply answers */
     struct list readers; /* requests that are ready again when it has applied */
 };
@@ -70,10 +70,10 @@ struct overlay {
     struct proposal *open; /* being filled, or NULL */
     uint64_t last_seq;
     uint64_t applied_seq; /* the newest proposal that has applied */
-    uint64_t bytes;       /* keys and values in all of them */
+    uint64_t bytes;       /* of the keys and values in all proposals */
 };
 
-/* The size of one write in a log entry, about. */
+/* The approximate size of one write in a log entry. */
 size_t overlay_write_bytes(size_t key_len, size_t value_len);
 
 void overlay_init(struct overlay *o, uint64_t hash_seed);
@@ -83,32 +83,36 @@ void overlay_deinit(struct overlay *o); /* it must be empty */
 struct pending_write *overlay_find(const struct overlay *o, struct bytes key);
 /* The previous write of the key of @w, unless it has applied; else NULL. */
 const struct pending_write *overlay_older(const struct overlay *o, const struct pending_write *w);
-/* What @w (may be NULL) and the pending writes that it hides have named. */
+/* The columns that @w (may be NULL) and the older pending writes of its key have changed. */
 uint64_t overlay_named(const struct overlay *o, const struct pending_write *w);
 /* The open proposal; created if there is none. */
 struct proposal *overlay_open(struct overlay *o);
-/* Has @p nothing to log? */
-static inline bool proposal_empty(const struct proposal *p)
+/* The number of writes, outcomes and new sessions in @p. */
+static inline uint32_t proposal_items(const struct proposal *p)
 {
-    return p->n_writes + p->n_outcomes + p->sessions_opened == 0;
+    return p->n_writes + p->n_outcomes + p->sessions_opened;
+}
+/* Is there an open proposal that has something to log? */
+static inline bool overlay_has_open_entry(const struct overlay *o)
+{
+    return o->open != NULL && proposal_items(o->open) > 0;
+}
+/* Note that the connection @conn_id has seen @w, so that its later reads see @w, too. */
+static inline void pending_write_show(struct pending_write *w, uint64_t conn_id)
+{
+    if (w->conn_id != conn_id) {
+        w->shared = true;
+    }
 }
 /* Add a write to the open proposal: copies @key, takes over the reference to @value (NULL: delete). */
 struct pending_write *overlay_add(struct overlay *o, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, uint64_t conn_id);
 /* Replace @w by another write of its key (takes over the reference to @value), so that a key that many
  * requests write is in the entry once. @w must be replaceable, the newest write of its key, and in the open
- * proposal. Requests that have read it are answered when the entry has applied; nothing else shows that it
- * existed. */
+ * proposal. Requests that have read the replaced value are answered when the entry has applied, as if both
+ * writes were in it. */
 void overlay_replace(struct overlay *o, struct pending_write *w, uint8_t type, struct value *value,
     uint64_t expires_at_ms, uint64_t conn_id);
-/* The present end of the open proposal, if there is one. */
-struct overlay_mark {
-    uint32_t n_writes;
-    struct arena_mark arena;
-};
-struct overlay_mark overlay_mark(const struct overlay *o);
-/* Undo the writes that were added to the open proposal since @mark, and free their memory. */
-void overlay_undo(struct overlay *o, struct overlay_mark mark);
 /* Add the outcome of request @sequence of @session to the open proposal. There must be none yet. Copies
  * @results. */
 void overlay_add_outcome(struct overlay *o, uint64_t session, uint64_t sequence, uint64_t first_awaited,
@@ -116,7 +120,8 @@ void overlay_add_outcome(struct overlay *o, uint64_t session, uint64_t sequence,
 struct pending_outcome *overlay_find_outcome(const struct overlay *o, uint64_t session, uint64_t sequence);
 /* The log has accepted the open proposal as entry @index: it is in flight now. */
 void overlay_proposed(struct overlay *o, uint64_t index);
-/* These remove a proposal and its writes from the overlay, and return it. Free it with proposal_destroy. */
+/* Each of the next three functions removes a proposal with its writes from the overlay, and returns it. Free
+ * it with proposal_destroy. */
 /* The log has refused the open proposal. */
 struct proposal *overlay_refused(struct overlay *o);
 /* The oldest proposal in flight has applied. NULL unless its number is @seq. */

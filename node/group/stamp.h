@@ -1,4 +1,4 @@
-/* The leader's clock for the time stamps of log entries. Pure.
+/* The leader's clock for the timestamps of log entries, here called stamps. Pure.
  *
  * The next stamp is the last one plus the monotonic time since. It is corrected towards the wall clock by at
  * most an eighth of that time, and not at all if the two differ by more than STAMP_BOUND_MS: a jump of the
@@ -16,7 +16,7 @@ struct stamp_clock {
     uint64_t stamp_ms;  /* the newest stamp issued, or applied and ahead of this clock */
     uint64_t seen_ms;   /* monotonic time at that moment */
     uint64_t newest_ms; /* the newest stamp applied: no later stamp is lower */
-    bool live;          /* seen_ms was measured by this process */
+    bool live;          /* seen_ms is valid: this process has measured it */
 };
 
 /* Note that a log entry with @stamp_ms was applied at @now_ms. The entry is older than @now_ms, so it never

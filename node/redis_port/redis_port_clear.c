@@ -55,8 +55,8 @@ static void clear_delete_batch(struct clearing *c)
     redis_walk_submit(w, (struct group_request){.op = GROUP_TRANSACTION,
                              .n = n,
                              .keys = c->keys,
-                             .blind = c->blind,
-                             .evaluate = evaluate_deletes});
+                             .transaction.blind = c->blind,
+                             .transaction.evaluate = evaluate_deletes});
 }
 
 /* Only its leader can clear a group, so the client must not be told OK if one has moved: it may have

@@ -331,7 +331,7 @@ void redis_job_start(struct redis_pending *p, redis_job_function *function)
     *job = (struct redis_job){.p = p, .function = function, .declared_keys = p->r.n};
     p->conn->jobs++;
     list_init(&job->link);
-    p->r.open_keys = true;
+    p->r.transaction.open_keys = true;
     if (p->r.n > 0) {
         redis_pending_start(p);
     } else if (p->port->closing) {

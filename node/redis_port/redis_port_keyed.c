@@ -79,7 +79,7 @@ void redis_set_keys(struct redis_pending *p, const struct redis_key_use *uses, u
         p->key = uses[0].key;
         p->blind = uses[0].blind;
         p->r.keys = &p->key;
-        p->r.blind = p->blind ? &p->blind : NULL;
+        p->r.transaction.blind = p->blind ? &p->blind : NULL;
         p->r.n = 1;
         return;
     }
@@ -90,7 +90,7 @@ void redis_set_keys(struct redis_pending *p, const struct redis_key_use *uses, u
         blind[i] = uses[i].blind;
     }
     p->r.keys = keys;
-    p->r.blind = blind;
+    p->r.transaction.blind = blind;
     p->r.n = n;
 }
 
@@ -107,7 +107,7 @@ static enum status evaluate_keyed_command(struct group_request *r, struct transa
     struct redis_pending *p = list_entry(r, struct redis_pending, r);
     struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
     buf_clear(w.out);
-    if (p->conn->closed && r->read_only) {
+    if (p->conn->closed && r->transaction.read_only) {
         return redis_pending_count_reply(p, STATUS_OK); /* its client is gone */
     }
     enum status status = redis_run_keyed(p, p->command, p->request->args, p->request->n, t, &w);
@@ -142,8 +142,8 @@ void redis_dispatch_keyed(struct redis_dispatch *d)
         return;
     }
     struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
-    p->r.evaluate = evaluate_keyed_command;
-    p->r.read_only = (d->command->flags & REDIS_WRITE) == 0;
+    p->r.transaction.evaluate = evaluate_keyed_command;
+    p->r.transaction.read_only = (d->command->flags & REDIS_WRITE) == 0;
     redis_set_keys(p, uses, n);
     redis_pending_start(p);
 }

@@ -366,8 +366,8 @@ static void start_exec(
     struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
     p->data = e;
     p->end = end_exec;
-    p->r.evaluate = evaluate_exec;
-    p->r.read_only = exec_reads_only(e);
+    p->r.transaction.evaluate = evaluate_exec;
+    p->r.transaction.read_only = exec_reads_only(e);
     d->conn->run_alone += e->has_local;
     if (n > 0) {
         redis_set_keys(p, uses, n);
@@ -518,8 +518,8 @@ void redis_dispatch_watch(struct redis_dispatch *d)
         .epoch = c->watch_epoch, .versions = arena_alloc(&d->request->arena, n * sizeof *watch->versions)};
     p->data = watch;
     p->end = end_watch;
-    p->r.evaluate = evaluate_watch;
-    p->r.read_only = true;
+    p->r.transaction.evaluate = evaluate_watch;
+    p->r.transaction.read_only = true;
     redis_set_keys(p, uses, redis_merge_keys(uses, n));
     c->watching++;
     redis_pending_start(p);

@@ -353,8 +353,9 @@ void redis_pending_start(struct redis_pending *p)
     struct redis_port *port = p->port;
     struct group *g = redis_group_at(port, p->group);
     bool leads = group_leads(g);
-    p->request->read_only = p->r.op != GROUP_TRANSACTION || p->r.read_only;
-    p->r.stale = p->r.op == GROUP_TRANSACTION && p->r.read_only && p->conn->client->readonly && !leads;
+    p->request->read_only = p->r.op != GROUP_TRANSACTION || p->r.transaction.read_only;
+    p->r.stale =
+        p->r.op == GROUP_TRANSACTION && p->r.transaction.read_only && p->conn->client->readonly && !leads;
     if (port->closing) {
         const struct redis_view_node *to = leads ? NULL : other_leader(port, p->group);
         if (to != NULL) {

@@ -47,7 +47,7 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
     }
     struct script_call call = {.script = script,
         .compile_only = q->command->script == REDIS_SCRIPT_LOAD,
-        .read_only = p->r.read_only || script->no_writes || !redis_command_may_write(q->command),
+        .read_only = p->r.transaction.read_only || script->no_writes || !redis_command_may_write(q->command),
         .n_keys = redis_command_keys(q->command, q->args, q->n, NULL, 0),
         .t = t,
         .out = w,
@@ -113,8 +113,9 @@ void redis_dispatch_script(struct redis_dispatch *d)
     struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
     p->data = script;
     p->end = end_script_request;
-    p->r.evaluate = redis_job_evaluate;
-    p->r.read_only = !redis_command_may_write(d->command) || (script != NULL && script->no_writes);
+    p->r.transaction.evaluate = redis_job_evaluate;
+    p->r.transaction.read_only =
+        !redis_command_may_write(d->command) || (script != NULL && script->no_writes);
     if (n > 0) {
         redis_set_keys(p, uses, n);
         p->logged_key = &request->args[3];

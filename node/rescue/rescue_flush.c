@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "node/group/group_host.h"
-#include "node/group/database/group_retry.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 

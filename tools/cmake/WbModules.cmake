@@ -53,6 +53,15 @@ function(wb_core NAME)
   endif()
 endfunction()
 
+# wb_no_circles(NAME): a test that no circle of calls joins the files of the static library NAME.
+function(wb_no_circles NAME)
+  if(BUILD_TESTING)
+    add_test(NAME circles.${NAME} COMMAND ${CMAKE_SOURCE_DIR}/tools/check-circles $<TARGET_FILE:${NAME}>)
+    set_tests_properties(circles.${NAME} PROPERTIES LABELS unit)
+    add_dependencies(unit_tests ${NAME})
+  endif()
+endfunction()
+
 # wb_shell(NAME sources...): a static library that does what a core decided.
 function(wb_shell NAME)
   add_library(${NAME} STATIC ${ARGN})

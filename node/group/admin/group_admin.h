@@ -1,11 +1,11 @@
 /* Requests of operators: the state of keys, the quarantine, flush settings, comparison with the database. The
  * leader answers them, under its lease.
  *
- *   EVALUATE --lease--> execute --------------------------------------------------> done
+ *   READY -----lease--> execute --------------------------------------------------> done
  *      ^  |                 \--propose--> WAIT_ADMIN --last entry applied---------> done
  *      |  |                                  |  (more to propose)
- *      |  \-- no lease: WAIT_LEASE           +--> EVALUATE
- *      |                  VERIFY: --load---> WAIT_ADMIN --compare--> EVALUATE (more to load) or done
+ *      |  \-- no lease: WAIT_LEASE           +--> READY
+ *      |                  VERIFY: --load---> WAIT_ADMIN --compare--> READY (more to load) or done
  *      +--------------------------------------------------------------------+
  *
  * When leadership ends or the deadline passes, a request with an entry in the log gets UNKNOWN, any other
@@ -25,7 +25,7 @@ enum group_admin_kind {
     ADMIN_FORGET,
     ADMIN_FORGET_KEY, /* one key, whatever its version */
     ADMIN_UPGRADE,
-    ADMIN_MEMBERS, /* UNAVAILABLE if another list has taken the version */
+    ADMIN_MEMBERS, /* a new list of nodes; UNAVAILABLE if another list came first */
 };
 
 /* Limits for requests of operators; beyond them they get INVALID and a message. */
@@ -40,7 +40,7 @@ enum {
     ADMIN_VERIFY_MAX = 8,
 };
 
-/* The state of a key in the replies of `key_status` and of the quarantine's list, from what has applied; see
+/* The state of a key in the replies of `key_status` and of the quarantine's list, from the applied state; see
  * client.proto, KeyState and QuarantinedKey. */
 struct admin_key {
     struct bytes key; /* KEY_STATUS: the request's own; LIST: in group_admin.names */
@@ -76,7 +76,12 @@ struct admin_difference {
     uint64_t version, row_version; /* row_version 0: there is no row, or it is unreadable */
 };
 
-struct verify; /* see group_verify.c */
+/* A version in a Forget that matches any copy that the replica could evict. Such copies are no replicated
+ * state, so this needs no feature level: a release that does not know the value finds no key with that
+ * version. */
+#define FORGET_ANY_VERSION UINT64_MAX
+
+struct verify; /* see verify.c */
 
 /* One request of an operator. The owner calls group_admin_init, sets the fields under `in`, submits, and
  * reads the fields under `out` when the request finishes with OK. Then group_admin_deinit, also before it is
@@ -84,12 +89,13 @@ struct verify; /* see group_verify.c */
 struct group_admin {
     enum group_admin_kind kind;
     /* in */
-    const struct bytes *keys; /* of this group, borrowed; none for LIST and RETRY: all in quarantine */
+    const struct bytes *keys; /* of this group; borrowed. For LIST and RETRY, none means all */
     const uint64_t *versions; /* FORGET: one for each key, borrowed */
     uint32_t n;               /* keys */
-    /* LIST; count also for VERIFY: about how many keys to examine; reduced to the maximum */
+    /* LIST: how many keys to leave out, and to return. VERIFY: `count` is about how many keys to examine. A
+     * count above the maximum is reduced to it. */
     uint32_t skip, count;
-    bool values;    /* LIST */
+    bool values;    /* LIST: return the refused values, too */
     bool has_field; /* DROP: only the change of `field`, which is borrowed */
     struct bytes field;
     bool set, reset, acknowledge_loss; /* CONTROL; none of them: only report */
@@ -99,7 +105,7 @@ struct group_admin {
     uint64_t cursor;     /* VERIFY: in and out; see state_scan */
     struct bytes prefix; /* VERIFY; borrowed */
     uint32_t one_in;     /* VERIFY: compare 1/one_in of the keys, chosen by their hash; 0 and 1: all */
-    bool hold;           /* UPGRADE */
+    bool hold;           /* UPGRADE: keep the present feature level, or let it rise again */
     /* MEMBERS: the next list of nodes, borrowed; NULL: only prove that this node leads */
     const struct members *members;
     /* out */
@@ -109,7 +115,7 @@ struct group_admin {
     uint32_t n_results;
     /* LIST: keys in quarantine; RETRY, DROP: keys that were retried or dropped */
     uint64_t total;
-    bool stays;                           /* FORGET_KEY: the key is dirty */
+    bool stays;                           /* FORGET_KEY: the key is dirty, so its copy was kept */
     struct buf names;                     /* the keys' bytes, which results and differences refer to */
     uint64_t looked, compared, dirty;     /* VERIFY */
     uint64_t acknowledged;                /* CONTROL: lost rows that were acknowledged */
@@ -121,7 +127,7 @@ struct group_admin {
     /* private */
     bool begun;                       /* execution has begun, under the lease */
     bool logged;                      /* an entry of it is, or was, in the log */
-    bool blocked;                     /* CONTROL: it waits for an earlier one to apply */
+    bool blocked;                     /* CONTROL: it waits for an earlier FlushControl to apply */
     uint32_t next;                    /* keys before this one have been proposed */
     uint64_t first_index, last_index; /* of the entries that it waits for; 0: none */
     uint64_t token;                   /* of the load under way; 0: none */

@@ -25,8 +25,12 @@ struct upgrade_plan upgrade_plan(const struct upgrade_view *view)
     }
     /* Even the level in force may lack its schema: the database was adopted, or restored from a backup. */
     struct upgrade_plan plan = {.level = view->level, .schema_version = level_schema_version(view->level)};
-    if (view->held || blocked) {
-        plan.state = view->held ? UPGRADE_HELD : offered ? UPGRADE_BLOCKED : UPGRADE_CURRENT;
+    if (view->held) {
+        plan.state = UPGRADE_HELD;
+        return plan;
+    }
+    if (blocked) {
+        plan.state = offered ? UPGRADE_BLOCKED : UPGRADE_CURRENT;
         return plan;
     }
     plan.level = common;

@@ -5,6 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/maps.h"
 
 void loads_init(struct loads *l, uint64_t hash_seed)
 {
@@ -90,10 +91,9 @@ void loads_forget_request(struct group_request *request)
 void loads_key_written(struct loads *l, struct bytes key)
 {
     struct load *load = loads_find(l, key);
-    if (load != NULL) {
-        load->dead = true;
-        l->written_n += !load->written;
-        load->written = true;
+    if (load != NULL && !load->written) {
+        load->dead = load->written = true;
+        l->written_n++;
     }
 }
 
@@ -122,7 +122,9 @@ void loads_invalidate_all(struct loads *l)
     }
     list_for_each (it, next, &l->held) {
         struct load *load = list_entry(it, struct load, link);
-        load->invalidated = load->invalidated || load->reloads;
+        if (load->reloads) {
+            load->invalidated = true;
+        }
     }
 }
 
@@ -166,7 +168,9 @@ static void loads_unlink(struct loads *l, struct load *load)
 {
     hash_table_remove(&l->by_key, &load->in_table);
     l->n--;
-    l->written_n -= load->written;
+    if (load->written) {
+        l->written_n--;
+    }
     list_remove(&load->link);
 }
 

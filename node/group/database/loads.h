@@ -5,14 +5,16 @@
  * and the requests are evaluated again. All loads are cancelled when leadership ends.
  *
  * A load is invalidated when another program may have changed the row meanwhile. The requests that wait for
- * it still get the row, as a row that changes all the time could not be read otherwise; then it is forgotten.
+ * it still get the row, as a row that changes all the time could not be read otherwise; then the copy is
+ * dropped.
  *
  * A load is held when its row differs from a retained copy in memory: it ends when that copy has been
  * removed. */
 #ifndef WB_NODE_LOADS_H
 #define WB_NODE_LOADS_H
 
-#include "node/group/group.h"
+#include "flush/loader.h"
+#include "node/group/request.h"
 #include "proto/base/hash_table.h"
 
 struct load {
@@ -20,13 +22,13 @@ struct load {
     struct list waits;         /* of load_wait.of_load */
     struct hash_link in_table; /* of loads.by_key */
     bool dead;
-    bool written; /* dead because of a write: the key is known without it, though requests may still wait */
+    bool written; /* dead because of a write; the key is known now, but requests may still wait */
     bool invalidated;
     bool unusable;              /* dead, and its row cannot even be merged into a dirty copy */
-    bool reloads;               /* its row is on its way through the log */
-    uint8_t postponed;          /* how often */
-    const struct load_row *row; /* while its answer is handled; NULL: there is none */
-    bool null_row;              /* the same: the key is one of load_result.null_rows */
+    bool reloads;               /* held until a Reload with its row has applied */
+    uint8_t postponed;          /* how often it was postponed */
+    const struct load_row *row; /* set only while the answer is handled; NULL: there is no row */
+    bool null_row;              /* set like `row`: the row exists, but its mapped value is NULL */
     bool differs;               /* the row differs from the entry in memory */
     uint64_t old_version;       /* version of that entry */
     struct bytes key;
@@ -45,8 +47,8 @@ struct load_wait {
 struct load_batch {
     struct list link; /* in loads.sent */
     uint64_t token;
-    uint64_t last_batch;   /* the group's when it was sent: a database that is behind it went back in time */
-    uint32_t maps_changes; /* the same, of group_tables.changes */
+    uint64_t last_batch;   /* the group's, at the time of sending; a database without it went back in time */
+    uint32_t maps_changes; /* group_context.maps_changes at the time of sending */
     const struct map *map; /* of all its keys, or NULL; valid as long as the mappings have not changed */
     struct list loads;
     uint32_t n;
@@ -61,7 +63,7 @@ struct loads {
     struct list sent;
     struct list held;
     struct list postponed;
-    uint32_t written_n;      /* loads, of all, whose key was written */
+    uint32_t written_n;      /* how many loads have `written` set */
     struct list invalidated; /* finished, and no longer in the table: their keys must be forgotten */
     uint64_t last_token;
 };
@@ -78,7 +80,7 @@ void loads_forget_request(struct group_request *request);
 struct load *loads_find(const struct loads *l, struct bytes key);
 /* Mark the load of @key as dead: a write to the key was proposed or applied. */
 void loads_key_written(struct loads *l, struct bytes key);
-/* Mark it as unusable: a batch with the key was flushed, perhaps after the row was read. */
+/* Mark the load of @key as unusable: a batch with the key was flushed, perhaps after the row was read. */
 void loads_key_flushed(struct loads *l, struct bytes key);
 /* Invalidate the load of @key, or all loads that were sent: another program may have changed the rows. */
 void loads_invalidate_key(struct loads *l, struct bytes key);
@@ -96,7 +98,7 @@ void loads_hold(struct loads *l, struct load *load);
 struct load *loads_next_invalidated(struct loads *l);
 /* Send a load of a removed batch again. */
 void loads_restart(struct loads *l, struct load *load);
-/* The same, but not before loads_resume. */
+/* Like loads_restart, but the load is not sent before loads_resume. */
 void loads_postpone(struct loads *l, struct load *load);
 void loads_resume(struct loads *l);
 /* Free a removed batch that has no loads any more. */

@@ -31,11 +31,18 @@ static bool text_is_word(struct bytes text, const char *word)
 
 /* ---- Numbers ---- */
 
-/* Read a whole number without a sign; UINT64_MAX stands for all larger ones. Other bases than 10, and
+/* Read a whole number without a sign; UINT64_MAX stands for all larger numbers. Other bases than 10, and
  * underscores, are accepted from PostgreSQL 16 on. */
 static bool text_read_magnitude(struct bytes rest, uint64_t *out)
 {
-    int base = scan_word(&rest, "0x") ? 16 : scan_word(&rest, "0o") ? 8 : scan_word(&rest, "0b") ? 2 : 10;
+    int base = 10;
+    if (scan_word(&rest, "0x")) {
+        base = 16;
+    } else if (scan_word(&rest, "0o")) {
+        base = 8;
+    } else if (scan_word(&rest, "0b")) {
+        base = 2;
+    }
     bool first = true;
     for (*out = 0; first || rest.len > 0; first = false) {
         if (!first || base != 10) {
@@ -60,7 +67,8 @@ static bool column_holds_integer(struct bytes text, int64_t max, char *needs)
            column_needs(needs, "an integer from %" PRId64 " to %" PRId64, -max - 1, max);
 }
 
-/* PostgreSQL calls the same functions. It accepts a number that only loses precision near 0. */
+/* PostgreSQL parses floats with strtof and strtod, too. It accepts a tiny number that only loses precision,
+ * although these functions report a range error for it. */
 static bool column_holds_float(struct bytes text, bool single, char *needs)
 {
     text = scan_trim(text);
@@ -152,7 +160,8 @@ static bool column_holds_bits(const Wbmap__Field *field, struct bytes rest, char
            column_needs(needs, "%s%" PRIu32 " bits", exact ? "" : "at most ", field->typmod);
 }
 
-/* Blanks beyond the length are cut off, which would give a row another key. */
+/* PostgreSQL silently cuts off blanks beyond a column's length. That is accepted for a field, but not for a
+ * key column, where the row would get another key. */
 static bool column_holds_length(const Wbmap__Field *field, struct bytes text, char *needs)
 {
     size_t characters = 0;

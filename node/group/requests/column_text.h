@@ -1,5 +1,5 @@
-/* Texts that a column can never hold, as far as its type tells without the database. What any supported
- * version of PostgreSQL accepts is never among them. Pure. */
+/* Finds texts that a column can never hold, such as "abc" for an integer, from the column's type alone. A
+ * text that any supported version of PostgreSQL accepts is never refused. Pure. */
 #ifndef WB_NODE_COLUMN_TEXT_H
 #define WB_NODE_COLUMN_TEXT_H
 
@@ -7,7 +7,7 @@
 
 enum { COLUMN_NEEDS_BYTES = 80 };
 
-/* False: the column of @field cannot hold @text; @needs is what it takes, such as "a number". */
+/* False: the column of @field cannot hold @text; @needs says what the column takes, such as "a number". */
 bool column_may_hold(const Wbmap__Field *field, struct bytes text, char needs[COLUMN_NEEDS_BYTES]);
 
 #endif

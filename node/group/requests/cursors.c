@@ -37,7 +37,11 @@ void cursors_deinit(struct cursors *c)
 
 static void cursor_slot_move(struct cursors *c, struct cursor_slot *slot, bool open)
 {
-    c->open_n = c->open_n - slot->open + open;
+    if (open && !slot->open) {
+        c->open_n++;
+    } else if (!open && slot->open) {
+        c->open_n--;
+    }
     slot->open = open;
     list_remove(&slot->link);
     list_push_back(open ? &c->open : &c->used, &slot->link);

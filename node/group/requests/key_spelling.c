@@ -10,8 +10,9 @@
 
 enum { SHOWN_KEY_BYTES = 160, MINUTES_PER_DAY = 24 * 60 };
 
-/* Each spell_* function returns false if a text is not meant as a value of its type. Otherwise it gives the
- * text the form of a key; whether the column can hold that value is left to map_is_key_text. */
+/* Each spell_* function returns false if a text is not meant as a value of its type. Otherwise it writes the
+ * text as PostgreSQL would print it, for example 7 for 007; whether the column can hold that value is left to
+ * map_is_key_text. */
 struct spelling {
     char text[LIMIT_KEY_BYTES + MAP_INET_BYTES];
     size_t len;
@@ -81,7 +82,8 @@ static bool spell_bytea(struct bytes rest, struct spelling *s)
     return true;
 }
 
-/* Leading zeros are removed first, which only PostgreSQL accepts in the numbers of IPv4. */
+/* PostgreSQL accepts leading zeros in an IPv4 address, such as 010.0.0.1, but our parser does not. So they
+ * are removed first. */
 static bool spell_inet(struct bytes rest, struct spelling *s)
 {
     char printed[MAP_INET_BYTES];
@@ -108,11 +110,13 @@ static bool spell_label(struct bytes text, const Wbmap__Field *def, struct spell
             return spell_as(label, s);
         }
     }
-    /* ALTER TYPE may make a label of any word, and the row would then hide the ordinary key. */
+    /* Any word counts as meant for the enum: ALTER TYPE may add it as a label later, and a row with that
+     * label would then hide an ordinary key of the same name. */
     return memchr(text.data, ':', text.len) == NULL && spell_as(text, s);
 }
 
-/* A text that is too long and has a colon is taken for another key, like user:42:cart. */
+/* A text that is too long for the column and has a colon is not meant as a row. For example, user:42:cart is
+ * an ordinary key beside the rows user:{id}. */
 static bool spell_char(struct bytes text, const Wbmap__Field *def, struct spelling *s)
 {
     while (text.len > 0 && text.data[text.len - 1] == ' ') {
@@ -205,12 +209,16 @@ static void moment_move_to_utc(struct moment *m)
     m->minute = minutes % 60;
     m->day += minutes / MINUTES_PER_DAY - 1;
     if (m->day == 0) {
-        m->year -= m->month == 1 ? 1 : 0;
-        m->month = m->month == 1 ? 12 : m->month - 1;
+        if (--m->month == 0) {
+            m->month = 12;
+            m->year--;
+        }
         m->day = map_days_of_month(m->year, m->month);
     } else if (m->day > map_days_of_month(m->year, m->month)) {
-        m->year += m->month == 12 ? 1 : 0;
-        m->month = m->month % 12 + 1;
+        if (++m->month > 12) {
+            m->month = 1;
+            m->year++;
+        }
         m->day = 1;
     }
 }
@@ -275,7 +283,7 @@ static bool key_part_is_meant(const struct map *map, uint32_t i, struct bytes te
     return spell_part(text, map->fields[i].def, &s);
 }
 
-/* Why a text that is spelled correctly is no key. */
+/* Explain why a text cannot be part of a key although it is spelled as PostgreSQL prints it. */
 static const char *key_type_misfit(Wbmap__Field__KeyType type)
 {
     switch (type) {

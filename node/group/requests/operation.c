@@ -12,7 +12,7 @@
 #include "proto/limits.h"
 #include "proto/maps.h"
 
-/* One evaluation. */
+/* The arguments of operation_evaluate. */
 struct evaluation {
     const struct operation *op;
     const struct transaction_value *now; /* empty if the key has expired */
@@ -27,36 +27,15 @@ void operation_result_clear(struct operation_result *result)
     *result = (struct operation_result){0};
 }
 
-static bool replaces_value(const struct operation *op)
+bool operation_replaces_value(const struct operation *op)
 {
     return op->kind == OPERATION_SET || (op->kind == OPERATION_HASH && op->hash == HASH_REPLACE);
 }
 
 bool operation_needs_current(const struct operation *op)
 {
-    return !replaces_value(op) || op->condition != CONDITION_NONE || op->return_old || op->keep_expiry;
-}
-
-size_t operation_bytes_max(const struct operation *op, const struct transaction_value *now)
-{
-    size_t present = now->value != NULL ? now->value->len : 0;
-    switch (op->kind) {
-    case OPERATION_SET:
-        return op->value.len;
-    case OPERATION_DEL:
-        return 0;
-    case OPERATION_INCR:
-        return INTEGER_CHARS_MAX;
-    case OPERATION_APPEND:
-        return present + op->value.len;
-    case OPERATION_EXPIRE:
-        return present;
-    case OPERATION_HASH:
-        return (op->hash == HASH_REPLACE ? 0 : present) + (op->hash == HASH_DEL ? 0 : op->value.len) +
-               (op->hash == HASH_INCR ? INTEGER_CHARS_MAX : 0);
-    }
-    CHECK(!"a kind of operation");
-    return 0;
+    return !operation_replaces_value(op) || op->condition != CONDITION_NONE || op->return_old ||
+           op->keep_expiry;
 }
 
 /* ---- Numbers ---- */
@@ -70,7 +49,7 @@ static struct value *counter_value(int64_t number)
 
 /* ---- Expiry ---- */
 
-/* The expiry that the operation asks for: at least 1, as 0 says never, and at most
+/* The expiry that the operation asks for: at least 1, because 0 means never, and at most
  * OPERATION_EXPIRES_AT_MAX_MS. */
 static uint64_t expiry_asked_ms(const struct evaluation *e)
 {
@@ -90,7 +69,7 @@ static uint64_t expiry_written_ms(const struct evaluation *e)
     if (e->op->expires) {
         return expiry_asked_ms(e);
     }
-    bool keeps = e->op->keep_expiry || !replaces_value(e->op);
+    bool keeps = e->op->keep_expiry || !operation_replaces_value(e->op);
     return keeps && e->now->value != NULL ? e->now->expires_at_ms : 0;
 }
 
@@ -121,7 +100,7 @@ static bool expire_condition_holds(enum operation_expire_if only_if, uint64_t ol
 
 /* ---- Results and effects ---- */
 
-/* Describe the present value in the result, as nothing is written. */
+/* Let the result describe the present value. This is for operations that write nothing. */
 static void report_present(const struct evaluation *e)
 {
     const struct transaction_value *now = e->now;
@@ -207,7 +186,8 @@ static enum status evaluate_set(const struct evaluation *e)
     uint64_t expires_at_ms = expiry_written_ms(e);
     report_old_value(e);
     e->result->found = true;
-    /* Expired at once: delete the key even if it does not exist in @now, as a blind set cannot know. */
+    /* An expiry in the past deletes the key. That holds also if @now has no value: a blind set does not know
+     * whether the database has a row. */
     if (expiry_is_due(expires_at_ms, e->stamp_ms)) {
         set_effect_delete(e);
     } else {
@@ -241,11 +221,9 @@ static enum status evaluate_incr(const struct evaluation *e)
         !map_parse_integer(e->op->map, (struct bytes){0}, value_bytes(now->value), &number)) {
         return refuse_operation(e, STATUS_NOT_A_NUMBER);
     }
-    int64_t delta = e->op->delta;
-    if (delta > 0 ? number > INT64_MAX - delta : number < INT64_MIN - delta) {
+    if (__builtin_add_overflow(number, e->op->delta, &number)) {
         return refuse_operation(e, STATUS_OUT_OF_RANGE);
     }
-    number += delta;
     e->result->found = true;
     e->result->has_number = true;
     e->result->number = number;
@@ -300,7 +278,7 @@ static enum status evaluate_expire(const struct evaluation *e)
 static enum status evaluate_hash(const struct evaluation *e)
 {
     const struct transaction_value *now = e->now;
-    if (now->value != NULL && now->type != VALUE_HASH && !replaces_value(e->op)) {
+    if (now->value != NULL && now->type != VALUE_HASH && !operation_replaces_value(e->op)) {
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
     enum status status = check_condition(e);
@@ -316,6 +294,10 @@ static enum status evaluate_hash(const struct evaluation *e)
     }
     if (status != STATUS_OK || (e->op->hash == HASH_DEL && number == 0)) {
         report_present(e);
+        if (status == STATUS_OK && e->op->map != NULL && now->value != NULL) {
+            /* Write the unchanged copy: the row in the database may have the fields that the copy lacks. */
+            set_effect_write(e, value_ref(now->value), VALUE_HASH, now->expires_at_ms);
+        }
     } else if (hash == NULL || expiry_is_due(expires_at_ms, e->stamp_ms)) {
         set_effect_delete(e);
     } else {

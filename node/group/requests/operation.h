@@ -23,7 +23,7 @@ enum operation_kind {
 /* What an OPERATION_HASH does with the fields that its `value` lists (proto/fields.h; a name may occur
  * twice). It takes a condition and an expiry as a set does, and its result has a number. */
 enum operation_hash {
-    HASH_SET,     /* number: how many are new */
+    HASH_SET,     /* the result's number: how many fields are new */
     HASH_REPLACE, /* they become the key's whole value, whatever its type was; number: how many */
     HASH_DEL,     /* number: how many existed. The key is deleted with its last field */
     HASH_INCR,    /* add `delta` to the one field; number: the sum */
@@ -55,10 +55,10 @@ struct operation {
     bool return_old;                    /* set, del */
     bool expires;                       /* set, expire: expire_ms is given; else the expiry is removed */
     bool keep_expiry;                   /* set, without expire_ms: the expiry stays */
-    uint64_t expire_ms;                 /* since 1970, */
-    bool expire_relative;               /* ... or from the time of the evaluation on */
+    uint64_t expire_ms;                 /* milliseconds since 1970, unless expire_relative */
+    bool expire_relative;               /* expire_ms counts from the time of the evaluation */
     enum operation_expire_if only_if;   /* expire */
-    const struct map *map;              /* of the key, or NULL; set by row_write_operation */
+    const struct map *map;              /* of the key, or NULL; set by native_update */
 };
 
 /* What is to be replicated. */
@@ -67,23 +67,23 @@ struct operation_effect {
     struct value *value; /* EFFECT_WRITE: a reference for the caller */
     uint8_t type;
     uint64_t expires_at_ms;
-    uint64_t named; /* of a mapped key: see maps.h */
 };
 
 /* What the client learns about one key. */
 struct operation_result {
     /* The key exists (reads, failed operations), or existed (del, expire). True for set, incr and append. */
     bool found;
-    bool written;    /* by this request */
+    bool written;    /* by this request; within the group also: `version` is still an ordinal */
     bool has_number; /* incr */
     bool has_length; /* append, and reads that inspect: `length` and `type` are set */
     uint8_t type;
     uint32_t length;
     int64_t number;
-    /* If `written`: of this write; until the log index is known, its ordinal in the entry. Else of the
-     * present value; 0 when there is none. */
+    /* If `written`: the version of this write. Until the log entry has applied, this holds the write's
+     * ordinal in the entry. Else the version of the present value, or 0 if there is none. */
     uint64_t version;
-    /* Reads, expire: the expiry that the key has now, also if that made the expire a delete; 0: never. */
+    /* Reads, expire: the key's expiry; 0: never. An expire that deleted the key reports the past time that it
+     * was given. */
     uint64_t expires_at_ms;
     struct value *value; /* a reference, or NULL. Reads: the value; return_old: the one before */
 };
@@ -92,12 +92,12 @@ void operation_result_clear(struct operation_result *result);
 
 /* Must the present value be known to evaluate @op? If not, the evaluation does not look at it. */
 bool operation_needs_current(const struct operation *op);
-/* The most bytes that the value of @op's effect can have. */
-size_t operation_bytes_max(const struct operation *op, const struct transaction_value *now);
+/* Does @op replace the value as a whole, whatever it was? */
+bool operation_replaces_value(const struct operation *op);
 
 /* Evaluate @op against @now, the key's present state, at the leader's time @stamp_ms. Fills *@result, which
- * must be all zero, but for `written` and the version of the write: those are the caller's. The caller owns
- * the references in *@effect and *@result.
+ * must be all zero. The caller sets `written` and the version of a write. The caller owns the references in
+ * *@effect and *@result.
  *
  *   OK         do what *@effect says. EFFECT_NONE: there is nothing to do, as when a key that does not exist
  *              is deleted
@@ -109,8 +109,8 @@ size_t operation_bytes_max(const struct operation *op, const struct transaction_
  *
  * Expiries:
  *   - A set whose expiry is not after @stamp_ms is a delete, even if the key does not exist as far as we
- *     know: a blind set must replace what the database may have. An expire of an existing key is a delete
- *     likewise.
+ *     know: a blind set must replace what the database may have. An expire of an existing key with such a
+ *     time is a delete, too.
  *   - A relative time that overflows, or any time beyond OPERATION_EXPIRES_AT_MAX_MS, becomes that maximum,
  *     before conditions are checked.
  *   - An expire of a key that does not exist does nothing, whatever its condition is. Without a time it asks
@@ -127,13 +127,11 @@ enum status operation_evaluate(const struct operation *op, const struct transact
 /* Is the value of @op, an OPERATION_HASH, a well-formed list of as many fields as it takes? All other
  * functions rely on that. */
 bool operation_hash_valid(const struct operation *op);
-/* Does @op write or delete the value as a whole? An expire names no field at all. */
-bool operation_names_all_fields(const struct operation *op);
 /* Get the next *@name that @op lists, whether or not that field changes; borrowed from @op. Begin with *@at
  * 0. False: there is none. A name may come twice. */
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name);
-/* For operation_evaluate: set *@out, if OK, to a reference to what @op makes of the hash @old. NULL stands
- * for no fields in both. OK, NOT_A_NUMBER, OUT_OF_RANGE or TOO_BIG. */
+/* For operation_evaluate: apply @op to the hash @old. If OK, *@out is a reference to the new hash. For both,
+ * NULL is a hash without fields. Returns OK, NOT_A_NUMBER, OUT_OF_RANGE or TOO_BIG. */
 enum status operation_hash_apply(
     const struct operation *op, struct value *old, struct value **out, int64_t *number);
 

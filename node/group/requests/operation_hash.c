@@ -11,11 +11,6 @@
 #include "proto/limits.h"
 #include "proto/maps.h"
 
-bool operation_names_all_fields(const struct operation *op)
-{
-    return op->kind == OPERATION_HASH ? op->hash == HASH_REPLACE : op->kind != OPERATION_EXPIRE;
-}
-
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name)
 {
     struct field field;
@@ -68,8 +63,11 @@ static enum status increment_listed_field(
     size_t at = 0;
     int64_t number = 0;
     CHECK(operation_next_field(op, &at, &field.name));
-    if (value_hash_find(old, field.name, &field.value) &&
-        !map_parse_integer(op->map, field.name, field.value, &number)) {
+    bool has_text = value_hash_find(old, field.name, &field.value);
+    if (old == NULL && op->map != NULL) { /* a new row counts from the column's default */
+        has_text = map_initial_text(op->map, field.name, &field.value);
+    }
+    if (has_text && !map_parse_integer(op->map, field.name, field.value, &number)) {
         return STATUS_NOT_A_NUMBER;
     }
     if (__builtin_add_overflow(number, op->delta, sum)) {

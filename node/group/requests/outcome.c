@@ -11,10 +11,10 @@ enum {
     FLAG_FOUND = 1,
     FLAG_WRITTEN = 2, /* the ordinal follows */
     FLAG_NUMBER = 4,
-    FLAG_LENGTH = 8, /* with the type */
+    FLAG_LENGTH = 8, /* the length and the type follow */
     FLAG_VALUE = 16,
-    FLAG_VERSION = 32, /* if not written; not 0 */
-    FLAG_EXPIRY = 64,  /* not 0 */
+    FLAG_VERSION = 32, /* only without FLAG_WRITTEN, and only for a version other than 0 */
+    FLAG_EXPIRY = 64,  /* only for an expiry other than 0 */
     FLAGS_ALL = 127,
 };
 
@@ -37,13 +37,27 @@ static uint64_t zigzag(int64_t number)
 static void encode_result(const struct operation_result *r, struct buf *out)
 {
     unsigned flags = 0;
-    flags |= r->found ? FLAG_FOUND : 0;
-    flags |= r->written ? FLAG_WRITTEN : 0;
-    flags |= r->has_number ? FLAG_NUMBER : 0;
-    flags |= r->has_length ? FLAG_LENGTH : 0;
-    flags |= r->value != NULL ? FLAG_VALUE : 0;
-    flags |= !r->written && r->version != 0 ? FLAG_VERSION : 0;
-    flags |= r->expires_at_ms != 0 ? FLAG_EXPIRY : 0;
+    if (r->found) {
+        flags |= FLAG_FOUND;
+    }
+    if (r->written) {
+        flags |= FLAG_WRITTEN;
+    }
+    if (r->has_number) {
+        flags |= FLAG_NUMBER;
+    }
+    if (r->has_length) {
+        flags |= FLAG_LENGTH;
+    }
+    if (r->value != NULL) {
+        flags |= FLAG_VALUE;
+    }
+    if (!r->written && r->version != 0) {
+        flags |= FLAG_VERSION;
+    }
+    if (r->expires_at_ms != 0) {
+        flags |= FLAG_EXPIRY;
+    }
     buf_append_u8(out, (uint8_t)flags);
     if (r->written) {
         CHECK(r->version <= ORDINAL_MAX);
@@ -108,7 +122,7 @@ static bool decode_signed(struct bytes *in, int64_t *out)
     return true;
 }
 
-/* A flag announces the field only if it is not 0. */
+/* For a field that the encoder leaves out when it is 0: a stored 0 is refused. */
 static bool decode_not_zero(struct bytes *in, uint64_t *out)
 {
     return decode_outcome_varint(in, UINT64_MAX, out) && *out != 0;

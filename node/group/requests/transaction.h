@@ -1,10 +1,10 @@
-/* A transaction: what one request reads and writes, evaluated as one step by the leader. Redis commands are
- * functions on this interface (group_evaluate in group.h). All writes of a transaction are in one log entry,
- * or none is done. Pure.
+/* A transaction: what one request reads and writes, evaluated as one step. Redis commands, scripts, and the
+ * reads and updates of the native protocol are functions on this interface (group_evaluate in
+ * node/group/request.h). All writes of a transaction are in one log entry, or none is done. Pure.
  *
  * The function is called when all keys that it may read are known. It sees the newest proposed values and its
- * own writes. It may be called again for the same request, when its result could not be proposed: so each
- * call begins its answer anew, and the answer may be sent only when the request is done. */
+ * own writes. If its result cannot be proposed, the function is called again for the same request. So each
+ * call must begin its answer anew, and the answer may be sent only when the request is done. */
 #ifndef WB_NODE_TRANSACTION_H
 #define WB_NODE_TRANSACTION_H
 
@@ -26,10 +26,15 @@ struct transaction_value {
      * write that has no log index yet has no version: version_known is false. */
     bool version_known;
     uint64_t version;
+    bool own; /* this transaction has written the key */
 };
 
 /* Read @key, one of the request's keys that is not blind. */
 void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out);
+/* For a key whose version is not known: return the ordinal that its newest write has, or will have, in the
+ * open log entry. That write is then not coalesced with later ones, because a client will get its version. A
+ * function that pins one of its own writes must pin all of them. */
+uint32_t transaction_pin_version(struct transaction *t, struct bytes key);
 /* The memory that @key takes in the cache with @value, which may be NULL, as counted for memory_max. */
 uint64_t transaction_entry_bytes(struct bytes key, const struct value *value);
 /* Write @key, one of the request's keys. Takes over the reference to @value, which has at most
@@ -39,47 +44,56 @@ void transaction_put(
     struct transaction *t, struct bytes key, uint8_t type, struct value *value, uint64_t expires_at_ms);
 void transaction_delete(struct transaction *t, struct bytes key);
 
-/* The parts of a key that a command names. Of a mapped row, only these are written to the table. */
+/* The parts of a key that a command changes. Of a mapped row, only these columns are written to the table. */
 struct transaction_change {
+    bool whole; /* the value is replaced as a whole; then only `expiry` counts */
     bool string, expiry;
-    const struct bytes *fields; /* names, each `step` behind the one before */
+    /* The names of hash fields: fields[0], fields[step], fields[2 * step], ... */
+    const struct bytes *fields;
     size_t n_fields, step;
 };
-/* Like transaction_put, for a command that changes a part of what it has read. @value NULL deletes. If a
- * mapping forbids any write of a transaction, none is done, and the request ends with INVALID. */
-void transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
+static inline bool transaction_change_is_partial(const struct transaction_change *change)
+{
+    return change != NULL && !change->whole;
+}
+/* Like transaction_put, for a command that changes a part of what it has read. @value NULL deletes. Returns
+ * false if a mapping forbids the write; then no write of the transaction is done, and the request ends with
+ * INVALID. */
+bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change);
-/* Say that the write of @key, if there was one, depended on what the key was. If it has made a mapped row, it
- * will not overwrite one that others insert before the flush. */
+/* Call this after a conditional write of @key, such as SET NX. If the write has created a mapped row, the
+ * flush will not overwrite a row that another program inserts meanwhile. */
 void transaction_expect_absent(struct transaction *t, struct bytes key);
 /* The mapping of @key, or NULL. */
 const struct map *transaction_map(const struct transaction *t, struct bytes key);
 
-/* The time by which keys expire: the leader's stamp, in milliseconds since 1970. It never goes back. */
+/* The time by which keys expire: the leader's log timestamp, in milliseconds since 1970. It never goes
+ * back. */
 uint64_t transaction_now_ms(const struct transaction *t);
-/* The work so far, in bytes read or written: a group limits the work of one turn. The function adds what it
- * does besides. */
+/* The work so far, in bytes read or written. A group limits the work of one turn. Reads and writes are
+ * counted automatically; the function adds its other work, such as the time of a script. */
 uint64_t transaction_work(const struct transaction *t);
 void transaction_add_work(struct transaction *t, uint64_t bytes);
-/* The size of the values that it would log now. */
+/* The size of the values that the transaction has written so far. */
 uint64_t transaction_written_bytes(const struct transaction *t);
 
 /* ---- For requests with open_keys ---- */
 
 /* Make *@key, a key of this group, one of the request's keys, and replace it by a copy that lives as long as
- * the request. @blind as in group_request. False: the request, or all of the group, have too many keys. */
+ * the request. @blind: the key is only written. False: the request, or all requests of the group together,
+ * have too many keys. */
 bool transaction_use_key(struct transaction *t, struct bytes *key, bool blind);
-/* Was such a key not ready, because it must be loaded first, for example? The function may go on to find more
- * of them, but what it reads may be wrong: its result is dropped, and it is called again. */
+/* Was a key of transaction_use_key not ready, for example because it must be loaded first? The function may
+ * go on to find more keys, but what it reads may be wrong. Its result is dropped, and it is called again. */
 bool transaction_lacks_keys(const struct transaction *t);
 
 /* The function returns this to let its request, and later ones of its connection, wait for group_resume. */
 enum status transaction_pause(struct transaction *t);
-/* Begin a draft for the paused @r: a transaction that is used between the turns, and changes nothing. It
- * knows no versions. When @r is done, it can only be destroyed. */
+/* Begin a draft for the paused @r: a transaction that lasts over many turns, and whose writes have no effect
+ * until they are adopted. A draft knows no versions. Once @r is done, the draft can only be destroyed. */
 struct transaction *transaction_draft_create(struct group_request *r);
 void transaction_draft_destroy(struct transaction *draft); /* NULL is allowed */
-/* If all that @draft has read is still so, give its writes to @t, which has none yet, and return true. */
+/* If no key that @draft has read has changed, give its writes to @t, which has none yet, and return true. */
 bool transaction_adopt(struct transaction *t, const struct transaction *draft);
 
 #endif

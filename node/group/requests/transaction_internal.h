@@ -1,33 +1,35 @@
-/* What the files that implement transaction.h share. */
+/* A transaction as the evaluator (evaluator.c) sees it. The functions of requests use only transaction.h. */
 #ifndef WB_NODE_TRANSACTION_INTERNAL_H
 #define WB_NODE_TRANSACTION_INTERNAL_H
 
-#include "node/group/group_internal.h"
+#include "node/group/requests/request_order.h"
 #include "node/group/requests/write_set.h"
 
 struct transaction {
-    struct group *group;
+    struct group_context *context;
     struct group_request *request;
     uint64_t stamp_ms;
-    bool stale;             /* reads this replica's applied state */
-    bool refused;           /* by a mapping */
-    bool flight;            /* reads pending writes even where the applied state would do */
-    bool lacks_keys;        /* see transaction_lacks_keys */
-    bool paused;            /* see transaction_pause */
-    struct proposal *seen;  /* the newest proposal that it has read from */
-    struct proposal *again; /* the open one, if it has read from it: the version is not known yet */
-    /* of the only key, or NULL: see group_find_settled */
-    const struct state_entry *settled;
     uint64_t work;
+    bool sees_all_pending; /* false: it may read the applied value of a key that others are writing */
+    bool refused;          /* a mapping has forbidden one of its writes */
+    bool lacks_keys;       /* see transaction_lacks_keys */
+    bool paused;           /* see transaction_pause */
+    struct proposal *seen; /* the newest unapplied log entry that it has read from, or NULL */
+    /* The last result of transaction_lookup. Most requests have one key, which is then looked up once. */
+    struct key_lookup lookup;
+    bool has_one_key, lookup_cached;
+    struct write_set *reads; /* of a draft: what it has read. NULL: it lives within one evaluation */
     struct write_set writes;
-    struct draft *draft; /* NULL: it lives within one evaluation */
 };
 
-/* ---- group_transaction.c ---- */
-void transaction_begin(struct transaction *t, struct group *g, struct group_request *r, uint64_t stamp_ms);
-
-/* ---- group_draft.c ---- */
-/* Read @key as it was when the draft @t first read it. */
-void transaction_draft_get(struct transaction *t, struct bytes key, struct transaction_value *out);
+void transaction_begin(struct transaction *t, struct group_request *r);
+/* Look up @key, one of the request's keys, without regard to the transaction's own writes. The result is
+ * valid until the next call. Clear t->lookup_cached when a pending write of the key is added or removed. */
+const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes key);
+/* Note that the answer of @t depends on the pending write @w (NULL: none). */
+void transaction_note_read(struct transaction *t, struct pending_write *w);
+/* May a read leave out the pending write of @key? Then *@applied is what it sees instead. */
+bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
+    const struct pending_write *w, struct transaction_value *applied);
 
 #endif

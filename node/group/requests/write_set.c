@@ -4,7 +4,7 @@
 
 void write_set_init(struct write_set *s, uint64_t hash_seed)
 {
-    /* Not all of it is set to zero: `few` is large, and most transactions are small. */
+    /* Member by member, without zeros: `few` is large, and most transactions are small. */
     s->all = s->few;
     s->n = 0;
     s->cap = WRITE_SET_FEW;
@@ -22,6 +22,25 @@ void write_set_deinit(struct write_set *s)
     arena_deinit(&s->arena);
 }
 
+void write_set_clear(struct write_set *s)
+{
+    write_set_deinit(s);
+    write_set_init(s, s->hash_seed);
+}
+
+void write_set_remove_if(
+    struct write_set *s, bool (*unwanted)(void *data, const struct transaction_write *w), void *data)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < s->n; i++) {
+        if (!unwanted(data, &s->all[i])) {
+            s->all[kept++] = s->all[i];
+        }
+    }
+    s->n = kept;
+    s->buckets = NULL;
+}
+
 static uint32_t *write_set_bucket(const struct write_set *s, struct bytes key)
 {
     return &s->buckets[bytes_hash(key, s->hash_seed) & (s->cap - 1)];
@@ -30,7 +49,7 @@ static uint32_t *write_set_bucket(const struct write_set *s, struct bytes key)
 struct transaction_write *write_set_find(const struct write_set *s, struct bytes key)
 {
     if (s->buckets == NULL) {
-        for (uint32_t i = 0; i < s->n; i++) {
+        for (uint32_t i = s->n; i-- > 0;) {
             if (bytes_equal(s->all[i].key, key)) {
                 return &s->all[i];
             }
@@ -66,7 +85,7 @@ struct transaction_write *write_set_put(
     struct write_set *s, struct bytes key, struct value *value, uint8_t type, uint64_t expires_at_ms)
 {
     struct transaction_write *w = write_set_find(s, key);
-    if (w == NULL) {
+    if (w == NULL || w->pinned) {
         if (s->n == s->cap) {
             write_set_grow(s);
         }
@@ -76,8 +95,12 @@ struct transaction_write *write_set_put(
             write_set_link(s, s->n - 1);
         }
     }
-    s->value_bytes += value != NULL ? value->len : 0;
-    s->value_bytes -= w->value != NULL ? w->value->len : 0;
+    if (value != NULL) {
+        s->value_bytes += value->len;
+    }
+    if (w->value != NULL) {
+        s->value_bytes -= w->value->len;
+    }
     value_unref(w->value);
     w->value = value;
     w->type = type;

@@ -5,21 +5,22 @@
 #include "node/state/value.h"
 #include "proto/base/arena.h"
 
-enum { WRITE_SET_FEW = 8 }; /* more writes are found by hash */
+enum { WRITE_SET_FEW = 8 }; /* up to this many writes need no allocation and no hash table */
 
 struct transaction_write {
-    struct bytes key;    /* the request's */
+    struct bytes key;    /* borrowed from the request */
     struct value *value; /* a reference; NULL: deleted */
     uint8_t type;
     bool partial; /* its last command changed a part of the value */
-    bool put;     /* the key existed for a moment at least */
+    bool put;     /* a command gave the key a value, even if a later one deleted it */
     bool made;    /* its first command made a mapped row of a key that was known not to exist */
+    bool pinned;  /* a client gets its version, so a later write of the key is added beside it */
     uint64_t expires_at_ms;
-    uint64_t named; /* see maps.h */
+    uint64_t named; /* of a mapped row: the changed columns (proto/maps.h) */
     uint32_t next;  /* in its bucket: index + 1; 0: none */
 };
 
-/* It must not be moved. */
+/* It points into itself, so it must not be moved. */
 struct write_set {
     struct transaction_write *all; /* `few`, or in `arena` */
     uint32_t n, cap;
@@ -32,6 +33,12 @@ struct write_set {
 
 void write_set_init(struct write_set *s, uint64_t hash_seed);
 void write_set_deinit(struct write_set *s);
+/* Remove all writes. */
+void write_set_clear(struct write_set *s);
+/* Remove the deletes for which @unwanted returns true. Afterwards nothing may be put or found. */
+void write_set_remove_if(
+    struct write_set *s, bool (*unwanted)(void *data, const struct transaction_write *w), void *data);
+/* The newest write of @key, or NULL. */
 struct transaction_write *write_set_find(const struct write_set *s, struct bytes key);
 /* Takes over the reference to @value. The result is valid until the next call. */
 struct transaction_write *write_set_put(

@@ -1,5 +1,5 @@
 /* Which writes are logged as changes. A follower, restored from a snapshot, must reach the leader's state. */
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "node/group/test/group_fixture.h"
 #include "node/state/state_check.h"
 #include "proto/pb.h"
@@ -14,9 +14,9 @@ static void begin(struct fixture *f, uint32_t level, size_t len)
     assert_non_null(text);
     memset(text, 'x', len);
     fixture_init(f, 0, false, true);
-    f->group->config.dirty_bytes_max = 1 << 30;
-    state_apply_level(&f->group->state, level);
-    state_apply_retention(&f->group->state, RETENTION_MS, 1 << 30);
+    f->group->context.config.dirty_bytes_max = 1 << 30;
+    state_apply_level(&f->group->context.state, level);
+    state_apply_retention(&f->group->context.state, RETENTION_MS, 1 << 30);
     set_now(f, "k", text);
     free(text);
 }
@@ -43,11 +43,11 @@ static void assert_commits(struct fixture *f, const char *want)
             buf_append_u8(&got, e->writes->writes[i]->has_change ? 'c' : 'w');
         }
         group_on_apply(follower.group, l->index, buf_bytes(&l->raw), f->now_ms);
-        state_check_invariants(&follower.group->state);
+        state_check_invariants(&follower.group->context.state);
     }
     buf_append_u8(&got, 0);
     assert_string_equal((char *)got.data, want);
-    assert_int_equal(state_hash(&follower.group->state), state_hash(&f->group->state));
+    assert_int_equal(state_hash(&follower.group->context.state), state_hash(&f->group->context.state));
     buf_deinit(&got);
     buf_deinit(&snapshot);
     arena_deinit(&arena);
@@ -75,7 +75,7 @@ static uint64_t begin_batch(struct fixture *f)
 {
     fixture_pass(f, 200);
     fixture_commit(f, UINT32_MAX);
-    return f->group->state.newest_batch;
+    return f->group->context.state.newest_batch;
 }
 
 static void propose_flushed(struct fixture *f, uint64_t batch)
@@ -87,8 +87,7 @@ static void propose_flushed(struct fixture *f, uint64_t batch)
 
 static void propose(struct fixture *f, Wblog__Entry *entry)
 {
-    uint64_t index;
-    assert_int_equal(group_propose_entry(f->group, entry, 0, true, &index), STATUS_OK);
+    assert_int_equal(group_propose(&f->group->context, entry, LOG_ESSENTIAL, NULL), STATUS_OK);
 }
 
 TEST(only_large_values_at_level_3_become_changes)
@@ -138,7 +137,7 @@ TEST(a_retained_value_is_a_base_and_a_clean_one_is_not)
     for (unsigned retained = 0; retained <= 1; retained++) {
         struct fixture f;
         begin(&f, LEVEL_TABLES, LARGE_BYTES);
-        state_apply_retention(&f.group->state, RETENTION_MS, retained << 30);
+        state_apply_retention(&f.group->context.state, RETENTION_MS, retained << 30);
         propose_flushed(&f, begin_batch(&f));
         fixture_commit(&f, UINT32_MAX);
         assert_appends(&f, 2, retained ? "cc" : "wc");
@@ -151,7 +150,7 @@ TEST(behind_a_flushed_only_a_queued_value_is_a_base)
     for (unsigned queued = 0; queued <= 1; queued++) {
         struct fixture f;
         begin(&f, LEVEL_TABLES, LARGE_BYTES);
-        state_apply_retention(&f.group->state, 0, 0);
+        state_apply_retention(&f.group->context.state, 0, 0);
         uint64_t batch = begin_batch(&f);
         assert_appends(&f, queued, queued ? "c" : "");
         propose_flushed(&f, batch);
@@ -168,7 +167,7 @@ TEST(a_value_that_is_being_forgotten_is_no_base)
     fixture_commit(&f, UINT32_MAX);
     Wblog__ForgetKey one = WBLOG__FORGET_KEY__INIT, *keys = &one;
     one.key = pb_borrow(key);
-    one.version = state_find(&f.group->state, key)->version;
+    one.version = state_find(&f.group->context.state, key)->version;
     Wblog__Forget forget = WBLOG__FORGET__INIT;
     forget.n_keys = 1;
     forget.keys = &keys;
@@ -184,10 +183,10 @@ TEST(behind_a_quarantine_drop_all_is_whole_and_fits_its_entry)
 {
     struct fixture f;
     begin(&f, LEVEL_TABLES, LARGE_BYTES);
-    assert_true(state_apply_quarantine(&f.group->state, begin_batch(&f), key, "23514", "refused"));
+    assert_true(state_apply_quarantine(&f.group->context.state, begin_batch(&f), key, "23514", "refused"));
     Wblog__QuarantineDrop drop = WBLOG__QUARANTINE_DROP__INIT;
     drop.key = pb_borrow(key);
-    drop.version = state_find(&f.group->state, key)->version;
+    drop.version = state_find(&f.group->context.state, key)->version;
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
     entry.command_case = WBLOG__ENTRY__COMMAND_QUARANTINE_DROP;
     entry.quarantine_drop = &drop;
@@ -221,11 +220,11 @@ TEST(many_transactions_on_one_value_make_one_change)
             .conn_id = i,
             .n = 1,
             .keys = &key,
-            .evaluate = append_in_transaction,
+            .transaction.evaluate = append_in_transaction,
             .done = assert_request_ok};
         group_submit(f.group, &requests[i]);
     }
     assert_commits(&f, "c");
-    assert_int_equal(state_entry_value_len(state_find(&f.group->state, key)), LARGE_BYTES + N);
+    assert_int_equal(state_entry_value_len(state_find(&f.group->context.state, key)), LARGE_BYTES + N);
     fixture_deinit(&f);
 }

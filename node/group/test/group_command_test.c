@@ -508,7 +508,7 @@ TEST(a_refusal_keeps_its_sentence_while_it_waits_for_the_lease)
     struct ask a = {.r = {.op = GROUP_TRANSACTION,
                         .n = 1,
                         .keys = &key,
-                        .evaluate = refuse_with_a_sentence,
+                        .transaction.evaluate = refuse_with_a_sentence,
                         .done = expect_the_sentence}};
     fixture_init(&f, 0, false, true);
     set_now(&f, "k", "v");

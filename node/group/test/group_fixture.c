@@ -349,9 +349,12 @@ static void submit(struct fixture *f, struct ask *a, enum group_op op, uint32_t 
     a->r.op = op;
     a->r.n = n;
     a->r.keys = &a->key;
-    a->r.operations = &a->operation;
     a->r.results = &a->result;
-    a->r.scan = &a->scan;
+    if (op == GROUP_UPDATE) {
+        a->r.update.operations = &a->operation;
+    } else if (op == GROUP_SCAN) {
+        a->r.scan = &a->scan;
+    }
     a->r.conn_id = conn;
     a->r.deadline_ms = f->now_ms + 10000;
     a->r.done = mark_done;
@@ -367,7 +370,7 @@ void ask_get(struct fixture *f, struct ask *a, const char *key, uint64_t conn)
 
 void ask_exists(struct fixture *f, struct ask *a, const char *key, uint64_t conn)
 {
-    *a = (struct ask){.key = bytes_from_text(key), .r.inspect = true};
+    *a = (struct ask){.key = bytes_from_text(key), .r.read.inspect = true};
     submit(f, a, GROUP_READ, 1, conn);
 }
 
@@ -387,10 +390,10 @@ void ask_once(struct fixture *f, struct ask *a, const struct operation *operatio
     uint64_t sequence, bool retry)
 {
     *a = (struct ask){.operation = *operation,
-        .r.session = session,
-        .r.sequence = sequence,
-        .r.first_awaited = sequence,
-        .r.retry = retry};
+        .r.update.session = session,
+        .r.update.sequence = sequence,
+        .r.update.first_awaited = sequence,
+        .r.update.retry = retry};
     submit(f, a, GROUP_UPDATE, 1, 1);
 }
 

@@ -46,10 +46,10 @@ static void set_flushed(struct fixture *f, struct waiter *w, const char *key, co
         .operation = {.kind = OPERATION_SET, .key = bytes_from_text(key), .value = bytes_from_text(value)}};
     w->r = (struct group_request){.op = GROUP_UPDATE,
         .n = 1,
-        .operations = &w->operation,
+        .update.operations = &w->operation,
         .results = &w->result,
         .conn_id = 5,
-        .level = GROUP_FLUSHED,
+        .durability = GROUP_FLUSHED,
         .deadline_ms = f->now_ms + 60000,
         .done = on_done};
     group_submit(f->group, &w->r);

@@ -1,6 +1,6 @@
 /* Listings of all keys against a model, with writes, flushes, evictions and loads at every point; cursors. */
 #include "node/group/requests/cursors.h"
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "node/group/test/group_admin_test_help.h"
 
 enum { KEYS = 24 };
@@ -31,7 +31,7 @@ static void model_init(struct model *m)
 
 static void model_load(struct model *m, unsigned i)
 {
-    struct state *s = &m->f.group->state;
+    struct state *s = &m->f.group->context.state;
     struct bytes key = bytes_from_text(m->names[i]);
     if (m->has_row[i]) {
         state_put_clean(s, key, VALUE_STRING, value_create(key), m->versions[i], 0);

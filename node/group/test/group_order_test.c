@@ -1,6 +1,6 @@
 /* Requests of one connection to one key are done in the order in which they came, whatever some of them wait
  * for. */
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "node/group/test/group_fixture.h"
 #include "proto/test/test.h"
 
@@ -47,7 +47,7 @@ TEST(loads_that_end_in_any_order_keep_the_order_of_requests)
     uint64_t load_of_k = f.load_token;
     ask_incr(&f, &many, "l", 1, 7);
     many.r.n = 2;
-    many.r.operations = both;
+    many.r.update.operations = both;
     many.r.results = results;
     fixture_turn(&f);
     uint64_t load_of_l = f.load_token;
@@ -128,7 +128,7 @@ TEST(a_write_while_a_key_is_loaded_again_keeps_the_order_of_requests)
     ask_incr(&f, &incr, "k", 1, 7);
     ask_incr(&f, &other, "l", 1, 8);
     other.r.n = 2;
-    other.r.operations = both;
+    other.r.update.operations = both;
     other.r.results = results;
     ask_get(&f, &get, "k", 7);
     fixture_turn(&f);
@@ -204,14 +204,16 @@ TEST(a_request_waiting_for_a_version_continues_when_the_log_refuses_the_entry)
         .condition = CONDITION_VERSION,
         .if_version = 12345};
     struct fixture f;
-    struct ask first, compared, last;
+    struct ask in_flight, first, compared, last;
     fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "0");
+    ask_set(&f, &in_flight, "k", "0", 1);
+    fixture_turn(&f);
     ask_set(&f, &first, "k", "1", 7);
     ask_update(&f, &compared, &compare, 7);
     ask_set(&f, &last, "k", "3", 7);
-    f.propose_status = STATUS_OVERLOADED;
     fixture_turn(&f);
+    f.propose_status = STATUS_OVERLOADED;
+    fixture_commit(&f, 1);
     assert_done(&first, STATUS_OVERLOADED);
     f.propose_status = STATUS_OK;
     settle(&f);
@@ -234,9 +236,9 @@ TEST(later_requests_do_not_wait_for_the_flush_of_a_retry)
         ask_once(&f, &tries[i], both, session, 1, i > 0);
         tries[i].r.conn_id = 7 + (uint64_t)i;
         tries[i].r.n = 2;
-        tries[i].r.operations = both;
+        tries[i].r.update.operations = both;
         tries[i].r.results = results[i];
-        tries[i].r.level = GROUP_FLUSHED;
+        tries[i].r.durability = GROUP_FLUSHED;
     }
     fixture_turn(&f);
     loader_answer(&f, "k", "5", 0);
@@ -305,7 +307,7 @@ TEST(expensive_requests_of_others_do_not_change_the_order)
     struct fixture f;
     struct ask first, second, reads[READS];
     fixture_init(&f, 0, false, true);
-    f.group->config.dirty_bytes_max = 64 << 20;
+    f.group->context.config.dirty_bytes_max = 64 << 20;
     memset(large, 'x', VALUE_BYTES);
     set_now(&f, "large", large);
     ask_incr(&f, &first, "k", 1, 7);
@@ -313,18 +315,18 @@ TEST(expensive_requests_of_others_do_not_change_the_order)
     uint64_t load_of_k = f.load_token;
     ask_update(&f, &second, both, 7);
     second.r.n = 2;
-    second.r.operations = both;
+    second.r.update.operations = both;
     second.r.results = results;
     for (int i = 0; i < READS; i++) {
         ask_get(&f, &reads[i], "large", 100 + (uint64_t)i % CONNECTIONS);
     }
     fixture_turn(&f);
     fixture_turn(&f);
-    assert_false(list_empty(&f.group->ready_expensive));
+    assert_false(list_empty(&f.group->queue.ready.expensive));
     group_loader_events.loaded(f.group, load_of_k, &nothing);
-    f.group->turns = UINT64_MAX; /* in the next turn all connections count as cheap */
+    f.group->queue.ready.turns = UINT64_MAX; /* in the next turn all connections count as cheap */
     fixture_turn(&f);
-    assert_int_equal(first.r.where, AT_READY);
+    assert_int_equal(first.r.progress.state, REQUEST_READY);
     group_loader_events.loaded(f.group, f.load_token, &nothing);
     for (int i = 0; i < READS; i++) {
         settle(&f);

@@ -360,7 +360,7 @@ TEST(a_del_that_exceeds_an_entry_is_rejected)
     }
     ask_del(&f, &a, "", 1);
     a.r.n = KEYS; /* evaluated in the next turn only */
-    a.r.operations = operations;
+    a.r.update.operations = operations;
     a.r.results = results;
     unsigned before = f.proposals;
     fixture_turn(&f);

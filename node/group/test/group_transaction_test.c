@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/group/test/group_fixture.h"
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "node/group/requests/transaction.h"
 #include "proto/test/test.h"
 
@@ -92,11 +92,11 @@ static struct script *begin(struct fixture *f, const char *keys, const char *wor
         .conn_id = conn,
         .n = n,
         .keys = s->keys,
-        .blind = s->blind,
-        .evaluate = run_script,
+        .transaction.blind = s->blind,
+        .transaction.evaluate = run_script,
         .done = script_done,
-        .read_only = strstr(words, "put") == NULL && strstr(words, "del") == NULL &&
-                     strstr(words, "expire") == NULL && strstr(words, "hash") == NULL};
+        .transaction.read_only = strstr(words, "put") == NULL && strstr(words, "del") == NULL &&
+                                 strstr(words, "expire") == NULL && strstr(words, "hash") == NULL};
     group_submit(f->group, &s->r);
     return s;
 }
@@ -415,7 +415,7 @@ TEST(a_full_budget_refuses_only_writes)
     struct fixture f;
     fixture_init(&f, 0, false, true);
     set_now(&f, "a", "1");
-    f.group->config.dirty_entries_max = 1;
+    f.group->context.config.dirty_entries_max = 1;
     struct script *s = begin(&f, "!b", "put b 1", 1);
     struct script *no = begin(&f, "a", "put a 1; fail a", 1);
     struct script *same = begin(&f, "a", "put a 2", 1); /* it is dirty already, and not longer */
@@ -431,7 +431,7 @@ TEST(a_transaction_larger_than_an_entry_is_too_big)
 {
     struct fixture f;
     fixture_init(&f, 0, false, true);
-    f.group->config.dirty_bytes_max = 64 << 20;
+    f.group->context.config.dirty_bytes_max = 64 << 20;
     static char words[2 * LIMIT_VALUE_BYTES];
     strcpy(words, "put a ");
     memset(words + 6, 'x', 600 * 1024);
@@ -717,7 +717,7 @@ TEST(the_work_of_a_turn_is_limited_for_large_hashes)
     struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
     fixture_init(&f, 0, false, true);
-    f.group->config.dirty_bytes_max = 64 << 20;
+    f.group->context.config.dirty_bytes_max = 64 << 20;
     strcpy(words, "hash h ");
     memset(words + 7, 'x', 1000 * 1000);
     run_now(&f, "!h", words, "");
@@ -752,7 +752,7 @@ static void read_much(bool lease)
     struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
     fixture_init(&f, 0, false, true);
-    f.group->config.dirty_bytes_max = 64 << 20;
+    f.group->context.config.dirty_bytes_max = 64 << 20;
     strcpy(words, "put a ");
     memset(words + 6, 'x', 1000 * 1000);
     run_now(&f, "!a", words, "");
@@ -806,7 +806,7 @@ TEST(cheap_requests_do_not_queue_behind_expensive_ones)
     struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
     fixture_init(&f, 0, false, true);
-    f.group->config.dirty_bytes_max = 64 << 20;
+    f.group->context.config.dirty_bytes_max = 64 << 20;
     strcpy(words, "hash h ");
     memset(words + 7, 'x', 1000 * 1000);
     run_now(&f, "!h", words, "");

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/group/test/group_fixture.h"
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "proto/test/test.h"
 
 static struct operation set_if(
@@ -127,11 +127,11 @@ TEST(a_version_stays_right_when_its_entry_is_proposed_to_make_room)
     fixture_init(&f, 0, false, true);
     ask_set(&f, &hold, "other", "x", 1);
     fixture_turn(&f); /* in flight: what follows stays in the open entry */
-    f.group->config.entry_target_bytes = 1;
+    f.group->context.config.entry_target_bytes = 1;
     ask_set(&f, &set, "k", "v", 1);
     ask_update(&f, &both, &two[0], 2);
     both.r.n = 2;
-    both.r.operations = two;
+    both.r.update.operations = two;
     both.r.results = results;
     fixture_turn(&f);
     fixture_turn(&f);
@@ -263,7 +263,7 @@ static void submit_two(
 {
     ask_update(f, a, &two[0], 1);
     a->r.n = 2; /* evaluated in the next turn only */
-    a->r.operations = two;
+    a->r.update.operations = two;
     a->r.results = results;
     fixture_turn(f);
 }
@@ -290,6 +290,38 @@ TEST(an_update_writes_all_keys_or_none)
     ask_get(&f, &get, "a", 1);
     fixture_turn(&f);
     assert_got(&get, NULL);
+    fixture_deinit(&f);
+}
+
+TEST(each_write_of_a_key_named_twice_has_its_own_version)
+{
+    struct fixture f;
+    struct ask a;
+    struct operation_result results[2] = {{0}};
+    struct operation two[2] = {set_if("a", "1", CONDITION_NONE, 0), set_if("a", "2", CONDITION_NONE, 0)};
+    fixture_init(&f, 0, false, true);
+    submit_two(&f, &a, two, results);
+    fixture_commit(&f, 1);
+    assert_done(&a, STATUS_OK);
+    assert_int_equal(results[0].version + 1, results[1].version);
+    assert_int_equal(results[1].version, state_find(group_state(f.group), two[1].key)->version);
+    assert_int_equal(group_state(f.group)->tied, 0); /* unlike a Redis transaction, a flush may split it */
+    fixture_deinit(&f);
+}
+
+TEST(a_refused_condition_needs_no_room_in_the_dirty_budget)
+{
+    struct fixture f;
+    struct ask refused, written;
+    struct operation absent = set_if("a", "a longer value", CONDITION_ABSENT, 0);
+    fixture_init(&f, 0, false, true);
+    set_now(&f, "a", "x");
+    f.group->context.config.dirty_bytes_max = 1;
+    ask_update(&f, &refused, &absent, 1);
+    ask_set(&f, &written, "a", "a longer value", 1);
+    fixture_turn(&f);
+    assert_done(&refused, STATUS_CONDITION_FAILED);
+    assert_done(&written, STATUS_OVERLOADED);
     fixture_deinit(&f);
 }
 
@@ -330,7 +362,7 @@ TEST(a_failed_update_of_several_keys_leaks_no_memory)
     for (int i = 0; i < 1000; i++) {
         ask_update(&f, &a, &three[0], 1);
         a.r.n = 3;
-        a.r.operations = three;
+        a.r.update.operations = three;
         a.r.results = results;
         fixture_turn(&f);
         assert_done(&a, STATUS_CONDITION_FAILED); /* at once: nothing in flight was seen but its own */
@@ -371,7 +403,7 @@ TEST(too_big_is_answered_under_the_lease_and_remembered_for_retries)
     struct ask first, retry, late, del;
     fixture_init(&f, 0, false, true);
     static char big[1000 * 1024];
-    f.group->config.dirty_bytes_max = 8 << 20; /* the budget is not what refuses it */
+    f.group->context.config.dirty_bytes_max = 8 << 20; /* the budget is not what refuses it */
     struct operation append = {
         .kind = OPERATION_APPEND, .key = bytes_from_text("k"), .value = bytes_of(big, 200 * 1024)};
     state_put_clean((struct state *)(uintptr_t)group_state(f.group), append.key, VALUE_STRING,
@@ -492,7 +524,7 @@ static void ask_flushed(struct fixture *f, struct ask *a, const char *key)
 {
     struct operation set = plain_set(key);
     ask_update(f, a, &set, 1);
-    a->r.level = GROUP_FLUSHED; /* looked at in the next turns only */
+    a->r.durability = GROUP_FLUSHED; /* looked at in the next turns only */
     fixture_turn(f);
 }
 

@@ -31,7 +31,7 @@ TEST(the_newest_write_of_a_key_is_found)
     overlay_proposed(&o, 1);
     struct pending_write *second = add(&o, "a", "2", 1);
     assert_newest(&o, "a", "2");
-    assert_false(second->many);
+    assert_false(second->shared);
     overlay_proposed(&o, 1);
     proposal_destroy(overlay_applied(&o, first));
     assert_newest(&o, "a", "2"); /* the newer one is still in flight */
@@ -78,10 +78,10 @@ TEST(writes_of_several_connections_are_marked)
 {
     struct overlay o;
     overlay_init(&o, 1);
-    assert_false(add(&o, "a", "1", 1)->many);
-    assert_true(add(&o, "a", "2", 2)->many);
-    assert_true(add(&o, "a", "3", 2)->many);
-    assert_true(add(&o, "a", NULL, 1)->many);
+    assert_false(add(&o, "a", "1", 1)->shared);
+    assert_true(add(&o, "a", "2", 2)->shared);
+    assert_true(add(&o, "a", "3", 2)->shared);
+    assert_true(add(&o, "a", NULL, 1)->shared);
     proposal_destroy(overlay_abandon(&o));
     assert_null(overlay_abandon(&o));
     overlay_deinit(&o);
@@ -128,10 +128,10 @@ TEST(a_replaced_write_leaves_no_trace)
     assert_int_equal(w->ordinal, 0);
     assert_int_equal(w->type, VALUE_HASH);
     assert_int_equal(w->expires_at_ms, 17);
-    assert_false(w->many);
+    assert_false(w->shared);
     overlay_replace(&o, w, VALUE_STRING, NULL, 0, 2); /* by somebody else: a delete */
     assert_null(overlay_find(&o, k("a"))->value);
-    assert_true(w->many);
+    assert_true(w->shared);
     proposal_destroy(overlay_refused(&o));
     assert_int_equal(o.bytes, 0);
     overlay_deinit(&o);

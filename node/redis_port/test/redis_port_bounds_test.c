@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/redis_port/redis_port_internal.h"
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 
 #define OK     "+OK\r\n"
 #define QUEUED "+QUEUED\r\n"
@@ -144,7 +144,7 @@ TEST(commands_over_all_keys_are_spread_over_turns)
     struct redis_call_of_test *walks[WALKS];
     redis_bench_init(&b, 1);
     b.port->config.multi_bytes_max = 1 << 20;
-    b.f.group->config.dirty_entries_max = 2 * KEYS;
+    b.f.group->context.config.dirty_entries_max = 2 * KEYS;
     for (int i = 0; i < KEYS; i += 1000) {
         args[0] = bytes_from_text("MSET");
         for (int k = 0; k < 1000; k++) {
@@ -210,7 +210,7 @@ TEST(transaction_fails_if_it_reads_large_hashes_too_often)
     struct redis_bench b;
     redis_bench_init(&b, 1);
     b.port->config.multi_bytes_max = 1 << 20;
-    b.f.group->config.dirty_bytes_max = 64 << 20;
+    b.f.group->context.config.dirty_bytes_max = 64 << 20;
     redis_bench_send_args(&b, b.conn, set, 4);
     redis_bench_settle(&b);
     for (int many = 0; many < 2; many++) {

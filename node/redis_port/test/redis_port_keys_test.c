@@ -1,5 +1,5 @@
 /* Commands on all keys: SCAN, KEYS, FLUSHDB, RANDOMKEY. */
-#include "node/group/group_internal.h"
+#include "node/group/group_private.h"
 #include "node/group/test/group_admin_test_help.h"
 #include "node/redis_port/redis_port_internal.h"
 #include "node/redis_port/test/redis_port_test_help.h"
@@ -92,7 +92,7 @@ TEST(flushdb_says_when_it_could_not_finish)
     b.port->config.allow_flushdb = true;
     for_keys(&b, 5, true);
     flush_now(&b.f);
-    b.f.group->config.dirty_entries_max = 2; /* and the database commits nothing more */
+    b.f.group->context.config.dirty_entries_max = 2; /* and the database commits nothing more */
     const struct redis_call_of_test *clear = redis_bench_send(&b, b.conn, "FLUSHDB");
     for (unsigned ms = 0; ms < 3 * TIMEOUT_MS; ms += 100) {
         redis_bench_pass(&b, 100);
@@ -163,12 +163,12 @@ static const char *flushdb_during_election(struct redis_bench *b, uint32_t group
 {
     init_with_two_masters(b);
     for_keys(b, 5, true);
-    b->f.group->config.dirty_entries_max = 5;
+    b->f.group->context.config.dirty_entries_max = 5;
     const struct redis_call_of_test *clear = redis_bench_send(b, b->conn, "FLUSHDB");
     redis_bench_settle(b);
     assert_false(clear->done);
     b->spread.electing[group] = true;
-    b->f.group->config.dirty_entries_max = 1000;
+    b->f.group->context.config.dirty_entries_max = 1000;
     for (unsigned ms = 0; ms < TIMEOUT_MS && !clear->done; ms += 100) {
         redis_bench_pass(b, 100);
         redis_bench_settle(b);

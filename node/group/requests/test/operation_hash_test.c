@@ -53,7 +53,6 @@ static void check_hash_row(const struct hash_row *row)
                                                           : EFFECT_WRITE);
     if (effect.kind == EFFECT_WRITE) {
         assert_true(bytes_equal(value_bytes(effect.value), value_bytes(after)));
-        assert_true(effect.value->len <= operation_bytes_max(&op, &now));
         assert_int_equal(effect.type, VALUE_HASH);
         assert_int_equal(effect.expires_at_ms, row->expires_at_ms);
     }
@@ -122,10 +121,8 @@ TEST(an_operation_tells_the_fields_that_it_names)
     size_t at = 0;
     assert_true(operation_next_field(&op, &at, &name) && bytes_equal(name, bytes_from_text("a")));
     assert_true(operation_next_field(&op, &at, &name) && bytes_equal(name, bytes_from_text("b")));
-    assert_false(operation_next_field(&op, &at, &name) || operation_names_all_fields(&op));
-    op.hash = HASH_REPLACE;
-    assert_true(operation_names_all_fields(&op));
+    assert_false(operation_next_field(&op, &at, &name));
     op.kind = OPERATION_EXPIRE;
-    assert_false(operation_next_field(&op, &(size_t){0}, &name) || operation_names_all_fields(&op));
+    assert_false(operation_next_field(&op, &(size_t){0}, &name));
     value_unref(fields);
 }

@@ -251,7 +251,6 @@ static void step(struct model *m, uint64_t *random)
     const struct operation op = draw_operation(random, m);
     struct value *value = m->there ? value_create(bytes_from_text(m->text)) : NULL;
     struct transaction_value now = current_of(m, value);
-    size_t bytes_max = operation_bytes_max(&op, &now);
     if (!operation_needs_current(&op) && draw(random) % 2) {
         now = (struct transaction_value){0}; /* a blind operation */
     }
@@ -284,7 +283,6 @@ static void step(struct model *m, uint64_t *random)
             (int)op.kind, before.text, before.there ? "there" : "not there", m->now_ms,
             m->there ? m->text : "nothing");
     }
-    assert_true(effect.value == NULL || effect.value->len <= bytes_max);
     value_unref(effect.value);
     operation_result_clear(&got);
     value_unref(value);

@@ -80,9 +80,6 @@ static inline void check_row(const struct row *row, size_t at)
         print_outcome(status, &effect, &result);
         fail_msg("row %zu", at);
     }
-    if (effect.value != NULL) {
-        assert_true(effect.value->len <= operation_bytes_max(&row->op, &now));
-    }
     if (value != NULL) { /* no other references were acquired */
         assert_int_equal(value->refs, 1 + (effect.value == value) + (result.value == value));
     }

@@ -57,7 +57,7 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     }
 }
 
-void transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
+bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {
     if (value == NULL) {
@@ -65,6 +65,7 @@ void transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     } else {
         transaction_put(t, key, type, value, expires_at_ms);
     }
+    return true;
 }
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)

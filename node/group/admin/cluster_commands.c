@@ -1,0 +1,53 @@
+#include "node/group/admin/cluster_commands.h"
+
+#include "proto/base/check.h"
+#include "proto/pb.h"
+
+/* Long enough for a migration of the schema, but too short to affect the upgrade to a later release. */
+enum { URGENT_MS = 10 * 1000 };
+
+void cluster_commands_raise_level(struct cluster_commands *c, uint32_t level)
+{
+    struct group_context *g = c->context;
+    if (level <= g->state.level || g->state.level_held || group_is_in_flight(g, c->level) ||
+        !group_serves(g)) {
+        return;
+    }
+    group_wake(g);
+    Wblog__Level command = WBLOG__LEVEL__INIT;
+    command.level = level;
+    /* If the log refuses the command, the caller decides again in its next turn. */
+    (void)group_propose(g, LOG_COMMAND(LEVEL, level, &command), LOG_ESSENTIAL, &c->level);
+}
+
+enum status cluster_commands_propose_members(struct cluster_commands *c, const struct members *next)
+{
+    struct buf encoded;
+    buf_init(&encoded);
+    members_encode(next, &encoded);
+    CHECK(!encoded.failed);
+    Wblog__Entry *entry = LOG_COMMAND(MEMBERS, members, pb_borrow(buf_bytes(&encoded)));
+    enum status status = group_propose(c->context, entry, LOG_ESSENTIAL, &c->members);
+    buf_deinit(&encoded);
+    return status;
+}
+
+void cluster_commands_offer_members(struct cluster_commands *c, const struct members *next)
+{
+    struct group_context *g = c->context;
+    if (g->state.level >= LEVEL_MEMBERS && !group_is_in_flight(g, c->members) && group_serves(g)) {
+        group_wake(g);
+        /* If it is refused, the caller decides again later. */
+        (void)cluster_commands_propose_members(c, next);
+    }
+}
+
+void cluster_commands_urge_upgrade(struct cluster_commands *c)
+{
+    c->urgent_until_ms = c->context->now_ms + URGENT_MS;
+}
+
+bool cluster_commands_upgrade_is_urgent(const struct cluster_commands *c)
+{
+    return c->context->now_ms < c->urgent_until_ms;
+}

@@ -1,0 +1,195 @@
+#include "node/group/database/aside.h"
+
+#include <stdlib.h>
+
+#include "node/state/state_order.h"
+#include "proto/base/alloc.h"
+#include "proto/pb.h"
+
+/* The pause between two attempts: at least 200 ms, and four times as long as the last attempt took. So other
+ * rows get the flush for most of the time. */
+enum { RESUME_PAUSE_MS = 200, RESUME_PAUSE_PER_ATTEMPT = 4 };
+/* Keys of one table in an attempt. If the last attempt met a lock, they are so few that the search for locked
+ * rows can try each one (table_write_search.h). */
+enum { RESUME_KEYS = 4096, RESUME_KEYS_AFTER_LOCK = 32, RESUME_BYTES_MAX = 256 * 1024 };
+/* How often the fence is acquired again, while rows wait for a group that has not noticed a rewind. */
+enum { REFRESH_MS = 400 };
+
+void aside_deinit(struct aside *a)
+{
+    free(a->last_batches);
+}
+
+/* ---- The other groups ---- */
+
+static uint32_t count_groups(const struct group_context *g)
+{
+    return g->siblings != NULL ? g->siblings->n : 1;
+}
+
+static const struct group_context *group_at(const struct group_context *g, uint32_t i)
+{
+    return g->siblings != NULL ? g->siblings->all[i] : g;
+}
+
+void aside_note_acquisition(struct aside *a)
+{
+    struct group_context *g = a->context;
+    if (g->siblings == NULL || a->acquisitions == g->flush.acquisitions) {
+        return;
+    }
+    a->acquisitions = g->flush.acquisitions;
+    a->refresh_at_ms = g->now_ms + REFRESH_MS;
+    a->last_batches = xrealloc(a->last_batches, g->siblings->n * sizeof *a->last_batches);
+    for (uint32_t i = 0; i < g->siblings->n; i++) {
+        const struct group_context *other = g->siblings->all[i];
+        bool current =
+            other->leader_ready || other->env.keeps_up == NULL || other->env.keeps_up(other->env.data);
+        /* A batch of rewrites in flight may have been committed just before the database went back in time
+         * again, and will then count as flushed. So it counts as known, too. */
+        bool rewrites = !list_empty(&other->state.rewrites) || !list_empty(&other->state.remakes);
+        uint64_t known = rewrites ? other->state.newest_batch : other->state.last_batch;
+        a->last_batches[i] = current ? known : UINT64_MAX;
+    }
+}
+
+/* Has the database lost batches of another group that this node's replica of that group still takes for
+ * flushed? Then that group may have rows to write again that this node cannot see yet. Comparing once for
+ * each acquisition of the fence is enough, because a database that goes back in time ends every
+ * connection. */
+static bool others_may_be_unaware(const struct aside *a)
+{
+    struct group_context *g = a->context;
+    const uint64_t *stored = g->flush.last_batches, *known = a->last_batches;
+    for (uint32_t i = 0; stored != NULL && known != NULL && i < count_groups(g); i++) {
+        if (i != g->config.group && stored[i] < known[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* From which time on rows must wait, because some group must first write older rows again. */
+static struct state_order find_rewrite_order(const struct aside *a)
+{
+    struct group_context *g = a->context;
+    struct state_order order = {UINT64_MAX, UINT64_MAX};
+    if (!state_order_matters(&g->state)) {
+        return order;
+    }
+    if (others_may_be_unaware(a)) {
+        return (struct state_order){0};
+    }
+    bool exact = !list_empty(&g->state.remakes);
+    for (uint32_t i = 0; i < count_groups(g); i++) {
+        state_order_add(&group_at(g, i)->state, exact, &order);
+    }
+    return order;
+}
+
+enum status aside_propose_begin(struct aside *a, Wblog__FlushBegin *begin)
+{
+    struct state_order order = find_rewrite_order(a);
+    begin->has_rewrites_us = order.rewrites_us != UINT64_MAX;
+    begin->rewrites_us = order.rewrites_us;
+    begin->has_remakes_us = order.remakes_us != UINT64_MAX;
+    begin->remakes_us = order.remakes_us;
+    return group_propose(a->context, LOG_COMMAND(FLUSH_BEGIN, flush_begin, begin), LOG_ESSENTIAL, NULL);
+}
+
+/* ---- Resuming ---- */
+
+void aside_note_locked(struct aside *a, struct bytes key, uint64_t took_ms)
+{
+    struct group_context *g = a->context;
+    const struct state_entry *e = state_find(&g->state, key);
+    if (e == NULL || state_entry_batch(e) == NULL) {
+        return;
+    }
+    struct aside_table *table = &a->tables[state_entry_table(e)];
+    uint64_t pause_ms = took_ms * RESUME_PAUSE_PER_ATTEMPT;
+    pause_ms = pause_ms > RESUME_PAUSE_MS ? pause_ms : RESUME_PAUSE_MS;
+    /* Keys that are locked for the first time must not delay those that wait already. */
+    if (table->resume_at_ms <= g->now_ms || state_entry_aside(e) != NULL) {
+        table->resume_at_ms = g->now_ms + pause_ms;
+    }
+    if (state_entry_aside(e) != NULL) {
+        table->locked = true;
+    }
+}
+
+/* How many keys of table @i are to be resumed now. */
+static uint32_t count_due_keys(struct aside *a, uint32_t i)
+{
+    struct group_context *g = a->context;
+    struct aside_table *table = &a->tables[i];
+    uint32_t waiting = g->state.waiting_rows[i];
+    bool progress = waiting < table->waited && !table->locked;
+    table->waited = 0;
+    if (waiting == 0) {
+        table->locked = false;
+        return 0;
+    }
+    if (!progress && g->now_ms < table->resume_at_ms) {
+        group_wake_at(g, table->resume_at_ms);
+        return 0;
+    }
+    uint32_t most = table->locked ? RESUME_KEYS_AFTER_LOCK : RESUME_KEYS;
+    *table = (struct aside_table){.resume_at_ms = g->now_ms + RESUME_PAUSE_MS, .waited = waiting};
+    return waiting < most ? waiting : most;
+}
+
+/* Propose to resume @n keys, due[i] of them of table i. Those that have waited longest come first. */
+static void propose_resume(struct aside *a, uint32_t *due, size_t n)
+{
+    struct group_context *g = a->context;
+    Wblog__Resume resume = WBLOG__RESUME__INIT;
+    resume.keys = xmalloc(n * sizeof *resume.keys);
+    size_t bytes = 0;
+    list_for_each (it, next, &g->state.waiting) {
+        const struct state_entry *e = list_entry(it, struct state_aside, waiting)->pin->entry;
+        if (resume.n_keys == n || bytes >= RESUME_BYTES_MAX) {
+            break;
+        }
+        if (due[state_entry_table(e)] > 0) {
+            due[state_entry_table(e)]--;
+            resume.keys[resume.n_keys++] = pb_borrow(state_entry_key(e));
+            bytes += e->key_len + 4;
+        }
+    }
+    (void)group_propose(g, LOG_COMMAND(RESUME, resume, &resume), LOG_ESSENTIAL, &a->resume);
+    group_wake_at(g, g->now_ms + RESUME_PAUSE_MS);
+    free(resume.keys);
+}
+
+uint64_t aside_resumed_index(const struct aside *a)
+{
+    return a->resume.term == a->context->term ? a->resume.index : 0;
+}
+
+void aside_turn(struct aside *a, const struct flush_view *view)
+{
+    struct group_context *g = a->context;
+    /* Retries of the quarantine wait for the other groups, too. */
+    if (g->state.aside_entries == 0 && g->state.quarantined == 0) {
+        return;
+    }
+    if (state_order_matters(&g->state) && others_may_be_unaware(a)) {
+        if (g->now_ms >= a->refresh_at_ms) {
+            flush_session_refresh(&g->flush, view);
+        }
+        group_wake_at(g, a->refresh_at_ms > g->now_ms ? a->refresh_at_ms : g->now_ms + 10);
+    }
+    if (state_passed_index(&g->state) < aside_resumed_index(a)) {
+        return; /* the last attempt has not ended */
+    }
+    uint32_t due[STATE_TABLES];
+    size_t n = 0;
+    for (uint32_t i = 0; i < STATE_TABLES; i++) {
+        due[i] = count_due_keys(a, i);
+        n += due[i];
+    }
+    if (n > 0) {
+        propose_resume(a, due, n);
+    }
+}

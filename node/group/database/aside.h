@@ -1,0 +1,41 @@
+/* The leader's part in keys that are set aside (node/state/state_aside.h): it decides when they are resumed.
+ * Pure.
+ *
+ * A key is set aside while another program has locked its row. After the database went back in time, a key is
+ * also set aside until older rows of other groups, which it may reference, are written again
+ * (state_order.h). */
+#ifndef WB_NODE_ASIDE_H
+#define WB_NODE_ASIDE_H
+
+#include "node/group/group_context.h"
+
+struct aside_table {
+    uint64_t resume_at_ms; /* 0: at once */
+    uint32_t waited; /* how many keys waited before the last Resume; 0: that attempt was judged already */
+    bool locked;     /* a resumed row was found locked again */
+};
+
+struct aside {
+    struct group_context *context;
+    struct aside_table tables[STATE_TABLES];
+    struct log_mark resume; /* the last Resume */
+    /* For each group, the last batch that this node knew when this group last began to acquire its fence.
+     * UINT64_MAX: not known. Owned. */
+    uint64_t *last_batches;
+    uint64_t acquisitions;  /* flush_session.acquisitions at that time */
+    uint64_t refresh_at_ms; /* when the fence may be acquired again, to read the other groups' rows */
+};
+
+void aside_deinit(struct aside *a);
+/* Propose a Resume if one is due. */
+void aside_turn(struct aside *a, const struct flush_view *view);
+/* The log index of this leader's last Resume, or 0. Its keys have waited long enough, and are due at once. */
+uint64_t aside_resumed_index(const struct aside *a);
+/* Call this after each turn of the flush session. */
+void aside_note_acquisition(struct aside *a);
+/* Add to @begin which rows must wait for other groups, and propose it. */
+enum status aside_propose_begin(struct aside *a, Wblog__FlushBegin *begin);
+/* @key, of a batch that was sent @took_ms ago, is about to be set aside because its row is locked. */
+void aside_note_locked(struct aside *a, struct bytes key, uint64_t took_ms);
+
+#endif

@@ -1,0 +1,30 @@
+/* What all reads from the database have in common: the read-through of misses, listings, and verify. Pure. */
+#ifndef WB_NODE_DATABASE_READS_H
+#define WB_NODE_DATABASE_READS_H
+
+#include "node/group/group_context.h"
+
+/* A bit in the loader's token says whose answer it is; a token without either is the read-through's. A node
+ * whose groups share a loader uses the bits above these. */
+#define LISTING_TOKEN (UINT64_C(1) << 46)
+#define VERIFY_TOKEN  (UINT64_C(1) << 47)
+
+/* Ask the loader for @keys, which are rows of @map, or of wb.entry if @map is NULL. */
+void database_load_keys(
+    struct group_context *g, uint64_t token, const struct map *map, const struct bytes *keys, uint32_t n);
+/* Check that @result comes from this cluster's database, and that the database has the batch @last_batch.
+ * Returns NULL, or why the rows cannot be used; a leader's flush session then examines the database
+ * itself. */
+const char *database_check_result(
+    struct group_context *g, const struct load_result *result, uint64_t last_batch);
+/* Was @result read under the present mappings? @maps_changes is group_context.maps_changes at the time of the
+ * question. If the database has other mappings, the flush session is told to fetch them. */
+bool database_check_maps(struct group_context *g, const struct load_result *result, uint32_t maps_changes);
+
+/* The version of @row. A table without a version column gives none: then it is a hash of the row's content,
+ * above all versions of the log. */
+uint64_t database_row_version(const struct load_row *row);
+/* Does the entry @e have the content of @row? @row NULL: there is no row. */
+bool database_row_equals_entry(const struct load_row *row, const struct state_entry *e);
+
+#endif

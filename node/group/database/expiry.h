@@ -1,0 +1,38 @@
+/* Deletes expired keys that no request asks for. Pure.
+ *
+ * The leader finds expired keys in memory by the state's heap, and logs their deletes. An expired row in the
+ * database whose key is not in memory is found by a periodic search, loaded, and then deleted in the same
+ * way. One search serves all groups that the node leads. */
+#ifndef WB_NODE_EXPIRY_H
+#define WB_NODE_EXPIRY_H
+
+#include "node/group/group_siblings.h"
+#include "proto/base/bytes.h"
+
+struct load_batch;
+
+/* Of one group. */
+struct expiry {
+    struct open_entry *entry;
+    uint64_t next_at_ms; /* when expired keys in memory are deleted next */
+};
+
+/* Of all groups of a node. */
+struct expiry_search {
+    struct group_siblings *groups;
+    uint64_t next_at_ms;
+    uint32_t unanswered; /* questions to the database, one for each table */
+    uint32_t last_group; /* whose loader, clock and mappings the last search used */
+};
+
+/* Delete expired keys in memory. */
+void expiry_turn(struct expiry *x);
+/* Delete the expired copies of mapped rows that the answered @batch has confirmed as expired or missing. */
+void expiry_on_loaded(struct open_entry *entry, const struct load_batch *batch);
+
+/* Search the database for expired rows, if that is due. Returns when it is due next. */
+uint64_t expiry_search_turn(struct expiry_search *s);
+/* The database has reported @keys as expired. */
+void expiry_search_on_found(struct expiry_search *s, const struct bytes *keys, uint32_t n);
+
+#endif

@@ -1,0 +1,127 @@
+#include "node/group/database/flush_due.h"
+
+enum {
+    COUNT_EVERY_MS = 5, /* while a batch is in flight */
+    /* A row is overdue when its age exceeds twice the flush age plus this. Waiting longer coalesces few
+     * writes. */
+    OVERDUE_MS = 100,
+    BURST_DIVISOR = 10, /* under the rate limit, a batch has at most the rows of a tenth of a second */
+};
+
+/* How many of @batch_rows the operators' rate limit allows now. */
+static uint32_t rows_within_rate(struct flush_due *d, uint32_t batch_rows)
+{
+    struct group_context *g = d->context;
+    const struct state_control *c = &g->state.control;
+    if (!c->has_rows_per_second || c->rows_per_second == 0) {
+        d->tokens_ms = 0;
+        return batch_rows;
+    }
+    double burst = c->rows_per_second < BURST_DIVISOR ? 1 : (double)c->rows_per_second / BURST_DIVISOR;
+    if (d->tokens_ms == 0) {
+        d->tokens_ms = g->now_ms;
+        d->tokens = 0;
+    }
+    d->tokens += (double)c->rows_per_second * (double)(g->now_ms - d->tokens_ms) / 1000.0;
+    if (d->tokens > burst) {
+        d->tokens = burst;
+    }
+    d->tokens_ms = g->now_ms;
+    if (d->tokens < 1) {
+        group_wake_at(g, g->now_ms + 1 + (uint64_t)((1 - d->tokens) * 1000.0 / c->rows_per_second));
+        return 0;
+    }
+    return d->tokens < batch_rows ? (uint32_t)d->tokens : batch_rows;
+}
+
+void flush_due_on_sent(struct flush_due *d, uint32_t rows)
+{
+    if (d->context->state.control.has_rows_per_second) {
+        d->tokens -= rows;
+    }
+}
+
+/* Would the session begin a batch now if rows were due? */
+static bool flush_can_begin_batch(const struct group_context *g, const struct flush_view *view)
+{
+    const struct flush_session *s = &g->flush;
+    if ((s->state != FLUSH_ACTIVE && s->state != FLUSH_RESTING) || g->state.control.paused) {
+        return false;
+    }
+    if (s->pacing.begin_pending || s->isolation.batch != 0) {
+        return false; /* a batch is about to begin, or the bad rows of one are being searched */
+    }
+    if (view->n_in_flight > 0 && g->state.tied > 0) {
+        return false; /* the rows of a transaction wait for the earlier batches */
+    }
+    return view->n_in_flight < s->settings.in_flight;
+}
+
+/* Count the due rows at the front of the queue, up to @rows_max. */
+static void count_queue_front(
+    struct group_context *g, const struct flush_demand *demand, uint32_t rows_max, struct flush_view *view)
+{
+    const struct flush_settings *settings = &g->flush.settings;
+    /* Once the first row is due by its age, somewhat younger rows go along with it. */
+    struct flush_settings row_settings = *settings;
+    uint64_t stamp = group_stamp(g), bytes = 0;
+    uint32_t table_rows = 0;
+    list_for_each (it, next, &g->state.queue) {
+        const struct state_entry *e = state_queue_entry(it);
+        const struct dirty_place *place = &state_entry_pin(e)->queued;
+        state_entry_fetch_ahead(e);
+        if (state_entry_batch(e) != NULL) {
+            return; /* an older value of the key is still in flight */
+        }
+        uint64_t due_ms = place->dirty_stamp_ms + settings->age_ms;
+        if (view->rows_due == 0 && stamp >= due_ms) {
+            row_settings.age_ms = (unsigned)flush_plan_along_ms(settings);
+        }
+        if (!flush_plan_row_due(&row_settings, demand, place->first_dirty, place->dirty_stamp_ms, stamp)) {
+            if (view->n_in_flight == 0) {
+                group_wake_at(g, g->now_ms + (due_ms > stamp ? due_ms - stamp : 1));
+            }
+            return;
+        }
+        if (view->rows_due == 0) {
+            view->overdue = stamp > due_ms + settings->age_ms + OVERDUE_MS;
+        }
+        view->rows_due++;
+        bytes += (uint64_t)e->key_len + state_entry_value_len(e);
+        bool table_rows_full = state_entry_row(e) != NULL && ++table_rows == g->config.table_batch_rows;
+        if (view->rows_due >= rows_max || bytes >= settings->batch_bytes || table_rows_full) {
+            view->due_full = true;
+            return;
+        }
+    }
+}
+
+void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_view *view)
+{
+    struct group_context *g = d->context;
+    if (!flush_can_begin_batch(g, view)) {
+        return;
+    }
+    if (view->n_in_flight > 0 && g->now_ms < d->counted_ms + COUNT_EVERY_MS) {
+        group_wake_at(g, d->counted_ms + COUNT_EVERY_MS);
+        return;
+    }
+    d->counted_ms = g->now_ms;
+    if (g->state.quarantined > 0 && quarantine_retries_due(d->retries)) {
+        view->retries_due = 1;
+    }
+    uint32_t rows_max = g->flush.settings.batch_rows;
+    if (!list_empty(&g->state.queue)) {
+        rows_max = rows_within_rate(d, rows_max);
+    }
+    if (rows_max == 0) {
+        view->rate_limited = true;
+        return;
+    }
+    const struct flush_demand demand = {.upto_index = urgent_index,
+        .dirty_bytes = g->state.dirty_bytes,
+        .dirty_bytes_max = g->config.dirty_bytes_max,
+        .dirty_entries = state_unflushed_entries(&g->state),
+        .dirty_entries_max = g->config.dirty_entries_max};
+    count_queue_front(g, &demand, rows_max, view);
+}

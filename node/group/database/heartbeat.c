@@ -1,0 +1,138 @@
+#include "node/group/database/heartbeat.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+
+enum {
+    TRIM_ROWS_MAX = 32768, /* keys whose retention one Trim ends: a few milliseconds on every replica */
+    /* A quarantine of up to this size is copied with each batch that changes it, a larger one after a
+     * pause. */
+    SMALL_COPY_ROWS = 64,
+};
+
+struct flush_heartbeat heartbeat_make(struct group_context *g)
+{
+    const struct state *s = &g->state;
+    uint64_t flushed_index = state_flushed_index_after_batches(s);
+    return (struct flush_heartbeat){
+        .fresh_as_of_us = flush_session_fresh(&g->flush, flushed_index),
+        .quarantined = s->quarantined - state_retried(s),
+        .lost = s->lost,
+        .recovering = flushed_index < s->recover_index,
+    };
+}
+
+/* Copy the quarantine, except the keys that are in a batch. The caller frees the rows. */
+static struct flush_quarantine copy_quarantine(const struct group_context *g)
+{
+    const struct state *s = &g->state;
+    uint64_t room = s->quarantined < FLUSH_QUARANTINE_ROWS_MAX ? s->quarantined : FLUSH_QUARANTINE_ROWS_MAX;
+    struct flush_quarantined *rows = xcalloc(room + 1, sizeof *rows);
+    uint32_t n = 0;
+    list_for_each (it, next, &s->quarantine) {
+        const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        const struct state_entry *e = q->entry;
+        if (n == room) {
+            break;
+        }
+        if (state_entry_batch(e) != NULL) {
+            continue;
+        }
+        rows[n++] = (struct flush_quarantined){
+            .key = state_entry_key(e),
+            .value = !e->has_value ? bytes_of(NULL, 0) : value_bytes(state_entry_value(e)),
+            .type = e->type,
+            .deleted = !e->has_value,
+            .version = e->version,
+            .since_ms = q->dirty_stamp_ms,
+            .refused_ms = q->refused_stamp_ms,
+            .attempts = q->attempts,
+            .sqlstate = q->sqlstate,
+            .message = q->message,
+        };
+    }
+    return (struct flush_quarantine){.rows = rows, .n = n};
+}
+
+/* Return the heartbeats of the node's resting groups, for @g to send with its own; NULL: none is due. */
+static struct flush_shared *collect_resting_groups(struct group_context *g)
+{
+    struct group_siblings *siblings = g->siblings;
+    struct flush_shared *shared = &g->flush.shared;
+    *shared = (struct flush_shared){.rows = shared->rows};
+    if (siblings == NULL || g->now_ms < siblings->heartbeat_at_ms) {
+        return NULL;
+    }
+    siblings->heartbeat_at_ms = g->now_ms + g->config.flush.note_ms;
+    shared->rows = xrealloc(shared->rows, siblings->n * sizeof *shared->rows);
+    for (uint32_t i = 0; i < siblings->n; i++) {
+        struct group_context *other = siblings->all[i];
+        if (!other->leader_ready || other->flush.state != FLUSH_RESTING) {
+            continue;
+        }
+        group_wake(other);
+        if (flush_session_join(&other->flush, &g->flush, heartbeat_make(other),
+                other->state.quarantine_changes, &shared->rows[shared->n])) {
+            shared->n++;
+        }
+    }
+    return shared->n > 0 ? shared : NULL;
+}
+
+void heartbeat_send_if_due(struct group_context *g, const struct flush_view *view)
+{
+    bool finishes_batch = flush_session_finish_due(&g->flush);
+    if (!finishes_batch && !flush_session_heartbeat_due(&g->flush, view)) {
+        return;
+    }
+    uint64_t changes = g->state.quarantine_changes;
+    struct flush_heartbeat heartbeat = heartbeat_make(g);
+    if (!finishes_batch) {
+        heartbeat.shared = collect_resting_groups(g);
+    }
+    struct flush_quarantine copy = {0}, *with_copy = NULL;
+    if (flush_session_copy_outdated(&g->flush, changes) &&
+        (g->state.quarantined <= SMALL_COPY_ROWS || g->now_ms >= g->flush.heartbeat.copy_after_ms)) {
+        copy = copy_quarantine(g);
+        with_copy = &copy;
+    }
+    if (finishes_batch) {
+        flush_session_finish(&g->flush, &heartbeat, with_copy, changes);
+    } else {
+        flush_session_heartbeat(&g->flush, &heartbeat, with_copy, changes);
+    }
+    free((void *)(uintptr_t)copy.rows);
+}
+
+/* Each flushed batch ends the retention of old keys. A group without batches does that by a Trim after a
+ * heartbeat, which has shown that the database still has the last batch. A refused Trim is repeated after the
+ * next heartbeat. */
+static void propose_trim(struct group_context *g)
+{
+    const struct state *s = &g->state;
+    if (s->level < LEVEL_TABLES || s->queued_entries + s->batched_entries > 0 ||
+        !state_trim_due(s, group_stamp(g))) {
+        return;
+    }
+    Wblog__Trim trim = WBLOG__TRIM__INIT;
+    trim.last_batch = s->last_batch;
+    trim.rows_max = TRIM_ROWS_MAX;
+    (void)group_propose(g, LOG_COMMAND(TRIM, trim, &trim), LOG_ESSENTIAL, NULL);
+}
+
+void heartbeat_handle_answer(struct group_context *g)
+{
+    if (g->flush.heartbeat.answered) {
+        g->flush.heartbeat.answered = false;
+        propose_trim(g);
+    }
+    /* The answer has the database's clock. Pass it on to the resting groups that had joined. */
+    struct flush_shared *shared = &g->flush.shared;
+    while (shared->clock_us != 0 && shared->n > 0) {
+        const struct flush_resting *row = &shared->rows[--shared->n];
+        struct group_context *other = g->siblings->all[row->group];
+        group_wake(other);
+        flush_session_joined(&other->flush, shared, row);
+    }
+}

@@ -1,0 +1,232 @@
+#include "node/group/database/invalidation.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/state/state_table.h"
+#include "proto/base/alloc.h"
+
+enum {
+    SWEEP_STEPS = 4096,   /* buckets that a sweep visits in one turn */
+    DEFERRED_MAX = 65536, /* deferred keys; with more, all keys are swept */
+};
+
+struct deferred_key {
+    struct deferred_key *next;
+    uint64_t index; /* the applied index at that time; once the flush has passed it, the batch has ended */
+    uint32_t len;
+    uint8_t data[];
+};
+
+static struct deferred_key *deferred_pop(struct invalidation *inv)
+{
+    struct deferred_key *k = inv->first;
+    inv->first = k->next;
+    if (inv->first == NULL) {
+        inv->last = NULL;
+    }
+    inv->n--;
+    return k;
+}
+
+static void deferred_clear(struct invalidation *inv)
+{
+    while (inv->first != NULL) {
+        free(deferred_pop(inv));
+    }
+}
+
+static void sweep_after_flush(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    deferred_clear(inv); /* the sweep includes the deferred keys */
+    inv->sweep_later = true;
+    inv->later_index = g->state.applied_index;
+}
+
+static void deferred_push(struct invalidation *inv, const struct state_entry *e)
+{
+    struct group_context *g = inv->context;
+    if (inv->sweep_later && inv->later_index == g->state.applied_index) {
+        return;
+    }
+    if (inv->n == DEFERRED_MAX) {
+        sweep_after_flush(inv);
+        return;
+    }
+    struct deferred_key *k = xmalloc(sizeof *k + e->key_len);
+    *k = (struct deferred_key){.index = g->state.applied_index, .len = e->key_len};
+    if (e->key_len > 0) {
+        memcpy(k->data, e->key, e->key_len);
+    }
+    if (inv->last == NULL) {
+        inv->first = k;
+    } else {
+        inv->last->next = k;
+    }
+    inv->last = k;
+    inv->n++;
+}
+
+static void invalidate_entry(struct group_context *g, struct state_entry *e)
+{
+    if (state_entry_evictable(e)) {
+        state_forget(&g->state, e);
+    } else if (!state_entry_dirty(e)) {
+        e->maybe_changed = true;
+    }
+}
+
+static void invalidate_key(struct invalidation *inv, struct bytes key)
+{
+    struct group_context *g = inv->context;
+    struct state_entry *e = state_find(&g->state, key);
+    if (e != NULL && state_entry_batch(e) != NULL) {
+        deferred_push(inv, e);
+    } else if (e != NULL) {
+        invalidate_entry(g, e);
+    }
+}
+
+/* Keys in a normal batch are left to the second sweep, which runs once the flushed index has passed the
+ * batch. The flushed index does not wait for retries of the quarantine, so their keys are deferred one by
+ * one. */
+static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry *e)
+{
+    struct group_context *g = inv->context;
+    if (state_entry_batch(e) != NULL && state_entry_batch(e)->retry) {
+        deferred_push(inv, e);
+    } else {
+        invalidate_entry(g, e);
+    }
+}
+
+static void sweep_begin(struct invalidation *inv)
+{
+    if (inv->sweeping) {
+        /* Start again only after the end, or frequent calls would never let a sweep finish. */
+        inv->again = true;
+    } else {
+        inv->sweeping = true;
+        inv->cursor = 0;
+    }
+}
+
+void invalidation_add_key(struct invalidation *inv, struct bytes key)
+{
+    struct group_context *g = inv->context;
+    group_wake(g);
+    loads_invalidate_key(&g->loads, key);
+    invalidate_key(inv, key);
+}
+
+void invalidation_add_all(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    group_wake(g);
+    loads_invalidate_all(&g->loads);
+    sweep_begin(inv);
+    if (g->state.batch_count > 0) {
+        sweep_after_flush(inv);
+    }
+}
+
+/* ---- In each turn ---- */
+
+/* Invalidate keys that were invalidated during their load, now that their requests have been answered. */
+static void invalidate_finished_loads(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    struct load *load;
+    while ((load = loads_next_invalidated(&g->loads)) != NULL) {
+        invalidate_key(inv, load->key);
+        free(load);
+    }
+}
+
+/* Invalidate deferred keys whose batch has ended. If the flushed index has passed but the key is still in a
+ * batch, that batch is a retry of the quarantine, and the key is deferred again. */
+static void invalidate_deferred(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    uint64_t flushed = inv->n == 0 ? 0 : state_passed_index(&g->state);
+    for (uint32_t n = inv->n; n > 0 && inv->n > 0 && inv->first->index <= flushed; n--) {
+        struct deferred_key *k = deferred_pop(inv);
+        invalidate_key(inv, bytes_of(k->data, k->len));
+        free(k);
+    }
+}
+
+/* The entries of one step of a sweep. They are collected first, as the table must not change during its
+ * scan. */
+struct found {
+    struct state_entry **entries;
+    uint32_t n, cap;
+};
+
+static void found_add(void *data, const struct state_entry *e)
+{
+    struct found *found = data;
+    if (found->n == found->cap) {
+        found->cap = found->cap == 0 ? SWEEP_STEPS : 2 * found->cap;
+        found->entries = xrealloc(found->entries, found->cap * sizeof *found->entries);
+    }
+    /* The scan passes const entries, but they belong to this group's state, which may be changed after the
+     * scan. */
+    found->entries[found->n++] = (struct state_entry *)(uintptr_t)e;
+}
+
+static void sweep_continue(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    if (inv->sweep_later && state_passed_index(&g->state) >= inv->later_index) {
+        inv->sweep_later = false;
+        sweep_begin(inv);
+    }
+    if (!inv->sweeping) {
+        return;
+    }
+    struct found found = {0};
+    inv->cursor = state_table_scan(g->state.table, inv->cursor, SWEEP_STEPS, found_add, &found);
+    for (uint32_t i = 0; i < found.n; i++) {
+        sweep_invalidate_entry(inv, found.entries[i]);
+    }
+    free(found.entries);
+    if (inv->cursor == 0) {
+        inv->sweeping = inv->again;
+        inv->again = false;
+    }
+    if (inv->sweeping) {
+        group_wake_at(g, g->now_ms + 1);
+    }
+}
+
+void invalidation_turn(struct invalidation *inv)
+{
+    invalidate_finished_loads(inv);
+    invalidate_deferred(inv);
+    sweep_continue(inv);
+}
+
+void invalidation_deinit(struct invalidation *inv)
+{
+    deferred_clear(inv);
+}
+
+/* ---- Copies of earlier mappings ---- */
+
+void invalidation_on_new_maps(struct invalidation *inv)
+{
+    inv->drops_outdated = true;
+    inv->outdated_cursor = 0;
+}
+
+void invalidation_drop_outdated(struct invalidation *inv)
+{
+    struct group_context *g = inv->context;
+    if (inv->drops_outdated) {
+        inv->outdated_cursor = state_drop_outdated(&g->state, inv->outdated_cursor, SWEEP_STEPS);
+        inv->drops_outdated = inv->outdated_cursor != 0;
+        group_wake_at(g, g->now_ms + 1);
+    }
+}

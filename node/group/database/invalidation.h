@@ -1,0 +1,43 @@
+/* Invalidation: another program may have changed a row, or any row, so this replica's copies must not answer
+ * reads any more. Pure.
+ *
+ * - A clean copy is dropped.
+ * - A retained copy is replicated state. It is marked `maybe_changed`, which counts as not loaded
+ *   (key_lookup.c), until a load has compared it with the row (read_through.c).
+ * - A queued key is left alone: the flush will overwrite the other program's change.
+ * - A key in a batch in flight may have been committed before the other program's change, and would then
+ *   become clean with an old value. So its invalidation is deferred until the batch has ended.
+ *
+ * To invalidate all rows, a sweep visits the whole table, a part in each turn. A second sweep runs once the
+ * flushed index has passed the batches that were in flight. */
+#ifndef WB_NODE_INVALIDATION_H
+#define WB_NODE_INVALIDATION_H
+
+#include "node/group/group_context.h"
+
+struct invalidation {
+    struct group_context *context;
+    bool sweeping; /* a sweep over all keys is under way, from `cursor` on */
+    bool again;    /* start another sweep after this one */
+    uint64_t cursor;
+    bool sweep_later; /* start a sweep when the flush has passed `later_index` */
+    uint64_t later_index;
+    struct deferred_key *first, *last; /* keys that were in a batch in flight when they were invalidated */
+    uint32_t n;
+    /* The mappings have changed: a sweep of its own drops the clean copies that were made under the old
+     * ones. */
+    bool drops_outdated;
+    uint64_t outdated_cursor;
+};
+
+void invalidation_deinit(struct invalidation *inv);
+void invalidation_add_key(struct invalidation *inv, struct bytes key);
+void invalidation_add_all(struct invalidation *inv);
+/* Continue the invalidations that could not be completed at once. Call this after the turn's requests. */
+void invalidation_turn(struct invalidation *inv);
+
+void invalidation_on_new_maps(struct invalidation *inv);
+/* Drop some of the copies that were made under earlier mappings. */
+void invalidation_drop_outdated(struct invalidation *inv);
+
+#endif

@@ -1,0 +1,121 @@
+#include "node/group/database/sent_batch.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/flush_batch.h"
+#include "node/group/database/heartbeat.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+void sent_batch_deinit(struct sent_batch *b)
+{
+    if (b->rows != NULL) {
+        free(b->rows);
+        arena_deinit(&b->arena);
+    }
+    *b = (struct sent_batch){0};
+}
+
+static struct flush_table_row describe_row(const struct state *s, const struct state_entry *e)
+{
+    struct flush_table_row out = {
+        .row = {
+            .key = state_entry_key(e),
+            .value = !e->has_value ? bytes_of(NULL, 0)
+                                   : bytes_of(state_entry_value(e)->data, state_entry_value_len(e)),
+            .type = e->type,
+            .deleted = !e->has_value,
+            .version = e->version,
+            .expires_at_ms = state_entry_expires_at_ms(e),
+        }};
+    if (state_entry_row(e) != NULL) {
+        out.map = state_entry_row(e)->map;
+        out.named = state_row_to_send(e);
+        /* The delete of an expired row spares the row if it was prolonged beyond this time. */
+        if (!e->has_value) {
+            out.row.expires_at_ms = s->stamp_ms;
+        }
+    }
+    return out;
+}
+
+static struct bytes copy_bytes(struct arena *arena, struct bytes from)
+{
+    if (from.len == 0) { /* an empty value stays different from none */
+        return bytes_of(from.data != NULL ? "" : NULL, 0);
+    }
+    return bytes_of(memcpy(arena_alloc(arena, from.len), from.data, from.len), from.len);
+}
+
+/* Returns the number of rows sent. A mapped row without changed columns is left out. */
+static uint32_t send_rows(const struct sent_batch *b, struct group_context *g, uint64_t id)
+{
+    struct flush_row *rows = xmalloc((b->n + 1) * sizeof *rows);
+    struct flush_table_row *table_rows =
+        xmalloc(((g->state.maps != NULL ? b->n : 0) + 1) * sizeof *table_rows);
+    uint32_t n = 0, n_table_rows = 0;
+    for (uint32_t place = 0; place < b->n; place++) {
+        if (b->rows[place].map == NULL) {
+            rows[n++] = b->rows[place].row;
+        } else if (b->rows[place].named != 0) {
+            table_rows[n_table_rows] = b->rows[place];
+            table_rows[n_table_rows++].place = place;
+        }
+    }
+    struct flush_batch sent;
+    flush_batch_init(&sent);
+    flush_batch_build(&sent, id, b->predecessor, rows, n);
+    free(rows);
+    sent.table_rows = table_rows;
+    sent.n_table_rows = n_table_rows;
+    sent.heartbeat = heartbeat_make(g);
+    flush_session_send(&g->flush, &sent);
+    free(table_rows);
+    flush_batch_deinit(&sent);
+    return n + n_table_rows;
+}
+
+uint32_t sent_batch_begin(struct sent_batch *b, struct group_context *g, struct state_batch *batch)
+{
+    sent_batch_deinit(b);
+    if (!flush_session_begun(&g->flush, batch == NULL ? 0 : batch->id, batch != NULL, &b->predecessor)) {
+        return 0;
+    }
+    CHECK(batch != NULL);
+    bool keep = flush_session_may_send_again(&g->flush);
+    b->rows = xmalloc((batch->rows + 1) * sizeof *b->rows);
+    b->sent_ms = g->now_ms;
+    arena_init(&b->arena);
+    list_for_each (it, next, &batch->places) {
+        const struct state_entry *e = state_batch_entry(it);
+        state_entry_fetch_ahead(e);
+        b->rows[b->n] = describe_row(&g->state, e);
+        struct flush_row *row = &b->rows[b->n++].row;
+        if (keep) {
+            row->key = copy_bytes(&b->arena, row->key);
+            row->value = copy_bytes(&b->arena, row->value);
+        }
+    }
+    uint32_t sent = send_rows(b, g, batch->id);
+    if (!keep) {
+        sent_batch_deinit(b);
+    }
+    return sent;
+}
+
+void sent_batch_repeat(struct sent_batch *b, struct group_context *g, const struct state_batch *batch)
+{
+    CHECK(batch != NULL && b->rows != NULL);
+    struct list *link = batch->places.next;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < b->n && link != &batch->places; i++) {
+        if (bytes_equal(b->rows[i].row.key, state_entry_key(state_batch_entry(link)))) {
+            b->rows[kept++] = b->rows[i];
+            link = link->next;
+        }
+    }
+    CHECK(kept == batch->rows);
+    b->n = kept;
+    send_rows(b, g, batch->id);
+}

@@ -1,0 +1,167 @@
+#include "node/group/group_context.h"
+
+#include <string.h>
+
+enum {
+    /* libraft has at most 32 entries in flight to a follower, and slows down beyond that. Writes leave space
+     * for barriers and for the flush's commands. */
+    ENTRIES_IN_FLIGHT = 8,
+    /* The refused and locked rows of one table may take a quarter of the dirty budget. */
+    TABLE_SHARE_DIVISOR = 4,
+};
+
+void group_context_init(
+    struct group_context *g, const struct group_config *config, const struct group_env *env)
+{
+    *g = (struct group_context){.config = *config, .env = *env};
+    if (config->entry_target_bytes == 0) {
+        g->config.entry_target_bytes = LIMIT_ENTRY_TARGET_BYTES;
+    }
+    if (config->entries_in_flight == 0) {
+        g->config.entries_in_flight = ENTRIES_IN_FLIGHT;
+    }
+    state_init(&g->state, config->hash_seed);
+    overlay_init(&g->overlay, config->hash_seed);
+    loads_init(&g->loads, config->hash_seed);
+    flush_session_init(&g->flush, &config->flush, config->group, config->group_count, config->adopt,
+        config->random_seed, env->flusher, env->flusher_data);
+    log_changes_init(&g->changes, &g->state, &g->overlay, config->change_bytes_min);
+    buf_init(&g->encode_buf);
+}
+
+void group_context_deinit(struct group_context *g)
+{
+    flush_session_stop(&g->flush);
+    flush_session_deinit(&g->flush);
+    loads_deinit(&g->loads);
+    overlay_deinit(&g->overlay);
+    state_deinit(&g->state);
+    buf_deinit(&g->encode_buf);
+}
+
+/* ---- Time ---- */
+
+void group_wake(struct group_context *g)
+{
+    struct group_siblings *siblings = g->siblings;
+    if (siblings == NULL || !list_empty(&g->awake_link)) {
+        return;
+    }
+    list_push_back(&siblings->awake, &g->awake_link);
+    siblings->woken = true;
+    /* The clocks of a sleeping group are old, and the event that wakes it may compute a delay from them. */
+    g->now_ms = g->flush.now_ms = siblings->now_ms;
+    g->wall_ms = siblings->wall_ms;
+}
+
+void group_wake_at(struct group_context *g, uint64_t at_ms)
+{
+    if (at_ms < g->wake_ms) {
+        g->wake_ms = at_ms;
+    }
+}
+
+uint64_t group_stamp(struct group_context *g)
+{
+    return stamp_now(&g->stamps, g->now_ms, g->wall_ms);
+}
+
+/* ---- Proposing ---- */
+
+enum status group_propose(
+    struct group_context *g, Wblog__Entry *entry, enum log_priority priority, struct log_mark *mark)
+{
+    entry->node_id = g->config.node_id;
+    entry->term = g->term;
+    entry->stamp_ms = group_stamp(g);
+    buf_clear(&g->encode_buf);
+    log_entry_encode(entry, &g->encode_buf);
+    uint64_t index;
+    enum status status =
+        g->env.propose(g->env.data, buf_bytes(&g->encode_buf), priority == LOG_ESSENTIAL, &index);
+    if (g->encode_buf.cap > 4 * LIMIT_ENTRY_TARGET_BYTES) {
+        buf_deinit(&g->encode_buf);
+    }
+    if (status != STATUS_OK) {
+        return status;
+    }
+    log_changes_note_proposed(&g->changes, entry, index);
+    if (mark != NULL) {
+        *mark = (struct log_mark){.index = index, .term = g->term};
+    }
+    return STATUS_OK;
+}
+
+bool group_is_in_flight(const struct group_context *g, struct log_mark mark)
+{
+    return mark.term == g->term && mark.index > g->state.applied_index;
+}
+
+/* ---- What the leader may do now ---- */
+
+bool group_requests_are_held(const struct group_context *g)
+{
+    const struct flush_command *next = flush_session_command(&g->flush);
+    bool maps_are_next = next != NULL && next->kind == FLUSH_COMMAND_MAPS;
+    return g->leader_ready && (maps_are_next || group_is_in_flight(g, g->hold));
+}
+
+bool group_over_budget(const struct group_context *g, uint64_t bytes, uint64_t entries)
+{
+    const struct state *s = &g->state;
+    /* A quarantined key that is being retried is also in a batch, and counts once. */
+    uint64_t dirty_entries =
+        state_unflushed_entries(s) + s->quarantined - state_retried(s) + g->overlay.newest_writes.links;
+    return s->dirty_bytes + g->overlay.bytes + bytes > g->config.dirty_bytes_max ||
+           dirty_entries + entries > g->config.dirty_entries_max;
+}
+
+/* ---- The database ---- */
+
+bool group_claimed_identity(const struct group_context *g, struct flush_identity *out)
+{
+    const struct state *s = &g->state;
+    if (!s->born || !s->claimed) {
+        return false;
+    }
+    out->group = g->config.group;
+    out->group_count = s->group_count;
+    out->version_base = s->version_base;
+    memcpy(out->cluster_id, s->cluster_id, CLUSTER_ID_BYTES);
+    return true;
+}
+
+struct flush_settings group_flush_settings(const struct group_context *g)
+{
+    const struct state_control *c = &g->state.control;
+    struct flush_settings settings = g->config.flush;
+    if (c->has_batch_rows) {
+        settings.batch_rows = c->batch_rows;
+    }
+    if (c->has_batch_bytes) {
+        settings.batch_bytes = c->batch_bytes;
+    }
+    if (c->has_age_ms) {
+        settings.age_ms = c->age_ms;
+    }
+    return settings;
+}
+
+const char *group_flush_error(const struct group_context *g)
+{
+    return g->flush.last_error.message[0] != '\0' ? g->flush.last_error.message : NULL;
+}
+
+bool group_table_is_away(const struct group_context *g, const struct map *map)
+{
+    bool outage = group_flush_error(g) != NULL && g->flush.last_error.class == FLUSH_ERROR_OUTAGE;
+    return outage || map->def->broken != NULL || g->now_ms < g->table_away_until_ms[map->index];
+}
+
+bool group_table_is_full(const struct group_context *g, const struct map *map, size_t row_bytes)
+{
+    uint64_t rows = g->state.quarantined_rows[map->index] + g->state.waiting_rows[map->index];
+    uint64_t bytes_max = g->config.dirty_bytes_max / TABLE_SHARE_DIVISOR;
+    return rows > g->config.dirty_entries_max / TABLE_SHARE_DIVISOR ||
+           (rows * row_bytes > bytes_max && g->state.dirty_bytes > bytes_max);
+}

@@ -1,0 +1,112 @@
+/* What all parts of a group share: the configuration, the clocks, the cache state, what is on its way to the
+ * log and from the database, and the call that proposes a log entry. This is the lowest layer of a group, and
+ * calls none of its parts. Pure. */
+#ifndef WB_NODE_GROUP_CONTEXT_H
+#define WB_NODE_GROUP_CONTEXT_H
+
+#include "node/group/database/loads.h"
+#include "node/group/group.h"
+#include "node/group/group_siblings.h"
+#include "node/group/log_change.h"
+#include "node/group/overlay.h"
+#include "node/group/stamp.h"
+#include "node/state/state_aside.h"
+#include "node/state/state_rows.h"
+#include "proto/log_entry.h"
+
+/* The place of an entry that this node has proposed. All zero: none. */
+struct log_mark {
+    uint64_t index, term;
+};
+
+struct group_context {
+    struct group_config config;
+    struct group_env env;
+    struct group_siblings *siblings; /* NULL: the group has no host, as in unit tests */
+    struct list awake_link;          /* in siblings->awake, unless the group sleeps */
+
+    struct state state;         /* what has applied */
+    struct overlay overlay;     /* writes that this leader has evaluated, and that have not applied */
+    struct loads loads;         /* keys that are being read from the database */
+    struct flush_session flush; /* the leader's connection to the database */
+
+    bool leader_ready;
+    uint64_t term; /* of the leader that is ready */
+
+    uint64_t now_ms, wall_ms; /* boot time and time of day of the present turn */
+    uint64_t wake_ms;         /* when the next turn is due; lowered by group_wake_at during a turn */
+    struct stamp_clock stamps;
+
+    uint32_t maps_changes;                  /* how often the mappings have changed on this replica */
+    struct log_mark hold;                   /* see group_requests_are_held */
+    uint64_t table_away_until_ms[MAPS_MAX]; /* see group_table_is_away */
+
+    struct log_changes changes;
+    struct buf encode_buf;
+};
+
+void group_context_init(
+    struct group_context *g, const struct group_config *config, const struct group_env *env);
+void group_context_deinit(struct group_context *g);
+
+/* ---- Time ---- */
+
+/* Have the host give the group a turn. Every call and event from outside that may cause work begins so. */
+void group_wake(struct group_context *g);
+/* Ask for a turn at @at_ms at the latest. */
+void group_wake_at(struct group_context *g, uint64_t at_ms);
+/* The leader's log timestamp for now, in milliseconds since 1970. Keys expire by it. */
+uint64_t group_stamp(struct group_context *g);
+
+/* ---- Proposing ---- */
+
+/* A log entry with one command, for group_propose. Example: LOG_COMMAND(TRIM, trim, &trim). */
+#define LOG_COMMAND(KIND, member, value)                                                                     \
+    (&(Wblog__Entry){.base = PROTOBUF_C_MESSAGE_INIT(&wblog__entry__descriptor),                             \
+        .command_case = WBLOG__ENTRY__COMMAND_##KIND,                                                        \
+        .member = (value)})
+
+/* On a nearly full disk the log accepts only essential entries: the flush needs them to make room. */
+enum log_priority { LOG_ORDINARY, LOG_ESSENTIAL };
+
+/* Give @entry to the log now. OK: *@mark (may be NULL) is its place. Any other status: it is not in the
+ * log. */
+enum status group_propose(
+    struct group_context *g, Wblog__Entry *entry, enum log_priority priority, struct log_mark *mark);
+/* Was the entry at @mark proposed in this term, and has it not applied yet? */
+bool group_is_in_flight(const struct group_context *g, struct log_mark mark);
+
+/* ---- What the leader may do now ---- */
+
+/* Can this node answer requests as the group's leader? It must be ready, and the cluster must be set up. */
+static inline bool group_serves(const struct group_context *g)
+{
+    return g->leader_ready && g->state.born && g->state.claimed;
+}
+/* Does the lease prove that no other node has become leader? */
+static inline bool group_lease_proves_reads(const struct group_context *g)
+{
+    return !g->config.quorum_reads && g->env.lease_valid(g->env.data);
+}
+/* True while a command is on its way that changes what writes of mapped keys build on: new mappings, or the
+ * QuarantineDrop of a mapped key. No request is evaluated until the command has applied, so each write
+ * applies under the mappings that checked it. */
+bool group_requests_are_held(const struct group_context *g);
+/* Would @bytes and @entries more exceed the dirty budget? */
+bool group_over_budget(const struct group_context *g, uint64_t bytes, uint64_t entries);
+
+/* ---- The database ---- */
+
+/* Get the cluster's identity in the database. False until Genesis and Claimed have applied. */
+bool group_claimed_identity(const struct group_context *g, struct flush_identity *out);
+/* The flush settings in force: those that operators have set, else those of the configuration. */
+struct flush_settings group_flush_settings(const struct group_context *g);
+/* The message of the flush's present error, or NULL. */
+const char *group_flush_error(const struct group_context *g);
+/* Is a load from the table of @map expected to fail? Then copies that need a reload are used as they are. */
+bool group_table_is_away(const struct group_context *g, const struct map *map);
+/* Do the refused and the locked rows of @map's table use up their share of the dirty budget? @row_bytes is
+ * the size of the row that is to be written, and is taken as the size of all of them. */
+bool group_table_is_full(const struct group_context *g, const struct map *map, size_t row_bytes);
+
+#endif

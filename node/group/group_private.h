@@ -1,0 +1,46 @@
+/* The parts of a group. Only group.c, group_apply.c and group_host.c, which connect the parts, include this.
+ * README.md shows the layers. */
+#ifndef WB_NODE_GROUP_PRIVATE_H
+#define WB_NODE_GROUP_PRIVATE_H
+
+#include "node/group/admin/admin.h"
+#include "node/group/admin/replica_compare.h"
+#include "node/group/database/flush_driver.h"
+#include "node/group/database/invalidation.h"
+#include "node/group/database/read_through.h"
+#include "node/group/database/reload.h"
+#include "node/group/group_host.h"
+#include "node/group/requests/evaluator.h"
+#include "node/group/requests/scan.h"
+
+struct group {
+    struct group_context context;
+
+    struct request_queue queue;
+    struct request_order order;
+    struct flush_waiters flush_waiters;
+    struct open_entry entry;
+    struct evaluator evaluator;
+    struct scans scans;
+
+    struct flush_driver flush;
+    struct read_through read_through;
+    struct reloads reloads;
+    struct invalidation invalidation;
+    struct expiry expiry;
+
+    struct admin admin;
+    struct cluster_commands cluster;
+    struct replica_compare compare;
+
+    struct group_host *host;  /* NULL: the group has none, as in unit tests */
+    uint64_t memory_counted;  /* its part of host->memory */
+    struct arena apply_arena; /* the decoded entry that applies */
+    bool limits_proposed;     /* in this term */
+    uint64_t writes_applied, evicted;
+};
+
+/* Bring the group's part of host->memory up to date. */
+void group_count_memory(struct group *group);
+
+#endif

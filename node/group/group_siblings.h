@@ -1,0 +1,19 @@
+/* What a group can see of the other groups of its node. The host (group_host.h) owns it. */
+#ifndef WB_NODE_GROUP_SIBLINGS_H
+#define WB_NODE_GROUP_SIBLINGS_H
+
+#include <stdint.h>
+
+#include "proto/base/list.h"
+#include "proto/limits.h"
+
+struct group_siblings {
+    struct group_context *all[LIMIT_GROUPS]; /* by the number of the group */
+    uint32_t n;
+    struct list awake;        /* of group_context.awake_link: the groups that the next turn visits */
+    bool woken;               /* a group has woken since the turn began its visits */
+    uint64_t now_ms, wall_ms; /* of the last turn */
+    uint64_t heartbeat_at_ms; /* when the resting groups next join another group's fence heartbeat */
+};
+
+#endif

@@ -1,0 +1,89 @@
+#include "node/group/key_lookup.h"
+
+/* Does @e show what the database has, or will have after the flush? */
+static bool entry_is_current(const struct group_context *g, const struct state_entry *e)
+{
+    if (e->maybe_changed) {
+        return false; /* another program has written the row: see database/invalidation.h */
+    }
+    if (state_entry_outdated(&g->state, e)) {
+        return false; /* the copy was made under earlier mappings */
+    }
+    if (state_entry_restated(e)) {
+        /* PostgreSQL stored the row differently than it was sent. While it cannot be reloaded, a complete
+         * copy is better than an error. */
+        return !state_entry_row(e)->incomplete && group_table_is_away(g, state_entry_row(e)->map);
+    }
+    return true;
+}
+
+/* Will the flush overwrite the expiry that the row of @e has in the database? */
+static bool entry_has_unflushed_expiry(const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    return row != NULL &&
+           ((row->changed | row->batched) & (NAMED_EXPIRY | NAMED_DELETED | NAMED_EXPIRED)) != 0;
+}
+
+/* The state of a key whose expiry, in @k->now, has passed. */
+static enum key_state state_of_expired(
+    const struct group_context *g, struct bytes key, const struct key_lookup *k)
+{
+    if (k->pending == NULL && k->entry->mapped && !entry_has_unflushed_expiry(k->entry)) {
+        return KEY_MAYBE_EXPIRED;
+    }
+    /* A mapped key always needs the delete, or its next value would inherit the columns of the expired row.
+     * Any other key is gone for all future leaders once a committed timestamp is past its expiry. */
+    if (maps_find(g->state.maps, key) != NULL || k->now.expires_at_ms > g->state.stamp_ms) {
+        return KEY_EXPIRED;
+    }
+    return KEY_ABSENT;
+}
+
+static struct transaction_value value_of_pending(const struct state *s, const struct pending_write *w)
+{
+    struct transaction_value v = {.value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms};
+    if (w->proposal->index != 0) {
+        v.version_known = true;
+        v.version = state_version(s, w->proposal->index, w->ordinal);
+    }
+    return v;
+}
+
+static struct transaction_value value_of_entry(const struct state_entry *e)
+{
+    return (struct transaction_value){.value = state_entry_value(e),
+        .type = e->type,
+        .expires_at_ms = state_entry_expires_at_ms(e),
+        .version_known = true,
+        .version = e->version};
+}
+
+void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
+    struct key_lookup *out)
+{
+    out->entry = state_find(&g->state, key);
+    out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
+    if (out->pending != NULL) {
+        out->now = value_of_pending(&g->state, out->pending);
+    } else if (out->entry != NULL && (view == VIEW_STALE || entry_is_current(g, out->entry))) {
+        out->now = value_of_entry(out->entry);
+    } else {
+        out->state = KEY_NOT_LOADED;
+        out->now = (struct transaction_value){.version_known = true};
+        return;
+    }
+
+    bool expired = out->now.expires_at_ms != 0 && out->now.expires_at_ms <= stamp_ms;
+    if (out->now.value != NULL && !expired) {
+        out->state = KEY_PRESENT;
+        return;
+    }
+    out->state = KEY_ABSENT;
+    if (out->now.value != NULL && view != VIEW_STALE) {
+        out->state = state_of_expired(g, key, out);
+    }
+    /* A missing key keeps the version of its last write, by which WATCH notices a delete. */
+    out->now =
+        (struct transaction_value){.version_known = out->now.version_known, .version = out->now.version};
+}

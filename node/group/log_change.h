@@ -1,0 +1,44 @@
+/* Decides which writes go into the log as a change (node/state/value_change.h) instead of a whole value. An
+ * APPEND of ten bytes to a value of 100 KB then costs the log about ten bytes. Pure.
+ *
+ * Requests and the overlay know whole values only. The leader chooses the form when it proposes the entry. At
+ * that moment it knows everything that will apply before the entry: it has applied, or this leader has
+ * proposed it. The base of a change is the key's newest write among these. Every replica has the base as long
+ * as the key is dirty or retained, also after a snapshot. So a write is logged whole if a command in flight
+ * could make the key clean:
+ *
+ *   in flight                      the base is pending or queued    only batched, quarantined or retained
+ *   Flushed, Trim, Forget, Reload  change                           whole
+ *   QuarantineDrop, Maps           whole                            whole
+ *
+ * Mapped keys are always logged whole, because Reload and Maps alter their values. */
+#ifndef WB_NODE_LOG_CHANGE_H
+#define WB_NODE_LOG_CHANGE_H
+
+#include "node/group/overlay.h"
+#include "proto/log_entry.h"
+
+struct log_changes {
+    const struct state *state;
+    const struct overlay *overlay;
+    unsigned bytes_min; /* smaller values are always logged whole */
+    /* The log indexes of the newest proposed commands of the table's first and second row. */
+    uint64_t unqueued_unsafe_index, all_unsafe_index;
+};
+
+/* @bytes_min 0: VALUE_LARGE_BYTES. */
+void log_changes_init(
+    struct log_changes *c, const struct state *state, const struct overlay *overlay, unsigned bytes_min);
+/* Call this when the log has accepted @entry as @index. */
+void log_changes_note_proposed(struct log_changes *c, const Wblog__Entry *entry, uint64_t index);
+/* Is @value (may be NULL) of @key a candidate for a change? */
+bool log_changes_may_encode(const struct log_changes *c, struct bytes key, const struct value *value);
+/* Encode @w as a change, in the arena of its entry, which is proposed next. False: @w must be logged
+ * whole. */
+bool log_changes_encode(const struct log_changes *c, const struct pending_write *w, struct bytes *out);
+
+/* Return a reference to the value that results from the committed change @w; pass it to state_apply_write at
+ * once. @proposed is that value if this node proposed it, else NULL. Returns NULL if @s lacks the base. */
+struct value *log_change_apply(struct state *s, const Wblog__Write *w, struct value *proposed);
+
+#endif

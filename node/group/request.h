@@ -1,0 +1,233 @@
+/* A request to a group: what a port fills in, submits with group_submit, and reads in the `done` callback.
+ *
+ * The states of a request, from group_submit to `done`:
+ *
+ *   state         what it waits for                                     next
+ *   READY         the next turn, to be evaluated                        any state
+ *   WAIT_LOAD     rows that are being read from the database            READY
+ *   WAIT_APPLY    the log entry with its writes                         WAIT_FLUSH, with GROUP_FLUSHED
+ *   WAIT_OVERLAY  an unapplied log entry with a write that it has read  READY
+ *   WAIT_LEASE    a barrier that proves that this node still leads      READY
+ *   WAIT_FLUSH    the flushed index
+ *   WAIT_ADMIN    see admin/group_admin.h                               READY
+ *   PAUSED        group_resume: see transaction_pause                   READY
+ *
+ * Any state can end in DONE. request_set_state (requests/request_queue.c) checks each move.
+ *
+ * The answer of a request that writes nothing is computed once, in the order of its connection's requests. It
+ * is sent when the writes that it has read have applied, and only under the leader's lease.
+ *
+ * Each request finishes exactly once, never inside group_submit. A write that may be in the log finishes with
+ * OK when its entry applies, or with UNKNOWN when leadership ends or its deadline passes. */
+#ifndef WB_NODE_REQUEST_H
+#define WB_NODE_REQUEST_H
+
+#include "node/group/requests/operation.h"
+#include "node/latency/latency.h"
+#include "proto/base/list.h"
+#include "proto/base/status.h"
+#include "proto/limits.h"
+
+struct group_admin; /* see admin/group_admin.h */
+struct group_request;
+struct transaction; /* see requests/transaction.h */
+
+/* The kinds of requests. Most new commands are a GROUP_TRANSACTION. A new kind needs a case in
+ * evaluate_request (group.c), and a place in the simulator's load (cluster-tests/sim/sim_op.c). */
+enum group_op {
+    GROUP_READ,        /* a read of the native protocol */
+    GROUP_UPDATE,      /* a write of the native protocol */
+    GROUP_TRANSACTION, /* a Redis command, a MULTI block or a script */
+    GROUP_SCAN,
+    GROUP_WAIT, /* for the flush */
+    GROUP_OPEN_SESSION,
+    GROUP_ADMIN,
+};
+
+/* When a write is answered: once a quorum has it, or once PostgreSQL has it. */
+enum group_durability { GROUP_REPLICATED, GROUP_FLUSHED };
+
+enum request_state {
+    REQUEST_READY,
+    REQUEST_WAIT_LOAD,
+    REQUEST_WAIT_APPLY,
+    REQUEST_WAIT_OVERLAY,
+    REQUEST_WAIT_LEASE,
+    REQUEST_WAIT_FLUSH,
+    REQUEST_WAIT_ADMIN,
+    REQUEST_PAUSED,
+    REQUEST_DONE,
+};
+
+/* ---- What each kind of request has of its own ---- */
+
+struct group_read {
+    bool inspect; /* return type, length and expiry, but no value */
+    uint8_t type; /* without `inspect`: a value of another enum value_type is WRONG_TYPE */
+};
+
+struct group_update {
+    const struct operation *operations; /* `n` of them; all are executed, in their order, or none */
+    /* Exactly once (node/state/sessions.h): a retry with the same session and sequence gets the first
+     * answer. */
+    uint64_t session; /* 0: none */
+    uint64_t sequence, first_awaited;
+    bool retry;  /* the client has sent this sequence number before */
+    bool tagged; /* `sequence` contains a tag of the client's user: see sessions_claim */
+};
+
+/* The function of a transaction. OK: apply its writes. AGAIN: the function needs a version that is not known
+ * yet, and is called again later. Any other status: apply nothing, and answer with this status. */
+typedef enum status group_evaluate(struct group_request *request, struct transaction *t);
+
+struct group_transaction {
+    group_evaluate *evaluate;
+    /* For each key: true if the key is only written, so it need not be loaded. NULL: all keys are read. */
+    const bool *blind;
+    bool open_keys; /* the function may add keys, and pause; `keys` must be sorted */
+    bool read_only; /* the function writes nothing; required for a stale request */
+};
+
+/* The position of a listing of all keys (requests/scan.c). Zero it to begin. Valid on one replica only. */
+struct key_listing {
+    enum { LISTING_NEW, LISTING_MEMORY, LISTING_ROWS, LISTING_DONE } pass;
+    uint32_t from_len;
+    uint32_t table; /* LISTING_ROWS: 0 for wb.entry, else 1 + the index of a mapping */
+    /* The state of the group when the listing began. */
+    uint32_t maps_changes;
+    uint64_t applied_index, flushed_index, rewinds, stamp_ms;
+    uint64_t cursor;                   /* LISTING_MEMORY: see state_scan */
+    uint8_t from[LIMIT_KEY_BYTES + 1]; /* LISTING_ROWS: the key at which the next page begins */
+};
+
+/* How many bytes of @at are in use, and must be copied to save it. */
+static inline size_t listing_bytes(const struct key_listing *at)
+{
+    return offsetof(struct key_listing, from) + at->from_len;
+}
+
+/* One step over the keys in memory or, with `listing`, over all keys, including those only in the
+ * database. */
+struct group_scan {
+    uint64_t cursor; /* in and out; see state_scan */
+    struct bytes prefix;
+    uint32_t looks; /* about how many keys to examine */
+    /* out: for each key its length (4 bytes, little endian) and its bytes; the owner frees the buffer */
+    struct buf keys;
+    uint32_t n;
+    /* only for a listing of all keys */
+    struct key_listing *listing; /* in and out, instead of `cursor` */
+    uint32_t skipped_types;      /* a bit for each enum value_type */
+    bool without_tables;         /* do not go through mapped tables, even listed ones */
+    uint32_t examined;           /* out: rows of the database, or buckets of the hash table */
+    /* private: the page that was asked for, and the state of the flush at that time */
+    uint64_t token, last_batch, flushed_index;
+};
+
+/* Add @key to the result, if it has the prefix. */
+static inline void group_scan_add(struct group_scan *scan, struct bytes key)
+{
+    if (!bytes_begin_with(key, scan->prefix)) {
+        return;
+    }
+    uint8_t len[4];
+    store_le32(len, (uint32_t)key.len);
+    buf_append(&scan->keys, len, sizeof len);
+    buf_append(&scan->keys, key.data, key.len);
+    scan->n++;
+}
+
+/* Return the key at the offset *@at of @scan->keys, and move on to the next. */
+static inline struct bytes group_scan_next_key(const struct group_scan *scan, size_t *at)
+{
+    struct bytes key = bytes_of(scan->keys.data + *at + 4, load_le32(scan->keys.data + *at));
+    *at += 4 + key.len;
+    return key;
+}
+
+/* ---- The request ---- */
+
+/* It is embedded in the caller's struct. What its pointers refer to must stay valid and unchanged until
+ * `done` is called. */
+struct group_request {
+    /* Set by the caller. */
+    enum group_op op;
+    enum group_durability durability;
+    uint64_t conn_id;         /* a connection's reads see its writes, in the order submitted */
+    uint64_t deadline_ms;     /* boot time; 0: none */
+    bool stale;               /* read, transaction, scan: answer from this replica's memory, leader or not */
+    uint32_t n;               /* keys or operations: 1 to LIMIT_REQUEST_KEYS; 0 for kinds without keys */
+    const struct bytes *keys; /* read, transaction; those of a transaction are all different */
+    /* read, update: `n` results, initially zero; the caller releases their values after `done`. Else NULL. */
+    struct operation_result *results;
+    union { /* by `op` */
+        struct group_read read;
+        struct group_update update;
+        struct group_transaction transaction;
+        struct group_scan *scan;
+        uint64_t wait_index; /* the flushed index to wait for; 0: everything that has applied by now */
+        struct group_admin *admin;
+    };
+    void (*done)(struct group_request *request);
+
+    /* The answer. */
+    enum status status;  /* `results` are set with OK, NOT_FLUSHED, CONDITION_FAILED and QUARANTINED */
+    const char *message; /* NULL, or the cause; only valid inside `done` */
+    /* A write: its log index, or 0 if nothing was written. A wait: the flushed index. A new session: its
+     * id. */
+    uint64_t index;
+    unsigned retry_after_ms;    /* OVERLOADED, UNAVAILABLE */
+    uint64_t stamp_ms;          /* the time at which the expiries of its keys were checked */
+    uint64_t age_ms;            /* stale: time since the last contact with the leader */
+    struct latency_waits waits; /* valid in `done`; a request that is submitted again keeps adding to it */
+
+    /* Private to the group. */
+    struct request_progress {
+        struct request_queue *queue;
+        enum request_state state;
+        uint64_t number;          /* rises with each request */
+        struct added_keys *added; /* keys that its function has found; NULL: none */
+        char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
+        bool loaded;              /* it has waited for a load */
+        bool missed;              /* it was counted as a miss, so it is no hit */
+        bool load_for_order;      /* it waits for loads only to keep the order of its connection */
+        bool answered;            /* its answer is computed, and waits for writes to apply or for the lease */
+        bool lease_proved;        /* a barrier that was proposed after its evaluation has applied */
+        bool in_quarantine;       /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
+        uint64_t flush_index;     /* WAIT_FLUSH: the flushed index that it waits for */
+        uint64_t quarantine_changes; /* state.quarantine_changes when `in_quarantine` was set */
+    } progress;
+    struct list link;       /* in the list of its state */
+    struct list live;       /* in request_queue.live */
+    struct list load_waits; /* of struct load_wait: the loads that it waits for */
+    struct list blocking;   /* in request_order.blockers, or empty */
+};
+
+/* The @i'th key of a read, an update or a transaction. */
+static inline struct bytes request_key(const struct group_request *r, uint32_t i)
+{
+    return r->op == GROUP_UPDATE ? r->update.operations[i].key : r->keys[i];
+}
+
+/* Is @r a read, or a transaction that writes nothing? */
+static inline bool request_is_read_only(const struct group_request *r)
+{
+    return r->op == GROUP_READ || (r->op == GROUP_TRANSACTION && r->transaction.read_only);
+}
+
+static inline bool request_has_open_keys(const struct group_request *r)
+{
+    return r->op == GROUP_TRANSACTION && r->transaction.open_keys;
+}
+
+/* Let the paused @r be evaluated again, and the later requests of its connection. */
+void group_resume(struct group_request *r);
+/* The message of the TIMEOUT of paused requests. */
+extern const char group_paused_too_long[];
+
+/* Give the submitted @r a sentence, cut at LIMIT_REFUSAL_BYTES. It becomes the message if @r finishes, now or
+ * later, with INVALID and no other message. */
+void group_explain_refusal(struct group_request *r, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+#endif

@@ -1,0 +1,77 @@
+/* Drafts. A function that takes longer than a turn pauses its request, and works on a draft meanwhile. This
+ * is optimistic concurrency: a draft locks nothing, and remembers what it has read. Its writes are adopted
+ * only if none of that has changed, because then the function would have done the same within one
+ * evaluation. */
+#include <stdlib.h>
+
+#include "node/group/requests/transaction_internal.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+struct draft {
+    struct transaction t;
+    struct write_set reads;
+    uint32_t maps_changes; /* group_context.maps_changes when the draft began */
+};
+
+enum status transaction_pause(struct transaction *t)
+{
+    t->paused = true;
+    return STATUS_AGAIN;
+}
+
+struct transaction *transaction_draft_create(struct group_request *r)
+{
+    CHECK(request_has_open_keys(r));
+    struct draft *d = xmalloc(sizeof *d);
+    transaction_begin(&d->t, r);
+    write_set_init(&d->reads, d->t.context->config.hash_seed);
+    d->t.reads = &d->reads;
+    d->maps_changes = d->t.context->maps_changes;
+    return &d->t;
+}
+
+void transaction_draft_destroy(struct transaction *draft)
+{
+    if (draft != NULL) {
+        write_set_deinit(&draft->writes);
+        write_set_deinit(draft->reads);
+        free(list_entry(draft, struct draft, t));
+    }
+}
+
+/* Does @t see the key of @read as the draft saw it? */
+static bool draft_read_holds(struct transaction *t, const struct transaction_write *read)
+{
+    struct transaction_value now;
+    transaction_get(t, read->key, &now);
+    if (now.value == NULL || read->value == NULL) {
+        return now.value == read->value;
+    }
+    return now.type == read->type && now.expires_at_ms == read->expires_at_ms &&
+           (now.value == read->value || bytes_equal(value_bytes(now.value), value_bytes(read->value)));
+}
+
+bool transaction_adopt(struct transaction *t, const struct transaction *draft)
+{
+    const struct draft *d = list_entry((uintptr_t)draft, struct draft, t);
+    if (d->maps_changes != t->context->maps_changes) {
+        return false;
+    }
+    for (uint32_t i = 0; i < d->reads.n; i++) {
+        if (!draft_read_holds(t, &d->reads.all[i])) {
+            return false;
+        }
+    }
+    for (uint32_t i = 0; i < draft->writes.n; i++) {
+        const struct transaction_write *from = &draft->writes.all[i];
+        struct value *value = from->value != NULL ? value_ref(from->value) : NULL;
+        struct transaction_write *to =
+            write_set_put(&t->writes, from->key, value, from->type, from->expires_at_ms);
+        to->partial = from->partial;
+        to->put = from->put;
+        to->named = from->named;
+    }
+    t->refused = draft->refused;
+    return true;
+}

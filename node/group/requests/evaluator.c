@@ -1,0 +1,496 @@
+#include "node/group/requests/evaluator.h"
+
+#include "node/group/requests/native.h"
+#include "node/group/requests/outcome.h"
+#include "node/group/requests/transaction_internal.h"
+#include "proto/base/check.h"
+
+/* The most that a result takes in a log entry, without its value. */
+enum { OUTCOME_RESULT_BYTES = 48 };
+
+void evaluator_init(struct evaluator *e, struct open_entry *entry)
+{
+    *e = (struct evaluator){.context = entry->context, .order = entry->order, .entry = entry};
+    buf_init(&e->outcome_buf);
+}
+
+void evaluator_deinit(struct evaluator *e)
+{
+    buf_deinit(&e->outcome_buf);
+}
+
+/* ---- Exactly once ----
+ *
+ * The outcome of an update with a session is in the log beside its writes, so any leader can answer a
+ * retry. */
+
+static bool request_has_session(const struct group_request *r)
+{
+    return r->op == GROUP_UPDATE && r->update.session != 0;
+}
+
+/* Give @r the @status and the @results of its first try. False: they do not fit, and @r was refused. */
+static bool take_first_outcome(
+    struct group_request *r, enum status status, struct bytes results, uint64_t first_version)
+{
+    if (!outcome_decode(results, first_version, r->results, r->n)) {
+        request_finish(r, STATUS_INVALID, "another request had this sequence number before");
+        return false;
+    }
+    r->status = status;
+    return true;
+}
+
+/* Let the retry @r be answered together with its @first try, which is in flight. */
+static void join_first_try(struct evaluator *e, struct group_request *r, struct pending_outcome *first)
+{
+    if (!take_first_outcome(r, first->status, first->results, 0)) {
+        return;
+    }
+    /* The retry may come over a new connection, whose later reads must see the first try's writes. */
+    for (uint32_t i = 0; i < r->n; i++) {
+        struct pending_write *w = overlay_find(&e->context->overlay, request_key(r, i));
+        if (w != NULL) {
+            pending_write_show(w, r->conn_id);
+        }
+    }
+    request_move(r, REQUEST_WAIT_APPLY, &first->proposal->writers);
+}
+
+/* Answer @r if its sequence number was executed before, or its session has expired. False: @r is new. */
+static bool answer_retry(struct evaluator *e, struct group_request *r)
+{
+    struct state *s = &e->context->state;
+    const struct group_update *u = &r->update;
+    if (!sessions_claim(&s->sessions, u->session, u->sequence, u->tagged)) {
+        request_answer(r, STATUS_SESSION_EXPIRED, NULL);
+        return true;
+    }
+    struct pending_outcome *first = overlay_find_outcome(&e->context->overlay, u->session, u->sequence);
+    if (first != NULL) {
+        join_first_try(e, r, first);
+        return true;
+    }
+    const struct session_result *known = NULL;
+    switch (sessions_look(&s->sessions, u->session, u->sequence, &known)) {
+    case SESSION_NEW:
+        return false;
+    case SESSION_DONE: /* a committed outcome never changes, so this answer needs no lease */
+        if (take_first_outcome(r, (enum status)known->status, bytes_of(known->data, known->len),
+                state_version(s, known->index, 0))) {
+            flush_waiters_add_or_finish(e->entry->flush_waiters, r, known->index);
+        }
+        return true;
+    case SESSION_EXPIRED:
+        break;
+    }
+    request_answer(r, STATUS_SESSION_EXPIRED, NULL);
+    return true;
+}
+
+static size_t outcome_bytes_max(const struct group_request *r)
+{
+    size_t bytes = (size_t)r->n * OUTCOME_RESULT_BYTES;
+    for (uint32_t i = 0; i < r->n; i++) {
+        if (r->results[i].value != NULL) {
+            bytes += r->results[i].value->len;
+        }
+    }
+    return bytes;
+}
+
+static void log_outcome(struct evaluator *e, const struct group_request *r)
+{
+    buf_clear(&e->outcome_buf);
+    outcome_encode(r->results, r->n, &e->outcome_buf);
+    overlay_add_outcome(&e->context->overlay, r->update.session, r->update.sequence, r->update.first_awaited,
+        r->status, buf_bytes(&e->outcome_buf));
+}
+
+/* ---- Room in the dirty budget ---- */
+
+static size_t write_value_bytes(const struct transaction_write *w)
+{
+    return w->value != NULL ? w->value->len : 0;
+}
+
+/* Refuse the request of @t if @w would make a row dirty in a table that is full of refused or locked rows. */
+static bool refuse_if_table_is_full(struct transaction *t, const struct transaction_write *w)
+{
+    const struct state *s = &t->context->state;
+    struct group_request *r = t->request;
+    const struct map *map = s->quarantined + s->waiting_entries == 0 ? NULL : maps_find(s->maps, w->key);
+    if (map == NULL || !group_table_is_full(t->context, map, w->key.len + write_value_bytes(w))) {
+        return false;
+    }
+    if (s->waiting_rows[map->index] > s->quarantined_rows[map->index]) {
+        group_explain_refusal(
+            r, "too many rows of %s wait for locks that others hold: see pg_locks", map->def->sql_table);
+    } else {
+        group_explain_refusal(r, "too many rows of %s are in quarantine: %s", map->def->sql_table,
+            map->def->broken != NULL ? map->def->broken : "see `wbclient quarantine list`");
+    }
+    request_finish(r, STATUS_OVERLOADED, r->progress.refusal);
+    return true;
+}
+
+/* Refuse the request of @t with OVERLOADED if its writes do not fit into the dirty budget. A write of a key
+ * that is dirty already counts only as far as the value grows. */
+static bool refuse_if_over_budget(struct transaction *t)
+{
+    uint64_t more_bytes = 0, more_entries = 0;
+    for (uint32_t i = 0; i < t->writes.n; i++) {
+        const struct transaction_write *w = &t->writes.all[i];
+        const struct state_entry *old = transaction_lookup(t, w->key)->entry;
+        if (old == NULL || !state_entry_dirty(old)) {
+            if (refuse_if_table_is_full(t, w)) {
+                return true;
+            }
+            more_entries++;
+            more_bytes += w->key.len + write_value_bytes(w);
+        } else if (write_value_bytes(w) > state_entry_value_len(old)) {
+            more_bytes += write_value_bytes(w) - state_entry_value_len(old);
+        }
+    }
+    if (more_bytes + more_entries == 0 || !group_over_budget(t->context, more_bytes, more_entries)) {
+        return false;
+    }
+    request_finish(t->request, STATUS_OVERLOADED, group_flush_error(t->context));
+    return true;
+}
+
+/* ---- Room in the log entry ---- */
+
+/* Return the write in the open entry that @w will replace, or NULL. So a key that many Redis commands write
+ * is in the entry once, unless a client gets the version of one of these writes. */
+static struct pending_write *find_replaced(struct transaction *t, const struct transaction_write *w)
+{
+    if (w->pinned) {
+        return NULL;
+    }
+    struct pending_write *newest =
+        t->lookup_cached ? t->lookup.pending : overlay_find(&t->context->overlay, w->key);
+    if (newest == NULL || !newest->replaceable || newest->proposal != t->context->overlay.open) {
+        return NULL;
+    }
+    return newest;
+}
+
+/* What @t adds to the open entry at most. */
+static struct entry_need measure_need(const struct transaction *t)
+{
+    struct entry_need need = {.items = t->writes.n};
+    for (uint32_t i = 0; i < t->writes.n; i++) {
+        need.bytes += overlay_write_bytes(t->writes.all[i].key.len, write_value_bytes(&t->writes.all[i]));
+    }
+    if (request_has_session(t->request)) {
+        need.items++;
+        need.bytes += outcome_bytes_max(t->request);
+    }
+    return need;
+}
+
+/* Take out of @need the bytes that @w keeps of a large value, so that many small changes of the value share
+ * one entry. */
+static void discount_kept_bytes(
+    struct transaction *t, const struct transaction_write *w, struct entry_need *need)
+{
+    if (!w->partial || !log_changes_may_encode(&t->context->changes, w->key, w->value)) {
+        return;
+    }
+    const struct value *old = transaction_lookup(t, w->key)->now.value;
+    if (old == NULL) {
+        return;
+    }
+    size_t kept = old->len < w->value->len ? old->len : w->value->len;
+    if (find_replaced(t, w) != NULL) {
+        need->bytes -= kept; /* the entry counts them already, for the write that is replaced */
+    } else {
+        need->spared_bytes += kept;
+    }
+}
+
+/* The results of @r have ordinals in the entry @sent, which was proposed to make room for the writes of @r.
+ * Those of other requests' writes become versions now; those of its own writes move to the next entry. */
+static void rebase_ordinals(const struct state *s, struct group_request *r, const struct proposal *sent)
+{
+    for (uint32_t i = 0; r->results != NULL && i < r->n; i++) {
+        struct operation_result *result = &r->results[i];
+        if (!result->written) {
+            continue;
+        }
+        if (result->version < sent->n_writes) {
+            result->written = false;
+            result->version = state_version(s, sent->index, (uint32_t)result->version);
+        } else {
+            result->version -= sent->n_writes;
+        }
+    }
+}
+
+/* False: the log has no room for @t now. */
+static bool make_room_in_log(struct evaluator *e, struct transaction *t, struct entry_need need)
+{
+    for (uint32_t i = 0; i < t->writes.n; i++) {
+        discount_kept_bytes(t, &t->writes.all[i], &need);
+    }
+    const struct proposal *open = e->context->overlay.open;
+    if (!open_entry_make_room(e->entry, need)) {
+        return false;
+    }
+    if (open != NULL && open->index != 0) {
+        rebase_ordinals(&e->context->state, t->request, open);
+    }
+    return true;
+}
+
+/* ---- The result of the function ---- */
+
+static void log_write(struct evaluator *e, struct transaction *t, struct transaction_write *w)
+{
+    uint64_t conn_id = t->request->conn_id;
+    struct pending_write *pending = find_replaced(t, w);
+    if (pending != NULL) {
+        overlay_replace(&e->context->overlay, pending, w->type, w->value, w->expires_at_ms, conn_id);
+        loads_key_written(&e->context->loads, w->key);
+    } else {
+        pending = open_entry_add_write(e->entry, w->key, w->type, w->value, w->expires_at_ms, conn_id);
+        pending->replaceable = !w->pinned;
+    }
+    w->value = NULL; /* the overlay has taken the reference */
+    pending->named = named_join(pending->named, w->named);
+    /* Only Redis transactions promise that their keys reach the database in one batch. */
+    if (t->request->op == GROUP_TRANSACTION && t->writes.n > 1) {
+        pending->tied = true;
+    }
+}
+
+/* Is @w a delete of a key that is known not to exist? A key that was put and deleted again is written all the
+ * same, so that clients that WATCH it notice. */
+static bool write_changes_nothing(void *data, const struct transaction_write *w)
+{
+    struct transaction *t = data;
+    if (w->value != NULL || w->put || w->pinned) {
+        return false;
+    }
+    const struct key_lookup *k = transaction_lookup(t, w->key);
+    if (k->state == KEY_PRESENT || k->state == KEY_NOT_LOADED) {
+        return false;
+    }
+    transaction_note_read(t, k->pending); /* a pending delete must apply before the answer is sent */
+    return true;
+}
+
+/* Drop the writes of @t, which has failed with @status. */
+static void discard_writes(struct transaction *t, enum status status)
+{
+    write_set_clear(&t->writes);
+    if (status == STATUS_INVALID || status == STATUS_TOO_BIG) {
+        request_clear_results(t->request); /* they may describe the writes, or be too large for the log */
+    }
+}
+
+/* Must @t go through the log? Even without writes, the outcome of a retry must: its first try may still
+ * arrive, and must then find this answer instead of being executed. */
+static bool transaction_needs_log(const struct transaction *t)
+{
+    return t->writes.n > 0 || (request_has_session(t->request) && t->request->update.retry);
+}
+
+/* Log the writes of @t, whose function has returned @status, or answer its request. */
+static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *t, enum status status)
+{
+    struct group_request *r = t->request;
+    if (t->refused) {
+        status = STATUS_INVALID;
+    }
+    if (status == STATUS_OK) {
+        write_set_remove_if(&t->writes, write_changes_nothing, t);
+    } else {
+        discard_writes(t, status);
+    }
+    struct entry_need need = {0};
+    if (transaction_needs_log(t)) {
+        need = measure_need(t);
+    }
+    if (need.bytes > ENTRY_NEED_BYTES_MAX || need.items > LIMIT_ENTRY_WRITES) {
+        status = STATUS_TOO_BIG;
+        discard_writes(t, status);
+        need = measure_need(t);
+    }
+    if (!transaction_needs_log(t)) {
+        request_answer(r, status, t->seen);
+        return EVALUATED;
+    }
+    if (refuse_if_over_budget(t)) {
+        return EVALUATED;
+    }
+    if (!make_room_in_log(e, t, need)) {
+        return NO_ROOM;
+    }
+    for (uint32_t i = 0; i < t->writes.n; i++) {
+        log_write(e, t, &t->writes.all[i]);
+    }
+    r->status = status;
+    if (request_has_session(r)) {
+        log_outcome(e, r);
+    }
+    request_move(r, REQUEST_WAIT_APPLY, &e->context->overlay.open->writers);
+    return EVALUATED;
+}
+
+/* ---- Running the function ---- */
+
+/* Add deletes of those keys of @t that have expired. False: the log has no room. */
+static bool expire_keys(struct evaluator *e, struct transaction *t)
+{
+    for (uint32_t i = 0; i < t->request->n; i++) {
+        struct bytes key = request_key(t->request, i);
+        if (!key_must_expire(transaction_lookup(t, key))) {
+            continue;
+        }
+        t->lookup_cached = false;
+        if (!open_entry_expire_key(e->entry, key)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Must the read @t see the pending write of any of its keys? Then it must see those of all its keys, or it
+ * could see half of another request. */
+static bool read_must_see_pending(const struct transaction *t)
+{
+    for (uint32_t i = 0; i < t->request->n; i++) {
+        struct bytes key = request_key(t->request, i);
+        const struct pending_write *w = overlay_find(&t->context->overlay, key);
+        struct transaction_value applied;
+        if (w != NULL && !transaction_may_skip_pending(t, key, w, &applied)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum status call_function(struct transaction *t)
+{
+    struct group_request *r = t->request;
+    if (!t->sees_all_pending && !t->has_one_key && !r->stale) {
+        t->sees_all_pending = read_must_see_pending(t);
+    }
+    r->stamp_ms = t->stamp_ms;
+    switch (r->op) {
+    case GROUP_READ:
+        return native_read(r, t);
+    case GROUP_UPDATE:
+        return native_update(r, t);
+    default:
+        CHECK(r->op == GROUP_TRANSACTION);
+        return r->transaction.evaluate(r, t);
+    }
+}
+
+/* Count the use of the keys of @t, for the eviction and the hit rate. The read that loaded a key does not
+ * count for the eviction: a key that is read only once is evicted first. */
+static void count_use(struct evaluator *e, struct transaction *t)
+{
+    const struct group_request *r = t->request;
+    for (uint32_t i = 0; i < r->n && !r->progress.loaded; i++) {
+        struct state_entry *entry = transaction_lookup(t, request_key(r, i))->entry;
+        if (state_entry_present(entry)) {
+            state_touch(entry);
+        }
+    }
+    if (request_is_read_only(r) && !r->progress.missed) {
+        e->hits++;
+    }
+}
+
+/* Run the function of @t, and set *@status to its result. False: the log has no room for the deletes of
+ * expired keys. */
+static bool expire_and_call(struct evaluator *e, struct transaction *t, enum status *status)
+{
+    if (!t->request->stale && !expire_keys(e, t)) {
+        return false;
+    }
+    *status = call_function(t);
+    return true;
+}
+
+static void transaction_end(struct evaluator *e, struct transaction *t)
+{
+    e->order->queue->ready.turn_work += t->work;
+    write_set_deinit(&t->writes);
+}
+
+/* Let the request of @t wait if its function must run again. @status is what the function has returned. */
+static bool postpone_if_incomplete(struct evaluator *e, struct transaction *t, enum status status)
+{
+    struct request_queue *queue = e->order->queue;
+    if (t->lacks_keys) {
+        request_order_postpone(e->order, t->request, REQUEST_READY, &queue->ready.requests);
+        group_wake_at(e->context, e->context->now_ms);
+    } else if (t->paused) {
+        request_order_postpone(e->order, t->request, REQUEST_PAUSED, &queue->paused);
+    } else if (status == STATUS_AGAIN) { /* it needs the version of a write in the open entry */
+        CHECK(t->seen != NULL && t->seen == e->context->overlay.open);
+        request_order_postpone(e->order, t->request, REQUEST_WAIT_OVERLAY, &t->seen->readers);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static enum evaluated evaluate_transaction(struct evaluator *e, struct transaction *t)
+{
+    struct group_context *g = e->context;
+    struct group_request *r = t->request;
+    const struct key_lookup *only = t->has_one_key ? transaction_lookup(t, request_key(r, 0)) : NULL;
+    if (request_order_wait_for_keys(e->order, r, t->stamp_ms, only)) {
+        return EVALUATED;
+    }
+    enum status status;
+    if (!expire_and_call(e, t, &status)) {
+        return NO_ROOM;
+    }
+    if (status == STATUS_AGAIN && !t->paused && g->overlay.in_flight_count == 0) {
+        /* Propose the open entry, which gives its writes their versions. Merely waiting could take forever
+         * with a hot key, as each later entry may have a write of the key, too. */
+        transaction_end(e, t);
+        request_clear_results(r);
+        open_entry_propose(e->entry);
+        transaction_begin(t, r);
+        if (!expire_and_call(e, t, &status)) {
+            return NO_ROOM;
+        }
+    }
+    if (postpone_if_incomplete(e, t, status)) {
+        return EVALUATED;
+    }
+    count_use(e, t);
+    if (r->stale) {
+        r->age_ms = g->env.contact_age_ms(g->env.data);
+        request_finish(r, status, r->message);
+        return EVALUATED;
+    }
+    return commit_or_answer(e, t, status);
+}
+
+enum evaluated evaluator_run(struct evaluator *e, struct group_request *r)
+{
+    CHECK(!r->stale || request_is_read_only(r));
+    if (r->stale && !e->context->state.claimed) {
+        request_finish(r, STATUS_UNAVAILABLE, "this replica knows nothing yet");
+        return EVALUATED;
+    }
+    request_clear_results(r); /* an earlier evaluation may have left results that were dropped */
+    r->message = NULL;
+    if (request_has_session(r) && answer_retry(e, r)) {
+        return EVALUATED;
+    }
+    struct transaction t;
+    transaction_begin(&t, r);
+    enum evaluated evaluated = evaluate_transaction(e, &t);
+    transaction_end(e, &t);
+    return evaluated;
+}

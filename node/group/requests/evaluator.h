@@ -1,0 +1,31 @@
+/* Evaluates every request that reads or writes keys: native reads and updates, Redis commands, and scripts.
+ * Each is a function on transaction.h. Pure.
+ *
+ *   1. A retry of an update that was executed already gets the answer of its first try.
+ *   2. The request waits until all keys that it may read are loaded (request_order.h). Keys that have expired
+ *      are deleted.
+ *   3. The function runs. It sees the newest proposed values, so many writes of one key can be in flight.
+ *   4. Its writes are added to the open log entry, whose apply answers the request. A request that writes
+ *      nothing is answered once the writes that it has read have applied, and under the lease.
+ *
+ * If the result cannot be used as it is (no room in the log, a version that is not known yet, a key that the
+ * function has found late), it is dropped, and the function runs again later. */
+#ifndef WB_NODE_EVALUATOR_H
+#define WB_NODE_EVALUATOR_H
+
+#include "node/group/requests/open_entry.h"
+
+struct evaluator {
+    struct group_context *context;
+    struct request_order *order;
+    struct open_entry *entry;
+    struct buf outcome_buf;
+    uint64_t hits; /* reads that were answered without a load */
+};
+
+void evaluator_init(struct evaluator *e, struct open_entry *entry);
+void evaluator_deinit(struct evaluator *e);
+/* Evaluate @r, a GROUP_READ, GROUP_UPDATE or GROUP_TRANSACTION. Unless @r is stale, the group must serve. */
+enum evaluated evaluator_run(struct evaluator *e, struct group_request *r);
+
+#endif

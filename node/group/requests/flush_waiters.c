@@ -1,0 +1,150 @@
+#include "node/group/requests/flush_waiters.h"
+
+void flush_waiters_init(struct flush_waiters *w, const struct state *state)
+{
+    *w = (struct flush_waiters){.state = state};
+    list_init(&w->requests);
+}
+
+static void flush_waiters_add(struct flush_waiters *w, struct group_request *r, uint64_t index)
+{
+    r->progress.flush_index = index;
+    if (index > w->upto_index) {
+        w->upto_index = index;
+    }
+    request_move(r, REQUEST_WAIT_FLUSH, &w->requests);
+}
+
+void flush_waiters_evaluate(struct flush_waiters *w, struct group_request *r)
+{
+    /* Without the lease, another leader may have acknowledged writes that this node does not know. */
+    if (!request_waits_for_lease(r)) {
+        flush_waiters_add(w, r, r->wait_index != 0 ? r->wait_index : w->state->applied_index);
+    }
+}
+
+static bool request_has_written(const struct group_request *r)
+{
+    if (r->status != STATUS_OK) {
+        return false;
+    }
+    if (r->op == GROUP_TRANSACTION) {
+        return true;
+    }
+    /* An update is in the log without a write if only its outcome was logged, for a retry. */
+    for (uint32_t i = 0; i < r->n; i++) {
+        if (r->results[i].written) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void flush_waiters_add_or_finish(struct flush_waiters *w, struct group_request *r, uint64_t index)
+{
+    bool wrote = request_has_written(r);
+    r->index = wrote ? index : 0;
+    if (wrote && r->durability == GROUP_FLUSHED) {
+        flush_waiters_add(w, r, index);
+    } else {
+        request_finish(r, r->status, NULL);
+    }
+}
+
+/* Find a key of the update @r that is in quarantine; NULL: there is none. Sets *@retried if such a key is
+ * being retried, or has a newer value that will be. */
+static const struct state_quarantine *request_find_refused(
+    const struct state *s, const struct group_request *r, bool *retried)
+{
+    if (r->op != GROUP_UPDATE || s->quarantined == 0) {
+        return NULL;
+    }
+    const struct state_quarantine *refused = NULL;
+    for (uint32_t i = 0; i < r->n; i++) {
+        const struct state_entry *e = state_find(s, request_key(r, i));
+        if (e == NULL || state_entry_quarantine(e) == NULL) {
+            continue;
+        }
+        refused = state_entry_quarantine(e);
+        if (state_entry_batch(e) != NULL || refused->refused_version != e->version) {
+            *retried = true;
+        }
+    }
+    return refused;
+}
+
+/* Is a write that @r waits for set aside, because its row is locked? An update waits only for its own
+ * keys. */
+static bool request_waits_for_aside(const struct state *s, const struct group_request *r)
+{
+    uint64_t index = r->progress.flush_index;
+    if (index <= state_flushed_index(s)) {
+        return false;
+    }
+    if (r->op != GROUP_UPDATE) {
+        return true;
+    }
+    for (uint32_t i = 0; i < r->n; i++) {
+        const struct state_entry *e = state_find(s, request_key(r, i));
+        if (e != NULL && state_entry_aside(e) != NULL && state_entry_aside(e)->first_dirty <= index) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The flush has tried all writes up to the index of @r. Finish @r, unless one of them will be tried again. */
+static void answer_flush_waiter(const struct state *s, struct group_request *r)
+{
+    struct request_progress *p = &r->progress;
+    bool nothing_new = p->in_quarantine && p->quarantine_changes == s->quarantine_changes;
+    if (nothing_new || request_waits_for_aside(s, r)) {
+        return;
+    }
+    bool retried = false;
+    const struct state_quarantine *refused = request_find_refused(s, r, &retried);
+    p->in_quarantine = retried;
+    p->quarantine_changes = s->quarantine_changes;
+    if (retried) {
+        return;
+    }
+    if (r->op == GROUP_WAIT) {
+        r->index = state_flushed_index(s);
+    }
+    if (refused != NULL) {
+        request_finish(r, STATUS_QUARANTINED, refused->message);
+    } else {
+        request_finish(r, STATUS_OK, NULL);
+    }
+}
+
+void flush_waiters_answer(struct flush_waiters *w)
+{
+    if (list_empty(&w->requests)) {
+        return;
+    }
+    uint64_t passed_index = state_passed_index(w->state), upto_index = 0;
+    list_for_each (it, next, &w->requests) {
+        struct group_request *r = list_entry(it, struct group_request, link);
+        if (r->progress.flush_index <= passed_index) {
+            answer_flush_waiter(w->state, r);
+        } else if (r->progress.flush_index > upto_index) {
+            upto_index = r->progress.flush_index;
+        }
+    }
+    w->upto_index = upto_index;
+}
+
+void flush_waiters_fail_key(struct flush_waiters *w, struct bytes key)
+{
+    list_for_each (it, next, &w->requests) {
+        struct group_request *r = list_entry(it, struct group_request, link);
+        for (uint32_t i = 0; r->op == GROUP_UPDATE && i < r->n; i++) {
+            if (bytes_equal(request_key(r, i), key)) {
+                request_finish(r, STATUS_QUARANTINED,
+                    "the database refused the row, and an operator dropped it from the quarantine");
+                break;
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+#include "node/group/requests/open_entry.h"
+
+#include "proto/pb.h"
+
+enum { SESSION_ROOM_BYTES = 1024 }; /* the room that a new session asks for */
+
+/* ---- Proposing ---- */
+
+static Wblog__Write **encode_writes(const struct log_changes *changes, struct proposal *p)
+{
+    Wblog__Write *writes = arena_alloc(&p->arena, p->n_writes * sizeof *writes);
+    Wblog__Write **list = arena_alloc(&p->arena, p->n_writes * sizeof(Wblog__Write *));
+    uint32_t n = 0;
+    for (const struct pending_write *w = p->first; w != NULL; w = w->next, n++) {
+        wblog__write__init(&writes[n]);
+        writes[n].key = pb_borrow(w->key);
+        struct bytes change;
+        if (log_changes_encode(changes, w, &change)) {
+            writes[n].has_change = 1;
+            writes[n].change = pb_borrow(change);
+        } else if (w->value != NULL) {
+            writes[n].has_value = 1;
+            writes[n].value = pb_borrow(value_bytes(w->value));
+        }
+        if (w->type != VALUE_STRING) {
+            writes[n].has_type = 1;
+            writes[n].type = w->type;
+        }
+        if (w->expires_at_ms != 0) {
+            writes[n].has_expires_at_ms = 1;
+            writes[n].expires_at_ms = w->expires_at_ms;
+        }
+        if (w->tied) {
+            writes[n].has_tied = 1;
+            writes[n].tied = 1;
+        }
+        writes[n].has_named = w->named != 0;
+        writes[n].named = w->named;
+        list[n] = &writes[n];
+    }
+    return list;
+}
+
+static Wblog__Outcome **encode_outcomes(struct proposal *p)
+{
+    Wblog__Outcome *outcomes = arena_alloc(&p->arena, p->n_outcomes * sizeof *outcomes);
+    Wblog__Outcome **list = arena_alloc(&p->arena, p->n_outcomes * sizeof(Wblog__Outcome *));
+    uint32_t n = 0;
+    for (const struct pending_outcome *o = p->first_outcome; o != NULL; o = o->next, n++) {
+        wblog__outcome__init(&outcomes[n]);
+        outcomes[n].session = o->session;
+        outcomes[n].sequence = o->sequence;
+        outcomes[n].first_awaited = o->first_awaited;
+        if (o->status != STATUS_OK) {
+            outcomes[n].has_status = 1;
+            outcomes[n].status = (uint32_t)o->status;
+        }
+        if (o->results.len > 0) {
+            outcomes[n].has_results = 1;
+            outcomes[n].results = pb_borrow(o->results);
+        }
+        list[n] = &outcomes[n];
+    }
+    return list;
+}
+
+/* The log has refused the open entry with @status. Fail the requests that wrote to it. Requests that have
+ * read from it are evaluated again. */
+static void drop_refused_entry(struct open_entry *e, enum status status)
+{
+    struct proposal *p = overlay_refused(&e->context->overlay);
+    struct list *link;
+    while ((link = list_pop_front(&p->writers)) != NULL) {
+        request_finish(list_entry(link, struct group_request, link), status, NULL);
+    }
+    while ((link = list_pop_front(&p->readers)) != NULL) {
+        struct group_request *r = list_entry(link, struct group_request, link);
+        r->progress.answered = false;
+        request_order_postpone(e->order, r, REQUEST_READY, &e->order->queue->ready.requests);
+    }
+    proposal_destroy(p);
+}
+
+/* False: the log has refused the entry, and its writes are undone. */
+static bool propose_open_entry(struct open_entry *e)
+{
+    struct group_context *g = e->context;
+    struct proposal *p = g->overlay.open;
+    Wblog__Writes body = WBLOG__WRITES__INIT;
+    body.n_writes = p->n_writes;
+    body.writes = p->n_writes == 0 ? NULL : encode_writes(&g->changes, p);
+    body.n_outcomes = p->n_outcomes;
+    body.outcomes = p->n_outcomes == 0 ? NULL : encode_outcomes(p);
+    body.has_sessions_opened = p->sessions_opened > 0;
+    body.sessions_opened = p->sessions_opened;
+    Wblog__Entry *entry = LOG_COMMAND(WRITES, writes, &body);
+    entry->proposal = p->seq;
+    struct log_mark mark;
+    enum status status = group_propose(g, entry, LOG_ORDINARY, &mark);
+    if (status != STATUS_OK) {
+        drop_refused_entry(e, status);
+        return false;
+    }
+    overlay_proposed(&g->overlay, mark.index);
+    return true;
+}
+
+static bool open_entry_may_go(const struct overlay *o)
+{
+    return overlay_has_open_entry(o) && o->in_flight_count == 0;
+}
+
+void open_entry_propose(struct open_entry *e)
+{
+    if (open_entry_may_go(&e->context->overlay)) {
+        propose_open_entry(e);
+    }
+}
+
+void open_entry_propose_when_due(struct open_entry *e)
+{
+    struct group_context *g = e->context;
+    if (!open_entry_may_go(&g->overlay)) {
+        return;
+    }
+    const struct proposal *open = g->overlay.open;
+    uint64_t until_ms =
+        commit_delay_until_ms(&e->delay, open->clients, open->n_writes, g->now_ms, g->config.gather_ms);
+    if (until_ms != 0) {
+        group_wake_at(g, until_ms);
+    } else {
+        propose_open_entry(e);
+    }
+}
+
+/* ---- Filling ---- */
+
+/* The target size is compared with the probable size of the entry. The hard limit must hold even if no write
+ * becomes a change. */
+static bool need_fits(const struct group_context *g, const struct proposal *open, struct entry_need need)
+{
+    size_t bytes = open->bytes + need.bytes;
+    return bytes <= g->config.entry_target_bytes + open->spared_bytes + need.spared_bytes &&
+           bytes <= LIMIT_VALUE_BYTES && proposal_items(open) + need.items <= LIMIT_ENTRY_WRITES;
+}
+
+bool open_entry_make_room(struct open_entry *e, struct entry_need need)
+{
+    struct group_context *g = e->context;
+    if (overlay_has_open_entry(&g->overlay) && !need_fits(g, g->overlay.open, need)) {
+        if (g->overlay.in_flight_count >= g->config.entries_in_flight || !propose_open_entry(e)) {
+            return false;
+        }
+    }
+    if (need.spared_bytes > 0) {
+        overlay_open(&g->overlay)->spared_bytes += need.spared_bytes;
+    }
+    return true;
+}
+
+struct pending_write *open_entry_add_write(struct open_entry *e, struct bytes key, uint8_t type,
+    struct value *value, uint64_t expires_at_ms, uint64_t conn_id)
+{
+    loads_key_written(&e->context->loads, key);
+    return overlay_add(&e->context->overlay, key, type, value, expires_at_ms, conn_id);
+}
+
+bool open_entry_expire_key(struct open_entry *e, struct bytes key)
+{
+    if (!open_entry_make_room(e, (struct entry_need){.items = 1, .bytes = overlay_write_bytes(key.len, 0)})) {
+        return false;
+    }
+    struct pending_write *w = open_entry_add_write(e, key, VALUE_STRING, NULL, 0, 0);
+    if (maps_find(e->context->state.maps, key) != NULL) {
+        w->named = NAMED_EXPIRED;
+    }
+    e->expired++;
+    return true;
+}
+
+enum evaluated open_entry_add_session(struct open_entry *e, struct group_request *r)
+{
+    if (!open_entry_make_room(e, (struct entry_need){.items = 1, .bytes = SESSION_ROOM_BYTES})) {
+        return NO_ROOM;
+    }
+    struct proposal *p = overlay_open(&e->context->overlay);
+    r->index = p->sessions_opened++; /* its ordinal, from which the id is made when the entry applies */
+    request_move(r, REQUEST_WAIT_APPLY, &p->writers);
+    return EVALUATED;
+}
+
+/* ---- Answering ---- */
+
+/* Turn the ordinals in the results of @r into versions. @first_version is that of the entry's first write. */
+static void resolve_versions(struct group_request *r, uint64_t first_version)
+{
+    for (uint32_t i = 0; r->results != NULL && i < r->n; i++) {
+        if (r->results[i].written) {
+            r->results[i].version += first_version;
+        }
+    }
+}
+
+/* Prefetch the next request while one is answered: a request spans several cache lines. */
+static void prefetch_request(const struct list *link)
+{
+    enum { CACHE_LINE_BYTES = 64 };
+    const char *at = (const char *)list_entry((uintptr_t)link, struct group_request, link);
+    for (size_t i = 0; i < sizeof(struct group_request); i += CACHE_LINE_BYTES) {
+        __builtin_prefetch(at + i, 1);
+    }
+}
+
+void open_entry_on_applied(struct open_entry *e, struct proposal *p, uint64_t index)
+{
+    struct group_context *g = e->context;
+    const struct proposal *open = g->overlay.open;
+    commit_delay_on_applied(&e->delay, p->clients | (open != NULL ? open->clients : 0));
+
+    uint64_t first_version = state_version(&g->state, index, 0);
+    struct list *link;
+    while ((link = list_pop_front(&p->writers)) != NULL) {
+        struct group_request *r = list_entry(link, struct group_request, link);
+        prefetch_request(p->writers.next);
+        if (r->op == GROUP_OPEN_SESSION) {
+            r->index = state_session_id(&g->state, (uint32_t)r->index);
+            request_finish(r, STATUS_OK, NULL);
+        } else {
+            resolve_versions(r, first_version);
+            flush_waiters_add_or_finish(e->flush_waiters, r, index);
+        }
+    }
+    while ((link = list_pop_front(&p->readers)) != NULL) {
+        struct group_request *r = list_entry(link, struct group_request, link);
+        resolve_versions(r, first_version);
+        for (uint32_t i = 0; r->results != NULL && i < r->n; i++) {
+            r->results[i].written = false; /* the version is that of another request's write */
+        }
+        request_make_ready(r);
+    }
+    proposal_destroy(p);
+}

@@ -1,0 +1,211 @@
+#include "node/group/requests/request_order.h"
+
+#include "node/group/requests/key_spelling.h"
+
+/* Keys that may be loading at once. While the database is slow, loads outlive the requests that asked for
+ * them. */
+enum { LOADS_MAX = 32768 };
+
+void request_order_init(struct request_order *o, struct request_queue *queue)
+{
+    o->context = queue->context;
+    o->queue = queue;
+    o->misses = 0;
+    for (int i = 0; i < BLOCKER_LISTS; i++) {
+        list_init(&o->blockers[i]);
+    }
+}
+
+/* ---- Blockers ---- */
+
+static void add_blocker(struct request_order *o, struct group_request *r)
+{
+    if (list_empty(&r->blocking)) {
+        list_push_back(&o->blockers[r->conn_id % BLOCKER_LISTS], &r->blocking);
+    }
+}
+
+static bool request_precedes(const struct group_request *earlier, const struct group_request *r)
+{
+    return earlier->conn_id == r->conn_id && earlier->progress.number < r->progress.number;
+}
+
+/* Find an earlier request of the same connection that @r must not overtake, whatever their keys are. */
+static struct group_request *find_blocker(struct request_order *o, const struct group_request *r)
+{
+    list_for_each (it, next, &o->blockers[r->conn_id % BLOCKER_LISTS]) {
+        struct group_request *other = list_entry(it, struct group_request, blocking);
+        if (request_precedes(other, r)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
+/* Let @r wait for the same event as @blocker. Then both are evaluated again, @blocker first. */
+static void wait_behind(struct request_order *o, struct group_request *r, struct group_request *blocker)
+{
+    switch (blocker->progress.state) {
+    case REQUEST_WAIT_LOAD:
+        loads_wait(&o->context->loads,
+            list_entry(blocker->load_waits.next, struct load_wait, of_request)->load->key, r);
+        request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
+        break;
+    case REQUEST_WAIT_OVERLAY:
+        request_move_behind(r, blocker);
+        break;
+    case REQUEST_PAUSED:
+        request_move(r, REQUEST_PAUSED, &o->queue->paused);
+        break;
+    default: /* the blocker is ready */
+        request_make_ready(r);
+    }
+    add_blocker(o, r);
+}
+
+void request_order_postpone(
+    struct request_order *o, struct group_request *r, enum request_state state, struct list *list)
+{
+    request_move(r, state, list);
+    add_blocker(o, r);
+}
+
+/* ---- Which loads a request waits for ---- */
+
+/* Must the @i'th key of @r be known to evaluate @r? A blind write, such as a plain SET, needs no load. */
+static bool request_needs_key(const struct group_context *g, const struct group_request *r, uint32_t i)
+{
+    struct bytes key = request_key(r, i);
+    const struct map *map = maps_find(g->state.maps, key);
+    if ((map != NULL && !map->def->creates) || key_is_misleading(g->state.maps, map, key, NULL)) {
+        return true; /* such a key may be written only if it exists */
+    }
+    if (r->op == GROUP_UPDATE) {
+        return operation_needs_current(&r->update.operations[i]);
+    }
+    return r->op == GROUP_READ || r->transaction.blind == NULL || !r->transaction.blind[i];
+}
+
+/* Where a sequence makes the table's keys, even a blind write loads @key once, to learn whether it creates
+ * the row (NAMED_NEW). The write goes on if that load fails. */
+static bool request_wants_key(const struct group_context *g, const struct group_request *r, struct bytes key)
+{
+    const struct map *map = maps_find(g->state.maps, key);
+    return map != NULL && map->def->key_has_sequence && !r->progress.loaded && !group_table_is_away(g, map);
+}
+
+/* Does an earlier request of the same connection as @r wait for the load of @key? The search begins with the
+ * newest waiter, so a connection that sends many requests for one key finds its own at once. */
+static bool earlier_request_waits_for_load(
+    const struct group_context *g, struct bytes key, const struct group_request *r)
+{
+    const struct load *load = loads_find(&g->loads, key);
+    if (load == NULL) {
+        return false;
+    }
+    for (const struct list *it = load->waits.prev; it != &load->waits; it = it->prev) {
+        if (request_precedes(list_entry(it, const struct load_wait, of_load)->request, r)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum load_need { LOAD_NOT_NEEDED, LOAD_OPTIONAL, LOAD_REQUIRED };
+
+/* Must @r wait for a load of its @i'th key, whose lookup is @k? An optional load is one that may fail. */
+static enum load_need find_load_need(
+    const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k)
+{
+    struct bytes key = request_key(r, i);
+    if (r->stale) {
+        return key_must_load(k) ? LOAD_REQUIRED : LOAD_NOT_NEEDED;
+    }
+    if (key_must_load(k)) {
+        if (request_needs_key(g, r, i)) {
+            return LOAD_REQUIRED;
+        }
+        if (request_wants_key(g, r, key)) {
+            return LOAD_OPTIONAL;
+        }
+    } else if (g->loads.written_n == 0 && g->state.maps == NULL) {
+        return LOAD_NOT_NEEDED; /* a known key has a load only if it was written meanwhile, or is mapped */
+    }
+    return earlier_request_waits_for_load(g, key, r) ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;
+}
+
+bool request_order_key_is_ready(
+    const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k)
+{
+    return find_load_need(g, r, i, k) == LOAD_NOT_NEEDED && !key_must_expire(k);
+}
+
+/* ---- Waiting ---- */
+
+/* Let @r wait for the load of @key. False: too many keys are loading, and @r was refused. */
+static bool wait_for_load(struct loads *loads, struct group_request *r, struct bytes key)
+{
+    if (loads->n >= LOADS_MAX && loads_find(loads, key) == NULL) {
+        request_finish(
+            r, STATUS_UNAVAILABLE, "too many keys are being read from the database already; try again");
+        return false;
+    }
+    loads_wait(loads, key, r);
+    return true;
+}
+
+/* Like request_order_wait_for_keys, but without regard to blockers. */
+static bool wait_for_loads(
+    struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
+{
+    struct group_context *g = o->context;
+    enum load_need strongest = LOAD_NOT_NEEDED;
+    for (uint32_t i = 0; i < r->n; i++) {
+        struct key_lookup k;
+        if (only == NULL) {
+            key_lookup(g, request_key(r, i), r->stale ? VIEW_STALE : VIEW_NEWEST, stamp_ms, &k);
+        }
+        enum load_need need = find_load_need(g, r, i, only != NULL ? only : &k);
+        if (need != LOAD_NOT_NEEDED && !wait_for_load(&g->loads, r, request_key(r, i))) {
+            return true;
+        }
+        strongest = need > strongest ? need : strongest;
+    }
+    if (strongest == LOAD_NOT_NEEDED) {
+        return false;
+    }
+    r->progress.loaded = true;
+    r->progress.load_for_order = strongest == LOAD_OPTIONAL;
+    if (strongest == LOAD_REQUIRED && !r->progress.missed) {
+        r->progress.missed = true;
+        o->misses++;
+    }
+    request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
+    if (!r->stale && (r->n > 1 || request_has_open_keys(r))) {
+        add_blocker(o, r);
+    }
+    return true;
+}
+
+bool request_order_wait_for_keys(
+    struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
+{
+    struct group_request *blocker = find_blocker(o, r);
+    if (r->stale) {
+        /* A stale read need not see the writes of its connection. It waits only behind a stale script. */
+        if (blocker != NULL && blocker->stale) {
+            wait_behind(o, r, blocker);
+            return true;
+        }
+        return wait_for_loads(o, r, stamp_ms, only);
+    }
+    if (wait_for_loads(o, r, stamp_ms, only)) {
+        return true;
+    }
+    if (blocker == NULL) {
+        return false;
+    }
+    r->progress.load_for_order = true;
+    wait_behind(o, r, blocker);
+    return true;
+}

@@ -1,0 +1,44 @@
+/* Lets a request wait until its keys are loaded, and keeps the requests of a connection in order meanwhile.
+ * Pure.
+ *
+ * Example: a connection sends GET a, then SET a. The GET misses and waits for the database. The SET has
+ * nothing to wait for, but must not run first. Two rules prevent that:
+ *
+ *   - A request waits for a load of its key if an earlier request of its connection waits for that load. It
+ *     does so even if it need not know the key, or knows it by now from a write of another connection.
+ *   - The first rule does not protect a request that waits for several keys: one of them may be loaded
+ *     already, and a later request for that key would overtake. Nor does it protect a request that waits for
+ *     the version of a pending write, or one that may add keys. Such a request is a *blocker*: all later
+ *     requests of its connection wait behind it, whatever their keys are. */
+#ifndef WB_NODE_REQUEST_ORDER_H
+#define WB_NODE_REQUEST_ORDER_H
+
+#include "node/group/key_lookup.h"
+#include "node/group/requests/request_queue.h"
+
+/* Each request searches for blockers of its connection: a single list would be long with many clients. */
+enum { BLOCKER_LISTS = 256 };
+
+struct request_order {
+    struct group_context *context;
+    struct request_queue *queue;
+    struct list blockers[BLOCKER_LISTS]; /* of group_request.blocking, by the connection's id */
+    uint64_t misses;                     /* requests that had to wait for a key */
+};
+
+void request_order_init(struct request_order *o, struct request_queue *queue);
+
+/* Return false if @r can be evaluated now. Else @r waits for loads or for earlier requests of its connection,
+ * or was refused because too many keys are loading. @only is the lookup of the key of @r if it has only one,
+ * or NULL. */
+bool request_order_wait_for_keys(
+    struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only);
+/* Can @r use its @i'th key, whose lookup is @k, without a load and without the delete of an expired value? */
+bool request_order_key_is_ready(
+    const struct group_context *g, const struct group_request *r, uint32_t i, const struct key_lookup *k);
+
+/* Let @r wait in @state and @list, to be evaluated anew later. Until then it is a blocker. */
+void request_order_postpone(
+    struct request_order *o, struct group_request *r, enum request_state state, struct list *list);
+
+#endif

@@ -1,0 +1,295 @@
+/* What the function of a request can do: read keys, write keys, and add keys. Writes are only
+ * collected here. evaluator.c runs the function, and puts its writes into the log. */
+#include "node/group/requests/added_keys.h"
+#include "node/group/requests/key_spelling.h"
+#include "node/group/requests/row_write.h"
+#include "node/group/requests/transaction_internal.h"
+#include "proto/base/check.h"
+
+void transaction_begin(struct transaction *t, struct group_request *r)
+{
+    /* Member by member: the write set is large, and needs no zeros. */
+    t->context = r->progress.queue->context;
+    t->request = r;
+    t->stamp_ms = r->stale ? t->context->state.stamp_ms : group_stamp(t->context);
+    t->work = 0;
+    t->sees_all_pending = !request_is_read_only(r) || request_has_open_keys(r);
+    t->refused = t->lacks_keys = t->paused = false;
+    t->seen = NULL;
+    t->has_one_key = r->n == 1 && !request_has_open_keys(r);
+    t->lookup_cached = false;
+    t->reads = NULL;
+    write_set_init(&t->writes, t->context->config.hash_seed);
+}
+
+const struct map *transaction_map(const struct transaction *t, struct bytes key)
+{
+    return maps_find(t->context->state.maps, key);
+}
+
+uint64_t transaction_now_ms(const struct transaction *t)
+{
+    return t->stamp_ms;
+}
+
+uint64_t transaction_entry_bytes(struct bytes key, const struct value *value)
+{
+    return state_memory_of_key(key.len, value != NULL, value != NULL ? value->len : 0);
+}
+
+uint64_t transaction_work(const struct transaction *t)
+{
+    return t->work;
+}
+
+void transaction_add_work(struct transaction *t, uint64_t bytes)
+{
+    t->work += bytes;
+}
+
+uint64_t transaction_written_bytes(const struct transaction *t)
+{
+    return t->writes.value_bytes;
+}
+
+/* ---- Reads ---- */
+
+const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes key)
+{
+    if (!t->lookup_cached) {
+        key_lookup(t->context, key, t->request->stale ? VIEW_STALE : VIEW_NEWEST, t->stamp_ms, &t->lookup);
+        t->lookup_cached = t->has_one_key;
+    }
+    return &t->lookup;
+}
+
+void transaction_note_read(struct transaction *t, struct pending_write *w)
+{
+    if (w == NULL) {
+        return;
+    }
+    pending_write_show(w, t->request->conn_id);
+    if (t->seen == NULL || w->proposal->seq > t->seen->seq) {
+        t->seen = w->proposal;
+    }
+}
+
+/* A write that is not acknowledged yet need not be visible, except to a connection that has made it or seen
+ * it. A read that leaves it out can be answered at once, instead of after the write has applied. */
+bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
+    const struct pending_write *w, struct transaction_value *applied)
+{
+    if (w->conn_id == t->request->conn_id || w->shared) {
+        return false;
+    }
+    struct key_lookup k;
+    key_lookup(t->context, key, VIEW_APPLIED, t->stamp_ms, &k);
+    *applied = k.now;
+    return k.state != KEY_NOT_LOADED && !state_entry_expired(k.entry, t->stamp_ms);
+}
+
+/* Read @key from the group: from its newest pending write, or from the applied state. */
+static void read_from_group(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
+    const struct key_lookup *k = transaction_lookup(t, key);
+    if (k->state == KEY_NOT_LOADED && k->entry != NULL) {
+        /* Either the key is only written, or a script has just found it and will run again after the load.
+         * Until then the outdated copy is the best guess. */
+        struct key_lookup outdated;
+        key_lookup(t->context, key, VIEW_STALE, t->stamp_ms, &outdated);
+        *out = outdated.now;
+    } else if (k->pending == NULL || t->sees_all_pending ||
+               !transaction_may_skip_pending(t, key, k->pending, out)) {
+        transaction_note_read(t, k->pending);
+        *out = k->now;
+    }
+}
+
+static struct transaction_value value_of_write(const struct transaction_write *w)
+{
+    return (struct transaction_value){.value = w->value, .type = w->type, .expires_at_ms = w->expires_at_ms};
+}
+
+/* Read @key as it was when the draft @t first read it. */
+static void read_in_draft(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
+    const struct transaction_write *read = write_set_find(t->reads, key);
+    if (read == NULL) {
+        read_from_group(t, key, out);
+        t->seen = NULL; /* a draft outlives log entries */
+        struct value *value = out->value != NULL ? value_ref(out->value) : NULL;
+        read = write_set_put(t->reads, key, value, out->type, out->expires_at_ms);
+    }
+    *out = value_of_write(read);
+}
+
+void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out)
+{
+    /* To walk over a hash takes several times longer than to copy a string. */
+    enum { COPIES_PER_WALK = 4 };
+    const struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own != NULL) {
+        *out = value_of_write(own);
+        out->own = true;
+    } else if (t->reads != NULL) {
+        read_in_draft(t, key, out);
+    } else {
+        read_from_group(t, key, out);
+    }
+    if (out->value != NULL) {
+        t->work += out->type == VALUE_HASH ? out->value->len : out->value->len / COPIES_PER_WALK;
+    }
+}
+
+uint32_t transaction_pin_version(struct transaction *t, struct bytes key)
+{
+    const struct proposal *open = t->context->overlay.open;
+    struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own != NULL) {
+        own->pinned = true;
+        return (open != NULL ? open->n_writes : 0) + (uint32_t)(own - t->writes.all);
+    }
+    struct pending_write *w = transaction_lookup(t, key)->pending;
+    CHECK(w != NULL && w->proposal == open);
+    w->replaceable = false;
+    return w->ordinal;
+}
+
+/* ---- Writes ---- */
+
+static void transaction_refuse(struct transaction *t, const char *why)
+{
+    if (!t->refused) {
+        group_explain_refusal(t->request, "%s", why);
+    }
+    t->refused = true;
+}
+
+/* May @key, which has no mapping, get a value? A key like user:007 must not be created beside the rows
+ * user:7, but may be written if it exists. */
+static bool transaction_check_unmapped(struct transaction *t, struct bytes key)
+{
+    char refusal[LIMIT_REFUSAL_BYTES + 1];
+    if (!key_is_misleading(t->context->state.maps, NULL, key, refusal)) {
+        return true;
+    }
+    struct transaction_value now;
+    transaction_get(t, key, &now);
+    if (now.value == NULL) {
+        transaction_refuse(t, refusal);
+    }
+    return now.value != NULL;
+}
+
+/* Tell @row what its key was before, and check it against its mapping. */
+static bool transaction_check_row(struct transaction *t, struct row_write *row)
+{
+    const struct transaction_write *own = write_set_find(&t->writes, row->key);
+    struct key_lookup k = *transaction_lookup(t, row->key);
+    if (t->reads != NULL) {
+        read_in_draft(t, row->key, &k.now);
+    } else {
+        transaction_note_read(t, k.pending);
+    }
+    row->old = own != NULL ? own->value : k.now.value;
+    if (own == NULL && k.state != KEY_NOT_LOADED) {
+        row->absent = row->old == NULL && t->context->state.level >= LEVEL_SHARED_TABLES;
+        row->null_row = k.pending == NULL && k.entry->absent && k.entry->null_row;
+    }
+    if (!row_write_check(row)) {
+        transaction_refuse(t, row->refusal);
+        return false;
+    }
+    return true;
+}
+
+bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
+    uint64_t expires_at_ms, const struct transaction_change *change)
+{
+    CHECK(!request_is_read_only(t->request));
+    CHECK(value == NULL || value->len <= LIMIT_VALUE_BYTES);
+    const struct map *map = transaction_map(t, key);
+    bool put = value != NULL, absent = false;
+    uint64_t named = 0;
+    if (put) {
+        t->work += value->len;
+    }
+    if (map != NULL) {
+        struct row_write row = {.map = map,
+            .key = key,
+            .change = change,
+            .type = type,
+            .expires = expires_at_ms != 0,
+            .value = value};
+        if (!transaction_check_row(t, &row)) {
+            return false;
+        }
+        value = row.value;
+        named = row.named;
+        absent = row.absent;
+    }
+    if (expires_at_ms > OPERATION_EXPIRES_AT_MAX_MS) {
+        expires_at_ms = OPERATION_EXPIRES_AT_MAX_MS;
+    }
+    if (!put || (expires_at_ms != 0 && expires_at_ms <= t->stamp_ms)) {
+        value_unref(value);
+        value = NULL;
+        type = VALUE_STRING;
+        expires_at_ms = 0;
+        named = map != NULL ? NAMED_DELETED : 0;
+    } else if (map == NULL && !transaction_check_unmapped(t, key)) {
+        value_unref(value);
+        return false;
+    }
+    struct transaction_write *w = write_set_put(&t->writes, key, value, type, expires_at_ms);
+    w->put = w->put || put;
+    w->partial = transaction_change_is_partial(change);
+    w->made = w->made || (absent && (named & NAMED_MADE) != 0);
+    w->named = named_join(w->named, named);
+    return true;
+}
+
+void transaction_expect_absent(struct transaction *t, struct bytes key)
+{
+    struct transaction_write *w = write_set_find(&t->writes, key);
+    if (w != NULL && w->made) {
+        w->named |= NAMED_NEW;
+    }
+}
+
+void transaction_put(
+    struct transaction *t, struct bytes key, uint8_t type, struct value *value, uint64_t expires_at_ms)
+{
+    CHECK(value != NULL);
+    transaction_update(t, key, type, value, expires_at_ms, NULL);
+}
+
+void transaction_delete(struct transaction *t, struct bytes key)
+{
+    transaction_update(t, key, VALUE_STRING, NULL, 0, NULL);
+}
+
+/* ---- Keys that the function finds ---- */
+
+bool transaction_use_key(struct transaction *t, struct bytes *key, bool blind)
+{
+    struct group_request *r = t->request;
+    CHECK(request_has_open_keys(r));
+    uint32_t at;
+    enum added_key added = added_keys_use(r, *key, blind, &r->progress.queue->added_keys_bytes, &at);
+    if (added == ADDED_KEY_REFUSED) {
+        return false;
+    }
+    *key = r->keys[at];
+    /* A draft goes on regardless: its keys are loaded before it is adopted, and compared then. */
+    if (added == ADDED_KEY_NEW && t->reads == NULL &&
+        !request_order_key_is_ready(t->context, r, at, transaction_lookup(t, *key))) {
+        t->lacks_keys = true;
+    }
+    return true;
+}
+
+bool transaction_lacks_keys(const struct transaction *t)
+{
+    return t->lacks_keys;
+}
