@@ -2,7 +2,7 @@ include(sql/embed.cmake)
 
 # The core: plain data in, plain data out.
 wb_core(flush_core fields_json.c flush_batch.c flush_error.c flush_plan.c flush_quarantine.c flush_session.c
-  flush_session_claim.c flush_session_fresh.c flush_session_maps.c flush_session_rest.c flush_session_rows.c
+  flush_session_claim.c flush_session_heartbeat.c flush_session_rows.c
   flush_slots.c schema.c sql_qualify.c tables/table_read.c tables/table_sql.c tables/table_write.c
   tables/table_write_search.c tables/table_write_sql.c)
 target_link_libraries(flush_core PUBLIC proto_core)

@@ -106,13 +106,19 @@ void fields_json_append(struct bytes encoded, struct buf *out)
 
 /* ---- From texts ---- */
 
-/* The value of a hexadecimal digit, or 16. */
+/* Return the value of a hexadecimal digit, or 16 if @c is not such a digit. */
 static unsigned json_hex_digit(uint8_t c)
 {
-    return c >= '0' && c <= '9'   ? (unsigned)c - '0'
-           : c >= 'a' && c <= 'f' ? (unsigned)c - 'a' + 10
-           : c >= 'A' && c <= 'F' ? (unsigned)c - 'A' + 10
-                                  : 16;
+    if (c >= '0' && c <= '9') {
+        return (unsigned)c - '0';
+    }
+    if (c >= 'a' && c <= 'f') {
+        return (unsigned)c - 'a' + 10;
+    }
+    if (c >= 'A' && c <= 'F') {
+        return (unsigned)c - 'A' + 10;
+    }
+    return 16;
 }
 
 /* Decode \x and hexadecimal digits into @room, which has space for half of @text. Other texts are returned as
@@ -139,11 +145,13 @@ bool fields_json_read(const struct bytes *texts, uint32_t n, struct buf *out)
         longest = texts[i].len > longest ? texts[i].len : longest;
     }
     uint8_t *rooms[2] = {xmalloc(longest / 2 + 1), xmalloc(longest / 2 + 1)};
-    bool decoded = false; /* a name was in hexadecimal digits, so another one may be the same */
+    bool decoded = false; /* a name was hexadecimal, so it may duplicate another name */
     fields_begin(out);
     for (size_t i = 0; i < n && out->len <= LIMIT_VALUE_BYTES; i++) {
         struct bytes name = json_decode_text(texts[2 * i], rooms[0]);
-        decoded |= name.data == rooms[0];
+        if (name.data == rooms[0]) {
+            decoded = true;
+        }
         fields_add(out, name, json_decode_text(texts[2 * i + 1], rooms[1]));
     }
     fields_end(out, n);

@@ -1,10 +1,10 @@
-/* Hashes as column entry.fields has them: a JSON object whose values are strings, for SQL to read. Pure.
+/* The format of a hash in column entry.fields: a JSON object with string values, for SQL readers. Pure.
  *
  *   text (UTF-8 without NUL) that does not begin with \x   as it is
  *   any other name or value                                \x and two lower-case hexadecimal digits for
  *                                                          each byte, which SQL reads by ::bytea
  *
- * So each string has one meaning, and two different names never become the same. */
+ * So each JSON string decodes in only one way, and two different field names never collide. */
 #ifndef WB_FLUSH_FIELDS_JSON_H
 #define WB_FLUSH_FIELDS_JSON_H
 
@@ -17,13 +17,13 @@ enum { FIELDS_JSON_GROWTH_MAX = 6 };
  * there is no memory. */
 void fields_json_append(struct bytes encoded, struct buf *out);
 
-/* Encode a hash from the texts of an object's @n fields: @texts has each name, and its value behind it. The
- * hash is appended to the empty @out. A text that begins with \x but goes on with anything else than pairs of
- * hexadecimal digits (of either case) is used as it is.
+/* Encode a hash from the @n fields of a JSON object, and append the hash to the empty @out. @texts has 2 * @n
+ * elements: name, value, name, value, and so on. A text that begins with \x but does not continue with pairs
+ * of hexadecimal digits (of either case) is used unchanged.
  *
- * Returns false, and leaves @out undefined, if this cache cannot have written the object: no field, one
- * name twice (perhaps in two spellings), or longer than LIMIT_VALUE_BYTES. Sets @out->failed if there is
- * no memory. */
+ * Returns false, and leaves @out undefined, if this cache cannot have written the object: the object has no
+ * field, has one name twice (such as "a" and "\x61"), or is longer than LIMIT_VALUE_BYTES. Sets @out->failed
+ * if there is no memory. */
 bool fields_json_read(const struct bytes *texts, uint32_t n, struct buf *out);
 
 #endif

@@ -21,60 +21,65 @@ struct flush_row {
     uint64_t expires_at_ms; /* since 1970; 0: never */
 };
 
-/* A row of a mapped table. Its mapping is not broken and allows the write, and its value fits the mapping. */
+/* A row of a mapped table. The caller has checked that the mapping is not broken, that the mapping allows
+ * this write, and that the value fits the mapping. */
 struct flush_table_row {
     const struct map *map;
     struct flush_row row;
-    /* A write: the bits of the fields to update, NAMED_EXPIRY, NAMED_MADE, NAMED_NEW; not 0. With
-     * NAMED_DELETED, the row is deleted with the batch's deletes, and inserted after them.
-     * A delete: NAMED_DELETED, or NAMED_EXPIRED if the row must stay unless it expires at row.expires_at_ms
-     * or earlier. */
+    /* The changed columns, and flags (proto/maps.h).
+     * For a write, never 0: the bits of the fields to update, and NAMED_EXPIRY, NAMED_MADE or NAMED_NEW. If
+     * NAMED_DELETED is set as well, the row is first deleted with the batch's deletes, then inserted again.
+     * For a delete: NAMED_DELETED; or NAMED_EXPIRED, which deletes the row only if its expiry in the database
+     * is still row.expires_at_ms or earlier. */
     uint64_t named;
-    uint32_t place; /* its bit in flusher_events.stored */
+    uint32_t place; /* the number of this row's bit in flusher_events.stored */
 };
 
 /* What every fenced transaction writes into the group's fence row, for SQL readers. */
 struct flush_heartbeat {
     int64_t fresh_as_of_us;      /* since 1970, by the server's clock; 0: unchanged */
-    uint64_t quarantined;        /* keys */
-    uint64_t lost;               /* rows, until an operator acknowledges them */
+    uint64_t quarantined;        /* the number of quarantined keys */
+    uint64_t lost;               /* the number of lost rows, until an operator acknowledges the loss */
     bool recovering;             /* the database went back in time, and does not have all rows again yet */
-    struct flush_shared *shared; /* NULL, except perhaps for flusher_ops.heartbeat */
+    struct flush_shared *shared; /* the resting groups; only flusher_ops.heartbeat uses it; may be NULL */
 };
 
-/* A group of the same cluster that has no connection. It is confirmed, and gets its fresh_as_of, if its fence
- * row is not locked, and all else is as said here. */
+/* A resting group (one without a connection) whose fence row is checked by another group's heartbeat. The
+ * flusher confirms the group, and advances its fresh_as_of, if the fence row is not locked and still has the
+ * values given here. */
 struct flush_resting {
     uint32_t group;
     uint64_t term, epoch, last_batch;
-    int64_t server_us; /* when the server started; 0: any server */
+    int64_t server_us; /* the start time that the server must have; 0: any server */
     struct flush_heartbeat heartbeat;
     bool confirmed; /* set by the flusher */
 };
 
-/* The groups that share a fence heartbeat. The flusher borrows it until the heartbeat has ended. */
+/* The resting groups that share a fence heartbeat. The flusher borrows this struct until the heartbeat has
+ * ended. */
 struct flush_shared {
     struct flush_resting *rows;
     uint32_t n;
-    int64_t server_us; /* set by the flusher, if it confirms a row */
-    int64_t clock_us;  /* of heartbeat_done; 0 before */
+    int64_t server_us; /* the server's start time; set by the flusher if it confirms a row */
+    int64_t clock_us;  /* the clock that heartbeat_done reported; 0 before that event */
 };
 
-/* The rows of one batch as PostgreSQL's binary arrays, sorted by key. Owned, so the cache may change. */
+/* The rows of one batch as PostgreSQL's binary arrays, sorted by key. The arrays are copies, so the cache may
+ * change while the batch is being written. */
 struct flush_batch {
     uint64_t id;          /* the log index of its FlushBegin */
-    uint64_t predecessor; /* the batch that the fence row must name before */
+    uint64_t predecessor; /* the last_batch that the fence row must have before this batch */
     bool isolate;         /* find the rows that the database refuses, and write the others */
-    /* Do not wait for the locks of others: fail with SQLSTATE_LOCKED, or, if isolating, leave out the rows
-     * that need such a lock, and report them as faults with that code. */
+    /* The batch does not wait for locks of other applications. An ordinary batch fails with SQLSTATE_LOCKED
+     * instead. An isolating batch leaves out the locked rows, and reports them as faults with that code. */
     bool yields;
-    /* It yields and is isolating, and such locks are likely: look for them first. A row that takes longer
-     * than the statement timeout counts as locked. */
+    /* Locks of other applications are likely, so probe for locked rows before writing. A row that takes
+     * longer than the statement timeout counts as locked. Implies `isolate` and `yields`. */
     bool contended;
-    bool retry; /* its rows were refused before: try each one, however many fail */
+    bool retry; /* the rows come from the quarantine: try each one, however many fail */
     struct flush_heartbeat heartbeat;
     uint32_t upserts;
-    uint32_t hashes; /* of the upserts */
+    uint32_t hashes; /* how many of the upserts are hashes */
     uint32_t deletes;
     struct buf keys;     /* bytea[] */
     struct buf values;   /* bytea[], NULL for a hash */
@@ -82,7 +87,8 @@ struct flush_batch {
     struct buf expires;  /* timestamptz[], NULL for never */
     struct buf fields;   /* bytea[], JSON text (fields_json.h), NULL for a string; empty without hashes */
     struct buf deleted;  /* bytea[]: keys to delete */
-    /* In no order. Borrowed until flusher_ops.send returns. Their mappings equal those of the fence_row. */
+    /* The rows of mapped tables, unsorted, and borrowed until flusher_ops.send returns. Their mappings equal
+     * fence_row.maps of the last acquire. */
     const struct flush_table_row *table_rows;
     uint32_t n_table_rows;
 };
@@ -103,18 +109,19 @@ struct flush_quarantined {
     uint8_t type; /* enum value_type */
     bool deleted;
     uint64_t version;
-    uint64_t since_ms; /* since 1970: the oldest write that the database does not have */
+    uint64_t since_ms; /* since 1970: the time of the key's oldest write that the database lacks */
     uint64_t refused_ms;
     uint32_t attempts;
     const char *sqlstate;
     const char *message;
 };
-/* The quarantine copy: it replaces all rows of the group in table quarantine. */
+/* The quarantine copy: the group's quarantined keys, for SQL readers. A new copy replaces all rows of the
+ * group in table quarantine. */
 struct flush_quarantine {
     const struct flush_quarantined *rows;
     uint32_t n;
 };
-enum { FLUSH_QUARANTINE_ROWS_MAX = 10000 }; /* more are not copied */
+enum { FLUSH_QUARANTINE_ROWS_MAX = 10000 }; /* further rows are not copied */
 
 /* ---- The fence ---- */
 
@@ -128,12 +135,13 @@ struct flush_identity {
 
 /* The fence row at the moment when it was acquired. */
 struct fence_row {
-    uint64_t epoch;      /* the new one */
-    uint64_t last_batch; /* decides every COMMIT whose result is unknown */
+    uint64_t epoch;      /* the epoch that this acquire has written */
+    uint64_t last_batch; /* tells which batches with an unanswered COMMIT are in the database */
     int64_t clock_us;    /* the server's clock_timestamp(), since 1970 */
     int schema_version;
     struct maps *maps; /* borrowed; NULL: generation 0 */
-    /* The last_batch of every group, by its number; UINT64_MAX if it has no row. Borrowed; may be NULL. */
+    /* The last_batch of every group, indexed by group; UINT64_MAX for a group without a fence row. Borrowed;
+     * may be NULL. */
     const uint64_t *last_batches;
 };
 
@@ -141,11 +149,12 @@ struct fence_row {
 enum flush_inspection {
     FLUSH_DB_EMPTY,   /* no fence rows; the schema may exist */
     FLUSH_DB_OURS,    /* the fence rows are this cluster's */
-    FLUSH_DB_FOREIGN, /* another cluster's */
+    FLUSH_DB_FOREIGN, /* the fence rows are another cluster's */
 };
 struct flush_inspected {
     enum flush_inspection found;
-    uint8_t cluster_id[CLUSTER_ID_BYTES]; /* unless empty, as the next one */
+    /* Of the cluster that was found; not set if the database is empty. */
+    uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint32_t group_count;
     uint64_t version_ceiling; /* above every version that the found cluster has written; 0 when empty */
 };
@@ -165,9 +174,9 @@ enum flush_error_class {
 struct flush_error {
     enum flush_error_class class;
     char sqlstate[6];  /* "" if the connection itself failed */
-    bool in_rows;      /* the batch's own rows caused it, behind the fence */
-    uint64_t hidden;   /* a hash of what was left out of the message, or 0 */
-    char message[512]; /* one line: what happened, and, if that is known, what to do */
+    bool in_rows;      /* a statement for the batch's rows, or its COMMIT, failed; not the fence check */
+    uint64_t hidden;   /* a hash of the full message if details were left out of `message`; else 0 */
+    char message[512]; /* one line: what happened, and what to do if that is known */
 };
 
 #endif

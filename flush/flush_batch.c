@@ -34,10 +34,11 @@ static void batch_append_value(struct flush_batch *b, const struct flush_row *ro
     }
 }
 
-/* A row to sort, with the eight bytes behind the prefix that all keys of the batch share. They decide nearly
- * every comparison without reading the keys, which are scattered in memory. */
+/* A row to sort. `head` holds the eight bytes of its key that follow the prefix which all keys of the batch
+ * share. These bytes decide nearly every comparison without reading the keys, which are scattered in
+ * memory. */
 struct sorted_row {
-    uint64_t head; /* big endian; a key that ends earlier has zeros */
+    uint64_t head; /* big endian; padded with zeros if the key is shorter */
     const struct flush_row *row;
 };
 
@@ -116,7 +117,7 @@ void flush_batch_deinit(struct flush_batch *b)
 static void batch_reserve(struct flush_batch *b, const struct flush_row *rows, uint32_t n)
 {
     size_t keys = PG_ARRAY_HEADER_BYTES, values = PG_ARRAY_HEADER_BYTES, deleted = PG_ARRAY_HEADER_BYTES;
-    size_t fields = PG_ARRAY_HEADER_BYTES; /* at least: JSON text may be longer */
+    size_t fields = PG_ARRAY_HEADER_BYTES; /* a lower bound: the JSON text may be longer */
     for (uint32_t i = 0; i < n; i++) {
         if (rows[i].deleted) {
             deleted += 4 + rows[i].key.len;
@@ -141,15 +142,15 @@ void flush_batch_build(
     struct flush_batch *b, uint64_t id, uint64_t predecessor, const struct flush_row *rows, uint32_t n)
 {
     CHECK(b->keys.len == 0 && b->deleted.len == 0);
-    /* Neighbours in the index are written one after the other, and two transactions that write the same rows
-     * lock them in the same order. */
+    /* Sorting has two benefits: the server writes neighbouring index entries one after the other, and two
+     * transactions that write the same rows lock them in the same order. */
     struct sorted_row *sorted = batch_sort_rows(rows, n);
     b->id = id;
     b->predecessor = predecessor;
     b->upserts = 0;
     b->hashes = 0;
     b->deletes = 0;
-    bool some_last = false;
+    bool expires_has_nulls = false;
     for (uint32_t i = 0; i < n; i++) {
         /* ON CONFLICT cannot update a row twice, and a key cannot be both upserted and deleted. */
         const struct flush_row *row = sorted[i].row;
@@ -159,15 +160,19 @@ void flush_batch_build(
             b->deletes++;
         } else {
             b->upserts++;
-            b->hashes += row->type == VALUE_HASH;
-            some_last |= row->expires_at_ms == 0;
+            if (row->type == VALUE_HASH) {
+                b->hashes++;
+            }
+            if (row->expires_at_ms == 0) {
+                expires_has_nulls = true;
+            }
         }
     }
     batch_reserve(b, rows, n);
     pg_array_begin(&b->keys, PG_OID_BYTEA, b->upserts, false);
     pg_array_begin(&b->values, PG_OID_BYTEA, b->upserts, b->hashes > 0);
     pg_array_begin(&b->versions, PG_OID_INT8, b->upserts, false);
-    pg_array_begin(&b->expires, PG_OID_TIMESTAMPTZ, b->upserts, some_last);
+    pg_array_begin(&b->expires, PG_OID_TIMESTAMPTZ, b->upserts, expires_has_nulls);
     bool mixed = b->hashes > 0 && b->hashes < b->upserts;
     pg_array_begin(&b->fields, PG_OID_BYTEA, b->hashes > 0 ? b->upserts : 0, mixed);
     pg_array_begin(&b->deleted, PG_OID_BYTEA, b->deletes, false);

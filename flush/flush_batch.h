@@ -6,7 +6,8 @@
 
 void flush_batch_init(struct flush_batch *b);
 void flush_batch_deinit(struct flush_batch *b);
-/* Write @rows, whose keys are distinct, into the empty @b, sorted by key. `isolate` and `heartbeat` stay. */
+/* Write @rows, whose keys are distinct, into the empty @b, sorted by key. The flags and the heartbeat of @b
+ * are left unchanged. */
 void flush_batch_build(
     struct flush_batch *b, uint64_t id, uint64_t predecessor, const struct flush_row *rows, uint32_t n);
 

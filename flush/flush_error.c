@@ -25,8 +25,9 @@ static const struct {
     {"25P04", FLUSH_ERROR_TRANSIENT}, /* transaction_timeout */
     {"XX001", FLUSH_ERROR_HALT},      /* data corrupted */
     {"XX002", FLUSH_ERROR_HALT},      /* index corrupted */
-    /* Errors that pass by themselves. Only the codes that PostgreSQL defines, not their whole SQL classes: a
-     * trigger's own code would be waited out for ever. */
+    /* Errors that go away by themselves. Only the codes that PostgreSQL defines are listed, not their whole
+     * SQL classes: if a trigger raised a code of its own in such a class, the flush would retry the batch for
+     * ever. */
     {"0800", FLUSH_ERROR_OUTAGE},     /* connection */
     {"08P01", FLUSH_ERROR_OUTAGE},    /* protocol violation; also the errors of PgBouncer */
     {"53000", FLUSH_ERROR_OUTAGE},    /* insufficient resources */
@@ -119,7 +120,7 @@ void flush_error_summary_of(const char *sqlstate, const char *message, char out[
     bool null = strcmp(sqlstate, "23502") == 0;
     const char *at = strstr(message, null ? " column \"" : " constraint \"");
     struct bytes name = {0};
-    /* The detail, which quotes the row, follows the first semicolon. */
+    /* Look for the name only before the first semicolon: the detail after it quotes the row. */
     if (strncmp(sqlstate, "23", 2) == 0 && at != NULL && at < message + strcspn(message, ";")) {
         at = strchr(at, '"') + 1;
         size_t len = strcspn(at, "\"");
@@ -128,8 +129,9 @@ void flush_error_summary_of(const char *sqlstate, const char *message, char out[
     flush_error_summary(sqlstate, null ? "column" : "constraint", name, out);
 }
 
-/* Append the alternative for the codes that share @len characters with @row, and then differ from all rows
- * that are no refusals: like "53[^01234]". Nothing if an earlier row has appended it. */
+/* Append one alternative of the pattern. It matches the codes that begin with the first @len characters of
+ * error_table[@row], and whose next character belongs to no entry outside class ROW; for example
+ * "53[^01234]". Append nothing if an earlier entry has already produced this alternative. */
 static void append_alternative(struct buf *out, size_t row, size_t len)
 {
     const char *stem = error_table[row].prefix;
@@ -153,7 +155,8 @@ static void append_alternative(struct buf *out, size_t row, size_t len)
     buf_append_u8(out, ']');
 }
 
-/* SIMILAR TO has no "all but these", so the pattern lists each way to differ from them. */
+/* SIMILAR TO cannot say "every code except these". So the pattern lists each way in which a code can differ
+ * from the codes that are not refusals. */
 char *flush_error_row_pattern(void)
 {
     struct buf out;
@@ -168,7 +171,7 @@ char *flush_error_row_pattern(void)
     }
     buf_append(&out, ")%", 3); /* with the terminating 0 */
     CHECK(!out.failed);
-    return (char *)out.data; /* the buf is forgotten: its memory is the caller's now */
+    return (char *)out.data; /* the caller takes over the memory of the buf */
 }
 
 const char *flush_error_class_name(enum flush_error_class class)
@@ -202,7 +205,7 @@ static void make_one_line(char *text)
     *to = '\0';
 }
 
-/* Remove an incomplete character at the end: PostgreSQL refuses a text with one. */
+/* Remove an incomplete UTF-8 character at the end of @text: PostgreSQL refuses a text that contains one. */
 static void drop_cut_character(char *text)
 {
     size_t len = strlen(text), first = len;
@@ -213,7 +216,12 @@ static void drop_cut_character(char *text)
         return;
     }
     uint8_t lead = (uint8_t)text[first - 1];
-    size_t needed = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
+    size_t needed = 2;
+    if (lead >= 0xf0) {
+        needed = 4;
+    } else if (lead >= 0xe0) {
+        needed = 3;
+    }
     if (len - (first - 1) < needed) {
         text[first - 1] = '\0';
     }

@@ -11,31 +11,34 @@
 #define SQLSTATE_PREDECESSOR "WB002"
 #define SQLSTATE_HALT        "WB003"
 #define SQLSTATE_MAPS        "WB004"
-#define SQLSTATE_SWALLOWED   "WB006" /* refuses a row, as a code of a trigger does */
-#define SQLSTATE_TAKEN       "WB007" /* the same: see NAMED_NEW */
+#define SQLSTATE_SWALLOWED   "WB006" /* a trigger has skipped a new row; the row is refused */
+#define SQLSTATE_TAKEN       "WB007" /* another application has inserted the key first (NAMED_NEW) */
 /* PostgreSQL's lock_not_available and query_canceled: lock_timeout and statement_timeout. */
 #define SQLSTATE_LOCKED "55P03"
 #define SQLSTATE_SLOW   "57014"
 
-/* The class of @sqlstate (five characters; NULL or "" if the connection itself failed). An unknown one is an
- * outage: to try again loses nothing. */
+/* Return the class of @sqlstate (five characters; NULL or "" if the connection itself failed). An unknown
+ * code counts as an outage, because trying again loses no data. */
 enum flush_error_class flush_error_classify(const char *sqlstate);
 
-/* Whether a write that fails with @sqlstate was refused for what it writes: the class is ROW, or the code is
- * unknown, since a trigger may raise any. */
+/* Whether a write that fails with @sqlstate was refused because of its data. That is so if the class is ROW,
+ * and also if the code is unknown, since a trigger may raise any code. */
 bool flush_error_is_refusal(const char *sqlstate);
 
-/* Whether it is one of this cache's own codes. Their messages quote no values. */
+/* Whether @sqlstate is one of this cache's own codes, whose messages never quote a client's values. */
 bool flush_error_is_ours(const char *sqlstate);
 
-/* Say why a row was refused, without its values. @name, unless empty, is that of a @kind of object. */
+/* Write a sentence to @out that says why a row was refused, without quoting the row's values. @name, unless
+ * empty, names the object that refused the row, and @kind is "constraint" or "column". */
 enum { FLUSH_SUMMARY_BYTES = 256 };
 void flush_error_summary(
     const char *sqlstate, const char *kind, struct bytes name, char out[FLUSH_SUMMARY_BYTES]);
-/* The same from the @message of a quarantined row. Only an English one gives the name. */
+/* Like flush_error_summary, but take the name from PostgreSQL's @message for a quarantined row. The name is
+ * found only in an English message. */
 void flush_error_summary_of(const char *sqlstate, const char *message, char out[FLUSH_SUMMARY_BYTES]);
 
-/* The pattern for SIMILAR TO that matches exactly those codes. malloc'd for the caller. */
+/* Return a pattern for SQL's SIMILAR TO that matches exactly the codes for which flush_error_is_refusal is
+ * true. malloc'd for the caller. */
 char *flush_error_row_pattern(void);
 
 /* "outage", "transient", "row", "fenced", "predecessor", "halt", "maps". */

@@ -4,10 +4,10 @@
  *   - once it has been dirty for the flush age,
  *   - at once if a request waits until its log index is flushed,
  *   - at once if more than half of the dirty budget is used.
- * Other rows stay, because later writes to the same keys are coalesced with them.
+ * Other rows stay in the queue, so that later writes to their keys can be coalesced with them.
  *
- * But if a row is due by its age, slightly younger ones go with it. Under a steady load some row becomes
- * due in every millisecond, and a transaction for each few of them would cost the database, its disk and
+ * But if a row is due by its age, slightly younger rows join its batch. Under a steady load some row becomes
+ * due in every millisecond, and a transaction for every few rows would cost the database, its disk and
  * the log (two entries for each batch) far more than the rows do. */
 #ifndef WB_FLUSH_FLUSH_PLAN_H
 #define WB_FLUSH_FLUSH_PLAN_H
@@ -27,6 +27,7 @@ struct flush_settings {
     unsigned note_ms; /* interval of the fence heartbeat while no batch is written; 0: 1,000 */
 };
 
+/* What makes rows due before they reach the flush age: a waiting request, or the use of the dirty budget. */
 struct flush_demand {
     uint64_t upto_index; /* a request waits until this log index is flushed; 0: none */
     uint64_t dirty_bytes;
@@ -35,14 +36,15 @@ struct flush_demand {
     uint64_t dirty_entries_max;
 };
 
-/* Is a row due that has been dirty since @dirty_stamp_ms, by the log entry @first_dirty? @now_stamp_ms is the
- * leader's stamp clock. The queue is ordered by first_dirty, so the due rows are at its front. */
+/* Whether a row is due. The log entry with the index @first_dirty made the row dirty, at the log timestamp
+ * @dirty_stamp_ms. @now_stamp_ms is the leader's current log timestamp. The queue is ordered by first_dirty,
+ * so the due rows are at its front. */
 bool flush_plan_row_due(const struct flush_settings *settings, const struct flush_demand *demand,
     uint64_t first_dirty, uint64_t dirty_stamp_ms, uint64_t now_stamp_ms);
 
-/* How long a row must have been dirty to go with an older one that is due: three quarters of the flush
- * age. So under a steady load a batch begins every quarter of it. (Less would make larger batches, but
- * coalesce fewer writes to each row.) */
+/* How long a row must have been dirty to join the batch of an older row that is due: three quarters of the
+ * flush age. So under a steady load a batch begins four times per flush age. (A shorter time would make
+ * larger batches, but coalesce fewer writes to each row.) */
 uint64_t flush_plan_along_ms(const struct flush_settings *settings);
 
 #endif

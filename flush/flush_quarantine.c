@@ -9,6 +9,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
+/* Append @text as an array element, with '?' in place of each byte that is not valid UTF-8. */
 static void quarantine_append_text(struct buf *b, const char *text)
 {
     struct bytes from = bytes_from_text(text);
@@ -28,7 +29,7 @@ static void quarantine_append_text(struct buf *b, const char *text)
 /* What the quarantine copy contains of a row's value. */
 enum copied { COPIED_NOTHING, COPIED_VALUE, COPIED_FIELDS };
 
-/* The length of a value as it would be copied. @room is for temporary use. */
+/* Return the length that the row's value would have in the copy. @room is scratch space. */
 static size_t quarantine_value_bytes(const struct flush_quarantined *row, struct buf *room)
 {
     if (row->type != VALUE_HASH) {
@@ -100,9 +101,15 @@ void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush
             copied[i] = row->type == VALUE_HASH ? COPIED_FIELDS : COPIED_VALUE;
             left -= bytes;
         }
-        values_null |= copied[i] != COPIED_VALUE;
-        fields_null |= copied[i] != COPIED_FIELDS;
-        bytes_null |= row->deleted;
+        if (copied[i] != COPIED_VALUE) {
+            values_null = true;
+        }
+        if (copied[i] != COPIED_FIELDS) {
+            fields_null = true;
+        }
+        if (row->deleted) {
+            bytes_null = true;
+        }
     }
     CHECK(!room.failed);
     buf_deinit(&room);

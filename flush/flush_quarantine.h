@@ -4,7 +4,7 @@
 
 #include "flush/flush.h"
 
-/* One for each column of table quarantine, except group_id. Owned. */
+/* One array for each column of table quarantine, except group_id. Owned. */
 struct flush_quarantine_arrays {
     struct buf keys;        /* bytea[] */
     struct buf deleted;     /* bool[] */
@@ -19,7 +19,7 @@ struct flush_quarantine_arrays {
     struct buf fields;      /* bytea[], a hash's JSON text in UTF-8 (fields_json.h); NULL if too long */
 };
 
-/* A value, or a hash's JSON text, is left out if the copy would contain more bytes of them than this. */
+/* The limit for all values and JSON texts of one copy together. A value that would exceed it is left out. */
 enum { FLUSH_QUARANTINE_VALUE_BYTES_MAX = 16 * 1024 * 1024 };
 
 /* Use the first FLUSH_QUARANTINE_ROWS_MAX rows of @copy. In texts, bytes that are not UTF-8 become '?',

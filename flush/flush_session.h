@@ -9,17 +9,18 @@
  *
  *   CLAIMING   A new cluster: inspect whose database it is, propose the genesis, and claim the fence rows.
  *   ACQUIRING  The fence row gets this leader's term and a new epoch, which excludes older connections.
- *   SETTLING   The fence row's last_batch decides every batch in flight: FLUSHED up to it, ABORT for the
- *              rest; REWIND if the database went back in time; then MAPS if the mappings have changed. No
- *              batch begins before these have applied.
- *   ACTIVE     Batches are sent, several in one pipeline. After a batch with a bad row they are sent one by
- *              one and isolating, until one has no bad row. The bad rows are in the log, as quarantine,
- *              before their batch commits. After a lock of others, batches are isolating for a while, too:
- *              locked rows are set aside in the log, and what remains of their batch is sent again.
- *   RESTING    Other groups have the connection until something is due. Their heartbeats serve it, too.
+ *   SETTLING   The fence row's last_batch tells the fate of every batch in flight. Propose FLUSHED for the
+ *              batches up to last_batch and ABORT for the rest; REWIND if the database went back in time;
+ *              then MAPS if the mappings have changed. No batch begins before these commands have applied.
+ *   ACTIVE     Batches are sent, several in one pipeline. After a batch has failed because of a bad row,
+ *              batches are sent one at a time and isolating (the flusher finds and skips the bad rows), until
+ *              a batch has no bad row. The log quarantines the bad rows before their batch commits. Batches
+ *              are also isolating for a while after another application's lock was met: the log sets the
+ *              locked rows aside, and the rest of their batch is sent again.
+ *   RESTING    The group has given its connection to other groups, whose heartbeats check its fence row.
  *
- * Invariant: a batch is sent only in ACTIVE. So the fence row decides every batch in the log that this
- * connection has not sent. */
+ * Invariant: a batch is sent only in ACTIVE. So if the log has a batch that this connection has not sent, the
+ * fence row alone tells whether that batch is in the database. */
 #ifndef WB_FLUSH_FLUSH_SESSION_H
 #define WB_FLUSH_FLUSH_SESSION_H
 
@@ -39,41 +40,44 @@ enum flush_session_state {
 };
 const char *flush_session_state_name(enum flush_session_state state);
 
-/* How often a halted group tries again: so it notices the operator's repair without a restart. */
+/* How often a halted group tries again, so that it notices the operator's repair without a restart. */
 enum { FLUSH_HALTED_RETRY_MS = 5000 };
 
-/* A command for the log. They must be proposed in order. */
+/* The commands that the session asks the caller to propose to the log, in the order given. */
 enum flush_command_kind {
     FLUSH_COMMAND_GENESIS,
     FLUSH_COMMAND_CLAIMED,
     FLUSH_COMMAND_BEGIN,
     FLUSH_COMMAND_FLUSHED,
     FLUSH_COMMAND_ABORT,
-    FLUSH_COMMAND_RETRY,      /* BEGIN with quarantined keys: the caller knows which are due */
-    FLUSH_COMMAND_QUARANTINE, /* of @batch: the session's faults from @first, @n of them */
-    FLUSH_COMMAND_REWIND,     /* the fence row names @batch */
-    FLUSH_COMMAND_MAPS,       /* the session's mappings */
-    FLUSH_COMMAND_SET_ASIDE,  /* as QUARANTINE, for faults that are locks */
+    FLUSH_COMMAND_RETRY,      /* like BEGIN, for the quarantined keys that the caller finds due */
+    FLUSH_COMMAND_QUARANTINE, /* quarantine @n rows of @batch: isolation.faults, from @first on */
+    FLUSH_COMMAND_REWIND,     /* the database went back in time: its last batch is @batch */
+    FLUSH_COMMAND_MAPS,       /* adopt flush_session.maps, the mappings of the database */
+    FLUSH_COMMAND_SET_ASIDE,  /* like QUARANTINE, for rows that other applications have locked */
 };
 struct flush_command {
     enum flush_command_kind kind;
     struct flush_identity identity; /* GENESIS */
     uint32_t rows_max;              /* BEGIN, RETRY */
     uint64_t bytes_max;             /* BEGIN */
-    bool cut;                       /* BEGIN: the batch may cut transactions */
-    uint64_t batch;                 /* FLUSHED; ABORT: this one and all later ones */
+    bool cut;                       /* BEGIN: the batch may split a client's transaction */
+    uint64_t batch;                 /* FLUSHED: this batch; ABORT: this batch and all later ones */
     uint64_t predecessor;           /* FLUSHED */
-    int64_t clock_us;               /* FLUSHED: the server's, during the batch or later */
-    uint32_t first, n; /* QUARANTINE, SET_ASIDE; n 0: all rows of the batch, with the session's last error */
+    int64_t clock_us;               /* FLUSHED: the server's clock, during the batch or later */
+    /* QUARANTINE, SET_ASIDE: a range of the faults. If n is 0: all rows of the batch, with the session's last
+     * error as their cause. */
+    uint32_t first, n;
 };
 
-/* The replicated state, as it is now. */
+/* What the session must know of the group's replicated state. The caller fills it in for each turn. */
 struct flush_view {
+    /* born: the GENESIS has applied, so the cluster has an identity. claimed: CLAIMED has applied. */
     bool born, claimed;
     struct flush_identity identity; /* when born */
     uint64_t last_batch;
-    uint64_t newest_batch;                   /* the newest one that ever began */
-    uint64_t newest_flushed;                 /* the newest one that was ever flushed */
+    uint64_t newest_batch;   /* the newest batch that ever began */
+    uint64_t newest_flushed; /* the newest batch that was ever flushed, even if rewound since */
     uint64_t in_flight[FLUSH_IN_FLIGHT_MAX]; /* batch ids, oldest first */
     uint32_t n_in_flight;
     uint32_t commands_pending; /* proposed in this term, and not applied */
@@ -84,12 +88,13 @@ struct flush_view {
     uint64_t quarantine_changes; /* changes whenever the quarantine may have changed */
     bool lease_valid;            /* the lease is valid: no other node can be leader now */
     bool rate_limited;           /* the operators' rate limit allows no row now */
-    /* At the front of the queue, before a key that is still in a batch; at most one batch. */
+    /* How many rows at the front of the dirty queue are due. The count stops at a key that is still in a
+     * batch, and at the size of one batch. */
     uint32_t rows_due;
-    bool overdue;                 /* the first of them has waited for much longer than it should */
-    bool due_full;                /* they fill a batch, by rows or bytes */
-    bool group0_known;            /* this node knows that group 0 of this cluster is born and claimed: */
-    struct flush_identity group0; /* its identity (the group number is of no importance) */
+    bool overdue;                 /* the first due row has waited much longer than it should */
+    bool due_full;                /* the due rows fill a batch, by rows or bytes */
+    bool group0_known;            /* this node knows that group 0 of this cluster is born and claimed */
+    struct flush_identity group0; /* valid if group0_known; its field `group` is ignored */
 };
 
 /* ---- The parts of a session ---- */
@@ -102,7 +107,7 @@ struct flush_commands {
     uint32_t head, n;
 };
 
-/* How the database becomes this cluster's. */
+/* The progress of the claim, which makes the database this cluster's. */
 struct flush_claim {
     uint64_t since_ms;
     bool inspected;
@@ -115,33 +120,33 @@ struct flush_claim {
 /* When to try again after a failure. */
 struct flush_backoff {
     uint64_t retry_at_ms;
-    unsigned delay_ms;         /* the last one, before jitter; 0: no failure since a batch was written */
-    uint64_t suspect_after_ms; /* flush_session_suspect does nothing before */
-    uint64_t maps_after_ms;    /* changed mappings are not read before */
+    unsigned delay_ms;         /* the last delay, before jitter; 0: no failure since a batch was written */
+    uint64_t suspect_after_ms; /* flush_session_suspect does nothing before this time */
+    uint64_t maps_after_ms;    /* before this time, another report of changed mappings counts as a failure */
 };
 
-/* The batch that began last, and the one that was sent last. */
+/* Facts about the batch that began last, and about the batch that was sent last. */
 struct flush_pacing {
     bool begin_pending;     /* a BEGIN has not applied */
     bool isolate;           /* the batch that began last is to be isolated */
     bool yields, contended; /* see flush_batch */
-    bool retry;             /* it is one of quarantined keys */
+    bool retry;             /* the batch consists of quarantined keys */
     uint32_t rows_asked;
     uint32_t rows_sent;
     bool longer;                   /* more rows were sent than asked, to keep transactions whole */
-    uint32_t batches_before_retry; /* as long as other rows are due */
+    uint32_t batches_before_retry; /* ordinary batches to begin before the next retry, if rows are due */
 };
 
-/* What failures teach about the next batches. */
+/* Restrictions on the next batches, which follow from recent failures. */
 struct flush_limits {
-    bool isolate;                /* send them isolating, until one has no fault */
-    bool cut;                    /* they may cut transactions, to find a row that only COMMIT refuses */
-    uint32_t rows_max;           /* at most, unless transactions make it longer; 0: as the settings say */
-    uint32_t retry_rows_max;     /* the same, for quarantined keys */
-    bool lock_met;               /* since the last batch began */
+    bool isolate;            /* send batches isolating, until one has no fault */
+    bool cut;                /* batches may split transactions, to find a row that only COMMIT refuses */
+    uint32_t rows_max;       /* rows in a batch, unless a transaction needs more; 0: as the settings say */
+    uint32_t retry_rows_max; /* like rows_max, for batches of quarantined keys */
+    bool lock_met;           /* another application's lock was met since the last batch began */
     uint64_t contended_until_ms; /* see flush_batch.contended */
-    unsigned single_slow;        /* how many batches of one row took too long in a row */
-    uint64_t condemned;          /* a batch of one row that cannot be written; 0: none */
+    unsigned single_slow;        /* consecutive batches of a single row that timed out */
+    uint64_t condemned; /* a batch of one row that cannot be written, and will be quarantined; 0: none */
 };
 
 /* A row that the database refused. Owned by the session. */
@@ -152,18 +157,18 @@ struct flush_session_fault {
     char *message;
 };
 
-/* The batch whose bad rows the database finds. Its transaction stays open until the faults are in the log. */
+/* The batch that is being isolated. Its transaction stays open until its faults have applied in the log. */
 struct flush_isolation {
     uint64_t batch; /* 0: none */
-    bool isolated;  /* the faults are known: */
+    bool isolated;  /* the flusher has reported the faults */
     struct flush_session_fault *faults;
     uint32_t n_faults, n_proposed, n_applied;
-    bool locked;    /* they are locks, and the batch is sent again without their rows */
-    bool finishing; /* its COMMIT was sent */
+    bool locked;    /* the faults are locked rows; the batch is sent again without these rows */
+    bool finishing; /* the batch's COMMIT was sent */
 };
 
-/* At a moment when this node was certainly the leader, every write that was acknowledged before @clock_us,
- * by the server's clock, was at or below @index. */
+/* States that every write which was acknowledged before @clock_us, by the server's clock, has a log index of
+ * at most @index. So once @index is flushed, the database is fresh as of @clock_us. */
 struct flush_sample {
     int64_t clock_us;
     uint64_t index;
@@ -174,28 +179,29 @@ enum { FLUSH_SAMPLES_MAX = 64 };
 struct flush_freshness {
     struct flush_sample samples[FLUSH_SAMPLES_MAX]; /* ordered by time and by index */
     uint32_t n_samples;
-    int64_t clock_us; /* received, and becomes a sample with the next valid lease; 0: none */
+    int64_t clock_us; /* a server time that becomes a sample once the lease is valid; 0: none */
 };
 
-/* The fence heartbeat, and the quarantine copy, which goes with it or with a batch. */
+/* The state of the fence heartbeat and of the quarantine copy. The copy is sent with a heartbeat, or with the
+ * COMMIT of an isolated batch. */
 struct flush_heartbeat_state {
     uint64_t due_ms;
     bool pending;
-    bool answered;           /* one has succeeded; the owner of the session resets this */
-    bool copied;             /* the database has a quarantine copy of this term: */
-    uint64_t copied_changes; /* quarantine_changes at that time */
+    bool answered;           /* a heartbeat has succeeded; the owner of the session resets this */
+    bool copied;             /* the database has a quarantine copy from this term */
+    uint64_t copied_changes; /* flush_view.quarantine_changes when that copy was made */
     uint64_t copy_after_ms;
 };
 
-/* When the connection is given to other groups. */
+/* The state for resting, during which other groups use this group's connection slot. */
 struct flush_rest {
     uint64_t active_since_ms;
-    uint64_t epoch;    /* when it was given away, and nothing has failed since; 0: it was not */
-    int64_t server_us; /* see flush_resting; 0: no heartbeat was confirmed since */
+    uint64_t epoch;    /* of the fence when the rest began; 0 after the next acquire or failure */
+    int64_t server_us; /* the server's start time; 0: no shared heartbeat was confirmed in this rest */
     uint64_t sample_at_ms;
 };
 
-/* What flusher_events.stored said of a batch. */
+/* What flusher_events.stored has reported for a batch. */
 struct flush_stored {
     uint64_t batch;
     struct buf exact;
@@ -216,8 +222,8 @@ struct flush_session {
     uint64_t error_since_ms;
     uint64_t error_cleared_ms; /* when the error seemed over, and no batch was written since; 0: never */
     uint64_t failures, fenced_count;
-    int schema_version;                              /* as found when the fence was last acquired; 0 before */
-    struct maps *maps;                               /* the same; a reference */
+    int schema_version; /* as read when the fence was last acquired; 0 before */
+    struct maps *maps;  /* as read when the fence was last acquired; a reference */
     struct flush_stored stored[FLUSH_IN_FLIGHT_MAX]; /* a ring */
     uint32_t stored_at;
     struct flush_shared shared; /* of the last heartbeat; owns its rows */
@@ -229,9 +235,9 @@ struct flush_session {
     uint8_t new_cluster_id[CLUSTER_ID_BYTES]; /* for a genesis */
     uint64_t epoch;                           /* of the fence; 0: not acquired */
     uint64_t fence_batch;                     /* last_batch of the fence row */
-    uint64_t sent_batch;                      /* the newest one that was sent in this epoch, or fence_batch */
+    uint64_t sent_batch;                      /* the newest batch sent in this epoch, or else fence_batch */
     int64_t acquired_us;                      /* the server's clock when the fence was acquired */
-    uint64_t *last_batches;                   /* of fence_row, at that time; owned; NULL: not known */
+    uint64_t *last_batches;                   /* a copy of fence_row.last_batches; owned; NULL: not known */
     uint64_t acquisitions;                    /* how often the session began to acquire the fence */
     bool calling;                             /* the flusher has not answered inspect, claim or acquire */
     int64_t published_us;                     /* the newest fresh_as_of that was published; 0: none */
@@ -248,70 +254,75 @@ struct flush_session {
 
 /* ---- Calls ---- */
 
-/* The state is OFF after it. @flusher is borrowed. */
+/* The session starts in state OFF. @flusher is borrowed. */
 void flush_session_init(struct flush_session *s, const struct flush_settings *settings, uint32_t group,
     uint32_t group_count, bool adopt, uint32_t random, const struct flusher_ops *flusher, void *flusher_data);
-/* Free what the session owns. It must be OFF. */
+/* Free what the session owns. The session must be OFF. */
 void flush_session_deinit(struct flush_session *s);
 
-/* The leader of @term is ready. @new_cluster_id is random, and used if the cluster is to be born. */
+/* Call when this node has become the ready leader of @term. @new_cluster_id is random, and becomes the
+ * cluster's id if the cluster has none yet. */
 void flush_session_start(
     struct flush_session *s, uint64_t term, const uint8_t new_cluster_id[CLUSTER_ID_BYTES], uint64_t now_ms);
-/* The leadership has ended. Commands that were not proposed are dropped. */
+/* Call when the leadership has ended. Commands that were not proposed yet are dropped. */
 void flush_session_stop(struct flush_session *s);
 
-/* Do what is due. Call it after every event, and at the time that it returns (UINT64_MAX: no time). */
+/* Do what is due. Call this after every event, and at the time that it returns (UINT64_MAX: no timer
+ * needed). */
 uint64_t flush_session_turn(struct flush_session *s, const struct flush_view *view, uint64_t now_ms);
 
-/* The next command to propose, or NULL. Remove it once it is proposed. */
+/* Return the next command to propose, or NULL. Call flush_session_pop once the command is proposed. */
 const struct flush_command *flush_session_command(const struct flush_session *s);
 void flush_session_pop(struct flush_session *s);
 
-/* This leader's BEGIN has applied, and moved rows into @batch, or none (@begun is false). If it returns
- * true, build the batch behind *@predecessor and give it to flush_session_send. Otherwise the batch is
- * settled later. */
+/* Call when this leader's BEGIN has applied. @begun tells whether it moved any rows into @batch. If the
+ * result is true, build the batch with *@predecessor and pass it to flush_session_send. Otherwise do not send
+ * the batch: the session settles it later. */
 bool flush_session_begun(struct flush_session *s, uint64_t batch, bool begun, uint64_t *predecessor);
 void flush_session_send(struct flush_session *s, struct flush_batch *batch);
 
-/* @n more of the faults of @batch have applied. */
+/* Call when the log has quarantined @n more of the faults of @batch. */
 void flush_session_quarantined(struct flush_session *s, uint64_t batch, uint32_t n);
-/* The same for locks. If it returns true, give what remains of the batch to flush_session_send, with the
- * values that it had. */
+/* Call when the log has set aside @n more locked rows of @batch. If the result is true, pass the remaining
+ * rows of the batch to flush_session_send again, with the values that they had the first time. */
 bool flush_session_set_aside(struct flush_session *s, uint64_t batch, uint32_t n);
-/* Could that happen to the batch that has just begun? */
+/* Whether the batch that has just begun may have to be sent again after flush_session_set_aside. */
 bool flush_session_may_send_again(const struct flush_session *s);
-/* Is the COMMIT of an isolated batch due? Its faults have applied. */
+/* Whether the COMMIT of an isolated batch is due, because all its faults have applied. */
 bool flush_session_finish_due(const struct flush_session *s);
 /* Is a fence heartbeat due? */
 bool flush_session_heartbeat_due(const struct flush_session *s, const struct flush_view *view);
-/* Must the next of them contain the quarantine, which is at @changes? */
+/* Whether the next heartbeat or finish must carry a quarantine copy. @changes is the current
+ * flush_view.quarantine_changes. */
 bool flush_session_copy_outdated(const struct flush_session *s, uint64_t changes);
-/* Send what is due. @copy is the quarantine at @changes; NULL unless it must be sent. */
+/* Send the COMMIT or the heartbeat that is due. @copy is NULL unless the copy is outdated; @changes is the
+ * flush_view.quarantine_changes that the copy reflects. */
 void flush_session_finish(struct flush_session *s, const struct flush_heartbeat *heartbeat,
     const struct flush_quarantine *copy, uint64_t changes);
 void flush_session_heartbeat(struct flush_session *s, const struct flush_heartbeat *heartbeat,
     const struct flush_quarantine *copy, uint64_t changes);
-/* The newest sampled time at which every acknowledged write was at or below @index; 0: none. It counts as
- * published. */
+/* Return the newest sampled server time before which every acknowledged write had a log index of at most
+ * @index, or 0 if there is none. The session records the result as published. */
 int64_t flush_session_fresh(struct flush_session *s, uint64_t index);
 
-/* Fill *@out for the resting @s, to go with the heartbeat of @sender; its quarantine is at @changes.
- * False: it needs a connection of its own. */
+/* Fill *@out so that the heartbeat of @sender also checks the fence row of the resting @s. @changes is the
+ * current quarantine_changes of @s. Returns false if @s needs a connection of its own. */
 bool flush_session_join(struct flush_session *s, const struct flush_session *sender,
     struct flush_heartbeat heartbeat, uint64_t changes, struct flush_resting *out);
-/* That heartbeat has committed. @s may be in any state by now. */
+/* Call when the shared heartbeat with @row has committed. @s may be in any state by now. */
 void flush_session_joined(
     struct flush_session *s, const struct flush_shared *shared, const struct flush_resting *row);
 
-/* Acquire the fence again: something indicates that the database is not at the batch where it should be. Does
- * nothing if that was done in the last few seconds. */
+/* Acquire the fence again, because the caller has evidence (@why) that the database is not at the expected
+ * batch. Does nothing if such a call took effect in the last few seconds. */
 void flush_session_suspect(struct flush_session *s, const char *why);
 
 /* Acquire the fence again, if the session is idle, to learn the last batches of the other groups. */
 void flush_session_refresh(struct flush_session *s, const struct flush_view *view);
 /* Find out now, not with the next heartbeat, whether the mappings have changed. */
 void flush_session_check_maps(struct flush_session *s);
-/* Which rows of @batch are stored as they were sent; empty if that is not known. */
+/* Return a bitmap of the rows of @batch that the database stored exactly as they were sent (see
+ * flusher_events.stored). It is empty if that is not known. */
 struct bytes flush_session_exact(const struct flush_session *s, uint64_t batch);
 
 /* The flusher's events; their data pointer is the session. */

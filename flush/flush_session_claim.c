@@ -1,11 +1,14 @@
-/* The claim: a new cluster's first use of the database. */
+/* The claim is a new cluster's first use of the database. Group 0 inspects the database, gives the cluster
+ * its identity (GENESIS), writes the fence rows of all groups, and proposes CLAIMED. The other groups wait
+ * for group 0, and copy its identity. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "flush/flush_error.h"
 #include "flush/flush_session_internal.h"
 
-/* PostgreSQL's bigint ends at 2^63: half of it stays for the new cluster's own versions. */
+/* Versions are a bigint in PostgreSQL, which ends at 2^63. Half of that range is reserved for the new
+ * cluster's own versions. */
 #define VERSION_BASE_MAX (UINT64_C(1) << 62)
 
 static void session_refuse_foreign(struct flush_session *s)
@@ -20,8 +23,9 @@ static void session_refuse_foreign(struct flush_session *s)
     session_disconnect(s, &error);
 }
 
-/* The database may be this cluster's own: group 0 may have claimed it, and this node not know that yet.
- * Report what was found, and inspect it again later. */
+/* The database seems to be another cluster's, but may be this cluster's own: group 0 may have claimed it
+ * without this node knowing yet. Report an outage rather than halt, so that the database is inspected again
+ * soon. */
 static void session_doubt_foreign(struct flush_session *s)
 {
     struct flush_error error;
@@ -44,7 +48,7 @@ void session_on_inspected(void *data, const struct flush_inspected *found)
         session_doubt_foreign(s);
     } else if (found->found != FLUSH_DB_FOREIGN || s->adopt) {
         session_clear_error(s);
-    } /* else the next turn decides */
+    } /* otherwise session_decide_foreign runs in the next turn */
 }
 
 void session_on_claimed(void *data)

@@ -1,6 +1,7 @@
-/* How a session handles bad rows: batches are sent isolating, and the faults are proposed as quarantine.
- * Locked rows are found in the same way, and are set aside. Rows that isolation cannot find are found by
- * smaller and smaller batches. */
+/* How a session handles bad rows. After a batch has failed because of a row, batches are sent isolating: the
+ * flusher reports the refused rows (faults), and the session proposes to quarantine them. Rows that other
+ * applications have locked are found in the same way, and are set aside. If isolation cannot find the bad
+ * row, as when only COMMIT refuses it, the session halves its batches until the row is alone. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +12,7 @@
 
 /* Faults are proposed in log entries of about this size. */
 enum { FAULTS_ENTRY_BYTES = 128 * 1024, FAULT_FRAMING_BYTES = 32 };
-/* How often a single row that takes too long is tried. Then it is quarantined, and the others go on. */
+/* How often a batch of one row may time out before the row is quarantined, so that other rows can go on. */
 enum { SINGLE_SLOW_MAX = 3 };
 
 /* ---- Isolation ---- */
@@ -52,7 +53,9 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
     CHECK(batch == i->batch && !i->isolated);
     i->isolated = true;
     for (uint32_t k = 0; k < n; k++) {
-        i->locked = i->locked || fault_is_lock(s, &faults[k]);
+        if (fault_is_lock(s, &faults[k])) {
+            i->locked = true;
+        }
     }
     if (i->locked) {
         s->limits.lock_met = true;
@@ -60,7 +63,7 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
     i->faults = n == 0 ? NULL : xcalloc(n, sizeof *i->faults);
     for (uint32_t k = 0; k < n; k++) {
         if (i->locked && !fault_is_lock(s, &faults[k])) {
-            continue; /* it may only lack a locked row; else it is found again */
+            continue; /* the row may have failed only for want of a locked row; a real fault will recur */
         }
         struct flush_session_fault *f = &i->faults[i->n_faults++];
         f->key = xmalloc(faults[k].key.len + 1);
@@ -147,7 +150,8 @@ bool session_meet_lock(struct flush_session *s, const struct flush_error *error)
     if (!p->yields || !error->in_rows) {
         return false;
     }
-    /* A batch that is longer than its limit is one transaction, and cannot become shorter. */
+    /* A batch that exceeds its limit is one client transaction, and cannot be shortened. So if it times out,
+     * look for locks as well. */
     bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
     if (locked || (p->longer && strcmp(error->sqlstate, SQLSTATE_SLOW) == 0)) {
         s->limits.lock_met = true;
@@ -161,22 +165,30 @@ void session_tighten_limits(struct flush_session *s, const struct flush_error *e
     struct flush_pacing *p = &s->pacing;
     uint32_t *rows_max = session_rows_max(s);
     uint32_t rows = *rows_max == 0 || *rows_max > p->rows_sent ? p->rows_sent : *rows_max;
-    rows = p->longer && rows > s->settings.batch_rows ? s->settings.batch_rows : rows;
+    if (p->longer && rows > s->settings.batch_rows) {
+        rows = s->settings.batch_rows;
+    }
     bool slow = error->in_rows && (strcmp(error->sqlstate, SQLSTATE_SLOW) == 0 ||
                                       strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0);
     bool bad_row = error->class == FLUSH_ERROR_ROW, isolating = s->isolation.batch != 0;
-    if (slow && p->rows_sent == 1 && ++l->single_slow >= SINGLE_SLOW_MAX) {
+    bool slow_single = slow && p->rows_sent == 1;
+    if (slow_single) {
+        l->single_slow++;
+    }
+    if (slow_single && l->single_slow >= SINGLE_SLOW_MAX) {
         l->single_slow = 0;
         l->condemned = s->sent_batch;
     } else if (bad_row && !slow && !isolating) {
         l->isolate = true;
     } else if (bad_row && !slow && p->rows_sent == 1) {
         l->condemned = s->isolation.batch;
-    } else if (slow || bad_row) { /* a bad row that isolation does not find: only the COMMIT refuses it */
+    } else if (slow || bad_row) { /* too slow, or a bad row that only COMMIT refuses */
         *rows_max = rows > 1 ? rows / 2 : 1;
-        l->cut = l->cut || (bad_row && !slow && p->longer);
+        if (bad_row && !slow && p->longer) {
+            l->cut = true;
+        }
     }
-    p->longer = false; /* a failure before the next batch is sent has another reason */
+    p->longer = false; /* a further failure before the next send is not caused by this batch */
 }
 
 void session_relax_limits(struct flush_session *s)

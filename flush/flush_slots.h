@@ -2,8 +2,8 @@
  * Pure.
  *
  * A group asks for a slot when one of its rows is due, so the group that has waited longest has the oldest
- * rows. No group is forced to give up its slot: it asks flush_slots_wanted, and releases the slot between
- * two batches. */
+ * rows. No group is forced to give up its slot: each holder polls flush_slots_wanted, and releases the slot
+ * between two batches. */
 #ifndef WB_FLUSH_FLUSH_SLOTS_H
 #define WB_FLUSH_FLUSH_SLOTS_H
 
@@ -20,7 +20,7 @@ struct flush_slots {
 struct flush_slot {
     struct list link; /* in flush_slots.waiting while it waits */
     bool waiting, held;
-    void (*granted)(void *data); /* the slot is held now */
+    void (*granted)(void *data); /* called when a waiting slot becomes held */
     void *data;
 };
 
@@ -32,7 +32,8 @@ void flush_slot_init(struct flush_slot *slot, void (*granted)(void *data), void 
 bool flush_slots_acquire(struct flush_slots *s, struct flush_slot *slot);
 /* Release @slot, or stop waiting for it. Does nothing if it is neither held nor waiting. */
 void flush_slots_release(struct flush_slots *s, struct flush_slot *slot);
-/* Should a group release its slot? Another one waits, or more slots are held than there are now. */
+/* Whether a group should release its slot: another group waits, or a resize has left more slots held than the
+ * limit allows. */
 bool flush_slots_wanted(const struct flush_slots *s);
 /* Change the number of slots to @max (at least 1). */
 void flush_slots_resize(struct flush_slots *s, unsigned max);

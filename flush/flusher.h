@@ -13,16 +13,16 @@ struct flusher_events {
     void (*inspected)(void *data, const struct flush_inspected *found);
     void (*claimed)(void *data);
     void (*acquired)(void *data, const struct fence_row *row);
-    /* Before committed, for a batch with table rows, unless it took several tries. A row's bit in @exact (see
-     * wblog.Flushed) is set if a load would now return just the value and expiry that were sent, or no row
-     * for a delete. The other rows are loaded again. */
+    /* Fires before `committed` for a batch with rows of mapped tables, unless the batch took several tries. A
+     * row's bit in @exact (see wblog.Flushed) is set if a load would now return exactly the value and expiry
+     * that were sent, or no row after a delete. The other rows need a reload. */
     void (*stored)(void *data, uint64_t batch, struct bytes exact);
-    /* In the order of the batches: the command tag COMMIT has arrived. @clock_us is the server's
-     * clock_timestamp() during the transaction, since 1970. */
+    /* The server has answered the batch's COMMIT with the tag COMMIT. Fires in the order of the batches.
+     * @clock_us is the server's clock_timestamp() during the transaction, since 1970. */
     void (*committed)(void *data, uint64_t batch, int64_t clock_us);
-    /* The database refused these @n rows of an isolating batch; the others are written. The transaction
-     * stays open until finish or disconnect. If a row of a batch that yields is locked, the others may be
-     * untried: the batch must be sent again. */
+    /* The database refused these @n rows of an isolating batch, and has written the other rows. The
+     * transaction stays open until finish or disconnect. Exception: if a batch that yields has a locked row,
+     * its other rows may be untried, and the batch must be sent again. */
     void (*isolated)(void *data, uint64_t batch, const struct flush_fault *faults, uint32_t n);
     void (*heartbeat_done)(void *data, int64_t clock_us);
     void (*failed)(void *data, const struct flush_error *error);
@@ -40,18 +40,19 @@ struct flusher_ops {
      * + 1, if the row's term is not newer, and cluster and group count match. If an older connection of
      * the same group keeps the row locked for too long, its backend is terminated. */
     void (*acquire)(void *flusher, const struct flush_identity *id, uint64_t term);
-    /* Send one transaction behind those that were sent before: check and move the fence, upsert, delete,
-     * COMMIT. Only with the fence. Takes over the content of @batch, which is empty afterwards. A batch
-     * with `isolate` is followed by isolated, and may be sent only while nothing else is pending.
-     * After isolated, a batch that yields may be sent again in the place of finish, with its id and fewer
-     * rows: the open transaction undoes its rows, and writes these instead. isolated follows again. */
+    /* Send one transaction after those already sent: check and advance the fence row, upsert, delete, COMMIT.
+     * The fence must be held. Takes over the content of @batch, which is empty afterwards.
+     * A batch with `isolate` may be sent only while nothing else is pending, and is followed by `isolated`.
+     * If that batch yields, the caller may then send it again, with the same id and fewer rows, instead of
+     * calling finish. The open transaction undoes the earlier rows and writes the new ones, and `isolated`
+     * fires again. */
     void (*send)(void *flusher, struct flush_batch *batch);
     /* After isolated: write @heartbeat and @copy (NULL: no change), and COMMIT. Followed by committed. */
     void (*finish)(
         void *flusher, const struct flush_heartbeat *heartbeat, const struct flush_quarantine *copy);
-    /* Send a transaction without rows behind the batches that were sent before: check that the fence is
-     * held and that its last batch is @last_batch, and write @heartbeat and @copy (NULL: no change). Only
-     * with the fence, and one at a time. Followed by heartbeat_done. */
+    /* Send a transaction without rows after the batches already sent: check that the fence is held and that
+     * its last batch is @last_batch, and write @heartbeat and @copy (NULL: no change). The fence must be
+     * held, and no other heartbeat may be pending. Followed by heartbeat_done. */
     void (*heartbeat)(void *flusher, const struct flush_heartbeat *heartbeat,
         const struct flush_quarantine *copy, uint64_t last_batch);
     void (*disconnect)(void *flusher);

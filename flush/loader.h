@@ -6,9 +6,9 @@
 
 struct load_row {
     struct bytes key;       /* borrowed until the event returns */
-    struct bytes value;     /* of a hash: its encoded fields (proto/fields.h), valid ones */
+    struct bytes value;     /* for a hash: its encoded fields (proto/fields.h), already validated */
     uint8_t type;           /* enum value_type */
-    uint64_t version;       /* 0: a row of a mapped table that has none */
+    uint64_t version;       /* 0 for a row of a mapped table that has no version */
     uint64_t expires_at_ms; /* 0: never */
 };
 
@@ -20,14 +20,15 @@ struct load_result {
     uint32_t n;
     const struct bytes *later; /* load them again: their values did not fit into this result */
     uint32_t later_n;
-    const struct bytes *bad; /* their rows cannot be this cache's: no value or one that is too long, fields
-                                that are no hash, or a version below 1 */
+    /* Keys whose rows this cache cannot have written: the value is missing or too long, the fields are not a
+     * hash, or the version is below 1. */
+    const struct bytes *bad;
     uint32_t bad_n;
-    /* Of a string mapping without `creates`: rows whose column is NULL, without a value. Their keys do not
-     * exist, but may be written. */
+    /* Only for a string mapping without `creates`: rows whose value column is NULL. For clients these keys do
+     * not exist, but a write to them is allowed, because it needs no insert. */
     const struct load_row *null_rows;
     uint32_t null_rows_n;
-    bool fence_found; /* a fence row of this cluster and group count */
+    bool fence_found; /* the database has a fence row for this group, cluster and group count */
     bool in_recovery; /* a standby answered: treat it like an outage, and ignore the rest */
     uint64_t last_batch;
     uint64_t maps_generation;
@@ -39,11 +40,12 @@ struct load_range {
     uint32_t rows_max;
 };
 
-/* For each load exactly one of the first two follows, never from within the call. @token is the caller's. */
+/* Each load is followed by exactly one `loaded` or `load_failed`, never from within the call. @token is the
+ * value that the caller passed. */
 struct loader_events {
     void (*loaded)(void *data, uint64_t token, const struct load_result *result);
     void (*load_failed)(void *data, uint64_t token, const struct flush_error *error);
-    /* The result of find_expired: @n keys (borrowed) of any group; 0 also when it failed. */
+    /* The result of find_expired: @n borrowed keys, of any group. @n is also 0 if the search failed. */
     void (*expired_found)(void *data, uint64_t token, const struct bytes *keys, uint32_t n);
 };
 
@@ -56,20 +58,21 @@ struct loader_ops {
      * earliest first. Followed by expired_found, without keys if the database is down or a standby. Rows
      * that a load would call bad are left out. */
     void (*find_expired)(void *loader, uint64_t token, uint64_t before_ms, uint32_t keys_max);
-    /* List the rows of @range (borrowed until return), of any group. It ends like a load, but the rows are in
-     * order, and have only key, type and expiry. Keys above LIMIT_KEY_BYTES are left out. */
+    /* List the rows of @range (borrowed until return), of any group. The events are those of a load, but the
+     * rows are sorted, and have only key, type and expiry. Keys longer than LIMIT_KEY_BYTES are left out. */
     void (*list)(
         void *loader, uint64_t token, const struct flush_identity *id, const struct load_range *range);
 
-    /* The same three for the table of @map, which is not broken. The loader takes a reference to its owner.
-     * Rows that are marked as deleted, or have no key (maps.h), do not exist. An error of one table fails no
-     * other request. */
+    /* The next three calls are load, find_expired and list for the table of @map, which must not be broken.
+     * The loader takes a reference to map->owner. Rows that are marked as deleted, or that have no key
+     * (maps.h), count as absent. An error in one table fails no request for another table. */
     void (*load_table)(void *loader, uint64_t token, const struct flush_identity *id, const struct map *map,
         const struct bytes *keys, uint32_t n);
     void (*find_expired_in_table)(
         void *loader, uint64_t token, const struct map *map, uint64_t before_ms, uint32_t keys_max);
-    /* List up to @rows_max rows behind the key @after (empty: from the start), in an order that is fixed for
-     * the table. `later` has the key to continue after, or none at the end. */
+    /* List up to @rows_max rows after the key @after (empty: from the start), in an order that is fixed for
+     * the table. In the result, `later` has the key to continue after; it is empty at the end of the
+     * table. */
     void (*list_table)(void *loader, uint64_t token, const struct flush_identity *id, const struct map *map,
         struct bytes after, uint32_t rows_max);
 };

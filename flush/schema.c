@@ -7,8 +7,8 @@
 #include "proto/base/buf.h"
 #include "proto/base/check.h"
 
-/* flush/sql/, as the build embeds it (flush/sql/embed.cmake). Its files are SQL for the schema wb, whose
- * channel is wbcache_wb: schema_sql puts in the names of another one. */
+/* The build embeds the files of flush/sql/ (see embed.cmake there). They are written for the schema wb and
+ * its channel wbcache_wb; sql_for_schema substitutes the configured names. */
 #define FILE_SCHEMA  SCHEMA_DEFAULT_NAME
 #define FILE_CHANNEL "wbcache_" FILE_SCHEMA
 
@@ -16,12 +16,7 @@ static const char *const statements[SCHEMA_SQL_COUNT] = {
 #include "flush/schema_statements.inc"
 };
 
-/* By the version to migrate from. */
-static const char *const migrations[SCHEMA_VERSION_BASE] = {
-#include "flush/schema_migrations.inc"
-};
-
-/* By the version that they lead to. */
+/* The migration steps, indexed by the version that each one leads to. */
 static const char *const steps[SCHEMA_VERSION + 1] = {
 #include "flush/schema_steps.inc"
 };
@@ -45,7 +40,7 @@ static void append_identifier(struct buf *out, const char *name)
     buf_append_u8(out, '"');
 }
 
-/* A string constant that means the same whatever standard_conforming_strings says. */
+/* Append a string constant that means the same with any setting of standard_conforming_strings. */
 static void append_literal(struct buf *out, struct bytes text)
 {
     append_text(out, "E'");
@@ -62,11 +57,11 @@ static char *text_from_buf(struct buf *b)
 {
     buf_append_u8(b, '\0');
     CHECK(!b->failed);
-    return (char *)b->data; /* the buf is forgotten: its memory is the caller's now */
+    return (char *)b->data; /* the caller takes over the memory of the buf */
 }
 
-/* Append the SQL from @sql to @end, with the names of @schema and its channel instead of the files' names. A
- * dollar-quoted body becomes a string constant, so that no name can end it. */
+/* Append the SQL from @sql to @end, replacing wb by @schema and wbcache_wb by @channel. A body in $$ becomes
+ * a string constant, so that a schema name that contains $$ cannot end the body. */
 static void append_renamed(
     struct buf *out, const char *sql, const char *end, const char *schema, const char *channel)
 {
@@ -166,20 +161,14 @@ static void append_migration_begin(struct buf *out, int from_version)
 
 char *schema_migration_sql(int from_version, const char *schema)
 {
-    if (from_version < 1 || from_version >= SCHEMA_VERSION) {
+    if (from_version < SCHEMA_VERSION_BASE || from_version >= SCHEMA_VERSION) {
         return NULL;
     }
     struct buf out;
     buf_init(&out);
     append_migration_begin(&out, from_version);
-    int version = from_version;
-    if (version < SCHEMA_VERSION_BASE) {
-        append_text(&out, "SET LOCAL lock_timeout TO DEFAULT;\n"); /* no node runs meanwhile */
-        append_text(&out, migrations[version]);
-        version = SCHEMA_VERSION_BASE;
-    }
-    while (version < SCHEMA_VERSION) {
-        append_text(&out, steps[++version]);
+    for (int version = from_version + 1; version <= SCHEMA_VERSION; version++) {
+        append_text(&out, steps[version]);
     }
     append_text(&out, "COMMIT;\n");
     char *text = text_from_buf(&out), *sql = sql_for_schema(text, schema);
@@ -200,7 +189,7 @@ char *schema_channel(const char *schema)
     }
     len = room - HASH_BYTES;
     while (len > 0 && ((uint8_t)schema[len] & 0xc0) == 0x80) {
-        len--; /* not within a character */
+        len--; /* do not cut within a UTF-8 character */
     }
     char hash[HASH_BYTES + 1];
     snprintf(hash, sizeof hash, "_%08x", (unsigned)(bytes_hash(bytes_from_text(schema), 0) & UINT32_MAX));

@@ -3,8 +3,7 @@
  *
  *   schema.sql     the tables and functions of the base version
  *   steps/         to each later version from the one before
- *   statements/    what nodes execute
- *   migrations/    from each older version to the base version */
+ *   statements/    what nodes execute */
 #ifndef WB_FLUSH_SCHEMA_H
 #define WB_FLUSH_SCHEMA_H
 
@@ -14,7 +13,8 @@
  * whose meta.readable_from is at most SCHEMA_VERSION. */
 enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 7 };
 
-/* How long a step waits for a lock, while others queue behind it. */
+/* How long a migration step waits for a lock. It is short because other sessions queue behind the waiting
+ * step. */
 enum { SCHEMA_STEP_LOCK_TIMEOUT_MS = 500 };
 
 #define SCHEMA_DEFAULT_NAME "wb"
@@ -22,7 +22,8 @@ enum { SCHEMA_STEP_LOCK_TIMEOUT_MS = 500 };
 /* One SQL statement each, marked with its name in flush/sql/. */
 enum schema_sql {
     /* schema.sql, in the order of creation */
-    SCHEMA_CREATE_SCHEMA, /* only if it is missing: it needs a right that operators may not grant */
+    /* Sent only if the schema is missing: it needs a right that operators may not grant. */
+    SCHEMA_CREATE_SCHEMA,
     SCHEMA_CREATE_ENTRY,
     SCHEMA_CREATE_EXPIRY_INDEX,
     SCHEMA_CREATE_STATE,
@@ -96,22 +97,22 @@ enum schema_sql {
     SCHEMA_SQL_COUNT,
 };
 
-/* Can PostgreSQL use this name, quoted, without cutting it? 1 to 63 bytes. */
+/* Whether PostgreSQL can use this name, in quotes, without truncating it: 1 to 63 bytes. */
 bool schema_name_valid(const char *schema);
 
 /* The text of @which for the valid name @schema. malloc'd for the caller. Cannot fail. */
 char *schema_sql(enum schema_sql which, const char *schema);
 
-/* The channel that changes of table entry are notified on: "wbcache_" and the schema's name, or, if a
- * channel's name cannot hold that, its beginning and a hash. malloc'd for the caller. */
+/* Return the NOTIFY channel for changes by other applications: "wbcache_" and the schema's name. If that is
+ * too long for a channel, the name is shortened and a hash of it is appended. malloc'd for the caller. */
 char *schema_channel(const char *schema);
 
-/* One statement that changes a schema of the version before @to_version to that one. malloc'd for the caller;
- * NULL if there is no such step. */
+/* Return one statement that migrates a schema from version @to_version - 1 to @to_version. malloc'd for the
+ * caller; NULL if there is no such step. */
 char *schema_step_sql(int to_version, const char *schema);
 
 /* SQL for psql that migrates a schema from @from_version to this version in one transaction, or changes
- * nothing. malloc'd for the caller; NULL if @from_version is not an older version. */
+ * nothing. malloc'd for the caller; NULL unless SCHEMA_VERSION_BASE <= @from_version < SCHEMA_VERSION. */
 char *schema_migration_sql(int from_version, const char *schema);
 
 /* The quoted name of the schema, or of its table @table unless that is NULL. malloc'd for the caller. */

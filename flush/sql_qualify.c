@@ -11,17 +11,17 @@
 #define WORD_CHARACTERS     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_$" DIGITS
 #define OPERATOR_CHARACTERS "+-*/<>=~!@#%^&|`?"
 
-/* These look like functions or types, but belong to the grammar. */
+/* Words that look like functions or types, but belong to SQL's grammar and so cannot be qualified. */
 #define GRAMMAR                                                                                              \
     "coalesce extract greatest least nullif bigint bit boolean char character decimal double float int "     \
     "integer interval numeric real second smallint time timestamp varying"
 
 struct token {
-    const char *text; /* the rest of the statement follows it */
+    const char *text; /* points into the statement, so text[len] is the next character */
     size_t len;
 };
 
-/* @words are separated by spaces. */
+/* Whether @t equals one of @words, which are separated by spaces. */
 static bool token_is(struct token t, const char *words)
 {
     while (*words != '\0') {
@@ -34,7 +34,8 @@ static bool token_is(struct token t, const char *words)
     return false;
 }
 
-/* The length of a string or name with its quotes, within which a quote is doubled. */
+/* Return the length of the quoted string or name at @text, including its quotes. A doubled quote does not end
+ * it. */
 static size_t quoted_len(const char *text, bool backslash_escapes)
 {
     size_t len = 1;
@@ -76,6 +77,8 @@ static bool token_is_name(struct token t)
     return t.text[0] == '"' || t.text[0] == '_' || (t.text[0] >= 'a' && t.text[0] <= 'z');
 }
 
+/* Whether @t is the name of a function, type or collation that has no schema. @last is the token before
+ * @t. */
 static bool is_bare_name(struct token t, struct token last)
 {
     char next = t.text[t.len];
@@ -83,6 +86,7 @@ static bool is_bare_name(struct token t, struct token last)
            (next == '(' || token_is(last, ":: COLLATE")) && !token_is(t, GRAMMAR);
 }
 
+/* Whether @t is an operator that has no schema. "SET a = 1", "SELECT *" and "-1" only look like operators. */
 static bool is_bare_operator(struct token t, struct token last, struct token before_last)
 {
     if (strchr(OPERATOR_CHARACTERS, t.text[0]) == NULL || token_is(last, ".") || token_is(t, "=>")) {
@@ -120,5 +124,5 @@ char *sql_qualify(const char *sql)
     }
     buf_append_u8(&out, '\0');
     CHECK(!out.failed);
-    return (char *)out.data; /* the buf is forgotten: its memory is the caller's now */
+    return (char *)out.data; /* the caller takes over the memory of the buf */
 }

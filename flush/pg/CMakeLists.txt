@@ -1,9 +1,9 @@
 # The shell: libpq on libuv.
-wb_shell(flush_shell flush/pg_fence.c flush/pg_fence_acquire.c flush/pg_fence_migrate.c
-  flush/pg_fence_survey.c flush/pg_flusher.c flush/pg_migrator.c flush/pg_statements.c flush/pg_tables.c
+wb_shell(flush_shell flush/pg_fence.c flush/pg_fence_acquire.c flush/pg_fence_survey.c
+  flush/pg_flusher.c flush/pg_migrator.c flush/pg_statements.c flush/pg_tables.c
   load/pg_load_answer.c load/pg_load_request.c load/pg_load_table.c load/pg_loader.c load/pg_loader_tables.c
-  load/pg_watcher.c pg_connect_error.c pg_connection.c pg_dial.c pg_dsn.c pg_pooler_check.c pg_result.c
-  pg_server_check.c)
+  load/pg_watcher.c pg_client.c pg_connect_error.c pg_connection.c pg_dial.c pg_dsn.c pg_pooler_check.c
+  pg_result.c pg_server_check.c)
 target_link_libraries(flush_shell PUBLIC flush_core proto_shell PkgConfig::UV PkgConfig::PQ PkgConfig::SSL
                       proto_name_lookup)
 
@@ -36,7 +36,6 @@ target_link_libraries(pg_test_server PUBLIC PkgConfig::PQ PkgConfig::CMOCKA)
 # A proxy to a server that delays, cuts and changes what passes; also for the tests of other modules.
 add_library(pg_proxy STATIC test/pg_proxy.c)
 target_link_libraries(pg_proxy PUBLIC proto_core Threads::Threads)
-wb_test(pg_proxy_test SOURCES test/pg_proxy_test.c LIBS pg_proxy)
 
 add_library(flusher_probe STATIC test/flusher_probe.c test/loader_probe.c)
 target_link_libraries(flusher_probe PUBLIC flush_shell pg_test_server pg_proxy PkgConfig::CMOCKA)

@@ -40,7 +40,7 @@ static inline void pg_array_bytes(struct buf *b, struct bytes element)
     }
 }
 
-/* Begin an element that is appended in pieces. Returns its position, for pg_array_end_element. */
+/* Begin an element that is appended in pieces. Returns the element's position, for pg_array_end_element. */
 static inline size_t pg_array_begin_element(struct buf *b)
 {
     size_t at = b->len;

@@ -58,7 +58,8 @@ static bool begins_attempt(const char *line, size_t len)
     return len >= strlen(ATTEMPT_PREFIX) && memcmp(line, ATTEMPT_PREFIX, strlen(ATTEMPT_PREFIX)) == 0;
 }
 
-/* Append the line without its SQLSTATE @code (which may be NULL). Leave out a source location. */
+/* Append @line without its SQLSTATE, to which @code points (NULL: the line has none). A line that only gives
+ * a source location is left out. */
 static void append_message_line(struct buf *out, const char *line, size_t len, const char *code)
 {
     if (code != NULL) {
@@ -87,12 +88,15 @@ void pg_connect_error(const char *text, bool password_missing, struct flush_erro
             sqlstate[SQLSTATE_LEN] = '\0';
         }
         append_message_line(&message, line, len, code);
-        line += len + (line[len] == '\n');
+        line += len;
+        if (*line == '\n') {
+            line++;
+        }
     }
     buf_append_u8(&message, '\0');
     enum flush_error_class class = flush_error_classify(sqlstate);
     if (password_missing || class == FLUSH_ERROR_ROW) {
-        class = FLUSH_ERROR_HALT; /* the DSN is wrong, for example it has an invalid value of a setting */
+        class = FLUSH_ERROR_HALT; /* the DSN is wrong: for example, it gives a setting an invalid value */
     }
     flush_error_set(error, class, sqlstate, "%s",
         message.failed || message.len < 2 ? "the connection is gone" : (const char *)message.data);

@@ -1,5 +1,5 @@
-/* Find the SQLSTATE of an error while connecting. libpq does not provide it, but with PQERRORS_VERBOSE it
- * is in the text of the message. Pure. */
+/* Find the SQLSTATE of an error that occurs while connecting. libpq has no call for this, but with
+ * PQERRORS_VERBOSE the code is in the text of the message. Pure. */
 #ifndef WB_FLUSH_PG_CONNECT_ERROR_H
 #define WB_FLUSH_PG_CONNECT_ERROR_H
 

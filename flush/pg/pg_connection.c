@@ -1,3 +1,6 @@
+/* libpq in pipeline mode returns results in the order of sending, without saying which statement they answer.
+ * So the connection keeps a queue of the answers that it expects. The queue tells the owner's results from
+ * those of the connection's own checks, and exposes an answer out of turn. */
 #include "flush/pg/pg_connection.h"
 
 #include <inttypes.h>
@@ -25,7 +28,7 @@ enum connection_state {
     CONNECTION_CLOSED  /* by the owner; some handles may still be open */
 };
 
-/* An answer that the server owes us. */
+/* An answer that the server still has to send. A question is a statement of pg_connection_ask. */
 enum { EXPECT_RESULT, EXPECT_SYNC, EXPECT_QUESTION_RESULT, EXPECT_QUESTION_SYNC };
 
 /* A call of pg_connection_ask. */
@@ -50,15 +53,18 @@ struct pg_connection {
     struct pg_server_check *server_check;
     struct list questions; /* oldest first */
     PGconn *conn;
-    uv_poll_t *poll; /* NULL if the socket is not polled; on the heap: one for each descriptor */
-    /* The deadline for the next answer; or started with 0, to call the owner or
+    /* NULL if the socket is not polled; on the heap, as each descriptor needs a new handle. */
+    uv_poll_t *poll;
+    /* The deadline for the next answer. Also started with a delay of 0, to fire `lost` or to call
      * connection_process() from the loop. */
     uv_timer_t timer;
     bool process_due;         /* the timer calls connection_process() */
-    unsigned handles;         /* not closed yet */
+    unsigned handles;         /* libuv handles that have not finished closing */
     struct buf expected;      /* a byte for each statement and sync without an answer, oldest first */
-    bool optional;            /* while setting up: the next results may be errors */
-    struct flush_error error; /* if failed */
+    bool optional;            /* during connection setup: an error in the current pipeline is tolerated */
+    struct flush_error error; /* valid in state CONNECTION_FAILED */
+    void (*close_cb)(void *data);
+    void *close_data;
 };
 
 static void connection_on_timer(uv_timer_t *timer);
@@ -66,7 +72,7 @@ static void connection_on_socket(uv_poll_t *poll, int status, int events);
 
 /* ---- the configuration ---- */
 
-static struct pg_connection_config config_copy_texts(const struct pg_connection_config *from)
+struct pg_connection_config pg_connection_config_copy(const struct pg_connection_config *from)
 {
     struct pg_connection_config copy = *from;
     copy.dsn = xstrdup(from->dsn);
@@ -76,25 +82,12 @@ static struct pg_connection_config config_copy_texts(const struct pg_connection_
     return copy;
 }
 
-static void config_free_texts(struct pg_connection_config *copy)
+void pg_connection_config_free(struct pg_connection_config *copy)
 {
-    free((void *)(uintptr_t)copy->dsn); /* const only for configurations that borrow it */
+    free((void *)(uintptr_t)copy->dsn); /* the field is const for configurations that only borrow the text */
     free((void *)(uintptr_t)copy->application_name);
     free((void *)(uintptr_t)copy->setup_sql);
     free((void *)(uintptr_t)copy->checks.schema);
-}
-
-struct pg_connection_config pg_connection_config_copy(const struct pg_connection_config *from)
-{
-    struct pg_connection_config copy = config_copy_texts(from);
-    copy.memory = xcalloc(1, sizeof *copy.memory);
-    return copy;
-}
-
-void pg_connection_config_free(struct pg_connection_config *copy)
-{
-    config_free_texts(copy);
-    free(copy->memory);
 }
 
 /* ---- handles ---- */
@@ -110,16 +103,16 @@ static void connection_on_handle_closed(struct pg_connection *c)
 {
     c->handles--;
     if (c->handles == 0 && c->state == CONNECTION_CLOSED) {
-        const struct pg_connection_events *events = c->events;
-        void *data = c->data;
+        void (*cb)(void *data) = c->close_cb;
+        void *data = c->close_data;
         list_for_each (it, next, &c->questions) {
             question_free(list_entry(it, struct question, link));
         }
-        config_free_texts(&c->config);
+        pg_connection_config_free(&c->config);
         buf_deinit(&c->expected);
         free(c);
-        if (events->closed != NULL) {
-            events->closed(data);
+        if (cb != NULL) {
+            cb(data);
         }
     }
 }
@@ -178,16 +171,23 @@ static void connection_fail_by_libpq(struct pg_connection *c, const char *what)
 
 void pg_connection_close(struct pg_connection *c)
 {
-    if (c == NULL) {
-        return;
+    if (c != NULL) {
+        pg_connection_close_then(c, NULL, NULL);
     }
+}
+
+void pg_connection_close_then(struct pg_connection *c, void (*cb)(void *data), void *data)
+{
     CHECK(c->state != CONNECTION_CLOSED);
     c->state = CONNECTION_CLOSED;
+    c->close_cb = cb;
+    c->close_data = data;
     connection_stop_polling(c); /* before libpq closes the descriptor */
     PQfinish(c->conn);
     c->conn = NULL;
     uv_close((uv_handle_t *)&c->timer, connection_on_timer_closed);
-    /* Their handles close in the same turn of the loop as the timer. */
+    /* The handles of these three close in the same turn of the loop as the timer, so they need not be
+     * counted. */
     pg_dial_cancel(c->dial);
     pg_pooler_check_close(c->pooler_check);
     pg_server_check_close(c->server_check);
@@ -221,16 +221,16 @@ static bool session_is_open(const struct pg_connection *c)
     return c->state == CONNECTION_SETTING_UP || c->state == CONNECTION_READY;
 }
 
-/* libpq may read only 8 KiB of a TLS record of 16. The rest waits in OpenSSL, and no socket event announces
- * it. PostgreSQL sends no such records, but proxies do. */
+/* Whether OpenSSL holds input that libpq has not fetched. libpq may read only 8 KiB of a TLS record of 16
+ * KiB, and no socket event announces the rest. PostgreSQL sends no such records, but proxies do. */
 static bool connection_has_decrypted_input(const struct pg_connection *c)
 {
     const SSL *ssl = PQsslStruct(c->conn, "OpenSSL");
     return ssl != NULL && SSL_pending(ssl) > 0;
 }
 
-/* Write what libpq has buffered, and poll for what remains. A failed write does not fail the connection:
- * the server's last messages must still be read, and reading will find the end. */
+/* Write what libpq has buffered, and poll for writability if some of it remains. A failed write does not fail
+ * the connection: the server's last messages must still be read, and reading will detect the end. */
 static void connection_flush(struct pg_connection *c)
 {
     bool more = PQflush(c->conn) == 1;
@@ -268,17 +268,18 @@ void pg_connection_set_up(struct pg_connection *c)
     if (c->config.checks.group_count > 0) {
         c->server_check = pg_server_check_start(c, &c->config);
     }
-    /* Without this setting, a backend whose client has gone keeps its locks until its statement ends. It
-     * exists since PostgreSQL 14 and not on every platform, so it may fail: hence a pipeline of its own. */
+    /* Without client_connection_check_interval, a backend whose client has gone keeps its locks until its
+     * statement ends. The setting needs PostgreSQL 14 and is not supported on every platform. It gets a
+     * pipeline of its own, so that its failure does not abort the other settings. */
     c->optional = true;
     pg_connection_query(c,
         "SELECT CASE WHEN pg_catalog.current_setting('client_connection_check_interval', true) IS NOT NULL"
         " THEN pg_catalog.set_config('client_connection_check_interval', '" CLIENT_CHECK_MS "ms', false) END",
         NULL);
     pg_connection_sync(c);
-    /* These are not options of the startup message, as poolers refuse unknown ones, and they must override
-     * those of the DSN and the role. A flushed write must survive a crash of the server, so
-     * synchronous_commit may not be off; its stronger levels stay. */
+    /* These settings are not sent as options of the startup message: poolers refuse unknown options, and the
+     * settings must override those of the DSN and the role. A flushed write must survive a crash of the
+     * server, so synchronous_commit = off is changed to on; any other value is kept. */
     char sql[640];
     snprintf(sql, sizeof sql,
         "SELECT pg_catalog.set_config('lock_timeout', '%ums', false),"
@@ -332,7 +333,7 @@ struct pg_connection *pg_connection_open(
     const struct pg_connection_config *config, const struct pg_connection_events *events, void *data)
 {
     struct pg_connection *c = xcalloc(1, sizeof *c);
-    c->config = config_copy_texts(config);
+    c->config = pg_connection_config_copy(config);
     c->events = events;
     c->data = data;
     c->config.limits = (struct pg_limits){
@@ -375,9 +376,9 @@ static void connection_on_setting_result(struct pg_connection *c, PGresult *resu
     PQclear(result);
 }
 
-/* Fail because of a statement's result where a sync's is due, or the reverse: otherwise a statement would
- * get the answer of another. The server's last error before it closes the session can arrive so, between
- * the results of a COMMIT and its sync. */
+/* Fail the connection because a statement's result arrived where a sync was expected, or the reverse. Going
+ * on would give a statement the answer to another. This happens, for example, if the server sends a last
+ * error between the result of a COMMIT and its sync, and closes the session. */
 static void connection_fail_unexpected_result(struct pg_connection *c, PGresult *result)
 {
     struct flush_error error;
@@ -396,7 +397,7 @@ static void connection_on_question_result(struct pg_connection *c, PGresult *res
 {
     struct question *q = list_entry(c->questions.next, struct question, link);
     if (q->result != NULL) {
-        PQclear(result); /* the sync's */
+        PQclear(result); /* this is the result of the sync */
         q->cb(q->data, q->result);
         question_free(q);
         return;
@@ -406,7 +407,8 @@ static void connection_on_question_result(struct pg_connection *c, PGresult *res
         struct flush_error error;
         pg_result_error(result, "the session", &error);
         if (error.class == FLUSH_ERROR_OUTAGE) {
-            pg_connection_fail(c, &error); /* with the server's words: the sync may never be answered */
+            /* Fail now, with the server's message: the sync may never be answered. */
+            pg_connection_fail(c, &error);
         }
     }
 }
@@ -467,7 +469,8 @@ static void connection_process(struct pg_connection *c)
         readable = PQconsumeInput(c->conn) == 1;
     } while (readable && connection_has_decrypted_input(c));
     if (PQsocket(c->conn) < 0) {
-        connection_stop_polling(c); /* UNTESTED: before an event opens another descriptor with this number */
+        /* UNTESTED: stop before an event can reuse the closed descriptor's number. */
+        connection_stop_polling(c);
     }
     connection_read_results(c); /* even after a failure: the result of a COMMIT may have arrived before it */
     if (!session_is_open(c)) {
@@ -526,7 +529,8 @@ static void connection_on_timer(uv_timer_t *timer)
 
 /* ---- sending ---- */
 
-/* Expect the answer to what libpq has queued. If it could not, @ok is 0 and the connection fails. */
+/* Add @answer to the queue of expected answers. @ok is the result of libpq's call to send; if it is 0, the
+ * connection fails instead. */
 static void connection_expect(struct pg_connection *c, uint8_t answer, int ok)
 {
     if (!ok) {

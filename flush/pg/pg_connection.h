@@ -4,7 +4,7 @@
  *     connecting (pg_dial.h) -> checking for a pooler -> setting up the session -> ready -> closed
  *
  * Any error ends in one `lost` event. The connection does not reconnect: its owner closes it and opens
- * another. */
+ * another (see pg_client.h). */
 #ifndef WB_FLUSH_PG_CONNECTION_H
 #define WB_FLUSH_PG_CONNECTION_H
 
@@ -20,7 +20,8 @@ struct pg_connection;
 
 /* Time limits of a session, in milliseconds. 0 means the default. */
 struct pg_limits {
-    /* For each address of the DSN, and then for each answer until ready. Default 5,000. */
+    /* How long to wait for each address of the DSN, and then for each answer during connection setup. Default
+     * 5,000. */
     unsigned connect_timeout_ms;
     /* The server cancels a statement that waits this long for a lock (TRANSIENT). Default 5,000. */
     unsigned lock_timeout_ms;
@@ -28,66 +29,65 @@ struct pg_limits {
     unsigned statement_timeout_ms;
     /* The server ends a session that is idle this long inside a transaction. Default 15,000. */
     unsigned idle_in_transaction_ms;
-    /* The connection is lost if an answer is due and nothing arrives for this long. This detects a frozen
-     * server. Keep it above the limits before. Default 45,000. */
+    /* The connection is lost if an answer is due and nothing arrives for this long, as with a frozen server.
+     * Keep this limit above the three server limits. Default 45,000. */
     unsigned answer_timeout_ms;
     /* The connection is lost if the network acknowledges nothing for this long. Default 10,000. */
     unsigned tcp_user_timeout_ms;
     /* The longest time between two checks of a pooler or the server. Default 5,000. */
     unsigned check_interval_ms;
-    /* The flushes of all nodes use no more connections; further groups take turns. Default: no limit. */
+    /* The most connections that the flushes of all nodes use together; further groups take turns. Default: no
+     * limit. */
     unsigned flush_connections;
 };
 
-/* For connections that do not flush. */
+/* Periodic checks of the server (pg_server_check.c), for connections that do not flush. */
 struct pg_checks {
-    /* The connection gives way (`lost`) if the server is full while one of so many groups has no connection
-     * for its flush. 0: no checks. */
+    /* The number of groups in the cluster. If the server is full while a group has no connection for its
+     * flush, this connection reports `lost` to free a place. 0: no checks at all. */
     uint32_t group_count;
-    /* Log an old snapshot that bloats the fence rows of this schema. NULL: don't. */
+    /* Warn if an old snapshot keeps dead versions of the fence rows in this schema from being vacuumed. NULL:
+     * no such check. */
     const char *schema;
 };
 
 struct pg_connection_config {
     uv_loop_t *loop;
-    const char *dsn; /* libpq's connection string or URI; borrowed until pg_connection_open returns */
-    const char *application_name; /* likewise */
-    const char *setup_sql;        /* a statement to run once before `ready`, or NULL; likewise */
+    const char *dsn;              /* libpq's connection string or URI; pg_connection_open copies it */
+    const char *application_name; /* copied */
+    const char *setup_sql;        /* a statement to run once before `ready`, or NULL; copied */
     struct pg_limits limits;
     const struct logger *logger; /* may be NULL; borrowed */
     struct pg_checks checks;
     struct pg_dial_memory *memory; /* may be NULL; borrowed until the connection is closed */
-    bool bare;                     /* ready after the login: to any server, without checks or settings */
+    bool bare; /* ready right after the login: accepts a standby, and skips checks and settings */
 };
 
-/* No event fires inside a call. After pg_connection_close(), which every event may call, only `closed`
- * fires. */
+/* No event fires inside a call, or after pg_connection_close(). Every event may close the connection. */
 struct pg_connection_events {
     /* Statements may be sent. */
     void (*ready)(void *data);
     /* The result of the oldest unanswered statement, which may be an error. The callee must PQclear() it.
-     * After an error, all results up to the next sync are PGRES_PIPELINE_ABORTED. There is exactly one
-     * result for each statement and one `synced` for each sync, in the order of sending; any other answer
-     * loses the connection. */
+     * After an error, all results up to the next sync are PGRES_PIPELINE_ABORTED. There is exactly one result
+     * for each statement and one `synced` for each sync, in the order of sending. If the server answers in
+     * any other way, the connection is lost. */
     void (*result)(void *data, PGresult *result);
     /* The server has processed the oldest unanswered sync, and so has committed what was not in a
      * transaction block. May be NULL. */
     void (*synced)(void *data);
     /* A notification on a channel that this session listens to. Both texts are borrowed. May be NULL. */
     void (*notified)(void *data, const char *channel, const char *payload);
-    /* The connection could not be made, or broke: close it. Fires at most once. An error while connecting
-     * has the server's SQLSTATE and its class: a wrong password or database is HALT. */
+    /* The connection could not be made, or broke; the owner must close it. Fires at most once. An error while
+     * connecting has the server's SQLSTATE and its class: a wrong password or database is HALT. */
     void (*lost)(void *data, const struct flush_error *error);
-    /* After pg_connection_close(): all handles are closed, and @data is not used any more. May be NULL. */
-    void (*closed)(void *data);
 };
 
-/* Copy @from and its texts, and add a memory, for an owner that opens one connection after another. */
+/* Copy @from together with its texts. */
 struct pg_connection_config pg_connection_config_copy(const struct pg_connection_config *from);
 /* Free what a copy owns. */
 void pg_connection_config_free(struct pg_connection_config *copy);
-/* Return the delay before the next attempt to connect: *@backoff_ms, of which half is random. Then double
- * *@backoff_ms, up to @max_ms. */
+/* Return the delay before the next attempt to connect: a random time between half of *@backoff_ms and all of
+ * it. Then double *@backoff_ms, up to @max_ms. */
 unsigned pg_connection_next_delay_ms(unsigned *backoff_ms, unsigned max_ms);
 
 /* Start to connect. Heap object; never NULL. Even an immediate error is reported later, by `lost`. */
@@ -96,6 +96,8 @@ struct pg_connection *pg_connection_open(
 
 /* Close the connection. @c must not be used afterwards; NULL is allowed. */
 void pg_connection_close(struct pg_connection *c);
+/* Close the connection, which is not NULL. The loop calls @cb once all its handles are closed. */
+void pg_connection_close_then(struct pg_connection *c, void (*cb)(void *data), void *data);
 
 /* Queue a statement; @params may be NULL. Allowed only once ready. Results come in binary format.
  * pg_connection_sync() sends what is queued, and must follow before the loop goes on. After an error that

@@ -12,7 +12,8 @@
 
 enum { MEMORY_MS = 60000 };
 
-/* One pass through a list, from any of its items. */
+/* One pass through a list of @n items, which starts at item @first and wraps around. @begun items were tried
+ * or are being tried. */
 struct round {
     size_t n, first, begun;
 };
@@ -21,7 +22,7 @@ struct pg_dial {
     const struct pg_connection_config *config;
     void (*cb)(void *data, const struct pg_dial_result *result);
     void *data;
-    struct pg_dial_memory memory; /* zero if there is none, or it is too old */
+    struct pg_dial_memory memory; /* a copy of config->memory; zero if there is none, or if it has expired */
     struct pg_dsn_host *hosts;
     char (*addresses)[PG_DIAL_ADDRESS_BYTES]; /* of the current host; one empty text for a unix socket */
     struct round host, address;
@@ -30,7 +31,7 @@ struct pg_dial {
     PGconn *conn;
     uv_poll_t *poll;
     uv_timer_t timer;         /* the attempt's deadline; or started with 0, for the next step */
-    bool waited;              /* in vain, for a server or a name */
+    bool waited;              /* an attempt has timed out, or a name could not be resolved */
     struct flush_error error; /* of all attempts so far */
 };
 
@@ -126,13 +127,18 @@ void pg_dial_avoid_last(const struct pg_connection_config *config)
 
 /* ---- one address ---- */
 
-/* What a server says tells more than that another cannot be reached. */
+/* Rank the errors of several attempts: an error that halts ranks highest, then any other answer of a server,
+ * then a server that could not be reached. */
 static int error_weight(const struct flush_error *error)
 {
-    return error->class == FLUSH_ERROR_HALT ? 2 : error->sqlstate[0] != '\0';
+    if (error->class == FLUSH_ERROR_HALT) {
+        return 2;
+    }
+    return error->sqlstate[0] != '\0' ? 1 : 0;
 }
 
-/* The error that decides the class comes first in the message, whose end may be cut off. */
+/* Record the failed attempt, and go on to the next address. The highest-ranking error gives the class, and
+ * comes first in the joined message, because the end of the message may be cut off. */
 static void dial_fail_attempt(struct pg_dial *d, const struct flush_error *error)
 {
     struct flush_error before = d->error;
@@ -181,12 +187,12 @@ static void dial_poll(struct pg_dial *d, int events)
     uv_poll_start(poll, events, dial_on_socket);
 }
 
-/* Each step needs a new handle: libpq may have closed its socket and opened another (because encryption was
- * refused) with the same descriptor number, which epoll would not notice. */
+/* Each step of connecting needs a new poll handle. If encryption was refused, libpq closes its socket and
+ * opens another, perhaps with the same descriptor number, which epoll would not notice. */
 static void dial_on_socket(uv_poll_t *poll, int status, int events)
 {
     struct pg_dial *d = poll->data;
-    (void)status; /* libpq finds the error, too */
+    (void)status; /* PQconnectPoll detects a socket error itself */
     (void)events;
     dial_stop_polling(d);
     switch (PQconnectPoll(d->conn)) {
@@ -211,7 +217,8 @@ static void log_notice(void *logger, const PGresult *notice)
     log_debug(logger, "database-notice", "message=\"%s\"", PQresultErrorMessage(notice));
 }
 
-/* The DSN ("dbname") overrides the parameters before it, and those after it override the DSN. */
+/* The order matters: the DSN (passed as "dbname") overrides the parameters before it, and is overridden by
+ * the parameters after it. */
 static PGconn *start_libpq(const struct pg_connection_config *config, const char *dsn)
 {
     char user_timeout[16];
@@ -235,9 +242,9 @@ static void dial_try_address(struct pg_dial *d)
     }
     PQsetErrorVerbosity(d->conn, PQERRORS_VERBOSE); /* see pg_connect_error.h */
     PQsetNoticeReceiver(d->conn, log_notice, (void *)(uintptr_t)d->config->logger);
-    uv_update_time(d->config->loop); /* libpq has read files */
+    uv_update_time(d->config->loop); /* libpq may have blocked while it read files */
     uv_timer_start(&d->timer, dial_on_deadline, d->config->limits.connect_timeout_ms, 0);
-    dial_poll(d, UV_WRITABLE); /* as libpq's manual says, before the first PQconnectPoll */
+    dial_poll(d, UV_WRITABLE); /* libpq's manual requires this wait before the first PQconnectPoll */
 }
 
 /* ---- one host after another ---- */
@@ -245,7 +252,7 @@ static void dial_try_address(struct pg_dial *d)
 static void dial_add_address(struct pg_dial *d, const char *address)
 {
     if (strcmp(address, d->memory.address) == 0) {
-        d->address.first = d->address.n + d->memory.avoid;
+        d->address.first = d->memory.avoid ? d->address.n + 1 : d->address.n;
     }
     d->addresses = xrealloc(d->addresses, (d->address.n + 1) * sizeof *d->addresses);
     snprintf(d->addresses[d->address.n++], sizeof *d->addresses, "%s", address);
@@ -303,7 +310,7 @@ struct pg_dial *pg_dial_start(const struct pg_connection_config *config,
     }
     if (pg_dsn_check(config->dsn, d->error.message, sizeof d->error.message)) {
         d->hosts = pg_dsn_hosts(config->dsn, &d->host.n);
-        d->host.first = d->memory.host + d->memory.avoid;
+        d->host.first = d->memory.avoid ? d->memory.host + 1 : d->memory.host;
     } else {
         d->error.class = FLUSH_ERROR_HALT;
     }

@@ -1,5 +1,5 @@
-/* libpq's messages quote what it could not understand, and in a DSN with a mistake that may be the password.
- * So libpq judges, but the words are ours. */
+/* libpq's messages quote the text that it could not parse, and in a DSN with a mistake that text may be the
+ * password. So libpq decides whether a DSN is valid, but this file writes the messages. */
 #include "flush/pg/pg_dsn.h"
 
 #include <libpq-fe.h>
@@ -37,16 +37,20 @@ static const char *value_of(const PQconninfoOption *options, const char *keyword
 
 /* ---- syntax ---- */
 
-/* Whether an @ is in the URI's host, port or database. It is if the password has a bare @ or /. */
+/* Whether the URI's host, port or database contains an @. That happens if the password has an unescaped @ or
+ * /. */
 static bool uri_has_stray_at(const char *uri)
 {
     const char *rest = strstr(uri, "://") + 3;
     size_t user_len = strcspn(rest, "@/");
-    rest += rest[user_len] == '@' ? user_len + 1 : 0;
+    if (rest[user_len] == '@') {
+        rest += user_len + 1;
+    }
     return rest[strcspn(rest, "@?")] == '@';
 }
 
-/* Name an unknown keyword only if it cannot be the rest of a password with a blank or an & in it. */
+/* Write the message for a DSN that libpq cannot parse. An unknown keyword is quoted only if it cannot be part
+ * of a password, as "word" is in "password=my word=x". */
 static void explain_syntax(const char *dsn, const char *libpq_message, char *errmsg, size_t len)
 {
     char word[32];
@@ -87,7 +91,7 @@ static bool holds_password(const char *value)
 static bool check_syntax(const char *dsn, char *errmsg, size_t len)
 {
     if (strpbrk(dsn, "=:@") == NULL && strcasestr(dsn, "password ") == NULL) {
-        return true; /* the name of a database */
+        return true; /* the DSN is only the name of a database */
     }
     if (is_uri(dsn) && uri_has_stray_at(dsn)) {
         snprintf(errmsg, len, "the connection string has an @ in its host, port or database: %s", URI_HINT);
@@ -115,8 +119,9 @@ static bool check_syntax(const char *dsn, char *errmsg, size_t len)
 
 /* ---- values ---- */
 
-/* The options of @dsn with those of the environment and the service file. libpq gives them only for a
- * connection; an invalid value stops that connection before it begins. */
+/* Return the options of @dsn merged with those of the environment and the service file. libpq merges them
+ * only when it starts a connection; the invalid channel_binding stops that connection before anything is
+ * sent. */
 static PQconninfoOption *effective_options(const char *dsn)
 {
     const char *const names[] = {"dbname", "channel_binding", NULL};
@@ -198,25 +203,30 @@ static bool is_host(const char *text)
 
 static size_t list_length(const char *list)
 {
-    size_t n = list[0] != '\0';
+    size_t n = list[0] == '\0' ? 0 : 1;
     for (; *list != '\0'; list++) {
-        n += *list == ',';
+        if (*list == ',') {
+            n++;
+        }
     }
     return n;
 }
 
-/* A copy of item @i of a list with commas; empty if the list is shorter. */
+/* Return a copy of item @i of a comma-separated list; the copy is empty if the list is shorter. */
 static char *list_item(const char *list, size_t i)
 {
     for (; i > 0 && *list != '\0'; list++) {
-        i -= *list == ',';
+        if (*list == ',') {
+            i--;
+        }
     }
     char *item = xstrdup(list);
     item[strcspn(item, ",")] = '\0';
     return item;
 }
 
-/* What libpq looks at only when it reaches a host. */
+/* Values that libpq validates only when it tries their host. They are checked here so that a mistake shows at
+ * once. */
 static const struct {
     const char *keyword;
     bool (*valid)(const char *item);
@@ -258,7 +268,10 @@ static size_t count_hosts(const PQconninfoOption *options)
 {
     size_t addresses = list_length(value_of(options, "hostaddr"));
     size_t names = list_length(value_of(options, "host"));
-    return addresses > 0 ? addresses : names > 0 ? names : 1;
+    if (addresses > 0) {
+        return addresses;
+    }
+    return names > 0 ? names : 1;
 }
 
 static bool check_list_lengths(const PQconninfoOption *options, char *errmsg, size_t len)
@@ -339,14 +352,16 @@ static void append_option(struct buf *out, const char *keyword, const char *valu
     buf_append(out, "' ", 2);
 }
 
-/* A string, because only there an empty value overrides an earlier one and the environment. */
+/* The result is a connection string rather than an array of parameters, because only in a string does an
+ * empty value override an earlier value and the environment. */
 char *pg_dsn_for_address(const char *dsn, const struct pg_dsn_host *host, const char *address)
 {
     struct buf out;
     buf_init(&out);
     PQconninfoOption *options = PQconninfoParse(dsn, NULL);
     if (options == NULL) {
-        CHECK(strpbrk(dsn, "=:@") == NULL); /* else libpq is out of memory */
+        /* Only a bare database name fails to parse, unless libpq is out of memory. */
+        CHECK(strpbrk(dsn, "=:@") == NULL);
         append_option(&out, "dbname", dsn);
     }
     for (const PQconninfoOption *o = options; o != NULL && o->keyword != NULL; o++) {

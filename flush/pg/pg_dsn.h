@@ -11,21 +11,23 @@
  * @dsn in it, and needs at most 256 bytes. */
 bool pg_dsn_check(const char *dsn, char *errmsg, size_t len);
 
-/* The passfile that @dsn itself names, malloc'd for the caller; or NULL. */
+/* Return the passfile that @dsn itself names, malloc'd for the caller; NULL if it names none. */
 char *pg_dsn_passfile(const char *dsn);
 
-/* An empty text means libpq's default. */
+/* One host of a DSN. An empty text means libpq's default. */
 struct pg_dsn_host {
     char *name;
     char *address; /* numeric; empty for a unix socket; NULL if the name must be resolved */
     char *port;
 };
 
-/* The hosts of a checked @dsn, at least one. They are the caller's. */
+/* Return the hosts of @dsn, which has passed pg_dsn_check; there is at least one. Free them with
+ * pg_dsn_hosts_free. */
 struct pg_dsn_host *pg_dsn_hosts(const char *dsn, size_t *n);
 void pg_dsn_hosts_free(struct pg_dsn_host *hosts, size_t n);
 
-/* A checked @dsn with @host at @address in place of its hosts. malloc'd for the caller. */
+/* Return a copy of the checked @dsn whose only host is @host, at the numeric @address. malloc'd for the
+ * caller. */
 char *pg_dsn_for_address(const char *dsn, const struct pg_dsn_host *host, const char *address);
 
 #endif

@@ -21,7 +21,7 @@ enum {
 
 enum { PG_PARAMS_MAX = 260 }; /* a mapped table has one for each field */
 
-/* Begins with n = 0. Do not copy it: `values` points into `numbers`. */
+/* Initialize it with n = 0. Do not copy the struct: `values` points into `numbers`. */
 struct pg_params {
     int n;
     Oid types[PG_PARAMS_MAX];
@@ -84,7 +84,7 @@ static inline void pg_params_int8(struct pg_params *ps, uint64_t v)
     pg_params_number(ps, PG_OID_INT8, v, 8);
 }
 
-/* @time is a timestamptz, as of pg_time.h. */
+/* @time is a timestamptz in the format of pg_time.h. */
 static inline void pg_params_time(struct pg_params *ps, int64_t time)
 {
     pg_params_number(ps, PG_OID_TIMESTAMPTZ, (uint64_t)time, 8);

@@ -1,15 +1,15 @@
-/* Refuse a pooler that shares server sessions between its clients. There our settings would apply to other
- * applications and not to us, and LISTEN would hear nothing. No error tells of such a pooler, so we ask which
- * backend answers, which leaves nothing behind in its session.
+/* Refuse a pooler that shares server sessions between its clients. Behind such a pooler our settings would
+ * apply to other applications, and LISTEN would receive nothing. No error reveals the pooler, so we ask for
+ * the process ID of the backend, a query that leaves no trace in a session.
  *
- *   - If it is the backend that was announced at login, there is no pooler: a pooler makes that number up.
- *   - If it changes, sessions are shared. Asking twice finds a pooler that uses its sessions in turn.
- *   - A pooler that prefers the session used last, or has only one, gives us the same each time. But it also
- *     gives it to a second connection, the witness. We ask in turns, several times, as other clients may come
- *     between.
- *   - If the witness gets no session while ours is idle and answers, ours is not shared: the pool is full.
+ *   - If the ID equals the one announced at login, there is no pooler: a pooler announces an invented ID.
+ *   - If the ID changes between two queries, sessions are shared.
+ *   - A pooler that prefers the session used last, or has only one, gives us the same ID each time. But it
+ *     also gives that ID to a second connection, the witness. We query both connections in turn, several
+ *     times, because other clients may take the session in between.
+ *   - If the witness gets no session although ours is idle, the pool is full and our session is not shared.
  *
- * Behind a pooler the question is repeated regularly, because its mode can be changed while it runs. */
+ * Behind a pooler the query is repeated periodically, because a pooler's mode can change while it runs. */
 #include <stdlib.h>
 
 #include "flush/flush_error.h"
@@ -25,12 +25,12 @@ struct pg_pooler_check {
     struct pg_connection *conn;
     const struct pg_connection_config *config;
     char *dsn;
-    int32_t backend;  /* of the first answer */
-    unsigned answers; /* on conn, up to ANSWERS_NEEDED */
+    int32_t backend;  /* the process ID in the first answer */
+    unsigned answers; /* answers received on conn, counted up to ANSWERS_NEEDED */
     struct pg_connection *witness;
     bool witness_connected;
     bool witness_idle;
-    uv_timer_t timer; /* until the next question on conn */
+    uv_timer_t timer; /* runs until the next query on conn */
 };
 
 static void pooler_ask(uv_timer_t *timer);

@@ -35,7 +35,8 @@ void pg_result_trigger_error(const PGresult *result, const char *what, struct fl
     }
 }
 
-/* Has a function of the application raised it? Such a text can quote anything, whatever its code is. */
+/* Whether a RAISE in a PL/pgSQL function produced the error. Its message can quote any value, whatever its
+ * SQLSTATE is. */
 static bool error_is_raised(const PGresult *result)
 {
     return strcmp(error_field(result, PG_DIAG_SOURCE_FUNCTION), "exec_stmt_raise") == 0;
@@ -66,7 +67,8 @@ void pg_result_refusal(const PGresult *result, bool mapped, struct flush_error *
         return;
     }
     uint64_t hidden = bytes_hash(bytes_from_text(error->message), 0);
-    /* A value that a function cannot convert may be that of any column, unless it is a client's text. */
+    /* A data error (class 22) inside a function may quote the value of any column, so its message is
+     * withheld. The exception is map_from_utc_text, which sees only what a client has sent. */
     const char *context = error_field(result, PG_DIAG_CONTEXT);
     bool in_function = strstr(context, "SQL") != NULL && strstr(context, "map_from_utc_text(") == NULL;
     if (strncmp(sqlstate, "22", 2) == 0 && in_function && !error_is_raised(result)) {

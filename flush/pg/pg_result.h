@@ -10,18 +10,19 @@
 /* Set @error from @result, which is PGRES_FATAL_ERROR or otherwise unexpected. @what, if not NULL,
  * precedes the server's message. */
 void pg_result_error(const PGresult *result, const char *what, struct flush_error *error);
-/* The same for a statement that may run triggers: an unknown SQLSTATE is ROW, unless it ends the session. */
+/* Like pg_result_error, for a statement that may run triggers. A trigger can raise any code, so an unknown
+ * SQLSTATE gets the class ROW, unless the error ends the session. */
 void pg_result_trigger_error(const PGresult *result, const char *what, struct flush_error *error);
-/* The same for a statement that writes or commits clients' rows. The message is fit for log and status: it
- * quotes no value. */
+/* Like pg_result_trigger_error, for a statement that writes or commits clients' rows. The message quotes no
+ * value, so it is safe for the log and the status. */
 void pg_result_write_error(const PGresult *result, const char *what, struct flush_error *error);
-/* The same error for the quarantine: it can quote the refused values. If the row is of a @mapped table, what
- * could show other columns is left out. */
+/* Like pg_result_trigger_error, for a message that goes into the quarantine and so may quote the refused
+ * values. For a row of a @mapped table, details that could show unmapped columns are left out. */
 void pg_result_refusal(const PGresult *result, bool mapped, struct flush_error *error);
 
 /* Whether the statement succeeded. */
 bool pg_result_ok(const PGresult *result);
-/* Whether it succeeded with exactly this command tag. */
+/* Whether the statement succeeded with exactly this command tag. */
 bool pg_result_tag_is(const PGresult *result, const char *tag);
 
 /* Read a column's value. False if there is no such row or column, or the value is NULL or has another

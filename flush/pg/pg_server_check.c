@@ -1,8 +1,9 @@
-/* Look for two troubles of the server that no error on this connection would show (struct pg_checks).
+/* Look for two troubles of the server that cause no error on this connection (struct pg_checks): the server
+ * is too full for a group's flush, or an old snapshot bloats the fence rows.
  *
- * A flush that gets no connection cannot help itself: other nodes may hold all of them. So each connection
- * that matters less asks the server whether it is in the way. They ask at random times; when the first has
- * left, the server is not full any more, and the others stay. */
+ * A group that gets no connection cannot free one, as other nodes may hold them all. So each less important
+ * connection (loader, watcher) asks the server whether a flush is locked out, and disconnects if so. They ask
+ * at random times: once the first has left, the server is no longer full, and the others stay. */
 #include <stdlib.h>
 
 #include "flush/flush_error.h"
@@ -11,13 +12,13 @@
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
 
-enum { SNAPSHOT_LOG_MS = 10 * 60 * 1000 }; /* between two lines */
+enum { SNAPSHOT_LOG_MS = 10 * 60 * 1000 }; /* the shortest time between two warnings */
 
 struct pg_server_check {
     struct pg_connection *conn;
     const struct pg_connection_config *config;
-    unsigned pending; /* statements */
-    bool forbidden;   /* to ask again would only fill the server's log */
+    unsigned pending; /* statements that are not answered yet */
+    bool forbidden;   /* the role may not run a check; repeating it would only fill the server's log */
     uint64_t snapshot_due_ms;
     uv_timer_t timer;
 };
@@ -31,7 +32,9 @@ static void server_check_answered(struct pg_server_check *k, const PGresult *res
         pg_result_error(result, NULL, &error);
         log_warn(k->config->logger, "database-check-failed", "sqlstate=%s message=\"%s\"", error.sqlstate,
             error.message);
-        k->forbidden = k->forbidden || error.class == FLUSH_ERROR_HALT;
+        if (error.class == FLUSH_ERROR_HALT) {
+            k->forbidden = true;
+        }
     }
     if (--k->pending == 0 && !k->forbidden) {
         unsigned interval_ms = k->config->limits.check_interval_ms;
@@ -73,7 +76,7 @@ static void server_check_on_snapshot(void *data, const PGresult *result)
 static void server_check_send(struct pg_server_check *k, enum schema_sql which,
     const struct pg_params *params, void (*cb)(void *data, const PGresult *result))
 {
-    char *sql = schema_sql(which, SCHEMA_DEFAULT_NAME); /* these name no schema */
+    char *sql = schema_sql(which, SCHEMA_DEFAULT_NAME); /* these statements mention no schema */
     k->pending++;
     pg_connection_ask(k->conn, sql, params, cb, k);
     free(sql);

@@ -21,14 +21,14 @@ static inline int64_t pg_time_from_unix_ms(uint64_t ms)
     return ((int64_t)ms - (int64_t)PG_TIME_EPOCH_MS) * 1000;
 }
 
-/* Convert back. 'infinity' becomes 0, which means never. A time before 1970 becomes 1, the earliest that
- * is not 0. */
+/* Convert a timestamptz to milliseconds since 1970. 'infinity' becomes 0, which means never. A time before
+ * 1970 becomes 1, the earliest value that does not mean never. */
 static inline uint64_t pg_time_to_unix_ms(int64_t time)
 {
     if (time == PG_TIME_INFINITY) {
         return 0;
     }
-    /* Round towards the past: a time that others have written may have microseconds. */
+    /* Round towards the past: a time that another application has written may have microseconds. */
     int64_t ms = time / 1000 - (time % 1000 < 0 ? 1 : 0);
     if (ms <= -(int64_t)PG_TIME_EPOCH_MS) {
         return 1;

@@ -1,7 +1,6 @@
 # Write the SQL files as C initializers, which flush/schema.c includes:
 #   schema_statements.inc   [SCHEMA_X] = "text", for each statement that follows a comment line "-- SCHEMA_X"
-#   schema_migrations.inc   [VERSION] = "text", for each migrations/from_version_VERSION.sql
-#   schema_steps.inc        the same for each steps/to_version_VERSION.sql
+#   schema_steps.inc        [VERSION] = "text", for each steps/to_version_VERSION.sql
 # CMake does it when it configures, and configures again when an SQL file has changed.
 set(SQL ${CMAKE_CURRENT_LIST_DIR})
 file(GLOB_RECURSE files CONFIGURE_DEPENDS ${SQL}/*.sql)
@@ -41,18 +40,12 @@ string(REGEX REPLACE "    \"#(SCHEMA_[A-Z_]+)\\\\n\"" "[\\1] =" text "${text}")
 string(REGEX REPLACE ";\\\\n\"\n(\\[|$)" "\",\n\\1" text "${text}") # a statement's end
 file(CONFIGURE OUTPUT schema_statements.inc CONTENT "${text}" @ONLY)
 
-# Write the files of FOLDER whose names end in a version to schema_FOLDER.inc.
-function(embed_by_version FOLDER)
-  set(all "")
-  file(GLOB files RELATIVE ${SQL}/${FOLDER} ${SQL}/${FOLDER}/*_version_*.sql)
-  foreach(file ${files})
-    string(REGEX MATCH "[0-9]+" version ${file})
-    read_sql(text ${SQL}/${FOLDER} ${file})
-    c_strings(text "${text}")
-    string(APPEND all "[${version}] =\n${text},\n")
-  endforeach()
-  file(CONFIGURE OUTPUT schema_${FOLDER}.inc CONTENT "${all}" @ONLY)
-endfunction()
-
-embed_by_version(migrations)
-embed_by_version(steps)
+set(all "")
+file(GLOB files RELATIVE ${SQL}/steps ${SQL}/steps/to_version_*.sql)
+foreach(file ${files})
+  string(REGEX MATCH "[0-9]+" version ${file})
+  read_sql(text ${SQL}/steps ${file})
+  c_strings(text "${text}")
+  string(APPEND all "[${version}] =\n${text},\n")
+endforeach()
+file(CONFIGURE OUTPUT schema_steps.inc CONTENT "${all}" @ONLY)

@@ -9,11 +9,12 @@
 
 enum {
     OID_VARCHAR = 1043,
-    STORED_BYTES_MAX = 16 * LIMIT_VALUE_BYTES, /* no row that is larger has texts within the limit */
-    FIELD_LENGTHS_BYTES = 5,                   /* of a name and its text in a hash, at most */
+    /* A row whose stored size is larger cannot have texts within the limit. */
+    STORED_BYTES_MAX = 16 * LIMIT_VALUE_BYTES,
+    FIELD_LENGTHS_BYTES = 5, /* the most bytes that a hash needs for the lengths of a name and its value */
 };
 
-/* Matches UTF-8 (RFC 3629, section 4) in a database whose characters are bytes. */
+/* Matches valid UTF-8 (RFC 3629, section 4) in a SQL_ASCII database, where each character is one byte. */
 static const char utf8_pattern[] = "^(?:[\\x01-\\x7f]|(?:[\\xc2-\\xdf]|\\xe0[\\xa0-\\xbf]|\\xed[\\x80-\\x9f]|"
                                    "(?:[\\xe1-\\xec\\xee\\xef]|\\xf0[\\x90-\\xbf]|[\\xf1-\\xf3][\\x80-\\xbf]|"
                                    "\\xf4[\\x80-\\x8f])[\\x80-\\xbf])[\\x80-\\xbf])*$";
@@ -25,7 +26,8 @@ static const char *column_name(const struct map *map, uint32_t i)
 
 /* ---- Expressions on the row t ---- */
 
-/* Unlike a cast, COALESCE is refused if the column has got a type of another kind. @column may be NULL. */
+/* Append @column as a value of @type, or NULL if @column is NULL. COALESCE makes the statement fail if the
+ * column was altered to an unrelated type, which a plain cast might convert silently. */
 static void sql_add_typed(struct buf *sql, const char *column, const char *type)
 {
     if (column == NULL) {
@@ -68,7 +70,8 @@ static void sql_add_version_and_expiry(struct buf *sql, const struct map *map)
     buf_printf(sql, " AS expires");
 }
 
-/* With @null_rows, a row counts even if the column of its string is NULL. */
+/* Append the condition that row t exists for clients: it is not marked as deleted, and the column of a string
+ * mapping is not NULL. With @null_rows, leave out the second test. */
 static void sql_add_exists(struct buf *sql, const struct map *map, bool null_rows)
 {
     buf_printf(sql, "true");
@@ -80,6 +83,9 @@ static void sql_add_exists(struct buf *sql, const struct map *map, bool null_row
     }
 }
 
+/* Append the conditions for the text of key column @i, each followed by AND. The text must be valid UTF-8,
+ * and must not contain the literal that follows it in the key: with the pattern "{a}:{b}", a row whose column
+ * a is "x:y" has no key. */
 static void sql_add_text_is_key_part(struct buf *sql, const struct map *map, uint32_t i)
 {
     buf_printf(sql, "(pg_catalog.getdatabaseencoding() <> 'SQL_ASCII' OR ");
@@ -100,7 +106,8 @@ static void sql_add_text_is_key_part(struct buf *sql, const struct map *map, uin
     }
 }
 
-/* What map_join_key decides. IS TRUE keeps these conditions from the choice of an index. */
+/* Append the condition that row t has a key, by the rules of map_join_key. IS TRUE keeps the planner from
+ * choosing an index for these conditions. */
 static void sql_add_has_key(struct buf *sql, const struct map *map)
 {
     size_t literal_bytes = map->prefix.len;
@@ -126,8 +133,8 @@ static void sql_add_has_key(struct buf *sql, const struct map *map)
     buf_printf(sql, "%zu <= %d) IS TRUE", literal_bytes, LIMIT_KEY_BYTES);
 }
 
-/* Whether the value is within the limit. A large column that would have to be printed counts with its stored
- * size, as in SCHEMA_FIND_EXPIRED. */
+/* Append the condition that the row's value is within LIMIT_VALUE_BYTES. To save converting a large column to
+ * text, such a column counts with its stored size, as in SCHEMA_FIND_EXPIRED. */
 static void sql_add_value_fits(struct buf *sql, const struct map *map)
 {
     bool hash = !map->def->is_string;
@@ -150,8 +157,9 @@ static void sql_add_value_fits(struct buf *sql, const struct map *map)
 
 /* ---- Statements ---- */
 
-/* A query for the texts of t, without a row if they are too long. The stored size is asked first, so that a
- * load of many keys does not print large rows in vain. OFFSET 0 has each text printed only once. */
+/* Append a query for the texts of row t, which returns no row if they are longer than $4. The stored size is
+ * tested first, so that a load of many keys does not convert large rows to text in vain. OFFSET 0 makes the
+ * server convert each column only once. */
 static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
 {
     buf_printf(sql, "SELECT * FROM (SELECT true AS fits");
@@ -168,9 +176,11 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
     buf_printf(sql, " <= $4");
 }
 
-/* Find the row of the key k. LIMIT 1 leaves the planner only a look-up for each key. In a table that it
- * believes small, it would as soon read the whole of another index that contains a column of the key. ORDER
- * BY rules those out, as sorts are off; with a plain = instead of ANY, it would be dropped as needless. */
+/* Append the clauses that find the row for key k, written so that the planner must use the key's index. LIMIT
+ * 1 forces one look-up for each key. In a table that it believes small, the planner might still scan the
+ * whole of another index that contains a key column; ORDER BY rules that out, because sorting is turned off.
+ * The first column is compared with = ANY, since with a plain = the planner would drop the ORDER BY as
+ * needless. */
 static void sql_add_look_up(struct buf *sql, const struct map *map)
 {
     uint32_t first = 0;
@@ -186,7 +196,8 @@ static void sql_add_look_up(struct buf *sql, const struct map *map)
     buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first));
 }
 
-/* The test for deleted rows is outside the look-up, where no partial index seems to fit. */
+/* The test for deleted rows is outside the look-up, so that the planner is not tempted by a partial index on
+ * that condition. */
 char *table_read_load_sql(const struct map *map, const char *fence)
 {
     struct buf sql = {0};
@@ -214,7 +225,8 @@ char *table_read_load_sql(const struct map *map, const char *fence)
     return (char *)sql.data;
 }
 
-/* The key's columns, or their @parameters, in the order of the index. */
+/* Append the key's columns, or with @parameters the parameters that stand for them, in the order of the
+ * index. */
 static void sql_add_index_order(struct buf *sql, const struct map *map, bool parameters)
 {
     const char *comma = "";

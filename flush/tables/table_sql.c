@@ -4,8 +4,9 @@
 
 #include "proto/map_types.h"
 
-/* Milliseconds since 1970 are an expiry from 1973 to the last second of 9999. Smaller numbers may be seconds,
- * by which rows would be deleted too early, or marks such as 0 and -1. */
+/* A number of milliseconds since 1970 counts as an expiry only from 1973 to the last second of 9999. A
+ * smaller number may be a marker such as 0 or -1, or may be in seconds; read as milliseconds, it would have
+ * the row deleted too early. */
 #define EXPIRY_MS_MIN   "100000000000"
 #define EXPIRY_MS_NEVER "253402300799000"
 
@@ -32,7 +33,7 @@ void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *co
     case WBMAP__FIELD__KEY_TYPE__INET: /* a cast to text would add /32 */
         buf_printf(out, "abbrev(t.%s::inet)", column);
         break;
-    case WBMAP__FIELD__KEY_TYPE__CITEXT: /* as citext compares, whatever the column's collation is */
+    case WBMAP__FIELD__KEY_TYPE__CITEXT: /* citext ignores the column's collation, too */
         buf_printf(out, "lower(t.%s::text COLLATE \"default\")", column);
         break;
     default:
@@ -40,8 +41,9 @@ void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *co
     }
 }
 
-/* A domain over an enum has no operators. For a domain over citext, others could create operators in the
- * extension's schema that fit better than the extension's. */
+/* Enums and citexts are cast to their base type. A domain over an enum has no operators. For a domain over
+ * citext, other roles could create operators in the extension's schema that match better than the extension's
+ * own. */
 void table_sql_key_column(struct buf *out, const Wbmap__Field *key, const char *column)
 {
     buf_printf(out, "t.%s", column);
@@ -55,13 +57,14 @@ void table_sql_key_value(struct buf *out, const Wbmap__Field *key, const char *t
     if (key->key_type == WBMAP__FIELD__KEY_TYPE__BYTEA) {
         buf_printf(out, "decode(%s, 'hex')", text);
     } else if (key->key_type == WBMAP__FIELD__KEY_TYPE__TEXT) {
-        buf_printf(out, "%s", text); /* an array of varchar would prune no partitions */
+        buf_printf(out, "%s", text); /* no cast: an array of varchar would prevent partition pruning */
     } else {
         buf_printf(out, "%s::%s", text, key->sql_type);
     }
 }
 
-/* The operators of citext are in the schema of the type. Those of pg_catalog would compare it as a text. */
+/* The operators of citext are in the schema of that type. The operators of pg_catalog would compare a citext
+ * as text, with case. */
 void table_sql_key_operator(struct buf *out, const Wbmap__Field *key, const char *name)
 {
     const char *dot = key->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT ? strrchr(key->sql_type, '.') : NULL;
@@ -97,8 +100,8 @@ static bool expiry_is_local(const Wbmap__Map *def)
     return def->expires_type == MAP_TYPE_TIMESTAMP && def->time_zone != NULL;
 }
 
-/* Begin a conversion between timestamp and timestamptz. Of a local time that occurs twice, PostgreSQL takes
- * the later, so no row expires too early. */
+/* Begin a conversion between timestamp and timestamptz in the mapping's zone. If a local time occurs twice,
+ * as at the end of summer time, PostgreSQL takes the later instant, so no row expires too early. */
 static void begin_in_zone(struct buf *out, const Wbmap__Map *def)
 {
     buf_printf(out, "timezone(");
@@ -106,8 +109,9 @@ static void begin_in_zone(struct buf *out, const Wbmap__Map *def)
     buf_printf(out, ", ");
 }
 
-/* Unlike a cast, coalesce is refused if the column has got a type of another kind. to_timestamp takes a
- * float, which is exact only for whole seconds. */
+/* coalesce makes the statement fail if the column was altered to an unrelated type, which a plain cast might
+ * convert silently. Milliseconds are added separately because to_timestamp takes a float, which is exact only
+ * for whole seconds. */
 void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column)
 {
     if (def->expires_type == MAP_TYPE_INT8) {
@@ -144,7 +148,7 @@ void table_sql_expires_before(struct buf *out, const Wbmap__Map *def, const char
     table_sql_expiry_value(out, def, time);
     if (def->expires_type == MAP_TYPE_INT8) {
         buf_printf(out, " AND t.%s >= " EXPIRY_MS_MIN, def->sql_expires);
-    } else if (expiry_is_local(def)) { /* where summer time begins or ends, the two orders differ */
+    } else if (expiry_is_local(def)) { /* near a clock change, local times sort unlike instants */
         buf_printf(out, " AND ");
         table_sql_expiry(out, def, def->sql_expires);
         buf_printf(out, " < %s", time);

@@ -10,6 +10,7 @@
 #include "proto/base/integer.h"
 #include "proto/base/utf8.h"
 
+/* Copy @from into the arena. The copy of an empty text stays distinct from SQL's NULL. */
 static struct bytes write_copy(struct table_write *w, struct bytes from)
 {
     if (from.len == 0) {
@@ -18,6 +19,7 @@ static struct bytes write_copy(struct table_write *w, struct bytes from)
     return bytes_of(memcpy(arena_alloc(&w->arena, from.len), from.data, from.len), from.len);
 }
 
+/* Return @number as a big-endian integer of @len bytes in the arena. */
 static struct bytes write_number(struct table_write *w, uint64_t number, size_t len)
 {
     uint8_t *data = arena_alloc(&w->arena, 8);
@@ -45,7 +47,8 @@ static struct table_write_row *write_add_row(struct table_write *w, const struct
 
 /* ---- Rows of table entry ---- */
 
-/* Split the batch's arrays into their elements again. */
+/* Add a part for the upserts or the @deletes in table entry, by splitting the batch's arrays into their
+ * elements again. */
 static void write_add_entries(struct table_write *w, const struct flush_batch *b, bool deletes)
 {
     const struct buf *arrays[] = {
@@ -56,7 +59,10 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
     }
     struct table_part *part = write_add_part(w, NULL, deletes);
     struct table_write_row *rows = &w->rows[w->n_rows];
-    uint32_t n_params = deletes ? 1 : b->hashes == 0 ? 4 : 5;
+    uint32_t n_params = 1; /* how many of `arrays` the statement takes */
+    if (!deletes) {
+        n_params = b->hashes == 0 ? 4 : 5;
+    }
     part->n_params = n_params;
     for (uint32_t i = 0; i < n; i++) {
         write_add_row(w, part);
@@ -80,7 +86,8 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
 
 enum { PARAM_PLACE, PARAM_CONDITION, PARAM_FIELDS }; /* see table_write_sql.h */
 
-/* Added to the place of a delete that a write follows: only the write tells whether the row is exact. */
+/* If a row is deleted and then inserted again, only the insert tells whether the row is stored exactly.
+ * Adding this to the place of the delete moves that place out of the range that is read. */
 enum { PLACE_IGNORED = 1 << 30 };
 
 /* The statements of a table, in their order. */
@@ -91,7 +98,10 @@ static bool row_is_in_phase(const struct flush_table_row *row, enum phase phase)
     if (row->row.deleted) {
         return phase == PHASE_DELETES;
     }
-    return ((row->named & NAMED_DELETED) != 0) == (phase != PHASE_WRITES);
+    if ((row->named & NAMED_DELETED) != 0) { /* deleted and written again: a delete, then an insert */
+        return phase == PHASE_DELETES || phase == PHASE_REMAKES;
+    }
+    return phase == PHASE_WRITES;
 }
 
 uint32_t table_part_first_key(const struct table_part *part)
@@ -139,7 +149,8 @@ static void write_fill_values(
     uint64_t named = from->named & ~TABLE_WRITE_INCOMPLETE;
     map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, texts);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        /* The server checks each text as it arrives, even one that an update does not need. */
+        /* The server validates every text parameter, even for a column that the update does not change. So
+         * send an invalid text of an unchanged column as NULL. */
         if ((named & map->fields[i].bit) == 0 && row->part->types[PARAM_FIELDS + i] == PG_OID_TEXT &&
             !text_is_valid(texts[i])) {
             texts[i] = bytes_of(NULL, 0);
@@ -159,7 +170,8 @@ static void write_fill_delete(
     CHECK(map_split_key(row->part->map, row->key, parts));
     memcpy(&row->elements[PARAM_FIELDS], parts, row->part->map->n_keys * sizeof *parts);
     if ((from->named & NAMED_DELETED) == 0) {
-        int64_t before = pg_time_from_unix_ms(from->row.expires_at_ms + 1); /* a load rounds down */
+        /* + 1: a load rounds the expiry down to milliseconds. */
+        int64_t before = pg_time_from_unix_ms(from->row.expires_at_ms + 1);
         row->elements[PARAM_CONDITION] = write_number(w, (uint64_t)before, 8);
     }
 }
@@ -171,7 +183,9 @@ static void write_add_table_row(
     row->key = copy ? write_copy(w, from->row.key) : from->row.key;
     uint32_t place = part->deletes && !from->row.deleted ? from->place + PLACE_IGNORED : from->place;
     row->elements[PARAM_PLACE] = write_number(w, place, 4);
-    w->places = from->place < w->places ? w->places : from->place + 1;
+    if (from->place >= w->places) {
+        w->places = from->place + 1;
+    }
     if (part->deletes) {
         write_fill_delete(w, row, from);
     } else {
@@ -189,7 +203,8 @@ static void write_add_table_row(
     }
 }
 
-/* Integers by their value: the order in which a careful application locks rows, too. */
+/* Order rows by their key columns. Integers are compared by value, because a careful application locks rows
+ * in that order, too. */
 static int write_compare_rows(const void *a, const void *b)
 {
     const struct table_write_row *x = a, *y = b;
@@ -228,15 +243,20 @@ static void write_list_table(struct table_write *w, const struct map *map)
         w->tables[at] = w->tables[at - 1];
     }
     w->tables[at] = map;
-    w->deferrable = w->deferrable || map->def->deferrable;
+    if (map->def->deferrable) {
+        w->deferrable = true;
+    }
 }
 
-/* An AFTER trigger may change any table, and as late as at COMMIT. A cascade brings no deleted row back. */
+/* Set table_part.final. An AFTER trigger may change any table, as late as at COMMIT, so with such a trigger
+ * no part is final. A cascading foreign key may change written rows, but cannot bring a deleted row back. */
 static void write_mark_final_parts(struct table_write *w)
 {
     bool triggers = false, later = false;
     for (uint32_t i = 0; i < w->n_tables; i++) {
-        triggers = triggers || w->tables[i]->def->after_triggers;
+        if (w->tables[i]->def->after_triggers) {
+            triggers = true;
+        }
     }
     for (uint32_t i = w->n_parts; i-- > 0;) {
         struct table_part *part = &w->parts[i];
@@ -244,7 +264,9 @@ static void write_mark_final_parts(struct table_write *w)
             bool cascades = part->map->def->cascades_itself || (part->map->def->cascades && later);
             part->final = !triggers && (part->deletes || !cascades);
         }
-        later = later || part->map != NULL || part->deletes;
+        if (part->map != NULL || part->deletes) {
+            later = true; /* for the parts before this one: a statement follows that may cascade */
+        }
     }
 }
 

@@ -1,7 +1,11 @@
-/* A batch with rows of mapped tables, divided into its statements: the tables' writes (parents first), the
- * writes and deletes of table entry, the tables' deletes (children first), the writes of rows that were among
- * these deletes. Any selection of its rows can be
- * turned into parameters, as isolation needs it. Pure. */
+/* Divide a batch with rows of mapped tables into its statements, in this order:
+ *
+ *   1. writes to mapped tables, parent tables first;
+ *   2. writes and deletes in table entry;
+ *   3. deletes from mapped tables, child tables first;
+ *   4. inserts of rows that step 3 has deleted, for keys that a client has deleted and written again.
+ *
+ * Any subset of the rows can be turned into parameters, as isolation requires. Pure. */
 #ifndef WB_FLUSH_TABLE_WRITE_H
 #define WB_FLUSH_TABLE_WRITE_H
 
@@ -11,7 +15,7 @@
 struct table_part {
     const struct map *map; /* NULL: table entry */
     bool deletes;
-    bool final; /* nothing in the batch changes its rows after the statement has returned them */
+    bool final; /* no later statement or trigger of the batch can change these rows */
     uint32_t n_params;
     uint32_t *types; /* of each parameter's elements */
 };
@@ -23,23 +27,23 @@ struct table_write_row {
 };
 
 struct table_write {
-    struct table_write_row *rows; /* by statement, then by key */
+    struct table_write_row *rows; /* sorted by statement, then by key */
     uint32_t n_rows;
     struct table_part *parts;
     uint32_t n_parts;
-    const struct map *tables[MAPS_MAX]; /* by oid: the order of locks */
+    const struct map *tables[MAPS_MAX]; /* the batch's tables, sorted by oid: the order of locking */
     uint32_t n_tables;
-    uint32_t places; /* above that of each row */
-    bool deferrable; /* some table is */
+    uint32_t places; /* one more than the highest flush_table_row.place */
+    bool deferrable; /* a table of the batch has deferrable constraints */
     struct arena arena;
 };
 
-/* @maps (may be NULL) equals the mappings of @batch, and is borrowed. The rows are copied if the batch is
- * isolating, and else borrowed. */
+/* @maps (may be NULL) must equal the mappings of @batch, and is borrowed. The rows of an isolating batch are
+ * copied, because further tries need them later; other rows are borrowed. */
 void table_write_init(struct table_write *w, const struct flush_batch *batch, const struct maps *maps);
 void table_write_deinit(struct table_write *w);
 
-/* Where the arrays of a part's keys are among its parameters. */
+/* Return the index of the part's first parameter that holds a key column. */
 uint32_t table_part_first_key(const struct table_part *part);
 /* Append the array for parameter @param of @n rows of one part. @rows are indexes of w->rows. */
 void table_write_param(

@@ -8,7 +8,7 @@
 #include "proto/base/check.h"
 
 enum {
-    HANDFUL = 4,          /* so few rows are tried one by one: halving them takes no fewer tries */
+    HANDFUL = 4,          /* up to this many rows are tried one by one: bisection would take as many tries */
     KEPT_MAX = 48,        /* more than 64 subtransactions slow down all visibility checks of the server */
     JOINT_ROWS_MAX = 5000 /* step 2 is quadratic: this is enough for about 100 rows that are really bad */
 };
@@ -19,7 +19,8 @@ static void search_push(struct table_search *s, uint32_t end)
     s->ends[s->depth++] = end;
 }
 
-/* Select the next range. Its rows may have been refused before a rewind. */
+/* Select the rows of the next range for a try, skipping rows that are already refused. Returns false if no
+ * range is left. */
 static bool search_select_range(struct table_search *s)
 {
     for (s->n = 0; s->depth > 0; s->at = s->ends[--s->depth]) {
@@ -35,6 +36,7 @@ static bool search_select_range(struct table_search *s)
     return false;
 }
 
+/* Select the rows for a try of step 2. Returns false if such a try is not worth making. */
 static bool search_select_dependent(struct table_search *s)
 {
     s->n = 0;
@@ -64,7 +66,7 @@ void table_search_deinit(struct table_search *s)
     free(s->rows);
 }
 
-/* A foreign key, a unique or an exclusion constraint. */
+/* Whether @sqlstate is the violation of a foreign key, a unique constraint or an exclusion constraint. */
 static bool concerns_another_row(const char *sqlstate)
 {
     return strcmp(sqlstate, "23503") == 0 || strcmp(sqlstate, "23505") == 0 || strcmp(sqlstate, "23P01") == 0;
@@ -77,7 +79,7 @@ void table_search_refuse(
     *s->refusals[row] = (struct table_refusal){*error, dependent};
 }
 
-/* @row was just refused. */
+/* Count the refusal of @row, and give up on its table if the streak has become too long. */
 static void search_count_streak(struct table_search *s, uint32_t row)
 {
     const struct flush_error *error = &s->refusals[row]->error;
@@ -100,9 +102,12 @@ static void search_count_streak(struct table_search *s, uint32_t row)
     }
 }
 
+/* Record the result of a try of step 1. */
 static void search_on_range(struct table_search *s, const struct flush_error *error, bool deferred)
 {
-    s->no_rewinds = s->no_rewinds || (s->rewind && error != NULL); /* these rows pass only in pieces */
+    if (s->rewind && error != NULL) {
+        s->no_rewinds = true; /* the rows that passed in pieces fail together */
+    }
     s->rewind = false;
     if (error == NULL) {
         s->at = s->ends[--s->depth];
@@ -130,7 +135,8 @@ static void search_on_range(struct table_search *s, const struct flush_error *er
     }
 }
 
-/* Returns whether another try makes sense. */
+/* Record the result of a try of step 2. Returns true if a row was identified as the cause of the failure, so
+ * that a try without that row may pass. */
 static bool search_on_joint(struct table_search *s, const struct flush_error *error)
 {
     bool explained = false;

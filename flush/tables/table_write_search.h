@@ -1,12 +1,13 @@
-/* The search for the refused rows of a batch with mapped tables: which rows to try next. A try is a
- * subtransaction, which stays if the database accepts it. Pure.
+/* Find the rows that the database refuses in a batch with mapped tables: this module chooses which rows to
+ * try next. A try is a subtransaction, which is kept if the database accepts it. Pure.
  *
- *   1. Bisection, from the whole batch down to single rows.
- *   2. Rows that only lacked another row's change (a reference, a unique value) are tried together. If that
- *      fails, those that had the same error alone are left out, and the rest is tried again.
+ *   1. Bisect, from the whole batch down to single rows.
+ *   2. Some rows fail alone only because they need another row's change, such as two rows that swap a unique
+ *      value. Try all such rows together. If that fails, leave out the rows that had the same error alone,
+ *      and try the rest again.
  *
- * Step 1 gives a table up after TABLE_SEARCH_STREAK refusals in a row with one SQLSTATE, as when a partition
- * is missing: its other rows are refused untried. */
+ * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
+ * partition is missing. The table's remaining rows are then refused without a try. */
 #ifndef WB_FLUSH_TABLE_WRITE_SEARCH_H
 #define WB_FLUSH_TABLE_WRITE_SEARCH_H
 
@@ -21,24 +22,24 @@ struct table_refusal {
 
 struct table_search {
     /* The current try. */
-    uint32_t *rows; /* rising */
+    uint32_t *rows; /* indexes of rows, ascending */
     uint32_t n;
     bool rewind; /* roll back all earlier tries first */
     /* Set by the owner, after init. */
-    const uint8_t *tables; /* the number of each row's table; borrowed. NULL: no table is given up */
-    uint8_t thorough_from; /* tables with this number or a higher one are given up only for locks */
+    const uint8_t *tables; /* the table number of each row; borrowed. NULL: never give up on a table */
+    uint8_t thorough_from; /* give up on tables with this number or a higher one only because of locks */
     /* The outcome. */
-    struct table_refusal **refusals; /* by row; NULL: it is written */
+    struct table_refusal **refusals; /* indexed by row; NULL: the row is written */
     uint32_t tries;
     /* Private. */
     uint32_t n_rows;
-    uint32_t at;       /* the rows before it are decided */
-    uint32_t ends[72]; /* a stack: where the ranges end that are still to try */
+    uint32_t at;       /* step 1 has decided all rows before this index */
+    uint32_t ends[72]; /* a stack: the end of each range that is still to be tried */
     uint32_t depth;
-    uint32_t kept; /* subtransactions */
+    uint32_t kept; /* accepted subtransactions since the last rewind */
     bool no_rewinds;
-    uint32_t streak, streak_row; /* refusals in a row that were like that of this row */
-    uint32_t joint_rows;         /* tried in step 2 */
+    uint32_t streak, streak_row; /* consecutive refusals with the table and SQLSTATE of streak_row */
+    uint32_t joint_rows;         /* the sum of the rows of all tries in step 2 */
 };
 
 /* Begin with a try of all @n_rows rows. */
@@ -48,8 +49,8 @@ void table_search_deinit(struct table_search *s);
 /* Record that @row is refused, without a try. */
 void table_search_refuse(
     struct table_search *s, uint32_t row, const struct flush_error *error, bool dependent);
-/* Record the result of the current try, and choose the next. @error is NULL if it was accepted; @deferred
- * says that a deferred constraint raised it. False: the search has ended. */
+/* Record the result of the current try, and choose the next try. @error is NULL if the try was accepted;
+ * @deferred says that a deferred constraint raised the error. Returns false when the search has ended. */
 bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred);
 
 #endif

@@ -1,6 +1,7 @@
-/* In the statements, t is the table and r the rows that were sent: n is the place, m what is named, cN the
- * text of field N, e the expiry and v the version. Columns are qualified wherever t is visible, so that no
- * name of the application's can be mistaken for one of these. */
+/* In the statements, t is the application's table and r is the set of rows that were sent. The columns of r
+ * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; e, the expiry; v, the
+ * version. Columns are qualified wherever t is visible, so that no column of the application can be mistaken
+ * for a column of r. */
 #include "flush/tables/table_write_sql.h"
 
 #include <inttypes.h>
@@ -14,7 +15,7 @@
 
 #define EXACT_ROWS "SELECT n FROM done WHERE exact"
 
-/* Each item of a list ends with ", ": remove the last. */
+/* Each item of a list is written with ", " after it. Remove that separator after the last item. */
 static void end_list(struct buf *out)
 {
     out->len -= strlen(", ");
@@ -50,7 +51,8 @@ bool table_write_needs_bitmap_scan(const struct map *map)
 
 /* ---- Parts of both statements ---- */
 
-/* The first @n fields, from parameter @param on. Returns the next one. */
+/* Append the columns of r for the first @n fields, whose arrays begin at parameter @param. Returns the number
+ * of the next parameter. */
 static uint32_t put_field_arrays(struct buf *out, const struct map *map, uint32_t n, uint32_t param)
 {
     for (uint32_t i = 0; i < n; i++) {
@@ -62,7 +64,8 @@ static uint32_t put_field_arrays(struct buf *out, const struct map *map, uint32_
     return param;
 }
 
-/* unnest is cheaper in the select list than in FROM, which first copies the elements. */
+/* Append the definition of r. unnest is cheaper in the select list than in FROM, where it first copies the
+ * elements. */
 static void put_rows(struct buf *out, const struct map *map, bool deletes)
 {
     buf_printf(out,
@@ -78,9 +81,10 @@ static void put_rows(struct buf *out, const struct map *map, bool deletes)
     buf_printf(out, ")");
 }
 
-/* Without sequential scans, the planner would still read a whole index if it takes the table for tiny, but
- * only if its order suits a merge join: ANY rules that out. For several columns, ANY may use just the first,
- * so these get a bitmap scan, which is never made of a whole index, and costs a tenth more. */
+/* Append the condition that t has the key of r. Even with sequential scans off, the planner would read a
+ * whole index for a merge join if it believes the table tiny; "= ANY" rules out a merge join. But with
+ * several key columns, ANY may use only the first column of the index. Such keys get a bitmap scan instead,
+ * which never reads a whole index, and costs a tenth more. */
 static void put_key_matches(struct buf *out, const struct map *map)
 {
     bool any = !table_write_needs_bitmap_scan(map);
@@ -90,7 +94,8 @@ static void put_key_matches(struct buf *out, const struct map *map)
     }
 }
 
-/* Here and below, coalesce hides a condition from other indexes. */
+/* Append the condition that t has the key of r and is not marked as deleted. Here and below, coalesce around
+ * a condition keeps the planner from choosing another index for it. */
 static void put_live_row_matches(struct buf *out, const struct map *map)
 {
     put_key_matches(out, map);
@@ -99,6 +104,7 @@ static void put_live_row_matches(struct buf *out, const struct map *map)
     }
 }
 
+/* Append the assignments that every update makes: the version, counters that grow by one, and clocks. */
 static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
 {
     if (def->sql_version != NULL) {
@@ -112,9 +118,10 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
     }
 }
 
-/* The statement has its plan when it begins to run. It resets the planner's settings before it asks for the
- * first row of a WITH query, and so before any trigger or foreign key makes a plan. At that moment it also
- * sets @time_zone, unless that is NULL. */
+/* Begin the statement's final SELECT, which also undoes SCHEMA_TABLE_SETTINGS. The statement itself is
+ * already planned when it runs. It resets the settings before it fetches the first row of a WITH query, so
+ * triggers and foreign keys are planned with the normal settings. At the same moment it sets @time_zone,
+ * unless that is NULL. */
 static void put_result_begin(struct buf *out, const char *time_zone, const char *select)
 {
     static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
@@ -135,7 +142,7 @@ static void put_result_begin(struct buf *out, const char *time_zone, const char 
 static char *put_result_end(struct buf *out)
 {
     buf_printf(out, ") END");
-    return (char *)out->data; /* the buf is forgotten: its memory is the caller's now */
+    return (char *)out->data; /* the caller takes over the memory of the buf */
 }
 
 /* ---- Writes ---- */
@@ -155,7 +162,7 @@ static bool is_column(const Wbmap__Field *field, const char *column)
     return column != NULL && strcmp(field->sql_column, column) == 0;
 }
 
-/* What @field gets in place of NULL. NULL: nothing. */
+/* Return the SQL expression that is stored if @field is sent as NULL, or NULL if the field has no default. */
 static const char *field_default(const Wbmap__Map *def, const Wbmap__Field *field)
 {
     if (is_among(field->sql_column, def->sql_clocks, def->n_sql_clocks) ||
@@ -175,7 +182,8 @@ static bool is_field(const Wbmap__Map *def, const char *column)
     return false;
 }
 
-/* Whether the statement's zone is not UTC, and could change the text of @field or its meaning. */
+/* Whether @field must be converted by a function that runs in UTC, because the mapping's time zone could
+ * change the field's text or its meaning. */
 static bool needs_utc(const Wbmap__Map *def, const Wbmap__Field *field)
 {
     switch (field->type_oid) {
@@ -188,13 +196,15 @@ static bool needs_utc(const Wbmap__Map *def, const Wbmap__Field *field)
     case MAP_TYPE_TSTZMULTIRANGE:
     case MAP_TYPE_TSTZMULTIRANGE_ARRAY:
         return def->time_zone != NULL;
-    default: /* the application's own types may contain one of these */
+    default: /* a type of the application may contain one of the types above */
         return def->time_zone != NULL && field->type_oid >= MAP_TYPE_BUILT_IN_END &&
                field->role != WBMAP__FIELD__ROLE__KEY;
     }
 }
 
-/* The cast is to a type without a length, which would cut silently. The assignment then checks the length. */
+/* Append the value to store for field @i; with @or_default, its default replaces NULL. The cast is to the
+ * type without its length, because a cast to varchar(n) would truncate silently. The assignment to the column
+ * then checks the length. */
 static void put_value(struct buf *out, const struct map *map, const char *schema, uint32_t i, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
@@ -214,7 +224,8 @@ static void put_value(struct buf *out, const struct map *map, const char *schema
     }
 }
 
-/* The columns of t that a load reads, named as in r; d is the mark of a soft delete. */
+/* Append the columns of t that a load reads, under the names that they have in r. The column that marks a
+ * soft delete is named d. */
 static void put_stored(struct buf *out, const struct map *map)
 {
     for (uint32_t i = 0; i < map->n_fields; i++) {
@@ -229,7 +240,7 @@ static void put_stored(struct buf *out, const struct map *map)
     end_list(out);
 }
 
-/* The @column of t that has field @i, in the type in which that field is sent. */
+/* Append the @column of t that holds field @i, converted to the type in which that field is sent. */
 static void put_as_sent(
     struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *column)
 {
@@ -247,7 +258,8 @@ static void put_as_sent(
     buf_printf(out, " COLLATE \"C\"");
 }
 
-/* Is t just what was sent? @renamed: its columns are those of put_stored, and its key is r's. */
+/* Append the condition that row t is exactly what was sent in r. With @renamed, t has the column names of
+ * put_stored, and its key is already known to match. */
 static void put_exact(struct buf *out, const struct map *map, const char *schema, bool renamed)
 {
     const Wbmap__Map *def = map->def;
@@ -280,7 +292,8 @@ static void put_expiry_value(struct buf *out, const Wbmap__Map *def)
     table_sql_expiry_value(out, def, def->expires_not_null ? "coalesce(r.e, 'infinity')" : "r.e");
 }
 
-/* Begin an assignment. A row that is revived keeps nothing of what the cache writes. */
+/* Begin an assignment that takes effect only if @bit is among the changed columns, or if the row is marked as
+ * deleted: a revived row must not keep old values in mapped columns. */
 static void put_if_named(struct buf *out, const Wbmap__Map *def, const char *column, uint64_t bit)
 {
     buf_printf(out, "%s = CASE WHEN r.m & %" PRIu64 "::int8 <> 0", column, bit);
@@ -320,7 +333,8 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
     put_version_and_bumps(out, def);
 }
 
-/* `done`: the rows that exist. */
+/* Append the query `done`, which updates the rows that exist, and returns their places. If the mapping has no
+ * column to update, `done` only looks the rows up. */
 static void put_update(struct buf *out, const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;
@@ -358,7 +372,8 @@ static bool is_inserted(const struct map *map, uint32_t i, bool with_identities)
            !is_column(field, map->def->sql_deleted);
 }
 
-/* A @column that is also a field gets its value from put_value. */
+/* Add @column and its @value to an INSERT, unless @column is NULL, or is a field and so gets its value from
+ * put_value. */
 static void put_filled(
     struct buf *columns, struct buf *values, const Wbmap__Map *def, const char *column, const char *value)
 {
@@ -368,8 +383,10 @@ static void put_filled(
     }
 }
 
-/* No ON CONFLICT, which costs a third more: a row that somebody inserts at this moment raises 23505, and
- * isolation then updates it. */
+/* Append a query that inserts rows of `missing`: with @with_identities the rows that have a value for each
+ * identity column, otherwise the remaining rows. ON CONFLICT is not used, because it costs a third more. If
+ * another application inserts the same row at this moment, the batch fails with 23505, and the isolating
+ * batch after it updates the row. */
 static void put_insert(struct buf *out, const struct map *map, const char *schema, bool with_identities)
 {
     const Wbmap__Map *def = map->def;
@@ -414,8 +431,9 @@ static void put_insert(struct buf *out, const struct map *map, const char *schem
     buf_printf(out, ")");
 }
 
-/* Refuse a new row that has met one of others. The subquery sees the table as it was before the update, and
- * is needed for rows that exist without being a key: those marked as deleted, and strings that are NULL. */
+/* Refuse a row that the cache created as new (NAMED_NEW) if the update has found another application's row
+ * under its key. The subquery sees the table as it was before the update. It excuses rows that were there
+ * without counting as a key: rows marked as deleted, and strings that are NULL. */
 static void put_refuse_taken(struct buf *out, const struct map *map, const char *schema)
 {
     buf_printf(out,
@@ -433,7 +451,8 @@ static void put_refuse_taken(struct buf *out, const struct map *map, const char 
         schema);
 }
 
-/* Cases of `missing`. Such a key matches no row, and its insert would make the row of another key. */
+/* Append WHEN clauses to `missing` that refuse a citext key which is not in lower case. Such a key matches no
+ * row, and inserting it would create the row of its lower-case twin. */
 static void put_refuse_upper_case(struct buf *out, const struct map *map, const char *schema)
 {
     for (uint32_t i = 0; i < map->n_keys; i++) {
@@ -448,7 +467,9 @@ static void put_refuse_upper_case(struct buf *out, const struct map *map, const 
     }
 }
 
-/* NOT IN and FULL JOIN cannot become nested loops, however few rows the planner expects. */
+/* The statement updates the rows that exist (`done`), inserts the rest (`missing`, `made`), and returns the
+ * places of the exact rows. It uses subqueries with ANY and a FULL JOIN because these cannot become nested
+ * loops, however few rows the planner expects. */
 char *table_write_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
@@ -464,7 +485,8 @@ char *table_write_sql(const struct map *map, const char *schema)
         " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
         NAMED_MADE);
     put_refuse_upper_case(out, map, schema);
-    /* A trigger BEFORE UPDATE FOR EACH ROW (19) may have skipped an update that changes nothing. */
+    /* A row is not missing if a trigger has only skipped an update that changes nothing. In tgtype, 19 means
+     * BEFORE UPDATE FOR EACH ROW. */
     buf_printf(out,
         " WHEN EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32
         "' AND tgtype & 19 = 19) AND (SELECT ",
@@ -476,10 +498,13 @@ char *table_write_sql(const struct map *map, const char *schema)
     put_refuse_incomplete(out, schema);
     buf_printf(out, " END)");
     put_insert(out, map, schema, true);
-    /* An INSERT of its own leaves unknown identities out: nextval would need a privilege on the sequence. */
+    /* Rows without a value for an identity column get a second INSERT that omits the column, so that the
+     * server numbers them. Calling nextval instead would need a privilege on the sequence. */
     bool identities = false;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        identities = identities || map->fields[i].def->identity;
+        if (map->fields[i].def->identity) {
+            identities = true;
+        }
     }
     if (identities) {
         put_insert(out, map, schema, false);
@@ -520,7 +545,8 @@ char *table_write_delete_sql(const struct map *map)
         buf_printf(out, "%s = pg_catalog.now() FROM r WHERE ", def->sql_deleted);
     }
     put_live_row_matches(out, map);
-    /* Without the column, no row expires. */
+    /* A delete for expiry (r.e is not NULL) applies only if the row has expired in the table as well. Without
+     * an expiry column, it never applies. */
     buf_printf(out, " AND coalesce(r.e IS NULL");
     if (def->sql_expires != NULL) {
         buf_printf(out, " OR ");

@@ -103,12 +103,12 @@ TEST(channels_of_long_names_fit_and_differ)
     free(of_a);
 }
 
-TEST(every_older_version_can_be_migrated_and_no_other)
+TEST(every_version_from_the_base_can_be_migrated_and_no_other)
 {
-    assert_null(schema_migration_sql(0, "wb"));
+    assert_null(schema_migration_sql(SCHEMA_VERSION_BASE - 1, "wb"));
     assert_null(schema_migration_sql(-1, "wb"));
     assert_null(schema_migration_sql(SCHEMA_VERSION, "wb"));
-    for (int from = 1; from < SCHEMA_VERSION; from++) {
+    for (int from = SCHEMA_VERSION_BASE; from < SCHEMA_VERSION; from++) {
         char *text = schema_migration_sql(from, "w'b");
         assert_non_null(strstr(text, "\nBEGIN;\n"));
         assert_non_null(strstr(text, "\nCOMMIT;\n"));

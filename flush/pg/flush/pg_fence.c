@@ -1,3 +1,6 @@
+/* Inspect, claim and migrate; the acquire is in pg_fence_acquire.c. An operation collects the results of one
+ * pipeline in f->results. When the pipeline's sync is answered, the operation checks those results, and sends
+ * the next pipeline or ends. */
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -23,7 +26,8 @@ void pg_fence_send_text(struct pg_fence *f, struct pg_connection *c, enum schema
     pg_fence_send(f, c, which, &ps);
 }
 
-bool pg_fence_send_step(struct pg_fence *f, struct pg_connection *c, int version)
+/* Send the step that leads to @version. Returns false if there is no such step. */
+static bool fence_send_step(struct pg_fence *f, struct pg_connection *c, int version)
 {
     char *sql = schema_step_sql(version, f->schema_name);
     if (sql == NULL) {
@@ -104,8 +108,8 @@ static bool state_row_read(const PGresult *result, int row, struct state_row *ou
            out->version_base >= 0 && out->last_batch >= 0 && out->group_count > 0;
 }
 
-/* Return a version above all that the cluster of @row has written up to its last batch and in the next
- * @entries_more log entries; at most INT64_MAX. Versions are base + (log index << 16 | ordinal). */
+/* Return a version above all versions that the cluster of @row can have written, up to its last batch and in
+ * the next @entries_more log entries; at most INT64_MAX. A version is base + (log index << 16 | ordinal). */
 static uint64_t state_row_version_ceiling(const struct state_row *row, uint64_t entries_more)
 {
     uint64_t index;
@@ -132,9 +136,10 @@ enum pg_fence_step pg_fence_check_version(struct pg_fence *f, const PGresult *re
     }
     if (version > 0 && version < SCHEMA_VERSION_BASE) {
         return pg_fence_fail(f, FLUSH_ERROR_HALT,
-            "schema %s has version %" PRId32 ", this node writes version %d: stop the nodes of the older"
-            " version, then run in the database what wbnode --config FILE --migration %" PRId32 " prints",
-            f->schema, version, SCHEMA_VERSION, version);
+            "schema %s has version %" PRId32
+            ", this node writes version %d: a schema below version %d is from"
+            " before the first release, and cannot be migrated; use another schema or database",
+            f->schema, version, SCHEMA_VERSION, SCHEMA_VERSION_BASE);
     }
     if (version <= 0 || readable_from > SCHEMA_VERSION) {
         return pg_fence_fail(f, FLUSH_ERROR_HALT,
@@ -148,8 +153,8 @@ enum pg_fence_step pg_fence_check_version(struct pg_fence *f, const PGresult *re
 
 static enum pg_fence_step fence_inspect_rows(struct pg_fence *f, const PGresult *rows)
 {
-    /* Our new version base must stay above the found cluster's versions even if that writes 2^32 more log
-     * entries. */
+    /* Our new version base must stay above the found cluster's versions, even if that cluster writes 2^32
+     * more log entries. */
     const uint64_t entries_more = UINT64_C(1) << 32;
     struct flush_inspected *found = &f->inspected;
     for (int i = 0; i < PQntuples(rows); i++) {
@@ -176,7 +181,10 @@ static enum pg_fence_step fence_inspect_synced(struct pg_fence *f, struct pg_con
 {
     if (f->pipeline == 1) {
         enum pg_fence_step step = pg_fence_check_version(f, f->results[0]);
-        return step == PG_FENCE_CONTINUE ? fence_inspect_rows(f, f->results[1]) : step;
+        if (step != PG_FENCE_CONTINUE) {
+            return step;
+        }
+        return fence_inspect_rows(f, f->results[1]);
     }
     bool table_exists = false;
     enum pg_fence_step step = pg_fence_check_server(f, f->results[0], &table_exists);
@@ -212,11 +220,12 @@ static void fence_claim_create_schema(struct pg_fence *f, struct pg_connection *
     pg_params_int4(&ps, SCHEMA_VERSION_BASE);
     pg_fence_send(f, c, SCHEMA_INSERT_META, &ps);
     for (int version = SCHEMA_VERSION_BASE + 1; version <= SCHEMA_VERSION; version++) {
-        pg_fence_send_step(f, c, version);
+        fence_send_step(f, c, version);
     }
 }
 
-/* Check one locked fence row: it must be ours already, or of the cluster that we adopt the database from. */
+/* Check one locked fence row. It must belong to this cluster already, or to the cluster whose database we are
+ * adopting. */
 static enum pg_fence_step fence_claim_check_row(struct pg_fence *f, const struct state_row *row, bool *ours)
 {
     char found_id[CLUSTER_ID_TEXT_BYTES], our_id[CLUSTER_ID_TEXT_BYTES];
@@ -254,9 +263,9 @@ static enum pg_fence_step fence_claim_check_row(struct pg_fence *f, const struct
     return PG_FENCE_CONTINUE;
 }
 
-/* Check that the locked rows are what the caller has inspected, or already ours, as after a claim whose
- * COMMIT was not answered. Sets *@rewrite if the rows must be replaced, and *@epoch above all epochs of
- * the old ones. */
+/* Check that the locked rows are those that the caller has inspected, or are already ours, as after a claim
+ * whose COMMIT was not answered. Sets *@rewrite if the rows must be replaced, and sets *@epoch above the
+ * epochs of all old rows. */
 static enum pg_fence_step fence_claim_check_rows(
     struct pg_fence *f, const PGresult *rows, bool *rewrite, uint64_t *epoch)
 {
@@ -274,7 +283,9 @@ static enum pg_fence_step fence_claim_check_rows(
         if (fence_claim_check_row(f, &row, &is_ours) == PG_FENCE_FAILED) {
             return PG_FENCE_FAILED;
         }
-        ours += is_ours;
+        if (is_ours) {
+            ours++;
+        }
         if ((uint64_t)row.epoch >= *epoch) {
             *epoch = (uint64_t)row.epoch + 1;
         }
@@ -341,7 +352,7 @@ static enum pg_fence_step fence_claim_rewrite_rows(struct pg_fence *f, struct pg
         pg_params_int8(&ps, f->id.version_base);
         pg_params_int8(&ps, epoch);
         pg_fence_send(f, c, SCHEMA_DELETE_STATE, NULL);
-        pg_fence_send(f, c, SCHEMA_DELETE_QUARANTINE, NULL); /* the other cluster's */
+        pg_fence_send(f, c, SCHEMA_DELETE_QUARANTINE, NULL); /* the quarantine copy of the adopted cluster */
         pg_fence_send(f, c, SCHEMA_INSERT_STATE, &ps);
     }
     pg_fence_send(f, c, SCHEMA_COMMIT, NULL);
@@ -367,6 +378,120 @@ static enum pg_fence_step fence_claim_synced(struct pg_fence *f, struct pg_conne
     default:
         return pg_fence_check_commit(f);
     }
+}
+
+/* ---- migrate ----
+ * Apply the next step to the schema, unless the schema has the wanted version. The version is read twice:
+ * first without the migration lock, which the role may have no right to take; then under the lock, because
+ * another migration may have run in between. The step and its COMMIT are sent together, so the server never
+ * holds the step's locks while it waits for this node. */
+
+enum { PIPELINE_SERVER, PIPELINE_LOOK, PIPELINE_LOCK, PIPELINE_STEP };
+
+static enum pg_fence_step migrate_send_look(struct pg_fence *f, struct pg_connection *c)
+{
+    struct pg_params ps = {.n = 0};
+    pg_params_int4(&ps, f->id.group);
+    pg_fence_send(f, c, SCHEMA_SELECT_FENCE, &ps);
+    pg_connection_sync(c);
+    return PG_FENCE_CONTINUE;
+}
+
+/* Read the schema's version from the last result. Returns PG_FENCE_CONTINUE only if a step is due. */
+static enum pg_fence_step migrate_check_look(struct pg_fence *f)
+{
+    const PGresult *look = f->results[f->n_results - 1];
+    uint8_t cluster_id[CLUSTER_ID_BYTES];
+    int32_t version;
+    f->version = 0;
+    if (!pg_result_int4(look, 0, 0, &version)) {
+        return pg_fence_fail_damaged(f, "table meta");
+    }
+    if (!pg_result_uuid(look, 0, 2, cluster_id) || !pg_fence_same_cluster(cluster_id, f->id.cluster_id)) {
+        return pg_fence_fail_missing(f);
+    }
+    f->version = version;
+    if (version >= f->wanted_version) {
+        return PG_FENCE_DONE;
+    }
+    return pg_fence_check_version(f, look);
+}
+
+static enum pg_fence_step migrate_on_server(struct pg_fence *f, struct pg_connection *c)
+{
+    bool table_exists = false;
+    if (pg_fence_check_server(f, f->results[0], &table_exists) == PG_FENCE_FAILED) {
+        return PG_FENCE_FAILED;
+    }
+    if (!table_exists) {
+        return pg_fence_fail_missing(f);
+    }
+    return migrate_send_look(f, c);
+}
+
+static enum pg_fence_step migrate_on_look(struct pg_fence *f, struct pg_connection *c)
+{
+    enum pg_fence_step step = migrate_check_look(f);
+    if (step != PG_FENCE_CONTINUE) {
+        return step;
+    }
+    pg_fence_send(f, c, SCHEMA_BEGIN, NULL);
+    pg_fence_send(f, c, SCHEMA_MIGRATION_LOCK, NULL);
+    return migrate_send_look(f, c);
+}
+
+static enum pg_fence_step migrate_on_lock(struct pg_fence *f, struct pg_connection *c)
+{
+    enum pg_fence_step step = migrate_check_look(f);
+    if (step != PG_FENCE_CONTINUE) {
+        return step; /* the owner disconnects, which ends the transaction */
+    }
+    if (!fence_send_step(f, c, f->version + 1)) {
+        return pg_fence_fail(f, FLUSH_ERROR_HALT, "this node cannot migrate schema %s beyond version %d",
+            f->schema, f->version);
+    }
+    pg_fence_send(f, c, SCHEMA_COMMIT, NULL);
+    pg_connection_sync(c);
+    return PG_FENCE_CONTINUE;
+}
+
+static enum pg_fence_step migrate_on_step(struct pg_fence *f)
+{
+    if (pg_fence_check_commit(f) == PG_FENCE_FAILED) {
+        return PG_FENCE_FAILED;
+    }
+    f->version++;
+    f->migrated = true;
+    return PG_FENCE_DONE;
+}
+
+static enum pg_fence_step fence_migrate_synced(struct pg_fence *f, struct pg_connection *c)
+{
+    switch (f->pipeline) {
+    case PIPELINE_SERVER:
+        return migrate_on_server(f, c);
+    case PIPELINE_LOOK:
+        return migrate_on_look(f, c);
+    case PIPELINE_LOCK:
+        return migrate_on_lock(f, c);
+    default:
+        return migrate_on_step(f);
+    }
+}
+
+/* If the lock or the step has failed with an error that halts, the role probably lacks a right: tell the
+ * operator how to migrate by hand, and return PG_FENCE_FAILED. */
+static enum pg_fence_step fence_migrate_explain(struct pg_fence *f)
+{
+    if (f->pipeline < PIPELINE_LOCK || f->error.class != FLUSH_ERROR_HALT) {
+        return PG_FENCE_CONTINUE;
+    }
+    struct flush_error error = f->error;
+    flush_error_set(&f->error, error.class, error.sqlstate,
+        "this node may not migrate schema %s: the owner of its tables or a superuser must run in the database"
+        " what wbnode --config FILE --migration %d prints (%s)",
+        f->schema, f->version, error.message);
+    return PG_FENCE_FAILED;
 }
 
 /* ---- all operations ---- */
@@ -435,7 +560,7 @@ static enum pg_fence_step fence_fail_by_sql(struct pg_fence *f, const PGresult *
     if (f->error.class == FLUSH_ERROR_ROW) {
         f->error.class = FLUSH_ERROR_HALT; /* there is no batch, so none of its rows can be the cause */
     }
-    if (f->operation == PG_FENCE_MIGRATE && pg_fence_migrate_explain(f) == PG_FENCE_FAILED) {
+    if (f->operation == PG_FENCE_MIGRATE && fence_migrate_explain(f) == PG_FENCE_FAILED) {
         return PG_FENCE_FAILED;
     }
     if (f->error.class == FLUSH_ERROR_HALT) {
@@ -461,10 +586,16 @@ enum pg_fence_step pg_fence_result(struct pg_fence *f, PGresult *result)
 
 enum pg_fence_step pg_fence_synced(struct pg_fence *f, struct pg_connection *c)
 {
-    enum pg_fence_step step = f->operation == PG_FENCE_INSPECT   ? fence_inspect_synced(f, c)
-                              : f->operation == PG_FENCE_CLAIM   ? fence_claim_synced(f, c)
-                              : f->operation == PG_FENCE_MIGRATE ? pg_fence_migrate_synced(f, c)
-                                                                 : pg_fence_acquire_synced(f, c);
+    enum pg_fence_step step;
+    if (f->operation == PG_FENCE_INSPECT) {
+        step = fence_inspect_synced(f, c);
+    } else if (f->operation == PG_FENCE_CLAIM) {
+        step = fence_claim_synced(f, c);
+    } else if (f->operation == PG_FENCE_MIGRATE) {
+        step = fence_migrate_synced(f, c);
+    } else {
+        step = pg_fence_acquire_synced(f, c);
+    }
     fence_clear_results(f);
     f->pipeline++;
     return step;

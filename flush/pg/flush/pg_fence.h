@@ -1,6 +1,6 @@
-/* The operations on the fence rows and their schema: inspect, claim, acquire and migrate. Each is a few
- * pipelines on one pg_connection. The owner (pg_flusher.c, pg_migrator.c) passes the results in, and learns
- * when the operation has ended. One at a time for each connection. */
+/* The operations on the fence rows and their schema: inspect, claim, acquire and migrate. Each operation is a
+ * few pipelines on one pg_connection. The owner (pg_flusher.c, pg_migrator.c) passes the results in, and
+ * learns when the operation has ended. A connection runs one operation at a time. */
 #ifndef WB_FLUSH_PG_FENCE_H
 #define WB_FLUSH_PG_FENCE_H
 
@@ -28,17 +28,17 @@ struct pg_fence {
     struct flush_identity id;        /* inspect: only cluster_id */
     struct flush_inspected expected; /* claim */
     uint64_t term;                   /* acquire */
-    bool end_holders;   /* acquire: first end the group's backends that keep the fence row locked */
+    bool end_holders;   /* acquire: first terminate the group's backends that keep the fence row locked */
     int wanted_version; /* migrate: apply one step if the schema is older */
     /* The outcome: `inspected` or `row`, or else `error`. */
     struct flush_inspected inspected;
     struct fence_row row;                /* owns its maps, until the next acquire has succeeded */
-    uint64_t last_batches[LIMIT_GROUPS]; /* what `row` borrows */
+    uint64_t last_batches[LIMIT_GROUPS]; /* the storage of row.last_batches */
     struct flush_error error;
-    int ended[PG_FENCE_ENDED_MAX]; /* acquire: the process IDs of ended backends, even if it fails */
+    int ended[PG_FENCE_ENDED_MAX]; /* acquire: process IDs of terminated backends; set even after a failure */
     int n_ended;
-    int version;   /* migrate: of the schema, even if it fails; 0: not known, or not ours */
-    bool migrated; /* migrate: it has applied a step */
+    int version;   /* migrate: the schema's version, even after a failure; 0: unknown, or another cluster's */
+    bool migrated; /* migrate: a step was applied */
     /* Private. */
     int pipeline;                            /* the number of the current pipeline, from 0 */
     PGresult *results[PG_FENCE_RESULTS_MAX]; /* of the current pipeline; owned */
@@ -67,8 +67,8 @@ void pg_fence_deinit(struct pg_fence *f);
 
 /* Send the first pipeline on the ready connection @c. */
 void pg_fence_begin(struct pg_fence *f, struct pg_connection *c);
-/* Process a result, which belongs to the call from now on, or a sync. After PG_FENCE_FAILED the connection
- * must be closed. */
+/* Process a result, which the call takes over, or a sync. After PG_FENCE_FAILED the owner must close the
+ * connection. */
 enum pg_fence_step pg_fence_result(struct pg_fence *f, PGresult *result);
 enum pg_fence_step pg_fence_synced(struct pg_fence *f, struct pg_connection *c);
 /* Drop the operation, whether it has ended or not. */

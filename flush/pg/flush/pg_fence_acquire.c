@@ -1,7 +1,7 @@
 /* Acquire the fence: write our term and a new epoch into the group's fence row. One pipeline: BEGIN; check
- * the server; lock the group's advisory lock; UPDATE the row; SELECT it, to explain an UPDATE that found
- * none; read the mappings; prepare the batches' statements; COMMIT. If the last attempt found the row
- * locked, another pipeline before this one ends the backends that hold it. */
+ * the server; lock the group's advisory lock; UPDATE the row; SELECT the row, to explain an UPDATE that
+ * matched nothing; read the mappings; prepare the batches' statements; COMMIT. If the last attempt found the
+ * row locked, an extra pipeline first terminates the backends that hold the lock. */
 #include <inttypes.h>
 
 #include "flush/flush_error.h"
@@ -150,6 +150,8 @@ static enum pg_fence_step acquire_fail_refused(struct pg_fence *f, const PGresul
         "the fence row of group %" PRIu32 " changed while this node was acquiring it", f->id.group);
 }
 
+/* Read the int8[] with the last batch of every group. Each element is a length of 4 bytes and a value of
+ * 8. */
 static bool acquire_read_last_batches(struct pg_fence *f, const PGresult *updated)
 {
     enum { ELEMENT_BYTES = 4 + 8 };

@@ -1,4 +1,4 @@
-/* What pg_fence.c, pg_fence_acquire.c and pg_fence_migrate.c share. */
+/* What pg_fence.c and pg_fence_acquire.c share. */
 #ifndef WB_FLUSH_PG_FENCE_INTERNAL_H
 #define WB_FLUSH_PG_FENCE_INTERNAL_H
 
@@ -8,15 +8,13 @@
 void pg_fence_send(
     struct pg_fence *f, struct pg_connection *c, enum schema_sql which, const struct pg_params *ps);
 void pg_fence_send_text(struct pg_fence *f, struct pg_connection *c, enum schema_sql which, const char *text);
-/* Send the step to @version. False if there is none. */
-bool pg_fence_send_step(struct pg_fence *f, struct pg_connection *c, int version);
 
-/* Set the error. Returns PG_FENCE_FAILED. */
+/* Set f->error. Returns PG_FENCE_FAILED. */
 enum pg_fence_step pg_fence_fail(struct pg_fence *f, enum flush_error_class class, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* The same for a table whose content or definition is not ours. */
+/* Fail because the content or the definition of @table is not what this program creates. */
 enum pg_fence_step pg_fence_fail_damaged(struct pg_fence *f, const char *table);
-/* The same for a database without our fence rows. */
+/* Fail because the database has no fence rows of this cluster. */
 enum pg_fence_step pg_fence_fail_missing(struct pg_fence *f);
 
 /* Check the result of SCHEMA_SELECT_SERVER: only a writable primary may continue. */
@@ -30,12 +28,9 @@ bool pg_fence_same_cluster(const uint8_t a[CLUSTER_ID_BYTES], const uint8_t b[CL
 /* pg_fence_acquire.c: what pg_fence_begin and pg_fence_synced do for an acquire. */
 void pg_fence_acquire_begin(struct pg_fence *f, struct pg_connection *c);
 enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connection *c);
-/* After the SQL error f->error: if an earlier result of the pipeline explains it better, set that error
- * instead and return PG_FENCE_FAILED. Otherwise return PG_FENCE_CONTINUE. */
+/* Call after an SQL error was stored in f->error. If an earlier result of the pipeline shows the real cause,
+ * such as a standby or a missing schema, replace the error and return PG_FENCE_FAILED. Otherwise return
+ * PG_FENCE_CONTINUE. */
 enum pg_fence_step pg_fence_acquire_explain(struct pg_fence *f);
-
-/* pg_fence_migrate.c: the same for a migration, which begins like an inspection. */
-enum pg_fence_step pg_fence_migrate_synced(struct pg_fence *f, struct pg_connection *c);
-enum pg_fence_step pg_fence_migrate_explain(struct pg_fence *f);
 
 #endif

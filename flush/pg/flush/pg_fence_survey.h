@@ -7,15 +7,15 @@
 struct fence_survey {
     uint32_t group_count; /* 0: no cluster has claimed the schema */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
-    bool has_flushers; /* there are flush connections: of any cluster, perhaps of machines that are gone */
+    bool has_flushers; /* the server has flush connections, of any cluster; their nodes may be gone */
     struct surveyed_fence {
         uint64_t term, last_batch;
-        uint64_t xmin;           /* changes with each heartbeat, even if no column does */
+        uint64_t xmin; /* the row's xmin, which changes with each heartbeat even if no column does */
         uint64_t fresh_as_of_ms; /* since 1970; 0: not known */
     } groups[LIMIT_GROUPS];
 };
 
-/* @schema must be a valid name. False: @error says why. */
+/* @schema must be a valid name. Returns false, and sets @error, if the rows cannot be read. */
 bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits *limits,
     struct fence_survey *out, struct flush_error *error);
 

@@ -1,3 +1,6 @@
+/* A result belongs either to the current fence operation (pg_fence.h), or to the oldest transaction in the
+ * list `sent`; the two never overlap. Every failure closes the connection, which rolls back whatever was not
+ * committed. The session then acquires the fence again to learn which batches are in the database. */
 #include "flush/pg/flush/pg_flusher.h"
 
 #include <inttypes.h>
@@ -8,9 +11,10 @@
 #include "flush/flush_batch.h"
 #include "flush/flush_error.h"
 #include "flush/pg/flush/pg_fence.h"
-#include "flush/pg/pg_result.h"
 #include "flush/pg/flush/pg_statements.h"
 #include "flush/pg/flush/pg_tables.h"
+#include "flush/pg/pg_client.h"
+#include "flush/pg/pg_result.h"
 #include "flush/pg/pg_time.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -22,80 +26,47 @@ enum sent_kind {
     SENT_FINISH,    /* advance (to the same batch), quarantine copy, COMMIT */
     SENT_HEARTBEAT, /* BEGIN, advance (to the same batch), mappings, quarantine, resting groups, COMMIT */
 };
-/* Statements that were sent together and are not all answered. */
+/* The statements of one call of flusher.h, until all of them are answered. */
 struct sent {
     struct list link; /* in pg_flusher.sent */
     enum sent_kind kind;
     uint64_t id; /* of the batch; for a heartbeat, of the last batch */
+    /* How many results are due, not counting the results that `tables` consumes. */
     int statements;
     int advance; /* the index of flush_advance, whose result is the server's clock */
     int answered;
     bool locks_first; /* the statement before the advance locks the tables */
     int64_t clock_us;
     struct flush_shared *shared; /* of a heartbeat, or NULL */
-    /* With these, the statements of the rows are not counted above. A batch that is sent again has no
-     * others. */
+    /* NULL, or the batch that sends the rows and consumes their results. A batch that is sent again has only
+     * these statements. */
     struct pg_table_batch *tables;
 };
 
 struct pg_flusher {
-    struct pg_connection_config config; /* owned */
+    struct pg_client client;
     const struct flusher_events *events;
     void *data;
     uint32_t group;
 
     struct flush_slots *slots; /* NULL: no limit */
     struct flush_slot slot;
-    struct pg_connection *conn; /* NULL when there is none */
-    bool ready;                 /* conn is ready */
-    bool holds_fence;           /* conn has acquired the fence and prepared the batches' statements */
-    struct pg_fence fence;      /* the current operation, if it is not PG_FENCE_NONE */
-    struct list sent;           /* oldest first */
-    uint64_t isolated;          /* the batch whose transaction is open until `finish`; 0: none */
-    bool impatient;             /* that transaction has a short lock timeout */
-    struct pg_table_batch *isolated_tables; /* its rows, or NULL */
-    bool heartbeat_pending;                 /* a heartbeat was sent */
+    bool ready;            /* the connection is ready */
+    bool holds_fence;      /* the connection has acquired the fence and prepared the batches' statements */
+    struct pg_fence fence; /* the current operation, if it is not PG_FENCE_NONE */
+    struct list sent;      /* oldest first */
+    uint64_t isolated;     /* the batch whose transaction is open until `finish`; 0: none */
+    bool impatient;        /* the last batch yields, so its transaction has a short lock timeout */
+    struct pg_table_batch *isolated_tables; /* the rows of the isolated batch, or NULL */
+    bool heartbeat_pending;                 /* a heartbeat is not answered yet */
     bool end_holders;        /* the last acquire timed out while it waited for the row's lock */
     char *refusals;          /* flush_error_row_pattern() */
     struct pg_holder holder; /* valid while the fence is held */
-    struct pg_tables tables; /* likewise */
-    bool failure_logged;     /* until the next success */
-
-    uv_timer_t anchor;   /* never started: it keeps close asynchronous when there is no connection */
-    unsigned open_parts; /* the anchor and connections that are not closed */
-    bool closing;
-    void (*close_cb)(void *data);
-    void *close_data;
+    struct pg_tables tables; /* valid while the fence is held */
+    bool failure_logged;     /* log only the first failure after a success */
 };
 
 /* ---- closing and failing ---- */
-
-static void flusher_on_part_closed(struct pg_flusher *f)
-{
-    f->open_parts--;
-    if (!f->closing || f->open_parts > 0) {
-        return;
-    }
-    void (*cb)(void *data) = f->close_cb;
-    void *data = f->close_data;
-    free(f->refusals);
-    pg_fence_deinit(&f->fence);
-    pg_connection_config_free(&f->config);
-    free(f);
-    if (cb != NULL) {
-        cb(data);
-    }
-}
-
-static void flusher_on_connection_closed(void *data)
-{
-    flusher_on_part_closed(data);
-}
-
-static void flusher_on_anchor_closed(uv_handle_t *handle)
-{
-    flusher_on_part_closed(handle->data);
-}
 
 static void sent_free(struct sent *sent)
 {
@@ -106,8 +77,7 @@ static void sent_free(struct sent *sent)
 /* Close the connection and drop everything pending, without an event. */
 static void flusher_reset(struct pg_flusher *f)
 {
-    pg_connection_close(f->conn);
-    f->conn = NULL;
+    pg_client_disconnect(&f->client);
     f->ready = false;
     f->holds_fence = false;
     pg_fence_reset(&f->fence);
@@ -128,7 +98,7 @@ static void flusher_reset(struct pg_flusher *f)
 static void flusher_log_ended_backends(const struct pg_flusher *f)
 {
     for (int i = 0; i < f->fence.n_ended; i++) {
-        log_warn(f->config.logger, "flush-backend-ended",
+        log_warn(f->client.config.logger, "flush-backend-ended",
             "group=%" PRIu32 " backend=%d reason=\"a transaction of this group kept the fence row locked\"",
             f->group, f->fence.ended[i]);
     }
@@ -138,10 +108,11 @@ static void flusher_log_ended_backends(const struct pg_flusher *f)
  * statement_timeout (57014). */
 static bool is_wait_timeout(const struct flush_error *error)
 {
-    return strcmp(error->sqlstate, "55P03") == 0 || strcmp(error->sqlstate, "57014") == 0;
+    return strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0 || strcmp(error->sqlstate, SQLSTATE_SLOW) == 0;
 }
 
-/* @error may be part of what the reset clears. */
+/* Disconnect, log, and fire `failed`. @error is copied first, because it may point into state that the reset
+ * clears. */
 static void flusher_fail(struct pg_flusher *f, const struct flush_error *error)
 {
     struct flush_error copy = *error;
@@ -151,11 +122,11 @@ static void flusher_fail(struct pg_flusher *f, const struct flush_error *error)
     }
     flusher_reset(f);
     if (copy.class == FLUSH_ERROR_MAPS) {
-        log_info(f->config.logger, "flush-maps-changed", "group=%" PRIu32 " message=\"%s\"", f->group,
+        log_info(f->client.config.logger, "flush-maps-changed", "group=%" PRIu32 " message=\"%s\"", f->group,
             copy.message);
     } else if (!f->failure_logged) {
         f->failure_logged = true;
-        log_warn(f->config.logger, "flush-connection-failed",
+        log_warn(f->client.config.logger, "flush-connection-failed",
             "group=%" PRIu32 " class=%s sqlstate=%s message=\"%s\"", f->group,
             flush_error_class_name(copy.class), copy.sqlstate, copy.message);
     }
@@ -169,7 +140,7 @@ static void flusher_on_ready(void *data)
     struct pg_flusher *f = data;
     f->ready = true;
     if (f->fence.operation != PG_FENCE_NONE) {
-        pg_fence_begin(&f->fence, f->conn);
+        pg_fence_begin(&f->fence, f->client.conn);
     }
 }
 
@@ -177,7 +148,7 @@ static void flusher_on_lost(void *data, const struct flush_error *error)
 {
     struct pg_flusher *f = data;
     if (f->fence.operation == PG_FENCE_NONE && list_empty(&f->sent) && !f->holds_fence) {
-        flusher_reset(f); /* no event is due */
+        flusher_reset(f); /* the connection was idle, and no call is waiting for an event */
         return;
     }
     flusher_fail(f, error);
@@ -188,8 +159,9 @@ static const char *sent_name(enum sent_kind kind)
     return kind == SENT_HEARTBEAT ? "the heartbeat after batch" : "batch";
 }
 
-/* Change a ROW error to HALT if no row of the batch can be its cause: otherwise the flush would isolate
- * rows forever, and find none. Only the batch's own statements and its COMMIT can fail because of a row. */
+/* Correct the class of @error by the statement of @sent that failed. Only the statements for a batch's rows,
+ * and its COMMIT, can fail because of a row. A ROW error anywhere else becomes HALT: otherwise the flush
+ * would isolate rows for ever, and find none. */
 static void flusher_classify_error(
     const struct pg_flusher *f, const struct sent *sent, struct flush_error *error)
 {
@@ -199,7 +171,7 @@ static void flusher_classify_error(
     } else if ((sent->kind == SENT_BATCH || sent->kind == SENT_ISOLATE) &&
                sent->answered - 1 > sent->advance) {
         error->in_rows = true;
-        if (sent->tables != NULL) { /* COMMIT, which runs the deferred triggers */
+        if (sent->tables != NULL) { /* only COMMIT is left, which runs the deferred triggers */
             pg_tables_blame_rows(error);
         }
     }
@@ -248,8 +220,8 @@ static bool sent_check_result(struct sent *sent, const PGresult *result, struct 
 static void flusher_report_faults(
     struct pg_flusher *f, uint64_t id, const struct flush_fault *faults, uint32_t n, uint32_t tries)
 {
-    if (tries > 1 || (n > 0 && tries > 0) || !f->impatient) { /* else it only looked for locks */
-        log_info(f->config.logger, "flush-isolated",
+    if (tries > 1 || (n > 0 && tries > 0) || !f->impatient) { /* otherwise the batch only probed for locks */
+        log_info(f->client.config.logger, "flush-isolated",
             "group=%" PRIu32 " batch=%" PRIu64 " refused=%" PRIu32 " tries=%" PRIu32, f->group, id, n, tries);
     }
     f->isolated = id;
@@ -298,7 +270,7 @@ static void flusher_on_sent_done(struct pg_flusher *f, struct sent *sent, const 
         if (sent->tables != NULL && pg_table_batch_exact(sent->tables).len > 0 && f->events->stored != NULL) {
             f->events->stored(f->data, sent->id, pg_table_batch_exact(sent->tables));
         }
-        if (f->holds_fence) { /* that event may have disconnected */
+        if (f->holds_fence) { /* the event `stored` may have disconnected */
             f->events->committed(f->data, sent->id, sent->clock_us);
         }
         return;
@@ -331,8 +303,12 @@ static void flusher_on_sent_result(struct pg_flusher *f, PGresult *result)
     CHECK(!list_empty(&f->sent)); /* pg_connection gives each statement one result */
     struct sent *sent = list_entry(f->sent.next, struct sent, link);
     struct flush_error error;
-    bool ok = sent_awaits_table_rows(sent) ? pg_table_batch_result(sent->tables, result, &error)
-                                           : sent_check_result(sent, result, &error);
+    bool ok;
+    if (sent_awaits_table_rows(sent)) {
+        ok = pg_table_batch_result(sent->tables, result, &error);
+    } else {
+        ok = sent_check_result(sent, result, &error);
+    }
     if (!ok) {
         flusher_classify_error(f, sent, &error);
         flusher_fail(f, &error);
@@ -372,12 +348,14 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
     case PG_FENCE_ACQUIRE:
         f->holds_fence = true;
         f->end_holders = false;
-        f->tables = (struct pg_tables){.conn = f->conn, .fence = &f->fence, .maps = maps_ref(ended.row.maps)};
+        f->tables =
+            (struct pg_tables){.conn = f->client.conn, .fence = &f->fence, .maps = maps_ref(ended.row.maps)};
         f->holder = (struct pg_holder){
             .id = ended.id, .epoch = ended.row.epoch, .lock = pg_fence_lock(f->fence.schema, &ended.id)};
-        log_info(f->config.logger, "fence-taken",
+        log_info(f->client.config.logger, "fence-taken",
             "group=%" PRIu32 " term=%" PRIu64 " epoch=%" PRIu64 " last_batch=%" PRIu64 " backend=%d",
-            f->group, ended.term, ended.row.epoch, ended.row.last_batch, pg_connection_backend_pid(f->conn));
+            f->group, ended.term, ended.row.epoch, ended.row.last_batch,
+            pg_connection_backend_pid(f->client.conn));
         f->events->acquired(f->data, &ended.row);
         return;
     case PG_FENCE_MIGRATE:
@@ -401,7 +379,7 @@ static void flusher_on_synced(void *data)
 {
     struct pg_flusher *f = data;
     if (f->fence.operation != PG_FENCE_NONE) {
-        flusher_on_fence_step(f, pg_fence_synced(&f->fence, f->conn));
+        flusher_on_fence_step(f, pg_fence_synced(&f->fence, f->client.conn));
     }
 }
 
@@ -410,7 +388,6 @@ static const struct pg_connection_events connection_events = {
     .result = flusher_on_result,
     .synced = flusher_on_synced,
     .lost = flusher_on_lost,
-    .closed = flusher_on_connection_closed,
 };
 
 /* ---- flusher.h ---- */
@@ -418,23 +395,23 @@ static const struct pg_connection_events connection_events = {
 static void flusher_connect(void *data)
 {
     struct pg_flusher *f = data;
-    f->open_parts++;
-    f->conn = pg_connection_open(&f->config, &connection_events, f);
+    pg_client_connect(&f->client);
 }
 
 static void flusher_begin_fence_operation(struct pg_flusher *f, enum pg_fence_operation kind)
 {
-    CHECK(!f->closing && f->fence.operation == PG_FENCE_NONE && list_empty(&f->sent) && f->isolated == 0);
+    CHECK(!f->client.closing && f->fence.operation == PG_FENCE_NONE && list_empty(&f->sent) &&
+          f->isolated == 0);
     if (f->holds_fence) {
         flusher_reset(f); /* an acquire needs a new session, where its statements are not prepared yet */
     }
     f->fence.operation = kind;
-    if (f->conn == NULL) {
+    if (f->client.conn == NULL) {
         if (f->slots == NULL || flush_slots_acquire(f->slots, &f->slot)) {
             flusher_connect(f);
         }
     } else if (f->ready) {
-        pg_fence_begin(&f->fence, f->conn);
+        pg_fence_begin(&f->fence, f->client.conn);
     }
 }
 
@@ -476,17 +453,17 @@ static struct sent *flusher_add_sent(struct pg_flusher *f, enum sent_kind kind, 
 
 static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
-    pg_connection_execute(f->conn, PG_STATEMENT_BEGIN, NULL);
+    pg_connection_execute(f->client.conn, PG_STATEMENT_BEGIN, NULL);
     sent->advance = 1;
     if (batch->n_table_rows > 0 || batch->contended) {
         sent->tables = pg_table_batch_create(&f->tables, batch, false);
     }
     sent->locks_first = sent->tables != NULL && !batch->yields;
-    if (sent->locks_first) { /* before the fence row, as ALTER TABLE and wb.map lock them */
+    if (sent->locks_first) { /* tables before the fence row: the lock order of ALTER TABLE and wb.map */
         pg_table_batch_send_lock(sent->tables);
         sent->advance++;
     }
-    pg_send_advance(f->conn, &f->holder, batch->predecessor, batch->id, &batch->heartbeat);
+    pg_send_advance(f->client.conn, &f->holder, batch->predecessor, batch->id, &batch->heartbeat);
     sent->statements = sent->advance + 1;
     if (sent->tables == NULL && batch->yields) {
         pg_tables_send_patience(&f->tables, true);
@@ -496,16 +473,17 @@ static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const st
         pg_table_batch_send_rows(sent->tables);
     } else if (batch->isolate) {
         sent->statements +=
-            pg_send_isolating(f->conn, batch, f->fence.sql[SCHEMA_CONSTRAINTS_IMMEDIATE], f->refusals);
+            pg_send_isolating(f->client.conn, batch, f->fence.sql[SCHEMA_CONSTRAINTS_IMMEDIATE], f->refusals);
     } else {
-        sent->statements += pg_send_rows(f->conn, batch);
+        sent->statements += pg_send_rows(f->client.conn, batch);
     }
     if (!batch->isolate) {
         sent->statements++;
-        pg_connection_execute(f->conn, PG_STATEMENT_COMMIT, NULL);
+        pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
     }
 }
 
+/* Send an isolated batch again without its locked rows, inside the transaction that is still open. */
 static void flusher_send_again(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
     CHECK(batch->id == f->isolated && batch->isolate && batch->yields && f->isolated_tables != NULL);
@@ -529,7 +507,7 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     } else {
         flusher_send_first(f, sent, batch);
     }
-    pg_connection_sync(f->conn);
+    pg_connection_sync(f->client.conn);
     flush_batch_deinit(batch);
     flush_batch_init(batch);
 }
@@ -547,10 +525,10 @@ static void flusher_finish(
         pg_tables_send_patience(&f->tables, false);
         sent->advance = 1;
     }
-    pg_send_advance(f->conn, &f->holder, sent->id, sent->id, heartbeat);
-    sent->statements = sent->advance + 1 + pg_send_quarantine(f->conn, &f->holder, copy) + 1;
-    pg_connection_execute(f->conn, PG_STATEMENT_COMMIT, NULL);
-    pg_connection_sync(f->conn);
+    pg_send_advance(f->client.conn, &f->holder, sent->id, sent->id, heartbeat);
+    sent->statements = sent->advance + 1 + pg_send_quarantine(f->client.conn, &f->holder, copy) + 1;
+    pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
+    pg_connection_sync(f->client.conn);
 }
 
 static void flusher_heartbeat(void *flusher, const struct flush_heartbeat *heartbeat,
@@ -560,18 +538,18 @@ static void flusher_heartbeat(void *flusher, const struct flush_heartbeat *heart
     CHECK(f->holds_fence && f->isolated == 0 && !f->heartbeat_pending && last_batch <= INT64_MAX);
     struct sent *sent = flusher_add_sent(f, SENT_HEARTBEAT, last_batch);
     f->heartbeat_pending = true;
-    pg_connection_execute(f->conn, PG_STATEMENT_BEGIN, NULL);
-    pg_send_advance(f->conn, &f->holder, last_batch, last_batch, heartbeat);
+    pg_connection_execute(f->client.conn, PG_STATEMENT_BEGIN, NULL);
+    pg_send_advance(f->client.conn, &f->holder, last_batch, last_batch, heartbeat);
     sent->advance = 1;
     sent->statements = 2 + pg_tables_send_check(&f->tables);
-    sent->statements += pg_send_quarantine(f->conn, &f->holder, copy) + 1;
+    sent->statements += pg_send_quarantine(f->client.conn, &f->holder, copy) + 1;
     sent->shared = heartbeat->shared;
     if (sent->shared != NULL) {
-        pg_send_resting(f->conn, &f->fence, sent->shared);
+        pg_send_resting(f->client.conn, &f->fence, sent->shared);
         sent->statements++;
     }
-    pg_connection_execute(f->conn, PG_STATEMENT_COMMIT, NULL);
-    pg_connection_sync(f->conn);
+    pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
+    pg_connection_sync(f->client.conn);
 }
 
 static void flusher_disconnect(void *flusher)
@@ -606,6 +584,14 @@ const struct flusher_ops pg_flusher_ops = {
 
 /* ---- create and close ---- */
 
+static void flusher_free(void *owner)
+{
+    struct pg_flusher *f = owner;
+    free(f->refusals);
+    pg_fence_deinit(&f->fence);
+    free(f);
+}
+
 struct pg_flusher *pg_flusher_create(
     uv_loop_t *loop, const struct pg_flusher_config *config, const struct flusher_events *events, void *data)
 {
@@ -614,13 +600,14 @@ struct pg_flusher *pg_flusher_create(
         return NULL;
     }
     struct pg_flusher *f = xcalloc(1, sizeof *f);
-    char name[64]; /* SCHEMA_CROWDED_OUT looks for it */
+    char name[64]; /* SCHEMA_CROWDED_OUT recognizes flush connections by this name */
     snprintf(name, sizeof name, "wbcache node=%" PRIu64 " group=%" PRIu32, config->node_id, config->group);
-    f->config = pg_connection_config_copy(&(struct pg_connection_config){.loop = loop,
+    const struct pg_connection_config connection = {.loop = loop,
         .dsn = config->dsn,
         .application_name = name,
         .limits = config->limits,
-        .logger = config->logger});
+        .logger = config->logger};
+    pg_client_init(&f->client, &connection, &connection_events, f, flusher_free);
     f->events = events;
     f->data = data;
     f->group = config->group;
@@ -629,18 +616,11 @@ struct pg_flusher *pg_flusher_create(
     f->refusals = flush_error_row_pattern();
     pg_fence_init(&f->fence, schema);
     list_init(&f->sent);
-    uv_timer_init(loop, &f->anchor);
-    f->anchor.data = f;
-    f->open_parts = 1;
     return f;
 }
 
 void pg_flusher_close(struct pg_flusher *f, void (*cb)(void *data), void *data)
 {
-    CHECK(!f->closing);
     flusher_reset(f);
-    f->closing = true;
-    f->close_cb = cb;
-    f->close_data = data;
-    uv_close((uv_handle_t *)&f->anchor, flusher_on_anchor_closed);
+    pg_client_close(&f->client, cb, data);
 }

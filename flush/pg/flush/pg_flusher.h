@@ -6,7 +6,7 @@
  * next call opens another. It is a bug (CHECK) to call inspect, claim or acquire while another of them or a
  * batch is pending.
  *
- * With slots, the flusher waits for one before it connects, and releases it with the connection. */
+ * With slots, the flusher waits for a slot before it connects, and releases the slot when it disconnects. */
 #ifndef WB_FLUSH_PG_FLUSHER_H
 #define WB_FLUSH_PG_FLUSHER_H
 

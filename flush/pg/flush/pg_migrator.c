@@ -1,4 +1,4 @@
-/* Connect, repeat the operation of pg_fence_migrate.c until the schema has the wanted version, disconnect. */
+/* Connect, repeat the operation PG_FENCE_MIGRATE until the schema has the wanted version, disconnect. */
 #include "flush/pg/flush/pg_migrator.h"
 
 #include <inttypes.h>
@@ -6,26 +6,20 @@
 #include <stdlib.h>
 
 #include "flush/pg/flush/pg_fence.h"
+#include "flush/pg/pg_client.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
 struct pg_migrator {
-    struct pg_connection_config config; /* owned */
+    struct pg_client client;
     void (*done)(void *data, int version, const struct flush_error *error);
     void *data;
-    struct pg_connection *conn; /* NULL between runs */
     struct pg_fence fence;
-
-    uv_timer_t anchor;   /* never started: closing it calls close_cb from the loop */
-    unsigned open_parts; /* the anchor and connections */
-    void (*close_cb)(void *data);
-    void *close_data;
 };
 
 static void migrator_disconnect(struct pg_migrator *m)
 {
-    pg_connection_close(m->conn);
-    m->conn = NULL;
+    pg_client_disconnect(&m->client);
     pg_fence_reset(&m->fence);
 }
 
@@ -44,7 +38,7 @@ static void migrator_begin_step(void *data)
     struct pg_migrator *m = data;
     pg_fence_reset(&m->fence);
     m->fence.operation = PG_FENCE_MIGRATE;
-    pg_fence_begin(&m->fence, m->conn);
+    pg_fence_begin(&m->fence, m->client.conn);
 }
 
 static void migrator_on_result(void *data, PGresult *result)
@@ -59,12 +53,12 @@ static void migrator_on_synced(void *data)
 {
     struct pg_migrator *m = data;
     struct pg_fence *f = &m->fence;
-    enum pg_fence_step step = pg_fence_synced(f, m->conn);
+    enum pg_fence_step step = pg_fence_synced(f, m->client.conn);
     if (step == PG_FENCE_CONTINUE) {
         return;
     }
     if (f->migrated) {
-        log_info(m->config.logger, "schema-migrated", "schema=%s version=%d", f->schema, f->version);
+        log_info(m->client.config.logger, "schema-migrated", "schema=%s version=%d", f->schema, f->version);
     }
     if (step == PG_FENCE_FAILED) {
         migrator_finish(m, &f->error);
@@ -75,25 +69,11 @@ static void migrator_on_synced(void *data)
     }
 }
 
-static void migrator_on_part_closed(void *data)
+static void migrator_free(void *owner)
 {
-    struct pg_migrator *m = data;
-    if (--m->open_parts > 0) {
-        return;
-    }
-    void (*cb)(void *data) = m->close_cb;
-    void *close_data = m->close_data;
+    struct pg_migrator *m = owner;
     pg_fence_deinit(&m->fence);
-    pg_connection_config_free(&m->config);
     free(m);
-    if (cb != NULL) {
-        cb(close_data);
-    }
-}
-
-static void migrator_on_anchor_closed(uv_handle_t *handle)
-{
-    migrator_on_part_closed(handle->data);
 }
 
 static const struct pg_connection_events connection_events = {
@@ -101,7 +81,6 @@ static const struct pg_connection_events connection_events = {
     .result = migrator_on_result,
     .synced = migrator_on_synced,
     .lost = migrator_finish,
-    .closed = migrator_on_part_closed,
 };
 
 struct pg_migrator *pg_migrator_create(uv_loop_t *loop, const struct pg_migrator_config *config,
@@ -118,33 +97,27 @@ struct pg_migrator *pg_migrator_create(uv_loop_t *loop, const struct pg_migrator
     char name[64];
     snprintf(name, sizeof name, "wbcache node=%" PRIu64 " migrate", config->node_id);
     struct pg_migrator *m = xcalloc(1, sizeof *m);
-    m->config = pg_connection_config_copy(&(struct pg_connection_config){.loop = loop,
+    const struct pg_connection_config connection = {.loop = loop,
         .dsn = config->dsn,
         .application_name = name,
         .limits = limits,
-        .logger = config->logger});
+        .logger = config->logger};
+    pg_client_init(&m->client, &connection, &connection_events, m, migrator_free);
     m->done = done;
     m->data = data;
     pg_fence_init(&m->fence, schema);
-    uv_timer_init(loop, &m->anchor);
-    m->anchor.data = m;
-    m->open_parts = 1;
     return m;
 }
 
 void pg_migrator_run(struct pg_migrator *m, const struct flush_identity *id, int version)
 {
-    CHECK(m->conn == NULL && !uv_is_closing((uv_handle_t *)&m->anchor));
     m->fence.id = *id;
     m->fence.wanted_version = version;
-    m->open_parts++;
-    m->conn = pg_connection_open(&m->config, &connection_events, m);
+    pg_client_connect(&m->client);
 }
 
 void pg_migrator_close(struct pg_migrator *m, void (*cb)(void *data), void *data)
 {
-    m->close_cb = cb;
-    m->close_data = data;
     migrator_disconnect(m);
-    uv_close((uv_handle_t *)&m->anchor, migrator_on_anchor_closed);
+    pg_client_close(&m->client, cb, data);
 }

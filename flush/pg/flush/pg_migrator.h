@@ -1,4 +1,4 @@
-/* Migrate the schema of a running cluster by the steps in flush/sql/steps/. Each is one transaction that
+/* Migrate the schema of a running cluster by the steps in flush/sql/steps/. Each step is one transaction that
  * waits at most SCHEMA_STEP_LOCK_TIMEOUT_MS for a lock; other nodes and operators may migrate at the same
  * time. A run has a connection of its own. The caller retries, and logs failures. A shell. Threading:
  * the loop's thread. */
@@ -16,9 +16,9 @@ struct pg_migrator_config {
     const struct logger *logger; /* may be NULL; borrowed */
 };
 
-/* Heap object; NULL if the schema's name is not valid. @done ends a run, and may start another or close the
- * migrator. Its @version is the schema's now: 0 if that is not known, or the database is not this cluster's.
- * Its @error is borrowed, and NULL on success. */
+/* Heap object; NULL if the schema's name is not valid. @done fires at the end of each run, and may start
+ * another run or close the migrator. It receives the schema's current @version (0 if that is unknown, or if
+ * the database is not this cluster's), and a borrowed @error (NULL on success). */
 struct pg_migrator *pg_migrator_create(uv_loop_t *loop, const struct pg_migrator_config *config,
     void (*done)(void *data, int version, const struct flush_error *error), void *data);
 

@@ -99,7 +99,7 @@ int pg_send_quarantine(
 
 void pg_send_resting(struct pg_connection *c, const struct pg_fence *fence, const struct flush_shared *shared)
 {
-    enum { NUMBERS = 8, COLUMNS = 10 }; /* the others are times */
+    enum { NUMBERS = 8, COLUMNS = 10 }; /* the first NUMBERS columns are int8, the rest timestamptz */
     struct buf arrays[COLUMNS] = {{0}};
     for (int k = 0; k < COLUMNS; k++) {
         pg_array_begin(&arrays[k], k < NUMBERS ? PG_OID_INT8 : PG_OID_TIMESTAMPTZ, shared->n, k >= NUMBERS);

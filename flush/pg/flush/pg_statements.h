@@ -6,29 +6,31 @@
 
 #include "flush/pg/flush/pg_fence.h"
 
-/* The holder of the fence, as of the acquire. */
+/* The identity under which this connection has acquired the fence. */
 struct pg_holder {
     struct flush_identity id;
     uint64_t epoch;
     uint64_t lock; /* pg_fence_lock() */
 };
 
-/* Check that @holder holds the fence and that the last batch is @predecessor; then store @batch (which may
- * be the same) and @heartbeat in the fence row. One statement, whose result is the server's clock. */
+/* Check that @holder holds the fence and that the last batch is @predecessor; then store @batch and
+ * @heartbeat in the fence row. For a heartbeat, @batch equals @predecessor. Sends one statement, whose result
+ * is the server's clock. */
 void pg_send_advance(struct pg_connection *c, const struct pg_holder *holder, uint64_t predecessor,
     uint64_t batch, const struct flush_heartbeat *heartbeat);
 /* Upsert and delete the rows of @b. Returns the number of statements. */
 int pg_send_rows(struct pg_connection *c, const struct flush_batch *b);
-/* The same, but the server skips the rows that it refuses with a SQLSTATE that matches @refusals
- * (flush_error_row_pattern()), and returns them as the last statement's result. @immediate is the text of
- * SCHEMA_CONSTRAINTS_IMMEDIATE. Returns the number of statements. */
+/* Like pg_send_rows, but the server skips the rows that it refuses with a SQLSTATE matching @refusals
+ * (flush_error_row_pattern()), and returns these rows as the last statement's result. @immediate is the text
+ * of SCHEMA_CONSTRAINTS_IMMEDIATE. Returns the number of statements. */
 int pg_send_isolating(
     struct pg_connection *c, const struct flush_batch *b, const char *immediate, const char *refusals);
 /* Replace the group's rows in table quarantine with @copy, unless that is NULL. Returns the number of
  * statements. */
 int pg_send_quarantine(
     struct pg_connection *c, const struct pg_holder *holder, const struct flush_quarantine *copy);
-/* Confirm the resting groups of @shared. One statement, whose successful result is for pg_read_resting. */
+/* Send one statement that confirms the resting groups of @shared. Pass its result, if successful, to
+ * pg_read_resting. */
 void pg_send_resting(
     struct pg_connection *c, const struct pg_fence *fence, const struct flush_shared *shared);
 void pg_read_resting(const PGresult *result, struct flush_shared *shared);

@@ -1,3 +1,11 @@
+/* An isolating batch uses three nested savepoints:
+ *
+ *   wb_batch  before all writes, to undo them if the batch is sent again without its locked rows;
+ *   wb_rows   before the first try, to replace many accepted tries by one (table_search.rewind);
+ *   wb_try    before the current try, to undo that try if it fails.
+ *
+ * A contended batch begins with probes: statements that lock its rows without waiting, and return the rows
+ * that other transactions hold. */
 #include "flush/pg/flush/pg_tables.h"
 
 #include <inttypes.h>
@@ -16,21 +24,21 @@
 _Static_assert((int)PG_PARAMS_MAX >= (int)TABLE_WRITE_PARAMS_MAX, "a parameter for each field");
 
 /* How long a batch that yields waits for a lock: long enough for a transaction that is about to commit, and
- * far below deadlock_timeout. Once a lock was met, its further tries do not wait at all. */
+ * far below deadlock_timeout. Once the batch has met a lock, its further tries wait only YIELD_AT_ONCE_MS. */
 enum { YIELD_MS = 50, YIELD_AT_ONCE_MS = 1 };
 
-/* A statement that was sent. */
+/* A statement whose result has not arrived yet. */
 struct step {
     enum step_kind {
-        STEP_PLAIN,    /* no row can make it fail */
-        STEP_ROWS,     /* it writes rows of `part` */
-        STEP_DEFERRED, /* it checks the deferred constraints of a try */
-        STEP_TABLES,   /* it locks the tables */
-        STEP_PROBE,    /* it is one of those that lock `part` */
+        STEP_PLAIN,    /* cannot fail because of a row */
+        STEP_ROWS,     /* writes rows of `part` */
+        STEP_DEFERRED, /* checks the deferred constraints of a try */
+        STEP_TABLES,   /* locks the tables */
+        STEP_PROBE,    /* locks the table or the rows of `part` */
     } kind;
     const struct table_part *part;
-    bool returns;   /* its result is a list of places */
-    bool *prepared; /* it only prepares; this is to be cleared if that fails */
+    bool returns;   /* the result is an array of places */
+    bool *prepared; /* if the statement only prepares another: the flag to clear on failure; else NULL */
 };
 
 struct pg_table_batch {
@@ -40,8 +48,9 @@ struct pg_table_batch {
     struct table_write write;
     struct table_search search; /* an ordinary batch is just the first try */
     struct buf steps;           /* of struct step, oldest first */
+    /* A bit for each place: the row is stored exactly as it was sent. */
     uint8_t *exact;
-    uint8_t *row_tables; /* for the search */
+    uint8_t *row_tables; /* the table number of each row, for table_search.tables */
     bool probing;        /* the rows are being locked, and no try has begun */
     bool lock_met;
     /* The current try. */
@@ -62,13 +71,15 @@ void pg_tables_blame_rows(struct flush_error *error)
 void pg_tables_blame_mappings(struct flush_error *error)
 {
     pg_tables_blame_rows(error);
-    error->class = error->class == FLUSH_ERROR_ROW ? FLUSH_ERROR_MAPS : error->class;
+    if (error->class == FLUSH_ERROR_ROW) {
+        error->class = FLUSH_ERROR_MAPS;
+    }
 }
 
 static void batch_execute(
     struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps);
 
-/* @b NULL: in a heartbeat. */
+/* Send the check that the @n mappings in @maps and their tables are unchanged. @b is NULL in a heartbeat. */
 static void tables_send_check_of(
     struct pg_tables *t, struct pg_table_batch *b, const struct map *const *maps, uint32_t n)
 {
@@ -160,8 +171,9 @@ void pg_table_batch_destroy(struct pg_table_batch *b)
 
 /* ---- Sending ---- */
 
-/* Lock tables as a write does. To parse a statement takes its locks, and checks no rights: LOCK TABLE would
- * need a right on the whole table, and not only on its columns. A NULL in @maps stands for table entry. */
+/* Take the table locks that a write needs, by preparing a DELETE that is never executed. Parsing a statement
+ * takes its locks but checks no rights, whereas LOCK TABLE needs a right on the whole table, and the role may
+ * have rights only on columns. A NULL in @maps stands for table entry. */
 static void tables_send_lock_of(struct pg_tables *t, const struct map *const *maps, uint32_t n)
 {
     struct buf sql = {0};
@@ -212,11 +224,14 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
     if (number == part_statement(part, true)) {
         return table_write_lock_sql(part->map, part->deletes);
     }
-    return part->deletes ? table_write_delete_sql(part->map) : table_write_sql(part->map, t->fence->schema);
+    if (part->deletes) {
+        return table_write_delete_sql(part->map);
+    }
+    return table_write_sql(part->map, t->fence->schema);
 }
 
-/* Execute the statement @number, which is one of the schema, or of the part of @step. Prepare it the first
- * time. */
+/* Execute statement @number, and prepare it first if this connection has not used it yet. The number is an
+ * enum schema_sql, or comes from part_statement for the part of @step. */
 static void batch_execute(
     struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps)
 {
@@ -276,9 +291,10 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
     free_arrays(arrays, part->n_params);
 }
 
-/* Keep what was done since the savepoint wb_try, unless it has failed. A try that passes moves the savepoint
- * behind itself, so the rollback can be sent before the result is known. The session thus never waits in a
- * failed transaction, where the connection's checks would fail. */
+/* End a try: keep its work if it has succeeded, and undo it otherwise. After a success, RELEASE and SAVEPOINT
+ * move wb_try past the work, so the ROLLBACK undoes nothing. After a failure the server skips those two
+ * statements, so the ROLLBACK undoes the try. Hence all three can be sent before the result is known, and the
+ * session never idles in a failed transaction, where the connection's checks would fail. */
 static void batch_end_try(struct pg_table_batch *b)
 {
     batch_send_text(b, "RELEASE wb_try");
@@ -287,7 +303,7 @@ static void batch_end_try(struct pg_table_batch *b)
     batch_send_text(b, "ROLLBACK TO wb_try");
 }
 
-/* Lock the table of one part, and those of its @n rows that are free. */
+/* Lock the table of one part, and those of its @n rows that no other transaction holds. */
 static void batch_send_probe(struct pg_table_batch *b, const uint32_t *rows, uint32_t n)
 {
     const struct table_part *part = b->write.rows[rows[0]].part;
@@ -362,7 +378,7 @@ static void batch_send_writes(struct pg_table_batch *b)
         batch_send_lock_timeout(b, YIELD_MS);
     }
     if (b->write.n_tables > 0) {
-        if (b->yields) { /* behind the fence row: with this timeout, the order cannot cause a deadlock */
+        if (b->yields) { /* locking after the fence row cannot deadlock with so short a timeout */
             pg_table_batch_send_lock(b);
             batch_expect(b, (struct step){.kind = STEP_TABLES});
         }
@@ -372,15 +388,15 @@ static void batch_send_writes(struct pg_table_batch *b)
         batch_send_parts(b);
         return;
     }
-    /* What the fence row has deferred is no row's fault. */
+    /* First run any deferred trigger of the fence row's update, so that its error is not blamed on a row. */
     batch_send_text(b, b->tables->fence->sql[SCHEMA_CONSTRAINTS_IMMEDIATE]);
     batch_send_text(b, "SAVEPOINT wb_rows");
     batch_send_text(b, "SAVEPOINT wb_try");
     batch_send_try(b);
 }
 
-/* The rows that the probes lock stay locked when the batch is sent again, so others cannot take them
- * meanwhile. */
+/* The probes come before the savepoint wb_batch. So the rows that they lock stay locked when the batch is
+ * sent again, and other transactions cannot take these rows in between. */
 void pg_table_batch_send_rows(struct pg_table_batch *b)
 {
     b->probing = b->contended && !b->again;
@@ -413,6 +429,8 @@ static void batch_set_locked(struct pg_table_batch *b, uint32_t row)
     b->lock_met = true;
 }
 
+/* Read an int4[] result. A probe returns the indexes of the rows that others have locked; a write returns the
+ * places of the rows that are stored exactly. */
 static void batch_read_places(struct pg_table_batch *b, const struct step *step, const PGresult *result)
 {
     struct bytes array;
@@ -429,12 +447,13 @@ static void batch_read_places(struct pg_table_batch *b, const struct step *step,
     }
 }
 
-/* Returns whether the batch goes on. */
+/* Handle the failure of @step. Returns true if the failure only refuses the current try of an isolating
+ * batch. Otherwise the whole batch fails with @error. */
 static bool batch_on_error(
     struct pg_table_batch *b, const struct step *step, const PGresult *result, struct flush_error *error)
 {
     bool mapped =
-        step->part != NULL ? step->part->map != NULL : step->kind == STEP_DEFERRED && b->has_table_rows;
+        (step->part != NULL && step->part->map != NULL) || (step->kind == STEP_DEFERRED && b->has_table_rows);
     bool of_rows = step->kind != STEP_PLAIN && step->kind != STEP_TABLES;
     struct flush_error found;
     pg_result_write_error(result, NULL, &found);
@@ -457,7 +476,7 @@ static bool batch_on_error(
                 batch_set_locked(b, i); /* the whole table is locked */
             }
         }
-        return true; /* the search finds any other cause of a failed probe */
+        return true; /* if a probe has failed for another reason, the tries will find the row */
     }
     if (step->kind == STEP_TABLES) {
         pg_tables_blame_mappings(&found);
@@ -467,13 +486,13 @@ static bool batch_on_error(
     return false;
 }
 
-/* All statements so far are answered. */
+/* Send the next try of an isolating batch, if one is needed. Call when all statements so far are answered. */
 static void batch_continue(struct pg_table_batch *b)
 {
     if (b->probing) {
         b->probing = false;
         if (b->lock_met) {
-            return; /* it will be sent again */
+            return; /* the owner reports the locked rows, and sends the batch again without them */
         }
         batch_send_writes(b);
     } else if (b->write.n_rows > 0 &&

@@ -73,8 +73,8 @@ static void add_bad_row(struct pg_load_answer *a, struct bytes key)
     a->bad[a->result.bad_n++] = key;
 }
 
-/* Read the value of a string, which was limited to @bytes_max. False if a correct server cannot have sent
- * this. */
+/* Read the value of a string, which was limited to @bytes_max. Returns false if a correct server cannot have
+ * sent this row. */
 static bool read_string_row(
     struct pg_load_answer *a, const PGresult *result, int i, uint32_t bytes_max, struct load_row *row)
 {
@@ -140,7 +140,8 @@ static struct bytes *read_text_array(struct bytes array, uint32_t *n)
     return texts;
 }
 
-/* Read the fields of a hash, which were limited to @bytes_max. False as above. */
+/* Read the fields of a hash, which were limited to @bytes_max: the server sends an empty array in place of
+ * longer fields. Returns false if a correct server cannot have sent this row. */
 static bool read_hash_row(
     struct pg_load_answer *a, const PGresult *result, int i, uint32_t bytes_max, struct load_row *row)
 {
@@ -150,7 +151,10 @@ static bool read_hash_row(
         return true;
     }
     uint32_t n;
-    struct bytes *texts = pg_result_bytes(result, i, LOAD_FIELDS, &array) ? read_text_array(array, &n) : NULL;
+    if (!pg_result_bytes(result, i, LOAD_FIELDS, &array)) {
+        return false;
+    }
+    struct bytes *texts = read_text_array(array, &n);
     if (texts == NULL) {
         return false;
     }
@@ -170,8 +174,8 @@ static bool read_hash_row(
     return true;
 }
 
-/* Read one row. False as above. Its content may be anything: the constraints may have been dropped, and
- * rows written by hand. */
+/* Read one row, whose content may be anything: the constraints may have been dropped, and rows written by
+ * hand. Returns false if a correct server cannot have sent this row. */
 static bool read_load_row(struct pg_load_answer *a, const PGresult *result, int i, uint32_t value_bytes_max,
     uint32_t fields_bytes_max)
 {
@@ -188,8 +192,10 @@ static bool read_load_row(struct pg_load_answer *a, const PGresult *result, int 
         return true;
     }
     row.version = (uint64_t)version;
-    return is_hash ? read_hash_row(a, result, i, fields_bytes_max, &row)
-                   : read_string_row(a, result, i, value_bytes_max, &row);
+    if (is_hash) {
+        return read_hash_row(a, result, i, fields_bytes_max, &row);
+    }
+    return read_string_row(a, result, i, value_bytes_max, &row);
 }
 
 bool pg_load_answer_read_fence(const PGresult *result, struct load_result *out)
@@ -200,7 +206,7 @@ bool pg_load_answer_read_fence(const PGresult *result, struct load_result *out)
     }
     out->fence_found = pg_result_int8(result, 0, LOAD_LAST_BATCH, &last_batch);
     if (out->fence_found && last_batch < 0) {
-        return false; /* unsigned, it would be above all batches */
+        return false; /* as an unsigned number it would be above all batches */
     }
     out->maps_generation = pg_result_int8(result, 0, LOAD_MAPS, &maps) ? (uint64_t)maps : 0;
     out->last_batch = out->fence_found ? (uint64_t)last_batch : 0;
@@ -230,7 +236,8 @@ bool pg_load_answer_read(struct pg_load_answer *a, const PGresult *result, uint3
         !pg_load_answer_read_fence(result, out)) {
         return false;
     }
-    bool none = pg_result_is_null(result, 0, LOAD_KEY); /* a single row without an entry */
+    /* No key was found: the only row has just the fence columns. */
+    bool none = pg_result_is_null(result, 0, LOAD_KEY);
     if (none && n != 1) {
         return false;
     }

@@ -7,9 +7,9 @@
 
 #include "flush/loader.h"
 
-/* The most bytes that the server sends for a hash: its names and values, with 4 bytes more for each. In
- * the worst case, a text of one byte, which also has one byte of length in our format, becomes \x and two
- * digits. */
+/* The most bytes that the server sends for a valid hash: its names and values, each with a length of 4 bytes.
+ * The worst case is a binary text of one byte: 2 bytes in our format, and 8 from the server (the length, \x
+ * and two digits). */
 enum { PG_LOAD_FIELDS_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
 
 struct pg_load_answer {
@@ -19,24 +19,24 @@ struct pg_load_answer {
     struct load_row *rows, *null_rows;
     struct bytes *later;
     struct bytes *bad;
-    struct buf *built; /* the values and keys that are not in the PGresult as they are */
+    struct buf *built; /* storage for values and keys that had to be assembled from the PGresult */
     uint32_t n_built;
 };
 
-/* Read the answer to a load of @asked keys, whose values were limited to @value_bytes_max bytes, and the
- * fields of hashes to @fields_bytes_max. Up to @later_more keys may be added to `later` afterwards. False
- * if the columns are not those of SCHEMA_LOAD, or the fence row is invalid. In either case, call
+/* Read the answer to a load of @asked keys, in which strings were limited to @value_bytes_max bytes and
+ * hashes to @fields_bytes_max. The caller may add up to @later_more keys to `later` afterwards. Returns false
+ * if the columns are not those of SCHEMA_LOAD, or the fence row is invalid. Whatever the result, call
  * pg_load_answer_deinit() before PQclear(@result). */
 bool pg_load_answer_read(struct pg_load_answer *a, const PGresult *result, uint32_t asked,
     uint32_t value_bytes_max, uint32_t fields_bytes_max, uint32_t later_more);
-/* The same for the answer to SCHEMA_LIST. */
+/* Like pg_load_answer_read, for the answer to SCHEMA_LIST. */
 bool pg_list_answer_read(struct pg_load_answer *a, const PGresult *result);
 void pg_load_answer_deinit(struct pg_load_answer *a);
 /* Allocate the arrays for @n rows. */
 void pg_load_answer_reserve(struct pg_load_answer *a, size_t n, uint32_t later_more);
 /* Read the columns of SCHEMA_LOAD_FENCE, with which all loads and lists begin. False if they are invalid. */
 bool pg_load_answer_read_fence(const PGresult *result, struct load_result *out);
-/* Add @key to `later`. It stays borrowed. */
+/* Add @key to `later`. Its bytes are borrowed, not copied. */
 void pg_load_answer_add_later(struct pg_load_answer *a, struct bytes key);
 
 /* Read the answer to SCHEMA_FIND_EXPIRED. *@keys is malloc'd for the caller, and its elements borrow from

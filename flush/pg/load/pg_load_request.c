@@ -13,7 +13,7 @@
 #define STATEMENT_EXPIRED "wb_find_expired"
 #define STATEMENT_TABLE   "wb_begin_table_read"
 
-/* So a load of a single key always succeeds. */
+/* These two conditions guarantee that a load of a single key never leaves its value out. */
 _Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)LIMIT_VALUE_BYTES, "one key's value must fit");
 _Static_assert((int)PG_LOAD_ANSWER_BYTES >= (int)PG_LOAD_FIELDS_BYTES_MAX, "one key's fields must fit");
 

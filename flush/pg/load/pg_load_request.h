@@ -7,60 +7,61 @@
 #include "proto/base/list.h"
 #include "proto/maps.h"
 
-/* The most bytes of values in one answer. To keep this bound, each of the n keys of a load may have a
- * value of 1/n of it; a running sum in SQL would cost more. A key with a longer value is reported as
- * `later`, to be loaded again among fewer keys. (A database in another encoding than UTF-8 measures fields
- * in its own, so they can be somewhat longer here.) */
+/* The most bytes of values in one answer. Each of the n keys of a load may use 1/n of this limit; a running
+ * sum in SQL would cost more. A key with a longer value is reported in `later`, to be loaded again among
+ * fewer keys. (A database whose encoding is not UTF-8 measures the fields in its own encoding, so an answer
+ * can be somewhat longer.) */
 enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
 enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_EXPIRED };
 
 struct pg_load_request {
-    struct list link;         /* the owner's */
-    struct flush_error error; /* the owner's */
+    struct list link;         /* in one of the loader's lists */
+    struct flush_error error; /* why the request has failed; set by the loader */
     enum pg_load_kind kind;
     uint64_t token;
     /* PG_LOAD_KEYS */
     struct flush_identity id;
     struct buf keys; /* bytea[] */
-    uint32_t n;      /* of keys */
-    /* ... as last sent: */
-    uint32_t asked;            /* the number of keys, from the first */
+    uint32_t n;      /* the number of keys */
+    /* PG_LOAD_KEYS, as it was last sent */
+    uint32_t asked;            /* only the first `asked` keys were sent */
     uint32_t value_bytes_max;  /* each key's share of PG_LOAD_ANSWER_BYTES */
-    uint32_t fields_bytes_max; /* the same for a hash */
-    /* PG_LOAD_LIST, with `id` and `keys_max`: `keys` has the first key of the range, then the last */
+    uint32_t fields_bytes_max; /* that share, for a hash */
+    /* PG_LOAD_LIST, which also uses `id` and `keys_max`. `keys` holds the first key of the range, of this
+     * length, followed by the last key. */
     size_t first_len;
-    /* PG_LOAD_EXPIRED. It has two results; the first is only that of setting the time limit. */
+    /* PG_LOAD_EXPIRED. A search has two results; the first only confirms that the time limit is set. */
     uint64_t before_ms;
     uint32_t keys_max;
-    bool limited; /* the first result has arrived; the owner's */
-    bool refused; /* a result was an error; the owner's */
-    /* For a mapped table. The range of a list has only the key to continue after. In a load, `keys_max` is
-     * the most keys to ask for, or 0. */
+    bool limited; /* the first result has arrived; set by the loader */
+    bool refused; /* a result was an error; set by the loader */
+    /* For a mapped table. In a listing, `keys` holds only the key to continue after. In a load, `keys_max`
+     * limits how many keys are sent; 0 means no limit. */
     const struct map *map;      /* NULL: table entry */
-    struct loader_table *table; /* the owner's */
-    unsigned results_due;       /* the owner's */
-    bool unreadable;            /* a load of the first key alone has failed */
+    struct loader_table *table; /* set by the loader */
+    unsigned results_due;       /* results that the loader still expects */
+    bool unreadable;            /* the first key has failed when loaded alone, and will be reported as bad */
 };
 
-/* @keys is borrowed until return; at most LIMIT_REQUEST_KEYS. Heap object, as the next. */
+/* These three functions return a heap object. @keys (at most LIMIT_REQUEST_KEYS) and @range are copied. */
 struct pg_load_request *pg_load_request_keys(
     uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n);
 struct pg_load_request *pg_load_request_list(
     uint64_t token, const struct flush_identity *id, const struct load_range *range);
 struct pg_load_request *pg_load_request_expired(uint64_t token, uint64_t before_ms, uint32_t keys_max);
-/* Direct @r to the table of @map, with a reference to its owner. Returns @r. */
+/* Make @r a request for the table of @map, and take a reference to map->owner. Returns @r. */
 struct pg_load_request *pg_load_request_for_table(struct pg_load_request *r, const struct map *map);
 void pg_load_request_free(struct pg_load_request *r);
 
 /* Queue the preparation of the statements that requests execute: five results. @sql is indexed by enum
  * schema_sql. */
 void pg_load_request_prepare(struct pg_connection *c, const char *const *sql);
-/* Send a load of at most @keys_max (not 0) of its keys, or a search with the time limit @limit, such as
- * "2000ms". A load may be sent again, but not with more keys than before. */
+/* Send a request for table entry. A load asks for at most @keys_max (not 0) of its keys; it may be sent
+ * again, but not with more keys than before. A search gets the time limit @limit, such as "2000ms". */
 void pg_load_request_send(
     struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max, const char *limit);
-/* Queue SCHEMA_BEGIN_TABLE_READ. A @timeout_ms of 0 leaves that of the session. */
+/* Queue SCHEMA_BEGIN_TABLE_READ. A @timeout_ms of 0 keeps the session's statement timeout. */
 void pg_load_request_begin_table(struct pg_connection *c, unsigned timeout_ms);
 /* Set `asked`, to at most @keys_max, and each key's share of the answer. */
 void pg_load_request_ask_for(struct pg_load_request *r, uint32_t keys_max);

@@ -102,7 +102,8 @@ static void table_answer_texts(const PGresult *result, int i, int column, uint32
     }
 }
 
-/* The key whose texts begin at @column; empty if the row has none. */
+/* Build the key of row @i from its texts, which begin at @column. The result is empty if the row has no
+ * key. */
 static struct bytes table_answer_key(
     struct pg_load_answer *a, const struct map *map, const PGresult *result, int i, int column)
 {
@@ -112,7 +113,7 @@ static struct bytes table_answer_key(
     return map_join_key(map, parts, key) ? buf_bytes(key) : (struct bytes){0};
 }
 
-/* Fill @row, except for its key and value. Returns TABLE_READ_USABLE. */
+/* Fill @row, except for its key and value. Returns the value of the column TABLE_READ_USABLE. */
 static bool table_answer_row(const struct map *map, const PGresult *result, int i, struct load_row *row)
 {
     int64_t number;
@@ -127,8 +128,9 @@ static bool table_answer_row(const struct map *map, const PGresult *result, int 
     return pg_result_bool(result, i, TABLE_READ_USABLE, &usable) && usable;
 }
 
-/* The server has measured only the texts, and in its own encoding: so the value is measured again, against
- * the limit and the *@room that the answer has left. */
+/* Add row @i to the answer. The server has measured only the texts, and in its own encoding. So the assembled
+ * value is measured again, against the limit for a value and against the *@room that is left in the
+ * answer. */
 static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_load_request *r,
     const PGresult *result, int i, struct bytes key, size_t *room)
 {
@@ -146,7 +148,9 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
         table_answer_texts(result, i, TABLE_READ_TEXTS, map->n_fields - map->n_keys, texts + map->n_keys);
         map_join_value(map, texts, value);
     }
-    if (sent ? value->len > LIMIT_VALUE_BYTES : r->value_bytes_max == LIMIT_VALUE_BYTES) {
+    /* A row that the server has left out although it had the full limit will never fit. */
+    bool too_long = sent ? value->len > LIMIT_VALUE_BYTES : r->value_bytes_max == LIMIT_VALUE_BYTES;
+    if (too_long) {
         a->bad[a->result.bad_n++] = key;
     } else if (!sent || value->len > *room) {
         buf_deinit(value);
@@ -164,7 +168,8 @@ static bool table_answer_read_load(
 {
     struct bytes *keys = request_keys(r, r->asked);
     size_t room = PG_LOAD_ANSWER_BYTES;
-    bool good = (uint32_t)n + r->unreadable <= r->asked;
+    uint32_t reported = r->unreadable ? (uint32_t)n + 1 : (uint32_t)n;
+    bool good = reported <= r->asked;
     if (r->unreadable) {
         a->bad[a->result.bad_n++] = keys[0];
     }
@@ -180,8 +185,9 @@ static bool table_answer_read_load(
     return good;
 }
 
-/* The statement cannot tell all rows without a key: an inet may run into the text behind it. The next page
- * begins behind the last row that has one. */
+/* The statement filters out most rows that have no key, but not all: the text of an inet may contain the
+ * literal that follows it in the key. Such rows are skipped here, and the next page begins after the last row
+ * that has a key. */
 static bool table_answer_read_list(
     struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result, int n)
 {
@@ -228,6 +234,8 @@ bool pg_load_table_read(struct pg_load_answer *a, const struct pg_load_request *
         return false;
     }
     int n = pg_result_is_null(result, 0, TABLE_READ_NUMBER) ? 0 : PQntuples(result);
-    return r->kind == PG_LOAD_LIST ? table_answer_read_list(a, r, result, n)
-                                   : table_answer_read_load(a, r, result, n);
+    if (r->kind == PG_LOAD_LIST) {
+        return table_answer_read_list(a, r, result, n);
+    }
+    return table_answer_read_load(a, r, result, n);
 }

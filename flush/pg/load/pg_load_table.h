@@ -4,17 +4,18 @@
 
 #include "flush/pg/load/pg_load_request.h"
 
-/* Each of these queues one statement for a request that has a mapping. @fence is SCHEMA_LOAD_FENCE. */
+/* Each of the next four functions queues one statement for a request that has a mapping. @fence is the text
+ * of SCHEMA_LOAD_FENCE, and @name is the name of the prepared load. */
 void pg_load_table_prepare(
     const struct pg_load_request *r, struct pg_connection *c, const char *name, const char *fence);
-/* For at most @keys_max keys; for none if the first is unreadable. */
+/* Load at most @keys_max keys. If the first key is unreadable, load none, which reads only the fence row. */
 void pg_load_table_send_keys(
     struct pg_load_request *r, struct pg_connection *c, const char *name, uint32_t keys_max);
 void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connection *c, const char *fence);
 void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c);
 
-/* Read the answer to any of the three, like pg_load_answer_read(). It borrows from @r. The keys that a search
- * has found are in `later`. */
+/* Read the answer to a load, a listing or a search, like pg_load_answer_read(). The answer also borrows from
+ * @r. The keys that a search has found are in `later`. */
 bool pg_load_table_read(struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result);
 
 #endif

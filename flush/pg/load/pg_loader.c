@@ -6,8 +6,8 @@
  *
  * PostgreSQL answers in the order of sending. If no value fits in the answer to a load
  * (PG_LOAD_ANSWER_BYTES), or one row cannot be sent, the loader sends the request again, after the others,
- * for half of its keys; the rest are `later`. It remembers the number of keys for the next loads, and
- * doubles it after each answer in which everything fits. */
+ * for half of its keys; the rest are `later`. The loader keeps that smaller limit for the next loads, and
+ * doubles the limit after each answer in which everything fits. */
 #include "flush/pg/load/pg_loader.h"
 
 #include <inttypes.h>
@@ -25,9 +25,8 @@
 #include "proto/base/clock.h"
 #include "proto/base/list.h"
 
-enum { BAD_ROWS_LOG_MS = 10000 }; /* the shortest time between two lines */
+enum { BAD_ROWS_LOG_MS = 10000 }; /* the shortest time between two warnings about bad rows */
 
-static void loader_on_retry(uv_timer_t *timer);
 static void loader_on_report(uv_timer_t *timer);
 
 /* ---- failed requests ---- */
@@ -37,7 +36,7 @@ void loader_fail_request(struct pg_loader *l, struct pg_load_request *r, const s
     r->error = *error;
     list_remove(&r->link);
     list_push_back(&l->failed, &r->link);
-    if (!l->closing) {
+    if (!l->client.closing) {
         uv_timer_start(&l->report, loader_on_report, 0, 0);
     }
 }
@@ -49,7 +48,8 @@ static void loader_fail_requests(struct pg_loader *l, struct list *requests, con
     }
 }
 
-/* Fire the events of `failed`. Requests that fail during them wait for the loop's next turn. */
+/* Fire the events of the requests in `failed`. Requests that fail during these events are reported in the
+ * loop's next turn. */
 static void loader_report_failed(struct pg_loader *l)
 {
     struct list now;
@@ -78,8 +78,7 @@ static void loader_on_report(uv_timer_t *timer)
 
 static void loader_disconnect(struct pg_loader *l)
 {
-    pg_connection_close(l->conn);
-    l->conn = NULL;
+    pg_client_disconnect(&l->client);
     l->set_up = false;
     loader_forget_tables(l);
 }
@@ -88,7 +87,7 @@ void loader_go_down(struct pg_loader *l, const struct flush_error *error)
 {
     loader_disconnect(l);
     if (l->state != LOADER_DOWN) {
-        log_warn(l->config.logger, "loader-down", "class=%s sqlstate=%s message=\"%s\"",
+        log_warn(l->client.config.logger, "loader-down", "class=%s sqlstate=%s message=\"%s\"",
             flush_error_class_name(error->class), error->sqlstate, error->message);
     }
     l->state = LOADER_DOWN;
@@ -96,8 +95,7 @@ void loader_go_down(struct pg_loader *l, const struct flush_error *error)
     loader_fail_requests(l, &l->sent, error);
     loader_fail_requests(l, &l->held, error);
     loader_fail_requests(l, &l->waiting, error);
-    unsigned delay_ms = pg_connection_next_delay_ms(&l->backoff_ms, l->backoff_max_ms);
-    uv_timer_start(&l->retry, loader_on_retry, delay_ms, 0);
+    pg_client_reconnect_later(&l->client);
 }
 
 static void loader_go_down_damaged(struct pg_loader *l)
@@ -127,24 +125,25 @@ static void loader_send_request(struct pg_loader *l, struct pg_load_request *r)
     }
     list_remove(&r->link);
     list_push_back(&l->sent, &r->link);
-    pg_load_request_send(r, l->conn, l->keys_per_load, l->find_limit);
+    pg_load_request_send(r, l->client.conn, l->keys_per_load, l->find_limit);
 }
 
 static void loader_on_ready(void *data)
 {
     struct pg_loader *l = data;
-    pg_load_request_prepare(l->conn, (const char *const *)l->sql);
-    pg_connection_query(l->conn, l->sql[SCHEMA_IN_RECOVERY], NULL);
-    pg_connection_sync(l->conn);
+    pg_load_request_prepare(l->client.conn, (const char *const *)l->sql);
+    pg_connection_query(l->client.conn, l->sql[SCHEMA_IN_RECOVERY], NULL);
+    pg_connection_sync(l->client.conn);
 }
 
-/* Call when the session is set up: a server without our tables, or a standby, is not up. */
+/* Call once the statements are prepared and the server has proved to be a primary. A mere connection is not
+ * enough: the server may lack our tables, or be a standby. */
 static void loader_go_up(struct pg_loader *l)
 {
-    log_info(l->config.logger, "loader-up", "backend=%d", pg_connection_backend_pid(l->conn));
+    log_info(l->client.config.logger, "loader-up", "backend=%d", pg_connection_backend_pid(l->client.conn));
     l->set_up = true;
     l->state = LOADER_UP;
-    l->backoff_ms = l->backoff_min_ms;
+    pg_client_reset_backoff(&l->client);
     list_for_each (it, next, &l->waiting) {
         loader_send_request(l, list_entry(it, struct pg_load_request, link));
     }
@@ -160,7 +159,7 @@ static void loader_on_setup_result(struct pg_loader *l, const PGresult *result)
         return;
     }
     if (PQresultStatus(result) == PGRES_COMMAND_OK) {
-        return; /* of a prepare; the last result is that of SCHEMA_IN_RECOVERY */
+        return; /* the result of a prepare; the last result is that of SCHEMA_IN_RECOVERY */
     }
     if (!pg_result_bool(result, 0, 0, &in_recovery) || in_recovery) {
         loader_go_down_in_recovery(l);
@@ -196,7 +195,7 @@ static void loader_log_bad_rows(struct pg_loader *l, const struct load_result *r
     }
     char text[136];
     loader_key_as_hex(result->bad[0], text, sizeof text);
-    log_warn(l->config.logger, "row-not-ours",
+    log_warn(l->client.config.logger, "row-not-ours",
         "count=%" PRIu64
         " key=%s key_bytes=%zu message=\"this row of table entry cannot be read (no value, one above %d"
         " bytes, fields that are no object with some value, or no version above 0):"
@@ -224,14 +223,19 @@ bool loader_adapt_load_size(
     return false;
 }
 
-/* The event may close the loader, but only the loop frees it. */
+/* The event `loaded` may close the loader. That is safe, because the loader is freed only later, from the
+ * loop. */
 static void loader_on_load_answer(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
 {
     struct pg_load_answer answer;
     bool list = r->kind == PG_LOAD_LIST;
-    bool good = list ? pg_list_answer_read(&answer, result)
-                     : pg_load_answer_read(&answer, result, r->asked, r->value_bytes_max, r->fields_bytes_max,
-                           r->n - r->asked);
+    bool good;
+    if (list) {
+        good = pg_list_answer_read(&answer, result);
+    } else {
+        good = pg_load_answer_read(
+            &answer, result, r->asked, r->value_bytes_max, r->fields_bytes_max, r->n - r->asked);
+    }
     if (!good) {
         loader_go_down_damaged(l);
     } else if (!list && !answer.result.in_recovery &&
@@ -251,8 +255,9 @@ static void loader_on_load_answer(struct pg_loader *l, struct pg_load_request *r
     pg_load_answer_deinit(&answer);
 }
 
-/* Handle a row that the server cannot send, because others have written text that cannot be converted to
- * UTF-8. Load fewer keys each time, until it fails alone. Other loads do not fail, as a sync follows each. */
+/* Handle a row that the server cannot send, because another application has written text that cannot be
+ * converted to UTF-8. Load half as many keys each time, until the bad key fails alone. Other loads are not
+ * affected, as each load ends with a sync. */
 static void loader_on_row_error(
     struct pg_loader *l, struct pg_load_request *r, const struct flush_error *error)
 {
@@ -291,7 +296,7 @@ static void loader_log_find_error(struct pg_loader *l, struct pg_load_request *r
     pg_result_error(result, "expired rows", &error);
     if (!l->find_error_logged) {
         l->find_error_logged = true;
-        log_warn(l->config.logger, "find-expired-failed", "class=%s sqlstate=%s message=\"%s\"",
+        log_warn(l->client.config.logger, "find-expired-failed", "class=%s sqlstate=%s message=\"%s\"",
             flush_error_class_name(error.class), error.sqlstate, error.message);
     }
 }
@@ -305,7 +310,8 @@ static void loader_finish_find(
     l->events->expired_found(l->data, token, keys, n);
 }
 
-/* Handle one of the two results of a search. If it fails, no load does, as a sync precedes and follows it. */
+/* Handle one of the two results of a search. A failed search affects no load, because syncs separate it from
+ * the loads. */
 static void loader_on_find_result(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
 {
     bool good = pg_result_ok(result);
@@ -329,7 +335,7 @@ static void loader_on_find_result(struct pg_loader *l, struct pg_load_request *r
         return;
     }
     if (in_recovery) {
-        loader_go_down_in_recovery(l); /* which also ends the search */
+        loader_go_down_in_recovery(l); /* this also ends the search */
     } else {
         loader_finish_find(l, r, keys, n);
     }
@@ -357,56 +363,27 @@ static void loader_on_result(void *data, PGresult *result)
 
 /* ---- create and close ---- */
 
-static void loader_on_part_closed(struct pg_loader *l)
+/* The requests that pg_loader_close has failed get their events here, because the timer `report` is
+ * closed. */
+static void loader_free(void *owner)
 {
-    l->open_parts--;
-    if (!l->closing || l->open_parts > 0) {
-        return;
-    }
+    struct pg_loader *l = owner;
     loader_report_failed(l);
-    void (*cb)(void *data) = l->close_cb;
-    void *data = l->close_data;
     for (int i = 0; i < SCHEMA_SQL_COUNT; i++) {
         free(l->sql[i]);
     }
-    pg_connection_config_free(&l->config);
     free(l);
-    if (cb != NULL) {
-        cb(data);
-    }
-}
-
-static void loader_on_connection_closed(void *data)
-{
-    loader_on_part_closed(data);
-}
-
-static void loader_on_timer_closed(uv_handle_t *handle)
-{
-    loader_on_part_closed(handle->data);
 }
 
 static const struct pg_connection_events connection_events = {
     .ready = loader_on_ready,
     .result = loader_on_result,
     .lost = loader_on_lost,
-    .closed = loader_on_connection_closed,
 };
-
-static void loader_connect(struct pg_loader *l)
-{
-    l->open_parts++;
-    l->conn = pg_connection_open(&l->config, &connection_events, l);
-}
-
-static void loader_on_retry(uv_timer_t *timer)
-{
-    loader_connect(timer->data);
-}
 
 static void loader_add_request(struct pg_loader *l, struct pg_load_request *r)
 {
-    CHECK(!l->closing);
+    CHECK(!l->client.closing);
     if (l->state == LOADER_DOWN) {
         struct flush_error error;
         flush_error_set(&error, FLUSH_ERROR_OUTAGE, l->error.sqlstate, "%s", l->error.message);
@@ -418,7 +395,7 @@ static void loader_add_request(struct pg_loader *l, struct pg_load_request *r)
         loader_send_request(l, r);
     } else if (l->state == LOADER_IDLE) {
         l->state = LOADER_FIRST;
-        loader_connect(l);
+        pg_client_connect(&l->client);
     }
 }
 
@@ -489,57 +466,45 @@ struct pg_loader *pg_loader_create(
     for (int i = 0; i < SCHEMA_SQL_COUNT; i++) {
         l->sql[i] = schema_sql((enum schema_sql)i, schema);
     }
-    l->config = pg_connection_config_copy(&(struct pg_connection_config){.loop = loop,
+    const struct pg_connection_config connection = {.loop = loop,
         .dsn = config->dsn,
         .application_name = name,
         .setup_sql = l->sql[SCHEMA_LOAD_SETUP],
         .limits = config->limits,
         .checks = {.group_count = config->group_count, .schema = schema},
-        .logger = config->logger});
+        .logger = config->logger};
+    pg_client_init(&l->client, &connection, &connection_events, l, loader_free);
     unsigned limit_ms = config->limits.statement_timeout_ms;
-    limit_ms = limit_ms == 0 || limit_ms > PG_LOADER_FIND_TIMEOUT_MS ? PG_LOADER_FIND_TIMEOUT_MS : limit_ms;
+    if (limit_ms == 0 || limit_ms > PG_LOADER_FIND_TIMEOUT_MS) {
+        limit_ms = PG_LOADER_FIND_TIMEOUT_MS;
+    }
     snprintf(l->find_limit, sizeof l->find_limit, "%ums", limit_ms);
     l->events = events;
     l->data = data;
-    l->backoff_min_ms = config->backoff_min_ms == 0 ? 50 : config->backoff_min_ms;
-    l->backoff_max_ms = config->backoff_max_ms == 0 ? 5000 : config->backoff_max_ms;
-    l->backoff_ms = l->backoff_min_ms;
+    pg_client_set_backoff(&l->client, config->backoff_min_ms, config->backoff_max_ms);
     l->keys_per_load = LIMIT_REQUEST_KEYS;
     list_init(&l->waiting);
     list_init(&l->sent);
     list_init(&l->failed);
     list_init(&l->held);
     list_init(&l->tables);
-    uv_timer_init(loop, &l->lock_retry);
-    uv_timer_init(loop, &l->retry);
-    uv_timer_init(loop, &l->report);
-    l->retry.data = l;
-    l->report.data = l;
-    l->lock_retry.data = l;
-    l->open_parts = 3;
+    pg_client_init_timer(&l->client, &l->lock_retry);
+    pg_client_init_timer(&l->client, &l->report);
     return l;
 }
 
 void pg_loader_close(struct pg_loader *l, void (*cb)(void *data), void *data)
 {
-    CHECK(!l->closing);
     struct flush_error error;
     flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the node is shutting down");
-    l->closing = true;
-    l->close_cb = cb;
-    l->close_data = data;
     loader_disconnect(l);
+    pg_client_close(&l->client, cb, data);
     loader_fail_requests(l, &l->waiting, &error);
     loader_fail_requests(l, &l->sent, &error);
     loader_fail_requests(l, &l->held, &error);
-    uv_close((uv_handle_t *)&l->lock_retry, loader_on_timer_closed);
-    uv_close((uv_handle_t *)&l->retry, loader_on_timer_closed);
-    uv_close((uv_handle_t *)&l->report, loader_on_timer_closed);
 }
 
 void pg_loader_wake(struct pg_loader *l)
 {
-    if (uv_is_active((uv_handle_t *)&l->retry) && !uv_is_closing((uv_handle_t *)&l->retry)) {
-        uv_timer_start(&l->retry, loader_on_retry, 0, 0);
-    }
+    pg_client_reconnect_now(&l->client);
 }

@@ -1,25 +1,25 @@
 /* A loader (loader.h) that reads from PostgreSQL, over one connection that all groups of a node share. A
  * shell. Threading: the loop's thread.
  *
- * It connects by itself, and reconnects with back-off and jitter. Calls wait for the first connection.
- * While the database is down, loads fail at once (but never inside the call) as OUTAGE with the last
- * error's message, and searches find nothing. A server in recovery counts as down. The loader disconnects
- * from it, as the next attempt may reach another server of the DSN. */
+ * The loader connects by itself, and reconnects with back-off and jitter. Calls wait for the first
+ * connection. While the database is down, loads fail at once (but never inside the call) as OUTAGE with the
+ * last error's message, and searches find nothing. A server in recovery counts as down. The loader
+ * disconnects from such a server, as the next attempt may reach another server of the DSN. */
 #ifndef WB_FLUSH_PG_LOADER_H
 #define WB_FLUSH_PG_LOADER_H
 
 #include "flush/loader.h"
 #include "flush/pg/pg_connection.h"
 
-/* The server cancels a search for expired rows after this time, or after the limits' statement timeout if
- * that is shorter, because later loads wait for it. */
+/* The server cancels a search for expired rows after this time, or after the statement timeout if that is
+ * shorter. The limit is needed because loads queue behind the search on the same connection. */
 enum { PG_LOADER_FIND_TIMEOUT_MS = 2000 };
 
 /* For mapped tables. A page of a listing may take PG_LOADER_FIND_TIMEOUT_MS. */
 enum {
     PG_LOADER_TABLE_FIND_TIMEOUT_MS = 500, /* shorter, because the column may have no index */
     PG_LOADER_LOCK_PATIENCE_MS = 2000,     /* requests fail once their table has been locked this long */
-    PG_LOADER_TABLES_MAX = 128,            /* prepared statements; more only while all have requests */
+    PG_LOADER_TABLES_MAX = 128, /* tables with a prepared load; exceeded only while all have requests */
 };
 
 struct pg_loader;
@@ -30,8 +30,8 @@ struct pg_loader_config {
     uint64_t node_id;
     uint32_t group_count; /* see struct pg_checks */
     struct pg_limits limits;
-    unsigned backoff_min_ms;     /* before the first new attempt to connect; then doubled. 0: 50 */
-    unsigned backoff_max_ms;     /* 0: 5,000 */
+    unsigned backoff_min_ms;     /* the first delay before reconnecting; then doubled. 0: 50 */
+    unsigned backoff_max_ms;     /* the longest delay. 0: 5,000 */
     const struct logger *logger; /* may be NULL; borrowed */
 };
 

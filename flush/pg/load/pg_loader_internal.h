@@ -4,6 +4,7 @@
 
 #include "flush/pg/load/pg_load_request.h"
 #include "flush/pg/load/pg_loader.h"
+#include "flush/pg/pg_client.h"
 #include "flush/schema.h"
 
 enum loader_state {
@@ -14,48 +15,43 @@ enum loader_state {
 };
 
 struct pg_loader {
-    struct pg_connection_config config; /* owned */
+    struct pg_client client;
     const struct loader_events *events;
     void *data;
     char *sql[SCHEMA_SQL_COUNT];
+    /* The time limit of a search for expired rows, such as "2000ms". */
     char find_limit[16];
-    unsigned backoff_min_ms, backoff_max_ms, backoff_ms;
 
     enum loader_state state;
-    struct pg_connection *conn;  /* NULL when there is none */
-    bool set_up;                 /* conn has prepared the statements, and is not to a standby */
-    struct flush_error error;    /* why it is down */
+    bool set_up;                 /* the connection has prepared the statements, and its server is a primary */
+    struct flush_error error;    /* why the loader is down */
     struct list waiting;         /* requests that wait for the first connection */
     struct list sent;            /* requests without an answer, oldest first */
-    struct list failed;          /* requests whose event will fire */
-    uint32_t keys_per_load;      /* at most */
-    bool find_error_logged;      /* until the next success */
-    uint64_t bad_rows;           /* not logged yet */
+    struct list failed;          /* failed requests whose event has not fired yet */
+    uint32_t keys_per_load;      /* the current limit for table entry; see loader_adapt_load_size */
+    bool find_error_logged;      /* log only the first failed search after a success */
+    uint64_t bad_rows;           /* bad rows met since the last line in the log */
     uint64_t bad_rows_logged_ms; /* 0: never */
 
     struct list held;   /* requests for mapped tables that cannot be sent yet */
-    struct list tables; /* of this connection, the least recently used first */
+    struct list tables; /* of struct loader_table, for this connection; least recently used first */
     uint32_t n_tables;
+    /* Numbers the prepared loads, so that no name is used twice. */
     uint64_t tables_made;
-    uv_timer_t lock_retry; /* until a locked table is tried again */
+    uv_timer_t lock_retry; /* runs until a locked table is tried again */
 
-    uv_timer_t retry;    /* until the next attempt to connect */
-    uv_timer_t report;   /* started with 0, to fire the events of `failed` from the loop */
-    unsigned open_parts; /* timers and connections that are not closed */
-    bool closing;
-    void (*close_cb)(void *data);
-    void *close_data;
+    uv_timer_t report; /* started with 0, to fire the events of `failed` from the loop */
 };
 
 /* ---- pg_loader.c ---- */
 
-/* Take @r from its list; its event fires from the loop. */
+/* Move @r from its list to `failed`. Its event fires later, from the loop. */
 void loader_fail_request(struct pg_loader *l, struct pg_load_request *r, const struct flush_error *error);
 /* Disconnect, and fail all requests. */
 void loader_go_down(struct pg_loader *l, const struct flush_error *error);
 void loader_go_down_in_recovery(struct pg_loader *l);
-/* Adapt *@keys_per_load to this answer. False if the answer reports no key: load again, with
- * fewer keys. */
+/* Adapt *@keys_per_load to the answer @a: double it if all values fitted, and halve it if none did. Returns
+ * false in the second case: the caller must send the load again, with fewer keys. */
 bool loader_adapt_load_size(
     uint32_t *keys_per_load, const struct pg_load_request *r, const struct pg_load_answer *a);
 /* Write @key in PostgreSQL's notation, for a query by hand; a long key is cut. */
@@ -63,7 +59,7 @@ void loader_key_as_hex(struct bytes key, char *out, size_t size);
 
 /* ---- pg_loader_tables.c ---- */
 
-/* Send or hold @r. The loader is up. */
+/* Send @r, or hold it until it can be sent. The loader must be up. */
 void loader_add_table_request(struct pg_loader *l, struct pg_load_request *r);
 void loader_on_table_result(struct pg_loader *l, struct pg_load_request *r, const PGresult *result);
 /* Call when the connection ends. */

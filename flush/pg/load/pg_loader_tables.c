@@ -1,10 +1,11 @@
-/* The loader's requests for mapped tables. Each is a transaction of its own, and its errors are its own.
+/* The loader's requests for mapped tables. Each request is a transaction of its own, so its errors affect no
+ * other request.
  *
  *     held -> sent -> answered, or failed
  *       ^------/      the table is locked, or fewer keys must be asked for
  *
- * Whatever waits in the server delays all other loads. So a statement hardly waits for a lock: the requests
- * of a locked table are held here, and one of them tries again from time to time. */
+ * A statement that waits in the server delays all loads behind it. So statements have a very short lock
+ * timeout. The requests for a locked table wait in the node instead, and one of them retries periodically. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,24 +21,24 @@
 #include "proto/level.h"
 
 enum {
-    TABLE_SENT_MAX = 16, /* so many requests can run into a new lock */
+    TABLE_SENT_MAX = 16, /* requests in the pipeline for one table; bounds the delay that a new lock causes */
     LOCK_RETRY_MS = 100,
-    SEARCH_REST_MS = 30000, /* after a search that ran out of time */
-    TABLE_LOG_MS = 10000,   /* the shortest time between two lines on a table */
+    SEARCH_REST_MS = 30000, /* the pause in searching a table after a search has timed out */
+    TABLE_LOG_MS = 10000,   /* the shortest time between two warnings about one table */
 };
 
 /* What this connection knows of one definition of a mapping. */
 struct loader_table {
     struct list link; /* in pg_loader.tables */
     uint64_t hash;
-    char statement[32]; /* the name of its load */
+    char statement[32]; /* the name of the prepared load */
     bool prepared;
-    bool searching;    /* a search is sent */
+    bool searching;    /* a search for expired rows is in the pipeline */
     uint32_t requests; /* held or sent */
     uint32_t sent;
     uint32_t keys_per_load;
     uint64_t locked_since_ms; /* 0: not locked */
-    uint64_t next_try_ms;     /* if locked */
+    uint64_t next_try_ms;     /* while the table is locked: when to try again */
     uint64_t next_search_ms;
     uint64_t next_log_ms;
 };
@@ -75,7 +76,7 @@ static void loader_evict_tables(struct pg_loader *l)
         if (t->prepared) {
             char sql[64];
             snprintf(sql, sizeof sql, "DEALLOCATE %s", t->statement);
-            pg_connection_ask(l->conn, sql, NULL, loader_on_deallocated, NULL);
+            pg_connection_ask(l->client.conn, sql, NULL, loader_on_deallocated, NULL);
         }
         loader_free_table(l, t);
     }
@@ -119,14 +120,15 @@ static void loader_fail_table_request(
     loader_fail_request(l, r, error);
 }
 
-/* Only a mapping that needs the level can rely on policies, and its schema has the function. */
+/* Begin the transaction of @r. Only a mapping of level LEVEL_SHARED_TABLES or higher may rely on row-level
+ * policies; a schema with such a mapping has the function that SCHEMA_TRUST_POLICIES calls. */
 static void loader_begin_table_read(struct pg_loader *l, struct pg_load_request *r, unsigned timeout_ms)
 {
-    pg_load_request_begin_table(l->conn, timeout_ms);
+    pg_load_request_begin_table(l->client.conn, timeout_ms);
     if (r->map->def->level >= LEVEL_SHARED_TABLES) {
         struct pg_params ps = {.n = 0};
         pg_params_bytes(&ps, PG_OID_TEXT, bytes_from_text(r->map->def->sql_table));
-        pg_connection_query(l->conn, l->sql[SCHEMA_TRUST_POLICIES], &ps);
+        pg_connection_query(l->client.conn, l->sql[SCHEMA_TRUST_POLICIES], &ps);
         r->results_due++;
     }
 }
@@ -143,25 +145,28 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
     if (r->kind == PG_LOAD_EXPIRED) {
         t->searching = true;
         loader_begin_table_read(l, r, PG_LOADER_TABLE_FIND_TIMEOUT_MS);
-        pg_load_table_send_expired(r, l->conn);
+        pg_load_table_send_expired(r, l->client.conn);
     } else if (r->kind == PG_LOAD_LIST) {
         loader_begin_table_read(l, r, PG_LOADER_FIND_TIMEOUT_MS);
-        pg_load_table_send_list(r, l->conn, fence);
+        pg_load_table_send_list(r, l->client.conn, fence);
     } else {
         loader_begin_table_read(l, r, 0);
         if (!t->prepared) {
             r->results_due++;
-            pg_load_table_prepare(r, l->conn, t->statement, fence);
+            pg_load_table_prepare(r, l->client.conn, t->statement, fence);
         }
         uint32_t keys_max =
             r->keys_max == 0 || r->keys_max > t->keys_per_load ? t->keys_per_load : r->keys_max;
-        pg_load_table_send_keys(r, l->conn, t->statement, keys_max);
+        pg_load_table_send_keys(r, l->client.conn, t->statement, keys_max);
     }
-    pg_connection_sync(l->conn);
+    pg_connection_sync(l->client.conn);
 }
 
 static void loader_on_lock_retry(uv_timer_t *timer);
 
+/* Send the held request @r if its table allows that now. Only one request is sent at a time while the table
+ * is locked, or while its load is not prepared yet. A search during the pause after a timeout ends without
+ * keys. */
 static void loader_send_if_due(struct pg_loader *l, struct pg_load_request *r, uint64_t now_ms)
 {
     const struct loader_table *t = r->table;
@@ -201,9 +206,10 @@ void loader_add_table_request(struct pg_loader *l, struct pg_load_request *r)
 {
     uint64_t now_ms = clock_boot_ms();
     struct loader_table *t = loader_use_table(l, r->map);
-    if (t->requests++ == 0 && now_ms > t->next_try_ms + PG_LOADER_LOCK_PATIENCE_MS) {
-        t->locked_since_ms = 0; /* nobody has looked for a while: a lock may be a new one */
+    if (t->requests == 0 && now_ms > t->next_try_ms + PG_LOADER_LOCK_PATIENCE_MS) {
+        t->locked_since_ms = 0; /* the last try was long ago, so a lock found now counts as a new lock */
     }
+    t->requests++;
     r->table = t;
     loader_hold(l, r);
     loader_send_if_due(l, r, now_ms);
@@ -214,7 +220,8 @@ void loader_add_table_request(struct pg_loader *l, struct pg_load_request *r)
 static void loader_log_table_error(struct pg_loader *l, const struct pg_load_request *r)
 {
     if (table_may_log(r->table)) {
-        log_warn(l->config.logger, r->kind == PG_LOAD_EXPIRED ? "find-expired-failed" : "table-load-failed",
+        log_warn(l->client.config.logger,
+            r->kind == PG_LOAD_EXPIRED ? "find-expired-failed" : "table-load-failed",
             "class=%s sqlstate=%s message=\"%s\"", flush_error_class_name(r->error.class), r->error.sqlstate,
             r->error.message);
     }
@@ -225,12 +232,14 @@ static void loader_on_table_locked(struct pg_loader *l, struct pg_load_request *
     struct loader_table *t = r->table;
     uint64_t now_ms = clock_boot_ms();
     t->next_try_ms = now_ms + LOCK_RETRY_MS;
-    t->locked_since_ms = t->locked_since_ms == 0 ? now_ms : t->locked_since_ms;
+    if (t->locked_since_ms == 0) {
+        t->locked_since_ms = now_ms;
+    }
     loader_hold(l, r);
     if (now_ms - t->locked_since_ms < PG_LOADER_LOCK_PATIENCE_MS) {
         return;
     }
-    flush_error_set(&r->error, FLUSH_ERROR_TRANSIENT, "55P03",
+    flush_error_set(&r->error, FLUSH_ERROR_TRANSIENT, SQLSTATE_LOCKED,
         "%s has been locked for %" PRIu64 " ms, as by ALTER TABLE: try again when that has ended",
         r->map->def->sql_table, now_ms - t->locked_since_ms);
     loader_log_table_error(l, r);
@@ -242,8 +251,9 @@ static void loader_on_table_locked(struct pg_loader *l, struct pg_load_request *
     }
 }
 
-/* A key or a row cannot be converted between UTF-8 and the database's encoding. Ask for fewer keys, until it
- * is alone; then for none, because the answer that calls it bad needs the fence row. */
+/* A key or a row cannot be converted between UTF-8 and the database's encoding. Halve the keys until the bad
+ * key fails alone. Then send the load once more without keys, because the answer that reports the key as bad
+ * must include the fence row. */
 static void loader_on_table_row_error(struct pg_loader *l, struct pg_load_request *r)
 {
     r->unreadable = r->asked == 1;
@@ -251,7 +261,8 @@ static void loader_on_table_row_error(struct pg_loader *l, struct pg_load_reques
     loader_hold(l, r);
 }
 
-/* 42501 is a missing right, or row security. */
+/* Whether @sqlstate means that the table, a column or a type no longer matches the mapping. 42501 does not:
+ * it is a missing right, or row-level security. */
 static bool table_has_another_shape(const char *sqlstate)
 {
     return (strncmp(sqlstate, "42", 2) == 0 && strcmp(sqlstate, "42501") != 0) ||
@@ -260,7 +271,7 @@ static bool table_has_another_shape(const char *sqlstate)
 
 static void loader_on_table_error(struct pg_loader *l, struct pg_load_request *r)
 {
-    if (strcmp(r->error.sqlstate, "55P03") == 0) {
+    if (strcmp(r->error.sqlstate, SQLSTATE_LOCKED) == 0) {
         loader_on_table_locked(l, r);
         return;
     }
@@ -271,9 +282,9 @@ static void loader_on_table_error(struct pg_loader *l, struct pg_load_request *r
     }
     if (table_has_another_shape(r->error.sqlstate)) {
         r->error.class = FLUSH_ERROR_MAPS;
-    } else if (r->kind == PG_LOAD_EXPIRED && strcmp(r->error.sqlstate, "57014") == 0) {
+    } else if (r->kind == PG_LOAD_EXPIRED && strcmp(r->error.sqlstate, SQLSTATE_SLOW) == 0) {
         r->table->next_search_ms = clock_boot_ms() + SEARCH_REST_MS;
-        flush_error_set(&r->error, FLUSH_ERROR_TRANSIENT, "57014",
+        flush_error_set(&r->error, FLUSH_ERROR_TRANSIENT, SQLSTATE_SLOW,
             "%s: the search for expired rows takes more than %d ms: create an index on %s",
             r->map->def->sql_table, PG_LOADER_TABLE_FIND_TIMEOUT_MS, r->map->def->sql_expires);
     }
@@ -293,11 +304,11 @@ static void loader_log_bad_table_row(struct pg_loader *l, const struct pg_load_r
             LIMIT_VALUE_BYTES);
     }
     loader_key_as_hex(key, text, sizeof text);
-    log_warn(l->config.logger, "table-row-unreadable", "key=%s key_bytes=%zu message=\"%s\"", text, key.len,
-        why.message);
+    log_warn(l->client.config.logger, "table-row-unreadable", "key=%s key_bytes=%zu message=\"%s\"", text,
+        key.len, why.message);
 }
 
-/* The event may close the loader, but only the loop frees it. */
+/* The event may close the loader. That is safe, because the loader is freed only later, from the loop. */
 static void loader_finish_table_request(
     struct pg_loader *l, struct pg_load_request *r, struct pg_load_answer *a)
 {
@@ -308,7 +319,7 @@ static void loader_finish_table_request(
     } else if (a->result.bad_n > 0 && table_may_log(r->table)) {
         loader_log_bad_table_row(l, r, a->bad[0]);
     }
-    loader_send_held(l); /* before those that the event adds */
+    loader_send_held(l); /* held requests go before any new request that the event adds */
     if (r->kind == PG_LOAD_EXPIRED) {
         l->events->expired_found(l->data, r->token, a->later, a->result.in_recovery ? 0 : a->result.later_n);
     } else {
@@ -334,7 +345,8 @@ static void loader_on_table_answer(struct pg_loader *l, struct pg_load_request *
     pg_load_answer_deinit(&answer);
 }
 
-/* Is the session of no more use? 26000: it has lost its prepared statements. */
+/* Whether the error makes the session unusable: it is fatal, or the session has lost its prepared statements
+ * (26000). */
 static bool error_ends_session(const PGresult *result, const struct flush_error *error)
 {
     const char *severity = PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED);
@@ -344,7 +356,7 @@ static bool error_ends_session(const PGresult *result, const struct flush_error 
 void loader_on_table_result(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
 {
     if (PQresultStatus(result) == PGRES_COMMAND_OK) {
-        r->table->prepared = true; /* all other statements are queries */
+        r->table->prepared = true; /* only the prepare has this status: all other statements return rows */
     } else if (!pg_result_ok(result) && !r->refused) {
         struct flush_error error;
         pg_result_error(result, "load", &error);
@@ -359,7 +371,9 @@ void loader_on_table_result(struct pg_loader *l, struct pg_load_request *r, cons
         return;
     }
     r->table->sent--;
-    r->table->searching = r->table->searching && r->kind != PG_LOAD_EXPIRED;
+    if (r->kind == PG_LOAD_EXPIRED) {
+        r->table->searching = false;
+    }
     if (r->refused) {
         loader_on_table_error(l, r);
     } else {

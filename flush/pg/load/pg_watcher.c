@@ -1,8 +1,8 @@
 /* Connect, LISTEN, query whether the triggers are installed, then receive notifications.
  *
- * The query follows the commit of LISTEN. So PostgreSQL notifies us of all later changes, and `all` covers
- * the earlier ones. The watcher repeats the query every few seconds, and after each "*", which
- * <schema>.watch() itself sends. */
+ * The query follows the commit of LISTEN. So PostgreSQL notifies us of all later changes, and the event `all`
+ * covers earlier changes. The watcher repeats the query every few seconds, and after each notification that
+ * is not a key, such as the "*" that <schema>.watch() sends. */
 #include "flush/pg/load/pg_watcher.h"
 
 #include <inttypes.h>
@@ -11,51 +11,43 @@
 #include <string.h>
 
 #include "flush/flush_error.h"
+#include "flush/pg/pg_client.h"
 #include "flush/pg/pg_result.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
-#include "proto/base/check.h"
 
 /* PostgreSQL's payloads have at most 7,999 bytes (NOTIFY_PAYLOAD_MAX_LENGTH), two for each byte of a key. */
 enum { KEY_BYTES_MAX = 4000 };
 
 struct pg_watcher {
-    struct pg_connection_config config; /* owned */
+    struct pg_client client;
     const struct pg_watcher_events *events;
     void *data;
     char *listen_sql, *watched_sql, *watched_maps_sql;
     char *channel;
     char *table;  /* quoted */
     char *schema; /* as configured */
-    unsigned ask_ms, backoff_min_ms, backoff_max_ms, backoff_ms;
+    unsigned ask_ms;
+    uv_timer_t query_timer; /* runs until the next query; only while connected */
 
-    struct pg_connection *conn; /* NULL while waiting for the next attempt */
-    bool listen_answered;       /* conn has answered LISTEN */
-    unsigned queries_pending;   /* queries for `installed` that conn has not answered */
-    bool query_again;           /* a notification has come since the pending query was sent */
-    bool listening, installed;  /* as last reported */
-    bool failure_logged;        /* until the next success */
-    bool missing_logged;        /* until the trigger is installed */
-    bool asking_for_maps;       /* the pending query is the second one, for mapped tables */
-    bool entry_watched;         /* as conn last answered */
-    int64_t maps_state;         /* likewise; see SCHEMA_WATCHED_MAPS */
-    bool missed;                /* a trigger is new to conn, so earlier changes were not notified */
-    bool unwatched_logged;      /* until all mapped tables have their triggers */
-
-    uv_timer_t timer;    /* until the next query, or the next attempt to connect */
-    unsigned open_parts; /* the timer and connections that are not closed */
-    bool closing;
-    void (*close_cb)(void *data);
-    void *close_data;
+    bool listen_answered;      /* the connection has answered LISTEN */
+    unsigned queries_pending;  /* unanswered queries for `installed` */
+    bool query_again;          /* a notification has come since the pending query was sent */
+    bool listening, installed; /* as last reported */
+    bool failure_logged;       /* log only the first failure after a success */
+    bool missing_logged;       /* the missing trigger of table entry was logged */
+    bool asking_for_maps;      /* the pending query is the second one, for mapped tables */
+    bool entry_watched;        /* table entry has its trigger, by this connection's last answer */
+    int64_t maps_state;        /* this connection's last answer to SCHEMA_WATCHED_MAPS */
+    bool missed;           /* this connection has found a new trigger, so earlier changes went unreported */
+    bool unwatched_logged; /* a mapped table lacks its triggers, and that was logged */
 };
-
-static void watcher_on_timer(uv_timer_t *timer);
 
 /* ---- reporting ---- */
 
 static void watcher_set_state(struct pg_watcher *w, bool listening, bool installed)
 {
-    if (w->closing || (listening == w->listening && installed == w->installed)) {
+    if (w->client.closing || (listening == w->listening && installed == w->installed)) {
         return;
     }
     w->listening = listening;
@@ -70,7 +62,7 @@ bool pg_watcher_hears_tables(const struct pg_watcher *w)
 
 static void watcher_report_all(struct pg_watcher *w)
 {
-    if (!w->closing) {
+    if (!w->client.closing) {
         w->events->all(w->data);
     }
 }
@@ -79,8 +71,8 @@ static void watcher_report_all(struct pg_watcher *w)
 
 static void watcher_disconnect(struct pg_watcher *w)
 {
-    pg_connection_close(w->conn);
-    w->conn = NULL;
+    pg_client_disconnect(&w->client);
+    uv_timer_stop(&w->query_timer);
     w->listen_answered = false;
     w->queries_pending = 0;
     w->asking_for_maps = false;
@@ -94,11 +86,10 @@ static void watcher_go_down(struct pg_watcher *w, const struct flush_error *erro
     watcher_disconnect(w);
     if (!w->failure_logged) {
         w->failure_logged = true;
-        log_warn(w->config.logger, "watcher-down", "class=%s sqlstate=%s message=\"%s\"",
+        log_warn(w->client.config.logger, "watcher-down", "class=%s sqlstate=%s message=\"%s\"",
             flush_error_class_name(error->class), error->sqlstate, error->message);
     }
-    unsigned delay_ms = pg_connection_next_delay_ms(&w->backoff_ms, w->backoff_max_ms);
-    uv_timer_start(&w->timer, watcher_on_timer, delay_ms, 0);
+    pg_client_reconnect_later(&w->client);
     watcher_set_state(w, false, false);
 }
 
@@ -111,32 +102,37 @@ static void watcher_on_lost(void *data, const struct flush_error *error)
 
 static void watcher_query_installed(struct pg_watcher *w)
 {
-    uv_timer_stop(&w->timer);
+    uv_timer_stop(&w->query_timer);
     w->queries_pending++;
     struct pg_params ps = {.n = 0};
     pg_params_text(&ps, w->table);
-    pg_connection_query(w->conn, w->watched_sql, &ps);
-    pg_connection_sync(w->conn);
+    pg_connection_query(w->client.conn, w->watched_sql, &ps);
+    pg_connection_sync(w->client.conn);
+}
+
+static void watcher_on_query_timer(uv_timer_t *timer)
+{
+    watcher_query_installed(timer->data);
 }
 
 static void watcher_on_ready(void *data)
 {
     struct pg_watcher *w = data;
-    pg_connection_query(w->conn, w->listen_sql, NULL);
-    pg_connection_sync(w->conn); /* LISTEN takes effect when it commits */
+    pg_connection_query(w->client.conn, w->listen_sql, NULL);
+    pg_connection_sync(w->client.conn); /* LISTEN takes effect when it commits */
     watcher_query_installed(w);
 }
 
 static void watcher_log_installed(struct pg_watcher *w, bool installed)
 {
     if (!installed && !w->missing_logged) {
-        log_warn(w->config.logger, "watch-not-installed",
+        log_warn(w->client.config.logger, "watch-not-installed",
             "message=\"changes by others are not reported, as their trigger is not installed:"
             " run SELECT %s.watch(true) in the database\"",
             w->schema);
     } else if (installed && w->missing_logged) {
-        log_info(
-            w->config.logger, "watch-installed", "message=\"changes by others are reported from now on\"");
+        log_info(w->client.config.logger, "watch-installed",
+            "message=\"changes by others are reported from now on\"");
     }
     w->missing_logged = !installed;
 }
@@ -146,17 +142,17 @@ static void watcher_on_installed(struct pg_watcher *w, bool installed)
     bool missed = w->missed;
     w->missed = false;
     w->queries_pending--;
-    w->backoff_ms = w->backoff_min_ms;
+    pg_client_reset_backoff(&w->client);
     if (!w->listening) {
-        log_info(w->config.logger, "watcher-up", "backend=%d installed=%s",
-            pg_connection_backend_pid(w->conn), installed ? "true" : "false");
+        log_info(w->client.config.logger, "watcher-up", "backend=%d installed=%s",
+            pg_connection_backend_pid(w->client.conn), installed ? "true" : "false");
         w->failure_logged = false;
     }
     if (w->query_again) {
         w->query_again = false;
         watcher_query_installed(w);
     } else {
-        uv_timer_start(&w->timer, watcher_on_timer, w->ask_ms, 0);
+        uv_timer_start(&w->query_timer, watcher_on_query_timer, w->ask_ms, 0);
     }
     watcher_log_installed(w, w->entry_watched);
     watcher_set_state(w, true, installed);
@@ -172,18 +168,20 @@ static bool watcher_on_entry_result(struct pg_watcher *w, const PGresult *result
     if (!pg_result_bool(result, 0, 0, &watched) || !pg_result_bool(result, 0, 1, &w->asking_for_maps)) {
         return false;
     }
-    w->missed |= watched && !w->entry_watched;
+    if (watched && !w->entry_watched) {
+        w->missed = true;
+    }
     w->entry_watched = watched;
     if (w->asking_for_maps) {
-        pg_connection_query(w->conn, w->watched_maps_sql, NULL);
-        pg_connection_sync(w->conn);
+        pg_connection_query(w->client.conn, w->watched_maps_sql, NULL);
+        pg_connection_sync(w->client.conn);
     } else {
         watcher_on_installed(w, watched);
     }
     return true;
 }
 
-/* The same for SCHEMA_WATCHED_MAPS. */
+/* Process the result of SCHEMA_WATCHED_MAPS. False if it is malformed. */
 static bool watcher_on_maps_result(struct pg_watcher *w, const PGresult *result)
 {
     int64_t state;
@@ -193,19 +191,30 @@ static bool watcher_on_maps_result(struct pg_watcher *w, const PGresult *result)
     struct bytes table;
     bool unwatched = pg_result_bytes(result, 0, 1, &table);
     if (unwatched && !w->unwatched_logged) {
-        log_warn(w->config.logger, "watch-not-installed",
+        log_warn(w->client.config.logger, "watch-not-installed",
             "message=\"changes by others in %.*s are not reported, as a trigger is missing or disabled:"
             " run the call that %s.maps shows for it\"",
             (int)table.len, (const char *)table.data, w->schema);
     } else if (!unwatched && w->unwatched_logged) {
-        log_info(w->config.logger, "watch-installed", "message=\"all mapped tables have their triggers\"");
+        log_info(
+            w->client.config.logger, "watch-installed", "message=\"all mapped tables have their triggers\"");
     }
     w->unwatched_logged = unwatched;
-    w->missed |= state != 0 && state != w->maps_state;
+    if (state != 0 && state != w->maps_state) {
+        w->missed = true;
+    }
     w->maps_state = state;
     w->asking_for_maps = false;
     watcher_on_installed(w, w->entry_watched && !unwatched);
     return true;
+}
+
+static bool watcher_on_query_result(struct pg_watcher *w, const PGresult *result)
+{
+    if (w->asking_for_maps) {
+        return watcher_on_maps_result(w, result);
+    }
+    return watcher_on_entry_result(w, result);
 }
 
 static void watcher_on_result(void *data, PGresult *result)
@@ -217,8 +226,7 @@ static void watcher_on_result(void *data, PGresult *result)
         watcher_go_down(w, &error);
     } else if (!w->listen_answered) {
         w->listen_answered = true;
-    } else if (!(w->asking_for_maps ? watcher_on_maps_result(w, result)
-                                    : watcher_on_entry_result(w, result))) {
+    } else if (!watcher_on_query_result(w, result)) {
         flush_error_set(&error, FLUSH_ERROR_OUTAGE, NULL, "the database's answer was not understood");
         watcher_go_down(w, &error);
     }
@@ -229,11 +237,17 @@ static void watcher_on_result(void *data, PGresult *result)
 
 static int key_digit(char c)
 {
-    return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+    if (c >= '0' && c <= '9') {
+        return c - '0';
+    }
+    if (c >= 'a' && c <= 'f') {
+        return c - 'a' + 10;
+    }
+    return -1;
 }
 
-/* Parse the hexadecimal digits of @payload. False if they are not those of a key. An empty payload is
- * none: it could be an empty key, or come from a NOTIFY by hand. */
+/* Decode @payload, a key in lower-case hexadecimal digits. Returns false for any other payload. An empty
+ * payload is not taken as a key, because a NOTIFY by hand has one, too. */
 static bool parse_key(const char *payload, uint8_t out[KEY_BYTES_MAX], size_t *len)
 {
     size_t digits = strlen(payload);
@@ -273,35 +287,16 @@ static void watcher_on_notified(void *data, const char *channel, const char *pay
 
 /* ---- create and close ---- */
 
-static void watcher_on_part_closed(struct pg_watcher *w)
+static void watcher_free(void *owner)
 {
-    w->open_parts--;
-    if (!w->closing || w->open_parts > 0) {
-        return;
-    }
-    void (*cb)(void *data) = w->close_cb;
-    void *data = w->close_data;
+    struct pg_watcher *w = owner;
     free(w->listen_sql);
     free(w->watched_sql);
     free(w->watched_maps_sql);
     free(w->channel);
     free(w->table);
     free(w->schema);
-    pg_connection_config_free(&w->config);
     free(w);
-    if (cb != NULL) {
-        cb(data);
-    }
-}
-
-static void watcher_on_connection_closed(void *data)
-{
-    watcher_on_part_closed(data);
-}
-
-static void watcher_on_timer_closed(uv_handle_t *handle)
-{
-    watcher_on_part_closed(handle->data);
 }
 
 static const struct pg_connection_events connection_events = {
@@ -309,24 +304,7 @@ static const struct pg_connection_events connection_events = {
     .result = watcher_on_result,
     .notified = watcher_on_notified,
     .lost = watcher_on_lost,
-    .closed = watcher_on_connection_closed,
 };
-
-static void watcher_connect(struct pg_watcher *w)
-{
-    w->open_parts++;
-    w->conn = pg_connection_open(&w->config, &connection_events, w);
-}
-
-static void watcher_on_timer(uv_timer_t *timer)
-{
-    struct pg_watcher *w = timer->data;
-    if (w->conn == NULL) {
-        watcher_connect(w);
-    } else {
-        watcher_query_installed(w);
-    }
-}
 
 struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_config *config,
     const struct pg_watcher_events *events, void *data)
@@ -338,12 +316,13 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
     struct pg_watcher *w = xcalloc(1, sizeof *w);
     char name[64];
     snprintf(name, sizeof name, "wbcache node=%" PRIu64 " watch", config->node_id);
-    w->config = pg_connection_config_copy(&(struct pg_connection_config){.loop = loop,
+    const struct pg_connection_config connection = {.loop = loop,
         .dsn = config->dsn,
         .application_name = name,
         .limits = config->limits,
         .checks = {.group_count = config->group_count},
-        .logger = config->logger});
+        .logger = config->logger};
+    pg_client_init(&w->client, &connection, &connection_events, w, watcher_free);
     w->listen_sql = schema_sql(SCHEMA_LISTEN, schema);
     w->watched_sql = schema_sql(SCHEMA_WATCHED, schema);
     w->watched_maps_sql = schema_sql(SCHEMA_WATCHED_MAPS, schema);
@@ -353,22 +332,14 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
     w->events = events;
     w->data = data;
     w->ask_ms = config->ask_ms == 0 ? 5000 : config->ask_ms;
-    w->backoff_min_ms = config->backoff_min_ms == 0 ? 50 : config->backoff_min_ms;
-    w->backoff_max_ms = config->backoff_max_ms == 0 ? 5000 : config->backoff_max_ms;
-    w->backoff_ms = w->backoff_min_ms;
-    uv_timer_init(loop, &w->timer);
-    w->timer.data = w;
-    w->open_parts = 1;
-    watcher_connect(w);
+    pg_client_set_backoff(&w->client, config->backoff_min_ms, config->backoff_max_ms);
+    pg_client_init_timer(&w->client, &w->query_timer);
+    pg_client_connect(&w->client);
     return w;
 }
 
 void pg_watcher_close(struct pg_watcher *w, void (*cb)(void *data), void *data)
 {
-    CHECK(!w->closing);
-    w->closing = true;
-    w->close_cb = cb;
-    w->close_data = data;
     watcher_disconnect(w);
-    uv_close((uv_handle_t *)&w->timer, watcher_on_timer_closed);
+    pg_client_close(&w->client, cb, data);
 }

@@ -1,11 +1,11 @@
-/* Receive notifications of changes to table entry and to mapped tables by others than the flush. A node has
- * one watcher, with a connection of its own, which LISTENs on the schema's channel (schema_channel() in
+/* Receive notifications of changes to table entry and to mapped tables that other applications make. A node
+ * has one watcher, with a connection of its own, which LISTENs on the schema's channel (schema_channel() in
  * schema.h). The notifications come from triggers that <schema>.watch(true) and <schema>.map() install. The
  * watcher connects by itself, and reconnects with back-off and jitter. A shell. Threading: the loop's
  * thread.
  *
- * Each change that commits while its table has its triggers is reported soon, by `changed` or `all`; if the
- * connection breaks before that, by `all` after the next one is ready. */
+ * If a table has its triggers, each committed change is reported promptly, by `changed` or `all`. If the
+ * connection breaks first, `all` fires once the next connection is ready. */
 #ifndef WB_FLUSH_PG_WATCHER_H
 #define WB_FLUSH_PG_WATCHER_H
 
@@ -14,15 +14,15 @@
 
 struct pg_watcher;
 
-/* No event fires inside a call. Each may call pg_watcher_close, after which none fires. */
+/* No event fires inside a call. Each event may call pg_watcher_close, after which no event fires. */
 struct pg_watcher_events {
-    /* The row of @key may have changed. The key is borrowed, and may be longer than ours. */
+    /* The row of @key may have changed. The key is borrowed, and may be longer than LIMIT_KEY_BYTES. */
     void (*changed)(void *data, struct bytes key);
     /* Any row may have changed: after TRUNCATE, an invalid notification, or changes that may have been
      * missed. */
     void (*all)(void *data);
-    /* One of the two has changed; both are false at first. @listening: the watcher is connected.
-     * @installed: it is, and table entry and all mapped tables have their triggers. */
+    /* Fires when either flag changes; both are false at first. @listening: the watcher is connected.
+     * @installed: the watcher is connected, and table entry and all mapped tables have their triggers. */
     void (*state)(void *data, bool listening, bool installed);
 };
 
@@ -34,8 +34,8 @@ struct pg_watcher_config {
     struct pg_limits limits;
     /* The time between two queries for `installed`, which also detect a dead connection. 0: 5,000. */
     unsigned ask_ms;
-    unsigned backoff_min_ms;     /* before the first new attempt to connect; then doubled. 0: 50 */
-    unsigned backoff_max_ms;     /* 0: 5,000 */
+    unsigned backoff_min_ms;     /* the first delay before reconnecting; then doubled. 0: 50 */
+    unsigned backoff_max_ms;     /* the longest delay. 0: 5,000 */
     const struct logger *logger; /* may be NULL; borrowed */
 };
 
@@ -47,7 +47,8 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
 /* Disconnect, and free @w. No event follows. @cb fires once, when all handles are closed. */
 void pg_watcher_close(struct pg_watcher *w, void (*cb)(void *data), void *data);
 
-/* Are the changes of all mapped tables notified, whether or not those of table entry are? */
+/* Whether the watcher is connected and all mapped tables have their triggers. Table entry is not
+ * considered. */
 bool pg_watcher_hears_tables(const struct pg_watcher *w);
 
 #endif

@@ -29,13 +29,18 @@ static void on_synced(void *data)
     event(data)->synced++;
 }
 
+static void on_closed(void *data)
+{
+    event(data)->closed = true;
+}
+
 static void on_notified(void *data, const char *channel, const char *payload)
 {
     struct client *c = event(data);
     snprintf(c->notification, sizeof c->notification, "%s=%s", channel, payload);
     c->notified++;
     if (c->notified == c->close_at) {
-        pg_connection_close(c->conn);
+        pg_connection_close_then(c->conn, on_closed, c);
         c->conn = NULL;
     }
 }
@@ -47,17 +52,8 @@ static void on_lost(void *data, const struct flush_error *error)
     c->error = *error;
 }
 
-static void on_closed(void *data)
-{
-    event(data)->closed = true;
-}
-
-const struct pg_connection_events client_events = {.ready = on_ready,
-    .result = on_result,
-    .synced = on_synced,
-    .notified = on_notified,
-    .lost = on_lost,
-    .closed = on_closed};
+const struct pg_connection_events client_events = {
+    .ready = on_ready, .result = on_result, .synced = on_synced, .notified = on_notified, .lost = on_lost};
 
 static void on_watchdog(uv_timer_t *timer)
 {
@@ -91,7 +87,7 @@ void client_turn(struct client *c)
 void client_close(struct client *c)
 {
     if (c->conn != NULL) {
-        pg_connection_close(c->conn);
+        pg_connection_close_then(c->conn, on_closed, c);
     }
     while (!c->closed) {
         client_turn(c);

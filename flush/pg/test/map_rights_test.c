@@ -60,7 +60,7 @@ static void assert_says(PGconn *conn, const char *sql, const char *words)
     PQclear(PQexec(conn, "ROLLBACK"));
 }
 
-static void only_policies_that_show_all_rows_suffice(void **state)
+WRITE_TEST(only_policies_that_show_all_rows_suffice)
 {
     static const char *const calls[][2] = {
         {MAP(""), ADVICE},
@@ -92,7 +92,7 @@ static void only_policies_that_show_all_rows_suffice(void **state)
     PQfinish(conn);
 }
 
-static void a_move_fails_on_a_row_that_is_hidden_from_the_caller(void **state)
+WRITE_TEST(a_move_fails_on_a_row_that_is_hidden_from_the_caller)
 {
     execute(TABLE SHOW_ALL "ALTER TABLE t OWNER TO app, FORCE ROW LEVEL SECURITY;"
                            "ALTER TABLE part OWNER TO app;"
@@ -108,7 +108,7 @@ static void a_move_fails_on_a_row_that_is_hidden_from_the_caller(void **state)
     PQfinish(conn);
 }
 
-static void only_a_call_of_map_accepts_policies_and_keeps_older_nodes_out(void **state)
+WRITE_TEST(only_a_call_of_map_accepts_policies_and_keeps_older_nodes_out)
 {
     execute(
         TABLE SHOW_ALL "UPDATE wb.meta SET readable_from = 6; ALTER TABLE t DISABLE ROW LEVEL SECURITY;" MAP(
@@ -120,7 +120,7 @@ static void only_a_call_of_map_accepts_policies_and_keeps_older_nodes_out(void *
     assert_int_equal(write_maps()->all[0].def->level, 5);
 }
 
-static void rows_are_written_unless_a_check_refuses_them(void **state)
+WRITE_TEST(rows_are_written_unless_a_check_refuses_them)
 {
     write_open_as("node", NULL, TABLE SHOW_ALL SECOND "AS RESTRICTIVE WITH CHECK (v <> 'bad');" MAP(""));
     write_update("t:1", "new");
@@ -143,7 +143,7 @@ static void assert_next_batch_notices(const char *change)
     assert_contains(change, write_maps()->all[0].def->broken, "row-level security");
 }
 
-static void no_batch_is_written_once_rows_are_hidden(void **state)
+WRITE_TEST(no_batch_is_written_once_rows_are_hidden)
 {
     write_open_as("node", NULL, TABLE SHOW_ALL MAP(""));
     for (size_t i = 0; i < sizeof narrowings / sizeof narrowings[0]; i++) {
@@ -155,7 +155,7 @@ static void no_batch_is_written_once_rows_are_hidden(void **state)
 }
 
 /* This test makes schema wb anew, so it is the last one. */
-static void reads_fail_once_rows_are_hidden(void **state)
+TEST(reads_fail_once_rows_are_hidden)
 {
     struct table_load_probe t;
     table_load_open(&t, "postgres", "user=node");
@@ -179,13 +179,5 @@ static void reads_fail_once_rows_are_hidden(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        WRITE_TEST(only_policies_that_show_all_rows_suffice),
-        WRITE_TEST(a_move_fails_on_a_row_that_is_hidden_from_the_caller),
-        WRITE_TEST(only_a_call_of_map_accepts_policies_and_keeps_older_nodes_out),
-        WRITE_TEST(rows_are_written_unless_a_check_refuses_them),
-        WRITE_TEST(no_batch_is_written_once_rows_are_hidden),
-        cmocka_unit_test(reads_fail_once_rows_are_hidden),
-    };
-    return cmocka_run_group_tests(tests, setup, destroy_server);
+    return test_run_all(setup, destroy_server);
 }

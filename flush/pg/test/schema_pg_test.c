@@ -28,43 +28,6 @@ static struct flush_row hash_row(const char *key, uint64_t version)
 
 /* ---- migration ---- */
 
-/* The schema of version 2. Version 1 had no index entry_expires_at. */
-static const char version_2[] =
-    "DROP SCHEMA IF EXISTS wb CASCADE; CREATE SCHEMA wb;"
-    "CREATE TABLE wb.entry (key bytea PRIMARY KEY, value bytea NOT NULL, version bigint NOT NULL,"
-    " expires_at timestamptz);"
-    "CREATE INDEX entry_expires_at ON wb.entry (expires_at) WHERE expires_at IS NOT NULL;"
-    "CREATE TABLE wb.flush_state (group_id int PRIMARY KEY, cluster_id uuid NOT NULL,"
-    " group_count int NOT NULL,"
-    " version_base bigint NOT NULL, term bigint NOT NULL, epoch bigint NOT NULL, last_batch bigint NOT NULL,"
-    " fresh_as_of timestamptz) WITH (fillfactor = 25);"
-    "CREATE TABLE wb.meta (schema_version int NOT NULL);"
-    "CREATE UNIQUE INDEX meta_has_one_row ON wb.meta ((true));"
-    "CREATE FUNCTION wb.flush_advance(p_group int, p_cluster uuid, p_group_count int, p_epoch bigint,"
-    " p_predecessor bigint, p_batch bigint) RETURNS void LANGUAGE plpgsql AS $$ BEGIN END $$;"
-    "INSERT INTO wb.meta VALUES (2);"
-    "INSERT INTO wb.flush_state SELECT g, '01010101-0101-0101-0101-010101010101', 3, 0, 4, 5, 6"
-    " FROM generate_series(0, 2) AS g";
-/* The parts of the schema of version 3 that have changed since; schema_sql creates the others. */
-static const char version_3[] =
-    "DROP SCHEMA IF EXISTS wb CASCADE; CREATE SCHEMA wb;"
-    "CREATE TABLE wb.entry (key bytea PRIMARY KEY, value bytea NOT NULL, version bigint NOT NULL,"
-    " expires_at timestamptz);"
-    "CREATE TABLE wb.quarantine (key bytea PRIMARY KEY, group_id int NOT NULL, deleted boolean NOT NULL,"
-    " value bytea, value_bytes int, version bigint NOT NULL, sqlstate text NOT NULL, message text NOT NULL,"
-    " attempts int NOT NULL, since timestamptz NOT NULL, refused_at timestamptz NOT NULL);"
-    "CREATE FUNCTION wb.flush_isolate(p_keys bytea[], p_values bytea[], p_versions bigint[],"
-    " p_expires timestamptz[],"
-    " p_deleted bytea[], p_refusals text, p_bad boolean, p_handful int, OUT tries int, OUT bad_keys bytea[],"
-    " OUT bad_states text[], OUT bad_messages text[]) LANGUAGE plpgsql AS $$ BEGIN END $$";
-static const char version_3_rows[] =
-    "INSERT INTO wb.meta VALUES (3);"
-    "INSERT INTO wb.flush_state SELECT g, '01010101-0101-0101-0101-010101010101', 3, 0, 4, 5, 6"
-    " FROM generate_series(0, 2) AS g;"
-    "INSERT INTO wb.quarantine VALUES ('refused', 0, false, 'bad', 3, 9, '23514', 'no', 1, now(), now())";
-static const char to_version_1[] =
-    "DROP INDEX wb.entry_expires_at; TRUNCATE wb.meta; INSERT INTO wb.meta VALUES (1)";
-
 /* Execute @sql as psql does. False if it fails, which some tests expect. */
 static bool migrate(const char *sql)
 {
@@ -76,134 +39,80 @@ static bool migrate(const char *sql)
     return ok;
 }
 
-/* Create the schema of version @from, with two rows. */
-static void create_version(int from)
+static void migrate_from_the_base(const char *schema)
 {
-    static const enum schema_sql as_now[] = {SCHEMA_CREATE_EXPIRY_INDEX, SCHEMA_CREATE_STATE,
-        SCHEMA_CREATE_QUARANTINE_INDEX, SCHEMA_CREATE_FRESHNESS, SCHEMA_CREATE_META, SCHEMA_CREATE_META_INDEX,
-        SCHEMA_CREATE_ADVANCE, SCHEMA_CREATE_CHANGED, SCHEMA_CREATE_WATCH};
-    if (from < 3) {
-        execute(version_2);
-    } else {
-        execute(version_3);
-        for (size_t i = 0; i < sizeof as_now / sizeof as_now[0]; i++) {
-            char *sql = schema_sql(as_now[i], "wb");
-            execute(sql);
-            free(sql);
-        }
-        execute(version_3_rows);
-    }
-    if (from == 1) {
-        execute(to_version_1);
-    }
-    execute("INSERT INTO wb.entry VALUES ('old', 'its value', 5, '2100-01-01'), ('empty', '', 6, NULL)");
+    char *sql = schema_migration_sql(SCHEMA_VERSION_BASE, schema);
+    execute(sql);
+    free(sql);
 }
 
-static void must_name_the_migration(struct probe *p, const char *version)
+TEST(a_schema_below_the_base_is_refused_and_left_as_it_is)
 {
-    probe_assert_failed(p, FLUSH_ERROR_HALT, version);
-    assert_non_null(strstr(p->error.message, "wbnode --config FILE --migration"));
+    static const char words[] = "is from before the first release, and cannot be migrated";
+    struct flush_identity id = probe_cluster(1, 0, 0);
+    struct probe p;
+    probe_create_base_schema();
+    execute("UPDATE wb.meta SET schema_version = 3");
+    probe_open(&p, server.dsn, 0, NULL);
+    probe_inspect(&p, &id);
+    probe_assert_failed(&p, FLUSH_ERROR_HALT, words);
+    probe_claim(&p, &id, FLUSH_DB_OURS, &id);
+    probe_assert_failed(&p, FLUSH_ERROR_HALT, words);
+    probe_start_acquire(&p, &id, 9);
+    probe_assert_failed(&p, FLUSH_ERROR_HALT, words);
+    probe_close(&p);
+    assert_int_equal(number("SELECT sum(term + epoch) FROM wb.flush_state"), 0);
 }
 
-TEST(an_older_schema_halts_until_it_is_migrated)
+TEST(a_migration_keeps_the_rows_and_applies_only_to_its_version)
 {
     struct flush_identity id = probe_cluster(1, 0, 0);
     struct probe p;
-    execute("DROP SCHEMA IF EXISTS wb CASCADE");
-    claim(&p, &id);
-    char *wanted = query(probe_catalog_sql);
-    assert_non_null(strstr(wanted, "comment wb.freshness"));
-    for (int from = 1; from < SCHEMA_VERSION_BASE; from++) {
-        char words[32];
-        snprintf(words, sizeof words, "has version %d,", from);
-        probe_disconnect(&p);
-        create_version(from);
-        probe_inspect(&p, &id);
-        must_name_the_migration(&p, words);
-        probe_claim(&p, &id, FLUSH_DB_OURS, &id);
-        must_name_the_migration(&p, words);
-        probe_start_acquire(&p, &id, 9);
-        must_name_the_migration(&p, words);
-        assert_int_equal(number("SELECT sum(term + epoch) FROM wb.flush_state"), 27);
-        /* The migration for another version fails, and changes nothing. */
-        char *sql = schema_migration_sql(from == 1 ? 3 : from - 1, "wb"),
-             *before = query("SELECT count(*) FROM pg_proc"), *after;
-        assert_false(migrate(sql));
-        after = query("SELECT count(*) FROM pg_proc");
-        assert_string_equal(after, before);
-        free(after);
-        free(before);
-        free(sql);
-        sql = schema_migration_sql(from, "wb");
-        execute(sql);
-        char *made = query(probe_catalog_sql);
-        assert_string_equal(made, wanted);
-        free(made);
-        assert_false(migrate(sql)); /* a second time */
-        free(sql);
-        assert_int_equal(number("SELECT count(*) FROM wb.entry WHERE fields IS NULL AND version = 5"
-                                " AND (key, value, expires_at) = ('old', 'its value', '2100-01-01')"),
-            1);
-        assert_int_equal(number("SELECT count(*) FROM wb.entry WHERE value = ''"), 1);
-        assert_int_equal(number("SELECT count(*) FROM wb.quarantine WHERE value = 'bad'"), from == 3 ? 1 : 0);
-        probe_acquire(&p, &id, 9);
-        assert_int_equal(p.row.last_batch, 6);
-        struct flush_row rows[] = {probe_row("k", "v", 1), hash_row("old", 7)};
-        probe_send(&p, 7, 6, rows, 2);
-        probe_assert_committed(&p, 7);
-        assert_int_equal(
-            number("SELECT count(*) FROM wb.entry WHERE value IS NULL AND fields = '{\"f\": \"1\"}'"), 1);
-    }
-    free(wanted);
+    probe_create_base_schema();
+    execute("INSERT INTO wb.entry VALUES ('old', 'its value', 5, '2100-01-01')");
+    char *of_next = schema_migration_sql(SCHEMA_VERSION_BASE + 1, "wb");
+    char *of_base = schema_migration_sql(SCHEMA_VERSION_BASE, "wb");
+    assert_false(migrate(of_next));
+    assert_int_equal(number("SELECT schema_version FROM wb.meta"), SCHEMA_VERSION_BASE);
+    assert_true(migrate(of_base));
+    assert_false(migrate(of_base)); /* a second time */
+    free(of_next);
+    free(of_base);
+    assert_int_equal(
+        number("SELECT count(*) FROM wb.entry"
+               " WHERE (key, value, version, expires_at) = ('old', 'its value', 5, '2100-01-01')"),
+        1);
+    probe_open(&p, server.dsn, 0, NULL);
+    probe_acquire(&p, &id, 9);
+    assert_int_equal(p.row.schema_version, SCHEMA_VERSION);
+    struct flush_row rows[] = {probe_row("k", "v", 1), hash_row("old", 7)};
+    probe_send(&p, 7, 0, rows, 2);
+    probe_assert_committed(&p, 7);
     probe_close(&p);
 }
 
 TEST(objects_migrated_by_a_superuser_belong_to_the_nodes_role)
 {
-    struct flush_identity id = probe_cluster(1, 0, 0);
-    for (int from = 2; from < SCHEMA_VERSION_BASE; from++) {
-        struct probe p;
-        char dsn[256];
-        create_version(from);
-        execute("CREATE ROLE careful LOGIN; ALTER TABLE wb.entry OWNER TO careful;"
-                "ALTER TABLE wb.flush_state OWNER TO careful; ALTER TABLE wb.meta OWNER TO careful;"
-                "GRANT USAGE ON SCHEMA wb TO careful");
-        char *sql = schema_migration_sql(from, "wb");
-        execute(sql);
-        free(sql);
-        snprintf(dsn, sizeof dsn, "%s user=careful", server.dsn);
-        probe_open(&p, dsn, 0, NULL);
-        probe_acquire(&p, &id, 9);
-        struct flush_row rows[] = {probe_row("k", "v", 1), hash_row("h", 2)};
-        probe_isolate(&p, 7, 6, rows, 2, 0);
-        struct flush_quarantined shown = {.key = rows[1].key,
-            .value = rows[1].value,
-            .type = VALUE_HASH,
-            .sqlstate = "23514",
-            .message = "no"};
-        probe_finish(&p, &(struct flush_heartbeat){0}, &(struct flush_quarantine){.rows = &shown, .n = 1});
-        probe_assert_committed(&p, 7);
-        probe_close(&p);
-        execute("DROP SCHEMA wb CASCADE; DROP ROLE careful");
-    }
+    probe_create_base_schema();
+    execute("CREATE ROLE careful; ALTER TABLE wb.meta OWNER TO careful");
+    migrate_from_the_base("wb");
+    assert_text("SELECT relowner::regrole FROM pg_class WHERE oid = 'wb.mapping'::regclass", "careful");
+    assert_text("SELECT proowner::regrole FROM pg_proc WHERE proname = 'check_unchanged'", "careful");
+    execute("DROP SCHEMA wb CASCADE; DROP ROLE careful");
 }
 
 TEST(a_schema_of_any_name_is_migrated)
 {
     static const char name[] = "we\"i'r\\d %s $x$ @~ \xc3\xa9";
-    for (int from = 2; from < SCHEMA_VERSION_BASE; from++) {
-        create_version(from);
-        execute("DROP SCHEMA IF EXISTS \"we\"\"i'r\\d %s $x$ @~ \xc3\xa9\" CASCADE;"
-                "ALTER SCHEMA wb RENAME TO \"we\"\"i'r\\d %s $x$ @~ \xc3\xa9\"");
-        char *sql = schema_migration_sql(from, name);
-        execute(sql);
-        free(sql);
-        struct flush_identity id = probe_cluster(1, 0, 0);
-        struct probe p;
-        probe_open_schema(&p, server.dsn, 0, NULL, name);
-        probe_acquire(&p, &id, 9);
-        probe_close(&p);
-    }
+    probe_create_base_schema();
+    execute("DROP SCHEMA IF EXISTS \"we\"\"i'r\\d %s $x$ @~ \xc3\xa9\" CASCADE;"
+            "ALTER SCHEMA wb RENAME TO \"we\"\"i'r\\d %s $x$ @~ \xc3\xa9\"");
+    migrate_from_the_base(name);
+    struct flush_identity id = probe_cluster(1, 0, 0);
+    struct probe p;
+    probe_open_schema(&p, server.dsn, 0, NULL, name);
+    probe_acquire(&p, &id, 9);
+    probe_close(&p);
 }
 
 TEST(a_database_that_publishes_all_tables_is_created_and_migrated)
@@ -219,17 +128,9 @@ TEST(a_database_that_publishes_all_tables_is_created_and_migrated)
                 " AND relreplident <> 'f' AND pg_get_replica_identity_index(oid) IS NULL",
         "");
     char *wanted = query(probe_catalog_sql);
-    for (int from = SCHEMA_VERSION_BASE; from >= 1; from--) {
-        if (from == SCHEMA_VERSION_BASE) {
-            probe_create_base_schema();
-        } else {
-            create_version(from);
-        }
-        char *sql = schema_migration_sql(from, "wb");
-        execute(sql);
-        free(sql);
-        assert_text(probe_catalog_sql, wanted);
-    }
+    probe_create_base_schema();
+    migrate_from_the_base("wb");
+    assert_text(probe_catalog_sql, wanted);
     free(wanted);
     execute("DROP PUBLICATION everything");
 }

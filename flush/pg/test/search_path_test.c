@@ -71,7 +71,7 @@ static const char *try_as_node(const char *sql)
     return message;
 }
 
-static void the_path_hides_the_catalog(void **state)
+TEST(the_path_hides_the_catalog)
 {
     assert_non_null(strstr(try_as_node("SELECT now()"), "is a procedure"));
     assert_non_null(strstr(try_as_node("SELECT 1 IS DISTINCT FROM 2"), "only a shell"));
@@ -86,7 +86,7 @@ static bool needs_types(enum schema_sql which)
            which == SCHEMA_INSERT_STATE;
 }
 
-static void every_statement_can_be_prepared(void **state)
+TEST(every_statement_can_be_prepared)
 {
     PGconn *conn = PQconnectdb(node_dsn);
     for (enum schema_sql which = 0; which < SCHEMA_SQL_COUNT; which++) {
@@ -101,7 +101,7 @@ static void every_statement_can_be_prepared(void **state)
     PQfinish(conn);
 }
 
-static void entries_are_written_and_their_triggers_run(void **state)
+WRITE_TEST(entries_are_written_and_their_triggers_run)
 {
     write_open_as("node", NULL,
         APPLICATION "ALTER TABLE wb.entry ADD CHECK (value <> 'bad'); SELECT wb.watch(true);"
@@ -123,7 +123,7 @@ static void entries_are_written_and_their_triggers_run(void **state)
     assert_rows("SELECT what, count(*) FROM noted GROUP BY 1", "(copy,1) (entry,9)");
 }
 
-static void tables_are_written_and_their_functions_run(void **state)
+WRITE_TEST(tables_are_written_and_their_functions_run)
 {
     write_open_as("node", NULL, APPLICATION MAP_ITEM MAP_PAGE);
     write_make("item:1", "raw=x");
@@ -142,7 +142,7 @@ static void tables_are_written_and_their_functions_run(void **state)
     assert_rows("TABLE noted", "(at_commit) (at_once)");
 }
 
-static void mappings_are_changed_and_their_triggers_run(void **state)
+WRITE_TEST(mappings_are_changed_and_their_triggers_run)
 {
     execute(APPLICATION "INSERT INTO item (id) VALUES (1)");
     execute("TRUNCATE noted; INSERT INTO wb.entry (key, version, fields)"
@@ -156,7 +156,7 @@ static void mappings_are_changed_and_their_triggers_run(void **state)
         "");
 }
 
-static void tables_are_read(void **state)
+WRITE_TEST(tables_are_read)
 {
     struct table_load_probe t;
     table_load_open(&t, "postgres", "user=node");
@@ -171,7 +171,7 @@ static void tables_are_read(void **state)
     table_load_close(&t);
 }
 
-static void tables_with_rare_keys_and_times_are_moved_written_and_read(void **state)
+WRITE_TEST(tables_with_rare_keys_and_times_are_moved_written_and_read)
 {
     const char *tables =
         "CREATE EXTENSION citext; CREATE TYPE kind AS ENUM ('a');"
@@ -203,7 +203,7 @@ static void tables_with_rare_keys_and_times_are_moved_written_and_read(void **st
     table_load_close(&t);
 }
 
-static void the_schema_is_created_and_migrated(void **state)
+WRITE_TEST(the_schema_is_created_and_migrated)
 {
     struct probe p;
     probe_open_fresh(&p, node_dsn, 0, NULL);
@@ -222,15 +222,5 @@ static void the_schema_is_created_and_migrated(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_path_hides_the_catalog),
-        cmocka_unit_test(every_statement_can_be_prepared),
-        WRITE_TEST(entries_are_written_and_their_triggers_run),
-        WRITE_TEST(tables_are_written_and_their_functions_run),
-        WRITE_TEST(mappings_are_changed_and_their_triggers_run),
-        WRITE_TEST(tables_are_read),
-        WRITE_TEST(tables_with_rare_keys_and_times_are_moved_written_and_read),
-        WRITE_TEST(the_schema_is_created_and_migrated),
-    };
-    return cmocka_run_group_tests(tests, setup, destroy_server);
+    return test_run_all(setup, destroy_server);
 }

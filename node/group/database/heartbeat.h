@@ -2,7 +2,7 @@
  * quarantined and lost rows, and a copy of the quarantine for SQL readers. Pure.
  *
  * A resting group has no connection. A group that has one takes the heartbeats of the node's resting groups
- * along with its own; flush/flush_session_rest.c explains why that is safe. */
+ * along with its own; flush/flush_session_heartbeat.c explains why that is safe. */
 #ifndef WB_NODE_HEARTBEAT_H
 #define WB_NODE_HEARTBEAT_H
 

@@ -103,7 +103,21 @@ static void run_until_blocked(struct run *r, int backends)
     }
 }
 
-static void a_migrated_schema_equals_a_new_one(void **state)
+static int setup(void **state)
+{
+    id = probe_cluster(1, 0, 0);
+    probe_create_base_schema();
+    probe_open(&probe, server.dsn, 0, NULL);
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    probe_close(&probe);
+    return 0;
+}
+
+TEST_WITH(a_migrated_schema_equals_a_new_one, setup, teardown)
 {
     must_migrate("", SCHEMA_VERSION);
     char *migrated = query(probe_catalog_sql);
@@ -113,7 +127,7 @@ static void a_migrated_schema_equals_a_new_one(void **state)
     free(migrated);
 }
 
-static void a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there(void **state)
+TEST_WITH(a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there, setup, teardown)
 {
     struct run r;
     PGconn *reader = hold("BEGIN; TABLE wb.flush_state");
@@ -125,7 +139,7 @@ static void a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there(void **st
     run_must_reach(&r, NEXT);
 }
 
-static void a_role_that_may_not_migrate_is_told_who_must(void **state)
+TEST_WITH(a_role_that_may_not_migrate_is_told_who_must, setup, teardown)
 {
     static const char words[] = "superuser must run in the database what wbnode --config FILE --migration 4";
     execute("CREATE ROLE reader LOGIN IN ROLE pg_read_all_data;"
@@ -139,7 +153,7 @@ static void a_role_that_may_not_migrate_is_told_who_must(void **state)
     run_must_reach(&r, NEXT);
 }
 
-static void only_our_writable_database_is_migrated_and_only_from_the_base(void **state)
+TEST_WITH(only_our_writable_database_is_migrated_and_only_from_the_base, setup, teardown)
 {
     must_fail("options=-cdefault_transaction_read_only=on", 0, FLUSH_ERROR_OUTAGE, "read-only");
     must_fail("dbname=template1", 0, FLUSH_ERROR_HALT, "no fence rows");
@@ -148,11 +162,11 @@ static void only_our_writable_database_is_migrated_and_only_from_the_base(void *
     id.cluster_id[0]--;
     assert_int_equal(number("SELECT schema_version FROM wb.meta"), BASE);
     execute("TRUNCATE wb.meta; INSERT INTO wb.meta VALUES (3)");
-    must_fail("", 3, FLUSH_ERROR_HALT, "--migration 3");
+    must_fail("", 3, FLUSH_ERROR_HALT, "cannot be migrated");
 }
 
 /* The step to NEXT would fail the second time. */
-static void concurrent_runs_and_an_operator_apply_each_step_once(void **state)
+TEST_WITH(concurrent_runs_and_an_operator_apply_each_step_once, setup, teardown)
 {
     struct run a, b;
     PGconn *by_hand = hold("BEGIN; LOCK wb.meta IN SHARE UPDATE EXCLUSIVE MODE");
@@ -169,7 +183,7 @@ static void concurrent_runs_and_an_operator_apply_each_step_once(void **state)
     run_must_reach(&b, NEXT);
 }
 
-static void after_a_cut_connection_the_version_is_unknown_until_the_next_run(void **state)
+TEST_WITH(after_a_cut_connection_the_version_is_unknown_until_the_next_run, setup, teardown)
 {
     static const char *const tags[] = {"LOCK TABLE", "DO", "COMMIT"};
     struct pg_proxy *proxy = pg_proxy_start(server.dir, 5432);
@@ -186,7 +200,7 @@ static void after_a_cut_connection_the_version_is_unknown_until_the_next_run(voi
     pg_proxy_stop(proxy);
 }
 
-static void a_flusher_works_before_during_and_after_each_step(void **state)
+TEST_WITH(a_flusher_works_before_during_and_after_each_step, setup, teardown)
 {
     struct flush_row row = probe_row("k", "v", 1);
     uint64_t batch = 0;
@@ -211,7 +225,7 @@ static void a_flusher_works_before_during_and_after_each_step(void **state)
     }
 }
 
-static void a_flusher_older_than_readable_from_halts(void **state)
+TEST_WITH(a_flusher_older_than_readable_from_halts, setup, teardown)
 {
     must_migrate("", NEXT);
     execute("UPDATE wb.meta SET readable_from = schema_version");
@@ -224,7 +238,7 @@ static void a_flusher_older_than_readable_from_halts(void **state)
     assert_int_equal(number("SELECT sum(term + epoch) FROM wb.flush_state"), 0);
 }
 
-static void closing_ends_a_run_without_done(void **state)
+TEST_WITH(closing_ends_a_run_without_done, setup, teardown)
 {
     struct run r;
     run_start(&r, "", NEXT);
@@ -246,36 +260,7 @@ static int start_publisher(void **state)
     return pg_test_server_restart(&server);
 }
 
-static int setup(void **state)
-{
-    id = probe_cluster(1, 0, 0);
-    probe_create_base_schema();
-    probe_open(&probe, server.dsn, 0, NULL);
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    probe_close(&probe);
-    return 0;
-}
-
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_migrated_schema_equals_a_new_one, setup, teardown),
-        cmocka_unit_test_setup_teardown(
-            a_held_lock_ends_a_run_and_the_next_one_goes_on_from_there, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_role_that_may_not_migrate_is_told_who_must, setup, teardown),
-        cmocka_unit_test_setup_teardown(
-            only_our_writable_database_is_migrated_and_only_from_the_base, setup, teardown),
-        cmocka_unit_test_setup_teardown(
-            concurrent_runs_and_an_operator_apply_each_step_once, setup, teardown),
-        cmocka_unit_test_setup_teardown(
-            after_a_cut_connection_the_version_is_unknown_until_the_next_run, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_flusher_works_before_during_and_after_each_step, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_flusher_older_than_readable_from_halts, setup, teardown),
-        cmocka_unit_test_setup_teardown(closing_ends_a_run_without_done, setup, teardown),
-    };
-    return cmocka_run_group_tests(tests, start_publisher, destroy_server);
+    return test_run_all(start_publisher, destroy_server);
 }

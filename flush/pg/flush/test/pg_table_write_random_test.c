@@ -242,7 +242,7 @@ static unsigned setting(const char *variable, unsigned fallback)
     return text == NULL ? fallback : (unsigned)strtoul(text, NULL, 10);
 }
 
-static void odd_tables_end_up_as_the_model_says(void **state)
+WRITE_TEST(odd_tables_end_up_as_the_model_says)
 {
     unsigned first = (unsigned)test_seed();
     model.conn = PQconnectdb(server.dsn);
@@ -263,6 +263,5 @@ static void odd_tables_end_up_as_the_model_says(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {WRITE_TEST(odd_tables_end_up_as_the_model_says)};
-    return cmocka_run_group_tests(tests, write_setup, destroy_server);
+    return test_run_all(write_setup, destroy_server);
 }

@@ -19,7 +19,7 @@ static void create_function(const char *body)
     execute(sql);
 }
 
-static void only_named_columns_change(void **state)
+WRITE_TEST(only_named_columns_change)
 {
     write_open(USERS "ALTER TABLE u ALTER secret SET NOT NULL, ALTER secret DROP DEFAULT");
     write_update("u:2", "~name=Bo|~city=Stale|visits=9");
@@ -32,7 +32,7 @@ static void only_named_columns_change(void **state)
     assert_rows("TABLE u", "(1,Ann,,5,s,) (2,Bo,,9,s,)");
 }
 
-static void an_unnamed_text_refuses_only_an_insert(void **state)
+WRITE_TEST(an_unnamed_text_refuses_only_an_insert)
 {
     write_open(USERS);
     write_make("u:1", "name=A|~visits=abc|~born=x");
@@ -46,7 +46,7 @@ static void an_unnamed_text_refuses_only_an_insert(void **state)
     assert_rows("SELECT name FROM u", "(A) (B)");
 }
 
-static void only_made_rows_are_inserted(void **state)
+WRITE_TEST(only_made_rows_are_inserted)
 {
     write_open(USERS "DELETE FROM u");
     write_make("u:3", "name=C|city");
@@ -56,7 +56,7 @@ static void only_made_rows_are_inserted(void **state)
     assert_rows("TABLE u", "(3,C,Rome,5,d,1900) (4,D,Bern,1,d,1999)");
 }
 
-static void a_role_needs_only_the_privileges_that_its_mappings_use(void **state)
+WRITE_TEST(a_role_needs_only_the_privileges_that_its_mappings_use)
 {
     write_open_as("node", NULL,
         "CREATE TABLE a (id int PRIMARY KEY, v int); INSERT INTO a VALUES (1, 1);"
@@ -77,7 +77,7 @@ static void a_role_needs_only_the_privileges_that_its_mappings_use(void **state)
     write_fail(FLUSH_ERROR_MAPS, "WB004");
 }
 
-static void a_swallowed_row_is_refused_if_made_and_else_not_exact(void **state)
+WRITE_TEST(a_swallowed_row_is_refused_if_made_and_else_not_exact)
 {
     create_function("IF NEW.id = 4 THEN NEW.id = 40; RETURN NEW; END IF; RETURN NULL;");
     write_open(
@@ -92,7 +92,7 @@ static void a_swallowed_row_is_refused_if_made_and_else_not_exact(void **state)
     write_refuse("u:1 WB006,u:3 WB006,u:4 WB006");
 }
 
-static void a_suppressed_redundant_update_is_no_missing_row(void **state)
+WRITE_TEST(a_suppressed_redundant_update_is_no_missing_row)
 {
     write_open("CREATE TABLE s (k text PRIMARY KEY, v text); INSERT INTO s VALUES ('a', 'x');"
                "CREATE TRIGGER z BEFORE UPDATE ON s FOR EACH ROW"
@@ -103,7 +103,7 @@ static void a_suppressed_redundant_update_is_no_missing_row(void **state)
     write_commit("01");
 }
 
-static void a_refusal_shows_no_unmapped_column(void **state)
+WRITE_TEST(a_refusal_shows_no_unmapped_column)
 {
     write_open("CREATE TABLE s (k text PRIMARY KEY, v text CHECK (v <> 'x'), p text DEFAULT 'secret');"
                "SELECT wb.map('s:<k>', 's', value => 'v')");
@@ -113,7 +113,7 @@ static void a_refusal_shows_no_unmapped_column(void **state)
     assert_null(strstr(writer.error.message, "secret"));
 }
 
-static void writes_strings_bare_keys_and_partitions(void **state)
+WRITE_TEST(writes_strings_bare_keys_and_partitions)
 {
     write_open("CREATE TABLE s (k varchar(9) PRIMARY KEY, v bytea);"
                "CREATE TABLE k (d date, u uuid, PRIMARY KEY (u, d));"
@@ -139,7 +139,7 @@ static void writes_strings_bare_keys_and_partitions(void **state)
     assert_rows("TABLE k", "");
 }
 
-static void writes_the_widest_mapping(void **state)
+WRITE_TEST(writes_the_widest_mapping)
 {
     write_open("DO $$ BEGIN EXECUTE (SELECT 'CREATE TABLE w (id int PRIMARY KEY, e timestamptz, v bigint'"
                " || string_agg(', c' || g || ' int', '') || ')' FROM generate_series(1, 255) g); END $$;"
@@ -152,7 +152,7 @@ static void writes_the_widest_mapping(void **state)
     assert_rows("SELECT c56, c255 FROM w", "(3,2)");
 }
 
-static void nothing_is_cut_silently(void **state)
+WRITE_TEST(nothing_is_cut_silently)
 {
     static const char *const values[] = {
         "a=abcd", "b=1010", "c={abcd}", "d=abcd", "e={abcd}", "f=abcd", "g=1010"};
@@ -182,7 +182,7 @@ static struct flush_table_row *expiring(struct flush_table_row *row, uint64_t at
     return row;
 }
 
-static void an_expired_row_stays_if_others_have_prolonged_it(void **state)
+WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it)
 {
     write_open("CREATE TABLE t (id int PRIMARY KEY, v text, e timestamptz);"
                "CREATE TABLE n (id int PRIMARY KEY, v text, e timestamptz NOT NULL);"
@@ -204,7 +204,7 @@ static void an_expired_row_stays_if_others_have_prolonged_it(void **state)
     assert_rows("TABLE n", "(1,c,infinity)");
 }
 
-static void timestamps_without_a_zone_are_in_utc(void **state)
+WRITE_TEST(timestamps_without_a_zone_are_in_utc)
 {
     write_open("CREATE TABLE t (id int PRIMARY KEY, a text, e timestamp, gone timestamp);"
                "SELECT wb.map('t:<id>', 't', fields => '{a}', expires => 'e', deletes => 'gone')");
@@ -215,7 +215,7 @@ static void timestamps_without_a_zone_are_in_utc(void **state)
     assert_rows("SELECT date_part('epoch', e), now() - gone BETWEEN '0' AND '10 min' FROM t", "(5,t)");
 }
 
-static void clocks_are_those_of_the_mappings_zone(void **state)
+WRITE_TEST(clocks_are_those_of_the_mappings_zone)
 {
     create_function("NEW.fired = now(); RETURN NEW;");
     write_open("CREATE TABLE a (id int PRIMARY KEY, v text, e timestamp, gone timestamp, bumped timestamp,"
@@ -233,7 +233,7 @@ static void clocks_are_those_of_the_mappings_zone(void **state)
         "(0) (9) (9) (9) (9)");
 }
 
-static void in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time(void **state)
+WRITE_TEST(in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time)
 {
     const char *winter = "t:2026-01-01 00:00:00+00", *summer = "t:2026-07-01 00:00:00+00";
     const uint64_t winter_ms = 1767225600000, summer_ms = 1782864000000;
@@ -257,7 +257,7 @@ static void in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time(vo
     write_commit("10");
 }
 
-static void an_expiry_may_be_milliseconds(void **state)
+WRITE_TEST(an_expiry_may_be_milliseconds)
 {
     const uint64_t time_ms = 1500000000123;
     write_open("CREATE TABLE t (id int PRIMARY KEY, v text, e bigint);"
@@ -280,7 +280,7 @@ static void an_expiry_may_be_milliseconds(void **state)
     assert_rows("TABLE n", "(1,b,253402300799000)");
 }
 
-static void keys_may_be_chars_enums_and_timestamps(void **state)
+WRITE_TEST(keys_may_be_chars_enums_and_timestamps)
 {
     const char *key = "k:a:view:2026-05-01 08:00:00.5+00:2026-05-01 10:00:00";
     write_open(
@@ -298,7 +298,7 @@ static void keys_may_be_chars_enums_and_timestamps(void **state)
 }
 
 /* The trigger sees whether a statement has read all rows. */
-static void keys_may_be_bytes_addresses_and_citexts(void **state)
+WRITE_TEST(keys_may_be_bytes_addresses_and_citexts)
 {
     create_function("ASSERT (SELECT sum(pg_stat_get_xact_tuples_returned(oid)) < 500 FROM pg_class"
                     " WHERE relnamespace = 'public'::regnamespace); RETURN NULL;");
@@ -323,7 +323,7 @@ static void keys_may_be_bytes_addresses_and_citexts(void **state)
     assert_rows("SELECT * FROM m WHERE id > 'a'", "(Ann,1) (cy,1)");
 }
 
-static void rights_on_the_mapped_columns_suffice(void **state)
+WRITE_TEST(rights_on_the_mapped_columns_suffice)
 {
     write_open_as("node", NULL,
         "CREATE TABLE a (id int PRIMARY KEY, v int, secret text); INSERT INTO a VALUES (1, 1), (3, 3);"
@@ -335,7 +335,7 @@ static void rights_on_the_mapped_columns_suffice(void **state)
     assert_rows("TABLE a", "(1,2,) (2,2,) (3,3,)");
 }
 
-static void soft_deletes_versions_and_bumps(void **state)
+WRITE_TEST(soft_deletes_versions_and_bumps)
 {
     const char *select = "SELECT a, b, e IS NULL, gone IS NULL, ver, n, at IS NULL FROM t";
     write_open("CREATE TABLE t (id int PRIMARY KEY, a text, b text, e timestamptz, gone timestamptz,"
@@ -362,7 +362,7 @@ static void soft_deletes_versions_and_bumps(void **state)
     assert_rows(select, "(4,,t,t,10,3,f)");
 }
 
-static void an_insert_fills_counters_and_created_and_an_update_leaves_created(void **state)
+WRITE_TEST(an_insert_fills_counters_and_created_and_an_update_leaves_created)
 {
     write_open("CREATE TABLE a (id int PRIMARY KEY, v text, n int NOT NULL, m int NOT NULL DEFAULT 7,"
                " at timestamp NOT NULL); CREATE TABLE b (LIKE a INCLUDING ALL);"
@@ -378,7 +378,7 @@ static void an_insert_fills_counters_and_created_and_an_update_leaves_created(vo
         "(1,2,2,f) (1,2,2,f) (2,0,7,t) (2,0,7,t)");
 }
 
-static void rows_go_in_the_order_of_references_and_keys(void **state)
+WRITE_TEST(rows_go_in_the_order_of_references_and_keys)
 {
     create_function("INSERT INTO seen (what) VALUES (concat(TG_TABLE_NAME, to_json(NEW)->>'id'));"
                     " RETURN coalesce(NEW, OLD);");
@@ -401,7 +401,7 @@ static void rows_go_in_the_order_of_references_and_keys(void **state)
     assert_text("SELECT string_agg(what, ' ' ORDER BY n) FROM seen", "p-3 p9 p10 c2 entry c p");
 }
 
-static void a_row_that_may_change_later_is_not_exact(void **state)
+WRITE_TEST(a_row_that_may_change_later_is_not_exact)
 {
     write_open(
         USERS "CREATE TABLE c (id int PRIMARY KEY, u bigint REFERENCES u ON DELETE SET NULL);"
@@ -424,7 +424,7 @@ static void a_row_that_may_change_later_is_not_exact(void **state)
 }
 
 /* The plans are made while the tables are empty. The trigger sees what the transaction has read so far. */
-static void rows_are_found_by_their_key_and_triggers_plan_as_always(void **state)
+WRITE_TEST(rows_are_found_by_their_key_and_triggers_plan_as_always)
 {
     create_function("ASSERT NOT EXISTS (SELECT FROM pg_settings WHERE category LIKE 'Query Tuning%'"
                     " AND setting <> reset_val), 'settings'; ASSERT (SELECT"
@@ -460,7 +460,7 @@ static void rows_are_found_by_their_key_and_triggers_plan_as_always(void **state
     }
 }
 
-static void batches_follow_each_other_and_may_be_empty(void **state)
+WRITE_TEST(batches_follow_each_other_and_may_be_empty)
 {
     write_open(USERS);
     write_commit("");
@@ -477,7 +477,7 @@ static void batches_follow_each_other_and_may_be_empty(void **state)
     assert_rows("SELECT name FROM u", "(A) (B)");
 }
 
-static void a_changed_table_is_noticed_before_any_row_is_written(void **state)
+WRITE_TEST(a_changed_table_is_noticed_before_any_row_is_written)
 {
     write_open(USERS);
     execute("ALTER TABLE u ALTER visits TYPE bigint");
@@ -495,7 +495,7 @@ static void a_changed_table_is_noticed_before_any_row_is_written(void **state)
     assert_int_equal(probe_next(&writer), PROBE_HEARTBEAT);
 }
 
-static void a_locked_table_is_no_fault_of_rows_and_holds_up_no_heartbeat(void **state)
+WRITE_TEST(a_locked_table_is_no_fault_of_rows_and_holds_up_no_heartbeat)
 {
     write_open_as("postgres", &(struct pg_limits){.lock_timeout_ms = 200}, USERS);
     PGconn *other = PQconnectdb(server.dsn);
@@ -521,7 +521,7 @@ static void a_locked_table_is_no_fault_of_rows_and_holds_up_no_heartbeat(void **
 
 /* ---- Isolation ---- */
 
-static void a_row_that_others_insert_at_that_moment_is_updated(void **state)
+WRITE_TEST(a_row_that_others_insert_at_that_moment_is_updated)
 {
     write_open(USERS);
     PGconn *other = PQconnectdb(server.dsn);
@@ -537,7 +537,7 @@ static void a_row_that_others_insert_at_that_moment_is_updated(void **state)
     assert_rows("SELECT name, city FROM u WHERE id = 3", "(Ours,Bern)");
 }
 
-static void isolation_covers_tables_and_entries_in_one_transaction(void **state)
+WRITE_TEST(isolation_covers_tables_and_entries_in_one_transaction)
 {
     create_function("ASSERT NEW.key <> 'bad'; RETURN NEW;");
     write_open(USERS "CREATE TRIGGER f BEFORE INSERT ON wb.entry FOR EACH ROW EXECUTE FUNCTION f();"
@@ -559,7 +559,7 @@ static void isolation_covers_tables_and_entries_in_one_transaction(void **state)
     assert_rows("SELECT encode(key, 'escape'), fields->>'name' FROM wb.entry", "(good,) (hash,E)");
 }
 
-static void rows_that_need_each_other_pass_beside_bad_ones(void **state)
+WRITE_TEST(rows_that_need_each_other_pass_beside_bad_ones)
 {
     write_open(
         "CREATE TABLE m (id int PRIMARY KEY, v int UNIQUE DEFERRABLE);"
@@ -588,7 +588,7 @@ static void rows_that_need_each_other_pass_beside_bad_ones(void **state)
     assert_rows("SELECT * FROM a FULL JOIN b USING (id)", "(1,1,1) (2,2,2)");
 }
 
-static void a_broken_trigger_refuses_only_the_rows_of_its_table(void **state)
+WRITE_TEST(a_broken_trigger_refuses_only_the_rows_of_its_table)
 {
     create_function("RAISE 'no' USING ERRCODE = NEW.v;");
     write_open(USERS
@@ -618,7 +618,7 @@ static void a_broken_trigger_refuses_only_the_rows_of_its_table(void **state)
     probe_assert_failed(&writer, FLUSH_ERROR_HALT, "");
 }
 
-static void many_bad_rows_leave_few_subtransactions(void **state)
+WRITE_TEST(many_bad_rows_leave_few_subtransactions)
 {
     write_open(
         "CREATE TABLE t (id int PRIMARY KEY, v int, n int); INSERT INTO t SELECT generate_series(1, 300);"
@@ -633,7 +633,7 @@ static void many_bad_rows_leave_few_subtransactions(void **state)
     assert_rows("SELECT count(*), max(n), count(DISTINCT xmin::text) < 60 FROM t WHERE v = 1", "(150,1,t)");
 }
 
-static void a_table_that_refuses_every_row_costs_few_statements(void **state)
+WRITE_TEST(a_table_that_refuses_every_row_costs_few_statements)
 {
     write_open(
         "CREATE SEQUENCE tries; CREATE TABLE t (id int PRIMARY KEY, v int CHECK (nextval('tries') < 0));"
@@ -650,7 +650,7 @@ static void a_table_that_refuses_every_row_costs_few_statements(void **state)
     assert_rows("SELECT count(*) FROM wb.entry WHERE key = 'good'", "(1)");
 }
 
-static void a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted(void **state)
+WRITE_TEST(a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted)
 {
     write_open(USERS "CREATE TABLE c (id int PRIMARY KEY, u bigint REFERENCES u ON DELETE CASCADE);"
                      "INSERT INTO c VALUES (1, 1), (2, 1); SELECT wb.map('c:<id>', 'c', fields => '{u}')");
@@ -663,40 +663,5 @@ static void a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserte
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        WRITE_TEST(only_named_columns_change),
-        WRITE_TEST(an_unnamed_text_refuses_only_an_insert),
-        WRITE_TEST(only_made_rows_are_inserted),
-        WRITE_TEST(a_role_needs_only_the_privileges_that_its_mappings_use),
-        WRITE_TEST(a_swallowed_row_is_refused_if_made_and_else_not_exact),
-        WRITE_TEST(a_suppressed_redundant_update_is_no_missing_row),
-        WRITE_TEST(a_refusal_shows_no_unmapped_column),
-        WRITE_TEST(writes_strings_bare_keys_and_partitions),
-        WRITE_TEST(writes_the_widest_mapping),
-        WRITE_TEST(nothing_is_cut_silently),
-        WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it),
-        WRITE_TEST(timestamps_without_a_zone_are_in_utc),
-        WRITE_TEST(clocks_are_those_of_the_mappings_zone),
-        WRITE_TEST(in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time),
-        WRITE_TEST(an_expiry_may_be_milliseconds),
-        WRITE_TEST(keys_may_be_chars_enums_and_timestamps),
-        WRITE_TEST(keys_may_be_bytes_addresses_and_citexts),
-        WRITE_TEST(rights_on_the_mapped_columns_suffice),
-        WRITE_TEST(soft_deletes_versions_and_bumps),
-        WRITE_TEST(an_insert_fills_counters_and_created_and_an_update_leaves_created),
-        WRITE_TEST(rows_go_in_the_order_of_references_and_keys),
-        WRITE_TEST(a_row_that_may_change_later_is_not_exact),
-        WRITE_TEST(rows_are_found_by_their_key_and_triggers_plan_as_always),
-        WRITE_TEST(batches_follow_each_other_and_may_be_empty),
-        WRITE_TEST(a_changed_table_is_noticed_before_any_row_is_written),
-        WRITE_TEST(a_locked_table_is_no_fault_of_rows_and_holds_up_no_heartbeat),
-        WRITE_TEST(a_row_that_others_insert_at_that_moment_is_updated),
-        WRITE_TEST(isolation_covers_tables_and_entries_in_one_transaction),
-        WRITE_TEST(rows_that_need_each_other_pass_beside_bad_ones),
-        WRITE_TEST(a_broken_trigger_refuses_only_the_rows_of_its_table),
-        WRITE_TEST(many_bad_rows_leave_few_subtransactions),
-        WRITE_TEST(a_table_that_refuses_every_row_costs_few_statements),
-        WRITE_TEST(a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted),
-    };
-    return cmocka_run_group_tests(tests, write_setup, destroy_server);
+    return test_run_all(write_setup, destroy_server);
 }

@@ -10,7 +10,7 @@ extern struct probe writer;
 /* Setup of the group: a server with schema wb and a role `node`. */
 int write_setup(void **state);
 /* A test, after which the flusher is closed, and schema public is empty and has no mappings. */
-#define WRITE_TEST(name) cmocka_unit_test_teardown(name, write_teardown)
+#define WRITE_TEST(name) TEST_WITH(name, NULL, write_teardown)
 int write_teardown(void **state);
 
 /* Run @sql, and acquire the fence on a new connection, whose settings are odd. */

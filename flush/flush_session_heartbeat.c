@@ -1,16 +1,19 @@
-/* What a session publishes for SQL readers: how fresh the database is, and the quarantine copy. */
+/* The fence heartbeat, and what it publishes for SQL readers: how fresh the database is, and the quarantine
+ * copy. */
 #include <string.h>
 
 #include "flush/flush_session_internal.h"
 
-/* How often a changed quarantine is copied to the database if no batch does it, at most. */
+/* After a quarantine copy was sent, wait this long before a further change triggers a heartbeat of its
+ * own. */
 enum { COPY_AGAIN_MS = 500 };
 /* A large copy takes long to write, so the pause grows with its rows. */
 enum { COPY_ROWS_PER_MS = 2 };
 
 /* ---- Freshness ---- */
 
-/* Drop every other sample: the remaining ones are as true, only older. */
+/* Make room by dropping every second sample. The remaining samples are still true; fresh_as_of only advances
+ * in larger steps. */
 static void session_thin_samples(struct flush_freshness *f)
 {
     for (uint32_t i = 0; i < FLUSH_SAMPLES_MAX / 2; i++) {
@@ -19,8 +22,8 @@ static void session_thin_samples(struct flush_freshness *f)
     f->n_samples = FLUSH_SAMPLES_MAX / 2;
 }
 
-/* The index is read after the clock was received, and while the lease is valid: so every write that was
- * acknowledged before the clock's time is at or below it. */
+/* The applied index is read after the server's time was received, and while the lease rules out another
+ * leader. So every write that was acknowledged before that time is at or below this index. */
 void session_take_sample(struct flush_session *s, const struct flush_view *view)
 {
     struct flush_freshness *f = &s->freshness;
@@ -30,7 +33,7 @@ void session_take_sample(struct flush_session *s, const struct flush_view *view)
     struct flush_sample sample = {.clock_us = f->clock_us, .index = view->applied_index};
     f->clock_us = 0;
     if (f->n_samples == 0) {
-        if (s->state == FLUSH_ACTIVE) { /* one that was sent before could not say how fresh anything is */
+        if (s->state == FLUSH_ACTIVE) { /* earlier heartbeats had no sample, so send one that has */
             s->heartbeat.due_ms = s->now_ms;
         }
         f->samples[f->n_samples++] = sample;
@@ -61,7 +64,7 @@ int64_t flush_session_fresh(struct flush_session *s, uint64_t index)
         return 0;
     }
     s->published_us = f->samples[known - 1].clock_us;
-    f->n_samples -= known - 1; /* the newest one stays: it remains true */
+    f->n_samples -= known - 1; /* keep the published sample: it remains true */
     memmove(f->samples, f->samples + known - 1, f->n_samples * sizeof f->samples[0]);
     return s->published_us;
 }
@@ -111,4 +114,58 @@ void session_on_heartbeat(void *data, int64_t clock_us)
     s->heartbeat.answered = true;
     s->freshness.clock_us = clock_us;
     s->shared.clock_us = clock_us;
+}
+
+/* ---- The heartbeat of a resting group ----
+ * A resting group has no connection, so the heartbeat of another group checks its fence row as well. That
+ * shared heartbeat only confirms that the row is unchanged, and advances fresh_as_of. If the row differs, or
+ * if no other group sends a heartbeat, the resting session acquires the fence on a connection of its own. */
+
+/* How late the next shared heartbeat may be before the resting group connects by itself. */
+enum { CONFIRM_PATIENCE_MS = 2000 };
+/* How often a resting group takes a sample. A sample needs the lease, which costs an idle group a log
+ * entry. */
+enum { SAMPLE_EVERY_MS = 3500 };
+
+bool flush_session_join(struct flush_session *s, const struct flush_session *sender,
+    struct flush_heartbeat heartbeat, uint64_t changes, struct flush_resting *out)
+{
+    /* A shared heartbeat checks only the sender's mappings, and carries only the sender's quarantine copy. */
+    if (!maps_equal(s->maps, sender->maps) || flush_session_copy_outdated(s, changes)) {
+        s->heartbeat.due_ms = s->now_ms;
+        return false;
+    }
+    if (s->rest.server_us == 0) {
+        heartbeat.fresh_as_of_us = 0; /* the samples so far may come from another server's clock */
+    }
+    *out = (struct flush_resting){.group = s->group,
+        .term = s->term,
+        .epoch = s->rest.epoch,
+        .last_batch = s->fence_batch,
+        .server_us = s->rest.server_us,
+        .heartbeat = heartbeat};
+    return true;
+}
+
+void flush_session_joined(
+    struct flush_session *s, const struct flush_shared *shared, const struct flush_resting *row)
+{
+    if (s->state != FLUSH_RESTING || s->term != row->term || s->rest.epoch != row->epoch ||
+        s->rest.server_us != row->server_us || s->heartbeat.due_ms <= s->now_ms) {
+        return; /* the answer is outdated, or the session is about to connect */
+    }
+    if (!row->confirmed) {
+        s->heartbeat.due_ms = s->now_ms;
+        return;
+    }
+    s->heartbeat.answered = true;
+    s->heartbeat.due_ms = s->now_ms + session_heartbeat_interval_ms(s) + CONFIRM_PATIENCE_MS;
+    if (s->rest.server_us == 0) {
+        s->rest.server_us = shared->server_us;
+        s->freshness = (struct flush_freshness){0};
+    }
+    if (s->now_ms >= s->rest.sample_at_ms) {
+        s->rest.sample_at_ms = s->now_ms + SAMPLE_EVERY_MS;
+        s->freshness.clock_us = shared->clock_us;
+    }
 }
