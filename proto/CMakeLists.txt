@@ -2,8 +2,8 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
-  base/integer.c base/status.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c maps.c
-  slot.c pb.c members.c members_change.c traffic.c
+  base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c
+  maps.c slot.c pb.c members.c members_change.c traffic.c
   problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c problems/odd_node.c
   ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
@@ -14,6 +14,7 @@ add_subdirectory(resolve)
 add_subdirectory(tls)
 
 wb_test(proto_test SOURCES test/proto_test.c LIBS proto_core)
+wb_test(address_test SOURCES test/address_test.c LIBS proto_core)
 wb_test(base_test SOURCES test/base_test.c LIBS proto_core)
 wb_test(log_test SOURCES test/log_test.c LIBS proto_shell)
 wb_test(fields_test SOURCES test/fields_test.c LIBS proto_core)

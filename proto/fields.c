@@ -3,13 +3,14 @@
  * Several changes are made in one pass over the old fields: each field is looked up in an index of the
  * changed names, which lives as long as the call. Unchanged fields are copied in runs.
  *
- * The index is a hash table. Clients choose the names and can compute the hash, which has no secret,
- * because these functions are pure. So a client could send thousands of names that collide, and each
- * look-up would compare all of them. Therefore the table counts its probes. Other names use only a small
- * part of the allowance (INDEX_PROBES for each look-up). When it is used up, the names are sorted and found
- * by binary search instead, so the worst case is O((fields + n) log n) comparisons.
+ * The index is a hash table. Clients choose the names, and can compute their hashes: the functions here are
+ * pure and have no secret seed. A client could therefore send thousands of colliding names, and each look-up
+ * would compare all of them. So the table has an allowance of probes (INDEX_PROBES for each look-up), of
+ * which ordinary names use only a small part. When the allowance is used up, the names are sorted and found
+ * by binary search instead. The worst case is then O((fields + n) log n) comparisons.
  *
- * The index aborts when there is no memory (see alloc.h); the result is `failed` then. */
+ * Without memory for the index, the process aborts (alloc.h). Without memory for the result, the result's
+ * buffer is marked `failed`. */
 #include "proto/fields.h"
 
 #include <stdlib.h>
@@ -27,6 +28,7 @@ enum {
 
 /* ---- One field ---- */
 
+/* Read a length and that many bytes: a name or a value. */
 static bool fields_read_run(struct bytes in, size_t *at, struct bytes *out)
 {
     struct bytes rest = bytes_of(in.data + *at, in.len - *at);
@@ -39,7 +41,7 @@ static bool fields_read_run(struct bytes in, size_t *at, struct bytes *out)
     return true;
 }
 
-/* Read the field at *@at. False at the end, and where the bytes are not a field, so damaged input is never
+/* Read the field at *@at. Returns false at the end and for malformed bytes, so damaged input is never
  * overrun. */
 static bool fields_read_field(struct bytes in, size_t *at, struct field *out)
 {
@@ -54,7 +56,7 @@ static void fields_put_run(struct buf *out, struct bytes run)
     buf_append(out, run.data, run.len);
 }
 
-/* ---- The index: from a name to its number ---- */
+/* ---- The index: from a name to its number, which is its position in the order of adding ---- */
 
 #define NO_NAME UINT32_MAX
 
@@ -65,16 +67,16 @@ struct index_entry {
 
 struct index_slot {
     uint32_t number_plus_1; /* 0: free */
-    uint32_t tag;           /* of the name's hash, other bits than those that chose the slot */
+    uint32_t tag;           /* the upper half of the name's hash; the lower half chose the slot */
 };
 
 struct names_index {
     uint32_t n;
-    struct index_entry *entries; /* by number; by name and number once `sorted` */
-    uint32_t *first;             /* of each number: the lowest number with the same name */
-    struct index_slot *slots;    /* NULL: few names, which are compared one by one, or sorted ones */
+    struct index_entry *entries; /* ordered by number; once `sorted`, by name and then number */
+    uint32_t *first;             /* for each number, the lowest number that has the same name */
+    struct index_slot *slots;    /* the hash table; NULL if the names are few, or sorted */
     uint32_t mask;               /* number of slots - 1 */
-    uint64_t allowance;
+    uint64_t allowance;          /* probes left before the index falls back to sorting */
     bool sorted;
     struct index_entry few_entries[INDEX_DIRECT_MAX];
     uint32_t few_first[INDEX_DIRECT_MAX];
@@ -112,7 +114,10 @@ static int compare_index_entries(const void *left, const void *right)
 {
     const struct index_entry *a = left, *b = right;
     int order = bytes_compare(a->name, b->name);
-    return order != 0 ? order : (a->number > b->number) - (a->number < b->number);
+    if (order != 0 || a->number == b->number) {
+        return order;
+    }
+    return a->number < b->number ? -1 : 1;
 }
 
 static void names_index_sort(struct names_index *x)
@@ -127,7 +132,7 @@ static void names_index_sort(struct names_index *x)
     }
 }
 
-/* The slot of @name, or the free one where it belongs. NULL: the allowance is used up. */
+/* Find the slot of @name, or the free slot where @name belongs. Returns NULL if the allowance is used up. */
 static struct index_slot *names_index_probe(struct names_index *x, struct bytes name, uint32_t *tag)
 {
     uint64_t hash = bytes_hash(name, 0);
@@ -209,7 +214,10 @@ static uint32_t names_index_find(struct names_index *x, struct bytes name)
         }
         names_index_sort(x);
     }
-    return x->sorted ? names_index_bisect(x, name) : names_index_find_among_first(x, x->n, name);
+    if (x->sorted) {
+        return names_index_bisect(x, name);
+    }
+    return names_index_find_among_first(x, x->n, name);
 }
 
 /* ---- Reading ---- */
@@ -291,7 +299,7 @@ bool fields_equal(struct bytes a, struct bytes b)
 {
     uint32_t count = fields_count(a);
     if (a.len != b.len || count != fields_count(b)) {
-        return false; /* the same fields in another order are as long */
+        return false; /* the order of the fields does not affect the length */
     }
     if (bytes_equal(a, b)) {
         return true;
@@ -354,10 +362,10 @@ static void fields_copy_range(struct buf *out, struct bytes old, size_t from, si
     }
 }
 
-/* The change of one name. */
+/* What fields_set does with one name, which may occur in several of the changes. */
 struct change {
-    uint32_t last; /* the number of its last value */
-    bool done;
+    uint32_t last; /* the last change with this name, whose value wins */
+    bool done;     /* the name was found in the old hash */
 };
 
 uint32_t fields_set(struct bytes old, const struct field *changes, uint32_t n, struct buf *out)

@@ -27,8 +27,8 @@ bool fields_next(struct bytes encoded, size_t *at, struct field *out);
 /* Get the value of the field @name. False: there is none. O(n). */
 bool fields_find(struct bytes encoded, struct bytes name, struct bytes *value);
 
-/* The same for @n names in one pass: @values[i] is the value of @names[i]. Its data is NULL if there is no
- * such field, and not NULL if the value is empty. Expected O(fields + n). */
+/* Look up @n names in one pass. @values[i] becomes the value of @names[i]; its data is NULL only if there is
+ * no such field. Expected O(fields + n). */
 void fields_find_all(struct bytes encoded, const struct bytes *names, uint32_t n, struct bytes *values);
 
 /* Do both have the same fields with the same values, in any order? Expected O(n). */
@@ -38,8 +38,8 @@ bool fields_equal(struct bytes a, struct bytes b);
  * @out. An existing field keeps its place and gets the new value; a new field is added at the end. Returns
  * the number of new fields. Without memory, @out is `failed`. Expected O(fields + n). */
 uint32_t fields_set(struct bytes old, const struct field *changes, uint32_t n, struct buf *out);
-/* Remove fields in the same way. Returns how many of them existed. When no field is left, @out stays empty.
- */
+/* Write @old without the fields @names to the empty @out. Returns how many fields were removed. If no field
+ * is left, @out stays empty. */
 uint32_t fields_remove(struct bytes old, const struct bytes *names, uint32_t n, struct buf *out);
 
 /* Write a new hash: begin, add each field, end. The caller makes sure that no name occurs twice. */

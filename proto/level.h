@@ -1,13 +1,14 @@
-/* Feature levels. A group's level says what its log entries mean and what its snapshots contain. It rises by
- * a log entry, and only when every node can run the new one; so releases can be mixed, and every entry keeps
- * the meaning that it had when it was written. docs/architecture.md says how to add a level. */
+/* Feature levels. A group's level determines what its log entries mean and what its snapshots contain. The
+ * level rises by a log entry, and only when every node can run the new level. Nodes of different releases can
+ * therefore work together, and every entry keeps the meaning that it had when it was written.
+ * docs/architecture.md says how to add a level. */
 #ifndef WB_PROTO_LEVEL_H
 #define WB_PROTO_LEVEL_H
 
 #include <stdint.h>
 
 enum {
-    /* A log without a level. Every release can run it. */
+    /* The level of a log that has never named one. Every release can run this level. */
     LEVEL_MIN = 1,
     /* Session ids depend on the cluster's id. Replicas compare their states. */
     LEVEL_STATE_CHECKS = 2,
@@ -15,13 +16,15 @@ enum {
     LEVEL_TABLES = 3,
     /* Group 0 can have a list of nodes (members.h), and the voters of groups can change. */
     LEVEL_MEMBERS = 4,
-    /* Locked rows are set aside; new rows overwrite none; a rewind keeps deletes in order; more key types. */
+    /* A batch sets aside rows that others have locked. Creating a row never overwrites one that the
+     * application has inserted. After a database restore, deletes are repeated in their order. Keys can have
+     * more column types. */
     LEVEL_SHARED_TABLES = 5,
-    /* New clusters begin here: every release that speaks this peer protocol can run it. */
+    /* The level at which a new cluster begins. Every release that speaks this peer protocol can run it. */
     LEVEL_OF_GENESIS = 2,
 };
 
-/* Functions, so that the linker can give a test build one more level. */
+/* These are functions, not constants, so that a test build can replace them at link time and add a level. */
 
 /* The highest level that this build can run. */
 uint32_t level_max(void);

@@ -5,19 +5,19 @@
 enum {
     LIMIT_KEY_BYTES = 1024,
     LIMIT_VALUE_BYTES = 1024 * 1024,
-    /* One value of the largest size, its key and the entry's header; libraft recommends about 1 MB at most.
-     */
+    /* A log entry has room for the largest value, its key and a header. libraft recommends about 1 MB at
+     * most. */
     LIMIT_ENTRY_BYTES = LIMIT_VALUE_BYTES + LIMIT_KEY_BYTES + 4096,
     /* Group commit closes an entry at this size, far below the limit. */
     LIMIT_ENTRY_TARGET_BYTES = 64 * 1024,
     /* Writes in one entry: a version has 16 bits for the ordinal. */
     LIMIT_ENTRY_WRITES = 16384,
-    /* A frame of the client protocol: one request of the largest entry, or a multi-key answer. */
+    /* A frame of the client protocol has room for the largest write, or for an answer with many values. */
     LIMIT_FRAME_BYTES = 4 * 1024 * 1024,
     LIMIT_REQUEST_KEYS = 4096,
     /* Keys that one step of a scan examines: an answer must have room for all of them. */
     LIMIT_SCAN_LOOKS = 3000,
-    /* A sentence that says why a request is refused: clients show this much of it. */
+    /* The longest message that says why a request is refused. Clients truncate longer ones. */
     LIMIT_REFUSAL_BYTES = 300,
     LIMIT_GROUPS = 256,
     LIMIT_NODES = 9,

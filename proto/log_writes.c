@@ -5,14 +5,15 @@
 #include "proto/base/varint.h"
 #include "proto/pb.h"
 
-/* When a field is added to these messages, add it here, or leave entries with it to protobuf-c. */
+/* If one of these assertions fails, a field was added to the message. Either handle the field here, or leave
+ * entries that have it to protobuf-c. */
 _Static_assert(sizeof(Wblog__Write) ==
                    sizeof(ProtobufCMessage) + 3 * sizeof(ProtobufCBinaryData) + 8 + 8 + 16 + 8 + 16 + 8,
     "wblog.Write has fields that this file does not know");
 _Static_assert(sizeof(Wblog__Writes) == sizeof(ProtobufCMessage) + 4 * sizeof(size_t) + 8,
     "wblog.Writes has fields that this file does not know");
 
-/* Fields by number and wire type (protobuf's encoding): 0 varint, 1 eight bytes, 2 length-delimited. */
+/* protobuf tags: field number << 3 | wire type. The types are 0 varint, 1 eight bytes, 2 length-delimited. */
 enum {
     NODE_ID = 1 << 3 | 0,
     TERM = 2 << 3 | 0,
@@ -60,10 +61,26 @@ static size_t log_bytes_size(size_t len)
 
 static size_t log_write_size(const Wblog__Write *w)
 {
-    return log_bytes_size(w->key.len) + (w->has_value ? log_bytes_size(w->value.len) : 0) +
-           (w->has_type ? 1 + varint_size(w->type) : 0) + (w->has_expires_at_ms ? 9 : 0) +
-           (w->has_tied ? 2 : 0) + (w->has_named ? 1 + varint_size(w->named) : 0) +
-           (w->has_change ? log_bytes_size(w->change.len) : 0);
+    size_t size = log_bytes_size(w->key.len);
+    if (w->has_value) {
+        size += log_bytes_size(w->value.len);
+    }
+    if (w->has_type) {
+        size += 1 + varint_size(w->type);
+    }
+    if (w->has_expires_at_ms) {
+        size += 1 + 8;
+    }
+    if (w->has_tied) {
+        size += 1 + 1;
+    }
+    if (w->has_named) {
+        size += 1 + varint_size(w->named);
+    }
+    if (w->has_change) {
+        size += log_bytes_size(w->change.len);
+    }
+    return size;
 }
 
 static uint8_t *log_put_write(uint8_t *at, const Wblog__Write *w)
@@ -210,7 +227,7 @@ static bool log_decode_write(struct bytes in, Wblog__Write *w)
     return in.len == 0;
 }
 
-/* Count the writes in @in. False: it has other fields as well. */
+/* Count the writes in @in. Returns false if @in contains anything but writes. */
 static bool log_count_writes(struct bytes in, size_t *n)
 {
     struct bytes content;

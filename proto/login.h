@@ -9,14 +9,14 @@ enum { USER_NAME_BYTES_MAX = 64, USER_PASSWORD_BYTES_MAX = 256, PASSWORD_TEXT_BY
 /* The user of a connection that has not logged in, and of a login without a name. */
 #define USER_DEFAULT "default"
 
-/* Who a connection is; only node/access reads it. All zero: not logged in. */
+/* The user that a connection is logged in as; all zero if none. Only node/access reads the fields. */
 struct login {
     uint64_t account_id;
-    unsigned place; /* where the account was found last */
+    unsigned place; /* a hint for the next look-up: the account's last position in the list of accounts */
 };
 
-/* Find the password in @text, a file's content or a typed line: without a byte-order mark and without white
- * space around it. Returns NULL, or what is wrong. */
+/* Extract the password from @text, which is the content of a file or a typed line. A byte-order mark and
+ * surrounding white space are dropped. Returns NULL on success, else a sentence that says what is wrong. */
 const char *login_parse_password(struct bytes text, char out[USER_PASSWORD_BYTES_MAX + 1]);
 
 #endif

@@ -1,5 +1,9 @@
-/* The keys of a mapping (maps.h). Only the spelling that PostgreSQL prints is accepted: two spellings would
- * be two keys of one row. Replicas must agree on this, so it can change only with the feature level. */
+/* The keys of a mapping (maps.h). A pattern such as "order:{shop}:{id}" consists of a prefix and of columns,
+ * each followed by a literal text, its suffix. A column's value is accepted only in the spelling that
+ * PostgreSQL prints: if both "7" and "007" were accepted, one row would have two keys. All replicas must
+ * agree on these rules, so they can change only with the feature level.
+ *
+ * The key_read_* functions read one value from the front of @rest, and set *@len to its length. */
 #include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,13 +29,24 @@ static bool key_is_hex_digit(uint8_t c)
     return key_is_digit(c) || (c >= 'a' && c <= 'f');
 }
 
-/* In @form, 9 stands for a decimal digit and f for a hexadecimal one. */
+/* In a form, '9' stands for a decimal digit, 'f' for a hexadecimal one, and any other character for
+ * itself. */
+static bool key_fits_form(uint8_t c, char form)
+{
+    if (form == '9') {
+        return key_is_digit(c);
+    }
+    if (form == 'f') {
+        return key_is_hex_digit(c);
+    }
+    return c == form;
+}
+
 static bool key_read_form(struct bytes rest, const char *form, size_t *len)
 {
     *len = strlen(form);
     for (size_t i = 0; i < *len && i < rest.len; i++) {
-        uint8_t c = rest.data[i];
-        if (!(form[i] == '9' ? key_is_digit(c) : form[i] == 'f' ? key_is_hex_digit(c) : c == form[i])) {
+        if (!key_fits_form(rest.data[i], form[i])) {
             return false;
         }
     }
@@ -70,7 +85,8 @@ static bool key_read_date(struct bytes rest, size_t *len)
     return year >= 1 && month <= 12 && day >= 1 && day <= map_days_of_month(year, month);
 }
 
-/* A fraction with more digits than the column keeps would be rounded to the key of another row. */
+/* Read a timestamp. PostgreSQL prints a fraction without trailing zeros. A fraction with more digits than the
+ * column keeps is refused, because PostgreSQL would round it to the key of another row. */
 static bool key_read_time(struct bytes rest, const Wbmap__Field *def, size_t *len)
 {
     if (!key_read_date(rest, len) || !key_read_form(rest, "9999-99-99 99:99:99", len) ||
@@ -91,8 +107,8 @@ static bool key_read_time(struct bytes rest, const Wbmap__Field *def, size_t *le
     return key_has_at(rest, *len - zone.len, zone);
 }
 
-/* RFC 5952, section 4; an address in ::/96 or ::ffff:0:0/96 ends like one of IPv4. inet_ntop() does that only
- * in some C libraries. */
+/* Print as PostgreSQL does: by RFC 5952, section 4, except that an address in ::/96 or ::ffff:0:0/96 ends in
+ * dotted IPv4 form. Only some C libraries' inet_ntop() does the same. */
 static int key_print_ipv6(const uint8_t *address, char *out)
 {
     int words[8], gap = 8, gap_words = 1, len = 0;
@@ -137,16 +153,20 @@ bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES])
         inet_pton(v6 ? AF_INET6 : AF_INET, out, address) != 1) {
         return false;
     }
-    int len =
-        v6 ? key_print_ipv6(address, out)
-           : snprintf(out, MAP_INET_BYTES, "%d.%d.%d.%d", address[0], address[1], address[2], address[3]);
+    int len;
+    if (v6) {
+        len = key_print_ipv6(address, out);
+    } else {
+        len = snprintf(out, MAP_INET_BYTES, "%d.%d.%d.%d", address[0], address[1], address[2], address[3]);
+    }
     if (bits < all_bits) {
         snprintf(out + len, MAP_INET_BYTES - (size_t)len, "/%d", (int)bits);
     }
     return true;
 }
 
-/* A text ends at the first @suffix; the last one of a key, at the @suffix that ends the key. */
+/* Read a text column, which ends where its @suffix first occurs. The @last column of a key extends to the
+ * suffix at the end of the key instead. With "{a}:{b}", for example, "x:y:z" gives a = "x" and b = "y:z". */
 static bool key_read_text(struct bytes rest, struct bytes suffix, bool last, size_t *len)
 {
     *len = 0;
@@ -160,17 +180,21 @@ static bool key_read_text(struct bytes rest, struct bytes suffix, bool last, siz
     return true;
 }
 
+/* A value of char(n) is spelled without its padding blanks, and has at most n characters. */
 static bool key_is_char(struct bytes text, const Wbmap__Field *def)
 {
     size_t characters = 0;
     for (size_t i = 0; i < text.len; i++) {
-        characters += (text.data[i] & 0xc0) != 0x80;
+        if ((text.data[i] & 0xc0) != 0x80) { /* not a continuation byte of UTF-8 */
+            characters++;
+        }
     }
     return (text.len == 0 || text.data[text.len - 1] != ' ') &&
            (!def->has_typmod || characters + MAP_TYPMOD_OFFSET <= def->typmod);
 }
 
-/* A broken mapping may lack the labels. Its keys must not turn into ordinary ones then. */
+/* Is @text a label of the enum? A broken mapping may have no labels. Then any text counts, so that the
+ * mapping's keys do not turn into unmapped keys. */
 static bool key_is_label(struct bytes text, const Wbmap__Field *def)
 {
     for (size_t i = 0; i < def->n_labels; i++) {
@@ -200,7 +224,7 @@ static bool key_is_lower_case(struct bytes text)
     return true;
 }
 
-/* For the types that end like a text. */
+/* Check the spelling of a value whose end was found by key_read_text. */
 static bool key_text_has_type(struct bytes text, const Wbmap__Field *def)
 {
     char inet[MAP_INET_BYTES];
@@ -254,8 +278,8 @@ bool map_is_key_text(const struct map *map, uint32_t i, struct bytes text)
 unsigned map_count_splits(
     const struct map *map, struct bytes key, map_key_fits *fits, struct bytes parts[MAP_KEY_FIELDS_MAX])
 {
-    /* For each field and each place in the key: in how many ways the field can begin there, and where the
-     * field before it begins then. */
+    /* Dynamic programming. ways[i][at] counts, up to 2, the ways to split the key so that column i begins at
+     * offset `at`. before[i][at] is where column i - 1 begins in the first such way that was found. */
     uint8_t ways[MAP_KEY_FIELDS_MAX + 1][LIMIT_KEY_BYTES + 1];
     uint16_t before[MAP_KEY_FIELDS_MAX + 1][LIMIT_KEY_BYTES + 1];
     if (key.len > LIMIT_KEY_BYTES || !key_has_at(key, 0, map->prefix)) {
@@ -273,8 +297,12 @@ unsigned map_count_splits(
             size_t end = next - suffix.len;
             for (size_t at = end + 1; at-- > 0 && ways[i + 1][next] < 2;) {
                 if (ways[i][at] > 0 && fits(map, i, bytes_of(key.data + at, end - at))) {
-                    before[i + 1][next] = ways[i + 1][next] == 0 ? (uint16_t)at : before[i + 1][next];
-                    ways[i + 1][next] = ways[i + 1][next] == 0 ? ways[i][at] : 2;
+                    if (ways[i + 1][next] == 0) {
+                        before[i + 1][next] = (uint16_t)at;
+                        ways[i + 1][next] = ways[i][at];
+                    } else {
+                        ways[i + 1][next] = 2;
+                    }
                 }
             }
         }
@@ -287,7 +315,8 @@ unsigned map_count_splits(
     return count;
 }
 
-/* An inet may contain its suffix. All other parts end where they would in a key without one. */
+/* The map_key_fits for keys with an inet column before the last one. An address such as "::1" may contain the
+ * suffix ":", so the first suffix need not end it. All other columns end by their usual rule. */
 static bool key_fits_beside_inet(const struct map *map, uint32_t i, struct bytes text)
 {
     const struct map_field *field = &map->fields[i];

@@ -11,6 +11,8 @@
 #include "proto/map_types.h"
 #include "proto/pb.h"
 
+/* Fill in map->fields. Returns false if the definition is invalid: the key's columns must come first, all but
+ * the last of them need a suffix, and no name may occur twice. */
 static bool map_read_fields(struct map *map, struct arena *arena)
 {
     struct map_field *fields = arena_alloc(arena, (map->def->n_fields + 1) * sizeof *fields);
@@ -129,13 +131,15 @@ void maps_unref(struct maps *maps)
 
 bool maps_equal(const struct maps *a, const struct maps *b)
 {
-    return a == NULL || b == NULL ? maps_generation(a) == maps_generation(b)
-                                  : bytes_equal(a->encoded, b->encoded);
+    if (a == NULL || b == NULL) {
+        return maps_generation(a) == maps_generation(b);
+    }
+    return bytes_equal(a->encoded, b->encoded);
 }
 
 /* ---- Values ---- */
 
-/* Fields usually come in the mapping's order, so the search begins at @from. */
+/* Fields usually come in the mapping's order, so the search begins at @from and wraps around. */
 static const struct map_field *map_find_field_from(const struct map *map, struct bytes name, uint32_t from)
 {
     for (uint32_t i = from; i < from + map->n_fields; i++) {
@@ -193,7 +197,9 @@ struct bytes map_split_value(const struct map *map, struct bytes key, struct byt
     for (size_t at = 0; !map->def->is_string && fields_next(value, &at, &given);) {
         const struct map_field *field = map_find_field_from(map, given.name, next);
         if (field == NULL) {
-            unknown = unknown.data == NULL ? given.name : unknown;
+            if (unknown.data == NULL) {
+                unknown = given.name;
+            }
             continue;
         }
         next = (uint32_t)(field - map->fields);

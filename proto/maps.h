@@ -1,9 +1,10 @@
-/* Mappings: which keys are rows of the application's tables (docs/tables.md). Immutable, with a reference
- * count. Pure.
+/* Mappings say which keys are rows of the application's tables (docs/tables.md). A struct maps is immutable
+ * and reference-counted. Pure.
  *
- * A key belongs to a mapping if the mapping would print it for some row. Its value is a hash with the
- * mapping's fields in their order, the key's first, without those that are NULL; or, for a string mapping,
- * the text of one column, and a row in which that is NULL has no key. */
+ * A key belongs to a mapping if some row could have that key under the mapping's pattern. The key's value is
+ * a hash with the mapping's fields in their order, beginning with the columns of the key; NULL columns are
+ * left out. In a string mapping the value is the text of one column, and a row in which that column is NULL
+ * has no key. */
 #ifndef WB_PROTO_MAPS_H
 #define WB_PROTO_MAPS_H
 
@@ -14,7 +15,7 @@
 
 enum {
     MAPS_MAX = 64,
-    MAPS_BYTES_MAX = 1000 * 1000, /* encoded: they are one log entry */
+    MAPS_BYTES_MAX = 1000 * 1000, /* encoded; all mappings must fit into one log entry */
     MAP_KEY_FIELDS_MAX = 8,
     MAP_WRITTEN_FIELDS_MAX = 56,
     MAP_FIELDS_MAX = 256,
@@ -22,18 +23,19 @@ enum {
     MAP_TYPMOD_OFFSET = 4, /* what the typmod of char, varchar and numeric adds to the declared size */
 };
 
-/* What the writes of a row have named: these flags, and the bits of fields. The masks of writes that
- * coalesce are joined by named_join. */
+/* The changed columns of a row are a mask of these flags, and of one bit for each written field
+ * (map_field.bit). */
 #define NAMED_EXPIRY      UINT64_C(1)
-#define NAMED_MADE        UINT64_C(2)  /* insert the row if there is none */
-#define NAMED_DELETED     UINT64_C(4)  /* by a command */
-#define NAMED_EXPIRED     UINT64_C(8)  /* deleted because its time had come */
-#define NAMED_UNCHECKED   UINT64_C(16) /* written under another mapping, or none: it may not fit */
-#define NAMED_REFUSED     UINT64_C(32) /* the same, and it must not reach this table */
-#define NAMED_NEW         UINT64_C(64) /* with MADE: a row that is there is another's, and must stay */
+#define NAMED_MADE        UINT64_C(2)  /* insert the row if it does not exist */
+#define NAMED_DELETED     UINT64_C(4)  /* deleted by a command */
+#define NAMED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
+#define NAMED_UNCHECKED   UINT64_C(16) /* written before this mapping applied: the value may not fit */
+#define NAMED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
+#define NAMED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
 #define NAMED_FIRST_FIELD UINT64_C(128)
 
-/* A row is new only if its first write says so: after a delete, it takes the place of whatever is there. */
+/* Combine the masks of two writes that coalesce. NAMED_NEW is kept only from the first write: a row that was
+ * deleted and then created again must replace the row that is still in the table. */
 static inline uint64_t named_join(uint64_t older, uint64_t newer)
 {
     return older == 0 ? newer : older | (newer & ~NAMED_NEW);
@@ -42,9 +44,9 @@ static inline uint64_t named_join(uint64_t older, uint64_t newer)
 struct map_field {
     const Wbmap__Field *def;
     struct bytes name;
-    struct bytes suffix;
-    struct bytes initial; /* of a new hash; data is NULL if there is none */
-    uint64_t bit;         /* 0 unless the role is WRITTEN */
+    struct bytes suffix;  /* of a key column: the literal that follows it in the pattern */
+    struct bytes initial; /* the field's value in a new hash; data is NULL if it has none */
+    uint64_t bit;         /* in a mask of changed columns; 0 unless the role is WRITTEN */
 };
 
 struct map {
@@ -54,9 +56,9 @@ struct map {
     struct bytes prefix;
     const struct map_field *fields;
     uint32_t n_fields;
-    uint32_t n_keys;     /* the first fields */
-    uint64_t field_bits; /* of all fields */
-    size_t added_bytes;  /* at most, to a new hash: names of the key's fields, initial texts */
+    uint32_t n_keys;     /* the first n_keys fields are the columns of the key */
+    uint64_t field_bits; /* the bits of all fields together */
+    size_t added_bytes;  /* the most that key columns and initial values add to a new hash */
     uint64_t hash;       /* of `def` */
 };
 
@@ -69,7 +71,7 @@ struct maps {
     struct arena arena;
 };
 
-/* Create mappings from a copy of the argument. NULL: it is invalid, or beyond the limits. */
+/* Create mappings from a copy of the argument. Returns NULL if the mappings are invalid or exceed a limit. */
 struct maps *maps_decode(struct bytes encoded);
 struct maps *maps_create(const Wbmap__Maps *message);
 
@@ -88,21 +90,22 @@ static inline uint32_t maps_count(const struct maps *maps)
 /* The mapping of @key, or NULL. */
 const struct map *maps_find(const struct maps *maps, struct bytes key);
 
-/* Split @key into the texts of its columns, which borrow from it. False: it is no key of @map. */
+/* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map. */
 bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX]);
-/* Replace the content of @out by the key of a row. False: the row has no key, because that would be too long
- * or would not split into @parts again. */
+/* Replace the content of @out by the key of the row whose key columns are @parts. Returns false if the row
+ * has no key: the key would be too long, or would split differently, as "x:y" and "z" do under "{a}:{b}". */
 bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out);
 
 /* Whether @text can stand for the key's column @i. */
 typedef bool map_key_fits(const struct map *map, uint32_t i, struct bytes text);
-/* True for the one spelling of each value, whether or not it contains a literal of the pattern. */
+/* A map_key_fits that accepts PostgreSQL's spelling of any value, even one that contains the column's
+ * suffix. */
 bool map_is_key_text(const struct map *map, uint32_t i, struct bytes text);
-/* In how many ways @key consists of the pattern's literals and of texts that @fits accepts: 0, 1, or 2 for
- * more. Unless 0, @parts gets the way in which the last texts are shortest. */
+/* Count the ways to split @key into the pattern's literals and column texts that @fits accepts. Returns 0, 1,
+ * or 2 for several. Unless the result is 0, @parts gets the split in which the last columns are shortest. */
 unsigned map_count_splits(
     const struct map *map, struct bytes key, map_key_fits *fits, struct bytes parts[MAP_KEY_FIELDS_MAX]);
-/* Get the spelling that PostgreSQL prints for the address @text. False: it is none. */
+/* Write the address @text as PostgreSQL prints an inet. Returns false if @text is not an address. */
 bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES]);
 /* @month is from 1 to 12. */
 int map_days_of_month(int year, int month);
@@ -113,17 +116,19 @@ static inline uint8_t map_value_type(const struct map *map)
 }
 /* The field @name, or NULL. */
 const struct map_field *map_find_field(const struct map *map, struct bytes name);
-/* Get the text that the field @name has in a new hash of @map, which may be NULL. False: none. */
+/* Get the value that the field @name has in a new hash of @map. Returns false if there is none, or @map is
+ * NULL. */
 bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text);
-/* integer_parse, for an increment of the field @name or the string of @map, which may be NULL. In a column of
- * a number type, a whole number may have any decimal form: PostgreSQL prints 5.00 and 1e+06. */
+/* Parse @text for an increment of the field @name, or of the value of a string mapping. Without a mapping
+ * (@map is NULL) this is integer_parse. A numeric column may also hold a whole number in any decimal form,
+ * because PostgreSQL prints 5.00 and 1e+06. */
 bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out);
-/* Get the text of each of the n_fields fields from the @value of @key; data is NULL where there is none. The
- * key's fields come from @key. Returns the name of a field that @map lacks; its data is NULL if there is
- * none. */
+/* Split the @value of @key into @texts, one for each of the n_fields fields; data is NULL for a missing
+ * field. The key's columns are taken from @key. Returns the name of the first field in @value that @map does
+ * not have; data is NULL if all are known. */
 struct bytes map_split_value(
     const struct map *map, struct bytes key, struct bytes value, struct bytes *texts);
-/* The reverse: replace the content of @out by the value. */
+/* The reverse of map_split_value: replace the content of @out by the value. */
 void map_join_value(const struct map *map, const struct bytes *texts, struct buf *out);
 
 #endif

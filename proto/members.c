@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/address.h"
 #include "proto/base/check.h"
 #include "proto/members.pb-c.h"
 #include "proto/pb.h"
@@ -24,6 +25,7 @@ struct member *members_insert(
     return node;
 }
 
+/* Add @id to the sorted list of removed ids. If the list is full, its lowest id becomes gone_floor. */
 static void remember_gone(struct members *m, uint32_t id)
 {
     if (id > m->gone_floor && m->n_gone == MEMBERS_GONE_MAX) {
@@ -92,22 +94,22 @@ const char *member_state_name(enum member_state state)
     return names[state];
 }
 
+#define ALPHANUMERIC "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+
+/* Applying a log entry depends on the result, so every release must accept exactly these addresses. */
 bool member_address_is_valid(const char *text)
 {
-    const char *colon = strrchr(text, ':');
-    if (colon == NULL || colon == text || colon - text > LIMIT_HOST_BYTES) {
+    struct address address;
+    if (address_parse(bytes_from_text(text), &address) != STATUS_OK || address.port[0] == '0') {
         return false;
     }
-    bool bracketed = text[0] == '[' && colon[-1] == ']' && strchr(text, ':') != colon;
-    for (const char *c = text + bracketed; c < colon - bracketed; c++) {
-        bool alnum = (*c >= '0' && *c <= '9') || ((*c | 0x20) >= 'a' && (*c | 0x20) <= 'z');
-        if (!alnum && strchr(bracketed ? ":.%" : ".-_", *c) == NULL) {
-            return false;
-        }
+    size_t host_len = strlen(address.host);
+    if (text[0] == '[') { /* the brackets count towards the limit */
+        return host_len + 2 <= LIMIT_HOST_BYTES && strchr(address.host, ':') != NULL &&
+               strspn(address.host, ALPHANUMERIC ":.%") == host_len;
     }
-    size_t digits = strspn(colon + 1, "0123456789");
-    unsigned long port = strtoul(colon + 1, NULL, 10);
-    return colon[1] != '0' && colon[1 + digits] == '\0' && port >= 1 && port <= UINT16_MAX;
+    return host_len > 0 && host_len <= LIMIT_HOST_BYTES &&
+           strspn(address.host, ALPHANUMERIC ".-_") == host_len;
 }
 
 void members_encode(const struct members *m, struct buf *out)
@@ -174,7 +176,8 @@ bool members_decode(struct bytes encoded, struct members *out)
     if (encoded.len > MEMBERS_ENCODED_BYTES_MAX) {
         return false;
     }
-    /* No arena, which aborts without memory: the client library calls this, too. */
+    /* pb_unpack is avoided because an arena aborts without memory, and the client library calls this
+     * function. */
     Wbmembers__Members *list = wbmembers__members__unpack(NULL, encoded.len, encoded.data);
     struct members m = {0};
     bool valid = list != NULL && read_members(list, &m);

@@ -1,14 +1,15 @@
-/* The list of a cluster's nodes: who belongs to it, at which addresses, and who should vote. Who does vote is
- * said only by each group's Raft configuration, which its leader moves towards this list: the nodes marked
- * `voter` as voters, all other listed nodes as standbys, and no other server.
+/* The list of a cluster's nodes: their ids, their addresses, and which of them should vote. Which nodes
+ * really vote is decided by each group's Raft configuration. Each leader changes that configuration step by
+ * step until it matches this list: nodes marked `voter` as voters, the other listed nodes as standbys, and
+ * nobody else.
  *
  *   add --> JOINING --(has caught up)--> UP <-- drain, undrain --> DRAINED
  *              |                          \------- remove ---------/
  *              | remove                              v
  *              +------------> gone <--(votes nowhere)-- LEAVING      replace: a dead node is gone at once
  *
- * The list is replicated state of group 0. members_change.h has the rules for changes. A plain value: copy it
- * by assignment. Pure. */
+ * The list is replicated state of group 0. members_change.h has the rules for changes. A struct members owns
+ * no memory, and can be copied by assignment. Pure. */
 #ifndef WB_PROTO_MEMBERS_H
 #define WB_PROTO_MEMBERS_H
 
@@ -26,25 +27,25 @@ enum {
 struct member {
     uint64_t id; /* 1 to UINT32_MAX */
     enum member_state state;
-    bool voter; /* it should vote; only if UP */
+    bool voter; /* the node should vote; only an UP node can */
     char peer[MEMBER_ADDRESS_BYTES];
     char client[MEMBER_ADDRESS_BYTES];
-    char redis[MEMBER_ADDRESS_BYTES]; /* "": no node has one */
+    char redis[MEMBER_ADDRESS_BYTES]; /* "" if the cluster has no Redis ports */
 };
 
 struct members {
     uint64_t version;                 /* rises by 1 with each change; 0: from a configuration file */
     struct member nodes[LIMIT_NODES]; /* by id */
     unsigned n_nodes;
-    /* Ids are never used again. The highest removed ones are kept, in ascending order; every id up to
-     * gone_floor that is not listed counts as removed, too. */
+    /* Removed ids, which are never used again. Only the highest ones are kept, in ascending order. In
+     * addition, every id up to gone_floor counts as removed unless it is in `nodes`. */
     uint32_t gone[MEMBERS_GONE_MAX];
     unsigned n_gone;
     uint32_t gone_floor;
 };
 
-/* Add a node that is UP and a voter, as those of a configuration file are. @m begins zeroed, has room, and
- * lacks @id. @redis may be NULL. */
+/* Add a node as an UP voter, like the nodes of a configuration file. @m must be initialised (zero is an empty
+ * list), have room, and not contain @id. @redis may be NULL. */
 struct member *members_insert(
     struct members *m, uint64_t id, const char *peer, const char *client, const char *redis);
 /* Take the listed node @id out, and remember that it is gone. */
@@ -52,16 +53,18 @@ void members_erase(struct members *m, uint64_t id);
 
 /* NULL if @id is not listed. */
 const struct member *members_find(const struct members *m, uint64_t id);
-/* An id that is neither listed nor gone may be in a newer list. */
+/* Was @id removed? If an id is neither listed nor removed, a newer list may have added it. */
 bool members_is_gone(const struct members *m, uint64_t id);
 /* An id above all that were ever used. */
 uint64_t members_next_id(const struct members *m);
-/* The ids of the nodes that should vote, ascending; returns their number. From version 1 on that is 3 or 5,
- * or fewer while fewer than 3 nodes are UP, as during the replacement of one of three. */
+/* Get the ids of the nodes that should vote, in ascending order, and return their number. From version 1 on
+ * there are 3 or 5. There are fewer while fewer than 3 nodes are UP, as during the replacement of one node of
+ * three. */
 unsigned members_target_voters(const struct members *m, uint64_t out[LIMIT_NODES]);
 /* "joining", "up", "drained", "leaving" */
 const char *member_state_name(enum member_state state);
-/* Is @text HOST:PORT or [IPV6]:PORT, and short enough? */
+/* Is @text a HOST:PORT or [IPV6]:PORT that the list may hold? Stricter than address_parse: there must be a
+ * host, of few kinds of characters, and the port must not begin with 0. */
 bool member_address_is_valid(const char *text);
 
 /* Append at most MEMBERS_ENCODED_BYTES_MAX bytes. Equal lists give equal bytes. */

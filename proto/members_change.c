@@ -8,6 +8,7 @@
 
 enum { VOTERS_FEW = 3, VOTERS_MANY = 5, PORTS = 3 };
 
+/* The arguments of members_change, for its helpers. */
 struct decision {
     const struct members *before;
     const struct members_change *change;
@@ -52,12 +53,15 @@ static unsigned count_up(const struct members *m)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < m->n_nodes; i++) {
-        n += m->nodes[i].state == MEMBER_UP;
+        if (m->nodes[i].state == MEMBER_UP) {
+            n++;
+        }
     }
     return n;
 }
 
-/* Nodes that can vote come first, then those that were chosen before, then low ids. */
+/* Choose 3 or 5 of the UP nodes as voters. Prefer nodes that are able to vote now, then the present voters,
+ * then low ids. */
 static void choose_voters(struct members *m, const struct members_view *view)
 {
     unsigned wanted = count_up(m) >= VOTERS_MANY ? VOTERS_MANY : VOTERS_FEW;
@@ -85,7 +89,7 @@ static bool has_addresses(const struct member *node, const struct members_change
            (c->redis == NULL || strcmp(c->redis, node->redis) == 0);
 }
 
-/* The node that has the text of @address in another place, or 0. */
+/* @address points into @m. Return the id of a node that has the same text in another of its fields, or 0. */
 static uint64_t other_user_of(const struct members *m, const char *address)
 {
     for (unsigned i = 0; i < m->n_nodes; i++) {
@@ -157,7 +161,8 @@ static enum members_verdict admit_node(const struct decision *d, uint64_t id, co
     return set_addresses(d, node);
 }
 
-/* Refuse at once what the groups would wait for without end. */
+/* Check that the cluster has enough working voters once @node is drained or removed. Otherwise the groups
+ * would wait for ever to carry the change out, so the change is refused now. */
 static enum members_verdict check_remaining_voters(const struct decision *d, const struct member *node)
 {
     unsigned left = count_up(d->next);
@@ -193,7 +198,7 @@ static enum members_verdict retire_node(
         return refuse(d, "node %" PRIu64 " has not joined yet: start it, or remove it", node->id);
     }
     if (node->state == MEMBER_JOINING) {
-        members_erase(d->next, node->id); /* no list has ever made it a voter */
+        members_erase(d->next, node->id); /* a joining node has never been a voter */
         return MEMBERS_CHANGED;
     }
     edit_member(d->next, node->id)->state = to;
@@ -223,8 +228,10 @@ static bool any_is_gone(const struct members *m, const struct member_ids *set)
     return false;
 }
 
-/* For changes that cut the node @id off at once. A leader may be promoting a standby by an earlier list, and
- * no configuration shows that yet. So the quorum must also hold with one more voter that is cut off. */
+/* Check that every group keeps a quorum if node @id is cut off at once, as replace and move do.
+ *
+ * A leader may be about to promote a standby, following an earlier list, and no configuration shows that yet.
+ * So if a standby is cut off too, the quorum must also hold with that standby counted as a missing voter. */
 static enum members_verdict check_quorums_without(const struct decision *d, uint64_t id)
 {
     for (uint32_t g = 0; g < d->view->group_count; g++) {
@@ -232,8 +239,9 @@ static enum members_verdict check_quorums_without(const struct decision *d, uint
         unsigned votes = 0;
         for (unsigned i = 0; i < group->voters.n; i++) {
             uint64_t voter = group->voters.ids[i];
-            votes +=
-                voter != id && member_ids_has(&d->view->able, voter) && !members_is_gone(d->before, voter);
+            if (voter != id && member_ids_has(&d->view->able, voter) && !members_is_gone(d->before, voter)) {
+                votes++;
+            }
         }
         if (!group->current) {
             refuse(d, "group %" PRIu32 " has no leader, or is changing its voters: see `wbclient status`", g);
@@ -288,6 +296,7 @@ static enum members_verdict move_node(const struct decision *d, const struct mem
     return verdict == MEMBERS_CHANGED ? check_quorums_without(d, node->id) : verdict;
 }
 
+/* The change is about a node that is not listed. It may be a repeated remove or replace, which succeeds. */
 static enum members_verdict decide_on_unlisted(const struct decision *d)
 {
     const struct members_change *c = d->change;
@@ -303,7 +312,8 @@ static enum members_verdict decide_on_unlisted(const struct decision *d)
         c->id, members_next_id(d->before));
 }
 
-/* The first list is made from one node's file, which may have been edited since the cluster was founded. */
+/* The first list is made from one node's configuration file, which may have been edited since the cluster was
+ * founded. Check that the file names exactly the voters of group 0. */
 static bool file_fits_cluster(const struct members *m, const struct members_view *view)
 {
     const struct member_ids *voters = &view->groups[0].voters;
@@ -325,7 +335,10 @@ static enum members_verdict decide_change(const struct decision *d)
     }
     if (c->action == MEMBERS_ADD) {
         bool repeated = node != NULL && node->state <= MEMBER_UP && has_addresses(node, c);
-        return repeated ? MEMBERS_UNCHANGED : admit_node(d, c->id, &(struct member){0});
+        if (repeated) {
+            return MEMBERS_UNCHANGED;
+        }
+        return admit_node(d, c->id, &(struct member){0});
     }
     if (node == NULL) {
         return decide_on_unlisted(d);

@@ -1,5 +1,5 @@
-/* The rules by which the list of nodes (members.h) changes. The leader of group 0 follows them, with one view
- * of the cluster for each decision. Pure. */
+/* The rules by which the list of nodes (members.h) changes. The leader of group 0 applies them, and passes in
+ * its current view of the cluster for each decision. Pure. */
 #ifndef WB_PROTO_MEMBERS_CHANGE_H
 #define WB_PROTO_MEMBERS_CHANGE_H
 
@@ -16,13 +16,14 @@ void member_ids_add(struct member_ids *set, uint64_t id);
 
 /* A group's Raft configuration, as the deciding node's replica has it. */
 struct members_group {
-    bool current; /* it is committed, and the replica leads or keeps up with a leader */
+    bool current; /* the configuration is committed, and the replica leads or keeps up with a leader */
     struct member_ids voters, standbys;
 };
 
 struct members_view {
-    struct member_ids answering; /* with the deciding node */
-    struct member_ids able;      /* those of them that have caught up since their folders were empty */
+    struct member_ids answering; /* the nodes that answer, including the deciding node */
+    /* The answering nodes that can vote: not still catching up from an empty data folder. */
+    struct member_ids able;
     const struct members_group *groups;
     uint32_t group_count;
 };
@@ -41,23 +42,24 @@ struct members_change {
     enum members_action action;
     uint64_t id;
     uint64_t new_id;                   /* REPLACE */
-    const char *peer, *client, *redis; /* ADD, REPLACE, MOVE; NULL: as node @id has it */
+    const char *peer, *client, *redis; /* ADD, REPLACE, MOVE; NULL: keep the address of node @id */
 };
 
 enum members_verdict {
     MEMBERS_CHANGED,   /* *next has the next version */
-    MEMBERS_UNCHANGED, /* it was done before; *next is the present list */
-    MEMBERS_REFUSED,   /* @why names the cause and the way out */
-    MEMBERS_NOT_NOW,   /* the same, but the cause usually passes within an election */
+    MEMBERS_UNCHANGED, /* the list has the change already; *next is the present list */
+    MEMBERS_REFUSED,   /* @why has the cause, and what to do */
+    MEMBERS_NOT_NOW,   /* refused too, but the cause usually passes within an election */
 };
 
-/* Decide on an operator's @change, whose values may be anything. @next is not @m. */
+/* Decide on an operator's @change, whose fields are unchecked input. @next must not be @m. */
 enum members_verdict members_change(const struct members *m, const struct members_change *change,
     const struct members_view *view, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
 
 /* Is a node JOINING or LEAVING? Otherwise members_advance has nothing to do. */
 bool members_in_transition(const struct members *m);
-/* The changes that need no operator: JOINING to UP, and LEAVING to gone. True: *@next is the next list. */
+/* Make one change that needs no operator: a JOINING node becomes UP, or a LEAVING node is erased. Returns
+ * true, with the new list in *@next, if such a change is due. */
 bool members_advance(const struct members *m, const struct members_view *view, struct members *next);
 
 #endif

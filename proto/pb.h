@@ -19,7 +19,7 @@ static inline struct bytes pb_bytes(ProtobufCBinaryData data)
     return bytes_of(data.data, data.len);
 }
 
-/* A field that borrows from @b: valid while packing only. */
+/* A bytes field that points to @b without copying. Valid only as long as @b; never free such a message. */
 static inline ProtobufCBinaryData pb_borrow(struct bytes b)
 {
     return (ProtobufCBinaryData){.len = b.len, .data = (uint8_t *)(uintptr_t)b.data};

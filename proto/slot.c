@@ -4,7 +4,8 @@
 
 #include "proto/limits.h"
 
-/* The remainder of a byte: eight steps of the division by x^16 + x^12 + x^5 + 1 at once. */
+/* The macros build the CRC table at compile time. CRC_1(b) is the remainder of the byte b, computed by doing
+ * all eight steps of the division by x^16 + x^12 + x^5 + 1 at once. */
 #define QUOTIENT(b) ((b) ^ (b) >> 4)
 #define CRC_1(b)    (uint16_t)(QUOTIENT(b) << 12 ^ QUOTIENT(b) << 5 ^ QUOTIENT(b))
 #define CRC_4(b)    CRC_1(b), CRC_1((b) + 1), CRC_1((b) + 2), CRC_1((b) + 3)

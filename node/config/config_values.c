@@ -4,9 +4,10 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "proto/address.h"
+#include "proto/base/integer.h"
 #include "proto/base/log.h"
 #include "proto/members.h"
-#include "rpc/codec/address.h"
 
 /* Return whether @text consists of letters, digits and the characters of @also. */
 static bool has_only_alnum_and(const char *text, size_t len, const char *also)
@@ -44,16 +45,7 @@ bool config_is_not_empty(const char *text)
 
 bool config_parse_digits(const char *text, size_t len, uint64_t max, uint64_t *out)
 {
-    uint64_t n = 0;
-    for (size_t i = 0; i < len; i++) {
-        uint64_t digit = (uint64_t)(text[i] - '0');
-        if (!isdigit((unsigned char)text[i]) || n > (max - digit) / 10) {
-            return false;
-        }
-        n = n * 10 + digit;
-    }
-    *out = n;
-    return len > 0;
+    return integer_parse_digits(bytes_of(text, len), max, out);
 }
 
 bool config_parse_size(const char *text, uint64_t *out)

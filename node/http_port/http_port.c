@@ -6,8 +6,8 @@
 #include <strings.h>
 
 #include "node/http_port/page.h"
+#include "proto/address.h"
 #include "proto/base/alloc.h"
-#include "rpc/codec/address.h"
 
 /* A request until its reply. Each one logs in anew: a proxy uses one connection for many people. */
 struct visit {

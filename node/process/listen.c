@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "node/config/config_values.h"
+#include "proto/address.h"
 #include "proto/base/check.h"
-#include "rpc/codec/address.h"
 
 /* Return why no socket can be bound to @host, or NULL. */
 static const char *bind_error(const char *host)

@@ -8,6 +8,7 @@
 
 #include "node/process/node_internal.h"
 #include "node/redis_port/commands/cluster_view.h"
+#include "proto/address.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 
@@ -210,21 +211,12 @@ static const struct redis_port_ops redis_ops = {.group = node_group_at,
 
 /* ---- Start ---- */
 
-static unsigned port_of(const char *address)
+/* Every address in the member list has passed member_address_is_valid. */
+static struct address parse_member_address(const char *text)
 {
-    return (unsigned)strtoul(strrchr(address, ':') + 1, NULL, 10);
-}
-
-/* Write the host of "HOST:PORT" to @out, without the brackets of an IPv6 address. The configuration has
- * checked that it fits. */
-static void host_of(const char *address, char *out, size_t len)
-{
-    const char *end = strrchr(address, ':');
-    if (*address == '[') {
-        address++;
-        end--;
-    }
-    snprintf(out, len, "%.*s", (int)(end - address), address);
+    struct address address;
+    CHECK(address_parse(bytes_from_text(text), &address) == STATUS_OK);
+    return address;
 }
 
 static void describe_nodes(struct node *n)
@@ -238,12 +230,12 @@ static void describe_nodes(struct node *n)
         const struct member *member = members_find(&n->members, r->ids[i]);
         const char *address = member->redis[0] != '\0' ? member->redis : ":0"; /* the files have differed */
         struct redis_view_node *node = &r->nodes[i];
-        *node = (struct redis_view_node){.port = port_of(address),
-            .peer_port = port_of(member->peer),
+        *node = (struct redis_view_node){.port = parse_member_address(address).port_number,
+            .peer_port = parse_member_address(member->peer).port_number,
             .standby = !member->voter,
             .in_transit = member->state != MEMBER_UP};
         cluster_view_node_id(n->config->cluster, member->id, node->id);
-        host_of(address, node->host, sizeof node->host);
+        snprintf(node->host, sizeof node->host, "%s", parse_member_address(address).host);
         r->led_ms[i] = 0;
     }
     for (uint32_t g = 0; g < n->config->groups; g++) {
@@ -276,9 +268,7 @@ static void choose_run_id(struct node_redis *r)
 {
     uint8_t random[20];
     random_bytes(random, sizeof random);
-    for (size_t i = 0; i < sizeof random; i++) {
-        snprintf(r->run_id + 2 * i, 3, "%02x", random[i]);
-    }
+    bytes_to_hex(bytes_of(random, sizeof random), r->run_id);
 }
 
 enum status node_start_redis(struct node *n, char *errmsg, size_t len)

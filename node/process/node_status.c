@@ -246,9 +246,7 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     struct flush_identity id;
     if (group_identity(n->groups[0].group, &id)) {
         char *hex = arena_alloc(arena, 2 * CLUSTER_ID_BYTES + 1);
-        for (int i = 0; i < CLUSTER_ID_BYTES; i++) {
-            snprintf(hex + 2 * (size_t)i, 3, "%02x", id.cluster_id[i]);
-        }
+        bytes_to_hex(bytes_of(id.cluster_id, CLUSTER_ID_BYTES), hex);
         out->cluster_id = hex;
     }
     out->n_groups = n->config->groups;

@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "node/process/node_internal.h"
+#include "proto/address.h"
 #include "proto/base/clock.h"
-#include "rpc/codec/address.h"
 
 enum { DAY_S = 24 * 60 * 60, EXPIRY_WARNING_S = 30 * DAY_S };
 

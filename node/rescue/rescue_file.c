@@ -20,9 +20,7 @@ static json_t *file_string(struct bytes b, bool hex)
         return memchr(b.data, 0, b.len) == NULL ? json_stringn((const char *)b.data, b.len) : NULL;
     }
     char *digits = xmalloc(2 * b.len + 1);
-    for (size_t i = 0; i < b.len; i++) {
-        snprintf(digits + 2 * i, 3, "%02x", b.data[i]);
-    }
+    bytes_to_hex(b, digits);
     json_t *string = json_stringn(digits, 2 * b.len);
     free(digits);
     return string;

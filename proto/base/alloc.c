@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of the process, like its memory. */
+/* Global, because running out of memory concerns the whole process. See alloc_abort_for_buffers. */
 static bool buffers_abort;
 
 void alloc_report_failure(size_t size)

@@ -1,5 +1,5 @@
-/* Allocation that cannot fail: a node without memory aborts, and recovers from its peers after a restart.
- * The client library does not use these where it can return an error instead. */
+/* Allocation that cannot fail: a node that runs out of memory aborts, and recovers from its peers after a
+ * restart. The client library avoids these functions wherever it can return an error instead. */
 #ifndef WB_PROTO_BASE_ALLOC_H
 #define WB_PROTO_BASE_ALLOC_H
 
@@ -14,9 +14,10 @@ char *xstrdup(const char *text);
 /* Write "out of memory" and @size to standard error. Any thread. */
 void alloc_report_failure(size_t size);
 
-/* From now on a struct buf that cannot grow aborts like xrealloc. For the start of a program's main. */
+/* From now on, abort when a struct buf cannot grow, instead of marking the buffer as failed. A program calls
+ * this at the start of main. */
 void alloc_abort_for_buffers(void);
-/* The realloc of struct buf. */
+/* The realloc that struct buf uses: aborts on failure only after alloc_abort_for_buffers. */
 void *alloc_grow_buffer(void *ptr, size_t size);
 
 #endif

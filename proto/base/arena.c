@@ -38,6 +38,7 @@ void arena_reset(struct arena *a)
     }
     a->blocks = keep->older;
     arena_deinit(a);
+    /* One big request must not make the arena hold much memory for ever. */
     if (keep->size > 64 * ARENA_BLOCK_BYTES) {
         free(keep);
         return;
@@ -54,6 +55,7 @@ void *arena_alloc(struct arena *a, size_t size)
     size = (size + align - 1) / align * align;
     struct arena_block *block = a->blocks;
     if (block == NULL || block->size - block->used < size) {
+        /* Each new block doubles the arena, but by at most 256 KiB, unless @size needs more. */
         size_t room = a->bytes < ARENA_BLOCK_BYTES ? ARENA_BLOCK_BYTES : a->bytes;
         if (room > 256 * ARENA_BLOCK_BYTES) {
             room = 256 * ARENA_BLOCK_BYTES;

@@ -13,12 +13,12 @@ struct arena {
 
 void arena_init(struct arena *a);
 void arena_deinit(struct arena *a);
-/* Free everything except one block, which is reused. */
+/* Free all allocations. The newest block is kept for reuse if it has at most 64 KiB. */
 void arena_reset(struct arena *a);
 /* Memory aligned for any type, until reset or deinit. Never NULL (aborts when out of memory). */
 void *arena_alloc(struct arena *a, size_t size);
 
-/* A state of an arena to which it can return. */
+/* A position in an arena, to which arena_rollback can return. */
 struct arena_mark {
     struct arena_block *block;
     size_t used;

@@ -24,7 +24,7 @@ void buf_clear(struct buf *b)
     b->failed = false;
 }
 
-/* Not inlined, so that the usual case in buf_reserve can be. */
+/* Not inlined, so that buf_reserve stays small enough to be inlined itself. */
 __attribute__((noinline)) static uint8_t *buf_grow(struct buf *b, size_t more)
 {
     if (b->failed || more > SIZE_MAX / 2 - b->len) {

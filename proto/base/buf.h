@@ -1,5 +1,6 @@
-/* An owned, growing buffer. After a failed allocation, `failed` stays true and every append is ignored, so
- * that the caller needs to check only once, at the end. (But see alloc_abort_for_buffers.) */
+/* A growing buffer that owns its bytes. After a failed allocation `failed` stays true and every append is
+ * ignored, so the caller needs to check only once, at the end. A program that has called
+ * alloc_abort_for_buffers aborts instead. */
 #ifndef WB_PROTO_BASE_BUF_H
 #define WB_PROTO_BASE_BUF_H
 
@@ -16,13 +17,14 @@ void buf_init(struct buf *b);
 void buf_deinit(struct buf *b);
 /* Remove the content and keep the memory. */
 void buf_clear(struct buf *b);
-/* Make room for @more bytes behind the content. Returns where they begin, or NULL: failed. */
+/* Make room for @more bytes after the content, without changing `len`. Returns where the room begins, or NULL
+ * if the buffer has failed. */
 uint8_t *buf_reserve(struct buf *b, size_t more);
 void buf_append(struct buf *b, const void *data, size_t len);
 /* Append as printf does. A 0 follows the content; `len` does not count it. */
 void buf_printf(struct buf *b, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void buf_append_u8(struct buf *b, uint8_t v);
-/* Big endian, as PostgreSQL's binary formats and our frames want it. */
+/* Append in big-endian order, which PostgreSQL's binary formats and our frames use. */
 void buf_append_be16(struct buf *b, uint16_t v);
 void buf_append_be32(struct buf *b, uint32_t v);
 void buf_append_be64(struct buf *b, uint64_t v);
@@ -36,7 +38,7 @@ static inline struct bytes buf_bytes(const struct buf *b)
     return bytes_of(b->data, b->len);
 }
 
-/* Integers at any alignment. */
+/* Read and write integers at any alignment, in big-endian (be) or little-endian (le) order. */
 uint32_t load_be32(const uint8_t *p);
 uint64_t load_be64(const uint8_t *p);
 uint32_t load_le32(const uint8_t *p);

@@ -25,10 +25,23 @@ int bytes_compare(struct bytes a, struct bytes b)
     if (order != 0) {
         return order;
     }
-    return a.len < b.len ? -1 : a.len > b.len;
+    if (a.len == b.len) {
+        return 0;
+    }
+    return a.len < b.len ? -1 : 1;
 }
 
 uint64_t bytes_hash(struct bytes b, uint64_t seed)
 {
     return XXH3_64bits_withSeed(b.data, b.len, seed);
+}
+
+void bytes_to_hex(struct bytes b, char *out)
+{
+    static const char digits[] = "0123456789abcdef";
+    for (size_t i = 0; i < b.len; i++) {
+        out[2 * i] = digits[b.data[i] >> 4];
+        out[2 * i + 1] = digits[b.data[i] & 15];
+    }
+    out[2 * b.len] = '\0';
 }

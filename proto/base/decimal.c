@@ -2,7 +2,7 @@
 
 #include "proto/base/scan.h"
 
-/* The next digit of a group, or -1. An underscore may separate two digits. */
+/* Take the next digit of a run of digits; -1 if there is none. An underscore may separate two digits. */
 static int decimal_next_digit(struct bytes *rest, bool first)
 {
     struct bytes after = *rest;
@@ -16,7 +16,8 @@ static int decimal_next_digit(struct bytes *rest, bool first)
     return digit;
 }
 
-/* Add a group of digits to @d, which has *@count digits so far. Returns the size of the group. */
+/* Append a run of digits to @d, which has *@count digits so far. Leading zeros are not stored: they only
+ * lower the weight. Returns how many digits were read. */
 static size_t decimal_read_digits(struct bytes *rest, struct decimal *d, size_t *count)
 {
     size_t read = 0;
@@ -29,7 +30,9 @@ static size_t decimal_read_digits(struct bytes *rest, struct decimal *d, size_t 
             d->digits[*count] = (uint8_t)digit;
         }
         ++*count;
-        d->n = digit != 0 ? *count : d->n;
+        if (digit != 0) {
+            d->n = *count;
+        }
     }
     return read;
 }
@@ -40,7 +43,9 @@ static bool decimal_read_exponent(struct bytes *rest, struct decimal *d)
     bool negative = scan_sign(rest), first = true;
     int64_t exponent = 0;
     for (int digit; (digit = decimal_next_digit(rest, first)) >= 0; first = false) {
-        exponent = exponent < INT32_MAX ? exponent * 10 + digit : exponent;
+        if (exponent < INT32_MAX) { /* stop growing before an overflow */
+            exponent = exponent * 10 + digit;
+        }
     }
     d->weight += negative ? -exponent : exponent;
     return !first;

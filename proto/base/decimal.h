@@ -4,24 +4,25 @@
 
 #include "proto/base/bytes.h"
 
-enum { DECIMAL_DIGITS_MAX = 1001 }; /* one more than the precision of a column can be */
+enum { DECIMAL_DIGITS_MAX = 1001 }; /* one more than the highest precision of a numeric column */
 
 /* The number 0.DIGITS * 10^weight. */
 struct decimal {
     bool negative;
     int64_t weight;
-    size_t n; /* digits from the first to the last that is not 0; later ones than the array has are lost */
+    /* The number of significant digits; digits beyond DECIMAL_DIGITS_MAX are counted but not stored. */
+    size_t n;
     uint8_t digits[DECIMAL_DIGITS_MAX];
 };
 
-/* False: @text is no finite decimal number. It may have blanks around it. */
+/* Parse @text, which may have blanks around it. Returns false unless it is a finite decimal number. */
 bool decimal_parse(struct bytes text, struct decimal *out);
-/* Digit @i, which is below DECIMAL_DIGITS_MAX. */
+/* The digit at position @i, which must be below DECIMAL_DIGITS_MAX. Trailing zeros are supplied. */
 static inline int decimal_digit(const struct decimal *d, size_t i)
 {
     return i < d->n ? d->digits[i] : 0;
 }
-/* False: @d has a fraction, or does not fit. */
+/* Returns false if @d has a fraction, or does not fit into 64 bits. */
 bool decimal_to_integer(const struct decimal *d, int64_t *out);
 
 #endif

@@ -11,14 +11,15 @@ enum {
     USED_KEPT = 1024,
 };
 
-/* All ones, as few as are needed for the number of each bucket in use. */
+/* The smallest mask of the form 2^n - 1 that covers the numbers of all @used buckets: 7 for 5 to 8
+ * buckets. */
 static size_t hash_table_mask(size_t used)
 {
     return used <= 1 ? 0 : SIZE_MAX >> __builtin_clzl(used - 1);
 }
 
-/* The bucket of @hash. Bucket i is split from the one whose number is i without its highest bit: as long as
- * there is no bucket i, its elements are there. */
+/* The bucket of @hash. If the masked hash names a bucket that does not exist yet, the highest bit of the mask
+ * is dropped. With 6 buckets, for example, hashes that end in binary 110 are still in bucket 010. */
 static struct hash_link **hash_table_bucket(const struct hash_table *t, uint64_t hash)
 {
     size_t mask = hash_table_mask(t->used);
@@ -39,6 +40,7 @@ static void hash_table_resize(struct hash_table *t, size_t cap)
     t->cap = cap;
 }
 
+/* Add one bucket, and move the elements that belong into it out of the bucket that held them so far. */
 static void hash_table_split_bucket(struct hash_table *t)
 {
     if (t->used == t->cap) {
@@ -59,6 +61,7 @@ static void hash_table_split_bucket(struct hash_table *t)
     }
 }
 
+/* The reverse of hash_table_split_bucket: remove the last bucket. */
 static void hash_table_merge_bucket(struct hash_table *t)
 {
     size_t last = t->used - 1;
@@ -107,7 +110,7 @@ void hash_table_insert(struct hash_table *t, struct hash_link *link, uint64_t ha
     t->links++;
 }
 
-/* The pointer that points to @link: its bucket's, or that of the element before it. */
+/* Find the pointer to @link, which is either the head of its bucket or `next` of the previous element. */
 static struct hash_link **hash_table_pointer_to(struct hash_table *t, const struct hash_link *link)
 {
     struct hash_link **at = hash_table_bucket(t, link->hash);
@@ -122,7 +125,7 @@ void hash_table_remove(struct hash_table *t, struct hash_link *link)
 {
     *hash_table_pointer_to(t, link) = link->next;
     t->links--;
-    /* Up to two merges for each removal: so a table that empties shrinks fast enough. */
+    /* The table may have two buckets for each element, so one removal can require two merges. */
     for (int i = 0; i < 2 && t->used > 2 * t->links + USED_KEPT; i++) {
         hash_table_merge_bucket(t);
     }

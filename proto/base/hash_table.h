@@ -5,9 +5,9 @@
  *         if (thing->id == id) { ... }
  *     }
  *
- * It grows and shrinks by one bucket at a time (linear hashing, Litwin 1980), so that no single insert pays
- * for moving everything. Its memory is in proportion to its elements, but for up to 4096 buckets that it
- * keeps. */
+ * The table grows and shrinks by one bucket at a time (linear hashing, Litwin 1980), so no single insert pays
+ * for moving every element. Memory is proportional to the number of elements, except that an emptied table
+ * keeps up to 4096 buckets. */
 #ifndef WB_PROTO_BASE_HASH_TABLE_H
 #define WB_PROTO_BASE_HASH_TABLE_H
 
@@ -19,11 +19,11 @@ struct hash_link {
     uint64_t hash;
 };
 
-/* Zeroed, it is an empty table without memory. */
+/* A zeroed struct is an empty table that holds no memory. */
 struct hash_table {
     struct hash_link **buckets;
-    size_t links;
-    size_t used; /* buckets in use, of `cap` */
+    size_t links; /* the number of elements */
+    size_t used;  /* buckets in use, of `cap` */
     size_t cap;
 };
 
@@ -37,7 +37,7 @@ struct hash_link *hash_table_next(const struct hash_link *link);
 void hash_table_insert(struct hash_table *t, struct hash_link *link, uint64_t hash);
 /* @link must be in @t. */
 void hash_table_remove(struct hash_table *t, struct hash_link *link);
-/* Put @to, which has no hash yet, in the place of @from. */
+/* Replace the element @from by @to, which takes over its hash. */
 void hash_table_replace(struct hash_table *t, struct hash_link *from, struct hash_link *to);
 
 /* Abort unless every element is in its bucket and the counts are right. Costs a pass over everything. For

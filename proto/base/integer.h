@@ -1,4 +1,4 @@
-/* Decimal integers of 64 bits in text that clients send. */
+/* Parse decimal integers of 64 bits. Unlike strtoull, these functions need no terminator and skip nothing. */
 #ifndef WB_PROTO_BASE_INTEGER_H
 #define WB_PROTO_BASE_INTEGER_H
 
@@ -6,9 +6,13 @@
 
 enum { INTEGER_CHARS_MAX = 20 }; /* "-9223372036854775808" */
 
-/* Parse @text, which must be a whole number in its only spelling: no blanks, no plus, no leading zeros, no
- * "-0". So a number that is parsed and printed again has the same bytes. False: it is not, or it does not fit
- * into 64 bits; *@out is unchanged then. */
+/* Parse @text, which must be one or more digits and nothing else; leading zeros are allowed. Returns false,
+ * and leaves *@out unchanged, for any other text and for a number above @max. */
+bool integer_parse_digits(struct bytes text, uint64_t max, uint64_t *out);
+
+/* Parse a signed integer in its canonical form: no blanks, no plus, no leading zeros, no "-0". Printing the
+ * number therefore gives @text again. Returns false, and leaves *@out unchanged, for any other text and for a
+ * number that does not fit. */
 bool integer_parse(struct bytes text, int64_t *out);
 
 #endif

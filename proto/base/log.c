@@ -11,14 +11,15 @@ enum { PAIRS_BYTES = 2048 };
 
 static const char *const level_names[] = {"error", "warn", "info", "debug"};
 
-/* The pairs of a line, while they are copied from @raw to @escaped. Only the format tells where a value ends,
- * as the value may hold anything. Nothing is allocated: the line may be about the lack of memory. */
+/* The key=value pairs of a line while they are copied from `raw` to `escaped`. A value may contain any
+ * character, so only the format string tells where the value ends. Nothing is allocated, because the line may
+ * report a lack of memory. */
 struct log_pairs {
     char format[PAIRS_BYTES];
     va_list args;
     char raw[PAIRS_BYTES];
     size_t raw_len, copied;
-    char escaped[3 * PAIRS_BYTES]; /* each byte with a backslash, each value in quotes */
+    char escaped[3 * PAIRS_BYTES]; /* enough for a backslash before each byte and quotes around each value */
     size_t len;
 };
 
@@ -46,7 +47,8 @@ static void log_copy(struct log_pairs *p, size_t end, bool in_quotes)
     }
 }
 
-/* Copy the value that begins at @value in p->format. Returns where it ends there. */
+/* Copy one value, in quotes if the format has them or the value needs them. @value is where the value begins
+ * in p->format; returns where it ends in p->format. */
 static char *log_copy_value(struct log_pairs *p, char *value)
 {
     bool quoted = *value == '"';
@@ -56,11 +58,15 @@ static char *log_copy_value(struct log_pairs *p, char *value)
         log_copy(p, raw_end, false);
         return end;
     }
-    p->copied += quoted;
+    if (quoted) {
+        p->copied++; /* skip the format's own opening quote */
+    }
     p->escaped[p->len++] = '"';
     log_copy(p, raw_end, true);
-    p->escaped[p->len++] = '"'; /* also where the line was cut */
-    p->copied += quoted;
+    p->escaped[p->len++] = '"'; /* closes the value even if the line was truncated */
+    if (quoted) {
+        p->copied++;
+    }
     return end;
 }
 
@@ -81,8 +87,9 @@ static void log_escape_pairs(struct log_pairs *p)
     log_copy(p, p->raw_len, false);
 }
 
-/* The journal takes a line's priority from a prefix, which it removes. Children with other outputs inherit
- * JOURNAL_STREAM, so it names the stream that it is about. */
+/* systemd's journal reads a line's priority from a prefix such as "<3>". JOURNAL_STREAM holds the device and
+ * inode of the journal's stream. We compare them with @out, because a process can inherit the variable
+ * although its output is redirected. */
 static const char *log_journal_prefix(FILE *out, enum log_level level)
 {
     static const char *const prefixes[] = {"<3>", "<4>", "<6>", "<7>"};

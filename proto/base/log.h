@@ -14,9 +14,10 @@ struct logger {
     uint64_t node_id;
 };
 
-/* Write "TIME LEVEL node=N EVENT key=value ...". @logger may be NULL: then nothing is written.
- * @event is one word or a few joined with '-'; @format gives the key=value pairs, which are cut after
- * 2 KiB. What it has as key=%s or key="...%s..." stays one value of logfmt, whatever the argument holds. */
+/* Write "TIME LEVEL node=N EVENT key=value ...". Nothing is written if @logger is NULL. @event is one word,
+ * or a few joined with '-'. @format gives the key=value pairs, which are truncated at 2 KiB. A value written
+ * as key=%s or key="...%s..." is quoted and escaped as needed, so it remains one logfmt value whatever the
+ * argument contains. */
 void log_line(const struct logger *logger, enum log_level level, const char *event, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 void log_vline(const struct logger *logger, enum log_level level, const char *event, const char *format,

@@ -1,4 +1,5 @@
-/* Take ASCII pieces from the front of a text. No locale applies. Pure. */
+/* Helpers for small parsers: each removes a piece of ASCII text from the front of *@rest. No locale applies.
+ * Pure. */
 #ifndef WB_PROTO_BASE_SCAN_H
 #define WB_PROTO_BASE_SCAN_H
 
@@ -13,7 +14,7 @@ static inline uint8_t scan_lower(uint8_t c)
     return c >= 'A' && c <= 'Z' ? (uint8_t)(c + 'a' - 'A') : c;
 }
 
-/* Take one character if it is in @set, whose letters are in lower case and stand for both cases. */
+/* Take one character if it is in @set. Write the letters of @set in lower case: they match either case. */
 static inline bool scan_one_of(struct bytes *rest, const char *set)
 {
     if (rest->len == 0 || rest->data[0] == 0 || strchr(set, scan_lower(rest->data[0])) == NULL) {
@@ -23,7 +24,7 @@ static inline bool scan_one_of(struct bytes *rest, const char *set)
     return true;
 }
 
-/* Take all such characters. Returns their number. */
+/* Take characters as long as they are in @set. Returns how many were taken. */
 static inline size_t scan_all_of(struct bytes *rest, const char *set)
 {
     size_t n = 0;
@@ -33,7 +34,7 @@ static inline size_t scan_all_of(struct bytes *rest, const char *set)
     return n;
 }
 
-/* Take @word, which is in lower case, in either case; or nothing. */
+/* Take @word if the text begins with it, ignoring case. Write @word in lower case. */
 static inline bool scan_word(struct bytes *rest, const char *word)
 {
     size_t len = 0;
@@ -46,7 +47,7 @@ static inline bool scan_word(struct bytes *rest, const char *word)
     return true;
 }
 
-/* Take a sign, if there is one. True: it is a minus. */
+/* Take a sign, if there is one. Returns true for a minus. */
 static inline bool scan_sign(struct bytes *rest)
 {
     return !scan_one_of(rest, "+") && scan_one_of(rest, "-");
@@ -56,7 +57,12 @@ static inline bool scan_sign(struct bytes *rest)
 static inline int scan_digit(struct bytes *rest, int base)
 {
     uint8_t c = rest->len == 0 ? 0 : scan_lower(rest->data[0]);
-    int digit = c >= '0' && c <= '9' ? c - '0' : c >= 'a' ? c - 'a' + 10 : base;
+    int digit = base;
+    if (c >= '0' && c <= '9') {
+        digit = c - '0';
+    } else if (c >= 'a') {
+        digit = c - 'a' + 10;
+    }
     if (digit >= base) {
         return -1;
     }

@@ -5,12 +5,19 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* The length of the character at @p, where @left (not 0) bytes may be read; 0 if it is not valid UTF-8. Like
- * PostgreSQL's pg_utf8_islegal it refuses overlong forms, surrogates, and everything above U+10FFFF. NUL is a
- * valid character here. */
+/* The length of the character at @p, or 0 if it is not valid UTF-8. @left bytes, at least 1, may be read.
+ * Like PostgreSQL's pg_utf8_islegal, this refuses overlong forms, surrogates and code points above U+10FFFF.
+ * NUL counts as valid here. */
 static inline size_t utf8_character_bytes(const uint8_t *p, size_t left)
 {
-    size_t n = p[0] < 0x80 ? 1 : p[0] >= 0xc2 && p[0] < 0xe0 ? 2 : p[0] >= 0xe0 && p[0] < 0xf0 ? 3 : 4;
+    size_t n = 4;
+    if (p[0] < 0x80) {
+        n = 1;
+    } else if (p[0] < 0xe0) {
+        n = 2;
+    } else if (p[0] < 0xf0) {
+        n = 3;
+    }
     if ((p[0] >= 0x80 && p[0] < 0xc2) || p[0] > 0xf4 || n > left) {
         return 0;
     }

@@ -28,8 +28,8 @@ static inline uint8_t *varint_write(uint8_t *at, uint64_t value)
     return at;
 }
 
-/* Read a value from the front of @in. False, and @in is unchanged: it is cut off, or longer than 10 bytes.
- * Like protobuf, accepts needless bytes and ignores bits above the 64th. */
+/* Read a value from the front of @in. Returns false, and leaves @in unchanged, if the value is truncated or
+ * longer than 10 bytes. Like protobuf, this accepts padding bytes and ignores bits above the 64th. */
 static inline bool varint_read(struct bytes *in, uint64_t *out)
 {
     uint64_t value = 0;
@@ -44,7 +44,7 @@ static inline bool varint_read(struct bytes *in, uint64_t *out)
     return false;
 }
 
-/* The same, but accepts only the bytes that varint_write writes for the value. */
+/* Like varint_read, but accepts only the shortest encoding, which is the one that varint_write produces. */
 static inline bool varint_read_strict(struct bytes *in, uint64_t *out)
 {
     struct bytes rest = *in;

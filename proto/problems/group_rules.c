@@ -5,8 +5,8 @@
 #include "proto/problems/rules.h"
 
 enum {
-    LATE_MS = 10 * 1000, /* beyond the flush age */
-    ASIDE_MS = 5 * 1000, /* likewise: short locks are routine */
+    LATE_MS = 10 * 1000, /* how long a write may wait beyond the flush age before that is a problem */
+    ASIDE_MS = 5 * 1000, /* the same limit for rows that are set aside; shorter locks are routine */
     BUDGET_SHORT_PERCENT = 80,
 };
 
@@ -15,18 +15,22 @@ struct finding {
     struct problem *problem;
     struct phrase names;
     const struct survey_group *first;
-    const Wbrpc__GroupStatus *failing; /* the one with the oldest flush error */
+    const Wbrpc__GroupStatus *failing; /* the group whose flush error has lasted longest */
     uint64_t oldest_dirty_ms, lost, quarantined, set_aside;
-    unsigned budget_percent; /* of the fullest one */
-    bool ready;              /* any of them */
+    unsigned budget_percent; /* of the group with the fullest dirty budget */
+    bool ready;              /* at least one of the groups has a ready leader */
 };
 
 static unsigned percent_of(uint64_t part, uint64_t whole)
 {
-    return whole == 0 ? 0 : part >= whole ? 100 : (unsigned)(100.0 * (double)part / (double)whole);
+    if (whole == 0) {
+        return 0;
+    }
+    return part >= whole ? 100 : (unsigned)(100.0 * (double)part / (double)whole);
 }
 
-/* By the leader's budget, or by another node's if the leader's release tells none; else 0. */
+/* How much of its dirty budget the group uses. If the leader's release does not report the budget, another
+ * node's is taken. Returns 0 if no node reports one. */
 static unsigned budget_percent(const struct survey *s, const struct survey_group *g)
 {
     const Wbrpc__StatusReply *node = NULL;
@@ -48,20 +52,26 @@ static void finding_add(struct finding *f, const struct survey *s, const struct 
 {
     const Wbrpc__GroupStatus *status = g->status;
     unsigned percent = budget_percent(s, g);
-    f->first = f->first != NULL ? f->first : g;
+    if (f->first == NULL) {
+        f->first = g;
+    }
     if (f->failing == NULL || status->flush_error_ms > f->failing->flush_error_ms) {
         f->failing = status;
     }
-    f->oldest_dirty_ms =
-        status->oldest_dirty_ms > f->oldest_dirty_ms ? status->oldest_dirty_ms : f->oldest_dirty_ms;
-    f->budget_percent = percent > f->budget_percent ? percent : f->budget_percent;
+    if (status->oldest_dirty_ms > f->oldest_dirty_ms) {
+        f->oldest_dirty_ms = status->oldest_dirty_ms;
+    }
+    if (percent > f->budget_percent) {
+        f->budget_percent = percent;
+    }
     f->lost += status->lost;
     f->quarantined += status->quarantined;
     f->set_aside += status->set_aside;
     f->ready = f->ready || status->ready;
 }
 
-/* Add a problem of @kind for the groups that @applies to. False: there are none. */
+/* Add one problem of @kind for all groups for which @applies is true. Returns false if there is no such
+ * group. */
 static bool find_groups(const struct survey *s, enum problem_kind kind,
     bool (*applies)(const struct survey *s, const struct survey_group *g), struct problems *out,
     struct finding *f)
@@ -69,7 +79,9 @@ static bool find_groups(const struct survey *s, enum problem_kind kind,
     *f = (struct finding){0};
     for (uint32_t group = 0; group < s->group_count; group++) {
         if (applies(s, &s->groups[group])) {
-            f->problem = f->problem != NULL ? f->problem : problem_add(out, kind, s, 0);
+            if (f->problem == NULL) {
+                f->problem = problem_add(out, kind, s, 0);
+            }
             f->problem->groups[group] = true;
             finding_add(f, s, &s->groups[group]);
         }
@@ -264,7 +276,7 @@ const char *problem_flush_advice(const char *class)
     return "";
 }
 
-/* A former leader keeps its last error. */
+/* Only a leader's error counts, because a former leader keeps reporting its last one. */
 static bool has_error(const struct survey_group *g)
 {
     return g->leader != 0 && g->status->flush_error != NULL;
@@ -292,7 +304,7 @@ static bool is_paused(const struct survey *s, const struct survey_group *g)
     return g->status->flush_settings != NULL && g->status->flush_settings->paused;
 }
 
-/* Has a write waited @ms longer than it should, though the flush reports no reason? */
+/* Has a write waited more than @ms beyond the flush age, although no error, pause or recovery explains it? */
 static bool waits_for(const struct survey *s, const struct survey_group *g, uint64_t ms)
 {
     uint64_t age_ms = g->status->flush_settings != NULL ? g->status->flush_settings->age_ms : 0;
@@ -350,7 +362,8 @@ static void explain_error(const struct finding *f, const char *class)
     buf_printf(&f->problem->todo, "%s", problem_flush_advice(class));
 }
 
-/* When PostgreSQL is away and no other node flushes, no node is to blame. */
+/* Report nodes that cannot reach PostgreSQL. If a leader reports an outage and no other node flushes either,
+ * the cause is PostgreSQL and not a node, and rule_flush reports that. */
 static void rule_database_unreachable(const struct survey *s, struct problems *out)
 {
     uint32_t failing = 0, working = 0;

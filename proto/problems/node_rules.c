@@ -5,7 +5,8 @@
 
 /* ---- Nodes that do not answer, or do not hear each other ---- */
 
-/* Quote why one of the nodes @from has failed to connect to one of @to. A refusal tells most. */
+/* Quote why a node in the set @from failed to connect to a node in the set @to. A refusal is preferred over
+ * other failures, because its text is the most specific. */
 static void quote_failure(struct problem *p, const struct survey *s, uint32_t from, uint32_t to)
 {
     const Wbrpc__PeerStatus *best = NULL;
@@ -63,7 +64,7 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
         buf_printf(&p->title, "%s runs a release that cannot be asked", problem_nodes(p).s);
         buf_printf(&p->text, "Its figures and problems are missing here.");
         buf_printf(&p->todo, "Use `wbclient status`, or upgrade it.");
-    } else if (!asker_lacks_link && !(s->joining & node_bit(i))) { /* these two have rules of their own */
+    } else if (!asker_lacks_link && !(s->joining & node_bit(i))) { /* see rule_links, rule_node_change */
         rule_no_answer(s, i, out);
     }
 }
@@ -97,7 +98,8 @@ static void rule_links(const struct survey *s, unsigned i, struct problems *out)
     }
 }
 
-/* A missing link or vote explains a replica without a leader, and is reported by itself. */
+/* Report a node that does not hear a leader, or is far behind. A node that lacks its link to the leader or
+ * its vote is skipped: other rules report those causes. */
 static void rule_stragglers(const struct survey *s, unsigned i, struct problems *out)
 {
     if ((s->voteless | s->joining) & node_bit(i)) {
@@ -106,7 +108,9 @@ static void rule_stragglers(const struct survey *s, unsigned i, struct problems 
     struct problem *p = NULL;
     for (uint32_t group = 0; group < s->group_count; group++) {
         if ((s->groups[group].unled & node_bit(i)) && (s->links[i] & s->groups[group].leader)) {
-            p = p != NULL ? p : problem_add(out, PROBLEM_LEADER_UNHEARD, s, node_bit(i));
+            if (p == NULL) {
+                p = problem_add(out, PROBLEM_LEADER_UNHEARD, s, node_bit(i));
+            }
             p->groups[group] = true;
         }
     }
@@ -120,7 +124,9 @@ static void rule_stragglers(const struct survey *s, unsigned i, struct problems 
     p = NULL;
     for (uint32_t group = 0; group < s->group_count; group++) {
         if ((s->groups[group].behind & node_bit(i)) && (s->links[i] & s->groups[group].leader)) {
-            p = p != NULL ? p : problem_add(out, PROBLEM_REPLICA_BEHIND, s, node_bit(i));
+            if (p == NULL) {
+                p = problem_add(out, PROBLEM_REPLICA_BEHIND, s, node_bit(i));
+            }
             p->groups[group] = true;
         }
     }
@@ -195,7 +201,7 @@ static void rule_majority_emptied(const struct survey *s, struct problems *out)
     }
 }
 
-/* ---- What several nodes may say alike ---- */
+/* ---- Problems that several nodes can share ---- */
 
 static bool has_disk_low(const struct survey *s, const Wbrpc__StatusReply *status)
 {
@@ -218,7 +224,8 @@ static bool has_lost_watch(const struct survey *s, const Wbrpc__StatusReply *sta
            !group_rules_see_outage(s);
 }
 
-/* An older release does not tell its setting, so an outage may be the reason. */
+/* An older release does not report its `watch` setting. During an outage such a node is not blamed, because
+ * the outage may be why it does not watch. */
 static bool has_no_watch(const struct survey *s, const Wbrpc__StatusReply *status)
 {
     return maps_count(s->in->maps) > 0 && !status->watch && !status->tables_watched &&
@@ -279,7 +286,8 @@ static uint64_t count_refusals(const struct survey *s, const char *cause, uint32
     return count;
 }
 
-/* Not for a client's own mistakes, nor for redirects and UNAVAILABLE, which each change of leaders brings. */
+/* Report refused requests. Left out are a client's own mistakes, and also NOT_LEADER and UNAVAILABLE, which
+ * occur at every change of leaders. */
 static void rule_refusals(const struct survey *s, struct problems *out)
 {
     static const struct {

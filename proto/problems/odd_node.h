@@ -1,4 +1,5 @@
-/* When replicas of a group differ: which node is the odd one? Pure. */
+/* When the replicas of a group have different states, find the node whose state is wrong: the odd node.
+ * Pure. */
 #ifndef WB_PROTO_PROBLEMS_ODD_NODE_H
 #define WB_PROTO_PROBLEMS_ODD_NODE_H
 
@@ -12,9 +13,9 @@ struct odd_node_report {
     uint64_t differs_from;  /* the leader's id; 0: the states were equal */
 };
 
-/* Judge the comparison with @leader_id at @index, by the @reports of all @n members. The odd node is the only
- * follower that differs, if a majority has the leader's state; or the leader, if it has several followers
- * and all differ. Returns its id, or 0 when it cannot be told. */
+/* Judge the comparison with @leader_id at @index from the @reports of all @n members. A follower is odd if it
+ * alone differs and a majority has the leader's state. The leader is odd if it has several followers and all
+ * of them differ. Returns the odd node's id, or 0 if neither case holds. */
 uint64_t odd_node_find(const struct odd_node_report *reports, size_t n, uint64_t index, uint64_t leader_id);
 
 #endif

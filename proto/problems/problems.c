@@ -1,4 +1,4 @@
-/* The list of problems, and its words. */
+/* The list of problems, and helpers that build the phrases of their texts. */
 #include "proto/problems/problems.h"
 
 #include <inttypes.h>
@@ -117,7 +117,8 @@ struct problem *problem_add(
     return p;
 }
 
-/* Blanks and line ends become one blank. Control characters, and bytes that are not UTF-8, become \xHH. */
+/* Make @text one printable line. Each run of white space becomes one blank. Control characters, and bytes
+ * that are not UTF-8, become \xHH. */
 static void make_printable(struct buf *text)
 {
     struct buf line = {0};
@@ -136,7 +137,7 @@ static void make_printable(struct buf *text)
             i += n;
         }
     }
-    buf_printf(&line, "%s", ""); /* the 0 at the end */
+    buf_printf(&line, "%s", ""); /* ensures the terminating 0 */
     CHECK(!line.failed);
     buf_deinit(text);
     *text = line;

@@ -1,6 +1,6 @@
-/* What is wrong with a cluster and what to do about it, from the statuses of its nodes. `wbclient status`,
- * `top`, `node list`, the page and the metric wbcache_problem all show this list, and judge nothing
- * themselves. The rules are in node_rules.c and group_rules.c. Pure. */
+/* Derives from the statuses of the nodes what is wrong with a cluster, and what to do about it. `wbclient
+ * status`, `top`, `node list`, the web page and the metric wbcache_problem all show this list, and make no
+ * judgement of their own. The rules are in node_rules.c and group_rules.c. Pure. */
 #ifndef WB_PROTO_PROBLEMS_PROBLEMS_H
 #define WB_PROTO_PROBLEMS_PROBLEMS_H
 
@@ -70,13 +70,13 @@ enum { PROBLEMS_NODES_MAX = 32 };
 /* Each text is one line of UTF-8 without control characters, ends with a 0, and may be empty. */
 struct problem {
     enum problem_kind kind;
-    uint64_t nodes[PROBLEMS_NODES_MAX]; /* the ids of those that it is about */
+    uint64_t nodes[PROBLEMS_NODES_MAX]; /* the ids of the affected nodes */
     unsigned n_nodes;
     bool groups[LIMIT_GROUPS];
     struct buf title; /* "node 3 does not answer" */
-    struct buf text;  /* what follows from it */
+    struct buf text;  /* the consequences */
     struct buf quote; /* the words of a node or of PostgreSQL */
-    struct buf todo;  /* backquotes mark commands */
+    struct buf todo;  /* the advice; backquotes mark commands */
     enum problem_readers quote_readers;
 };
 
@@ -88,14 +88,15 @@ struct problems {
 struct problems_node {
     uint64_t id;
     const char *address;              /* for clients */
-    const Wbrpc__StatusReply *status; /* of any release; NULL: it did not answer */
-    int code;                         /* then why not; STATUS_INVALID: its release cannot be asked */
+    const Wbrpc__StatusReply *status; /* NULL if the node did not answer */
+    /* Why there is no status; STATUS_INVALID: the node's release is too old to be asked. */
+    int code;
 };
 
 struct problems_input {
     struct problems_node nodes[PROBLEMS_NODES_MAX];
     unsigned n_nodes;
-    uint64_t asker_id;             /* the node that has asked its peers; 0: a client has asked */
+    uint64_t asker_id;             /* the node that collected the statuses; 0 if a client did */
     const struct members *members; /* the newest list; NULL: none is known */
     const struct maps *maps;       /* the newest ones, or NULL */
 };
@@ -111,7 +112,8 @@ const char *problem_severity_name(enum problem_kind kind);
 
 /* What to do about a flush error of @class; "" for an unknown class. */
 const char *problem_flush_advice(const char *class);
-/* What follows "node N " for a GroupStatus.change_waits_for; NULL if @word blames no node. */
+/* Turn a GroupStatus.change_waits_for into the words that follow "node N", such as "is catching up". Returns
+ * NULL if @word does not blame a node. */
 const char *problem_change_obstacle(const char *word);
 
 #endif

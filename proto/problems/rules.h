@@ -1,4 +1,4 @@
-/* What the rules share: the facts that survey.c derives from the statuses, and help with the words. */
+/* What the rules share: the facts that survey.c derives from the statuses, and helpers for the texts. */
 #ifndef WB_PROTO_PROBLEMS_RULES_H
 #define WB_PROTO_PROBLEMS_RULES_H
 
@@ -13,25 +13,27 @@ static inline uint32_t node_bit(unsigned i)
 }
 
 struct survey_group {
-    /* The leader's; without one, that of the most advanced replica. */
+    /* The leader's status of the group; without a leader, that of the replica with the highest commit
+     * index. */
     const Wbrpc__GroupStatus *status;
-    uint32_t leader;   /* the node that has answered as the newest leader, or none */
-    bool led;          /* also by a node that only the asker does not hear */
-    uint32_t voters;   /* those of them that were asked */
-    unsigned n_voters; /* with those that are gone */
-    uint32_t silent;   /* they do not answer the leader */
-    uint32_t unled;    /* they answer, and have not heard the leader for long */
-    uint32_t behind;   /* they hear the leader, and lack much of the log */
+    uint32_t leader;   /* the node that answered as leader with the highest term; may be empty */
+    bool led;          /* there is a leader, even if the asker has no status from it */
+    uint32_t voters;   /* the voters that are in problems_input.nodes */
+    unsigned n_voters; /* all voters, including removed nodes */
+    uint32_t silent;   /* nodes that do not answer the leader */
+    uint32_t unled;    /* nodes that answer us, but have not heard the leader for a long time */
+    uint32_t behind;   /* nodes that hear the leader, but lack much of the log */
 };
 
 struct survey {
     const struct problems_input *in;
-    uint32_t asker, answering;
-    uint32_t heard;                     /* by a node that answers */
-    uint32_t running;                   /* also those that only refuse, or are refused */
-    uint32_t links[PROBLEMS_NODES_MAX]; /* the other running nodes, unless the link is known to be cut */
-    uint32_t cut_off;                   /* others run, and it has a link to none */
-    uint32_t voteless;                  /* by their standing */
+    uint32_t asker, answering; /* the node that asked, if any; the nodes with a status */
+    uint32_t heard;            /* nodes to which an answering node is connected */
+    uint32_t running;          /* answering, heard, or known to run from a refusal */
+    /* For each node: the other running nodes, except those to which its link is known to be cut. */
+    uint32_t links[PROBLEMS_NODES_MAX];
+    uint32_t cut_off;  /* nodes without any link, although other nodes run */
+    uint32_t voteless; /* nodes whose standing is not "voter" */
     uint32_t joining;
     uint32_t group_count;
     struct survey_group groups[LIMIT_GROUPS];
@@ -44,12 +46,13 @@ const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uin
 const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j);
 /* The set of the nodes with these ids. */
 uint32_t survey_nodes(const struct survey *s, const uint64_t *ids, size_t n);
-/* Has one of the @nodes links to so many others of them that they are a majority of the voters of @g? */
+/* Could @nodes alone form a quorum of @g? True if one voter in @nodes, with the voters in @nodes to which it
+ * has links, is a majority. */
 bool survey_has_quorum(const struct survey *s, const struct survey_group *g, uint32_t nodes);
 
 /* ---- problems.c ---- */
 
-/* Begin a problem that is about the set @nodes. The result is valid until the next call. */
+/* Add a problem about the set @nodes, with empty texts. The pointer is valid until the next problem_add. */
 struct problem *problem_add(
     struct problems *out, enum problem_kind kind, const struct survey *s, uint32_t nodes);
 
@@ -76,7 +79,7 @@ static inline bool word_is(const char *text, const char *word)
 
 void node_rules_apply(const struct survey *s, struct problems *out);
 void group_rules_apply(const struct survey *s, struct problems *out);
-/* Does a leader find PostgreSQL away? */
+/* Does any leader report an outage of PostgreSQL? */
 bool group_rules_see_outage(const struct survey *s);
 
 #endif

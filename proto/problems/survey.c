@@ -1,4 +1,5 @@
-/* Who runs, who hears whom, and who leads, from statuses that may be incomplete and may disagree. */
+/* Works out which nodes run, which are connected and which lead, from statuses that may be missing or
+ * disagree. */
 #include "proto/base/check.h"
 #include "proto/problems/rules.h"
 
@@ -59,7 +60,9 @@ static void survey_node(struct survey *s, unsigned i)
     }
     if (node->status != NULL) {
         s->answering |= node_bit(i);
-        s->group_count = node->status->n_groups > s->group_count ? node->status->n_groups : s->group_count;
+        if (node->status->n_groups > s->group_count) {
+            s->group_count = node->status->n_groups;
+        }
         if (node->status->standing != NULL && !word_is(node->status->standing, "voter")) {
             s->voteless |= node_bit(i);
         }
@@ -78,6 +81,7 @@ static void survey_node(struct survey *s, unsigned i)
     }
 }
 
+/* Does node @i report that it has no connection to node @j? */
 static bool misses(const struct survey *s, unsigned i, unsigned j)
 {
     const Wbrpc__PeerStatus *said = survey_peer(s, i, j);
@@ -99,7 +103,7 @@ static void survey_links(struct survey *s, unsigned i)
 
 /* ---- Groups ---- */
 
-/* An old leader may not know yet that it was replaced: the newest term counts. */
+/* A deposed leader may still report itself as leader, so the highest term wins. */
 static void find_newest_leader(const struct survey *s, uint32_t group, struct survey_group *g)
 {
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
@@ -128,7 +132,8 @@ static void find_stragglers(const struct survey *s, uint32_t group, struct surve
         if (replica == NULL || replica == g->status) {
             continue;
         }
-        /* A replica that replays its log reports the time since its start as the age of its contact. */
+        /* A large contact age alone does not prove a lost leader: a replica that is replaying its log reports
+         * the time since its start there. */
         bool stale = replica->contact_age_ms > UNLED_MS;
         uint64_t commit = g->status->commit_index;
         uint64_t lag = commit > replica->applied_index ? commit - replica->applied_index : 0;
@@ -144,10 +149,11 @@ static void survey_replicas(struct survey *s, uint32_t group)
 {
     struct survey_group *g = &s->groups[group];
     find_newest_leader(s, group, g);
-    CHECK(g->status != NULL); /* see group_count */
+    CHECK(g->status != NULL); /* group_count is the most groups that any node has reported */
     g->voters = survey_nodes(s, g->status->voters, g->status->n_voters);
     g->n_voters = (unsigned)g->status->n_voters;
-    if (g->n_voters == 0) { /* a release without standbys, or an empty log */
+    /* An older release or an empty log reports no voters: assume that all nodes vote. */
+    if (g->n_voters == 0) {
         g->voters = UINT32_MAX;
         g->n_voters = s->in->n_nodes;
     }

@@ -1,5 +1,5 @@
-/* A resolver (resolver.h) on a libuv loop, in place of uv_getaddrinfo. A shell.
- * Threading: the loop's thread. */
+/* Runs a resolver (resolver.h) on a libuv loop. Use this instead of uv_getaddrinfo, which blocks a thread of
+ * the pool that also writes the Raft log. A shell. Threading: the loop's thread. */
 #ifndef WB_PROTO_NAME_LOOKUP_H
 #define WB_PROTO_NAME_LOOKUP_H
 
@@ -8,13 +8,15 @@
 
 struct name_lookup;
 
-/* Takes @found, for freeaddrinfo. NULL: the cause is in @error, which is borrowed. */
+/* The callback owns @found, and frees it with freeaddrinfo. If @found is NULL, the borrowed @error says
+ * why. */
 typedef void name_lookup_cb(void *data, struct addrinfo *found, const char *error);
 
 /* See resolver_start. @cb fires once, never inside the call; then the lookup frees itself. */
 struct name_lookup *name_lookup_start(
     uv_loop_t *loop, const char *host, const char *port, int flags, name_lookup_cb *cb, void *data);
-/* Give up before @cb has fired: it will not. Does not wait for the thread. NULL is allowed. */
+/* Cancel a lookup whose callback has not fired yet; the callback then never fires. Does not wait for the
+ * thread. Accepts NULL. */
 void name_lookup_cancel(struct name_lookup *l);
 
 #endif

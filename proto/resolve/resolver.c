@@ -10,14 +10,14 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-/* No mutex: a fork could leave it locked. */
+/* Shared by the caller and the thread. Atomics are used because a fork could leave a mutex locked. */
 struct resolver {
     char host[NI_MAXHOST], port[NI_MAXSERV];
     int flags;
     int fd;
     pid_t pid;          /* of the process that has the thread */
     atomic_uint owners; /* the caller and the thread: the last one frees */
-    atomic_bool done;   /* the thread has set the next two */
+    atomic_bool done;   /* the thread has set `code` and `found` */
     int code;
     struct addrinfo *found;
 };
@@ -67,7 +67,7 @@ struct resolver *resolver_start(const char *host, const char *port, int flags)
     if (r == NULL) {
         return NULL;
     }
-    snprintf(r->host, sizeof r->host, "%s", host); /* what is cut here is no valid name either way */
+    snprintf(r->host, sizeof r->host, "%s", host); /* a longer name would be invalid anyway */
     snprintf(r->port, sizeof r->port, "%s", port != NULL ? port : "");
     r->flags = flags;
     r->pid = getpid();
@@ -97,7 +97,7 @@ bool resolver_is_for(const struct resolver *r, const char *host, const char *por
 
 struct addrinfo *resolver_take(struct resolver *r, const char **error)
 {
-    if (!atomic_load(&r->done)) { /* the parent's thread has made the descriptor readable */
+    if (!atomic_load(&r->done)) { /* we are a forked child, and the parent's thread wrote to fd */
         *error = "the process has forked";
         return NULL;
     }
@@ -112,6 +112,7 @@ void resolver_destroy(struct resolver *r)
     if (r == NULL) {
         return;
     }
+    /* A forked child does not have the thread, and is the only owner of its copy. */
     if (r->pid != getpid()) {
         atomic_store(&r->owners, 1);
     }

@@ -1,7 +1,7 @@
-/* One call of getaddrinfo on a thread of its own, so that a silent name server holds up nothing else: no
- * deadline, no thread of libuv's pool, which writes the Raft log, and not the end of the process. Nothing
- * here aborts or needs an event loop: the client library uses it too. A shell.
- * Threading: one thread at a time. */
+/* Runs one call of getaddrinfo on a thread of its own. A silent name server then delays neither a caller's
+ * deadline, nor libuv's thread pool (which writes the Raft log), nor the exit of the process. Nothing here
+ * aborts or needs an event loop, because the client library uses it too. A shell. Threading: one thread at a
+ * time. */
 #ifndef WB_PROTO_RESOLVER_H
 #define WB_PROTO_RESOLVER_H
 
@@ -10,16 +10,18 @@
 
 struct resolver;
 
-/* Begin to look for the TCP addresses of @host. @port is a number or NULL; both are copied. @flags are those
- * of getaddrinfo. Only the system's resolver limits the time. NULL: the system refuses, see errno. */
+/* Start looking up the TCP addresses of @host. @port is a number or NULL; both are copied. @flags are those
+ * of getaddrinfo. There is no timeout but the system resolver's. Returns NULL, with errno set, if the lookup
+ * cannot start. */
 struct resolver *resolver_start(const char *host, const char *port, int flags);
-/* Becomes readable when the result is there. */
+/* A descriptor that becomes readable when the lookup has finished. */
 int resolver_fd(const struct resolver *r);
-/* Will @r find @host and @port? False in the child of a fork, which does not have the thread. */
+/* Is @r looking up @host and @port? Always false in a forked child, which does not have the thread. */
 bool resolver_is_for(const struct resolver *r, const char *host, const char *port);
-/* When the descriptor is readable: take the addresses, for freeaddrinfo. NULL: *@error is a constant text. */
+/* Take the result once the descriptor is readable; free it with freeaddrinfo. On failure, returns NULL and
+ * sets *@error to a constant text. */
 struct addrinfo *resolver_take(struct resolver *r, const char **error);
-/* At any time: does not wait for the thread. Accepts NULL. */
+/* May be called at any time, and does not wait for the thread. Accepts NULL. */
 void resolver_destroy(struct resolver *r);
 
 #endif

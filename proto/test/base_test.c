@@ -186,3 +186,24 @@ TEST(an_element_can_take_the_place_of_another)
     assert_ptr_equal(find(&t, 5, 2), &elements[2]);
     hash_table_deinit(&t);
 }
+
+TEST(digits_are_parsed_up_to_a_maximum)
+{
+    uint64_t n = 0;
+    assert_true(integer_parse_digits(bytes_from_text("18446744073709551615"), UINT64_MAX, &n));
+    assert_true(n == UINT64_MAX);
+    assert_false(integer_parse_digits(bytes_from_text("18446744073709551616"), UINT64_MAX, &n));
+    assert_true(integer_parse_digits(bytes_from_text("007"), 7, &n));
+    const char *bad[] = {"", "8", "10", "+1", " 1", "1 ", "/", ":"};
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        assert_false(integer_parse_digits(bytes_from_text(bad[i]), 7, &n));
+    }
+    assert_int_equal(n, 7);
+}
+
+TEST(hex_has_two_lower_case_digits_for_each_byte)
+{
+    char hex[] = "???????";
+    bytes_to_hex(bytes_of("\x00\x1f\xa9", 3), hex);
+    assert_string_equal(hex, "001fa9");
+}

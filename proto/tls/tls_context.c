@@ -10,7 +10,10 @@ enum {
 
 const char *tls_mode_name(enum tls_mode mode)
 {
-    return mode == TLS_REQUIRED ? "required" : mode == TLS_OPTIONAL ? "optional" : "off";
+    if (mode == TLS_REQUIRED) {
+        return "required";
+    }
+    return mode == TLS_OPTIONAL ? "optional" : "off";
 }
 
 int64_t tls_time_seconds(const ASN1_TIME *time)
@@ -47,7 +50,7 @@ bool tls_certificate_is_node(X509 *certificate, const char *host)
            (X509_get_extended_key_usage(certificate) & both) == both;
 }
 
-/* A higher version or level in the system's openssl.cnf stays. */
+/* Set our minimum version and security level. Stricter settings from the system's openssl.cnf are kept. */
 static bool configure_protocol(SSL_CTX *ssl)
 {
     if (SSL_CTX_get_security_level(ssl) < SECURITY_LEVEL_MIN) {
@@ -61,13 +64,15 @@ static bool configure_protocol(SSL_CTX *ssl)
     /* An intermediate CA can be trusted without its root. */
     X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(ssl), X509_V_FLAG_PARTIAL_CHAIN);
     X509_VERIFY_PARAM_set_hostflags(SSL_CTX_get0_param(ssl), TLS_HOST_FLAGS);
-    /* Curves only: a client could choose a finite field group that takes many times longer. */
+    /* Allow only elliptic curves. Otherwise a client could choose a finite-field group, which costs us many
+     * times more processor time. */
     return SSL_CTX_set1_groups_list(ssl, "X25519:P-256:P-384:P-521") == 1 &&
            SSL_CTX_set_cipher_list(ssl, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1 &&
            (SSL_CTX_get_min_proto_version(ssl) >= TLS1_2_VERSION ||
                SSL_CTX_set_min_proto_version(ssl, TLS1_2_VERSION) == 1);
 }
 
+/* Find the period in which our certificate and all of its known issuers are valid. */
 static bool find_validity(SSL_CTX *ssl, struct tls_validity *out)
 {
     X509 *own = SSL_CTX_get0_certificate(ssl);
@@ -85,8 +90,12 @@ static bool find_validity(SSL_CTX *ssl, struct tls_validity *out)
         for (int i = 0; i < sk_X509_num(chain); i++) {
             int64_t from_s = tls_time_seconds(X509_get0_notBefore(sk_X509_value(chain, i)));
             int64_t until_s = tls_time_seconds(X509_get0_notAfter(sk_X509_value(chain, i)));
-            out->from_s = from_s > out->from_s ? from_s : out->from_s;
-            out->until_s = until_s < out->until_s ? until_s : out->until_s;
+            if (from_s > out->from_s) {
+                out->from_s = from_s;
+            }
+            if (until_s < out->until_s) {
+                out->until_s = until_s;
+            }
         }
     }
     X509_STORE_CTX_free(check);

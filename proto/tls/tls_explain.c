@@ -77,19 +77,21 @@ void tls_explain_certificate(const SSL *ssl, X509_STORE_CTX *check, char out[TLS
         snprintf(out, TLS_ERROR_BYTES, "the %s's %s is refused: %s", who, what,
             X509_verify_cert_error_string(error));
     }
-    for (char *c = out; *c != '\0'; c++) { /* the names come from the peer */
+    for (char *c = out; *c != '\0'; c++) { /* the peer chose the names, so make them printable */
         if (*c < ' ' || *c > '~') {
             *c = '?';
         }
     }
 }
 
-/* What the other end does, if @reason is a matter of configuration; else NULL. */
+/* If @reason is caused by configuration, return the words that follow "the client" or "the server"; else
+ * NULL. */
 static const char *refusal_words(const SSL *ssl, int reason)
 {
     switch (reason) {
     case SSL_R_WRONG_VERSION_NUMBER:
     case SSL_R_PACKET_LENGTH_TOO_LONG:
+        /* Once a cipher is agreed, the peer does speak TLS, and these errors mean damaged data. */
         return SSL_get_current_cipher(ssl) != NULL
                    ? NULL
                    : "does not speak TLS on this port: set its tls mode, or connect without TLS";

@@ -1,5 +1,6 @@
-/* Loads PEM files into OpenSSL. Its own functions for files would ask the terminal for a passphrase, block on
- * a pipe, skip a certificate whose first line is damaged, and say "PEM lib" for most mistakes. */
+/* Loads PEM files into OpenSSL. We do not use OpenSSL's file functions: they ask the terminal for a
+ * passphrase, block on a pipe, skip a certificate whose first line is damaged, and report most mistakes as
+ * "PEM lib". */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
@@ -90,12 +91,15 @@ static int deny_passphrase(char *out, int size, int writing, void *asked)
 /* Call @use for each certificate. */
 static bool pem_use_certificates(struct pem_file *file, SSL_CTX *ssl, bool (*use)(SSL_CTX *, X509 *))
 {
-    int n = (pem_count(file, "CERTIFICATE--") + 1) / 2; /* in the first and last line of each */
+    int n = (pem_count(file, "CERTIFICATE--") + 1) / 2; /* occurs in each BEGIN and each END line */
     if (n == 0) {
-        return pem_refuse(file, "has no line -----BEGIN CERTIFICATE-----%s",
-            pem_count(file, "PRIVATE KEY") > 0 ? ": it is a key; are the files swapped?"
-            : pem_count(file, "REQUEST") > 0   ? ": it is a request, which a CA has yet to sign"
-                                               : "");
+        const char *hint = "";
+        if (pem_count(file, "PRIVATE KEY") > 0) {
+            hint = ": it is a key; are the files swapped?";
+        } else if (pem_count(file, "REQUEST") > 0) {
+            hint = ": it is a request, which a CA has yet to sign";
+        }
+        return pem_refuse(file, "has no line -----BEGIN CERTIFICATE-----%s", hint);
     }
     for (int i = 0; i < n; i++) {
         bool asked = false;
@@ -115,8 +119,10 @@ static bool pem_use_certificates(struct pem_file *file, SSL_CTX *ssl, bool (*use
 
 static bool add_to_own_chain(SSL_CTX *ssl, X509 *certificate)
 {
-    return SSL_CTX_get0_certificate(ssl) == NULL ? SSL_CTX_use_certificate(ssl, certificate) == 1
-                                                 : SSL_CTX_add1_chain_cert(ssl, certificate) == 1;
+    if (SSL_CTX_get0_certificate(ssl) == NULL) { /* the first certificate of the file is our own */
+        return SSL_CTX_use_certificate(ssl, certificate) == 1;
+    }
+    return SSL_CTX_add1_chain_cert(ssl, certificate) == 1;
 }
 
 static bool add_to_trusted(SSL_CTX *ssl, X509 *certificate)
@@ -141,22 +147,27 @@ static bool pem_use_key(struct pem_file *file, SSL_CTX *ssl)
     }
     bool asked = false;
     EVP_PKEY *key = PEM_read_bio_PrivateKey(file->reader, NULL, deny_passphrase, &asked);
+    if (key == NULL && asked) {
+        return pem_refuse(file, "has a passphrase: remove it with openssl pkey -in FILE -out NEW");
+    }
     if (key == NULL) {
-        return asked ? pem_refuse(file, "has a passphrase: remove it with openssl pkey -in FILE -out NEW")
-                     : pem_refuse_damaged(file, "key");
+        return pem_refuse_damaged(file, "key");
     }
     bool matches = X509_check_private_key(SSL_CTX_get0_certificate(ssl), key) == 1 &&
                    SSL_CTX_use_PrivateKey(ssl, key) == 1;
     EVP_PKEY_free(key);
-    return matches || pem_refuse(file, "does not match the certificate: use the key that the certificate "
-                                       "was made for, and put the certificate before those of its CAs");
+    if (!matches) {
+        return pem_refuse(file, "does not match the certificate: use the key that the certificate "
+                                "was made for, and put the certificate before those of its CAs");
+    }
+    return true;
 }
 
 static bool pem_load(
     struct pem_file *file, struct tls_context *context, bool (*use)(struct pem_file *, SSL_CTX *))
 {
     if (strstr(file->path, "-----") != NULL || strchr(file->path, '\n') != NULL) {
-        file->path = "setting"; /* it may be a secret */
+        file->path = "setting"; /* the text may be a private key, which must not appear in the message */
         return pem_refuse(file, "must be the path of a file, not its content");
     }
     int fd = open(file->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);

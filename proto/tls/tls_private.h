@@ -9,7 +9,8 @@
 
 #include "proto/tls/tls_stream.h"
 
-/* The common name does not count: in a client's certificate it is a user's name. */
+/* Host names are matched against subjectAltName only. The common name of a client certificate is a user's
+ * name. */
 #define TLS_HOST_FLAGS (X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS)
 
 struct tls_context {
@@ -32,14 +33,15 @@ bool tls_files_load(
 
 /* ---- tls_stream.c ---- */
 
-/* How OpenSSL reaches the buffers of a stream's caller. NULL: no memory. */
+/* Create the BIO type through which OpenSSL reads and writes the buffers of a stream's caller. NULL: no
+ * memory. */
 BIO_METHOD *tls_transport_create(void);
 
 /* ---- tls_explain.c ---- */
 
 /* Why this end refuses the peer's certificate. */
 void tls_explain_certificate(const SSL *ssl, X509_STORE_CTX *check, char out[TLS_ERROR_BYTES]);
-/* What @error, from OpenSSL's queue, means. Returns INVALID or IO, as tls_stream_receive does. */
+/* Describe @error, which is from OpenSSL's queue. Returns INVALID or IO, as tls_stream_receive does. */
 enum status tls_explain_error(const SSL *ssl, unsigned long error, char out[TLS_ERROR_BYTES]);
 /* OpenSSL's own words; never NULL. */
 const char *tls_reason(unsigned long error);

@@ -1,11 +1,11 @@
-/* OpenSSL reads and writes the caller's buffers through a BIO of our own. A socket BIO would raise SIGPIPE;
- * memory BIOs would copy everything once more, and keep their largest size. */
+/* OpenSSL reads and writes the caller's buffers through a BIO of our own. A socket BIO would raise SIGPIPE.
+ * Memory BIOs would copy all data once more, and would never shrink. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/tls/tls_private.h"
 
-/* What OpenSSL 3.0 was seen to hold for a connection, rounded up. */
+/* The memory that OpenSSL 3.0 holds for one connection, measured and rounded up. */
 enum {
     ESTABLISHED_BYTES = 16 * 1024,
     CERTIFIED_BYTES = 26 * 1024, /* with a certificate of the peer */
@@ -13,15 +13,16 @@ enum {
     RECORD_BUFFER_BYTES = TLS_RECORD_BYTES + 1024,
 };
 
-/* Handshake messages after the handshake, such as key updates, are short and costly. A peer may send a few,
- * and one more for each so many bytes of text. */
+/* Handshake messages that arrive after the handshake, such as key updates, are cheap to send and costly to
+ * process. A peer may send LATE_MESSAGES_FREE of them, and one more for each LATE_MESSAGE_TEXT_BYTES of
+ * data. */
 enum { LATE_MESSAGES_FREE = 32, LATE_MESSAGE_TEXT_BYTES = 64 * 1024 };
 
 struct tls_stream {
     struct tls_context *context;
     SSL *ssl;
     struct bytes received; /* during a call: what OpenSSL has yet to read */
-    struct buf *wire;      /* during a call */
+    struct buf *wire;      /* during a call: where OpenSSL appends what must be sent */
     bool established;
     uint64_t text_bytes; /* in both directions */
     uint64_t late_messages;
@@ -72,7 +73,8 @@ BIO_METHOD *tls_transport_create(void)
 
 /* ---- Calls of OpenSSL ---- */
 
-/* SSL_get_error would take what others have left in the queue for ours. Looking is faster than clearing. */
+/* SSL_get_error would mistake errors that the application left in the queue for ours. Peeking first is faster
+ * than always clearing. */
 static void empty_error_queue(void)
 {
     if (ERR_peek_error() != 0) {
@@ -86,7 +88,7 @@ static enum status tls_stream_out_of_memory(struct tls_stream *stream)
     return stream->failure = STATUS_IO;
 }
 
-/* What a call of OpenSSL that returned @rc has come to. Waiting for input is OK. */
+/* Turn the result @rc of an OpenSSL call into a status. A call that only needs more input counts as OK. */
 static enum status tls_stream_result(struct tls_stream *stream, int rc)
 {
     int error = SSL_get_error(stream->ssl, rc);
@@ -100,7 +102,7 @@ static enum status tls_stream_result(struct tls_stream *stream, int rc)
     return error == SSL_ERROR_ZERO_RETURN ? STATUS_CLOSED : stream->failure;
 }
 
-/* A refused certificate can be seen only here. */
+/* OpenSSL shows a refused certificate only to this callback, so the error message is made here. */
 static int tls_stream_on_verified(int ok, X509_STORE_CTX *check)
 {
     if (!ok) {
@@ -163,7 +165,8 @@ struct tls_stream *tls_stream_accept(struct tls_context *context, enum tls_mode 
     return stream;
 }
 
-/* An empty name would switch the check off. Only names are told to the server, not addresses. */
+/* Make OpenSSL verify that the certificate is for @host. An empty name is refused, because it would switch
+ * the check off. A DNS name is also sent to the server (SNI); an IP address is not. */
 static bool expect_host(SSL *ssl, const char *host)
 {
     bool ok = X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host) == 1 ||
@@ -214,7 +217,8 @@ enum status tls_stream_receive(
     stream->received = received;
     stream->wire = wire;
     empty_error_queue();
-    /* OpenSSL does not read ahead, and `text` takes a whole record: so nothing stays behind. */
+    /* No decrypted data stays inside OpenSSL: it does not read ahead, and `text` has room for a whole
+     * record. */
     while (status == STATUS_OK && stream->received.len > 0) {
         int rc;
         if (stream->established) {
@@ -231,7 +235,10 @@ enum status tls_stream_receive(
         status = tls_stream_result(stream, rc);
     }
     stream->received = bytes_of(NULL, 0);
-    return plain->failed ? tls_stream_out_of_memory(stream) : status;
+    if (plain->failed) {
+        return tls_stream_out_of_memory(stream);
+    }
+    return status;
 }
 
 enum status tls_stream_send(struct tls_stream *stream, struct bytes plain, struct buf *wire)
@@ -245,7 +252,7 @@ enum status tls_stream_send(struct tls_stream *stream, struct bytes plain, struc
     stream->text_bytes += plain.len;
     if (SSL_write_ex(stream->ssl, plain.data, plain.len, &written) != 1) {
         tls_stream_result(stream, 0);
-        if (stream->failure == STATUS_OK) { /* the caller cannot repeat the call */
+        if (stream->failure == STATUS_OK) { /* OpenSSL wants a retry, which our interface does not offer */
             snprintf(stream->error, sizeof stream->error, "TLS has failed: a handshake is unfinished");
             stream->failure = STATUS_IO;
         }
@@ -267,16 +274,22 @@ const char *tls_stream_error(const struct tls_stream *stream)
 
 bool tls_stream_record_begun(const struct tls_stream *stream)
 {
-    /* "RB", reading a body: the header alone does not count as pending. */
+    /* SSL_has_pending misses a record of which only the header has arrived. The read state is then "RB". */
     return SSL_has_pending(stream->ssl) == 1 || strcmp(SSL_rstate_string(stream->ssl), "RB") == 0;
 }
 
 size_t tls_stream_bytes(const struct tls_stream *stream)
 {
-    size_t bytes = SSL_in_init(stream->ssl)            ? HANDSHAKE_BYTES
-                   : tls_stream_peer_certified(stream) ? CERTIFIED_BYTES
-                                                       : ESTABLISHED_BYTES;
-    return bytes + (tls_stream_record_begun(stream) ? RECORD_BUFFER_BYTES : 0);
+    size_t bytes = ESTABLISHED_BYTES;
+    if (SSL_in_init(stream->ssl)) {
+        bytes = HANDSHAKE_BYTES;
+    } else if (tls_stream_peer_certified(stream)) {
+        bytes = CERTIFIED_BYTES;
+    }
+    if (tls_stream_record_begun(stream)) {
+        bytes += RECORD_BUFFER_BYTES;
+    }
+    return bytes;
 }
 
 bool tls_stream_peer_certified(const struct tls_stream *stream)

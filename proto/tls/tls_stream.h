@@ -1,9 +1,9 @@
 /* One end of a TLS connection, version 1.2 or newer, without a socket: the caller moves the bytes.
  *
- * Each call appends to @wire what must be sent to the peer, also when it fails: that tells the peer why.
- * Nothing waits inside a stream but an incomplete record, so it needs a call only when the socket has input.
- * Sessions are not resumed: each connection is checked against the present files. Threading: one thread at a
- * time. */
+ * Each call appends to @wire what must be sent to the peer. Send those bytes even after a failure: they are
+ * the alert that tells the peer why. A stream buffers nothing but an incomplete record, so it needs a call
+ * only when the socket has input. Sessions are never resumed, so each connection is verified against the
+ * current certificate files. Threading: one thread at a time. */
 #ifndef WB_PROTO_TLS_STREAM_H
 #define WB_PROTO_TLS_STREAM_H
 
@@ -12,7 +12,7 @@
 #include "proto/tls/tls_context.h"
 
 enum {
-    TLS_FIRST_BYTE = 0x16,        /* of what a client sends */
+    TLS_FIRST_BYTE = 0x16,        /* the first byte that a TLS client sends */
     TLS_RECORD_BYTES = 16 * 1024, /* of plain text in a record, at most */
     TLS_BINDING_BYTES = 32,
 };
@@ -27,36 +27,39 @@ struct tls_stream *tls_stream_connect(struct tls_context *context, const char *h
 /* Accepts NULL. */
 void tls_stream_destroy(struct tls_stream *stream);
 
-/* Take all of @received: continue the handshake, and append the text of complete records to @plain, which may
- * grow whatever the result is. CLOSED: the peer has ended its side. INVALID: one end does not accept the
- * other, and a new connection would fare the same. IO: another failure. A failure is final. */
+/* Process all of @received: continue the handshake, and append the plain text of complete records to @plain,
+ * which may grow whatever the result is. Returns OK; CLOSED if the peer has ended its side; INVALID if one
+ * end does not accept the other, so that reconnecting is useless; or IO for another failure. A failure is
+ * final. */
 enum status tls_stream_receive(
     struct tls_stream *stream, struct bytes received, struct buf *plain, struct buf *wire);
-/* Has the handshake ended? A client may still receive that its certificate is refused. */
+/* Has the handshake ended? Even then, a client may still be told that its certificate is refused. */
 bool tls_stream_established(const struct tls_stream *stream);
 /* Encrypt all of @plain. Only when established. OK, or a failure. */
 enum status tls_stream_send(struct tls_stream *stream, struct bytes plain, struct buf *wire);
 /* Tell the peer that nothing follows. Does nothing the second time, in the handshake, or after a failure. */
 void tls_stream_shutdown(struct tls_stream *stream, struct buf *wire);
 
-/* Cause of the failure and the way out, in printable ASCII. Lives as long as the stream. */
+/* The cause of the failure and what to do, in printable ASCII. Lives as long as the stream. */
 const char *tls_stream_error(const struct tls_stream *stream);
 /* Has a part of a record been received? */
 bool tls_stream_record_begun(const struct tls_stream *stream);
-/* An estimate of the memory that it holds now. */
+/* An estimate of the memory that the stream holds now. */
 size_t tls_stream_bytes(const struct tls_stream *stream);
 
-/* Do a handshake in memory, in which each end verifies the other as on a real connection, but no name is
- * checked. False: @why has the cause, in the words of the end that refused. */
+/* Test two contexts with a handshake in memory. Each end verifies the other as on a real connection, except
+ * that no host name is checked. On failure, @why has the message of the end that refused. */
 bool tls_stream_rehearse(struct tls_context *client, struct tls_context *server,
     enum tls_mode client_certificates, char why[TLS_ERROR_BYTES]);
 
 /* ---- When established ---- */
 
-/* Has the peer shown a certificate of a trusted CA? That of the node @host (see tls_context_is_node)? */
+/* Has the peer shown a certificate from a trusted CA? */
 bool tls_stream_peer_certified(const struct tls_stream *stream);
+/* Has the peer shown the certificate of the node at @host? See tls_context_is_node. */
 bool tls_stream_peer_is_node(const struct tls_stream *stream, const char *host);
-/* A value that only the two ends of this connection have, to tie a proof to it. False: no memory. */
+/* Get the channel binding: a value that only the two ends of this connection know. Including it in an
+ * authentication keeps that from being relayed to another connection. Returns false without memory. */
 bool tls_stream_binding(const struct tls_stream *stream, uint8_t out[TLS_BINDING_BYTES]);
 
 #endif

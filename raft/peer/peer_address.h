@@ -1,24 +1,17 @@
-/* Peers' addresses, "HOST:PORT" with HOST a name, an IPv4 address or an IPv6 address in brackets, and what we
- * set on sockets between nodes. A shell. */
+/* The address of a peer, and the options that are set on every socket between nodes. A shell. */
 #ifndef WB_RAFT_PEER_ADDRESS_H
 #define WB_RAFT_PEER_ADDRESS_H
 
-#include <stdbool.h>
-
 #include <uv.h>
 
-enum { PEER_HOST_BYTES_MAX = 255, PEER_PORT_BYTES_MAX = 5 };
+#include "proto/address.h"
 
-struct peer_address {
-    char host[PEER_HOST_BYTES_MAX + 1];
-    char port[PEER_PORT_BYTES_MAX + 1]; /* digits, 1 to 65535 */
-};
+/* Parse HOST:PORT. Unlike address_parse, this refuses an empty host and port 0, which no peer could connect
+ * to. */
+bool peer_address_parse(const char *text, struct address *out);
 
-/* False when @text is not of that form. */
-bool peer_address_parse(const char *text, struct peer_address *out);
-
-/* No delay, little unsent data in the kernel for a heartbeat to wait behind, and a peer that vanished is
- * noticed within seconds also when nothing is sent. Errors are of no consequence. */
+/* Send without delay, keep little unsent data in the kernel so that a heartbeat does not queue behind it, and
+ * notice a vanished peer within seconds even on an idle connection. Errors are ignored. */
 void peer_socket_tune(uv_tcp_t *tcp);
 
 #endif

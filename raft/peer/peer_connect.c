@@ -257,12 +257,12 @@ static void resolved_cb(void *data, struct addrinfo *found, const char *error)
 /* Resolve or connect; whatever fails here ends the attempt in a later turn of the loop. */
 static void connect_begin(struct peer_connect *c, const char *address)
 {
-    struct peer_address parsed;
+    struct address parsed;
     if (!peer_address_parse(address, &parsed)) {
         connect_fail(c, "the address is not HOST:PORT");
         return;
     }
-    int port = (int)strtol(parsed.port, NULL, 10);
+    int port = parsed.port_number;
     if (uv_ip4_addr(parsed.host, port, (struct sockaddr_in *)&c->address) == 0 ||
         uv_ip6_addr(parsed.host, port, (struct sockaddr_in6 *)&c->address) == 0) {
         connect_to_address(c);

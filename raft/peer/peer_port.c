@@ -394,7 +394,7 @@ static void listener_closed_cb(uv_handle_t *handle)
 }
 
 /* Bind to the first address of @text that the machine has. */
-static int bind_to(struct peer_port *port, const struct peer_address *address)
+static int bind_to(struct peer_port *port, const struct address *address)
 {
     struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE};
     uv_getaddrinfo_t resolve;
@@ -416,7 +416,7 @@ static enum status listen_on_own_address(struct peer_port *port, char *errmsg, s
     if (text == NULL) {
         text = handshake_find_node(&port->self, port->self.node_id)->address;
     }
-    struct peer_address address;
+    struct address address;
     if (!peer_address_parse(text, &address)) {
         snprintf(errmsg, len, "this node's peer address \"%s\" is not HOST:PORT", text);
         return STATUS_INVALID;

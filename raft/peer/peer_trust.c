@@ -39,7 +39,7 @@ bool peer_trust_equal(const struct peer_trust *a, const struct peer_trust *b)
 void peer_trust_name_of(
     const struct peer_trust *trust, const char *address, char out[PEER_NAME_BYTES_MAX + 1])
 {
-    struct peer_address parsed;
+    struct address parsed;
     const char *name = trust->certificate_name;
     if (name[0] == '\0' && peer_address_parse(address, &parsed)) {
         name = parsed.host;

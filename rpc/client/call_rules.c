@@ -12,14 +12,17 @@ static struct call_verdict verdict_retry(struct call_traits call, int code)
         .perhaps_done = call.perhaps_done};
 }
 
-/* It is not known whether this attempt was executed. */
+/* The verdict when it is not known whether this attempt was executed. */
 static struct call_verdict verdict_in_doubt(struct call_traits call)
 {
     if (!call.write) {
         return verdict_retry(call, STATUS_UNAVAILABLE);
     }
     call.perhaps_done = true;
-    return call.once ? verdict_retry(call, STATUS_UNKNOWN) : verdict_report(STATUS_UNKNOWN);
+    if (!call.once) {
+        return verdict_report(STATUS_UNKNOWN);
+    }
+    return verdict_retry(call, STATUS_UNKNOWN);
 }
 
 struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
@@ -39,13 +42,18 @@ struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
     case STATUS_TIMEOUT:
     case STATUS_DATABASE_DOWN:
     case STATUS_HALTED:
-    case STATUS_CORRUPT: /* a row that had to be read is damaged; nodes do not remember this for retries */
-        return call.perhaps_done ? verdict_retry(call, (int)status) : verdict_report((int)status);
-    case STATUS_NOT_FLUSHED: /* done: the retry continues to wait */
-        return call.once ? (struct call_verdict){.next = CALL_NEXT_RETRY,
-                               .code = STATUS_NOT_FLUSHED,
-                               .perhaps_done = true}
-                         : verdict_report(STATUS_NOT_FLUSHED);
+    case STATUS_CORRUPT: /* a row that had to be read is damaged */
+        /* This attempt failed before writing, so its answer says nothing about an earlier attempt. */
+        if (call.perhaps_done) {
+            return verdict_retry(call, (int)status);
+        }
+        return verdict_report((int)status);
+    case STATUS_NOT_FLUSHED: /* the write is done; a retry in its session only waits for the flush again */
+        if (!call.once) {
+            return verdict_report(STATUS_NOT_FLUSHED);
+        }
+        return (struct call_verdict){
+            .next = CALL_NEXT_RETRY, .code = STATUS_NOT_FLUSHED, .perhaps_done = true};
     case STATUS_SESSION_EXPIRED:
         if (call.perhaps_done || !call.once) {
             return verdict_report(call.write ? STATUS_UNKNOWN : (int)status);
@@ -73,13 +81,16 @@ struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
 
 struct call_verdict call_judge_lost(struct call_traits call, bool perhaps_received)
 {
-    return call.write && perhaps_received ? verdict_in_doubt(call) : verdict_retry(call, STATUS_UNAVAILABLE);
+    if (call.write && perhaps_received) {
+        return verdict_in_doubt(call);
+    }
+    return verdict_retry(call, STATUS_UNAVAILABLE);
 }
 
 int call_judge_deadline(struct call_traits call, bool awaiting, int refusal)
 {
     if (refusal == STATUS_NOT_FLUSHED) {
-        return refusal; /* known to be done */
+        return refusal; /* the write is known to be done */
     }
     if (call.write && (awaiting || call.perhaps_done)) {
         return STATUS_UNKNOWN;

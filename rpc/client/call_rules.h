@@ -2,15 +2,15 @@
  *
  * A read can always be retried. A write is retried when it was certainly not executed:
  *
- *   - some byte of it was never passed to the kernel (a node acts on complete frames only), or
- *   - the node said so, in an answer, or by a goodbye, which covers all requests without an answer.
+ *   - the request was not passed to the kernel completely (a node acts on complete frames only), or
+ *   - the node said so, in an answer or by a goodbye, which covers all requests without an answer.
  *
- * In a session (docs/protocol.md) a write is also retried when it may have been executed, with the same
- * sequence number, so that the cluster executes it only once. From then on a refusal says nothing about the
- * first attempt, and is not reported: if the deadline passes, the result is UNKNOWN.
+ * In a session (docs/protocol.md) a write is also retried when it may have been executed. The retry has the
+ * same sequence number, so the cluster executes the write only once. The refusal of a retry says nothing
+ * about the first attempt, and is therefore not reported: if the deadline passes, the result is UNKNOWN.
  *
- * Without a session, a write that may have been executed is UNKNOWN at once. Only the caller can decide
- * about a retry: it could overwrite what others have written since. */
+ * Without a session, a write that may have been executed is UNKNOWN at once. Only the application can decide
+ * about a retry, because a retry could overwrite what others have written since. */
 #ifndef WB_RPC_CALL_RULES_H
 #define WB_RPC_CALL_RULES_H
 
@@ -35,10 +35,10 @@ enum call_next {
 struct call_verdict {
     enum call_next next;
     int code;
-    bool perhaps_done; /* from now on */
+    bool perhaps_done; /* the new value of call_traits.perhaps_done */
 };
 
-/* A node answered @status, which a newer version may have added. */
+/* Judge a node's answer. @status may be a number that only a newer version knows. */
 struct call_verdict call_judge_answer(struct call_traits call, uint32_t status);
 /* The connection was lost before the answer. @perhaps_received: every byte of the request was passed to the
  * kernel, and the node said no goodbye. */

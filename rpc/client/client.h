@@ -3,7 +3,7 @@
  *   wbcache.c             opening and closing a handle, error messages
  *   wbcache_settings.c    the settings of wbcache_open_with
  *   wbcache_op.c          operations on one key, blocking and pipelined
- *   wbcache_hash.c        those of them that are on hashes
+ *   wbcache_hash.c        operations on hashes
  *   wbcache_many.c        mget, mset, mdel: calls split by group
  *   wbcache_wait.c        flush and wait
  *   wbcache_scan.c        scans
@@ -11,10 +11,10 @@
  *   wbcache_admin.c       for operators: key status, flush control, forget
  *   wbcache_quarantine.c  for operators: refused rows
  *   wbcache_verify.c      for operators: memory compared with PostgreSQL
- *   client_call.c         a call's life
+ *   client_call.c         the states of a call: sending, retrying, ending
+ *   client_conn.c         the states of a connection: connecting, input, output
  *   client_tls.c          TLS on a connection
- *   client_conn.c         a connection's life
- *   client_access.c       the user, the password and the files of TLS
+ *   client_access.c       reading the user, the password and the TLS files
  *   client_login.c        the login on a connection
  *   client_session.c      sessions, and the sequence number of each write
  *   client_loop.c         the loop that drives them: poll(2), deadlines, looking for leaders */
@@ -43,30 +43,34 @@ enum {
      * gets no new calls. */
     CLIENT_SUSPECT_MS = 400,
     CLIENT_SUSPECT_MIN_MS = 50,
-    CLIENT_HELLO_LATE_MS = 100, /* a new connection that is not ready by then: ask other nodes too */
-    /* The kernel accepts this much output that it cannot send yet: little, so that one sees it move. */
+    CLIENT_HELLO_LATE_MS = 100, /* if a new connection is not ready by then, other nodes are asked too */
+    /* The kernel buffers at most this much unsent output. With a small buffer, progress in sending shows that
+     * the node is alive. */
     CLIENT_UNSENT_BYTES = 16 * 1024,
     CLIENT_STALE_MS = 5, /* after this idle time, check whether the peer has closed before sending */
     CLIENT_RECONNECT_MIN_MS = 10,
     CLIENT_RECONNECT_MAX_MS = 200,
     CLIENT_GOODBYE_MS = 50, /* pause before reconnecting to a node that said goodbye with calls pending */
-    CLIENT_TOPOLOGY_MAX_MS = 30, /* the longest pause between requests for a missing leader; half at least */
-    CLIENT_TOPOLOGY_WAIT_MS = 100, /* for an answer, before another node is asked as well */
+    /* The pause between requests for a missing leader is between half of this and this. */
+    CLIENT_TOPOLOGY_MAX_MS = 30,
+    CLIENT_TOPOLOGY_WAIT_MS = 100, /* how long to wait for a Topology answer before asking another node too */
     CLIENT_TOPOLOGY_DEADLINE_MS = 2000,
-    CLIENT_REFRESH_MS = 5000, /* between Topology requests of a handle in use that misses no leader */
+    /* How often a busy handle asks for the topology although it knows all leaders. */
+    CLIENT_REFRESH_MS = 5000,
     CLIENT_RETRY_MIN_MS = 10,
     CLIENT_ELECTION_RETRY_MAX_MS = 50, /* short, because the first write after a failover waits for it */
     CLIENT_RETRY_MAX_MS = 100,
-    CLIENT_REDIRECTS_MAX = 3,      /* followed at once, before a pause */
+    CLIENT_REDIRECTS_MAX = 3,      /* redirects that are followed without a pause */
     CLIENT_SEND_BYTES = 32 * 1024, /* pipelined calls are sent when this much has collected */
-    CLIENT_LOGIN_ID = 1,           /* no call has it: their generations begin at 1 */
-    CLIENT_LOGIN_MS = 1200,        /* by how much a node delays a login after wrong passwords */
+    /* The request id of a login; a call's id is higher, because generations begin at 1. */
+    CLIENT_LOGIN_ID = 1,
+    CLIENT_LOGIN_MS = 1200, /* extra time for a login, which a node delays after wrong passwords */
     CLIENT_MESSAGE_BYTES = LIMIT_REFUSAL_BYTES + 1,
 };
 
 struct client_conn;
 
-/* A call's life. call_move() in client_call.c is the one function that moves it.
+/* The states of a call. Only call_move() in client_call.c changes them.
  *
  *             +-----------------------------------------------+
  *             |   certainly not done, a read, or a write      |
@@ -91,8 +95,8 @@ enum call_kind {
     CALL_SESSION,
     CALL_TOPOLOGY,
     CALL_STATUS,
-    CALL_ADMIN,     /* an operator's, which may be executed twice */
-    CALL_ADMIN_ONCE /* one that may not, and has no session: if its answer is lost, it is UNKNOWN */
+    CALL_ADMIN,     /* an operator's request that is harmless to execute twice */
+    CALL_ADMIN_ONCE /* an operator's request that must not be repeated: UNKNOWN if its answer is lost */
 };
 enum call_owner {
     CALL_OF_BLOCKING, /* the blocking function that began it frees it when DONE */
@@ -106,95 +110,97 @@ struct call {
     enum call_state state;
     enum call_kind kind;
     enum call_owner owner;
-    bool patient;  /* the node may let it wait for the database until its deadline */
+    bool patient;  /* the node may hold the request until the deadline, waiting for the database */
     bool stale;    /* any node may answer */
-    bool by_group; /* the group is given, not the slot */
+    bool by_group; /* route by `group`, not by `slot` */
     uint16_t slot;
     uint32_t group;   /* when by_group */
     int node;         /* only this node may answer; CLUSTER_MAP_NO_NODE: the leader */
     size_t n_results; /* the number of results that an OK answer must have */
     struct buf body;  /* the packed operation */
     uint64_t deadline_ms;
-    uint64_t topologies_before; /* wbcache.topologies when it began */
-    uint64_t due_ms;            /* WAITING: do not send it before */
+    uint64_t topologies_before; /* the value of wbcache.topologies when the call began */
+    uint64_t due_ms;            /* WAITING: do not send before this time */
     /* ON_CONN */
     struct client_conn *conn;
-    uint64_t end_offset; /* where it ends in the connection's output stream */
-    /* id = generation << 24 | place. The answer to an earlier attempt has an older generation. */
+    uint64_t end_offset; /* where the request ends in the connection's output stream */
+    /* The request id is generation << 24 | place. `place` is the index in wbcache.places. Each attempt gets a
+     * new generation, so that a late answer to an earlier attempt is ignored. */
     uint32_t place;
     uint64_t generation;
     unsigned attempts;  /* pauses so far */
     unsigned redirects; /* since the last pause */
-    int refusal;        /* why it waits; reported if the deadline passes */
-    bool seeks_leader;  /* WAITING: because its node does not lead; another node may be asked at once */
-    int refused_by;     /* the node whose answer, or loss, set `refusal` */
+    int refusal;        /* why the call waits; reported if the deadline passes */
+    bool seeks_leader;  /* WAITING: the pause ends as soon as another leader is known */
+    int refused_by;     /* the node whose answer, or lost connection, set `refusal` */
     /* a write in a session */
-    uint64_t session; /* 0: it has no sequence number yet */
+    uint64_t session; /* 0: the write has no sequence number yet */
     uint64_t sequence;
     uint64_t first_awaited;   /* as sent in the last attempt */
     bool perhaps_done;        /* an attempt may have been executed */
-    bool renumbered;          /* its session expired once */
+    bool renumbered;          /* the write has already moved from an expired session to a new one */
     struct list session_link; /* in client_session.calls, until DONE */
-    /* A NOT_FLUSHED answer, which is the result unless a better one comes; or NULL. */
+    /* A NOT_FLUSHED answer, or NULL. It becomes the result unless a retry gets OK or QUARANTINED. */
     Wbrpc__Response *replicated;
     /* DONE */
     int code;
     Wbrpc__Response *response; /* malloc'd; NULL unless a node answered */
     char message[CLIENT_MESSAGE_BYTES];
-    enum wbcache_op_kind op; /* of one key */
+    enum wbcache_op_kind op; /* for an operation on one key */
     void *tag;               /* pipelined: the caller's */
-    size_t first, n;         /* wbcache_many.c: its range of the sorted items */
+    size_t first, n;         /* wbcache_many.c: the call's range of the sorted items */
 };
 
-/* A connection's life.
+/* The states of a connection.
  *
  *   DOWN --> CONNECTING --> HELLO --> READY
  *    ^            |           |         |
  *    +------------+-----------+---------+   lost, refused, or too late
  *
- * CONNECTING begins by resolving the node's name, if it has one. That may take longer than an attempt: then
- * the next attempt waits for the same resolver.
+ * CONNECTING begins by resolving the node's host name, if it has one. If the look-up outlasts the attempt,
+ * the next attempt waits for the same resolver instead of starting another thread.
  *
- * HELLO has sent a Topology request and waits for the answer: the kernel accepts connections for a stopped
- * process too, and no write must be sent to one. Only a READY connection accepts calls, and only if it is
- * not suspect, which means silent although answers are pending. */
+ * HELLO has sent a Topology request and waits for the answer. The kernel accepts connections even for a
+ * stopped process, and a write sent there would have an unknown outcome. Only a READY connection accepts
+ * calls, and only if it is not suspect: silent for too long although answers are pending. */
 enum conn_phase { CONN_DOWN, CONN_CONNECTING, CONN_HELLO, CONN_READY };
 
 struct client_conn {
     enum conn_phase phase;
     int node; /* index in the map, and in wbcache.conns */
     int fd;
-    struct resolver *resolver; /* NULL, or CONNECTING waits for it */
+    struct resolver *resolver; /* not NULL while the host name is being looked up */
     struct addrinfo *addresses;
-    struct addrinfo *trying;
+    struct addrinfo *trying; /* the element of `addresses` that is being connected to */
     uint64_t phase_since_ms;
-    uint64_t retry_at_ms; /* DOWN */
+    uint64_t retry_at_ms; /* DOWN: when the next attempt may begin */
     unsigned failures;    /* in a row */
     struct buf out;
-    size_t out_sent;      /* of out */
-    uint64_t stream_sent; /* bytes passed to the kernel, or to TLS, since the connection was opened */
-    uint64_t stream_queued;
-    struct tls_stream *tls;                 /* NULL without TLS */
-    struct buf wire;                        /* TLS records that the kernel has not accepted yet */
+    size_t out_sent;        /* bytes at the front of `out` that are sent */
+    uint64_t stream_sent;   /* bytes passed to the kernel, or to TLS, since the connection was opened */
+    uint64_t stream_queued; /* bytes appended to `out` since the connection was opened */
+    struct tls_stream *tls; /* NULL without TLS */
+    struct buf wire;        /* TLS records that the kernel has not accepted yet */
     char tls_refusal[CLIENT_MESSAGE_BYTES]; /* "", or why the last attempt failed, if TLS was the cause */
     struct conn_input in;
     struct list calls; /* in the order sent */
     bool blocked;      /* the kernel did not accept all output the last time */
     bool asking;       /* a Topology request is pending */
     bool suspect;
-    bool goodbye; /* its node said goodbye: requests without an answer were not executed */
-    /* Since when an answer is pending and nothing moves, neither input nor blocked output; 0: none is. */
+    bool goodbye; /* the node said goodbye: requests without an answer were not executed */
+    /* Since when an answer has been pending without any sign of life from the node; 0 if none is pending.
+     * Signs of life are input, and progress of output that was blocked. */
     uint64_t silent_since_ms;
     uint64_t last_io_ms;
-    char error[128]; /* why it was lost the last time */
+    char error[128]; /* why the connection was last lost */
 };
 
 /* This handle's session with one group. */
 struct client_session {
-    uint64_t id;       /* 0: none */
-    uint64_t sequence; /* the last one assigned */
-    struct list calls; /* with a number of this session, and not DONE; by sequence */
-    struct call *opening;
+    uint64_t id;          /* 0: none */
+    uint64_t sequence;    /* the last one assigned */
+    struct list calls;    /* the calls of this session that are not DONE, by sequence number */
+    struct call *opening; /* the pending request to open the session, or NULL */
 };
 
 struct wbcache {
@@ -213,21 +219,21 @@ struct wbcache {
     uint64_t generation;
     size_t blocking;    /* calls of blocking functions that are not DONE */
     size_t pipelined;   /* sent, and reply not received */
-    struct call *shown; /* owns the result that was returned last */
+    struct call *shown; /* owns the memory that the last result points into */
     struct client_session sessions[LIMIT_GROUPS];
     struct wbcache_key *scan_keys; /* returned by the last step of a scan */
     void *shown_rows;              /* returned by the last operator's call, in one piece of memory */
     bool leader_missed;            /* some call cannot be sent because its leader is not known */
     uint64_t ask_at_ms;            /* when to send the next Topology request */
-    unsigned ask_turn;
-    uint64_t refresh_at_ms;
-    uint64_t topologies; /* answers to it so far */
+    unsigned ask_turn;             /* index of the next node to ask */
+    uint64_t refresh_at_ms;        /* when a busy handle next asks for the topology anyway */
+    uint64_t topologies;           /* how many Topology answers have been received */
     struct client_access access;
     unsigned stale_turn; /* the next node to answer a stale read */
     uint64_t random;
     volatile sig_atomic_t interrupted;
     struct buf login; /* the packed Auth request; empty: none is sent */
-    int denied;       /* NO_AUTH or WRONG_PASSWORD, instead of the first topology */
+    int denied;       /* NO_AUTH or WRONG_PASSWORD, if that is why no topology is known yet */
     char errmsg[512];
 };
 
@@ -250,7 +256,7 @@ void client_sync_conns(struct wbcache *cache);
  * not begun. */
 struct call *client_call_new(struct wbcache *cache, enum call_kind kind, enum call_owner owner);
 void client_call_free(struct wbcache *cache, struct call *call);
-/* Begin @call, whose deadline_ms is set. On OK it is WAITING or in a later state; NOMEM: it is not begun. */
+/* Begin @call, whose deadline_ms must be set. Returns OK, or NOMEM if the call was not begun. */
 int client_call_begin(struct wbcache *cache, struct call *call, uint64_t now_ms);
 /* Send the waiting calls that can be sent. Sets leader_missed. */
 void client_calls_dispatch(struct wbcache *cache, uint64_t now_ms);
@@ -262,8 +268,8 @@ uint64_t client_calls_next_ms(const struct wbcache *cache, uint64_t now_ms);
 void client_call_finish(struct wbcache *cache, struct call *call, int code, const char *message);
 /* Send a Topology request to @conn (HELLO or READY), unless one is pending. */
 void client_ask_topology(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
-/* @conn is being closed, because of conn->error: end its calls, or let them wait to be retried. With
- * @failed, also end the waiting calls that only its node could answer. */
+/* @conn is being closed because of conn->error. Each call on it is ended, or waits to be retried. With
+ * @failed, waiting calls that only this node could answer are ended too. */
 void client_calls_lost(struct wbcache *cache, struct client_conn *conn, bool failed, uint64_t now_ms);
 /* @conn is suspect: let the calls that may be retried wait for another node. */
 void client_calls_recall(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
@@ -284,17 +290,17 @@ struct client_conn *client_call_route(struct wbcache *cache, const struct call *
 /* Read @settings into `access`, and pack `login`. Returns a result code, with the message set. */
 int client_login_init(struct wbcache *cache, const struct wbcache_settings *settings);
 void client_login_deinit(struct wbcache *cache);
-/* Look at each response first. False: the node does not let us in; @conn is closed, its calls ended. */
+/* Call this first for each response. Returns false if the node refuses our login; @conn is then closed. */
 bool client_login_check(
     struct wbcache *cache, struct client_conn *conn, const Wbrpc__Response *response, uint64_t now_ms);
 
 /* ---- client_session.c ---- */
 
 void client_sessions_init(struct wbcache *cache);
-/* Can @call be sent now, as far as its session is concerned? Gives a write its sequence number. If there is
- * no session yet, begins to open one: the write must wait, and later calls as well, to keep their order. */
+/* Does the session allow @call to be sent now? Assigns a write its sequence number. If the group has no
+ * session yet, this starts opening one. The write then waits, and so do later calls, to keep their order. */
 bool client_session_ready(struct wbcache *cache, struct call *call, uint64_t now_ms);
-/* Fill in @call's session and sequence number for the next attempt. False: it has none. */
+/* Fill in @once for the next attempt of @call. Returns false if the call has no sequence number. */
 bool client_session_once(struct wbcache *cache, struct call *call, struct request_once *once);
 /* The request to open a session has ended; @response may be NULL. */
 void client_session_opened(
@@ -307,14 +313,16 @@ void client_session_expired(struct wbcache *cache, struct call *call);
 /* Put the beginning of a handshake with @host into `wire`, if the handle uses TLS. False: no memory. */
 bool client_tls_begin(struct wbcache *cache, struct client_conn *conn, const char *host);
 void client_tls_end(struct client_conn *conn);
-/* Decrypt @records into `in`, or lose the connection. */
+/* Decrypt @records into conn->in. Closes the connection if TLS fails. */
 void client_tls_received(
     struct wbcache *cache, struct client_conn *conn, struct bytes records, uint64_t now_ms);
-/* Encrypt the beginning of @text into `wire`. Returns how many bytes; 0: TLS has failed. */
+/* Encrypt a first part of @text into conn->wire. Returns the length of that part, or 0 if TLS has failed. */
 size_t client_tls_encrypt(struct client_conn *conn, struct bytes text);
-/* Lose the connection, for a cause that a retry will not remove. */
+/* Close the connection because of a TLS error that a retry would only repeat, such as a refused
+ * certificate. */
 void client_tls_refused(struct wbcache *cache, struct client_conn *conn, const char *why, uint64_t now_ms);
-/* If all known nodes have failed, and one for such a cause, return that; else NULL. */
+/* If all known nodes have failed, at least one of them by client_tls_refused, return that reason; else
+ * NULL. */
 const char *client_tls_refusal_of_cluster(const struct wbcache *cache);
 
 /* ---- client_conn.c ---- */
@@ -323,7 +331,7 @@ void client_conn_init(struct client_conn *conn, int node);
 void client_conn_deinit(struct client_conn *conn);
 /* Begin to connect if the connection is DOWN and its pause is over. */
 void client_conn_start(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
-/* Can calls be sent on it now? */
+/* Can calls be sent on @conn now? */
 bool client_conn_usable(const struct client_conn *conn);
 /* What to poll for; no events when DOWN. */
 struct pollfd client_conn_events(const struct client_conn *conn);
@@ -333,15 +341,15 @@ bool client_conn_queue(struct client_conn *conn, uint64_t id, uint32_t deadline_
     const struct request_once *once, struct bytes body, uint64_t now_ms);
 /* Pass as much output to the kernel as it accepts. */
 void client_conn_flush(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
-/* After an idle time: check whether the node has closed the connection or said goodbye, so that no write is
- * lost. */
+/* Before sending on a connection that was idle, check whether the node has closed it or said goodbye. A write
+ * sent on a closed connection would have an unknown outcome. */
 void client_conn_check_rested(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
-/* Why @conn is not usable, in words; @silence if it has only not answered so far. */
+/* Say why @conn is not usable. Returns the text @silence if there has been no error, only no answer yet. */
 const char *client_conn_trouble(const struct client_conn *conn, const char *silence);
 /* Check the timeouts for connecting, hello and silence. */
 void client_conn_tick(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
 uint64_t client_conn_next_ms(const struct wbcache *cache, const struct client_conn *conn, uint64_t now_ms);
-/* Close the connection. @failed: the node is at fault, so pause before the next attempt. */
+/* Close the connection. With @failed the node is at fault, and the next attempt waits for a back-off. */
 void client_conn_lose(
     struct wbcache *cache, struct client_conn *conn, const char *why, bool failed, uint64_t now_ms);
 
@@ -362,7 +370,8 @@ void client_enter(struct wbcache *cache);
 /* Check a key or a value for the public function @what. */
 int client_check_key(struct wbcache *cache, const char *what, const void *key, size_t key_len);
 int client_check_value(struct wbcache *cache, const char *what, const void *value, size_t value_len);
-/* Wait until the group count is known. OK, or UNAVAILABLE at @deadline_ms. */
+/* Wait until the group count is known. Fails with UNAVAILABLE at @deadline_ms, or when TLS or the login is
+ * refused. */
 int client_need_topology(struct wbcache *cache, uint64_t deadline_ms);
 
 /* ---- wbcache_hash.c ---- */
@@ -371,7 +380,7 @@ static inline bool client_op_is_on_hash(enum wbcache_op_kind kind)
 {
     return kind >= WBCACHE_OP_HGET && kind <= WBCACHE_OP_HINCR;
 }
-/* Check that the @n @fields suit @op, of any kind. */
+/* Check that the @n @fields suit @op, which need not be an operation on a hash. */
 int client_check_fields(struct wbcache *cache, const char *what, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n);
 /* Append the checked @op on a hash to @body, which is `failed` without memory. */
@@ -380,8 +389,8 @@ void client_pack_hash_op(
 
 /* ---- wbcache_scan.c ---- */
 
-/* Was @call refused because its node did not give the cursor, or gave it before a restart? The scan of that
- * group must then begin again. */
+/* Was @call refused because its cursor is from another node, or from before a restart of this node? The scan
+ * of that group must then begin again. */
 bool client_cursor_is_unknown(const struct call *call);
 
 /* ---- wbcache_admin.c ---- */
@@ -403,9 +412,9 @@ struct client_pieces {
     const struct wbcache_key *keys;
     size_t n;
     uint32_t *groups; /* of each key; malloc'd */
-    size_t next;
-    size_t keys_max;                            /* of a piece */
-    ProtobufCBinaryData at[LIMIT_REQUEST_KEYS]; /* the current piece */
+    size_t next;      /* index in `keys` at which the search for keys of `group` goes on */
+    size_t keys_max;  /* of a piece */
+    ProtobufCBinaryData at[LIMIT_REQUEST_KEYS]; /* the keys of the current piece */
     size_t items[LIMIT_REQUEST_KEYS];           /* the indexes of its keys in `keys` */
     size_t n_at;
     uint32_t group; /* of the piece */

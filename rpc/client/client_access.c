@@ -5,10 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The setting, or else the environment variable unless it is empty, or else NULL. */
 static const char *setting_or_variable(const char *setting, const char *variable)
 {
+    if (setting != NULL) {
+        return setting;
+    }
     const char *text = secure_getenv(variable);
-    return setting != NULL ? setting : text != NULL && text[0] != '\0' ? text : NULL;
+    return text != NULL && text[0] != '\0' ? text : NULL;
 }
 
 static bool access_read_password(struct client_access *a, const char *path, char *errmsg, size_t len)
@@ -16,8 +20,12 @@ static bool access_read_password(struct client_access *a, const char *path, char
     char text[PASSWORD_TEXT_BYTES_MAX + 1];
     FILE *file = fopen(path, "re");
     size_t n = file != NULL ? fread(text, 1, sizeof text, file) : 0;
-    const char *error =
-        file == NULL || ferror(file) ? strerror(errno) : login_parse_password(bytes_of(text, n), a->password);
+    const char *error;
+    if (file == NULL || ferror(file)) {
+        error = strerror(errno);
+    } else {
+        error = login_parse_password(bytes_of(text, n), a->password);
+    }
     if (file != NULL) {
         fclose(file);
     }

@@ -34,7 +34,8 @@ struct client_access {
     char tls_server_name[CLIENT_SERVER_NAME_BYTES_MAX + 1]; /* "": the host of each address */
 };
 
-/* Read the files that @settings or the environment name. False: see @errmsg. Deinit @a either way. */
+/* Read the files that @settings or the environment name. Returns false with @errmsg set on failure. Call
+ * client_access_deinit in either case. */
 bool client_access_init(
     struct client_access *a, const struct wbcache_settings *settings, char *errmsg, size_t errmsg_len);
 void client_access_deinit(struct client_access *a);

@@ -1,5 +1,5 @@
-/* A call's life, as drawn in client.h: it is sent on a connection, waits to be retried, and ends with a
- * result. */
+/* The states of a call, as drawn in client.h: a call is sent on a connection, may wait to be retried, and
+ * ends with a result. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -127,7 +127,9 @@ static void call_move(struct wbcache *cache, struct call *call, enum call_state 
         list_remove(&call->deadline_link);
         list_remove(&call->session_link);
         call_release_place(cache, call);
-        cache->blocking -= call->owner == CALL_OF_BLOCKING;
+        if (call->owner == CALL_OF_BLOCKING) {
+            cache->blocking--;
+        }
         if (call->owner == CALL_PIPELINED) {
             list_push_back(&cache->done, &call->link);
         }
@@ -144,10 +146,11 @@ void client_call_finish(struct wbcache *cache, struct call *call, int code, cons
         cache->conns[call->node].asking = false;
     }
     if (call->kind == CALL_WAIT && code == WBCACHE_TIMEOUT) {
-        /* A wait changes nothing: it is only not known whether the write is flushed. */
+        /* A wait changes nothing, so its timeout only means that the flush was not seen in time. */
         call->code = code = WBCACHE_NOT_FLUSHED;
     }
-    /* Known, whatever a later attempt returned. */
+    /* An earlier attempt was answered NOT_FLUSHED, so the write is done, whatever a later attempt
+     * returned. */
     if (call->replicated != NULL && code != WBCACHE_OK && code != WBCACHE_QUARANTINED) {
         call_release_response(call);
         call->code = code = WBCACHE_NOT_FLUSHED;
@@ -183,7 +186,9 @@ int client_call_begin(struct wbcache *cache, struct call *call, uint64_t now_ms)
     call->refusal = WBCACHE_OK;
     call->topologies_before = cache->topologies;
     call_enter_deadlines(cache, call);
-    cache->blocking += call->owner == CALL_OF_BLOCKING;
+    if (call->owner == CALL_OF_BLOCKING) {
+        cache->blocking++;
+    }
     call_move(cache, call, CALL_WAITING);
     return WBCACHE_OK;
 }
@@ -209,8 +214,8 @@ uint32_t client_call_group(const struct wbcache *cache, const struct call *call)
     return call->by_group ? call->group : cluster_map_group(&cache->map, call->slot);
 }
 
-/* The deadline for the node. A call that may wait for the database must be answered before our own
- * deadline. */
+/* The deadline to send to the node. If the node may hold the request until the deadline, it gets a slightly
+ * earlier one, so that its answer reaches us before our own deadline. */
 static uint32_t call_time_for_node(const struct call *call, uint64_t now_ms)
 {
     enum { RETURN_MS = 60 };
@@ -238,8 +243,9 @@ static bool call_send(struct wbcache *cache, struct call *call, struct client_co
     return true;
 }
 
-/* Rate a node for a call that any node can answer: followers first, because the leader has more work, and
- * last a node that could not answer this call before. */
+/* Rate a node for a call that any node can answer; higher is better. The order is: a follower; the leader,
+ * which has more work; a node that has refused this call; a node that is not usable yet; a node that is
+ * down. */
 static unsigned call_node_suitability(const struct call *call, const struct client_conn *conn, int leader)
 {
     if (!client_conn_usable(conn)) {
@@ -293,7 +299,8 @@ struct client_conn *client_call_route(struct wbcache *cache, const struct call *
     return leader == CLUSTER_MAP_NO_NODE ? NULL : &cache->conns[leader];
 }
 
-/* Does @call wait because its node does not lead, or is not ready? Then another node may answer it. */
+/* Does @call wait only because its node does not lead, or is not ready? Then a new leader may take it at
+ * once. */
 static bool call_seeks_leader(const struct call *call)
 {
     return call->node == CLUSTER_MAP_NO_NODE && call->seeks_leader;
@@ -313,8 +320,9 @@ static void calls_wake_for_new_leaders(struct wbcache *cache, uint64_t now_ms)
     }
 }
 
-/* End @call if TLS keeps it from @conn, and no other node can take it. Whether that node
- * still leads is asked once. A write that may have been executed waits on, to learn its outcome. */
+/* End @call if TLS was refused on @conn and no other node can take the call. That is certain once a Topology
+ * answer newer than the call still names this node, or once all nodes have failed. A write that may have been
+ * executed keeps waiting, to learn its outcome. */
 static bool call_end_if_tls_refused(struct wbcache *cache, struct call *call, const struct client_conn *conn)
 {
     if (conn->tls_refusal[0] == '\0' || call->perhaps_done) {
@@ -334,7 +342,7 @@ static void call_dispatch(struct wbcache *cache, struct call *call, uint64_t now
         connect_to_members(cache, now_ms);
     }
     if (call->state != CALL_WAITING) {
-        return; /* the connection to its only node failed at once */
+        return; /* connecting failed at once, and has ended the call */
     }
     struct client_conn *conn = client_call_route(cache, call);
     if (conn == NULL) {
@@ -348,11 +356,13 @@ static void call_dispatch(struct wbcache *cache, struct call *call, uint64_t now
     client_conn_check_rested(cache, conn, now_ms);
     client_conn_start(cache, conn, now_ms);
     if (call->state != CALL_WAITING) {
-        return; /* the connection failed at once, and no other node can answer it */
+        return; /* connecting failed at once, and no other node can answer the call */
     }
     if (client_conn_usable(conn)) {
         if (client_session_ready(cache, call, now_ms)) {
-            cache->stale_turn = call->stale ? (unsigned)conn->node + 1 : cache->stale_turn;
+            if (call->stale) {
+                cache->stale_turn = (unsigned)conn->node + 1;
+            }
             call_send(cache, call, conn, now_ms);
             return;
         }
@@ -479,8 +489,9 @@ static void call_retry_after_pause(
     call->seeks_leader = election;
 }
 
-/* @call's session has expired. Retry it in a new session: the first time at once, so that it keeps its
- * place among the writes of the old session. If the new session expires as well, pause first. */
+/* @call's session has expired: retry the call in a new session. The first time this happens at once, so that
+ * the call keeps its order among the writes of the old session. If the new session expires too, pause
+ * first. */
 static void call_retry_in_new_session(
     struct wbcache *cache, struct call *call, int code, const Wbrpc__Response *response, uint64_t now_ms)
 {
@@ -549,8 +560,8 @@ static bool call_keep_replicated(struct call *call, Wbrpc__Response *response)
     return true;
 }
 
-/* An older node refuses a write to a hash without asking the group, so it cannot tell what a newer leader
- * before it did with an earlier attempt. */
+/* A node that is too old for hashes answers INVALID without asking the group. Such an answer says nothing
+ * about an earlier attempt, which a newer leader may have executed, so it counts as UNKNOWN. */
 static uint32_t call_status_to_judge(const struct call *call, const Wbrpc__Response *response)
 {
     bool not_understood =
@@ -574,8 +585,12 @@ enum client_frame client_call_answered(
         return CLIENT_FRAME_NEEDS_TLS;
     }
     bool kept = false;
-    struct call *call =
-        client_login_check(cache, conn, response, now_ms) ? call_by_id(cache, response->id) : NULL;
+    /* There is no call for the answer to an abandoned attempt. Nor is there one for id 0, with which the node
+ * reports bytes that it could not parse before it closes the connection. */
+    struct call *call = NULL;
+    if (client_login_check(cache, conn, response, now_ms)) {
+        call = call_by_id(cache, response->id);
+    }
     if (call != NULL && call->conn == conn) {
         struct call_verdict verdict =
             call_judge_answer(call_traits_of(call), call_status_to_judge(call, response));
@@ -592,8 +607,7 @@ enum client_frame client_call_answered(
             kept = call_keep_replicated(call, response);
             call_retry_after_pause(cache, call, verdict.code, response, now_ms);
         }
-    } /* else: the answer to an abandoned attempt; or, with id 0, to bytes that the node could not parse, and
-         then it closes the connection */
+    }
     if (!kept) {
         wbrpc__response__free_unpacked(response, NULL);
     }
@@ -641,7 +655,7 @@ void client_calls_recall(struct wbcache *cache, struct client_conn *conn, uint64
 
 void client_calls_expire(struct wbcache *cache, uint64_t now_ms)
 {
-    /* Ending one call can end others (that wait for a session), so read the first one anew each time. */
+    /* Ending one call can end others that wait for its session, so take the first call anew each time. */
     while (!list_empty(&cache->by_deadline)) {
         struct call *call = list_entry(cache->by_deadline.next, struct call, deadline_link);
         if (call->deadline_ms > now_ms) {
@@ -650,7 +664,8 @@ void client_calls_expire(struct wbcache *cache, uint64_t now_ms)
         /* The request may have been sent, or may still be sent from the connection's output. */
         bool awaiting = call->state == CALL_ON_CONN;
         const char *message = awaiting ? "no answer by the deadline" : NULL;
-        /* A wait that was sent has waited, even if its node cannot be reached any more. */
+        /* A wait that has been sent at least once ends as NOT_FLUSHED, even if its node is now
+         * unreachable. */
         bool waited = call->kind == CALL_WAIT && call->generation != 0;
         int refusal = waited || call->replicated != NULL ? WBCACHE_NOT_FLUSHED : call->refusal;
         client_call_finish(

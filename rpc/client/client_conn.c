@@ -18,7 +18,7 @@ void client_conn_init(struct client_conn *conn, int node)
 {
     *conn = (struct client_conn){.node = node, .fd = -1};
     buf_init(&conn->out);
-    /* An answer can be larger than the largest request, by the status of all groups. */
+    /* The status of all groups can be larger than the largest request. */
     conn_input_init(&conn->in, LIMIT_FRAME_BYTES + 64 * 1024);
     list_init(&conn->calls);
 }
@@ -161,7 +161,8 @@ static void client_conn_on_resolved(struct wbcache *cache, struct client_conn *c
     client_conn_try_addresses(cache, conn, now_ms);
 }
 
-/* An IP address needs no resolver, and so no thread. */
+/* Find the node's socket addresses. An IP address is converted at once; only a name needs a resolver
+ * thread. */
 static void client_conn_resolve(
     struct wbcache *cache, struct client_conn *conn, const struct address *address, uint64_t now_ms)
 {
@@ -192,7 +193,7 @@ void client_conn_start(struct wbcache *cache, struct client_conn *conn, uint64_t
     conn->phase_since_ms = now_ms;
     conn->tls_refusal[0] = '\0';
     if (address_parse(bytes_of(text, strlen(text)), &address) != STATUS_OK) {
-        /* A scan has kept the place of a node that was dropped since. */
+        /* The address is empty: a scan still refers to a node that has been dropped from the map. */
         client_conn_lose(cache, conn, "the node has left the cluster", true, now_ms);
         return;
     }
@@ -224,7 +225,7 @@ static void client_conn_on_connected(struct wbcache *cache, struct client_conn *
     }
 }
 
-/* Something has moved: measure the silence for the pending answers from now on. */
+/* The node has shown a sign of life: restart the timer for the pending answers. */
 static void client_conn_restart_silence(struct client_conn *conn, uint64_t now_ms)
 {
     if (!list_empty(&conn->calls)) {
@@ -252,7 +253,7 @@ static void client_conn_handle_frames(struct wbcache *cache, struct client_conn 
     enum status s = STATUS_OK;
     while (conn->phase >= CONN_HELLO && (s = conn_input_next(&conn->in, &payload)) == STATUS_OK) {
         client_conn_note_alive(cache, conn, now_ms);
-        errno = 0; /* protobuf-c does not tell why it could not unpack */
+        errno = 0; /* protobuf-c does not say why unpacking failed, so errno tells us about ENOMEM */
         switch (client_call_answered(cache, conn, payload, now_ms)) {
         case CLIENT_FRAME_ANSWER:
             break;
@@ -344,7 +345,7 @@ static bool client_conn_has_output(const struct client_conn *conn)
            (conn->out_sent < conn->out.len && (conn->tls == NULL || tls_stream_established(conn->tls)));
 }
 
-/* Send some output, and return as send does. With TLS a request counts as sent once it is encrypted. */
+/* Send some output; returns what send(2) returns. With TLS, a request counts as sent once it is encrypted. */
 static ssize_t client_conn_send(struct client_conn *conn)
 {
     struct bytes rest = bytes_of(conn->out.data + conn->out_sent, conn->out.len - conn->out_sent);
@@ -383,7 +384,9 @@ void client_conn_flush(struct wbcache *cache, struct client_conn *conn, uint64_t
             return;
         }
         conn->last_io_ms = now_ms;
-        if (conn->blocked) { /* else it proves nothing: the kernel accepts output for a stopped node too */
+        /* Only output that was blocked proves that the node reads: the kernel accepts the first bytes even
+         * for a stopped node. */
+        if (conn->blocked) {
             conn->blocked = false;
             client_conn_restart_silence(conn, now_ms);
         }

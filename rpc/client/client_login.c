@@ -1,4 +1,4 @@
-/* The login: the request that each connection begins with, and its answer. */
+/* The login: the Auth request with which each connection begins, and the handling of a refusal. */
 #include <stdio.h>
 #include <string.h>
 
@@ -30,7 +30,7 @@ void client_login_deinit(struct wbcache *cache)
     client_access_deinit(&cache->access);
 }
 
-/* Should @call, which waits, end because @conn's node does not let us in? */
+/* Should the waiting @call end because the node of @conn refuses our login? */
 static bool call_is_denied(struct wbcache *cache, const struct call *call, const struct client_conn *conn)
 {
     const struct client_conn *route = client_call_route(cache, call);
@@ -51,7 +51,7 @@ static void login_denied(struct wbcache *cache, struct client_conn *conn, int co
         struct call *call = list_entry(it, struct call, link);
         if (call_is_denied(cache, call, conn)) {
             client_call_finish(cache, call, call->perhaps_done ? WBCACHE_UNKNOWN : code, message);
-            it = &cache->waiting; /* that may have ended others */
+            it = &cache->waiting; /* ending a call can end others, so start over */
         }
     }
 }
@@ -63,7 +63,7 @@ bool client_login_check(
         login_denied(cache, conn, WBCACHE_NO_AUTH, now_ms);
         return false;
     }
-    /* INVALID: the node is too old to have users. */
+    /* INVALID counts as success: the node is too old to have users. */
     if (response->id != CLIENT_LOGIN_ID || response->status == STATUS_OK ||
         response->status == STATUS_INVALID) {
         return true;

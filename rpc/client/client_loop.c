@@ -18,7 +18,7 @@ uint64_t client_random(struct wbcache *cache)
 {
     uint64_t x = cache->random;
     if (x == 0 && (getrandom(&x, sizeof x, GRND_NONBLOCK) != (ssize_t)sizeof x || x == 0)) {
-        x = (uint64_t)(uintptr_t)cache ^ client_now_ms() << 20; /* good enough: it only spreads pauses */
+        x = (uint64_t)(uintptr_t)cache ^ client_now_ms() << 20; /* good enough for jitter */
     }
     x ^= x << 13;
     x ^= x >> 7;
@@ -82,8 +82,8 @@ static bool client_conn_is_needed(const struct wbcache *cache, const struct clie
     return !list_empty(&conn->calls);
 }
 
-/* Forget nodes that have left, and now and then ask for new ones: while one leader serves this handle, all
- * other nodes that it knows may be replaced. */
+/* Forget nodes that have left the cluster, and ask for the topology from time to time. Without that, a handle
+ * that is served by one leader would not notice that all the other nodes it knows have been replaced. */
 static void client_follow_members(struct wbcache *cache, uint64_t now_ms)
 {
     for (unsigned i = 0; i < cache->n_conns; i++) {
@@ -153,7 +153,8 @@ void client_turn(struct wbcache *cache, uint64_t wait_ms)
             client_conn_on_events(cache, &cache->conns[nodes[i]], fds[i].revents, now_ms);
         }
     }
-    /* Check timeouts after reading, so that answers count that arrived in time while the caller was busy. */
+    /* Check timeouts only after reading, so that an answer still counts if it arrived while the caller was
+     * busy. */
     for (unsigned i = 0; i < cache->n_conns; i++) {
         client_conn_tick(cache, &cache->conns[i], now_ms);
     }

@@ -83,7 +83,7 @@ bool client_session_once(struct wbcache *cache, struct call *call, struct reques
     }
     const struct client_session *session = &cache->sessions[client_call_group(cache, call)];
     if (session->id == call->session) {
-        /* It may be @call itself. */
+        /* The first call of the list has the lowest pending sequence number, and may be @call itself. */
         call->first_awaited = list_entry(session->calls.next, struct call, session_link)->sequence;
     }
     *once = (struct request_once){.session = call->session,
@@ -93,7 +93,7 @@ bool client_session_once(struct wbcache *cache, struct call *call, struct reques
     return true;
 }
 
-/* May a call that has time left open a session again, after an attempt that ended with @code? */
+/* The opening of a session has failed with @code. May calls that have time left try to open one again? */
 static bool opening_can_be_retried(int code)
 {
     const struct call_traits question = {0};
@@ -130,8 +130,9 @@ void client_session_expired(struct wbcache *cache, struct call *call)
     struct client_session *session = &cache->sessions[client_call_group(cache, call)];
     if (session->id == call->session) {
         session->id = 0;
-        /* Give waiting calls new numbers. Calls that are sent get the same answer themselves. Calls that
-         * may have been executed keep their numbers, and become UNKNOWN. */
+        /* Waiting calls get new numbers in the next session. Calls that are on a connection will get
+         * SESSION_EXPIRED themselves. Calls that may have been executed keep their numbers, and end as
+         * UNKNOWN. */
         list_for_each (it, tmp, &session->calls) {
             struct call *other = list_entry(it, struct call, session_link);
             list_remove(it);

@@ -49,8 +49,8 @@ const char *client_tls_refusal_of_cluster(const struct wbcache *cache)
     return refusal;
 }
 
-/* A node that is full, or closes a connection before its first byte, says so without TLS. That must not be
- * taken for a node that has no TLS. */
+/* Is @received a plain-text refusal? A node that has too many connections, or that closes one before our
+ * first byte, answers without TLS. That must not be mistaken for a node that has no TLS. */
 static bool node_turns_away(struct bytes received)
 {
     struct bytes payload;
@@ -68,9 +68,11 @@ void client_tls_received(
 {
     bool in_handshake = !tls_stream_established(conn->tls);
     enum status status = tls_stream_receive(conn->tls, records, &conn->in.buf, &conn->wire);
-    if (status == STATUS_OK || status == STATUS_CLOSED) { /* the end of the socket follows */
+    /* After CLOSED, the socket's own end of file follows. */
+    if (status == STATUS_OK || status == STATUS_CLOSED) {
         if (in_handshake && tls_stream_established(conn->tls)) {
-            conn->phase_since_ms = now_ms; /* the caller may have been busy for all of the timeout */
+            /* Restart the timeout, which a busy application may have used up. */
+            conn->phase_since_ms = now_ms;
         }
         return;
     }

@@ -17,7 +17,7 @@ static bool cluster_map_accepts_address(struct bytes text)
 {
     struct address a;
     return text.len < ADDRESS_TEXT_BYTES && address_parse(text, &a) == STATUS_OK && a.host[0] != '\0' &&
-           strspn(a.port, "0") != strlen(a.port);
+           a.port_number != 0;
 }
 
 int cluster_map_add(struct cluster_map *map, struct bytes address)
@@ -38,7 +38,9 @@ int cluster_map_add(struct cluster_map *map, struct bytes address)
     if (at == CLUSTER_MAP_NODES_MAX) {
         return CLUSTER_MAP_NO_NODE;
     }
-    map->n_nodes += at == map->n_nodes;
+    if (at == map->n_nodes) {
+        map->n_nodes++;
+    }
     map->nodes[at] = (struct cluster_node){0};
     memcpy(map->nodes[at].address, address.data, address.len);
     return (int)at;
@@ -49,7 +51,7 @@ bool cluster_map_has_left(const struct cluster_map *map, int node)
     const struct cluster_node *n = &map->nodes[node];
     bool left = map->members_version > 0 && !n->member && !n->seed && n->address[0] != '\0';
     for (uint32_t group = 0; left && group < map->group_count; group++) {
-        left = map->leaders[group] != node; /* else it may be newer than our list */
+        left = map->leaders[group] != node; /* an unlisted leader may have joined after our list was made */
     }
     return left;
 }
@@ -111,6 +113,7 @@ static void cluster_map_add_member(struct cluster_map *map, uint64_t id, const c
     }
 }
 
+/* Finish learning a list of nodes. If the list is newer, forget leaders that it does not contain. */
 static void cluster_map_end_list(struct cluster_map *map, uint64_t version)
 {
     for (uint32_t group = 0; version > map->members_version && group < map->group_count; group++) {
@@ -124,7 +127,9 @@ static void cluster_map_end_list(struct cluster_map *map, uint64_t version)
 static void cluster_map_learn_nodes(struct cluster_map *map, const Wbrpc__TopologyReply *reply)
 {
     if (reply->has_cluster_tag && reply->cluster_tag != map->cluster_tag) {
-        map->members_version = map->cluster_tag != 0 ? 0 : map->members_version;
+        if (map->cluster_tag != 0) { /* another cluster: its versions are not comparable with ours */
+            map->members_version = 0;
+        }
         map->cluster_tag = reply->cluster_tag;
     }
     if (reply->members_version < map->members_version) {

@@ -4,18 +4,18 @@
  * NOT_LEADER answer. None of them is certain, because an answer can be older than the last election.
  * Therefore
  *
- *   - the owner marks nodes that it cannot reach. A Topology answer that names such a node does not replace
- *     a leader that can be reached;
- *   - a leader named by a NOT_LEADER answer is confirmed. Topology answers do not replace it until that
- *     node refuses as well, or cannot be reached;
+ *   - the caller marks nodes that it cannot reach. A Topology answer that names such a node as leader does
+ *     not replace a leader that can be reached;
+ *   - a leader named by a NOT_LEADER answer is confirmed. Topology answers do not replace that leader until
+ *     it refuses a request too, or cannot be reached;
  *   - an older list of nodes never replaces a newer one. A node that the list has dropped is forgotten,
- *     unless it is a seed: that may be a name which leads to another node later. */
+ *     unless it is a seed: a seed may be a host name that leads to another node later. */
 #ifndef WB_RPC_CLUSTER_MAP_H
 #define WB_RPC_CLUSTER_MAP_H
 
+#include "proto/address.h"
 #include "proto/client.pb-c.h"
 #include "proto/members.h"
-#include "rpc/codec/address.h"
 
 enum { CLUSTER_MAP_NODES_MAX = 32, CLUSTER_MAP_NO_NODE = -1 };
 
@@ -24,8 +24,8 @@ struct cluster_node {
     char peer_address[ADDRESS_TEXT_BYTES]; /* "" when not known */
     uint64_t id;                           /* 0 when not known */
     bool member;      /* named by the last Topology answer; a seed may be another name of a member */
-    bool unreachable; /* set by the owner */
-    bool seed;        /* likewise */
+    bool unreachable; /* set by the caller */
+    bool seed;        /* the application gave this address; set by the caller */
 };
 
 struct cluster_map {
@@ -50,7 +50,7 @@ enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyRepl
 
 /* Learn from the list in a node's status, if it is newer. */
 void cluster_map_learn_members(struct cluster_map *map, const struct members *list);
-/* Has @node left the cluster? The owner then calls cluster_map_drop as soon as no call needs it. */
+/* Has @node left the cluster? If so, call cluster_map_drop as soon as no call needs the node. */
 bool cluster_map_has_left(const struct cluster_map *map, int node);
 void cluster_map_drop(struct cluster_map *map, int node);
 

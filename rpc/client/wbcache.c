@@ -173,8 +173,10 @@ int wbcache_open_with(struct wbcache **out, const char *cluster, const struct wb
     if (code == WBCACHE_OK) {
         code = client_add_seeds(cache, cluster);
     }
-    return code != WBCACHE_OK ? code
-                              : client_need_topology(cache, client_now_ms() + cache->options.deadline_ms);
+    if (code != WBCACHE_OK) {
+        return code;
+    }
+    return client_need_topology(cache, client_now_ms() + cache->options.deadline_ms);
 }
 
 void wbcache_close(struct wbcache *cache)

@@ -7,22 +7,29 @@
  *     }
  *     wbcache_close(cache);
  *
- * A handle connects to any of the given nodes, learns which node leads which slots, follows redirects, and
- * retries with a growing pause until the call's deadline. A write is executed at most once, even if it is
- * sent several times: the handle opens a session with each group that it writes to, and a node that
- * receives a write again returns the first attempt's result. So a write is either
+ * Keys are spread over groups; each group is replicated on several nodes and has one leader. A handle
+ * connects to any of the given nodes, learns the leaders, follows redirects, and retries with a growing pause
+ * until the call's deadline. Keys have 0 to 1024 bytes, values 0 to 1 MiB; any byte is allowed in both.
+ *
+ * A write is executed at most once, even if the library sends it several times: the handle opens a session
+ * with each group that it writes to, and a node that receives a write again returns the result of the first
+ * attempt. When a call returns, its write is therefore either
  *
  *   - acknowledged: a quorum of nodes has it on disk;
  *   - certainly not done;
  *   - or, when this is not known at the deadline, WBCACHE_UNKNOWN: it may have happened, or may still
  *     happen.
  *
- * Threading: one thread at a time per handle; several handles are independent. The library raises no
- * signals (SIGPIPE is suppressed). It starts no threads for nodes that have IP addresses. A host name is
- * resolved on a short-lived thread with all signals blocked, so that deadlines hold while the name server is
- * silent; nothing waits for that thread, and so dlclose leaves the library in memory (link a plugin that
- * contains libwbcache.a with -z nodelete). Keys have 0 to 1024 bytes, values 0 to 1 MiB; any byte is allowed
- * in both. */
+ * An acknowledged write reaches PostgreSQL later, in a batch. Until then the key is "dirty", afterwards
+ * "clean".
+ *
+ * Threading: a handle must be used by one thread at a time; different handles are independent. The library
+ * raises no signals (SIGPIPE is suppressed).
+ *
+ * The library starts no threads if the nodes have IP addresses. A host name is resolved on a short-lived
+ * thread with all signals blocked, so that deadlines hold even if the name server is silent. Nothing waits
+ * for that thread, so its code must stay loaded: dlclose leaves libwbcache.so in memory, and a plugin that
+ * contains libwbcache.a must be linked with -z nodelete. */
 #ifndef WBCACHE_H
 #define WBCACHE_H
 
@@ -39,92 +46,98 @@ extern "C" {
 /* Results of calls. The numbers are those of the protocol and never change. */
 enum wbcache_result_code {
     WBCACHE_OK = 0,
-    WBCACHE_NOT_FOUND = 1,   /* get: no such key */
-    WBCACHE_NOT_LEADER = 2,  /* handled by the library; returned only if the deadline passes meanwhile */
-    WBCACHE_UNAVAILABLE = 3, /* no leader could be reached by the deadline; nothing was done */
-    WBCACHE_UNKNOWN = 4,     /* the write may or may not have happened */
-    WBCACHE_TIMEOUT = 5,     /* the deadline passed; a read, or a write that was certainly not done */
-    WBCACHE_OVERLOADED = 6,  /* too much waits for the database; nothing was done */
-    WBCACHE_INVALID = 7,     /* an argument is not valid */
-    WBCACHE_TOO_BIG = 8,
-    WBCACHE_CROSS_GROUP = 9,
+    WBCACHE_NOT_FOUND = 1,      /* get: no such key */
+    WBCACHE_NOT_LEADER = 2,     /* handled by the library; returned only if the deadline passes meanwhile */
+    WBCACHE_UNAVAILABLE = 3,    /* no leader could be reached by the deadline; nothing was done */
+    WBCACHE_UNKNOWN = 4,        /* the write may or may not have happened */
+    WBCACHE_TIMEOUT = 5,        /* the deadline passed; if the call was a write, nothing was done */
+    WBCACHE_OVERLOADED = 6,     /* too many writes wait for PostgreSQL; nothing was done */
+    WBCACHE_INVALID = 7,        /* an argument is not valid */
+    WBCACHE_TOO_BIG = 8,        /* a key, a value or a request exceeds a limit */
+    WBCACHE_CROSS_GROUP = 9,    /* the keys of one request belong to different groups */
     WBCACHE_DATABASE_DOWN = 10, /* the key is not in memory, and the database cannot be reached */
     WBCACHE_HALTED = 11,        /* the group needs an operator */
-    WBCACHE_SHUTTING_DOWN = 12,
+    WBCACHE_SHUTTING_DOWN = 12, /* the node is stopping; nothing was done */
     WBCACHE_CLOSED = 13,
-    WBCACHE_CORRUPT = 14,
+    WBCACHE_CORRUPT = 14, /* stored data is damaged */
     WBCACHE_IO = 15,
     WBCACHE_NOMEM = 16,
     WBCACHE_INTERNAL = 17,
-    WBCACHE_AGAIN = 18, /* wbcache_receive: nothing yet */
-    WBCACHE_NO_SPACE = 19,
-    /* done and replicated, but not in PostgreSQL by the deadline: nothing is lost */
+    WBCACHE_AGAIN = 18,    /* pipelining: no reply yet, or too many pending calls */
+    WBCACHE_NO_SPACE = 19, /* the node's disk is nearly full; nothing was done */
+    /* The write is done and replicated, but was not in PostgreSQL by the deadline. Nothing is lost. */
     WBCACHE_NOT_FLUSHED = 20,
     WBCACHE_CONDITION_FAILED = 21, /* the condition does not hold; nothing was done */
-    WBCACHE_NOT_A_NUMBER = 22,     /* incr: the value is no decimal number of 64 bits; nothing was done */
-    WBCACHE_OUT_OF_RANGE = 23,     /* incr: the sum has more than 64 bits; nothing was done */
-    WBCACHE_WRONG_TYPE = 24,
-    WBCACHE_SESSION_EXPIRED = 25, /* handled by the library: it becomes UNKNOWN, or the write is retried */
-    WBCACHE_QUARANTINED = 26,     /* level FLUSHED: done and replicated, but PostgreSQL refuses the row */
-    WBCACHE_NO_AUTH = 27,         /* the node wants a user and a password; nothing was done */
-    WBCACHE_WRONG_PASSWORD = 28,  /* or no such user; nothing was done */
-    WBCACHE_NO_PERMISSION = 29,   /* the user lacks a right, or may not use a key; nothing was done */
-    WBCACHE_TLS_REFUSED = 30,     /* a certificate is refused, or only one end wants TLS; nothing was done */
+    WBCACHE_NOT_A_NUMBER = 22,     /* incr: the value is not a 64-bit integer; nothing was done */
+    WBCACHE_OUT_OF_RANGE = 23,     /* incr: the sum does not fit into 64 bits; nothing was done */
+    WBCACHE_WRONG_TYPE = 24,       /* a string operation on a hash, or the reverse; nothing was done */
+    WBCACHE_SESSION_EXPIRED = 25,  /* handled by the library: it becomes UNKNOWN, or the write is retried */
+    WBCACHE_QUARANTINED = 26,      /* level FLUSHED: done and replicated, but PostgreSQL refuses the row */
+    WBCACHE_NO_AUTH = 27,          /* the node wants a user and a password; nothing was done */
+    WBCACHE_WRONG_PASSWORD = 28,   /* wrong password, or no such user; nothing was done */
+    WBCACHE_NO_PERMISSION = 29,    /* the user lacks a right, or may not use a key; nothing was done */
+    WBCACHE_TLS_REFUSED = 30,      /* a certificate is refused, or only one end wants TLS; nothing was done */
 };
 
 struct wbcache;
 
+/* Zero the struct; a field that is 0 gets its default. */
 struct wbcache_options {
-    unsigned deadline_ms;        /* of each call; 0: 5000 */
-    unsigned connect_timeout_ms; /* of one connection attempt; 0: 1000 */
-    unsigned pipeline_max;       /* unanswered pipelined calls; 0: 1024 */
-    bool no_sessions;            /* a write whose answer is lost is UNKNOWN at once, and not retried */
+    unsigned deadline_ms;        /* time limit of each call; default 5000 */
+    unsigned connect_timeout_ms; /* time limit of one connection attempt; default 1000 */
+    unsigned pipeline_max;       /* most pipelined calls pending at once; default 1024 */
+    bool no_sessions;            /* do not retry a write whose answer is lost: it is UNKNOWN at once */
 };
 
-/* Open a handle, and connect to one node to learn the cluster. @cluster is "HOST:PORT,HOST:PORT,...", where
- * HOST is a name, an IPv4 address, or an IPv6 address in brackets; NULL: the environment variable
- * WBCACHE_CLUSTER. @options may be NULL. *@out is set on failure as well, for wbcache_errmsg, and must be
- * closed; it is NULL only when there is no memory. */
+/* Open a handle, and connect to one node to learn about the cluster. @cluster is "HOST:PORT,HOST:PORT,...",
+ * where HOST is a name, an IPv4 address, or an IPv6 address in brackets. If @cluster is NULL, the environment
+ * variable WBCACHE_CLUSTER is used. @options may be NULL.
+ *
+ * *@out is set even on failure, so that you can call wbcache_errmsg, and must always be closed. It is NULL
+ * only when there is no memory. */
 WBCACHE_API int wbcache_open(
     struct wbcache **out, const char *cluster, const struct wbcache_options *options);
 
-/* How a handle gets access to a cluster. A setter copies its text (NULL: not set) and returns OK or NOMEM;
- * after NOMEM wbcache_open_with fails too. */
+/* The login and TLS settings for wbcache_open_with. Each setter copies its text, and returns OK or NOMEM;
+ * NULL unsets the setting. After a NOMEM, wbcache_open_with fails too, so you need not check each setter. */
 struct wbcache_settings;
 WBCACHE_API struct wbcache_settings *wbcache_settings_create(void); /* NULL: no memory */
 WBCACHE_API void wbcache_settings_destroy(struct wbcache_settings *settings);
-/* At most 64 and 256 bytes. A password without a user is that of the user "default". What is not
- * set comes from the environment, also for wbcache_open: WBCACHE_USER, and WBCACHE_PASSWORD or
- * WBCACHE_PASSWORD_FILE. */
+/* A user's name has at most 64 bytes, a password at most 256. A password without a name logs in the user
+ * "default". Settings that you leave unset come from the environment, also with wbcache_open: WBCACHE_USER,
+ * and WBCACHE_PASSWORD or WBCACHE_PASSWORD_FILE. */
 WBCACHE_API int wbcache_settings_set_user(struct wbcache_settings *settings, const char *user);
 WBCACHE_API int wbcache_settings_set_password(struct wbcache_settings *settings, const char *password);
-/* Instead of the password: a file with it as its only line, which is read when a handle is opened. */
+/* An alternative to the password: a file whose only line is the password. It is read when a handle is
+ * opened. */
 WBCACHE_API int wbcache_settings_set_password_file(struct wbcache_settings *settings, const char *path);
-/* TLS (docs/tls.md) is used if it is set on, or if any of the four texts below is set. The nodes'
- * certificates are always verified. What is not set is taken from the environment, also by wbcache_open:
- * WBCACHE_TLS=1, WBCACHE_TLS_CA, WBCACHE_TLS_CERT, WBCACHE_TLS_KEY, WBCACHE_TLS_SERVER_NAME. */
+/* TLS (docs/tls.md) is used if you turn it on here, or set any of the four TLS settings below. The nodes'
+ * certificates are always verified. Settings that you leave unset come from the environment, also with
+ * wbcache_open: WBCACHE_TLS=1, WBCACHE_TLS_CA, WBCACHE_TLS_CERT, WBCACHE_TLS_KEY, WBCACHE_TLS_SERVER_NAME. */
 WBCACHE_API int wbcache_settings_set_tls(struct wbcache_settings *settings, bool on);
-/* PEM files, read by wbcache_open_with: the CAs to trust (default: the system's); this client's certificate;
- * its key (default: in the certificate's file). */
+/* Paths of PEM files, which wbcache_open_with reads: the CAs to trust (default: the system's), this client's
+ * certificate, and the certificate's key (default: in the certificate's file). */
 WBCACHE_API int wbcache_settings_set_tls_ca(struct wbcache_settings *settings, const char *path);
 WBCACHE_API int wbcache_settings_set_tls_certificate(struct wbcache_settings *settings, const char *path);
 WBCACHE_API int wbcache_settings_set_tls_key(struct wbcache_settings *settings, const char *path);
 /* The name that every node's certificate must have (default: the host of its address). */
 WBCACHE_API int wbcache_settings_set_tls_server_name(struct wbcache_settings *settings, const char *name);
-/* As wbcache_open. @settings is borrowed until return, and may be NULL. */
+/* Like wbcache_open, with @settings, which may be NULL. You may destroy @settings as soon as this returns. */
 WBCACHE_API int wbcache_open_with(struct wbcache **out, const char *cluster,
     const struct wbcache_options *options, const struct wbcache_settings *settings);
 
 /* Free the handle; NULL is allowed. Pipelined calls whose replies were not received are dropped. */
 WBCACHE_API void wbcache_close(struct wbcache *cache);
-/* Set the deadline of later calls. */
+/* Set the time limit of later calls; 0 restores the default. */
 WBCACHE_API void wbcache_set_deadline(struct wbcache *cache, unsigned deadline_ms);
-/* While @interrupted, running and new calls end as if their deadline had passed; a write that was sent is
- * UNKNOWN. The only function that a signal handler may call, also while wbcache_open waits: that sets *@out
- * first. @cache may be NULL. */
+/* Interrupt the handle, or end the interruption. While it is interrupted, running and new calls end as if
+ * their deadline had passed; a write that was already sent is UNKNOWN.
+ *
+ * This is the only function that a signal handler may call. That works even while wbcache_open waits, because
+ * wbcache_open sets *@out first. @cache may be NULL. */
 WBCACHE_API void wbcache_set_interrupted(struct wbcache *cache, bool interrupted);
 
-/* The last error of this handle as a sentence for people; valid until the next call. */
+/* A message that describes the last error of this handle; valid until the next call on the handle. */
 WBCACHE_API const char *wbcache_errmsg(const struct wbcache *cache);
 /* The name ("OVERLOADED") and the general meaning of a result code. Never NULL. */
 WBCACHE_API const char *wbcache_code_name(int code);
@@ -132,11 +145,12 @@ WBCACHE_API const char *wbcache_strerror(int code);
 
 /* ---- Blocking calls. Each returns a result code, at the latest when its deadline passes. ---- */
 
-/* Set @key. *@version (may be NULL) gets the write's version: higher than any earlier write's of this key. */
+/* Set @key to @value. *@version (may be NULL) gets the version of the write, which is higher than that of any
+ * earlier write of this key. */
 WBCACHE_API int wbcache_set(struct wbcache *cache, const void *key, size_t key_len, const void *value,
     size_t value_len, uint64_t *version);
-/* Get @key. On OK the caller must free() *@value, which is never NULL, and has a 0 byte behind the value.
- * @version may be NULL. */
+/* Get the value of @key, or NOT_FOUND. On OK you must free() *@value. It is never NULL, and is followed by a
+ * 0 byte that *@value_len does not count. @version may be NULL. */
 WBCACHE_API int wbcache_get(struct wbcache *cache, const void *key, size_t key_len, void **value,
     size_t *value_len, uint64_t *version);
 /* Delete @key. Returns OK even if it did not exist; *@existed (may be NULL) says whether it did. */
@@ -144,33 +158,36 @@ WBCACHE_API int wbcache_del(struct wbcache *cache, const void *key, size_t key_l
 WBCACHE_API int wbcache_exists(struct wbcache *cache, const void *key, size_t key_len, bool *exists);
 
 struct wbcache_item {
-    const void *key; /* the caller's */
+    const void *key; /* owned by you */
     size_t key_len;
-    void *value; /* mset: the caller's, not changed; mget: malloc'd when code is OK, else NULL */
+    /* Mset: owned by you, and not changed. mget: you must free() it if `code` is OK, else it is NULL. */
+    void *value;
     size_t value_len;
     uint64_t version; /* of the value, or of the write */
-    int code;         /* mget: OK or NOT_FOUND; otherwise the result of this item's part */
+    int code;         /* the result for this key; for mget it can be NOT_FOUND */
 };
-/* Read or write many keys. The keys of one group are sent as one request, which mset executes entirely or
- * not at all. The requests to several groups run in parallel, and each item's code is the result of its
- * request. Returns OK when all of them are OK or NOT_FOUND, else the first other code. At most 4096 items
- * and 1 MiB of keys and values for each group. */
+/* Read or write many keys. For mset, the keys of one group form one request, which is executed entirely or
+ * not at all, and may have at most 4096 items and 1 MiB of keys and values. Requests to different groups run
+ * in parallel and succeed or fail independently, so check each item's code. Returns OK if every code is OK or
+ * NOT_FOUND, else the first other code. */
 WBCACHE_API int wbcache_mget(struct wbcache *cache, struct wbcache_item *items, size_t n);
 WBCACHE_API int wbcache_mset(struct wbcache *cache, struct wbcache_item *items, size_t n);
 
-/* Delete many keys in the same way. Sets each item's code, and its version (0: it did not exist). */
+/* Delete many keys, with the rules of wbcache_mset. Sets each item's code and version; version 0 means that
+ * the key did not exist. */
 WBCACHE_API int wbcache_mdel(struct wbcache *cache, struct wbcache_item *items, size_t n);
 
-/* Add @delta to the number at @key, which counts as 0 when it does not exist. *@sum and *@version may be
- * NULL. NOT_A_NUMBER, OUT_OF_RANGE: nothing was changed. */
+/* Add @delta to the integer stored at @key; a missing key counts as 0. @sum and @version may be NULL. With
+ * NOT_A_NUMBER and OUT_OF_RANGE, nothing was changed. */
 WBCACHE_API int wbcache_incr(
     struct wbcache *cache, const void *key, size_t key_len, int64_t delta, int64_t *sum, uint64_t *version);
 
-/* Wait until everything that the cluster acknowledged before this call is in PostgreSQL. NOT_FLUSHED at the
- * deadline: nothing is lost, only not yet flushed. */
+/* Wait until every write that the cluster acknowledged before this call is in PostgreSQL. Returns NOT_FLUSHED
+ * if the deadline passes first; the writes are not lost, only not flushed yet. */
 WBCACHE_API int wbcache_flush(struct wbcache *cache);
-/* Wait until @group's flushed index is at least @index. *@flushed_index (may be NULL) is set to the flushed
- * index, also with NOT_FLUSHED; to 0 when no node could tell it. */
+/* Wait until the writes of @group up to the log index @index are in PostgreSQL. Take both numbers from the
+ * wbcache_result of a write. *@flushed_index (may be NULL) gets the index up to which the group is flushed,
+ * also with NOT_FLUSHED; it is 0 if no node answered. */
 WBCACHE_API int wbcache_wait(struct wbcache *cache, unsigned group, uint64_t index, uint64_t *flushed_index);
 
 /* ---- All operations on one key, with all options ---- */
@@ -183,7 +200,7 @@ enum wbcache_op_kind {
     WBCACHE_OP_DEL,
     WBCACHE_OP_INCR,
     WBCACHE_OP_APPEND,
-    WBCACHE_OP_EXPIRE, /* with an expiry: set it; without: remove it */
+    WBCACHE_OP_EXPIRE, /* set the expiry; if the operation has none, remove the key's expiry */
     /* On hashes: see wbcache_do_fields. */
     WBCACHE_OP_HGET,
     WBCACHE_OP_HGETALL,
@@ -192,23 +209,26 @@ enum wbcache_op_kind {
     WBCACHE_OP_HDEL,
     WBCACHE_OP_HINCR,
 };
+/* A write with a condition happens only if the condition holds; otherwise the result is CONDITION_FAILED. */
 enum wbcache_condition {
     WBCACHE_IF_ANY,
     WBCACHE_IF_ABSENT,
     WBCACHE_IF_PRESENT,
-    WBCACHE_IF_VERSION, /* of if_version; 0: it is not there */
+    WBCACHE_IF_VERSION, /* the key's version is if_version; 0 means that the key does not exist */
 };
+/* The condition of WBCACHE_OP_EXPIRE. */
 enum wbcache_expire_if {
     WBCACHE_EXPIRE_ALWAYS,
-    WBCACHE_EXPIRE_IF_NONE,
-    WBCACHE_EXPIRE_IF_ANY,
-    WBCACHE_EXPIRE_IF_LATER, /* than the present one; none counts as never */
+    WBCACHE_EXPIRE_IF_NONE,  /* the key has no expiry */
+    WBCACHE_EXPIRE_IF_ANY,   /* the key has an expiry */
+    WBCACHE_EXPIRE_IF_LATER, /* the new expiry is later; a key without one counts as expiring last */
     WBCACHE_EXPIRE_IF_EARLIER,
 };
-/* When a write is acknowledged: a quorum has it on disk, or it is in PostgreSQL too. */
+/* When a write is acknowledged: once a quorum of nodes has it on disk, or only once it is in PostgreSQL
+ * too. */
 enum wbcache_level { WBCACHE_REPLICATED, WBCACHE_FLUSHED };
 
-/* Zero it, then set the fields that you need. */
+/* An operation for wbcache_do and wbcache_send. Zero the struct, then set the fields that you need. */
 struct wbcache_op {
     enum wbcache_op_kind kind;
     const void *key;
@@ -219,30 +239,31 @@ struct wbcache_op {
     enum wbcache_condition condition; /* set, del */
     uint64_t if_version;
     bool return_old;          /* set, del: the result has the previous value, if there was one */
-    bool keep_expiry;         /* set; a set without this and without an expiry never expires */
+    bool keep_expiry;         /* set: without this, and without a new expiry, the key never expires */
     uint64_t expire_after_ms; /* set, expire; 0: not given */
-    uint64_t expire_at_ms;    /* since 1970; 0: not given. By the leader's clock */
+    uint64_t expire_at_ms;    /* since 1970, by the leader's clock; 0: not given */
     enum wbcache_expire_if expire_if;
     /* Writes. With FLUSHED the result can be NOT_FLUSHED (the deadline passed first) or QUARANTINED
      * (PostgreSQL refuses the row); the write is done in both cases. */
     enum wbcache_level level;
-    bool stale; /* reads: from the memory of any node, preferably a follower; the value may be old */
+    bool stale; /* reads: let any node answer, preferably a follower; the value may be out of date */
 };
 
 /* The result of an operation. */
 struct wbcache_result {
     int code;
     bool found;        /* reads, CONDITION_FAILED: the key exists; del, expire: it existed; others: true */
-    const void *value; /* get, return_old: valid until the next call on this handle; or NULL */
+    const void *value; /* get, return_old: NULL if there is none; valid until the next call on this handle */
     size_t value_len;
-    uint64_t version; /* of the value (reads, CONDITION_FAILED) or of this write; 0: nothing was written */
-    uint64_t index;   /* writes: the log index, for wbcache_wait; 0 when nothing was written */
+    /* Reads, CONDITION_FAILED: of the present value. Writes: of the write; 0 if nothing was written. */
+    uint64_t version;
+    uint64_t index; /* writes: the log index, for wbcache_wait; 0 when nothing was written */
     unsigned group;
     int64_t number;         /* incr: the sum */
     const char *type;       /* inspect: "string" or "hash" */
     size_t length;          /* inspect, append: of the value */
     uint64_t expires_at_ms; /* inspect, expire: since 1970; 0: never */
-    uint64_t ttl_ms;        /* inspect: until then */
+    uint64_t ttl_ms;        /* inspect: the time until the expiry */
     uint64_t age_ms;        /* stale: how long ago the node last heard from its leader */
 };
 /* Execute @op. Returns the result's code, which for a get is NOT_FOUND when the key does not exist. @result
@@ -251,10 +272,10 @@ WBCACHE_API int wbcache_do(struct wbcache *cache, const struct wbcache_op *op, s
 
 /* ---- Hashes ----
  *
- * A hash has one version and one expiry, and 1 MiB for all its names and values with their lengths. Its first
- * field creates the key, and the key is deleted with the last one. WRONG_TYPE: the key holds a string.
- * INVALID also comes from a node that is too old for these calls. @added, @removed, @sum and @version may be
- * NULL. */
+ * A hash has one version and one expiry. Its names and values, with their encoded lengths, have at most 1 MiB
+ * together. Setting the first field creates the key, and deleting the last field deletes the key. These calls
+ * return WRONG_TYPE if the key holds a string, and INVALID if the node is too old to know hashes. @added,
+ * @removed, @sum and @version may be NULL. */
 
 struct wbcache_field {
     const void *name;
@@ -262,17 +283,17 @@ struct wbcache_field {
     const void *value; /* ignored where only names are needed */
     size_t value_len;
 };
-/* Set @n fields, all or none; the others stay. *@added: how many are new. */
+/* Set @n fields atomically; other fields keep their values. *@added gets the number of new fields. */
 WBCACHE_API int wbcache_hset(struct wbcache *cache, const void *key, size_t key_len,
     const struct wbcache_field *fields, size_t n, size_t *added, uint64_t *version);
 /* Get one field, as wbcache_get does. NOT_FOUND: there is no such key, or no such field. */
 WBCACHE_API int wbcache_hget(struct wbcache *cache, const void *key, size_t key_len, const void *name,
     size_t name_len, void **value, size_t *value_len, uint64_t *version);
-/* Get all *@n fields, in no particular order, or NOT_FOUND. On OK the caller must free() *@fields, which also
- * holds the names and values, each with a 0 byte behind it. */
+/* Get all fields, in no particular order, or NOT_FOUND. On OK you must free() *@fields. That one allocation
+ * also holds the names and values, each followed by a 0 byte. */
 WBCACHE_API int wbcache_hgetall(struct wbcache *cache, const void *key, size_t key_len,
     struct wbcache_field **fields, size_t *n, uint64_t *version);
-/* Delete @n fields. *@removed: how many existed. */
+/* Delete @n fields. *@removed gets the number of those that existed. */
 WBCACHE_API int wbcache_hdel(struct wbcache *cache, const void *key, size_t key_len,
     const struct wbcache_field *fields, size_t n, size_t *removed);
 /* Add @delta to one field, as wbcache_incr does. */
@@ -283,17 +304,17 @@ WBCACHE_API int wbcache_hincr(struct wbcache *cache, const void *key, size_t key
  *
  *   kind       fields   result
  *   HGET       one      found and value of the field; version, expires_at_ms and ttl_ms of the key
- *   HGETALL    none     the same for the key; read the value with wbcache_next_field
- *   HSET       some     number: how many are new
- *   HREPLACE   some     number: how many. They replace any value and its expiry, as a set does
- *   HDEL       some     number: how many existed. If none: index is 0, and version the present one
+ *   HGETALL    none     found, version and expiry of the key; read the value with wbcache_next_field
+ *   HSET       some     number: how many fields are new
+ *   HREPLACE   some     number: how many fields. They replace the whole value and its expiry, as a set does
+ *   HDEL       some     number: how many fields existed. If none did, index is 0 and the version is unchanged
  *   HINCR      one      number: the sum with `delta`
  *
  * Reads take `stale`. Writes take `level`, a condition on the key and, except for HDEL, an expiry. */
 WBCACHE_API int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n, struct wbcache_result *result);
-/* Get the next field of an HGETALL, which points into @result's value. Begin with *@at 0. False: there is
- * none. */
+/* Get the next field from the @result of an HGETALL; @field points into the result's value. Begin with *@at
+ * set to 0. Returns false after the last field. */
 WBCACHE_API bool wbcache_next_field(
     const struct wbcache_result *result, size_t *at, struct wbcache_field *field);
 
@@ -318,22 +339,22 @@ struct wbcache_scan {
     uint64_t cursor;
     unsigned node;
 };
-/* Execute one step; repeat until @scan->done. A step may return no keys though more follow. A key that is
- * in memory from the first step to the last is returned at least once, and perhaps twice. All keys of a
- * group are returned again when its leader changes during the scan, or with stale when the node that was
- * asked is lost. */
+/* Execute one step of a scan over the keys in memory; repeat until @scan->done. A step may return no keys
+ * although more follow. A key that is in memory from the first step to the last is returned at least once,
+ * and may be returned twice. The scan of a group starts over, and repeats keys, if the group's leader changes
+ * or, with `stale`, if the node that was asked is lost. */
 WBCACHE_API int wbcache_scan(struct wbcache *cache, struct wbcache_scan *scan);
-/* The same for all keys, also those that are in PostgreSQL only. A key that exists from the first step to the
- * last is returned; twice only if it is written during the scan or just before, or as described above.
- * WBCACHE_DATABASE_DOWN while PostgreSQL is away: the step can be repeated. Use one of the two functions for
- * all steps of a scan. */
+/* Like wbcache_scan, but includes the keys that are only in PostgreSQL. A key that exists from the first step
+ * to the last is returned. It is returned twice only if it is written during the scan or just before, or if
+ * the scan of its group starts over. While PostgreSQL is unreachable, a step returns DATABASE_DOWN and can be
+ * repeated. Do not mix the two functions in one scan. */
 WBCACHE_API int wbcache_scan_all(struct wbcache *cache, struct wbcache_scan *scan);
 
 /* ---- Pipelined calls: many at the same time on one handle, from one thread ---- */
 
 /* The result of a pipelined call. */
 struct wbcache_reply {
-    void *tag; /* as given */
+    void *tag; /* as given when the call was sent */
     struct wbcache_result result;
 };
 /* Send a call without waiting for its result. Keys, values and fields are copied. The call has the handle's
@@ -361,17 +382,17 @@ WBCACHE_API int wbcache_locate(
 /* How many groups the cluster has: they are numbered from 0. */
 WBCACHE_API int wbcache_group_count(struct wbcache *cache, unsigned *count);
 
-/* How a group flushes. In a change, and in the settings made by operators, a field counts only if its
- * has_... is true. */
+/* How a group flushes. A field has a meaning only if its has_... flag is true. */
 struct wbcache_flush_settings {
     bool has_paused, has_rows_per_second, has_batch_rows, has_batch_bytes, has_age_ms;
     bool paused;
     uint32_t rows_per_second; /* 0: no limit */
-    uint32_t batch_rows;      /* in one transaction */
+    uint32_t batch_rows;      /* the most rows in one transaction */
     uint64_t batch_bytes;
-    uint32_t age_ms; /* how long a write may wait for others to share a transaction with */
+    uint32_t age_ms; /* how long a write may wait so that later writes can share its transaction */
 };
 
+/* One replica of a group. The fields are explained at GroupStatus in proto/client.proto. */
 struct wbcache_group_status {
     uint32_t group;
     const char *role;
@@ -387,17 +408,18 @@ struct wbcache_group_status {
      * SQLSTATE is PostgreSQL's; "" when the connection itself failed. */
     const char *flush_error_class;
     const char *flush_error_sqlstate;
-    uint64_t flush_error_ms; /* how long it has lasted */
+    uint64_t flush_error_ms; /* how long the error has lasted */
     uint64_t quarantined;    /* rows that PostgreSQL refuses */
     /* flushed keys that are kept in memory, in case PostgreSQL is restored to an earlier state */
     uint64_t retained, retained_bytes, retained_batches;
-    bool recovering;  /* it was restored, and these keys are being written again */
-    uint64_t rewinds; /* how often it was restored */
-    uint64_t lost;    /* rows that were lost, because memory did not have them any more; until acknowledged */
-    uint64_t lost_ms; /* ago */
+    bool recovering;  /* PostgreSQL was restored, and retained keys are being written again */
+    uint64_t rewinds; /* how often PostgreSQL was restored */
+    /* Rows lost in a restore because they were no longer retained; see wbcache_acknowledge_loss. */
+    uint64_t lost;
+    uint64_t lost_ms;                       /* time since that loss */
     struct wbcache_flush_settings settings; /* in force; no has_... is set if the node did not report them */
-    /* Every write acknowledged before this time is in PostgreSQL, except those in quarantine. Since 1970, by
-     * PostgreSQL's clock; 0: not known yet. */
+    /* Every write that was acknowledged before this time is in PostgreSQL, unless it is in quarantine. In
+     * milliseconds since 1970, by PostgreSQL's clock; 0 if not known yet. */
     uint64_t fresh_as_of_ms;
     bool watched; /* the group is notified of changes that others make in PostgreSQL (wb.watch) */
 };
@@ -412,7 +434,7 @@ struct wbcache_node_status {
     uint32_t group_count;
     const struct wbcache_group_status *groups;
     size_t n_groups;
-    uint32_t database_connections; /* the limit for flushing the groups that it leads; 0: not reported */
+    uint32_t database_connections; /* the most connections that the node uses for flushing; 0: not reported */
     uint32_t database_connections_used;
 };
 struct wbcache_status {
@@ -424,27 +446,28 @@ struct wbcache_status {
 WBCACHE_API int wbcache_status(struct wbcache *cache, struct wbcache_status **out);
 WBCACHE_API void wbcache_status_free(struct wbcache_status *status);
 
-/* Details of a status. Only the library allocates these three structs, and later versions add fields at
- * their ends. Texts are never NULL. A node that does not know feature levels is a voter at level 1. */
+/* Details of a status: wbcache_upgrade_status, wbcache_node_details and wbcache_group_details. Never allocate
+ * these structs yourself, because later versions add fields at their ends. Texts are never NULL. A node that
+ * is too old for feature levels is reported as a voter at level 1. */
 struct wbcache_upgrade_status {
     const char *state;  /* current, held, blocked, waiting, migrating or rising */
-    const char *detail; /* a sentence: what it waits for, and what to do */
+    const char *detail; /* a sentence: what the upgrade waits for, and what to do */
     bool held;
     uint32_t schema_version;  /* of the database; 0: not known */
     const char *schema_error; /* why the last migration failed; "" when none */
 };
 struct wbcache_node_details {
-    uint32_t level_min, level_max;                /* the feature levels that it can run */
+    uint32_t level_min, level_max;                /* the feature levels that the node can run */
     const struct wbcache_upgrade_status *upgrade; /* from the leader of group 0; else NULL */
     uint64_t folder_id;                           /* the random number of its data folder; 0: not reported */
     const char *standing;                         /* voter; without a vote: new or catching-up */
-    const char *standing_detail; /* a sentence, if it has no vote or majority_emptied is set */
+    const char *standing_detail; /* an explanation, if the node has no vote or majority_emptied is set */
     bool majority_emptied;       /* too few nodes have kept their folders to elect a leader */
-    bool tables_watched;         /* it hears of what others change in mapped tables */
-    bool unprotected;            /* it listens beyond loopback, and needs no password */
+    bool tables_watched;         /* the node is notified of changes that others make in mapped tables */
+    bool unprotected;            /* the node listens beyond loopback, and needs no password */
     const char *tls_mode, *tls_client_certificates; /* off, optional or required */
-    uint64_t certificate_expires_at_ms;             /* since 1970; 0: it has none */
-    bool certificate_expires_soon;                  /* or has expired */
+    uint64_t certificate_expires_at_ms;             /* since 1970; 0: the node has no certificate */
+    bool certificate_expires_soon;                  /* also true if it has expired */
     uint32_t tls_connections, plain_connections;    /* on all ports but the peer port */
     uint64_t members_version;                       /* of its list of nodes */
     const void *encoded;                            /* the whole answer: a StatusReply of client.proto */
@@ -458,17 +481,20 @@ struct wbcache_group_details {
     uint32_t level;         /* the feature level at applied_index */
     uint64_t checked_index; /* where the state was last compared with the leader's; 0: not yet */
     uint64_t differs_from;  /* that leader's node id, if the states differed; else 0 */
-    /* By this replica's log; a standby gets the log and has no vote. Older nodes report none of either. */
+    /* The group's Raft configuration in this replica's log. A standby receives the log but has no vote. Older
+     * nodes report both lists as empty. */
     struct wbcache_node_ids voters, standbys;
-    bool changing; /* these are not known to be committed */
-    /* from the leader */
-    struct wbcache_node_ids silent; /* those that do not answer it */
-    const char *change_waits_for;   /* a word, while they are not as the list of nodes says; else "" */
-    uint64_t change_node;           /* the node that this is about, or 0 */
-    uint64_t set_aside;             /* dirty keys that wait, mostly for locks of others */
+    bool changing; /* this configuration is not known to be committed yet */
+    /* The following fields are reported by the leader only. */
+    struct wbcache_node_ids silent; /* nodes that do not answer the leader */
+    /* A word for why the voters do not match the list of nodes yet; else "". */
+    const char *change_waits_for;
+    uint64_t change_node; /* the node that change_waits_for is about, or 0 */
+    uint64_t set_aside;   /* dirty keys that wait, mostly because others have locked their rows */
 };
-/* The details of status->nodes[@node], and of its groups[@group]; NULL if there is no such element, or the
- * node did not answer. @status is the pointer that wbcache_status gave, and owns the result. */
+/* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
+ * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the
+ * result. */
 WBCACHE_API const struct wbcache_node_details *wbcache_node_details(
     const struct wbcache_status *status, size_t node);
 WBCACHE_API const struct wbcache_group_details *wbcache_group_details(
@@ -478,13 +504,14 @@ WBCACHE_API const struct wbcache_group_details *wbcache_group_details(
 struct wbcache_member {
     uint64_t id;
     const char *state;                                         /* joining, up, drained or leaving */
-    bool voter;                                                /* it should vote in every group */
+    bool voter;                                                /* the node should vote in every group */
     const char *peer_address, *client_address, *redis_address; /* the last may be "" */
 };
-/* Node @i, in the order of ids, of the newest list in @status, which owns the result. NULL behind the last
- * one; older nodes report none. */
+/* Get member number @i, in the order of ids, from the newest list of nodes in @status. @status owns the
+ * result. Returns NULL after the last member; older nodes report no members. */
 WBCACHE_API const struct wbcache_member *wbcache_member(const struct wbcache_status *status, size_t i);
-/* The version of that list. 0: no node was ever changed, and the list is that of a configuration file. */
+/* The version of that list. 0 means that the nodes have never been changed, and are those of the
+ * configuration file. */
 WBCACHE_API uint64_t wbcache_members_version(const struct wbcache_status *status);
 
 /* The mappings of keys to tables (docs/tables.md). Later versions may add fields at the end. */
@@ -502,8 +529,8 @@ WBCACHE_API const struct wbcache_maps *wbcache_maps(const struct wbcache_status 
  * Each call is sent to the leader of its group. Pointers in the results are owned by the library, and valid
  * until the next call on this handle. */
 
-/* A row that PostgreSQL refuses. Its newest value, which reads of the key return, is in `value` if it was
- * asked for. */
+/* A row that PostgreSQL refuses, and that is therefore in quarantine. Reads of the key still return its
+ * newest value. */
 struct wbcache_quarantined {
     unsigned group;
     const void *key;
@@ -515,8 +542,8 @@ struct wbcache_quarantined {
     uint32_t attempts;
     uint64_t since_ms;    /* age of its oldest write that PostgreSQL does not have */
     uint64_t refused_ms;  /* time since the last attempt */
-    uint64_t retry_in_ms; /* time until the next one */
-    bool deleted;         /* a delete is refused */
+    uint64_t retry_in_ms; /* time until the next attempt */
+    bool deleted;         /* the refused write is a delete */
     size_t length;        /* of the value */
     const void *value;    /* NULL unless asked for */
     size_t value_len;
@@ -525,17 +552,18 @@ struct wbcache_quarantined {
 /* Whether a key is in PostgreSQL yet. */
 struct wbcache_key_state {
     unsigned group;
-    bool in_memory; /* else only `group` is set, and PostgreSQL has the current value */
+    bool in_memory; /* if false, only `group` is set, and PostgreSQL has the current value */
     bool present;   /* false: deleted, or known to be absent */
     uint64_t version;
     size_t length;
-    uint64_t dirty_index; /* its oldest write that PostgreSQL does not have; 0: none, it is clean */
-    uint64_t dirty_ms;    /* age of that write */
-    uint64_t in_flight;   /* the batch that is writing it to PostgreSQL; 0: none */
-    bool queued;          /* its newest value waits for a batch */
+    /* Log index of the oldest write that PostgreSQL does not have; 0: the key is clean. */
+    uint64_t dirty_index;
+    uint64_t dirty_ms;  /* age of that write */
+    uint64_t in_flight; /* the id of the batch that is writing the key now; 0: none */
+    bool queued;        /* the newest value waits for a batch */
     const struct wbcache_quarantined *quarantined; /* or NULL */
-    uint64_t flushed_in;                           /* the batch that wrote it last; 0: not remembered */
-    bool evictable;                                /* it may leave memory at any time */
+    uint64_t flushed_in;                           /* the batch that last wrote the key; 0: forgotten */
+    bool evictable;                                /* the key may be evicted at any time */
     uint64_t expires_at_ms;                        /* since 1970; 0: never */
 };
 WBCACHE_API int wbcache_key_status(
@@ -553,45 +581,48 @@ struct wbcache_quarantine {
     unsigned group;
     uint64_t skip;
 };
-/* List rows that PostgreSQL refuses; one step. When rows enter or leave the quarantine meanwhile, some may
- * be missed or returned twice. */
+/* Execute one step of listing the rows in quarantine; repeat until @list->done. If rows enter or leave the
+ * quarantine meanwhile, some may be missed or returned twice. */
 WBCACHE_API int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_quarantine *list);
 /* Get one row with its value. NOT_FOUND: the key is not in quarantine. */
 WBCACHE_API int wbcache_quarantine_get(
     struct wbcache *cache, const void *key, size_t key_len, struct wbcache_quarantined *row);
-/* Retry these keys (@n 0: all) at the next opportunity; does not wait for it. *@count (may be NULL) is set
- * to how many of them are in quarantine. Without this call they are retried as well, with growing pauses. */
+/* Write these keys to PostgreSQL again at the next opportunity; with @n 0, all keys in quarantine. Does not
+ * wait for the result. *@count (may be NULL) gets how many of the keys are in quarantine. Without this call
+ * the rows are retried too, but with growing pauses. */
 WBCACHE_API int wbcache_quarantine_retry(
     struct wbcache *cache, const struct wbcache_key *keys, size_t n, uint64_t *count);
-/* Discard the refused writes of these keys: each key has the value in PostgreSQL again. *@count (may be
- * NULL) is set to how many were discarded; keys that are not in quarantine, or are just being retried, are
- * not. UNKNOWN: perhaps more were discarded. */
+/* Discard the refused writes of these keys, so that each key has the value from PostgreSQL again. *@count
+ * (may be NULL) gets how many keys were discarded. Keys that are not in quarantine, or are being retried just
+ * now, are skipped. With UNKNOWN, more keys than *@count may have been discarded. */
 WBCACHE_API int wbcache_quarantine_drop(
     struct wbcache *cache, const struct wbcache_key *keys, size_t n, uint64_t *count);
-/* The same for rows of mapped tables, but discard only the change of @field; their other changes are retried
- * at once. Keys without such a change are not counted. INVALID until the cluster has feature level 5. */
+/* Like wbcache_quarantine_drop for rows of mapped tables, but discards only the change of @field. The row's
+ * other changes are retried at once. Keys without a change of @field are not counted. Returns INVALID until
+ * the cluster has feature level 5. */
 WBCACHE_API int wbcache_quarantine_drop_field(struct wbcache *cache, const struct wbcache_key *keys, size_t n,
     const void *field, size_t field_len, uint64_t *count);
 
 struct wbcache_flush_state {
-    struct wbcache_flush_settings settings; /* in force: all of them */
+    struct wbcache_flush_settings settings; /* the settings in force, complete */
     struct wbcache_flush_settings set;      /* set by operators; the others are as configured on each node */
 };
-/* Change how @group flushes, under this leader and later ones. With @reset, first return to the
- * configuration, not paused; then apply @change (may be NULL). With neither, only get the state. @state may
- * be NULL. */
+/* Change how @group flushes; the change outlasts changes of the leader. With @reset, first return to the
+ * configured settings and end a pause. Then apply @change, unless it is NULL. @state (may be NULL) gets the
+ * resulting settings. */
 WBCACHE_API int wbcache_flush_control(struct wbcache *cache, unsigned group,
     const struct wbcache_flush_settings *change, bool reset, struct wbcache_flush_state *state);
-/* Acknowledge the rows that @group lost when PostgreSQL was restored to an earlier state, so that the
- * status no longer shows them. *@rows (may be NULL) is set to their number. UNKNOWN: ask for the status to
- * see whether it was done. */
+/* Acknowledge the rows that @group lost when PostgreSQL was restored to an earlier state, so that the status
+ * no longer shows them. *@rows (may be NULL) gets their number. After UNKNOWN, the status shows whether it
+ * was done. */
 WBCACHE_API int wbcache_acknowledge_loss(struct wbcache *cache, unsigned group, uint64_t *rows);
-/* Set how many connections to PostgreSQL node @node_id (0: each node) uses for flushing, until it is
- * restarted. */
+/* Set how many connections to PostgreSQL the node @node_id uses for flushing; 0 stands for every node. The
+ * setting lasts until the node restarts. */
 WBCACHE_API int wbcache_database_connections(struct wbcache *cache, uint64_t node_id, unsigned connections);
-/* With @hold, keep the cluster's feature level, under this leader and later ones. Without, let it rise: at
- * once if all nodes can run a higher one. Does not wait for that; see struct wbcache_upgrade_status. After a
- * failure it may have been done, and can be repeated. INVALID: the leader of group 0 is too old. */
+/* With @hold, keep the cluster at its feature level, also under later leaders. Without @hold, let the level
+ * rise, which begins at once if all nodes can run a higher one. Does not wait: see struct
+ * wbcache_upgrade_status for the progress. After a failure the change may have been made; it is safe to
+ * repeat the call. INVALID means that the leader of group 0 is too old. */
 WBCACHE_API int wbcache_upgrade_control(struct wbcache *cache, bool hold);
 
 enum wbcache_node_action {
@@ -606,12 +637,13 @@ struct wbcache_node_change {
     enum wbcache_node_action action;
     uint64_t id;
     uint64_t new_id; /* REPLACE */
-    /* ADD, REPLACE, MOVE: HOST:PORT; NULL: as node `id` has it */
+    /* For ADD, REPLACE and MOVE: HOST:PORT, or NULL to keep the address of node `id`. */
     const char *peer_address, *client_address, *redis_address;
 };
-/* Change the list of nodes; does not wait for the groups to follow. *@version (may be NULL) is set to that of
- * a list with the change. INVALID: refused; the message says why. After another failure it may have been
- * done, and can be repeated. */
+/* Change the list of nodes. Does not wait until the groups have changed their voters. *@version (may be NULL)
+ * gets the version of a list that contains the change. INVALID means that the change is refused;
+ * wbcache_errmsg says why. After another failure the change may have been made; it is safe to repeat the
+ * call. */
 WBCACHE_API int wbcache_change_node(
     struct wbcache *cache, const struct wbcache_node_change *change, uint64_t *version);
 
@@ -640,26 +672,28 @@ struct wbcache_verify {
     /* the result of a step */
     const struct wbcache_difference *differences;
     size_t n;
-    uint64_t looked;   /* keys that were examined, */
-    uint64_t compared; /* ... of these, compared with their rows */
-    uint64_t dirty;    /* ... and not compared, because they are dirty */
-    unsigned of_group;
-    bool anew; /* the next step begins this group again, because its leader has changed */
-    bool done; /* there is no next step */
+    uint64_t looked;   /* keys that were examined */
+    uint64_t compared; /* examined keys that were compared with their rows */
+    uint64_t dirty;    /* examined keys that were skipped because they are dirty */
+    unsigned of_group; /* the group of this step */
+    bool anew;         /* the next step begins this group again, because its leader has changed */
+    bool done;         /* there is no next step */
     /* used by the library */
     uint64_t cursor;
 };
-/* Compare clean keys in memory with their rows in PostgreSQL; one step. A key that is dirty, or is written
- * meanwhile, is never reported. DATABASE_DOWN: PostgreSQL cannot be reached. */
+/* Execute one step of comparing clean keys in memory with their rows in PostgreSQL; repeat until
+ * @verify->done. A key that is dirty, or is written meanwhile, is never reported. Returns DATABASE_DOWN if
+ * PostgreSQL cannot be reached. */
 WBCACHE_API int wbcache_verify_step(struct wbcache *cache, struct wbcache_verify *verify);
-/* Execute all steps. @on_step (may be NULL) is called after each of them. It may use @cache, which frees
- * the step's differences. If it returns anything but OK, the comparison ends with that result. Afterwards
- * looked, compared and dirty are the sums of all steps; steps that were repeated because a leader changed
- * are not counted twice. */
+/* Execute all steps, and call @on_step (may be NULL) after each. The callback may use @cache, but that frees
+ * the step's differences. If the callback returns anything but OK, the comparison ends with that result.
+ * Afterwards looked, compared and dirty are the totals; steps that were repeated after a change of leaders
+ * count only once. */
 WBCACHE_API int wbcache_verify_all(struct wbcache *cache, struct wbcache_verify *verify,
     int (*on_step)(void *data, const struct wbcache_verify *step), void *data);
-/* Is differences[@i] of the step that was the last call on @cache a row of a mapped table? Then the copy may
- * be the stale side: to write it again would undo what the application did. */
+/* Is differences[@i] a row of a mapped table? Call this right after the step, before any other call on
+ * @cache. For such a row the copy in memory may be the outdated side, and writing it again would undo what
+ * the application did in PostgreSQL. */
 WBCACHE_API bool wbcache_difference_is_mapped(const struct wbcache *cache, size_t i);
 
 struct wbcache_key_version {
@@ -670,8 +704,8 @@ struct wbcache_key_version {
 /* Remove clean copies of these keys from the memory of every node, so that the next read asks PostgreSQL. A
  * key that is dirty, or has another version, is not removed. */
 WBCACHE_API int wbcache_forget(struct wbcache *cache, const struct wbcache_key_version *keys, size_t n);
-/* The same for one key, whatever its version. *@forgotten (may be NULL) is false if it is dirty, and
- * stays. */
+/* Like wbcache_forget for one key, whatever its version. *@forgotten (may be NULL) is false if the key stays
+ * because it is dirty. */
 WBCACHE_API int wbcache_forget_key(struct wbcache *cache, const void *key, size_t key_len, bool *forgotten);
 
 #ifdef __cplusplus

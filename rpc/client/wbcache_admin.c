@@ -1,5 +1,5 @@
-/* libwbcache, for operators: key status, flush control, upgrades, forget; and helpers that other files for
- * operators use. */
+/* libwbcache, for operators: key status, flush control, upgrades, changes of nodes, forget. Also the helpers
+ * that wbcache_quarantine.c and wbcache_verify.c use. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -17,8 +17,8 @@ int client_misfit(struct wbcache *cache, const char *what)
     return client_fail(cache, WBCACHE_INTERNAL, "%s: the node's answer does not fit the request", what);
 }
 
-/* Pack @message into @call, whose destination is set, send it, and wait for its end. @call may be NULL: no
- * memory. */
+/* Pack @message into @call, whose destination must be set, send the call and wait for its end. If @call is
+ * NULL, because its allocation failed, report NOMEM. */
 static int client_ask(struct wbcache *cache, const char *what, struct call *call, Wbrpc__Request__OpCase op,
     const ProtobufCMessage *message, const Wbrpc__Response **out)
 {
@@ -224,8 +224,10 @@ int wbcache_key_status(
     if (code != WBCACHE_OK) {
         return code;
     }
-    return response->n_key_states == 1 ? client_show_key_state(cache, response->key_states[0], state)
-                                       : client_misfit(cache, "key status");
+    if (response->n_key_states != 1) {
+        return client_misfit(cache, "key status");
+    }
+    return client_show_key_state(cache, response->key_states[0], state);
 }
 
 /* ---- How a group flushes ---- */
@@ -344,7 +346,9 @@ int wbcache_database_connections(struct wbcache *cache, uint64_t node_id, unsign
             call->node = (int)i;
         }
         int said = client_ask(cache, what, call, WBRPC__REQUEST__OP_NODE_CONTROL, &control.base, NULL);
-        code = said != WBCACHE_OK ? said : code; /* return the last failure, to which the message belongs */
+        if (said != WBCACHE_OK) {
+            code = said; /* the handle's message is that of the last failure */
+        }
     }
     if (!found) {
         return client_fail(cache, WBCACHE_INVALID,

@@ -1,4 +1,5 @@
-/* libwbcache: what operations on hashes add to wbcache_op.c. Fields travel as lists of proto/fields.h. */
+/* libwbcache: operations on hashes, built on wbcache_op.c. Fields are sent in the encoding of
+ * proto/fields.h. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,7 +19,10 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
     const struct wbcache_field *fields, size_t n)
 {
     if (!client_op_is_on_hash(op->kind) || op->kind == WBCACHE_OP_HGETALL) {
-        return n == 0 ? WBCACHE_OK : client_fail(cache, WBCACHE_INVALID, "%s: it takes no fields", what);
+        if (n > 0) {
+            return client_fail(cache, WBCACHE_INVALID, "%s: it takes no fields", what);
+        }
+        return WBCACHE_OK;
     }
     bool one = op->kind == WBCACHE_OP_HGET || op->kind == WBCACHE_OP_HINCR;
     if (fields == NULL || n == 0 || (one && n > 1)) {
@@ -28,7 +32,8 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
     if (op->return_old) {
         return client_fail(cache, WBCACHE_INVALID, "%s: return_old is for strings only", what);
     }
-    size_t bytes = 0; /* a lower bound, which keeps the request within a frame; the node counts exactly */
+    /* A lower bound, enough to keep the request within a frame; the node checks the exact size. */
+    size_t bytes = 0;
     for (size_t i = 0; i < n; i++) {
         const struct bytes parts[] = {
             bytes_of(fields[i].name, fields[i].name_len), field_value_sent(op, &fields[i])};
@@ -92,7 +97,9 @@ void client_pack_hash_op(
     }
     fields_end(&list, (uint32_t)n);
     hash_pack_write(body, op, buf_bytes(&list));
-    body->failed |= list.failed;
+    if (list.failed) {
+        body->failed = true;
+    }
     buf_deinit(&list);
 }
 
@@ -108,7 +115,7 @@ bool wbcache_next_field(const struct wbcache_result *result, size_t *at, struct 
     return true;
 }
 
-/* Copy @data and a 0 byte to *@to, and move that on. */
+/* Copy @data and a 0 byte to *@to, and advance *@to past them. Returns the copy. */
 static const char *hash_copy_text(char **to, const void *data, size_t len)
 {
     char *copy = memcpy(*to, data, len);
@@ -137,7 +144,8 @@ int wbcache_hgetall(struct wbcache *cache, const void *key, size_t key_len, stru
     if (count == 0 || count != fields_count(bytes_of(result.value, result.value_len))) {
         return client_misfit(cache, "hgetall");
     }
-    /* The 0 bytes take the room of the list's lengths. */
+    /* value_len has room for the 0 bytes: in the encoding, each text has a length of at least one byte
+     * instead. */
     struct wbcache_field *copy = malloc(count * sizeof *copy + result.value_len);
     if (copy == NULL) {
         return client_no_memory(cache, "hgetall");

@@ -17,7 +17,7 @@ enum {
 struct placed {
     struct wbcache_item *item;
     uint32_t group;
-    size_t at; /* in the caller's array, to keep its order within a group */
+    size_t at; /* index in the caller's array, which keeps the order within a group */
 };
 
 struct many {
@@ -38,7 +38,10 @@ static int compare_by_group(const void *left, const void *right)
     if (a->group != b->group) {
         return a->group < b->group ? -1 : 1;
     }
-    return a->at < b->at ? -1 : a->at > b->at;
+    if (a->at == b->at) {
+        return 0;
+    }
+    return a->at < b->at ? -1 : 1;
 }
 
 static int many_check_items(struct wbcache *cache, const char *what, enum wbcache_op_kind kind,
@@ -303,7 +306,9 @@ static int many_call(
     }
     many_deinit(&m);
     for (size_t i = 0; i < n && code == WBCACHE_OK; i++) {
-        code = items[i].code == WBCACHE_NOT_FOUND ? WBCACHE_OK : items[i].code;
+        if (items[i].code != WBCACHE_NOT_FOUND) {
+            code = items[i].code;
+        }
     }
     if (code != WBCACHE_OK && cache->errmsg[0] == '\0') {
         client_fail(cache, code, "%s: %s: some items were not %s; see each item's code%s", what,

@@ -205,6 +205,14 @@ static int op_begin(struct wbcache *cache, const struct wbcache_op *op, const st
 
 /* ---- Results ---- */
 
+static const char *result_type_name(uint32_t type)
+{
+    if (type == VALUE_STRING) {
+        return "string";
+    }
+    return type == VALUE_HASH ? "hash" : "unknown";
+}
+
 static void result_set_value(const struct call *call, const Wbrpc__Result *from, struct wbcache_result *to)
 {
     if (from->has_value || (op_gets_value(call->op) && from->found)) {
@@ -213,7 +221,7 @@ static void result_set_value(const struct call *call, const Wbrpc__Result *from,
     }
 }
 
-/* Convert the result of @call, which keeps owning its bytes. */
+/* Convert the result of @call. @to points into memory that @call still owns. */
 static void result_from_call(struct wbcache *cache, const struct call *call, struct wbcache_result *to)
 {
     *to = (struct wbcache_result){.code = client_outcome(cache, names[call->op], call)};
@@ -235,7 +243,7 @@ static void result_from_call(struct wbcache *cache, const struct call *call, str
     to->expires_at_ms = from->expires_at_ms;
     to->ttl_ms = from->ttl_ms;
     if (from->has_type) {
-        to->type = from->type == VALUE_STRING ? "string" : from->type == VALUE_HASH ? "hash" : "unknown";
+        to->type = result_type_name(from->type);
     }
     result_set_value(call, from, to);
     if (op_gets_value(call->op) && to->code == WBCACHE_OK && !from->found) {
@@ -265,7 +273,7 @@ int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op *op, const 
     return result->code;
 }
 
-/* ---- The common ones ---- */
+/* ---- Shortcuts for the common operations ---- */
 
 int wbcache_set(struct wbcache *cache, const void *key, size_t key_len, const void *value, size_t value_len,
     uint64_t *version)
@@ -279,7 +287,7 @@ int wbcache_set(struct wbcache *cache, const void *key, size_t key_len, const vo
     return result.code;
 }
 
-/* Get a copy of the value, or with @field of that field's. */
+/* Get a copy of the key's value or, if @field is not NULL, of that field's value. */
 static int op_run_get(struct wbcache *cache, struct bytes key, const struct wbcache_field *field,
     void **value, size_t *value_len, uint64_t *version)
 {

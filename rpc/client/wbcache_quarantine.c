@@ -187,7 +187,8 @@ int wbcache_quarantine_drop(struct wbcache *cache, const struct wbcache_key *key
     return quarantine_send_drop(cache, &message, keys, n, count);
 }
 
-/* An action of its own: an older node would ignore the field of a DROP, and drop the whole row. */
+/* DROP_FIELD is a separate action because an older node would ignore the field of a DROP, and drop the whole
+ * row. */
 int wbcache_quarantine_drop_field(struct wbcache *cache, const struct wbcache_key *keys, size_t n,
     const void *field, size_t field_len, uint64_t *count)
 {

@@ -47,12 +47,12 @@ bool client_cursor_is_unknown(const struct call *call)
     if (call->response->has_cursor_unknown) {
         return call->response->cursor_unknown;
     }
-    /* A node of an older version says it only in words. */
+    /* An older node has no such field, so its message is the only sign. */
     return strncmp(call->message, "the scan", strlen("the scan")) == 0;
 }
 
-/* Only the node that gave a cursor can continue from it. That node may have restarted, lost its leadership,
- * or be unreachable. */
+/* Only the node that gave a cursor can continue from it. The group's scan starts over if that node has
+ * restarted, has lost its leadership, or is unreachable. */
 static bool scan_must_restart(const struct call *call)
 {
     return client_cursor_is_unknown(call) ||

@@ -32,7 +32,9 @@ static int settings_set_text(struct wbcache_settings *settings, enum client_sett
     }
     free_secret(settings->texts[which]);
     settings->texts[which] = text != NULL ? strdup(text) : NULL;
-    settings->failed |= text != NULL && settings->texts[which] == NULL;
+    if (text != NULL && settings->texts[which] == NULL) {
+        settings->failed = true;
+    }
     return settings->failed ? WBCACHE_NOMEM : WBCACHE_OK;
 }
 

@@ -31,7 +31,9 @@ static int client_show_verify(
     verify->cursor = reply->cursor;
     if (reply->cursor == 0) {
         verify->done = verify->one_group || verify->group + 1 >= cache->map.group_count;
-        verify->group += !verify->done;
+        if (!verify->done) {
+            verify->group++;
+        }
     }
     return WBCACHE_OK;
 }
@@ -80,8 +82,10 @@ int wbcache_verify_step(struct wbcache *cache, struct wbcache_verify *verify)
     if (code != WBCACHE_OK) {
         return code;
     }
-    return response->verify == NULL ? client_misfit(cache, "verify")
-                                    : client_show_verify(cache, response->verify, verify);
+    if (response->verify == NULL) {
+        return client_misfit(cache, "verify");
+    }
+    return client_show_verify(cache, response->verify, verify);
 }
 
 bool wbcache_difference_is_mapped(const struct wbcache *cache, size_t i)
@@ -120,7 +124,9 @@ int wbcache_verify_all(struct wbcache *cache, struct wbcache_verify *verify,
             verify_add_counts(&all, group);
             group = (struct counts){0};
         }
-        code = on_step != NULL ? on_step(data, verify) : WBCACHE_OK;
+        if (on_step != NULL) {
+            code = on_step(data, verify);
+        }
     }
     verify_add_counts(&all, group);
     verify->differences = NULL;

@@ -2,7 +2,8 @@
 #include "proto/limits.h"
 #include "rpc/client/client.h"
 
-/* Begin a call that waits until @index is flushed; 0: until all writes acknowledged so far are. */
+/* Begin a call that waits until @index is flushed. With index 0 it waits for all writes acknowledged so
+ * far. */
 static struct call *wait_begin_call(
     struct wbcache *cache, uint32_t group, uint64_t index, uint64_t deadline_ms)
 {
@@ -47,7 +48,9 @@ int wbcache_flush(struct wbcache *cache)
     client_run_blocking(cache);
     for (uint32_t g = 0; g < groups; g++) {
         if (calls[g] == NULL) {
-            code = code != WBCACHE_OK ? code : client_fail(cache, WBCACHE_NOMEM, "flush: out of memory");
+            if (code == WBCACHE_OK) {
+                code = client_no_memory(cache, "flush");
+            }
             continue;
         }
         if (code == WBCACHE_OK) {

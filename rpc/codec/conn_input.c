@@ -50,7 +50,10 @@ size_t conn_input_growth(const struct conn_input *in)
     size_t cap = in->buf.cap;
     bool roomy = cap - conn_input_pending(in) >= CONN_INPUT_FIRST_BYTES;
     bool wants_more = in->filled && cap * 2 <= CONN_INPUT_KEEP_BYTES;
-    return roomy && !wants_more ? 0 : cap > CONN_INPUT_FIRST_BYTES ? cap : CONN_INPUT_FIRST_BYTES;
+    if (roomy && !wants_more) {
+        return 0;
+    }
+    return cap > CONN_INPUT_FIRST_BYTES ? cap : CONN_INPUT_FIRST_BYTES;
 }
 
 void conn_input_received(struct conn_input *in, size_t len)

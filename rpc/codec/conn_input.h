@@ -1,5 +1,5 @@
-/* A connection's input buffer: bytes in, complete frames out. Used by client and server; the Redis port
- * parses the bytes itself instead of asking for frames. Pure.
+/* A connection's input buffer: bytes in, complete frames out. Used by client and server; the Redis and HTTP
+ * ports parse the bytes themselves instead of asking for frames. Pure.
  *
  * The buffer grows only with bytes that have arrived, never by an announced length: its size is at most
  * max(CONN_INPUT_KEEP_BYTES, twice what was received of the current frame + CONN_INPUT_FIRST_BYTES). */
@@ -32,19 +32,19 @@ void conn_input_clear(struct conn_input *in);
 uint8_t *conn_input_room(struct conn_input *in, size_t *room);
 /* By how much conn_input_room may grow the buffer. */
 size_t conn_input_growth(const struct conn_input *in);
-/* @len bytes were stored there. */
+/* Record that @len bytes were stored at the position that conn_input_room returned. */
 void conn_input_received(struct conn_input *in, size_t len);
 
-/* Get the payload of the next complete frame, borrowed until conn_input_room or _clear. AGAIN: more bytes
- * are needed. TOO_BIG, and from then on always: a length of 0 or above frame_max. */
+/* Get the payload of the next complete frame, borrowed until conn_input_room or _clear. Returns AGAIN if more
+ * bytes are needed. Returns TOO_BIG for a length of 0 or above frame_max, and so does every later call. */
 enum status conn_input_next(struct conn_input *in, struct bytes *payload);
 
 /* Without frames: all bytes that are not consumed, borrowed until conn_input_room or _clear. */
 struct bytes conn_input_rest(const struct conn_input *in);
-/* Consume the first @len of them; they stay valid until conn_input_room or _clear. */
+/* Consume the first @len of those bytes; they stay valid until conn_input_room or _clear. */
 void conn_input_consume(struct conn_input *in, size_t len);
-/* Move the buffer to @to, which is empty, without moving the consumed bytes in it. Bytes that are not
- * consumed are copied to a new buffer. */
+/* Hand the buffer's memory over to the empty @to, so that pointers to consumed bytes stay valid. The bytes
+ * that are not consumed yet are copied to a new buffer. */
 void conn_input_detach(struct conn_input *in, struct buf *to);
 
 /* How many bytes are received and not consumed. */
@@ -52,9 +52,9 @@ size_t conn_input_pending(const struct conn_input *in);
 /* Would conn_input_next return a frame? */
 bool conn_input_whole(const struct conn_input *in);
 
-/* Free memory, when no frame handed out is needed any more: that of a big frame if little is pending; with
- * @all the whole buffer if nothing is. (conn_input_room does the first as well, but only when the peer
- * sends again.) */
+/* Free memory; frames that were handed out become invalid. A buffer that grew for a big frame is replaced by
+ * a small one if few bytes are pending. With @all, the whole buffer is freed if nothing is pending.
+ * conn_input_room shrinks the buffer too, but is called only when the peer sends again. */
 void conn_input_trim(struct conn_input *in, bool all);
 
 #endif

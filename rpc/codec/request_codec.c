@@ -80,7 +80,7 @@ static enum status request_check_flat(struct bytes message, unsigned max)
     return STATUS_OK;
 }
 
-/* The same, where each field may be a message without lists. */
+/* Like request_check_flat, for a message whose length-delimited fields are flat messages themselves. */
 static enum status request_check_nested(struct bytes message, unsigned max)
 {
     struct field f;
@@ -99,7 +99,8 @@ static enum status request_check_nested(struct bytes message, unsigned max)
     return STATUS_OK;
 }
 
-/* Check a field of a request. *@operation: the field is the operation, of which a request has only one. */
+/* Check a length-delimited field of a request. Sets *@operation if the field is an operation; a request may
+ * have only one. */
 static enum status request_check_content(const struct field *f, bool *operation)
 {
     *operation = true;
@@ -168,7 +169,7 @@ static enum status request_check(struct bytes message, uint64_t *id)
             return s;
         }
         if (operation && seen) {
-            return STATUS_INVALID; /* all of them would be unpacked, and only the last one used */
+            return STATUS_INVALID; /* protobuf-c would unpack every operation, and use only the last */
         }
         seen = seen || operation;
     }

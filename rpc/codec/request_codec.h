@@ -1,9 +1,10 @@
 /* Encode and decode requests. Pure.
  *
- * Decoding counts the fields before it unpacks the message: a small frame can hold so many empty fields
- * that the unpacked message is many times larger, and what a client can make us allocate must be bounded.
- * Encoding has two steps: the operation is packed once, and each attempt puts its own id and deadline
- * before it. */
+ * Decoding counts the fields before it unpacks the message. A small frame can hold so many empty fields that
+ * the unpacked message is many times larger, and the memory that a client can make us allocate must be
+ * bounded.
+ *
+ * Encoding has two steps: the operation is packed once, and each attempt prepends its own id and deadline. */
 #ifndef WB_RPC_REQUEST_CODEC_H
 #define WB_RPC_REQUEST_CODEC_H
 
@@ -24,14 +25,13 @@ enum status request_decode(
 /* Does @msg write keys? */
 bool request_is_write(const Wbrpc__Request *msg);
 
-/* Append the operation @op (a WBRPC__REQUEST__OP_*, whose numbers are the fields') with its @message to
- * @body. */
+/* Append the operation @op with its @message to @body. The value of @op is the operation's field number. */
 void request_body(struct buf *body, Wbrpc__Request__OpCase op, const ProtobufCMessage *message);
 /* Append options that belong to the request in every attempt. */
 void request_body_level(struct buf *body, Wbrpc__Level level);
 void request_body_stale(struct buf *body);
 
-/* A write's place in its session. */
+/* Identifies a write within its session: see Once in client.proto. */
 struct request_once {
     uint64_t session;
     uint64_t sequence;

@@ -77,8 +77,8 @@ static void resp_parser_fail(struct resp_parser *p, const char *error)
 
 enum found { FOUND, NOT_YET, TOO_LONG };
 
-/* Find the end of the current line: *@index is the place of the character @end, from the line's beginning.
- * A NUL hides what follows it, because Redis searches with strchr. */
+/* Search the current line for the character @end, and set *@index to its offset in the line. After a NUL the
+ * end is never found, as in Redis, which searches with strchr. */
 static enum found resp_find_line_end(struct resp_parser *p, struct bytes input, int end, size_t *index)
 {
     const uint8_t *line = input.data + p->at;
@@ -98,7 +98,8 @@ static enum found resp_find_line_end(struct resp_parser *p, struct bytes input, 
     return there > RESP_INLINE_BYTES_MAX ? TOO_LONG : NOT_YET;
 }
 
-/* Parse what clients usually send: one character, some digits, the line's end. False: use resp_parse_line. */
+/* The fast path for the usual count or length: the character @first, a few digits, CRLF. If it returns false,
+ * the caller falls back to resp_parse_line. */
 static bool resp_parse_short_number(struct resp_parser *p, struct bytes input, char first, int64_t *out)
 {
     const uint8_t *line = input.data + p->at;
@@ -151,8 +152,7 @@ static void resp_keep_name(struct resp_parser *p, const uint8_t *data, size_t le
     }
 }
 
-/* Skip the rest of the array if it is longer than allowed, with the @more bytes that will certainly follow.
- */
+/* Start skipping if the command exceeds the limit, counting the @more bytes that are certain to follow. */
 static void resp_check_size(struct resp_parser *p, struct bytes input, size_t more)
 {
     if (p->skipping || p->at + more <= p->command_bytes_max) {
@@ -269,7 +269,9 @@ static void resp_scan_body(struct resp_parser *p, struct bytes input, bool *more
     if (p->body_left > 0) {
         return;
     }
-    p->n += p->skipping ? 1 : 0;
+    if (p->skipping) {
+        p->n++; /* otherwise resp_add_span has counted the argument */
+    }
     p->args_left--;
     p->stage = HEADER;
     if (p->args_left == 0) {
@@ -311,12 +313,12 @@ static uint8_t resp_unescape(uint8_t c)
     }
 }
 
-/* Reads the words of a line. A word is never longer than its source, so all words that had quotes share one
- * piece of memory as long as the line. */
+/* Reads the words of an inline command. Unquoting never makes a word longer, so one allocation of the length
+ * of the rest of the line has room for all quoted words. */
 struct reader {
     const uint8_t *at, *end;
-    uint8_t *spare; /* where the next such word is stored; NULL: there was none so far */
-    uint8_t *out;   /* the current word, in `spare`; NULL: it has no quotes, and is borrowed */
+    uint8_t *spare; /* where the next quoted word is stored; NULL before the first one */
+    uint8_t *out;   /* the current word, in `spare`; NULL if it has no quotes and is borrowed */
     size_t len;     /* of the word so far */
 };
 
@@ -374,8 +376,13 @@ static bool word_read(struct reader *r, struct arena *arena, struct bytes *word)
         r->out = r->spare != NULL ? r->spare : arena_alloc(arena, (size_t)(r->end - start));
         memcpy(r->out, start, r->len);
         r->at++;
-        if (!(c == '"' ? word_read_double_quoted(r) : word_read_single_quoted(r)) ||
-            (++r->at < r->end && !resp_is_blank(*r->at))) {
+        bool closed;
+        if (c == '"') {
+            closed = word_read_double_quoted(r);
+        } else {
+            closed = word_read_single_quoted(r);
+        }
+        if (!closed || (++r->at < r->end && !resp_is_blank(*r->at))) {
             return false;
         }
         r->spare = r->out + r->len;
@@ -393,12 +400,14 @@ static const uint8_t *resp_skip_blanks(const uint8_t *at, const uint8_t *end)
     return at;
 }
 
-/* Count at least as many words as the line has: each begins at its beginning or behind a blank. */
+/* An upper bound of the number of words: each word begins at the start of the line or after a blank. */
 static size_t resp_count_words_max(struct bytes line)
 {
     size_t n = 0;
     for (size_t i = 0; i < line.len; i++) {
-        n += !resp_is_blank(line.data[i]) && (i == 0 || resp_is_blank(line.data[i - 1]));
+        if (!resp_is_blank(line.data[i]) && (i == 0 || resp_is_blank(line.data[i - 1]))) {
+            n++;
+        }
     }
     return n;
 }

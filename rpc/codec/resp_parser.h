@@ -3,9 +3,10 @@
  * The parser remembers how far it has come, so a command that arrives in a thousand pieces costs no more
  * than one that arrives at once.
  *
- * It accepts what Redis 7.0.15 accepts, found out by trying, and has the same error texts. So the byte
- * after a carriage return and the two bytes after a bulk string may be any, and a NUL in a line hides the
- * line's end. The one difference: the longest line does not depend on the pieces in which it arrives. */
+ * The parser accepts what Redis 7.0.15 accepts, as found by experiment, and has the same error texts. Like
+ * Redis, it does not check the byte after a carriage return or the two bytes after a bulk string, and it
+ * never finds the end of a line that contains a NUL. The one difference: our limit on the length of a line
+ * does not depend on the pieces in which the line arrives. */
 #ifndef WB_RPC_RESP_PARSER_H
 #define WB_RPC_RESP_PARSER_H
 
@@ -15,7 +16,7 @@
 enum {
     RESP_INLINE_BYTES_MAX = 64 * 1024,       /* of any line: an inline command, a count, a length */
     RESP_ARGS_MAX = INT32_MAX,               /* more is a protocol error */
-    RESP_BULK_BYTES_MAX = 512 * 1024 * 1024, /* likewise */
+    RESP_BULK_BYTES_MAX = 512 * 1024 * 1024, /* a longer string is a protocol error */
     RESP_SPANS_FEW = 8,                      /* arguments for which the parser needs no extra memory */
     RESP_NAME_BYTES = 128,                   /* kept of the first argument of a command that is too big */
     RESP_ERROR_BYTES = 64,
@@ -46,11 +47,11 @@ struct resp_parser {
     enum resp_parsed ready;  /* what the next resp_parse returns; RESP_MORE: not known yet */
     size_t at;               /* how far the input is parsed */
     size_t seen;             /* how far the line at `at` was searched for its end */
-    bool hidden;             /* that line has a NUL: its end will not be found */
+    bool hidden;             /* that line has a NUL, so its end will never be found */
     size_t args_left;        /* arguments of the array that are not parsed yet */
     size_t body_left;        /* BODY: bytes left of a bulk string, with its line end */
-    size_t n, cap;           /* of spans: arguments so far */
-    struct resp_span *spans; /* few, or owned */
+    size_t n, cap;           /* the number of arguments so far, and the capacity of `spans` */
+    struct resp_span *spans; /* points to `few`, or to the heap */
     struct resp_span few[RESP_SPANS_FEW];
     size_t name_len;
     uint8_t name[RESP_NAME_BYTES];
@@ -61,8 +62,8 @@ struct resp_parser {
 void resp_parser_init(struct resp_parser *p, size_t command_bytes_max);
 void resp_parser_deinit(struct resp_parser *p);
 
-/* Parse @input, which begins behind the last consumed byte, and still has all bytes that it had in the call
- * before.
+/* Parse @input, which must begin after the last consumed byte, and must still contain the unconsumed bytes of
+ * the previous call.
  *
  * Always sets *@consumed to the number of bytes that are done with: 0 with RESP_MORE, unless a command that
  * is too big is being skipped. RESP_COMMAND: *@args (in @arena) are the *@n arguments, at least one,
@@ -70,7 +71,7 @@ void resp_parser_deinit(struct resp_parser *p);
  * argument, in @arena. After RESP_BROKEN every call returns RESP_BROKEN. */
 enum resp_parsed resp_parse(struct resp_parser *p, struct bytes input, struct arena *arena, size_t *consumed,
     struct bytes **args, uint32_t *n);
-/* Would resp_parse return something else than RESP_MORE? Its work is not repeated by resp_parse. */
+/* Would resp_parse return anything but RESP_MORE? resp_parse does not repeat the scanning that this does. */
 bool resp_parser_whole(struct resp_parser *p, struct bytes input);
 /* Memory that the parser uses, beyond the struct itself. */
 size_t resp_parser_bytes(const struct resp_parser *p);

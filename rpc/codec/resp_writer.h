@@ -17,7 +17,7 @@ void resp_simple(struct resp_writer *w, const char *text);
 /* @text begins with the error's code, without the minus: "ERR what is wrong". Line ends in it become
  * spaces, and are dropped at its end, as in Redis. */
 void resp_error(struct resp_writer *w, const char *text);
-/* The same, formatted as by printf, and cut after 1 KiB. */
+/* Like resp_error, with a printf format. The text is truncated at 1 KiB. */
 void resp_error_of(struct resp_writer *w, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void resp_integer(struct resp_writer *w, int64_t number);
 void resp_bulk(struct resp_writer *w, struct bytes bytes);
@@ -26,7 +26,7 @@ void resp_text(struct resp_writer *w, const char *text); /* a bulk string */
 void resp_number_text(struct resp_writer *w, int64_t number);
 void resp_null(struct resp_writer *w);       /* version 2: a null bulk string */
 void resp_null_array(struct resp_writer *w); /* version 2: a null array; version 3: the same null */
-/* The next @n replies are its elements; of a map the next 2 * @n. */
+/* Begin an array, a map or a set. The next @n replies are its elements; a map takes the next 2 * @n. */
 void resp_array(struct resp_writer *w, size_t n);
 void resp_map(struct resp_writer *w, size_t n);
 void resp_set(struct resp_writer *w, size_t n);

@@ -17,7 +17,8 @@ struct http_exchange {
 
 struct http_conn {
     struct server_conn base;
-    struct http_exchange *pending; /* or NULL */
+    struct http_exchange *pending; /* the request that awaits its reply, or NULL */
+    struct http_scan scan;         /* of the request at the front of the input */
 };
 
 static const struct http_server_config *http_config_of(const struct server *server)
@@ -78,10 +79,15 @@ static void http_write_refusal(struct buf *out)
 
 /* ---- Input ---- */
 
+static bool http_message_complete(struct server_conn *conn)
+{
+    return http_head_is_complete(&((struct http_conn *)conn)->scan, conn_input_rest(&conn->in));
+}
+
 static bool http_handle_message(struct server_conn *conn, uint64_t boot_ms)
 {
     struct http_head head;
-    if (!http_head_parse(conn_input_rest(&conn->in), &head)) {
+    if (!http_message_complete(conn) || !http_head_parse(conn_input_rest(&conn->in), &head)) {
         return false;
     }
     if (head.refusal != 0) {
@@ -91,6 +97,7 @@ static bool http_handle_message(struct server_conn *conn, uint64_t boot_ms)
     }
     conn_input_consume(&conn->in, head.len);
     struct http_conn *own = (struct http_conn *)conn;
+    own->scan = (struct http_scan){0};
     own->pending = http_exchange_of(server_request_new(conn));
     own->pending->r = (struct http_request){.head = head, .peer = conn->gate.peer};
     server_conn_start_request(conn, &own->pending->base, head.len);
@@ -102,17 +109,12 @@ static bool http_message_begun(const struct server_conn *conn)
     return conn_input_pending(&conn->in) > 0;
 }
 
-static bool http_message_complete(struct server_conn *conn)
-{
-    struct http_head head;
-    return http_head_parse(conn_input_rest(&conn->in), &head);
-}
-
 /* ---- The rest of the codec ---- */
 
+/* Near the limit, close the oldest connection, so that idle clients cannot lock a health check out. */
 static void http_conn_opened(struct server_conn *conn)
 {
-    /* Closed connections count until the end of the turn. */
+    /* Leave room for one turn's accepts, because a closed connection still counts until the turn ends. */
     if (conn->server->n_conns + SERVER_ACCEPTS_PER_TURN_MAX <= HTTP_CONNECTIONS_MAX) {
         return;
     }

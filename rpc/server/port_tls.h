@@ -5,10 +5,11 @@
 #include "proto/tls/tls_context.h"
 
 struct port_tls {
-    /* The owner may replace it at any time. Open connections that lack what it requires, TLS or a client
-     * certificate, then get their pending answers and are closed. */
+    /* The owner may replace the policy at any time. An open connection that lacks what the new policy
+     * requires (TLS, or a client certificate) then gets its pending answers and is closed. */
     struct tls_policy policy;
-    /* Counted by the servers: open connections that have begun to speak without TLS, and with it. */
+    /* Counted by the servers: the open connections without TLS and with TLS. A connection counts once its
+     * first byte has arrived or, with TLS, once its handshake is complete. */
     unsigned plain_connections;
     unsigned tls_connections;
 };

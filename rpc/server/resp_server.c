@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/address.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
-#include "rpc/codec/address.h"
 #include "rpc/codec/resp_parser.h"
 #include "rpc/codec/resp_writer.h"
 #include "rpc/server/server_private.h"
@@ -43,8 +43,8 @@ struct owned_request {
     struct resp_request r;
     struct server_request base;
     struct list order;
-    struct buf input;    /* what args point into, unless that is in the arena */
-    size_t queued_bytes; /* of its reply, while that waits for earlier ones */
+    struct buf input;    /* the memory that args point into, unless they were copied to the arena */
+    size_t queued_bytes; /* the size of the reply, while it waits for earlier replies */
     bool answered;
     bool refused; /* answered by the server, without the handler */
 };
@@ -101,7 +101,9 @@ static void resp_send_in_order(struct resp_conn *conn)
         list_remove(&first->order);
         conn->base.queued_bytes -= first->queued_bytes;
         resp_put_reply(conn, first);
-        conn->muted |= first->r.close_after;
+        if (first->r.close_after) {
+            conn->muted = true;
+        }
         server_conn_release(&first->base);
     }
 }
@@ -120,7 +122,8 @@ static void resp_replace_reply(struct owned_request *owned, const char *why)
     resp_report_error(owned->r.server, buf_bytes(w.out));
 }
 
-/* Replace the reply by an error if there is no room for it. Closes the connection if that is broken. */
+/* Replace the reply by an error if there is no room for it. May close the connection, if a write finds it
+ * broken. */
 static void resp_limit_reply(struct resp_conn *conn, struct owned_request *owned)
 {
     struct buf *reply = &owned->r.reply;
@@ -154,7 +157,7 @@ void resp_reply(struct resp_request *request)
         server_conn_finish(&conn->base);
     }
     if (conn->order.next == &owned->order) {
-        server_conn_schedule(&conn->base); /* it may read again, or can end now */
+        server_conn_schedule(&conn->base); /* the connection may be able to read again, or to end */
         resp_send_in_order(conn);
     } else {
         owned->queued_bytes = owned->r.reply.len;
@@ -171,7 +174,8 @@ static void resp_keep_command(
 {
     struct conn_input *in = &conn->base.in;
     conn_input_consume(in, len);
-    if (len >= DETACH_BYTES_MIN && in->buf.cap / 3 <= len) { /* little unused memory would be held with it */
+    /* The buffer is not much larger than the command. */
+    if (len >= DETACH_BYTES_MIN && in->buf.cap / 3 <= len) {
         conn_input_detach(in, &owned->input);
         return;
     }
@@ -179,7 +183,7 @@ static void resp_keep_command(
     memcpy(copy, input.data, len);
     for (uint32_t i = 0; i < owned->r.n; i++) {
         uintptr_t at = (uintptr_t)owned->r.args[i].data, begin = (uintptr_t)input.data;
-        if (at >= begin && at - begin < len) { /* else it is in the arena already */
+        if (at >= begin && at - begin < len) { /* an argument outside the input is in the arena already */
             owned->r.args[i].data = copy + (at - begin);
         }
     }
@@ -243,7 +247,7 @@ static bool resp_message_complete(struct server_conn *base)
 /* Discard what has been received of a command that is too big. */
 static void resp_skip_too_big(struct resp_conn *conn)
 {
-    struct arena arena; /* stays empty, as no command comes out */
+    struct arena arena; /* stays empty, because no command is returned */
     struct bytes *args;
     uint32_t n;
     size_t consumed;
@@ -317,7 +321,7 @@ static void resp_conn_closed(struct server_conn *base)
         struct owned_request *owned = list_entry(it, struct owned_request, order);
         owned->r.conn = NULL;
         owned->r.client = NULL;
-        if (owned->answered) { /* it waited for an earlier reply, which will not be sent */
+        if (owned->answered) { /* its reply was waiting for an earlier one, and can no longer be sent */
             list_remove(it);
             server_conn_release(&owned->base);
         }
@@ -328,8 +332,8 @@ static void resp_conn_closed(struct server_conn *base)
     config->on_close(config->data, conn->client);
 }
 
-/* Redis writes nothing when it closes an idle connection or shuts down, because a client takes whatever it
- * reads for the reply to its next command. So report only errors in the client's own input. */
+/* Report only errors in the client's own input. Like Redis, we write nothing when closing an idle connection
+ * or shutting down, because a client would take those bytes for the reply to its next command. */
 static void resp_write_last_words(struct server_conn *base, enum status status, const char *words)
 {
     size_t before = base->out.len;

@@ -1,5 +1,5 @@
 /* The Redis port: accepts connections, parses commands, sends replies in the order of the commands. A shell
- * on libuv, with the same limits as the client port (server.h). Threading: the loop's thread.
+ * on libuv, with the same limits as the client port (rpc_server.h). Threading: the loop's thread.
  *
  * The handler answers every command exactly once with resp_reply, in any order. */
 #ifndef WB_RPC_RESP_SERVER_H
@@ -19,7 +19,7 @@ struct port_tls;
 struct resp_server;
 struct resp_conn; /* one client's connection */
 
-/* One command. It lives until resp_reply, also when its connection ends before. */
+/* One command. It is valid until resp_reply, even if its connection closes before. */
 struct resp_request {
     struct bytes *args; /* n of them, at least one; valid until resp_reply */
     uint32_t n;
@@ -27,26 +27,28 @@ struct resp_request {
     struct buf reply;   /* the handler writes the reply here; if it stays empty, nothing is sent */
     /* Set by the handler: close the connection after this reply, and drop the replies to later commands. */
     bool close_after;
-    /* Set by the handler: nothing was changed. A reply that there is no room for becomes "-OOM ..." then,
-     * instead of "-UNKNOWN ...". */
+    /* Set by the handler if the command changed nothing. If there is no room for the reply, the client then
+     * gets "-OOM ..." instead of "-UNKNOWN ...". */
     bool read_only;
     uint64_t received_ms;   /* boot time */
-    uint64_t received_us;   /* the same; equal for commands that were taken from the input together */
+    uint64_t received_us;   /* boot time; equal for commands that were taken from the input together */
     struct resp_conn *conn; /* NULL once the connection is gone */
     void *client;           /* what on_open returned; NULL once the connection is gone */
     struct conn_gate *gate;
     struct resp_server *server;
 };
 
+/* Fields without a comment are explained at struct rpc_server_config. */
 struct resp_server_config {
-    const char *address;      /* as in struct rpc_server_config, like all of these */
+    const char *address;      /* HOST:PORT */
     unsigned connections_max; /* further clients read "-ERR max number of clients reached" */
     unsigned requests_max;
     size_t output_max;
     size_t client_bytes_max;
     size_t command_bytes_max; /* with its headers; a longer command is skipped, and answered "-ERR ..." */
     unsigned idle_timeout_ms;
-    /* Also: a client that has closed its side and gets no answers for this long is disconnected. */
+    /* Also the time after which a client is disconnected that has closed its side and still waits for
+     * replies. */
     unsigned frame_timeout_ms;
     struct port_tls *tls; /* borrowed; NULL: no TLS */
     const struct logger *logger;
@@ -70,10 +72,12 @@ struct resp_server_config {
 enum status resp_server_start(uv_loop_t *loop, const struct resp_server_config *config,
     struct resp_server **out, char *errmsg, size_t errmsg_len);
 
-/* Send the reply of @request, and free @request. Replies of one turn of the loop are sent in one write. A
- * reply above RESP_REPLY_BYTES_MAX, or one above some KiB while client_bytes_max is exceeded and this
- * connection holds more than its share, becomes an error: "OOM ..." if the request is read_only, else
- * "UNKNOWN ...". Never calls on_request. */
+/* Send the reply of @request, and free @request. The replies of one turn of the loop are sent in one write.
+ * Never calls on_request.
+ *
+ * A reply is replaced by an error ("OOM ..." if the request is read_only, else "UNKNOWN ...") in two cases:
+ * it exceeds RESP_REPLY_BYTES_MAX; or it has more than 4 KiB while client_bytes_max is exceeded and this
+ * connection would hold more than its share. */
 void resp_reply(struct resp_request *request);
 
 /* What CLIENT LIST shows of a connection. */
@@ -81,15 +85,16 @@ struct resp_conn_info {
     uint64_t id;
     void *client;
     int fd;
-    uint64_t opened_ms, active_ms;        /* boot time: when it was accepted, and of its last command */
-    size_t input_bytes, input_free_bytes; /* not parsed or not answered yet; free in its query buffer */
-    size_t output_bytes;                  /* not sent yet */
+    uint64_t opened_ms, active_ms; /* boot time of the accept, and of the last command */
+    /* Input not parsed or answered yet; free space in the input buffer. */
+    size_t input_bytes, input_free_bytes;
+    size_t output_bytes; /* not sent yet */
     size_t output_buffer_bytes;
     size_t memory_bytes;
 };
 void resp_conn_info(const struct resp_conn *conn, struct resp_conn_info *out);
-/* Call @visit for all connections that are served, the oldest first; not for those that only wait for the
- * client to close. @visit must not open or close any. */
+/* Call @visit for each connection, the oldest first, except those that only wait for the client to close.
+ * @visit must not open or close connections. */
 void resp_server_each(const struct resp_server *server,
     void (*visit)(void *data, const struct resp_conn_info *info), void *data);
 

@@ -66,8 +66,8 @@ static void port_answer_words(struct server_conn *conn, uint64_t id, enum status
     port_answer(conn, &response);
 }
 
-/* Send only a status and a message, because the answer is too long. A write was executed, so it must not be
- * reported as refused: it becomes UNKNOWN. */
+/* Replace an answer that is too long by a status and a message. A write has been executed by now and must not
+ * look refused, so its status becomes UNKNOWN. */
 static void port_answer_instead(
     struct server_conn *conn, const Wbrpc__Request *msg, enum status status, const char *words)
 {
@@ -78,7 +78,7 @@ static void port_reply(struct server_conn *conn, const Wbrpc__Request *msg, Wbrp
 {
     size_t size = protobuf_c_message_get_packed_size(&response->base);
     response->id = msg->id;
-    if (size > LIMIT_FRAME_BYTES - 16) { /* the id's own size may still change */
+    if (size > LIMIT_FRAME_BYTES - 16) { /* `size` was computed before the id was set */
         port_answer_instead(conn, msg, STATUS_TOO_BIG,
             "the answer is too big for one message; ask for fewer keys, or not for their old values");
         return;

@@ -14,16 +14,15 @@
 struct port_tls;
 struct rpc_server;
 
-/* One decoded request. It is valid until rpc_reply(), even when its connection closes before. Its operation
- * is one that this version knows (op_case is never 0): others are answered INVALID without calling the
- * handler. */
+/* One decoded request. It is valid until rpc_reply(), even if its connection closes before. op_case is never
+ * 0: the server itself answers an unknown operation with INVALID. */
 struct rpc_request {
     const Wbrpc__Request *msg; /* in arena */
     struct arena arena;        /* free for the handler's own use until rpc_reply */
     uint64_t conn_id;          /* unique for the server's life; never reused */
     uint64_t received_ms;      /* boot time */
-    uint64_t received_us;      /* the same; equal for requests that were taken from the input together */
-    const void *context;       /* from the handler to on_reply; NULL at first */
+    uint64_t received_us;      /* boot time; equal for requests that were taken from the input together */
+    const void *context;       /* for the handler to pass something to on_reply; NULL at first */
     struct conn_gate *gate;
 };
 
@@ -33,17 +32,20 @@ struct rpc_server_config {
     const char *address;
     /* Further connections get an answer with id 0 and OVERLOADED, and are closed. */
     unsigned connections_max;
-    /* Unanswered requests of a connection. At this number its socket is not read. */
+    /* The most unanswered requests of one connection. At this number, the server stops reading the socket. */
     unsigned requests_max;
-    /* Unsent bytes of a connection. Above it, its socket is not read. Above four times as much, long
-     * answers to requests that were accepted before become OVERLOADED (UNKNOWN for writes, which were
-     * executed). */
+    /* The most unsent bytes of one connection; above that, the server stops reading the socket. Above four
+     * times as many, long answers to requests that were already accepted are replaced by OVERLOADED, or by
+     * UNKNOWN for a write. */
     size_t output_max;
-    /* Memory of all connections together, for unfinished input, unanswered requests and unsent answers; 0:
-     * no limit. Above it, a connection that holds more than its share (client_bytes_max / connections_max,
-     * at least 32 KiB) is not read, and requests and answers that exceed the share become OVERLOADED.
-     * Connections without progress for a second in the middle of a message or an answer are closed, the
-     * largest first, until the limit is kept. It may be exceeded by one share for each connection. */
+    /* The memory of all connections together, for unfinished input, unanswered requests and unsent answers;
+     * 0: no limit. A connection's share is client_bytes_max / connections_max, but at least 32 KiB. While the
+     * limit is exceeded:
+     * - a connection that holds more than its share is not read;
+     * - requests and answers that would exceed the share become OVERLOADED;
+     * - connections that have stalled for a second within a message or an answer are closed, the largest
+     *   first.
+     * The total can exceed the limit by one share for each connection. */
     size_t client_bytes_max;
     /* A connection without a complete message for this long, and without pending requests, is closed, with
      * a goodbye if the client reads; 0: never. */
@@ -60,7 +62,7 @@ struct rpc_server_config {
     void (*on_request)(void *data, struct rpc_request *request);
     /* Called by rpc_reply before it frees @request. May be NULL. */
     void (*on_reply)(void *data, const struct rpc_request *request, enum status status);
-    /* Called for each answer that is not OK, as it is sent: also for the server's own. May be NULL. */
+    /* Called when any answer other than OK is sent, including the server's own refusals. May be NULL. */
     void (*on_error)(void *data, const Wbrpc__Response *response);
     void *data;
 };
@@ -75,7 +77,8 @@ enum status rpc_server_start(uv_loop_t *loop, const struct rpc_server_config *co
  * UNKNOWN if it is to a write. Never calls the handler. */
 void rpc_reply(struct rpc_request *request, Wbrpc__Response *response);
 
-/* The users have changed: close the connections that are strangers now, after their pending answers. */
+/* Call this when the users have changed. Connections whose login is no longer valid get their pending answers
+ * and are closed. */
 void rpc_server_recheck_logins(struct rpc_server *server);
 
 /* The port that is listened on. */

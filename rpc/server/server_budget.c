@@ -12,7 +12,7 @@
  *     does not read) are closed, the largest first. Otherwise many of them could keep all others at their
  *     share forever.
  *
- * It ends by itself when the others get their answers and read them. */
+ * The overload ends by itself as pending requests are answered and clients read their answers. */
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
@@ -35,7 +35,7 @@ bool server_conn_may_hold(const struct server_conn *conn, size_t more)
         return true;
     }
     size_t share = limits->client_bytes_max / (limits->connections_max > 0 ? limits->connections_max : 1);
-    /* It can do nothing about what OpenSSL holds for it. */
+    /* OpenSSL's memory does not count against the share, because the connection cannot reduce it. */
     return conn->held - conn->tls_bytes + more <=
            (share > SERVER_SHARE_MIN_BYTES ? share : SERVER_SHARE_MIN_BYTES);
 }
@@ -51,7 +51,7 @@ void server_conn_wait_for_room(struct server_conn *conn)
 void server_budget_turn(struct server *server)
 {
     size_t max = server->limits.client_bytes_max;
-    size_t held = server->held; /* and what the continued connections may read */
+    size_t held = server->held; /* grows by what each resumed connection may read */
     while (held <= max && !list_empty(&server->waiting)) {
         struct list *first = list_pop_front(&server->waiting);
         server_conn_schedule(list_entry(first, struct server_conn, waiting_link));
@@ -63,12 +63,12 @@ void server_budget_turn(struct server *server)
 
 struct candidate {
     struct server_conn *conn;
-    size_t gain; /* what closing frees: not its pending requests, which the handler still uses */
+    size_t gain; /* the memory that closing frees; pending requests stay with the handler */
 };
 
 static bool server_conn_is_stalled(const struct server_conn *conn, uint64_t now_ms)
 {
-    /* It could continue: connections below their share are read. */
+    /* The delay is the client's fault: we do read connections that are below their share. */
     bool in_frame = conn->frame_begun_ms != 0 && now_ms - conn->received_ms >= SERVER_STALL_MS;
     bool in_answer = server_conn_unsent(conn) > 0 && now_ms - conn->sent_ms >= SERVER_STALL_MS;
     return conn->state < CONN_CLOSING && (in_frame || in_answer);
@@ -77,7 +77,10 @@ static bool server_conn_is_stalled(const struct server_conn *conn, uint64_t now_
 static int compare_largest_first(const void *a, const void *b)
 {
     size_t x = ((const struct candidate *)a)->gain, y = ((const struct candidate *)b)->gain;
-    return x < y ? 1 : x > y ? -1 : 0;
+    if (x == y) {
+        return 0;
+    }
+    return x < y ? 1 : -1;
 }
 
 static size_t budget_find_candidates(struct server *server, uint64_t now_ms, struct candidate *out)
@@ -100,7 +103,7 @@ static void budget_close_stalled(struct server_conn *conn)
             "the node's memory for clients is used up, and this connection does not get on with its message; "
             "the connection will be closed");
     } else {
-        server_conn_close(conn); /* it does not read, so last words would not reach it */
+        server_conn_close(conn); /* the client does not read, so a message would not reach it */
     }
 }
 

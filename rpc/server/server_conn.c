@@ -1,4 +1,5 @@
 /* One connection of a port: its states (drawn in server_private.h), its input, its timeouts. */
+#include <arpa/inet.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <stdlib.h>
@@ -160,7 +161,7 @@ static void server_conn_linger(struct server_conn *conn)
 
 /* ---- Input ---- */
 
-/* Has it reached one of the limits for a single connection? */
+/* Has @conn reached one of the limits for a single connection? Then no further request is handled. */
 static bool server_conn_is_full(const struct server_conn *conn)
 {
     const struct server_limits *limits = &conn->server->limits;
@@ -181,12 +182,15 @@ bool server_turn_is_full(const struct server *server)
 static void server_conn_count_turn_bytes(struct server_conn *conn, size_t bytes)
 {
     struct server *server = conn->server;
-    conn->turn_bytes = (conn->turn == server->turn ? conn->turn_bytes : 0) + bytes;
+    if (conn->turn != server->turn) {
+        conn->turn_bytes = 0;
+    }
+    conn->turn_bytes += bytes;
     conn->turn = server->turn;
     server->turn_bytes += bytes;
 }
 
-/* Has it used its share of a turn that is full? */
+/* Is this turn of the loop used up, and has @conn had its share of it? */
 static bool server_conn_used_its_share(const struct server_conn *conn)
 {
     return server_turn_is_full(conn->server) && conn->turn == conn->server->turn &&
@@ -252,7 +256,7 @@ static void server_conn_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t
     server_conn_recount(conn);
 }
 
-/* What the handler adds to the request after this is not counted, as it is little. */
+/* Memory that the handler allocates for the request later is small, and is not counted. */
 void server_conn_charge(struct server_conn *conn, struct server_request *request)
 {
     size_t bytes = conn->server->codec->request_bytes(request);
@@ -290,8 +294,8 @@ void server_conn_release(struct server_request *request)
     server_request_free(request);
 }
 
-/* Note since when a message is unfinished. The time counts from its first bytes, and only while we read.
- * @handled: a message before it has been handled just now. */
+/* Maintain frame_begun_ms, the start of an unfinished message. Time in which we do not read is not held
+ * against the client. @handled says that a message was just handled, so the unfinished one is a new one. */
 static void server_conn_watch_frame(struct server_conn *conn, bool handled)
 {
     const struct server_codec *codec = conn->server->codec;
@@ -328,7 +332,7 @@ static void server_conn_process(struct server_conn *conn)
     conn_input_trim(&conn->in, false);
     server_conn_recount(conn);
     bool full = server_conn_is_full(conn);
-    bool whole = codec->message_complete(conn); /* and not handled, because others hold too much */
+    bool whole = codec->message_complete(conn); /* if not full: the message waits for memory or for a turn */
     if (conn->gate.stranger && !full && !whole && conn_input_pending(&conn->in) > STRANGER_BYTES_MAX) {
         server_conn_refuse(
             conn, STATUS_NO_AUTH, "Protocol error: unauthenticated message above 16 KiB; log in first");
@@ -374,6 +378,66 @@ static void server_conn_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *
         server_conn_count_turn_bytes(conn, (size_t)n);
     }
     server_conn_process(conn);
+}
+
+/* ---- The client's address and login: see conn_gate.h ---- */
+
+void server_address_text(const struct sockaddr_storage *name, int rc, char *out, size_t len)
+{
+    char host[INET6_ADDRSTRLEN] = "?";
+    const struct sockaddr_in *v4 = (const struct sockaddr_in *)(const void *)name;
+    const struct sockaddr_in6 *v6 = (const struct sockaddr_in6 *)(const void *)name;
+    if (rc != 0 || (name->ss_family != AF_INET && name->ss_family != AF_INET6)) {
+        snprintf(out, len, "?:0");
+    } else if (name->ss_family == AF_INET) {
+        inet_ntop(AF_INET, &v4->sin_addr, host, sizeof host);
+        snprintf(out, len, "%s:%u", host, ntohs(v4->sin_port));
+    } else if (IN6_IS_ADDR_V4MAPPED(&v6->sin6_addr)) {
+        inet_ntop(AF_INET, v6->sin6_addr.s6_addr + 12, host, sizeof host);
+        snprintf(out, len, "%s:%u", host, ntohs(v6->sin6_port));
+    } else {
+        inet_ntop(AF_INET6, &v6->sin6_addr, host, sizeof host);
+        snprintf(out, len, "[%s]:%u", host, ntohs(v6->sin6_port));
+    }
+}
+
+static bool server_gate_ask(struct server_conn *conn)
+{
+    const struct gate_keeper *keeper = &conn->server->keeper;
+    return keeper->is_stranger != NULL && keeper->is_stranger(keeper->data, &conn->gate.login);
+}
+
+static void server_gate_open(struct server_conn *conn)
+{
+    struct sockaddr_storage name;
+    int len = sizeof name;
+    int rc = uv_tcp_getpeername(&conn->tcp, (struct sockaddr *)&name, &len);
+    server_address_text(&name, rc, conn->gate.peer, sizeof conn->gate.peer);
+    conn->gate.stranger = server_gate_ask(conn);
+    conn->admitted_ms = uv_now(conn->server->loop);
+}
+
+/* Called in each sweep: has the client been unauthenticated for too long? */
+static bool server_gate_is_overdue(struct server_conn *conn, uint64_t now_ms)
+{
+    unsigned frame_ms = conn->server->limits.frame_timeout_ms;
+    if (!conn->gate.stranger) {
+        conn->admitted_ms = now_ms;
+    }
+    return now_ms - conn->admitted_ms >=
+           (frame_ms > 0 && frame_ms < STRANGER_MS_MAX ? frame_ms : STRANGER_MS_MAX);
+}
+
+void server_recheck_logins(struct server *server)
+{
+    list_for_each (it, tmp, &server->conns) {
+        struct server_conn *conn = list_entry(it, struct server_conn, link);
+        bool stranger = server_gate_ask(conn);
+        if (stranger && !conn->gate.stranger) {
+            server_conn_end_with_goodbye(conn); /* clients log in again only on a new connection */
+        }
+        conn->gate.stranger = stranger;
+    }
 }
 
 /* ---- Turns ---- */
@@ -426,7 +490,11 @@ static void server_conn_sweep_output(struct server_conn *conn, size_t unsent, ui
 
 bool server_may_end_another(struct server *server)
 {
-    return server->ends_swept < SERVER_CLOSES_PER_SWEEP_MAX && ++server->ends_swept > 0;
+    if (server->ends_swept >= SERVER_CLOSES_PER_SWEEP_MAX) {
+        return false;
+    }
+    server->ends_swept++;
+    return true;
 }
 
 static void server_conn_sweep_frame(struct server_conn *conn, uint64_t now_ms)
@@ -439,8 +507,9 @@ static void server_conn_sweep_frame(struct server_conn *conn, uint64_t now_ms)
     }
 }
 
-/* Refuse messages that have waited for memory too long: they hold memory themselves, so connections could
- * wait for each other forever. A refusal that had to wait for earlier answers would only use more memory. */
+/* Refuse messages that have waited too long for memory. They hold memory themselves, so connections could
+ * otherwise wait for each other for ever. Skip a connection whose refusal would queue behind earlier answers,
+ * because that would only use more memory. */
 static void server_conn_sweep_waiting(struct server_conn *conn, uint64_t now_ms)
 {
     bool could_leave = !conn->server->codec->in_order || conn->requests_pending == 0;
@@ -452,8 +521,8 @@ static void server_conn_sweep_waiting(struct server_conn *conn, uint64_t now_ms)
     }
 }
 
-/* Has the peer closed its side? Its end of file may be behind input that we do not read, but the kernel
- * knows. */
+/* Has the client closed its side? While we do not read, we cannot see its end of file, so we ask the
+ * kernel. */
 bool server_conn_peer_has_ended(const struct server_conn *conn)
 {
     uv_os_fd_t fd;
@@ -467,8 +536,8 @@ bool server_conn_peer_has_ended(const struct server_conn *conn)
            (info.tcpi_state == TCP_CLOSE_WAIT || info.tcpi_state == TCP_CLOSE);
 }
 
-/* A client that has closed its side and receives no answers has probably gone away. Close its connection:
- * what it waits for may take an hour. */
+/* A client that has closed its side and has received no answer for a while has probably gone. Close the
+ * connection, because the pending request may take an hour. */
 static void server_conn_sweep_gone(struct server_conn *conn, uint64_t now_ms)
 {
     const struct server *server = conn->server;

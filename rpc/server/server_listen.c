@@ -1,5 +1,5 @@
-/* The listening socket. We accept connections ourselves: libuv's listener accepts all that wait before it
- * returns to the loop, and spins when there are no file descriptors left.
+/* The listening socket. We accept connections ourselves, because libuv's listener accepts all waiting clients
+ * before it returns to the loop, and spins when there are no file descriptors left.
  *
  * Happy path: the socket is readable -> some connections are accepted, and each becomes a server_conn.
  * Above connections_max a client is told so, and its connection is closed. Without file descriptors (or
@@ -12,8 +12,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "proto/address.h"
 #include "proto/base/check.h"
-#include "rpc/codec/address.h"
 #include "rpc/server/server_private.h"
 
 enum { LISTEN_BACKLOG = 1024, DISCARDS_MAX = 8 };
@@ -144,7 +144,7 @@ static unsigned socket_port(int fd)
     return ntohs(name.any.sa_family == AF_INET6 ? name.ipv6.sin6_port : name.ipv4.sin_port);
 }
 
-/* A listening socket, or a negated errno. */
+/* Returns a listening socket, or a negated errno. */
 static int listener_open(const struct addrinfo *a)
 {
     int fd = socket(a->ai_family, a->ai_socktype | SOCK_NONBLOCK | SOCK_CLOEXEC, a->ai_protocol);
@@ -165,8 +165,8 @@ static int listener_open(const struct addrinfo *a)
     return fd;
 }
 
-/* Listen on the first of @addresses that allows it. Without a host, try IPv6 first: it accepts IPv4 as
- * well. */
+/* Listen on the first of @addresses that works. With @any_host, try IPv6 first, because that socket accepts
+ * IPv4 too. */
 static int listener_open_any(const struct addrinfo *addresses, bool any_host)
 {
     int fd = -EADDRNOTAVAIL;

@@ -39,7 +39,7 @@ static void server_on_turn_end(uv_prepare_t *prepare)
             server_conn_turn(conn);
         }
     }
-    if (!list_empty(&later) || server_tls_has_work(server)) { /* they come first in the next turn */
+    if (!list_empty(&later) || server_tls_has_work(server)) { /* the postponed connections go first */
         list_splice_front(&server->scheduled, &later);
         uv_idle_start(&server->awake, server_on_awake);
     }

@@ -11,7 +11,7 @@ size_t server_conn_unsent(const struct server_conn *conn)
 void server_output_begin(struct server_conn *conn)
 {
     if (server_conn_unsent(conn) == 0) {
-        conn->sent_ms = uv_now(conn->server->loop); /* the client's time to read it begins now */
+        conn->sent_ms = uv_now(conn->server->loop); /* the client's time for reading begins now */
     }
 }
 
@@ -57,7 +57,7 @@ static void server_output_on_written(uv_write_t *write, int status)
     server_conn_schedule(conn);
 }
 
-/* Let the loop write the rest of @ready, behind the first @sent bytes, when the socket is writable. */
+/* Let libuv write what follows the first @sent bytes of @ready, once the socket is writable. */
 static bool server_output_write_rest(struct server_conn *conn, struct buf *ready, size_t sent)
 {
     struct buf empty = conn->leaving;

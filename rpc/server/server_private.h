@@ -1,17 +1,17 @@
-/* What the files of the two ports share.
+/* What the files of the three ports share.
  *
- * A port is a codec (how input is cut into messages, and what a client reads when its connection ends) on
- * machinery that knows no protocol:
+ * A port is a codec on top of machinery that knows no protocol. The codec cuts the input into messages, and
+ * writes the last words: what a client is told when its connection ends.
  *
- *   machinery     server_loop.c     the end of a loop turn, sweeping, closing
+ *   machinery     server_loop.c     the end of a loop turn, the periodic sweep of timeouts, closing
  *                 server_listen.c   accepting connections
- *                 server_conn.c     a connection's states and input
- *                 server_gate.c     connections that have not logged in
+ *                 server_conn.c     a connection's states, its input, and its time to log in
  *                 server_output.c   writing answers
  *                 server_budget.c   the memory of all connections together
  *                 server_tls.c      TLS, between the socket and the buffers
- *   client port   server.c
- *   Redis port    resp_server.c */
+ *   client port   rpc_server.c
+ *   Redis port    resp_server.c
+ *   HTTP port     http_server.c */
 #ifndef WB_RPC_SERVER_PRIVATE_H
 #define WB_RPC_SERVER_PRIVATE_H
 
@@ -41,16 +41,17 @@ enum {
     SERVER_NO_FILES_MS = 10 * 1000,     /* after this time, running out of files again is logged again */
     SERVER_SHARE_MIN_BYTES = 32 * 1024, /* of each connection, when all together hold too much */
     SERVER_DISCARD_BYTES = 16 * 1024,
-    /* Input handled in one turn of the loop, so that the node's other work is not delayed: bytes, and an
-     * amount for each request. When it is used up, each connection still gets its share of the turn, and the
-     * rest of its input waits for the next turns. */
+    /* The input that one turn of the loop handles is limited, so that the node's other work is not delayed.
+     * Each byte counts, and each request counts as SERVER_TURN_REQUEST_BYTES more. Once SERVER_TURN_BYTES are
+     * used up, each connection still gets SERVER_TURN_SHARE_BYTES; the rest of its input waits for later
+     * turns. */
     SERVER_TURN_BYTES = 1024 * 1024,
     SERVER_TURN_REQUEST_BYTES = 256,
     SERVER_TURN_SHARE_BYTES = 4 * 1024,
-    SERVER_RECORDS_BYTES = 32 * 1024,   /* of TLS, read at a time */
-    SERVER_HANDSHAKE_MS = 10 * 1000,    /* its deadline if there is no frame_timeout_ms */
-    SERVER_HANDSHAKE_TURN_US = 1000,    /* after this time no further step is begun in a turn */
-    SERVER_HANDSHAKES_OVER_BUDGET = 16, /* open at a time, when all connections together hold too much */
+    SERVER_RECORDS_BYTES = 32 * 1024,   /* TLS records read at a time */
+    SERVER_HANDSHAKE_MS = 10 * 1000,    /* time for a handshake if there is no frame_timeout_ms */
+    SERVER_HANDSHAKE_TURN_US = 1000,    /* time for handshakes in one turn of the loop */
+    SERVER_HANDSHAKES_OVER_BUDGET = 16, /* handshakes in progress while client_bytes_max is exceeded */
 };
 
 struct server;
@@ -61,12 +62,12 @@ struct server_request;
  * struct server; its request struct contains a struct server_request. Only functions that say so may close
  * the connection. */
 struct server_codec {
-    const char *log_prefix; /* of log events: "" or "redis-" */
+    const char *log_prefix; /* of log events: "", "redis-" or "http-" */
     bool in_order;          /* answers leave in the order of their requests */
-    bool abandons_requests; /* a client that has gone away is not waited for, though requests are pending */
+    bool abandons_requests; /* close the connection of a client that has gone, even with requests pending */
     size_t conn_bytes;      /* size of the port's connection struct */
 
-    /* ---- A connection opens; it is closed (its requests may still be pending) ---- */
+    /* ---- A connection opens or closes. After the close, its requests may still be pending ---- */
     void (*conn_opened)(struct server_conn *conn);
     void (*conn_closed)(struct server_conn *conn);
 
@@ -74,7 +75,7 @@ struct server_codec {
     /* Handle the next message, if it is complete, and return true. Return false when it is incomplete, or
      * after server_conn_refuse when the input is not the protocol. May end or close the connection. */
     bool (*handle_message)(struct server_conn *conn, uint64_t boot_ms);
-    /* Has a message begun that is not handled yet? Is it complete? */
+    /* Has a part of an unhandled message arrived? Has all of it? */
     bool (*message_begun)(const struct server_conn *conn);
     bool (*message_complete)(struct server_conn *conn);
 
@@ -82,7 +83,7 @@ struct server_codec {
     /* Append the last words before the connection ends, if the protocol has any for @status. @words is
      * borrowed until return. */
     void (*write_last_words)(struct server_conn *conn, enum status status, const char *words);
-    /* Append what a connection above connections_max reads. */
+    /* Append the refusal for a connection above connections_max. */
     void (*write_refusal)(struct buf *out);
 
     /* ---- Requests, which are kept in a free list ---- */
@@ -90,13 +91,13 @@ struct server_codec {
     /* Drop the content, and free memory that is too big to be kept. */
     void (*request_reset)(struct server_request *request);
     void (*request_destroy)(struct server_request *request);
-    /* Its present memory, including the struct. */
+    /* The memory that @request holds now, including its struct. */
     size_t (*request_bytes)(const struct server_request *request);
     /* Call the port's handler. */
     void (*request_handle)(struct server_request *request);
 };
 
-/* As in struct rpc_server_config (server.h), which explains them. */
+/* struct rpc_server_config (rpc_server.h) explains these limits. */
 struct server_limits {
     unsigned connections_max;
     unsigned requests_max;
@@ -127,15 +128,16 @@ struct server {
     struct list conns;     /* server_conn.link, until the handle is closed */
     struct list scheduled; /* server_conn.scheduled_link: something to do at the end of this turn */
     struct list waiting;   /* server_conn.waiting_link: not read until the others hold less memory */
-    /* server_conn.handshake_link: has input for the first step of its handshake; for a later one */
+    /* Queues of server_conn.handshake_link: connections with input for the first step of their TLS handshake
+     * (`hellos`), and for a later step (`handshakes`). */
     struct list hellos, handshakes;
-    unsigned handshakes_open; /* past their first step */
+    unsigned handshakes_open; /* handshakes that are past their first step */
     struct port_tls no_tls;   /* limits.tls, if none was given */
     struct list free_requests;
     unsigned n_free_requests;
     unsigned n_conns;
     unsigned port;
-    unsigned handles_open; /* without those of connections */
+    unsigned handles_open; /* not counting the handles of connections */
     uint64_t next_conn_id;
     uint64_t requests_total;
     uint64_t input_bytes_total, output_bytes_total; /* of accepted requests; of answers */
@@ -144,15 +146,15 @@ struct server {
     uint64_t requests_live;
     size_t held;       /* the sum of server_conn.held */
     uint64_t turn;     /* the number of this turn of the loop, from 1 */
-    size_t turn_bytes; /* input handled in it */
+    size_t turn_bytes; /* input handled in this turn */
     /* The request whose handler is running; NULL once it is answered. */
     struct server_request *in_handler;
-    /* For few log lines: one when something begins, one when it ends. */
+    /* These flags keep the log short: one line when a condition begins, and one when it ends. */
     bool out_of_files;
-    bool out_of_files_logged; /* and its end not yet */
+    bool out_of_files_logged; /* the beginning is logged, the end not yet */
     uint64_t out_of_files_ms; /* when files ran out last; 0: never */
     bool at_capacity;
-    uint64_t refused; /* since at_capacity */
+    uint64_t refused; /* connections refused since at_capacity was set */
     bool over_budget;
     unsigned ends_swept;      /* connections ended in this sweep */
     unsigned refusals_logged; /* since the last sweep */
@@ -162,10 +164,10 @@ struct server {
     void (*close_cb)(void *data);
     void *close_data;
     char discard[SERVER_DISCARD_BYTES]; /* receives what lingering connections send */
-    char records[SERVER_RECORDS_BYTES]; /* receives what is decrypted at once */
+    char records[SERVER_RECORDS_BYTES]; /* receives TLS records, which are decrypted at once */
 };
 
-/* A connection's life; server_conn_move() is the one function that changes its state.
+/* The states of a connection. Only server_conn_move() changes them.
  *
  *   SERVING --+--> ENDING --+--> LINGERING ----> CLOSING --> (freed when its last request is answered)
  *     |       |      |      |      ^   |            ^
@@ -175,15 +177,16 @@ struct server {
  *   SERVING     reads requests (unless a limit is reached) and answers them.
  *   ENDING      reads no more; pending answers are written first. Begins after the peer's end of file, after
  *               a malformed or unfinished message, when the connection was idle, or when the server closes.
- *               In all cases but the first, last words follow the answers if the protocol has any: why it
- *               ends, or the goodbye, which says that no request without an answer was executed.
- *   LINGERING   has shut down its writing side and discards input: unread input would make the kernel reset
- *               the connection before the peer has read the last words. Not after the peer's end of file.
+ *               Except after an end of file, last words follow the answers if the protocol has any: the
+ *               reason, or the goodbye, which says that no request without an answer was executed.
+ *   LINGERING   has shut down its writing side, and discards input. Closing with unread input would make the
+ *               kernel reset the connection before the peer has read the last words. This state is skipped
+ *               after the peer's end of file.
  *   CLOSING     uv_close was called. */
 enum conn_state { CONN_SERVING, CONN_ENDING, CONN_LINGERING, CONN_CLOSING };
 
-/* UNKNOWN until the first byte, then PLAIN, or HANDSHAKE and TLS. During the handshake `in` holds TLS
- * records. */
+/* UNKNOWN until the first byte arrives. Then either PLAIN, or HANDSHAKE followed by TLS. During the
+ * handshake, `in` holds TLS records. */
 enum conn_transport { TRANSPORT_UNKNOWN, TRANSPORT_PLAIN, TRANSPORT_HANDSHAKE, TRANSPORT_TLS };
 
 struct server_conn {
@@ -200,18 +203,20 @@ struct server_conn {
     bool peer_ended; /* end of file was received */
     bool writing;    /* `leaving` belongs to a uv_write */
     bool closed;     /* the handle is closed; only pending requests keep the struct */
-    /* ENDING: to be written after all pending answers; valid as long as the connection. NULL once written. */
+    /* ENDING: the message to write after all pending answers; NULL once written. The text must stay valid as
+     * long as the connection. */
     const char *last_words;
     enum status last_status;
     struct conn_gate gate;
-    uint64_t admitted_ms; /* when it was opened, or last seen not to be a stranger */
+    /* When the time to log in began: at the accept, or the last sweep while logged in. */
+    uint64_t admitted_ms;
     struct conn_input in;
     struct buf out;     /* answers of this turn */
     struct buf leaving; /* being written by the loop */
     enum conn_transport transport;
     struct list handshake_link;
     struct tls_stream *tls; /* from the first step of the handshake on */
-    size_t tls_bytes;       /* memory of that */
+    size_t tls_bytes;       /* the memory that `tls` holds */
     struct buf wire;        /* TLS records, between `out` and `leaving` */
     size_t requests_pending;
     size_t frame_bytes;   /* input that the pending requests came from */
@@ -225,13 +230,13 @@ struct server_conn {
     uint64_t frame_begun_ms; /* the first bytes of an unfinished message; 0: none, or we do not read it */
     uint64_t sent_ms;        /* when output last made progress or was empty */
     uint64_t linger_until_ms;
-    uint64_t wait_begun_ms; /* when it entered server.waiting */
-    uint64_t answer_bytes;  /* ever appended to `out`, and what TLS has added */
-    uint64_t sent_at_sweep; /* how many of them had been sent at the last sweep */
+    uint64_t wait_begun_ms; /* when the connection entered server.waiting */
+    uint64_t answer_bytes;  /* all bytes ever queued for sending, including the overhead of TLS */
+    uint64_t sent_at_sweep; /* how many of answer_bytes had been sent at the last sweep */
     uint64_t turn;          /* the turn that turn_bytes belongs to */
-    size_t turn_bytes;      /* its part of server.turn_bytes */
-    bool yielded;           /* it used its share of the turn: it is scheduled, and goes on in the next one */
-    bool refusing;          /* it waited for memory too long: its complete messages are refused now */
+    size_t turn_bytes;      /* this connection's part of server.turn_bytes */
+    bool yielded;           /* has used its share of the turn, and is scheduled to continue in the next */
+    bool refusing;          /* has waited too long for memory: its complete messages are refused now */
 };
 
 struct server_request {
@@ -244,8 +249,8 @@ struct server_request {
 
 /* ---- server_loop.c ---- */
 
-/* Listen on @address. @server is zeroed heap memory, which is freed by this when it fails, else after its
- * close. */
+/* Listen on @address. @server must be zeroed heap memory. It is freed here on failure, and otherwise at the
+ * end of server_close. */
 enum status server_start(struct server *server, uv_loop_t *loop, const struct server_codec *codec,
     const struct server_limits *limits, const struct logger *logger, const char *address, char *errmsg,
     size_t errmsg_len);
@@ -277,7 +282,8 @@ void server_listen_close(struct server *server, uv_close_cb cb);
 void server_conn_open(struct server *server, int fd);
 /* Have all connections together used up this turn of the loop? */
 bool server_turn_is_full(const struct server *server);
-/* Write collected answers, continue reading when the caps allow it again, end when no answer is pending. */
+/* Write the collected answers, resume reading if the limits allow it, and finish an ending connection once no
+ * answer is pending. */
 void server_conn_turn(struct server_conn *conn);
 /* Check the timeouts; free memory that is not needed. */
 void server_conn_sweep(struct server_conn *conn, uint64_t now_ms);
@@ -287,8 +293,8 @@ void server_conn_set_reading(struct server_conn *conn, bool reading);
 bool server_conn_peer_has_ended(const struct server_conn *conn);
 /* Accept no more requests; write the pending answers and a goodbye, then close. */
 void server_conn_end_with_goodbye(struct server_conn *conn);
-/* The same with another status and words (which live as long as the connection); drops what was received and
- * not handled. Logged. SERVING only. */
+/* Like server_conn_end_with_goodbye, but the last words are @status and @words, and the refusal is logged.
+ * @words must stay valid as long as the connection. Only for a connection that is SERVING. */
 void server_conn_refuse(struct server_conn *conn, enum status status, const char *words);
 /* Accept no more requests; write the pending answers, then close without last words. */
 void server_conn_finish(struct server_conn *conn);
@@ -306,14 +312,9 @@ void server_conn_charge(struct server_conn *conn, struct server_request *request
 /* Free @request, which is answered. Its connection may be freed as well. */
 void server_conn_release(struct server_request *request);
 
-/* ---- server_gate.c ---- */
-
-/* Write an address as HOST:PORT, without the IPv6 prefix of a mapped IPv4 address; "?:0" when the
- * connection is gone already (@rc is not 0). */
+/* Write an address as HOST:PORT, without the IPv6 prefix of a mapped IPv4 address. Writes "?:0" if @rc, the
+ * result of the call that got @name, is not 0. */
 void server_address_text(const struct sockaddr_storage *name, int rc, char *out, size_t len);
-void server_gate_open(struct server_conn *conn);
-/* For each sweep: has it been a stranger for too long? */
-bool server_gate_is_overdue(struct server_conn *conn, uint64_t now_ms);
 /* See rpc_server_recheck_logins. */
 void server_recheck_logins(struct server *server);
 
@@ -336,8 +337,9 @@ void server_output_write(struct server_conn *conn);
 /* @len bytes were read: into server.records if the transport is TLS, else into `in`. May end the
  * connection. */
 void server_tls_received(struct server_conn *conn, size_t len);
-/* At the end of a turn: continue some handshakes. Could more be continued? */
+/* At the end of a turn: continue queued handshakes for a limited time. */
 void server_tls_turn(struct server *server);
+/* Are there handshakes that could be continued now? */
 bool server_tls_has_work(const struct server *server);
 /* Append the records for `out` to `wire`. Closes the connection when it is broken. */
 void server_tls_encrypt(struct server_conn *conn);
@@ -352,11 +354,11 @@ void server_conn_recount(struct server_conn *conn);
 /* May @conn hold @more bytes? False only when all connections together hold too much already, and @conn would
  * hold more than its share: client_bytes_max / connections_max, or SERVER_SHARE_MIN_BYTES if that is more. */
 bool server_conn_may_hold(const struct server_conn *conn, size_t more);
-/* @conn is not read because it may not hold more: continue when the others hold less. */
+/* Queue @conn, which may not hold more memory, to be read again when other connections hold less. */
 void server_conn_wait_for_room(struct server_conn *conn);
 /* At the end of a turn: let waiting connections continue, as many as there is room for. */
 void server_budget_turn(struct server *server);
-/* Over the budget: close connections that make no progress, the largest first, until it is kept. */
+/* If client_bytes_max is exceeded, close stalled connections, the largest first, until the limit is kept. */
 void server_budget_sweep(struct server *server, uint64_t now_ms);
 
 #endif

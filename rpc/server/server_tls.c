@@ -1,8 +1,8 @@
 /* TLS between a connection's socket and its buffers `in` and `out`. The codecs see nothing of it.
  *
- * The first byte tells a client with TLS from one without. A step of a handshake costs as much as a hundred
- * requests, so it is not made when its input arrives: the connection stops reading and joins a queue, which
- * gets SERVER_HANDSHAKE_TURN_US of each turn of the loop. */
+ * A client's first byte shows whether it uses TLS. One step of a handshake costs as much as a hundred
+ * requests, so a step is not made when its input arrives. Instead the connection stops reading and joins a
+ * queue, which gets SERVER_HANDSHAKE_TURN_US of each turn of the loop. */
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 #include "rpc/server/server_private.h"
@@ -15,8 +15,16 @@ static const struct tls_policy *policy_of(const struct server_conn *conn)
 static void server_tls_move(struct server_conn *conn, enum conn_transport to)
 {
     struct port_tls *tls = conn->server->limits.tls;
-    tls->plain_connections += (to == TRANSPORT_PLAIN) - (conn->transport == TRANSPORT_PLAIN);
-    tls->tls_connections += (to == TRANSPORT_TLS) - (conn->transport == TRANSPORT_TLS);
+    if (conn->transport == TRANSPORT_PLAIN) {
+        tls->plain_connections--;
+    } else if (conn->transport == TRANSPORT_TLS) {
+        tls->tls_connections--;
+    }
+    if (to == TRANSPORT_PLAIN) {
+        tls->plain_connections++;
+    } else if (to == TRANSPORT_TLS) {
+        tls->tls_connections++;
+    }
     if (conn->transport == TRANSPORT_HANDSHAKE && conn->tls != NULL) {
         conn->server->handshakes_open--;
     }
@@ -83,7 +91,7 @@ void server_tls_received(struct server_conn *conn, size_t len)
     }
     if (conn->transport == TRANSPORT_HANDSHAKE) {
         server_conn_set_reading(conn, false);
-        conn->frame_begun_ms = 0; /* it waits for us, and is not stalled */
+        conn->frame_begun_ms = 0; /* the client waits for us, so it has not stalled */
         list_push_back(conn->tls == NULL ? &server->hellos : &server->handshakes, &conn->handshake_link);
     }
 }
@@ -103,7 +111,7 @@ static void server_tls_continue_handshake(struct server_conn *conn)
     }
     if (tls_stream_established(conn->tls)) {
         server_tls_move(conn, TRANSPORT_TLS);
-        server_conn_schedule(conn); /* which handles the requests that came along, and reads on */
+        server_conn_schedule(conn); /* to handle requests that came with the handshake, and to read on */
     } else if (conn->peer_ended) {
         server_conn_close(conn);
     } else {
@@ -115,7 +123,7 @@ static void server_tls_continue_handshake(struct server_conn *conn)
 static void server_tls_begin_handshake(struct server_conn *conn)
 {
     const struct tls_policy *policy = policy_of(conn);
-    /* Work for clients that have given up would make the next ones give up too. */
+    /* Skip a client that has already given up: time spent on it would make the next clients give up too. */
     if (policy->mode == TLS_OFF || server_conn_peer_has_ended(conn)) {
         server_conn_close(conn);
         return;
@@ -149,7 +157,7 @@ void server_tls_turn(struct server *server)
         return;
     }
     uint64_t until_ns = clock_boot_ns() + SERVER_HANDSHAKE_TURN_US * UINT64_C(1000);
-    do { /* in turns: a handshake that has begun holds memory, and must not wait behind all new ones */
+    do { /* alternate, so that begun handshakes, which hold memory, do not wait for all new ones */
         if (!list_empty(&server->handshakes)) {
             server_tls_continue_handshake(pop_handshake(&server->handshakes));
         }
@@ -164,7 +172,7 @@ void server_tls_turn(struct server *server)
 void server_tls_encrypt(struct server_conn *conn)
 {
     size_t before = conn->wire.len;
-    /* A handshake has no place for last words. */
+    /* During the handshake nothing can be encrypted, so last words in `out` are dropped. */
     if (conn->transport == TRANSPORT_TLS &&
         tls_stream_send(conn->tls, buf_bytes(&conn->out), &conn->wire) != STATUS_OK) {
         server_conn_close(conn);

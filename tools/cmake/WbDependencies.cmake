@@ -36,10 +36,6 @@ find_library(CSV_LIBRARY csv) # it has no file for pkg-config
 if(NOT CSV_LIBRARY)
   message(FATAL_ERROR "libcsv was not found: run tools/install-deps, or install libcsv-dev.")
 endif()
-find_library(HTTP_PARSER_LIBRARY http_parser) # nor has this
-if(NOT HTTP_PARSER_LIBRARY)
-  message(FATAL_ERROR "libhttp_parser was not found: run tools/install-deps, or install libhttp-parser-dev.")
-endif()
 if(BUILD_TESTING)
   wb_require(CMOCKA cmocka libcmocka-dev)
   wb_require(LUA_CJSON lua5.1-cjson lua-cjson-dev) # ours is compared with it

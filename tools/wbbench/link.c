@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/address.h"
 #include "proto/base/check.h"
 #include "proto/frame.h"
 #include "proto/limits.h"
-#include "rpc/codec/address.h"
 
 void link_init(
     struct link *l, const struct link_events *events, void *data, struct list *dirty, struct bytes scratch)
@@ -239,21 +239,16 @@ bool link_read_access(struct client_access *out)
 
 bool link_resolve(const char *address, struct sockaddr_storage *out, char *errmsg, size_t errmsg_len)
 {
-    const char *colon = strrchr(address, ':');
-    if (colon == NULL || colon[1] == '\0') {
+    struct bytes name, port;
+    if (!address_split(bytes_from_text(address), &name, &port) || port.len == 0) {
         snprintf(errmsg, errmsg_len, "'%s' is not HOST:PORT", address);
         return false;
     }
-    size_t len = (size_t)(colon - address);
     char host[300];
-    if (len >= 2 && address[0] == '[' && address[len - 1] == ']') {
-        address++;
-        len -= 2;
-    }
-    snprintf(host, sizeof host, "%.*s", (int)len, address);
+    snprintf(host, sizeof host, "%.*s", (int)name.len, (const char *)name.data);
     struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM};
     struct addrinfo *found = NULL;
-    int rc = getaddrinfo(host, colon + 1, &hints, &found);
+    int rc = getaddrinfo(host, (const char *)port.data, &hints, &found);
     if (rc != 0) {
         snprintf(errmsg, errmsg_len, "%s: %s", address, gai_strerror(rc));
         return false;

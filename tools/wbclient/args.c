@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "proto/base/scan.h"
+#include "proto/base/integer.h"
 #include "proto/base/check.h"
 #include "tools/wbclient/words.h"
 
@@ -32,18 +34,9 @@ bool args_is_file(struct bytes word)
 /* Parse the digits at the beginning of @word; *@rest is what follows them. */
 static bool parse_digits(struct bytes word, uint64_t max, uint64_t *out, struct bytes *rest)
 {
-    uint64_t n = 0;
-    size_t i = 0;
-    for (; i < word.len && word.data[i] >= '0' && word.data[i] <= '9'; i++) {
-        uint64_t digit = (uint64_t)(word.data[i] - '0');
-        if (digit > max || n > (max - digit) / 10) {
-            return false;
-        }
-        n = 10 * n + digit;
-    }
-    *rest = bytes_of(word.data + i, word.len - i);
-    *out = n;
-    return i > 0;
+    *rest = word;
+    size_t digits = scan_all_of(rest, "0123456789");
+    return integer_parse_digits(bytes_of(word.data, digits), max, out);
 }
 
 bool args_number(struct bytes word, uint64_t max, uint64_t *out)

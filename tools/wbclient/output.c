@@ -17,10 +17,7 @@ void output_set_bytes(json_t *object, const char *name, struct bytes b)
         return;
     }
     char *hex = xmalloc(2 * b.len + 1);
-    for (size_t i = 0; i < b.len; i++) {
-        snprintf(hex + 2 * i, 3, "%02x", b.data[i]);
-    }
-    hex[2 * b.len] = '\0';
+    bytes_to_hex(b, hex);
     char longer[32];
     snprintf(longer, sizeof longer, "%s_hex", name);
     json_object_set_new(object, longer, json_string(hex));

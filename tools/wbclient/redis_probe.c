@@ -7,8 +7,8 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "proto/address.h"
 #include "proto/resolve/resolver.h"
-#include "rpc/codec/address.h"
 
 enum { PROBE_RESOLVE_MS = 100 }; /* the probe is only a hint, and the deadline may be over */
 

@@ -1,7 +1,7 @@
 /* A libFuzzer target for requests of the HTTP port. Build and run with tools/fuzz.
  *
- * The input is taken as a stream, and as an insertion into a valid one: libhttp_parser is not instrumented,
- * so the fuzzer would not find a request by itself. No beginning of an accepted request may be judged. */
+ * The input is parsed as a stream, and as an insertion into a valid stream. No proper prefix of an accepted
+ * request may count as complete, and a scan that is resumed must end where a single scan ends. */
 #include "proto/base/check.h"
 #include "rpc/codec/http_message.h"
 
@@ -20,6 +20,9 @@ static void parse_all(struct bytes input, size_t cut)
         CHECK(lies_in(head.path, input.data, head.len) && lies_in(head.host, input.data, head.len));
         CHECK(lies_in(head.authorization, input.data, head.len));
         CHECK(!http_head_parse(bytes_of(input.data, cut % head.len), &early));
+        struct http_scan scan = {0};
+        CHECK(!http_head_is_complete(&scan, bytes_of(input.data, cut % head.len)));
+        CHECK(http_head_is_complete(&scan, input) && scan.len == head.len);
         uint8_t room[HTTP_HEAD_BYTES_MAX];
         struct bytes name, password;
         if (http_basic_decode(head.authorization, room, &name, &password)) {

@@ -18,11 +18,7 @@ void cluster_view_node_id(const char *cluster_name, uint64_t node_id, char out[R
         XXH128_canonicalFromHash(&canonical, XXH3_128bits_withSeed(cluster_name, strlen(cluster_name), seed));
         memcpy(digest + i * sizeof(canonical), &canonical, sizeof(canonical));
     }
-    for (unsigned i = 0; i < REDIS_NODE_ID_CHARS / 2; i++) {
-        out[2 * i] = "0123456789abcdef"[digest[i] >> 4];
-        out[2 * i + 1] = "0123456789abcdef"[digest[i] & 15];
-    }
-    out[REDIS_NODE_ID_CHARS] = 0;
+    bytes_to_hex(bytes_of(digest, REDIS_NODE_ID_CHARS / 2), out);
 }
 
 unsigned cluster_view_groups_led(const struct redis_node_view *view, unsigned node)

@@ -10,14 +10,9 @@
 
 void script_sha(struct bytes text, char out[SCRIPT_SHA_CHARS + 1])
 {
-    static const char digits[] = "0123456789abcdef";
     uint8_t digest[SHA_DIGEST_LENGTH];
     SHA1(text.data, text.len, digest);
-    for (size_t i = 0; i < sizeof digest; i++) {
-        out[2 * i] = digits[digest[i] >> 4];
-        out[2 * i + 1] = digits[digest[i] & 0xf];
-    }
-    out[SCRIPT_SHA_CHARS] = '\0';
+    bytes_to_hex(bytes_of(digest, sizeof digest), out);
 }
 
 /* ---- The shebang: "#!lua flags=no-writes,allow-stale" ---- */

@@ -64,7 +64,7 @@ static void stranger_connected_cb(uv_connect_t *req, int status)
 static void stranger_connect(struct stranger *s, struct test_node *n, struct bytes to_send)
 {
     memset(s, 0, sizeof *s);
-    struct peer_address address;
+    struct address address;
     struct sockaddr_in to;
     assert_true(peer_address_parse(n->address, &address));
     assert_int_equal(uv_ip4_addr(address.host, atoi(address.port), &to), 0);
@@ -262,7 +262,7 @@ TEST(peers_are_found_by_name_too)
     struct test_cluster c;
     test_cluster_open(&c, 1);
     for (unsigned i = 0; i < TEST_NODES; i++) {
-        struct peer_address address;
+        struct address address;
         assert_true(peer_address_parse(c.nodes[i].address, &address));
         snprintf(c.nodes[i].address, sizeof c.nodes[i].address, "localhost:%s", address.port);
     }
@@ -275,7 +275,7 @@ TEST(peers_are_found_by_name_too)
 
 TEST(addresses_are_host_and_port_with_ipv6_in_brackets)
 {
-    struct peer_address a;
+    struct address a;
     assert_true(peer_address_parse("10.0.0.1:9000", &a));
     assert_string_equal(a.host, "10.0.0.1");
     assert_string_equal(a.port, "9000");

@@ -5,7 +5,6 @@
 #include "proto/frame.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"
-#include "rpc/codec/address.h"
 #include "rpc/client/call_rules.h"
 #include "rpc/client/cluster_map.h"
 #include "rpc/codec/conn_input.h"
@@ -20,55 +19,6 @@ static struct bytes text(const char *s)
 static char *field(const char *s)
 {
     return (char *)(uintptr_t)s;
-}
-
-/* ---- address ---- */
-
-TEST(addresses_split_at_the_last_colon)
-{
-    struct {
-        const char *in, *host, *port;
-    } rows[] = {{"10.0.0.1:7101", "10.0.0.1", "7101"}, {"db.example:0", "db.example", "0"},
-        {"[::1]:65535", "::1", "65535"}, {"[fe80::1%eth0]:1", "fe80::1%eth0", "1"}, {":80", "", "80"}};
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct address a;
-        assert_int_equal(address_parse(text(rows[i].in), &a), STATUS_OK);
-        assert_string_equal(a.host, rows[i].host);
-        assert_string_equal(a.port, rows[i].port);
-    }
-}
-
-TEST(bad_addresses_are_refused)
-{
-    const char *rows[] = {"", "host", "host:", "host:65536", "host:999999", "host:-1", "host:80a", "::1:80",
-        "[]:80", "[::1:80", "[::1]80", "[::1]", "a b:80", "host :80", "a\tb:80", "]:1", "[a]b:1", ":"};
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct address a;
-        assert_int_equal(address_parse(text(rows[i]), &a), STATUS_INVALID);
-    }
-    char host[ADDRESS_HOST_BYTES + 8];
-    struct address a;
-    memset(host, 'h', sizeof host);
-    memcpy(host + ADDRESS_HOST_BYTES - 1, ":1", 2);
-    assert_int_equal(address_parse(bytes_of(host, ADDRESS_HOST_BYTES + 1), &a), STATUS_OK);
-    host[ADDRESS_HOST_BYTES - 1] = 'h';
-    memcpy(host + ADDRESS_HOST_BYTES, ":1", 2);
-    assert_int_equal(address_parse(bytes_of(host, ADDRESS_HOST_BYTES + 2), &a), STATUS_INVALID);
-}
-
-TEST(a_list_returns_every_item_even_empty_ones)
-{
-    struct bytes list = text(" a:1 ,,b:2\n,");
-    const char *want[] = {"a:1", "", "b:2", ""};
-    struct bytes item;
-    size_t n = 0;
-    while (address_list_next(&list, &item)) {
-        assert_true(n < 4);
-        assert_int_equal(item.len, strlen(want[n]));
-        assert_memory_equal(item.data, want[n], item.len);
-        n++;
-    }
-    assert_int_equal(n, 4);
 }
 
 /* ---- conn_input ---- */

@@ -44,9 +44,7 @@ static json_t *hash_part_json(struct bytes b, bool hex)
         return json_stringn((const char *)b.data, b.len);
     }
     char *digits = xmalloc(2 * b.len + 1);
-    for (size_t i = 0; i < b.len; i++) {
-        snprintf(digits + 2 * i, 3, "%02x", b.data[i]);
-    }
+    bytes_to_hex(b, digits);
     json_t *text = json_stringn(digits, 2 * b.len);
     free(digits);
     return text;

@@ -1,21 +1,8 @@
-#include "rpc/codec/address.h"
+#include "proto/address.h"
 
 #include <string.h>
 
-static bool address_port_valid(struct bytes port)
-{
-    unsigned value = 0;
-    if (port.len == 0 || port.len >= ADDRESS_PORT_BYTES) {
-        return false;
-    }
-    for (size_t i = 0; i < port.len; i++) {
-        if (port.data[i] < '0' || port.data[i] > '9') {
-            return false;
-        }
-        value = value * 10 + (unsigned)(port.data[i] - '0');
-    }
-    return value <= 65535;
-}
+#include "proto/base/integer.h"
 
 static bool address_host_valid(struct bytes host, bool bracketed)
 {
@@ -31,27 +18,36 @@ static bool address_host_valid(struct bytes host, bool bracketed)
     return true;
 }
 
+bool address_split(struct bytes text, struct bytes *host, struct bytes *port)
+{
+    size_t port_start = text.len;
+    while (port_start > 0 && text.data[port_start - 1] != ':') {
+        port_start--;
+    }
+    if (port_start == 0) {
+        return false;
+    }
+    *port = bytes_of(text.data + port_start, text.len - port_start);
+    *host = bytes_of(text.data, port_start - 1);
+    if (host->len >= 2 && host->data[0] == '[' && host->data[host->len - 1] == ']') {
+        *host = bytes_of(host->data + 1, host->len - 2);
+    }
+    return true;
+}
+
 enum status address_parse(struct bytes text, struct address *out)
 {
-    bool bracketed = text.len > 0 && text.data[0] == '[';
-    size_t colon = text.len;
-    while (colon > 0 && text.data[colon - 1] != ':') {
-        colon--;
-    }
-    if (colon == 0) {
+    struct bytes host, port;
+    if (!address_split(text, &host, &port)) {
         return STATUS_INVALID;
     }
-    struct bytes port = bytes_of(text.data + colon, text.len - colon);
-    struct bytes host = bytes_of(text.data, colon - 1);
-    if (bracketed) {
-        if (host.len < 2 || host.data[host.len - 1] != ']') {
-            return STATUS_INVALID;
-        }
-        host = bytes_of(host.data + 1, host.len - 2);
-    }
-    if (!address_port_valid(port) || !address_host_valid(host, bracketed)) {
+    bool bracketed = host.data != text.data;
+    uint64_t port_number;
+    if (!address_host_valid(host, bracketed) || port.len >= ADDRESS_PORT_BYTES ||
+        !integer_parse_digits(port, UINT16_MAX, &port_number)) {
         return STATUS_INVALID;
     }
+    out->port_number = (uint16_t)port_number;
     memcpy(out->host, host.data, host.len);
     out->host[host.len] = '\0';
     memcpy(out->port, port.data, port.len);
