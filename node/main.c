@@ -75,12 +75,15 @@ struct arguments {
 
 static int print_password_hash(int argc)
 {
-    const char *error =
-        argc > 2 ? "--hash-password takes no arguments: it reads standard input" : hash_password_run();
+    const char *error = "--hash-password takes no arguments: it reads standard input";
+    if (argc <= 2) {
+        error = hash_password_run();
+    }
     if (error != NULL) {
         fprintf(stderr, "wbnode: %s\n", error);
+        return EXIT_USAGE;
     }
-    return error != NULL ? EXIT_USAGE : EXIT_SUCCESS;
+    return EXIT_SUCCESS;
 }
 
 static const char *find_usage_mistake(const struct arguments *a)
@@ -94,8 +97,10 @@ static const char *find_usage_mistake(const struct arguments *a)
     if (a->check || a->migration != NULL || a->join != NULL || a->flags.adopt || a->flags.accept_loss) {
         return "--rescue goes only with --config and --dry-run";
     }
-    return a->n_folders > LIMIT_NODES ? "--rescue takes one folder for each node, and these are too many"
-                                      : NULL;
+    if (a->n_folders > LIMIT_NODES) {
+        return "--rescue takes one folder for each node, and these are too many";
+    }
+    return NULL;
 }
 
 /* Parse the command line. Returns an exit status, or -1 to go on. */
@@ -204,9 +209,9 @@ static const char *apply_join_arguments(const struct arguments *arguments, struc
     return NULL;
 }
 
-/* The files that a node needs beside its clients' connections. A group of three nodes was seen to have 7
- * files and sockets open; it has more for a moment while it writes a snapshot or its peers reconnect. Then
- * there are the database connections, logs and pipes. */
+/* The file descriptors that a node needs beside its clients' connections, with a margin. A group of three
+ * nodes has about 7 open, and briefly more while it writes a snapshot or its peers reconnect. FILES_OF_A_NODE
+ * covers database connections, logs and pipes. */
 enum { FILES_OF_A_NODE = 256, FILES_OF_A_GROUP = 16, FILES_OF_A_PEER = 4, CONNECTIONS_MIN = 16 };
 
 /* Raise the limit of open files to what the configured connections need, or else lower the number of
@@ -216,7 +221,9 @@ static bool prepare_files(struct config *config, const struct logger *logger)
 {
     rlim_t own =
         FILES_OF_A_NODE + (rlim_t)config->groups * (FILES_OF_A_GROUP + FILES_OF_A_PEER * config->n_nodes);
-    own += config->listen[CONFIG_HTTP] != NULL ? HTTP_CONNECTIONS_MAX : 0;
+    if (config->listen[CONFIG_HTTP] != NULL) {
+        own += HTTP_CONNECTIONS_MAX;
+    }
     unsigned ports = config_listen_address(config, CONFIG_REDIS) != NULL ? 2 : 1;
     rlim_t wanted = own + (rlim_t)config->limits.connections * ports;
     struct rlimit limit;
@@ -250,8 +257,8 @@ enum { SIGNALS = sizeof handled_signals / sizeof handled_signals[0] };
 struct daemon {
     uv_loop_t loop;
     uv_signal_t signals[SIGNALS];
-    struct node *node; /* NULL while it asks for the list of members */
-    bool reload_due;
+    struct node *node; /* NULL during the start, while join_ask_nodes runs the loop */
+    bool reload_due;   /* SIGHUP arrived during the start */
     bool stopping;
     const struct logger *logger;
 };
@@ -271,7 +278,8 @@ static void on_signal(uv_signal_t *handle, int signum)
     if (d->node != NULL) {
         node_stop(d->node);
     }
-    /* A second signal shortens the wait for clients. The handles must not keep the loop running. */
+    /* The signal handles stay active, because a second signal shortens the wait for clients. But they must
+     * not keep the loop running once the node has closed. */
     for (size_t i = 0; i < SIGNALS; i++) {
         uv_unref((uv_handle_t *)&d->signals[i]);
     }
@@ -308,7 +316,8 @@ static bool start_node(
         log_warn(d->logger, "file-differs", "file=%s detail=\"%s\"", config->path, file_differs);
     }
     if (folder->copy.removed && (folder->node_id == 0 || config->n_nodes == 0)) {
-        node_exit_removed(d->logger); /* a folder with data is marked first, by the start */
+        /* In the other cases node_start ends the process, after it has marked the folder as removed. */
+        node_exit_removed(d->logger);
     }
     if (ok && !prepare_files(config, d->logger)) {
         return false;
@@ -329,7 +338,8 @@ static int run_node(struct config *config, struct node_flags flags)
 {
     struct data_dir_contents folder = {0};
     char errmsg[1024];
-    /* With nodes in the file, the start says what is wrong with the folder. */
+    /* If the file has node sections, go on after a failure: node_start will report what is wrong with the
+     * folder. */
     if (!join_read_folder(config, &folder, errmsg, sizeof errmsg) && config->n_nodes == 0) {
         fprintf(stderr, "wbnode: %s: %s\n", config->path, errmsg);
         return EXIT_USAGE;
@@ -347,7 +357,7 @@ static int run_node(struct config *config, struct node_flags flags)
             (unsigned long long)config->limits.memory_max, (unsigned long long)config->memory_bytes);
     }
     signal(SIGPIPE, SIG_IGN);
-    /* so that one slow fsync does not block libraft's other disk work */
+    /* More threads than libuv's default, so that one slow fsync does not block libraft's other disk work. */
     setenv("UV_THREADPOOL_SIZE", "16", 0);
     uv_loop_init(&d.loop);
     watch_signals(&d); /* first, so that a signal during the start is handled as soon as the loop runs */
@@ -366,7 +376,8 @@ static int run_node(struct config *config, struct node_flags flags)
     return ok ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
-/* Too slow for a reload, which would stop the node for some 20 ms a user. */
+/* Check that each password hash can be computed. Only --check does this: in a reload it would block the node
+ * for about 20 ms for each user. */
 static bool check_password_hashes(const struct config *config)
 {
     for (unsigned i = 0; i < config->n_users; i++) {
@@ -407,14 +418,15 @@ static int print_check(struct config *config)
     if (folder.copy.members.version > 0 && config_set_nodes(config, &folder.copy.members)) {
         fprintf(stderr, "wbnode: %s: warning: %s\n", config->path, file_differs);
     }
-    const struct config_node *self = config_self(config); /* perhaps only now, from the folder's list */
+    const struct config_node *self = config_self(config); /* may have come from the folder's list */
     if (self != NULL && !peer_trust_accepts_itself(&config->peers, self->peer, errmsg, sizeof errmsg)) {
         fprintf(stderr, "wbnode: %s: peers: " CONFIG_PEERS_REFUSE "\n", config->path, errmsg);
         return EXIT_USAGE;
     }
     for (enum config_port port = 0; port < CONFIG_PORTS; port++) {
         if (!listen_check(config, port, errmsg, sizeof errmsg)) {
-            /* The files of all nodes may be checked on one machine. */
+            /* An announced address that this machine lacks is only a warning, because an operator may check
+             * the files of all nodes on one machine. */
             bool given = config->listen[port] != NULL;
             fprintf(stderr, "wbnode: %s: %s%s\n", config->path, given ? "" : "warning: ", errmsg);
             if (given) {
@@ -439,9 +451,10 @@ static int print_migration(const struct config *config, const char *version)
 {
     char *end;
     long from = strtol(version, &end, 10);
-    char *sql = *version == '\0' || *end != '\0' || from < 0 || from > SCHEMA_VERSION
-                    ? NULL
-                    : schema_migration_sql((int)from, config->schema);
+    char *sql = NULL;
+    if (*version != '\0' && *end == '\0' && from >= 0 && from <= SCHEMA_VERSION) {
+        sql = schema_migration_sql((int)from, config->schema);
+    }
     if (sql == NULL) {
         fprintf(stderr, "wbnode: there is no migration of the schema from version \"%s\" to version %d\n",
             version, SCHEMA_VERSION);

@@ -140,7 +140,7 @@ static void fail_unsettled(struct sim *sim)
             group_info(leader->group, sim_node_now_ms(leader->node), &info);
             sim_history_fail(&sim->history,
                 "group %" PRIu32 " does not settle: node %u, flush %s (%s), applied %" PRIu64
-                ", flushed %" PRIu64 ", dirty %" PRIu64 ", batches %" PRIu32 ", quarantine %" PRIu64
+                ", flushed %" PRIu64 ", dirty %" PRIu64 ", batches %" PRIu64 ", quarantine %" PRIu64
                 ", lost %" PRIu64 "; %s is to expire; the database does not agree on %s",
                 g, leader->node->index, info.flush_state, info.flush_error, info.applied_index,
                 info.flushed_index, info.dirty_entries, info.batches_in_flight, info.quarantined, info.lost,

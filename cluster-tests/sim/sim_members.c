@@ -264,7 +264,7 @@ static void strike_at_change(struct sim_replica *s)
     sim_schedule(&sim->clock, &m->strike, NULL, sim_random(&sim->clock, STRIKE_MAX_US), on_strike);
 }
 
-/* As node/process/node_members.c and node_member_changes.c do. */
+/* As node/process/node_members.c does. */
 static void follow_and_advance_list(struct sim_node *n, uint64_t now_ms)
 {
     struct group *first = n->replicas[0].group;

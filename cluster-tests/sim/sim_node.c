@@ -34,7 +34,7 @@ uint64_t sim_wall_ms(const struct sim *sim, int64_t offset_ms)
     return fake_db_true_us(&sim->clock) / 1000 + (uint64_t)offset_ms;
 }
 
-/* The wall clock of most nodes, as in node/process/node_clock.c. */
+/* The wall clock of most nodes, as in node/process/node_group.c. */
 static uint64_t node_wall_ms(struct sim_node *n)
 {
     const struct cluster_clock *clock = &n->roster.clock;

@@ -1,3 +1,6 @@
+/* The requests of applications: reads, updates, scans, waits and sessions. Each is checked, turned into a
+ * struct group_request and submitted to the group of its keys; client_request_done sends the response. Begin
+ * at client_port_on_request, at the end of this file. */
 #include "node/client_port/client_port_internal.h"
 
 #include <string.h>
@@ -21,7 +24,7 @@ enum request_kind {
     REQUEST_SESSION,
 };
 
-/* One request while its group works on it; in the arena of the rpc request. */
+/* One request while its group works on it. It lives in the arena of the rpc request. */
 struct pending_request {
     struct group_request r;
     enum request_kind kind;
@@ -30,7 +33,8 @@ struct pending_request {
     uint32_t group;
 };
 
-/* What a cursor of scan_all stands for. */
+/* The position of a scan_all, which is too large for a cursor. The port keeps it in client_port.cursors, and
+ * gives the client a number for it. */
 struct scan_position {
     uint32_t group;
     struct key_listing listing;
@@ -111,7 +115,7 @@ static void fill_scan(const struct pending_request *p, Wbrpc__ScanReply *reply)
     ProtobufCBinaryData *keys = arena_alloc(&p->rpc->arena, scan->n * sizeof *keys);
     size_t at = 0;
     const struct user *user = client_port_user(p->port, p->rpc);
-    struct bytes wanted = pb_bytes(p->rpc->msg->scan->prefix); /* in a union with scan_all */
+    struct bytes wanted = pb_bytes(p->rpc->msg->scan->prefix); /* msg->scan and msg->scan_all share a union */
     for (uint32_t i = 0; i < scan->n; i++) {
         struct bytes key = group_scan_next_key(scan, &at);
         if (user_has_key(user, key) && bytes_begin_with(key, wanted)) {
@@ -158,12 +162,13 @@ static void client_request_done(struct group_request *r)
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     Wbrpc__ScanReply scan = WBRPC__SCAN_REPLY__INIT;
     if (r->op == GROUP_SCAN && client_port_user(p->port, p->rpc) == NULL) {
-        r->status = STATUS_NO_AUTH; /* an empty page would pass for a complete one */
+        /* Without a user, fill_scan would drop all keys, and the client would take the page for complete. */
+        r->status = STATUS_NO_AUTH;
         r->message = "the user was removed, or got another password, during the scan";
     }
     fill_response(p, &response, &scan);
-    /* rpc_reply packs the values into the response and frees the pending request with its arena. So the
-     * references to be released after it are copied first. */
+    /* The response borrows the values and the scanned keys, so they can be released only after rpc_reply. But
+     * rpc_reply frees the pending request with its arena, so their references are copied out first. */
     uint32_t n = r->n;
     struct value *few[8];
     struct value **values = few;
@@ -241,7 +246,8 @@ static void handle_read(
     submit_client_request(p, group);
 }
 
-/* Copy the position of a scan_all to the request's arena. False: the request was refused. */
+/* Copy the position of a scan_all into the request's arena. If the cursor is unknown, answer the request and
+ * return false. */
 static bool find_listing(
     struct client_port *port, struct rpc_request *rpc, const Wbrpc__Scan *msg, struct key_listing **out)
 {
@@ -262,8 +268,10 @@ static void handle_scan(struct client_port *port, struct rpc_request *rpc, const
     }
     uint64_t cursor = 0;
     struct key_listing *listing = NULL;
-    if (all ? !find_listing(port, rpc, msg, &listing)
-            : !client_port_parse_cursor(port, rpc, msg->group, msg->cursor, &cursor)) {
+    if (all && !find_listing(port, rpc, msg, &listing)) {
+        return;
+    }
+    if (!all && !client_port_parse_cursor(port, rpc, msg->group, msg->cursor, &cursor)) {
         return;
     }
     struct pending_request *p = pending_request_create(port, rpc, REQUEST_SCAN, GROUP_SCAN, 0);
@@ -272,9 +280,7 @@ static void handle_scan(struct client_port *port, struct rpc_request *rpc, const
     *p->r.scan = (struct group_scan){.cursor = cursor,
         .listing = listing,
         .prefix = user_listing_prefix(client_port_user(port, rpc), pb_bytes(msg->prefix), &rpc->arena),
-        .looks = msg->count < 1                  ? 1
-                 : msg->count > LIMIT_SCAN_LOOKS ? LIMIT_SCAN_LOOKS
-                                                 : msg->count};
+        .looks = client_port_limit_looks(msg->count)};
     buf_init(&p->r.scan->keys);
     submit_client_request(p, msg->group);
 }
@@ -299,9 +305,8 @@ static void handle_open_session(struct client_port *port, struct rpc_request *rp
 
 /* ---- Updates ---- */
 
-/* Check the parts that all updates of a request have in common. If they are invalid, answer the request and
- * return false. */
-static bool check_update_parts(struct rpc_request *rpc, Wbrpc__Condition condition, bool has_version)
+/* Check the condition of an update. If it is invalid, answer the request and return false. */
+static bool check_update_condition(struct rpc_request *rpc, Wbrpc__Condition condition, bool has_version)
 {
     if (condition > WBRPC__CONDITION__VERSION) {
         client_port_answer(rpc, STATUS_INVALID, "there is no such condition; this node may be older");
@@ -361,7 +366,7 @@ static void submit_update(struct client_port *port, struct rpc_request *rpc, enu
 static void handle_set(struct client_port *port, struct rpc_request *rpc, const Wbrpc__Set *msg)
 {
     if (!client_port_check_count(rpc, msg->n_entries) ||
-        !check_update_parts(rpc, msg->condition, msg->has_version) ||
+        !check_update_condition(rpc, msg->condition, msg->has_version) ||
         !check_expiry(rpc, msg->has_expire_after_ms, msg->has_expire_at_ms)) {
         return;
     }
@@ -388,7 +393,7 @@ static void handle_set(struct client_port *port, struct rpc_request *rpc, const 
 static void handle_del(struct client_port *port, struct rpc_request *rpc, const Wbrpc__Del *msg)
 {
     if (!client_port_check_count(rpc, msg->n_keys) ||
-        !check_update_parts(rpc, msg->condition, msg->has_version)) {
+        !check_update_condition(rpc, msg->condition, msg->has_version)) {
         return;
     }
     if (msg->condition == WBRPC__CONDITION__ABSENT) {
@@ -456,7 +461,7 @@ static void handle_append(struct client_port *port, struct rpc_request *rpc, con
 static void handle_hash_write(
     struct client_port *port, struct rpc_request *rpc, enum operation_hash hash, const Wbrpc__HashWrite *msg)
 {
-    if (!check_update_parts(rpc, msg->condition, msg->has_version) ||
+    if (!check_update_condition(rpc, msg->condition, msg->has_version) ||
         !check_expiry(rpc, msg->has_expire_after_ms, msg->has_expire_at_ms)) {
         return;
     }

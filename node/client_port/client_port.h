@@ -23,10 +23,11 @@ struct client_port_ops {
     void (*status)(void *data, struct arena *arena, Wbrpc__StatusReply *out);
     /* Set how many database connections the flushes of this node share. NULL: they cannot be changed. */
     void (*set_database_connections)(void *data, unsigned connections);
-    /* As the leader of group 0, call members_change with the present list and view. */
+    /* Call members_change with the current list and a survey of the groups. Called only on the leader of
+     * group 0. */
     enum members_verdict (*change_members)(
         void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
-    /* A request has taken slow_us or longer. */
+    /* Report a request that has taken client_port.slow_us or longer. */
     void (*slow)(void *data, const struct slow_request *request);
 };
 
@@ -39,11 +40,11 @@ struct client_port {
     uint64_t node_id;
     uint32_t group_count;
     uint16_t scan_tag;      /* random; marks the cursors of this process's scans */
-    struct cursors cursors; /* of scan_all; the owner calls cursors_deinit */
-    uint64_t cursor_serial; /* random at first */
+    struct cursors cursors; /* the positions of scan_all; the owner calls cursors_deinit */
+    uint64_t cursor_serial; /* makes each of these cursors unique; begins at a random value */
     bool closing;           /* reject new requests with SHUTTING_DOWN */
-    uint64_t slow_us;
-    struct latency_histogram latencies[CLIENT_PORT_OPERATIONS];
+    uint64_t slow_us;       /* the threshold for ops->slow */
+    struct latency_histogram latencies[CLIENT_PORT_OPERATIONS]; /* by operation */
     struct outcomes outcomes;
 };
 
@@ -53,9 +54,10 @@ void client_port_on_close(void *data, struct conn_gate *gate);
 void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status status);
 void client_port_on_error(void *data, const Wbrpc__Response *response);
 
+/* Call @visit for each operation that has run at least once. */
 void client_port_visit_latencies(const struct client_port *port, latency_visit *visit, void *data);
 
-/* Pack the flush settings of a group for a response. For the port and for client_port_ops.status. */
+/* Pack the flush settings of a group, for the response to flush_control and for the node's status. */
 Wbrpc__FlushSettings *client_port_pack_flush_settings(
     struct arena *arena, const struct flush_settings *settings, bool paused, uint64_t rows_per_second);
 

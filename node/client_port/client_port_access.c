@@ -1,10 +1,11 @@
-/* Logins and rights on the client port. Keys are checked by client_port_check_keys. */
+/* Logins and rights on the client port. A user's key prefixes are checked in client_port_check_keys. */
 #include "node/client_port/client_port_internal.h"
 #include "proto/base/check.h"
 #include "proto/maps.pb-c.h"
 #include "proto/pb.h"
 
-/* An operation without a row is refused to everybody. */
+/* The rights that each operation needs. On a node with users, an operation without a row is refused to
+ * everybody. */
 static const uint8_t operation_rights[CLIENT_PORT_OPERATIONS] = {
     [WBRPC__REQUEST__OP_AUTH] = RIGHT_PUBLIC,
     [WBRPC__REQUEST__OP_TOPOLOGY] = RIGHT_PUBLIC, /* see client_port_hide_topology */
@@ -49,7 +50,11 @@ static unsigned request_rights(const Wbrpc__Request *msg)
 {
     bool returns_old = (msg->op_case == WBRPC__REQUEST__OP_SET && msg->set->return_old) ||
                        (msg->op_case == WBRPC__REQUEST__OP_DEL && msg->del->return_old);
-    return operation_rights[msg->op_case] | (returns_old ? RIGHT_READ : 0);
+    unsigned rights = operation_rights[msg->op_case];
+    if (returns_old) {
+        rights |= RIGHT_READ;
+    }
+    return rights;
 }
 
 bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc)
@@ -69,7 +74,7 @@ bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc)
         return false;
     }
     unsigned missing = rights & ~user->rights;
-    const char *name = user_right_name(missing & -missing);
+    const char *name = user_right_name(missing & -missing); /* the lowest bit */
     char message[USER_NAME_BYTES_MAX + 64];
     snprintf(
         message, sizeof message, "user %s lacks the right %s", user->name, name != NULL ? name : "for this");
@@ -77,7 +82,8 @@ bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc)
     return false;
 }
 
-/* The default user's tag is 0, so that its sessions go on when a node gets users. */
+/* The default user's tag is 0, like the upper bits of a sequence on a node without users. So open sessions
+ * remain valid when users are first configured. */
 bool client_port_own_sequence(
     const struct client_port *port, struct rpc_request *rpc, struct group_request *r)
 {
@@ -98,8 +104,9 @@ bool client_port_own_sequence(
 
 /* ---- What not everybody sees ---- */
 
-/* A library that cannot log in would take a refusal for silence, and ask until its deadline. Told that this
- * node leads all groups, it sends its first call here, and reports that call's refusal. */
+/* The request is not simply refused, because an older library, which cannot log in, would treat the refusal
+ * like no answer and retry until its deadline. The reply claims instead that this node leads all groups. The
+ * library then sends its first real call here, and reports that call's NO_AUTH to the application. */
 void client_port_hide_topology(const struct client_port *port, Wbrpc__TopologyReply *topology)
 {
     for (size_t i = 0; i < topology->n_nodes; i++) {
@@ -150,7 +157,7 @@ void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc
 
 /* ---- Logging in ---- */
 
-/* In the arena of its request. */
+/* A login while its password is checked. It lives in the arena of its request. */
 struct pending_login {
     struct rpc_request *rpc;
     struct access_attempt *attempt;
@@ -160,7 +167,9 @@ static void client_login_done(void *data, bool right)
 {
     struct rpc_request *rpc = ((struct pending_login *)data)->rpc;
     rpc->gate->attempt = NULL;
-    rpc->gate->stranger &= !right;
+    if (right) {
+        rpc->gate->stranger = false;
+    }
     client_port_answer(rpc, right ? STATUS_OK : STATUS_WRONG_PASSWORD, NULL);
 }
 
@@ -174,7 +183,7 @@ void client_port_log_in(struct client_port *port, struct rpc_request *rpc)
     login->rpc = rpc;
     login->attempt = access_log_in(port->access, &given, &rpc->gate->login, client_login_done, login);
     rpc->gate->attempt = login;
-    if (login->attempt == NULL) {
+    if (login->attempt == NULL) { /* accepted at once */
         client_login_done(login, true);
     }
 }

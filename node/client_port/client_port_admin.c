@@ -1,3 +1,5 @@
+/* The requests of operators. Each is checked, turned into a struct group_admin and submitted to its group;
+ * admin_request_done sends the response. Only node_control is answered without a group. */
 #include "node/client_port/client_port_admin.h"
 
 #include <stdlib.h>
@@ -8,18 +10,18 @@
 #include "proto/limits.h"
 #include "proto/pb.h"
 
-/* Upper bounds for what a row of a response takes beside its key, value and message, and for the rest of a
- * frame. */
+/* Upper bounds of encoded sizes: of one row of a response without its key, value and message, and of the
+ * frame without its rows. */
 enum { ROW_BYTES = 128, FRAME_REST_BYTES = 4096 };
 
-/* One operator's request while its group works on it; in the arena of the rpc request. */
+/* One operator's request while its group works on it. It lives in the arena of the rpc request. */
 struct pending_admin {
     struct group_request r;
     struct group_admin admin;
     struct client_port *port;
     struct rpc_request *rpc;
     uint32_t group;
-    uint64_t members_version;
+    uint64_t members_version; /* for node_change: the version of the resulting list */
 };
 
 /* ---- From the group back to the client ---- */
@@ -223,8 +225,8 @@ static void admin_request_done(struct group_request *r)
     if (r->status == STATUS_OK) {
         fills[p->admin.kind](p, &response);
     }
-    /* rpc_reply packs the response and frees the pending request with its arena. What the response borrows is
-     * released after it. */
+    /* The response borrows from p->admin, which can be released only after rpc_reply. But rpc_reply frees the
+     * pending request with its arena, so the struct is copied out first. */
     struct group_admin held = p->admin;
     rpc_reply(p->rpc, &response);
     group_admin_deinit(&held);
@@ -252,8 +254,8 @@ static void submit_admin_request(struct pending_admin *p)
     group_submit(p->port->ops->group(p->port->data, p->group), &p->r);
 }
 
-/* Copy the keys of a message, whose bytes are borrowed, and find their *@group. If they are invalid, answer
- * the request and return false. */
+/* Make an array of the keys of a message, borrowing their bytes, and find their *@group. If a key is invalid,
+ * answer the request and return false. */
 static bool parse_admin_keys(struct client_port *port, struct rpc_request *rpc, ProtobufCBinaryData *from,
     size_t n, const struct bytes **out, uint32_t *group)
 {
@@ -371,7 +373,7 @@ static void handle_verify(struct client_port *port, struct rpc_request *rpc, con
     struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_VERIFY, msg->group);
     p->admin.cursor = cursor;
     p->admin.prefix = msg->has_prefix ? pb_bytes(msg->prefix) : bytes_of(NULL, 0);
-    p->admin.count = msg->count < 1 ? 1 : msg->count > LIMIT_SCAN_LOOKS ? LIMIT_SCAN_LOOKS : msg->count;
+    p->admin.count = client_port_limit_looks(msg->count);
     p->admin.one_in = msg->one_in < 1 ? 1 : msg->one_in;
     submit_admin_request(p);
 }

@@ -1,4 +1,5 @@
-/* Requests of operators: key_status, quarantine, flush_control, verify, forget, node_control. */
+/* The requests of operators, such as quarantine, flush_control and verify; client_port_is_admin_request has
+ * the full list. */
 #ifndef WB_NODE_CLIENT_PORT_ADMIN_H
 #define WB_NODE_CLIENT_PORT_ADMIN_H
 

@@ -1,3 +1,4 @@
+/* Checks, cursors and parts of responses, for the requests of both applications and operators. */
 #include "node/client_port/client_port_internal.h"
 
 #include "proto/base/check.h"
@@ -15,8 +16,8 @@ void client_port_answer(struct rpc_request *rpc, enum status status, const char 
     rpc_reply(rpc, &response);
 }
 
-/* A cursor on the wire has a tag of this process and group in the bits that state_scan leaves 0, so that
- * cursors of other nodes and groups are recognised. */
+/* The cursors of state_scan have 0 in their lowest 16 bits. The port puts a tag of this process and the group
+ * there, so that it recognises a cursor that another process or another group has made. */
 enum { CURSOR_TAG_MASK = 0xffff };
 
 static uint16_t cursor_tag(const struct client_port *port, uint32_t group)
@@ -36,7 +37,8 @@ void client_port_refuse_cursor(struct rpc_request *rpc)
     response.status = STATUS_INVALID;
     response.has_cursor_unknown = 1;
     response.cursor_unknown = 1;
-    /* Client libraries that do not know the field look for "the scan" at the beginning. */
+    /* Older client libraries do not know cursor_unknown, and test whether the message begins with "the
+     * scan". */
     response.message =
         (char *)(uintptr_t) "the scan was begun at another node, or before this one started: begin again";
     rpc_reply(rpc, &response);
@@ -51,6 +53,14 @@ bool client_port_parse_cursor(
     }
     *out = cursor & ~(uint64_t)CURSOR_TAG_MASK;
     return true;
+}
+
+uint32_t client_port_limit_looks(uint32_t count)
+{
+    if (count < 1) {
+        return 1;
+    }
+    return count < LIMIT_SCAN_LOOKS ? count : LIMIT_SCAN_LOOKS;
 }
 
 void client_port_fill_outcome(const struct client_port *port, const struct rpc_request *rpc,

@@ -1,19 +1,20 @@
-/* What client_port.c and client_port_admin.c share: checks, cursors, and the common parts of a response. */
+/* What the files of the client port share: checks, cursors, rights, and the common parts of a response. */
 #ifndef WB_NODE_CLIENT_PORT_INTERNAL_H
 #define WB_NODE_CLIENT_PORT_INTERNAL_H
 
 #include "node/client_port/client_port.h"
 
-/* Answer @rpc without a group, and free it. @message: the cause and the way out, or NULL. */
+/* Answer @rpc without involving a group, and free it. @message tells the cause and what to do; it may be
+ * NULL. */
 void client_port_answer(struct rpc_request *rpc, enum status status, const char *message);
 
 /* Return the key of item @i. */
 typedef struct bytes client_port_key_at(const void *items, uint32_t i);
-/* For items that are an array of struct bytes. */
+/* The client_port_key_at for an array of struct bytes. */
 struct bytes client_port_key_in_array(const void *items, uint32_t i);
 
-/* Each of the following checks returns true if the request is valid. Otherwise it has answered and
- * freed it. */
+/* Each of the following checks returns true if the request is valid. Otherwise the check has answered and
+ * freed the request. */
 
 /* Check that all @n keys are within the limits and the user's prefixes, and belong to one group, which
  * becomes *@group. */
@@ -28,8 +29,10 @@ void client_port_refuse_cursor(struct rpc_request *rpc);
 bool client_port_parse_cursor(
     struct client_port *port, struct rpc_request *rpc, uint32_t group, uint64_t cursor, uint64_t *out);
 
-/* Return a cursor of state_scan as clients get it. */
+/* Turn a cursor of state_scan into a cursor for clients; the inverse of client_port_parse_cursor. */
 uint64_t client_port_make_cursor(const struct client_port *port, uint32_t group, uint64_t cursor);
+/* Limit the number of keys that a client wants one step of a scan to examine to 1..LIMIT_SCAN_LOOKS. */
+uint32_t client_port_limit_looks(uint32_t count);
 
 /* Set the fields that every group request has; the caller sets the others. */
 void client_port_init_request(struct group_request *r, struct rpc_request *rpc, enum group_op op,
@@ -40,16 +43,21 @@ void client_port_fill_outcome(const struct client_port *port, const struct rpc_r
 
 /* ---- client_port_access.c ---- */
 
-/* Who sent @rpc; NULL: a stranger. A reload can change it while the request is pending. */
+/* Return the user who sent @rpc, or NULL if the client is unauthenticated. A reload can change the result
+ * while the request is pending. */
 const struct user *client_port_user(const struct client_port *port, const struct rpc_request *rpc);
-/* Checks, as above. The second tags the sequences of @r with the user: see sessions_claim. */
+/* Check that the user has the rights for the operation. Returns like the checks above. */
 bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc);
+/* Put the user's tag into the sequence numbers of @r, so that no other user can use the session; see
+ * sessions_claim. Returns like the checks above. */
 bool client_port_own_sequence(
     const struct client_port *port, struct rpc_request *rpc, struct group_request *r);
-/* Remove what a stranger, or @user, must not see. */
+/* Reduce @topology to what an unauthenticated client may see. */
 void client_port_hide_topology(const struct client_port *port, Wbrpc__TopologyReply *topology);
+/* Replace the error messages that @user must not see. PostgreSQL's messages can quote any row. */
 void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc__StatusReply *status);
 void client_port_hide_error(const struct user *user, char **error);
+/* Handle the operation auth. The answer may come later, after the password has been checked. */
 void client_port_log_in(struct client_port *port, struct rpc_request *rpc);
 
 #endif

@@ -27,7 +27,7 @@ static void report_slow_request(
         .received_us = rpc->received_us,
         .duration_us = duration_us};
     if (rpc->msg->op_case == WBRPC__REQUEST__OP_AUTH || (r != NULL && r->op == GROUP_WAIT)) {
-        return; /* these wait on purpose */
+        return; /* logins and waits for the flush are slow by design */
     }
     if (r != NULL) {
         slow.key = first_key(r);
@@ -42,7 +42,7 @@ void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status
     unsigned op_case = rpc->msg->op_case;
     uint64_t duration_us = clock_boot_ns() / 1000 - rpc->received_us;
     CHECK(op_case < CLIENT_PORT_OPERATIONS);
-    if (status != STATUS_NOT_LEADER) { /* the leader will count it */
+    if (status != STATUS_NOT_LEADER) { /* the client repeats a redirected request, and the leader counts it */
         latency_add(&port->latencies[op_case], duration_us);
         const struct group_request *r = rpc->context;
         if (r != NULL && (r->op == GROUP_READ || r->op == GROUP_UPDATE)) {
@@ -59,7 +59,8 @@ void client_port_on_error(void *data, const Wbrpc__Response *response)
     struct client_port *port = data;
     enum status status = (enum status)response->status;
     if (response->id == 0 && status != STATUS_OVERLOADED) {
-        return; /* the end of a connection that is idle, or does not speak the protocol */
+        /* No request was refused: the server closes a connection that is idle or breaks the protocol. */
+        return;
     }
     if (status == STATUS_NOT_LEADER && response->leader == NULL) {
         status = STATUS_UNAVAILABLE; /* there is nowhere to send the client */

@@ -408,12 +408,14 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .session_results = s->sessions.result_count,
         .session_bytes = s->sessions.bytes,
         .clean_bytes = s->clean_bytes,
+        .set_aside = s->aside_entries,
     };
     if (group_flush_error(g) != NULL) {
         out->flush_error_class = flush_error_class_name(error->class);
         out->flush_error_sqlstate = error->sqlstate;
         out->flush_error_ms = now_ms > g->flush.error_since_ms ? now_ms - g->flush.error_since_ms : 0;
     }
+    out->fresh_as_of_ms = out->fresh_as_of_us > 0 ? (uint64_t)out->fresh_as_of_us / 1000 : 0;
 }
 
 bool group_identity(const struct group *group, struct flush_identity *out)

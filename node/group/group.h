@@ -13,6 +13,7 @@
 #include "node/group/request.h"
 #include "node/state/state.h"
 #include "proto/base/status.h"
+#include "proto/group_counters.h"
 
 struct group;
 
@@ -140,22 +141,18 @@ bool group_identity(const struct group *group, struct flush_identity *out);
 
 struct group_info {
     bool leader_ready, born, claimed;
-    uint64_t applied_index, flushed_index, last_batch;
-    uint64_t dirty_entries, dirty_bytes, oldest_dirty_ms;
-    uint32_t batches_in_flight;
-    uint64_t entries, bytes;
+    /* The counters that only the replica knows, such as `term`, are 0. */
+#define MEMBER(field, metric, help) uint64_t field;
+    GROUP_COUNTERS(MEMBER, MEMBER, MEMBER)
+#undef MEMBER
     const char *flush_state;
     const char *flush_error; /* "" when there is none */
     const char *flush_error_class, *flush_error_sqlstate;
-    uint64_t flush_error_ms;        /* for how long the error has lasted */
     struct flush_settings settings; /* in force */
     uint32_t rows_per_second;
     bool paused, recovering;
-    uint64_t quarantined, retained, retained_bytes, retained_batches, rewinds, lost, lost_ms;
     int64_t fresh_as_of_us; /* what this leader published last; 0: nothing yet */
-    uint64_t rows_flushed, batches_flushed, writes_applied, loads, hits, misses, flush_failures, fenced,
-        epoch;
-    uint64_t evicted, expired, expiring, sessions, session_results, session_bytes, clean_bytes;
+    uint64_t clean_bytes;
 };
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out);
 /* Move the group's log timestamps to @wall_ms if that is ahead, however far. They may have stood still while

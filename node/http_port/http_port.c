@@ -9,12 +9,13 @@
 #include "proto/address.h"
 #include "proto/base/alloc.h"
 
-/* A request until its reply. Each one logs in anew: a proxy uses one connection for many people. */
+/* One request, until its reply. Each request is authenticated separately, because a proxy sends the requests
+ * of many people over one connection. */
 struct visit {
     struct http_port *port;
     struct http_request *request;
     const struct route *route; /* NULL: no such path */
-    bool own_host;
+    bool own_host;             /* the Host header names this node */
     struct login login;
     struct access_attempt *attempt;
     const struct user *user;
@@ -36,7 +37,10 @@ static unsigned serve_live(struct visit *v)
 
 static unsigned serve_ready(struct visit *v)
 {
-    return v->port->ops->ready(v->port->data) ? visit_say(v, 200, "ready") : visit_say(v, 503, "unready");
+    if (!v->port->ops->ready(v->port->data)) {
+        return visit_say(v, 503, "unready");
+    }
+    return visit_say(v, 200, "ready");
 }
 
 static unsigned serve_settled(struct visit *v)
@@ -79,9 +83,9 @@ static unsigned serve_overview(struct visit *v)
 
 static const struct route {
     const char *path;
-    bool is_public;
+    bool is_public; /* served without a login */
     unsigned (*serve)(struct visit *v);
-    const char *type;
+    const char *type; /* the Content-Type; NULL: plain text */
 } routes[] = {
     {"/live", true, serve_live, NULL},
     {"/ready", true, serve_ready, NULL},
@@ -93,13 +97,14 @@ static const struct route {
 
 /* ---- Who may ask ---- */
 
-/* A web site can point its own name at this node (DNS rebinding), and read through a visitor's browser what
- * needs no password. The Host header then has that name. */
+/* Does the Host header name this node? This guards against DNS rebinding: a web site can point its own name
+ * at this node's address, and then use a visitor's browser to read all that needs no password. Such a request
+ * has the web site's name in its Host header. */
 static bool is_own_host(const struct http_port *port, struct bytes host)
 {
     char name[ADDRESS_HOST_BYTES] = "";
     if (host.len == 0 || host.len >= sizeof name) {
-        return host.len == 0; /* no browser omits it */
+        return host.len == 0; /* a request without the header is not from a browser */
     }
     memcpy(name, host.data, host.len);
     for (unsigned i = 0; i < HTTP_PORT_ADDRESSES; i++) {
@@ -157,7 +162,9 @@ void http_port_on_request(void *data, struct http_request *request)
     struct visit *v = request->context = xmalloc(sizeof *v);
     *v = (struct visit){.port = data, .request = request, .own_host = is_own_host(data, request->head.host)};
     for (size_t i = 0; i < sizeof routes / sizeof routes[0]; i++) {
-        v->route = bytes_equal(request->head.path, bytes_from_text(routes[i].path)) ? &routes[i] : v->route;
+        if (bytes_equal(request->head.path, bytes_from_text(routes[i].path))) {
+            v->route = &routes[i];
+        }
     }
     if (v->route != NULL && v->route->is_public) {
         visit_finish(v, v->route->serve(v));
@@ -168,7 +175,7 @@ void http_port_on_request(void *data, struct http_request *request)
     if (http_basic_decode(request->head.authorization, room, &given.name, &given.password)) {
         v->attempt = access_log_in(v->port->access, &given, &v->login, visit_on_login, v);
     }
-    if (v->attempt == NULL) {
+    if (v->attempt == NULL) { /* accepted at once, or no credentials: then the default user applies */
         visit_on_login(v, true);
     }
 }

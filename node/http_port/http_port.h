@@ -10,17 +10,18 @@ enum { HTTP_PORT_ADDRESSES = 4 };
 
 struct http_port_ops {
     bool (*ready)(void *data);
-    bool (*settled)(void *data, struct buf *why); /* appends to @why if false; anyone may read that */
+    /* If the result is false, the reason is appended to @why. The reason is shown without a login. */
+    bool (*settled)(void *data, struct buf *why);
     void (*write_metrics)(void *data, struct buf *out);
     void (*write_overview)(void *data, const struct overview_viewer *viewer, struct buf *out);
 };
 
-/* All of it is borrowed. */
+/* All pointers are borrowed. */
 struct http_port {
     const struct http_port_ops *ops;
     void *data;
     struct access *access;
-    const char *addresses[HTTP_PORT_ADDRESSES]; /* HOST:PORT or NULL: these hosts are this node */
+    const char *addresses[HTTP_PORT_ADDRESSES]; /* this node's own HOST:PORT, or NULL; see is_own_host */
 };
 
 /* The callbacks of struct http_server_config; @data is the struct http_port. */

@@ -1,11 +1,16 @@
-/* Every metric. Each field of the status needs a row: http_port_test fails otherwise. */
+/* The table of metrics. Each field of the status needs a row here or in proto/group_counters.h, even a field
+ * that is no metric; http_port_test fails otherwise. */
 #include "node/http_port/metrics.h"
+
+#include "proto/group_counters.h"
 
 #define NODE(field)     METRIC_NODE, #field, 0
 #define UPGRADE(field)  METRIC_UPGRADE, #field, 0
 #define GROUP(field)    METRIC_GROUP, #field, 0
 #define SETTINGS(field) METRIC_SETTINGS, #field, 0
 #define EXTRA(field)    METRIC_EXTRA, #field, offsetof(struct metric_extras, field)
+
+#define COUNTER(field, metric, help) {GROUP(field), metric, help},
 
 const struct metric_row metric_rows[] = {
     {NODE(node_id), "node_id", "The id of this node."},
@@ -75,54 +80,18 @@ const struct metric_row metric_rows[] = {
 
     {GROUP(role), "group_role", "leader, follower, candidate or unavailable."},
     {GROUP(ready), "group_ready", "1 if this node leads the group and serves requests."},
-    {GROUP(leader_id), "group_leader_id", "The node that leads; 0: not known."},
-    {GROUP(term), "group_term", "The Raft term."},
-    {GROUP(contact_age_ms), "group_contact_age_seconds", "Time since the leader was last heard."},
-    {GROUP(last_index), "group_last_index", "The last index in this node's log."},
-    {GROUP(commit_index), "group_commit_index", "The last log index known to be committed."},
-    {GROUP(applied_index), "group_applied_index", "The last log index applied."},
-    {GROUP(flushed_index), "group_flushed_index", "The log index up to which PostgreSQL is written."},
     {GROUP(level), "group_feature_level", "The feature level in force."},
     {GROUP(checked_index), "group_checked_index", "Where the state was last compared with the leader's."},
     {GROUP(differs_from), "group_differs_from", "That leader's id if the states differed, else 0."},
-    {GROUP(entries), "group_keys", "Keys in memory."},
-    {GROUP(bytes), "group_bytes", "Bytes of the keys in memory."},
-    {GROUP(expiring), "group_expiring_keys", "Keys in memory that have an expiry."},
-    {GROUP(writes_applied), "group_writes_total", "Writes applied; every replica counts each."},
-    {GROUP(hits), "group_hits_total", "Reads answered from memory."},
-    {GROUP(misses), "group_misses_total", "Requests that waited for a key from PostgreSQL."},
-    {GROUP(loads), "group_loads_total", "SELECTs for misses."},
-    {GROUP(evicted), "group_evicted_keys_total", "Clean keys dropped because memory was full."},
-    {GROUP(expired), "group_expired_keys_total", "Keys that this node deleted at their time."},
-    {GROUP(sessions), "group_sessions", "Sessions of clients."},
-    {GROUP(session_results), "group_session_results", "Answers remembered for retries."},
-    {GROUP(session_bytes), "group_session_bytes", "Memory of the sessions."},
-    {GROUP(dirty_entries), "group_dirty_keys", "Keys that wait for PostgreSQL."},
-    {GROUP(dirty_bytes), "group_dirty_bytes", "Their bytes, with those in quarantine."},
-    {GROUP(oldest_dirty_ms), "group_oldest_dirty_seconds", "Age of the oldest write that waits."},
-    {GROUP(fresh_as_of_ms), "group_fresh_timestamp_seconds", "fresh_as_of; 0 on a follower."},
-    {GROUP(set_aside), "group_set_aside_keys", "Dirty keys that wait, mostly for locks of others."},
-    {GROUP(quarantined), "group_quarantined_keys", "Keys whose newest value PostgreSQL refuses."},
     {GROUP(flush_state), "group_flush_state", "The state of the flush; off on a follower."},
     {GROUP(flush_error_class), "group_flush_error", "The class of the flush's error, while it lasts."},
     {GROUP(flush_error_sqlstate), "group_flush_error_info", "Its SQLSTATE."},
-    {GROUP(flush_error_ms), "group_flush_error_seconds", "How long it has lasted."},
-    {GROUP(flush_failures), "group_flush_failures_total", "Connections and batches that failed."},
-    {GROUP(rows_flushed), "group_flushed_rows_total", "Rows that this node wrote to PostgreSQL."},
-    {GROUP(batches_flushed), "group_flushed_batches_total", "Batches that this node wrote."},
-    {GROUP(batches_in_flight), "group_batches_in_flight", "Batches that are being written."},
-    {GROUP(last_batch), "group_last_batch", "The log index that began the last flushed batch."},
-    {GROUP(epoch), "group_fence_epoch", "The epoch of the fence as this leader acquired it."},
-    {GROUP(fenced), "group_fenced_total", "Times that the fence refused this node."},
     {GROUP(watched), "group_watched", "1 if changes by others in PostgreSQL are heard."},
-    {GROUP(retained), "group_retained_keys", "Flushed keys kept in case PostgreSQL goes back in time."},
-    {GROUP(retained_bytes), "group_retained_bytes", "Their bytes."},
-    {GROUP(retained_batches), "group_retained_batches", "The batches that wrote them."},
     {GROUP(recovering), "group_recovering", "1 while what PostgreSQL lost is written again."},
-    {GROUP(rewinds), "group_rewinds_total", "Times that PostgreSQL went back in time."},
-    {GROUP(lost), "group_lost_rows", "Rows that could not be written again; until acknowledged."},
-    {GROUP(lost_ms), "group_lost_age_seconds", "Time since that loss."},
+    /* clang-format off */
+    GROUP_COUNTERS(COUNTER, COUNTER, COUNTER)
     {GROUP(group), NULL, "the label of these rows"},
+    /* clang-format on */
     {GROUP(flush_error), NULL, "a message of PostgreSQL"},
     {GROUP(state_hash), NULL, "costly, and too wide for a sample; see differs_from"},
     {GROUP(voters), NULL, "for wbclient node and ready"},

@@ -1,3 +1,5 @@
+/* Writes the rows of metric_rows.c. A row names a field of a protobuf message, and the message's descriptor
+ * gives the field's place and type. */
 #include "node/http_port/metrics.h"
 
 #include <inttypes.h>
@@ -34,7 +36,8 @@ static void metric_write_text(
         return;
     }
     buf_printf(out, "wbcache_%s{%s%s%s=\"", row->name, label, label[0] != '\0' ? "," : "", row->field);
-    for (const char *c = text; *c != '\0'; c++) { /* words and ids: only a SQLSTATE comes from outside */
+    /* The texts are our own words and ids, except for a SQLSTATE, so replacing odd characters is enough. */
+    for (const char *c = text; *c != '\0'; c++) {
         buf_append_u8(out, *c < ' ' || *c > '~' || *c == '"' || *c == '\\' ? '?' : (uint8_t)*c);
     }
     buf_printf(out, "\"} 1\n");
@@ -95,7 +98,7 @@ static void write_histogram(
     buf_printf(out, "%s_count{%s} %" PRIu64 "\n", name, labels, histogram->count);
 }
 
-/* Also the zeros: Prometheus does not see the first rise of a series that begins above 0. */
+/* Counters at 0 are written, too: Prometheus misses the first increase of a series that begins above 0. */
 static void write_refusals(const char *port, const struct outcomes *outcomes, struct buf *out)
 {
     for (unsigned i = 0; i < REFUSAL_CAUSES; i++) {

@@ -6,25 +6,26 @@
 #include "proto/base/buf.h"
 #include "proto/client.pb-c.h"
 
-/* What the status does not have. */
+/* The figures that the metrics need and StatusReply does not have. */
 struct metric_extras {
     uint64_t ready, reload_failed, disk_low, nodes, nodes_connected;
     uint64_t dirty_bytes_max, dirty_entries_max;
     uint64_t mappings, mappings_broken;
     uint64_t redis_connections, redis_requests, connections_max, cpu_ms, login_failures;
-    struct outcomes client, redis; /* of the ports; they have no rows */
+    struct outcomes client, redis; /* written by write_outcomes, not through rows */
 };
 
 /* Where a row's field is: a message of the status, or struct metric_extras. */
 enum metric_source { METRIC_NODE, METRIC_UPGRADE, METRIC_GROUP, METRIC_SETTINGS, METRIC_EXTRA };
 
-/* A name that ends in _total is a counter. A field that ends in _ms is given in seconds. A text, or a
- * fixed64, which is an id, becomes a label with the field's name, on the value 1. */
+/* One metric. If `name` ends in _total it is a counter, otherwise a gauge. A field that ends in _ms is
+ * converted to seconds. A string field, or a fixed64 (an id), becomes a label of a series with the value 1,
+ * for example wbcache_standing{standing="voter"} 1. */
 struct metric_row {
     enum metric_source source;
     const char *field;
-    size_t extra_at;
-    const char *name; /* behind "wbcache_". NULL: the field is no metric, and `help` says why */
+    size_t extra_at;  /* for METRIC_EXTRA: the offset in struct metric_extras */
+    const char *name; /* without the prefix "wbcache_"; NULL: no metric, and `help` says why */
     const char *help;
 };
 extern const struct metric_row metric_rows[];
@@ -33,7 +34,8 @@ extern const size_t metric_row_count;
 /* Append all rows and the outcomes, and then the heading of the commands' latencies. */
 void metrics_write(const Wbrpc__StatusReply *status, const struct metric_extras *extras, struct buf *out);
 
-/* After metrics_write. A latency_visit, whose data is this struct. */
+/* metrics_write_latency appends the histogram of one command, and must follow metrics_write. It is a
+ * latency_visit whose data is a struct metrics_port. */
 struct metrics_port {
     const char *name;
     struct buf *out;

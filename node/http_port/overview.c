@@ -4,7 +4,8 @@
 
 #include "proto/pb.h"
 
-/* At first this node has only its snapshots, whose dirty keys may have been flushed long ago. */
+/* Right after its start, a node has only loaded its snapshots, whose dirty keys may have been flushed long
+ * ago. For this many ticks, only a ready leader's oldest_dirty_ms is therefore believed. */
 enum { STARTING_TICKS = 5 };
 
 void overview_deinit(struct overview *o)
@@ -151,7 +152,8 @@ static struct overview_rates rates_between(const Wbrpc__StatusReply *before, con
     double seconds = (double)(now->uptime_ms - before->uptime_ms) / 1000;
     for (size_t g = 0; g < now->n_groups; g++) {
         const Wbrpc__GroupStatus *a = before->groups[g], *b = now->groups[g];
-        /* Every replica applies each write, and one that has just become the leader may have caught up. */
+        /* Every replica applies each write, so only the leader's count is used. The node must have led at the
+         * earlier status already, or the writes that it applied while catching up would count. */
         if (a->ready) {
             rates.writes += counter_growth(a->writes_applied, b->writes_applied) / seconds;
         }
@@ -166,7 +168,9 @@ void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packe
 {
     struct overview_node *node = NULL;
     for (unsigned i = 0; i < o->n_nodes; i++) {
-        node = o->nodes[i].id == node_id ? &o->nodes[i] : node;
+        if (o->nodes[i].id == node_id) {
+            node = &o->nodes[i];
+        }
     }
     struct arena arena;
     arena_init(&arena);

@@ -13,14 +13,14 @@ enum {
     OVERVIEW_TICK_MS = 1000,
     OVERVIEW_SAMPLES = 300,
     OVERVIEW_SILENCE_MS = 3500,      /* an older status is not used */
-    OVERVIEW_QUARANTINE_ROWS = 20,   /* shown */
-    OVERVIEW_QUARANTINE_LOOKS = 5000 /* examined for that, in all groups together */
+    OVERVIEW_QUARANTINE_ROWS = 20,   /* the most rows of the quarantine that the page shows */
+    OVERVIEW_QUARANTINE_LOOKS = 5000 /* the most rows examined to find them, in all groups together */
 };
 
 enum overview_link { OVERVIEW_UNLINKED, OVERVIEW_LINKED, OVERVIEW_OLD_RELEASE };
 
 struct overview_rates {
-    double writes, reads, misses, flushed; /* a second */
+    double writes, reads, misses, flushed; /* per second */
 };
 
 struct overview_node {
@@ -30,20 +30,20 @@ struct overview_node {
     enum overview_link link;
     bool disk_low;
     bool standby;
-    const char *transit; /* its state in the list of members; NULL: up */
+    const char *transit; /* the node's state in the list of members; NULL: up */
 
     const Wbrpc__StatusReply *status; /* in `arena`; NULL: none yet */
     struct arena arena;
     uint64_t heard_ms;
-    struct overview_rates rates; /* between its last two statuses */
-    struct traffic traffic;      /* likewise */
+    struct overview_rates rates; /* between the node's last two statuses */
+    struct traffic traffic;      /* refusals and latencies between the last two statuses */
 };
 
 struct overview_sample {
     uint64_t at_ms;
     struct overview_rates rates;
-    uint64_t behind_ms;
-    double refused;          /* a second */
+    uint64_t behind_ms;      /* the age of the oldest write that PostgreSQL does not have */
+    double refused;          /* refusals per second */
     uint64_t p50_us, p99_us; /* 0: there were no requests */
 };
 
@@ -62,33 +62,36 @@ struct overview {
 };
 
 void overview_deinit(struct overview *o);
-/* Show the nodes of @list, which is borrowed until the next call. Those that stay keep their status. */
+/* Show the nodes of @list, which is borrowed until the next call. Nodes that were in the previous list keep
+ * their status. */
 void overview_set_nodes(struct overview *o, const struct members *list, uint64_t self_id);
 
 /* Begin a sample, which the statuses that follow will complete. */
 void overview_tick(struct overview *o, uint64_t now_ms);
-/* Take a packed StatusReply of @node_id, this node included. One that does not fit the cluster is ignored. */
+/* Store a packed StatusReply of @node_id, which may be this node. A status from an unknown node, or with
+ * another number of groups, is ignored. */
 void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packed, uint64_t now_ms);
 
+/* Is @node connected, and is its last status recent? */
 bool overview_hears(const struct overview_node *node, uint64_t now_ms);
-/* @group as its newest leader sees it; if that is not heard, as a node that follows it does, or else as this
- * node does. Needs this node's status. */
+/* Return the best known status of @group: that of its newest leader; failing that, of a node that knows a
+ * leader; failing that, of this node. This node's status must have been stored. */
 const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms);
 
-/* The sum of the nodes that are heard. */
+/* Add up the traffic of all nodes that are heard. */
 void overview_traffic(const struct overview *o, uint64_t now_ms, struct traffic *out);
-/* As this node sees them. Release @out with problems_deinit. */
+/* Find the problems of the cluster, as this node sees them. Release @out with problems_deinit. */
 void overview_problems(const struct overview *o, uint64_t now_ms, struct problems *out);
 /* Append the metric wbcache_problem: one series for each kind of problem that is present. */
 void overview_write_problem_metrics(const struct overview *o, uint64_t now_ms, struct buf *out);
 
-/* What a user may see beside numbers. */
+/* What the user may see, apart from numbers. */
 struct overview_viewer {
     bool (*sees_key)(const void *user, struct bytes key);
     const void *user;
-    bool sees_messages; /* of PostgreSQL, which may quote any row; and the mappings */
+    bool sees_messages; /* PostgreSQL's error messages, which may quote any row */
 };
-/* Append the JSON that the page reads. Needs this node's status. */
+/* Append the JSON that the page reads. This node's status must have been stored. */
 void overview_write_json(
     const struct overview *o, const struct overview_viewer *viewer, uint64_t now_ms, struct buf *out);
 

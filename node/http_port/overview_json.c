@@ -1,12 +1,13 @@
-/* The overview for the page. Fields are named one by one, so that a new text in the status cannot reach a
- * user who must not see it. */
+/* Writes the overview as the JSON that the page reads. The fields are listed one by one on purpose: a text
+ * that is later added to the status must not reach a user who may not see it. */
 #include <jansson.h>
 
 #include "node/http_port/overview.h"
 #include "proto/base/check.h"
 #include "proto/base/utf8.h"
 
-/* Any bytes as a string: control characters, what is not UTF-8, and '\' in a key become \xHH. */
+/* Make a JSON string from arbitrary bytes. Control characters, invalid UTF-8, and a '\' in a key become
+ * \xHH. */
 static json_t *shown_bytes(struct bytes b, bool is_key)
 {
     struct buf text;
@@ -40,6 +41,8 @@ static void show_number(json_t *object, const char *name, uint64_t number)
 #define SHOW_TEXT(object, from, field)   show_text(object, #field, (from)->field)
 #define SHOW_NUMBER(object, from, field) show_number(object, #field, (uint64_t)(from)->field)
 
+/* Round @rate. An absurd rate, which only a faulty peer can cause, becomes 0, because its conversion could
+ * overflow. */
 static json_int_t whole_rate(double rate)
 {
     return rate < 1e15 ? (json_int_t)(rate + 0.5) : 0;
@@ -137,7 +140,7 @@ static json_t *shown_quarantine(const struct overview *o, const struct overview_
     return out;
 }
 
-/* What only admins may see is never on the page. */
+/* The problems for the page. A quotation that only admins may read is always left out, even for an admin. */
 static json_t *shown_problems(const struct overview *o, const struct overview_viewer *viewer, uint64_t now_ms)
 {
     struct problems problems;

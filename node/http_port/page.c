@@ -6,6 +6,7 @@
 
 extern const unsigned char page_text[]; /* from page/embed.cmake; it ends with a 0 */
 
+/* Append a directive that allows the inline element between the two tags, by its hash. */
 static void page_allow(const char *directive, const char *begin_tag, const char *end_tag, struct buf *out)
 {
     const char *begin = strstr((const char *)page_text, begin_tag) + strlen(begin_tag);

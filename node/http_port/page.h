@@ -4,7 +4,8 @@
 
 #include "proto/base/buf.h"
 
-/* Append the page, and a policy that allows no script or style but its own, and no other origin. */
+/* Append the page to @body, and a Content-Security-Policy to @headers. The policy allows only the page's own
+ * script and style, and no request to another origin. */
 void page_write(struct buf *headers, struct buf *body);
 
 #endif

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { VOTERS_MIN = 3 }; /* with fewer, the loss of one is the loss of the quorum */
+enum { VOTERS_MIN = 3 }; /* with fewer voters, restarting one loses the quorum */
 
 static bool has_id(const uint64_t *ids, size_t n, uint64_t id)
 {
@@ -74,7 +74,8 @@ static bool check_group(const struct settled_view *view, uint32_t group, struct 
     return false;
 }
 
-/* The node has a fresh status, and the group has a leader. */
+/* Check that the replica of @group on @node is up to date. The caller has checked that the node has a fresh
+ * status, and that the group has a leader. */
 static bool check_replica(
     const struct settled *s, const struct settled_view *view, unsigned node, uint32_t group, struct buf *why)
 {

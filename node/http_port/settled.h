@@ -1,9 +1,10 @@
 /* Decides the probe /settled: may the next node be restarted? The rules are those of `wbclient ready`
  * (tools/wbclient/admin/node_wait.c), applied to the statuses that this node gets every second.
  *
- * A follower's commit index ends where its own log ends, so only the leader knows how far behind a follower
- * is. And in a busy cluster a follower is always a little behind. So each tick notes the leaders' commit
- * indexes as a goal, and a node is up to date if its next status has reached that goal.
+ * The hard part is whether a follower is up to date. Its own commit index does not tell, because that never
+ * exceeds the end of its own log. The leader's current commit index does not tell either, because in a busy
+ * cluster a follower is always a little behind it. So each tick notes the leaders' commit indexes as a goal,
+ * and a node is up to date if its next status has reached that goal.
  * Pure; times are monotonic. */
 #ifndef WB_NODE_SETTLED_H
 #define WB_NODE_SETTLED_H
@@ -19,13 +20,14 @@ struct settled_view {
     unsigned self; /* index into the list */
     uint32_t group_count;
     struct settled_node {
-        const Wbrpc__StatusReply *status; /* has all groups. NULL: none from a process that is connected */
+        const Wbrpc__StatusReply *status; /* has all groups; NULL: the connected process has sent none */
         uint64_t heard_ms;
     } nodes[LIMIT_NODES]; /* in the order of the list */
     uint64_t now_ms;
 };
 
-/* Begins zeroed. */
+/* The goals of the last two ticks. A node that has not answered since the newest tick is measured against the
+ * previous one. Zero the struct to initialise it. */
 struct settled {
     struct settled_goal {
         uint64_t noted_ms;
@@ -35,7 +37,8 @@ struct settled {
 
 /* Note a new goal. Call it before each round of requests for the nodes' statuses. */
 void settled_tick(struct settled *s, const struct settled_view *view);
-/* If false, append the reason to @why: a sentence that has no keys, names or addresses. */
+/* Return whether the cluster is settled. If not, append the reason to @why. The reason is public, so it
+ * contains no keys, names or addresses. */
 bool settled_check(const struct settled *s, const struct settled_view *view, struct buf *why);
 
 #endif

@@ -1,10 +1,11 @@
-/* How long requests take, from their arrival until their answer is ready. Pure: the ports measure. */
+/* Histograms of how long requests take, from their arrival until their answer is ready. Pure: the ports read
+ * the clock. */
 #ifndef WB_NODE_LATENCY_H
 #define WB_NODE_LATENCY_H
 
 #include <stdint.h>
 
-enum { LATENCY_BUCKETS = 33 }; /* the last one begins after half an hour, and has no end */
+enum { LATENCY_BUCKETS = 33 }; /* the last bucket takes everything above about half an hour */
 
 struct latency_histogram {
     uint64_t count, sum_us;
@@ -19,10 +20,12 @@ static inline void latency_add(struct latency_histogram *h, uint64_t duration_us
     h->buckets[bucket < LATENCY_BUCKETS ? bucket : LATENCY_BUCKETS - 1]++;
 }
 
-/* Called for each command of a port that has run. @command is a static name in lower case. */
+/* Called for each of a port's commands that has run at least once. @command is a static name in lower
+ * case. */
 typedef void latency_visit(void *data, const char *command, const struct latency_histogram *histogram);
 
-/* What a request has waited for outside the process. The rest of its duration is called its queue time. */
+/* How long a request has waited for things outside the process. The slow log reports the rest of its duration
+ * as queue_ms. */
 struct latency_waits {
     uint64_t disk_us, quorum_us, database_us;
 };

@@ -1,12 +1,12 @@
-/* How the requests of a port have ended since the node's start. Pure: the ports count. */
+/* The latencies and refusals of one port since the node's start. Pure. */
 #ifndef WB_NODE_OUTCOMES_H
 #define WB_NODE_OUTCOMES_H
 
 #include "node/latency/latency.h"
 #include "proto/base/status.h"
 
-/* The statuses that are refusals. A redirect is none, nor is an answer about a key's value (NOT_FOUND,
- * CONDITION_FAILED, WRONG_TYPE), nor a write that is done (NOT_FLUSHED, QUARANTINED). */
+/* The statuses that count as refusals. Not counted are redirects, answers about a key's value (NOT_FOUND,
+ * CONDITION_FAILED, WRONG_TYPE), and writes that have taken effect (NOT_FLUSHED, QUARANTINED). */
 static const enum status refusal_causes[] = {STATUS_UNAVAILABLE, STATUS_UNKNOWN, STATUS_TIMEOUT,
     STATUS_OVERLOADED, STATUS_DATABASE_DOWN, STATUS_NO_SPACE, STATUS_HALTED, STATUS_CORRUPT,
     STATUS_SHUTTING_DOWN, STATUS_SESSION_EXPIRED, STATUS_NO_AUTH, STATUS_WRONG_PASSWORD, STATUS_NO_PERMISSION,
@@ -14,7 +14,7 @@ static const enum status refusal_causes[] = {STATUS_UNAVAILABLE, STATUS_UNKNOWN,
 enum { REFUSAL_CAUSES = sizeof refusal_causes / sizeof refusal_causes[0] };
 
 struct outcomes {
-    struct latency_histogram keyed;    /* requests that read or write keys; a transaction is one */
+    struct latency_histogram keyed;    /* of requests that read or write keys; a transaction counts once */
     uint64_t refusals[REFUSAL_CAUSES]; /* in the order of refusal_causes */
 };
 

@@ -4,7 +4,7 @@
 
 #include "proto/slot.h"
 
-/* Percent-encoded, because backslashes belong to the log's own quoting. */
+/* Percent-encoding is used because the log's own quoting already uses backslashes. */
 void slow_log_encode_key(struct bytes key, char text[SLOW_LOG_KEY_TEXT_BYTES])
 {
     size_t len = 0;
@@ -65,8 +65,9 @@ void slow_log_add(struct slow_log *log, const struct slow_request *request)
         }
         return;
     }
-    if (log->lines++ == 0) {
+    if (log->lines == 0) {
         log->period_end_ms = now_ms + SLOW_LOG_PERIOD_MS;
     }
+    log->lines++;
     write_slow_request(log, request);
 }

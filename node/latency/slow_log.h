@@ -1,4 +1,5 @@
-/* The log's lines about slow requests. There are few of them, whatever clients do. */
+/* Logs slow requests. At most SLOW_LOG_LINES_PER_PERIOD are logged in a period, and the others are only
+ * counted, so that clients cannot flood the log. */
 #ifndef WB_NODE_SLOW_LOG_H
 #define WB_NODE_SLOW_LOG_H
 
@@ -8,25 +9,25 @@
 
 enum { SLOW_LOG_PERIOD_MS = 10 * 1000, SLOW_LOG_LINES_PER_PERIOD = 10, SLOW_LOG_KEY_BYTES = 128 };
 
-/* Write @key as the log shows it. */
+/* Write @key as the log shows it: percent-encoded, and cut after SLOW_LOG_KEY_BYTES. */
 enum { SLOW_LOG_KEY_TEXT_BYTES = 3 * SLOW_LOG_KEY_BYTES + sizeof "..." };
 void slow_log_encode_key(struct bytes key, char text[SLOW_LOG_KEY_TEXT_BYTES]);
 
-/* All pointers are borrowed. */
+/* A finished request. All pointers are borrowed. */
 struct slow_request {
     const char *port, *command;
     const char *result;      /* a status word, or the code of a Redis error */
-    const struct bytes *key; /* one of its keys; NULL: it has none */
+    const struct bytes *key; /* one of the request's keys; NULL: it has none */
     uint64_t received_us, duration_us;
     struct latency_waits waits;
 };
 
-/* To begin, zero it and set the first fields. */
+/* To initialise the struct, zero it and set the first three fields. */
 struct slow_log {
     const struct logger *logger;
     uint32_t group_count;
     uint64_t threshold_us; /* UINT64_MAX: nothing is logged */
-    /* private: the present period */
+    /* Private: the current period, which begins with its first line. */
     uint64_t period_end_ms;
     unsigned lines;
     uint64_t skipped, skipped_max_us;

@@ -6,7 +6,8 @@
 #include "proto/level.h"
 #include "raft/members/members_query.h"
 
-/* The node that is asked may be starting, or may not have applied the new list yet. */
+/* The question is repeated, because the other node may still be starting, or may not have applied the list
+ * that has this node yet. */
 enum { JOIN_TIMEOUT_MS = 30 * 1000, JOIN_PAUSE_MS = 200 };
 
 bool join_read_folder(struct config *config, struct data_dir_contents *out, char *errmsg, size_t len)
@@ -46,7 +47,7 @@ static void choose_addresses(const struct config *config, struct members *known,
     }
 }
 
-/* Returns whether another attempt may help. */
+/* Write to @errmsg why @query has failed. Returns whether another attempt may succeed. */
 static bool explain_join_failure(const struct members_query *query, char *errmsg, size_t len)
 {
     const char *why = handshake_verdict_text(query->verdict), *advice = "";
@@ -89,7 +90,9 @@ bool join_ask_nodes(const struct config *config, struct data_dir_contents *folde
     bool is_new = folder->node_id == 0;
     bool list_may_exist =
         is_new || folder->level >= LEVEL_MEMBERS || known.version > 0 || config->join != NULL;
-    /* A question names no folder, so the founder of a second cluster would get the tag of the first. */
+    /* A voter that knows neither a cluster tag nor a list may have founded a second cluster of the same name.
+     * It must not ask: the question carries no folder id, so it would be given the tag of the first
+     * cluster. */
     bool may_be_foreign = folder->standing == STANDING_VOTER && copy->cluster_tag == 0 &&
                           config->n_nodes > 0 && copy->members.version == 0;
     if (copy->removed || !list_may_exist || may_be_foreign || query.n_addresses == 0) {

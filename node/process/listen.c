@@ -20,7 +20,11 @@ static const char *bind_error(const char *host)
     int error = EADDRNOTAVAIL;
     for (const struct addrinfo *a = found; a != NULL && error != 0; a = a->ai_next) {
         int fd = socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-        error = fd >= 0 && bind(fd, a->ai_addr, a->ai_addrlen) == 0 ? 0 : errno;
+        if (fd < 0 || bind(fd, a->ai_addr, a->ai_addrlen) != 0) {
+            error = errno;
+        } else {
+            error = 0;
+        }
         if (fd >= 0) {
             close(fd);
         }

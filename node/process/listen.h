@@ -4,12 +4,13 @@
 
 #include "node/config/config.h"
 
-/* Return false, with @errmsg, if this machine does not have the address that @port is to listen on. A name
- * that others are told is not resolved: it may exist only once the node runs. Takes no port from anybody. */
+/* Return false, with @errmsg, if this machine does not have the address that @port is to listen on. An
+ * announced host name is not checked, because it may resolve only once the node runs. The check binds to port
+ * 0, so it does not disturb a running node. */
 bool listen_check(const struct config *config, enum config_port port, char *errmsg, size_t len);
 
-/* Log the address that the socket @fd of @port is bound to; warn if other machines need it and cannot
- * reach it. */
+/* Log the address that the socket @fd of @port is bound to. Warn if that is a loopback address although other
+ * machines need to reach the port. */
 void listen_log(const struct config *config, enum config_port port, int fd, const struct logger *logger);
 bool listen_is_loopback(int fd);
 

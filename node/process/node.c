@@ -28,13 +28,13 @@ enum {
 
 static void node_on_timer(uv_timer_t *timer)
 {
-    /* It only wakes the loop: node_on_prepare follows. */
+    /* The timer only wakes the loop; node_on_prepare then does the work. */
 }
 
-/* Return whether the process was suspended for longer than an election timeout. Its timers would run first
- * then, and end its leadership, while its sockets may still hold results that belong to this leadership, such
- * as the database's refusal of the last flush. So the caller polls the sockets once more before anything
- * else. */
+/* Return whether the process was suspended for longer than an election timeout. The caller then lets the loop
+ * poll the sockets once before any timer is handled. Otherwise the overdue timers would end the leadership
+ * first, and results of that leadership that wait in the sockets would be lost, such as the database's
+ * refusal of the last flush. */
 static bool node_was_stopped(struct node *n, uint64_t now)
 {
     bool stopped = n->turned_ms != 0 && now > n->turned_ms + n->config->raft.election_timeout_ms;
@@ -60,7 +60,7 @@ static void node_turn(struct node *n)
     }
     uint64_t groups_at = group_host_turn(&n->host, now, wall);
     wake = groups_at < wake ? groups_at : wake;
-    raft_host_flush(n->raft); /* the followers work while the clients are answered */
+    raft_host_flush(n->raft); /* now, so that the followers work while this node answers its clients */
     if (n->redis.server != NULL) {
         redis_port_end_turn(n->redis.port);
         uint64_t at = redis_port_wake_ms(n->redis.port);
@@ -92,7 +92,8 @@ static void *node_group_of(void *data, uint32_t group)
     return &((struct node *)data)->groups[group];
 }
 
-/* It ends at once, as a crash would: it must not apply one more entry, nor take a snapshot. */
+/* The cluster has refused this node. The process ends at once, as in a crash, because it must neither apply
+ * another entry nor take a snapshot. */
 static void node_on_refused(void *data, const char *why)
 {
     log_error(((struct node *)data)->logger, "refused", "error=\"%s\"", why);
@@ -229,7 +230,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     uv_timer_init(loop, &n->timer);
     n->prepare.data = n;
     n->timer.data = n;
-    n->closing = 2;
+    n->closing = 2; /* these two handles */
 
     if (!node_create_groups(n, flags.adopt)) {
         snprintf(errmsg, len, "schema \"%s\" is not a valid name in PostgreSQL", config->schema);
@@ -261,8 +262,8 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
         return status;
     }
     node_set_slow_thresholds(n, config);
-    /* After the server's own prepare handle. Prepare handles run in reverse order, so replies of a turn are
-     * sent in the same turn. */
+    /* libuv runs prepare handles in the reverse order of their starts. This handle is started after those of
+     * the servers, so it runs before them, and they send a turn's replies before the loop blocks. */
     uv_prepare_start(&n->prepare, node_on_prepare);
     node_log_listeners(n);
     node_set_users(n, config);
@@ -272,8 +273,10 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     *out = n;
     return STATUS_OK;
 }
+
 /* ---- Stop ---- */
 
+/* Called for each closed handle and database connection. The last call frees the node. */
 static void node_part_closed(struct node *n)
 {
     if (--n->closing > 0) {
@@ -326,7 +329,7 @@ static void node_on_raft_closed(void *data)
     if (n->watcher != NULL) {
         n->closing++;
         pg_watcher_close(n->watcher, node_on_database_closed, n);
-        n->watcher = NULL; /* the status is still served */
+        n->watcher = NULL; /* so that no status reads the closed watcher */
     }
     uv_close((uv_handle_t *)&n->prepare, node_on_handle_closed);
     uv_close((uv_handle_t *)&n->timer, node_on_handle_closed);
@@ -353,7 +356,7 @@ static void node_on_server_closed(void *data)
     }
 }
 
-/* Turns go on until the other ports have closed, too. */
+/* The turns go on until all ports have closed, and must not use the closed Redis server. */
 static void node_on_redis_server_closed(void *data)
 {
     struct node *n = data;
@@ -364,13 +367,18 @@ static void node_on_redis_server_closed(void *data)
 static void node_close_servers(void *data)
 {
     struct node *n = data;
-    /* Leadership that no other node has accepted ends here, so that no request waits for it. */
+    /* End the leadership of groups that no other node has taken over, so that their pending requests are
+     * answered. */
     for (uint32_t i = 0; i < n->config->groups; i++) {
         group_on_leader_ended(n->groups[i].group);
     }
     unsigned grace_ms = n->hurried ? 0 : CLOSE_GRACE_MS;
-    n->servers = 1 + (n->redis.server != NULL) + (n->http != NULL);
+    n->servers = 1;
+    if (n->redis.server != NULL) {
+        n->servers++;
+    }
     if (n->http != NULL) {
+        n->servers++;
         node_close_http(n, node_on_server_closed);
     }
     rpc_server_close(n->server, grace_ms, node_on_server_closed, n);

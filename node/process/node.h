@@ -15,12 +15,12 @@ struct node;
 struct node_flags {
     bool adopt;
     bool accept_loss;
-    const struct members_copy *copy; /* see join.h; borrowed during the start */
+    const struct members_copy *copy; /* the list of members from join.h; borrowed during the start */
 };
 
-/* Start a node on @loop. When this returns, it accepts clients, but may not lead any group yet. @config and
- * @logger are borrowed until the node is freed. On failure @errmsg has the cause and the way out; run the
- * loop once more, to close the handles that are left. */
+/* Start a node on @loop. On return the node accepts clients, but may not lead any group yet. @config and
+ * @logger are borrowed until the node is freed. On failure, @errmsg has the cause and what to do; the caller
+ * must then run the loop once more, to close the remaining handles. */
 enum status node_start(uv_loop_t *loop, const struct config *config, struct node_flags flags,
     const struct logger *logger, struct node **out, char *errmsg, size_t len);
 
@@ -30,7 +30,7 @@ int node_rescue(const struct config *config, char *const *folders, unsigned n_fo
 /* Say that this node was removed from the cluster, and end the process with status 3. */
 _Noreturn void node_exit_removed(const struct logger *logger);
 
-/* Read the configuration file again, and log the result. Not after node_stop. */
+/* Read the configuration file again, and log the result. Must not be called after node_stop. */
 void node_reload(struct node *node);
 
 /* Hand leadership over, answer pending requests, close everything and free the node; then nothing keeps the

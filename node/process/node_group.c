@@ -1,5 +1,6 @@
-/* Connects each group of a node with its surroundings: passes the group's calls to its replica, its flusher
- * and the shared loader, and their events back to the group. */
+/* Connects each group of a node with its surroundings. A group is pure, and acts only through callbacks: this
+ * file passes them to the replica, the flusher and the shared loader, passes their events back to the group,
+ * and supplies the wall clock. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -25,8 +26,10 @@ struct group *node_group_at(void *node, uint32_t group)
 
 static enum status node_group_propose(void *data, struct bytes entry, bool essential, uint64_t *index)
 {
-    return essential ? replica_propose_essential(node_group_replica(data), entry, index)
-                     : replica_propose(node_group_replica(data), entry, index);
+    if (essential) {
+        return replica_propose_essential(node_group_replica(data), entry, index);
+    }
+    return replica_propose(node_group_replica(data), entry, index);
 }
 
 static enum status node_group_barrier(void *data, uint64_t token)
@@ -54,7 +57,7 @@ static struct group_log_progress node_group_log_progress(void *data)
 {
     const struct node_group *g = data;
     struct replica_info info = {0};
-    if (g->node->server != NULL) { /* the replicas close right after it */
+    if (g->node->server != NULL) { /* during a stop, the replicas are closed once the server is gone */
         replica_info(node_group_replica(g), &info);
     }
     return (struct group_log_progress){.now_us = clock_boot_ns() / 1000,
@@ -74,7 +77,8 @@ static bool node_group_cluster_identity(void *data, struct flush_identity *out)
     return group_identity(g->node->groups[0].group, out);
 }
 
-/* All groups share one loader. The upper bits of its tokens are the group's index. */
+/* All groups share one loader. To route each result back, the group's index is put into the upper bits of the
+ * request's token; group_token removes it again. */
 static uint64_t loader_token(const struct node_group *g, uint64_t token)
 {
     CHECK(token >> LOAD_TOKEN_BITS == 0);
@@ -143,7 +147,9 @@ static void node_on_loaded(void *data, uint64_t token, const struct load_result 
 static void node_on_load_failed(void *data, uint64_t token, const struct flush_error *error)
 {
     struct node *n = data;
-    n->probe.wanted = n->probe.wanted || error->class != FLUSH_ERROR_ROW;
+    if (error->class != FLUSH_ERROR_ROW) {
+        n->probe.wanted = true;
+    }
     group_loader_events.load_failed(n->groups[token >> LOAD_TOKEN_BITS].group, group_token(token), error);
 }
 
@@ -156,6 +162,49 @@ static void node_on_expired_found(void *data, uint64_t token, const struct bytes
 
 static const struct loader_events node_loader_events = {
     .loaded = node_on_loaded, .load_failed = node_on_load_failed, .expired_found = node_on_expired_found};
+
+/* ---- The groups' wall clock ---- */
+
+/* The shortest time between two warnings that the local clock is off. */
+enum { CLOCK_EVENT_MS = 10 * 60 * 1000 };
+
+uint64_t node_wall_ms(struct node *n)
+{
+    const struct cluster_clock *clock = &raft_host_roster(n->raft)->clock;
+    uint64_t now_ms = clock_boot_ms(), own_ms = clock_wall_ms();
+    uint64_t wall_ms = cluster_clock_wall_ms(clock, own_ms, now_ms);
+    if (clock->n_peers != n->clocks_known) {
+        /* The median can jump ahead when a further clock becomes known: of only two clocks the earlier
+         * counts, and that may have been the wrong one. */
+        n->clocks_known = clock->n_peers;
+        for (uint32_t i = 0; i < n->config->groups; i++) {
+            group_advance_clock(n->groups[i].group, now_ms, wall_ms);
+        }
+    }
+    if (wall_ms != 0 && wall_ms != own_ms && now_ms >= n->clock_event_ms) {
+        n->clock_event_ms = now_ms + CLOCK_EVENT_MS;
+        log_warn(n->logger, "clock-off",
+            "offset_ms=%" PRId64 " peers=%u detail=\"this node's clock differs from its peers', and is not "
+            "used: check the nodes' clocks\"",
+            (int64_t)(own_ms - wall_ms), clock->n_peers);
+    }
+    return wall_ms;
+}
+
+/* Advance the time of a group that this node begins to lead to the cluster's wall clock. The group's time may
+ * have stood still while it had no leader. */
+static void node_set_leader_clock(const struct node_group *g)
+{
+    uint64_t wall_ms = node_wall_ms(g->node), now_ms = clock_boot_ms();
+    int64_t offset_ms;
+    group_advance_clock(g->group, now_ms, wall_ms);
+    if (group_clock_is_off(g->group, now_ms, wall_ms, &offset_ms)) {
+        log_warn(g->node->logger, "clock-off",
+            "group=%" PRIu32 " offset_ms=%" PRId64
+            " detail=\"the nodes' clocks are behind the group's time stamps: check the nodes' clocks\"",
+            g->index, offset_ms);
+    }
+}
 
 /* ---- Events of a replica ---- */
 
@@ -328,7 +377,7 @@ static void node_create_group(struct node *n, uint32_t i, bool adopt)
         .loader = &node_group_loader_ops,
         .loader_data = g,
     };
-    /* Each needs the other: the flusher sends its events to the group's session. */
+    /* The group and its flusher point to each other, so the group gets its pointer afterwards. */
     g->group = group_create(&group, &env);
     g->flusher =
         pg_flusher_create(n->loop, &flusher, group_flusher_events(), group_flusher_events_data(g->group));

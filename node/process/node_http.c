@@ -1,4 +1,5 @@
-/* Starts the HTTP port, and gathers what it shows: each second the status of all nodes. */
+/* Starts the HTTP port, and collects what the port shows. Once a second the node asks all peers for their
+ * status; it answers the peers' requests even if it has no HTTP port itself. */
 #include <stdlib.h>
 #include <time.h>
 
@@ -11,7 +12,8 @@
 #include "proto/pb.h"
 #include "raft/peer/links.h"
 
-/* How long a node stays ready without any leader: longer than an election takes. */
+/* A node stays ready for LEADERLESS_MS plus LEADERLESS_TIMEOUTS election timeouts after it last knew a leader
+ * of any group. That is longer than an election takes. */
 enum { LEADERLESS_MS = 2000, LEADERLESS_TIMEOUTS = 3 };
 
 struct node_http {
@@ -19,7 +21,7 @@ struct node_http {
     struct http_port port;
     struct overview overview;
     struct settled settled;
-    uint64_t processes[LIMIT_NODES]; /* that sent the statuses of overview.nodes; see links_peer_process */
+    uint64_t processes[LIMIT_NODES]; /* [i]: the process that sent the status of overview.nodes[i] */
     uv_timer_t timer;
     uint64_t led_ms; /* when a group last had a leader; 0: never */
     void (*close_cb)(void *node);
@@ -30,14 +32,14 @@ struct node_http {
 static void node_pack_status(void *data, struct buf *out)
 {
     struct node *n = data;
-    if (n->server == NULL || n->servers > 0) { /* the ports are closing */
+    if (n->server == NULL || node_ports_are_closing(n)) {
         return;
     }
     struct arena arena;
     arena_init(&arena);
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     node_fill_cheap_status(n, &arena, &status);
-    status.has_maps = 0; /* large, and every node has them */
+    status.has_maps = 0; /* the mappings are large, and every node has its own copy */
     pb_pack(&status.base, out);
     arena_deinit(&arena);
 }
@@ -55,7 +57,8 @@ static void node_on_status(void *data, uint64_t node_id, struct bytes status)
     }
 }
 
-/* Without the statuses of processes whose connection has ended since. */
+/* Collect the input of settled.h. A peer's status is left out if the process that sent it is no longer
+ * connected: the peer may have stopped or restarted since. */
 static struct settled_view node_settled_view(const struct node *n)
 {
     const struct overview *o = &n->http->overview;
@@ -119,6 +122,8 @@ static void node_on_http_tick(uv_timer_t *timer)
 
 /* ---- What the port can ask ---- */
 
+/* Decide the probe /ready: the node is not stopping, may vote, and has recently known a leader of some
+ * group. */
 static bool node_is_ready(void *data)
 {
     struct node *n = data;
@@ -158,10 +163,14 @@ static struct metric_extras node_metric_extras(struct node *n)
         .redis = node_redis_outcomes(n),
     };
     for (unsigned i = 0; i < o->n_nodes; i++) {
-        extras.nodes_connected += o->nodes[i].link != OVERVIEW_UNLINKED;
+        if (o->nodes[i].link != OVERVIEW_UNLINKED) {
+            extras.nodes_connected++;
+        }
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        extras.mappings_broken += maps->all[i].def->broken != NULL;
+        if (maps->all[i].def->broken != NULL) {
+            extras.mappings_broken++;
+        }
     }
     if (n->redis.server != NULL) {
         extras.redis_connections = resp_server_connections(n->redis.server);

@@ -11,7 +11,8 @@
 
 /* The quarantine may change with every batch. It is logged at most this often. */
 enum { QUARANTINE_EVENT_MS = 1000 };
-/* Short locks are routine. Rows that are set aside are logged after this time, and then in intervals. */
+/* Short locks are routine. So set-aside rows are logged only once there have been some for
+ * ASIDE_FIRST_EVENT_MS, and from then on every ASIDE_EVENT_MS. */
 enum { ASIDE_FIRST_EVENT_MS = 5000, ASIDE_EVENT_MS = 60000 };
 
 static void log_rewind(const struct node *n, const struct node_group *g, const struct state *now)
@@ -29,7 +30,8 @@ static void log_rewind(const struct node *n, const struct node_group *g, const s
     }
 }
 
-/* Every node logs it, because the leader that noticed the loss may fail before it does. */
+/* Every node logs a loss, because the leader that noticed the loss may crash before it has written its own
+ * line. */
 static void log_loss(const struct node *n, const struct node_group *g, const struct state *now)
 {
     if (now->lost > g->logged.lost) {
@@ -67,8 +69,10 @@ static void log_quarantine(
 
 static void log_aside(const struct node *n, struct node_group *g, const struct state *now, uint64_t now_ms)
 {
-    if (now->aside_entries == 0 || g->logged.aside_at_ms == 0) {
-        g->logged.aside_at_ms = now->aside_entries == 0 ? 0 : now_ms + ASIDE_FIRST_EVENT_MS;
+    if (now->aside_entries == 0) {
+        g->logged.aside_at_ms = 0;
+    } else if (g->logged.aside_at_ms == 0) {
+        g->logged.aside_at_ms = now_ms + ASIDE_FIRST_EVENT_MS;
     } else if (now_ms >= g->logged.aside_at_ms) {
         const struct state_row *row = list_entry(now->aside.next, struct state_aside, link)->pin->row;
         log_warn(n->logger, "rows-set-aside",
@@ -102,7 +106,7 @@ static void log_feature_level(const struct node *n, struct node_group *g, const 
     }
 }
 
-/* Why the mapping @id is broken in @maps, or NULL. */
+/* Return why the mapping @id is broken in @maps, or NULL if it is not. */
 static const char *broken_reason(const struct maps *maps, uint64_t id)
 {
     for (uint32_t i = 0; i < maps_count(maps); i++) {
@@ -157,7 +161,7 @@ void node_log_events(struct node_group *g, uint64_t now_ms)
     g->logged.recovering = state_recovering(now);
     bool flushes = group_flushes(g->group);
     if (flushes && !g->logged.flushes && n->loader != NULL) {
-        /* The database answers: loads that failed before need not wait for the end of the back-off. */
+        /* The flush has reached the database, so failed loads need not wait for the end of their back-off. */
         pg_loader_wake(n->loader);
     }
     g->logged.flushes = flushes;

@@ -1,6 +1,8 @@
-/* Keeps the memory that all groups hold for keys below memory_max. Each group evicts clean keys in proportion
- * to what it has of them; those of groups that another node leads count four times, because no client reads
- * them here. Also releases memory that only writes need. */
+/* Keeps the memory that all groups hold for keys below memory_max. Each group evicts in proportion to the
+ * bytes of its clean keys. The bytes of a group that another node leads count four times, because clients
+ * rarely read them here.
+ *
+ * When the node has become idle, it also releases the memory that only writes need, such as the Raft logs. */
 #include <inttypes.h>
 #include <malloc.h>
 
@@ -8,12 +10,13 @@
 
 /* One turn evicts at most this much, which takes several milliseconds. */
 enum { EVICT_BYTES_MAX = 1024 * 1024, FOLLOWED_WEIGHT = 4 };
-/* Fewer writes are not worth a snapshot. */
+/* Releasing the logs takes a snapshot of each group, which is not worthwhile after fewer writes than this. */
 enum { RELEASE_WRITES_MIN = 20000 };
-/* Quiet seconds until the logs are cut, and until free pages are returned. The latter happens twice, because
- * a log is freed only when its snapshot is on the disk, which may be slow. */
+/* Idle seconds until the logs are compacted, and until free pages are returned to the system. Pages are
+ * returned twice, because a log is freed only when its snapshot is on disk, and the disk may be slow. */
 enum { COMPACT_AFTER_S = 5, RETURN_AFTER_S = 7, RETURN_AGAIN_AFTER_S = 30 };
-/* Eviction visits all groups. It frees this part of memory_max more, so that few turns need it. */
+/* An eviction visits all groups, so it should not run in every turn. It therefore frees a little more than
+ * needed: memory_max / SPARE_DIVISOR, but at most SPARE_BYTES_MAX. */
 enum { SPARE_DIVISOR = 1024, SPARE_BYTES_MAX = 64 * 1024 };
 
 uint64_t node_memory(const struct node *n)
@@ -42,7 +45,7 @@ bool node_evict(struct node *n)
         weights += eviction_weight(&n->groups[i]);
     }
     if (weights == 0) {
-        return false; /* the rest is dirty, and has a limit of its own */
+        return false; /* no key is clean; dirty keys have a limit of their own */
     }
     for (uint32_t i = 0; i < n->config->groups; i++) {
         uint64_t weight = eviction_weight(&n->groups[i]);
@@ -68,7 +71,11 @@ void node_release_memory(struct node *n, uint64_t now_ms)
         writes += info.writes_applied;
         pinned += state_unflushed_entries(s) + s->retained;
     }
-    q->seconds = pinned == 0 && writes == q->writes ? q->seconds + 1 : 0;
+    if (pinned == 0 && writes == q->writes) {
+        q->seconds++;
+    } else {
+        q->seconds = 0;
+    }
     q->writes = writes;
     if (q->seconds == COMPACT_AFTER_S && writes - q->writes_released >= RELEASE_WRITES_MIN) {
         q->writes_released = writes;

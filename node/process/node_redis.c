@@ -51,8 +51,10 @@ void node_redis_note_leaders(struct node *n, uint64_t now_ms)
     }
 }
 
-/* A node that stops also answers and leads nothing. But only one that has started has greeted since it last
- * led; it does so a moment before the leaders reach it. */
+/* Has @node just come up, so that leader balancing will soon give it a group? A node that is stopping looks
+ * similar: it answers, and leads nothing. The difference is that a restarted node has sent a greeting since
+ * it last led. The greeting arrives shortly before the leaders reach the node, so for RECONNECT_MS the
+ * greeting alone is enough. */
 static bool node_is_returning(const struct node *n, unsigned node)
 {
     enum { RECONNECT_MS = 1000 };
@@ -86,11 +88,15 @@ static uint64_t update_known_leaders(struct node *n)
         if (r->leader_known[i]) {
             r->leader[i] = leader;
             bool heard_by_peer = info.leader_id == 0;
-            heard[leader] |= heard_by_peer || replica_contact_age_ms(node_group_replica(&n->groups[i])) <=
-                                                  config->raft.election_timeout_ms;
+            uint64_t contact_age_ms = replica_contact_age_ms(node_group_replica(&n->groups[i]));
+            if (heard_by_peer || contact_age_ms <= config->raft.election_timeout_ms) {
+                heard[leader] = true;
+            }
         }
         terms += info.term;
-        leads |= info.leader;
+        if (info.leader) {
+            leads = true;
+        }
     }
     for (unsigned i = 0; i < n->redis.n_nodes; i++) {
         r->nodes[i].returning = node_is_returning(n, i);
@@ -100,7 +106,8 @@ static uint64_t update_known_leaders(struct node *n)
     return terms;
 }
 
-/* Only the leader of a group knows how far the others are. */
+/* Count the log entries that each node lacks, in the groups that this node leads. Only a leader knows how far
+ * its followers are. */
 static void update_nodes_behind(struct node *n)
 {
     struct node_redis *r = &n->redis;
@@ -120,14 +127,17 @@ static void update_nodes_behind(struct node *n)
     }
 }
 
-/* The groups follow a change of the list one by one. */
+/* Return the smallest number of voters in any group. The numbers differ during a change of the list of
+ * members, which the groups carry out one by one. */
 static unsigned least_voters(const struct node *n)
 {
     unsigned least = n->redis.n_homes;
     for (uint32_t g = 0; n->members.version > 0 && g < n->config->groups; g++) {
         unsigned voters = 0;
         for (unsigned i = 0; i < n->redis.n_nodes; i++) {
-            voters += replica_role_of(node_group_replica(&n->groups[g]), n->redis.ids[i]) == MEMBER_VOTER;
+            if (replica_role_of(node_group_replica(&n->groups[g]), n->redis.ids[i]) == MEMBER_VOTER) {
+                voters++;
+            }
         }
         least = voters < least ? voters : least;
     }
@@ -144,7 +154,7 @@ static double seconds(struct timeval t)
     return (double)t.tv_sec + (double)t.tv_usec / 1e6;
 }
 
-/* Return the time for the command TIME, which is finer than the milliseconds of log stamps. */
+/* Return the time for the command TIME, which needs microseconds; log timestamps have only milliseconds. */
 static uint64_t wall_us(void)
 {
     struct timespec t = {0};
@@ -228,7 +238,8 @@ static void describe_nodes(struct node *n)
     r->self = redis_node_index(n, n->config->node_id);
     for (unsigned i = 0; i < r->n_nodes; i++) {
         const struct member *member = members_find(&n->members, r->ids[i]);
-        const char *address = member->redis[0] != '\0' ? member->redis : ":0"; /* the files have differed */
+        /* A member lacks a Redis address if the nodes' configuration files disagreed about that port. */
+        const char *address = member->redis[0] != '\0' ? member->redis : ":0";
         struct redis_view_node *node = &r->nodes[i];
         *node = (struct redis_view_node){.port = parse_member_address(address).port_number,
             .peer_port = parse_member_address(member->peer).port_number,
@@ -239,7 +250,8 @@ static void describe_nodes(struct node *n)
         r->led_ms[i] = 0;
     }
     for (uint32_t g = 0; g < n->config->groups; g++) {
-        /* Until a leader is known: clients expect every slot to have a node. */
+        /* Clients expect every slot to have a node, so assume the balanced placement until a leader is
+         * known. */
         r->leader[g] = g % r->n_homes;
     }
 }
@@ -249,6 +261,8 @@ void node_redis_follow_members(struct node *n)
     struct node_redis *r = &n->redis;
     const struct node_redis before = *r;
     describe_nodes(n);
+    /* The new list may order the nodes differently. Carry over what is stored by index: new_bits[old index]
+     * has the bit of the new index, or is 0 for a node that has left. */
     uint32_t new_bits[LIMIT_NODES] = {0};
     for (unsigned i = 0; i < before.n_nodes; i++) {
         unsigned index = redis_node_index(n, before.ids[i]);
@@ -259,7 +273,9 @@ void node_redis_follow_members(struct node *n)
     }
     for (uint32_t g = 0; g < n->config->groups; g++) {
         unsigned index = redis_node_index(n, before.ids[before.leader[g]]);
-        r->leader[g] = index < r->n_nodes ? index : r->leader[g];
+        if (index < r->n_nodes) {
+            r->leader[g] = index;
+        }
     }
     redis_port_renumber_nodes(r->port, new_bits);
 }

@@ -1,56 +1,18 @@
-/* What the client port reports about this node and the cluster. */
+/* Builds this node's StatusReply, which wbclient, the metrics and the other nodes read, and supplies the
+ * client port's other callbacks. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
+#include "proto/group_counters.h"
 #include "proto/pb.h"
 #include "raft/peer/links.h"
 
 enum { REFUSALS_PERIOD_MS = 10 * 1000 }; /* see StatusReply.recent_refusals */
 
-/* ---- Callbacks of the client port ---- */
-
-static const char *node_leader_address(void *data, uint32_t group)
-{
-    const struct node *n = data;
-    uint64_t leader_id = raft_host_leader(n->raft, group);
-    if (leader_id == n->config->node_id) {
-        return NULL; /* it is elected, but not ready yet: the client asks again */
-    }
-    const struct member *leader = members_find(&n->members, leader_id);
-    return leader != NULL ? leader->client : NULL;
-}
-
-static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyReply *out)
-{
-    const struct node *n = data;
-    const struct config *config = n->config;
-    out->group_count = config->groups;
-    out->has_members_version = 1;
-    out->members_version = n->members.version;
-    out->n_nodes = n->members.n_nodes;
-    out->nodes = arena_alloc(arena, n->members.n_nodes * sizeof(Wbrpc__Node *));
-    for (unsigned i = 0; i < n->members.n_nodes; i++) {
-        Wbrpc__Node *node = arena_alloc(arena, sizeof *node);
-        wbrpc__node__init(node);
-        node->id = n->members.nodes[i].id;
-        node->client_address = (char *)(uintptr_t)n->members.nodes[i].client;
-        node->peer_address = (char *)(uintptr_t)n->members.nodes[i].peer;
-        out->nodes[i] = node;
-    }
-    out->n_groups = config->groups;
-    out->groups = arena_alloc(arena, config->groups * sizeof(Wbrpc__GroupLeader *));
-    for (uint32_t i = 0; i < config->groups; i++) {
-        uint64_t leader_id = raft_host_leader(n->raft, i);
-        Wbrpc__GroupLeader *leader = arena_alloc(arena, sizeof *leader);
-        wbrpc__group_leader__init(leader);
-        leader->group = i;
-        leader->leader_id = members_find(&n->members, leader_id) != NULL ? leader_id : 0;
-        out->groups[i] = leader;
-    }
-}
+/* ---- The parts of the status ---- */
 
 uint64_t node_resident_bytes(void)
 {
@@ -65,31 +27,39 @@ uint64_t node_resident_bytes(void)
     return pages * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
+/* Complete @info with the counters that group_info cannot know, because a group does not see its replica. */
+static void add_replica_counters(
+    const struct node_group *g, const struct replica_info *raft, struct group_info *info)
+{
+    info->leader_id = raft->leader_id;
+    info->term = raft->term;
+    info->last_index = raft->last_index;
+    info->commit_index = raft->commit_index;
+    info->contact_age_ms = replica_contact_age_ms(node_group_replica(g));
+    /* The group's own indexes can be lower: barriers and configuration changes do not reach the group. */
+    info->applied_index = raft->applied_index;
+    if (info->dirty_entries == 0) {
+        info->flushed_index = raft->applied_index;
+    }
+}
+
 static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct arena *arena)
 {
     struct replica_info raft;
     struct group_info info;
     replica_info(node_group_replica(g), &raft);
     group_info(g->group, clock_boot_ms(), &info);
+    add_replica_counters(g, &raft, &info);
     Wbrpc__GroupStatus *out = arena_alloc(arena, sizeof *out);
     wbrpc__group_status__init(out);
+#define SET(field, metric, help)          out->field = info.field;
+#define SET_OPTIONAL(field, metric, help) out->has_##field = 1, out->field = info.field;
+    GROUP_COUNTERS(SET, SET_OPTIONAL, SET_OPTIONAL)
+#undef SET
+#undef SET_OPTIONAL
     out->group = g->index;
     out->role = (char *)(uintptr_t)raft.role;
     out->ready = raft.leader_ready && info.claimed;
-    out->leader_id = raft.leader_id;
-    out->term = raft.term;
-    out->last_index = raft.last_index;
-    out->commit_index = raft.commit_index;
-    /* From raft, because barriers and configuration changes do not reach the group. */
-    out->applied_index = raft.applied_index;
-    out->flushed_index = info.dirty_entries == 0 ? raft.applied_index : info.flushed_index;
-    out->last_batch = info.last_batch;
-    out->dirty_entries = info.dirty_entries;
-    out->dirty_bytes = info.dirty_bytes;
-    out->oldest_dirty_ms = info.oldest_dirty_ms;
-    out->batches_in_flight = info.batches_in_flight;
-    out->entries = info.entries;
-    out->bytes = info.bytes;
     out->flush_state = (char *)(uintptr_t)info.flush_state;
     if (info.flush_error[0] != '\0') {
         out->flush_error = (char *)(uintptr_t)info.flush_error;
@@ -98,41 +68,14 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     }
     out->flush_settings =
         client_port_pack_flush_settings(arena, &info.settings, info.paused, info.rows_per_second);
-    out->rows_flushed = info.rows_flushed;
-    out->batches_flushed = info.batches_flushed;
-    out->writes_applied = info.writes_applied;
-    out->loads = info.loads;
-    const struct state *state = group_state(g->group);
-    out->epoch = info.epoch;
-    out->hits = info.hits;
-    out->misses = info.misses;
-    out->flush_failures = info.flush_failures;
-    out->fenced = info.fenced;
-#define OPTIONAL(field, value) out->has_##field = 1, out->field = (value)
-    OPTIONAL(evicted, info.evicted);
-    OPTIONAL(expired, info.expired);
-    OPTIONAL(expiring, info.expiring);
-    OPTIONAL(sessions, info.sessions);
-    OPTIONAL(session_results, info.session_results);
-    OPTIONAL(session_bytes, info.session_bytes);
-    OPTIONAL(contact_age_ms, replica_contact_age_ms(node_group_replica(g)));
-    OPTIONAL(quarantined, info.quarantined);
-    OPTIONAL(retained, info.retained);
-    OPTIONAL(retained_bytes, info.retained_bytes);
-    OPTIONAL(retained_batches, info.retained_batches);
-    OPTIONAL(recovering, info.recovering);
-    OPTIONAL(rewinds, info.rewinds);
-    OPTIONAL(lost, info.lost);
-    OPTIONAL(lost_ms, info.lost_ms);
-    OPTIONAL(flush_error_ms, info.flush_error_ms);
-    OPTIONAL(fresh_as_of_ms, info.fresh_as_of_us > 0 ? (uint64_t)info.fresh_as_of_us / 1000 : 0);
-    OPTIONAL(watched, g->node->watched);
+    out->has_recovering = out->has_watched = out->has_level = 1;
+    out->recovering = info.recovering;
+    out->watched = g->node->watched;
+    out->level = group_state(g->group)->level;
     const struct group_comparison *compared = group_comparison(g->group);
-    OPTIONAL(level, state->level);
-    OPTIONAL(set_aside, state->aside_entries);
-    OPTIONAL(checked_index, compared->index);
-    OPTIONAL(differs_from, compared->digest != compared->leader_digest ? compared->leader_id : 0);
-#undef OPTIONAL
+    out->has_checked_index = out->has_differs_from = 1;
+    out->checked_index = compared->index;
+    out->differs_from = compared->digest != compared->leader_digest ? compared->leader_id : 0;
     return out;
 }
 
@@ -153,7 +96,8 @@ static void fill_roster_status(const struct roster *roster, struct arena *arena,
     out->standing_detail = detail[0] != '\0' ? detail : NULL;
 }
 
-/* A mapping breaks and heals within one generation; a leader knows of that first. */
+/* Report the newest mappings of all groups. Within one generation a mapping can break or be repaired, and a
+ * leader learns that first, so among equal generations a group that this node leads is preferred. */
 static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
 {
     out->schema = n->config->schema;
@@ -190,7 +134,50 @@ static void fill_peers_status(const struct node *n, struct arena *arena, Wbrpc__
     }
 }
 
-/* The index of @refusals in the arrays of struct node_refusals. */
+/* ---- Refusals and latencies of both ports ---- */
+
+struct outcomes node_client_outcomes(const struct node *n)
+{
+    struct outcomes outcomes = n->client_port.outcomes;
+    outcomes_add_errors(&outcomes, STATUS_OVERLOADED, rpc_server_connections_refused(n->server));
+    return outcomes;
+}
+
+struct outcomes node_redis_outcomes(const struct node *n)
+{
+    struct outcomes outcomes = {0};
+    if (n->redis.port != NULL) {
+        outcomes = *redis_port_outcomes(n->redis.port);
+    }
+    if (n->redis.server != NULL) {
+        outcomes_add_errors(
+            &outcomes, STATUS_OVERLOADED, resp_server_traffic(n->redis.server).connections_refused);
+    }
+    return outcomes;
+}
+
+static void fill_outcomes_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    const struct outcomes client = node_client_outcomes(n), redis = node_redis_outcomes(n);
+    out->refusals = arena_alloc(arena, REFUSAL_CAUSES * sizeof(Wbrpc__RefusalCount *));
+    for (unsigned i = 0; i < REFUSAL_CAUSES; i++) {
+        uint64_t count = client.refusals[i] + redis.refusals[i];
+        if (count > 0) {
+            Wbrpc__RefusalCount *refusal = arena_alloc(arena, sizeof *refusal);
+            wbrpc__refusal_count__init(refusal);
+            refusal->cause = (char *)(uintptr_t)status_name(refusal_causes[i]);
+            refusal->count = count;
+            out->refusals[out->n_refusals++] = refusal;
+        }
+    }
+    out->n_latency_buckets = LATENCY_BUCKETS;
+    out->latency_buckets = arena_alloc(arena, LATENCY_BUCKETS * sizeof *out->latency_buckets);
+    for (unsigned i = 0; i < LATENCY_BUCKETS; i++) {
+        out->latency_buckets[i] = client.keyed.buckets[i] + redis.keyed.buckets[i];
+    }
+}
+
+/* Return the enum status that @refusals names, which is the index into the arrays of struct node_refusals. */
 static int refusal_cause(const Wbrpc__RefusalCount *refusals)
 {
     int cause = NODE_REFUSAL_CAUSES - 1;
@@ -200,6 +187,7 @@ static int refusal_cause(const Wbrpc__RefusalCount *refusals)
     return cause;
 }
 
+/* Subtract the counts of 10 to 20 seconds ago from out->refusals, which must be filled in already. */
 static void fill_recent_refusals(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->recent_refusals = arena_alloc(arena, (out->n_refusals + 1) * sizeof(Wbrpc__RefusalCount *));
@@ -213,6 +201,25 @@ static void fill_recent_refusals(const struct node *n, struct arena *arena, Wbrp
         }
     }
 }
+
+void node_age_refusals(struct node *n, uint64_t now_ms)
+{
+    if (now_ms < n->refusals.due_ms || n->server == NULL || n->stopping) {
+        return;
+    }
+    n->refusals.due_ms = now_ms + REFUSALS_PERIOD_MS;
+    memcpy(n->refusals.older, n->refusals.newer, sizeof n->refusals.older);
+    struct arena arena;
+    arena_init(&arena);
+    Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
+    node_fill_cheap_status(n, &arena, &status);
+    for (size_t i = 0; i < status.n_refusals; i++) {
+        n->refusals.newer[refusal_cause(status.refusals[i])] = status.refusals[i]->count;
+    }
+    arena_deinit(&arena);
+}
+
+/* ---- The whole status ---- */
 
 void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
@@ -240,7 +247,7 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->database_connections_used = n->slots.used;
     fill_roster_status(raft_host_roster(n->raft), arena, out);
     node_fill_tls_status(n, out);
-    node_fill_outcomes_status(n, arena, out);
+    fill_outcomes_status(n, arena, out);
     fill_maps_status(n, out);
     out->upgrade = node_pack_upgrade_status(n, arena);
     struct flush_identity id;
@@ -259,21 +266,46 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     fill_recent_refusals(n, arena, out);
 }
 
-void node_age_refusals(struct node *n, uint64_t now_ms)
+/* ---- Callbacks of the client port ---- */
+
+static const char *node_leader_address(void *data, uint32_t group)
 {
-    if (now_ms < n->refusals.due_ms || n->server == NULL || n->stopping) {
-        return;
+    const struct node *n = data;
+    uint64_t leader_id = raft_host_leader(n->raft, group);
+    if (leader_id == n->config->node_id) {
+        return NULL; /* this node is elected, but not ready yet: the client will ask again */
     }
-    n->refusals.due_ms = now_ms + REFUSALS_PERIOD_MS;
-    memcpy(n->refusals.older, n->refusals.newer, sizeof n->refusals.older);
-    struct arena arena;
-    arena_init(&arena);
-    Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
-    node_fill_cheap_status(n, &arena, &status);
-    for (size_t i = 0; i < status.n_refusals; i++) {
-        n->refusals.newer[refusal_cause(status.refusals[i])] = status.refusals[i]->count;
+    const struct member *leader = members_find(&n->members, leader_id);
+    return leader != NULL ? leader->client : NULL;
+}
+
+static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyReply *out)
+{
+    const struct node *n = data;
+    const struct config *config = n->config;
+    out->group_count = config->groups;
+    out->has_members_version = 1;
+    out->members_version = n->members.version;
+    out->n_nodes = n->members.n_nodes;
+    out->nodes = arena_alloc(arena, n->members.n_nodes * sizeof(Wbrpc__Node *));
+    for (unsigned i = 0; i < n->members.n_nodes; i++) {
+        Wbrpc__Node *node = arena_alloc(arena, sizeof *node);
+        wbrpc__node__init(node);
+        node->id = n->members.nodes[i].id;
+        node->client_address = (char *)(uintptr_t)n->members.nodes[i].client;
+        node->peer_address = (char *)(uintptr_t)n->members.nodes[i].peer;
+        out->nodes[i] = node;
     }
-    arena_deinit(&arena);
+    out->n_groups = config->groups;
+    out->groups = arena_alloc(arena, config->groups * sizeof(Wbrpc__GroupLeader *));
+    for (uint32_t i = 0; i < config->groups; i++) {
+        uint64_t leader_id = raft_host_leader(n->raft, i);
+        Wbrpc__GroupLeader *leader = arena_alloc(arena, sizeof *leader);
+        wbrpc__group_leader__init(leader);
+        leader->group = i;
+        leader->leader_id = members_find(&n->members, leader_id) != NULL ? leader_id : 0;
+        out->groups[i] = leader;
+    }
 }
 
 static void node_fill_status(void *data, struct arena *arena, Wbrpc__StatusReply *out)
@@ -289,6 +321,15 @@ static void node_fill_status(void *data, struct arena *arena, Wbrpc__StatusReply
 static void node_set_database_connections(void *data, unsigned connections)
 {
     flush_slots_resize(&((struct node *)data)->slots, connections);
+}
+
+static void node_on_slow_client_request(void *node, const struct slow_request *request)
+{
+    struct node *n = node;
+    slow_log_add(&n->slow_log, request);
+    if (n->redis.port != NULL) {
+        redis_port_add_slow(n->redis.port, request);
+    }
 }
 
 const struct client_port_ops node_client_port_ops = {

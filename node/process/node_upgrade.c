@@ -1,4 +1,5 @@
-/* Carries out the plans of upgrade.h: migrates the SQL schema, and raises the level of the groups. */
+/* Carries out what node/group/admin/upgrade.h plans. The leader of group 0 migrates the SQL schema and raises
+ * the feature level of group 0; the leaders of the other groups then raise theirs. */
 #include <string.h>
 
 #include "node/group/admin/upgrade.h"
@@ -59,7 +60,8 @@ static void fill_upgrade_view(const struct node *n, uint64_t now_ms, struct upgr
     }
 }
 
-/* Each acquisition of the fence reads the version again: the database may have gone back in time. */
+/* Take over the schema version that the flush of group 0 read when it acquired the fence. Each new
+ * acquisition replaces the known version, because the database may have gone back in time. */
 static void observe_schema_version(struct node *n)
 {
     uint64_t epoch;

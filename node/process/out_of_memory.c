@@ -10,7 +10,8 @@
 
 #include "proto/base/alloc.h"
 
-/* libraft allocates whatever length a peer's message states. An absurd one must end only the connection. */
+/* libraft allocates whatever length a peer's message states. If an absurdly large allocation fails, only that
+ * connection must end, not the node. */
 enum { PLAUSIBLE_BYTES_MAX = 1024 * 1024 * 1024 };
 
 static void *heap_checked(void *ptr, size_t size)
@@ -44,7 +45,8 @@ static void *heap_aligned_alloc(void *data, size_t alignment, size_t size)
     return heap_checked(aligned_alloc(alignment, size), size);
 }
 
-/* Libraries also abort without a word, as libuv does when there is no room for a thread's stack. */
+/* The handler of SIGABRT. Some libraries abort without a message when memory runs out, for example libuv when
+ * it cannot allocate a thread's stack. */
 static void explain_abort(int signum)
 {
     static const char words[] = "wbnode: out of memory: lower limits.memory_max, or give the process more; "

@@ -8,7 +8,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* The protocol of sd_notify(3) is one datagram, which is not worth libsystemd and its dependencies. */
+/* sd_notify(3) only sends one datagram. Sending it here avoids a dependency on libsystemd. */
 void service_manager_ready(const struct logger *logger)
 {
     static const char message[] = "READY=1";

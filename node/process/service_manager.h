@@ -1,4 +1,4 @@
-/* What a node tells systemd, if that started it. */
+/* Notifies systemd, if systemd started the node. */
 #ifndef WB_NODE_SERVICE_MANAGER_H
 #define WB_NODE_SERVICE_MANAGER_H
 

@@ -1,7 +1,9 @@
-/* libwbcache: the status of all nodes, returned in one piece of memory. */
+/* libwbcache: asks all nodes for their status, and copies the answers into one piece of memory, which the
+ * application releases with one call. */
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/group_counters.h"
 #include "proto/pb.h"
 #include "rpc/client/client.h"
 
@@ -13,16 +15,19 @@ struct status_details {
     struct wbcache_group_details groups[];
 };
 
-/* The beginning of the piece. Applications index the arrays of `status`, so their elements cannot grow. */
+/* The beginning of the piece. Applications index the arrays in `status`, so the structs in these arrays can
+ * never grow. Newer information is kept beside them, and reached through functions such as
+ * wbcache_node_details. */
 struct status_head {
     struct wbcache_status status;
     struct wbcache_maps maps;
     struct members list;
-    struct wbcache_member members[LIMIT_NODES];                  /* their texts are in `list` */
+    struct wbcache_member members[LIMIT_NODES];                  /* their strings point into `list` */
     const struct status_details *details[CLUSTER_MAP_NODES_MAX]; /* NULL: the node did not answer */
 };
 
-/* The same code runs twice: first without memory, to find out the size, then to fill it. */
+/* The memory of a status. status_fill runs twice: first without memory, to count the bytes, and then with
+ * memory, to fill it. During the first run, piece_reserve and so all `to` pointers below are NULL. */
 struct piece {
     char *base; /* NULL while counting */
     size_t used;
@@ -38,9 +43,15 @@ static void *piece_reserve(struct piece *p, size_t size, size_t align)
 
 static const char *piece_copy_text(struct piece *p, const char *text)
 {
-    size_t size = strlen(text != NULL ? text : "") + 1;
+    if (text == NULL) {
+        text = "";
+    }
+    size_t size = strlen(text) + 1;
     char *at = piece_reserve(p, size, 1);
-    return at == NULL ? "" : memcpy(at, text != NULL ? text : "", size);
+    if (at == NULL) {
+        return "";
+    }
+    return memcpy(at, text, size);
 }
 
 static void status_fill_group(
@@ -50,53 +61,18 @@ static void status_fill_group(
         .group = from->group,
         .role = piece_copy_text(p, from->role),
         .ready = from->ready,
-        .leader_id = from->leader_id,
-        .term = from->term,
-        .last_index = from->last_index,
-        .commit_index = from->commit_index,
-        .applied_index = from->applied_index,
-        .flushed_index = from->flushed_index,
-        .last_batch = from->last_batch,
-        .dirty_entries = from->dirty_entries,
-        .dirty_bytes = from->dirty_bytes,
-        .oldest_dirty_ms = from->oldest_dirty_ms,
-        .batches_in_flight = from->batches_in_flight,
-        .entries = from->entries,
-        .bytes = from->bytes,
         .flush_state = piece_copy_text(p, from->flush_state),
         .flush_error = piece_copy_text(p, from->flush_error),
-        .rows_flushed = from->rows_flushed,
-        .batches_flushed = from->batches_flushed,
-        .writes_applied = from->writes_applied,
-        .loads = from->loads,
         .state_hash = from->state_hash,
-        .epoch = from->epoch,
-        .hits = from->hits,
-        .misses = from->misses,
-        .flush_failures = from->flush_failures,
-        .fenced = from->fenced,
-        .evicted = from->evicted,
-        .expired = from->expired,
-        .expiring = from->expiring,
-        .sessions = from->sessions,
-        .session_results = from->session_results,
-        .session_bytes = from->session_bytes,
-        .contact_age_ms = from->contact_age_ms,
         .flush_error_class = piece_copy_text(p, from->flush_error_class),
         .flush_error_sqlstate = piece_copy_text(p, from->flush_error_sqlstate),
-        .flush_error_ms = from->flush_error_ms,
-        .quarantined = from->quarantined,
-        .retained = from->retained,
-        .retained_bytes = from->retained_bytes,
-        .retained_batches = from->retained_batches,
         .recovering = from->recovering,
-        .rewinds = from->rewinds,
-        .lost = from->lost,
-        .lost_ms = from->lost_ms,
         .settings = client_settings(from->flush_settings),
-        .fresh_as_of_ms = from->fresh_as_of_ms,
         .watched = from->watched,
     };
+#define COPY(field, metric, help) g.field = from->field;
+    GROUP_COUNTERS(COPY, COPY, SKIP_COUNTER)
+#undef COPY
     if (to != NULL) {
         *to = g;
     }
@@ -119,8 +95,10 @@ static struct wbcache_group_details status_group_details(struct piece *p, const 
         .differs_from = g->differs_from,
         .changing = g->changing,
         .change_node = g->change_node,
-        .set_aside = g->set_aside,
     };
+#define COPY(field, metric, help) details.field = g->field;
+    GROUP_COUNTERS(SKIP_COUNTER, SKIP_COUNTER, COPY)
+#undef COPY
     details.voters = piece_copy_ids(p, g->voters, g->n_voters);
     details.standbys = piece_copy_ids(p, g->standbys, g->n_standbys);
     details.silent = piece_copy_ids(p, g->silent, g->n_silent);
@@ -193,7 +171,7 @@ static void status_fill_node(struct piece *p, const struct cluster_node *known, 
     };
     const Wbrpc__StatusReply *from = n.code == WBCACHE_OK && call != NULL ? call->response->node : NULL;
     if (n.code == WBCACHE_OK && from == NULL) {
-        n.code = WBCACHE_INTERNAL; /* it answered OK without a status */
+        n.code = WBCACHE_INTERNAL; /* the node answered OK, but sent no status */
     }
     if (from != NULL) {
         n.node_id = from->node_id;
@@ -232,7 +210,9 @@ static bool status_has_leader(const Wbrpc__StatusReply *node)
     return false;
 }
 
-/* A mapping breaks and heals within one generation; a leader knows of that first. */
+/* Copy the newest mappings that any node has reported. Within one generation a mapping can break or be
+ * repaired, and a leader learns that first, so among equal generations a node that leads a group is
+ * preferred. */
 static struct wbcache_maps status_fill_maps(struct piece *p, struct call *const *calls, unsigned n)
 {
     const Wbrpc__StatusReply none = WBRPC__STATUS_REPLY__INIT, *best = &none;
@@ -255,7 +235,7 @@ static struct wbcache_maps status_fill_maps(struct piece *p, struct call *const 
         .encoded_len = best->maps.len};
 }
 
-/* *@newest has no nodes if no answer has a list. */
+/* Find the newest list of members in the answers. *@newest has no nodes if no answer has a list. */
 static void status_find_list(struct call *const *calls, struct members *newest)
 {
     *newest = (struct members){0};
@@ -275,7 +255,9 @@ static struct wbcache_status *status_fill(
     struct status_head *to = piece_reserve(p, sizeof *to, _Alignof(struct status_head));
     size_t n = 0;
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
-        n += asked[i];
+        if (asked[i]) {
+            n++;
+        }
     }
     struct wbcache_node_status *nodes =
         piece_reserve(p, n * sizeof *nodes, _Alignof(struct wbcache_node_status));
@@ -320,8 +302,8 @@ static struct call *status_begin_call(struct wbcache *cache, int node, uint64_t 
     return call;
 }
 
-/* Ask the members when they are known, else the addresses that the user gave; and again if that has brought a
- * newer list of them. */
+/* Ask all members of the cluster or, while they are unknown, the addresses that the application gave. If the
+ * answers contain a newer list of members, ask again with that list. */
 static void status_ask_nodes(struct wbcache *cache, struct call **calls, bool *asked)
 {
     for (unsigned round = 0; round < STATUS_ROUNDS_MAX; round++) {
@@ -331,7 +313,10 @@ static void status_ask_nodes(struct wbcache *cache, struct call **calls, bool *a
                 client_call_free(cache, calls[i]);
             }
             asked[i] = cache->map.group_count == 0 || cache->map.nodes[i].member;
-            calls[i] = asked[i] ? status_begin_call(cache, (int)i, client_now_ms()) : NULL;
+            calls[i] = NULL;
+            if (asked[i]) {
+                calls[i] = status_begin_call(cache, (int)i, client_now_ms());
+            }
         }
         client_run_blocking(cache);
         struct members list;
@@ -366,7 +351,9 @@ int wbcache_status(struct wbcache *cache, struct wbcache_status **out)
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
         if (calls[i] != NULL) {
             int said = client_outcome(cache, "status", calls[i]);
-            code = code != WBCACHE_NOMEM && said == WBCACHE_OK ? WBCACHE_OK : code;
+            if (said == WBCACHE_OK && code != WBCACHE_NOMEM) {
+                code = WBCACHE_OK;
+            }
             client_call_free(cache, calls[i]);
         }
     }
@@ -417,5 +404,5 @@ uint64_t wbcache_members_version(const struct wbcache_status *status)
 
 void wbcache_status_free(struct wbcache_status *status)
 {
-    free(status); /* one piece */
+    free(status); /* the status is the beginning of its piece */
 }

@@ -159,7 +159,7 @@ static const struct {
     {OP(SCAN), untagged_cursor, CURSOR},
 };
 
-static void invalid_requests_are_rejected_at_once_without_effect(void **state)
+CLIENT_PORT_TEST(invalid_requests_are_rejected_at_once_without_effect)
 {
     struct bench b;
     bench_init(&b, 3);
@@ -186,7 +186,7 @@ static void invalid_requests_are_rejected_at_once_without_effect(void **state)
 }
 
 /* The client library then begins the scan again: it looks at the field, older versions at these words. */
-static void error_for_a_foreign_cursor_begins_with_the_scan(void **state)
+CLIENT_PORT_TEST(error_for_a_foreign_cursor_begins_with_the_scan)
 {
     struct bench b;
     struct words w;
@@ -204,7 +204,7 @@ static const Wbrpc__Request__OpCase keyed[] = {
     OP(GET), OP(EXISTS), OP(INSPECT), OP(SET), OP(DEL), OP(INCR), OP(APPEND), OP(EXPIRE)};
 enum { KEYED = sizeof keyed / sizeof keyed[0] };
 
-static void a_key_has_at_most_1024_bytes_in_every_request(void **state)
+CLIENT_PORT_TEST(a_key_has_at_most_1024_bytes_in_every_request)
 {
     struct bench b;
     struct words w;
@@ -222,7 +222,7 @@ static void a_key_has_at_most_1024_bytes_in_every_request(void **state)
     bench_deinit(&b);
 }
 
-static void value_above_one_mebibyte_is_rejected(void **state)
+CLIENT_PORT_TEST(value_above_one_mebibyte_is_rejected)
 {
     struct bench b;
     struct words w;
@@ -242,7 +242,7 @@ static void value_above_one_mebibyte_is_rejected(void **state)
     bench_deinit(&b);
 }
 
-static void more_than_4096_keys_are_refused(void **state)
+CLIENT_PORT_TEST(more_than_4096_keys_are_refused)
 {
     enum { N = LIMIT_REQUEST_KEYS + 1 };
     struct bench b;
@@ -270,7 +270,7 @@ static void more_than_4096_keys_are_refused(void **state)
     bench_deinit(&b);
 }
 
-static void keys_of_different_groups_are_rejected_and_others_reach_their_group(void **state)
+CLIENT_PORT_TEST(keys_of_different_groups_are_rejected_and_others_reach_their_group)
 {
     struct bench b;
     struct words w;
@@ -309,7 +309,7 @@ static void assert_one_refusal(struct bench *b, enum status cause)
     }
 }
 
-static void redirects_goodbyes_and_answers_about_values_are_no_refusals(void **state)
+CLIENT_PORT_TEST(redirects_goodbyes_and_answers_about_values_are_no_refusals)
 {
     struct bench b;
     bench_init(&b, 1);
@@ -326,18 +326,4 @@ static void redirects_goodbyes_and_answers_about_values_are_no_refusals(void **s
     client_port_on_error(&b.port, &(Wbrpc__Response){.id = 0, .status = STATUS_OVERLOADED});
     assert_one_refusal(&b, STATUS_OVERLOADED);
     bench_deinit(&b);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        CLIENT_PORT_TEST(invalid_requests_are_rejected_at_once_without_effect),
-        CLIENT_PORT_TEST(error_for_a_foreign_cursor_begins_with_the_scan),
-        CLIENT_PORT_TEST(a_key_has_at_most_1024_bytes_in_every_request),
-        CLIENT_PORT_TEST(value_above_one_mebibyte_is_rejected),
-        CLIENT_PORT_TEST(more_than_4096_keys_are_refused),
-        CLIENT_PORT_TEST(keys_of_different_groups_are_rejected_and_others_reach_their_group),
-        CLIENT_PORT_TEST(redirects_goodbyes_and_answers_about_values_are_no_refusals),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

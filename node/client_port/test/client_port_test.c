@@ -5,7 +5,7 @@
 
 /* ---- Each operation ---- */
 
-static void set_returns_a_version_and_an_index_and_reads_see_it(void **state)
+CLIENT_PORT_TEST(set_returns_a_version_and_an_index_and_reads_see_it)
 {
     struct bench b;
     bench_init(&b, 1);
@@ -35,7 +35,7 @@ static void set_returns_a_version_and_an_index_and_reads_see_it(void **state)
     bench_deinit(&b);
 }
 
-static void set_and_del_support_conditions_and_return_old_values(void **state)
+CLIENT_PORT_TEST(set_and_del_support_conditions_and_return_old_values)
 {
     struct bench b;
     struct words w;
@@ -76,7 +76,7 @@ static void set_and_del_support_conditions_and_return_old_values(void **state)
     bench_deinit(&b);
 }
 
-static void incr_returns_the_sum_and_append_the_length(void **state)
+CLIENT_PORT_TEST(incr_returns_the_sum_and_append_the_length)
 {
     struct bench b;
     struct words w;
@@ -96,7 +96,7 @@ static void incr_returns_the_sum_and_append_the_length(void **state)
     bench_deinit(&b);
 }
 
-static void expiries_can_be_set_kept_read_and_removed(void **state)
+CLIENT_PORT_TEST(expiries_can_be_set_kept_read_and_removed)
 {
     struct bench b;
     struct words w;
@@ -141,7 +141,7 @@ static void expiries_can_be_set_kept_read_and_removed(void **state)
     bench_deinit(&b);
 }
 
-static void results_for_many_keys_are_in_the_order_of_the_request(void **state)
+CLIENT_PORT_TEST(results_for_many_keys_are_in_the_order_of_the_request)
 {
     enum { N = LIMIT_REQUEST_KEYS };
     struct bench b;
@@ -181,7 +181,7 @@ static void results_for_many_keys_are_in_the_order_of_the_request(void **state)
 
 /* ---- Levels, waiting, deadlines ---- */
 
-static void write_of_level_flushed_waits_for_the_database_or_is_not_flushed(void **state)
+CLIENT_PORT_TEST(write_of_level_flushed_waits_for_the_database_or_is_not_flushed)
 {
     struct bench b;
     struct words w;
@@ -213,7 +213,7 @@ static void write_of_level_flushed_waits_for_the_database_or_is_not_flushed(void
     bench_deinit(&b);
 }
 
-static void flush_and_wait_return_the_flushed_index(void **state)
+CLIENT_PORT_TEST(flush_and_wait_return_the_flushed_index)
 {
     struct bench b;
     struct words w;
@@ -242,7 +242,7 @@ static void flush_and_wait_return_the_flushed_index(void **state)
     bench_deinit(&b);
 }
 
-static void request_without_a_deadline_gets_one_minute(void **state)
+CLIENT_PORT_TEST(request_without_a_deadline_gets_one_minute)
 {
     struct bench b;
     struct words w;
@@ -263,7 +263,7 @@ static void request_without_a_deadline_gets_one_minute(void **state)
 
 /* ---- Sessions ---- */
 
-static void retry_in_a_session_gets_the_first_result(void **state)
+CLIENT_PORT_TEST(retry_in_a_session_gets_the_first_result)
 {
     struct bench b;
     struct words w;
@@ -297,7 +297,7 @@ static void retry_in_a_session_gets_the_first_result(void **state)
 
 /* ---- Leaders and followers ---- */
 
-static void follower_names_the_leader_and_answers_stale_reads_with_their_age(void **state)
+CLIENT_PORT_TEST(follower_names_the_leader_and_answers_stale_reads_with_their_age)
 {
     struct bench b;
     struct words w;
@@ -324,7 +324,7 @@ static void follower_names_the_leader_and_answers_stale_reads_with_their_age(voi
     bench_deinit(&b);
 }
 
-static void write_over_the_dirty_limit_gets_a_time_to_retry(void **state)
+CLIENT_PORT_TEST(write_over_the_dirty_limit_gets_a_time_to_retry)
 {
     enum { BIG = 700 * 1024 };
     struct bench b;
@@ -348,7 +348,7 @@ static void write_over_the_dirty_limit_gets_a_time_to_retry(void **state)
     bench_deinit(&b);
 }
 
-static void stopping_node_answers_only_status_and_topology(void **state)
+CLIENT_PORT_TEST(stopping_node_answers_only_status_and_topology)
 {
     struct bench b;
     bench_init(&b, 3);
@@ -368,7 +368,7 @@ static void stopping_node_answers_only_status_and_topology(void **state)
 
 /* ---- Scans ---- */
 
-static void scan_returns_the_keys_with_a_prefix_in_steps(void **state)
+CLIENT_PORT_TEST(scan_returns_the_keys_with_a_prefix_in_steps)
 {
     enum { N = 300 };
     struct bench b;
@@ -412,7 +412,7 @@ static void scan_returns_the_keys_with_a_prefix_in_steps(void **state)
     bench_deinit(&b);
 }
 
-static void scan_all_continues_behind_the_last_row(void **state)
+CLIENT_PORT_TEST(scan_all_continues_behind_the_last_row)
 {
     struct bench b;
     struct words w;
@@ -455,7 +455,7 @@ static const Wbrpc__Response *ask_admin(struct bench *b, Wbrpc__Request__OpCase 
     return answer;
 }
 
-static void operators_requests_reach_the_group_and_return_its_results(void **state)
+CLIENT_PORT_TEST(operators_requests_reach_the_group_and_return_its_results)
 {
     struct bench b;
     bench_init(&b, 1);
@@ -498,26 +498,4 @@ static void operators_requests_reach_the_group_and_return_its_results(void **sta
     const Wbrpc__VerifyReply *compared = ask_admin(&b, WBRPC__REQUEST__OP_VERIFY, &verify)->verify;
     assert_true(compared->cursor == 0 && compared->dirty == 1 && compared->n_differences == 0);
     bench_deinit(&b);
-}
-
-int main(void)
-{
-    const struct CMUnitTest tests[] = {
-        CLIENT_PORT_TEST(set_returns_a_version_and_an_index_and_reads_see_it),
-        CLIENT_PORT_TEST(set_and_del_support_conditions_and_return_old_values),
-        CLIENT_PORT_TEST(incr_returns_the_sum_and_append_the_length),
-        CLIENT_PORT_TEST(expiries_can_be_set_kept_read_and_removed),
-        CLIENT_PORT_TEST(results_for_many_keys_are_in_the_order_of_the_request),
-        CLIENT_PORT_TEST(write_of_level_flushed_waits_for_the_database_or_is_not_flushed),
-        CLIENT_PORT_TEST(flush_and_wait_return_the_flushed_index),
-        CLIENT_PORT_TEST(request_without_a_deadline_gets_one_minute),
-        CLIENT_PORT_TEST(retry_in_a_session_gets_the_first_result),
-        CLIENT_PORT_TEST(follower_names_the_leader_and_answers_stale_reads_with_their_age),
-        CLIENT_PORT_TEST(write_over_the_dirty_limit_gets_a_time_to_retry),
-        CLIENT_PORT_TEST(stopping_node_answers_only_status_and_topology),
-        CLIENT_PORT_TEST(scan_returns_the_keys_with_a_prefix_in_steps),
-        CLIENT_PORT_TEST(scan_all_continues_behind_the_last_row),
-        CLIENT_PORT_TEST(operators_requests_reach_the_group_and_return_its_results),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

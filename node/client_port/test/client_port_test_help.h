@@ -38,7 +38,7 @@ void bench_settle(struct bench *b);
  * the last response. */
 const Wbrpc__Response *bench_ask(struct bench *b, Wbrpc__Request *msg);
 int bench_forget_answer(void **state);
-#define CLIENT_PORT_TEST(f) cmocka_unit_test_teardown(f, bench_forget_answer)
+#define CLIENT_PORT_TEST(name) TEST_WITH(name, NULL, bench_forget_answer)
 
 /* Return @s as a field of a message. */
 ProtobufCBinaryData text(const char *s);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/group_counters.h"
 #include "tools/wbclient/admin/advice.h"
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/admin/node_view.h"
@@ -33,7 +34,7 @@ json_t *settings_json(const struct wbcache_flush_settings *settings)
     return o;
 }
 
-/* For numbers that use all 64 bits: JSON's integers are signed. */
+/* Write a number that uses all 64 bits as a hexadecimal string, because Jansson's integers are signed. */
 static void json_set_hex(json_t *object, const char *name, uint64_t value)
 {
     json_object_set_new(object, name, json_sprintf("%016" PRIx64, value));
@@ -59,7 +60,9 @@ static void json_set_group_details(json_t *o, const struct wbcache_group_details
     json_object_set_new(o, "changing", json_boolean(details->changing));
     json_object_set_new(o, "change_waits_for", json_string(details->change_waits_for));
     json_set_u64(o, "change_node", details->change_node);
-    json_set_u64(o, "set_aside", details->set_aside);
+#define SET(field, metric, help) json_set_u64(o, #field, details->field);
+    GROUP_COUNTERS(SKIP_COUNTER, SKIP_COUNTER, SET)
+#undef SET
 }
 
 static json_t *group_status_json(
@@ -78,53 +81,15 @@ static json_t *group_status_json(
     json_object_set_new(o, "paused", json_boolean(g->settings.paused));
     json_object_set_new(o, "flush_settings", settings_json(&g->settings));
     json_set_u64(o, "lag_entries", status_lag(g));
-/* Every plain number of the struct under its own name. */
-#define NUMBER(name) json_set_u64(o, #name, g->name)
-    NUMBER(leader_id);
-    NUMBER(term);
-    NUMBER(last_index);
-    NUMBER(commit_index);
-    NUMBER(applied_index);
-    NUMBER(flushed_index);
-    NUMBER(last_batch);
-    NUMBER(dirty_entries);
-    NUMBER(dirty_bytes);
-    NUMBER(oldest_dirty_ms);
-    NUMBER(batches_in_flight);
-    NUMBER(entries);
-    NUMBER(bytes);
-    NUMBER(rows_flushed);
-    NUMBER(batches_flushed);
-    NUMBER(writes_applied);
-    NUMBER(loads);
-    NUMBER(epoch);
-    NUMBER(hits);
-    NUMBER(misses);
-    NUMBER(flush_failures);
-    NUMBER(fenced);
-    NUMBER(evicted);
-    NUMBER(expired);
-    NUMBER(expiring);
-    NUMBER(sessions);
-    NUMBER(session_results);
-    NUMBER(session_bytes);
-    NUMBER(contact_age_ms);
-    NUMBER(flush_error_ms);
-    NUMBER(quarantined);
-    NUMBER(retained);
-    NUMBER(retained_bytes);
-    NUMBER(retained_batches);
-    NUMBER(rewinds);
-    NUMBER(lost);
-    NUMBER(lost_ms);
-    NUMBER(fresh_as_of_ms);
-#undef NUMBER
+#define SET(field, metric, help) json_set_u64(o, #field, g->field);
+    GROUP_COUNTERS(SET, SET, SKIP_COUNTER)
+#undef SET
     json_set_hex(o, "state_hash", g->state_hash);
     json_set_group_details(o, details);
     return o;
 }
 
-/* Nodes of older releases report none. */
+/* Return which other nodes @node is connected to. The array is empty for nodes of older releases. */
 static json_t *peers_json(const struct wbcache_status *status, size_t node)
 {
     struct arena arena;
@@ -197,7 +162,9 @@ json_t *status_json(const struct wbcache_status *status)
             size_t node = (size_t)(leader.node - status->nodes);
             g = group_status_json(leader.group, status_replica(status, node, group));
             json_object_set_new(g, "leader_address", json_string(leader.node->client_address));
-            ready += leader.group->ready;
+            if (leader.group->ready) {
+                ready++;
+            }
         } else {
             g = json_pack("{s:i, s:i, s:b}", "group", (int)group, "leader_id", 0, "ready", 0);
         }

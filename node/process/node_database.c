@@ -1,8 +1,12 @@
-/* Finds out whether this node can connect to PostgreSQL, for the roster: leaders belong on nodes that can.
+/* Observes PostgreSQL for the whole node, on two connections of its own.
  *
- * A probe is a new connection, because an open one outlives a changed password or pg_hba.conf, and takes long
- * to notice dropped packets. A node probes at its start, when its flush or loads are in trouble, and while
- * the roster wants it. A healthy cluster makes no probes. */
+ * The probe finds out whether this node can connect, and tells the roster, which moves leaders to nodes that
+ * can. Each probe opens a new connection, because an open connection survives a changed password or
+ * pg_hba.conf, and takes long to notice dropped packets. A node probes at its start, when its flushes or
+ * loads fail, and while the roster asks for probes. A healthy cluster makes no probes.
+ *
+ * The watcher (option `watch`) is notified when another program changes rows. The clean copies of these rows
+ * are then dropped from memory. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,25 +15,32 @@
 #include "flush/pg/pg_result.h"
 #include "flush/schema.h"
 #include "node/process/node_internal.h"
+#include "proto/base/check.h"
 #include "proto/base/clock.h"
+#include "proto/slot.h"
+
+/* ---- The probe ---- */
 
 enum {
-    LOOK_MS = 250,
-    PROBE_MS = 2000,     /* between the starts of two probes, at least */
-    STALL_MIN_MS = 1000, /* beyond two heartbeats of the fence */
+    LOOK_MS = 250,       /* between two checks whether a probe is needed */
+    PROBE_MS = 2000,     /* the shortest time between the starts of two probes */
+    STALL_MIN_MS = 1000, /* a flush has stalled when two fence heartbeats and this time have passed */
 };
 
 #define TOO_MANY_CONNECTIONS "53300"
 
-/* @error: NULL if the primary has answered. */
+/* Report the result of the probe to the roster, and close its connection. @error is NULL if a primary server
+ * has answered. */
 static void end_probe(struct node *n, const struct flush_error *error)
 {
     struct roster *roster = raft_host_roster(n->raft);
     bool was_lost = roster->database.lost_ms != 0;
     enum roster_probe result = ROSTER_PROBE_REACHED;
-    if (error != NULL) { /* a full server is full for all nodes, and a move would need more connections */
-        result =
-            strcmp(error->sqlstate, TOO_MANY_CONNECTIONS) == 0 ? ROSTER_PROBE_UNDECIDED : ROSTER_PROBE_FAILED;
+    if (error != NULL && strcmp(error->sqlstate, TOO_MANY_CONNECTIONS) == 0) {
+        /* A full server is full for all nodes, and moving the leaders would need even more connections. */
+        result = ROSTER_PROBE_UNDECIDED;
+    } else if (error != NULL) {
+        result = ROSTER_PROBE_FAILED;
     }
     roster_note_probe(roster, result, n->probe.began_ms, clock_boot_ms());
     if (result == ROSTER_PROBE_FAILED && !was_lost) {
@@ -46,7 +57,7 @@ static void end_probe(struct node *n, const struct flush_error *error)
 static void probe_on_ready(void *data)
 {
     struct node *n = data;
-    char *sql = schema_sql(SCHEMA_IN_RECOVERY, SCHEMA_DEFAULT_NAME); /* it names no schema */
+    char *sql = schema_sql(SCHEMA_IN_RECOVERY, SCHEMA_DEFAULT_NAME); /* this query uses no schema */
     pg_connection_query(n->probe.connection, sql, NULL);
     pg_connection_sync(n->probe.connection);
     free(sql);
@@ -87,8 +98,9 @@ static void begin_probe(struct node *n, uint64_t now_ms)
     n->probe.connection = pg_connection_open(&config, &events, n);
 }
 
-/* Dropped packets show first in that fresh_as_of stands still. It may do so for good reasons, too: hence
- * only one probe for each standstill. */
+/* Ask for a probe if a group that this node leads has a flush error, or if fresh_as_of has stopped advancing,
+ * which is the first sign of dropped packets. A stall can also be harmless, so each stall causes only one
+ * probe. */
 static void look_at_flushes(struct node *n, uint64_t now_ms)
 {
     struct node_probe *p = &n->probe;
@@ -100,7 +112,9 @@ static void look_at_flushes(struct node *n, uint64_t now_ms)
             group_info(n->groups[g].group, now_ms, &info);
             leads = true;
             fresh_us = info.fresh_as_of_us > fresh_us ? info.fresh_as_of_us : fresh_us;
-            p->wanted = p->wanted || info.flush_error[0] != '\0';
+            if (info.flush_error[0] != '\0') {
+                p->wanted = true;
+            }
         }
     }
     if (!leads || fresh_us != p->fresh_us) {
@@ -130,4 +144,50 @@ void node_cancel_probe(struct node *n)
 {
     pg_connection_close(n->probe.connection);
     n->probe.connection = NULL;
+}
+
+/* ---- The watcher ---- */
+
+static void on_key_changed(void *data, struct bytes key)
+{
+    const struct node *n = data;
+    if (key.len <= LIMIT_KEY_BYTES) { /* the cache cannot hold a longer key */
+        group_invalidate_key(n->groups[slot_group(slot_of(key), n->config->groups)].group, key);
+    }
+}
+
+static void on_all_changed(void *data)
+{
+    const struct node *n = data;
+    for (uint32_t i = 0; i < n->config->groups; i++) {
+        group_invalidate_all(n->groups[i].group);
+    }
+}
+
+static void on_watch_state(void *data, bool listening, bool installed)
+{
+    ((struct node *)data)->watched = installed;
+}
+
+static const struct pg_watcher_events watcher_events = {
+    .changed = on_key_changed, .all = on_all_changed, .state = on_watch_state};
+
+void node_database_watch(struct node *n)
+{
+    const struct config *config = n->config;
+    if (!config->watch) {
+        return;
+    }
+    const struct pg_watcher_config watcher = {
+        .dsn = config->database,
+        .schema = config->schema,
+        .node_id = config->node_id,
+        .group_count = config->groups,
+        .limits = node_database_limits(config),
+        .backoff_min_ms = config->flush.retry_min_ms,
+        .backoff_max_ms = config->flush.retry_max_ms,
+        .logger = n->logger,
+    };
+    n->watcher = pg_watcher_create(n->loop, &watcher, &watcher_events, n);
+    CHECK(n->watcher != NULL); /* pg_loader_create has accepted the same schema name */
 }
