@@ -5,7 +5,8 @@
 
 enum { PARTS = 1 << HISTOGRAM_PART_BITS };
 
-/* Bucket row r >= 1 holds the values with r more bits than a part number has, shifted right by r - 1. */
+/* The buckets form rows of PARTS. Row 0 holds the values 0 to 127, row 1 holds 128 to 255, row 2 holds 256 to
+ * 511 in steps of 2, row 3 holds 512 to 1023 in steps of 4, and so on. */
 static unsigned histogram_bucket(uint64_t value)
 {
     if (value < PARTS) {
@@ -47,7 +48,8 @@ void histogram_add(struct histogram *h, uint64_t value)
 
 uint64_t histogram_percentile(const struct histogram *h, double percent)
 {
-    /* A hair less, so that 99.9 % of 1,000 is rank 999 though 0.999 is not a binary fraction. */
+    /* The last factor cancels a rounding error. Without it, 99.9 % of 1,000 values could be computed as
+     * slightly more than 999, and be rounded up to rank 1,000. */
     uint64_t rank = (uint64_t)ceil(percent / 100.0 * (double)h->count * (1 - 1e-12));
     uint64_t seen = 0;
     if (rank == 0) {

@@ -1,6 +1,6 @@
-/* A histogram of durations with bounded relative error: log-linear buckets, as HdrHistogram has them. Pure.
- * Values below 2^8 are exact; above, each power of two is cut in 128 equal parts, so that a reported value is
- * at most 1/128 (0.8 %) above the true one. Nothing is allocated, whatever the range. */
+/* A histogram of durations with a bounded relative error. The buckets are log-linear, as in HdrHistogram:
+ * values below 256 are exact, and each higher power of two is divided into 128 equal buckets. A reported
+ * value is therefore at most 1/128 (0.8 %) above the true value. Pure; allocates nothing. */
 #ifndef WB_TOOLS_WBBENCH_HISTOGRAM_H
 #define WB_TOOLS_WBBENCH_HISTOGRAM_H
 
@@ -18,8 +18,8 @@ struct histogram {
 
 void histogram_init(struct histogram *h);
 void histogram_add(struct histogram *h, uint64_t value);
-/* The smallest value so that at least @percent percent of all values are not above it, rounded up to its
- * bucket's end but never above max. 0 when empty. @percent is 0..100. */
+/* The smallest value that at least @percent percent (0 to 100) of all values do not exceed. The result is
+ * rounded up to the end of its bucket, but is never above `max`. Returns 0 if the histogram is empty. */
 uint64_t histogram_percentile(const struct histogram *h, double percent);
 double histogram_mean(const struct histogram *h);
 

@@ -52,6 +52,7 @@ uint64_t keys_next_rank(struct keys *k)
 uint64_t keys_next(struct keys *k)
 {
     uint64_t rank = keys_next_rank(k);
-    /* A prime above 2^31 shares no factor with any count allowed: each rank gets a key of its own. */
+    /* Scatter the ranks. The factor is a prime above every allowed count, so no two ranks get the same
+     * key. */
     return k->distribution == KEYS_ZIPF ? rank * 2654435761ULL % k->count : rank;
 }

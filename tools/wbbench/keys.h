@@ -1,5 +1,5 @@
-/* Which key comes next: a random generator and the distributions of keys. Pure: the same seed gives the same
- * keys. */
+/* Chooses the number of the next key: uniformly, by a Zipf distribution, or in sequence. Pure: the same seed
+ * gives the same keys. */
 #ifndef WB_TOOLS_WBBENCH_KEYS_H
 #define WB_TOOLS_WBBENCH_KEYS_H
 
@@ -11,8 +11,9 @@ struct keys {
     uint64_t count;
     enum keys_distribution distribution;
     uint64_t random; /* state of splitmix64 */
-    uint64_t next;   /* KEYS_SEQUENTIAL: 0, 1, 2, ... and again from 0 */
-    /* zipf; Gray et al., "Quickly generating billion-record synthetic databases", SIGMOD 1994 */
+    uint64_t next;   /* the counter of KEYS_SEQUENTIAL */
+    /* Constants of KEYS_ZIPF, from Gray et al., "Quickly generating billion-record synthetic databases",
+     * SIGMOD 1994. */
     double theta;
     double alpha;
     double zeta;
@@ -20,12 +21,13 @@ struct keys {
     double second; /* 1 + 0.5 ^ theta */
 };
 
-/* Choose among 0..@count-1; @count is 1..2^31. @theta (0 < theta < 1) is for KEYS_ZIPF: the smaller a key's
- * rank, the likelier; the ranks are scattered over the keys. Takes O(count) time for KEYS_ZIPF. */
+/* Prepare to choose among the keys 0 to @count - 1; @count is 1 to 2^31. @theta, between 0 and 1, is the skew
+ * of KEYS_ZIPF: the higher it is, the more requests go to a few hot keys. The hot keys are scattered over the
+ * whole range. Takes O(count) time for KEYS_ZIPF. */
 void keys_init(
     struct keys *k, uint64_t count, enum keys_distribution distribution, double theta, uint64_t seed);
 uint64_t keys_next(struct keys *k);
-/* The rank before it is scattered: 0 is the hottest. */
+/* Like keys_next, but returns the key's rank by popularity: 0 is the hottest key. */
 uint64_t keys_next_rank(struct keys *k);
 /* A number in [0, 1) from the same generator. */
 double keys_random(struct keys *k);

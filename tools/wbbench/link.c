@@ -62,7 +62,7 @@ static void link_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *out)
     *out = uv_buf_init((char *)(uintptr_t)l->scratch.data, (unsigned)l->scratch.len);
 }
 
-/* Hand out the whole frames at the start of @input; returns how many bytes they took. */
+/* Deliver each complete frame at the start of @input. Returns the number of bytes consumed. */
 static size_t cut_frames(struct link *l, struct bytes input)
 {
     size_t used = 0;
@@ -115,7 +115,7 @@ static void link_on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
     if (l->tls != NULL) {
         link_decrypt(l, bytes_of(buf->base, (size_t)n));
     } else if (l->in.len == 0) {
-        /* The usual case: whole frames, taken from where they were read. */
+        /* Nothing is left from earlier reads, so parse in place, and copy only an incomplete rest. */
         struct bytes input = bytes_of(buf->base, (size_t)n);
         size_t used = take_input(l, input);
         buf_append(&l->in, input.data + used, input.len - used);
@@ -217,6 +217,7 @@ void link_flush(struct link *l)
         buf_clear(&l->out);
         return;
     }
+    /* The socket took only a part. Give the rest to libuv in `writing`, because `out` may grow and move. */
     buf_consume(&l->out, sent > 0 ? (size_t)sent : 0);
     buf_deinit(&l->writing);
     buf_move(&l->writing, &l->out);

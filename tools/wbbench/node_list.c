@@ -11,7 +11,9 @@ bool node_list_init(struct node_list *l, const char *text)
             return false;
         }
         text += len;
-        text += *text == ',';
+        if (*text == ',') {
+            text++;
+        }
     }
     return l->n > 0;
 }

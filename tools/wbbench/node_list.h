@@ -1,4 +1,5 @@
-/* The addresses of a cluster's nodes, as they become known; others name a node by its place here. Pure. */
+/* The addresses of a cluster's nodes, in the order in which they became known. The rest of wbbench identifies
+ * a node by its index in this list. Pure. */
 #ifndef WB_TOOLS_WBBENCH_NODE_LIST_H
 #define WB_TOOLS_WBBENCH_NODE_LIST_H
 
@@ -12,9 +13,11 @@ struct node_list {
     char addresses[LIMIT_NODES][NODE_ADDRESS_BYTES]; /* HOST:PORT */
 };
 
-/* Take the nodes of "HOST:PORT,HOST:PORT,...". False when there is none, or too many, or one is too long. */
+/* Parse "HOST:PORT,HOST:PORT,...". Returns false if the list is empty or too long, or an address is too
+ * long. */
 bool node_list_init(struct node_list *l, const char *text);
-/* The index of the node at @address, added when it is new; NODE_NONE when there is no room. */
+/* Returns the index of @address, which is added if it is new. Returns NODE_NONE if the list is full, or the
+ * address is empty, too long or contains a NUL byte. */
 int node_list_add(struct node_list *l, struct bytes address);
 
 #endif

@@ -1,6 +1,8 @@
 #include "tools/wbbench/option_table.h"
 
+#include <errno.h>
 #include <getopt.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,7 +23,7 @@ static const struct {
 };
 
 enum { ACCESS_ROWS = sizeof access_rows / sizeof *access_rows, OPTIONS_MAX = 40 };
-/* What getopt returns: a row's position is added to the last two. */
+/* What getopt_long returns. For row i of a table, it returns GOT_ACCESS_ROW + i or GOT_ROW + i. */
 enum { GOT_HELP = 'h', GOT_PASSWORD = 'P', GOT_VERSION = 'V', GOT_ACCESS_ROW = 256, GOT_ROW = 512 };
 
 static void print_option_name(const char *name, const char *argument)
@@ -67,9 +69,52 @@ static void set_access_variable(const char *variable, const char *value)
     }
 }
 
-int option_table_parse(const struct option_table *table, int argc, char **argv, void *options)
+static bool option_store_number(const struct option_row *row, const char *text)
 {
-    /* Without a row of its own, --password would be short for --password-file. */
+    char *end;
+    errno = 0;
+    unsigned long long v = strtoull(text, &end, 10);
+    if (text[0] < '0' || text[0] > '9' || *end != '\0' || errno != 0 || v < row->min || v > row->max) {
+        return false;
+    }
+    if (row->number != NULL) {
+        *row->number = (unsigned)v;
+    } else {
+        *row->number64 = v;
+    }
+    return true;
+}
+
+/* Returns false if @argument is invalid. */
+static bool option_store(const struct option_row *row, const char *argument, void *options)
+{
+    if (row->flag != NULL) {
+        *row->flag = true;
+        return true;
+    }
+    if (row->text != NULL) {
+        *row->text = argument;
+        return row->max == 0 || strlen(argument) <= row->max;
+    }
+    if (row->parse != NULL) {
+        return row->parse(argument, options);
+    }
+    return option_store_number(row, argument);
+}
+
+static void option_print_invalid(const struct option_row *row)
+{
+    if (row->wants != NULL) {
+        fprintf(stderr, "wbbench: --%s wants %s\n", row->name, row->wants);
+    } else {
+        fprintf(stderr, "wbbench: --%s wants a number from %" PRIu64 " to %" PRIu64 "\n", row->name, row->min,
+            row->max);
+    }
+}
+
+int option_table_parse(const struct option_table *table, int argc, char **argv)
+{
+    /* --password exists only to be refused: otherwise getopt would take it as short for --password-file. */
     struct option all[OPTIONS_MAX] = {getopt_row("help", NULL, GOT_HELP),
         getopt_row("password", "[]", GOT_PASSWORD), getopt_row("version", NULL, GOT_VERSION)};
     size_t n = 3;
@@ -87,10 +132,9 @@ int option_table_parse(const struct option_table *table, int argc, char **argv, 
             continue;
         }
         const struct option_row *row = &table->rows[got - GOT_ROW];
-        const char *wanted = table->parse_one(row->id, optarg, options);
-        if (wanted != NULL) {
-            fprintf(stderr, "wbbench: --%s wants %s\n", row->name, wanted);
-            return 2;
+        if (!option_store(row, optarg, table->options)) {
+            option_print_invalid(row);
+            return EXIT_USAGE;
         }
     }
     if (got == GOT_HELP) {
@@ -108,5 +152,5 @@ int option_table_parse(const struct option_table *table, int argc, char **argv, 
     } else if (got == -1) {
         return -1;
     }
-    return 2;
+    return EXIT_USAGE;
 }

@@ -1,13 +1,13 @@
-/* The processor time of processes of this machine. A shell over /proc. */
+/* Reads from /proc how much processor time a process on this machine has used. */
 #ifndef WB_TOOLS_WBBENCH_PROCESS_TIME_H
 #define WB_TOOLS_WBBENCH_PROCESS_TIME_H
 
 #include "tools/wbbench/flush/flush_figures.h"
 
-/* Read /proc/@pid/stat. False when there is no such process to be seen. */
+/* Read /proc/@pid/stat. Returns false if the process does not exist or is not visible. */
 bool process_stat(int pid, struct flush_proc_stat *out);
-/* Processor seconds of @pid so far, in the kernel's ticks (10 ms as a rule); @children: with its child
- * processes, those that ended included. Below 0: not known. */
+/* The processor seconds that @pid has used, to the precision of the kernel's tick (usually 10 ms). With
+ * @children, running and ended child processes are included. Negative if unknown. */
 double process_seconds(int pid, bool children);
 
 #endif

@@ -1,19 +1,20 @@
-/* What a run came to, for people and for programs. */
+/* The parts of a report that several benchmarks print, as text or as JSON. */
 #ifndef WB_TOOLS_WBBENCH_REPORT_H
 #define WB_TOOLS_WBBENCH_REPORT_H
 
 #include <jansson.h>
 
-#include "tools/wbbench/engine.h"
+#include "tools/wbbench/histogram.h"
 
-void report_text(const struct bench_options *options, const struct bench_result *result);
-/* One line. */
-void report_json(const struct bench_options *options, const struct bench_result *result);
-
-/* The pieces that the other modes print as well: one side's line (none when nothing was counted), a count
- * with its name (none when 0), and the side as an object, which is the caller's. */
-void report_side(const char *name, const struct histogram *h, uint64_t elapsed_ns);
+/* Returns 0 if @ns is 0. */
+double report_per_second(uint64_t count, uint64_t ns);
+/* Print one line with the count, the rate and the latencies in @h. Prints nothing if @h is empty. */
+void report_latencies(const char *name, const struct histogram *h, uint64_t elapsed_ns);
+/* The figures of report_latencies as a JSON object, which the caller owns. */
+json_t *report_latencies_json(const struct histogram *h, uint64_t elapsed_ns);
+/* Print one line with a name and a count. Prints nothing if the count is 0. */
 void report_count(const char *what, uint64_t count);
-json_t *report_side_json(const struct histogram *h, uint64_t elapsed_ns);
+/* Print @root on one line, and release it. */
+void report_print_json(json_t *root);
 
 #endif

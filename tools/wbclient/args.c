@@ -55,8 +55,9 @@ char *args_add_ports(const char *cluster)
     struct buf out = {0};
     struct bytes list = bytes_from_text(cluster);
     for (struct bytes item; words_next_item(&list, &item);) {
-        uint64_t
-            number; /* alone it is a port without a host, though a resolver would make an address of it */
+        /* A bare number is a port without a host. With a port added, a resolver would read it as an IPv4
+         * address. */
+        uint64_t number;
         bool alone = item.len > 0 && !args_number(item, UINT64_MAX, &number) &&
                      (memchr(item.data, ':', item.len) == NULL || item.data[item.len - 1] == ']');
         buf_append(&out, item.data, item.len);
@@ -73,7 +74,8 @@ struct unit {
     uint64_t scale;
 };
 
-/* Parse a number followed by one of @units, of which one is "". The scaled number is at most @max. */
+/* Parse a number and one of @units, such as "4MiB". The unit "" allows a bare number. The scaled result must
+ * be at most @max. */
 static bool parse_scaled(
     struct bytes word, const struct unit *units, size_t n_units, uint64_t max, uint64_t *out)
 {
@@ -225,7 +227,10 @@ static void date_from_days(uint64_t days, unsigned *year, unsigned *month, unsig
     unsigned shifted = (5 * of_year + 2) / 153;
     *day = of_year - (153 * shifted + 2) / 5 + 1;
     *month = shifted < 10 ? shifted + 3 : shifted - 9;
-    *year = (unsigned)(y + era * 400) + (*month <= 2);
+    *year = (unsigned)(y + era * 400);
+    if (*month <= 2) { /* the algorithm's years begin in March */
+        ++*year;
+    }
 }
 
 struct args_text human_time(uint64_t ms)

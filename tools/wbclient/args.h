@@ -7,17 +7,17 @@
 
 /* Is @word equal to @text, ignoring upper and lower case? */
 bool args_is(struct bytes word, const char *text);
-/* Is one of @words? */
+/* Whether any of the @n @words equals @text, ignoring case. */
 bool args_have(const struct bytes *words, size_t n, const char *text);
-/* Is @word "-", or something that is no option? */
+/* Whether @word can name a file: it is "-", or it does not begin with '-'. */
 bool args_is_file(struct bytes word);
-/* Parse a whole number up to @max, which consists of digits only. *@out is set on success only. */
+/* Parse @word, which must consist of digits only, as a number up to @max. *@out is set only on success. */
 bool args_number(struct bytes word, uint64_t max, uint64_t *out);
 
-/* The port of the packages' configuration. */
+/* The client port in the configuration file of the Debian packages. */
 #define ARGS_DEFAULT_PORT "7101"
-/* A copy of the list of addresses @cluster, in which a HOST or [IPV6] alone has the default port. The caller
- * frees it. */
+/* Copy the list of addresses @cluster, and add the default port to each HOST or [IPV6] that has no port. The
+ * caller frees the result. */
 char *args_add_ports(const char *cluster);
 
 /* Parse a setting into @out. Returns NULL, or a constant sentence that says what is wrong; @out is
@@ -29,6 +29,7 @@ char *args_add_ports(const char *cluster);
  *   rate=1000/s       or 1000; 0 or none: no limit */
 const char *args_setting(struct bytes word, struct wbcache_flush_settings *out);
 
+/* A short text that is returned by value, so that a call can be an argument of printf: human_bytes(n).s */
 struct args_text {
     char s[48];
 };
@@ -36,7 +37,7 @@ struct args_text {
 struct args_text human_bytes(uint64_t bytes);
 /* "-" for 0; "800 ms", "12 s", "3 min", "2 h", "9 d" */
 struct args_text human_ms(uint64_t ms);
-/* "0 ms" for 0; otherwise the same */
+/* Like human_ms, but "0 ms" for 0. */
 struct args_text human_age(uint64_t ms);
 /* "1,234,567" */
 struct args_text human_count(uint64_t n);

@@ -9,7 +9,7 @@
 
 enum {
     BATCH_BYTES = 2 * 1024 * 1024,
-    BATCH_VALUES_READ = 32, /* their sizes are not known beforehand */
+    BATCH_VALUES_READ = 32, /* the most reads in a batch, because their answers may be large */
     RETRY_PAUSE_MS = 100,
     SILENT_ROUNDS_MAX = 5,
 };
@@ -30,7 +30,10 @@ struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n)
 static void *batch_copy(const void *data, size_t len)
 {
     void *copy = xmalloc(len + 1);
-    return len > 0 ? memcpy(copy, data, len) : copy;
+    if (len > 0) {
+        memcpy(copy, data, len);
+    }
+    return copy;
 }
 
 static void batch_free_copy(const void *copy)
@@ -116,17 +119,27 @@ static bool batch_may_repeat(const struct key_call *call)
 
 void batch_run_patiently(struct batch *b, struct session *s)
 {
-    /* A round without answers proves little: under overload, its deadline can fall into a retry. */
+    /* A round is silent if no call finishes and none is OVERLOADED. One silent round does not show that the
+     * cluster is down: under overload, the deadline can pass while the library waits to retry. */
     for (size_t before = b->n, silent_rounds = 0;;) {
         batch_run(b, s->cache);
         size_t left = 0;
         bool overloaded = false;
         for (size_t i = 0; i < b->n; i++) {
-            left += batch_may_repeat(&b->calls[i]);
-            overloaded |= b->calls[i].result.code == WBCACHE_OVERLOADED;
+            if (batch_may_repeat(&b->calls[i])) {
+                left++;
+            }
+            if (b->calls[i].result.code == WBCACHE_OVERLOADED) {
+                overloaded = true;
+            }
         }
-        silent_rounds = overloaded || left < before ? 0 : silent_rounds + 1;
-        if (left == 0 || silent_rounds > (b->overload_told ? SILENT_ROUNDS_MAX : 1) || s->signal != 0) {
+        if (overloaded || left < before) {
+            silent_rounds = 0;
+        } else {
+            silent_rounds++;
+        }
+        size_t silent_rounds_max = b->overload_told ? SILENT_ROUNDS_MAX : 1;
+        if (left == 0 || silent_rounds > silent_rounds_max || s->signal != 0) {
             return;
         }
         if (overloaded && !b->overload_told) {

@@ -1,7 +1,8 @@
-/* Calls on different keys that are sent together, and whose results are kept in their order.
+/* A batch of calls on different keys. The calls are sent together, and their results are kept in call order.
  *
- * The library may reorder calls that it retries, so a key that is written must be in it once. Nothing is
- * pending outside batch_run: a slow reader or writer of our files cannot make a deadline pass. */
+ * The library may reorder calls when it retries them, so a key that is written must appear only once in a
+ * batch. No call is in flight outside batch_run. A slow reader or writer of wbclient's files therefore cannot
+ * make a call miss its deadline. */
 #ifndef WB_TOOLS_WBCLIENT_BATCH_H
 #define WB_TOOLS_WBCLIENT_BATCH_H
 
@@ -11,14 +12,14 @@
 
 enum { BATCH_CALLS = 1000 };
 
-/* An operation on one key, and what came of it. */
+/* An operation on one key, and its result. */
 struct key_call {
     struct wbcache_op op;
-    const struct bytes *words; /* on a hash: names of fields; for HSET and HREPLACE each with its value */
+    const struct bytes *words; /* field names; for HSET and HREPLACE, each name is followed by its value */
     size_t n_words;
     struct wbcache_result result;
-    const char *message; /* of a failure, or NULL */
-    uint64_t line;
+    const char *message; /* the library's error message, or NULL */
+    uint64_t line;       /* the input line that the call came from, for messages */
     /* Print the result. Returns an exit code. */
     int (*show)(struct session *s, const struct key_call *call);
 };
@@ -26,24 +27,25 @@ struct key_call {
 /* Return the words of @call as *@n fields, which borrow their bytes. The caller frees the array. */
 struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n);
 
-/* Zeroed, it is empty. It owns the bytes that its calls point to. */
+/* A zeroed batch is empty. A batch owns all bytes that its calls point to. */
 struct batch {
     struct key_call calls[BATCH_CALLS];
     struct hash_link links[BATCH_CALLS];
-    struct hash_table keys;
+    struct hash_table keys; /* the hashes of the calls' keys */
     size_t n;
-    size_t bytes;
-    bool overload_told;
+    size_t bytes;       /* the estimated size of the requests and their answers */
+    bool overload_told; /* the user has been told that the cluster is overloaded */
 };
 
-/* Must the batch be run and cleared before @op is added? */
+/* Whether the batch must be run and cleared before @op is added: it is full, or may have @op's key
+ * already. */
 bool batch_is_closed_to(const struct batch *b, const struct wbcache_op *op);
-/* Add a copy of @call; its result's code is AGAIN. */
+/* Add a copy of @call. The copy has the result code WBCACHE_AGAIN until it is run. */
 void batch_add(struct batch *b, const struct key_call *call);
 /* Send the calls whose code is AGAIN, and wait for all results. */
 void batch_run(struct batch *b, struct wbcache *cache);
-/* The same for calls that may be executed twice: repeat them for as long as the cluster is OVERLOADED, and
- * those without an answer while others get one. */
+/* Like batch_run, but with retries, so the calls must be safe to execute twice. Calls that were refused as
+ * OVERLOADED or got no answer are retried while the cluster is overloaded or other calls make progress. */
 void batch_run_patiently(struct batch *b, struct session *s);
 /* Remove the calls, and free all memory. */
 void batch_clear(struct batch *b);

@@ -1,8 +1,9 @@
-/* From a command's words to running it.
+/* Parses the words of one command, and runs the command.
  *
- * wbclient's own options may follow the command. But keys and values may look like them: if the words are
- * valid as they stand, they are all the command's. Otherwise as few options as necessary are taken out,
- * beginning at the end. */
+ * wbclient's own options may follow the command, but a key or a value may look like an option. The rule: if
+ * the words are valid arguments as they stand, they are all arguments. Otherwise as few options as necessary
+ * are taken out, from the end. So `set k --json` stores the value "--json", and `set k v --json` prints
+ * JSON. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,12 +31,13 @@ static const char *const option_names[OPTIONS] = {"--json", "--flushed", "--help
 
 struct command_line {
     const struct command *command;
-    struct bytes *args; /* without wbclient's options; malloc'd */
+    struct bytes *args; /* the arguments without wbclient's options; malloc'd */
     size_t n;
-    struct bytes options[OPTIONS]; /* their values; data is NULL if one is not given */
+    struct bytes options[OPTIONS]; /* each option's value; `data` is NULL if the option is not given */
 };
 
-/* Parse the option with which @args begin into @options. Returns how many words it has; 0: it is none. */
+/* If @args begin with one of wbclient's options, store it in @options. Returns the number of words that the
+ * option takes up, or 0. */
 static size_t option_parse(const struct bytes *args, size_t n, struct bytes *options)
 {
     for (size_t i = 0; i < OPTIONS; i++) {
@@ -55,7 +57,8 @@ static size_t option_parse(const struct bytes *args, size_t n, struct bytes *opt
     return 0;
 }
 
-/* The index of the first word that looks like an option, unless it follows --prefix; @n: there is none. */
+/* The index of the first word that looks like one of wbclient's options, or @n. The word after --prefix is
+ * never an option. */
 static size_t option_find(const struct bytes *args, size_t n)
 {
     struct bytes ignored[OPTIONS];
@@ -67,7 +70,8 @@ static size_t option_find(const struct bytes *args, size_t n)
     return n;
 }
 
-/* The option that the first mistyped one of @args may mean, or no bytes. */
+/* Find the first of @args that looks like a mistyped option, and return the option that was probably meant.
+ * Returns no bytes if there is none. */
 static struct bytes option_meant(const struct command *c, const struct bytes *args, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -97,6 +101,7 @@ bool command_takes_pairs(const struct bytes *args, size_t n)
     return n % 2 == 0;
 }
 
+/* Whether @args are valid arguments of @c. If not, p->problem says why. */
 static bool command_accepts(const struct command *c, struct plan *p, const struct bytes *args, size_t n)
 {
     if (n > c->args_max && c->args_max >= LIMIT_REQUEST_KEYS) {
@@ -107,11 +112,13 @@ static bool command_accepts(const struct command *c, struct plan *p, const struc
     if (fits && c->plan != NULL) {
         return c->plan(p, args, n);
     }
-    fits = fits && (option_find(args, n) == n || (c->takes != NULL && c->takes(args, n)));
-    return fits || plan_refuse(p, "usage: %s %s", c->name, c->arguments);
+    if (fits && (option_find(args, n) == n || (c->takes != NULL && c->takes(args, n)))) {
+        return true;
+    }
+    return plan_refuse(p, "usage: %s %s", c->name, c->arguments);
 }
 
-/* Fill @line with @args, taking the options out from index @from on. */
+/* Divide @args into the arguments and the options of @line. Words before index @from are always arguments. */
 static void command_line_split(struct command_line *line, const struct bytes *args, size_t n, size_t from)
 {
     memset(line->options, 0, sizeof line->options);
@@ -137,8 +144,12 @@ int command_set_deadline(struct session *s, struct bytes word)
 
 static int command_line_apply(struct session *s, const struct bytes *options)
 {
-    s->json |= options[OPTION_JSON].data != NULL;
-    s->flushed |= options[OPTION_FLUSHED].data != NULL;
+    if (options[OPTION_JSON].data != NULL) {
+        s->json = true;
+    }
+    if (options[OPTION_FLUSHED].data != NULL) {
+        s->flushed = true;
+    }
     if (options[OPTION_CLUSTER].data != NULL) {
         if (s->shell) {
             return session_usage(s, "--cluster can be given only when wbclient is started");
@@ -150,8 +161,12 @@ static int command_line_apply(struct session *s, const struct bytes *options)
     if (s->shell && (user != NULL || password_file != NULL)) {
         return session_usage(s, "--user and --password-file can be given only when wbclient is started");
     }
-    s->user = user != NULL ? user : s->user;
-    s->password_file = password_file != NULL ? password_file : s->password_file;
+    if (user != NULL) {
+        s->user = user;
+    }
+    if (password_file != NULL) {
+        s->password_file = password_file;
+    }
     for (size_t i = 0; i < TLS_OPTIONS; i++) {
         if (options[OPTION_TLS + i].data == NULL) {
             continue;
@@ -161,10 +176,14 @@ static int command_line_apply(struct session *s, const struct bytes *options)
         }
         s->tls[i] = (const char *)options[OPTION_TLS + i].data;
     }
-    return options[OPTION_DEADLINE].data != NULL ? command_set_deadline(s, options[OPTION_DEADLINE])
-                                                 : EXIT_DONE;
+    if (options[OPTION_DEADLINE].data != NULL) {
+        return command_set_deadline(s, options[OPTION_DEADLINE]);
+    }
+    return EXIT_DONE;
 }
 
+/* Try each place at which the options could begin, from the end backwards, until the remaining words are
+ * valid arguments. Then apply the options to @s. Returns an exit code. */
 static int command_line_parse(
     struct session *s, struct command_line *line, const struct bytes *args, size_t n)
 {
@@ -182,7 +201,9 @@ static int command_line_parse(
             return command_line_apply(s, line->options);
         }
     }
-    s->json |= line->options[OPTION_JSON].data != NULL;
+    if (line->options[OPTION_JSON].data != NULL) {
+        s->json = true; /* report the error as JSON */
+    }
     return session_usage(s, "%s", p.problem);
 }
 
@@ -198,7 +219,10 @@ static int command_line_execute(struct session *s, const struct command_line *li
         session_say(s, "note: %s is taken as a key or value here; as an option it goes before `%s`",
             (const char *)line->args[doubtful].data, c->name);
     }
-    int result = c->offline ? EXIT_DONE : session_connect(s);
+    int result = EXIT_DONE;
+    if (!c->offline) {
+        result = session_connect(s);
+    }
     if (result != EXIT_DONE) {
         return result;
     }
@@ -213,7 +237,7 @@ static int command_line_execute(struct session *s, const struct command_line *li
                             "the cluster is away: %zu of the keys were not tried", line->n - i));
         }
         struct plan p = {.flushed = s->flushed};
-        (void)c->plan(&p, line->args + i, step);
+        (void)c->plan(&p, line->args + i, step); /* command_line_parse has checked the words */
         result = output_worse(result, key_call_run(s, &p.call));
     }
     return result;

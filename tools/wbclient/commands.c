@@ -22,7 +22,9 @@ static int command_ping(struct session *s, const struct bytes *args, size_t n)
     }
     int nodes = (int)status->n_nodes, answered = 0;
     for (int i = 0; i < nodes; i++) {
-        answered += status->nodes[i].code == WBCACHE_OK ? 1 : 0;
+        if (status->nodes[i].code == WBCACHE_OK) {
+            answered++;
+        }
     }
     wbcache_status_free(status);
     if (s->json) {
@@ -61,7 +63,7 @@ static int command_wait(struct session *s, const struct bytes *args, size_t n)
     const char *group_text = (const char *)args[0].data, *index_text = (const char *)args[1].data;
     unsigned long group = strtoul(group_text, &group_end, 10);
     unsigned long long index = strtoull(index_text, &index_end, 10);
-    (void)n;
+
     if (*group_end != '\0' || *index_end != '\0' || group_text[0] < '0' || group_text[0] > '9' ||
         index_text[0] < '0' || index_text[0] > '9' || group > UINT32_MAX) {
         return session_usage(s, "usage: wait GROUP INDEX, as --json shows them with a write");

@@ -1,15 +1,15 @@
-/* The commands of wbclient: one table, which also contains the help. */
+/* The commands of wbclient. commands.c has the table of all commands, with their help. */
 #ifndef WB_TOOLS_WBCLIENT_COMMANDS_H
 #define WB_TOOLS_WBCLIENT_COMMANDS_H
 
 #include "proto/base/bytes.h"
 #include "tools/wbclient/batch.h"
 
-/* What the words of a command on one key ask for. Begins zeroed, but for `flushed`. */
+/* The parsed form of a command on one key. The caller zeroes it and sets `flushed`. */
 struct plan {
     bool flushed;
     struct key_call call; /* borrows the words */
-    char problem[256];    /* what is wrong with them */
+    char problem[256];    /* why the words are invalid */
 };
 
 struct command {
@@ -22,21 +22,24 @@ struct command {
     /* Run the command. @args are the words behind its name, each followed by a 0 byte that is not counted.
      * Returns an exit code; errors have been printed. */
     int (*run)(struct session *s, const struct bytes *args, size_t n);
-    /* In place of run, for a command on one key. Prints nothing. False: see p->problem. */
+    /* Set instead of `run` for a command on one key, so that a pipe can batch it. Parses @args into @p and
+     * prints nothing. Returns false with p->problem set. */
     bool (*plan)(struct plan *p, const struct bytes *args, size_t n);
     bool each; /* every argument is a key, planned on its own */
-    /* With run: are all of @args its own, though some look like wbclient's options? NULL: never. */
+    /* For commands with `run`: whether all of @args are the command's own arguments, although some look like
+     * wbclient's options. If NULL, such words are always options. */
     bool (*takes)(const struct bytes *args, size_t n);
-    bool offline; /* it connects by itself, if at all */
+    bool offline; /* do not connect before `run`; the command connects if it needs to */
 };
 
 /* command_line.c */
 
 /* Run one command: words[0] is its name. Returns an exit code. */
 int command_run(struct session *s, const struct bytes *words, size_t n);
-/* Only print what is wrong with the words, as far as that shows without running them. */
+/* Like command_run, but only check the words and report mistakes; do not run the command. */
 int command_check(struct session *s, const struct bytes *words, size_t n);
-/* Are the words one valid call on one key, without wbclient's options? Prints nothing. */
+/* If the words are one valid call on one key, without wbclient's options, parse them into @p and return true.
+ * Prints nothing. */
 bool command_plan(struct plan *p, const struct bytes *words, size_t n);
 /* Set s->deadline_ms. Returns an exit code. */
 int command_set_deadline(struct session *s, struct bytes word);
@@ -45,11 +48,11 @@ bool command_takes_pairs(const struct bytes *args, size_t n);
 
 /* commands.c */
 
-/* NULL: there is none of that name. */
+/* Returns NULL if no command has this name. Ignores case. */
 const struct command *command_find(struct bytes name);
 int command_report_unknown(struct session *s, struct bytes name);
 int command_help(struct session *s, const struct bytes *args, size_t n);
-/* Row @i of the table, or NULL behind the last one. */
+/* Row @i of the table, or NULL if @i is past the end. */
 const struct command *command_at(size_t i);
 
 /* commands_key.c: on one key */
@@ -74,12 +77,13 @@ bool plan_call(struct plan *p, enum wbcache_op_kind kind, struct bytes key,
     int (*show)(struct session *s, const struct key_call *call));
 /* Set p->problem. Returns false. */
 bool plan_refuse(struct plan *p, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Print the result or the failure of @call; _run executes it first. Both return an exit code. */
+/* key_call_show prints the result or the failure of @call. key_call_run executes @call first. Both return an
+ * exit code. */
 int key_call_show(struct session *s, const struct key_call *call);
 int key_call_run(struct session *s, struct key_call *call);
 /* The `show` of all calls that read a value. */
 int key_call_show_value(struct session *s, const struct key_call *call);
-/* A new object with what --json shows of every write. */
+/* A new JSON object with the fields that --json prints for every write. */
 json_t *key_call_write_json(const struct wbcache_result *r);
 
 /* commands_hash.c: on the fields of one key */
@@ -121,7 +125,8 @@ int command_top(struct session *s, const struct bytes *args, size_t n);
 /* status.c */
 int command_status(struct session *s, const struct bytes *args, size_t n);
 int command_lag(struct session *s, const struct bytes *args, size_t n);
-/* Has a call stayed without an answer, and does no group have a ready leader now? */
+/* Whether the cluster is down: an earlier call got no answer, and no group has a ready leader now. Asks the
+ * nodes only if there was such a call. */
 bool status_cluster_is_away(struct session *s);
 
 #endif

@@ -37,10 +37,14 @@ static bool lines_skip_mark(struct lines *l, const char *mark)
 
 static void lines_begin(struct lines *l)
 {
-    const char *encoding = lines_skip_mark(l, "\xef\xbb\xbf") ? "UTF-8"
-                           : lines_skip_mark(l, "\xff\xfe")   ? "UTF-16LE"
-                           : lines_skip_mark(l, "\xfe\xff")   ? "UTF-16BE"
-                                                              : NULL;
+    const char *encoding = NULL;
+    if (lines_skip_mark(l, "\xef\xbb\xbf")) {
+        encoding = "UTF-8";
+    } else if (lines_skip_mark(l, "\xff\xfe")) {
+        encoding = "UTF-16LE";
+    } else if (lines_skip_mark(l, "\xfe\xff")) {
+        encoding = "UTF-16BE";
+    }
     if (encoding != NULL && !lines_set_encoding(l, encoding)) {
         l->problem = "this system cannot convert UTF-16: save the file as UTF-8";
     }
@@ -59,7 +63,7 @@ static void lines_decode(struct lines *l)
     if (to == NULL) {
         return;
     }
-    /* EINVAL: the rest of a character comes with the next read. */
+    /* EINVAL means that the input ends within a character. That is an error only at the end of the file. */
     if (iconv(l->decoder, &from, &left, &to, &room) == (size_t)-1 && (errno != EINVAL || l->ended)) {
         l->problem = "a character is not valid in the file's encoding";
     }
@@ -79,13 +83,17 @@ static void lines_read(struct lines *l)
         return;
     }
     uint8_t *at = buf_reserve(&l->raw, READ_BYTES);
-    ssize_t got = at != NULL ? read(l->fd, at, READ_BYTES) : -1;
+    ssize_t got = -1;
+    if (at != NULL) {
+        got = read(l->fd, at, READ_BYTES);
+    }
     if (got < 0) {
         l->problem = strerror(errno);
         return;
     }
     l->raw.len += (size_t)got;
     l->ended = got == 0;
+    /* A byte-order mark has up to three bytes, and its first byte is at least 0xef. */
     if (!l->begun && (l->ended || l->raw.len >= 3 || l->raw.data[0] < 0xef)) {
         lines_begin(l);
     }
@@ -97,14 +105,14 @@ static void lines_read(struct lines *l)
     }
 }
 
-/* Move `searched` behind the next line. False: it is not complete. */
+/* Advance `searched` to the end of the next line. Returns false if that line is not complete yet. */
 static bool lines_find_end(struct lines *l)
 {
     while (l->searched < l->text.len) {
         const uint8_t *at = l->text.data + l->searched;
         bool cr = *at == '\r' && l->cr_ends_line, last = l->searched + 1 == l->text.len;
         if (cr && last && !l->ended) {
-            return false;
+            return false; /* a line feed may still follow */
         }
         l->searched++;
         if (*at == '\n' || (cr && (last || at[1] != '\n'))) {

@@ -1,24 +1,5 @@
-/* wbclient: the command line of a wbcache cluster. Runs one command from the arguments, or many from standard
- * input.
- *
- *   main.c            options
- *   commands.c        the table of commands, and their help
- *   command_line.c    from words to a command and its options
- *   commands_key.c    commands on one key
- *   commands_many.c   commands on several keys
- *   status.c          status and lag; status_json.c: the same as JSON
- *   advice.c          shows the problems that proto/problems finds in the status
- *   top/              the status, again and again, on the whole terminal
- *   flush.c, quarantine.c, key_status.c, verify.c, upgrade.c    for operators
- *   node.c            the list of nodes; node_wait.c waits for them, node_view.c reads their status
- *   import.c, export.c    keys from and to files; record.h: their formats
- *   table_row.c, cell.c   fit a record to its mapped table; import_writer.c writes it
- *   session.c         the connection, errors, exit codes
- *   tls.c             the options for TLS, and its part of status
- *   output.c          printing keys and values
- *   args.c            parsing options, formatting numbers; suggest.c: "did you mean"
- *   pipe.c            commands from a pipe; lines.c reads it, batch.c sends many calls together
- *   repl.c            the shell; words.c: its quoting */
+/* wbclient: the command line of a wbcache cluster. Runs one command from the arguments, or many commands from
+ * standard input. This file parses the options before the command; tools/README.md lists the other files. */
 #include <getopt.h>
 #include <stdlib.h>
 #include <string.h>
@@ -68,7 +49,7 @@ static void print_usage(void)
          "With many commands from a pipe: the highest code of all.");
 }
 
-/* getopt has said what is wrong with @word. */
+/* Suggest an option for the mistyped @word. getopt has already printed the error. */
 static int print_option_advice(const char *word)
 {
     struct suggestion meant = {.typed = bytes_of(word, strcspn(word, "="))};
@@ -92,7 +73,8 @@ static int parse_command_line(int argc, char **argv, struct session *s)
         {"no-pipeline", no_argument, NULL, 'n'},
         {"user", required_argument, NULL, 'u'},
         {"password-file", required_argument, NULL, 'p'},
-        {"password", optional_argument, NULL, 'P'}, /* or it would be short for --password-file */
+        /* refused; else getopt would read it as --password-file */
+        {"password", optional_argument, NULL, 'P'},
         {"tls", no_argument, NULL, TLS + TLS_OPTION_ON},
         {"tls-ca", required_argument, NULL, TLS + TLS_OPTION_CA},
         {"tls-cert", required_argument, NULL, TLS + TLS_OPTION_CERT},
@@ -169,14 +151,18 @@ int main(int argc, char **argv)
         result = run_arguments(&s, argv + optind, (size_t)(argc - optind));
     } else {
         s.shell = true;
-        result = isatty(STDIN_FILENO) && s.terminal ? repl_interactive(&s) : repl_pipe(&s);
+        if (isatty(STDIN_FILENO) && s.terminal) {
+            result = repl_interactive(&s);
+        } else {
+            result = repl_pipe(&s);
+        }
     }
     session_disconnect(&s);
     if ((fflush(stdout) != 0 || ferror(stdout)) && result == EXIT_DONE) {
         fputs("wbclient: standard output could not be written: is the disk full?\n", stderr);
         result = EXIT_FAILED;
     }
-    if (s.signal != 0) { /* a calling shell must see why we ended */
+    if (s.signal != 0) { /* die of the signal, so that a calling script stops too */
         signal(s.signal, SIG_DFL);
         raise(s.signal);
     }

@@ -1,4 +1,5 @@
-/* maps: the mappings as the nodes have replicated them. This does not need PostgreSQL. */
+/* The command `maps`, and the notes about mappings in other commands. The mappings come from the nodes'
+ * status, so PostgreSQL need not be reachable. */
 #include "tools/wbclient/maps.h"
 
 #include <inttypes.h>
@@ -19,9 +20,10 @@ struct maps *maps_from_status(const struct wbcache_status *status)
 
 static const char *field_role_word(const Wbmap__Field *field)
 {
-    return field->role == WBMAP__FIELD__ROLE__KEY       ? "key"
-           : field->role == WBMAP__FIELD__ROLE__WRITTEN ? "written"
-                                                        : "read";
+    if (field->role == WBMAP__FIELD__ROLE__KEY) {
+        return "key";
+    }
+    return field->role == WBMAP__FIELD__ROLE__WRITTEN ? "written" : "read";
 }
 
 /* The options under the names of wb.map's arguments. */
@@ -104,7 +106,9 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
         return;
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        fputs(i > 0 ? "\n" : "", stdout);
+        if (i > 0) {
+            putchar('\n');
+        }
         map_print(maps->all[i].def);
     }
     if (maps_count(maps) == 0) {
@@ -112,8 +116,10 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
     }
 }
 
-/* Keys of a pattern that a restored database has in table entry were moved or deleted when it was mapped.
- * Only the operator knows which, and to move deleted ones would overwrite rows: hence @moves. */
+/* Print a script that recreates @maps, typically in a restored database. That database may have keys of a
+ * pattern in table entry, which were either moved to the mapped table or deleted when the mapping was first
+ * made. Moving keys that had been deleted would overwrite rows. Only the operator knows which case applies,
+ * so keys are moved only with @moves. */
 static void maps_print_sql(struct session *s, const struct maps *maps, const char *schema, bool moves)
 {
     printf("BEGIN ISOLATION LEVEL READ COMMITTED;\n"
@@ -138,6 +144,7 @@ static void maps_print_sql(struct session *s, const struct maps *maps, const cha
         schema, maps_generation(maps), maps_generation(maps));
 }
 
+/* Whether this wbclient could decode the mappings, and each has the SQL call that created it. */
 static bool maps_are_complete(const struct maps *maps, const struct wbcache_maps *known)
 {
     for (uint32_t i = 0; i < maps_count(maps); i++) {
@@ -204,7 +211,9 @@ void maps_add_to_status_json(const struct wbcache_status *status, json_t *object
     }
     bool unwatched = false;
     for (size_t i = 0; i < status->n_nodes && maps_count(maps) > 0; i++) {
-        unwatched |= node_misses_changes(status, i);
+        if (node_misses_changes(status, i)) {
+            unwatched = true;
+        }
     }
     json_object_set_new(object, "maps",
         json_pack(
@@ -216,7 +225,10 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
 {
     json_t *tables = NULL;
     struct wbcache_status *status;
-    struct maps *maps = wbcache_status(s->cache, &status) == WBCACHE_OK ? maps_from_status(status) : NULL;
+    struct maps *maps = NULL;
+    if (wbcache_status(s->cache, &status) == WBCACHE_OK) {
+        maps = maps_from_status(status);
+    }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const struct map *map = &maps->all[i];
         size_t common = prefix.len < map->prefix.len ? prefix.len : map->prefix.len;
@@ -224,7 +236,9 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
             continue;
         }
         if (s->json) {
-            tables = tables != NULL ? tables : json_array();
+            if (tables == NULL) {
+                tables = json_array();
+            }
             json_array_append_new(tables, json_string(map->def->sql_table));
         } else {
             session_say(s, "note: the keys %s are left out: %s is mapped without listed => true",

@@ -7,10 +7,11 @@
 
 /* The newest mappings in @status, or NULL. The caller calls maps_unref. */
 struct maps *maps_from_status(const struct wbcache_status *status);
-/* Add to the @object of `status` which mappings are broken or not watched. */
+/* Add the field "maps" to the JSON @object of `status`: the broken mappings, and whether any node is not
+ * watching the tables for changes. */
 void maps_add_to_status_json(const struct wbcache_status *status, json_t *object);
-/* Say which tables a listing of the keys with @prefix leaves out. With --json, return their names
- * instead, as an array that the caller releases. Else, or if there are none: NULL. */
+/* Tell the user which mapped tables a listing of @prefix leaves out, and return NULL. With --json, print
+ * nothing and return the tables' names as an array that the caller releases, or NULL if there are none. */
 json_t *maps_note_unlisted(struct session *s, struct bytes prefix);
 
 #endif

@@ -5,7 +5,8 @@
 #include "proto/base/bytes.h"
 #include "tools/wbclient/session.h"
 
-/* Set the field @name to @b, if it is valid UTF-8; else set <name>_hex. */
+/* Set the field @name to @b if @b is valid UTF-8. Otherwise set the field "<name>_hex" to @b in
+ * hexadecimal. */
 void output_set_bytes(json_t *object, const char *name, struct bytes b);
 /* Set "fields" or "fields_hex" to @hash (proto/fields.h), as an export does. */
 void output_set_fields(json_t *object, struct bytes hash);
@@ -19,7 +20,7 @@ void output_for_terminal(struct bytes b);
 void output_labeled(const char *label, const char *text);
 /* Print a value as a command's result; a newline follows on a terminal and in the shell only. */
 void output_value(const struct session *s, struct bytes b);
-/* If no key was @found and the word @prefix looks like a pattern, say that it is none. */
+/* If no key was @found and @prefix contains *, ? or [, tell the user that a prefix is not a pattern. */
 void output_prefix_note(struct session *s, struct bytes prefix, uint64_t found);
 /* The worse of two exit codes, for commands on several keys. */
 int output_worse(int a, int b);

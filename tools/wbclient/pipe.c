@@ -1,7 +1,8 @@
-/* Commands from a pipe or a file.
+/* Runs commands from a pipe or a file.
  *
- * Commands on one key collect in a batch. It is run and printed before any other line is handled, and
- * whenever no input is ready: a program that writes a line and waits gets its answer. */
+ * Commands on one key are collected in a batch. The batch is run and printed before any other kind of line is
+ * handled, so the output keeps the order of the input. The batch is also run whenever no input is ready, so a
+ * program that writes one line and waits gets its answer. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -13,17 +14,17 @@
 #include "tools/wbclient/repl.h"
 #include "tools/wbclient/words.h"
 
-enum { CHECKED_LINES_MAX = 1000 };
+enum { CHECKED_LINES_MAX = 1000 }; /* how many more lines are checked once the cluster is down */
 
 struct pipe {
     struct session *s;
     struct lines lines;
     struct words words;
     struct batch batch;
-    uint64_t last_run; /* the line */
-    bool away;         /* the cluster: lines that have arrived are only checked for mistakes */
-    bool skipped;      /* a command was not run for that reason */
-    int worst;
+    uint64_t last_run; /* the number of the last line that was run */
+    bool away;         /* the cluster is down, so further lines are checked but not run */
+    bool skipped;      /* some line was not run because the cluster is down */
+    int worst;         /* the highest exit code so far */
 };
 
 static void pipe_run_batch(struct pipe *p)
@@ -41,7 +42,7 @@ static void pipe_run_batch(struct pipe *p)
     fflush(stdout);
 }
 
-/* False: the line says quit. */
+/* Returns false if the line is `quit` or `exit`. */
 static bool pipe_handle_line(struct pipe *p, struct bytes line)
 {
     struct session *s = p->s;

@@ -10,7 +10,7 @@
 #include "proto/address.h"
 #include "proto/resolve/resolver.h"
 
-enum { PROBE_RESOLVE_MS = 100 }; /* the probe is only a hint, and the deadline may be over */
+enum { PROBE_RESOLVE_MS = 100 }; /* short, because the probe only improves an error message */
 
 enum probe { PROBE_REFUSED, PROBE_SILENT, PROBE_REDIS, PROBE_OTHER };
 
@@ -57,13 +57,17 @@ static struct addrinfo *probe_resolve(const struct address *address)
 static enum probe probe_address(struct bytes text, unsigned wait_ms)
 {
     struct address address;
-    struct addrinfo *found = address_parse(text, &address) == STATUS_OK ? probe_resolve(&address) : NULL;
+    if (address_parse(text, &address) != STATUS_OK) {
+        return PROBE_OTHER;
+    }
+    struct addrinfo *found = probe_resolve(&address);
     if (found == NULL) {
         return PROBE_OTHER;
     }
     enum probe result = PROBE_REFUSED;
     for (const struct addrinfo *a = found; a != NULL && result == PROBE_REFUSED; a = a->ai_next) {
-        /* A client port would log PING as a bad frame. It answers a request that has only an id. */
+        /* A client port would log PING as a bad frame. So first send a request with only an id, which a
+         * client port answers and a Redis port does not. */
         static const uint8_t empty_request[] = {0, 0, 0, 2, 8, 1};
         result = probe_socket(a, bytes_of(empty_request, sizeof empty_request), wait_ms);
         if (result == PROBE_SILENT) {
@@ -83,7 +87,9 @@ bool redis_probe(const char *cluster, unsigned wait_ms)
         if (result == PROBE_OTHER || result == PROBE_SILENT) {
             return false;
         }
-        redis |= result == PROBE_REDIS;
+        if (result == PROBE_REDIS) {
+            redis = true;
+        }
     }
     return redis;
 }

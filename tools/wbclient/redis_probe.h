@@ -4,8 +4,8 @@
 
 #include <stdbool.h>
 
-/* Does an address of @cluster answer PING as Redis does, while the others do the same or refuse the
- * connection? Each may take @wait_ms to connect, and again to answer. */
+/* Whether at least one address in @cluster answers PING like a Redis server, and every other address does so
+ * too or refuses the connection. Each address may take @wait_ms to connect, and @wait_ms to answer. */
 bool redis_probe(const char *cluster, unsigned wait_ms);
 
 #endif

@@ -51,7 +51,7 @@ static char *repl_history_path(void)
     return path;
 }
 
-/* Complete a command's name, if there is only one that fits. */
+/* The Tab key: complete the command's name, if exactly one command matches. */
 static unsigned char repl_complete(EditLine *editor, int key)
 {
     const LineInfo *line = el_line(editor);
@@ -68,7 +68,10 @@ static unsigned char repl_complete(EditLine *editor, int key)
     if (only == NULL || el_insertstr(editor, only->name + len) != 0) {
         return CC_ERROR;
     }
-    return el_insertstr(editor, " ") == 0 ? CC_REFRESH : CC_ERROR;
+    if (el_insertstr(editor, " ") != 0) {
+        return CC_ERROR;
+    }
+    return CC_REFRESH;
 }
 
 /* Use a UTF-8 locale: the line editor silently drops characters that the locale does not have, and "C" has
@@ -76,7 +79,7 @@ static unsigned char repl_complete(EditLine *editor, int key)
 static void repl_set_locale(void)
 {
     if (setlocale(LC_CTYPE, "") == NULL || MB_CUR_MAX == 1) {
-        (void)setlocale(LC_CTYPE, "C.UTF-8"); /* if that is missing, only ASCII works */
+        (void)setlocale(LC_CTYPE, "C.UTF-8"); /* without this locale, only ASCII works */
     }
 }
 
@@ -101,7 +104,7 @@ static void repl_loop(struct session *s, EditLine *editor, History *history_list
         if (len > 1) {
             history(history_list, &event, H_ENTER, line);
         }
-        if (len > 1 && path != NULL) { /* now, so that it survives a closed terminal */
+        if (len > 1 && path != NULL) { /* save after each line, in case the terminal is closed */
             history(history_list, &event, H_SAVE, path);
         }
         (void)repl_run_line(s, &words, bytes_of(line, (size_t)len), &leave);

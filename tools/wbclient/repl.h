@@ -5,7 +5,8 @@
 #include "proto/base/bytes.h"
 #include "tools/wbclient/session.h"
 
-/* Both return an exit code: from a pipe the highest one of all commands, on a terminal 0. */
+/* Both return an exit code. repl_pipe returns the highest code of all commands; repl_interactive ignores the
+ * commands' codes. */
 int repl_interactive(struct session *s);
 int repl_pipe(struct session *s);
 

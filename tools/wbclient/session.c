@@ -74,7 +74,8 @@ void session_progress_end(struct session *s)
     }
 }
 
-/* Messages can contain bytes from files and nodes: replace what a terminal or JSON cannot take. */
+/* A message can contain bytes from files and nodes. If it is not safe for a terminal or for JSON, replace
+ * everything but printable ASCII by '?'. */
 static void message_clean(char *text)
 {
     if (words_is_utf8(bytes_from_text(text)) && words_harmless(bytes_from_text(text))) {
@@ -149,16 +150,20 @@ int session_report(struct session *s, int code, const char *message)
 {
     bool unanswered = code == WBCACHE_UNAVAILABLE || code == WBCACHE_NOT_LEADER || code == WBCACHE_TIMEOUT ||
                       code == WBCACHE_UNKNOWN || code == WBCACHE_SHUTTING_DOWN;
-    s->unanswered |= unanswered;
+    if (unanswered) {
+        s->unanswered = true;
+    }
     if (s->signal != 0 && unanswered) {
         return session_fail(
             s, code, "interrupted%s", code == WBCACHE_UNKNOWN ? "; the write may or may not happen" : "");
     }
     char text[MESSAGE_BYTES];
     /* The library's messages begin with the call and the code's name, which we print ourselves. */
-    snprintf(text, sizeof text, "%s",
-        message != NULL && message[0] != '\0' ? words_behind_name(message, wbcache_code_name(code))
-                                              : wbcache_strerror(code));
+    if (message != NULL && message[0] != '\0') {
+        snprintf(text, sizeof text, "%s", words_behind_name(message, wbcache_code_name(code)));
+    } else {
+        snprintf(text, sizeof text, "%s", wbcache_strerror(code));
+    }
     return session_print_error(s, code, text, code_advice(code));
 }
 
@@ -234,7 +239,7 @@ void session_sleep_ms(unsigned ms)
     }
 }
 
-static struct session *catching; /* a signal handler has no argument for it */
+static struct session *catching; /* global, because a signal handler gets no pointer */
 
 static void session_on_signal(int number)
 {
@@ -246,7 +251,8 @@ void session_catch(struct session *s, int number)
 {
     struct sigaction old, action = {.sa_handler = session_on_signal};
     catching = s;
-    if (sigaction(number, NULL, &old) == 0 && old.sa_handler != SIG_IGN) { /* as under nohup */
+    /* keep ignoring, as nohup wants */
+    if (sigaction(number, NULL, &old) == 0 && old.sa_handler != SIG_IGN) {
         sigaction(number, &action, NULL);
     }
 }
@@ -260,7 +266,8 @@ void session_catch_endings(struct session *s)
     }
 }
 
-/* A Redis port accepts the connection and stays silent: look for that before the whole deadline is spent. */
+/* Connect. A common mistake is to give a node's Redis port, which accepts the connection and stays silent. So
+ * try with a short deadline first, then probe for Redis, and only then wait for the rest of the deadline. */
 static int session_open(struct session *s, const char *cluster)
 {
     uint64_t until_ms = session_now_ms() + s->deadline_ms;
@@ -296,7 +303,7 @@ static int session_open(struct session *s, const char *cluster)
 void session_disconnect(struct session *s)
 {
     struct wbcache *cache = s->cache;
-    s->cache = NULL; /* first, for the signal handler */
+    s->cache = NULL; /* before closing, so that the signal handler cannot use a freed handle */
     wbcache_close(cache);
 }
 
@@ -309,12 +316,11 @@ const char *session_cluster(const struct session *s)
 int session_connect(struct session *s)
 {
     int result = EXIT_DONE;
-    if (s->cache == NULL) {
-        char *cluster = session_cluster(s) != NULL ? args_add_ports(session_cluster(s)) : NULL;
-        result =
-            cluster != NULL
-                ? session_open(s, cluster)
-                : session_usage(s, "no cluster is given: use --cluster HOST:PORT,... or set WBCACHE_CLUSTER");
+    if (s->cache == NULL && session_cluster(s) == NULL) {
+        result = session_usage(s, "no cluster is given: use --cluster HOST:PORT,... or set WBCACHE_CLUSTER");
+    } else if (s->cache == NULL) {
+        char *cluster = args_add_ports(session_cluster(s));
+        result = session_open(s, cluster);
         free(cluster);
     }
     if (result == EXIT_DONE) {

@@ -1,4 +1,5 @@
-/* One run of wbclient: its connection, its options, and the exit codes. */
+/* The state of one wbclient process: its options, its connection, and how it reports errors. Unrelated to a
+ * client's session in the cluster. */
 #ifndef WB_TOOLS_WBCLIENT_SESSION_H
 #define WB_TOOLS_WBCLIENT_SESSION_H
 
@@ -40,37 +41,40 @@ struct session {
     const char *tls[TLS_OPTIONS];     /* NULL: not given */
     bool json;
     bool flushed;          /* writes are answered when they are in the database */
-    bool terminal;         /* standard output is one: values end with a newline */
+    bool terminal;         /* standard output is a terminal */
     bool shell;            /* commands are read from standard input */
     struct wbcache *cache; /* NULL until a command needs it; see session_connect */
-    bool no_pipeline;      /* a line of a pipe is sent when the one before it is answered */
-    uint64_t line;         /* of the pipe or file, for messages; 0: none */
-    const char *last_hint; /* not repeated for each line */
-    struct bytes meant;    /* by a mistyped word, for the next session_usage; or no bytes */
-    bool unanswered;       /* a call failed as it would if the cluster were away */
-    bool progress_shown;   /* standard error has a line that must be erased */
-    bool stdout_taken;     /* by an export: JSON reports go to standard error */
-    uint64_t progress_ms;
-    volatile sig_atomic_t signal; /* that has interrupted the command; 0: none */
+    bool no_pipeline;      /* send a line only when the previous line has been answered */
+    uint64_t line;         /* the current input line, for messages; 0: none */
+    const char *last_hint; /* the advice printed last, so that it is not repeated for each line */
+    struct bytes meant;    /* a "did you mean" suggestion for the next session_usage, or empty */
+    bool unanswered;       /* a call got no answer; see status_cluster_is_away */
+    bool progress_shown;   /* a progress line on standard error must be erased */
+    bool stdout_taken;     /* an export writes to standard output, so JSON reports go to standard error */
+    uint64_t progress_ms;  /* when the progress line was last drawn */
+    volatile sig_atomic_t signal; /* the signal that has interrupted the command, or 0 */
 };
 
-/* From now on signal @number sets s->signal and ends the library's calls, not the process. */
+/* From now on, the signal @number sets s->signal and interrupts the library's calls instead of ending the
+ * process. */
 void session_catch(struct session *s, int number);
-/* The same for SIGINT, SIGTERM and SIGHUP, if the command is the only one of the process. */
+/* Call session_catch for SIGINT, SIGTERM and SIGHUP, unless commands are read from standard input. */
 void session_catch_endings(struct session *s);
 /* Print a line on standard error, with the program's name and s->line. */
 void session_say(struct session *s, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Show "@count keys @what" if standard error is a terminal, until the next message or _end. */
+/* If standard error is a terminal, show "@count keys @what" there, until the next message or
+ * session_progress_end. */
 void session_progress(struct session *s, uint64_t count, const char *what);
 void session_progress_end(struct session *s);
-/* Print a failure of wbclient's own, without general advice. Returns the exit code. */
+/* Print a failure that wbclient itself has detected. Unlike session_report, adds no advice. Returns the exit
+ * code. */
 int session_fail(struct session *s, int code, const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* As session_print_json, with s->line. */
+/* Like session_print_json, but adds s->line, and prints to standard error if s->stdout_taken. */
 void session_report_json(struct session *s, json_t *object);
 /* Milliseconds since 1970. */
 uint64_t session_wall_ms(void);
 
-/* The addresses of --cluster or of the environment; NULL: none. */
+/* The addresses from --cluster or WBCACHE_CLUSTER, or NULL. */
 const char *session_cluster(const struct session *s);
 /* Open s->cache if necessary, and give it the deadline. Returns an exit code; errors have been printed. */
 int session_connect(struct session *s);

@@ -9,7 +9,8 @@ static size_t fewer_edits(size_t a, size_t b)
     return a < b ? a : b;
 }
 
-/* How many letters must be added, removed, replaced or swapped with the next one to make @b of @a. */
+/* The edit distance from @a to @b: how many letters must be added, removed, replaced, or swapped with a
+ * neighbour. @b must be in lower case. */
 static size_t count_edits(struct bytes a, struct bytes b)
 {
     size_t edits[WORD_BYTES_MAX + 1][WORD_BYTES_MAX + 1]; /* for the first i letters of a, and j of b */

@@ -7,13 +7,14 @@
 /* To begin, zero it and set `typed`. */
 struct suggestion {
     struct bytes typed;
-    struct bytes best; /* borrowed from a candidate; no bytes: none is near enough */
-    size_t edits;      /* between the two; 0 if they differ only in case */
+    struct bytes best; /* the closest candidate, borrowed; empty if none is close enough */
+    size_t edits;      /* the edit distance from `typed` to `best`, ignoring case */
 };
 
-/* Make @candidate the best one if it is near, and nearer than all before. */
+/* Make @candidate the suggestion if it is at most one edit away (two for a long word), and closer than all
+ * earlier candidates. */
 void suggest_word(struct suggestion *s, struct bytes candidate);
-/* The same for each option, such as --dry-run, that the text @help mentions. @help may be NULL. */
+/* Call suggest_word for each option, such as --dry-run, that the text @help mentions. @help may be NULL. */
 void suggest_options(struct suggestion *s, const char *help);
 
 #endif

@@ -34,7 +34,8 @@ int words_hex_digit(uint8_t c)
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* Parse an escape; *@at is behind the backslash. */
+/* Parse an escape; *@at is just after the backslash. Like the next three functions, returns NULL or what is
+ * wrong. */
 static const char *words_parse_escape(struct bytes line, size_t *at, struct buf *out)
 {
     static const char names[] = "nrt\\\"";
@@ -62,7 +63,7 @@ static const char *words_parse_escape(struct bytes line, size_t *at, struct buf 
     return NULL;
 }
 
-/* Parse a quoted part; *@at is behind the opening quote. */
+/* Parse a quoted part; *@at is just after the opening quote. */
 static const char *words_parse_quoted(struct bytes line, size_t *at, uint8_t quote, struct buf *out)
 {
     while (*at < line.len) {
@@ -178,7 +179,8 @@ bool words_is_utf8(struct bytes b)
     return n > 0;
 }
 
-/* The length of the character at @p; 0 if it is not valid, cannot be seen, or reorders the text around it. */
+/* The length in bytes of the character at @p. Returns 0 if the character is invalid or invisible, or changes
+ * the direction of the text. */
 static size_t words_visible_bytes(const uint8_t *p, size_t left)
 {
     size_t n = utf8_character_bytes(p, left);

@@ -21,27 +21,29 @@ void words_deinit(struct words *w);
 /* Replace the content of @w by the words of @line. Returns NULL, or a constant sentence that says what is
  * wrong with the line; @w is empty then. */
 const char *words_split(struct words *w, struct bytes line);
-/* Append @b as a word in double quotes, which words_split converts back to @b. Visible UTF-8 stays. */
+/* Append @b as a word in double quotes, which words_split converts back to @b. Visible UTF-8 characters are
+ * not escaped. */
 void words_quote(struct buf *out, struct bytes b);
 
-/* The value of a hexadecimal digit; -1: it is none. */
+/* The value of the hexadecimal digit @c, or -1. */
 int words_hex_digit(uint8_t c);
 bool words_is_utf8(struct bytes b);
-/* @b without blanks and line ends at its ends. */
+/* @b without leading and trailing blanks and line ends. */
 struct bytes words_trim(struct bytes b);
-/* How much of @b a message quotes, for %.*s. */
+/* The precision for "%.*s" when a message quotes @b: long texts are cut. */
 enum { WORDS_SHOWN_BYTES = 64 };
 static inline int words_shown(struct bytes b)
 {
     return b.len < WORDS_SHOWN_BYTES ? (int)b.len : WORDS_SHOWN_BYTES;
 }
-/* Take the next item, without its blanks, from a @list that is separated by commas. False: the data of @list
- * is NULL, as it is behind the last item. */
+/* Take the next item from the comma-separated @list, and trim its blanks. After the last item, list->data is
+ * NULL and the next call returns false. */
 bool words_next_item(struct bytes *list, struct bytes *item);
-/* Can @b be printed on a terminal? False if it contains control characters other than newline and tab: they
- * could clear the screen, or enter commands. Does not check whether @b is valid UTF-8. */
+/* Whether @b is safe to print on a terminal: it has no control characters other than newline and tab. Others
+ * could clear the screen or enter commands. Does not check that @b is valid UTF-8. */
 bool words_harmless(struct bytes b);
-/* Return what follows "...: @name: " in @message, or all of it if that is missing. */
+/* Strip the prefix that ends with @name from @message: "get: TIMEOUT: no answer" gives "no answer" for the
+ * name "TIMEOUT". Returns all of @message if it has no such prefix. */
 const char *words_behind_name(const char *message, const char *name);
 
 #endif

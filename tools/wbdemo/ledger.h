@@ -1,9 +1,10 @@
-/* What the demonstration knows about each of its keys: the last acknowledged write, and a write whose outcome
- * is unknown. Values follow from (run, key, sequence), so that the ledger holds none. Pure.
+/* What the demonstration knows about each of its keys: the last acknowledged write, and any write whose
+ * outcome is unknown. The ledger stores no values, because a value is computed from the run, the key and the
+ * write's sequence number. Pure.
  *
- * A key has at most one write under way, and none after one with an unknown outcome: so the row in the
- * database is right when it holds the last acknowledged value or, if there is one, the unknown one. Nothing
- * else is right. */
+ * A key has at most one write in flight, and is never written again after an unknown outcome. So its row is
+ * correct only if it holds the last acknowledged value, or the value of the write with the unknown
+ * outcome. */
 #ifndef WB_TOOLS_WBDEMO_LEDGER_H
 #define WB_TOOLS_WBDEMO_LEDGER_H
 
@@ -19,7 +20,7 @@ struct ledger_key {
 };
 
 struct ledger {
-    uint64_t run;
+    uint64_t run; /* a random number, which tells this run's values from those of earlier runs */
     uint32_t n;
     uint32_t next_sequence;
     struct ledger_key *keys;
@@ -30,24 +31,25 @@ void ledger_deinit(struct ledger *l);
 
 /* "demo:00000017" */
 void ledger_key_text(uint32_t key, char out[LEDGER_KEY_BYTES + 1]);
-/* The number of a key's text; -1 when it is none of ours. */
+/* The inverse of ledger_key_text. Returns -1 if @text is not a key of this ledger. */
 int64_t ledger_key_number(const struct ledger *l, struct bytes text);
 /* The value of write @sequence of @key; always LEDGER_VALUE_BYTES long. */
 void ledger_value(const struct ledger *l, uint32_t key, uint32_t sequence, char out[LEDGER_VALUE_BYTES + 1]);
 
-/* May @key be written now? */
+/* Whether @key has neither a write in flight nor a write with an unknown outcome. */
 bool ledger_writable(const struct ledger *l, uint32_t key);
-/* A write begins; returns its sequence. The key must be writable. */
+/* Record the start of a write, and return its sequence number. The key must be writable. */
 uint32_t ledger_begin(struct ledger *l, uint32_t key);
-/* The pending write ended: acknowledged as @version, certainly not done, or unknown. */
+/* Record how the key's pending write ended: acknowledged with @version, certainly not executed, or
+ * unknown. */
 void ledger_acknowledged(struct ledger *l, uint32_t key, uint64_t version);
 void ledger_refused(struct ledger *l, uint32_t key);
 void ledger_unknown(struct ledger *l, uint32_t key);
 
 enum ledger_verdict {
-    LEDGER_UNTOUCHED,        /* this run has no acknowledged or unknown write of the key: any row is right */
-    LEDGER_RIGHT,            /* the last acknowledged write */
-    LEDGER_UNKNOWN_HAPPENED, /* the write with the unknown outcome is there: right, too */
+    LEDGER_UNTOUCHED,        /* no write was acknowledged, so any row or none is correct */
+    LEDGER_RIGHT,            /* the row holds the last acknowledged write */
+    LEDGER_UNKNOWN_HAPPENED, /* the row holds the write with the unknown outcome; also correct */
     LEDGER_MISSING,          /* no row though a write was acknowledged */
     LEDGER_WRONG,            /* another value or version than acknowledged */
 };

@@ -1,6 +1,6 @@
-/* wbdemo: what tools/quickstart shows. Writes through the cluster, kills a leader in the middle, waits for
- * the flush, and compares every acknowledged key with PostgreSQL. Exit code 0 only when nothing acknowledged
- * is missing. */
+/* wbdemo: the demonstration that tools/quickstart runs. It writes through the cluster, has a leader killed
+ * halfway, waits for the flush, and compares every acknowledged write with PostgreSQL. The exit code is 0
+ * only if no acknowledged write is missing. */
 #include <getopt.h>
 #include <inttypes.h>
 #include <signal.h>
@@ -55,7 +55,7 @@ static bool parse_demo_count(const char *text, uint64_t max, uint64_t *out)
     return true;
 }
 
-/* -1: go on; else exit with that code. */
+/* Returns -1 if the demonstration should run, or else the exit code. */
 static int parse_demo_options(int argc, char **argv, struct options *o)
 {
     static const struct option table[] = {

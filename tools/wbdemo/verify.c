@@ -9,7 +9,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/buf.h"
 
-/* Results in PostgreSQL's binary format. */
+/* Asks libpq for results in PostgreSQL's binary format. */
 enum { BINARY = 1 };
 
 static PGresult *select_rows(PGconn *connection, const char *schema)
@@ -43,7 +43,9 @@ static void note_example(struct verify_report *out, uint32_t key, const char *wh
 static void count(
     struct verify_report *out, const struct ledger *l, uint32_t key, enum ledger_verdict verdict)
 {
-    out->unknown_did_not += l->keys[key].unknown_sequence != 0 && verdict != LEDGER_UNKNOWN_HAPPENED;
+    if (l->keys[key].unknown_sequence != 0 && verdict != LEDGER_UNKNOWN_HAPPENED) {
+        out->unknown_did_not++;
+    }
     switch (verdict) {
     case LEDGER_UNTOUCHED:
         break;
@@ -64,7 +66,7 @@ static void count(
     }
 }
 
-/* Judge every key, by the row of each in @row_of (-1: none). */
+/* Judge every key. @row_of has each key's index in @rows, or -1 if the key has no row. */
 static void judge_all(
     const struct ledger *l, const PGresult *rows, const int *row_of, struct verify_report *out)
 {
@@ -94,7 +96,7 @@ bool verify_run(const struct ledger *ledger, const char *dsn, const char *schema
         snprintf(errmsg, errmsg_len, "%s", PQerrorMessage(connection));
     } else {
         int *row_of = xcalloc(ledger->n, sizeof *row_of);
-        memset(row_of, 0xff, ledger->n * sizeof *row_of);
+        memset(row_of, 0xff, ledger->n * sizeof *row_of); /* all -1 */
         for (int i = 0; i < PQntuples(rows); i++) {
             int64_t key = ledger_key_number(ledger, cell(rows, i, 0));
             if (key >= 0) {

@@ -7,7 +7,7 @@
 #include "tools/wbdemo/ledger.h"
 
 struct verify_report {
-    uint32_t right;
+    uint32_t right; /* this and the next four fields count keys */
     uint32_t unknown_happened;
     uint32_t unknown_did_not;
     uint32_t missing;
@@ -15,8 +15,8 @@ struct verify_report {
     char example[256]; /* a key that is missing or wrong, "" when there is none */
 };
 
-/* Read the rows of the table entry in @schema of database @dsn and judge each key. False, with @errmsg, when
- * the database cannot be read. */
+/* Read table entry in @schema of the database @dsn, and judge each key. Returns false, with @errmsg, if the
+ * database cannot be read. */
 bool verify_run(const struct ledger *ledger, const char *dsn, const char *schema, struct verify_report *out,
     char *errmsg, size_t errmsg_len);
 

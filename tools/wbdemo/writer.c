@@ -14,7 +14,7 @@
 #include "tools/wbdemo/progress.h"
 
 enum {
-    IN_FLIGHT_PER_GROUP = 64, /* so that a group without a leader does not hold the others up */
+    IN_FLIGHT_PER_GROUP = 64, /* limited by group, so that a leaderless group does not stall the others */
     DEADLINE_MS = 20000,
     RECEIVE_MS = 50,
 };
@@ -23,9 +23,9 @@ enum {
 struct share {
     uint32_t *keys;
     uint32_t n;
-    uint32_t cursor;
+    uint32_t cursor; /* the index in `keys` of the next key to try */
     uint32_t in_flight;
-    uint64_t left;
+    uint64_t left; /* writes that have not been sent yet */
     uint64_t last_ack_ms;
 };
 
@@ -51,6 +51,7 @@ static double rate(const struct writer *w)
 
 /* ---- which keys belong to which group ---- */
 
+/* Assign each key to its group, and divide the writes evenly among the groups that have keys. */
 static int sort_keys(struct writer *w)
 {
     for (uint32_t i = 0; i < w->ledger->n; i++) {
@@ -75,7 +76,9 @@ static int sort_keys(struct writer *w)
     }
     uint32_t used = 0;
     for (uint32_t g = 0; g < w->report->group_count; g++) {
-        used += w->shares[g].n > 0;
+        if (w->shares[g].n > 0) {
+            used++;
+        }
     }
     uint64_t rest = w->options->writes;
     for (uint32_t g = 0; g < w->report->group_count; g++) {
@@ -90,7 +93,8 @@ static int sort_keys(struct writer *w)
 
 /* ---- the command in the middle ---- */
 
-/* The leader of the first group, asked on a connection of its own. */
+/* Returns the id of the leader of group 0, or 0, and records which groups that node leads. Uses a separate
+ * handle, because the writer's handle has requests in flight. */
 static uint64_t find_leader(struct writer *w)
 {
     struct wbcache *cache = NULL;
@@ -164,7 +168,7 @@ static void reap_command(struct writer *w)
 
 /* ---- writing ---- */
 
-/* A writable key of @s, in turn; -1 when there is none just now. */
+/* The next writable key of @s, round robin. Returns -1 if no key is writable now. */
 static int64_t next_key(struct writer *w, struct share *s)
 {
     for (uint32_t i = 0; i < s->n; i++) {
@@ -242,7 +246,8 @@ static bool more_to_do(const struct writer *w)
     return false;
 }
 
-/* Take what has come; waits a moment when nothing has. Returns OK, or why the handle is of no more use. */
+/* Process all replies that have arrived, waiting up to RECEIVE_MS for the first. Returns WBCACHE_OK, or the
+ * error that makes the handle unusable. */
 static int receive_replies(struct writer *w)
 {
     struct wbcache_reply reply;

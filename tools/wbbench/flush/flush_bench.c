@@ -1,11 +1,15 @@
-/* The course of `wbbench flush`. For each part (updates, inserts, drain) and each run, the cluster and the
- * peer with each batch size take turns, and every run begins with another of them, so that what the machine
- * does beside it meets all. Before each, both tables are vacuumed and PostgreSQL makes a checkpoint; after
- * each, the rows are counted: a flush that was not paused, or a wait that ended early, is an error and not a
+/* The steps of `wbbench flush`. A part is one workload: updates, inserts or a drain. A side is one writer:
+ * the cluster, or the peer (flush_peer.h) with one of its batch sizes. In each run of a part, the sides take
+ * turns. Each run begins with a different side, so that background load on the machine affects all sides
+ * alike.
+ *
+ * Before a side is timed, both tables are vacuumed and PostgreSQL makes a checkpoint. The rows are counted as
+ * well, so that a flush that was not paused, or a wait that ended early, gives an error and not a wrong
  * figure.
  *
- * flush_cache.c writes through the cluster, flush_peer.c beside it, flush_database.c looks at the server;
- * flush_rows.c makes the rows, flush_figures.c keeps the times, flush_report.c prints them. */
+ * flush_cache.c writes through the cluster, and flush_peer.c directly. flush_database.c prepares and inspects
+ * PostgreSQL. flush_rows.c makes the rows, flush_figures.c keeps the times, and flush_report.c prints
+ * them. */
 #include "tools/wbbench/flush/flush_bench.h"
 
 #include <inttypes.h>
@@ -21,8 +25,8 @@
 #include "tools/wbbench/flush/flush_options.h"
 #include "tools/wbbench/flush/flush_peer.h"
 #include "tools/wbbench/flush/flush_report.h"
+#include "tools/wbbench/option_table.h"
 
-enum { EXIT_FAILED = 4 };
 enum { SIDES = 1 + FLUSH_PEERS }; /* the cluster, and the peer with each batch size */
 enum { DRAIN_RUNS = 1 };
 
@@ -34,12 +38,12 @@ struct bench {
     struct flush_database database;
     struct flush_peer peer;
     uint8_t *value;
-    uint32_t mark; /* of the value: another one for each measured side */
-    uint64_t seed; /* of the rows' order: likewise */
+    uint32_t mark; /* begins each value; changes for each side, so that its rows can be counted */
+    uint64_t seed; /* decides the order of the rows; changes for each side */
     char problem[512];
 };
 
-static volatile sig_atomic_t interrupted; /* the one thing that a signal may touch */
+static volatile sig_atomic_t interrupted; /* set by SIGINT and SIGTERM */
 
 static void flush_bench_on_signal(int signal_number)
 {
@@ -47,7 +51,8 @@ static void flush_bench_on_signal(int signal_number)
     interrupted = 1;
 }
 
-/* The first problem is the one to tell: what follows from it says less. */
+/* Record a problem, unless there is one already: later problems usually follow from the first. Returns
+ * false. */
 static bool flush_bench_fail(struct bench *b, const char *format, ...) __attribute__((format(printf, 2, 3)));
 static bool flush_bench_fail(struct bench *b, const char *format, ...)
 {
@@ -62,17 +67,26 @@ static bool flush_bench_fail(struct bench *b, const char *format, ...)
 
 static bool cache_ok(struct bench *b, bool ok)
 {
-    return ok || flush_bench_fail(b, "%s", b->cache.errmsg);
+    if (!ok) {
+        flush_bench_fail(b, "%s", b->cache.errmsg);
+    }
+    return ok;
 }
 
 static bool database_ok(struct bench *b, bool ok)
 {
-    return ok || flush_bench_fail(b, "%s", b->database.errmsg);
+    if (!ok) {
+        flush_bench_fail(b, "%s", b->database.errmsg);
+    }
+    return ok;
 }
 
 static bool peer_ok(struct bench *b, bool ok)
 {
-    return ok || flush_bench_fail(b, "%s", b->peer.errmsg);
+    if (!ok) {
+        flush_bench_fail(b, "%s", b->peer.errmsg);
+    }
+    return ok;
 }
 
 static struct bytes next_value(struct bench *b)
@@ -82,20 +96,24 @@ static struct bytes next_value(struct bench *b)
     return bytes_of(b->value, b->options.value_bytes);
 }
 
+/* Check that @wanted rows with the current mark are in the peer's table, or in the cluster's. */
 static bool count_is(struct bench *b, bool peer, uint64_t wanted, const char *when)
 {
     uint64_t count = 0;
     if (!database_ok(b, flush_database_count(&b->database, peer, b->mark, &count))) {
         return false;
     }
-    return count == wanted ||
-           flush_bench_fail(b, "%" PRIu64 " rows of %s are in the database %s, and not %" PRIu64, count,
-               peer ? "the peer's" : "the cluster's", when, wanted);
+    if (count == wanted) {
+        return true;
+    }
+    return flush_bench_fail(b, "%" PRIu64 " rows of %s are in the database %s, and not %" PRIu64, count,
+        peer ? "the peer's" : "the cluster's", when, wanted);
 }
 
 /* ---- one side, one time ---- */
 
-/* Write while the flush is paused, let it go on, and time it until everything is in the database. */
+/* Write all rows while the flush is paused. Then resume the flush, and time it until PostgreSQL has all
+ * rows. */
 static bool measure_cache(struct bench *b, struct flush_rows *rows, struct flush_side *side)
 {
     flush_rows_shuffle(rows, ++b->seed);
@@ -149,14 +167,16 @@ static bool empty_cache(struct bench *b, const struct flush_rows *rows)
     return cache_ok(b, flush_cache_delete(&b->cache, rows)) && cache_ok(b, flush_cache_await(&b->cache));
 }
 
-/* Leave nothing behind, also after a failure. */
+/* Resume the flush and delete the benchmark's keys. Also called after a failure. */
 static bool clean(struct bench *b, const struct flush_rows *rows)
 {
-    return (!b->cache.paused || cache_ok(b, flush_cache_pause(&b->cache, false))) && empty_cache(b, rows);
+    if (b->cache.paused && !cache_ok(b, flush_cache_pause(&b->cache, false))) {
+        return false;
+    }
+    return empty_cache(b, rows);
 }
 
-/* All rows are there on both sides, and were updated a few times, which is when the tables do not change any
- * more in size and free space. */
+/* Write all rows to both tables several times, until the size and the free space of the tables are stable. */
 static bool fill_both(struct bench *b, struct flush_rows *rows)
 {
     enum { FILL = 4 };
@@ -174,7 +194,8 @@ static bool fill_both(struct bench *b, struct flush_rows *rows)
     return true;
 }
 
-/* The cluster and the peer with each batch size in @with_peer once, beginning with side @first. */
+/* Measure the cluster, and each batch size of the peer that @with_peer selects, beginning with side @first.
+ * With @inserts, a side's table is emptied before the side is measured. */
 static bool run_sides(struct bench *b, struct flush_part *part, struct flush_rows *rows, unsigned first,
     bool inserts, const bool with_peer[FLUSH_PEERS])
 {
@@ -209,7 +230,7 @@ static bool run_part(struct bench *b, struct flush_part *part, struct flush_rows
     return true;
 }
 
-/* Updates, then inserts; the rows are gone afterwards. */
+/* Measure updates, then inserts, and delete the keys. */
 static bool run_keys(struct bench *b, struct flush_part *updates, struct flush_part *inserts)
 {
     static const bool all[FLUSH_PEERS] = {true, true, true};
@@ -222,7 +243,7 @@ static bool run_keys(struct bench *b, struct flush_part *updates, struct flush_p
     return ok;
 }
 
-/* Many new rows at once, beside the peer with the batch size that was its best for inserts. */
+/* Measure a large backlog of new rows. The peer runs only with its fastest batch size for @inserts. */
 static bool run_drain(struct bench *b, const struct flush_part *inserts, struct flush_part *drain)
 {
     bool with_peer[FLUSH_PEERS];
@@ -238,7 +259,7 @@ static bool run_drain(struct bench *b, const struct flush_part *inserts, struct 
     return ok;
 }
 
-/* Updates and inserts once more, into a mapped table. @entry are these two parts without one. */
+/* Measure updates and inserts into a mapped table. @entry holds the results for table entry, to compare. */
 static bool run_table(struct bench *b, const struct flush_part entry[2], struct flush_part table[2])
 {
     for (int i = 0; i < 2; i++) {
@@ -290,12 +311,12 @@ int flush_bench_main(int argc, char **argv)
         free(b);
         return rc;
     }
-    /* A flush that we paused must go on, whatever ends us. */
+    /* Catch the signals, so that an interrupted benchmark still resumes the flush that it has paused. */
     const struct sigaction action = {.sa_handler = flush_bench_on_signal};
     sigaction(SIGINT, &action, NULL);
     sigaction(SIGTERM, &action, NULL);
     b->value = xmalloc(b->options.value_bytes);
-    random_bytes(&b->mark, sizeof b->mark); /* what an earlier run left has another one */
+    random_bytes(&b->mark, sizeof b->mark); /* so that rows of an earlier benchmark are not counted */
     struct flush_part *parts = xcalloc(PARTS + TABLE_PARTS, sizeof *parts);
     size_t n_parts = b->options.drain > 0 ? PARTS : DRAIN;
     bool ok = flush_bench_open(b);

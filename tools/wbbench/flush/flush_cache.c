@@ -11,9 +11,9 @@
 #include "proto/base/check.h"
 
 enum {
-    WRITE_DEADLINE_MS = 10000, /* also what a full budget costs before we say so */
+    WRITE_DEADLINE_MS = 10000, /* also the time until a full dirty budget is reported */
     AWAIT_DEADLINE_MS = 600000,
-    ITEMS = 3000, /* of one call: many for each group, and below the limits of one log entry */
+    ITEMS = 3000, /* keys in one call: many for each group, but few enough for one log entry */
 };
 
 static bool flush_cache_fail(struct flush_cache *c, const char *format, ...)
@@ -32,7 +32,8 @@ static const char *handle_error(const struct wbcache *handle)
     return handle == NULL ? "out of memory" : wbcache_errmsg(handle);
 }
 
-/* Figures of a flush that somebody holds back would mean nothing. */
+/* Read the flush settings of @group. A paused or rate-limited flush is refused: its speed would mean
+ * nothing. */
 static bool look_at(struct flush_cache *c, unsigned group)
 {
     struct wbcache_flush_state state;
@@ -53,7 +54,7 @@ static bool look_at(struct flush_cache *c, unsigned group)
     return true;
 }
 
-/* A handle of its own for each group, connected already when it counts. */
+/* Open the group's own handle. look_at uses it once, so that connecting is not part of the measured time. */
 static bool open_group(struct flush_cache *c, unsigned group, const char *cluster)
 {
     const struct wbcache_options options = {.deadline_ms = WRITE_DEADLINE_MS};
@@ -94,6 +95,7 @@ void flush_cache_close(struct flush_cache *c)
     c->handle = NULL;
 }
 
+/* A thread that pauses or resumes the flush of one group. */
 struct teller {
     struct wbcache *handle;
     unsigned group;
@@ -113,7 +115,7 @@ static void *flush_cache_control(void *arg)
 bool flush_cache_pause(struct flush_cache *c, bool paused)
 {
     struct teller tellers[LIMIT_GROUPS];
-    c->paused = true; /* some groups may be, whatever follows */
+    c->paused = true; /* if only some groups succeed, flush_cache_close must still resume them */
     for (unsigned group = 0; group < c->groups; group++) {
         tellers[group] = (struct teller){.handle = c->of_group[group], .group = group, .paused = paused};
         CHECK(pthread_create(&tellers[group].thread, NULL, flush_cache_control, &tellers[group]) == 0);
@@ -121,22 +123,24 @@ bool flush_cache_pause(struct flush_cache *c, bool paused)
     bool ok = true;
     for (unsigned group = 0; group < c->groups; group++) {
         pthread_join(tellers[group].thread, NULL);
-        ok = (tellers[group].code == WBCACHE_OK ||
-                 flush_cache_fail(c, "group %u: %s", group, wbcache_errmsg(c->of_group[group]))) &&
-             ok;
+        if (tellers[group].code != WBCACHE_OK) {
+            ok = flush_cache_fail(c, "group %u: %s", group, wbcache_errmsg(c->of_group[group]));
+        }
     }
-    c->paused = ok ? paused : c->paused;
+    if (ok) {
+        c->paused = paused;
+    }
     return ok;
 }
 
-/* Fill @items with the @n rows that come at @first. */
+/* Fill @items with @n rows, from position @first of the write order. */
 static void make_items(
     struct wbcache_item *items, const struct flush_rows *rows, uint32_t first, uint32_t n, struct bytes value)
 {
     for (uint32_t i = 0; i < n; i++) {
         items[i] = (struct wbcache_item){.key = rows->keys[rows->order[first + i]],
             .key_len = FLUSH_KEY_BYTES,
-            .value = (void *)(uintptr_t)value.data, /* which mset does not change */
+            .value = (void *)(uintptr_t)value.data, /* mset only reads the value */
             .value_len = value.len};
     }
 }
@@ -164,15 +168,21 @@ static int send_table_row(
     return wbcache_send_fields(c->handle, &op, fields, sizeof fields / sizeof *fields, NULL);
 }
 
-/* Write the rows that come at @first, pipelined. Returns the first failure. */
+/* Write up to ITEMS rows of the mapped table, pipelined, from position @first of the write order. Returns
+ * WBCACHE_OK or the code of the first failure. */
 static int write_table_rows(
     struct flush_cache *c, const struct flush_rows *rows, uint32_t first, struct bytes value)
 {
     uint32_t n = items_at(rows, first);
     for (uint32_t sent = 0, answered = 0; answered < n;) {
         struct wbcache_reply reply;
-        int code = sent < n ? send_table_row(c, rows, rows->order[first + sent], value) : WBCACHE_AGAIN;
-        sent += code == WBCACHE_OK;
+        int code = WBCACHE_AGAIN;
+        if (sent < n) {
+            code = send_table_row(c, rows, rows->order[first + sent], value);
+        }
+        if (code == WBCACHE_OK) {
+            sent++;
+        }
         if (code == WBCACHE_AGAIN && wbcache_receive(c->handle, &reply, WRITE_DEADLINE_MS) == WBCACHE_OK) {
             code = reply.result.code;
             answered++;
@@ -190,9 +200,13 @@ bool flush_cache_write(struct flush_cache *c, const struct flush_rows *rows, str
     struct wbcache_item *items = xcalloc(ITEMS, sizeof *items);
     bool ok = true;
     for (uint32_t first = 0; ok && first < rows->n; first += items_at(rows, first)) {
-        make_items(items, rows, first, items_at(rows, first), value);
-        int code = rows->mapped ? write_table_rows(c, rows, first, value)
-                                : wbcache_mset(c->handle, items, items_at(rows, first));
+        int code;
+        if (rows->mapped) {
+            code = write_table_rows(c, rows, first, value);
+        } else {
+            make_items(items, rows, first, items_at(rows, first), value);
+            code = wbcache_mset(c->handle, items, items_at(rows, first));
+        }
         if (stop != NULL && *stop) {
             ok = flush_cache_fail(c, "interrupted");
         } else if (code == WBCACHE_OVERLOADED || code == WBCACHE_TIMEOUT) {
@@ -228,5 +242,8 @@ bool flush_cache_await(struct flush_cache *c)
     wbcache_set_deadline(c->handle, AWAIT_DEADLINE_MS);
     int code = wbcache_flush(c->handle);
     wbcache_set_deadline(c->handle, WRITE_DEADLINE_MS);
-    return code == WBCACHE_OK || flush_cache_fail(c, "%s", wbcache_errmsg(c->handle));
+    if (code != WBCACHE_OK) {
+        return flush_cache_fail(c, "%s", wbcache_errmsg(c->handle));
+    }
+    return true;
 }

@@ -20,7 +20,10 @@ static bool run_statement(struct flush_database *d, const char *sql)
     PGresult *result = PQexec(d->conn, sql);
     ExecStatusType status = PQresultStatus(result);
     PQclear(result);
-    return status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK || fail_pg(d);
+    if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK) {
+        return fail_pg(d);
+    }
+    return true;
 }
 
 static bool run_on(struct flush_database *d, const char *before, const char *table, const char *behind)
@@ -32,7 +35,7 @@ static bool run_on(struct flush_database *d, const char *before, const char *tab
 
 /* ---- the server's processes ---- */
 
-/* The name of the program of @pid, as far as the kernel keeps it. */
+/* Read the program name of @pid, which the kernel cuts at 15 characters. Gives "" on failure. */
 static void read_proc_name(int pid, char out[32])
 {
     char path[64];
@@ -46,7 +49,8 @@ static void read_proc_name(int pid, char out[32])
     }
 }
 
-/* Our backend's parent, if the backend is a process of this machine. */
+/* Set d->postmaster to the parent of our backend process, or d->cpu_words to the reason why that is not
+ * possible. The names are checked because in a container the backend's pid may belong to another program. */
 static void find_postmaster(struct flush_database *d)
 {
     PGresult *local =
@@ -78,7 +82,8 @@ double flush_database_cpu_seconds(const struct flush_database *d)
 
 /* ---- tables ---- */
 
-/* As the cluster's, with its indexes and options, and with none of its triggers. */
+/* Create the peer's schema. Its table entry has the indexes and storage options of the cluster's table, but
+ * no triggers. */
 static bool make_peer_table(struct flush_database *d)
 {
     PGresult *found = PQexec(d->conn, "SELECT to_regnamespace('" FLUSH_PEER_SCHEMA "') IS NOT NULL");
@@ -173,7 +178,7 @@ bool flush_database_settle(struct flush_database *d)
         return false;
     }
     if (!d->no_checkpoint && !run_statement(d, "CHECKPOINT")) {
-        d->no_checkpoint = true; /* a right of its own: the figures are noisier without */
+        d->no_checkpoint = true; /* the role may lack this right; the figures are then only noisier */
         fprintf(stderr, "wbbench: no checkpoints between the runs: %s", d->errmsg);
     }
     return true;
@@ -201,10 +206,11 @@ bool flush_database_count(struct flush_database *d, bool peer, uint32_t mark, ui
     snprintf(text, sizeof text, "%08" PRIx32, mark);
     const char *const params[] = {text};
     PGresult *result = PQexecParams(d->conn, sql, 1, NULL, params, NULL, NULL, 0);
-    bool ok = PQntuples(result) == 1;
-    if (ok) {
-        *count = strtoull(PQgetvalue(result, 0, 0), NULL, 10);
+    if (PQntuples(result) != 1) {
+        PQclear(result);
+        return fail_pg(d);
     }
+    *count = strtoull(PQgetvalue(result, 0, 0), NULL, 10);
     PQclear(result);
-    return ok || fail_pg(d);
+    return true;
 }

@@ -1,6 +1,6 @@
-/* What `wbbench flush` asks of PostgreSQL beside the measured work: the peer's schema, an even start for each
- * run, counts of rows, and the processor time of the server when it runs here. Blocking; one thread.
- * Functions that return false have said why in `errmsg`. */
+/* The unmeasured work of `wbbench flush` in PostgreSQL: create the peer's tables, give each run the same
+ * starting conditions, count rows, and read the server's processor time. All functions block. A function that
+ * returns false has put the cause in `errmsg`. */
 #ifndef WB_TOOLS_WBBENCH_FLUSH_DATABASE_H
 #define WB_TOOLS_WBBENCH_FLUSH_DATABASE_H
 
@@ -10,36 +10,33 @@
 
 struct flush_database {
     PGconn *conn;
-    char *table;           /* the cluster's, quoted */
-    char *schema;          /* likewise */
-    bool mapped;           /* since flush_database_map */
-    bool made_schema;      /* the peer's: dropped at the end */
-    bool no_checkpoint;    /* this role may not */
-    int postmaster;        /* its pid; 0: not on this machine, or not to be seen */
+    char *table;           /* the quoted name of the cluster's table entry */
+    char *schema;          /* the quoted name of the cluster's schema */
+    bool mapped;           /* flush_database_map has mapped the benchmark's table */
+    bool made_schema;      /* this benchmark created the peer's schema, and must drop it */
+    bool no_checkpoint;    /* CHECKPOINT has failed, and is not tried again */
+    int postmaster;        /* the pid of the server's main process; 0 if it is not visible from here */
     const char *cpu_words; /* why there are no processor times, or NULL */
     char version[64];      /* "15.3" */
     char errmsg[512];
 };
 
-/* Connect, look at the server, and make the peer's table like that of the cluster's @schema. Close it in any
- * case.
- */
+/* Connect, find the server's process, and create the peer's table as a copy of the definition of table entry
+ * in @schema. Call flush_database_close even after a failure. */
 bool flush_database_open(struct flush_database *d, const char *dsn, const char *schema);
-/* Drop the peer's schema, if it is ours, and disconnect. */
+/* Remove the mapping and the schema that this benchmark has created, and disconnect. */
 void flush_database_close(struct flush_database *d);
 
-/* Map the table of five columns until the end, and wait for the groups. From now on, the functions below mean
- * this table and its twin. */
+/* Map FLUSH_MAPPED_USERS, and wait until all groups have the mapping. From then on, the functions below use
+ * that table for the cluster, and FLUSH_PEER_USERS for the peer. */
 bool flush_database_map(struct flush_database *d);
-/* Let the next run begin as the others do: no dead rows in the cluster's table or the peer's, nothing waiting
- * for a checkpoint. */
+/* Vacuum both tables and make a checkpoint, so that every run starts from the same conditions. */
 bool flush_database_settle(struct flush_database *d);
 /* Delete all rows of the peer's table. */
 bool flush_database_empty_peer(struct flush_database *d);
-/* How many of the benchmark's rows have a value that begins with @mark; in the cluster's table, or the
- * peer's. */
+/* Count the benchmark's rows whose value begins with @mark, in the peer's table or in the cluster's. */
 bool flush_database_count(struct flush_database *d, bool peer, uint32_t mark, uint64_t *count);
-/* Processor seconds of the server and all its processes, those that ended included; below 0: not known. */
+/* The processor seconds of all the server's processes, including ended ones. Negative if unknown. */
 double flush_database_cpu_seconds(const struct flush_database *d);
 
 #endif

@@ -76,7 +76,7 @@ double flush_part_ratio(const struct flush_part *p)
 
 bool flush_proc_stat_parse(const char *text, struct flush_proc_stat *out)
 {
-    /* The name is in brackets and may hold anything: what follows the last one is safe to split. */
+    /* The program's name is in parentheses and may contain any character, so parse from the last ')'. */
     const char *rest = strrchr(text, ')');
     uint64_t user, system, children_user, children_system;
     int parent;

@@ -1,4 +1,4 @@
-/* What `wbbench flush` measured: each way of writing the same rows, several times, and the medians. Pure. */
+/* The times that `wbbench flush` has measured, and the medians and ratios computed from them. Pure. */
 #ifndef WB_TOOLS_WBBENCH_FLUSH_FIGURES_H
 #define WB_TOOLS_WBBENCH_FLUSH_FIGURES_H
 
@@ -7,43 +7,43 @@
 
 enum { FLUSH_RUNS_MAX = 99, FLUSH_PEERS = 3 };
 
-/* One way, several times. Zero it to begin. */
+/* The runs of one writer: the cluster's flush, or the peer with one batch size. Starts zeroed. */
 struct flush_side {
     uint32_t batch_rows;
     unsigned runs;
     double seconds[FLUSH_RUNS_MAX];
-    double cpu_seconds[FLUSH_RUNS_MAX]; /* PostgreSQL's; below 0: not known */
+    double cpu_seconds[FLUSH_RUNS_MAX]; /* PostgreSQL's processor time; negative if unknown */
 };
 
-/* The same rows by the cluster's flush, and by the peer with each of its batch sizes. */
+/* One workload, such as updates, as written by the cluster and by the peer with each of its batch sizes. */
 struct flush_part {
     const char *name;
     uint32_t rows;
-    const struct flush_part *entry; /* of a mapped table: as many rows into table entry; else NULL */
+    const struct flush_part *entry; /* for a mapped table, the same workload on table entry; else NULL */
     struct flush_side cache;
     struct flush_side peers[FLUSH_PEERS];
 };
 
-/* Add a run. False, and nothing happens, when there is no room. */
+/* Add a run. Returns false, and adds nothing, if there are FLUSH_RUNS_MAX runs already. */
 bool flush_side_add(struct flush_side *s, double seconds, double cpu_seconds);
-/* The median of an odd number of runs, the mean of the middle two of an even one; 0 without runs. */
+/* The median time of the runs; 0 if there are none. */
 double flush_side_seconds(const struct flush_side *s);
 double flush_side_rows_per_second(const struct flush_side *s, uint32_t rows);
-/* Below 0: not known. */
+/* PostgreSQL's median processor time for each row, in microseconds. Negative if unknown. */
 double flush_side_cpu_us_per_row(const struct flush_side *s, uint32_t rows);
 
 /* The peer's fastest batch size, or NULL when none ran. */
 const struct flush_side *flush_part_best_peer(const struct flush_part *p);
-/* The cluster's rate as a share of the best peer's; 0 when one of them did not run. */
+/* The cluster's rate divided by the rate of the best peer; 0 if either did not run. */
 double flush_part_ratio(const struct flush_part *p);
 
-/* The processor time of one process and the children that it waited for, from the text of /proc/PID/stat. */
+/* The fields of /proc/PID/stat that wbbench needs. */
 struct flush_proc_stat {
     int parent;
-    uint64_t ticks;          /* its own, user and system */
+    uint64_t ticks;          /* the process's own user and system time */
     uint64_t children_ticks; /* of children that ended and were waited for */
 };
-/* False when the text is no such line. */
+/* Returns false if @text is not the content of a /proc/PID/stat file. */
 bool flush_proc_stat_parse(const char *text, struct flush_proc_stat *out);
 
 #endif

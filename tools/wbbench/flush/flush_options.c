@@ -1,40 +1,14 @@
 #include "tools/wbbench/flush/flush_options.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "proto/limits.h"
 #include "tools/wbbench/flush/flush_figures.h"
 #include "tools/wbbench/flush/flush_peer.h"
 #include "tools/wbbench/flush/flush_rows.h"
 #include "tools/wbbench/option_table.h"
 
-enum option_id {
-    O_CLUSTER,
-    O_DATABASE,
-    O_SCHEMA,
-    O_KEYS,
-    O_DRAIN,
-    O_TABLE,
-    O_VALUE,
-    O_RUNS,
-    O_JSON,
-};
 enum { ROWS_MAX = 100000000 };
-
-static const struct option_row rows[] = {
-    {"cluster", "HOST:PORT,...", O_CLUSTER, "nodes to ask first (default: $WBCACHE_CLUSTER)"},
-    {"database", "DSN", O_DATABASE, "the cluster's database, as libpq takes it (default: $WBCACHE_DATABASE)"},
-    {"schema", "NAME", O_SCHEMA, "where the cluster keeps its tables (default wb)"},
-    {"keys", "N", O_KEYS, "rows that are updated, and inserted (default 100000)"},
-    {"drain", "N", O_DRAIN,
-        "also drain so many dirty keys that are new to the database, once (default: not)"},
-    {"table", "N", O_TABLE, "also map a table of five columns; N is the nodes' flush.table_batch_rows"},
-    {"value-bytes", "B", O_VALUE, "size of values (default 100)"},
-    {"runs", "N", O_RUNS, "each figure is the median of so many runs, in turns (default 3)"},
-    {"json", NULL, O_JSON, "the result as one JSON object"},
-};
 
 static const char explanation[] =
     "\n"
@@ -55,69 +29,6 @@ static const char usage[] =
     "Measures how fast a cluster's flush writes to PostgreSQL, beside the best hand-written batch "
     "upsert.\n";
 
-static bool flush_options_number(const char *text, uint64_t min, uint64_t max, uint64_t *out)
-{
-    char *end;
-    errno = 0;
-    unsigned long long v = strtoull(text, &end, 10);
-    if (text[0] < '0' || text[0] > '9' || *end != '\0' || errno != 0 || v < min || v > max) {
-        return false;
-    }
-    *out = v;
-    return true;
-}
-
-/* NULL when @value is fine, else what is wanted. */
-static const char *flush_options_parse_one(int id, const char *value, void *options)
-{
-    struct flush_options *o = options;
-    uint64_t v;
-    switch (id) {
-    case O_CLUSTER:
-        o->cluster = value;
-        return NULL;
-    case O_DATABASE:
-        o->database = value;
-        return NULL;
-    case O_SCHEMA:
-        o->schema = value;
-        return NULL;
-    case O_KEYS:
-        if (!flush_options_number(value, 1, ROWS_MAX, &v)) {
-            return "a number from 1 to 100000000";
-        }
-        o->keys = (uint32_t)v;
-        return NULL;
-    case O_DRAIN:
-        if (!flush_options_number(value, 0, ROWS_MAX, &v)) {
-            return "a number from 0 to 100000000";
-        }
-        o->drain = (uint32_t)v;
-        return NULL;
-    case O_TABLE:
-        if (!flush_options_number(value, 1, 100000, &v)) {
-            return "a number from 1 to 100000";
-        }
-        o->table_batch_rows = (uint32_t)v;
-        return NULL;
-    case O_VALUE:
-        if (!flush_options_number(value, FLUSH_MARK_BYTES, 4096, &v)) {
-            return "bytes, from 8 to 4096";
-        }
-        o->value_bytes = (unsigned)v;
-        return NULL;
-    case O_RUNS:
-        if (!flush_options_number(value, 1, FLUSH_RUNS_MAX, &v)) {
-            return "a number from 1 to 99";
-        }
-        o->runs = (unsigned)v;
-        return NULL;
-    default:
-        o->json = true;
-        return NULL;
-    }
-}
-
 static bool empty(const char *text)
 {
     return text == NULL || text[0] == '\0';
@@ -131,9 +42,26 @@ int flush_options_parse(int argc, char **argv, struct flush_options *out)
         .keys = 100000,
         .value_bytes = 100,
         .runs = 3};
+    const struct option_row rows[] = {
+        {"cluster", "HOST:PORT,...", "nodes to ask first (default: $WBCACHE_CLUSTER)", .text = &out->cluster},
+        {"database", "DSN", "the cluster's database, as libpq takes it (default: $WBCACHE_DATABASE)",
+            .text = &out->database},
+        {"schema", "NAME", "where the cluster keeps its tables (default wb)", .text = &out->schema},
+        {"keys", "N", "rows that are updated, and inserted (default 100000)", .number = &out->keys, .min = 1,
+            .max = ROWS_MAX},
+        {"drain", "N", "also drain so many dirty keys that are new to the database, once (default: not)",
+            .number = &out->drain, .max = ROWS_MAX},
+        {"table", "N", "also map a table of five columns; N is the nodes' flush.table_batch_rows",
+            .number = &out->table_batch_rows, .min = 1, .max = 100000},
+        {"value-bytes", "B", "size of values (default 100)", .number = &out->value_bytes,
+            .min = FLUSH_MARK_BYTES, .max = 4096, .wants = "bytes, from 8 to 4096"},
+        {"runs", "N", "each figure is the median of so many runs, in turns (default 3)", .number = &out->runs,
+            .min = 1, .max = FLUSH_RUNS_MAX},
+        {"json", NULL, "the result as one JSON object", .flag = &out->json},
+    };
     const struct option_table table = {
-        "wbbench flush", usage, explanation, rows, sizeof rows / sizeof *rows, flush_options_parse_one};
-    int code = option_table_parse(&table, argc, argv, out);
+        "wbbench flush", usage, explanation, rows, sizeof rows / sizeof *rows, out};
+    int code = option_table_parse(&table, argc, argv);
     if (code >= 0) {
         return code;
     }
@@ -142,7 +70,7 @@ int flush_options_parse(int argc, char **argv, struct flush_options *out)
               "DSN, "
               "or set\n  WBCACHE_CLUSTER and WBCACHE_DATABASE (tools/cluster env prints them)\n",
             stderr);
-        return 2;
+        return EXIT_USAGE;
     }
     return -1;
 }

@@ -3,22 +3,21 @@
 #define WB_TOOLS_WBBENCH_FLUSH_OPTIONS_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 struct flush_options {
     const char *cluster;
     const char *database;
     const char *schema;
-    uint32_t keys;
-    uint32_t drain;            /* rows; 0: none */
-    uint32_t table_batch_rows; /* of the nodes; 0: no mapped table is measured */
+    unsigned keys;
+    unsigned drain;            /* the number of rows to drain; 0: no drain is measured */
+    unsigned table_batch_rows; /* the nodes' flush.table_batch_rows; 0: no mapped table is measured */
     unsigned value_bytes;
     unsigned runs;
     bool json;
 };
 
-/* Fill @out from the arguments, the first of which is the word `flush` (strings are borrowed from @argv and
- * the environment). -1: go on; otherwise exit with that code, everything was said. */
+/* Parse the arguments, of which the first is the word `flush`. Strings are borrowed from @argv and the
+ * environment. Returns -1 if the benchmark should run, or else the exit code. */
 int flush_options_parse(int argc, char **argv, struct flush_options *out);
 
 #endif

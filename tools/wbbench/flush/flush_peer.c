@@ -16,18 +16,18 @@ static const char upsert[] =
     " SELECT * FROM unnest($1::bytea[], $2::bytea[], $3::int8[], $4::timestamptz[])"
     " ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,"
     " expires_at = excluded.expires_at";
-/* In the select list, unnest does not store its rows first. */
+/* Here unnest is in the select list, where PostgreSQL does not materialize its rows first. */
 static const char upsert_users[] =
     "INSERT INTO " FLUSH_PEER_USERS " SELECT unnest($1::int8[]), unnest($2::text[]), unnest($3::text[]),"
     " unnest($4::int4[]), unnest($5::int8[]), unnest($6::timestamptz[])"
     " ON CONFLICT (id) DO UPDATE SET name = excluded.name, city = excluded.city, visits = excluded.visits,"
     " balance = excluded.balance, seen = excluded.seen";
 
-/* One connection's share of a run. */
+/* The thread that writes the rows of one group. */
 struct worker {
     PGconn *conn;
     const struct flush_rows *rows;
-    uint32_t *numbers; /* its own copy: batches are sorted in place */
+    uint32_t *numbers; /* the rows to write; a copy, because each batch is sorted in place */
     uint32_t n;
     uint32_t batch_rows;
     struct bytes value;
@@ -93,7 +93,7 @@ static bool send_batch(struct worker *w, struct flush_arrays *a, uint32_t first,
            PQpipelineSync(w->conn) == 1;
 }
 
-/* Wait for the answers to the oldest batch under way. */
+/* Wait for the results of the oldest batch in flight. */
 static bool take_batch(struct worker *w)
 {
     for (int i = 0; i < STATEMENTS; i++) {

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include <jansson.h>
+#include "tools/wbbench/report.h"
 
 static void print_row(
     const struct flush_part *part, const char *who, const struct flush_side *side, const char *remark)
@@ -17,7 +17,7 @@ static void print_row(
         flush_side_rows_per_second(side, part->rows), remark, cpu, flush_side_seconds(side));
 }
 
-/* The rate into a mapped table as a share of that into table entry. */
+/* The flush's rate for a mapped table, divided by its rate for table entry. */
 static double ratio_to_entry(const struct flush_part *part)
 {
     return flush_side_seconds(&part->entry->cache) / flush_side_seconds(&part->cache);
@@ -87,7 +87,5 @@ void flush_report_json(const struct flush_report *r)
     json_t *root = json_pack("{s:i, s:i, s:i, s:s, s:o}", "groups", (int)r->groups, "value_bytes",
         (int)r->options->value_bytes, "runs", (int)r->options->runs, "server_version", r->server_version,
         "parts", parts);
-    json_dumpf(root, stdout, JSON_COMPACT | JSON_REAL_PRECISION(9));
-    putchar('\n');
-    json_decref(root);
+    report_print_json(root);
 }

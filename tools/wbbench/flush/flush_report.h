@@ -1,4 +1,4 @@
-/* What `wbbench flush` came to, for people (a table in Markdown) and for programs. */
+/* Prints the results of `wbbench flush`, as a Markdown table or as JSON. */
 #ifndef WB_TOOLS_WBBENCH_FLUSH_REPORT_H
 #define WB_TOOLS_WBBENCH_FLUSH_REPORT_H
 
@@ -17,7 +17,7 @@ struct flush_report {
 };
 
 void flush_report_text(const struct flush_report *report);
-/* One line. */
+/* Prints one line. */
 void flush_report_json(const struct flush_report *report);
 
 #endif

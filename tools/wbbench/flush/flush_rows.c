@@ -19,7 +19,7 @@ static void name_key(uint8_t out[FLUSH_KEY_BYTES], uint32_t number, bool mapped)
     memcpy(out, text, FLUSH_KEY_BYTES);
 }
 
-/* A counting sort by group that keeps the order of the writes within each. */
+/* Fill r->by_group with a counting sort, which keeps the write order within each group. */
 static void sort_by_group(struct flush_rows *r)
 {
     uint32_t *next = xmalloc(r->groups * sizeof *next);
@@ -54,7 +54,7 @@ void flush_rows_init(struct flush_rows *r, uint32_t n, uint32_t groups, bool map
     sort_by_group(r);
 }
 
-/* Fisher and Yates. */
+/* The Fisher-Yates shuffle. */
 void flush_rows_shuffle(struct flush_rows *r, uint64_t seed)
 {
     struct keys random;
@@ -106,7 +106,8 @@ void flush_arrays_deinit(struct flush_arrays *a)
     }
 }
 
-/* One dimension of @n elements that begins at 1. */
+/* Write the header of an array: one dimension, whether it has NULLs, the type, the length, the first
+ * index. */
 static void begin_array(struct buf *b, uint32_t type, uint32_t n, bool has_nulls)
 {
     buf_clear(b);

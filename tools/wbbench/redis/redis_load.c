@@ -9,20 +9,364 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/slot.h"
+#include "tools/wbbench/keys.h"
 #include "tools/wbbench/process_time.h"
-#include "tools/wbbench/redis/redis_load_private.h"
+#include "tools/wbbench/redis/redis_map.h"
 
 enum {
-    TICK_MS = 10,
     MAP_EVERY_MS = 100,
-    SCRATCH_BYTES = 256 * 1024,
+    MOVES_MAX = 16, /* MOVED errors for each operation of a burst; two nodes may name each other for ever */
 };
 
 static const char slots_request[] = "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS\r\n";
+static const char wait_request[] = "*4\r\n$7\r\nWAITAOF\r\n$1\r\n1\r\n$1\r\n1\r\n$1\r\n0\r\n";
+/* The script of --command eval: a rate limiter that allows a million calls for each key in an hour. */
+static const char limiter[] = "local n = redis.call('incr', KEYS[1]) "
+                              "if redis.call('pttl', KEYS[1]) < 0 then "
+                              "redis.call('pexpire', KEYS[1], 3600000) end "
+                              "return n <= 1000000 and redis.status_reply('OK')";
+
+/* A client's connection to one node. */
+struct redis_lane {
+    struct link *link; /* owned by the load */
+    struct redis_client *client;
+    uint32_t *sent;     /* a ring of the unanswered keys, oldest first; allocated on first use */
+    unsigned head;      /* the index of the oldest key in the ring */
+    unsigned n;         /* the number of keys in the ring */
+    bool wait_due;      /* the next reply answers a WAITAOF */
+    unsigned confirmed; /* SETs that were answered OK, and count once that WAITAOF succeeds */
+};
+
+struct redis_client {
+    struct redis_load *redis;
+    int home;          /* the node whose keys this client draws */
+    unsigned left;     /* unfinished operations of the burst */
+    unsigned moved;    /* MOVED errors in the burst */
+    uint64_t start_ns; /* of the burst */
+    struct redis_lane lanes[LIMIT_NODES];
+};
+
+struct redis_load {
+    struct load load; /* load.busy counts the clients with an unfinished burst */
+    const struct redis_options *options;
+    struct redis_result *result;
+    struct redis_map map;
+    bool map_wanted; /* a MOVED error has shown that the map is out of date */
+    struct redis_keys keys;
+    struct keys random;
+    uint32_t next_of[LIMIT_NODES]; /* with each_key_once: how many keys of each node have been sent */
+    struct buf request;            /* the bytes of one operation; only the key's digits change */
+    size_t digits_at;
+    struct redis_client *clients;
+    uint64_t last_sign_ns;  /* when any client last received bytes */
+    double generator_begin; /* processor seconds at the start of the measured time */
+    double kinds_begin[REDIS_KINDS];
+};
+
+static struct redis_load *redis_load_of(struct load *load)
+{
+    return list_entry(load, struct redis_load, load);
+}
+
+/* ---- errors ---- */
+
+static void redis_count_word(struct redis_load *l, const char *word, uint64_t count)
+{
+    struct redis_word *w = l->result->errors;
+    unsigned i = 0;
+    while (i < REDIS_WORDS - 1 && w[i].word[0] != '\0' && strcmp(w[i].word, word) != 0) {
+        i++;
+    }
+    snprintf(w[i].word, sizeof w[i].word, "%s", i == REDIS_WORDS - 1 ? "(others)" : word);
+    w[i].count += count;
+}
+
+static void count_error(struct redis_load *l, struct bytes text)
+{
+    char word[REDIS_WORD_BYTES];
+    redis_error_word(text, word, sizeof word);
+    redis_count_word(l, word, 1);
+    size_t len = text.len < sizeof l->result->last_error - 1 ? text.len : sizeof l->result->last_error - 1;
+    memcpy(l->result->last_error, text.data, len);
+    l->result->last_error[len] = '\0';
+}
+
+/* Count @count errors under @word, and end the run. */
+static void redis_load_fail(struct redis_load *l, const char *word, uint64_t count)
+{
+    redis_count_word(l, word, count);
+    load_end(&l->load);
+}
+
+bool redis_result_failed(const struct redis_result *r)
+{
+    return r->errors[0].word[0] != '\0';
+}
+
+/* ---- requests ---- */
+
+static void append_bulk(struct buf *out, const char *data, size_t len)
+{
+    char header[32];
+    int n = snprintf(header, sizeof header, "$%zu\r\n", len);
+    buf_append(out, header, (size_t)n);
+    buf_append(out, data, len);
+    buf_append(out, "\r\n", 2);
+}
+
+static void redis_request_init(struct redis_load *l)
+{
+    const struct redis_options *o = l->options;
+    buf_init(&l->request);
+    if (o->command == REDIS_EVAL) {
+        buf_printf(&l->request, "*4\r\n$4\r\nEVAL\r\n$%zu\r\n%s\r\n$1\r\n1\r\n", strlen(limiter), limiter);
+    } else if (o->command == REDIS_SET) {
+        buf_printf(&l->request, "*3\r\n$3\r\nSET\r\n");
+    } else {
+        buf_printf(&l->request, "*2\r\n$3\r\nGET\r\n");
+    }
+    const char *prefix = o->common.key_prefix;
+    buf_printf(
+        &l->request, "$%zu\r\n%s%0*d\r\n", strlen(prefix) + LOAD_KEY_DIGITS, prefix, LOAD_KEY_DIGITS, 0);
+    l->digits_at = l->request.len - 2 - LOAD_KEY_DIGITS;
+    if (o->command == REDIS_SET) {
+        char *value = load_make_value(&o->common);
+        append_bulk(&l->request, value, o->common.value_bytes);
+        free(value);
+    }
+    if (o->wait == REDIS_WAIT_EACH) {
+        buf_append(&l->request, wait_request, sizeof wait_request - 1);
+    }
+}
+
+static void redis_load_log_in(struct link *link, const struct client_access *access)
+{
+    struct buf *out = link_output(link);
+    buf_printf(out, "*3\r\n$4\r\nAUTH\r\n");
+    append_bulk(out, access->user, strlen(access->user));
+    append_bulk(out, access->password, strlen(access->password));
+    link->login_pending = true;
+}
+
+static void send_operation(struct redis_client *c, int node, uint32_t key)
+{
+    struct redis_load *l = c->redis;
+    struct redis_lane *lane = &c->lanes[node];
+    if (lane->sent == NULL) {
+        lane->sent = xcalloc(l->options->common.pipeline, sizeof *lane->sent);
+    }
+    if (lane->link->state == LINK_CLOSED) {
+        if (!load_resolve(&l->load, node)) {
+            snprintf(l->result->last_error, sizeof l->result->last_error, "%.255s", l->load.error);
+        }
+        load_connect(&l->load, lane->link, node);
+    }
+    CHECK(lane->n < l->options->common.pipeline);
+    lane->sent[(lane->head + lane->n++) % l->options->common.pipeline] = key;
+    struct buf *out = link_output(lane->link);
+    size_t at = out->len;
+    buf_append(out, l->request.data, l->request.len);
+    load_write_digits(key, (char *)out->data + at + l->digits_at);
+}
+
+static uint32_t draw_key(struct redis_load *l, int node)
+{
+    if (l->options->each_key_once) {
+        return redis_keys_at(&l->keys, node, l->next_of[node]++);
+    }
+    return redis_keys_at(&l->keys, node, (uint32_t)(keys_random(&l->random) * redis_keys_of(&l->keys, node)));
+}
+
+/* Send the client's next burst, unless the run is ending or a fill has no keys left for this client. */
+static void redis_client_begin(struct redis_client *c)
+{
+    struct redis_load *l = c->redis;
+    unsigned n = l->options->common.pipeline;
+    if (l->options->each_key_once) {
+        uint32_t rest = redis_keys_of(&l->keys, c->home) - l->next_of[c->home];
+        n = rest < n ? rest : n;
+    }
+    if (l->load.stage >= LOAD_ENDING || n == 0) {
+        return;
+    }
+    l->load.busy++;
+    c->left = n;
+    c->moved = 0;
+    c->start_ns = uv_hrtime();
+    for (unsigned i = 0; i < n; i++) {
+        send_operation(c, c->home, draw_key(l, c->home));
+    }
+    if (l->options->wait == REDIS_WAIT_BURST) {
+        buf_append(link_output(c->lanes[c->home].link), wait_request, sizeof wait_request - 1);
+    }
+}
+
+static void end_operations(struct redis_client *c, unsigned n)
+{
+    c->left -= n;
+    if (c->left == 0) {
+        c->redis->load.busy--;
+        redis_client_begin(c);
+    }
+}
+
+static void count_ok(struct redis_client *c, unsigned n, uint64_t now)
+{
+    struct redis_load *l = c->redis;
+    l->result->total += n;
+    if (l->load.stage != LOAD_MEASURING || n == 0) {
+        return;
+    }
+    for (unsigned i = 0; i < n; i++) {
+        histogram_add(&l->result->ok, now - c->start_ns);
+    }
+    load_note_ok(&l->load, now);
+}
+
+/* ---- answers ---- */
+
+enum verdict { DONE, REFUSED, SENT_ELSEWHERE };
+
+/* Follow a MOVED error; count any other error. */
+static enum verdict take_error(struct redis_lane *lane, uint32_t key, struct bytes text)
+{
+    struct redis_client *c = lane->client;
+    struct redis_load *l = c->redis;
+    int node;
+    if (!l->options->cluster || !redis_map_moved(&l->map, (int)(lane - c->lanes), text, &node)) {
+        count_error(l, text);
+        return REFUSED;
+    }
+    l->result->moved++;
+    l->map_wanted = true;
+    if (++c->moved > MOVES_MAX * l->options->common.pipeline) {
+        redis_load_fail(l, "(MOVED in circles)", 1);
+    }
+    if (l->load.stage >= LOAD_ENDING) {
+        return REFUSED; /* counts neither as a success nor as an error */
+    }
+    send_operation(c, node, key);
+    return SENT_ELSEWHERE;
+}
+
+static enum verdict count_reply(struct redis_lane *lane, uint32_t key, const struct redis_reply *r)
+{
+    struct redis_load *l = lane->client->redis;
+    if (r->kind == REDIS_ERROR) {
+        return take_error(lane, key, r->text);
+    }
+    if (l->options->command != REDIS_GET) {
+        if (r->kind == REDIS_STATUS && bytes_equal(r->text, bytes_of("OK", 2))) {
+            return DONE;
+        }
+    } else if (r->kind == REDIS_NULL) {
+        l->result->misses++;
+        return DONE;
+    } else if (r->kind == REDIS_BULK && r->text.len == l->options->common.value_bytes) {
+        return DONE;
+    }
+    redis_count_word(l, "(strange reply)", 1);
+    return REFUSED;
+}
+
+static void parse_waitaof_reply(struct redis_lane *lane, const struct redis_reply *r, uint64_t now)
+{
+    struct redis_client *c = lane->client;
+    if (redis_reply_is_synced(r)) {
+        count_ok(c, lane->confirmed, now);
+    } else if (r->kind == REDIS_ERROR) {
+        count_error(c->redis, r->text);
+    } else {
+        redis_count_word(c->redis, "(WAITAOF below 1 1)", 1);
+    }
+    lane->wait_due = false;
+    lane->confirmed = 0;
+    end_operations(c, c->redis->options->wait == REDIS_WAIT_EACH ? 1 : c->left);
+}
+
+static void redis_client_on_reply(struct redis_lane *lane, const struct redis_reply *r, uint64_t now)
+{
+    struct redis_client *c = lane->client;
+    enum redis_wait wait = c->redis->options->wait;
+    if (lane->wait_due) {
+        parse_waitaof_reply(lane, r, now);
+        return;
+    }
+    uint32_t key = lane->sent[lane->head];
+    lane->head = (lane->head + 1) % c->redis->options->common.pipeline;
+    lane->n--;
+    enum verdict v = count_reply(lane, key, r);
+    if (wait != REDIS_WAIT_NONE) {
+        if (v == DONE) {
+            lane->confirmed++;
+        }
+        lane->wait_due = wait == REDIS_WAIT_EACH || lane->n == 0;
+        if (wait == REDIS_WAIT_AFTER && lane->n == 0) {
+            buf_append(link_output(lane->link), wait_request, sizeof wait_request - 1);
+        }
+    } else if (v != SENT_ELSEWHERE) {
+        if (v == DONE) {
+            count_ok(c, 1, now);
+        }
+        end_operations(c, 1);
+    }
+}
+
+static size_t on_input(struct link *link, struct bytes input)
+{
+    struct redis_lane *lane = link->data;
+    struct redis_load *l = lane->client->redis;
+    uint64_t now = uv_hrtime();
+    size_t used = 0;
+    l->last_sign_ns = now;
+    while (link->state == LINK_OPEN && used < input.len) {
+        struct redis_reply reply;
+        size_t consumed;
+        enum status s = redis_reply_parse(bytes_of(input.data + used, input.len - used), &reply, &consumed);
+        if (s == STATUS_AGAIN) {
+            break;
+        }
+        if (s != STATUS_OK || (lane->n == 0 && !lane->wait_due)) {
+            redis_count_word(l, s != STATUS_OK ? "(no Redis protocol)" : "(answer to nothing)", 1);
+            link_close(link);
+            break;
+        }
+        used += consumed;
+        if (!link->login_pending) {
+            redis_client_on_reply(lane, &reply, now);
+        } else if (reply.kind == REDIS_ERROR) {
+            count_error(l, reply.text);
+            link_close(link);
+        }
+        link->login_pending = false;
+    }
+    return used;
+}
+
+/* Any lost connection ends the run. Each unanswered operation counts as one error. */
+static void redis_client_on_closed(struct link *link, bool was_open)
+{
+    struct redis_lane *lane = link->data;
+    struct redis_client *c = lane->client;
+    struct redis_load *l = c->redis;
+    if (l->load.stage == LOAD_CLOSING) {
+        return;
+    }
+    if (link->tls_error != NULL) {
+        snprintf(l->result->last_error, sizeof l->result->last_error, "%s", link->tls_error);
+    }
+    unsigned lost = c->redis->options->wait == REDIS_WAIT_NONE ? lane->n : c->left;
+    lane->n = 0;
+    lane->wait_due = false;
+    redis_load_fail(l, was_open ? "(connection lost)" : "(cannot connect)", lost > 0 ? lost : 1);
+    if (lost > 0) {
+        end_operations(c, lost);
+    }
+}
 
 /* ---- the slots ---- */
 
-/* Sort the keys, and give each client a node that has some. */
+/* Sort the keys by node, and assign the clients round robin to the nodes that have keys. */
 static void spread_clients(struct redis_load *l)
 {
     int homes[LIMIT_NODES];
@@ -34,18 +378,8 @@ static void spread_clients(struct redis_load *l)
         }
     }
     l->result->masters = n;
-    for (unsigned i = 0; i < l->options->clients; i++) {
+    for (unsigned i = 0; i < l->options->common.clients; i++) {
         l->clients[i].home = homes[i % n];
-    }
-}
-
-static void redis_load_start_clients(struct redis_load *l)
-{
-    l->stage = WARMING;
-    l->begun_ns = uv_hrtime();
-    l->last_sign_ns = l->begun_ns;
-    for (unsigned i = 0; i < l->options->clients; i++) {
-        redis_client_begin(&l->clients[i]);
     }
 }
 
@@ -61,7 +395,9 @@ static bool reply_denies_access(const struct link *link, const struct redis_repl
 
 static size_t on_control_input(struct link *link, struct bytes input)
 {
-    struct redis_load *l = link->data;
+    struct load *load = link->data;
+    struct redis_load *l = redis_load_of(load);
+    const char *address = l->map.nodes.addresses[load->control_node];
     struct redis_reply reply = {0};
     size_t consumed;
     enum status s = redis_reply_parse(input, &reply, &consumed);
@@ -69,9 +405,9 @@ static size_t on_control_input(struct link *link, struct bytes input)
         return 0;
     }
     if (s == STATUS_OK && reply_denies_access(link, &reply)) {
-        snprintf(l->error, sizeof l->error, "%.100s: %.*s", l->map.nodes.addresses[l->control_node],
-            (int)reply.text.len, (const char *)reply.text.data);
-        l->denied = true;
+        snprintf(load->error, sizeof load->error, "%.100s: %.*s", address, (int)reply.text.len,
+            (const char *)reply.text.data);
+        load->denied = true;
         link_close(link);
         return input.len;
     }
@@ -79,57 +415,37 @@ static size_t on_control_input(struct link *link, struct bytes input)
         link->login_pending = false;
         return consumed + on_control_input(link, bytes_of(input.data + consumed, input.len - consumed));
     }
-    l->map_asked = false;
-    if (s != STATUS_OK || !redis_map_learn(&l->map, (int)l->control_node, &reply)) {
-        snprintf(l->error, sizeof l->error, "%.100s: CLUSTER SLOTS names no master for each slot%s%.*s",
-            l->map.nodes.addresses[l->control_node], s == STATUS_OK && reply.kind == REDIS_ERROR ? ": " : "",
-            s == STATUS_OK && reply.kind == REDIS_ERROR ? (int)reply.text.len : 0,
-            (const char *)reply.text.data);
+    load->asked_ms = 0;
+    if (s != STATUS_OK || !redis_map_learn(&l->map, (int)load->control_node, &reply)) {
+        int len = snprintf(
+            load->error, sizeof load->error, "%.100s: CLUSTER SLOTS names no master for each slot", address);
+        if (s == STATUS_OK && reply.kind == REDIS_ERROR) {
+            snprintf(load->error + len, sizeof load->error - (size_t)len, ": %.*s", (int)reply.text.len,
+                (const char *)reply.text.data);
+        }
         link_close(link);
         return input.len;
     }
     l->map_wanted = false;
     spread_clients(l);
-    if (l->stage == LOOKING) {
-        redis_load_start_clients(l);
+    if (l->load.stage == LOAD_LOOKING) {
+        load_start(load);
     }
     return consumed;
 }
 
-static void redis_load_on_closed(struct link *link, bool was_open)
+static void ask_slots(struct load *load)
 {
-    struct redis_load *l = link->data;
-    if (!was_open || link->tls_error != NULL) {
-        snprintf(l->error, sizeof l->error, "%.100s: %.150s", l->map.nodes.addresses[l->control_node],
-            was_open ? link->tls_error : "cannot connect");
-        l->denied = l->denied || (was_open && link->tls_refused);
-    }
-    l->map_asked = false;
-    l->control_node = (l->control_node + 1) % l->map.nodes.n;
-}
-
-static const struct link_events control_events = {.input = on_control_input, .closed = redis_load_on_closed};
-
-static void ask_slots(struct redis_load *l)
-{
-    uint64_t now = uv_now(&l->loop);
-    if (l->map_asked || now < l->map_next_ms || l->control.state == LINK_CLOSING) {
+    if (!load_may_ask(load)) {
         return;
     }
-    l->map_next_ms = now + MAP_EVERY_MS;
-    if (l->control.state == LINK_CLOSED) {
-        struct sockaddr_storage address;
-        if (!link_resolve(l->map.nodes.addresses[l->control_node], &address, l->error, sizeof l->error)) {
-            l->control_node = (l->control_node + 1) % l->map.nodes.n;
-            return;
-        }
-        redis_connect(l, &l->control, (int)l->control_node, &address);
+    struct buf *out = load_ask(load, MAP_EVERY_MS);
+    if (out != NULL) {
+        buf_append(out, slots_request, sizeof slots_request - 1);
     }
-    l->map_asked = true;
-    buf_append(link_output(&l->control), slots_request, sizeof slots_request - 1);
 }
 
-/* ---- the run ---- */
+/* ---- processor time ---- */
 
 static double own_seconds(void)
 {
@@ -152,109 +468,72 @@ static double kind_seconds(const struct redis_kind *kind)
     return sum;
 }
 
-static void start_measuring(struct redis_load *l)
+static void redis_measuring_begins(struct load *load)
 {
+    struct redis_load *l = redis_load_of(load);
     for (unsigned i = 0; i < l->options->n_kinds; i++) {
         l->kinds_begin[i] = kind_seconds(&l->options->kinds[i]);
     }
     l->generator_begin = own_seconds();
-    l->start_ns = uv_hrtime();
-    l->last_ok_ns = l->start_ns;
-    l->stage = MEASURING;
 }
 
-static void end_measuring(struct redis_load *l)
+static void redis_measuring_ends(struct load *load)
 {
+    struct redis_load *l = redis_load_of(load);
     struct redis_result *r = l->result;
-    r->elapsed_ns = uv_hrtime() - l->start_ns;
+    r->elapsed_ns = load->end_ns - load->start_ns;
+    r->longest_pause_ns = load->longest_pause_ns;
     r->generator_seconds = own_seconds() - l->generator_begin;
     for (unsigned i = 0; i < l->options->n_kinds; i++) {
         double seconds = kind_seconds(&l->options->kinds[i]);
         r->kind_seconds[i] = seconds < 0 || l->kinds_begin[i] < 0 ? -1 : seconds - l->kinds_begin[i];
     }
-    l->stage = ENDING;
 }
 
-void redis_load_fail(struct redis_load *l, const char *word, uint64_t count)
-{
-    redis_count_word(l, word, count);
-    if (l->stage == MEASURING) {
-        end_measuring(l);
-    } else if (l->stage < ENDING) {
-        l->stage = ENDING;
-    }
-}
+/* ---- the run ---- */
 
-static void redis_load_close(struct redis_load *l)
+static void redis_on_tick(struct load *load)
 {
-    l->stage = CLOSING;
-    for (unsigned i = 0; i < l->options->clients; i++) {
-        for (unsigned j = 0; j < LIMIT_NODES; j++) {
-            link_close(&l->clients[i].lanes[j].link);
-        }
+    struct redis_load *l = redis_load_of(load);
+    /* A fill keeps its first map: sorting the keys again would make it skip some keys and repeat others. */
+    if (l->map_wanted && !l->options->each_key_once && load->stage < LOAD_ENDING) {
+        ask_slots(load);
     }
-    link_close(&l->control);
-    uv_close((uv_handle_t *)&l->tick, NULL);
-    uv_close((uv_handle_t *)&l->prepare, NULL);
-}
-
-static bool patience_over(const struct redis_load *l, uint64_t since_ns)
-{
-    return uv_hrtime() - since_ns >= (uint64_t)l->options->patience_ms * 1000000U;
-}
-
-static void redis_load_on_tick(uv_timer_t *timer)
-{
-    struct redis_load *l = timer->data;
-    const struct redis_load_options *o = l->options;
-    uint64_t now = uv_hrtime();
-    if (l->stage == LOOKING) {
-        if (l->denied || patience_over(l, l->begun_ns)) {
-            redis_load_close(l);
-            return;
-        }
-        ask_slots(l);
-        return;
-    }
-    if (!o->each_key_once) {
-        if (l->stage == WARMING && now - l->begun_ns >= (uint64_t)o->warm_up_ms * 1000000U) {
-            start_measuring(l);
-        } else if (l->stage == MEASURING && now - l->start_ns >= (uint64_t)o->measured_ms * 1000000U) {
-            end_measuring(l);
-        }
-        if (l->map_wanted && l->stage < ENDING) {
-            ask_slots(l);
-        }
-    }
-    if (l->busy > 0 && patience_over(l, l->last_sign_ns)) {
-        redis_load_fail(l, "(no answer)", l->busy);
-        redis_load_close(l);
+    if (load->busy > 0 && (uv_hrtime() - l->last_sign_ns) / 1000000 >= LOAD_PATIENCE_MS) {
+        redis_load_fail(l, "(no answer)", load->busy);
+        load_close(load);
     }
 }
 
-static void redis_load_on_prepare(uv_prepare_t *prepare)
+static void redis_start_client(struct load *load, unsigned client)
 {
-    struct redis_load *l = prepare->data;
-    if (l->stage != LOOKING && l->stage != CLOSING && l->busy == 0) {
-        redis_load_close(l);
-        return;
-    }
-    struct list *node;
-    while ((node = list_pop_front(&l->dirty)) != NULL) {
-        link_flush(list_entry(node, struct link, dirty_node));
-    }
+    struct redis_load *l = redis_load_of(load);
+    l->last_sign_ns = uv_hrtime();
+    redis_client_begin(&l->clients[client]);
 }
+
+static const struct load_protocol redis_protocol = {
+    .warms_up = true,
+    .client_events = {.input = on_input, .closed = redis_client_on_closed},
+    .control_events = {.input = on_control_input, .closed = load_on_control_closed},
+    .log_in = redis_load_log_in,
+    .look = ask_slots,
+    .start_client = redis_start_client,
+    .tick = redis_on_tick,
+    .measuring_begins = redis_measuring_begins,
+    .measuring_ends = redis_measuring_ends,
+};
 
 static void init_keys(struct redis_load *l)
 {
-    const struct redis_load_options *o = l->options;
+    const struct load_options *o = &l->options->common;
     uint16_t *slots = NULL;
-    if (o->cluster) {
-        size_t cap = strlen(o->key_prefix) + REDIS_KEY_DIGITS + 1;
+    if (l->options->cluster) {
+        size_t cap = strlen(o->key_prefix) + LOAD_KEY_DIGITS + 1;
         char *key = xmalloc(cap);
         slots = xcalloc(o->keys, sizeof *slots);
         for (uint32_t i = 0; i < o->keys; i++) {
-            int n = snprintf(key, cap, "%s%0*u", o->key_prefix, REDIS_KEY_DIGITS, i);
+            int n = snprintf(key, cap, "%s%0*u", o->key_prefix, LOAD_KEY_DIGITS, i);
             slots[i] = slot_of(bytes_of(key, (size_t)n));
         }
         free(key);
@@ -265,80 +544,60 @@ static void init_keys(struct redis_load *l)
 
 static void redis_load_init_clients(struct redis_load *l)
 {
-    struct bytes scratch = bytes_of(l->scratch, SCRATCH_BYTES);
-    l->clients = xcalloc(l->options->clients, sizeof *l->clients);
-    for (unsigned i = 0; i < l->options->clients; i++) {
-        l->clients[i].load = l;
+    l->clients = xcalloc(l->options->common.clients, sizeof *l->clients);
+    for (unsigned i = 0; i < l->options->common.clients; i++) {
+        l->clients[i].redis = l;
         for (unsigned j = 0; j < LIMIT_NODES; j++) {
             struct redis_lane *lane = &l->clients[i].lanes[j];
             lane->client = &l->clients[i];
-            link_init(&lane->link, &redis_lane_events, lane, &l->dirty, scratch);
+            lane->link = &load_links(&l->load, i)[j];
+            lane->link->data = lane;
         }
     }
-    link_init(&l->control, &control_events, l, &l->dirty, scratch);
 }
 
-static void redis_load_deinit(struct redis_load *l)
+static void redis_load_destroy(struct redis_load *l)
 {
-    for (unsigned i = 0; i < l->options->clients; i++) {
+    for (unsigned i = 0; i < l->options->common.clients; i++) {
         for (unsigned j = 0; j < LIMIT_NODES; j++) {
-            link_deinit(&l->clients[i].lanes[j].link);
             free(l->clients[i].lanes[j].sent);
         }
     }
     free(l->clients);
-    link_deinit(&l->control);
     redis_keys_deinit(&l->keys);
     buf_deinit(&l->request);
-    free(l->scratch);
+    free(l);
 }
 
 bool redis_load_run(
-    const struct redis_load_options *options, struct redis_result *out, char *errmsg, size_t errmsg_len)
+    const struct redis_options *options, struct redis_result *out, char *errmsg, size_t errmsg_len)
 {
     memset(out, 0, sizeof *out);
     histogram_init(&out->ok);
     struct redis_load *l = xcalloc(1, sizeof *l);
     l->options = options;
     l->result = out;
-    if (!redis_map_init(&l->map, options->servers) || (!options->cluster && l->map.nodes.n != 1)) {
-        snprintf(errmsg, errmsg_len, "'%s' is not %s", options->servers,
+    if (!redis_map_init(&l->map, options->common.nodes) || (!options->cluster && l->map.nodes.n != 1)) {
+        snprintf(errmsg, errmsg_len, "'%s' is not %s", options->common.nodes,
             options->cluster ? "HOST:PORT,HOST:PORT,..." : "one HOST:PORT (a cluster wants --cluster)");
         free(l);
         return false;
     }
-    list_init(&l->dirty);
-    l->scratch = xmalloc(SCRATCH_BYTES);
     redis_request_init(l);
     init_keys(l);
+    load_init(&l->load, &redis_protocol, &options->common, &l->map.nodes);
+    l->load.warm_up_ms = options->each_key_once ? LOAD_FOREVER_MS : options->warm_up_seconds * UINT64_C(1000);
+    l->load.measured_ms = options->seconds * UINT64_C(1000);
     redis_load_init_clients(l);
-    int rc = uv_loop_init(&l->loop);
-    CHECK(rc == 0);
-    uv_prepare_init(&l->loop, &l->prepare);
-    uv_timer_init(&l->loop, &l->tick);
-    l->prepare.data = l;
-    l->tick.data = l;
-    l->begun_ns = uv_hrtime();
-    uv_prepare_start(&l->prepare, redis_load_on_prepare);
-    uv_timer_start(&l->tick, redis_load_on_tick, 0, TICK_MS);
     if (!options->cluster) {
         redis_map_give_all(&l->map, 0);
         spread_clients(l);
-        redis_load_start_clients(l);
+        load_start(&l->load);
     }
-    uv_run(&l->loop, UV_RUN_DEFAULT);
-    rc = uv_loop_close(&l->loop);
-    CHECK(rc == 0);
-    bool ok = out->masters > 0;
+    bool ok = load_run(&l->load);
     if (!ok) {
-        snprintf(errmsg, errmsg_len, "%s", l->error);
+        snprintf(errmsg, errmsg_len, "%s", l->load.error);
     }
-    redis_load_deinit(l);
-    free(l);
+    redis_load_destroy(l);
     return ok;
-}
-
-bool redis_result_failed(const struct redis_result *r)
-{
-    return r->errors[0].word[0] != '\0';
 }

@@ -1,59 +1,43 @@
-/* Load for anything that speaks the Redis protocol (RESP2): closed-loop clients on one thread and one libuv
- * loop.
+/* Load for any server that speaks the Redis protocol (RESP2), on the loop of load.h.
  *
- * A client writes `pipeline` commands at once, and the next ones when all of them are answered, as the
- * servers' own benchmarks do it. Against a cluster each client belongs to one master (they are spread over
- * them round robin) and draws keys of that master's slots, over a connection of its own; a MOVED is counted,
- * followed, and makes the load ask for the slots again. Any other error is counted, and a connection that
- * breaks ends the load: what is measured here is a healthy server. */
+ * A client sends a burst of `pipeline` commands in one write, and the next burst when all commands have been
+ * answered, as the benchmarks of Redis and Valkey do. Against a cluster, the clients are assigned to the
+ * masters round robin, and each client draws only keys of its master's slots. A MOVED error is counted and
+ * followed, and the load asks for the slots again. Any other error is counted. A broken connection ends the
+ * run, because this benchmark is meant for healthy servers. */
 #ifndef WB_TOOLS_WBBENCH_REDIS_LOAD_H
 #define WB_TOOLS_WBBENCH_REDIS_LOAD_H
 
-#include "proto/limits.h"
-#include "rpc/client/client_access.h"
 #include "tools/wbbench/histogram.h"
-
-#include <stdbool.h>
-#include <stddef.h>
+#include "tools/wbbench/load.h"
 
 enum redis_command { REDIS_SET, REDIS_GET, REDIS_EVAL };
 
-/* WAITAOF 1 1: behind each SET in the same write, and a SET is done when both are answered; or once for all
- * SETs of a write, which are done when it is answered: behind them in the same write, or in a write of its
- * own when they are answered. */
-enum redis_wait { REDIS_WAIT_NONE, REDIS_WAIT_EACH, REDIS_WAIT_BURST, REDIS_WAIT_AFTER };
-
-enum {
-    REDIS_KINDS = 8,
-    REDIS_KIND_PIDS = 16,
-    REDIS_WORDS = 16,
-    REDIS_WORD_BYTES = 32,
-    REDIS_KEY_DIGITS = 12
+/* Whether and when to send WAITAOF 1 1. With WAITAOF, a SET counts as done when the WAITAOF is answered. */
+enum redis_wait {
+    REDIS_WAIT_NONE,
+    REDIS_WAIT_EACH,  /* after each SET, in the same write */
+    REDIS_WAIT_BURST, /* once after all SETs of a burst, in the same write */
+    REDIS_WAIT_AFTER, /* once for a burst, in a separate write when all its SETs are answered */
 };
 
-/* Processes whose processor time is wanted, under one name; with all their children. */
+enum { REDIS_KINDS = 8, REDIS_KIND_PIDS = 16, REDIS_WORDS = 16, REDIS_WORD_BYTES = 32 };
+
+/* One --cpu option: processes whose processor time, with their children's, is reported under one name. */
 struct redis_kind {
     char name[REDIS_WORD_BYTES];
     int pids[REDIS_KIND_PIDS];
     unsigned n;
 };
 
-struct redis_load_options {
-    const char *servers; /* HOST:PORT,...; without `cluster` exactly one */
+struct redis_options {
+    struct load_options common; /* without `cluster`, common.nodes must name exactly one server */
     bool cluster;
-    struct client_access access; /* its TLS is borrowed */
     enum redis_command command;
-    enum redis_wait wait; /* not NONE: only SET, and no cluster */
-    bool each_key_once;   /* instead of random keys for some time: no figures but the counts */
-    unsigned clients;
-    unsigned pipeline;
-    uint32_t keys;
-    const char *key_prefix; /* before REDIS_KEY_DIGITS digits */
-    unsigned value_bytes;
-    unsigned warm_up_ms; /* not measured */
-    unsigned measured_ms;
-    unsigned patience_ms; /* so long nobody answers anything before it is an error */
-    uint64_t seed;
+    enum redis_wait wait; /* only for writes, and not with `cluster` */
+    bool each_key_once;   /* use each key once, instead of random keys for some time; nothing is timed */
+    unsigned warm_up_seconds;
+    unsigned seconds;
     struct redis_kind kinds[REDIS_KINDS];
     unsigned n_kinds;
 };
@@ -64,27 +48,28 @@ struct redis_word {
 };
 
 struct redis_result {
-    uint64_t elapsed_ns; /* of the measured part */
-    struct histogram ok; /* ns, from the write of its burst to an operation's answer, in the measured part */
-    uint64_t longest_pause_ns; /* between two of them */
-    unsigned masters;          /* over which the load was spread at the end */
-    /* of the whole load, warming up included: */
-    uint64_t total;  /* operations that were done */
-    uint64_t misses; /* GETs that found no key (among the total) */
+    unsigned masters; /* how many servers shared the load at the end */
+    /* Of the whole run, including the warm-up: */
+    uint64_t total;  /* successful operations */
+    uint64_t misses; /* GETs that found no key; they are part of the total */
     uint64_t moved;
-    /* By the first word of their text; in brackets: the load's own. The first empty word ends them; what
-     * has no room is in the last. */
+    /* Errors, counted by the first word of their text. Failures that wbbench detects itself have a name in
+     * parentheses. An empty word ends the list. The last element counts all words that found no room. */
     struct redis_word errors[REDIS_WORDS];
     char last_error[256];
-    /* processor seconds in the measured part; below 0: not known */
+    /* Of the measured time only: */
+    uint64_t elapsed_ns;
+    struct histogram ok;       /* latencies in ns, from sending a burst to each operation's answer */
+    uint64_t longest_pause_ns; /* between two successful answers */
+    /* Processor seconds of wbbench itself and of each --cpu option; negative if unknown. */
     double generator_seconds;
     double kind_seconds[REDIS_KINDS];
 };
 
-/* Run the load; blocks. @out is the caller's, overwritten. False, with @errmsg, when it could not begin. */
+/* Run the load and overwrite @out. Blocks. Returns false, with @errmsg, if the clients were never started. */
 bool redis_load_run(
-    const struct redis_load_options *options, struct redis_result *out, char *errmsg, size_t errmsg_len);
-/* Was there any error? */
+    const struct redis_options *options, struct redis_result *out, char *errmsg, size_t errmsg_len);
+/* Whether any error was counted. */
 bool redis_result_failed(const struct redis_result *r);
 
 #endif

@@ -18,7 +18,7 @@ void redis_map_give_all(struct redis_map *m, int node)
     memset(m->owners, node, sizeof m->owners);
 }
 
-/* The node at @host and @port; without a host it is @asked's. */
+/* Find or add the node at @host and @port. An empty @host means the host of node @asked. */
 static int node_at(struct redis_map *m, int asked, struct bytes host, int64_t port)
 {
     const char *own = m->nodes.addresses[asked];
@@ -28,12 +28,14 @@ static int node_at(struct redis_map *m, int asked, struct bytes host, int64_t po
     }
     int n = snprintf(
         address, sizeof address, "%.*s:%lld", (int)host.len, (const char *)host.data, (long long)port);
-    return n < 0 || (size_t)n >= sizeof address || port < 1 || port > 65535
-               ? NODE_NONE
-               : node_list_add(&m->nodes, bytes_of(address, (size_t)n));
+    if (n < 0 || (size_t)n >= sizeof address || port < 1 || port > 65535) {
+        return NODE_NONE;
+    }
+    return node_list_add(&m->nodes, bytes_of(address, (size_t)n));
 }
 
-/* Take the next reply of an array's content. */
+/* Take the next element of an array from *@rest. Returns false unless it is of @kind; a null counts as a bulk
+ * string. */
 static bool next(struct bytes *rest, enum redis_reply_kind kind, struct redis_reply *out)
 {
     size_t used;
@@ -44,7 +46,7 @@ static bool next(struct bytes *rest, enum redis_reply_kind kind, struct redis_re
     return out->kind == kind || (kind == REDIS_BULK && out->kind == REDIS_NULL);
 }
 
-/* One element: first slot, last slot, master [host, port, ...], replicas. */
+/* Record one element of CLUSTER SLOTS: [first slot, last slot, [master's host, port, ...], replicas...]. */
 static bool learn_range(struct redis_map *m, int asked, const struct redis_reply *range)
 {
     struct bytes rest = range->text;

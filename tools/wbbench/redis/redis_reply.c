@@ -9,7 +9,7 @@ enum {
     BULK_BYTES_MAX = 512 * 1024 * 1024,
 };
 
-/* The line behind the first byte. */
+/* Find the text between the type byte and CRLF. */
 static enum status parse_line(struct bytes input, struct bytes *line)
 {
     size_t look = input.len < LINE_BYTES_MAX ? input.len : LINE_BYTES_MAX;
@@ -27,8 +27,9 @@ static enum status parse_line(struct bytes input, struct bytes *line)
 
 static bool parse_reply_number(struct bytes text, int64_t *out)
 {
-    size_t i = text.len > 0 && (text.data[0] == '-' || text.data[0] == '+');
-    bool minus = i > 0 && text.data[0] == '-';
+    bool minus = text.len > 0 && text.data[0] == '-';
+    bool plus = text.len > 0 && text.data[0] == '+';
+    size_t i = minus || plus ? 1 : 0;
     int64_t v = 0;
     if (i == text.len) {
         return false;
@@ -46,7 +47,7 @@ static bool parse_reply_number(struct bytes text, int64_t *out)
 
 static enum status parse_reply(struct bytes input, struct redis_reply *out, size_t *consumed, unsigned depth);
 
-/* @header bytes are the length's line. */
+/* @header is the length of the first line, which has been parsed into out->number. */
 static enum status parse_bulk(struct bytes input, size_t header, struct redis_reply *out, size_t *consumed)
 {
     if (out->number > BULK_BYTES_MAX) {
@@ -88,7 +89,8 @@ static enum status parse_array(
     return STATUS_OK;
 }
 
-/* A line that is a number, of what @mark says. */
+/* Finish an integer, a bulk string or an array, as @mark says. The first line has been parsed into
+ * out->number. */
 static enum status parse_counted(uint8_t mark, struct bytes input, size_t header, struct redis_reply *out,
     size_t *consumed, unsigned depth)
 {

@@ -1,5 +1,4 @@
-/* Replies of a Redis server (RESP2), as the load needs them. Pure. Source: the RESP protocol specification.
- */
+/* A parser for the replies of a Redis server (RESP2). Pure. Source: the RESP protocol specification. */
 #ifndef WB_TOOLS_WBBENCH_REDIS_REPLY_H
 #define WB_TOOLS_WBBENCH_REDIS_REPLY_H
 
@@ -12,7 +11,7 @@ enum redis_reply_kind {
     REDIS_INTEGER, /* number */
     REDIS_BULK,    /* text */
     REDIS_NULL,    /* a null bulk string or a null array */
-    REDIS_ARRAY, /* number: how many replies are in it; text: their bytes, to be parsed one after the other */
+    REDIS_ARRAY,   /* number: the count of elements; text: their bytes, to be parsed in turn */
 };
 
 struct redis_reply {
@@ -21,15 +20,14 @@ struct redis_reply {
     struct bytes text; /* borrows from the input */
 };
 
-/* Take one whole reply from the beginning of @input: STATUS_OK, and *@consumed is its length. STATUS_AGAIN:
- * it is not all there. STATUS_CORRUPT: this is no reply (or arrays in arrays deeper than 8, which no server
- * sends). */
+/* Parse the reply at the start of @input, and set *@consumed to its length. Returns STATUS_AGAIN if the reply
+ * is incomplete, and STATUS_CORRUPT if it is malformed or has arrays nested more than 8 deep. */
 enum status redis_reply_parse(struct bytes input, struct redis_reply *out, size_t *consumed);
 
-/* The first word of an error's text, cut at @out_len - 1 bytes; anything but letters, digits and _ is a '?',
- * so that a strange server cannot write to a terminal. */
+/* Copy the first word of an error's text, cut at @out_len - 1 bytes. Anything but letters, digits and _
+ * becomes '?', so that a server cannot send control sequences to the terminal. */
 void redis_error_word(struct bytes text, char *out, size_t out_len);
-/* An array of two integers, each at least 1: what WAITAOF 1 1 answers when it was done. */
+/* Whether @reply reports success for WAITAOF 1 1: an array of two integers that are both at least 1. */
 bool redis_reply_is_synced(const struct redis_reply *reply);
 
 #endif

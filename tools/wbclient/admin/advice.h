@@ -8,15 +8,16 @@
 #include "proto/problems/problems.h"
 #include "rpc/client/wbcache.h"
 
-/* The answer of status->nodes[@node], in @arena; NULL: there is none. */
+/* Decode the status reply of status->nodes[@node] into @arena. Returns NULL if the node did not answer. */
 const Wbrpc__StatusReply *advice_reply(const struct wbcache_status *status, size_t node, struct arena *arena);
-/* Release @out with problems_deinit. */
+/* Find the problems that @status shows. Release @out with problems_deinit. */
 void advice_find(const struct wbcache_status *status, struct problems *out);
-/* Append "NO VOTE: title. Text Quote Todo", with @separator between the parts. */
+/* Append @p as text: its kind in capitals and its title ("NO VOTE: ..."), then its explanation, quote and
+ * remedy, each after @separator. */
 void advice_write(const struct problem *p, const char *separator, struct buf *out);
 /* Print a paragraph for each problem. */
 void advice_print(const struct wbcache_status *status);
-/* An array, which the caller releases. */
+/* The problems as a JSON array, which the caller releases. */
 json_t *advice_json(const struct wbcache_status *status);
 
 #endif

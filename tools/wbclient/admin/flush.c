@@ -1,4 +1,4 @@
-/* flush: wait for it, and control how the cluster does it. */
+/* The command `flush`: wait for the flush, or show and change its settings. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 #include "tools/wbclient/output.h"
 #include "tools/wbclient/admin/status_view.h"
 
-/* The options behind an action. */
+/* The parsed options of an action. */
 struct flush_words {
     struct wbcache_flush_settings change;
     bool reset;
@@ -42,7 +42,7 @@ static const char *flush_state_name(const struct wbcache_status *status, uint32_
     return g != NULL ? g->flush_state : "unknown";
 }
 
-/* Print a table cell, with a star if an operator has set it. */
+/* Print a table cell, with a star if an operator has overridden the setting. */
 static void print_setting(struct args_text text, bool set, int width)
 {
     char cell[sizeof text.s + 1];
@@ -74,7 +74,8 @@ static json_t *flush_settings_json(uint32_t group, const char *flush_state, stru
         settings_json(&state->settings), "set", settings_json(&state->set));
 }
 
-/* Find the selected groups. False: the error was printed. */
+/* Set [*@first, *@end) to the groups that @words select. On failure, prints the error, sets *@exit_out and
+ * returns false. */
 static bool flush_group_range(
     struct session *s, const struct flush_words *words, uint32_t *first, uint32_t *end, int *exit_out)
 {
@@ -108,11 +109,11 @@ static int flush_change(struct session *s, const struct flush_words *words)
             wbcache_flush_control(s->cache, group, &words->change, words->reset, &states[group - first]);
         if (code != WBCACHE_OK) {
             result = output_failure(s, code);
+            end = group; /* print only the earlier groups, which have been changed */
         }
-        end = code != WBCACHE_OK ? group : end; /* the groups before it have been changed */
     }
     struct wbcache_status *status = NULL;
-    /* For the flush state; without it, the settings are printed anyway. */
+    /* The status gives only the column "flush". If it fails, the settings are printed anyway. */
     (void)wbcache_status(s->cache, &status);
     json_t *groups = json_array();
     if (!s->json && end > first) {
@@ -189,7 +190,7 @@ static int flush_connections(struct session *s, const struct bytes *args, size_t
 
 /* ---- Options ---- */
 
-/* Parse --group and, if @settings, settings. False: the error was printed. */
+/* Parse --group and, if @settings is true, settings such as age=2s. Returns false after printing an error. */
 static bool parse_flush_options(
     struct session *s, const struct bytes *args, size_t n, bool settings, struct flush_words *out)
 {
@@ -201,8 +202,10 @@ static bool parse_flush_options(
             i++;
             continue;
         }
-        const char *problem = settings ? args_setting(args[i], &out->change)
-                                       : "only --group G may follow, with a group's number";
+        const char *problem = "only --group G may follow, with a group's number";
+        if (settings) {
+            problem = args_setting(args[i], &out->change);
+        }
         if (problem != NULL) {
             (void)session_usage(s, "%s", problem);
             return false;
@@ -238,5 +241,8 @@ int command_flush(struct session *s, const struct bytes *args, size_t n)
     }
     words.change.has_paused = pause || resume;
     words.change.paused = pause;
-    return acknowledge ? flush_acknowledge(s, &words) : flush_change(s, &words);
+    if (acknowledge) {
+        return flush_acknowledge(s, &words);
+    }
+    return flush_change(s, &words);
 }

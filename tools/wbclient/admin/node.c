@@ -1,4 +1,5 @@
-/* node: show the list of nodes, or change it. The leader of group 0 decides what is refused. */
+/* The command `node`: show or change the member list. The leader of group 0 decides whether a change is
+ * allowed. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -9,10 +10,11 @@
 #include "tools/wbclient/admin/node_wait.h"
 #include "tools/wbclient/output.h"
 
-/* A node that was just stopped or started is known as such after an election timeout. */
+/* The leader needs up to an election timeout to notice that a node was stopped or started. A change waits
+ * this long for that, so that it is not refused on outdated knowledge. */
 enum { NOTICE_MS = 3000 };
 
-/* Those that only wait for the list take addresses; the others take --timeout and --no-wait. */
+/* Actions with the goal NODE_GOAL_LISTED take addresses. The other actions take --timeout or --no-wait. */
 static const struct node_action {
     const char *name, *arguments;
     enum wbcache_node_action action;
@@ -33,7 +35,9 @@ static uint32_t groups_led_by(const struct wbcache_status *status, uint64_t id)
     uint32_t n = 0;
     for (uint32_t group = 0; group < status_group_count(status); group++) {
         const struct wbcache_node_status *leader = status_leader(status, group).node;
-        n += leader != NULL && leader->node_id == id;
+        if (leader != NULL && leader->node_id == id) {
+            n++;
+        }
     }
     return n;
 }
@@ -99,21 +103,27 @@ static bool parse_node_id(struct bytes word, uint64_t *id)
 static bool parse_addresses(const struct bytes *args, size_t n, struct wbcache_node_change *c)
 {
     for (size_t i = 0; i < n; i += 2) {
-        const char **address = args_is(args[i], "--peer")     ? &c->peer_address
-                               : args_is(args[i], "--client") ? &c->client_address
-                               : args_is(args[i], "--redis")  ? &c->redis_address
-                                                              : NULL;
+        const char **address = NULL;
+        if (args_is(args[i], "--peer")) {
+            address = &c->peer_address;
+        } else if (args_is(args[i], "--client")) {
+            address = &c->client_address;
+        } else if (args_is(args[i], "--redis")) {
+            address = &c->redis_address;
+        }
         if (address == NULL || *address != NULL || i + 1 == n ||
             !member_address_is_valid((const char *)args[i + 1].data)) {
             return false;
         }
         *address = (const char *)args[i + 1].data;
     }
-    return c->action == WBCACHE_NODE_ADD ? c->peer_address != NULL && c->client_address != NULL
-                                         : c->action == WBCACHE_NODE_REPLACE || n > 0;
+    if (c->action == WBCACHE_NODE_ADD) {
+        return c->peer_address != NULL && c->client_address != NULL;
+    }
+    return c->action == WBCACHE_NODE_REPLACE || n > 0;
 }
 
-/* @args follow the action's name. */
+/* Parse the words after the action's name into @c and @w. */
 static bool parse_change(
     const struct bytes *args, size_t n, struct wbcache_node_change *c, struct node_wait *w)
 {

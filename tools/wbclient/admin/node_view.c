@@ -50,7 +50,7 @@ uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id)
 {
     uint32_t count = status_group_count(status), votes = 0;
     if (wbcache_members_version(status) == 0) {
-        return count;
+        return count; /* nodes that are too old to have a member list all vote */
     }
     for (uint32_t group = 0; group < count; group++) {
         const struct wbcache_group_details *best = NULL;
@@ -62,7 +62,9 @@ uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id)
                 best = wbcache_group_details(status, i, group);
             }
         }
-        votes += best != NULL && node_ids_have(best->voters, id);
+        if (best != NULL && node_ids_have(best->voters, id)) {
+            votes++;
+        }
     }
     return votes;
 }
@@ -81,7 +83,9 @@ static bool group_follows_list(
         if (m->voter != node_ids_have(leader->voters, m->id)) {
             return false;
         }
-        voters += m->voter;
+        if (m->voter) {
+            voters++;
+        }
     }
     return !leader->changing && voters == leader->voters.n;
 }

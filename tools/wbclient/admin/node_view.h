@@ -1,4 +1,4 @@
-/* What a status says about the list of nodes, and about who votes. */
+/* Questions about the member list and the voters, answered from the cluster's status. */
 #ifndef WB_TOOLS_WBCLIENT_NODE_VIEW_H
 #define WB_TOOLS_WBCLIENT_NODE_VIEW_H
 
@@ -7,18 +7,20 @@
 enum { NODE_VIEW_TEXT_BYTES = 200 };
 
 bool node_ids_have(struct wbcache_node_ids set, uint64_t id);
-/* NULL: node @id is not listed. */
+/* The entry of node @id in the member list, or NULL. */
 const struct wbcache_member *node_view_member(const struct wbcache_status *status, uint64_t id);
 bool node_view_is_joining(const struct wbcache_status *status, uint64_t id);
-/* NULL: node @id did not answer. */
+/* The status of node @id, or NULL if the node did not answer. */
 const struct wbcache_node_status *node_view_answer(const struct wbcache_status *status, uint64_t id);
-/* The details of @group from its leader; NULL: it has no ready one. */
+/* The details of @group as its leader reports them, or NULL if the group has no ready leader. */
 const struct wbcache_group_details *node_view_leader(const struct wbcache_status *status, uint32_t group);
-/* In how many groups node @id votes, as their most advanced replicas say. */
+/* The number of groups in which node @id votes. For each group, the replica with the highest commit index is
+ * believed. */
 uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id);
-/* "voter" if it votes anywhere, else "standby". */
+/* "voter" if node @id votes in any group, else "standby". */
 const char *node_view_role(const struct wbcache_status *status, uint64_t id);
-/* Has every group the voters that the list names? If not, @why names the first obstacle. */
+/* Whether every group has a ready leader and exactly the voters that the member list names. If not, @why
+ * describes the first obstacle. */
 bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES]);
 
 #endif

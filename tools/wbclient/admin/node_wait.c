@@ -8,6 +8,7 @@
 
 enum { POLL_MS = 100, PROGRESS_MS = 1000 };
 
+/* Record that the wait is for node @id, because it @what. Returns false. */
 static bool wait_for_node(struct node_wait *w, uint64_t id, const char *what)
 {
     snprintf(w->why, sizeof w->why, "node %" PRIu64 " %s", id, what);
@@ -28,7 +29,8 @@ static bool leader_has_noticed(const struct wbcache_status *status)
     return leader != NULL;
 }
 
-/* Every group has a ready leader. */
+/* Whether node @id is up to date in every group, and may vote. Call only if every group has a ready
+ * leader. */
 static bool node_keeps_up(struct node_wait *w, uint64_t id)
 {
     const struct wbcache_node_status *node = node_view_answer(w->status, id);
@@ -58,8 +60,10 @@ static bool node_keeps_up(struct node_wait *w, uint64_t id)
         }
     }
     const char *standing = wbcache_node_details(w->status, (size_t)(node - w->status->nodes))->standing;
-    return (strcmp(standing, "voter") == 0 && !node_view_is_joining(w->status, id)) ||
-           wait_for_node(w, id, "began with an empty folder, and may not vote yet");
+    if (strcmp(standing, "voter") != 0 || node_view_is_joining(w->status, id)) {
+        return wait_for_node(w, id, "began with an empty folder, and may not vote yet");
+    }
+    return true;
 }
 
 static bool restart_may_go_on(struct node_wait *w)
@@ -70,7 +74,7 @@ static bool restart_may_go_on(struct node_wait *w)
         known = known || status->nodes[i].node_id == w->id;
     }
     if (!known) {
-        w->hopeless = node_view_leader(status, 0) != NULL; /* which has the newest list */
+        w->hopeless = node_view_leader(status, 0) != NULL; /* only that leader's list is surely current */
         return wait_for_node(w, w->id, "is not in the cluster: see `wbclient node list`");
     }
     bool settled = node_view_settled(status, w->why);
@@ -86,12 +90,15 @@ static bool restart_may_go_on(struct node_wait *w)
     return true;
 }
 
-/* With fewer than three, the groups wait for a node that may not even have been added. */
+/* While the list has fewer than three voters, the groups keep their old voters until another node is added.
+ * Waiting for the groups to follow the list could then take for ever. */
 static bool list_has_enough_voters(const struct wbcache_status *status)
 {
     unsigned voters = 0;
     for (size_t i = 0; wbcache_member(status, i) != NULL; i++) {
-        voters += wbcache_member(status, i)->voter;
+        if (wbcache_member(status, i)->voter) {
+            voters++;
+        }
     }
     return voters >= 3;
 }
@@ -112,8 +119,10 @@ static bool goal_is_reached(struct node_wait *w)
         !node_view_settled(w->status, w->why)) {
         return false;
     }
-    return w->goal != NODE_GOAL_GONE || node_view_member(w->status, w->id) == NULL ||
-           wait_for_node(w, w->id, "is still listed");
+    if (w->goal == NODE_GOAL_GONE && node_view_member(w->status, w->id) != NULL) {
+        return wait_for_node(w, w->id, "is still listed");
+    }
+    return true;
 }
 
 bool node_wait_run(struct session *s, struct node_wait *w)

@@ -1,4 +1,4 @@
-/* quarantine: the rows that PostgreSQL refuses. */
+/* The command `quarantine`: list, show, retry and drop the rows that PostgreSQL refuses. */
 #include "tools/wbclient/admin/quarantine.h"
 
 #include <inttypes.h>
@@ -24,7 +24,7 @@ struct refused {
     uint64_t since_ms, refused_ms, retry_in_ms, version, refused_version;
     bool deleted;
     size_t length;
-    bool settled; /* not selected, or its outcome has been printed */
+    bool settled; /* skip this row: it is not selected, or its outcome has been printed */
 };
 struct refused_list {
     struct refused *rows;
@@ -39,8 +39,11 @@ void quarantine_print(const struct wbcache_quarantined *row)
     putchar('\n');
     printf("  SQLSTATE      %s\n", row->sqlstate);
     printf("  attempts      %" PRIu32 ", the last %s ago", row->attempts, human_age(row->refused_ms).s);
-    printf(
-        row->retry_in_ms == 0 ? "; the next is due\n" : "; the next in %s\n", human_age(row->retry_in_ms).s);
+    if (row->retry_in_ms == 0) {
+        puts("; the next is due");
+    } else {
+        printf("; the next in %s\n", human_age(row->retry_in_ms).s);
+    }
     if (row->refused_version != row->version) {
         printf("  was refused   version %" PRIu64 "; the key was written since\n", row->refused_version);
     }
@@ -107,7 +110,10 @@ static int compare_refused_by_key(const void *a, const void *b)
 static int compare_refused_by_age(const void *a, const void *b)
 {
     const struct refused *x = a, *y = b;
-    return x->since_ms != y->since_ms ? (x->since_ms < y->since_ms ? 1 : -1) : compare_refused_by_key(a, b);
+    if (x->since_ms == y->since_ms) {
+        return compare_refused_by_key(a, b);
+    }
+    return x->since_ms < y->since_ms ? 1 : -1;
 }
 
 static struct refused *refused_find(const struct refused_list *list, struct bytes key)
@@ -116,7 +122,7 @@ static struct refused *refused_find(const struct refused_list *list, struct byte
     return list->n == 0 ? NULL : bsearch(&want, list->rows, list->n, sizeof want, compare_refused_by_key);
 }
 
-/* Load all refused rows, sorted by key, each once. Returns a result code of the library. */
+/* Load all refused rows, sorted by key and without duplicates. Returns a result code of the library. */
 static int refused_list_load(struct session *s, struct refused_list *out)
 {
     struct wbcache_quarantine list = {.count = 1000};
@@ -139,7 +145,7 @@ static int refused_list_load(struct session *s, struct refused_list *out)
     if (out->n > 1) {
         qsort(out->rows, out->n, sizeof *out->rows, compare_refused_by_key);
     }
-    size_t kept = out->n > 0;
+    size_t kept = out->n > 0 ? 1 : 0;
     for (size_t i = 1; i < out->n; i++) {
         if (compare_refused_by_key(&out->rows[i], &out->rows[kept - 1]) == 0) {
             free(out->rows[i].key);
@@ -213,8 +219,9 @@ static int quarantine_show(struct session *s, struct bytes key)
         return output_failure(s, code);
     }
     struct bytes value = bytes_of(row.value, row.value_len);
-    /* The answer has no type, and the user may lack the right to ask for it. A string that is a valid hash by
-     * chance is shown as one; --json has its bytes. */
+    /* The answer does not tell the value's type, and the user may lack the right to ask for the type. So
+     * guess: a string that happens to be a valid encoded hash is shown as a hash. --json also has the raw
+     * bytes. */
     bool hash = !row.deleted && fields_valid(value);
     if (s->json) {
         json_t *o = quarantine_json(&row);
@@ -245,11 +252,15 @@ static int quarantine_show(struct session *s, struct bytes key)
 
 enum { POLL_MIN_MS = 50, POLL_MAX_MS = 1000 };
 
-/* @now is the row after the retry; NULL: it has left the quarantine. */
+/* @was is the row before the retry, and @now the row after it. @now is NULL if the row has left the
+ * quarantine. */
 static void print_retry_outcome(
     struct session *s, const struct refused *was, const struct refused *now, bool tried)
 {
-    const char *outcome = now == NULL ? "flushed" : tried ? "refused" : "not-tried";
+    const char *outcome = "flushed";
+    if (now != NULL) {
+        outcome = tried ? "refused" : "not-tried";
+    }
     struct bytes key = bytes_of(was->key, was->key_len);
     if (s->json) {
         json_t *o = json_pack("{s:s}", "outcome", outcome);
@@ -273,8 +284,8 @@ static void print_retry_outcome(
     }
 }
 
-/* Print the outcomes that are known by now, and count in *@left those that are not. Returns the highest
- * exit code. */
+/* Print the outcome of each row in @waiting that @now shows as retried, and count the other rows in *@left.
+ * Returns the highest exit code. */
 static int print_known_outcomes(
     struct session *s, struct refused_list *waiting, const struct refused_list *now, size_t *left)
 {
@@ -286,7 +297,8 @@ static int print_known_outcomes(
             continue;
         }
         const struct refused *is = refused_find(now, bytes_of(was->key, was->key_len));
-        /* The number of attempts starts again when a key leaves the quarantine and returns. */
+        /* Compare for inequality, because the count of attempts restarts when a key leaves the quarantine and
+         * returns. */
         bool tried =
             is != NULL && (is->attempts != was->attempts || is->refused_version != was->refused_version);
         if (is != NULL && !tried) {
@@ -312,14 +324,16 @@ static size_t refused_pending_keys(const struct refused_list *list, struct wbcac
     return n;
 }
 
-/* Request a retry of the rows whose outcomes are not known. This is repeated, because a new leader does not
- * know of earlier requests. */
+/* Ask for a retry of the rows that have no outcome yet. The caller repeats the request while it waits,
+ * because a new leader does not know of earlier requests. */
 static int quarantine_request_retry(struct session *s, const struct refused_list *waiting)
 {
     struct wbcache_key *keys = xcalloc(waiting->n + 1, sizeof *keys);
     size_t n = refused_pending_keys(waiting, keys);
-    /* 0 keys would mean all. */
-    int code = n > 0 ? wbcache_quarantine_retry(s->cache, keys, n, NULL) : WBCACHE_OK;
+    int code = WBCACHE_OK;
+    if (n > 0) { /* an empty list of keys would retry all rows */
+        code = wbcache_quarantine_retry(s->cache, keys, n, NULL);
+    }
     free(keys);
     return code;
 }
@@ -351,7 +365,9 @@ static int quarantine_await_retry(struct session *s, struct refused_list *waitin
             break;
         }
         session_sleep_ms(poll_ms);
-        code = poll_ms == POLL_MAX_MS ? quarantine_request_retry(s, waiting) : WBCACHE_OK;
+        if (poll_ms == POLL_MAX_MS) {
+            code = quarantine_request_retry(s, waiting);
+        }
         if (code != WBCACHE_OK) {
             return output_failure(s, code);
         }
@@ -390,7 +406,10 @@ static int refused_list_select(
 static int quarantine_retry_selected(struct session *s, struct refused_list *list, uint64_t timeout_ms)
 {
     int code = quarantine_request_retry(s, list);
-    return code != WBCACHE_OK ? output_failure(s, code) : quarantine_await_retry(s, list, timeout_ms);
+    if (code != WBCACHE_OK) {
+        return output_failure(s, code);
+    }
+    return quarantine_await_retry(s, list, timeout_ms);
 }
 
 static int quarantine_retry(struct session *s, const struct bytes *args, size_t n)
@@ -422,7 +441,10 @@ static int quarantine_retry(struct session *s, const struct bytes *args, size_t 
     if (code != WBCACHE_OK) {
         result = output_failure(s, code);
     } else {
-        result = all ? EXIT_DONE : refused_list_select(s, &list, keys, n_keys);
+        result = EXIT_DONE;
+        if (!all) {
+            result = refused_list_select(s, &list, keys, n_keys);
+        }
         if (list.n == 0 && all && !s->json) {
             puts("nothing is in quarantine");
         }
@@ -436,7 +458,8 @@ static int quarantine_retry(struct session *s, const struct bytes *args, size_t 
 
 /* ---- drop ---- */
 
-/* A key that is being retried cannot be dropped, and a list can miss such keys: so there are more rounds. */
+/* A row cannot be dropped while the flush is retrying it, and the list may not show such a row. So `drop`
+ * lists and drops again, up to this many times. */
 enum { DROP_ROUNDS = 5 };
 
 struct drop {
@@ -444,17 +467,21 @@ struct drop {
     size_t n_keys;
     struct bytes table, sqlstate, field; /* data is NULL unless the option is given */
     bool all, yes;
-    struct maps *maps; /* if there is a table */
-    uint64_t listed_ms;
+    struct maps *maps;  /* loaded only for --table */
+    uint64_t listed_ms; /* when the list that the user confirms was loaded */
 };
 
 static bool drop_parse(struct drop *d, const struct bytes *args, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        struct bytes *value = args_is(args[i], "--table")      ? &d->table
-                              : args_is(args[i], "--sqlstate") ? &d->sqlstate
-                              : args_is(args[i], "--field")    ? &d->field
-                                                               : NULL;
+        struct bytes *value = NULL;
+        if (args_is(args[i], "--table")) {
+            value = &d->table;
+        } else if (args_is(args[i], "--sqlstate")) {
+            value = &d->sqlstate;
+        } else if (args_is(args[i], "--field")) {
+            value = &d->field;
+        }
         if (value != NULL) {
             if (++i == n || value->data != NULL || args[i].len == 0) {
                 return false;
@@ -472,17 +499,21 @@ static bool drop_parse(struct drop *d, const struct bytes *args, size_t n)
         return false;
     }
     bool filters = d->table.data != NULL || d->sqlstate.data != NULL;
-    return d->n_keys > 0 ? !d->all && !filters : d->all != filters;
+    /* Rows are selected in exactly one way: by keys, by --all, or by filters. */
+    if (d->n_keys > 0) {
+        return !d->all && !filters;
+    }
+    return d->all != filters;
 }
 
-/* Is @name that of the table of @map, with or without its schema? */
+/* Whether @name is the table of @map, with or without its schema. */
 static bool map_has_table(const struct map *map, struct bytes name)
 {
     const char *table = map->def->sql_table, *dot = strchr(table, '.');
     return args_is(name, table) || (dot != NULL && args_is(name, dot + 1));
 }
 
-/* Returns an exit code. */
+/* Load the mappings, and check that --table names exactly one mapped table. Returns an exit code. */
 static int drop_find_table(struct session *s, struct drop *d)
 {
     struct wbcache_status *status;
@@ -503,8 +534,10 @@ static int drop_find_table(struct session *s, struct drop *d)
         }
         found = map->def->sql_table;
     }
-    return found != NULL ? EXIT_DONE
-                         : session_usage(s, "quarantine drop: no such table is mapped; see `wbclient maps`");
+    if (found == NULL) {
+        return session_usage(s, "quarantine drop: no such table is mapped; see `wbclient maps`");
+    }
+    return EXIT_DONE;
 }
 
 static bool drop_selects(const struct drop *d, const struct refused *row)
@@ -529,7 +562,9 @@ static size_t refused_count_selected(const struct refused_list *list)
 {
     size_t n = 0;
     for (size_t i = 0; i < list->n; i++) {
-        n += list->rows[i].settled ? 0 : 1;
+        if (!list->rows[i].settled) {
+            n++;
+        }
     }
     return n;
 }
@@ -552,7 +587,9 @@ static int drop_send(
     return code;
 }
 
-/* Drop the rows of the @first list that are still there unchanged, and old rows that it has missed. */
+/* One more round: drop the selected rows of the @first list that are still in quarantine with the same
+ * version. Also drop matching rows that are older than that list but were missing from it. Rows that were
+ * refused or written since then stay. */
 static int drop_again(
     struct session *s, const struct drop *d, const struct refused_list *first, uint64_t *dropped)
 {
@@ -596,7 +633,10 @@ static int drop_selected(struct session *s, const struct drop *d, const struct r
     size_t n = refused_count_selected(list);
     uint64_t dropped = 0;
     if (n == 0) {
-        return d->n_keys > 0 ? EXIT_DONE : drop_report(s, d, 0, 0);
+        if (d->n_keys > 0) {
+            return EXIT_DONE; /* refused_list_select has reported each key */
+        }
+        return drop_report(s, d, 0, 0);
     }
     if (!d->yes && !drop_confirm(d, n)) {
         fputs("Nothing was dropped.\n", stderr);
@@ -610,12 +650,18 @@ static int drop_selected(struct session *s, const struct drop *d, const struct r
         code = drop_again(s, d, list, &dropped);
         complete = d->n_keys > 0 || dropped == before;
     }
-    return code != WBCACHE_OK ? output_failure(s, code) : drop_report(s, d, n, dropped);
+    if (code != WBCACHE_OK) {
+        return output_failure(s, code);
+    }
+    return drop_report(s, d, n, dropped);
 }
 
 static int drop_run(struct session *s, struct drop *d)
 {
-    int result = d->table.data != NULL ? drop_find_table(s, d) : EXIT_DONE;
+    int result = EXIT_DONE;
+    if (d->table.data != NULL) {
+        result = drop_find_table(s, d);
+    }
     if (result != EXIT_DONE) {
         return result;
     }

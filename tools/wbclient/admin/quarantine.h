@@ -6,9 +6,9 @@
 
 #include "rpc/client/wbcache.h"
 
-/* Print why and since when it is refused, without its key and value. */
+/* Print PostgreSQL's error and the retries of @row, but not its key or value. */
 void quarantine_print(const struct wbcache_quarantined *row);
-/* The whole row; the caller releases the object. */
+/* All of @row as a JSON object, which the caller releases. */
 json_t *quarantine_json(const struct wbcache_quarantined *row);
 
 #endif

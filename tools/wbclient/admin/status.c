@@ -42,7 +42,9 @@ uint32_t status_ready_groups(const struct wbcache_status *status)
     uint32_t ready = 0;
     for (uint32_t group = 0; group < status_group_count(status); group++) {
         const struct wbcache_group_status *g = status_leader(status, group).group;
-        ready += g != NULL && g->ready;
+        if (g != NULL && g->ready) {
+            ready++;
+        }
     }
     return ready;
 }
@@ -94,7 +96,7 @@ static void print_nodes(const struct wbcache_status *status)
         }
         if (n->code == WBCACHE_OK) {
             char cache[80] = "-";
-            if (n->memory_max_bytes != 0) { /* the keys' part of memory_max */
+            if (n->memory_max_bytes != 0) { /* the cached keys, as a share of memory_max */
                 snprintf(cache, sizeof cache, "%s (%.0f %%)", human_bytes(n->cache_bytes).s,
                     100.0 * (double)n->cache_bytes / (double)n->memory_max_bytes);
             }
@@ -162,7 +164,8 @@ static void print_groups(const struct wbcache_status *status, bool all)
     }
 }
 
-/* Print how fresh PostgreSQL is. The time is by PostgreSQL's clock, the age by this machine's. */
+/* Print up to which time PostgreSQL has each group's writes. That time comes from PostgreSQL's clock, and
+ * "ago" compares it with this machine's clock. */
 static void print_freshness(const struct wbcache_status *status)
 {
     uint64_t now_ms = session_wall_ms();
@@ -174,15 +177,13 @@ static void print_freshness(const struct wbcache_status *status)
             continue;
         }
         bool known = g->fresh_as_of_ms != 0 && !g->recovering;
+        const char *unknown = g->recovering ? "not before it has recovered" : "not known yet";
         uint64_t age_ms = now_ms > g->fresh_as_of_ms ? now_ms - g->fresh_as_of_ms : 0;
         printf("%-5" PRIu32 " %-27s %9s %9" PRIu64 " %11" PRIu64 " %8" PRIu64 " %10" PRIu64 " %10s %8" PRIu64
                "\n",
-            group,
-            known           ? human_time(g->fresh_as_of_ms).s
-            : g->recovering ? "not before it has recovered"
-                            : "not known yet",
-            known ? human_age(age_ms).s : "-", status_set_aside(status, group), g->quarantined, g->lost,
-            g->retained, human_bytes(g->retained_bytes).s, g->retained_batches);
+            group, known ? human_time(g->fresh_as_of_ms).s : unknown, known ? human_age(age_ms).s : "-",
+            status_set_aside(status, group), g->quarantined, g->lost, g->retained,
+            human_bytes(g->retained_bytes).s, g->retained_batches);
     }
 }
 
@@ -192,7 +193,7 @@ bool status_cluster_is_away(struct session *s)
 {
     if (s->unanswered && s->cache != NULL) {
         struct wbcache_status *status;
-        wbcache_set_deadline(s->cache, 0); /* the user's may be too short to prove anything */
+        wbcache_set_deadline(s->cache, 0); /* the library's default: the user's deadline may be too short */
         s->unanswered = wbcache_status(s->cache, &status) != WBCACHE_OK || status_ready_groups(status) == 0;
         wbcache_set_deadline(s->cache, s->deadline_ms);
         wbcache_status_free(status);
@@ -231,7 +232,7 @@ struct lag {
     uint64_t dirty_entries;
     uint64_t dirty_bytes;
     uint64_t oldest_ms;
-    uint32_t unled;
+    uint32_t unled; /* groups without a leader, whose lag is unknown */
 };
 
 static void lag_add(struct lag *total, const struct wbcache_group_status *g)

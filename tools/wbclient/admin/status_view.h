@@ -14,7 +14,7 @@ struct view {
 /* The status of @group from its leader. If several nodes claim to lead, the newest term counts: an old
  * leader may not know yet that it was replaced. */
 struct view status_leader(const struct wbcache_status *status, uint32_t group);
-/* 0 when no node answered. */
+/* The cluster's number of groups; 0 if no node answered. */
 uint32_t status_group_count(const struct wbcache_status *status);
 /* How many groups have a leader that serves clients. */
 uint32_t status_ready_groups(const struct wbcache_status *status);
@@ -25,9 +25,11 @@ const char *status_advice(const struct wbcache_group_status *g);
 /* The details of the replica of @group on status->nodes[@node]; NULL when it reported none. */
 const struct wbcache_group_details *status_replica(
     const struct wbcache_status *status, size_t node, uint32_t group);
-/* The dirty keys of @group that wait for locks, as its leader says; 0 without one. */
+/* The number of dirty keys of @group that the flush has set aside because their rows are locked. 0 if the
+ * group has no leader. */
 uint64_t status_set_aside(const struct wbcache_status *status, uint32_t group);
-/* What the leader of group 0 says about upgrades; NULL when there is no leader, or it says nothing. */
+/* The state of upgrades, from the leader of group 0. NULL if there is no leader, or the leader is too old to
+ * report it. */
 const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status *status);
 
 /* ---- status_json.c ---- */

@@ -9,7 +9,8 @@
 
 enum { POLL_MS = 200 };
 
-/* The lowest level of the groups. A level never falls, so that of a group is the highest of its replicas. */
+/* The cluster's feature level: the lowest level of any group. A level never falls, so a group's level is the
+ * highest that any of its replicas reports. */
 static uint32_t upgrade_level_in_force(const struct wbcache_status *status)
 {
     uint32_t lowest = 0;
@@ -17,14 +18,18 @@ static uint32_t upgrade_level_in_force(const struct wbcache_status *status)
         uint32_t level = 0;
         for (size_t i = 0; i < status->n_nodes; i++) {
             const struct wbcache_group_details *replica = status_replica(status, i, group);
-            level = replica != NULL && replica->level > level ? replica->level : level;
+            if (replica != NULL && replica->level > level) {
+                level = replica->level;
+            }
         }
-        lowest = group == 0 || level < lowest ? level : lowest;
+        if (group == 0 || level < lowest) {
+            lowest = level;
+        }
     }
     return lowest;
 }
 
-/* What the leader of group 0 says, or why it says nothing. */
+/* The state of upgrades from the leader of group 0, or the state "unknown" with the reason. */
 static struct wbcache_upgrade_status upgrade_describe(const struct wbcache_status *status)
 {
     const struct wbcache_upgrade_status *upgrade = status_upgrade(status);
@@ -50,7 +55,7 @@ static bool upgrade_is_complete(const struct wbcache_status *status)
             return false;
         }
     }
-    /* The leader may know the offer of a node that does not answer us. */
+    /* Also ask the leader, which may know of a higher level on a node that does not answer us. */
     return strcmp(upgrade_describe(status).state, "current") == 0;
 }
 
@@ -113,7 +118,11 @@ static void upgrade_print(const struct wbcache_status *status)
     printf("level   %" PRIu32, upgrade_level_in_force(status));
     output_labeled("\nstate   ", upgrade.state);
     output_labeled(": ", upgrade.detail);
-    printf("\nheld    %s\n", status_upgrade(status) == NULL ? "not known" : upgrade.held ? "yes" : "no");
+    const char *held = "not known";
+    if (status_upgrade(status) != NULL) {
+        held = upgrade.held ? "yes" : "no";
+    }
+    printf("\nheld    %s\n", held);
     if (upgrade.schema_version != 0) {
         printf("schema  version %" PRIu32, upgrade.schema_version);
     } else {
@@ -155,12 +164,18 @@ static int upgrade_show(struct session *s)
 {
     struct wbcache_status *status;
     int code = wbcache_status(s->cache, &status);
-    int result = code == WBCACHE_OK ? upgrade_report(s, status, false) : output_failure(s, code);
+    int result;
+    if (code == WBCACHE_OK) {
+        result = upgrade_report(s, status, false);
+    } else {
+        result = output_failure(s, code);
+    }
     wbcache_status_free(status);
     return result;
 }
 
-/* No state ends the wait early: even "blocked" may be stale, or be about a node that is just starting. */
+/* Wait until the upgrade is complete. Even the state "blocked" does not end the wait early: it may be
+ * outdated, or be caused by a node that is just starting. */
 static int upgrade_await(struct session *s, uint64_t until_ms)
 {
     for (;;) {
@@ -169,13 +184,17 @@ static int upgrade_await(struct session *s, uint64_t until_ms)
         int code = wbcache_status(s->cache, &status);
         bool complete = code == WBCACHE_OK && upgrade_is_complete(status);
         if (complete || session_now_ms() >= until_ms || s->signal != 0) {
-            int result = code == WBCACHE_OK
-                             ? upgrade_report(s, status, !complete)
-                             : session_report(s, code, "the hold was released, but no node answers now");
+            int result;
+            if (code == WBCACHE_OK) {
+                result = upgrade_report(s, status, !complete);
+            } else {
+                result = session_report(s, code, "the hold was released, but no node answers now");
+            }
             wbcache_status_free(status);
             return result;
         }
-        /* Only the leader that was asked skips the minute, and only for a while. */
+        /* `go` makes the leader skip the minute that it normally waits before it raises the level. That
+         * request expires, and a new leader does not know of it, so repeat it. */
         if (code == WBCACHE_OK && strcmp(upgrade_describe(status).state, "waiting") == 0) {
             (void)wbcache_upgrade_control(s->cache, false);
         }
@@ -201,5 +220,8 @@ int command_upgrade(struct session *s, const struct bytes *args, size_t n)
     if (code != WBCACHE_OK) {
         return output_failure(s, code);
     }
-    return hold ? upgrade_show(s) : upgrade_await(s, until_ms);
+    if (hold) {
+        return upgrade_show(s);
+    }
+    return upgrade_await(s, until_ms);
 }

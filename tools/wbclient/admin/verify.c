@@ -70,7 +70,8 @@ static void show_progress(const struct verification *v)
 
 /* ---- Repair ---- */
 
-/* Write the value in memory again, under a new version, unless it has changed. */
+/* Write the cached value again, so that it is flushed under a new version. Does nothing if the key has
+ * changed since it was compared. */
 static enum repaired repair_write_value(struct verification *v, const struct wbcache_difference *d)
 {
     struct wbcache *cache = v->s->cache;
@@ -91,8 +92,11 @@ static enum repaired repair_write_value(struct verification *v, const struct wbc
         code = wbcache_hgetall(cache, d->key, d->key_len, &fields, &n, &version);
     }
     if (code == WBCACHE_OK) {
-        code =
-            version == d->version ? wbcache_do_fields(cache, &op, fields, n, NULL) : WBCACHE_CONDITION_FAILED;
+        if (version == d->version) {
+            code = wbcache_do_fields(cache, &op, fields, n, NULL);
+        } else {
+            code = WBCACHE_CONDITION_FAILED;
+        }
     }
     free(value);
     free(fields);
@@ -107,8 +111,8 @@ static enum repaired repair_write_value(struct verification *v, const struct wbc
     return REPAIRED_WRITTEN;
 }
 
-/* Delete a row whose key does not exist. A normal delete of such a key would write nothing, so set a value
- * that has expired already, which always writes a delete. */
+/* Delete a row that PostgreSQL has although the cache knows the key as absent. A normal delete of an absent
+ * key writes nothing. So set a value that has already expired, which always flushes a delete. */
 static enum repaired repair_write_delete(struct verification *v, const struct wbcache_difference *d)
 {
     struct wbcache_op op = {.kind = WBCACHE_OP_SET,
@@ -146,12 +150,16 @@ static enum repaired repair_difference(
 {
     switch (v->words.repair) {
     case REPAIR_WRITE:
-        /* To write the copy could undo the application's change or delete. To drop it could lose the last
-         * trace of a write that a restored database lacks. */
+        /* Leave a row of a mapped table alone. Writing the cached copy could undo a change or a delete by the
+         * application. Dropping the copy could lose the last trace of a write that a restored database
+         * lacks. */
         if (mapped) {
             return REPAIRED_MAPPED;
         }
-        return d->kind == WBCACHE_UNEXPECTED ? repair_write_delete(v, d) : repair_write_value(v, d);
+        if (d->kind == WBCACHE_UNEXPECTED) {
+            return repair_write_delete(v, d);
+        }
+        return repair_write_value(v, d);
     case REPAIR_DROP:
         return repair_forget(v, d);
     default:
@@ -209,7 +217,10 @@ static void print_difference(
     if (d->row_version != 0) {
         printf(", PostgreSQL %" PRIu64, d->row_version);
     }
-    printf(repaired_words[done] != NULL ? ": %s\n" : "\n", repaired_words[done]);
+    if (repaired_words[done] != NULL) {
+        printf(": %s", repaired_words[done]);
+    }
+    putchar('\n');
 }
 
 /* ---- Steps ---- */
@@ -218,7 +229,7 @@ struct found {
     struct wbcache_difference *rows;
     bool *mapped;
     size_t n;
-    uint8_t *keys; /* of all rows, in one piece */
+    uint8_t *keys; /* one allocation that holds the keys of all rows */
 };
 
 /* Copy the differences of a step, because the calls that repair them free the originals. */
@@ -248,9 +259,13 @@ static int verify_on_step(void *data, const struct wbcache_verify *step)
     v->looked += step->looked;
     for (size_t i = 0; i < f.n; i++) {
         enum repaired done = repair_difference(v, &f.rows[i], f.mapped[i]);
-        v->mapped += f.mapped[i];
         v->differences++;
-        v->repaired += done == REPAIRED_WRITTEN || done == REPAIRED_DROPPED || done == REPAIRED_MOOT;
+        if (f.mapped[i]) {
+            v->mapped++;
+        }
+        if (done == REPAIRED_WRITTEN || done == REPAIRED_DROPPED || done == REPAIRED_MOOT) {
+            v->repaired++;
+        }
         hide_progress(v);
         print_difference(v, &f.rows[i], done);
     }
@@ -304,7 +319,7 @@ static int print_verify_summary(struct verification *v, const struct wbcache_ver
     return output_worse(v->result, equal ? EXIT_DONE : EXIT_DIFFERENT);
 }
 
-/* Find out about how many keys will be examined. */
+/* Estimate how many keys will be examined, for the progress bar and for --sample. */
 static void count_expected_keys(struct verification *v)
 {
     struct wbcache_status *status;

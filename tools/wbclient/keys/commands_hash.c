@@ -34,7 +34,12 @@ static int show_hash_write(struct session *s, const struct key_call *call)
 {
     enum wbcache_op_kind kind = call->op.kind;
     if (s->json) {
-        const char *name = kind == WBCACHE_OP_HSET ? "added" : kind == WBCACHE_OP_HDEL ? "removed" : "value";
+        const char *name = "value";
+        if (kind == WBCACHE_OP_HSET) {
+            name = "added";
+        } else if (kind == WBCACHE_OP_HDEL) {
+            name = "removed";
+        }
         json_t *o = key_call_write_json(&call->result);
         json_object_set_new(o, name, json_integer(call->result.number));
         session_print_json(o);
@@ -49,7 +54,7 @@ static bool word_is_option(struct bytes word)
     return args_is(word, "if-version") || (word.len > 2 && memcmp(word.data, "--", 2) == 0);
 }
 
-/* @words are what follows the fields: nothing, or a condition. */
+/* Parse the @words after the fields: nothing, or `if-version N`. */
 static bool plan_hash_condition(struct plan *p, const char *command, const struct bytes *words, size_t n)
 {
     if (n == 0) {
@@ -64,8 +69,9 @@ static bool plan_hash_condition(struct plan *p, const char *command, const struc
     return true;
 }
 
-/* Plan fields of @step words each. Only the first may have a name that looks like an option: so every name
- * can be given, and an option never becomes a field. */
+/* Parse fields of @step words each, then an optional condition. A later name that looks like an option ends
+ * the fields, so a mistyped option never becomes a field. The first name is always a field, so a field of any
+ * name can be written. */
 static bool plan_fields(struct plan *p, const char *command, const struct bytes *words, size_t n, size_t step)
 {
     size_t end = step;

@@ -1,5 +1,5 @@
-/* Commands on one key. plan_* turns the words into an operation, show_* prints its result: in between, a
- * pipe sends many operations together. */
+/* Commands on one key. A plan_* function parses the words into an operation, and a show_* function prints the
+ * operation's result. The two are separate so that a pipe can send many operations as one batch. */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -96,7 +96,7 @@ int key_call_show(struct session *s, const struct key_call *call)
     if (r->code == WBCACHE_OK || r->code == WBCACHE_NOT_FOUND) {
         return call->show(s, call);
     }
-    bool plain_del = call->show == show_existence; /* its errors have a hint, and no version */
+    bool plain_del = call->show == show_existence; /* `del` reports errors in the general form */
     if (s->json && !plain_del &&
         (r->code == WBCACHE_NOT_FLUSHED || r->code == WBCACHE_QUARANTINED ||
             r->code == WBCACHE_CONDITION_FAILED)) {
@@ -116,8 +116,10 @@ int key_call_show(struct session *s, const struct key_call *call)
     if (r->code != WBCACHE_CONDITION_FAILED) {
         return session_report(s, r->code, call->message);
     }
-    return r->found ? session_fail(s, r->code, "nothing was done: the key has version %" PRIu64, r->version)
-                    : session_fail(s, r->code, "nothing was done: the key is not there");
+    if (!r->found) {
+        return session_fail(s, r->code, "nothing was done: the key is not there");
+    }
+    return session_fail(s, r->code, "nothing was done: the key has version %" PRIu64, r->version);
 }
 
 /* ---- Reading ---- */
@@ -300,8 +302,8 @@ static bool read_stdin(struct buf *out)
     return true;
 }
 
-/* Read a value from standard input. Returns EXIT_DONE, or the exit code of a printed error; @input is freed
- * then. */
+/* Read a value from standard input. Returns EXIT_DONE. On failure, prints the error, frees @input and returns
+ * the exit code. */
 static int read_value_from_stdin(struct session *s, struct buf *input)
 {
     if (!read_stdin(input)) {
@@ -356,8 +358,11 @@ static bool plan_set_options(struct plan *p, const struct bytes *words, size_t n
             good = parse_int64(words[++i], &version) && version >= 0;
             op->condition = WBCACHE_IF_VERSION;
             op->if_version = (uint64_t)version;
-            absent |= version == 0;
-            present |= version != 0;
+            if (version == 0) {
+                absent = true;
+            } else {
+                present = true;
+            }
         } else if (args_is(words[i], "ex") && more) {
             good = parse_positive(words[++i], 1000, &op->expire_after_ms);
         } else if (args_is(words[i], "px") && more) {
@@ -386,9 +391,17 @@ static bool plan_set_options(struct plan *p, const struct bytes *words, size_t n
     if (op->condition != WBCACHE_IF_VERSION && (absent || present)) {
         op->condition = absent ? WBCACHE_IF_ABSENT : WBCACHE_IF_PRESENT;
     }
-    int expiries = args_have(words, n, "ex") + args_have(words, n, "px") + args_have(words, n, "exat") +
-                   args_have(words, n, "pxat") + op->keep_expiry;
-    return expiries <= 1 || plan_refuse(p, "set: give only one of ex, px, exat, pxat, keepttl");
+    static const char *const expiry_words[] = {"ex", "px", "exat", "pxat", "keepttl"};
+    int expiries = 0;
+    for (size_t i = 0; i < sizeof expiry_words / sizeof *expiry_words; i++) {
+        if (args_have(words, n, expiry_words[i])) {
+            expiries++;
+        }
+    }
+    if (expiries > 1) {
+        return plan_refuse(p, "set: give only one of ex, px, exat, pxat, keepttl");
+    }
+    return true;
 }
 
 static int show_write(struct session *s, const struct key_call *call)
@@ -519,7 +532,9 @@ static bool plan_expiry(struct plan *p, const struct bytes *args, size_t n, uint
         {"gt", WBCACHE_EXPIRE_IF_LATER}, {"lt", WBCACHE_EXPIRE_IF_EARLIER}};
     bool good = parse_positive(args[1], scale, &p->call.op.expire_after_ms);
     for (size_t i = 0; n == 3 && i < sizeof words / sizeof words[0]; i++) {
-        p->call.op.expire_if = args_is(args[2], words[i].word) ? words[i].when : p->call.op.expire_if;
+        if (args_is(args[2], words[i].word)) {
+            p->call.op.expire_if = words[i].when;
+        }
     }
     if (!good || (n == 3 && p->call.op.expire_if == WBCACHE_EXPIRE_ALWAYS)) {
         return plan_refuse(p, "usage: %s KEY %s [nx|xx|gt|lt], a positive whole number",

@@ -30,28 +30,39 @@ static void print_item(struct session *s, const struct wbcache_item *item, bool 
     if (ok && with_value) {
         output_quoted(value);
         putchar('\n');
+    } else if (item->code == WBCACHE_NOT_FOUND) {
+        puts("not found");
     } else {
-        puts(ok ? "OK" : item->code == WBCACHE_NOT_FOUND ? "not found" : wbcache_code_name(item->code));
+        puts(ok ? "OK" : wbcache_code_name(item->code));
     }
 }
 
-static int most_serious_code(int code, const struct wbcache_item *items, size_t n)
+/* The exit code for a write of @items that returned @code. Prints a failure. An unknown outcome of any item
+ * takes precedence over other failures, because that write may have happened. */
+static int report_many_writes(struct session *s, int code, const struct wbcache_item *items, size_t n)
 {
+    if (code == WBCACHE_OK) {
+        return EXIT_DONE;
+    }
     for (size_t i = 0; i < n; i++) {
         if (items[i].code == WBCACHE_UNKNOWN) {
-            return WBCACHE_UNKNOWN; /* it matters more than the other failures */
+            code = WBCACHE_UNKNOWN;
         }
     }
-    return code;
+    return output_failure(s, code);
 }
 
-/* mset and mdel have no level: with --flushed, wait behind them. */
+/* wbcache_mset and wbcache_mdel cannot wait for PostgreSQL. So with --flushed, wait for the whole flush after
+ * them. */
 static int await_flush(struct session *s, int code)
 {
     if (code != WBCACHE_OK || !s->flushed) {
         return code;
     }
-    return wbcache_flush(s->cache) == WBCACHE_OK ? WBCACHE_OK : WBCACHE_NOT_FLUSHED;
+    if (wbcache_flush(s->cache) != WBCACHE_OK) {
+        return WBCACHE_NOT_FLUSHED;
+    }
+    return WBCACHE_OK;
 }
 
 int command_mget(struct session *s, const struct bytes *args, size_t n)
@@ -60,7 +71,7 @@ int command_mget(struct session *s, const struct bytes *args, size_t n)
     for (size_t i = 0; i < n; i++) {
         items[i].key = args[i].data;
         items[i].key_len = args[i].len;
-        items[i].code = WBCACHE_UNAVAILABLE; /* stays if the whole call fails */
+        items[i].code = WBCACHE_UNAVAILABLE; /* shown if the call fails before it reaches this key */
     }
     int code = wbcache_mget(s->cache, items, n);
     for (size_t i = 0; i < n; i++) {
@@ -68,7 +79,10 @@ int command_mget(struct session *s, const struct bytes *args, size_t n)
         free(items[i].value);
     }
     free(items);
-    return code == WBCACHE_OK ? EXIT_DONE : output_failure(s, code);
+    if (code != WBCACHE_OK) {
+        return output_failure(s, code);
+    }
+    return EXIT_DONE;
 }
 
 int command_mset(struct session *s, const struct bytes *args, size_t n)
@@ -91,9 +105,9 @@ int command_mset(struct session *s, const struct bytes *args, size_t n)
             print_item(s, &items[i], false);
         }
     }
-    code = most_serious_code(code, items, code == WBCACHE_OK ? 0 : n / 2);
+    int result = report_many_writes(s, code, items, n / 2);
     free(items);
-    return code == WBCACHE_OK ? EXIT_DONE : output_failure(s, code);
+    return result;
 }
 
 int command_mdel(struct session *s, const struct bytes *args, size_t n)
@@ -112,9 +126,9 @@ int command_mdel(struct session *s, const struct bytes *args, size_t n)
             print_item(s, &items[i], false);
         }
     }
-    code = most_serious_code(code, items, code == WBCACHE_OK ? 0 : n);
+    int result = report_many_writes(s, code, items, n);
     free(items);
-    return code == WBCACHE_OK ? EXIT_DONE : output_failure(s, code);
+    return result;
 }
 
 int command_forget(struct session *s, const struct bytes *args, size_t n)
@@ -134,7 +148,9 @@ int command_forget(struct session *s, const struct bytes *args, size_t n)
             output_quoted(args[i]);
             puts(forgotten ? " forgotten" : " stays: PostgreSQL does not have its newest value yet");
         }
-        result = forgotten ? result : EXIT_CONDITION;
+        if (!forgotten) {
+            result = EXIT_CONDITION;
+        }
     }
     return result;
 }
@@ -185,7 +201,8 @@ static bool parse_scan_words(const struct bytes *args, size_t n, struct scan_wor
 bool scan_takes(const struct bytes *args, size_t n)
 {
     struct scan_words words = {0};
-    /* Beside --all, no earlier version took an option for the prefix. */
+    /* For compatibility, `scan --json` lists the keys with the prefix "--json". No release did so together
+     * with --all, so there such a word is an option. */
     return parse_scan_words(args, n, &words) && !words.all;
 }
 
@@ -216,7 +233,12 @@ int command_scan(struct session *s, const struct bytes *args, size_t n)
         .stale = words.stale};
     unsigned long shown = 0;
     while (!scan.done && !ferror(stdout)) {
-        int code = words.all ? wbcache_scan_all(s->cache, &scan) : wbcache_scan(s->cache, &scan);
+        int code;
+        if (words.all) {
+            code = wbcache_scan_all(s->cache, &scan);
+        } else {
+            code = wbcache_scan(s->cache, &scan);
+        }
         if (code != WBCACHE_OK) {
             return output_failure(s, code);
         }

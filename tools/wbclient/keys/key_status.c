@@ -1,4 +1,4 @@
-/* key-status: how far one key is on its way to PostgreSQL. */
+/* The command `key-status`: whether a key is clean, dirty, being flushed or in quarantine. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,12 +12,19 @@
 
 static const char *key_state_word(const struct wbcache_key_state *key)
 {
-    return !key->in_memory            ? "not-in-memory"
-           : key->quarantined != NULL ? "quarantined"
-           : key->in_flight != 0      ? "in-flight"
-           : key->dirty_index != 0    ? "dirty"
-           : !key->present            ? "absent"
-                                      : "clean";
+    if (!key->in_memory) {
+        return "not-in-memory";
+    }
+    if (key->quarantined != NULL) {
+        return "quarantined";
+    }
+    if (key->in_flight != 0) {
+        return "in-flight";
+    }
+    if (key->dirty_index != 0) {
+        return "dirty";
+    }
+    return key->present ? "clean" : "absent";
 }
 
 static json_t *key_status_json(struct bytes name, const struct wbcache_key_state *key)
@@ -118,7 +125,8 @@ static json_t *key_flush_json(const struct wbcache_group_status *g)
         "error_ms", (json_int_t)g->flush_error_ms);
 }
 
-/* If @key is a row of a mapped table, name that: in the JSON @object, or without one as text. */
+/* If @key is a row of a mapped table, add the table's name to the JSON @object, or print it if @object is
+ * NULL. */
 static void show_key_table(const struct wbcache_status *status, struct bytes key, json_t *object)
 {
     struct maps *maps = maps_from_status(status);
@@ -149,7 +157,7 @@ int command_key_status(struct session *s, const struct bytes *args, size_t n)
     } else {
         print_key_status(&key);
     }
-    /* The next call frees what `key` points to. */
+    /* wbcache_status frees the memory that `key` points to, so only its plain fields are used below. */
     bool waits = key.in_memory && key.dirty_index != 0;
     struct wbcache_status *status = NULL;
     const struct wbcache_group_status *g = NULL;

@@ -22,7 +22,7 @@ static struct args_text human_rate(const struct top_rates *rates, double rate)
     return rates->known ? human_count((uint64_t)(rate + 0.5)) : (struct args_text){"-"};
 }
 
-/* Also when there is nothing to tell: the lines below would jump. */
+/* This line is written even without traffic. Otherwise the lines below it would jump up and down. */
 static void write_traffic(const struct top_sample *s, struct top_text *t)
 {
     const struct traffic *traffic = &s->traffic;
@@ -69,27 +69,35 @@ static void write_summary(const struct top_sample *s, struct top_text *t)
 
 /* ---- The chart ---- */
 
-/* The top of the scale: whole seconds, minutes or hours, which change seldom. */
+/* The top of the chart's scale: the smallest round time that covers the visible points. Round times keep the
+ * scale from changing with every sample. */
 static uint64_t chart_top_ms(const struct top_page *page, unsigned points)
 {
     static const uint64_t steps_s[] = {1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600};
     uint64_t top_ms = 1000;
     for (size_t i = 0, step = 0; i < points; i++) {
         while (top_ms < page->history[i].behind_ms && top_ms < UINT64_MAX / 2) {
-            top_ms = ++step < sizeof steps_s / sizeof *steps_s ? steps_s[step] * 1000 : top_ms * 2;
+            step++;
+            top_ms = step < sizeof steps_s / sizeof *steps_s ? steps_s[step] * 1000 : top_ms * 2;
         }
     }
     return top_ms;
 }
 
-/* Zero has the lowest step, to differ from what is not known. @row 0 is the lowest. */
+/* The character for @point in @row of the chart; row 0 is at the bottom. A lag of zero is drawn as the lowest
+ * bar, because a blank means that the lag is unknown. */
 static const char *chart_cell(struct top_point point, uint64_t top_ms, int row, bool utf8)
 {
     static const char *const blocks[] = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
     static const char *const ascii[] = {" ", "_", ".", ".", ":", ":", ":", "#", "#"};
     int height = 1 + (int)((double)point.behind_ms / (double)top_ms * (CHART_ROWS * CHART_STEPS - 1) + 0.5);
     int steps = point.known ? height - row * CHART_STEPS : 0;
-    return (utf8 ? blocks : ascii)[steps < 0 ? 0 : steps < CHART_STEPS ? steps : CHART_STEPS];
+    if (steps < 0) {
+        steps = 0;
+    } else if (steps > CHART_STEPS) {
+        steps = CHART_STEPS;
+    }
+    return utf8 ? blocks[steps] : ascii[steps];
 }
 
 static void write_chart(const struct top_page *page, struct top_text *t)

@@ -1,4 +1,4 @@
-/* The page that top shows: what matters most comes first, for small terminals. */
+/* Lays out the page of `top`. The most important lines come first, so that they fit on a small terminal. */
 #ifndef WB_TOOLS_WBCLIENT_TOP_PAGE_H
 #define WB_TOOLS_WBCLIENT_TOP_PAGE_H
 
@@ -7,14 +7,14 @@
 
 /* Begins zeroed. */
 struct top_page {
-    struct top_sample *sample; /* the newest one; owned */
+    struct top_sample *sample; /* the newest sample; owned */
     struct top_point {
         bool known;
         uint64_t behind_ms;
-    } history[TOP_COLUMNS_MAX]; /* the newest first */
+    } history[TOP_COLUMNS_MAX]; /* the chart's points, newest first */
 };
 
-/* Takes @sample, and destroys the one before. */
+/* Take ownership of @sample, add it to the chart, and destroy the previous sample. */
 void top_page_advance(struct top_page *page, struct top_sample *sample);
 void top_page_write(const struct top_page *page, struct top_text *t);
 

@@ -8,7 +8,8 @@
 #include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/output.h"
 
-/* The earlier status of @node; NULL if its counters cannot be compared with that. */
+/* The status of @node in the sample @before. Returns NULL if there is none, or if the node's uptime shows a
+ * restart, which has reset its counters. */
 static const struct wbcache_node_status *find_earlier(
     const struct top_sample *before, const struct wbcache_node_status *node)
 {
@@ -36,7 +37,8 @@ static void add_rates(struct top_rates *sum, const struct top_rates *part)
     sum->rows_flushed += part->rows_flushed;
 }
 
-/* Every replica applies each write, so only the leader's count. */
+/* Add the rates of node number @at to its own totals, its groups' and the cluster's. Every replica applies
+ * each write, so writes are counted only on the leader. */
 static void measure_node(struct top_sample *s, size_t at, const struct top_sample *before)
 {
     const struct wbcache_node_status *node = &s->status->nodes[at], *earlier = find_earlier(before, node);
@@ -75,8 +77,12 @@ static void add_up_groups(struct top_sample *s)
         const struct wbcache_group_status *g = leader.group;
         if (g != NULL) {
             s->nodes[leader.node - s->status->nodes].leads++;
-            s->groups_ready += g->ready;
-            s->behind_ms = g->oldest_dirty_ms > s->behind_ms ? g->oldest_dirty_ms : s->behind_ms;
+            if (g->ready) {
+                s->groups_ready++;
+            }
+            if (g->oldest_dirty_ms > s->behind_ms) {
+                s->behind_ms = g->oldest_dirty_ms;
+            }
             s->dirty_entries += g->dirty_entries;
             s->dirty_bytes += g->dirty_bytes;
             s->set_aside += status_set_aside(s->status, i);
@@ -85,7 +91,8 @@ static void add_up_groups(struct top_sample *s)
     }
 }
 
-/* After a failure, as for a user without the right, only the number of rows is shown. */
+/* Fetch a few quarantined rows. If that fails, for example because the user lacks the right, the page shows
+ * only their number. */
 static void fetch_refused(struct top_sample *s, struct wbcache *cache)
 {
     for (uint32_t i = 0; i < s->group_count && s->refused_n < TOP_REFUSED_MAX; i++) {
@@ -199,7 +206,8 @@ static json_t *top_refused_json(const struct top_refused *row)
     return o;
 }
 
-/* The problems in the form that top had before the list "problems". */
+/* The field "advice": each problem as one paragraph. The field "problems" has the same content, with more
+ * structure; "advice" stays for existing scripts. */
 static json_t *paragraphs_json(const struct problems *problems)
 {
     static const char *const levels[PROBLEM_SEVERITIES] = {"urgent", "warning", "note"};

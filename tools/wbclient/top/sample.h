@@ -10,7 +10,7 @@
 
 enum { TOP_REFUSED_MAX = 3 };
 
-/* Each a second, since the sample before. */
+/* Rates per second, since the previous sample. */
 struct top_rates {
     bool known;
     double writes, reads, misses, rows_flushed;
@@ -27,7 +27,7 @@ struct top_sample {
     struct top_node {
         uint32_t leads;
         struct top_rates rates;
-    } * nodes; /* as in `status` */
+    } * nodes; /* indexed like status->nodes */
     struct top_group {
         struct view leader;
         struct top_rates rates;
@@ -41,11 +41,12 @@ struct top_sample {
     struct problems problems;
 };
 
-/* Ask all nodes, each for at most the deadline of @cache. @before may be NULL. */
+/* Ask all nodes for their status, within the deadline of @cache. Rates are computed against @before, which
+ * may be NULL. */
 struct top_sample *top_sample_take(struct wbcache *cache, const struct top_sample *before);
 /* NULL is allowed. */
 void top_sample_destroy(struct top_sample *s);
-/* The share of the reads that memory has answered. Needs reads. */
+/* The share of reads that were answered from memory. rates->reads must not be 0. */
 double top_hit_rate(const struct top_rates *rates);
 json_t *top_sample_json(const struct top_sample *s);
 

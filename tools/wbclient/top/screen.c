@@ -1,4 +1,4 @@
-/* A thread asks the nodes, so that keys work while one of them is silent. */
+/* A separate thread takes the samples, so that the keyboard keeps working while a node does not answer. */
 #include "tools/wbclient/top/screen.h"
 
 #include <curses.h>
@@ -13,8 +13,8 @@ enum { KEY_WAIT_MS = 25, CONTROL_L = 12 };
 /* ---- Taking samples ---- */
 
 struct sampler {
-    struct wbcache *cache; /* the thread's while it runs */
-    struct top_page *page; /* only read meanwhile */
+    struct wbcache *cache; /* used only by the thread while the thread runs */
+    struct top_page *page; /* must not be changed while the thread runs */
     pthread_t thread;
     bool running;
     uint64_t due_ms;
@@ -26,7 +26,8 @@ static void *sampler_main(void *data)
     return top_sample_take(sampler->cache, sampler->page->sample);
 }
 
-/* Returns whether the page has a new sample. */
+/* Collect a finished sample, or start the thread when the next sample is due. Returns whether the page has a
+ * new sample. */
 static bool sampler_poll(struct sampler *sampler, unsigned interval_ms)
 {
     void *sample;
@@ -36,7 +37,7 @@ static bool sampler_poll(struct sampler *sampler, unsigned interval_ms)
         return true;
     }
     if (!sampler->running && session_now_ms() >= sampler->due_ms) {
-        sigset_t all, old; /* the handlers of ncurses must run on its thread */
+        sigset_t all, old; /* the thread blocks all signals: ncurses handles them on the main thread */
         sigfillset(&all);
         pthread_sigmask(SIG_SETMASK, &all, &old);
         CHECK(pthread_create(&sampler->thread, NULL, sampler_main, sampler) == 0);
@@ -58,7 +59,8 @@ static void sampler_end(struct sampler *sampler)
 
 /* ---- The terminal ---- */
 
-/* The handler of ncurses for Ctrl-Z would stay after top, and bring its page back into wbclient's shell. */
+/* We handle Ctrl-Z ourselves. The handler of ncurses would stay installed after `top` has ended, and would
+ * redraw the page in the middle of wbclient's shell. */
 static volatile sig_atomic_t stop_wanted;
 
 static void on_stop_signal(int number)
@@ -97,17 +99,21 @@ static void draw_line(int row, const struct top_line *line, bool colors)
     mvaddstr(row, 0, line->text);
     mvchgat(row, 0, -1, heading ? A_REVERSE : emphasis, (short)(colors && !heading ? line->style : 0), NULL);
     move(row + 1, 0);
-    clrtobot(); /* on a terminal below TOP_COLUMNS_MIN, the line has run over */
+    clrtobot(); /* a line wraps on a terminal narrower than TOP_COLUMNS_MIN: erase the overflow */
 }
 
-/* Draw @page from its line @first on. Returns the line that it really began with. */
+/* Draw @page, scrolled to its line @first. Returns @first, limited to the range that can be scrolled. */
 static int draw_page(const struct top_page *page, int first, bool colors)
 {
     struct top_text text;
     top_text_init(&text, (unsigned)COLS);
     top_page_write(page, &text);
     int n = (int)text.n, rows = n < LINES - 1 ? n : LINES - 1;
-    first = first < 0 ? 0 : first < n - rows ? first : n - rows;
+    if (first < 0) {
+        first = 0;
+    } else if (first > n - rows) {
+        first = n - rows;
+    }
     erase();
     for (int row = 0; row < rows; row++) {
         draw_line(row, &text.lines[first + row], colors);
@@ -153,7 +159,7 @@ static void show_until_quit(const struct session *s, struct sampler *sampler, un
     keypad(stdscr, TRUE);
     timeout(KEY_WAIT_MS);
     int first = draw_page(sampler->page, 0, colors), key;
-    /* A terminal may hang up without a signal. */
+    /* isatty detects a terminal that has hung up without a signal. */
     while ((key = getch()) != 'q' && key != 'Q' && s->signal == 0 && isatty(STDIN_FILENO)) {
         if (stop_wanted) {
             stop_until_continued();
@@ -169,7 +175,8 @@ static void show_until_quit(const struct session *s, struct sampler *sampler, un
 
 static bool run_curses(struct session *s, struct top_page *page, unsigned interval_ms)
 {
-    /* ncurses keeps its handlers for other signals, and they need the screen: so that stays, too. */
+    /* The screen is created once and never freed, because the signal handlers of ncurses stay installed and
+     * use it. */
     if (stdscr == NULL && newterm(NULL, stdout, stdin) == NULL) {
         return false;
     }

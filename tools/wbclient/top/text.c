@@ -26,8 +26,9 @@ void top_text_deinit(struct top_text *t)
     free(t->lines);
 }
 
-/* Return the columns and *@bytes of the character at @raw; 0: its first byte must be escaped. That includes
- * characters without a width, such as those that reverse the direction of the text. */
+/* Returns the width in columns of the character at @raw, and sets *@bytes to its length. Returns 0 if its
+ * first byte must be escaped. Characters without a width are escaped too, because some of them reverse the
+ * direction of the text. */
 static unsigned printable_width(const struct top_text *t, const char *raw, size_t *bytes)
 {
     wchar_t c = 0;
@@ -36,7 +37,8 @@ static unsigned printable_width(const struct top_text *t, const char *raw, size_
     return valid && wcwidth(c) > 0 ? (unsigned)wcwidth(c) : 0;
 }
 
-/* Add as much of @raw as fits into a line; with @words, end at a blank if possible. Returns the rest. */
+/* Add one line with as much of @raw as fits. With @words, break at a blank if possible. Returns the rest of
+ * @raw. */
 static const char *add_line(
     struct top_text *t, enum top_style style, const char *raw, unsigned indent, bool words)
 {

@@ -51,7 +51,7 @@ static void print_page(const struct top_page *page, unsigned columns)
     top_text_deinit(&text);
 }
 
-/* As ASCII: JSON allows characters in a key that a terminal takes for commands. */
+/* Print only ASCII, because JSON does not escape all characters that a terminal takes as control codes. */
 static void print_sample_json(const struct top_sample *sample)
 {
     json_t *object = top_sample_json(sample);
@@ -66,7 +66,8 @@ static unsigned printed_columns(void)
     return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : PRINTED_COLUMNS;
 }
 
-/* The sample that @page has is not printed: it has no rates. */
+/* Print a page for each new sample. The first sample, which @page already has, is not printed, because rates
+ * need two samples. */
 static int print_pages(struct session *s, struct top_page *page, const struct top_options *o)
 {
     uint64_t asked_ms = session_now_ms();
@@ -92,7 +93,10 @@ int command_top(struct session *s, const struct bytes *args, size_t n)
 {
     struct top_options options = {.interval_ms = 1000};
     int result = parse_top_options(s, args, n, &options);
-    if (result != EXIT_DONE || (result = session_connect(s)) != EXIT_DONE) {
+    if (result == EXIT_DONE) {
+        result = session_connect(s);
+    }
+    if (result != EXIT_DONE) {
         return result;
     }
     if (!s->shell) {

@@ -13,8 +13,9 @@
 #define DIGITS "0123456789"
 
 enum {
-    SHEET_DIGITS_MAX = 11,  /* a spreadsheet shows, and saves, a longer number as 1.23457E+11 */
-    DOUBLE_DIGITS_MAX = 15, /* that a data frame keeps of a number that it writes with .0 */
+    SHEET_DIGITS_MAX = 11, /* a spreadsheet shows, and saves, a longer number as 1.23457E+11 */
+    /* a data frame that writes 12.0 holds a double, which keeps only this many digits */
+    DOUBLE_DIGITS_MAX = 15,
 };
 
 /* One conversion. */
@@ -42,10 +43,13 @@ static bool cell_keep(const struct cell *c)
     return true;
 }
 
-/* The text has no form that we know. */
+/* Handle a text of an unknown form: refuse it in a table's row, and pass it on in other records. */
 static bool cell_is_unknown(const struct cell *c, const char *why)
 {
-    return c->style->of_row ? cell_refuse(c, "%s", why) : cell_keep(c);
+    if (c->style->of_row) {
+        return cell_refuse(c, "%s", why);
+    }
+    return cell_keep(c);
 }
 
 static bool cell_has(struct bytes text, char c)
@@ -68,7 +72,7 @@ static size_t number_take_digits(struct bytes *rest, struct buf *out)
     return n;
 }
 
-/* The mark between thousands with which @rest begins, or NULL. */
+/* The thousands separator at the start of @rest, or NULL. */
 static const char *number_find_group_mark(struct bytes rest, char decimal)
 {
     const char *const marks[] = {decimal == '.' ? "," : ".", " ", "'", "\u00a0", "\u202f", "\u2019"};
@@ -80,7 +84,8 @@ static const char *number_find_group_mark(struct bytes rest, char decimal)
     return NULL;
 }
 
-/* Write @rest to @out as PostgreSQL reads numbers. False: it is no number with the mark @decimal. */
+/* Read @rest as a number with the decimal mark @decimal, and write it to @out in PostgreSQL's form: with the
+ * mark ',', "1.234,5" becomes "1234.5". Returns false if @rest is no such number. */
 static bool number_read(struct bytes rest, char decimal, struct buf *out)
 {
     buf_clear(out);
@@ -112,12 +117,14 @@ static bool number_is_special(struct bytes text)
     return cell_is_word(text, "nan") || cell_is_word(text, "inf") || cell_is_word(text, "infinity");
 }
 
-/* @point and @comma are the readings with these decimal marks; NULL: there is none. */
+/* Choose between the two readings of the cell: @point with a decimal point, @comma with a decimal comma. An
+ * impossible reading is NULL. Returns NULL if the cell is refused. */
 static const struct buf *number_choose(
     const struct cell *c, bool whole, const struct buf *point, const struct buf *comma)
 {
     if (point == NULL && c->style->point_usual && c->style->decimal == 0) {
-        /* If we took it, a 1.234 elsewhere in the file would be misread. */
+        /* This file evidently has decimal commas. If we accepted the cell, "1.234" in another row would
+         * silently be read as a fraction instead of 1234. */
         cell_refuse(c, "has a decimal comma, or points between thousands: give --decimal ,");
         return NULL;
     }
@@ -134,7 +141,8 @@ static const struct buf *number_choose(
     return NULL;
 }
 
-/* @plain is a result of number_read. */
+/* Write @plain, a result of number_read, to c->out. Refuses a number that a spreadsheet or a data frame has
+ * probably rounded, if the column's type is exact. */
 static bool number_write(const struct cell *c, bool whole, struct bytes plain)
 {
     struct decimal d;
@@ -189,7 +197,7 @@ static bool date_exists(struct date d)
     return d.month >= 1 && d.month <= 12 && d.day >= 1 && d.day <= map_days_of_month(d.year, d.month);
 }
 
-/* Take up to 8 digits. Returns their number. */
+/* Parse up to 8 digits into *@out. Returns how many digits there were. */
 static size_t date_take_number(struct bytes *rest, int *out)
 {
     size_t n = 0;
@@ -200,7 +208,8 @@ static size_t date_take_number(struct bytes *rest, int *out)
     return n;
 }
 
-/* With an English month and a whole year, as in 4-Mar-2026, PostgreSQL has only one reading. */
+/* Whether the text has an English month name and a four-digit year, as in 4-Mar-2026. PostgreSQL cannot
+ * misread such a date. */
 static bool date_is_in_words(struct bytes rest)
 {
     static const char *const months[] = {
@@ -209,9 +218,13 @@ static bool date_is_in_words(struct bytes rest)
     while (rest.len > 0) {
         size_t before = rest.len;
         for (size_t i = 0; i < sizeof months / sizeof *months; i++) {
-            month = scan_word(&rest, months[i]) || month;
+            if (scan_word(&rest, months[i])) {
+                month = true;
+            }
         }
-        year = scan_all_of(&rest, DIGITS) == 4 || year;
+        if (scan_all_of(&rest, DIGITS) == 4) {
+            year = true;
+        }
         if (rest.len == before) {
             rest = bytes_of(rest.data + 1, rest.len - 1);
         }
@@ -219,7 +232,8 @@ static bool date_is_in_words(struct bytes rest)
     return month && year;
 }
 
-/* @time is what follows the date. */
+/* Write @d as YYYY-MM-DD, then @time, the text that followed the date. For a date column, a time of midnight
+ * is dropped. */
 static bool date_write(const struct cell *c, struct date d, struct bytes time)
 {
     if (!date_exists(d)) {
@@ -239,8 +253,10 @@ static bool date_write_year_last(const struct cell *c, const int numbers[3], str
     struct date dmy = {numbers[2], numbers[1], numbers[0]}, mdy = {numbers[2], numbers[0], numbers[1]};
     if (c->style->date_order != CELL_ORDER_UNKNOWN) {
         struct date said = c->style->date_order == CELL_DAY_FIRST ? dmy : mdy;
-        return date_exists(said) ? date_write(c, said, time)
-                                 : cell_refuse(c, "is no day of the calendar in the order of --date-order");
+        if (!date_exists(said)) {
+            return cell_refuse(c, "is no day of the calendar in the order of --date-order");
+        }
+        return date_write(c, said, time);
     }
     if (date_exists(dmy) && date_exists(mdy) && dmy.day != mdy.day) {
         return cell_refuse(c,
@@ -266,14 +282,18 @@ static bool cell_convert_date(const struct cell *c)
     if (digits[2] == 0 || (rest.len > 0 && rest.data[0] == ':')) {
         bool known = date_is_in_words(c->text) || cell_is_word(c->text, "infinity") ||
                      cell_is_word(c->text, "-infinity");
-        return known ? cell_keep(c) : cell_is_unknown(c, "is no date such as 2026-01-31");
+        if (!known) {
+            return cell_is_unknown(c, "is no date such as 2026-01-31");
+        }
+        return cell_keep(c);
     }
     if (digits[0] >= 4) {
         return date_write(c, (struct date){numbers[0], numbers[1], numbers[2]}, rest);
     }
-    return digits[2] == 4
-               ? date_write_year_last(c, numbers, rest)
-               : cell_refuse(c, "does not tell its year: save dates with four digits for the year");
+    if (digits[2] != 4) {
+        return cell_refuse(c, "does not tell its year: save dates with four digits for the year");
+    }
+    return date_write_year_last(c, numbers, rest);
 }
 
 /* ---- Other types ---- */
@@ -288,7 +308,10 @@ static bool cell_convert_bytea(const struct cell *c)
         good = high >= 0 && low >= 0;
         buf_append_u8(c->out, (uint8_t)(high * 16 + low));
     }
-    return good || cell_refuse(c, "is no bytea: write \\x, and two hexadecimal digits for each byte");
+    if (!good) {
+        return cell_refuse(c, "is no bytea: write \\x, and two hexadecimal digits for each byte");
+    }
+    return true;
 }
 
 static bool cell_convert_to_lower(const struct cell *c, struct bytes text)
@@ -299,7 +322,7 @@ static bool cell_convert_to_lower(const struct cell *c, struct bytes text)
     return true;
 }
 
-/* @text is the cell with its blanks. */
+/* Spell a cell as a part of a key. @text is the untrimmed cell, because blanks matter in text keys. */
 static bool cell_convert_key_text(const struct cell *c, struct bytes text)
 {
     switch (c->field->key_type) {
@@ -357,7 +380,7 @@ bool cell_may_be_empty(const Wbmap__Field *field)
 {
     static const char *const types[] = {"text", "character varying", "bpchar", "bytea", "bit varying"};
     if (field->sql_type == NULL) {
-        return true; /* the mapping is broken */
+        return true; /* a broken mapping has no types */
     }
     for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
         if (strcmp(field->sql_type, types[i]) == 0) {

@@ -1,8 +1,9 @@
-/* From a cell of a file to the text that a column of a mapped table takes. Pure.
+/* Converts a cell of an imported file to the text that a column of a mapped table takes. Pure.
  *
- * Spreadsheets write numbers and dates by the customs of a country. A text with one reading is converted. A
- * text with two readings is refused, because PostgreSQL would silently choose one. Lengths, ranges and all
- * other types are left to the nodes and to PostgreSQL. */
+ * Spreadsheets write numbers and dates by the customs of a country. A text with only one possible meaning,
+ * such as 31.01.2026, is converted. An ambiguous text, such as 03/04/2026, is refused, because PostgreSQL
+ * would silently choose one meaning. Lengths, ranges and all other types are checked by the nodes and by
+ * PostgreSQL. */
 #ifndef WB_TOOLS_WBCLIENT_CELL_H
 #define WB_TOOLS_WBCLIENT_CELL_H
 
@@ -13,19 +14,21 @@ enum { CELL_WHY_BYTES = 256 };
 enum cell_date_order { CELL_ORDER_UNKNOWN, CELL_DAY_FIRST, CELL_MONTH_FIRST };
 
 struct cell_style {
-    char decimal;                    /* '.' or ',', as the user has said; 0: not said */
-    enum cell_date_order date_order; /* as the user has said */
-    bool point_usual;                /* the format has decimal points: JSON, or CSV with commas */
-    /* The cell is of a table's row: forms that we do not know are refused, and bytea is hexadecimal. In
-     * other records such texts are passed on as they are. */
+    char decimal;                    /* '.' or ',' from --decimal; 0: not given */
+    enum cell_date_order date_order; /* from --date-order */
+    bool point_usual;                /* the file's format implies decimal points: JSON, or CSV with commas */
+    /* The cell belongs to a row of a table, not to an exported record. In a row, a number or date of an
+     * unknown form is refused, and bytea is hexadecimal. In other records, such texts are passed on
+     * unchanged. */
     bool of_row;
 };
 
-/* Replace the content of @out by @text as @field takes it; for a field of the key, as the key spells it.
- * False: @why says what is wrong, as the end of a sentence that begins with the text. */
+/* Convert @text for @field, and replace the content of @out by the result. For a key field, the result is
+ * spelled as in a key. On failure returns false, and @why continues a sentence that begins with the text, for
+ * example "is no number". */
 bool cell_convert(const struct cell_style *style, const Wbmap__Field *field, struct bytes text,
     struct buf *out, char why[CELL_WHY_BYTES]);
-/* Is the empty text a value of @field's type? */
+/* Whether the empty string is a valid value of @field's type. */
 bool cell_may_be_empty(const Wbmap__Field *field);
 
 #endif

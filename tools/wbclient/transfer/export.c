@@ -1,7 +1,8 @@
-/* export and warm: a walk over all keys, evicted ones too.
+/* The commands `export` and `warm`. Both walk over all keys, including keys that are only in PostgreSQL.
  *
- * Each key is inspected, which loads it and tells its type, length and expiry. export then reads the values,
- * as many at a time as their lengths allow. The version tells whether value and expiry belong together. */
+ * Each key is inspected, which loads it into memory and gives its type, length, version and expiry. That is
+ * all that `warm` needs. `export` then reads the values, about READ_BYTES at a time. If a string's version
+ * has changed since it was inspected, its expiry may have changed too, so the key is read again. */
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,7 +28,7 @@ struct walk {
     const char *path; /* NULL: standard output */
     enum record_format format;
     struct whole_file file;
-    struct batch hashes; /* to be read */
+    struct batch hashes; /* the HGETALL calls for the hashes in `batch` */
     struct wbcache_item items[BATCH_CALLS];
 };
 
@@ -46,8 +47,13 @@ static int export_write(struct walk *w, const struct record *record)
     } else {
         record_write_json(w->file.out, record);
     }
-    w->keys += record->error == NULL;
-    return ferror(w->file.out) ? export_write_failed(w, errno) : EXIT_DONE;
+    if (record->error == NULL) {
+        w->keys++;
+    }
+    if (ferror(w->file.out)) {
+        return export_write_failed(w, errno);
+    }
+    return EXIT_DONE;
 }
 
 static int export_hash(struct walk *w, struct bytes key, const struct wbcache_result *r)
@@ -58,7 +64,9 @@ static int export_hash(struct walk *w, struct bytes key, const struct wbcache_re
                                .expires_at_ms = r->expires_at_ms});
 }
 
-/* The key was written since it was inspected. If its expiry never stops changing, take the last one seen. */
+/* Export a key that was written after it was inspected, or whose read has failed. Read the value and inspect
+ * the key again, until both show the same version or the expiry stays the same. After REREADS_MAX tries, use
+ * the last expiry seen. */
 static int export_changed_key(struct walk *w, struct bytes key, uint64_t expires_at_ms)
 {
     struct wbcache_op op = {.kind = WBCACHE_OP_INSPECT, .key = key.data, .key_len = key.len};
@@ -83,15 +91,19 @@ static int export_changed_key(struct walk *w, struct bytes key, uint64_t expires
             }
         }
         if (code == WBCACHE_OK) {
-            code = wbcache_do(w->s->cache, &op, &r) == WBCACHE_OK && !r.found ? WBCACHE_NOT_FOUND : r.code;
+            bool gone = wbcache_do(w->s->cache, &op, &r) == WBCACHE_OK && !r.found;
+            code = gone ? WBCACHE_NOT_FOUND : r.code;
         }
         settled = r.version == version || r.expires_at_ms == expires_at_ms;
         expires_at_ms = r.expires_at_ms;
     }
     struct record record = {.key = key, .value = bytes_of(value, len), .expires_at_ms = expires_at_ms};
-    int result = code == WBCACHE_OK          ? export_write(w, &record)
-                 : code == WBCACHE_NOT_FOUND ? EXIT_DONE
-                                             : output_failure(w->s, code);
+    int result = EXIT_DONE;
+    if (code == WBCACHE_OK) {
+        result = export_write(w, &record);
+    } else if (code != WBCACHE_NOT_FOUND) {
+        result = output_failure(w->s, code);
+    }
     free(value);
     return result;
 }
@@ -109,9 +121,11 @@ static int export_strings(struct walk *w, const struct key_call *const *calls, s
             .value = bytes_of(item->value, item->value_len),
             .expires_at_ms = calls[i]->result.expires_at_ms};
         if (result == EXIT_DONE) {
-            bool same = item->code == WBCACHE_OK && item->version == calls[i]->result.version;
-            result =
-                same ? export_write(w, &record) : export_changed_key(w, record.key, record.expires_at_ms);
+            if (item->code == WBCACHE_OK && item->version == calls[i]->result.version) {
+                result = export_write(w, &record);
+            } else {
+                result = export_changed_key(w, record.key, record.expires_at_ms);
+            }
         }
         free(item->value);
     }
@@ -125,8 +139,11 @@ static int export_hashes(struct walk *w)
     for (size_t i = 0; i < w->hashes.n && result == EXIT_DONE; i++) {
         const struct key_call *call = &w->hashes.calls[i];
         struct bytes key = bytes_of(call->op.key, call->op.key_len);
-        result = call->result.code == WBCACHE_OK ? export_hash(w, key, &call->result)
-                                                 : export_changed_key(w, key, 0);
+        if (call->result.code == WBCACHE_OK) {
+            result = export_hash(w, key, &call->result);
+        } else {
+            result = export_changed_key(w, key, 0);
+        }
     }
     batch_clear(&w->hashes);
     return result;
@@ -145,8 +162,10 @@ static int walk_run_batch(struct walk *w)
         const struct wbcache_result *r = &call->result;
         if (r->code != WBCACHE_OK) {
             result = session_report(w->s, r->code, call->message);
-        } else if (!r->found || w->file.out == NULL) {
-            w->keys += r->found;
+        } else if (!r->found) {
+            /* The key was deleted, or has expired, since the scan. */
+        } else if (w->file.out == NULL) {
+            w->keys++; /* warm */
         } else if (r->type != NULL && strcmp(r->type, "string") != 0) {
             struct key_call all = {.op = call->op};
             all.op.kind = WBCACHE_OP_HGETALL;
@@ -157,8 +176,12 @@ static int walk_run_batch(struct walk *w)
             bytes += r->length;
         }
         if (result == EXIT_DONE && (bytes >= READ_BYTES || i + 1 == w->batch.n)) {
-            result = n > 0 ? export_strings(w, strings, n) : EXIT_DONE;
-            result = result == EXIT_DONE ? export_hashes(w) : result;
+            if (n > 0) {
+                result = export_strings(w, strings, n);
+            }
+            if (result == EXIT_DONE) {
+                result = export_hashes(w);
+            }
             n = bytes = 0;
         }
     }
@@ -176,12 +199,15 @@ static int walk_step(struct walk *w, struct wbcache_scan *scan)
     if (code != WBCACHE_OK) {
         return output_failure(w->s, code);
     }
-    struct buf keys = {0}; /* the library's are valid only until its next call */
+    struct buf keys = {0}; /* a copy: the library's keys are valid only until its next call */
     for (size_t i = 0; i < scan->n; i++) {
         buf_append_be32(&keys, (uint32_t)scan->keys[i].key_len);
         buf_append(&keys, scan->keys[i].key, scan->keys[i].key_len);
     }
-    int result = keys.failed ? session_fail(w->s, WBCACHE_NOMEM, "out of memory") : EXIT_DONE;
+    int result = EXIT_DONE;
+    if (keys.failed) {
+        result = session_fail(w->s, WBCACHE_NOMEM, "out of memory");
+    }
     for (size_t at = 0; at < keys.len && result == EXIT_DONE;) {
         struct key_call call = {
             .op = {
@@ -200,7 +226,7 @@ static int walk_all_steps(struct walk *w)
 {
     struct wbcache_scan scan = {.prefix = w->prefix.data, .prefix_len = w->prefix.len};
     int result = EXIT_DONE;
-    (void)wbcache_flush(w->s->cache); /* or keys on their way to PostgreSQL may be listed twice */
+    (void)wbcache_flush(w->s->cache); /* otherwise a key that is flushed during the scan may appear twice */
     while (!scan.done && result == EXIT_DONE) {
         result = walk_step(w, &scan);
         if (!w->s->stdout_taken || !w->s->terminal) {
@@ -285,7 +311,8 @@ static int export_to_file(struct walk *w)
     if (result == EXIT_DONE) {
         result = walk_all_steps(w);
     }
-    if (result != EXIT_DONE && !ferror(w->file.out)) { /* what went into a pipe cannot be taken back */
+    /* Output to a pipe cannot be taken back, so end it with a record that makes an import fail. */
+    if (result != EXIT_DONE && !ferror(w->file.out)) {
         (void)export_write(w, &(struct record){.error = "the export failed here"});
     }
     error = whole_file_close(&w->file, result == EXIT_DONE);
@@ -302,8 +329,12 @@ int command_export(struct session *s, const struct bytes *args, size_t n)
     w->s = s;
     bool good = export_parse_words(w, args, n);
     s->stdout_taken = good && w->path == NULL;
-    int result =
-        good ? export_to_file(w) : session_usage(s, "usage: export [FILE] [--prefix P] [--format jsonl|csv]");
+    int result;
+    if (good) {
+        result = export_to_file(w);
+    } else {
+        result = session_usage(s, "usage: export [FILE] [--prefix P] [--format jsonl|csv]");
+    }
     s->stdout_taken = false;
     free(w);
     return result;

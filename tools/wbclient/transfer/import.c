@@ -1,6 +1,7 @@
-/* import: set the keys of a file. A bad record is named and left out; a failing cluster ends the import.
+/* The command `import`. A bad record is reported and skipped; a failure of the cluster ends the import.
  *
- *   lines.h -> record.h -> table_row.h -> import_writer.h */
+ * Each record passes four stages: lines.h reads the lines, record.h parses them, table_row.h fits the record
+ * to a mapped table, and import_writer.h writes it. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -22,7 +23,7 @@ enum { POLL_MS = 100 };
 struct import {
     struct session *s;
     const char *path, *encoding;
-    bool merge, replace; /* neither: rows are merged, other records replace */
+    bool merge, replace; /* without either option, rows are merged and other records replace */
     struct lines lines;
     struct record_reader reader;
     struct maps *maps;
@@ -30,9 +31,9 @@ struct import {
     struct table_row row;
     struct import_writer writer;
     uint64_t expired;
-    /* for the notes */
+    /* Facts for import_print_notes: */
     bool saw_rows, replaced_unasked;
-    const char *read_only; /* see table_row.h */
+    const char *read_only; /* the first field that was left out because it is mapped read-only */
 };
 
 /* ---- Options ---- */
@@ -42,7 +43,7 @@ struct import_words {
     const char *format, *decimal, *date_order;
 };
 
-/* Where the word behind the option @name goes; NULL: there is no such option. */
+/* The variable that takes the value of the option @name, or NULL if @name is no option with a value. */
 static const char **import_option_text(struct import *im, struct import_words *words, struct bytes name)
 {
     struct record_reader *r = &im->reader;
@@ -65,9 +66,11 @@ static const char **import_option_text(struct import *im, struct import_words *w
 static const char *import_apply_words(struct import *im, const struct import_words *words)
 {
     struct record_reader *r = &im->reader;
-    if (words->format != NULL &&
-        (r->format = record_format_of(bytes_from_text(words->format))) == RECORD_DETECT) {
-        return "--format is jsonl or csv";
+    if (words->format != NULL) {
+        r->format = record_format_of(bytes_from_text(words->format));
+        if (r->format == RECORD_DETECT) {
+            return "--format is jsonl or csv";
+        }
     }
     if (words->decimal != NULL) {
         if (strcmp(words->decimal, ".") != 0 && strcmp(words->decimal, ",") != 0) {
@@ -114,7 +117,10 @@ static int import_parse_words(struct import *im, const struct bytes *args, size_
         }
     }
     const char *problem = import_apply_words(im, &words);
-    return problem == NULL ? EXIT_DONE : session_usage(im->s, "import: %s", problem);
+    if (problem != NULL) {
+        return session_usage(im->s, "import: %s", problem);
+    }
+    return EXIT_DONE;
 }
 
 static int import_open(struct import *im)
@@ -127,16 +133,23 @@ static int import_open(struct import *im)
         return session_usage(im->s, "import needs a FILE here; see help import");
     }
     im->lines.cr_ends_line = true;
-    im->lines.fd = piped ? STDIN_FILENO : open(im->path, O_RDONLY | O_CLOEXEC);
+    im->lines.fd = STDIN_FILENO;
+    if (!piped) {
+        im->lines.fd = open(im->path, O_RDONLY | O_CLOEXEC);
+    }
     if (im->lines.fd < 0) {
         return session_fail(im->s, WBCACHE_IO, "%s cannot be read: %s", im->path, strerror(errno));
     }
-    return im->writer.dry_run ? EXIT_DONE : session_connect(im->s);
+    if (im->writer.dry_run) {
+        return EXIT_DONE;
+    }
+    return session_connect(im->s);
 }
 
 /* ---- Records ---- */
 
-/* Get the mappings. A node that has not applied its log yet knows none: so a leader must be ready. */
+/* Fetch the mappings. Waits until some group has a ready leader, because a node that has not applied its log
+ * yet reports no mappings. */
 static void import_learn_maps(struct import *im, uint64_t line)
 {
     struct session *s = im->s;
@@ -184,7 +197,9 @@ static void import_record(struct import *im, uint64_t line, struct record record
         import_writer_refuse(w, line, im->row.problem);
     } else {
         im->saw_rows = im->saw_rows || record.is_row;
-        im->read_only = im->read_only != NULL ? im->read_only : im->row.read_only;
+        if (im->read_only == NULL) {
+            im->read_only = im->row.read_only;
+        }
         if (record.is_hash && !record.is_row && !im->merge && !im->replace) {
             im->replaced_unasked = true;
         }
@@ -198,10 +213,16 @@ static void import_read(struct import *im)
     struct import_writer *w = &im->writer;
     for (enum lines_result got = LINES_LINE; got != LINES_END && w->stopped_at == 0;) {
         struct bytes line;
-        got = im->s->signal != 0 ? LINES_FAILED : lines_next(&im->lines, true, &line);
-        enum record_result result = got == LINES_LINE  ? record_read(reader, line)
-                                    : got == LINES_END ? record_read_end(reader)
-                                                       : RECORD_NONE;
+        got = LINES_FAILED;
+        if (im->s->signal == 0) {
+            got = lines_next(&im->lines, true, &line);
+        }
+        enum record_result result = RECORD_NONE;
+        if (got == LINES_LINE) {
+            result = record_read(reader, line);
+        } else if (got == LINES_END) {
+            result = record_read_end(reader);
+        }
         if (got != LINES_LINE || result == RECORD_FATAL) {
             import_writer_run(w);
         }

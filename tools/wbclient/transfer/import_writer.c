@@ -1,6 +1,7 @@
-/* No call both sets and deletes fields. So a record with empty cells is two calls, in two batches: the set,
- * and then the removal. The last call of a mapped row waits for PostgreSQL, which alone knows whether it
- * accepts the row; the two calls usually become one write there. */
+/* No single call can both set and delete fields. A record with empty cells therefore needs two calls, in two
+ * batches: first the set, then the removal of the empty fields. For a mapped row, the last call waits for the
+ * flush, because only PostgreSQL knows whether it accepts the row. The flush usually combines the two calls
+ * into one write. */
 #include "tools/wbclient/transfer/import_writer.h"
 
 #include <stdlib.h>
@@ -15,8 +16,12 @@ static void writer_report(struct import_writer *w, uint64_t line, int code, cons
 {
     uint64_t of_command = w->s->line;
     w->s->line = line;
-    int result =
-        code == WBCACHE_IO ? session_fail(w->s, code, "%s", message) : session_report(w->s, code, message);
+    int result;
+    if (code == WBCACHE_IO) { /* about the file, so the advice on addresses would mislead */
+        result = session_fail(w->s, code, "%s", message);
+    } else {
+        result = session_report(w->s, code, message);
+    }
     w->worst = output_worse(w->worst, result);
     w->s->line = of_command;
 }
@@ -77,7 +82,8 @@ static bool call_is_done(const struct key_call *call)
     return code == WBCACHE_OK || code == WBCACHE_QUARANTINED || code == WBCACHE_NOT_FLUSHED;
 }
 
-/* The call whose result is that of the record. */
+/* The call that decides the record's result: the removal, unless there is none or it had nothing to
+ * remove. */
 static const struct key_call *write_last_call(const struct import_write *write, const struct key_call *set)
 {
     const struct key_call *removal = write->removal;
@@ -122,7 +128,7 @@ void import_writer_run(struct import_writer *w)
     batch_run_patiently(&w->sets, w->s);
     for (size_t i = 0; i < w->sets.n; i++) {
         if (w->writes[i].removal != NULL && !call_is_done(&w->sets.calls[i])) {
-            w->writes[i].removal->result.code = WBCACHE_OK; /* is not sent */
+            w->writes[i].removal->result.code = WBCACHE_OK; /* the set has failed: skip the removal */
         }
     }
     batch_run_patiently(&w->removals, w->s);
@@ -139,7 +145,7 @@ void import_writer_run(struct import_writer *w)
     batch_clear(&w->removals);
 }
 
-/* Add @call to @batch with the names of @hash; unless it is an HDEL, also with the values. */
+/* Add @call to @batch, with the field names of @hash and, unless the call is an HDEL, their values. */
 static void batch_add_fields(struct batch *batch, struct key_call call, struct bytes hash)
 {
     struct bytes *words = xcalloc(fields_count(hash), 2 * sizeof *words);
@@ -178,7 +184,8 @@ void import_writer_add(struct import_writer *w, uint64_t line, const struct reco
         call.op.kind = WBCACHE_OP_HDEL;
         write.removal = &w->removals.calls[w->removals.n];
         batch_add_fields(&w->removals, call, record->nulls);
-        /* An insert gives absent fields their DEFAULT: to get NULL, the row must be there first. */
+        /* An INSERT gives a missing field its column's DEFAULT. To get NULL instead, the set must be flushed
+         * first, so that the removal becomes an UPDATE. */
         write.needs_row_first = row->map != NULL && row->null_over_default;
         if (row->map != NULL && !row->null_over_default) {
             call.op.level = WBCACHE_REPLICATED;

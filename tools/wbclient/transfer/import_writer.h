@@ -1,4 +1,4 @@
-/* The second half of import: write records in batches, tell which failed, and count where they went. */
+/* The last stage of `import`: writes records in batches, reports those that fail, and counts the results. */
 #ifndef WB_TOOLS_WBCLIENT_IMPORT_WRITER_H
 #define WB_TOOLS_WBCLIENT_IMPORT_WRITER_H
 
@@ -7,11 +7,11 @@
 
 /* A record in the batch. */
 struct import_write {
-    const struct map *map;    /* of its key, or NULL */
-    const struct map *missed; /* see table_row.h */
-    struct key_call *removal; /* of its empty fields, or NULL */
-    bool needs_row_first;     /* the removal gives NULL only if the set has reached the table */
-    bool must_be_flushed;     /* or the exit code says that it is not */
+    const struct map *map;    /* the mapping of the record's key, or NULL */
+    const struct map *missed; /* the mapping that the key was probably meant for, or NULL */
+    struct key_call *removal; /* the HDEL for the record's empty cells, or NULL */
+    bool needs_row_first;     /* the HDEL gives NULL, not DEFAULT, only if the row is in the table by then */
+    bool must_be_flushed;     /* if the record is not flushed in time, the exit code reports that */
 };
 
 /* To begin, zero it and set the first two fields. */
@@ -19,30 +19,34 @@ struct import_writer {
     struct session *s;
     bool dry_run;
     /* results */
-    uint64_t imported; /* the sum of the next three */
-    uint64_t in_table[MAPS_MAX], ordinary, not_flushed;
-    uint64_t missed; /* of the ordinary ones */
+    uint64_t imported;           /* the sum of the three counters below */
+    uint64_t in_table[MAPS_MAX]; /* rows that PostgreSQL has accepted, by mapping */
+    uint64_t ordinary;           /* keys of no mapped table */
+    uint64_t not_flushed;        /* rows not yet seen in PostgreSQL */
+    uint64_t missed;             /* ordinary keys that were probably meant for a mapped table */
     uint64_t refused, quarantined;
-    uint64_t stopped_at; /* everything before this line is dealt with; 0: not stopped */
-    uint64_t named;      /* lines whose failure was to be printed */
-    int worst;           /* exit code */
-    /* its own */
-    bool flush_is_late; /* we wait no more, or every batch would wait for its deadline */
+    uint64_t stopped_at; /* the line at which the import stopped, or 0; all earlier lines are done */
+    uint64_t named;      /* failed lines, including those beyond IMPORT_LINES_SHOWN */
+    int worst;           /* the highest exit code so far */
+    /* private */
+    /* A write has waited for PostgreSQL in vain. Later writes do not wait, or each batch would take its whole
+     * deadline. */
+    bool flush_is_late;
     struct batch sets, removals;
     struct import_write writes[BATCH_CALLS]; /* one for each of `sets` */
 };
 
-enum { IMPORT_LINES_SHOWN = 100 };
+enum { IMPORT_LINES_SHOWN = 100 }; /* without --json, only this many failed lines are printed */
 
-/* Add @record, which @row has just fitted; a full batch is written. With @merge, a hash keeps the fields that
- * @record does not name. */
+/* Add @record, for which table_row_fit has just filled @row. A full batch is written first. With @merge, a
+ * hash keeps the fields that @record does not have. */
 void import_writer_add(struct import_writer *w, uint64_t line, const struct record *record,
     const struct table_row *row, bool merge);
-/* Write what was added. */
+/* Write all records that have been added, and count their results. */
 void import_writer_run(struct import_writer *w);
-/* Count and name a bad record. */
+/* Count and report a bad record. */
 void import_writer_refuse(struct import_writer *w, uint64_t line, const char *message);
-/* Name the failure that ends the import; later ones are not named. */
+/* Report the failure that ends the import. Only the first call has an effect. */
 void import_writer_stop(struct import_writer *w, uint64_t line, int code, const char *message);
 
 #endif

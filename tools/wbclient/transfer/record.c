@@ -9,7 +9,8 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/words.h"
 
-#define YEAR_1973_MS UINT64_C(100000000000) /* as seconds it is the year 5138 */
+/* Tells seconds from milliseconds since 1970: read as seconds, this number would be the year 5138. */
+#define YEAR_1973_MS UINT64_C(100000000000)
 #define YEAR_9999_MS UINT64_C(253402300799999)
 
 static const char *const field_names[FIELD_NONE] = {"key", "value", "key_hex", "value_hex", "fields",
@@ -17,8 +18,10 @@ static const char *const field_names[FIELD_NONE] = {"key", "value", "key_hex", "
 
 enum record_format record_format_of(struct bytes name)
 {
-    bool json = args_is(name, "jsonl") || args_is(name, "json");
-    return json ? RECORD_JSON : args_is(name, "csv") ? RECORD_CSV : RECORD_DETECT;
+    if (args_is(name, "jsonl") || args_is(name, "json")) {
+        return RECORD_JSON;
+    }
+    return args_is(name, "csv") ? RECORD_CSV : RECORD_DETECT;
 }
 
 enum record_result record_refuse(struct record_reader *r, const char *format, ...)
@@ -45,7 +48,9 @@ static bool name_is_spelling_of(struct bytes name, const char *field)
     size_t i = 0;
     for (; *field != '\0' && i < name.len; field++) {
         if (*field == '_') {
-            i += name.data[i] == '_' || name.data[i] == ' ' || name.data[i] == '-';
+            if (name.data[i] == '_' || name.data[i] == ' ' || name.data[i] == '-') {
+                i++;
+            }
         } else if ((name.data[i++] | 0x20) != *field) {
             return false;
         }
@@ -63,7 +68,12 @@ static enum record_field field_of_name(const struct record_reader *r, struct byt
     }
     for (enum record_field field = FIELD_KEY; r->pattern == NULL && name.len > 0 && field < FIELD_NONE;
          field++) {
-        const char *chosen = field == FIELD_KEY ? r->key_name : field == FIELD_VALUE ? r->value_name : NULL;
+        const char *chosen = NULL;
+        if (field == FIELD_KEY) {
+            chosen = r->key_name;
+        } else if (field == FIELD_VALUE) {
+            chosen = r->value_name;
+        }
         if (chosen != NULL ? args_is(name, chosen) : name_is_spelling_of(name, field_names[field])) {
             return field;
         }
@@ -94,7 +104,9 @@ void record_note_ignored(struct record_reader *r, struct bytes hash)
     }
 }
 
-/* With --key id, a table would become the keys 1 and 2: that needs a pattern. */
+/* Without a pattern, a record is a row only if it has a column "key" and no value. --key does not count: with
+ * --key id, a table would be imported under the keys "1", "2" and so on, where the user needs a pattern such
+ * as user:<id>. */
 bool record_is_row(const struct record_reader *r, bool has_cells)
 {
     return r->pattern != NULL || (has_cells && r->given[FIELD_KEY] && !r->names_value &&
@@ -142,6 +154,7 @@ struct bytes record_decode_hex(struct record_reader *r, enum record_field field,
     return bytes_of(b->data, len);
 }
 
+/* The bytes of the key or the value, from either its @plain or its @hex field. May refuse the record. */
 static struct bytes record_bytes(
     struct record_reader *r, enum record_field plain, enum record_field hex, size_t max)
 {
@@ -185,8 +198,11 @@ static void record_read_value(struct record_reader *r)
         record_read_hash(r, text, field == FIELD_HASH_HEX);
         r->record.is_hash = true;
     }
-    r->record.value = r->record.is_hash ? buf_bytes(&r->hash)
-                                        : record_bytes(r, FIELD_VALUE, FIELD_VALUE_HEX, LIMIT_VALUE_BYTES);
+    if (r->record.is_hash) {
+        r->record.value = buf_bytes(&r->hash);
+    } else {
+        r->record.value = record_bytes(r, FIELD_VALUE, FIELD_VALUE_HEX, LIMIT_VALUE_BYTES);
+    }
 }
 
 /* ---- Expiry ---- */
@@ -215,13 +231,14 @@ static bool parse_time(struct bytes b, uint64_t *out_ms)
         }
     }
     at = strptime(at, strcmp(at, " UTC") == 0 ? " UTC" : "%z", &zone);
-    int day = t.tm_mday; /* timegm makes March of February 30 */
+    int day = t.tm_mday; /* to detect February 30, which timegm changes to a day in March */
     ms += ((int64_t)timegm(&t) - zone.tm_gmtoff) * 1000;
     *out_ms = ms > 0 ? (uint64_t)ms : 1;
     return at == text + b.len && t.tm_mday == day;
 }
 
-/* Data frames write whole numbers as 60.0 in a column that has gaps. */
+/* Parse a whole number. A final ".0" is allowed, because data frames write 60 as 60.0 in a column that has
+ * empty cells. */
 static bool parse_whole(struct bytes b, uint64_t min, uint64_t max, uint64_t *out)
 {
     if (b.len > 2 && memcmp(b.data + b.len - 2, ".0", 2) == 0) {
@@ -230,22 +247,24 @@ static bool parse_whole(struct bytes b, uint64_t min, uint64_t max, uint64_t *ou
     return args_number(b, max, out) && *out >= min;
 }
 
-/* Returns NULL, or what @field takes. */
+/* Parse @text into the expiry of @record. Returns NULL, or a sentence that says what @field accepts. */
 static const char *record_parse_expiry(struct record *record, enum record_field field, struct bytes text)
 {
     if (field == FIELD_EXPIRES_AT_MS) {
-        return parse_whole(text, YEAR_1973_MS, YEAR_9999_MS, &record->expires_at_ms)
-                   ? NULL
-                   : "give milliseconds since 1970 in digits, or nothing; seconds belong in expires_at";
+        if (!parse_whole(text, YEAR_1973_MS, YEAR_9999_MS, &record->expires_at_ms)) {
+            return "give milliseconds since 1970 in digits, or nothing; seconds belong in expires_at";
+        }
+        return NULL;
     }
     if (field == FIELD_EXPIRES_AT) {
         if (parse_whole(text, YEAR_1973_MS / 1000, YEAR_1973_MS, &record->expires_at_ms)) {
             record->expires_at_ms *= 1000;
             return NULL;
         }
-        return parse_time(text, &record->expires_at_ms)
-                   ? NULL
-                   : "give a time with its zone, like 2030-01-31T12:00:00Z, seconds since 1970, or nothing";
+        if (!parse_time(text, &record->expires_at_ms)) {
+            return "give a time with its zone, like 2030-01-31T12:00:00Z, seconds since 1970, or nothing";
+        }
+        return NULL;
     }
     uint64_t scale = field == FIELD_TTL ? 1000 : 1;
     if (!parse_whole(text, 1, YEAR_9999_MS / scale, &record->ttl_ms)) {
@@ -263,7 +282,10 @@ static void record_read_expiry(struct record_reader *r)
         if (text_is_null(text) || args_is(text, "-1") || args_is(text, "infinity")) {
             continue;
         }
-        const char *why = seen ? "give only one expiry" : record_parse_expiry(&r->record, field, text);
+        const char *why = "give only one expiry";
+        if (!seen) {
+            why = record_parse_expiry(&r->record, field, text);
+        }
         if (why != NULL) {
             record_refuse_field(r, field, why);
         }
@@ -309,7 +331,7 @@ enum record_result record_read(struct record_reader *r, struct bytes line)
         }
     }
     if (r->format == RECORD_DETECT && r->columns == NULL && (text.data[0] == '{' || text.data[0] == '[')) {
-        r->format = RECORD_JSON; /* other lines are titles, until one is a header of CSV */
+        r->format = RECORD_JSON; /* any other line is tried as a CSV header, or skipped as a title */
     }
     if (r->csv.row_bytes + line.len > RECORD_BYTES_MAX) {
         record_refuse(r, "the record is longer than 8 MiB: is a closing quote or a line end missing?");
@@ -318,8 +340,10 @@ enum record_result record_read(struct record_reader *r, struct bytes line)
             r, "this is not text: unpack it, or save it as CSV; for UTF-16 give --encoding UTF-16LE");
     } else if (!words_is_utf8(line)) {
         record_refuse(r, "this is not UTF-8: name the file's encoding, such as --encoding windows-1252");
+    } else if (r->format == RECORD_JSON) {
+        return record_read_json(r, text);
     } else {
-        return r->format == RECORD_JSON ? record_read_json(r, text) : record_read_csv(r, line);
+        return record_read_csv(r, line);
     }
     return RECORD_FATAL;
 }

@@ -19,24 +19,25 @@ enum { RECORD_COLUMNS_MAX = 1024, RECORD_BYTES_MAX = 8 * 1024 * 1024 };
 
 struct record {
     struct bytes key, value;
-    bool is_hash;                   /* the value is one of proto/fields.h */
+    bool is_hash;                   /* `value` is a hash, encoded as in proto/fields.h */
     uint64_t expires_at_ms, ttl_ms; /* 0: not given */
-    const char *error;              /* writing: why there is no value; import refuses such a record */
-    /* reading */
-    struct bytes nulls;     /* of a hash: a hash with the names that have no value; or no bytes */
-    bool is_row;            /* the hash is made of cells; `value` has no bytes if all are empty */
-    struct bytes key_cells; /* a hash with the cells that a pattern has put into the key, in their order */
-    char delimiter;         /* 0: JSON */
+    const char *error; /* for writing only: marks a failed export; import refuses such a record */
+    /* For reading only: */
+    struct bytes nulls;     /* the names of the fields that have no value, encoded as a hash; may be empty */
+    bool is_row;            /* the record is a row of a table; `value` is empty if all cells are */
+    struct bytes key_cells; /* the cells that --pattern has put into the key, in order, encoded as a hash */
+    char delimiter;         /* the delimiter of the CSV file; 0 for JSON */
 };
 
-/* The format called @name; DETECT: there is none. */
+/* The format called @name, or RECORD_DETECT if there is no such format. */
 enum record_format record_format_of(struct bytes name);
 
-/* Has @pattern, such as user:<id>, a placeholder, and no stray < or >? */
+/* Whether @pattern, such as user:<id>, has at least one placeholder, and no stray < or >. */
 bool record_pattern_valid(const char *pattern);
-/* Are the names equal, apart from case, blanks, commas, apostrophes, _ and -? */
+/* Whether two names are equal, ignoring case, blanks, commas, apostrophes, _ and -. "First Name" matches
+ * first_name. */
 bool record_names_match(struct bytes a, struct bytes b);
-/* Add a field to @hash, which may have no bytes yet. */
+/* Add a field to the encoded @hash. An empty buffer is started as a new hash. */
 void record_hash_add(struct buf *hash, struct bytes name, struct bytes text);
 
 /* ---- Writing; check ferror(@out) ---- */
@@ -44,7 +45,7 @@ void record_hash_add(struct buf *hash, struct bytes name, struct bytes text);
 void record_write_json(FILE *out, const struct record *record);
 void record_write_csv_header(FILE *out);
 void record_write_csv(FILE *out, const struct record *record);
-/* Has @hash a name or a value that cannot be text in @format? */
+/* Whether @hash has a name or a value that cannot be written as text in @format. */
 bool record_hash_needs_hex(struct bytes hash, enum record_format format);
 /* @hash as a new object; with @hex, all its names and values are hexadecimal. */
 json_t *record_hash_json(struct bytes hash, bool hex);
@@ -64,15 +65,15 @@ enum record_field {
     FIELD_TTL_MS,
     FIELD_ESCAPED,
     FIELD_ERROR,
-    FIELD_NONE,     /* a cell of a row; other records ignore it */
-    FIELD_LEFT_OUT, /* as the user has said */
+    FIELD_NONE,     /* any other name: a cell in a row of a table, and ignored in other records */
+    FIELD_LEFT_OUT, /* a name that is listed in --ignore */
 };
 
 enum record_result {
     RECORD_NONE,    /* a blank line, a header, or the beginning of a record */
     RECORD_READ,    /* see `record`, which is valid until the next line */
     RECORD_REFUSED, /* see `problem` */
-    RECORD_FATAL,   /* the same, and later lines cannot be understood */
+    RECORD_FATAL,   /* see `problem`; later lines cannot be parsed either */
 };
 
 /* To begin, zero it and set the first fields as needed. */
@@ -80,72 +81,73 @@ struct record_reader {
     enum record_format format;
     const char *key_name, *value_name; /* in place of "key" and "value" */
     const char *columns;               /* the header of a CSV file that has none */
-    const char *pattern;               /* makes rows of all records; record_pattern_valid */
+    const char *pattern;               /* if set, every record is a row; must pass record_pattern_valid */
     const char *expires_name;          /* in place of "expires_at", also with a pattern */
     const char *ignore;                /* names to leave out, separated by commas */
-    const char *null_text;             /* a row of CSV has no value where a cell is this */
-    bool decimal_comma;                /* a point will be read as the separator of thousands */
+    const char *null_text;             /* in a CSV row, a cell with this text has no value */
+    bool decimal_comma;                /* --decimal , was given, so a JSON number with a point is refused */
     /* results */
     struct record record;
-    uint64_t first_line; /* of the record or the problem */
+    uint64_t first_line; /* the line on which the record or the problem begins */
     char problem[400];
-    char ignored[200]; /* the first names that mean nothing to us */
-    unsigned titles;   /* lines above the header */
-    /* its own */
+    char ignored[200]; /* for a note: the first few names that were ignored */
+    unsigned titles;   /* the number of lines that were skipped above the CSV header */
+    /* private */
     uint64_t lines;
     struct buf fields[FIELD_NONE];
     bool given[FIELD_NONE];
-    bool names_value;  /* value, fields or the like, even as null */
-    bool names_expiry; /* in JSON: expires_at or expires_name, even as null */
+    bool names_value;  /* the record has a member or column for its value, even if that is null */
+    bool names_expiry; /* the JSON object has expires_at or `expires_name`, even if that is null */
     struct buf hash, nulls, key_cells;
     struct {
         struct csv_parser parser;
-        bool ready;        /* the parser is */
-        struct buf header; /* its line */
+        bool ready;        /* the header has been found, and the parser is initialised */
+        struct buf header; /* the header's line */
         enum record_field columns[RECORD_COLUMNS_MAX];
-        struct buf names; /* of the columns, as those of a hash's fields */
-        size_t names_at;  /* of the next cell */
-        size_t n_needed;  /* columns up to the last that has a name */
-        bool has_rows;    /* the records are rows */
+        struct buf names; /* the columns' names, encoded as a hash */
+        size_t names_at;  /* the offset in `names` of the next cell's name */
+        size_t n_needed;  /* the number of columns up to the last one that has a name */
+        bool has_rows;    /* the header shows that the records are rows of a table */
         size_t n_columns, n_cells, row_bytes;
-        size_t unnamed;        /* the number of a column without a name that this row fills, or 0 */
-        const char *null_word; /* a cell of this row that may mean no value, or NULL */
+        size_t unnamed; /* the position, from 1, of a nameless column that has a value in this row; or 0 */
+        const char *null_word; /* "NULL" or "\\N" if this row has such an ambiguous cell; else NULL */
         bool row_ended, row_filled, row_too_wide;
     } csv;
 };
 
-/* Read the file's next line, with its end. */
+/* Parse the file's next line, which includes its line end. */
 enum record_result record_read(struct record_reader *r, struct bytes line);
-/* The file has ended. NONE or FATAL. */
+/* Call at the end of the file. Returns RECORD_NONE or RECORD_FATAL. */
 enum record_result record_read_end(struct record_reader *r);
 void record_reader_deinit(struct record_reader *r);
 
-/* ---- Between the four files ---- */
+/* ---- Private to the four record*.c files ---- */
 
 enum record_result record_read_json(struct record_reader *r, struct bytes line);
 enum record_result record_read_csv(struct record_reader *r, struct bytes line);
-/* Forget the fields; the next record begins in this line. */
+/* Clear the state of the previous record. The next record begins on the current line. */
 void record_begin(struct record_reader *r);
 enum record_field record_field_of(struct record_reader *r, struct bytes name);
-/* Add the names of @hash that have the field NONE to r->ignored. */
+/* Add each name in @hash that means FIELD_NONE to r->ignored. */
 void record_note_ignored(struct record_reader *r, struct bytes hash);
-/* Is a record with the names seen so far a row? @has_cells: some have the field NONE. */
+/* Whether the names seen so far make the record a row of a table. @has_cells: some name means FIELD_NONE. */
 bool record_is_row(const struct record_reader *r, bool has_cells);
-/* Make r->record of the fields and, if it @is_row, of the cells. */
+/* Build r->record from r->fields and, if @is_row, from the cells. */
 enum record_result record_finish(struct record_reader *r, bool is_row);
 bool record_is_left_out(const struct record_reader *r, struct bytes name);
-/* Has the hash @names a name for each placeholder of @pattern? */
+/* Whether the hash @names has a field for each placeholder of @pattern. */
 bool record_pattern_fits(const char *pattern, struct bytes names);
-/* Add to r->hash; to r->nulls if the data of @text is NULL. */
+/* Add a cell to r->hash, or to r->nulls if text.data is NULL. */
 void record_add_cell(struct record_reader *r, struct bytes name, struct bytes text);
-/* Make the record's value, and with a pattern its field KEY, of the cells; or refuse the record. */
+/* Build the record's value from the cells, and with a pattern also its key. May refuse the record. */
 void record_finish_row(struct record_reader *r);
-/* Set r->problem, unless the record has one. Returns REFUSED. */
+/* Set r->problem, unless the record already has a problem. Returns RECORD_REFUSED. */
 enum record_result record_refuse(struct record_reader *r, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Make r->hash and r->nulls of the JSON @object, or refuse the record. */
+/* Parse the JSON @object into r->hash and r->nulls. May refuse the record. */
 void record_read_hash(struct record_reader *r, struct bytes object, bool hex);
-/* Decode @b, which is @field or a part of it, in place; or refuse the record. */
+/* Decode the hexadecimal digits in @b in place. Invalid digits refuse the record, with @field in the
+ * message. */
 struct bytes record_decode_hex(struct record_reader *r, enum record_field field, struct buf *b);
 void record_write_hex(FILE *out, struct bytes b);
 

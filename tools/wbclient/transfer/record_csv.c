@@ -1,4 +1,5 @@
-/* Records as CSV, by libcsv. It is given one line at a time, so that a record knows its line. */
+/* Records as CSV. libcsv parses the file, and is fed one line at a time so that each record knows its line
+ * number. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,7 +18,8 @@ void record_write_csv_header(FILE *out)
     fputs("key,value,expires_at,key_hex,value_hex,escaped,error,fields,fields_hex\n", out);
 }
 
-/* Would a spreadsheet run @cell as a formula, or take its own apostrophe for ours? */
+/* Whether @cell must be protected by a leading apostrophe: a spreadsheet would run it as a formula, or it
+ * begins with an apostrophe itself. Negative whole numbers need no protection. */
 static bool cell_needs_apostrophe(struct bytes cell)
 {
     uint64_t number;
@@ -31,7 +33,7 @@ static bool cell_needs_apostrophe(struct bytes cell)
     return text.data[0] != '-' || !args_number(bytes_of(text.data + 1, text.len - 1), UINT64_MAX, &number);
 }
 
-/* Returns whether it got an apostrophe. */
+/* Write @cell in quotes. Returns whether an apostrophe was put before the text. */
 static bool cell_write_text(FILE *out, struct bytes cell)
 {
     bool escaped = cell_needs_apostrophe(cell);
@@ -53,9 +55,13 @@ static void cells_write_hash(FILE *out, struct bytes hash)
     json_t *object = record_hash_json(hash, hex);
     char *text = json_dumps(object, JSON_COMPACT);
     CHECK(text != NULL);
-    fputs(hex ? "," : "", out);
+    if (hex) {
+        putc(',', out);
+    }
     (void)cell_write_text(out, bytes_from_text(text));
-    fputs(hex ? "" : ",", out);
+    if (!hex) {
+        putc(',', out);
+    }
     free(text);
     json_decref(object);
 }
@@ -65,11 +71,15 @@ void record_write_csv(FILE *out, const struct record *record)
     const struct bytes cells[] = {record->key, record->is_hash ? bytes_from_text("") : record->value};
     bool hex[] = {record->key.len == 0, false}, escaped = false;
     for (size_t i = 0; i < 2; i++) {
-        hex[i] |= !words_is_utf8(cells[i]) || !words_harmless(cells[i]);
-        escaped |= !hex[i] && cell_write_text(out, cells[i]);
+        if (!words_is_utf8(cells[i]) || !words_harmless(cells[i])) {
+            hex[i] = true;
+        }
+        if (!hex[i] && cell_write_text(out, cells[i])) {
+            escaped = true;
+        }
         putc(',', out);
     }
-    if (record->expires_at_ms != 0) { /* not a number, which a spreadsheet would round */
+    if (record->expires_at_ms != 0) { /* as a date, because a spreadsheet would round a long number */
         struct args_text time = human_time(record->expires_at_ms);
         fprintf(out, "%.10sT%.12sZ", time.s, time.s + 11);
     }
@@ -114,7 +124,8 @@ static void header_on_cell(void *text, size_t len, void *data)
         r->csv.n_needed = r->csv.n_columns;
     }
     if (field == FIELD_NONE && name.len > 0) {
-        record_hash_add(&r->nulls, name, bytes_of(NULL, 0)); /* for header_names_records */
+        /* scratch space, read by header_names_records */
+        record_hash_add(&r->nulls, name, bytes_of(NULL, 0));
     } else if (field < FIELD_NONE) {
         if (r->given[field]) {
             record_refuse(r, "the header has \"%.*s\" twice", (int)len, (const char *)text);
@@ -123,7 +134,8 @@ static void header_on_cell(void *text, size_t len, void *data)
     }
 }
 
-/* Are the names that header_on_cell has seen those of a header? */
+/* Whether the line that header_on_cell has seen is a header: it names a key and a value, or the columns of a
+ * table. */
 static bool header_names_records(struct record_reader *r)
 {
     CHECK(!r->csv.names.failed && !r->nulls.failed);
@@ -138,7 +150,8 @@ static bool header_names_records(struct record_reader *r)
     return r->pattern == NULL || record_pattern_fits(r->pattern, cells);
 }
 
-/* After a misspelled --ignore, the column would be imported. */
+/* Refuse the file if --ignore names a column that the header lacks. Otherwise a typing mistake would import a
+ * column, such as a password, that was meant to be left out. */
 static void header_check_left_out(struct record_reader *r)
 {
     struct bytes list = r->ignore != NULL ? bytes_from_text(r->ignore) : bytes_of(NULL, 0);
@@ -155,7 +168,7 @@ static void header_check_left_out(struct record_reader *r)
     }
 }
 
-/* Is @line a header with @delimiter? Then the parser is made ready for the rows. */
+/* Whether @line is a header when split at @delimiter. If so, the parser is prepared for the rows. */
 static bool header_try(struct record_reader *r, struct bytes line, unsigned char delimiter)
 {
     struct csv_parser *parser = &r->csv.parser;
@@ -181,7 +194,7 @@ static bool header_try(struct record_reader *r, struct bytes line, unsigned char
     if (!r->csv.has_rows) {
         record_note_ignored(r, buf_bytes(&r->csv.names));
     }
-    /* Blanks around a cell are data, unless the header is padded too. */
+    /* Blanks around a cell are part of its value, unless the header's cells are padded with blanks too. */
     const unsigned char padded[] = {' ', delimiter, ' '};
     if (memmem(line.data, line.len, padded, 2) == NULL &&
         memmem(line.data, line.len, padded + 1, 2) == NULL && memmem(line.data, line.len, " \n", 2) == NULL &&
@@ -220,17 +233,26 @@ static enum record_result header_read(struct record_reader *r, struct bytes line
             return r->problem[0] == '\0' ? RECORD_NONE : RECORD_FATAL;
         }
     }
-    return r->columns != NULL || ++r->titles > TITLES_MAX ? header_missing(r) : RECORD_NONE;
+    if (r->columns != NULL) {
+        return header_missing(r);
+    }
+    r->titles++;
+    if (r->titles > TITLES_MAX) {
+        return header_missing(r);
+    }
+    return RECORD_NONE;
 }
 
 /* ---- Rows ---- */
 
-/* As in PostgreSQL's COPY, an empty cell is NULL, and "" is the empty text. But a file whose header is in
- * quotes has them around all cells, also around those without a value. */
+/* As in PostgreSQL's COPY, an empty cell is NULL, and "" is the empty string. The exception is a file with a
+ * quoted header: its writer quotes every cell, so "" is NULL there too. */
 static void row_add_cell(struct record_reader *r, struct bytes name, struct bytes text)
 {
     if (name.len == 0) {
-        r->csv.unnamed = text.len > 0 ? r->csv.n_cells : r->csv.unnamed;
+        if (text.len > 0) {
+            r->csv.unnamed = r->csv.n_cells;
+        }
         return;
     }
     if (r->null_text == NULL &&
@@ -252,9 +274,13 @@ static void row_on_cell(void *text, size_t len, void *data)
 {
     struct record_reader *r = data;
     size_t column = r->csv.n_cells++;
-    r->csv.row_filled |= len > 0;
+    if (len > 0) {
+        r->csv.row_filled = true;
+    }
     if (column >= r->csv.n_columns) {
-        r->csv.row_too_wide |= len > 0;
+        if (len > 0) {
+            r->csv.row_too_wide = true;
+        }
         return;
     }
     struct field named;
@@ -288,7 +314,7 @@ enum record_result record_read_csv(struct record_reader *r, struct bytes line)
     }
     if (r->csv.row_bytes == 0) {
         if (bytes_equal(words_trim(line), words_trim(buf_bytes(&r->csv.header)))) {
-            return RECORD_NONE; /* files were joined */
+            return RECORD_NONE; /* the header again: several files were concatenated */
         }
         r->csv.n_cells = r->csv.names_at = r->csv.unnamed = 0;
         r->csv.null_word = NULL;
@@ -297,7 +323,7 @@ enum record_result record_read_csv(struct record_reader *r, struct bytes line)
     bool has_end = line.data[line.len - 1] == '\n' || line.data[line.len - 1] == '\r';
     if (!row_parse(r, line) || (!has_end && !row_parse(r, bytes_from_text("\n")))) {
         record_refuse(r, "a quote is out of place: put the whole cell in quotes, and double those inside it");
-        return RECORD_FATAL; /* where the row ends is not known */
+        return RECORD_FATAL; /* we cannot tell where the next row begins */
     }
     r->csv.row_bytes = r->csv.row_ended ? 0 : r->csv.row_bytes + line.len;
     if (!r->csv.row_ended || !r->csv.row_filled) {
@@ -327,5 +353,8 @@ enum record_result record_read_end(struct record_reader *r)
         record_refuse(r, "a quote is not closed by the end of the file");
         return RECORD_FATAL;
     }
-    return r->titles > 0 && !r->csv.ready && r->format != RECORD_JSON ? header_missing(r) : RECORD_NONE;
+    if (r->titles > 0 && !r->csv.ready && r->format != RECORD_JSON) {
+        return header_missing(r);
+    }
+    return RECORD_NONE;
 }

@@ -13,7 +13,7 @@
 
 static void write_member(FILE *out, const char *name, struct bytes b)
 {
-    json_t *text = json_stringn(b.len > 0 ? (const char *)b.data : "", b.len); /* NULL unless it is UTF-8 */
+    json_t *text = json_stringn(b.len > 0 ? (const char *)b.data : "", b.len); /* NULL if not UTF-8 */
     if (text != NULL) {
         fprintf(out, "\"%s\":", name);
         (void)json_dumpf(text, out, JSON_ENCODE_ANY);
@@ -29,7 +29,7 @@ bool record_hash_needs_hex(struct bytes hash, enum record_format format)
 {
     struct field f;
     for (size_t at = 0; fields_next(hash, &at, &f);) {
-        /* Many readers of JSON, also ours, refuse a 0 in a name. */
+        /* Many JSON parsers, including ours, refuse a NUL byte in a name. */
         if (!words_is_utf8(f.name) || !words_is_utf8(f.value) || memchr(f.name.data, 0, f.name.len) != NULL ||
             (format == RECORD_CSV && !(words_harmless(f.name) && words_harmless(f.value)))) {
             return true;
@@ -84,8 +84,8 @@ void record_write_json(FILE *out, const struct record *record)
     fputs("}\n", out);
 }
 
-/* The object is read member by member, so that a value that is no string keeps its own text: printed again,
- * 19.90 would be 19.899999999999999. */
+/* An object is parsed member by member, so that a number keeps its original text. If jansson parsed the whole
+ * object and we printed the number again, 19.90 would become 19.899999999999999. */
 
 static bool take_sign(struct bytes *rest, char sign)
 {
@@ -96,7 +96,8 @@ static bool take_sign(struct bytes *rest, char sign)
     return found;
 }
 
-/* *@text is a string's content, which the result owns, or another value's source. NULL: refused. */
+/* Parse one JSON value from *@rest. For a string, *@text is its content, which belongs to the result. For any
+ * other value, *@text is its source text. Returns NULL if the record is refused. */
 static json_t *take_value(struct record_reader *r, struct bytes *rest, struct bytes *text)
 {
     json_error_t error;
@@ -115,14 +116,18 @@ static json_t *take_value(struct record_reader *r, struct bytes *rest, struct by
 
 typedef void on_member(struct record_reader *r, struct bytes name, struct bytes text);
 
-/* Pass each member to @use; the data of a null is NULL. False: @rest is not one object with members. */
+/* Call @use for each member; for a null, text.data is NULL. Returns false unless @rest is exactly one object
+ * with at least one member. */
 static bool read_object(struct record_reader *r, struct bytes rest, on_member *use)
 {
     bool good = take_sign(&rest, '{') && !take_sign(&rest, '}');
     for (bool more = good; more; more = good && take_sign(&rest, ',')) {
         struct bytes name_text = {0}, text = {0};
         json_t *name = take_value(r, &rest, &name_text);
-        json_t *value = json_is_string(name) && take_sign(&rest, ':') ? take_value(r, &rest, &text) : NULL;
+        json_t *value = NULL;
+        if (json_is_string(name) && take_sign(&rest, ':')) {
+            value = take_value(r, &rest, &text);
+        }
         good = value != NULL;
         if (r->decimal_comma && json_is_number(value) && memchr(text.data, '.', text.len) != NULL) {
             record_refuse(r, "the JSON number %.*s has a decimal point, which --decimal , would misread",
@@ -142,7 +147,9 @@ static void hash_on_hex_member(struct record_reader *r, struct bytes name, struc
     struct buf own_name = {0}, own_text = {0};
     buf_append(&own_name, name.data, name.len);
     buf_append(&own_text, text.data, text.len);
-    r->hash.failed |= own_name.failed || own_text.failed;
+    if (own_name.failed || own_text.failed) {
+        r->hash.failed = true;
+    }
     record_hash_add(text.data != NULL ? &r->hash : &r->nulls, record_decode_hex(r, FIELD_HASH_HEX, &own_name),
         record_decode_hex(r, FIELD_HASH_HEX, &own_text));
     buf_deinit(&own_name);

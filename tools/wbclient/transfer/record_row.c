@@ -1,5 +1,5 @@
-/* Records that are rows of a table: a pattern makes the key of some cells, and the other cells are the fields
- * of a hash. */
+/* Records that are rows of a table. With the pattern user:<id>, the cell "id" goes into the key, and the
+ * other cells become the fields of a hash. */
 #include <string.h>
 
 #include "proto/base/scan.h"
@@ -23,7 +23,8 @@ bool record_names_match(struct bytes a, struct bytes b)
 
 /* ---- The pattern ---- */
 
-/* Take the next placeholder from *@pattern, with the literal before it. False: only a literal is left. */
+/* Take the next placeholder from *@pattern, and the literal text before it. Returns false if no placeholder
+ * is left. */
 static bool pattern_next(const char **pattern, struct bytes *literal, struct bytes *name)
 {
     const char *open = strchr(*pattern, '<'), *close = open != NULL ? strchr(open, '>') : NULL;
@@ -48,7 +49,8 @@ bool record_pattern_valid(const char *pattern)
     return n > 0 && strpbrk(pattern, "<>") == NULL;
 }
 
-/* Find the field of @hash that the placeholder @name means: of that very name, or else of a similar one. */
+/* Find the field of @hash for the placeholder @name. An exact match is preferred to one by
+ * record_names_match. */
 static bool placeholder_find(struct bytes hash, struct bytes name, struct field *out)
 {
     out->name = name;
@@ -74,7 +76,7 @@ bool record_pattern_fits(const char *pattern, struct bytes names)
     return true;
 }
 
-/* Make the key of r->pattern, and move its cells from r->hash to r->key_cells. */
+/* Build the key from r->pattern, and move the cells that it uses from r->hash to r->key_cells. */
 static void row_make_key(struct record_reader *r)
 {
     struct buf *key = &r->fields[FIELD_KEY];

@@ -21,14 +21,17 @@ __attribute__((format(printf, 2, 3))) static bool row_refuse(struct table_row *t
 static bool row_convert_cell(struct table_row *t, const struct map_field *field, struct bytes text)
 {
     char why[CELL_WHY_BYTES];
-    return cell_convert(&t->style, field->def, text, &t->cell, why) ||
-           row_refuse(t, "%s: \"%.*s\" %s", field->def->name, words_shown(text),
-               text.len > 0 ? (const char *)text.data : "", why);
+    if (cell_convert(&t->style, field->def, text, &t->cell, why)) {
+        return true;
+    }
+    return row_refuse(t, "%s: \"%.*s\" %s", field->def->name, words_shown(text),
+        text.len > 0 ? (const char *)text.data : "", why);
 }
 
 /* ---- Keys ---- */
 
-/* user:abc and user:8.0 have the shape of user:<id>; user:42:cart has not. */
+/* Whether @text could be a misspelled part @i of a key of @map. user:abc and user:8.0 could be meant as
+ * user:<id>. user:42:cart could not, because the colon shows that it is a different kind of key. */
 static bool key_part_has_shape(const struct map *map, uint32_t i, struct bytes text)
 {
     Wbmap__Field__KeyType type = map->fields[i].def->key_type;
@@ -36,8 +39,8 @@ static bool key_part_has_shape(const struct map *map, uint32_t i, struct bytes t
            memchr(text.data, ':', text.len) == NULL || map_is_key_text(map, i, text);
 }
 
-/* Has a pattern like that of @map made the key? Then @parts are its cells. To split the key instead could
- * move a piece of one cell to the next. */
+/* Whether --pattern has built the key just as @map's pattern would. If so, @parts are set to the original
+ * cells. Splitting the key again is not safe: a cell may contain the separator. */
 static bool key_is_of_cells(const struct map *map, const struct record *record, struct bytes *parts)
 {
     struct buf key = {0};
@@ -56,7 +59,7 @@ static bool key_is_of_cells(const struct map *map, const struct record *record, 
     return same;
 }
 
-/* Give @record the key of @parts, as @map spells them, and set t->map. */
+/* Convert @parts as @map spells them (007 becomes 7), make them the key of @record, and set t->map. */
 static bool key_respell(
     struct table_row *t, const struct map *map, struct record *record, struct bytes *parts)
 {
@@ -68,9 +71,10 @@ static bool key_respell(
         buf_move(&spelled[i], &t->cell);
         parts[i] = buf_bytes(&spelled[i]);
     }
-    good = good && (map_join_key(map, parts, &t->key) ||
-                       row_refuse(t, "no row of %s can have the key \"%.*s\"; see Keys in docs/tables.md",
-                           map->def->sql_table, words_shown(key), (const char *)key.data));
+    if (good && !map_join_key(map, parts, &t->key)) {
+        good = row_refuse(t, "no row of %s can have the key \"%.*s\"; see Keys in docs/tables.md",
+            map->def->sql_table, words_shown(key), (const char *)key.data);
+    }
     for (uint32_t i = 0; i < map->n_keys; i++) {
         buf_deinit(&spelled[i]);
     }
@@ -92,7 +96,7 @@ static bool map_has_all_fields(const struct map *map, const struct record *recor
     return record->is_hash && !map->def->is_string;
 }
 
-/* Does each part that @map cannot take as it is end in ".0"? */
+/* Whether every part is either valid for @map or ends in ".0". */
 static bool key_has_fraction_zero(const struct map *map, const struct bytes *parts)
 {
     for (uint32_t i = 0; i < map->n_keys; i++) {
@@ -104,8 +108,10 @@ static bool key_has_fraction_zero(const struct map *map, const struct bytes *par
     return true;
 }
 
-/* The key is no mapped one as it stands. In a row, 007 is 7. Other records may come from an export, whose
- * user:007 must not overwrite user:7: of their keys we correct only the 8.0 of data frames. */
+/* Handle a key that matches no mapping as it is spelled, but resembles one. In a row of a table, user:007 is
+ * corrected to user:7. Any other record may come from an export, where user:007 is a separate key that must
+ * not overwrite user:7. So in those records only the ".0" that data frames append is corrected, as in
+ * user:8.0. Returns false if the record is refused. */
 static bool row_fit_similar_key(struct table_row *t, struct record *record)
 {
     struct bytes key = record->key, parts[MAP_KEY_FIELDS_MAX];
@@ -124,7 +130,8 @@ static bool row_fit_similar_key(struct table_row *t, struct record *record)
     return t->missed == NULL || !record->is_row;
 }
 
-/* Set t->map or t->missed. */
+/* Find the mapping of the record's key, and set t->map or t->missed. Returns false if the record is
+ * refused. */
 static bool row_fit_key(struct table_row *t, struct record *record)
 {
     struct bytes parts[MAP_KEY_FIELDS_MAX] = {0};
@@ -140,7 +147,7 @@ static bool row_fit_key(struct table_row *t, struct record *record)
 
 /* ---- Names ---- */
 
-/* @sql_name is quoted if SQL needs that. */
+/* Whether @name matches the column @sql_name, which may be NULL or in double quotes. */
 static bool name_is_column(struct bytes name, const char *sql_name)
 {
     if (sql_name == NULL) {
@@ -151,7 +158,8 @@ static bool name_is_column(struct bytes name, const char *sql_name)
         name, column.len > 2 && sql_name[0] == '"' ? bytes_of(sql_name + 1, column.len - 2) : column);
 }
 
-/* A spreadsheet says "First Name" for first_name, and a dump has the names of columns, not of fields. */
+/* Find the field for the cell @name. In a row of a table, similar names and column names match too: a
+ * spreadsheet says "First Name" for first_name, and a dump names the columns, not the fields. */
 static const struct map_field *row_find_field(const struct table_row *t, struct bytes name)
 {
     const struct map_field *found = map_find_field(t->map, name);
@@ -164,7 +172,7 @@ static const struct map_field *row_find_field(const struct table_row *t, struct 
     return found;
 }
 
-/* Refuse a row with columns that cannot be written, and name them all. */
+/* Refuse a row that has columns which the mapping cannot write. The message lists all such columns. */
 static bool row_check_columns(struct table_row *t, const struct record *record)
 {
     const Wbmap__Map *def = t->map->def;
@@ -185,15 +193,17 @@ static bool row_check_columns(struct table_row *t, const struct record *record)
             snprintf(names + used, sizeof names - used, ",%.*s", words_shown(cell.name),
                 (const char *)cell.name.data);
             for (char *c = names + used; *c != '\0' && (c = strpbrk(c + 1, "',")) != NULL;) {
-                *c = ' '; /* would end the name, or the quotes in a shell */
+                *c = ' '; /* a comma or an apostrophe would break the suggested --ignore '...' */
             }
         }
     }
-    return names[0] == '\0' ||
-           row_refuse(t,
-               "the mapping of %s cannot write some columns (see `wbclient maps`): rename them in the file, "
-               "or leave them out with --ignore '%s'",
-               def->sql_table, names + 1);
+    if (names[0] == '\0') {
+        return true;
+    }
+    return row_refuse(t,
+        "the mapping of %s cannot write some columns (see `wbclient maps`): rename them in the file, "
+        "or leave them out with --ignore '%s'",
+        def->sql_table, names + 1);
 }
 
 /* ---- Fields ---- */
@@ -242,7 +252,7 @@ static bool row_fit_fields(struct table_row *t, const struct record *record)
         for (size_t at = 0; fields_next(hashes[i], &at, &cell);) {
             const struct map_field *field = row_find_field(t, cell.name);
             if (field == NULL) {
-                if (!null) { /* for the node to refuse, with its advice */
+                if (!null) { /* keep the unknown field: the node refuses it with a better message */
                     record_hash_add(&t->value, cell.name, cell.value);
                 }
                 continue;
@@ -251,7 +261,13 @@ static bool row_fit_fields(struct table_row *t, const struct record *record)
                 return row_refuse(t, "the field \"%s\" is given twice", field->def->name);
             }
             seen[field - t->map->fields] = true;
-            if (!(null ? row_add_null(t, field) : row_add_text(t, field, cell.value))) {
+            bool added;
+            if (null) {
+                added = row_add_null(t, field);
+            } else {
+                added = row_add_text(t, field, cell.value);
+            }
+            if (!added) {
                 return false;
             }
         }
@@ -269,10 +285,13 @@ static bool row_fit_hash(struct table_row *t, struct record *record)
         const struct map_field *field = &map->fields[map->n_keys];
         record->is_hash = false;
         record->nulls = bytes_of(NULL, 0);
-        return fields_find(buf_bytes(&t->value), field->name, &record->value) ||
-               row_refuse(t, "%s is empty or missing, and is the value of the key", field->def->name);
+        if (!fields_find(buf_bytes(&t->value), field->name, &record->value)) {
+            return row_refuse(t, "%s is empty or missing, and is the value of the key", field->def->name);
+        }
+        return true;
     }
-    if (t->value.len == 0) { /* a write needs a field, and may set one of the key to what it is */
+    if (t->value.len == 0) {
+        /* A write needs at least one field, so set the first key field to the value that it has. */
         struct bytes parts[MAP_KEY_FIELDS_MAX];
         map_split_key(map, record->key, parts);
         record_hash_add(&t->value, map->fields[0].name, parts[0]);
@@ -285,8 +304,10 @@ static bool row_fit_hash(struct table_row *t, struct record *record)
 static bool row_fit_value(struct table_row *t, struct record *record)
 {
     if (t->map == NULL) {
-        return !record->is_row || record->value.len > 0 ||
-               row_refuse(t, "the row has nothing but its key, and a hash needs a field");
+        if (record->is_row && record->value.len == 0) {
+            return row_refuse(t, "the row has nothing but its key, and a hash needs a field");
+        }
+        return true;
     }
     if (record->is_row || (record->is_hash && !t->map->def->is_string)) {
         return row_fit_hash(t, record);
@@ -297,7 +318,7 @@ static bool row_fit_value(struct table_row *t, struct record *record)
         }
         record->value = buf_bytes(&t->cell);
     }
-    return true; /* the node refuses the wrong type */
+    return true; /* if the record's type does not fit the mapping, the node refuses it */
 }
 
 enum record_result table_row_fit(struct table_row *t, struct record *record)

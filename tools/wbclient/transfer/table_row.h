@@ -9,20 +9,21 @@
 
 /* To begin, zero it and set the first two fields. */
 struct table_row {
-    const struct maps *maps; /* the caller's; NULL: none */
+    const struct maps *maps; /* borrowed; NULL if no table is mapped */
     struct cell_style style;
     /* results */
-    const struct map *map;    /* of the key; NULL: it is an ordinary one */
-    const struct map *missed; /* the ordinary key's hash was probably meant for this table */
-    const char *read_only;    /* a field of `reads` that was left out, or NULL */
-    bool null_over_default;   /* a NULL is for a column that an insert would give its DEFAULT */
+    const struct map *map;    /* the mapping of the key; NULL for an ordinary key */
+    const struct map *missed; /* the mapping that an ordinary key was probably meant for, or NULL */
+    const char *read_only;    /* a field that was left out because it is mapped read-only, or NULL */
+    bool null_over_default;   /* an empty cell belongs to a nullable column that has a DEFAULT */
     char problem[1024];
-    /* its own */
+    /* private */
     struct buf key, value, nulls, cell;
 };
 
-/* READ: @record may be written; what was changed in it is valid until the next call. REFUSED: see `problem`.
- * FATAL: the same for a column that the mapping lacks, which the next rows would have, too. */
+/* Fit @record in place; its new bytes are valid until the next call. Returns RECORD_READ if the record may be
+ * written, and RECORD_REFUSED with `problem` if not. Returns RECORD_FATAL with `problem` if the mapping
+ * cannot write one of the columns, because every further row would fail too. */
 enum record_result table_row_fit(struct table_row *t, struct record *record);
 void table_row_deinit(struct table_row *t);
 

@@ -15,18 +15,30 @@ int whole_file_open(struct whole_file *f, const char *path)
     bool exists = path != NULL && stat(path, &old) == 0;
     *f = (struct whole_file){0};
     if (path == NULL || (exists && !S_ISREG(old.st_mode))) {
-        f->out = path == NULL ? stdout : fopen(path, "we");
+        f->out = stdout;
+        if (path != NULL) {
+            f->out = fopen(path, "we");
+        }
         return f->out != NULL ? 0 : errno;
     }
-    f->path = exists ? realpath(path, NULL) : xstrdup(path); /* a symbolic link stays one */
+    if (exists) {
+        f->path = realpath(path, NULL); /* replace the target of a symbolic link, not the link */
+    } else {
+        f->path = xstrdup(path);
+    }
     if (f->path == NULL) {
         return errno;
     }
     size_t size = strlen(f->path) + sizeof suffix;
     f->partial = xmalloc(size);
     snprintf(f->partial, size, "%s%s", f->path, suffix);
-    int fd = !exists || access(path, W_OK) == 0 ? mkstemp(f->partial) : -1;
-    f->out = fd >= 0 ? fdopen(fd, "w") : NULL;
+    int fd = -1;
+    if (!exists || access(path, W_OK) == 0) { /* rename would replace even a read-only file */
+        fd = mkstemp(f->partial);
+    }
+    if (fd >= 0) {
+        f->out = fdopen(fd, "w");
+    }
     if (f->out != NULL) {
         (void)fchmod(fd, exists ? old.st_mode & 0777 : 0600); /* not every file system has modes */
         return 0;
@@ -44,7 +56,10 @@ int whole_file_open(struct whole_file *f, const char *path)
 int whole_file_close(struct whole_file *f, bool complete)
 {
     bool publish = complete && f->partial != NULL;
-    int error = fflush(f->out) != 0 || (publish && fsync(fileno(f->out)) != 0) ? errno : 0;
+    int error = 0;
+    if (fflush(f->out) != 0 || (publish && fsync(fileno(f->out)) != 0)) {
+        error = errno;
+    }
     if (f->out != stdout && fclose(f->out) != 0 && error == 0) {
         error = errno;
     }

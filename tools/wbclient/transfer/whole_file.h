@@ -1,4 +1,5 @@
-/* A file that gets its name only when it is complete and on disk. */
+/* Writes a file under a temporary name, and renames it only when it is complete and on disk. A failed export
+ * thus never replaces a good file. */
 #ifndef WB_TOOLS_WBCLIENT_WHOLE_FILE_H
 #define WB_TOOLS_WBCLIENT_WHOLE_FILE_H
 
@@ -7,12 +8,14 @@
 
 struct whole_file {
     FILE *out;
-    char *path, *partial; /* NULL: a pipe or a device, which is written directly */
+    char *path, *partial; /* the final and the temporary name; NULL for a pipe or a device */
 };
 
-/* Both return 0 or an errno. @path NULL: standard output. A new file can be read by its owner only. */
+/* Returns 0 or an errno. A NULL @path means standard output. A new file is readable only by its owner; a
+ * replaced file keeps its mode. */
 int whole_file_open(struct whole_file *f, const char *path);
-/* Without @complete, or on failure, an earlier file of that name stays. */
+/* Returns 0 or an errno. If @complete is false, or on failure, the temporary file is removed and an earlier
+ * file at the path stays. */
 int whole_file_close(struct whole_file *f, bool complete);
 
 #endif

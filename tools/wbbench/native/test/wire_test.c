@@ -5,7 +5,7 @@
 #include "proto/frame.h"
 #include "proto/pb.h"
 #include "proto/test/test.h"
-#include "tools/wbbench/wire.h"
+#include "tools/wbbench/native/wire.h"
 
 /* The one whole frame in @raw, decoded by protobuf-c. */
 static Wbrpc__Request *decode(const struct buf *raw, struct arena *arena)

@@ -1,4 +1,4 @@
-/* Who leads which group, as far as known: the nodes of the cluster and a leader for each group. Pure. */
+/* The load's view of the cluster: the known nodes, and the leader of each group. Pure. */
 #ifndef WB_TOOLS_WBBENCH_ROUTE_H
 #define WB_TOOLS_WBBENCH_ROUTE_H
 
@@ -13,13 +13,14 @@ struct route {
     int8_t leaders[LIMIT_GROUPS]; /* an index in nodes, or ROUTE_NONE */
 };
 
-/* Take the nodes of "HOST:PORT,HOST:PORT,...". False when there is none, or too many, or one is too long. */
+/* Start with the nodes in @cluster and no leaders. Returns false if node_list_init refuses the list. */
 bool route_init(struct route *r, const char *cluster);
-/* Learn from a node's answer. False when it makes no sense. */
+/* Record the leaders in a topology reply. Returns false if the reply's number of groups is invalid or differs
+ * from an earlier reply's. */
 bool route_learn(struct route *r, const Wbrpc__TopologyReply *reply);
-/* The group of @key. Only after a topology. */
+/* The group of @key. route_learn must have succeeded before. */
 uint32_t route_group(const struct route *r, struct bytes key);
-/* Node @node cannot be reached: it leads nothing any more, as far as we know. */
+/* Mark the leader as unknown in every group that @node leads. For a node that cannot be reached. */
 void route_forget_node(struct route *r, int node);
 
 #endif

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "proto/test/test.h"
-#include "tools/wbbench/route.h"
+#include "tools/wbbench/native/route.h"
 
 static struct route route;
 

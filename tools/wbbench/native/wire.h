@@ -1,16 +1,16 @@
-/* The client protocol as the load needs it: requests that are encoded once and then only patched, and answers
- * of which only the few fields that count are read. Pure. Everything else (topology) goes through protobuf-c.
- */
+/* A fast path through the client protocol, so that wbbench needs less processor time than the node it
+ * measures. A request is encoded once, as a template; each use patches only the id and the key. An answer is
+ * parsed by hand, for the few fields that the load needs. Logins and the topology use protobuf-c. Pure. */
 #ifndef WB_TOOLS_WBBENCH_WIRE_H
 #define WB_TOOLS_WBBENCH_WIRE_H
 
 #include "proto/base/buf.h"
 
-/* Request ids from here on, below WIRE_ID_END, all take four bytes, so that they can be patched in place. */
+/* Every id from WIRE_ID_FIRST to WIRE_ID_END - 1 is a varint of four bytes, so one can overwrite another. */
 #define WIRE_ID_FIRST (UINT32_C(1) << 21)
 #define WIRE_ID_END   (UINT32_C(1) << 28)
 
-/* One frame with holes for the id and the key. */
+/* An encoded request, and the offsets at which the id and the key are patched in. */
 struct wire_template {
     struct buf frame;
     size_t id_at;
@@ -18,8 +18,8 @@ struct wire_template {
     size_t key_len;
 };
 
-/* Prepare a set of one key of @key_len (>= 1) bytes to @value, or a get. The node answers within
- * @deadline_ms. */
+/* Prepare the template of a set to @value, or of a get, for keys of @key_len (at least 1) bytes. The node
+ * answers within @deadline_ms. */
 void wire_template_set(struct wire_template *t, size_t key_len, struct bytes value, uint32_t deadline_ms);
 void wire_template_get(struct wire_template *t, size_t key_len, uint32_t deadline_ms);
 void wire_template_deinit(struct wire_template *t);
@@ -36,10 +36,10 @@ struct wire_answer {
     uint32_t retry_after_ms;
     struct bytes leader; /* borrows from the payload; empty when not given */
     struct bytes message;
-    bool found; /* of the first result */
+    bool found; /* whether the request's first key exists */
     bool has_topology;
 };
-/* Read one Response. False when the bytes are no such message. */
+/* Parse one Response. Returns false if the bytes are malformed, or the id is 0 or missing. */
 bool wire_answer_parse(struct bytes payload, struct wire_answer *out);
 
 #endif

@@ -1,4 +1,4 @@
-#include "tools/wbbench/wire.h"
+#include "tools/wbbench/native/wire.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +18,7 @@ static void append_frame(const Wbrpc__Request *request, struct buf *out)
     CHECK(!out->failed);
 }
 
-/* The id comes first in the message: one byte of tag, then the number. */
+/* The id is the first field of the message, so it begins after the frame's header and one byte of tag. */
 static void template_init(struct wire_template *t, Wbrpc__Request *request, size_t key_len)
 {
     request->id = WIRE_ID_FIRST;
@@ -45,7 +45,7 @@ void wire_template_set(struct wire_template *t, size_t key_len, struct bytes val
     request.set = &set;
     template_init(t, &request, key_len);
     free(key);
-    /* Behind the key come only the value's tag, its length and the value. */
+    /* Find the key from the frame's end: only the value's tag, length and bytes follow the key. */
     Wbrpc__KeyValue empty = WBRPC__KEY_VALUE__INIT;
     empty.value = entry.value;
     size_t behind = wbrpc__key_value__get_packed_size(&empty) - 2; /* less the empty key's tag and length */

@@ -1,4 +1,4 @@
-#include "tools/wbbench/route.h"
+#include "tools/wbbench/native/route.h"
 
 #include <string.h>
 

@@ -1,0 +1,29 @@
+wb_core(wbclient_core args.c suggest.c words.c transfer/cell.c transfer/record.c transfer/record_csv.c
+        transfer/record_json.c transfer/record_row.c transfer/table_row.c)
+target_link_libraries(wbclient_core PUBLIC proto_core PkgConfig::JANSSON ${CSV_LIBRARY})
+
+wb_program(wbclient batch.c command_line.c commands.c lines.c main.c maps.c output.c pipe.c redis_probe.c
+           repl.c session.c tls.c
+           admin/advice.c admin/flush.c admin/node.c admin/node_view.c admin/node_wait.c admin/quarantine.c
+           admin/status.c admin/status_json.c admin/upgrade.c admin/verify.c
+           keys/commands_hash.c keys/commands_key.c keys/commands_many.c keys/key_status.c
+           top/page.c top/sample.c top/screen.c top/text.c top/top.c
+           transfer/export.c transfer/import.c transfer/import_writer.c transfer/whole_file.c)
+target_link_libraries(wbclient PRIVATE wbclient_core wbcache_static rpc_core proto_resolver PkgConfig::EDIT
+                      PkgConfig::NCURSES Threads::Threads)
+install(TARGETS wbclient RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT client)
+
+wb_test(wbclient_words_test SOURCES test/words_test.c LIBS wbclient_core)
+wb_test(wbclient_args_test SOURCES test/args_test.c LIBS wbclient_core)
+wb_test(wbclient_table_row_test SOURCES transfer/test/table_row_test.c LIBS wbclient_core)
+wb_test(wbclient_upgrade_test SOURCES admin/test/upgrade_test.c ../../rpc/client/test/fake_node.c
+        LIBS rpc_core Threads::Threads)
+if(BUILD_TESTING)
+  add_dependencies(wbclient_upgrade_test wbclient)
+  target_compile_definitions(wbclient_upgrade_test PRIVATE WBCLIENT="$<TARGET_FILE:wbclient>")
+endif()
+
+wb_fuzz(transfer/test/record_fuzz.c CORES wbclient_core proto_core)
+if(WB_FUZZ)
+  target_link_libraries(record_fuzz PRIVATE PkgConfig::JANSSON ${CSV_LIBRARY})
+endif()
