@@ -5,9 +5,10 @@ wb_shell(fiber fiber.c)
 target_link_libraries(fiber PUBLIC proto_core)
 
 wb_shell(redis_port
-  redis_port_access.c redis_port_clear.c redis_port_scan.c redis_port_stats.c redis_port_walk.c
-  redis_port.c redis_port_keyed.c redis_port_multi.c redis_port_pending.c redis_port_own.c redis_port_view.c
-  redis_port_job.c redis_port_script.c)
+  redis_port.c redis_port_access.c redis_port_clear.c redis_port_conn.c redis_port_dispatcher.c
+  redis_port_job.c redis_port_keyed.c redis_port_meter.c redis_port_multi.c redis_port_own.c
+  redis_port_pending.c redis_port_reply.c redis_port_scan.c redis_port_script.c redis_port_view.c
+  redis_port_walk.c)
 target_link_libraries(redis_port PUBLIC access_shell fiber script_core latency_shell rpc_shell proto_shell)
 
 foreach(name redis_port_test redis_port_keys_test redis_port_bounds_test redis_port_multi_test
@@ -17,3 +18,4 @@ endforeach()
 if(BUILD_TESTING)
   target_link_options(redis_port_script_test PRIVATE LINKER:--wrap=clock_boot_ns,--wrap=clock_thread_ns)
 endif()
+wb_no_circles(redis_port)

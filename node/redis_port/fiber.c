@@ -16,7 +16,7 @@
 #define ASAN_UNPOISON_MEMORY_REGION(start, bytes)
 #endif
 
-/* As much as the main thread has. Only the pages that are used take memory. */
+/* The stack is as large as the main thread's. Only the pages that are used take memory. */
 enum { STACK_BYTES = 8 * 1024 * 1024, GUARD_BYTES = 64 * 1024 };
 
 struct fiber {
@@ -29,7 +29,7 @@ struct fiber {
     size_t caller_stack_bytes;
 };
 
-/* makecontext passes ints only. */
+/* makecontext can pass only ints, so the fiber's address comes in two halves. */
 static void fiber_main(unsigned high, unsigned low)
 {
     struct fiber *f = (struct fiber *)(uintptr_t)((uint64_t)high << 32 | low);
@@ -46,7 +46,8 @@ static void fiber_prepare_context(struct fiber *f)
     f->own.uc_link = &f->caller;
     uint64_t address = (uintptr_t)f;
     makecontext(&f->own, (void (*)(void))fiber_main, 2, (unsigned)(address >> 32), (unsigned)address);
-    f->own.uc_stack = (stack_t){0}; /* else AddressSanitizer forgets the stack's frames at each switch */
+    /* If the context names its stack, AddressSanitizer forgets the stack's frames at each switch. */
+    f->own.uc_stack = (stack_t){0};
 }
 
 struct fiber *fiber_create(void (*function)(void *data), void *data)

@@ -1,5 +1,5 @@
-/* The port for clients of Redis Cluster. Commands with keys become transactions of their groups; commands/
- * has what each command means. */
+/* The port for clients of Redis Cluster. Commands with keys become transactions of their groups. This is the
+ * only header of the port that the node needs; README.md lists the parts behind it. */
 #ifndef WB_NODE_REDIS_PORT_H
 #define WB_NODE_REDIS_PORT_H
 
@@ -15,8 +15,8 @@ struct redis_port_ops {
     struct group *(*group)(void *data, uint32_t group);
     /* Fill in *@out, except its functions, `data` and `stats`. Pointers stay valid until the next call. */
     void (*view)(void *data, struct redis_node_view *out);
-    /* Return the current leader of @group as an index into the view's nodes, or -1 if it is unknown. It must
-     * be cheap: a client with an outdated map of the cluster causes a call per command. */
+    /* Return the current leader of @group as an index into the view's nodes, or -1 if it is unknown. This
+     * must be cheap, because a client with an outdated slot map causes a call for each command. */
     int (*leader)(void *data, uint32_t group);
     /* Return the term of this node's replica of @group. */
     uint64_t (*term)(void *data, uint32_t group);
@@ -29,16 +29,18 @@ struct redis_port;
 struct redis_port_config {
     const struct redis_port_ops *ops;
     void *data;
-    struct access *access; /* NULL: no users */
+    struct access *access; /* NULL: no users are configured */
     uint32_t group_count;
     unsigned request_timeout_ms; /* a command without a result by then is answered with an error */
     /* how long a command waits while its group has no leader, before the reply CLUSTERDOWN */
     unsigned leader_wait_ms;
-    unsigned slowlog_ms;         /* a command that takes this long is slow */
-    struct slow_log *slow_log;   /* borrowed; it has a threshold of its own */
+    unsigned slowlog_ms;         /* a command that takes this long is listed in SLOWLOG */
+    struct slow_log *slow_log;   /* the node's log of slow requests, with its own threshold; borrowed */
     const struct logger *logger; /* for redis.log; may be NULL */
     unsigned script_ms;          /* the processor time after which a script is ended */
-    size_t multi_bytes_max;      /* of commands queued by MULTI, in all connections together */
+    /* A limit for all connections together. It applies separately to what MULTI and WATCH keep, to replies
+     * that wait for their group, and to the keys that unfinished SCAN and KEYS commands have found. */
+    size_t multi_bytes_max;
     uint64_t random_seed;
     bool allow_flushdb;
 };
@@ -49,17 +51,17 @@ void redis_port_destroy(struct redis_port *port);
 
 /* The callbacks of struct resp_server_config; their data is the port. */
 void *redis_port_on_open(
-    void *port, struct resp_conn *conn, uint64_t id, const char *peer, const char *local);
-void redis_port_on_request(void *port, struct resp_request *request);
-void redis_port_on_refused(void *port, void *client);
-void redis_port_on_error(void *port, struct bytes reply);
-void redis_port_on_close(void *port, void *client);
+    void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local);
+void redis_port_on_request(void *data, struct resp_request *request);
+void redis_port_on_refused(void *data, void *client);
+void redis_port_on_error(void *data, struct bytes reply);
+void redis_port_on_close(void *data, void *client);
 /* Set the server whose connections CLIENT LIST shows. */
 void redis_port_set_server(struct redis_port *port, const struct resp_server *server);
 /* Reject all new commands and those that wait for a leader, because the node stops. */
 void redis_port_stop(struct redis_port *port);
-/* Call this in each turn of the loop, before the groups' turns: it retries or ends the commands that wait for
- * a leader. */
+/* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
+ * wait for a leader, walks and long scripts. */
 void redis_port_turn(struct redis_port *port, uint64_t now_ms);
 /* Call this after the groups' turns. */
 void redis_port_end_turn(struct redis_port *port);
@@ -67,14 +69,15 @@ void redis_port_end_turn(struct redis_port *port);
 uint64_t redis_port_wake_ms(const struct redis_port *port);
 
 void redis_port_set_slowlog_us(struct redis_port *port, uint64_t threshold_us);
-/* Show a request of the client port in SLOWLOG, if it has reached that threshold. */
+/* Show a request of the client port in SLOWLOG, if it has reached the threshold of SLOWLOG. */
 void redis_port_add_slow(struct redis_port *port, const struct slow_request *request);
-/* CONFIG RESETSTAT empties these histograms. */
+/* Visit the histogram of each command that has been called. CONFIG RESETSTAT empties the histograms. */
 void redis_port_visit_latencies(const struct redis_port *port, latency_visit *visit, void *data);
-/* CONFIG RESETSTAT leaves these alone. Valid as long as the port. */
+/* Return the counters for the metrics, which CONFIG RESETSTAT does not reset. Valid as long as the port. */
 const struct outcomes *redis_port_outcomes(const struct redis_port *port);
 
-/* The view has other nodes. @new_bits has for each former index 1 << the new one, or 0. */
+/* Call this when the list of nodes in the view has changed. For each former index of a node, @new_bits has
+ * 1 << its new index, or 0 if the node has left. */
 void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES]);
 
 #endif

@@ -1,23 +1,20 @@
-/* Logins and rights on the Redis port. */
+#include "node/redis_port/redis_port_access.h"
+
+#include <stdio.h>
 #include <string.h>
 
 #include "node/redis_port/commands/rights.h"
-#include "node/redis_port/redis_port_internal.h"
+#include "node/redis_port/redis_port_multi.h"
 
-/* In the arena of its request. */
+/* A login whose password is being checked. Lives in the request's arena. */
 struct redis_login {
     struct redis_dispatch d;
     struct access_attempt *attempt;
 };
 
-const struct user *redis_user(const struct redis_port *port, struct redis_client *client)
-{
-    return access_user(port->config.access, &client->login);
-}
-
 /* ---- Rights ---- */
 
-/* A reload may have changed the rights since the transaction was queued. */
+/* Check the queued commands and the watched keys again: a reload may have changed the user's rights. */
 static bool may_exec(const struct user *user, const struct redis_client *client)
 {
     struct access_credentials unused;
@@ -36,10 +33,11 @@ static bool may_exec(const struct user *user, const struct redis_client *client)
     return true;
 }
 
+/* Returns false after rejecting the command. */
 static bool check_rights(struct redis_dispatch *d)
 {
     struct redis_client *client = d->conn->client;
-    const struct user *user = redis_user(d->port, client);
+    const struct user *user = redis_user(d->context, client);
     const struct resp_request *request = d->request;
     bool exec = strcmp(d->command->name, "exec") == 0;
     if (exec && user == NULL) {
@@ -66,7 +64,7 @@ void redis_update_gate(struct redis_dispatch *d)
 {
     struct conn_gate *gate = d->request->gate;
     gate->login = d->conn->client->login;
-    gate->stranger = redis_user(d->port, d->conn->client) == NULL;
+    gate->stranger = redis_user(d->context, d->conn->client) == NULL;
     gate->attempt = d->conn->login;
 }
 
@@ -75,7 +73,7 @@ static void redis_login_done(void *data, bool right)
     struct redis_dispatch d = ((struct redis_login *)data)->d; /* the reply frees the original */
     d.conn->login = NULL;
     redis_update_gate(&d);
-    redis_release_held(d.port, d.conn);
+    redis_conn_resume(d.conn);
     if (right) {
         redis_dispatch_local(&d);
     } else {
@@ -89,9 +87,9 @@ static void redis_log_in(struct redis_dispatch *d, const struct access_credentia
     struct redis_login *login = arena_alloc(&d->request->arena, sizeof *login);
     client->last = d->command;
     login->d = *d;
-    login->attempt = access_log_in(d->port->config.access, given, &client->login, redis_login_done, login);
+    login->attempt = access_log_in(d->context->config.access, given, &client->login, redis_login_done, login);
     if (login->attempt == NULL) {
-        redis_login_done(login, true);
+        redis_login_done(login, true); /* the password was accepted without a wait */
     } else {
         d->conn->login = login;
         redis_update_gate(d);
@@ -108,14 +106,14 @@ void redis_cancel_login(struct redis_conn *c)
 
 bool redis_admit(struct redis_dispatch *d)
 {
-    if (!access_has_users(d->port->config.access)) {
+    if (!access_has_users(d->context->config.access)) {
         return true;
     }
     struct access_credentials given = {.peer = d->conn->client->peer, .port = "redis"};
     if (!redis_find_credentials(d->command, d->request->args, d->request->n, &given.name, &given.password)) {
         return check_rights(d);
     }
-    if (d->conn->client->in_multi) { /* a transaction cannot wait for a hash */
+    if (d->conn->client->in_multi) { /* EXEC could not wait for the password to be hashed */
         redis_reject_command(d, "ERR Command not allowed inside a transaction");
     } else {
         redis_log_in(d, &given);

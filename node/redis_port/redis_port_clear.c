@@ -1,20 +1,18 @@
-/* FLUSHDB and FLUSHALL: list the keys of this node's groups, and delete them by ordinary writes, no faster
- * than the flush makes room. The listing is followed by a scan of memory, which finds the copies of rows that
- * others have deleted in the database. */
-#include "node/group/requests/transaction.h"
+#include "node/redis_port/redis_port_clear.h"
+
 #include "node/redis_port/commands/cluster_view.h"
-#include "node/redis_port/commands/number.h"
-#include "node/redis_port/redis_port_walk.h"
-#include "proto/slot.h"
+#include "node/redis_port/redis_port_keyed.h"
 
 enum { DELETE_KEYS_MAX = 512 }; /* half a log entry, if the keys are as long as they can be */
 
 struct clearing {
     struct redis_walk walk;
-    size_t deleted_bytes, batch_end; /* offsets in the keys of the walk's last step */
+    /* Offsets in the keys of the last listing step: the end of the deleted keys, and of the batch in
+     * flight. */
+    size_t deleted_bytes, batch_end;
     uint64_t memory_cursor;
-    bool all_listed; /* of the present group */
-    uint32_t batch_keys;
+    bool all_listed;     /* both the listing and the scan of memory of the current group are complete */
+    uint32_t batch_keys; /* the size of the next batch: halved after a refusal, raised after a success */
     struct bytes keys[DELETE_KEYS_MAX];
     bool blind[DELETE_KEYS_MAX];
     struct group_set cleared;
@@ -25,7 +23,7 @@ struct clearing {
 static enum status evaluate_deletes(struct group_request *r, struct transaction *t)
 {
     for (uint32_t i = 0; i < r->n; i++) {
-        if (transaction_map(t, r->keys[i]) == NULL) { /* never the application's rows */
+        if (transaction_map(t, r->keys[i]) == NULL) { /* rows of mapped tables are never deleted */
             transaction_delete(t, r->keys[i]);
         }
     }
@@ -35,10 +33,10 @@ static enum status evaluate_deletes(struct group_request *r, struct transaction 
 static void clear_delete_batch(struct clearing *c)
 {
     struct redis_walk *w = &c->walk;
-    const struct redis_port *port = w->d.port;
-    /* Leave room for the writes of other clients, but do not wait for ever if they take it. */
-    if (group_budget_is_short(redis_group_at(port, w->at.group)) &&
-        port->now_ms < w->progress_ms + port->config.request_timeout_ms / 2) {
+    const struct redis_context *context = w->d.context;
+    /* Leave part of the dirty budget to other clients, but do not wait for ever if they keep it full. */
+    if (group_budget_is_short(redis_group_at(context, w->at.group)) &&
+        context->now_ms < w->progress_ms + context->config.request_timeout_ms / 2) {
         redis_walk_pause(w);
         return;
     }
@@ -50,17 +48,14 @@ static void clear_delete_batch(struct clearing *c)
     n = redis_merge_keys(uses, n);
     for (uint32_t i = 0; i < n; i++) {
         c->keys[i] = uses[i].key;
-        c->blind[i] = true; /* so no value is loaded */
+        c->blind[i] = true; /* a delete need not load the old value */
     }
-    redis_walk_submit(w, (struct group_request){.op = GROUP_TRANSACTION,
-                             .n = n,
-                             .keys = c->keys,
-                             .transaction.blind = c->blind,
-                             .transaction.evaluate = evaluate_deletes});
+    redis_walk_write(w, c->keys, c->blind, n, evaluate_deletes);
 }
 
-/* Only its leader can clear a group, so the client must not be told OK if one has moved: it may have
- * been to the new leader already. It is told once, so that it can repeat the command with success. */
+/* Only its leader can clear a group. If a group has moved away, the client must not get OK, because it may
+ * have sent its FLUSHDB to the new leader before the move. The client's map is updated, so that the error is
+ * given only once and a repeated command can succeed. */
 static void clear_reply(struct clearing *c, const struct redis_node_view *view)
 {
     struct resp_writer out = redis_writer(&c->walk.d);
@@ -69,7 +64,7 @@ static void clear_reply(struct clearing *c, const struct redis_node_view *view)
     c->walk.d.conn->client->map.here = c->cleared;
     if (c->moved_to == 0) {
         resp_simple(&out, "OK");
-    } else if (__builtin_popcount(c->moved_to) > 1 || !redis_write_moved(c->walk.d.port, slot, &out)) {
+    } else if (__builtin_popcount(c->moved_to) > 1 || !redis_view_redirect(c->walk.d.view, slot, &out)) {
         resp_error(&out,
             "ERR not all keys were deleted, because leaders have changed: read CLUSTER SLOTS again, "
             "and repeat the command on all masters");
@@ -88,7 +83,7 @@ static void clear_next_group(struct clearing *c)
 static void clear_step(struct redis_walk *w)
 {
     struct clearing *c = list_entry(w, struct clearing, walk);
-    const struct redis_node_view *view = redis_view(w->d.port);
+    const struct redis_node_view *view = redis_view_get(w->d.view);
     if (c->all_listed && c->deleted_bytes == w->scan.keys.len) {
         group_set_add(&c->cleared, w->at.group);
         clear_next_group(c);
@@ -114,11 +109,11 @@ static void clear_step(struct redis_walk *w)
 static void clear_result(struct redis_walk *w)
 {
     struct clearing *c = list_entry(w, struct clearing, walk);
-    const struct redis_port *port = w->d.port;
+    const struct redis_context *context = w->d.context;
     bool deletes = w->r.op == GROUP_TRANSACTION;
     if (deletes && (w->r.status == STATUS_OVERLOADED || w->r.status == STATUS_UNKNOWN) &&
-        port->now_ms < w->progress_ms + port->config.request_timeout_ms) {
-        c->batch_keys = (w->r.n + 1) / 2; /* the whole budget may be smaller than the batch */
+        context->now_ms < w->progress_ms + context->config.request_timeout_ms) {
+        c->batch_keys = (w->r.n + 1) / 2; /* the whole dirty budget may be smaller than the batch */
         redis_walk_pause(w);
         return;
     }
@@ -128,7 +123,9 @@ static void clear_result(struct redis_walk *w)
     }
     if (deletes) {
         c->deleted_bytes = c->batch_end;
-        c->batch_keys += c->batch_keys < DELETE_KEYS_MAX;
+        if (c->batch_keys < DELETE_KEYS_MAX) {
+            c->batch_keys++;
+        }
     } else if (w->scan.listing == NULL) {
         c->memory_cursor = w->scan.cursor;
         c->all_listed = c->memory_cursor == 0;
@@ -136,7 +133,7 @@ static void clear_result(struct redis_walk *w)
     clear_step(w);
 }
 
-void redis_dispatch_flushdb(struct redis_dispatch *d)
+void redis_dispatch_flushdb(struct redis_walks *walks, struct redis_dispatch *d)
 {
     static const struct redis_walk_ops ops = {.step = clear_step,
         .result = clear_result,
@@ -144,8 +141,8 @@ void redis_dispatch_flushdb(struct redis_dispatch *d)
         .reports_moves = true};
     const struct bytes *args = d->request->args;
     uint32_t n = d->request->n;
-    const struct redis_node_view *view = redis_view(d->port);
-    if (!d->port->config.allow_flushdb) {
+    const struct redis_node_view *view = redis_view_get(d->view);
+    if (!d->context->config.allow_flushdb) {
         redis_reply_error(d,
             "ERR FLUSHDB and FLUSHALL are switched off, because they delete the keys' rows in "
             "PostgreSQL, too: set allow_flushdb = true in the configuration of all nodes");
@@ -156,6 +153,6 @@ void redis_dispatch_flushdb(struct redis_dispatch *d)
     } else {
         struct clearing *c = arena_alloc(&d->request->arena, sizeof *c);
         *c = (struct clearing){.batch_keys = DELETE_KEYS_MAX};
-        redis_walk_start(&c->walk, d, &ops);
+        redis_walk_start(walks, &c->walk, d, &ops);
     }
 }

@@ -1,4 +1,3 @@
-/* When the scripts of a request run, and for how long: see the drawing in redis_port_job.h. */
 #include "node/redis_port/redis_port_job.h"
 
 #include <string.h>
@@ -6,27 +5,74 @@
 #include "node/redis_port/fiber.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
-#include "proto/slot.h"
 
 enum {
+    /* The limits of a QUICK run. Most of the memory is for compiled scripts. */
     QUICK_US = 500,
-    QUICK_MEMORY_BYTES = 8 * 1024 * 1024, /* most of it is for compiled scripts */
+    QUICK_MEMORY_BYTES = 8 * 1024 * 1024,
     QUICK_BLOCK_BYTES = 256 * 1024,
-    LITTLE_WORK_POLLS = 200,
+    LITTLE_WORK_POLLS = 200, /* see job_has_failed_late */
     SLICE_US = 200,
-    /* A job gets a slice in each turn for so long. After that it must rest between its slices, and so must
-     * one that has failed before it is answered. All that rest together get 1 / REST_FACTOR of the time. */
+    /* Until a job has used EAGER_US of processor time, it may have a slice in every turn. After that it must
+     * rest between slices, so that all such jobs together get 1 / REST_FACTOR of the time. */
     EAGER_US = 20 * 1000,
     REST_FACTOR = 20,
-    REPEATED_FAILURE_FACTOR = 16,
-    SHORT_US = 5 * 1000, /* may run in one piece, for twice as long at most */
+    REPEATED_FAILURE_FACTOR = 16, /* see delay_failed_job */
+    /* After a conflict, a job that took at most this long runs again in one piece, with twice this budget. */
+    SHORT_US = 5 * 1000,
     RUNNING_MAX = 4,
-    /* What a microsecond counts for in the work of a turn: in a group, and without one. */
+    /* What a microsecond costs in the work budget of a turn: in a group's budget, and in the port's. */
     WORK_BYTES_PER_US = 4096,
     LOCAL_WORK_PER_US = 10,
     LOG_BYTES_MAX = 16 * 1024,
     LOG_LINES_PER_SECOND = 100,
 };
+
+enum redis_job_state { JOB_QUICK, JOB_QUEUED, JOB_RUNNING, JOB_FINISHED };
+
+/* Lives in the request's arena. */
+struct redis_job {
+    struct redis_jobs *all;
+    struct redis_pending *p;
+    redis_job_function *function;
+    enum redis_job_state state;
+    struct list link;      /* in redis_jobs.queued or redis_jobs.running */
+    bool holds_connection; /* the job is counted in redis_conn.run_alone */
+    bool holds_place;      /* the job is counted in redis_jobs.running_n */
+    /* Why the script must stop at its next poll: KILLED by SCRIPT KILL, or DROPPED by redis_job_reset. */
+    enum { JOB_GOES_ON, JOB_KILLED, JOB_DROPPED } stop;
+    uint32_t declared_keys;
+    uint64_t first_time_us; /* the reply to the first TIME; 0: no script has asked */
+
+    /* The newest run. */
+    struct script_engine *engine;
+    enum script_end end;
+    enum status status;
+    bool time_read;
+    uint64_t polls;
+    uint64_t began_cpu_us; /* the thread's processor time at the start of the run, or of the slice */
+    uint64_t budget_us;    /* the processor time that is allowed from then on */
+    uint64_t check_us;     /* the budget cannot be spent before this boot time; 0: no poll yet */
+    struct buf log;        /* the lines of redis.log, each as a byte with the level, the text, and a NUL */
+
+    /* From RUNNING on. */
+    struct fiber *fiber; /* NULL once the job's function has returned */
+    struct transaction *draft;
+    struct user user; /* a copy, because a reload must not change the rights in the middle of a script */
+    uint64_t cpu_us;  /* the sum of all slices */
+    uint64_t due_ms;  /* when the next slice may run, or the result may be delivered */
+};
+
+static void job_move(struct redis_job *job, enum redis_job_state from, enum redis_job_state to)
+{
+    CHECK(job->state == from);
+    job->state = to;
+}
+
+static bool job_has_keys(const struct redis_job *job)
+{
+    return redis_pending_key_count(job->p) > 0;
+}
 
 static uint64_t job_clock_us(void)
 {
@@ -40,8 +86,9 @@ static uint64_t job_cpu_clock_us(void)
 
 /* ---- What scripts see of the port ---- */
 
-/* The budget is in processor time: a quick script must not queue behind long ones because the process was
- * held up. That clock is slow to read, so it is asked only when the other one says that the time is up. */
+/* The budget is in processor time, so that a quick script is not queued behind long ones merely because the
+ * process was descheduled. The processor clock is slow to read, so it is read only when the boot clock says
+ * that the budget may be spent. */
 static bool job_budget_is_spent(struct redis_job *job)
 {
     uint64_t now_us = job_clock_us();
@@ -57,6 +104,8 @@ static bool job_budget_is_spent(struct redis_job *job)
     return used_us >= job->budget_us;
 }
 
+/* Return whether the script may go on. When the budget is spent, a run in one piece is interrupted, and a run
+ * in slices is suspended here until its next slice. */
 static bool poll_job(void *data)
 {
     struct redis_job *job = data;
@@ -68,31 +117,33 @@ static bool poll_job(void *data)
         return false;
     }
     fiber_yield(job->fiber);
-    return job->stop == JOB_GOES_ON && job->cpu_us < job->p->port->config.script_ms * UINT64_C(1000);
+    return job->stop == JOB_GOES_ON && job->cpu_us < job->all->context->config.script_ms * UINT64_C(1000);
 }
 
 static const struct user *job_user(void *data)
 {
     struct redis_job *job = data;
-    return job->fiber != NULL ? &job->user : redis_user(job->p->port, job->p->conn->client);
+    return job->fiber != NULL ? &job->user : redis_user(job->all->context, job->p->d.conn->client);
 }
 
-/* A script that makes a key of the time must get the same time again when that key is loaded. */
+/* The time for TIME. A script may build a key name from the time. If that key must be loaded, the script runs
+ * again, and must get the same time, or it would never find its key ready. So once the job has added a key,
+ * the first TIME of each run repeats the earlier reply. */
 static uint64_t job_wall_us(void *data)
 {
     struct redis_job *job = data;
-    uint64_t now_us = redis_view(job->p->port)->now_us;
+    uint64_t now_us = redis_view_get(job->p->d.view)->now_us;
     if (job->time_read) {
         return now_us;
     }
     job->time_read = true;
-    if (job->first_time_us == 0 || job->p->r.n == job->declared_keys) {
+    if (job->first_time_us == 0 || redis_pending_key_count(job->p) == job->declared_keys) {
         job->first_time_us = now_us;
     }
     return job->first_time_us;
 }
 
-/* Lines are kept until the job ends, because a run may be dropped. */
+/* Keep a line of redis.log until the job ends. Writing it now would repeat it whenever a run is dropped. */
 static void keep_job_log_line(void *data, enum script_log_level level, struct bytes text)
 {
     struct buf *log = &((struct redis_job *)data)->log;
@@ -106,7 +157,7 @@ static void keep_job_log_line(void *data, enum script_log_level level, struct by
 static void note_first_job_key(void *data, struct bytes key)
 {
     struct redis_pending *p = ((struct redis_job *)data)->p;
-    p->key = bytes_of(memcpy(arena_alloc(&p->request->arena, key.len + 1), key.data, key.len), key.len);
+    p->key = bytes_of(memcpy(arena_alloc(&p->d.request->arena, key.len + 1), key.data, key.len), key.len);
 }
 
 static const struct script_host job_host = {.poll = poll_job,
@@ -115,22 +166,29 @@ static const struct script_host job_host = {.poll = poll_job,
     .log = keep_job_log_line,
     .needs_group = note_first_job_key};
 
+static enum log_level job_log_level(enum script_log_level level)
+{
+    switch (level) {
+    case SCRIPT_LOG_WARNING:
+        return LOG_WARN;
+    case SCRIPT_LOG_NOTICE:
+        return LOG_INFO;
+    default:
+        return LOG_DEBUG;
+    }
+}
+
 static void write_job_log(struct redis_job *job)
 {
-    struct redis_port *port = job->p->port;
-    struct redis_jobs *jobs = &port->jobs;
-    if (port->now_ms >= jobs->log_second_ms + 1000) {
-        jobs->log_second_ms = port->now_ms;
+    struct redis_jobs *jobs = job->all;
+    const struct redis_context *context = jobs->context;
+    if (context->now_ms >= jobs->log_second_ms + 1000) {
+        jobs->log_second_ms = context->now_ms;
         jobs->log_lines = 0;
     }
     for (size_t at = 0; at < job->log.len && jobs->log_lines < LOG_LINES_PER_SECOND;) {
         const char *text = (const char *)job->log.data + at + 1;
-        enum script_log_level level = job->log.data[at];
-        log_line(port->config.logger,
-            level == SCRIPT_LOG_WARNING  ? LOG_WARN
-            : level == SCRIPT_LOG_NOTICE ? LOG_INFO
-                                         : LOG_DEBUG,
-            "script-log", "text=\"%s\"", text);
+        log_line(context->config.logger, job_log_level(job->log.data[at]), "script-log", "text=\"%s\"", text);
         jobs->log_lines++;
         at += strlen(text) + 2;
     }
@@ -156,24 +214,30 @@ static const char *explain_job_end(const struct redis_job *job)
     }
 }
 
-enum status redis_job_run_script(struct redis_pending *p, struct script_call *call)
+enum script_end redis_job_run_script(struct redis_job *job, struct script_call *call)
 {
-    struct redis_job *job = p->job;
     call->host = &job_host;
     call->data = job;
-    call->slot = p->slot;
-    /* An EXEC may have thousands of scripts, of which none is polled. */
-    bool may_run = p->command->script != REDIS_NO_SCRIPT || poll_job(job);
-    job->end = may_run ? script_run(job->engine, call) : SCRIPT_INTERRUPTED;
-    return job->end <= SCRIPT_INVALID ? STATUS_OK : STATUS_TOO_BIG;
+    call->slot = job->p->slot;
+    /* An EXEC may have thousands of scripts that are each too short to poll, so poll between them. */
+    bool in_exec = job->p->d.command->script == REDIS_NO_SCRIPT;
+    if (in_exec && !poll_job(job)) {
+        job->end = SCRIPT_INTERRUPTED;
+    } else {
+        job->end = script_run(job->engine, call);
+    }
+    return job->end;
 }
 
-/* @engine NULL: it gets one of its own, with the full limits. */
+/* Run the job's function. If @engine is NULL, the run gets an engine of its own, with the full limits. */
 static void run_job(struct redis_job *job, struct transaction *t, struct script_engine *engine)
 {
-    struct script_engine *own =
-        engine == NULL ? script_engine_create(SCRIPT_MEMORY_BYTES, SCRIPT_BLOCK_BYTES) : NULL;
-    job->engine = engine != NULL ? engine : own;
+    struct script_engine *own = NULL;
+    if (engine == NULL) {
+        own = script_engine_create(SCRIPT_MEMORY_BYTES, SCRIPT_BLOCK_BYTES);
+        engine = own;
+    }
+    job->engine = engine;
     job->end = SCRIPT_DONE;
     job->time_read = false;
     job->polls = 0;
@@ -182,67 +246,86 @@ static void run_job(struct redis_job *job, struct transaction *t, struct script_
     script_engine_destroy(own);
 }
 
-/* Run it without a pause. False: it needs more than @budget_us, or more memory. */
+/* Run the job in one piece. Returns false if it needs more than @budget_us, or more memory than it has. */
 static bool try_job_at_once(
     struct redis_job *job, struct transaction *t, struct script_engine *engine, uint64_t budget_us)
 {
     job->check_us = 0;
     job->budget_us = budget_us;
     run_job(job, t, engine);
-    uint64_t used_us = 1 + (job->check_us != 0 ? job_cpu_clock_us() - job->began_cpu_us : 0);
+    uint64_t used_us = 1;
+    if (job->check_us != 0) {
+        used_us += job_cpu_clock_us() - job->began_cpu_us;
+    }
     if (t != NULL) {
         transaction_add_work(t, used_us * WORK_BYTES_PER_US);
     } else {
-        job->p->port->local_work += used_us * LOCAL_WORK_PER_US;
+        job->all->context->local_work += used_us * LOCAL_WORK_PER_US;
     }
     return job->end != SCRIPT_INTERRUPTED && job->end != SCRIPT_NO_MEMORY;
 }
 
-/* Errors of scripts with little work are ordinary answers. Polls tell that better than the time does. */
+/* Return whether the job has replied with an error after much work. An error after little work is an ordinary
+ * reply. The work is measured in polls, which unlike the time do not depend on the machine's load. */
 static bool job_has_failed_late(const struct redis_job *job)
 {
     return job->polls > LITTLE_WORK_POLLS &&
-           bytes_begin_with(buf_bytes(&job->p->request->reply), bytes_from_text("-"));
+           bytes_begin_with(buf_bytes(&job->p->d.request->reply), bytes_from_text("-"));
 }
 
 static bool try_job_quickly(struct redis_job *job, struct transaction *t)
 {
-    const struct resp_request *request = job->p->request;
+    const struct resp_request *request = job->p->d.request;
     for (uint32_t i = 0; i < request->n; i++) {
         if (request->args[i].len > QUICK_BLOCK_BYTES / 2) {
-            return false; /* to fail would cost all compiled scripts */
+            return false; /* running out of memory would make the shared engine drop its compiled scripts */
         }
     }
-    /* An endless recursion may end in time. As a long job it gets its error late. */
-    return try_job_at_once(job, t, job->p->port->jobs.engine, QUICK_US) && !job_has_failed_late(job);
+    /* An endless recursion may overflow its stack within the budget. Such a job is run again as a long job,
+     * so that delay_failed_job slows its client down. */
+    return try_job_at_once(job, t, job->all->engine, QUICK_US) && !job_has_failed_late(job);
 }
 
 static enum status job_result(struct redis_job *job)
 {
     job->p->error = explain_job_end(job);
-    job->status = redis_pending_count_reply(job->p, job->status); /* that may drop the reply */
+    job->status = redis_pending_count_reply(job->p, job->status); /* this may drop the reply */
     return job->status;
 }
 
 static void queue_job(struct redis_job *job)
 {
     buf_clear(&job->log);
-    buf_deinit(&job->p->request->reply);
-    job->state = JOB_QUEUED;
-    list_push_back(&job->p->port->jobs.queued, &job->link);
+    buf_deinit(&job->p->d.request->reply);
+    job_move(job, JOB_QUICK, JOB_QUEUED);
+    list_push_back(&job->all->queued, &job->link);
 }
 
 static void release_job_place(struct redis_job *job)
 {
-    job->p->port->jobs.running_n -= job->holds_place;
-    job->holds_place = false;
+    if (job->holds_place) {
+        job->holds_place = false;
+        job->all->running_n--;
+    }
+}
+
+static void release_job_connection(struct redis_job *job)
+{
+    if (job->holds_connection) {
+        job->holds_connection = false;
+        job->p->d.conn->run_alone--;
+    }
 }
 
 void redis_job_reset(struct redis_job *job)
 {
     if (job->state != JOB_QUICK) {
         job->stop = JOB_DROPPED;
-        CHECK(job->fiber == NULL || fiber_run(job->fiber));
+        if (job->fiber != NULL) {
+            /* The script stops at its poll, and unwinds the fiber's stack. */
+            bool returned = fiber_run(job->fiber);
+            CHECK(returned);
+        }
         transaction_draft_destroy(job->draft);
         user_deinit(&job->user);
         release_job_place(job);
@@ -256,41 +339,45 @@ void redis_job_reset(struct redis_job *job)
     buf_clear(&job->log);
 }
 
-void redis_job_end(struct redis_job *job)
+static void end_job(struct redis_job *job)
 {
     struct redis_pending *p = job->p;
+    /* Only a complete run that has decided the result gets its lines into the log. */
     if (job->log.len > 0 && job->state != JOB_RUNNING && p->r.status == job->status) {
         write_job_log(job);
     }
     redis_job_reset(job);
     buf_deinit(&job->log);
-    p->conn->run_alone -= job->holds_connection;
-    p->conn->jobs--;
+    release_job_connection(job);
+    p->d.conn->jobs--;
 }
 
 /* ---- Jobs with keys ---- */
 
 enum status redis_job_evaluate(struct group_request *r, struct transaction *t)
 {
-    struct redis_job *job = list_entry(r, struct redis_pending, r)->job;
+    struct redis_job *job = redis_pending_of(r)->job;
     bool done = false;
     if (job->state == JOB_FINISHED) {
         release_job_place(job);
-        /* Even a limit counts only if the job has read right values: it may have found unloaded keys. */
+        /* A job that has hit a limit is validated too, because wrong values may have led it there: keys that
+         * were not loaded yet, for example. */
         bool killed = job->stop == JOB_KILLED && job->end == SCRIPT_INTERRUPTED;
         if (killed || transaction_adopt(t, job->draft)) {
             return job_result(job);
         }
         bool is_short = job->cpu_us <= SHORT_US;
         redis_job_reset(job);
-        done = is_short && try_job_at_once(job, t, NULL, 2 * SHORT_US);
+        if (is_short) {
+            done = try_job_at_once(job, t, NULL, 2 * SHORT_US);
+        }
     } else if (job->state == JOB_QUICK) {
         done = try_job_quickly(job, t);
     }
     if (done || transaction_lacks_keys(t)) {
         return job_result(job);
     }
-    if (job->p->port->closing) {
+    if (job->all->context->closing) {
         return STATUS_SHUTTING_DOWN;
     }
     if (job->state == JOB_QUICK) {
@@ -301,7 +388,7 @@ enum status redis_job_evaluate(struct group_request *r, struct transaction *t)
 
 /* ---- Jobs without keys ---- */
 
-/* Reply, or go on in the group of the key that a script has named. */
+/* Reply, or, if a script has used a key, start again in the group of that key. */
 static void conclude_keyless_job(struct redis_job *job)
 {
     struct redis_pending *p = job->p;
@@ -310,12 +397,11 @@ static void conclude_keyless_job(struct redis_job *job)
         return;
     }
     redis_job_reset(job);
-    p->conn->run_alone -= job->holds_connection;
-    job->holds_connection = false;
-    redis_release_held(p->port, p->conn);
-    redis_set_keys(p, &(struct redis_key_use){.key = p->key, .blind = true}, 1);
+    release_job_connection(job);
+    redis_conn_resume(p->d.conn);
+    redis_pending_set_keys(p, &(struct redis_key_use){.key = p->key, .blind = true}, 1);
     p->slot = slot_of(p->key);
-    p->group = slot_group(p->slot, p->port->config.group_count);
+    p->group = slot_group(p->slot, p->d.context->config.group_count);
     p->logged_key = &p->key;
     redis_pending_start(p);
 }
@@ -325,24 +411,26 @@ static void time_out_keyless_job(struct redis_job *job)
     redis_pending_finish(job->p, STATUS_TIMEOUT, group_paused_too_long);
 }
 
-void redis_job_start(struct redis_pending *p, redis_job_function *function)
+void redis_job_start(struct redis_jobs *jobs, struct redis_pending *p, redis_job_function *function)
 {
-    struct redis_job *job = p->job = arena_alloc(&p->request->arena, sizeof *job);
-    *job = (struct redis_job){.p = p, .function = function, .declared_keys = p->r.n};
-    p->conn->jobs++;
+    static const struct redis_job_events events = {.rejected = redis_job_reset, .ended = end_job};
+    struct redis_job *job = arena_alloc(&p->d.request->arena, sizeof *job);
+    *job = (struct redis_job){
+        .all = jobs, .p = p, .function = function, .declared_keys = redis_pending_key_count(p)};
     list_init(&job->link);
-    p->r.transaction.open_keys = true;
-    if (p->r.n > 0) {
+    p->d.conn->jobs++;
+    redis_pending_set_job(p, job, &events);
+    if (job_has_keys(job)) {
         redis_pending_start(p);
-    } else if (p->port->closing) {
+    } else if (p->d.context->closing) {
         redis_pending_finish(p, STATUS_SHUTTING_DOWN, NULL);
-    } else if (p->r.deadline_ms <= p->port->now_ms) {
+    } else if (p->r.deadline_ms <= p->d.context->now_ms) {
         time_out_keyless_job(job);
     } else if (try_job_quickly(job, NULL)) {
         conclude_keyless_job(job);
     } else {
         job->holds_connection = true;
-        p->conn->run_alone++;
+        p->d.conn->run_alone++;
         queue_job(job);
     }
 }
@@ -369,29 +457,36 @@ static void begin_running_job(struct redis_jobs *jobs, struct redis_job *job)
     if (user != NULL) {
         user_copy(&job->user, user);
     }
-    job->state = JOB_RUNNING;
-    job->draft = job->p->r.n > 0 ? transaction_draft_create(&job->p->r) : NULL;
+    job_move(job, JOB_QUEUED, JOB_RUNNING);
+    if (job_has_keys(job)) {
+        job->draft = transaction_draft_create(&job->p->r);
+    }
     job->fiber = fiber_create(run_job_in_fiber, job);
     job->cpu_us = 0;
     job->due_ms = 0;
 }
 
-/* How long to rest after @cpu_us of work. */
-static uint64_t job_rest_ms(const struct redis_port *port, uint64_t cpu_us)
+/* Return how long a job must rest after @cpu_us of work. */
+static uint64_t job_rest_ms(const struct redis_jobs *jobs, uint64_t cpu_us)
 {
-    return (cpu_us * REST_FACTOR * port->jobs.running_n + 999) / 1000;
+    return (cpu_us * REST_FACTOR * jobs->running_n + 999) / 1000;
 }
 
-/* A client that gets its error late cannot send the same script again at once. */
-static void delay_failed_job(struct redis_port *port, struct redis_job *job)
+/* Hold back the error of a failed job, for longer if the connection's previous job has failed too. This keeps
+ * a client that retries a bad script in a loop from using much processor time. */
+static void delay_failed_job(struct redis_job *job)
 {
-    struct redis_conn *c = job->p->conn;
+    struct redis_conn *c = job->p->d.conn;
     bool failed = job->stop != JOB_KILLED && job->end != SCRIPT_NEEDS_GROUP &&
                   (job->status != STATUS_OK || job_has_failed_late(job));
     if (failed) {
-        uint64_t rest_ms = job_rest_ms(port, job->cpu_us < EAGER_US ? job->cpu_us : EAGER_US);
-        uint64_t due_ms = job->due_ms + (c->script_failed ? REPEATED_FAILURE_FACTOR : 1) * rest_ms;
-        uint64_t latest_ms = job->p->r.deadline_ms - port->config.request_timeout_ms / 10;
+        uint64_t rest_ms = job_rest_ms(job->all, job->cpu_us < EAGER_US ? job->cpu_us : EAGER_US);
+        if (c->script_failed) {
+            rest_ms *= REPEATED_FAILURE_FACTOR;
+        }
+        uint64_t due_ms = job->due_ms + rest_ms;
+        /* The client must get the script's error, and not a timeout. */
+        uint64_t latest_ms = job->p->r.deadline_ms - job->all->context->config.request_timeout_ms / 10;
         job->due_ms = due_ms < latest_ms ? due_ms : latest_ms;
     } else {
         job->due_ms = 0;
@@ -399,20 +494,23 @@ static void delay_failed_job(struct redis_port *port, struct redis_job *job)
     c->script_failed = failed;
 }
 
-static void run_job_slice(struct redis_port *port, struct redis_job *job)
+static void run_job_slice(struct redis_job *job)
 {
     job->began_cpu_us = job_cpu_clock_us();
     job->budget_us = SLICE_US;
     job->check_us = job_clock_us() + SLICE_US;
     bool returned = fiber_run(job->fiber);
     uint64_t used_us = job_cpu_clock_us() - job->began_cpu_us + 1;
-    job->due_ms = port->now_ms + (job->cpu_us < EAGER_US ? 0 : job_rest_ms(port, used_us));
+    job->due_ms = job->all->context->now_ms;
+    if (job->cpu_us >= EAGER_US) {
+        job->due_ms += job_rest_ms(job->all, used_us);
+    }
     job->cpu_us += used_us;
     if (returned) {
         job->fiber = NULL;
-        delay_failed_job(port, job);
+        delay_failed_job(job);
         if (job->status != STATUS_OK) {
-            buf_deinit(&job->p->request->reply);
+            buf_deinit(&job->p->d.request->reply);
         }
     }
 }
@@ -420,46 +518,46 @@ static void run_job_slice(struct redis_port *port, struct redis_job *job)
 static void finish_running_job(struct redis_job *job)
 {
     list_remove(&job->link);
-    job->state = JOB_FINISHED;
-    if (job->p->r.n > 0) {
+    job_move(job, JOB_RUNNING, JOB_FINISHED);
+    if (job_has_keys(job)) {
         group_resume(&job->p->r);
     } else {
         conclude_keyless_job(job);
     }
 }
 
-/* Groups see to the deadlines of their requests. */
-static void time_out_keyless_jobs(struct redis_port *port, struct list *jobs)
+/* Jobs with keys need no such check, because groups enforce the deadlines of their requests. */
+static void time_out_keyless_jobs(struct redis_jobs *jobs, struct list *list)
 {
-    list_for_each (it, next, jobs) {
+    list_for_each (it, next, list) {
         struct redis_job *job = list_entry(it, struct redis_job, link);
-        if (job->p->r.n == 0 && job->p->r.deadline_ms <= port->now_ms) {
+        if (!job_has_keys(job) && job->p->r.deadline_ms <= jobs->context->now_ms) {
             time_out_keyless_job(job);
         }
     }
 }
 
-void redis_process_jobs(struct redis_port *port)
+void redis_jobs_turn(struct redis_jobs *jobs)
 {
     enum { DEADLINE_CHECK_MS = 25 };
-    struct redis_jobs *jobs = &port->jobs;
-    if (port->now_ms >= jobs->deadline_check_ms) {
-        jobs->deadline_check_ms = port->now_ms + DEADLINE_CHECK_MS;
-        time_out_keyless_jobs(port, &jobs->queued);
-        time_out_keyless_jobs(port, &jobs->running);
+    if (jobs->context->now_ms >= jobs->deadline_check_ms) {
+        jobs->deadline_check_ms = jobs->context->now_ms + DEADLINE_CHECK_MS;
+        time_out_keyless_jobs(jobs, &jobs->queued);
+        time_out_keyless_jobs(jobs, &jobs->running);
     }
     while (jobs->running_n < RUNNING_MAX && !list_empty(&jobs->queued)) {
         begin_running_job(jobs, list_entry(jobs->queued.next, struct redis_job, link));
     }
-    list_for_each (it, next, &jobs->running) { /* one slice in a turn */
+    /* Round robin: the first job that is due gets this turn's slice, and moves to the end. */
+    list_for_each (it, next, &jobs->running) {
         struct redis_job *job = list_entry(it, struct redis_job, link);
-        if (job->due_ms <= port->now_ms) {
+        if (job->due_ms <= jobs->context->now_ms) {
             list_remove(it);
             list_push_back(&jobs->running, it);
             if (job->fiber != NULL) {
-                run_job_slice(port, job);
+                run_job_slice(job);
             }
-            if (job->fiber == NULL && job->due_ms <= port->now_ms) {
+            if (job->fiber == NULL && job->due_ms <= jobs->context->now_ms) {
                 finish_running_job(job);
             }
             return;
@@ -467,11 +565,10 @@ void redis_process_jobs(struct redis_port *port)
     }
 }
 
-uint64_t redis_jobs_wake_ms(const struct redis_port *port)
+uint64_t redis_jobs_wake_ms(const struct redis_jobs *jobs)
 {
-    const struct redis_jobs *jobs = &port->jobs;
     if (jobs->running_n < RUNNING_MAX && !list_empty(&jobs->queued)) {
-        return port->now_ms;
+        return jobs->context->now_ms;
     }
     uint64_t wake_ms = jobs->running_n > 0 ? jobs->deadline_check_ms : UINT64_MAX;
     list_for_each (it, next, &jobs->running) {
@@ -483,11 +580,11 @@ uint64_t redis_jobs_wake_ms(const struct redis_port *port)
 
 /* ---- All jobs ---- */
 
-bool redis_kill_jobs(void *data)
+bool redis_jobs_kill(void *data)
 {
-    struct redis_port *port = data;
+    struct redis_jobs *jobs = data;
     bool found = false;
-    list_for_each (it, next, &port->jobs.running) {
+    list_for_each (it, next, &jobs->running) {
         struct redis_job *job = list_entry(it, struct redis_job, link);
         if (job->fiber != NULL) {
             found = true;
@@ -498,14 +595,14 @@ bool redis_kill_jobs(void *data)
     return found;
 }
 
-void redis_end_jobs(struct redis_port *port)
+void redis_jobs_stop(struct redis_jobs *jobs)
 {
-    struct list *lists[] = {&port->jobs.queued, &port->jobs.running};
+    struct list *lists[] = {&jobs->queued, &jobs->running};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         while (!list_empty(lists[i])) {
             struct redis_job *job = list_entry(lists[i]->next, struct redis_job, link);
             redis_job_reset(job);
-            if (job->p->r.n > 0) {
+            if (job_has_keys(job)) {
                 group_resume(&job->p->r);
             } else {
                 redis_pending_finish(job->p, STATUS_SHUTTING_DOWN, NULL);
@@ -514,9 +611,10 @@ void redis_end_jobs(struct redis_port *port)
     }
 }
 
-void redis_jobs_init(struct redis_jobs *jobs)
+void redis_jobs_init(struct redis_jobs *jobs, struct redis_context *context)
 {
-    *jobs = (struct redis_jobs){.engine = script_engine_create(QUICK_MEMORY_BYTES, QUICK_BLOCK_BYTES)};
+    *jobs = (struct redis_jobs){
+        .context = context, .engine = script_engine_create(QUICK_MEMORY_BYTES, QUICK_BLOCK_BYTES)};
     list_init(&jobs->queued);
     list_init(&jobs->running);
 }

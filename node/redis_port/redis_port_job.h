@@ -1,71 +1,58 @@
-/* A job: a pending request that runs scripts, that is EVAL, SCRIPT LOAD, or EXEC with one of them. Nobody
- * knows before how long it takes, and the loop must not wait for it.
+/* A job is a pending command that runs scripts: EVAL and its variants, SCRIPT LOAD, or an EXEC that contains
+ * one of them. Nobody knows in advance how long a script takes, and the event loop must not wait for it. So a
+ * job is first tried with a small budget, and otherwise runs again from the start, in time slices.
  *
- *   QUICK ---within half a millisecond, in its evaluation--------------------------------------> result
+ *   QUICK ---it ends within half a millisecond, inside the group's evaluation--------------------> result
  *     |
- *     v too long or too large: dropped, and its request pauses
- *   QUEUED --> RUNNING: from the start, in slices between the turns, on a draft of its transaction
+ *     v too slow or too large: the run is dropped, and the request pauses in its group
+ *   QUEUED --> RUNNING: one slice in each turn, on a draft of the transaction
  *     ^          |
  *     |          v
- *     |        FINISHED ---the draft is adopted, or a limit has ended the job------------------> result
- *     |          |   \-----others have changed what it read: once more, at once, if it is short--> result
- *     +----------+ ... if it is not
+ *     |        FINISHED ---nothing that the draft has read has changed: the group adopts it------> result
+ *     |          |   \-----something has, but the job is short: it runs again without a pause----> result
+ *     +----------+ something has, and the job is long
  *
- * A job without keys has no group and no transaction, until a script names a key. Then it starts again in
- * the group of that key. */
+ * A reset takes a job from any state back to QUICK. A job without keys has no group and no transaction. If
+ * one of its scripts uses a key after all, the job starts again in the group of that key. */
 #ifndef WB_NODE_REDIS_PORT_JOB_H
 #define WB_NODE_REDIS_PORT_JOB_H
 
-#include "node/redis_port/redis_port_internal.h"
+#include "node/redis_port/redis_port_pending.h"
 #include "node/redis_port/scripts/script.h"
 
-enum redis_job_state { JOB_QUICK, JOB_QUEUED, JOB_RUNNING, JOB_FINISHED };
-
-/* Composes the whole reply anew. @t is NULL without keys. */
-typedef enum status redis_job_function(struct redis_pending *p, struct transaction *t);
-
-/* In the arena of its request. */
-struct redis_job {
-    struct redis_pending *p;
-    redis_job_function *function;
-    enum redis_job_state state;
-    struct list link;      /* in redis_jobs.queued or running */
-    bool holds_connection; /* counted in conn->run_alone */
-    bool holds_place;      /* counted in redis_jobs.running_n, until its draft is adopted or dropped */
-    enum { JOB_GOES_ON, JOB_KILLED, JOB_DROPPED } stop; /* by SCRIPT KILL; by redis_job_reset */
-    uint32_t declared_keys;
-    uint64_t first_time_us; /* the first reply to TIME; 0: there was none */
-    /* of the newest run */
-    struct script_engine *engine;
-    enum script_end end;
-    enum status status;
-    bool time_read;
-    uint64_t polls;
-    uint64_t began_cpu_us; /* of it, or of its slice */
-    uint64_t budget_us;    /* from then on */
-    uint64_t check_us; /* the boot time before which that cannot be spent; 0: it has not been polled yet */
-    struct buf log;    /* what its scripts have logged: for each line its level, its text and a NUL */
-    /* from RUNNING on */
-    struct fiber *fiber; /* NULL: it has returned */
-    struct transaction *draft;
-    struct user user; /* a copy: a reload must not change the rights in the middle of a script */
-    uint64_t cpu_us;
-    uint64_t due_ms; /* of its next slice, or of its result */
+/* What all jobs share. */
+struct redis_jobs {
+    struct redis_context *context;
+    struct script_engine *engine; /* for QUICK runs; it keeps their compiled scripts */
+    struct list queued, running;  /* the jobs in these two states */
+    unsigned running_n; /* RUNNING jobs, and FINISHED jobs whose draft is not yet adopted or dropped */
+    uint64_t deadline_check_ms; /* when to check the deadlines of jobs without keys next */
+    uint64_t log_second_ms;     /* the start of the second in which log_lines were written */
+    unsigned log_lines;
 };
 
-/* ---- redis_port_job.c ---- */
+void redis_jobs_init(struct redis_jobs *jobs, struct redis_context *context);
+void redis_jobs_deinit(struct redis_jobs *jobs);
+/* Start queued jobs, and run one slice of one job. */
+void redis_jobs_turn(struct redis_jobs *jobs);
+/* Return when the next turn is due, or UINT64_MAX. */
+uint64_t redis_jobs_wake_ms(const struct redis_jobs *jobs);
+/* End all queued and running jobs, because the node is stopping. */
+void redis_jobs_stop(struct redis_jobs *jobs);
+/* SCRIPT KILL: interrupt all running jobs of the struct redis_jobs @data. Returns false if none runs. */
+bool redis_jobs_kill(void *data);
 
-/* Make @p, whose keys are set, a job, and start it. */
-void redis_job_start(struct redis_pending *p, redis_job_function *function);
-/* The usual evaluation of a job's request. */
+/* One run of a job, which composes the whole reply from the start. @t is NULL if the job has no keys. */
+typedef enum status redis_job_function(struct redis_pending *p, struct transaction *t);
+
+/* Make the transaction @p, whose keys are set, a job, and start it. Replaces redis_pending_start. */
+void redis_job_start(struct redis_jobs *jobs, struct redis_pending *p, redis_job_function *function);
+/* The group_evaluate of a job. An evaluation of the caller's own must call this or redis_job_reset. */
 enum status redis_job_evaluate(struct group_request *r, struct transaction *t);
-/* Run one script, from within the job's function. Any status but OK ends that function. */
-enum status redis_job_run_script(struct redis_pending *p, struct script_call *call);
-
-/* ---- redis_port_script.c ---- */
-
-/* Run a queued EVAL, one of its like, or SCRIPT LOAD, for the job of an EXEC. */
-enum status redis_run_queued_script(
-    struct redis_pending *p, const struct redis_queued *q, struct transaction *t, struct resp_writer *w);
+/* Drop what @job has done so far. */
+void redis_job_reset(struct redis_job *job);
+/* Run one script, from within the job's function. If the script is cut off (see enum script_end), that
+ * function must return STATUS_TOO_BIG at once. */
+enum script_end redis_job_run_script(struct redis_job *job, struct script_call *call);
 
 #endif

@@ -1,26 +1,23 @@
-/* Commands with keys: finds the keys and their slot, and runs the command inside a transaction of the slot's
- * group. */
+#include "node/redis_port/redis_port_keyed.h"
+
 #include <stdlib.h>
-#include <string.h>
 
-#include "node/redis_port/redis_port_internal.h"
-#include "node/redis_port/commands/number.h"
-#include "proto/fields.h"
 #include "proto/limits.h"
-#include "proto/slot.h"
 
+/* The @first key of a command sets *@slot, and the others must match it. Returns false after rejecting the
+ * command. */
 static bool check_key(struct redis_dispatch *d, struct bytes key, bool first, uint16_t *slot)
 {
     if (key.len > LIMIT_KEY_BYTES) {
         redis_reject_command(d, redis_error_long_key);
         return false;
     }
-    uint16_t its = slot_of(key);
-    if (!first && its != *slot) {
+    uint16_t key_slot = slot_of(key);
+    if (!first && key_slot != *slot) {
         redis_reject_command(d, redis_error_crossslot);
         return false;
     }
-    *slot = its;
+    *slot = key_slot;
     return true;
 }
 
@@ -64,34 +61,13 @@ uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n)
     uint32_t different = 1;
     qsort(uses, n, sizeof *uses, compare_uses);
     for (uint32_t i = 1; i < n; i++) {
-        if (bytes_equal(uses[different - 1].key, uses[i].key)) {
-            uses[different - 1].blind &= uses[i].blind; /* one of them reads the key */
-        } else {
+        if (!bytes_equal(uses[different - 1].key, uses[i].key)) {
             uses[different++] = uses[i];
+        } else if (!uses[i].blind) {
+            uses[different - 1].blind = false; /* a key is blind only if none of its uses reads it */
         }
     }
     return different;
-}
-
-void redis_set_keys(struct redis_pending *p, const struct redis_key_use *uses, uint32_t n)
-{
-    if (n == 1) {
-        p->key = uses[0].key;
-        p->blind = uses[0].blind;
-        p->r.keys = &p->key;
-        p->r.transaction.blind = p->blind ? &p->blind : NULL;
-        p->r.n = 1;
-        return;
-    }
-    struct bytes *keys = arena_alloc(&p->request->arena, n * sizeof *keys);
-    bool *blind = arena_alloc(&p->request->arena, n * sizeof *blind);
-    for (uint32_t i = 0; i < n; i++) {
-        keys[i] = uses[i].key;
-        blind[i] = uses[i].blind;
-    }
-    p->r.keys = keys;
-    p->r.transaction.blind = blind;
-    p->r.n = n;
 }
 
 enum status redis_run_keyed(struct redis_pending *p, const struct redis_command *command,
@@ -104,13 +80,13 @@ enum status redis_run_keyed(struct redis_pending *p, const struct redis_command 
 
 static enum status evaluate_keyed_command(struct group_request *r, struct transaction *t)
 {
-    struct redis_pending *p = list_entry(r, struct redis_pending, r);
-    struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
+    struct redis_pending *p = redis_pending_of(r);
+    struct resp_writer w = redis_pending_writer(p);
     buf_clear(w.out);
-    if (p->conn->closed && r->transaction.read_only) {
-        return redis_pending_count_reply(p, STATUS_OK); /* its client is gone */
+    if (p->d.conn->closed && r->transaction.read_only) {
+        return redis_pending_count_reply(p, STATUS_OK); /* nobody would read the reply */
     }
-    enum status status = redis_run_keyed(p, p->command, p->request->args, p->request->n, t, &w);
+    enum status status = redis_run_keyed(p, p->d.command, p->d.request->args, p->d.request->n, t, &w);
     return redis_pending_count_reply(p, status);
 }
 
@@ -133,7 +109,7 @@ uint32_t redis_find_key_uses(struct redis_dispatch *d, struct redis_key_use **us
     return redis_merge_keys(*uses, n);
 }
 
-void redis_dispatch_keyed(struct redis_dispatch *d)
+void redis_dispatch_keyed(struct redis_pendings *pendings, struct redis_dispatch *d)
 {
     struct redis_key_use few[REDIS_FEW_KEYS], *uses = few;
     uint16_t slot = 0;
@@ -141,9 +117,9 @@ void redis_dispatch_keyed(struct redis_dispatch *d)
     if (n == 0) {
         return;
     }
-    struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
-    p->r.transaction.evaluate = evaluate_keyed_command;
-    p->r.transaction.read_only = (d->command->flags & REDIS_WRITE) == 0;
-    redis_set_keys(p, uses, n);
+    bool read_only = (d->command->flags & REDIS_WRITE) == 0;
+    struct redis_pending *p =
+        redis_pending_create_transaction(pendings, d, slot, evaluate_keyed_command, read_only);
+    redis_pending_set_keys(p, uses, n);
     redis_pending_start(p);
 }

@@ -1,55 +1,25 @@
-/* MULTI, EXEC, DISCARD, WATCH and UNWATCH. A transaction is one request to the group of its keys. Its
- * evaluation first compares the versions of the watched keys and then runs the queued commands one after
- * another. So all of it is one log entry, and no other command runs in between. WATCH is a request, too: it
- * reads the versions. */
-#include <stdlib.h>
+#include "node/redis_port/redis_port_multi.h"
+
 #include <string.h>
 
-#include "node/redis_port/redis_port_job.h"
-#include "proto/base/alloc.h"
+#include "node/redis_port/redis_port_keyed.h"
+#include "node/redis_port/redis_port_script.h"
+#include "proto/base/check.h"
 #include "proto/limits.h"
-#include "proto/slot.h"
-
-static void reply_ok(struct redis_dispatch *d)
-{
-    struct resp_writer w = redis_writer(d);
-    resp_simple(&w, "OK");
-    redis_reply(d);
-}
 
 /* ---- Queueing commands ---- */
 
-void redis_release_multi_bytes(struct redis_port *port, struct redis_conn *c)
+static void end_watches(struct redis_conn *c)
 {
-    port->multi_bytes -= c->multi_bytes;
-    c->multi_bytes = 0;
+    c->watch_epoch++;
+    redis_client_unwatch(c->client);
+    redis_conn_update_multi_bytes(c);
 }
 
-void redis_update_multi_bytes(struct redis_port *port, struct redis_conn *c)
+void redis_discard_transaction(struct redis_conn *c)
 {
-    size_t bytes = c->client->multi_arena.bytes + c->client->watch_arena.bytes;
-    port->multi_bytes += bytes - c->multi_bytes;
-    c->multi_bytes = bytes;
-}
-
-void redis_end_multi(struct redis_dispatch *d)
-{
-    redis_client_end_multi(d->conn->client);
-    redis_update_multi_bytes(d->port, d->conn);
-}
-
-static void end_watches(struct redis_dispatch *d)
-{
-    d->conn->watch_epoch++;
-    redis_client_unwatch(d->conn->client);
-    redis_update_multi_bytes(d->port, d->conn);
-}
-
-/* End a transaction without running it. */
-static void discard_transaction(struct redis_dispatch *d)
-{
-    redis_end_multi(d);
-    end_watches(d);
+    redis_client_end_multi(c->client);
+    end_watches(c);
 }
 
 void redis_dispatch_multi(struct redis_dispatch *d)
@@ -58,8 +28,8 @@ void redis_dispatch_multi(struct redis_dispatch *d)
         redis_reply_error(d, "ERR MULTI calls can not be nested");
         return;
     }
-    d->conn->client->in_multi = true;
-    reply_ok(d);
+    redis_client_begin_multi(d->conn->client);
+    redis_reply_ok(d);
 }
 
 void redis_dispatch_discard(struct redis_dispatch *d)
@@ -68,8 +38,8 @@ void redis_dispatch_discard(struct redis_dispatch *d)
         redis_reply_error(d, "ERR DISCARD without MULTI");
         return;
     }
-    discard_transaction(d);
-    reply_ok(d);
+    redis_discard_transaction(d->conn);
+    redis_reply_ok(d);
 }
 
 /* Check that this node serves the slot of the command's keys. If not, reject the command and return false. */
@@ -87,10 +57,10 @@ static bool check_keys_led_here(struct redis_dispatch *d)
     }
     struct resp_writer w = redis_writer(d);
     bool may_be_stale = client->readonly && !redis_command_may_write(d->command);
-    if (may_be_stale || !redis_write_moved(d->port, slot, &w)) {
+    if (may_be_stale || !redis_view_redirect(d->view, slot, &w)) {
         return true;
     }
-    d->conn->client->multi_failed = true;
+    redis_client_fail_multi(d->conn->client);
     redis_reply(d);
     return false;
 }
@@ -99,7 +69,7 @@ static bool check_keys_led_here(struct redis_dispatch *d)
  * false. */
 static bool multi_memory_fits(struct redis_dispatch *d, size_t bytes)
 {
-    if (d->port->multi_bytes + bytes > d->port->config.multi_bytes_max) {
+    if (d->conn->all->multi_bytes + bytes > d->context->config.multi_bytes_max) {
         redis_reject_command(
             d, "OOM command not allowed: the transactions of all connections take too much memory");
         return false;
@@ -122,44 +92,26 @@ static bool queue_has_room(struct redis_dispatch *d)
 
 void redis_queue_command(struct redis_dispatch *d)
 {
-    struct redis_client *client = d->conn->client;
-    const struct resp_request *request = d->request;
     if (!check_keys_led_here(d) || !queue_has_room(d)) {
         return;
     }
-    struct redis_queued *q = arena_alloc(&client->multi_arena, sizeof *q);
-    *q = (struct redis_queued){.command = d->command, .n = request->n};
-    q->args = arena_alloc(&client->multi_arena, request->n * sizeof *q->args);
-    for (uint32_t i = 0; i < request->n; i++) {
-        uint8_t *copy = arena_alloc(&client->multi_arena, request->args[i].len);
-        if (request->args[i].len > 0) {
-            memcpy(copy, request->args[i].data, request->args[i].len);
-        }
-        q->args[i] = bytes_of(copy, request->args[i].len);
-    }
-    if (client->queue_last == NULL) {
-        client->queue = q;
-    } else {
-        client->queue_last->next = q;
-    }
-    client->queue_last = q;
-    client->queued++;
-    redis_update_multi_bytes(d->port, d->conn);
+    redis_client_queue(d->conn->client, d->command, d->request->args, d->request->n);
+    redis_conn_update_multi_bytes(d->conn);
     struct resp_writer w = redis_writer(d);
     resp_simple(&w, "QUEUED");
-    redis_send_reply(d->request, d->silent); /* it is counted when it has run */
+    redis_send_reply(d->request, d->silent); /* the command is counted when EXEC has run it */
 }
 
 /* ---- EXEC ---- */
 
-/* The transaction of an EXEC, moved out of its client. */
+/* The transaction of a pending EXEC. It is moved out of the client, which may begin the next one at once. */
 struct exec {
     struct arena multi_arena, watch_arena;
     struct redis_queued *queue;
     uint32_t queued;
     struct redis_watched *watched;
-    size_t bytes;   /* as counted in redis_port.multi_bytes */
-    bool has_local; /* it has commands without keys */
+    size_t bytes;   /* its share of redis_conns.multi_bytes */
+    bool has_local; /* the queue has local commands */
     bool has_script;
     bool ran; /* in the last evaluation, no watched key had changed */
 };
@@ -176,35 +128,35 @@ static void exec_take_queue(struct exec *e, struct redis_dispatch *d)
         .ran = true};
     arena_init(&client->multi_arena);
     arena_init(&client->watch_arena);
-    d->conn->multi_bytes = 0; /* the struct exec keeps it counted */
-    discard_transaction(d);
+    d->conn->multi_bytes = 0; /* the bytes stay in the total until exec_release */
+    redis_discard_transaction(d->conn);
 }
 
-static void exec_release(struct exec *e, struct redis_port *port)
+static void exec_release(struct exec *e, struct redis_conns *conns)
 {
-    port->multi_bytes -= e->bytes;
+    conns->multi_bytes -= e->bytes;
     arena_deinit(&e->multi_arena);
     arena_deinit(&e->watch_arena);
 }
 
-/* Visiting a key without a group counts as this many bytes of work in a transaction. */
+/* One unit of redis_context.local_work counts as this many bytes in the work of a transaction. */
 enum { LOCAL_WORK_BYTES = 1024 };
 
 static void exec_local(
     struct redis_pending *p, const struct redis_queued *q, struct transaction *t, struct resp_writer *w)
 {
-    uint64_t before = p->port->local_work;
+    uint64_t before = p->d.context->local_work;
     struct redis_local_call call = {.command = q->command,
         .args = q->args,
         .n = q->n,
-        .client = p->conn->client,
-        .view = redis_view(p->port),
+        .client = p->d.conn->client,
+        .view = redis_view_get(p->d.view),
         .out = w,
         .random = p->random};
-    redis_run_local(p->port, &call);
-    w->protocol = p->conn->client->protocol; /* HELLO may have changed it */
+    redis_view_run_local(p->d.view, &call);
+    w->protocol = p->d.conn->client->protocol; /* the command may have been HELLO */
     if (t != NULL) {
-        transaction_add_work(t, (p->port->local_work - before) * LOCAL_WORK_BYTES);
+        transaction_add_work(t, (p->d.context->local_work - before) * LOCAL_WORK_BYTES);
     }
 }
 
@@ -226,24 +178,26 @@ static enum status exec_command(
     return STATUS_OK;
 }
 
-/* Return whether a watched key was written since its WATCH. A version that is still unknown belongs to a
- * newer write. */
+/* Return whether a watched key was written since its WATCH. WATCH waits until versions are known, so an
+ * unknown version means a newer write. */
 static bool watched_key_changed(const struct exec *e, struct transaction *t)
 {
     bool changed = false;
     for (const struct redis_watched *w = e->watched; w != NULL; w = w->next) {
         struct transaction_value v;
         transaction_get(t, w->key, &v);
-        changed |= !v.version_known || v.version != w->version;
+        if (!v.version_known || v.version != w->version) {
+            changed = true;
+        }
     }
     return changed;
 }
 
-/* Run all commands of @e. @t may be NULL if none has a key. */
+/* Run all queued commands. @t is NULL if the transaction has no keys. */
 static enum status exec_all(struct redis_pending *p, struct transaction *t)
 {
     struct exec *e = p->data;
-    struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
+    struct resp_writer w = redis_pending_writer(p);
     enum status status = STATUS_OK;
     uint64_t local_work = 0;
     buf_clear(w.out);
@@ -251,11 +205,18 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
     for (struct redis_queued *q = e->queue; q != NULL && status == STATUS_OK; q = q->next) {
         q->reply_at = w.out->len;
         uint64_t work = t != NULL ? transaction_work(t) : local_work * LOCAL_WORK_BYTES;
-        uint64_t before = p->port->local_work;
-        bool too_big = w.out->len > REDIS_REPLY_BYTES_MAX || work > REDIS_WORK_MAX_BYTES;
-        status = too_big ? STATUS_TOO_BIG : exec_command(p, q, t, &w);
-        local_work += q->command->local != NULL ? p->port->local_work - before : 0;
+        if (w.out->len > REDIS_REPLY_BYTES_MAX || work > REDIS_WORK_MAX_BYTES) {
+            status = STATUS_TOO_BIG;
+            break;
+        }
+        uint64_t before = p->d.context->local_work;
+        status = exec_command(p, q, t, &w);
+        if (q->command->local != NULL) {
+            local_work += p->d.context->local_work - before;
+        }
     }
+    /* The writes depend on the watched keys. If a watched key was absent and has become a new mapped row,
+     * that row must not overwrite one that another program inserts before the flush. */
     for (const struct redis_watched *k = e->watched; t != NULL && k != NULL; k = k->next) {
         transaction_expect_absent(t, k->key);
     }
@@ -264,39 +225,44 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
 
 static enum status evaluate_exec(struct group_request *r, struct transaction *t)
 {
-    struct redis_pending *p = list_entry(r, struct redis_pending, r);
+    struct redis_pending *p = redis_pending_of(r);
     struct exec *e = p->data;
     e->ran = !watched_key_changed(e, t);
+    if (e->ran && p->job != NULL) {
+        return redis_job_evaluate(r, t);
+    }
     if (e->ran) {
-        return p->job != NULL ? redis_job_evaluate(r, t) : redis_pending_count_reply(p, exec_all(p, t));
+        return redis_pending_count_reply(p, exec_all(p, t));
     }
     if (p->job != NULL) {
         redis_job_reset(p->job);
     }
-    buf_clear(&p->request->reply);
-    resp_null_array(&(struct resp_writer){.out = &p->request->reply, .protocol = p->protocol});
+    struct resp_writer w = redis_pending_writer(p);
+    buf_clear(w.out);
+    resp_null_array(&w);
     return redis_pending_count_reply(p, STATUS_OK);
 }
 
-/* Count the commands of @e, each with the duration of the whole. It may have been evaluated several times. */
+/* Count the queued commands, each with the duration of the whole EXEC. This is done at the end, because the
+ * transaction may be evaluated several times. */
 static void exec_count(struct redis_pending *p, const struct exec *e, enum status status)
 {
     if (status != STATUS_OK || !e->ran) {
         return;
     }
-    const struct buf *reply = &p->request->reply;
-    uint64_t duration_us = redis_elapsed_us(p->port, p->request);
+    const struct buf *reply = &p->d.request->reply;
+    uint64_t duration_us = redis_now_us(p->d.context) - p->d.request->received_us;
     for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
-        redis_count_call(
-            p->port, q->command, bytes_of(reply->data + q->reply_at, reply->len - q->reply_at), duration_us);
+        redis_meter_count_call(p->d.meter, q->command,
+            bytes_of(reply->data + q->reply_at, reply->len - q->reply_at), duration_us);
     }
 }
 
-/* The keys are released with the queued commands, before EXEC is measured. */
+/* Copy the first key for the slow log. The original is freed with the queue, before the EXEC is timed. */
 static void keep_key_for_log(struct redis_pending *p)
 {
     struct bytes key = p->r.keys[0];
-    struct bytes *copy = arena_alloc(&p->request->arena, sizeof *copy + key.len);
+    struct bytes *copy = arena_alloc(&p->d.request->arena, sizeof *copy + key.len);
     *copy = bytes_of(memcpy(copy + 1, key.data, key.len), key.len);
     p->logged_key = copy;
 }
@@ -304,24 +270,30 @@ static void keep_key_for_log(struct redis_pending *p)
 static bool end_exec(struct redis_pending *p, struct resp_writer *w)
 {
     struct exec *e = p->data;
-    p->conn->run_alone -= e->has_local;
+    if (e->has_local) {
+        p->d.conn->run_alone--;
+    }
     exec_count(p, e, p->r.status);
-    if (p->r.n > 0) {
+    if (redis_pending_key_count(p) > 0) {
         keep_key_for_log(p);
     }
-    exec_release(e, p->port);
+    exec_release(e, p->d.conn->all);
     return false;
 }
 
-/* Collect the keys of all commands, merged, in *@uses. Returns their number, or UINT32_MAX if their slots
- * differ. */
+/* Collect the keys of all queued commands and the watched keys in *@uses, sorted and distinct, and set the
+ * flags of @e. Returns the number of keys, or UINT32_MAX if their slots differ. */
 static uint32_t exec_keys(
     struct redis_dispatch *d, struct exec *e, struct redis_key_use **uses, uint16_t *slot)
 {
     uint32_t n = 0;
     for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
-        e->has_local |= q->command->local != NULL;
-        e->has_script |= q->command->script != REDIS_NO_SCRIPT;
+        if (q->command->local != NULL) {
+            e->has_local = true;
+        }
+        if (q->command->script != REDIS_NO_SCRIPT) {
+            e->has_script = true;
+        }
         n += redis_command_keys(q->command, q->args, q->n, NULL, 0);
     }
     for (const struct redis_watched *w = e->watched; w != NULL; w = w->next) {
@@ -331,9 +303,9 @@ static uint32_t exec_keys(
     uint32_t *at = arena_alloc(&d->request->arena, (n + 1) * sizeof *at);
     n = 0;
     for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
-        uint32_t its = redis_command_keys(q->command, q->args, q->n, at, UINT32_MAX);
+        uint32_t its_keys = redis_command_keys(q->command, q->args, q->n, at, UINT32_MAX);
         bool blind = q->command->blind != NULL && q->command->blind(q->args, q->n);
-        for (uint32_t i = 0; i < its; i++) {
+        for (uint32_t i = 0; i < its_keys; i++) {
             all[n++] = (struct redis_key_use){.key = q->args[at[i]], .blind = blind};
         }
     }
@@ -341,11 +313,11 @@ static uint32_t exec_keys(
         all[n++] = (struct redis_key_use){.key = w->key};
     }
     for (uint32_t i = 0; i < n; i++) {
-        uint16_t its = slot_of(all[i].key);
-        if (i > 0 && its != *slot) {
+        uint16_t key_slot = slot_of(all[i].key);
+        if (i > 0 && key_slot != *slot) {
             return UINT32_MAX;
         }
-        *slot = its;
+        *slot = key_slot;
     }
     return redis_merge_keys(all, n);
 }
@@ -360,20 +332,19 @@ static bool exec_reads_only(const struct exec *e)
     return true;
 }
 
-static void start_exec(
-    struct redis_dispatch *d, struct exec *e, const struct redis_key_use *uses, uint32_t n, uint16_t slot)
+static void start_exec(struct redis_pending *p, struct redis_jobs *jobs, struct exec *e,
+    const struct redis_key_use *uses, uint32_t n)
 {
-    struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
     p->data = e;
     p->end = end_exec;
-    p->r.transaction.evaluate = evaluate_exec;
-    p->r.transaction.read_only = exec_reads_only(e);
-    d->conn->run_alone += e->has_local;
+    if (e->has_local) {
+        p->d.conn->run_alone++;
+    }
     if (n > 0) {
-        redis_set_keys(p, uses, n);
+        redis_pending_set_keys(p, uses, n);
     }
     if (e->has_script) {
-        redis_job_start(p, exec_all);
+        redis_job_start(jobs, p, exec_all);
     } else if (n > 0) {
         redis_pending_start(p);
     } else {
@@ -381,7 +352,7 @@ static void start_exec(
     }
 }
 
-void redis_dispatch_exec(struct redis_dispatch *d)
+void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *jobs, struct redis_dispatch *d)
 {
     struct redis_client *client = d->conn->client;
     if (!client->in_multi) {
@@ -394,21 +365,29 @@ void redis_dispatch_exec(struct redis_dispatch *d)
     uint16_t slot = 0;
     exec_take_queue(e, d);
     uint32_t n = exec_keys(d, e, &uses, &slot);
-    if (n <= LIMIT_REQUEST_KEYS && !failed) {
-        start_exec(d, e, uses, n, slot);
-    } else {
-        exec_release(e, d->port);
-        redis_reply_error(d, n == UINT32_MAX ? redis_error_crossslot
-                             : failed        ? "EXECABORT Transaction discarded because of previous errors."
-                                      : "ERR too many keys: at most 4096 are possible in one transaction");
+    const char *error = NULL;
+    if (n == UINT32_MAX) {
+        error = redis_error_crossslot;
+    } else if (failed) {
+        error = "EXECABORT Transaction discarded because of previous errors.";
+    } else if (n > LIMIT_REQUEST_KEYS) {
+        error = "ERR too many keys: at most 4096 are possible in one transaction";
     }
+    if (error != NULL) {
+        exec_release(e, d->conn->all);
+        redis_reply_error(d, error);
+        return;
+    }
+    struct redis_pending *p =
+        redis_pending_create_transaction(pendings, d, slot, evaluate_exec, exec_reads_only(e));
+    start_exec(p, jobs, e, uses, n);
 }
 
 void redis_abort_exec(struct redis_dispatch *d, const char *why)
 {
     struct resp_writer w = redis_writer(d);
     d->rejected = true;
-    discard_transaction(d);
+    redis_discard_transaction(d->conn);
     resp_error_of(&w, "EXECABORT Transaction discarded because of: %s", why);
     redis_reply(d);
 }
@@ -416,14 +395,14 @@ void redis_abort_exec(struct redis_dispatch *d, const char *why)
 /* ---- WATCH ---- */
 
 struct watch {
-    uint64_t epoch;
+    uint64_t epoch;     /* redis_conn.watch_epoch when the WATCH was dispatched */
     uint64_t *versions; /* of the request's keys */
 };
 
 static enum status evaluate_watch(struct group_request *r, struct transaction *t)
 {
-    struct redis_pending *p = list_entry(r, struct redis_pending, r);
-    struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
+    struct redis_pending *p = redis_pending_of(r);
+    struct resp_writer w = redis_pending_writer(p);
     struct watch *watch = p->data;
     for (uint32_t i = 0; i < r->n; i++) {
         struct transaction_value v;
@@ -438,54 +417,32 @@ static enum status evaluate_watch(struct group_request *r, struct transaction *t
     return STATUS_OK;
 }
 
-static bool is_watched(const struct redis_client *client, struct bytes key)
-{
-    for (const struct redis_watched *w = client->watched; w != NULL; w = w->next) {
-        if (bytes_equal(w->key, key)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* If a key is watched twice, its first version counts. */
-static void add_watched(struct redis_client *client, struct bytes key, uint64_t version)
-{
-    if (is_watched(client, key)) {
-        return;
-    }
-    struct redis_watched *w = arena_alloc(&client->watch_arena, sizeof *w);
-    uint8_t *copy = arena_alloc(&client->watch_arena, key.len);
-    if (key.len > 0) {
-        memcpy(copy, key.data, key.len);
-    }
-    *w = (struct redis_watched){.key = bytes_of(copy, key.len), .version = version, .next = client->watched};
-    client->watched = w;
-    client->watched_n++;
-}
-
 static bool end_watch(struct redis_pending *p, struct resp_writer *w)
 {
-    if (p->conn->closed) {
+    if (p->d.conn->closed) {
         return false;
     }
-    struct redis_conn *c = p->conn;
+    struct redis_conn *c = p->d.conn;
     const struct watch *watch = p->data;
-    c->watching--;
-    if (p->r.status != STATUS_OK) {
-        /* The client may have started MULTI before it had this reply: EXEC must fail then, as the keys are
-         * not watched. */
-        c->client->multi_failed |= c->client->in_multi && watch->epoch == c->watch_epoch;
-    } else if (watch->epoch == c->watch_epoch) {
-        for (uint32_t i = 0; i < p->r.n; i++) {
-            add_watched(c->client, p->r.keys[i], watch->versions[i]);
-        }
-        redis_update_multi_bytes(p->port, c);
+    CHECK(c->watching);
+    c->watching = false;
+    if (watch->epoch != c->watch_epoch) {
+        return false; /* a later UNWATCH, DISCARD or RESET has cancelled this WATCH */
     }
+    if (p->r.status != STATUS_OK) {
+        /* The client may have sent MULTI before it had this reply. Then EXEC must fail, because the keys are
+         * not watched. */
+        redis_client_fail_multi(c->client);
+        return false;
+    }
+    for (uint32_t i = 0; i < p->r.n; i++) {
+        redis_client_watch(c->client, p->r.keys[i], watch->versions[i]);
+    }
+    redis_conn_update_multi_bytes(c);
     return false;
 }
 
-void redis_dispatch_watch(struct redis_dispatch *d)
+void redis_dispatch_watch(struct redis_pendings *pendings, struct redis_dispatch *d)
 {
     struct redis_conn *c = d->conn;
     uint32_t few[REDIS_FEW_KEYS];
@@ -512,21 +469,20 @@ void redis_dispatch_watch(struct redis_dispatch *d)
     if (!multi_memory_fits(d, bytes)) {
         return;
     }
-    struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
+    struct redis_pending *p = redis_pending_create_transaction(pendings, d, slot, evaluate_watch, true);
     struct watch *watch = arena_alloc(&d->request->arena, sizeof *watch);
     *watch = (struct watch){
         .epoch = c->watch_epoch, .versions = arena_alloc(&d->request->arena, n * sizeof *watch->versions)};
     p->data = watch;
     p->end = end_watch;
-    p->r.transaction.evaluate = evaluate_watch;
-    p->r.transaction.read_only = true;
-    redis_set_keys(p, uses, redis_merge_keys(uses, n));
-    c->watching++;
+    redis_pending_set_keys(p, uses, redis_merge_keys(uses, n));
+    CHECK(!c->watching);
+    c->watching = true;
     redis_pending_start(p);
 }
 
 void redis_dispatch_unwatch(struct redis_dispatch *d)
 {
-    end_watches(d);
-    reply_ok(d);
+    end_watches(d->conn);
+    redis_reply_ok(d);
 }

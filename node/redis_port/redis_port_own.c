@@ -1,10 +1,7 @@
-/* Commands that Redis does not have: WB.FLUSHED tells whether PostgreSQL has a key's newest value,
- * WB.WAITFLUSH waits until it has, WB.LAG tells how far the key's group is behind, and WB.FORGET drops its
- * copy in memory. */
-#include <string.h>
+#include "node/redis_port/redis_port_own.h"
 
-#include "node/redis_port/redis_port_internal.h"
 #include "node/group/admin/group_admin.h"
+#include "node/redis_port/redis_port_keyed.h"
 #include "proto/base/clock.h"
 
 enum { WAIT_MS_MAX = 60 * 60 * 1000 };
@@ -27,36 +24,38 @@ static void reply_text_field(struct resp_writer *w, const char *name, const char
 
 static void group_info_of(const struct redis_pending *p, struct group_info *out)
 {
-    group_info(redis_group_of_slot(p->port, p->slot), clock_boot_ms(), out);
+    group_info(redis_group_of_slot(p->d.context, p->slot), clock_boot_ms(), out);
 }
 
-/* Create a request about the command's single key. Returns NULL if the command was rejected. */
-static struct redis_pending *create_key_request(struct redis_dispatch *d, enum group_op kind)
+/* Find the command's only key, and its slot. Returns NULL after rejecting the command. */
+static const struct bytes *find_only_key(struct redis_dispatch *d, uint16_t *slot)
 {
     uint32_t few[REDIS_FEW_KEYS];
     const uint32_t *at;
-    uint16_t slot = 0;
-    if (redis_find_keys(d, &at, few, &slot) == 0) {
+    if (redis_find_keys(d, &at, few, slot) == 0) {
         return NULL;
     }
-    struct redis_pending *p = redis_pending_create(d, slot, kind);
-    p->key = d->request->args[at[0]];
-    return p;
+    return &d->request->args[at[0]];
 }
 
-/* Create an operator's request about the key. Its group answers only while it certainly leads, so the reply
- * is current. */
-static struct redis_pending *create_admin_request(struct redis_dispatch *d, enum group_admin_kind kind)
+/* Create an operator's request about the command's key, with its struct group_admin in `data`. A group
+ * answers such a request only while it certainly leads, so the reply is current. Returns NULL after rejecting
+ * the command. */
+static struct redis_pending *create_admin_request(
+    struct redis_pendings *pendings, struct redis_dispatch *d, enum group_admin_kind kind)
 {
-    struct redis_pending *p = create_key_request(d, GROUP_ADMIN);
-    if (p != NULL) {
-        struct group_admin *admin = arena_alloc(&d->request->arena, sizeof *admin);
-        group_admin_init(admin);
-        admin->kind = kind;
-        admin->keys = &p->key;
-        admin->n = 1;
-        p->r.admin = admin;
+    uint16_t slot = 0;
+    const struct bytes *key = find_only_key(d, &slot);
+    if (key == NULL) {
+        return NULL;
     }
+    struct group_admin *admin = arena_alloc(&d->request->arena, sizeof *admin);
+    group_admin_init(admin);
+    admin->kind = kind;
+    admin->keys = key;
+    admin->n = 1;
+    struct redis_pending *p = redis_pending_create_admin(pendings, d, slot, admin);
+    p->data = admin;
     return p;
 }
 
@@ -64,9 +63,10 @@ static struct redis_pending *create_admin_request(struct redis_dispatch *d, enum
 
 static bool end_flushed(struct redis_pending *p, struct resp_writer *w)
 {
+    struct group_admin *admin = p->data;
     bool answered = p->r.status == STATUS_OK;
     if (answered) {
-        const struct admin_key *key = &p->r.admin->results[0];
+        const struct admin_key *key = &admin->results[0];
         bool dirty = key->dirty_index != 0 || key->quarantined;
         struct group_info info;
         group_info_of(p, &info);
@@ -79,16 +79,16 @@ static bool end_flushed(struct redis_pending *p, struct resp_writer *w)
         reply_number_field(w, "flushed-index", info.flushed_index);
         reply_number_field(w, "quarantined", key->quarantined);
         reply_text_field(w, "sqlstate", key->quarantined ? key->sqlstate : NULL);
-        const struct user *user = redis_user(p->port, p->conn->client);
+        const struct user *user = redis_user(p->d.context, p->d.conn->client);
         reply_text_field(w, "message", key->quarantined ? user_database_error(user, key->message) : NULL);
     }
-    group_admin_deinit(p->r.admin);
+    group_admin_deinit(admin);
     return answered;
 }
 
-void redis_dispatch_flushed(struct redis_dispatch *d)
+void redis_dispatch_flushed(struct redis_pendings *pendings, struct redis_dispatch *d)
 {
-    struct redis_pending *p = create_admin_request(d, ADMIN_KEY_STATUS);
+    struct redis_pending *p = create_admin_request(pendings, d, ADMIN_KEY_STATUS);
     if (p != NULL) {
         p->end = end_flushed;
         redis_pending_start(p);
@@ -99,21 +99,22 @@ void redis_dispatch_flushed(struct redis_dispatch *d)
 
 static bool end_forget(struct redis_pending *p, struct resp_writer *w)
 {
-    p->conn->run_alone--;
+    p->d.conn->run_alone--;
+    struct group_admin *admin = p->data;
     bool answered = p->r.status == STATUS_OK;
     if (answered) {
-        resp_integer(w, !p->r.admin->stays);
+        resp_integer(w, !admin->stays);
     }
-    group_admin_deinit(p->r.admin);
+    group_admin_deinit(admin);
     return answered;
 }
 
-void redis_dispatch_forget(struct redis_dispatch *d)
+void redis_dispatch_forget(struct redis_pendings *pendings, struct redis_dispatch *d)
 {
-    struct redis_pending *p = create_admin_request(d, ADMIN_FORGET_KEY);
+    struct redis_pending *p = create_admin_request(pendings, d, ADMIN_FORGET_KEY);
     if (p != NULL) {
         p->end = end_forget;
-        d->conn->run_alone++; /* or a read behind it would still find the copy */
+        d->conn->run_alone++; /* otherwise a later read could still find the copy */
         redis_pending_start(p);
     }
 }
@@ -122,6 +123,7 @@ void redis_dispatch_forget(struct redis_dispatch *d)
 
 static bool end_lag(struct redis_pending *p, struct resp_writer *w)
 {
+    struct group_admin *admin = p->data;
     bool answered = p->r.status == STATUS_OK;
     if (answered) {
         struct group_info info;
@@ -136,16 +138,17 @@ static bool end_lag(struct redis_pending *p, struct resp_writer *w)
         reply_number_field(w, "fresh-as-of-us", info.fresh_as_of_us > 0 ? (uint64_t)info.fresh_as_of_us : 0);
         reply_number_field(w, "quarantined", info.quarantined);
         reply_text_field(w, "flush-state", info.flush_state);
-        const char *error = user_database_error(redis_user(p->port, p->conn->client), info.flush_error);
+        const char *error =
+            user_database_error(redis_user(p->d.context, p->d.conn->client), info.flush_error);
         reply_text_field(w, "flush-error", error[0] != '\0' ? error : NULL);
     }
-    group_admin_deinit(p->r.admin);
+    group_admin_deinit(admin);
     return answered;
 }
 
-void redis_dispatch_lag(struct redis_dispatch *d)
+void redis_dispatch_lag(struct redis_pendings *pendings, struct redis_dispatch *d)
 {
-    struct redis_pending *p = create_admin_request(d, ADMIN_KEY_STATUS);
+    struct redis_pending *p = create_admin_request(pendings, d, ADMIN_KEY_STATUS);
     if (p != NULL) {
         p->end = end_lag;
         redis_pending_start(p);
@@ -157,9 +160,10 @@ void redis_dispatch_lag(struct redis_dispatch *d)
 static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)
 {
     if (p->r.status == STATUS_OK) {
-        const struct state_entry *e = state_find(group_state(redis_group_of_slot(p->port, p->slot)), p->key);
+        const struct state_entry *e =
+            state_find(group_state(redis_group_of_slot(p->d.context, p->slot)), p->key);
         if (e != NULL && state_entry_quarantine(e) != NULL) {
-            const struct user *user = redis_user(p->port, p->conn->client);
+            const struct user *user = redis_user(p->d.context, p->d.conn->client);
             resp_error_of(w, "QUARANTINED the database refuses the row: %s %s",
                 state_entry_quarantine(e)->sqlstate,
                 user_database_error(user, state_entry_quarantine(e)->message));
@@ -175,7 +179,7 @@ static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)
     return false;
 }
 
-void redis_dispatch_waitflush(struct redis_dispatch *d)
+void redis_dispatch_waitflush(struct redis_pendings *pendings, struct redis_dispatch *d)
 {
     int64_t timeout_ms;
     struct resp_writer w = redis_writer(d);
@@ -183,11 +187,15 @@ void redis_dispatch_waitflush(struct redis_dispatch *d)
         redis_reply(d);
         return;
     }
-    struct redis_pending *p = create_key_request(d, GROUP_WAIT);
-    if (p != NULL) {
+    if (timeout_ms == 0 || timeout_ms > WAIT_MS_MAX) {
+        timeout_ms = WAIT_MS_MAX;
+    }
+    uint16_t slot = 0;
+    const struct bytes *key = find_only_key(d, &slot);
+    if (key != NULL) {
+        struct redis_pending *p = redis_pending_create_flush_wait(pendings, d, slot, (uint64_t)timeout_ms);
+        p->key = *key;
         p->end = end_waitflush;
-        p->r.deadline_ms = d->port->now_ms +
-                           (uint64_t)(timeout_ms == 0 || timeout_ms > WAIT_MS_MAX ? WAIT_MS_MAX : timeout_ms);
         redis_pending_start(p);
     }
 }

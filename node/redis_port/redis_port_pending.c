@@ -1,310 +1,133 @@
-/* Commands that need their group, from their start to their reply: see the drawing in redis_port_internal.h.
- * A request that the group rejected is redirected to the leader, or waits here until there is one. */
+#include "node/redis_port/redis_port_pending.h"
+
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/redis_port/commands/cluster_view.h"
-#include "node/redis_port/redis_port_internal.h"
-#include "proto/slot.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
-/* How soon to retry when the group leads but is not ready yet. */
+/* How soon to retry when this node leads the group but is not ready to serve yet. */
 enum { RETRY_MS = 10 };
 
-const char redis_cluster_down[] = "CLUSTERDOWN The cluster is down";
+/* The commands that wait until one group has a leader. */
+struct redis_waiting {
+    struct list list; /* of redis_pending.link, oldest first */
+    uint64_t wake_ms; /* when to check the commands at the latest */
+};
 
-void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES])
+static void pending_move(struct redis_pending *p, enum redis_pending_state from, enum redis_pending_state to)
 {
-    size_t n = 0;
-    for (const char *c = status_name(status); *c != '\0' && n + 1 < REDIS_ERROR_CODE_BYTES; c++) {
-        if (*c != '_') {
-            code[n++] = *c;
-        }
-    }
-    code[n] = '\0';
+    CHECK(p->state == from);
+    p->state = to;
 }
 
-/* Write the error for @status. @message: the cause and the way out, or NULL. @no_reply_memory: see
- * redis_pending. */
+/* ---- The end of a pending command ---- */
+
+/* Write the error for @status. @message is the group's explanation, or NULL. */
 static void write_status_error(
     struct resp_writer *w, enum status status, const char *message, bool no_reply_memory)
 {
-    char code[REDIS_ERROR_CODE_BYTES];
-    redis_error_code(status, code);
     const char *text = status_text(status);
+    const char *colon = message != NULL ? ": " : "";
+    const char *detail = message != NULL ? message : "";
     if (status == STATUS_OVERLOADED && no_reply_memory) {
         resp_error(
             w, "OOM command not allowed: the replies that wait take too much memory; nothing was done");
     } else if (status == STATUS_OVERLOADED) {
-        /* Redis' clients know this error code. */
-        resp_error_of(w, "OOM command not allowed: %s%s%s", text, message != NULL ? ": " : "",
-            message != NULL ? message : "");
+        /* Redis clients know the code OOM, but not OVERLOADED. */
+        resp_error_of(w, "OOM command not allowed: %s%s%s", text, colon, detail);
     } else if (status == STATUS_INVALID && message != NULL) {
         resp_error_of(w, "ERR %s", message);
     } else if (status == STATUS_TIMEOUT) {
         resp_error_of(w, "TIMEOUT %s; nothing was done", message != NULL ? message : text);
     } else {
-        resp_error_of(
-            w, "%s %s%s%s", code, text, message != NULL ? ": " : "", message != NULL ? message : "");
+        char code[REDIS_ERROR_CODE_BYTES];
+        redis_error_code(status, code);
+        resp_error_of(w, "%s %s%s%s", code, text, colon, detail);
     }
 }
 
-/* ---- The leader of a slot ---- */
-
-struct group *redis_group_at(const struct redis_port *port, uint32_t group)
-{
-    return port->config.ops->group(port->config.data, group);
-}
-
-struct group *redis_group_of_slot(const struct redis_port *port, uint16_t slot)
-{
-    return redis_group_at(port, slot_group(slot, port->config.group_count));
-}
-
-/* Return the leader of @group if it is known and another node, else NULL. */
-static const struct redis_view_node *other_leader(struct redis_port *port, uint32_t group)
-{
-    int leader = port->config.ops->leader(port->config.data, group);
-    const struct redis_node_view *v = redis_view(port);
-    bool seen =
-        leader < 0 ? !v->leader_known[group] : v->leader_known[group] && v->leader[group] == (unsigned)leader;
-    port->view_fresh = seen; /* the leader may change within a turn */
-    return leader >= 0 && (unsigned)leader != v->self ? &v->nodes[leader] : NULL;
-}
-
-/* Some clients ignore the address in MOVED, and ask this node for the map instead. That must not send them
- * back here. */
-static void disown_slot(struct redis_port *port, uint16_t slot)
-{
-    if (cluster_view_advance_slot(&port->view, port->view.self) == slot) {
-        port->view.slot_shift = ++port->slot_shift;
-    }
-}
-
-static void write_moved_error(struct resp_writer *w, uint16_t slot, const struct redis_view_node *to)
-{
-    resp_error_of(w, "MOVED %u %s:%u", slot, to->host, to->port);
-}
-
-bool redis_write_moved(struct redis_port *port, uint16_t slot, struct resp_writer *w)
-{
-    if (group_leads(redis_group_of_slot(port, slot))) {
-        return false;
-    }
-    const struct redis_view_node *to = other_leader(port, slot_group(slot, port->config.group_count));
-    if (to != NULL) {
-        disown_slot(port, slot);
-        write_moved_error(w, slot, to);
-    }
-    return to != NULL;
-}
-
-/* ---- End of a pending request ---- */
-
-void redis_release_held(struct redis_port *port, struct redis_conn *c)
-{
-    if (!list_empty(&c->held)) {
-        c->resume = port->resume = true;
-    }
-}
-
-/* Send the composed reply of @p and free it. */
+/* Send the composed reply, which frees @p. */
 static void finish_pending(struct redis_pending *p)
 {
-    struct redis_port *port = p->port;
-    struct redis_conn *c = p->conn;
-    struct resp_request *request = p->request;
-    bool silent = p->silent;
+    struct redis_conn *c = p->d.conn;
+    pending_move(p, REDIS_PENDING_IN_PORT, REDIS_PENDING_DONE);
     list_remove(&p->conn_link);
-    port->reply_bytes -= p->reply_bytes;
-    redis_release_held(port, c);
-    redis_count_request(&(struct redis_dispatch){.port = port,
-        .conn = c,
-        .request = request,
-        .command = p->command,
+    p->all->reply_bytes -= p->reply_bytes;
+    redis_conn_resume(c);
+    struct redis_answered answered = {.request = p->d.request,
+        .command = p->d.command,
+        .client = c->client,
         .waits = &p->r.waits,
         .result = &p->r,
-        .key = p->logged_key});
-    redis_send_reply(request, silent);
+        .key = p->logged_key};
+    redis_meter_count(p->d.meter, &answered);
+    redis_send_reply(p->d.request, p->d.silent);
     redis_conn_unref(c);
 }
 
-/* End @p with its r.status, which is not a rejection. */
+/* Let the job and the creator of @p release what they hold, now that r.status is final. Returns whether the
+ * reply is complete. If not, the reply is empty and the caller must write an error to @w. */
+static bool release_pending(struct redis_pending *p, struct resp_writer *w)
+{
+    /* The job ends first, because a suspended script may be in the middle of writing the reply. */
+    if (p->job != NULL) {
+        p->job_events->ended(p->job);
+    }
+    if (p->r.status != STATUS_OK) {
+        buf_clear(w->out);
+    }
+    if (p->end != NULL && p->end(p, w)) {
+        return true;
+    }
+    return p->r.status == STATUS_OK;
+}
+
+/* End @p with the result in r.status, which is not a rejection. */
 static void finish_with_result(struct redis_pending *p)
 {
     const struct group_request *r = &p->r;
-    struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
+    if (r->status == STATUS_OK && p->job == NULL && p->end == NULL) {
+        finish_pending(p); /* the common case, such as a GET: there is nothing to release or to compose */
+        return;
+    }
+    struct resp_writer w = redis_pending_writer(p);
     const char *error = r->status == STATUS_TOO_BIG ? p->error : NULL;
-    if (p->job != NULL) {
-        redis_job_end(p->job); /* first: it may be in the middle of the reply */
-    }
-    if (r->status != STATUS_OK) {
-        buf_clear(&p->request->reply);
-    }
-    bool composed = (p->end != NULL && p->end(p, &w)) || r->status == STATUS_OK;
+    bool composed = release_pending(p, &w);
     if (!composed && error != NULL) {
         resp_error(&w, error);
     } else if (!composed) {
-        const struct user *user = redis_user(p->port, p->conn->client);
+        const struct user *user = redis_user(p->d.context, p->d.conn->client);
         write_status_error(
             &w, r->status, user_refusal_message(user, r->status, r->message), p->no_reply_memory);
     }
     finish_pending(p);
 }
 
-enum status redis_pending_count_reply(struct redis_pending *p, enum status status)
+static void finish_moved(struct redis_pending *p, const struct redis_view_node *to)
 {
-    enum { SMALL_BYTES = 1024 }; /* replies up to this size are always allowed */
-    struct redis_port *port = p->port;
-    struct buf *reply = &p->request->reply;
-    port->reply_bytes -= p->reply_bytes; /* then only other requests are counted */
-    p->reply_bytes = 0;
-    p->no_reply_memory = false;
-    if (status == STATUS_OK && reply->len > SMALL_BYTES && port->reply_bytes > port->config.multi_bytes_max) {
-        buf_deinit(reply);
-        p->no_reply_memory = true;
-        return STATUS_OVERLOADED;
-    }
-    p->reply_bytes = reply->cap;
-    port->reply_bytes += p->reply_bytes;
-    return status;
-}
-
-/* End @p with @status. The reply is @error, unless @p composes its own. */
-static void finish_with_error(struct redis_pending *p, enum status status, const char *error)
-{
-    struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
-    p->r.status = status;
-    if (p->job != NULL) {
-        redis_job_end(p->job);
-    }
-    buf_clear(&p->request->reply);
-    if ((p->end == NULL || !p->end(p, &w)) && error != NULL) {
-        resp_error(&w, error);
+    struct resp_writer w = redis_pending_writer(p);
+    p->d.conn->client->map.masters |= 1U << (to - p->d.view->node.nodes);
+    p->r.status = STATUS_NOT_LEADER;
+    if (!release_pending(p, &w)) {
+        redis_view_write_moved(p->d.view, p->slot, to, &w);
     }
     finish_pending(p);
 }
 
-static void finish_moved(struct redis_pending *p, const struct redis_view_node *to)
-{
-    char error[sizeof "MOVED 16383 :65535" + sizeof to->host];
-    snprintf(error, sizeof error, "MOVED %u %s:%u", p->slot, to->host, to->port);
-    disown_slot(p->port, p->slot);
-    p->conn->client->map.masters |= 1U << (to - p->port->view.nodes);
-    finish_with_error(p, STATUS_NOT_LEADER, error);
-}
-
-/* End @p, which has certainly not run, with CLUSTERDOWN. If this node stops, its client must reconnect to
- * another one, so the later commands of the connection are not run either. */
+/* End @p, which has certainly not run, with CLUSTERDOWN. If this node is stopping, also close the connection,
+ * so that the client turns to another node. */
 static void finish_cluster_down(struct redis_pending *p)
 {
-    if (p->port->closing) {
-        p->request->close_after = true;
-        p->conn->quitting = true;
+    struct resp_writer w = redis_pending_writer(p);
+    if (p->d.context->closing) {
+        redis_conn_quit_after(p->d.conn, p->d.request);
     }
-    finish_with_error(p, STATUS_NOT_LEADER, redis_cluster_down);
-}
-
-/* ---- Waiting for a leader ---- */
-
-static void stop_waiting(struct redis_pending *p)
-{
-    list_remove(&p->link);
-    redis_pause_end(p->port, &p->pause);
-    p->port->waiting_n--;
-}
-
-/* Put @p, which has not run, at its place among the requests that wait. */
-static void wait_for_leader(struct redis_pending *p, uint64_t now_ms)
-{
-    struct redis_port *port = p->port;
-    struct redis_waiting *w = &port->waiting[p->group];
-    p->state = REDIS_WAITING;
-    p->pause = redis_pause_begin(port, group_leads(redis_group_at(port, p->group)), &p->r);
-    if (p->leader_deadline_ms == 0) {
-        p->leader_deadline_ms = now_ms + port->config.leader_wait_ms;
+    p->r.status = STATUS_NOT_LEADER;
+    if (!release_pending(p, &w)) {
+        resp_error(&w, redis_error_cluster_down);
     }
-    if (list_empty(&w->list)) {
-        w->wake_ms = UINT64_MAX;
-    }
-    struct list *behind = w->list.prev;
-    while (behind != &w->list && list_entry(behind, struct redis_pending, link)->sequence > p->sequence) {
-        behind = behind->prev;
-    }
-    list_push_front(behind, &p->link);
-    port->waiting_n++;
-    uint64_t wake_ms = p->retry_at_ms > now_ms && p->retry_at_ms < p->leader_deadline_ms
-                           ? p->retry_at_ms
-                           : p->leader_deadline_ms;
-    w->wake_ms = wake_ms < w->wake_ms ? wake_ms : w->wake_ms;
-}
-
-/* @p has run. Fail earlier requests of its connection to the same group that still wait: they would run out
- * of order. */
-static void fail_overtaken(struct redis_pending *p)
-{
-    list_for_each (it, next, &p->port->waiting[p->group].list) {
-        struct redis_pending *earlier = list_entry(it, struct redis_pending, link);
-        if (earlier->conn == p->conn && earlier->sequence < p->sequence) {
-            stop_waiting(earlier);
-            finish_cluster_down(earlier);
-        }
-    }
-}
-
-/* Return whether the group has a later request of the same connection. That one may run, so @p must wait for
- * its result. */
-static bool is_overtaken(const struct redis_pending *p)
-{
-    if (p->r.op == GROUP_WAIT) {
-        return false; /* its order does not matter */
-    }
-    for (const struct list *it = p->conn_link.next; it != &p->conn->pending; it = it->next) {
-        const struct redis_pending *later = list_entry(it, struct redis_pending, conn_link);
-        if (later->group == p->group && later->state == REDIS_SUBMITTED && !later->r.stale) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void submit_pending(struct redis_pending *p)
-{
-    p->state = REDIS_SUBMITTED;
-    group_submit(redis_group_at(p->port, p->group), &p->r);
-}
-
-/* Handle a request that the group rejected without running it. */
-static void handle_rejected(struct redis_pending *p)
-{
-    struct redis_port *port = p->port;
-    if (p->job != NULL) {
-        redis_job_reset(p->job);
-    }
-    /* a stale read: this follower cannot answer it */
-    bool elsewhere = p->r.status == STATUS_NOT_LEADER || p->r.stale;
-    const struct redis_view_node *to = elsewhere ? other_leader(port, p->group) : NULL;
-    if (to != NULL) {
-        finish_moved(p, to);
-    } else if (port->closing || p->r.stale || p->r.status == STATUS_SHUTTING_DOWN) {
-        finish_cluster_down(p);
-    } else {
-        p->retry_at_ms = p->r.status == STATUS_UNAVAILABLE ? port->now_ms + RETRY_MS : 0;
-        wait_for_leader(p, port->now_ms);
-    }
-}
-
-static void redis_request_done(struct group_request *r)
-{
-    struct redis_pending *p = list_entry(r, struct redis_pending, r);
-    if (r->status == STATUS_NOT_LEADER || r->status == STATUS_UNAVAILABLE ||
-        r->status == STATUS_SHUTTING_DOWN) {
-        handle_rejected(p);
-        return;
-    }
-    if (p->port->waiting_n > 0 && !r->stale) {
-        fail_overtaken(p);
-    }
-    finish_with_result(p);
+    finish_pending(p);
 }
 
 void redis_pending_finish(struct redis_pending *p, enum status status, const char *message)
@@ -318,85 +141,267 @@ void redis_pending_finish(struct redis_pending *p, enum status status, const cha
     }
 }
 
-/* ---- Start of a pending request ---- */
-
-struct redis_pending *redis_pending_create(struct redis_dispatch *d, uint16_t slot, enum group_op kind)
+enum status redis_pending_count_reply(struct redis_pending *p, enum status status)
 {
-    struct redis_port *port = d->port;
-    struct redis_pending *p = arena_alloc(&d->request->arena, sizeof *p);
-    memset(p, 0, sizeof *p);
-    p->port = port;
-    p->conn = d->conn;
-    p->conn->refs++;
-    p->request = d->request;
-    p->request->read_only = (d->command->flags & REDIS_READONLY) != 0;
-    p->command = d->command;
-    p->slot = slot;
-    p->group = slot_group(slot, port->config.group_count);
-    p->protocol = (uint8_t)d->conn->client->protocol;
-    p->silent = d->silent;
-    p->sequence = ++port->sequence;
-    p->random = redis_next_random(port);
-    p->r.op = kind;
-    p->r.conn_id = d->conn->group_conn;
-    uint64_t received_ms = d->request->received_ms, walk_end_ms = d->conn->walk_end_ms;
-    p->r.deadline_ms =
-        (received_ms > walk_end_ms ? received_ms : walk_end_ms) + port->config.request_timeout_ms;
-    p->r.done = redis_request_done;
-    list_init(&p->link);
-    list_push_back(kind == GROUP_WAIT ? &d->conn->flush_waits : &d->conn->pending, &p->conn_link);
-    return p;
+    enum { SMALL_BYTES = 1024 }; /* replies up to this size are always allowed */
+    struct redis_pendings *all = p->all;
+    struct buf *reply = &p->d.request->reply;
+    all->reply_bytes -= p->reply_bytes; /* the limit applies to the replies of the other commands */
+    p->reply_bytes = 0;
+    p->no_reply_memory = false;
+    if (status == STATUS_OK && reply->len > SMALL_BYTES &&
+        all->reply_bytes > all->context->config.multi_bytes_max) {
+        buf_deinit(reply);
+        p->no_reply_memory = true;
+        return STATUS_OVERLOADED;
+    }
+    p->reply_bytes = reply->cap;
+    all->reply_bytes += p->reply_bytes;
+    return status;
+}
+
+/* ---- Waiting for a leader ---- */
+
+static void stop_waiting(struct redis_pending *p)
+{
+    pending_move(p, REDIS_PENDING_WAITING, REDIS_PENDING_IN_PORT);
+    list_remove(&p->link);
+    redis_pause_end(p->d.context, &p->pause);
+    p->all->waiting_n--;
+}
+
+/* Put @p, which has not run, into the queue of its group, in the order of dispatch. */
+static void wait_for_leader(struct redis_pending *p)
+{
+    const struct redis_context *context = p->d.context;
+    struct redis_waiting *w = &p->all->waiting[p->group];
+    pending_move(p, REDIS_PENDING_IN_PORT, REDIS_PENDING_WAITING);
+    p->pause = redis_pause_begin(context, group_leads(redis_group_at(context, p->group)), &p->r.waits);
+    if (p->leader_deadline_ms == 0) {
+        p->leader_deadline_ms = context->now_ms + context->config.leader_wait_ms;
+    }
+    if (list_empty(&w->list)) {
+        w->wake_ms = UINT64_MAX;
+    }
+    struct list *behind = w->list.prev;
+    while (behind != &w->list && list_entry(behind, struct redis_pending, link)->sequence > p->sequence) {
+        behind = behind->prev;
+    }
+    list_push_front(behind, &p->link);
+    p->all->waiting_n++;
+    uint64_t wake_ms = p->leader_deadline_ms;
+    if (p->retry_at_ms > context->now_ms && p->retry_at_ms < wake_ms) {
+        wake_ms = p->retry_at_ms;
+    }
+    if (wake_ms < w->wake_ms) {
+        w->wake_ms = wake_ms;
+    }
+}
+
+/* @p has run. Fail the earlier commands of its connection that still wait for the same group, because a retry
+ * would run them out of order. */
+static void fail_overtaken(struct redis_pending *p)
+{
+    list_for_each (it, next, &p->all->waiting[p->group].list) {
+        struct redis_pending *earlier = list_entry(it, struct redis_pending, link);
+        if (earlier->d.conn == p->d.conn && earlier->sequence < p->sequence) {
+            stop_waiting(earlier);
+            finish_cluster_down(earlier);
+        }
+    }
+}
+
+/* Return whether a later command of the same connection is under way in the group. That command may still
+ * run, so the waiting @p must not be retried before its result is known. */
+static bool is_overtaken(const struct redis_pending *p)
+{
+    if (p->r.op == GROUP_WAIT) {
+        return false; /* the order of a wait does not matter */
+    }
+    for (const struct list *it = p->conn_link.next; it != &p->d.conn->pending; it = it->next) {
+        const struct redis_pending *later = list_entry(it, struct redis_pending, conn_link);
+        if (later->group == p->group && later->state != REDIS_PENDING_WAITING && !later->r.stale) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Submitting to the group ---- */
+
+static void submit_pending(struct redis_pending *p, struct group *g)
+{
+    pending_move(p, REDIS_PENDING_IN_PORT, REDIS_PENDING_SUBMITTED);
+    group_submit(g, &p->r);
+}
+
+/* Handle a command that the group has rejected without running it. */
+static void handle_rejected(struct redis_pending *p)
+{
+    const struct redis_context *context = p->d.context;
+    if (p->job != NULL) {
+        p->job_events->rejected(p->job);
+    }
+    /* A stale read is rejected if this follower cannot answer it. Then the leader must. */
+    const struct redis_view_node *to = NULL;
+    if (p->r.status == STATUS_NOT_LEADER || p->r.stale) {
+        to = redis_view_other_leader(p->d.view, p->group);
+    }
+    if (to != NULL) {
+        finish_moved(p, to);
+    } else if (context->closing || p->r.stale || p->r.status == STATUS_SHUTTING_DOWN) {
+        finish_cluster_down(p);
+    } else {
+        p->retry_at_ms = p->r.status == STATUS_UNAVAILABLE ? context->now_ms + RETRY_MS : 0;
+        wait_for_leader(p);
+    }
+}
+
+static void redis_request_done(struct group_request *r)
+{
+    struct redis_pending *p = redis_pending_of(r);
+    pending_move(p, REDIS_PENDING_SUBMITTED, REDIS_PENDING_IN_PORT);
+    if (r->status == STATUS_NOT_LEADER || r->status == STATUS_UNAVAILABLE ||
+        r->status == STATUS_SHUTTING_DOWN) {
+        handle_rejected(p);
+        return;
+    }
+    if (p->all->waiting_n > 0 && !r->stale) {
+        fail_overtaken(p);
+    }
+    finish_with_result(p);
 }
 
 void redis_pending_start(struct redis_pending *p)
 {
-    struct redis_port *port = p->port;
-    struct group *g = redis_group_at(port, p->group);
+    struct group *g = redis_group_at(p->d.context, p->group);
     bool leads = group_leads(g);
-    p->request->read_only = p->r.op != GROUP_TRANSACTION || p->r.transaction.read_only;
-    p->r.stale =
-        p->r.op == GROUP_TRANSACTION && p->r.transaction.read_only && p->conn->client->readonly && !leads;
-    if (port->closing) {
-        const struct redis_view_node *to = leads ? NULL : other_leader(port, p->group);
+    bool is_transaction = p->r.op == GROUP_TRANSACTION;
+    p->d.request->read_only = !is_transaction || p->r.transaction.read_only;
+    p->r.stale = is_transaction && p->r.transaction.read_only && p->d.conn->client->readonly && !leads;
+    if (p->d.context->closing) {
+        const struct redis_view_node *to = leads ? NULL : redis_view_other_leader(p->d.view, p->group);
         if (to != NULL) {
             finish_moved(p, to);
         } else {
             finish_cluster_down(p);
         }
-    } else if (p->r.stale) {
-        submit_pending(p);
-    } else if (!list_empty(&port->waiting[p->group].list)) {
-        wait_for_leader(p, port->now_ms);
-    } else if (leads) {
-        submit_pending(p);
+    } else if (!p->r.stale && !list_empty(&p->all->waiting[p->group].list)) {
+        wait_for_leader(p);
+    } else if (p->r.stale || leads) {
+        submit_pending(p, g);
     } else {
         p->r.status = STATUS_NOT_LEADER;
         handle_rejected(p);
     }
 }
 
+/* ---- Filling in the request to the group ---- */
+
+static struct redis_pending *create_pending(
+    struct redis_pendings *all, const struct redis_dispatch *d, uint16_t slot, enum group_op op)
+{
+    struct redis_context *context = all->context;
+    struct redis_conn *c = d->conn;
+    struct redis_pending *p = arena_alloc(&d->request->arena, sizeof *p);
+    memset(p, 0, sizeof *p);
+    p->all = all;
+    p->d = *d;
+    c->refs++;
+    d->request->read_only = (d->command->flags & REDIS_READONLY) != 0;
+    p->slot = slot;
+    p->group = slot_group(slot, context->config.group_count);
+    p->protocol = (uint8_t)c->client->protocol;
+    p->sequence = ++all->sequence;
+    p->random = redis_next_random(context);
+    list_init(&p->link);
+    list_push_back(op == GROUP_WAIT ? &c->flush_waits : &c->pending, &p->conn_link);
+
+    uint64_t start_ms = d->request->received_ms > c->walk_end_ms ? d->request->received_ms : c->walk_end_ms;
+    p->r.op = op;
+    p->r.conn_id = c->group_conn;
+    p->r.deadline_ms = start_ms + context->config.request_timeout_ms;
+    p->r.done = redis_request_done;
+    return p;
+}
+
+struct redis_pending *redis_pending_create_transaction(struct redis_pendings *all,
+    const struct redis_dispatch *d, uint16_t slot, group_evaluate *evaluate, bool read_only)
+{
+    struct redis_pending *p = create_pending(all, d, slot, GROUP_TRANSACTION);
+    p->r.transaction.evaluate = evaluate;
+    p->r.transaction.read_only = read_only;
+    return p;
+}
+
+struct redis_pending *redis_pending_create_admin(
+    struct redis_pendings *all, const struct redis_dispatch *d, uint16_t slot, struct group_admin *admin)
+{
+    struct redis_pending *p = create_pending(all, d, slot, GROUP_ADMIN);
+    p->r.admin = admin;
+    return p;
+}
+
+struct redis_pending *redis_pending_create_flush_wait(
+    struct redis_pendings *all, const struct redis_dispatch *d, uint16_t slot, uint64_t timeout_ms)
+{
+    struct redis_pending *p = create_pending(all, d, slot, GROUP_WAIT);
+    p->r.deadline_ms = all->context->now_ms + timeout_ms;
+    return p;
+}
+
+void redis_pending_set_keys(struct redis_pending *p, const struct redis_key_use *uses, uint32_t n)
+{
+    if (n == 1) {
+        p->key = uses[0].key;
+        p->blind = uses[0].blind;
+        p->r.keys = &p->key;
+        p->r.transaction.blind = p->blind ? &p->blind : NULL;
+        p->r.n = 1;
+        return;
+    }
+    struct bytes *keys = arena_alloc(&p->d.request->arena, n * sizeof *keys);
+    bool *blind = arena_alloc(&p->d.request->arena, n * sizeof *blind);
+    for (uint32_t i = 0; i < n; i++) {
+        keys[i] = uses[i].key;
+        blind[i] = uses[i].blind;
+    }
+    p->r.keys = keys;
+    p->r.transaction.blind = blind;
+    p->r.n = n;
+}
+
+void redis_pending_set_job(
+    struct redis_pending *p, struct redis_job *job, const struct redis_job_events *events)
+{
+    p->job = job;
+    p->job_events = events;
+    p->r.transaction.open_keys = true;
+}
+
 /* ---- The turn ---- */
 
-/* This node leads the group: submit the waiting requests in order, until one must wait longer. */
-static void resubmit_waiting(struct redis_port *port, struct redis_waiting *w)
+/* This node leads the group now. Submit the waiting commands in order, until one must wait longer. */
+static void resubmit_waiting(struct redis_pendings *all, struct redis_waiting *w)
 {
     while (!list_empty(&w->list)) {
         struct redis_pending *p = list_entry(w->list.next, struct redis_pending, link);
-        if (p->retry_at_ms > port->now_ms || is_overtaken(p)) {
-            w->wake_ms = port->now_ms + RETRY_MS;
+        if (p->retry_at_ms > all->context->now_ms || is_overtaken(p)) {
+            w->wake_ms = all->context->now_ms + RETRY_MS;
             return;
         }
         stop_waiting(p);
-        submit_pending(p);
+        submit_pending(p, redis_group_at(all->context, p->group));
     }
 }
 
-static void fail_late_waiting(struct redis_port *port, struct redis_waiting *w)
+/* Fail the commands that have waited too long, or whose client has gone. */
+static void fail_late_waiting(struct redis_pendings *all, struct redis_waiting *w)
 {
     w->wake_ms = UINT64_MAX;
     list_for_each (it, next, &w->list) {
         struct redis_pending *p = list_entry(it, struct redis_pending, link);
-        if (p->conn->closed || p->leader_deadline_ms <= port->now_ms) {
+        if (p->d.conn->closed || p->leader_deadline_ms <= all->context->now_ms) {
             stop_waiting(p);
             finish_cluster_down(p);
         } else if (p->leader_deadline_ms < w->wake_ms) {
@@ -415,31 +420,38 @@ static void redirect_waiting(struct redis_waiting *w, const struct redis_view_no
     w->wake_ms = UINT64_MAX;
 }
 
-void redis_process_waiting(struct redis_port *port, uint32_t group)
+static void process_waiting(struct redis_pendings *all, uint32_t group)
 {
-    struct redis_waiting *w = &port->waiting[group];
+    struct redis_waiting *w = &all->waiting[group];
     if (list_empty(&w->list)) {
         return;
     }
-    bool leads = group_leads(redis_group_at(port, group));
-    const struct redis_view_node *to = leads ? NULL : other_leader(port, group);
+    bool leads = group_leads(redis_group_at(all->context, group));
+    const struct redis_view_node *to = leads ? NULL : redis_view_other_leader(all->view, group);
     if (to != NULL) {
         redirect_waiting(w, to);
         return;
     }
-    if (w->wake_ms <= port->now_ms) {
-        fail_late_waiting(port, w);
+    if (w->wake_ms <= all->context->now_ms) {
+        fail_late_waiting(all, w);
     }
     if (leads) {
-        resubmit_waiting(port, w);
+        resubmit_waiting(all, w);
     }
 }
 
-uint64_t redis_waiting_wake_ms(const struct redis_port *port)
+void redis_pendings_turn(struct redis_pendings *all)
+{
+    for (uint32_t i = 0; all->waiting_n > 0 && i < all->context->config.group_count; i++) {
+        process_waiting(all, i);
+    }
+}
+
+uint64_t redis_pendings_wake_ms(const struct redis_pendings *all)
 {
     uint64_t wake_ms = UINT64_MAX;
-    for (uint32_t i = 0; port->waiting_n > 0 && i < port->config.group_count; i++) {
-        const struct redis_waiting *w = &port->waiting[i];
+    for (uint32_t i = 0; all->waiting_n > 0 && i < all->context->config.group_count; i++) {
+        const struct redis_waiting *w = &all->waiting[i];
         if (!list_empty(&w->list) && w->wake_ms < wake_ms) {
             wake_ms = w->wake_ms;
         }
@@ -447,14 +459,38 @@ uint64_t redis_waiting_wake_ms(const struct redis_port *port)
     return wake_ms;
 }
 
-void redis_end_waiting(struct redis_port *port)
+void redis_pendings_stop(struct redis_pendings *all)
 {
-    for (uint32_t i = 0; i < port->config.group_count; i++) {
-        struct redis_waiting *w = &port->waiting[i];
+    for (uint32_t i = 0; i < all->context->config.group_count; i++) {
+        struct redis_waiting *w = &all->waiting[i];
         while (!list_empty(&w->list)) {
             struct redis_pending *p = list_entry(w->list.next, struct redis_pending, link);
             stop_waiting(p);
             finish_cluster_down(p);
         }
     }
+}
+
+void redis_pendings_cancel_flush_waits(struct redis_pendings *all, struct redis_conn *c)
+{
+    /* A request cannot be withdrawn from its group, but the group checks deadlines regularly. */
+    list_for_each (it, next, &c->flush_waits) {
+        list_entry(it, struct redis_pending, conn_link)->r.deadline_ms = all->context->now_ms;
+    }
+}
+
+void redis_pendings_init(struct redis_pendings *all, struct redis_context *context, struct redis_view *view)
+{
+    *all = (struct redis_pendings){.context = context, .view = view};
+    all->waiting = xcalloc(context->config.group_count, sizeof *all->waiting);
+    for (uint32_t i = 0; i < context->config.group_count; i++) {
+        list_init(&all->waiting[i].list);
+        all->waiting[i].wake_ms = UINT64_MAX;
+    }
+}
+
+void redis_pendings_deinit(struct redis_pendings *all)
+{
+    CHECK(all->waiting_n == 0);
+    free(all->waiting);
 }

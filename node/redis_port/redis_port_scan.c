@@ -1,4 +1,5 @@
-/* SCAN and KEYS over all keys, also those that are in the database only. */
+#include "node/redis_port/redis_port_scan.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,21 +7,21 @@
 #include "node/redis_port/commands/glob.h"
 #include "node/redis_port/commands/rights.h"
 #include "node/redis_port/commands/scan_options.h"
-#include "node/redis_port/redis_port_walk.h"
 #include "proto/base/alloc.h"
 
 enum {
-    REQUEST_LOOKS = 50,       /* what a request to a group counts as, besides what it examines */
-    GLOB_STEPS_PER_KEY = 256, /* for redis_port.local_work */
+    REQUEST_LOOKS = 50,       /* a request to a group costs as much as examining this many keys */
+    GLOB_STEPS_PER_KEY = 256, /* this many steps of matching are one unit of local_work */
 };
 
 struct key_search {
     struct redis_walk walk;
     struct scan_options options;
-    bool whole; /* KEYS */
-    struct bytes prefix;
-    uint64_t glob_steps; /* the rest of the pattern's limit */
-    uint64_t listed, examined;
+    bool whole;          /* KEYS: reply with all keys at once, and no cursor */
+    struct bytes prefix; /* all keys that can match begin with this */
+    uint64_t glob_steps; /* the steps of matching that are still allowed */
+    uint64_t listed;     /* the keys that the groups have returned, before matching */
+    uint64_t examined;   /* the rows and places that the groups have looked at */
 };
 
 static int compare_listed_keys(const void *a, const void *b)
@@ -52,19 +53,20 @@ static void write_distinct_keys(struct resp_writer *out, const struct group_scan
 static void search_reply(struct key_search *s)
 {
     struct redis_walk *w = &s->walk;
-    struct redis_port *port = w->d.port;
     struct resp_writer out = redis_writer(&w->d);
     if (!s->whole) {
-        struct bytes position =
-            bytes_of(&w->at, offsetof(struct walk_position, listing) + listing_bytes(&w->at.listing));
-        char cursor[24];
-        snprintf(cursor, sizeof cursor, "%" PRIu64,
-            redis_walk_is_done(w) ? 0 : cursors_add(&port->cursors, position, redis_next_random(port)));
+        uint64_t cursor = 0;
+        if (!redis_walk_is_done(w)) {
+            size_t bytes = offsetof(struct walk_position, listing) + listing_bytes(&w->at.listing);
+            cursor = cursors_add(&w->all->cursors, bytes_of(&w->at, bytes), redis_next_random(w->d.context));
+        }
+        char text[24];
+        snprintf(text, sizeof text, "%" PRIu64, cursor);
         resp_array(&out, 2);
-        resp_text(&out, cursor);
+        resp_text(&out, text);
     }
     write_distinct_keys(&out, &w->found);
-    port->local_work += w->found.n;
+    w->d.context->local_work += w->found.n;
     redis_walk_reply(w);
 }
 
@@ -85,9 +87,8 @@ static void search_step(struct redis_walk *w)
 static const char *search_collect(struct key_search *s)
 {
     struct redis_walk *w = &s->walk;
-    struct redis_port *port = w->d.port;
-    size_t at = 0, others_bytes = port->walk_bytes - w->found.keys.len;
-    const struct user *user = redis_user(port, w->d.conn->client);
+    size_t at = 0, others_bytes = w->all->found_bytes - w->found.keys.len;
+    const struct user *user = redis_user(w->d.context, w->d.conn->client);
     if (user == NULL) { /* a reload has ended the login */
         return redis_error_noauth;
     }
@@ -99,8 +100,8 @@ static const char *search_collect(struct key_search *s)
             group_scan_add(&w->found, key);
         }
     }
-    port->walk_bytes = others_bytes + w->found.keys.len;
-    port->local_work += w->scan.n + (steps_before - s->glob_steps) / GLOB_STEPS_PER_KEY;
+    w->all->found_bytes = others_bytes + w->found.keys.len;
+    w->d.context->local_work += w->scan.n + (steps_before - s->glob_steps) / GLOB_STEPS_PER_KEY;
     s->listed += w->scan.n;
     s->examined += w->scan.examined + REQUEST_LOOKS;
     if (s->glob_steps == 0) {
@@ -109,7 +110,7 @@ static const char *search_collect(struct key_search *s)
     if (w->found.n > REDIS_ALL_KEYS_MAX || w->found.keys.len > REDIS_REPLY_BYTES_MAX) {
         return "ERR the reply would be too long: use SCAN";
     }
-    if (w->found.keys.failed || others_bytes > port->config.multi_bytes_max) {
+    if (w->found.keys.failed || others_bytes > w->d.context->config.multi_bytes_max) {
         return "OOM command not allowed: unfinished lists of keys take too much memory; try again";
     }
     return NULL;
@@ -130,7 +131,8 @@ static void search_result(struct redis_walk *w)
     if (w->at.listing.pass == LISTING_DONE) {
         redis_walk_next_group(w);
     }
-    /* A full page has about COUNT keys of the group: a few less are not worth another query. */
+    /* A page of rows from the database has only about COUNT keys of this group. If it has a few less, they
+     * are not worth another query, so half of COUNT is enough then. */
     uint32_t enough = w->at.listing.from_len > 0 ? (s->options.count + 1) / 2 : s->options.count;
     if (!s->whole && (s->listed >= enough || s->examined >= LIMIT_SCAN_LOOKS)) {
         search_reply(s);
@@ -139,7 +141,8 @@ static void search_result(struct redis_walk *w)
     }
 }
 
-static void search_start(struct redis_dispatch *d, const struct scan_options *options, bool whole)
+static void search_start(
+    struct redis_walks *walks, struct redis_dispatch *d, const struct scan_options *options, bool whole)
 {
     static const struct redis_walk_ops ops = {.step = search_step,
         .result = search_result,
@@ -148,7 +151,7 @@ static void search_start(struct redis_dispatch *d, const struct scan_options *op
     struct key_search *s = arena_alloc(&d->request->arena, sizeof *s);
     *s = (struct key_search){.options = *options, .whole = whole, .glob_steps = REDIS_GLOB_STEPS_MAX};
     s->walk.begun = options->cursor != 0;
-    if (s->walk.begun && !cursors_use(&d->port->cursors, options->cursor, &s->walk.at)) {
+    if (s->walk.begun && !cursors_use(&walks->cursors, options->cursor, &s->walk.at)) {
         redis_reply_error(d,
             "ERR invalid cursor: it is from another node, from before this one started, or too "
             "old; begin again with 0");
@@ -158,24 +161,24 @@ static void search_start(struct redis_dispatch *d, const struct scan_options *op
         uint8_t *prefix = arena_alloc(&d->request->arena, LIMIT_KEY_BYTES);
         s->prefix = bytes_of(prefix, redis_glob_prefix(*options->pattern, prefix, LIMIT_KEY_BYTES));
     }
-    s->prefix = user_listing_prefix(redis_user(d->port, d->conn->client), s->prefix, &d->request->arena);
-    redis_walk_start(&s->walk, d, &ops);
+    s->prefix = user_listing_prefix(redis_user(d->context, d->conn->client), s->prefix, &d->request->arena);
+    redis_walk_start(walks, &s->walk, d, &ops);
 }
 
-void redis_dispatch_scan(struct redis_dispatch *d)
+void redis_dispatch_scan(struct redis_walks *walks, struct redis_dispatch *d)
 {
     struct scan_options options;
     const char *error = redis_parse_scan(d->request->args, d->request->n, &options);
     if (error != NULL) {
         redis_reply_error(d, error);
     } else if (options.cursor == 0 || cursors_in_range(options.cursor)) {
-        search_start(d, &options, false);
+        search_start(walks, d, &options, false);
     } else {
-        redis_dispatch_local(d); /* a scan of memory, which was begun inside MULTI */
+        redis_dispatch_local(d); /* the cursor is from a SCAN inside MULTI, which scans only memory */
     }
 }
 
-void redis_dispatch_keys(struct redis_dispatch *d)
+void redis_dispatch_keys(struct redis_walks *walks, struct redis_dispatch *d)
 {
-    search_start(d, &(struct scan_options){.pattern = redis_key_pattern(&d->request->args[1])}, true);
+    search_start(walks, d, &(struct scan_options){.pattern = redis_key_pattern(&d->request->args[1])}, true);
 }

@@ -1,47 +1,56 @@
-/* EVAL, EVALSHA, their read-only forms, and SCRIPT LOAD: finds the script, its keys and its arguments. */
-#include "node/redis_port/commands/number.h"
-#include "node/redis_port/redis_port_job.h"
+#include "node/redis_port/redis_port_script.h"
+
+#include "node/redis_port/redis_port_keyed.h"
 
 static const char no_script_error[] = "NOSCRIPT No matching script. Please use EVAL.";
 
-/* Check `numkeys`. Returns false after writing an error. */
-static bool check_script_arguments(
-    const struct redis_command *command, const struct bytes *args, uint32_t n, struct resp_writer *w)
+/* Return the error for a malformed SHA-1 or a wrong `numkeys`, or NULL if the arguments are valid. */
+static const char *script_arguments_error(
+    const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     int64_t keys;
-    const char *error = command->script == REDIS_SCRIPT_LOAD ? NULL
-                        : command->script == REDIS_SCRIPT_SHA && args[1].len != SCRIPT_SHA_CHARS
-                            ? no_script_error
-                        : !redis_parse_integer(args[2], &keys) ? redis_error_integer
-                        : keys > n - 3 ? "ERR Number of keys can't be greater than number of args"
-                        : keys < 0     ? "ERR Number of keys can't be negative"
-                                       : NULL;
-    if (error != NULL) {
-        resp_error(w, error);
+    if (command->script == REDIS_SCRIPT_LOAD) {
+        return NULL;
     }
-    return error == NULL;
+    if (command->script == REDIS_SCRIPT_SHA && args[1].len != SCRIPT_SHA_CHARS) {
+        return no_script_error;
+    }
+    if (!redis_parse_integer(args[2], &keys)) {
+        return redis_error_integer;
+    }
+    if (keys > n - 3) {
+        return "ERR Number of keys can't be greater than number of args";
+    }
+    if (keys < 0) {
+        return "ERR Number of keys can't be negative";
+    }
+    return NULL;
 }
 
 /* Return a reference to the script of a command, or NULL after writing an error. */
-static struct script *find_script(struct redis_port *port, const struct redis_command *command,
+static struct script *find_script(struct redis_context *context, const struct redis_command *command,
     const struct bytes *args, struct resp_writer *w)
 {
     if (command->script != REDIS_SCRIPT_SHA) {
         bool load = command->script == REDIS_SCRIPT_LOAD;
-        return script_store_add(&port->scripts, args[load ? 2 : 1], load, w);
+        return script_store_add(&context->scripts, args[load ? 2 : 1], load, w);
     }
-    struct script *script = script_store_find(&port->scripts, args[1]);
+    struct script *script = script_store_find(&context->scripts, args[1]);
     if (script == NULL) {
         resp_error(w, no_script_error);
     }
     return script;
 }
 
-/* @script NULL: it is looked up now. */
+/* Run the command @q. If @script is NULL, the script is looked up now. */
 static enum status run_script_command(struct redis_pending *p, const struct redis_queued *q,
     struct script *script, struct transaction *t, struct resp_writer *w)
 {
-    script = script != NULL ? script_ref(script) : find_script(p->port, q->command, q->args, w);
+    if (script != NULL) {
+        script_ref(script);
+    } else {
+        script = find_script(p->d.context, q->command, q->args, w);
+    }
     if (script == NULL) {
         return STATUS_OK;
     }
@@ -51,7 +60,7 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
         .n_keys = redis_command_keys(q->command, q->args, q->n, NULL, 0),
         .t = t,
         .out = w,
-        .random = p->random + w->out->len}; /* differs for the scripts of an EXEC */
+        .random = p->random + w->out->len}; /* each script of an EXEC gets a different seed */
     call.keys = q->args + 3;
     call.argv = call.keys + call.n_keys;
     call.n_argv = q->n - 3 - call.n_keys;
@@ -59,9 +68,11 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
     if (script->no_cluster && !call.compile_only) {
         resp_error(w, "ERR Can not run script on cluster, 'no-cluster' flag is set.");
     } else {
-        status = redis_job_run_script(p, &call);
-        if (p->job->end == SCRIPT_INVALID) {
-            script_store_remove(&p->port->scripts, script);
+        enum script_end end = redis_job_run_script(p->job, &call);
+        if (end == SCRIPT_INVALID) {
+            script_store_remove(&p->d.context->scripts, script);
+        } else if (end != SCRIPT_DONE) {
+            status = STATUS_TOO_BIG;
         }
     }
     script_unref(script);
@@ -71,14 +82,18 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
 enum status redis_run_queued_script(
     struct redis_pending *p, const struct redis_queued *q, struct transaction *t, struct resp_writer *w)
 {
-    return check_script_arguments(q->command, q->args, q->n, w) ? run_script_command(p, q, NULL, t, w)
-                                                                : STATUS_OK;
+    const char *error = script_arguments_error(q->command, q->args, q->n);
+    if (error != NULL) {
+        resp_error(w, error);
+        return STATUS_OK;
+    }
+    return run_script_command(p, q, NULL, t, w);
 }
 
 static enum status run_script_request(struct redis_pending *p, struct transaction *t)
 {
-    struct redis_queued q = {.command = p->command, .args = p->request->args, .n = p->request->n};
-    struct resp_writer w = {.out = &p->request->reply, .protocol = p->protocol};
+    struct redis_queued q = {.command = p->d.command, .args = p->d.request->args, .n = p->d.request->n};
+    struct resp_writer w = redis_pending_writer(p);
     buf_clear(w.out);
     return run_script_command(p, &q, p->data, t, &w);
 }
@@ -89,36 +104,39 @@ static bool end_script_request(struct redis_pending *p, struct resp_writer *w)
     return false;
 }
 
-/* The script is stored at once, for an EVALSHA that follows in a pipeline. An unknown SHA-1 is no error yet:
- * MOVED goes first, and an earlier EXEC may still bring the script. */
-void redis_dispatch_script(struct redis_dispatch *d)
+void redis_dispatch_script(struct redis_pendings *pendings, struct redis_jobs *jobs, struct redis_dispatch *d)
 {
     const struct resp_request *request = d->request;
-    struct resp_writer w = redis_writer(d);
-    if (!check_script_arguments(d->command, request->args, request->n, &w)) {
-        redis_reply(d);
+    const char *error = script_arguments_error(d->command, request->args, request->n);
+    if (error != NULL) {
+        redis_reply_error(d, error);
         return;
     }
     struct redis_key_use few[REDIS_FEW_KEYS], *uses = few;
     uint16_t slot = 0;
     uint32_t n = redis_command_keys(d->command, request->args, request->n, NULL, 0);
-    if (n > 0 && (n = redis_find_key_uses(d, &uses, &slot)) == 0) {
-        return;
+    if (n > 0) {
+        n = redis_find_key_uses(d, &uses, &slot);
+        if (n == 0) {
+            return;
+        }
     }
-    struct script *script = find_script(d->port, d->command, request->args, &w);
+    /* The script is stored now, for an EVALSHA that follows in the pipeline. An unknown SHA-1 is not an error
+     * yet: MOVED takes precedence, and an earlier EXEC that is still pending may store the script. */
+    struct resp_writer w = redis_writer(d);
+    struct script *script = find_script(d->context, d->command, request->args, &w);
     if (script == NULL && d->command->script != REDIS_SCRIPT_SHA) {
         redis_reply(d);
         return;
     }
-    struct redis_pending *p = redis_pending_create(d, slot, GROUP_TRANSACTION);
+    bool read_only = !redis_command_may_write(d->command) || (script != NULL && script->no_writes);
+    struct redis_pending *p =
+        redis_pending_create_transaction(pendings, d, slot, redis_job_evaluate, read_only);
     p->data = script;
     p->end = end_script_request;
-    p->r.transaction.evaluate = redis_job_evaluate;
-    p->r.transaction.read_only =
-        !redis_command_may_write(d->command) || (script != NULL && script->no_writes);
     if (n > 0) {
-        redis_set_keys(p, uses, n);
+        redis_pending_set_keys(p, uses, n);
         p->logged_key = &request->args[3];
     }
-    redis_job_start(p, run_script_request);
+    redis_job_start(jobs, p, run_script_request);
 }

@@ -1,12 +1,12 @@
-/* What commands without a group can see of the node. The node fills in struct redis_node_view; connections
- * and keys are added here. */
+#include "node/redis_port/redis_port_view.h"
+
 #include "node/redis_port/commands/cluster_view.h"
-#include "node/redis_port/redis_port_internal.h"
 #include "proto/base/clock.h"
 
 /* ---- Groups ---- */
 
-/* Return the mean expiry of some keys, taken evenly from all levels of the heap; 0 if none expires. */
+/* Estimate the mean expiry time from samples spread evenly over the heap of expiring keys. Returns 0 if no
+ * key expires. */
 static uint64_t mean_expiry_ms(const struct state *s)
 {
     enum { SAMPLES_MAX = 128 };
@@ -19,13 +19,13 @@ static uint64_t mean_expiry_ms(const struct state *s)
 
 static void view_group(void *data, uint32_t group, struct redis_view_group *out)
 {
-    const struct redis_port *port = data;
+    const struct redis_view *view = data;
     struct group_info info;
-    group_info(redis_group_at(port, group), clock_boot_ms(), &info);
+    group_info(redis_group_at(view->context, group), clock_boot_ms(), &info);
     *out = (struct redis_view_group){
         .leads = info.leader_ready,
         .serves = info.leader_ready && info.born && info.claimed,
-        .term = port->config.ops->term(port->config.data, group),
+        .term = view->context->config.ops->term(view->context->config.data, group),
         .applied_index = info.applied_index,
         .flushed_index = info.flushed_index,
         .dirty_entries = info.dirty_entries,
@@ -37,7 +37,7 @@ static void view_group(void *data, uint32_t group, struct redis_view_group *out)
         .memory_bytes = info.bytes,
         .rows_flushed = info.rows_flushed,
         .expiring = info.expiring,
-        .mean_expiry_ms = mean_expiry_ms(group_state(redis_group_at(port, group))),
+        .mean_expiry_ms = mean_expiry_ms(group_state(redis_group_at(view->context, group))),
         .hits = info.hits,
         .misses = info.misses,
         .evicted = info.evicted,
@@ -47,7 +47,7 @@ static void view_group(void *data, uint32_t group, struct redis_view_group *out)
         .paused = info.paused,
         .recovering = info.recovering,
         .flush_state = info.flush_state,
-        .flush_error = user_database_error(port->caller, info.flush_error),
+        .flush_error = user_database_error(view->caller, info.flush_error),
         .fresh_as_of_us = info.fresh_as_of_us,
     };
 }
@@ -55,7 +55,7 @@ static void view_group(void *data, uint32_t group, struct redis_view_group *out)
 /* ---- Clients ---- */
 
 struct client_visit {
-    const struct redis_port *port;
+    const struct redis_context *context;
     void (*visit)(void *visit_data, const struct redis_view_client *client);
     void *visit_data;
     uint64_t now_ms;
@@ -67,13 +67,6 @@ static uint64_t seconds_since(uint64_t now_ms, uint64_t then_ms)
     return now_ms > then_ms ? (now_ms - then_ms) / 1000 : 0;
 }
 
-static bool waits_for_flush(const struct redis_conn *c)
-{
-    /* An EXEC without keys is in this list, too, while it runs. */
-    return !list_empty(&c->flush_waits) &&
-           list_entry(c->flush_waits.next, struct redis_pending, conn_link)->command->first_key > 0;
-}
-
 static void visit_conn(void *data, const struct resp_conn_info *info)
 {
     struct client_visit *v = data;
@@ -81,7 +74,7 @@ static void visit_conn(void *data, const struct resp_conn_info *info)
     const struct redis_conn *c = info->client;
     const struct redis_view_client client = {
         .client = c->client,
-        .user = redis_user(v->port, c->client),
+        .user = redis_user(v->context, c->client),
         .fd = info->fd,
         .age_s = seconds_since(v->now_ms, info->opened_ms),
         .idle_s = seconds_since(v->now_ms, info->active_ms),
@@ -90,7 +83,7 @@ static void visit_conn(void *data, const struct resp_conn_info *info)
         .output_bytes = info->output_bytes,
         .output_buffer_bytes = info->output_buffer_bytes,
         .memory_bytes = info->memory_bytes,
-        .blocked = waits_for_flush(c),
+        .blocked = !list_empty(&c->flush_waits),
     };
     v->visit(v->visit_data, &client);
 }
@@ -98,51 +91,33 @@ static void visit_conn(void *data, const struct resp_conn_info *info)
 static void visit_clients(
     void *data, void (*visit)(void *visit_data, const struct redis_view_client *client), void *visit_data)
 {
-    enum { KEYS_PER_CLIENT = 4 }; /* its line in CLIENT LIST takes longer than a key */
-    struct redis_port *port = data;
+    enum { KEYS_PER_CLIENT = 4 }; /* a line of CLIENT LIST costs as much as visiting this many keys */
+    struct redis_view *view = data;
     struct client_visit v = {
-        .port = port, .visit = visit, .visit_data = visit_data, .now_ms = clock_boot_ms()};
-    if (port->server != NULL) {
-        resp_server_each(port->server, visit_conn, &v);
+        .context = view->context, .visit = visit, .visit_data = visit_data, .now_ms = clock_boot_ms()};
+    if (view->conns->server != NULL) {
+        resp_server_each(view->conns->server, visit_conn, &v);
     }
-    port->local_work += v.n * KEYS_PER_CLIENT;
-}
-
-static void renumber_masters(void *data, const struct resp_conn_info *info)
-{
-    const uint32_t *new_bits = data;
-    struct client_map *map = &((const struct redis_conn *)info->client)->client->map;
-    uint32_t masters = 0;
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        masters |= (map->masters >> i & 1) != 0 ? new_bits[i] : 0;
-    }
-    map->masters = masters;
-}
-
-void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES])
-{
-    port->view_fresh = false;
-    if (port->server != NULL) {
-        resp_server_each(port->server, renumber_masters, new_bits);
-    }
+    view->context->local_work += v.n * KEYS_PER_CLIENT;
 }
 
 static const struct user *view_user_at(void *data, unsigned index)
 {
-    return access_user_at(((const struct redis_port *)data)->config.access, index);
+    return access_user_at(((const struct redis_view *)data)->context->config.access, index);
 }
 
 /* ---- Keys ---- */
 
-/* A cursor of SCAN has the group's index + 1 in its lowest bits, and above them the group's own cursor.
- * state_scan uses its upper bits only, one for each doubling of the table, so the lower ones can be cut. That
- * leaves 49 bits, and some clients keep cursors as floating point numbers, which are exact up to 53. */
+/* A cursor of a scan of memory has the group's index + 1 in its lowest GROUP_BITS, and above them the cursor
+ * of state_scan. The latter uses only its upper bits, one for each doubling of the hash table, so its lowest
+ * CUT_BITS are dropped. The result has 49 bits, which matters because some clients store cursors as floating
+ * point numbers, and those are exact only up to 53 bits. */
 enum { GROUP_BITS = 9, CUT_BITS = 24 };
 
 struct key_visit {
     void (*visit)(void *visit_data, struct bytes key, uint8_t type);
     void *visit_data;
-    uint64_t stamp_ms;
+    uint64_t stamp_ms; /* the group's log timestamp, by which keys expire */
     uint64_t looked;
 };
 
@@ -155,34 +130,35 @@ static void visit_entry(void *data, const struct state_entry *e)
     }
 }
 
-static bool is_shown(const struct redis_port *port, uint32_t group, bool all)
+/* Return whether the running command should see the keys of @group. */
+static bool is_shown(const struct redis_view *view, uint32_t group, bool all)
 {
-    return all || cluster_view_shows(&port->view, group, port->caller_readonly);
+    return all || cluster_view_shows(&view->node, group, view->caller_readonly);
 }
 
 static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,
     void (*visit)(void *visit_data, struct bytes key, uint8_t type), void *visit_data)
 {
-    enum { PLACES_PER_KEY = 64 }; /* an empty place of the table is passed quickly */
-    struct redis_port *port = data;
+    enum { PLACES_PER_KEY = 64 }; /* passing this many empty places costs as much as visiting one key */
+    struct redis_view *view = data;
     uint64_t tag = cursor & ((1 << GROUP_BITS) - 1);
     uint64_t group = tag == 0 ? 0 : tag - 1;
     uint64_t at = cursor >> GROUP_BITS << CUT_BITS;
-    for (; group < port->config.group_count && !is_shown(port, (uint32_t)group, all); group++) {
+    for (; group < view->context->config.group_count && !is_shown(view, (uint32_t)group, all); group++) {
         at = 0;
     }
-    if (group >= port->config.group_count) {
+    if (group >= view->context->config.group_count) {
         return 0;
     }
-    const struct state *s = group_state(redis_group_at(port, (uint32_t)group));
+    const struct state *s = group_state(redis_group_at(view->context, (uint32_t)group));
     struct key_visit v = {.visit = visit, .visit_data = visit_data, .stamp_ms = s->stamp_ms};
     at = state_scan(s, at, looks, visit_entry, &v);
-    port->local_work += v.looked + looks / PLACES_PER_KEY;
+    view->context->local_work += v.looked + looks / PLACES_PER_KEY;
     if (at == 0) {
         do {
             group++;
-        } while (group < port->config.group_count && !is_shown(port, (uint32_t)group, all));
-        if (group >= port->config.group_count) {
+        } while (group < view->context->config.group_count && !is_shown(view, (uint32_t)group, all));
+        if (group >= view->context->config.group_count) {
             return 0;
         }
     }
@@ -191,11 +167,11 @@ static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,
 
 static uint64_t count_keys(void *data, bool all)
 {
-    const struct redis_port *port = data;
+    const struct redis_view *view = data;
     uint64_t n = 0;
-    for (uint32_t i = 0; i < port->config.group_count; i++) {
-        if (is_shown(port, i, all)) {
-            n += state_listed_keys(group_state(redis_group_at(port, i)));
+    for (uint32_t i = 0; i < view->context->config.group_count; i++) {
+        if (is_shown(view, i, all)) {
+            n += state_listed_keys(group_state(redis_group_at(view->context, i)));
         }
     }
     return n;
@@ -204,16 +180,16 @@ static uint64_t count_keys(void *data, bool all)
 /* ---- A random key ---- */
 
 struct key_pick {
-    struct redis_port *port;
+    struct redis_context *context;
     struct bytes key;
     uint64_t seen;
 };
 
-/* Replace the choice by the n-th key with a probability of 1/n, so that each key is equally likely. */
+/* Reservoir sampling: the n-th key replaces the choice with probability 1/n, so all are equally likely. */
 static void pick_key(void *data, struct bytes key, uint8_t type)
 {
     struct key_pick *pick = data;
-    if (redis_next_random(pick->port) % ++pick->seen == 0) {
+    if (redis_next_random(pick->context) % ++pick->seen == 0) {
         pick->key = key;
     }
 }
@@ -222,8 +198,9 @@ static void ignore_entry(void *data, const struct state_entry *e)
 {
 }
 
-/* Try random places until one has keys. To walk on from an empty one would favour the keys behind long gaps,
- * so that is the last resort, for a table with little else than deleted keys. */
+/* Try random places of the hash table until one has a key. Scanning onward from an empty place would favour
+ * the keys behind long gaps. So that is only the last resort, for a table that holds mostly deleted keys, and
+ * it stops when it has reached the end of the table twice. */
 static void pick_in_group(struct key_pick *pick, const struct state *s)
 {
     enum { NARROW_TRIES = 512, TRIES = 4096, WIDE_PLACES = 64, PLACES_PER_KEY = 4 };
@@ -231,27 +208,30 @@ static void pick_in_group(struct key_pick *pick, const struct state *s)
     uint64_t at = 0;
     for (unsigned i = 0, ends = 0; state_listed_keys(s) > 0 && pick->seen == 0 && ends < 2; i++) {
         uint32_t places = i < NARROW_TRIES ? 1 : WIDE_PLACES;
-        if (i <
-            TRIES) { /* a scan leaves out a part of its first bucket, so go to the beginning of the next */
-            at = state_scan(s, redis_next_random(pick->port), 1, ignore_entry, NULL);
+        if (i < TRIES) {
+            /* A scan from a random cursor skips part of its first bucket, so move to the next bucket. */
+            at = state_scan(s, redis_next_random(pick->context), 1, ignore_entry, NULL);
         }
         at = state_scan(s, at, places, visit_entry, &v);
-        ends += i >= TRIES && at == 0;
-        pick->port->local_work += 1 + places / PLACES_PER_KEY;
+        if (i >= TRIES && at == 0) {
+            ends++;
+        }
+        pick->context->local_work += 1 + places / PLACES_PER_KEY;
     }
 }
 
 static bool random_key(void *data, struct bytes *out)
 {
-    struct redis_port *port = data;
-    struct key_pick pick = {.port = port};
-    uint32_t groups = port->config.group_count;
-    uint64_t total = count_keys(port, false), passed = 0;
-    uint64_t chosen = total == 0 ? 0 : redis_next_random(port) % total;
-    /* Groups are chosen by their sizes. A second round follows if all keys from there on have expired. */
+    struct redis_view *view = data;
+    struct key_pick pick = {.context = view->context};
+    uint32_t groups = view->context->config.group_count;
+    uint64_t total = count_keys(view, false), passed = 0;
+    uint64_t chosen = total == 0 ? 0 : redis_next_random(view->context) % total;
+    /* Start at a group chosen in proportion to its number of keys. If all its keys have expired, try the
+     * following groups, wrapping around once. */
     for (uint32_t i = 0; i < 2 * groups && pick.seen == 0; i++) {
-        if (is_shown(port, i % groups, false)) {
-            const struct state *s = group_state(redis_group_at(port, i % groups));
+        if (is_shown(view, i % groups, false)) {
+            const struct state *s = group_state(redis_group_at(view->context, i % groups));
             passed += state_listed_keys(s);
             if (passed > chosen && passed <= chosen + total) {
                 pick_in_group(&pick, s);
@@ -262,22 +242,92 @@ static bool random_key(void *data, struct bytes *out)
     return pick.seen > 0;
 }
 
-const struct redis_node_view *redis_view(struct redis_port *port)
+/* ---- The view ---- */
+
+static bool view_kill_scripts(void *data)
 {
-    if (!port->view_fresh) {
-        port->view_fresh = true;
-        port->config.ops->view(port->config.data, &port->view);
-        port->view.stats = &port->stats;
-        port->view.scripts = &port->scripts;
-        port->view.kill_scripts = redis_kill_jobs;
-        port->view.data = port;
-        port->view.group = view_group;
-        port->view.each_client = visit_clients;
-        port->view.user_at = view_user_at;
-        port->view.scan = scan_keys;
-        port->view.random_key = random_key;
-        port->view.slot_shift = port->slot_shift;
-        port->view.key_count = count_keys;
+    const struct redis_view *view = data;
+    return view->kill_scripts(view->kill_data);
+}
+
+const struct redis_node_view *redis_view_get(struct redis_view *view)
+{
+    struct redis_node_view *node = &view->node;
+    if (!view->fresh) {
+        view->fresh = true;
+        view->context->config.ops->view(view->context->config.data, node);
+        node->stats = view->stats;
+        node->scripts = &view->context->scripts;
+        node->slot_shift = view->slot_shift;
+        node->data = view;
+        node->group = view_group;
+        node->each_client = visit_clients;
+        node->user_at = view_user_at;
+        node->scan = scan_keys;
+        node->key_count = count_keys;
+        node->random_key = random_key;
+        node->kill_scripts = view_kill_scripts;
     }
-    return &port->view;
+    return node;
+}
+
+void redis_view_invalidate(struct redis_view *view)
+{
+    view->fresh = false;
+}
+
+void redis_view_run_local(struct redis_view *view, struct redis_local_call *call)
+{
+    enum { BYTES_PER_KEY = 16 }; /* this much of a reply costs as much as visiting one key */
+    size_t before = call->out->out->len;
+    view->caller_readonly = call->client->readonly;
+    call->user = redis_user(view->context, call->client);
+    /* The rights were checked before, but a reload may have changed them while an EXEC was pending. */
+    if (!user_may(call->user, call->command->rights)) {
+        resp_error(call->out, "NOPERM the user's rights have changed since the transaction began");
+        return;
+    }
+    view->caller = call->user;
+    call->command->local(call);
+    view->caller = NULL;
+    view->context->local_work += (call->out->out->len - before) / BYTES_PER_KEY;
+}
+
+/* ---- Redirects ---- */
+
+const struct redis_view_node *redis_view_other_leader(struct redis_view *view, uint32_t group)
+{
+    const struct redis_port_config *config = &view->context->config;
+    int leader = config->ops->leader(config->data, group);
+    const struct redis_node_view *node = redis_view_get(view);
+    int leader_in_view = node->leader_known[group] ? (int)node->leader[group] : -1;
+    if (leader != leader_in_view) {
+        redis_view_invalidate(view); /* the leader has changed during this turn */
+    }
+    return leader >= 0 && (unsigned)leader != node->self ? &node->nodes[leader] : NULL;
+}
+
+void redis_view_write_moved(
+    struct redis_view *view, uint16_t slot, const struct redis_view_node *to, struct resp_writer *w)
+{
+    /* Some clients ignore the address in MOVED and ask this node for the slot map instead. If the map shows
+     * this node with @slot in advance (see cluster_view.h), they would come back here, so show another. */
+    if (cluster_view_advance_slot(&view->node, view->node.self) == slot) {
+        view->node.slot_shift = ++view->slot_shift;
+    }
+    resp_error_of(w, "MOVED %u %s:%u", slot, to->host, to->port);
+}
+
+bool redis_view_redirect(struct redis_view *view, uint16_t slot, struct resp_writer *w)
+{
+    uint32_t group = slot_group(slot, view->context->config.group_count);
+    if (group_leads(redis_group_at(view->context, group))) {
+        return false;
+    }
+    const struct redis_view_node *to = redis_view_other_leader(view, group);
+    if (to == NULL) {
+        return false;
+    }
+    redis_view_write_moved(view, slot, to, w);
+    return true;
 }

@@ -1,26 +1,35 @@
-/* Runs the steps of walks, within the work that a turn allows; waits for leaders; ends walks. */
 #include "node/redis_port/redis_port_walk.h"
 
 #include <stdio.h>
 
 #include "node/redis_port/commands/cluster_view.h"
+#include "proto/base/check.h"
 
 enum { WALK_PAUSE_MS = 10 };
 
-/* ---- The end ---- */
+static void walk_move(struct redis_walk *w, enum redis_walk_state from, enum redis_walk_state to)
+{
+    CHECK(w->state == from);
+    w->state = to;
+}
+
+/* ---- The end of a walk ---- */
 
 void redis_walk_reply(struct redis_walk *w)
 {
-    struct redis_dispatch d = w->d; /* the reply frees @w */
-    d.waits = &w->r.waits;
-    d.port->walk_bytes -= w->found.keys.len;
+    struct redis_conn *c = w->d.conn;
+    CHECK(w->state == REDIS_WALK_ACTIVE && c->walking);
+    w->all->found_bytes -= w->found.keys.len;
     buf_deinit(&w->found.keys);
     buf_deinit(&w->scan.keys);
-    d.conn->walking = false;
-    d.conn->walk_end_ms = d.port->now_ms;
-    redis_release_held(d.port, d.conn);
-    redis_reply(&d);
-    redis_conn_unref(d.conn);
+    c->walking = false;
+    c->walk_end_ms = w->d.context->now_ms;
+    redis_conn_resume(c);
+    struct redis_answered answered = {
+        .request = w->d.request, .command = w->d.command, .client = c->client, .waits = &w->r.waits};
+    redis_meter_count(w->d.meter, &answered);
+    redis_send_reply(w->d.request, w->d.silent);
+    redis_conn_unref(c);
 }
 
 void redis_walk_refuse(struct redis_walk *w, const char *error)
@@ -44,75 +53,94 @@ static void walk_fail_cluster_down(struct redis_walk *w)
 {
     struct resp_writer out = redis_writer(&w->d);
     if (w->begun) {
-        resp_error_of(&out, "%s: %s", redis_cluster_down, w->ops->unfinished);
+        resp_error_of(&out, "%s: %s", redis_error_cluster_down, w->ops->unfinished);
     } else {
-        resp_error(&out, redis_cluster_down);
+        resp_error(&out, redis_error_cluster_down);
     }
     redis_walk_reply(w);
+}
+
+/* The node is stopping. Close the connection too, so that the client turns to another node. */
+static void walk_fail_closing(struct redis_walk *w)
+{
+    redis_conn_quit_after(w->d.conn, w->d.request);
+    walk_fail_cluster_down(w);
 }
 
 /* ---- Requests ---- */
 
 static void walk_schedule(struct redis_walk *w, uint64_t due_ms)
 {
-    if (w->d.port->closing) { /* there may be no further turn */
-        w->d.request->close_after = true;
-        w->d.conn->quitting = true;
-        walk_fail_cluster_down(w);
+    if (w->d.context->closing) { /* there may be no further turn */
+        walk_fail_closing(w);
         return;
     }
+    walk_move(w, REDIS_WALK_ACTIVE, REDIS_WALK_SCHEDULED);
     w->due_ms = due_ms;
-    list_push_back(&w->d.port->walks, &w->link);
+    list_push_back(&w->all->scheduled, &w->link);
 }
 
 void redis_walk_pause(struct redis_walk *w)
 {
-    bool led = w->begun && redis_view(w->d.port)->leader_known[w->at.group];
-    w->pause = redis_pause_begin(w->d.port, led, &w->r);
-    walk_schedule(w, w->d.port->now_ms + WALK_PAUSE_MS);
+    bool has_leader = w->begun && redis_view_get(w->d.view)->leader_known[w->at.group];
+    w->pause = redis_pause_begin(w->d.context, has_leader, &w->r.waits);
+    walk_schedule(w, w->d.context->now_ms + WALK_PAUSE_MS);
 }
 
 static void walk_request_done(struct group_request *r)
 {
     struct redis_walk *w = list_entry(r, struct redis_walk, r);
-    r->message = user_refusal_message(redis_user(w->d.port, w->d.conn->client), r->status, r->message);
+    walk_move(w, REDIS_WALK_SUBMITTED, REDIS_WALK_ACTIVE);
+    r->message = user_refusal_message(redis_user(w->d.context, w->d.conn->client), r->status, r->message);
     snprintf(w->message, sizeof w->message, "%s", r->message != NULL ? r->message : status_text(r->status));
     w->has_result = true;
-    walk_schedule(w, w->d.port->now_ms);
+    walk_schedule(w, w->d.context->now_ms);
 }
 
-void redis_walk_submit(struct redis_walk *w, struct group_request request)
+static void walk_submit(struct redis_walk *w, struct group_request request)
 {
-    struct redis_port *port = w->d.port;
-    request.waits = w->r.waits;
+    const struct redis_context *context = w->d.context;
+    walk_move(w, REDIS_WALK_ACTIVE, REDIS_WALK_SUBMITTED);
+    request.waits = w->r.waits; /* the waits add up over all requests of the walk */
+    request.conn_id = w->d.conn->group_conn;
+    request.deadline_ms = context->now_ms + context->config.request_timeout_ms;
+    request.done = walk_request_done;
     w->r = request;
-    w->r.conn_id = w->d.conn->group_conn;
-    w->r.deadline_ms = port->now_ms + port->config.request_timeout_ms;
-    w->r.done = walk_request_done;
-    group_submit(redis_group_at(port, w->at.group), &w->r);
+    group_submit(redis_group_at(context, w->at.group), &w->r);
+}
+
+void redis_walk_write(
+    struct redis_walk *w, const struct bytes *keys, const bool *blind, uint32_t n, group_evaluate *evaluate)
+{
+    struct group_request request = {.op = GROUP_TRANSACTION,
+        .n = n,
+        .keys = keys,
+        .transaction.blind = blind,
+        .transaction.evaluate = evaluate};
+    walk_submit(w, request);
 }
 
 void redis_walk_list(struct redis_walk *w, struct group_scan scan)
 {
-    const struct redis_node_view *view = redis_view(w->d.port);
+    const struct redis_node_view *view = redis_view_get(w->d.view);
     buf_deinit(&w->scan.keys);
     w->scan = scan;
     if (!view->leader_known[w->at.group]) {
         redis_walk_pause(w);
         return;
     }
-    redis_walk_submit(
-        w, (struct group_request){
-               .op = GROUP_SCAN, .scan = &w->scan, .stale = view->leader[w->at.group] != view->self});
+    bool leads = view->leader[w->at.group] == view->self;
+    walk_submit(w, (struct group_request){.op = GROUP_SCAN, .scan = &w->scan, .stale = !leads});
 }
 
 /* ---- Groups ---- */
 
 bool redis_walk_is_done(const struct redis_walk *w)
 {
-    return w->at.group == w->d.port->config.group_count;
+    return w->at.group == w->d.context->config.group_count;
 }
 
+/* Move forward to the nearest chosen group, which may be the current one. */
 static void walk_find_group(struct redis_walk *w)
 {
     while (!redis_walk_is_done(w) && !group_set_has(&w->at.groups, w->at.group)) {
@@ -127,12 +155,17 @@ void redis_walk_next_group(struct redis_walk *w)
     walk_find_group(w);
 }
 
+/* Choose the groups whose keys this node shows, and those that the client still expects here. */
 static void walk_choose_groups(struct redis_walk *w, const struct redis_node_view *view)
 {
     const struct redis_client *client = w->d.conn->client;
     for (uint32_t g = 0; g < view->group_count; g++) {
-        bool expected = w->ops->reports_moves ? group_set_has(&client->map.here, g)
-                                              : cluster_view_expected_here(view, &client->map, g);
+        bool expected;
+        if (w->ops->reports_moves) {
+            expected = group_set_has(&client->map.here, g);
+        } else {
+            expected = cluster_view_expected_here(view, &client->map, g);
+        }
         if (expected || cluster_view_shows(view, g, client->readonly)) {
             group_set_add(&w->at.groups, g);
         }
@@ -141,9 +174,13 @@ static void walk_choose_groups(struct redis_walk *w, const struct redis_node_vie
     walk_find_group(w);
 }
 
-/* No node would list the keys of a group without a leader. */
-static bool all_leaders_known(const struct redis_node_view *view)
+/* Return whether the leaders are known that the next step depends on. To choose its groups, a walk needs all
+ * leaders: otherwise no node would choose the group without a leader, and its keys would be missed. */
+static bool walk_leaders_known(const struct redis_walk *w, const struct redis_node_view *view)
 {
+    if (w->begun) {
+        return view->leader_known[w->at.group];
+    }
     for (uint32_t g = 0; g < view->group_count; g++) {
         if (!view->leader_known[g]) {
             return false;
@@ -154,9 +191,10 @@ static bool all_leaders_known(const struct redis_node_view *view)
 
 /* ---- The turn ---- */
 
+/* Pause and try again, unless the walk has made no progress for @limit_ms. */
 static void walk_retry_within(struct redis_walk *w, unsigned limit_ms)
 {
-    if (w->d.port->now_ms >= w->progress_ms + limit_ms) {
+    if (w->d.context->now_ms >= w->progress_ms + limit_ms) {
         walk_fail_cluster_down(w);
     } else {
         redis_walk_pause(w);
@@ -165,26 +203,28 @@ static void walk_retry_within(struct redis_walk *w, unsigned limit_ms)
 
 static void walk_handle_result(struct redis_walk *w)
 {
-    struct redis_port *port = w->d.port;
+    const struct redis_context *context = w->d.context;
     w->has_result = false;
     if (w->r.status == STATUS_NOT_LEADER || w->r.status == STATUS_UNAVAILABLE) {
-        walk_retry_within(w, port->config.request_timeout_ms);
+        walk_retry_within(w, context->config.request_timeout_ms);
         return;
     }
-    w->progress_ms = w->r.status == STATUS_OK ? port->now_ms : w->progress_ms;
+    if (w->r.status == STATUS_OK) {
+        w->progress_ms = context->now_ms;
+    }
     w->ops->result(w);
 }
 
 static void walk_continue(struct redis_walk *w)
 {
-    const struct redis_node_view *view = redis_view(w->d.port);
-    redis_pause_end(w->d.port, &w->pause);
+    const struct redis_node_view *view = redis_view_get(w->d.view);
+    redis_pause_end(w->d.context, &w->pause);
     if (w->d.conn->closed && w->ops->needs_client) {
         redis_walk_reply(w);
     } else if (w->has_result) {
         walk_handle_result(w);
-    } else if (w->begun ? !view->leader_known[w->at.group] : !all_leaders_known(view)) {
-        walk_retry_within(w, w->d.port->config.leader_wait_ms);
+    } else if (!walk_leaders_known(w, view)) {
+        walk_retry_within(w, w->d.context->config.leader_wait_ms);
     } else {
         if (!w->begun) {
             walk_choose_groups(w, view);
@@ -193,49 +233,71 @@ static void walk_continue(struct redis_walk *w)
     }
 }
 
-void redis_walk_start(struct redis_walk *w, const struct redis_dispatch *d, const struct redis_walk_ops *ops)
+void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struct redis_dispatch *d,
+    const struct redis_walk_ops *ops)
 {
+    uint64_t now_ms = all->context->now_ms;
+    w->all = all;
     w->d = *d;
     w->ops = ops;
-    /* The port's time is that of the last turn, after which the loop may have slept. */
-    w->progress_ms = d->request->received_ms > d->port->now_ms ? d->request->received_ms : d->port->now_ms;
+    /* now_ms is the time of the last turn, and the loop may have slept since then. */
+    w->progress_ms = d->request->received_ms > now_ms ? d->request->received_ms : now_ms;
     d->request->read_only = (d->command->flags & REDIS_READONLY) != 0;
     d->conn->refs++;
+    CHECK(!d->conn->walking);
     d->conn->walking = true;
-    walk_schedule(w, d->port->now_ms);
+    walk_schedule(w, now_ms);
 }
 
-void redis_process_walks(struct redis_port *port)
+void redis_walks_turn(struct redis_walks *all)
 {
     struct list now;
     list_init(&now);
-    list_splice_back(&now, &port->walks);
-    /* At least one, however much work other commands were. */
-    for (bool first = true; !list_empty(&now) && (first || !redis_turn_work_is_spent(port)); first = false) {
+    list_splice_back(&now, &all->scheduled);
+    /* The first walk gets its step even if other commands have spent the budget, so that walks never
+     * starve. */
+    while (!list_empty(&now)) {
         struct redis_walk *w = list_entry(list_pop_front(&now), struct redis_walk, link);
-        if (w->due_ms <= port->now_ms) {
+        if (w->due_ms <= all->context->now_ms) {
+            walk_move(w, REDIS_WALK_SCHEDULED, REDIS_WALK_ACTIVE);
             walk_continue(w);
         } else {
-            list_push_back(&port->walks, &w->link);
+            list_push_back(&all->scheduled, &w->link);
+        }
+        if (redis_turn_work_is_spent(all->context)) {
+            break;
         }
     }
-    list_splice_front(&port->walks, &now);
-    port->view_fresh = false; /* the loop may sleep before the next command */
+    list_splice_front(&all->scheduled, &now);
+    redis_view_invalidate(all->view); /* the loop may sleep before the next command */
 }
 
-uint64_t redis_walks_wake_ms(const struct redis_port *port)
+uint64_t redis_walks_wake_ms(const struct redis_walks *all)
 {
     uint64_t wake_ms = UINT64_MAX;
-    for (const struct list *it = port->walks.next; it != &port->walks; it = it->next) {
+    for (const struct list *it = all->scheduled.next; it != &all->scheduled; it = it->next) {
         uint64_t due_ms = list_entry(it, const struct redis_walk, link)->due_ms;
         wake_ms = due_ms < wake_ms ? due_ms : wake_ms;
     }
     return wake_ms;
 }
 
-void redis_end_walks(struct redis_port *port)
+void redis_walks_stop(struct redis_walks *all)
 {
-    for (struct list *node; (node = list_pop_front(&port->walks)) != NULL;) {
-        walk_schedule(list_entry(node, struct redis_walk, link), 0); /* the port is closing */
+    while (!list_empty(&all->scheduled)) {
+        struct redis_walk *w = list_entry(list_pop_front(&all->scheduled), struct redis_walk, link);
+        walk_move(w, REDIS_WALK_SCHEDULED, REDIS_WALK_ACTIVE);
+        walk_fail_closing(w);
     }
+}
+
+void redis_walks_init(struct redis_walks *all, struct redis_context *context, struct redis_view *view)
+{
+    *all = (struct redis_walks){.context = context, .view = view};
+    list_init(&all->scheduled);
+}
+
+void redis_walks_deinit(struct redis_walks *all)
+{
+    cursors_deinit(&all->cursors);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 struct redis_client *redis_client_create(uint64_t id, const char *peer, const char *local)
 {
@@ -40,6 +41,47 @@ void redis_client_set_text(char **text, struct bytes to)
     }
 }
 
+void redis_client_begin_multi(struct redis_client *client)
+{
+    CHECK(!client->in_multi && !client->multi_failed && client->queued == 0);
+    client->in_multi = true;
+}
+
+static struct bytes copy_into_arena(struct arena *arena, struct bytes from)
+{
+    uint8_t *copy = arena_alloc(arena, from.len);
+    if (from.len > 0) {
+        memcpy(copy, from.data, from.len);
+    }
+    return bytes_of(copy, from.len);
+}
+
+void redis_client_queue(
+    struct redis_client *client, const struct redis_command *command, const struct bytes *args, uint32_t n)
+{
+    CHECK(client->in_multi);
+    struct redis_queued *q = arena_alloc(&client->multi_arena, sizeof *q);
+    *q = (struct redis_queued){.command = command, .n = n};
+    q->args = arena_alloc(&client->multi_arena, n * sizeof *q->args);
+    for (uint32_t i = 0; i < n; i++) {
+        q->args[i] = copy_into_arena(&client->multi_arena, args[i]);
+    }
+    if (client->queue_last == NULL) {
+        client->queue = q;
+    } else {
+        client->queue_last->next = q;
+    }
+    client->queue_last = q;
+    client->queued++;
+}
+
+void redis_client_fail_multi(struct redis_client *client)
+{
+    if (client->in_multi) {
+        client->multi_failed = true;
+    }
+}
+
 void redis_client_end_multi(struct redis_client *client)
 {
     client->in_multi = false;
@@ -49,6 +91,20 @@ void redis_client_end_multi(struct redis_client *client)
     /* Free the memory of a large transaction: the connection may never have another one. */
     arena_deinit(&client->multi_arena);
     arena_init(&client->multi_arena);
+}
+
+void redis_client_watch(struct redis_client *client, struct bytes key, uint64_t version)
+{
+    for (const struct redis_watched *w = client->watched; w != NULL; w = w->next) {
+        if (bytes_equal(w->key, key)) {
+            return;
+        }
+    }
+    struct redis_watched *w = arena_alloc(&client->watch_arena, sizeof *w);
+    *w = (struct redis_watched){
+        .key = copy_into_arena(&client->watch_arena, key), .version = version, .next = client->watched};
+    client->watched = w;
+    client->watched_n++;
 }
 
 void redis_client_unwatch(struct redis_client *client)

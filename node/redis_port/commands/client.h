@@ -1,5 +1,5 @@
-/* The settings of one connection of the Redis port: protocol, names, the transaction being queued. Pure;
- * created and freed by the dispatcher (redis_port.c). */
+/* The settings of one connection of the Redis port: its protocol, its names, and the transaction that it is
+ * queueing. Pure. */
 #ifndef WB_NODE_REDIS_CLIENT_H
 #define WB_NODE_REDIS_CLIENT_H
 
@@ -20,11 +20,11 @@ struct redis_queued {
     const struct redis_command *command;
     struct bytes *args;
     uint32_t n;
-    size_t reply_at; /* where its reply begins in that of EXEC */
+    size_t reply_at; /* the offset of its reply within the reply of EXEC */
     struct redis_queued *next;
 };
 
-/* A watched key with its version at the reply to WATCH, in the client's watch_arena. */
+/* A watched key, with the version that WATCH has read. Lives in the client's watch_arena. */
 struct redis_watched {
     struct bytes key;
     uint64_t version;
@@ -38,11 +38,11 @@ struct redis_client {
     unsigned protocol;                   /* 2 or 3 */
     char *name, *lib_name, *lib_version; /* owned; NULL: not set */
     bool readonly;                       /* after READONLY: followers answer its reads */
-    bool asking;                         /* for the next command only */
+    bool asking;                         /* after ASKING; holds for the next command only */
     bool no_evict, no_touch;             /* only shown by CLIENT INFO */
     enum redis_reply_mode reply_mode;
     bool skip_next;                   /* the last command was CLIENT REPLY SKIP */
-    const struct redis_command *last; /* for CLIENT LIST; NULL: none yet */
+    const struct redis_command *last; /* the last command, for CLIENT LIST; NULL: none yet */
     struct client_map map;
     /* MULTI */
     bool in_multi;
@@ -58,10 +58,20 @@ struct redis_client {
 
 struct redis_client *redis_client_create(uint64_t id, const char *peer, const char *local);
 void redis_client_free(struct redis_client *client);
-/* Replace one of the owned texts. No bytes: unset it. */
+/* Replace one of the client's owned texts, such as its name. An empty @to unsets the text. */
 void redis_client_set_text(char **text, struct bytes to);
-/* Drop the queued transaction, or the watched keys. */
+
+/* MULTI. The client must not be in a transaction. */
+void redis_client_begin_multi(struct redis_client *client);
+/* Copy a command to the end of the queue. The client must be in a transaction. */
+void redis_client_queue(
+    struct redis_client *client, const struct redis_command *command, const struct bytes *args, uint32_t n);
+/* If the client is in a transaction, make its EXEC fail. */
+void redis_client_fail_multi(struct redis_client *client);
+/* Leave the transaction, if there is one, and drop its queue. The watched keys stay. */
 void redis_client_end_multi(struct redis_client *client);
+/* Watch a copy of @key. If the key is watched already, its first version counts. */
+void redis_client_watch(struct redis_client *client, struct bytes key, uint64_t version);
 void redis_client_unwatch(struct redis_client *client);
 /* Set everything as on a new connection, for RESET. */
 void redis_client_reset(struct redis_client *client);

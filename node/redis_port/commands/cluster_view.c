@@ -25,7 +25,9 @@ unsigned cluster_view_groups_led(const struct redis_node_view *view, unsigned no
 {
     unsigned n = 0;
     for (uint32_t g = 0; g < view->group_count; g++) {
-        n += view->leader[g] == node;
+        if (view->leader[g] == node) {
+            n++;
+        }
     }
     return n;
 }
@@ -37,11 +39,13 @@ int cluster_view_advance_slot(const struct redis_node_view *view, unsigned node)
         cluster_view_groups_led(view, node) > 0) {
         return -1;
     }
+    /* Leader balancing gives each node the group that has the node's index. */
     unsigned first = slot_first(node, groups), slots = slot_first(node + 1, groups) - first;
     return (int)(first + (node == view->self ? view->slot_shift % slots : 0));
 }
 
-/* Add the slots from @first up to @end to the @n ranges. Returns their new number. */
+/* Add the slots from @first up to, but not including, @end to the @n ranges in @out. Returns the new number
+ * of ranges. */
 static unsigned add_range(struct cluster_range *out, unsigned n, unsigned master, int first, int end)
 {
     if (first == end) {
@@ -104,8 +108,13 @@ bool cluster_view_majority(const struct redis_node_view *view)
 {
     unsigned voters = 0, heard = 0;
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        voters += !view->nodes[i].standby;
-        heard += !view->nodes[i].standby && (i == view->self || view->nodes[i].heard);
+        if (view->nodes[i].standby) {
+            continue;
+        }
+        voters++;
+        if (i == view->self || view->nodes[i].heard) {
+            heard++;
+        }
     }
     return heard * 2 > voters;
 }
@@ -114,7 +123,9 @@ struct client_map cluster_view_client_map(const struct redis_node_view *view)
 {
     struct client_map map = {0};
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        map.masters |= (uint32_t)(cluster_view_master(view, i) == i) << i;
+        if (cluster_view_master(view, i) == i) {
+            map.masters |= UINT32_C(1) << i;
+        }
     }
     for (uint32_t g = 0; g < view->group_count; g++) {
         if (view->leader_known[g] && view->leader[g] == view->self) {
@@ -126,8 +137,11 @@ struct client_map cluster_view_client_map(const struct redis_node_view *view)
 
 bool cluster_view_shows(const struct redis_node_view *view, uint32_t group, bool readonly)
 {
-    return view->group_count == 1 ||
-           view->leader[group] == (readonly ? cluster_view_master(view, view->self) : view->self);
+    if (view->group_count == 1) {
+        return true;
+    }
+    unsigned master = readonly ? cluster_view_master(view, view->self) : view->self;
+    return view->leader[group] == master;
 }
 
 bool cluster_view_expected_here(

@@ -1,20 +1,21 @@
-/* The cluster as clients of Redis Cluster see it: each slot has a master, and each other node is a replica of
- * one master. CLUSTER SLOTS, SHARDS and NODES all use these functions, so that they agree.
+/* The cluster as clients of Redis Cluster see it: each slot has a master, and every other node is a replica
+ * of one master. CLUSTER SLOTS, SHARDS and NODES all use these functions, so that they agree.
  *
- * A node that leads groups is the master of their slots. A node that leads none is shown as the replica of a
- * master (in turn), although every node follows every group that it does not lead. During an election the
+ * A node that leads groups is the master of their slots. Nodes that lead no group are shown as replicas,
+ * assigned to the masters in rotation, although every node really follows all groups. During an election the
  * slots of a group stay with its last leader, so every slot always has a master.
  *
- * Clients list keys by asking all masters they know, and learn of a new one only by MOVED. So a node that
- * is about to get a group back is shown as a master in advance. That takes a slot: it is shown with one of
- * that group, and redirects commands for it. Pure. */
+ * Clients list keys by asking all masters that they know, and learn of a new master only through MOVED. So a
+ * restarted node that is about to get its group back is shown as a master in advance. A master needs at least
+ * one slot, so the node is shown with one slot of that group, the "advance slot", and redirects commands for
+ * that slot to the real leader. Pure. */
 #ifndef WB_NODE_REDIS_CLUSTER_VIEW_H
 #define WB_NODE_REDIS_CLUSTER_VIEW_H
 
 #include "node/redis_port/commands/node_view.h"
 
-/* Write the id of a node for Redis clients, with its terminator. It is the same on all nodes and at all
- * times, and differs between nodes and between cluster names. */
+/* Write the NUL-terminated id under which Redis clients know a node. The id depends only on the cluster's
+ * name and @node_id, so all nodes agree on it and it never changes. */
 void cluster_view_node_id(const char *cluster_name, uint64_t node_id, char out[REDIS_NODE_ID_CHARS + 1]);
 
 /* Adjacent slots with the same master. */
@@ -25,13 +26,13 @@ struct cluster_range {
 
 enum { CLUSTER_RANGES_MAX = LIMIT_GROUPS + 2 * LIMIT_NODES };
 
-/* Return the slot with which @node is a master in advance, or -1. */
+/* Return the advance slot of @node, or -1 if the node is not shown as a master in advance. */
 int cluster_view_advance_slot(const struct redis_node_view *view, unsigned node);
 /* List all slots in order. @out has room for CLUSTER_RANGES_MAX ranges. Returns their number. */
 unsigned cluster_view_ranges(const struct redis_node_view *view, struct cluster_range *out);
 /* Return how many groups @node leads. */
 unsigned cluster_view_groups_led(const struct redis_node_view *view, unsigned node);
-/* Return the master of @node, which is @node itself if it is one. */
+/* Return the master of @node, or @node itself if it is a master. */
 unsigned cluster_view_master(const struct redis_node_view *view, unsigned node);
 /* Return the node with this id (in lower case), or n_nodes. */
 unsigned cluster_view_find(const struct redis_node_view *view, struct bytes id);
@@ -54,17 +55,20 @@ static inline bool group_set_has(const struct group_set *set, uint32_t group)
     return (set->bits[group / 8] >> group % 8 & 1) != 0;
 }
 
-/* What a client presumably knows: the cluster when it connected or last asked, and the targets of MOVED. */
+/* What a client is believed to know: the cluster as it was when the client connected or last asked for the
+ * slot map, and the nodes that MOVED has sent it to since. */
 struct client_map {
-    uint32_t masters;      /* a bit for each node */
+    uint32_t masters;      /* a bit for each node that the client knows as a master */
     struct group_set here; /* the groups that this node led */
 };
 
 struct client_map cluster_view_client_map(const struct redis_node_view *view);
-/* Do the keys of @group count as this node's? A replica has those of its master after READONLY; and always in
- * a cluster with one group, where clients may take it for the master that it was. */
+/* Return whether SCAN, KEYS, DBSIZE and RANDOMKEY on this node cover @group. A master covers the groups that
+ * it leads, and after READONLY a replica covers those of its master. With only one group, every node covers
+ * that group, because a client may still take a former leader for the master. */
 bool cluster_view_shows(const struct redis_node_view *view, uint32_t group, bool readonly);
-/* Has @group gone from this node to one that the client with @map would not ask for its keys? */
+/* Return whether the client with @map still expects the keys of @group from this node: the group was led
+ * here, and has moved to a node that the client does not know as a master and so would not ask. */
 bool cluster_view_expected_here(
     const struct redis_node_view *view, const struct client_map *map, uint32_t group);
 

@@ -4,7 +4,7 @@
  *   keyed    `run` evaluates it inside a transaction of its keys' group (see transaction.h)
  *   local    `local` replies from what the node knows, without any group
  *   script   `script` says how it names a script, which runs as a transaction (../scripts/script.h)
- *   session  none of these: the dispatcher (redis_port*.c) has its own code for it, as for MULTI
+ *   session  none of these: the dispatcher (../redis_port_dispatcher.c) has a route for it, as for MULTI
  *
  * Pure. */
 #ifndef WB_NODE_REDIS_COMMAND_H
@@ -17,26 +17,26 @@
 
 struct redis_command;
 
-/* The largest reply. A reply is in memory as a whole. */
+/* The size of the largest reply. A reply is held in memory as a whole. */
 enum { REDIS_REPLY_BYTES_MAX = 32 * 1024 * 1024 };
-/* The work of a transaction, see transaction_work. */
+/* The most work that an EXEC or a script may do; see transaction_work. */
 enum { REDIS_WORK_MAX_BYTES = 128 * 1024 * 1024 };
 
-/* One evaluation of a keyed command. An error is a reply; a command that replies with an error has written
- * nothing. It may be evaluated again for the same request, with an empty reply, so it must change nothing but
- * the transaction. */
+/* One evaluation of a keyed command. Errors are written as replies, and a command that replies with an error
+ * must not have written anything. The group may evaluate the same request again, starting with an empty
+ * reply, so a command must change nothing but the transaction. */
 struct redis_call {
     const struct redis_command *command;
     const struct bytes *args; /* args[0] is the command's name as the client wrote it */
     uint32_t n;
     struct transaction *t;
     struct resp_writer *out;
-    uint64_t random; /* differs for each request */
+    uint64_t random; /* a seed that differs for each request */
 };
 
 /* One call of a local command, which may change its client's settings. */
 struct redis_local_call {
-    const struct redis_command *command; /* or the subcommand */
+    const struct redis_command *command; /* the subcommand, if there is one */
     const struct bytes *args;
     uint32_t n;
     struct redis_client *client;
@@ -49,6 +49,7 @@ struct redis_local_call {
 typedef void redis_keyed_function(struct redis_call *call);
 typedef void redis_local_function(struct redis_local_call *call);
 
+/* The flags that COMMAND INFO reports, with the meanings that they have in Redis. */
 enum redis_flag {
     REDIS_WRITE = 1 << 0,
     REDIS_READONLY = 1 << 1,
@@ -71,25 +72,29 @@ enum redis_flag {
     REDIS_NO_MANDATORY_KEYS = 1 << 18,
 };
 
+/* How a command names its script: by its text (EVAL), by its SHA-1 (EVALSHA), or by a text that is only
+ * stored (SCRIPT LOAD). */
 enum redis_script_use { REDIS_NO_SCRIPT, REDIS_SCRIPT_TEXT, REDIS_SCRIPT_SHA, REDIS_SCRIPT_LOAD };
 
 struct redis_command {
     const char *name; /* in lower case; a subcommand is "client|setname" */
-    /* as in Redis' COMMAND: counts the name; negative: at least this many */
+    /* The number of arguments including the name, as in Redis. A negative number -n means at least n. */
     int arity;
     uint32_t flags;  /* enum redis_flag */
-    unsigned rights; /* enum right; without any, nobody may run it */
-    /* as in Redis' COMMAND; 0: no keys. With REDIS_MOVABLEKEYS their number stands before the first. */
+    unsigned rights; /* enum right; if 0, nobody may run the command */
+    /* The positions of the keys among the arguments, as in Redis. first_key 0 means no keys, and a negative
+     * last_key counts from the end. With REDIS_MOVABLEKEYS, the argument before first_key gives the number of
+     * keys. */
     int first_key, last_key, key_step;
     enum redis_script_use script;
     redis_keyed_function *run;
     redis_local_function *local;
-    /* Return whether a keyed command with these arguments writes its keys without reading them. NULL: it
-     * always reads them. */
+    /* Return whether a keyed command with these arguments writes its keys without reading them, so that they
+     * need not be loaded from the database. If NULL, the command always reads its keys. */
     bool (*blind)(const struct bytes *args, uint32_t n);
-    const char *since; /* the first version of Redis with it, or of wbcache for its own commands */
-    const char
-        *group; /* string, hash, generic, transactions, scripting, connection, server, cluster, wbcache */
+    const char *since; /* the version of Redis that introduced the command; of wbcache for WB.* */
+    /* One of string, hash, generic, transactions, scripting, connection, server, cluster and wbcache. */
+    const char *group;
     const char *summary; /* one sentence, for COMMAND DOCS and docs/redis.md */
     const char *acl;     /* its ACL categories as in Redis, separated by spaces: "@read @string @fast" */
     const char *note;    /* how it differs from Redis, or why it is not supported; may be NULL */
@@ -104,11 +109,11 @@ struct redis_command {
 
 /* Return the row of this command, in upper or lower case, or NULL. Does not find subcommands. */
 const struct redis_command *redis_command_find(struct bytes name);
-/* The same, but also finds subcommands such as "client|id". */
+/* Like redis_command_find, but also finds subcommands by their full name, such as "client|id". */
 const struct redis_command *redis_command_named(struct bytes name);
-/* Return the subcommand that @args name if @command is a container (CLIENT, CLUSTER, CONFIG and so
- * on), else @command. NULL is an error of the client: of arity if @n is 1, else an unknown subcommand.
- * (COMMAND alone is a command, too.) */
+/* If @command is a container (CLIENT, CLUSTER, CONFIG and so on), return the subcommand that @args name, and
+ * otherwise @command. Returns NULL if the subcommand is missing (@n is 1) or unknown. The exception is
+ * COMMAND, which also works without a subcommand. */
 const struct redis_command *redis_command_sub(
     const struct redis_command *command, const struct bytes *args, uint32_t n);
 /* Return whether the command accepts @n arguments, its name included. */
@@ -118,20 +123,20 @@ bool redis_command_arity_fits(const struct redis_command *command, uint32_t n);
 uint32_t redis_command_keys(
     const struct redis_command *command, const struct bytes *args, uint32_t n, uint32_t *out, uint32_t max);
 bool redis_command_may_write(const struct redis_command *command);
-/* Run a keyed command. False: it did not run, because the reply would grow too large. */
+/* Run a keyed command. Returns false, without running it, if the reply would grow too large. */
 bool redis_command_run(struct redis_call *call);
 /* Return all rows, sorted by name, so that subcommands follow their container. */
 const struct redis_command *redis_commands(uint32_t *n);
-/* Return whether it is a subcommand; whether it has subcommands. */
+/* A subcommand has a name like "client|id", and its container is then the row "client". */
 bool redis_command_is_sub(const struct redis_command *command);
 bool redis_command_is_container(const struct redis_command *command);
-/* Return whether it is a subcommand of Redis that is not supported. COMMAND does not list these;
- * docs/redis.md does. */
+/* Return whether @command is a subcommand of Redis that is not supported. COMMAND does not list such rows,
+ * but docs/redis.md does. */
 bool redis_command_is_refused(const struct redis_command *command);
-/* Return why the command @name of Redis is not supported, or NULL if it is unknown. */
+/* Return why the Redis command @name is not supported, or NULL if it is not among the refused commands. */
 const char *redis_refusal(struct bytes name);
-/* Return the names of the @i'th set of unsupported commands, separated by spaces, and their common reason.
- * NULL: there are no more. */
+/* Return the names in the @i'th set of unsupported commands, separated by spaces, and set *@why to their
+ * common reason. Returns NULL if @i is past the last set. */
 const char *redis_refused_names(uint32_t i, const char **why);
 
 /* ---- errors.c: common errors, in the exact words of Redis ---- */
@@ -158,6 +163,11 @@ extern const char redis_error_float[];
 extern const char redis_error_crossslot[];
 /* "ERR key is too long", with the limit */
 extern const char redis_error_long_key[];
+/* "CLUSTERDOWN The cluster is down" */
+extern const char redis_error_cluster_down[];
+/* Write the first word of the error for @status: its name without underscores, such as "TOOBIG". */
+enum { REDIS_ERROR_CODE_BYTES = 32 };
+void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES]);
 
 /* ---- The commands, by file ---- */
 /* strings.c, strings_set.c, strings_number.c, strings_range.c */
@@ -166,7 +176,7 @@ redis_keyed_function redis_get, redis_set, redis_mget, redis_mset, redis_msetnx,
     redis_incrbyfloat, redis_append, redis_strlen, redis_getrange, redis_setrange, redis_substr;
 bool redis_set_blind(const struct bytes *args, uint32_t n);
 bool redis_always_blind(const struct bytes *args, uint32_t n);
-/* keys.c, keys_expire.c */
+/* keys.c, keys_expire.c, keys_object.c */
 redis_keyed_function redis_del, redis_exists, redis_type, redis_expire, redis_pexpire, redis_expireat,
     redis_pexpireat, redis_ttl, redis_pttl, redis_expiretime, redis_pexpiretime, redis_persist, redis_touch,
     redis_rename, redis_renamenx, redis_copy, redis_object_encoding, redis_object_refcount,

@@ -1,4 +1,5 @@
-/* The rows of the table of commands, for command_table.c, its test and stats.h only. */
+/* The rows of the command table, for code that looks rows up or keeps an array with an element for each
+ * row. */
 #ifndef WB_NODE_REDIS_COMMAND_ROWS_H
 #define WB_NODE_REDIS_COMMAND_ROWS_H
 

@@ -70,7 +70,7 @@ const struct redis_command *redis_command_sub(
     size_t len = strlen(command->name);
     memcpy(text, command->name, len);
     text[len] = '|';
-    /* COMMAND is a command of its own, too. */
+    /* Without a subcommand, only a container with a function of its own is valid. COMMAND has one. */
     if (n < 2) {
         return command->local != NULL ? command : NULL;
     }
@@ -113,7 +113,8 @@ bool redis_command_may_write(const struct redis_command *command)
     return (command->flags & REDIS_WRITE) != 0 || (evaluates && (command->flags & REDIS_READONLY) == 0);
 }
 
-/* MGET can name one large value many times; other commands that could do the like check it themselves. */
+/* MGET can ask for one large value many times, so the size of its reply is computed first. Other commands
+ * whose reply can multiply a value, such as HMGET, check the size themselves. */
 bool redis_command_run(struct redis_call *call)
 {
     enum { FEW_KEYS = 8 };
@@ -121,7 +122,9 @@ bool redis_command_run(struct redis_call *call)
     for (uint32_t i = 1; call->command->run == redis_mget && call->n > FEW_KEYS && i < call->n; i++) {
         struct transaction_value v;
         transaction_get(call->t, call->args[i], &v);
-        composed += v.value != NULL && v.type == VALUE_STRING ? v.value->len : 0;
+        if (v.value != NULL && v.type == VALUE_STRING) {
+            composed += v.value->len;
+        }
     }
     if (composed > REDIS_REPLY_BYTES_MAX) {
         return false;

@@ -1,4 +1,5 @@
-/* Errors that clients may compare: in the exact words of Redis. */
+/* Errors that many commands share. Clients compare such texts, so errors that Redis has too are in its exact
+ * words. */
 #include <ctype.h>
 #include <string.h>
 
@@ -12,7 +13,7 @@ const char redis_error_float[] = "ERR value is not a valid float";
 const char redis_error_crossslot[] = "CROSSSLOT Keys in request don't hash to the same slot";
 const char redis_error_long_key[] = "ERR key is too long: at most 1024 bytes are possible";
 
-/* How much of a name, and of all arguments together, an error repeats. */
+/* An error quotes at most this much of a command's name, and as much again of all its arguments together. */
 enum { TOLD_CHARS = 128 };
 
 /* Append @text up to its first NUL, but at most @most bytes, as Redis does. */
@@ -94,4 +95,17 @@ bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *time
         return false;
     }
     return true;
+}
+
+const char redis_error_cluster_down[] = "CLUSTERDOWN The cluster is down";
+
+void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES])
+{
+    size_t n = 0;
+    for (const char *c = status_name(status); *c != '\0' && n + 1 < REDIS_ERROR_CODE_BYTES; c++) {
+        if (*c != '_') {
+            code[n++] = *c;
+        }
+    }
+    code[n] = '\0';
 }

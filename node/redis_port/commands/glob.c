@@ -1,16 +1,16 @@
-/* Patterns with * ? [...] and \. They match exactly as in Redis, in odd cases, too: a class without ] ends
+/* Patterns with * ? [...] and \. They match exactly as in Redis, even in odd cases: a class without ] ends
  * with the pattern, a \ at the end stands for itself, the bounds of a range are signed bytes, and only the
  * empty pattern matches the empty text (so callers handle "*" themselves, as Redis does).
  *
- * Every part of a pattern but * matches exactly one byte. So after a mismatch it is enough to let the last *
- * match one byte more; an earlier * could only leave less text for the rest. This needs no recursion, and at
- * most text.len attempts. */
+ * Every part of a pattern except * matches exactly one byte. So after a mismatch it is enough to let the last
+ * * match one more byte; extending an earlier * could only leave less text for the rest. This needs no
+ * recursion, and at most text.len attempts. */
 #include "node/redis_port/commands/glob.h"
 
 static bool in_range(uint8_t low, uint8_t high, uint8_t byte)
 {
     int8_t from = (int8_t)low, to = (int8_t)high, c = (int8_t)byte;
-    return from <= to ? from <= c && c <= to : to <= c && c <= from;
+    return (from <= c && c <= to) || (to <= c && c <= from); /* the bounds may be in either order */
 }
 
 /* Match @byte with the class whose [ is at *@at, and move *@at behind its ]. */
@@ -19,7 +19,10 @@ static bool match_class(struct bytes pattern, size_t *at, uint8_t byte)
     const uint8_t *p = pattern.data;
     size_t i = *at + 1;
     bool negated = i < pattern.len && p[i] == '^', match = false;
-    for (i += negated; i < pattern.len && p[i] != ']'; i++) {
+    if (negated) {
+        i++;
+    }
+    for (; i < pattern.len && p[i] != ']'; i++) {
         size_t left = pattern.len - i;
         if (p[i] == '\\' && left >= 2) {
             i++;
@@ -45,7 +48,9 @@ static bool match_one(struct bytes pattern, size_t *at, uint8_t byte)
     case '[':
         return match_class(pattern, at, byte);
     case '\\':
-        *at += *at + 1 < pattern.len;
+        if (*at + 1 < pattern.len) {
+            (*at)++;
+        }
         return pattern.data[(*at)++] == byte;
     default:
         return pattern.data[(*at)++] == byte;
@@ -71,7 +76,8 @@ bool redis_glob_within(struct bytes pattern, struct bytes text, uint64_t *steps)
 {
     size_t p = 0, t = 0;
     bool star = false;
-    size_t star_p = 0, star_t = 0; /* behind the last *, and where in the text the rest is tried */
+    /* The position after the last *, and where in the text that is being tried. */
+    size_t star_p = 0, star_t = 0;
     while (t < text.len) {
         if (p < pattern.len && pattern.data[p] == '*') {
             star = true;
@@ -110,7 +116,10 @@ size_t redis_glob_prefix(struct bytes pattern, uint8_t *out, size_t max)
         if (c == '*' || c == '?' || c == '[') {
             break;
         }
-        out[n++] = c == '\\' && i + 1 < pattern.len ? pattern.data[++i] : c;
+        if (c == '\\' && i + 1 < pattern.len) {
+            c = pattern.data[++i];
+        }
+        out[n++] = c;
     }
     return n;
 }

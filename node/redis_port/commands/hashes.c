@@ -24,8 +24,8 @@ bool hash_read(struct redis_call *c, struct hash *out)
     return true;
 }
 
-/* Write @value (takes over the reference; NULL deletes). Returns false after replying with an error if it is
- * too large. Behind the key, every @step'th argument names a field. */
+/* Write @value and take over its reference; NULL deletes the key. Returns false after replying with an error
+ * if the value is too large. After the key, every @step'th argument names a changed field. */
 static bool hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step)
 {
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) {
@@ -117,7 +117,8 @@ void redis_hdel(struct redis_call *c)
     }
     uint32_t removed;
     struct value *value = value_hash_remove(hash.value, c->args + 2, c->n - 2, &removed);
-    /* A mapped row may have the fields that its copy lacks. */
+    /* For a mapped row, the delete is written even if no field was removed here: the row in the database may
+     * have fields that the cached copy lacks. */
     if (removed == 0 && (hash.fields.len == 0 || transaction_map(c->t, c->args[1]) == NULL)) {
         value_unref(value);
     } else if (!hash_write(c, &hash, value, 1)) {

@@ -6,11 +6,14 @@
 #include "node/redis_port/commands/number.h"
 #include "proto/maps.h"
 
-/* In a new row of a mapped table, the sum begins with the column's default. */
+/* Find the current text of the field. If the key is a new row of a mapped table, that is the column's
+ * default. */
 static bool find_number(const struct redis_call *c, const struct hash *hash, struct bytes *text)
 {
-    return hash->value != NULL ? value_hash_find(hash->value, c->args[2], text)
-                               : map_initial_text(transaction_map(c->t, c->args[1]), c->args[2], text);
+    if (hash->value == NULL) {
+        return map_initial_text(transaction_map(c->t, c->args[1]), c->args[2], text);
+    }
+    return value_hash_find(hash->value, c->args[2], text);
 }
 
 void redis_hincrby(struct redis_call *c)
@@ -30,7 +33,7 @@ void redis_hincrby(struct redis_call *c)
         resp_error(c->out, "ERR hash value is not an integer");
         return;
     }
-    if (by < 0 ? number < INT64_MIN - by : number > INT64_MAX - by) {
+    if ((by < 0 && number < INT64_MIN - by) || (by > 0 && number > INT64_MAX - by)) {
         resp_error(c->out, "ERR increment or decrement would overflow");
         return;
     }

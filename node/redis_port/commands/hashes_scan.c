@@ -72,7 +72,7 @@ static uint32_t hscan_bucket(struct bytes name)
 }
 _Static_assert(HSCAN_BUCKETS == 1 << (64 - 52), "the uppermost bits of a hash are its bucket");
 
-/* Return the first bucket behind the step that begins with bucket @from. */
+/* Return the end of the step that begins at the bucket @from, which is the first bucket of the next step. */
 static uint32_t step_end(struct bytes fields, uint32_t from, int64_t count)
 {
     uint32_t in_bucket[HSCAN_BUCKETS] = {0};
@@ -109,7 +109,7 @@ void redis_hscan(struct redis_call *c)
     uint32_t from = scan.cursor < HSCAN_BUCKETS ? (uint32_t)scan.cursor : HSCAN_BUCKETS;
     uint32_t end = whole ? HSCAN_BUCKETS : step_end(hash.fields, from, scan.count);
 
-    struct buf found; /* collected first, because their number precedes them */
+    struct buf found; /* the matches are collected first, because the reply begins with their number */
     struct resp_writer w = {.out = &found, .protocol = c->out->protocol};
     struct field field;
     size_t n = 0;
@@ -133,22 +133,24 @@ void redis_hscan(struct redis_call *c)
     resp_number_text(c->out, end == HSCAN_BUCKETS ? 0 : end);
     resp_array(c->out, n);
     buf_append(c->out->out, found.data, found.len);
-    c->out->out->failed |= found.failed;
+    if (found.failed) {
+        c->out->out->failed = true;
+    }
     buf_deinit(&found);
 }
 
 /* ---- HRANDFIELD ---- */
 
-/* Return the random state for a command. Mixing the request's number once makes the sequences of similar
- * numbers independent. */
+/* Return the random state for a command. The request's seed is mixed once, so that similar seeds give
+ * unrelated sequences. */
 static uint64_t random_begin(const struct redis_call *c)
 {
     uint64_t state = ~c->random;
     return redis_random_next(&state);
 }
 
-/* Return a uniform random number below @n: numbers from the incomplete last part of the range are drawn
- * again. */
+/* Return a uniform random number below @n. Draws from the top of the range, above the last whole multiple of
+ * @n, would favour small results, and are repeated. */
 static uint64_t random_below(uint64_t *state, uint64_t n)
 {
     CHECK(n > 0);
@@ -199,10 +201,10 @@ static void reply_sample(struct redis_call *c, struct bytes fields, uint64_t n, 
     }
 }
 
-/* Reply with @n fields, each drawn from all of them. */
+/* Reply with @n fields that are drawn independently, so a field may appear several times. */
 static void reply_draws(struct redis_call *c, struct bytes fields, uint64_t n, bool with_values)
 {
-    enum { REPLY_BYTES_MIN = 6 }; /* for an empty name */
+    enum { REPLY_BYTES_MIN = 6 }; /* the size of an empty name in the reply */
     if (n > HASH_REPLY_BYTES_MAX / REPLY_BYTES_MIN) {
         hash_reply_too_long(c);
         return;

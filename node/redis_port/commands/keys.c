@@ -10,7 +10,7 @@ static bool is_there(struct redis_call *c, struct bytes key)
     return now.value != NULL;
 }
 
-/* DEL and UNLINK. Deleting is always fast here, so they are the same. */
+/* DEL and UNLINK. They do not differ here, because deleting is always fast. */
 void redis_del(struct redis_call *c)
 {
     int64_t deleted = 0;
@@ -28,12 +28,14 @@ void redis_exists(struct redis_call *c)
 {
     int64_t there = 0;
     for (uint32_t i = 1; i < c->n; i++) {
-        there += is_there(c, c->args[i]);
+        if (is_there(c, c->args[i])) {
+            there++;
+        }
     }
     resp_integer(c->out, there);
 }
 
-/* Redis updates the time of the last use, which does not exist here. */
+/* In Redis, TOUCH also updates the time of a key's last use. No such time is kept here. */
 void redis_touch(struct redis_call *c)
 {
     redis_exists(c);
@@ -64,8 +66,9 @@ static void put_as(struct redis_call *c, struct bytes to, const struct transacti
     transaction_put(c->t, to, from->type, value_ref(from->value), from->expires_at_ms);
 }
 
-/* Rename args[1] to args[2], with @only_absent only if that does not exist. Returns 1 if done, 0 if it exists
- * or is the same key, -1 after replying that there is no such key. */
+/* Rename args[1] to args[2]; with @only_absent, only if args[2] does not exist. Returns 1 if the key was
+ * renamed, 0 if @only_absent forbids it or both names are equal, and -1 after replying that there is no such
+ * key. */
 static int rename_key(struct redis_call *c, bool only_absent)
 {
     struct bytes from = c->args[1], to = c->args[2];

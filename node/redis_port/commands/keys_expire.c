@@ -15,7 +15,9 @@ static bool parse_conditions(struct redis_call *c, unsigned *out)
     for (uint32_t i = 3; i < c->n; i++) {
         unsigned one = 0;
         for (size_t w = 0; w < sizeof words / sizeof words[0]; w++) {
-            one |= redis_word_is(c->args[i], words[w].word) ? words[w].condition : 0;
+            if (redis_word_is(c->args[i], words[w].word)) {
+                one = words[w].condition;
+            }
         }
         if (one == 0) {
             redis_error_option(c->out, c->args[i]);
@@ -35,22 +37,22 @@ static bool parse_conditions(struct redis_call *c, unsigned *out)
     return true;
 }
 
-/* Return whether the new expiry may replace the current one, @now_ms (0: none). A key without an expiry lives
+/* Return whether the new expiry may replace the current one, @old_ms (0: none). A key without an expiry lives
  * for ever, which is later than any time. */
-static bool conditions_hold(unsigned conditions, uint64_t now_ms, int64_t new_ms)
+static bool conditions_hold(unsigned conditions, uint64_t old_ms, int64_t new_ms)
 {
-    if ((conditions & HAS_NONE) && now_ms != 0) {
+    if ((conditions & HAS_NONE) && old_ms != 0) {
         return false;
     }
-    if ((conditions & HAS_ONE) && now_ms == 0) {
+    if ((conditions & HAS_ONE) && old_ms == 0) {
         return false;
     }
     /* Compare the times as they would be stored: all times beyond the largest one are equal. */
     uint64_t stored_ms = new_ms > 0 ? redis_expiry_stored(new_ms) : 0;
-    if ((conditions & LATER) && (now_ms == 0 || stored_ms <= now_ms)) {
+    if ((conditions & LATER) && (old_ms == 0 || stored_ms <= old_ms)) {
         return false;
     }
-    return !((conditions & EARLIER) && now_ms != 0 && stored_ms >= now_ms);
+    return !((conditions & EARLIER) && old_ms != 0 && stored_ms >= old_ms);
 }
 
 static void set_key_expiry(struct redis_call *c, struct redis_expiry_unit unit)
@@ -75,8 +77,8 @@ static void set_key_expiry(struct redis_call *c, struct redis_expiry_unit unit)
         resp_integer(c->out, 0);
         return;
     }
-    uint64_t expires_at_ms =
-        at_ms <= (int64_t)now_ms ? 1 : redis_expiry_stored(at_ms); /* a past one deletes */
+    /* A time in the past, which may be negative, is passed as 1. That deletes the key; 0 would mean never. */
+    uint64_t expires_at_ms = at_ms <= (int64_t)now_ms ? 1 : redis_expiry_stored(at_ms);
     transaction_update(c->t, c->args[1], now.type, value_ref(now.value), expires_at_ms,
         &(struct transaction_change){.expiry = true});
     resp_integer(c->out, 1);

@@ -1,5 +1,6 @@
-/* OBJECT and MEMORY USAGE. Values are not stored as in Redis. The encodings are those that Redis would choose
- * for a value written as a whole, since clients and people judge the size of a key by them. */
+/* OBJECT and MEMORY USAGE. Values are not stored as in Redis, but clients and people judge the size of a key
+ * by its encoding. So the reply names the encoding that Redis would choose if the value were written in one
+ * piece. */
 #include "node/redis_port/commands/command.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/fields.h"
@@ -8,8 +9,8 @@ enum {
     EMBEDDED_BYTES_MAX = 44,
     LISTPACK_FIELDS_MAX = 512,
     LISTPACK_BYTES_MAX = 64,
-    SHARED_INTEGERS = 10000,     /* Redis shares one object for each of 0 to 9999 ... */
-    SHARED_REFCOUNT = INT32_MAX, /* ... and reports this constant as their number of references */
+    SHARED_INTEGERS = 10000,     /* Redis shares one object for each integer below this */
+    SHARED_REFCOUNT = INT32_MAX, /* what Redis reports as the references to a shared object */
 };
 
 /* Read the key args[2]. Returns false after replying with null if it does not exist. */

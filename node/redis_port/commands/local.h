@@ -9,7 +9,7 @@
 redis_local_function redis_local_ping, redis_local_echo, redis_local_hello, redis_local_auth,
     redis_local_select, redis_local_readonly, redis_local_readwrite, redis_local_asking, redis_local_time,
     redis_local_wait, redis_local_waitaof;
-/* Any subcommand that is not supported. The reply has its row's note. */
+/* Runs for every subcommand that is not supported. The error quotes the `note` of the row. */
 redis_local_function redis_local_refused;
 /* local_client.c */
 redis_local_function redis_local_client_getname, redis_local_client_setname, redis_local_client_setinfo,

@@ -1,4 +1,5 @@
-/* Queries about what does not exist here: modules, functions and channels. Tools ask them of every server. */
+/* Queries about features that do not exist here: modules, functions and channels. Tools send these queries to
+ * every server, so they get empty answers instead of errors. */
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/local_util.h"
 #include "node/redis_port/commands/number.h"

@@ -1,4 +1,5 @@
-/* The queries of ACL. They show the configured users in Redis' notation, without their hashes. */
+/* The read-only subcommands of ACL. They show the configured users in Redis' notation, without their password
+ * hashes. */
 #include <string.h>
 
 #include "node/redis_port/commands/local.h"

@@ -9,7 +9,8 @@
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
 
-/* Each connection keeps its names, and CLIENT LIST shows all of them. */
+/* The limit for a client's name, library name and library version. CLIENT LIST shows those of all connections
+ * in one reply. */
 enum { CLIENT_TEXT_BYTES_MAX = 1024 };
 
 bool local_set_client_text(struct redis_local_call *c, char **text, struct bytes to, const char *what)
@@ -152,6 +153,7 @@ static void print_client(struct buf *out, const struct redis_view_client *v, siz
         client->protocol, or_nothing(client->lib_name), or_nothing(client->lib_version));
 }
 
+/* Which connections CLIENT LIST or CLIENT INFO shows, and the text so far. */
 struct list_wanted {
     const struct redis_local_call *call;
     struct buf text;
@@ -176,7 +178,7 @@ static void visit_client(void *data, const struct redis_view_client *v)
         bsearch(&v->client->id, wanted->ids, wanted->n, sizeof(uint64_t), compare_ids) == NULL) {
         return;
     }
-    size_t args_bytes = 0; /* of the command that runs now, which no other connection has */
+    size_t args_bytes = 0; /* argv-mem: only the calling connection is running a command */
     for (uint32_t i = 0; v->client == wanted->call->client && i < wanted->call->n; i++) {
         args_bytes += wanted->call->args[i].len;
     }

@@ -8,9 +8,10 @@
 #include "node/redis_port/commands/number.h"
 #include "proto/slot.h"
 
-/* Return whether @node is offered to clients as a replica of @master. Replicas that cannot be reached are
- * not; a master always is, because its slots have no other node yet. Nor are those of a master of several
- * groups: redis-py takes a MOVED to a replica for a failover of all slots, and stops asking the master. */
+/* Return whether CLUSTER SLOTS offers @node to clients as a replica of @master. An unreachable replica is
+ * left out, whereas an unreachable master is listed, because its slots have no other node yet. The replicas
+ * of a master that leads several groups are left out too: if one group moved to such a replica, redis-py
+ * would take the MOVED for a failover of all slots, and stop asking the master. */
 static bool is_offered_replica(const struct redis_node_view *view, unsigned node, unsigned master)
 {
     return node != master && !view->nodes[node].in_transit && cluster_view_master(view, node) == master &&
@@ -36,7 +37,9 @@ void redis_local_cluster_slots(struct redis_local_call *c)
     for (unsigned r = 0; r < n; r++) {
         unsigned master = ranges[r].master, replicas = 0;
         for (unsigned i = 0; i < view->n_nodes; i++) {
-            replicas += is_offered_replica(view, i, master);
+            if (is_offered_replica(view, i, master)) {
+                replicas++;
+            }
         }
         resp_array(c->out, 3 + replicas);
         resp_integer(c->out, ranges[r].first);
@@ -79,10 +82,14 @@ static void reply_shard(
 {
     unsigned own = 0, nodes = 0;
     for (unsigned r = 0; r < ranges_n; r++) {
-        own += ranges[r].master == master;
+        if (ranges[r].master == master) {
+            own++;
+        }
     }
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        nodes += cluster_view_master(c->view, i) == master;
+        if (cluster_view_master(c->view, i) == master) {
+            nodes++;
+        }
     }
     resp_map(c->out, 2);
     resp_text(c->out, "slots");
@@ -107,7 +114,9 @@ static unsigned count_masters(const struct redis_node_view *view)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        n += cluster_view_master(view, i) == i;
+        if (cluster_view_master(view, i) == i) {
+            n++;
+        }
     }
     return n;
 }
@@ -125,7 +134,7 @@ void redis_local_cluster_shards(struct redis_local_call *c)
     }
 }
 
-/* Print a line of CLUSTER NODES and REPLICAS, without its end. */
+/* Print one line of CLUSTER NODES or CLUSTER REPLICAS, without the newline. */
 static void print_node(struct buf *out, const struct redis_node_view *view, unsigned i)
 {
     const struct redis_view_node *node = &view->nodes[i];
@@ -236,7 +245,9 @@ void redis_local_cluster_replicas(struct redis_local_call *c)
         return;
     }
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        n += i != master && cluster_view_master(c->view, i) == master;
+        if (i != master && cluster_view_master(c->view, i) == master) {
+            n++;
+        }
     }
     resp_array(c->out, n);
     for (unsigned i = 0; i < c->view->n_nodes; i++) {

@@ -7,7 +7,7 @@
 #include "node/redis_port/commands/local_util.h"
 #include "node/redis_port/commands/number.h"
 
-/* In the order of Redis. */
+/* In the order in which Redis reports the flags. */
 static const struct {
     uint32_t flag;
     const char *name;
@@ -35,7 +35,8 @@ static const struct {
 
 enum { FLAG_NAMES_N = sizeof(flag_names) / sizeof(flag_names[0]) };
 
-/* Return the next word of @text and move @text behind it. No bytes: there is none. */
+/* Return the next word of *@text, and advance *@text past it. The result is empty at the end of the text, and
+ * at a ';'. */
 static struct bytes next_word(const char **text)
 {
     while (**text == ' ') {
@@ -79,7 +80,9 @@ static void reply_flags(struct resp_writer *out, uint32_t flags)
 {
     size_t n = 0;
     for (unsigned i = 0; i < FLAG_NAMES_N; i++) {
-        n += (flags & flag_names[i].flag) != 0;
+        if ((flags & flag_names[i].flag) != 0) {
+            n++;
+        }
     }
     resp_set(out, n);
     for (unsigned i = 0; i < FLAG_NAMES_N; i++) {
@@ -96,7 +99,8 @@ static const char *second_key_flags(const struct redis_command *command)
     return at != NULL ? at + 1 : NULL;
 }
 
-/* Reply with a key specification up to the `spec` of its `find_keys`, which is of the @type. */
+/* Write the beginning of a key specification of this @type. The caller adds the last element, which is the
+ * value of `spec` in `find_keys`. */
 static void begin_key_spec(struct resp_writer *out, const char *flags, int index, const char *type)
 {
     resp_map(out, 3);
@@ -171,7 +175,7 @@ static bool is_listed(const struct redis_command *command)
     return !redis_command_is_refused(command);
 }
 
-/* Return the row behind a command and its subcommands. */
+/* Return the first row after @command and its subcommands. */
 static const struct redis_command *next_command(const struct redis_command *command)
 {
     uint32_t n;
@@ -212,9 +216,11 @@ static void reply_info(struct resp_writer *out, const struct redis_command *comm
     const struct redis_command *end = redis_command_is_sub(command) ? command + 1 : next_command(command);
     size_t n = 0;
     for (const struct redis_command *sub = command + 1; sub < end; sub++) {
-        n += is_listed(sub);
+        if (is_listed(sub)) {
+            n++;
+        }
     }
-    /* An empty list of subcommands is a set in Redis, which RESP3 shows. */
+    /* Redis sends an empty list of subcommands as a set, which differs from an array in RESP3. */
     if (n == 0) {
         resp_set(out, 0);
         return;
@@ -233,7 +239,9 @@ static uint32_t count_commands(void)
     uint32_t rows_n, n = 0;
     const struct redis_command *rows = redis_commands(&rows_n);
     for (uint32_t i = 0; i < rows_n; i++) {
-        n += !redis_command_is_sub(&rows[i]);
+        if (!redis_command_is_sub(&rows[i])) {
+            n++;
+        }
     }
     return n;
 }
@@ -280,7 +288,7 @@ static bool has_category(const struct redis_command *command, struct bytes categ
         if (word.len == 0) {
             return false;
         }
-        /* without the @ */
+        /* Copy the category without its leading @. */
         char name[32];
         memcpy(name, word.data + 1, word.len - 1);
         name[word.len - 1] = 0;
@@ -333,7 +341,9 @@ static void reply_names(struct redis_local_call *c, enum filter filter, struct b
     uint32_t rows_n, n = 0;
     const struct redis_command *rows = redis_commands(&rows_n);
     for (uint32_t i = 0; i < rows_n; i++) {
-        n += is_listed(&rows[i]) && matches_filter(&rows[i], filter, word);
+        if (is_listed(&rows[i]) && matches_filter(&rows[i], filter, word)) {
+            n++;
+        }
     }
     resp_array(c->out, n);
     for (uint32_t i = 0; i < rows_n; i++) {
@@ -356,7 +366,8 @@ void redis_local_command_list(struct redis_local_call *c)
         return;
     }
     struct bytes word = filter != FILTER_NONE ? c->args[4] : bytes_of(NULL, 0);
-    /* Patterns ignore case. No name is as long as this, so longer patterns are left as they are. */
+    /* Patterns ignore case. No name is nearly as long as this buffer, so a longer pattern is not
+     * converted. */
     uint8_t lower[256];
     if (filter == FILTER_PATTERN && word.len <= sizeof(lower)) {
         word = local_lower(word, lower);
@@ -366,13 +377,15 @@ void redis_local_command_list(struct redis_local_call *c)
 
 /* ---- COMMAND GETKEYS ---- */
 
-/* Return the command that args[2] and the following call, or NULL after replying with an error. */
+/* Return the command whose call begins at args[2], or NULL after replying with an error. */
 static const struct redis_command *parse_call(struct redis_local_call *c)
 {
     const struct bytes *args = c->args + 2;
     uint32_t n = c->n - 2;
     const struct redis_command *command = redis_command_find(args[0]);
-    command = command != NULL ? redis_command_sub(command, args, n) : NULL;
+    if (command != NULL) {
+        command = redis_command_sub(command, args, n);
+    }
     if (command == NULL || !is_listed(command)) {
         resp_error(c->out, "ERR Invalid command specified");
     } else if (command->first_key == 0) {
@@ -398,7 +411,7 @@ void redis_local_command_getkeys(struct redis_local_call *c)
     }
 }
 
-/* Return the key flags of one call. Those of SET vary: it reads the value only with GET. */
+/* Return the key flags of one call. Only SET has variable flags: it reads the value only with GET. */
 static const char *flags_of_call(const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     if (strstr(command->key_flags, "variable_flags") == NULL) {

@@ -24,8 +24,9 @@ void redis_local_echo(struct redis_local_call *c)
     resp_bulk(c->out, c->args[1]);
 }
 
-/* If there are users, the port has checked the password and logged the client in. Otherwise any password is
- * right for the default user. Returns false after replying with an error. */
+/* Check that the client is now logged in as @user. If users are configured, the port has checked the password
+ * before it runs the command. Otherwise any password is right for the default user. Returns false after
+ * replying with an error. */
 static bool log_in(struct redis_local_call *c, struct bytes user)
 {
     if (c->user == NULL || !bytes_equal(user, bytes_from_text(c->user->name))) {

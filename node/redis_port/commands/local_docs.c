@@ -17,7 +17,7 @@ enum argument_kind { ARGUMENT_NAME, ARGUMENT_TOKEN, ARGUMENT_ONEOF, ARGUMENT_BLO
 /* One argument, which points into its row's syntax. */
 struct argument {
     enum argument_kind kind;
-    struct bytes token, name; /* no bytes: none */
+    struct bytes token, name; /* empty if the argument has none */
     bool optional, multiple;
     const char *inside, *inside_end; /* ONEOF: its choices; BLOCK: its items */
 };
@@ -49,7 +49,11 @@ static const char *find_at_depth(const char *at, const char *end, char wanted)
         if (depth == 0 && *at == wanted) {
             return at;
         }
-        depth += *at == '[' || *at == '(' ? 1 : *at == ']' || *at == ')' ? -1 : 0;
+        if (*at == '[' || *at == '(') {
+            depth++;
+        } else if (*at == ']' || *at == ')') {
+            depth--;
+        }
     }
     return NULL;
 }
@@ -154,16 +158,28 @@ static const char *type_of(struct bytes name)
     return "string";
 }
 
+static const char *argument_type(const struct argument *a)
+{
+    switch (a->kind) {
+    case ARGUMENT_ONEOF:
+        return "oneof";
+    case ARGUMENT_BLOCK:
+        return "block";
+    case ARGUMENT_TOKEN:
+        return "pure-token";
+    default:
+        return type_of(a->name);
+    }
+}
+
 static void reply_items(struct resp_writer *out, const char *from, const char *end, unsigned *key);
 static void reply_choices(struct resp_writer *out, const char *from, const char *end, unsigned *key);
 
-/* @key counts the keys so far, which gives the index of a key's specification. */
+/* Describe one argument. *@key counts the key arguments so far, which is the index of the next key's
+ * specification. */
 static void reply_argument(struct resp_writer *out, const struct argument *a, unsigned *key)
 {
-    const char *type = a->kind == ARGUMENT_ONEOF   ? "oneof"
-                       : a->kind == ARGUMENT_BLOCK ? "block"
-                       : a->kind == ARGUMENT_TOKEN ? "pure-token"
-                                                   : type_of(a->name);
+    const char *type = argument_type(a);
     bool is_key = strcmp(type, "key") == 0, nested = a->inside != NULL;
     resp_map(out, 2 + (size_t)is_key + (a->token.len > 0) + (a->optional || a->multiple) + nested);
     resp_text(out, "name");
@@ -173,7 +189,7 @@ static void reply_argument(struct resp_writer *out, const struct argument *a, un
         resp_bulk(out, a->name);
     } else {
         uint8_t name[32];
-        CHECK(a->token.len <= sizeof(name)); /* it comes from the table */
+        CHECK(a->token.len <= sizeof(name)); /* the token is from the table, not from a client */
         resp_bulk(out, local_lower(a->token, name));
     }
     resp_text(out, "type");
@@ -253,7 +269,9 @@ static size_t count_subs(const struct redis_command *command)
     size_t n = 0;
     if (redis_command_is_container(command)) {
         for (const struct redis_command *sub = command + 1; sub < end && redis_command_is_sub(sub); sub++) {
-            n += !redis_command_is_refused(sub);
+            if (!redis_command_is_refused(sub)) {
+                n++;
+            }
         }
     }
     return n;
@@ -300,7 +318,9 @@ void redis_local_command_docs(struct redis_local_call *c)
     const struct redis_command *rows = redis_commands(&rows_n);
     if (c->n == 2) {
         for (uint32_t i = 0; i < rows_n; i++) {
-            n += !redis_command_is_sub(&rows[i]);
+            if (!redis_command_is_sub(&rows[i])) {
+                n++;
+            }
         }
         resp_map(c->out, n);
         for (uint32_t i = 0; i < rows_n; i++) {
@@ -311,7 +331,9 @@ void redis_local_command_docs(struct redis_local_call *c)
         return;
     }
     for (uint32_t i = 2; i < c->n; i++) {
-        n += find_listed_command(c->args[i]) != NULL;
+        if (find_listed_command(c->args[i]) != NULL) {
+            n++;
+        }
     }
     resp_map(c->out, n);
     for (uint32_t i = 2; i < c->n; i++) {

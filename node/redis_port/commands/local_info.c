@@ -1,5 +1,5 @@
-/* INFO: the sections of Redis, as far as they make sense here, and `# WriteBehind`. Also the commands
- * that give or reset the same figures. */
+/* INFO, with the sections of Redis as far as they make sense here, and the section `# WriteBehind`. Also the
+ * other commands that report or reset these figures: CONFIG RESETSTAT, LASTSAVE, ROLE and MEMORY. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -10,7 +10,8 @@
 #include "node/redis_port/commands/script_store.h"
 #include "node/redis_port/commands/stats.h"
 
-/* Sums over all groups; from dirty_entries on, and `expiring`, over those that this node leads. */
+/* The counters from `hits` to `loads` are sums over all groups. The other figures cover only the groups that
+ * this node leads, except `keys`, which covers the groups that it shows. */
 struct sums {
     unsigned led, groups;
     uint64_t keys, expiring, hits, misses, evicted, expired, writes, loads;
@@ -60,7 +61,8 @@ static void sum_groups(const struct redis_node_view *view, struct sums *s)
     s->keys = view->key_count(view->data, false);
 }
 
-/* PostgreSQL counts as the dump file: return the time up to which no write waits for it. */
+/* Return the time before which all writes have reached PostgreSQL. It stands for Redis' last save of its dump
+ * file. */
 static uint64_t last_save_s(const struct redis_node_view *view, const struct sums *s)
 {
     return (larger(view->now_us / 1000, s->oldest_dirty_ms) - s->oldest_dirty_ms) / 1000;
@@ -98,7 +100,10 @@ static void print_server(struct buf *out, const struct redis_node_view *view, co
 
 static void count_blocked(void *data, const struct redis_view_client *client)
 {
-    *(unsigned *)data += client->blocked;
+    unsigned *blocked = data;
+    if (client->blocked) {
+        (*blocked)++;
+    }
 }
 
 static void print_clients(struct buf *out, const struct redis_node_view *view, const struct sums *s)
@@ -130,7 +135,8 @@ static void print_memory(struct buf *out, const struct redis_node_view *view, co
 
 static void print_persistence(struct buf *out, const struct redis_node_view *view, const struct sums *s)
 {
-    /* The log counts as the append-only file. Clients wait at connect until `loading` is 0. */
+    /* The Raft log stands for Redis' append-only file. `loading` must be there, because clients that connect
+     * wait until it is 0. */
     buf_printf(out,
         "# Persistence\r\nloading:0\r\nasync_loading:0\r\nrdb_changes_since_last_save:%" PRIu64 "\r\n",
         s->dirty_entries);
@@ -174,7 +180,9 @@ static void print_replication(struct buf *out, const struct redis_node_view *vie
         buf_printf(out, "role:master\r\n");
     }
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        replicas += i != view->self && cluster_view_master(view, i) == view->self;
+        if (i != view->self && cluster_view_master(view, i) == view->self) {
+            replicas++;
+        }
     }
     buf_printf(out, "connected_slaves:%u\r\n", replicas);
     for (unsigned i = 0, n = 0; i < view->n_nodes; i++) {
@@ -324,7 +332,9 @@ void redis_local_info(struct redis_local_call *c)
     sum_groups(c->view, &sums);
     for (unsigned i = 0; i < SECTIONS_N; i++) {
         if (wanted[i]) {
-            buf_append(&text, "\r\n", text.len > 0 ? 2 : 0);
+            if (text.len > 0) {
+                buf_append(&text, "\r\n", 2);
+            }
             sections[i].print(&text, c->view, &sums);
         }
     }
@@ -398,7 +408,8 @@ void redis_local_role(struct redis_local_call *c)
 void redis_local_memory_stats(struct redis_local_call *c)
 {
     const struct redis_node_view *view = c->view;
-    uint64_t keys = view->key_count(view->data, true); /* the groups that it follows take memory, too */
+    /* All groups, because followed groups take memory too. */
+    uint64_t keys = view->key_count(view->data, true);
     const struct {
         const char *name;
         uint64_t number;

@@ -1,5 +1,6 @@
-/* Commands on the keys in this node's memory: RANDOMKEY, DBSIZE, CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT;
- * and SCAN and KEYS inside MULTI, where they cannot wait for the database as in redis_port_scan.c. */
+/* Commands on the keys in this node's memory: RANDOMKEY, DBSIZE, CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT.
+ * SCAN and KEYS run here only inside MULTI, where they cannot wait for the database; otherwise
+ * ../redis_port_scan.c runs them. */
 #include <stdio.h>
 #include <string.h>
 
@@ -20,8 +21,8 @@ enum {
     REPLY_BYTES_MAX = 32 * 1024 * 1024,
 };
 
-/* What a walk over keys selects and collects. The keys are collected first, because their number precedes
- * them. */
+/* Which keys a pass over memory selects, and the keys found so far. They are collected in a buffer, because
+ * the reply begins with their number. */
 struct walk {
     const struct user *user;
     const struct bytes *pattern; /* NULL: any */
@@ -30,7 +31,7 @@ struct walk {
     uint64_t most;               /* how many to collect */
     uint64_t seen;               /* all keys visited */
     uint64_t n;
-    uint64_t steps; /* the rest of the pattern's limit, see glob.h */
+    uint64_t steps; /* the steps of matching that are still allowed; see glob.h */
     bool count_only;
     struct resp_writer keys;
     struct buf replies;
@@ -67,7 +68,9 @@ static void reply_walk(struct redis_local_call *c, struct walk *walk)
     }
     resp_array(c->out, walk->n);
     buf_append(c->out->out, walk->replies.data, walk->replies.len);
-    c->out->out->failed = c->out->out->failed || walk->replies.failed;
+    if (walk->replies.failed) {
+        c->out->out->failed = true;
+    }
     buf_deinit(&walk->replies);
 }
 
@@ -88,9 +91,13 @@ static bool walk_all(struct redis_local_call *c, struct walk *walk, bool all_gro
 
 static uint32_t type_bit_of_word(struct bytes word)
 {
-    return redis_word_is(word, "string") ? 1U << VALUE_STRING
-           : redis_word_is(word, "hash") ? 1U << VALUE_HASH
-                                         : 0;
+    if (redis_word_is(word, "string")) {
+        return 1U << VALUE_STRING;
+    }
+    if (redis_word_is(word, "hash")) {
+        return 1U << VALUE_HASH;
+    }
+    return 0;
 }
 
 const char *redis_parse_scan(const struct bytes *args, uint32_t n, struct scan_options *out)

@@ -59,7 +59,9 @@ static unsigned count_events(const struct redis_stats *s)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < REDIS_EVENTS; i++) {
-        n += s->events[i].n > 0;
+        if (s->events[i].n > 0) {
+            n++;
+        }
     }
     return n;
 }
@@ -103,7 +105,9 @@ void redis_local_latency_reset(struct redis_local_call *c)
     for (unsigned i = 0; i < REDIS_EVENTS; i++) {
         bool named = c->n == 2;
         for (uint32_t a = 2; a < c->n; a++) {
-            named |= redis_word_is(c->args[a], event_names[i]);
+            if (redis_word_is(c->args[a], event_names[i])) {
+                named = true;
+            }
         }
         if (named) {
             s->events[i].n = s->events[i].max_ms = 0;
@@ -132,12 +136,14 @@ void redis_local_latency_doctor(struct redis_local_call *c)
 
 /* ---- LATENCY HISTOGRAM ---- */
 
-/* Counts are cumulative, and buckets that add nothing are left out. */
+/* As in Redis, the counts are cumulative, and empty buckets are left out. */
 static void reply_histogram(struct resp_writer *w, const struct latency_histogram *s)
 {
     uint64_t used = 0, calls = 0;
     for (unsigned i = 0; i < LATENCY_BUCKETS; i++) {
-        used += s->buckets[i] > 0;
+        if (s->buckets[i] > 0) {
+            used++;
+        }
     }
     resp_map(w, 2);
     resp_text(w, "calls");
@@ -170,7 +176,9 @@ void redis_local_latency_histogram(struct redis_local_call *c)
             container_wanted = wanted[i];
         }
         wanted[i] = (c->n == 2 || wanted[i] || container_wanted) && stats[i].calls.count > 0;
-        n += wanted[i];
+        if (wanted[i]) {
+            n++;
+        }
     }
     resp_map(c->out, n);
     for (uint32_t i = 0; i < rows_n; i++) {

@@ -1,4 +1,4 @@
-/* SCRIPT EXISTS, FLUSH and KILL. They concern this node only. */
+/* SCRIPT EXISTS, FLUSH and KILL. They affect only this node, not the whole cluster. */
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/script_store.h"

@@ -1,4 +1,5 @@
-/* CONFIG GET. */
+/* CONFIG GET. Clients and tools read settings of Redis to adapt to a server, so each gets the value that
+ * describes wbcache best. None can be set. */
 #include <string.h>
 
 #include "node/redis_port/commands/glob.h"
@@ -6,8 +7,7 @@
 #include "node/redis_port/commands/local_util.h"
 #include "node/redis_port/commands/stats.h"
 
-/* A parameter of Redis that clients ask for or that has a meaning here. Its value is `text`, or comes from
- * the view. */
+/* A parameter of Redis. Exactly one of `text`, `number` and `of_view` gives its value. */
 struct parameter {
     const char *name, *text;
     uint64_t (*number)(const struct redis_node_view *view);
@@ -113,8 +113,8 @@ static const struct parameter parameters[] = {
 
 enum { PARAMETERS_N = sizeof(parameters) / sizeof(parameters[0]) };
 
-/* Return whether it has one of * ? [. Otherwise it is a name, which the reply repeats as the client
- * wrote it. */
+/* Return whether @text has a wildcard. If not, it is a plain name, which the reply repeats in the client's
+ * spelling. */
 static bool is_pattern(struct bytes text)
 {
     for (size_t i = 0; i < text.len; i++) {
@@ -126,7 +126,7 @@ static bool is_pattern(struct bytes text)
 }
 
 struct found {
-    bool is;
+    bool asked_for;
     struct bytes name; /* as in the reply */
 };
 
@@ -140,11 +140,16 @@ static void find_parameters(struct bytes asked, struct found *found)
         return;
     }
     struct bytes pattern = local_lower(asked, lower);
-    bool is = is_pattern(asked);
+    bool wild = is_pattern(asked);
     for (unsigned i = 0; i < PARAMETERS_N; i++) {
         struct bytes name = bytes_from_text(parameters[i].name);
-        if (!found[i].is && (is ? redis_glob(pattern, name) : bytes_equal(pattern, name))) {
-            found[i] = (struct found){true, is ? name : asked};
+        if (found[i].asked_for) {
+            continue;
+        }
+        if (wild && redis_glob(pattern, name)) {
+            found[i] = (struct found){true, name};
+        } else if (!wild && bytes_equal(pattern, name)) {
+            found[i] = (struct found){true, asked};
         }
     }
 }
@@ -153,8 +158,10 @@ static void reply_parameter(struct redis_local_call *c, const struct parameter *
 {
     if (parameter->number != NULL) {
         resp_number_text(c->out, (int64_t)parameter->number(c->view));
+    } else if (parameter->of_view != NULL) {
+        resp_text(c->out, parameter->of_view(c->view));
     } else {
-        resp_text(c->out, parameter->of_view != NULL ? parameter->of_view(c->view) : parameter->text);
+        resp_text(c->out, parameter->text);
     }
 }
 
@@ -166,11 +173,13 @@ void redis_local_config_get(struct redis_local_call *c)
         find_parameters(c->args[a], found);
     }
     for (unsigned i = 0; i < PARAMETERS_N; i++) {
-        n += found[i].is;
+        if (found[i].asked_for) {
+            n++;
+        }
     }
     resp_map(c->out, n);
     for (unsigned i = 0; i < PARAMETERS_N; i++) {
-        if (found[i].is) {
+        if (found[i].asked_for) {
             resp_bulk(c->out, found[i].name);
             reply_parameter(c, &parameters[i]);
         }

@@ -62,8 +62,10 @@ void redis_local_help(struct redis_local_call *c)
     size_t len = strcspn(container, "|");
     char name[64], line[512];
     for (uint32_t i = 0; i < rows_n; i++) {
-        n += strncmp(rows[i].name, container, len) == 0 && rows[i].name[len] == '|' &&
-             !redis_command_is_refused(&rows[i]);
+        if (strncmp(rows[i].name, container, len) == 0 && rows[i].name[len] == '|' &&
+            !redis_command_is_refused(&rows[i])) {
+            n++;
+        }
     }
     resp_array(c->out, 1 + 2 * (size_t)n);
     local_spell_name(container, name, len + 1);

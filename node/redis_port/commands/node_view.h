@@ -1,5 +1,5 @@
-/* What local commands can see of the node and the cluster. The dispatcher fills it in; what takes longer to
- * compute is a function. Plain data. */
+/* What local commands can see of the node and the cluster. The node and ../redis_port_view.c fill it in.
+ * Anything that is expensive to compute is offered as a function. Plain data. */
 #ifndef WB_NODE_REDIS_NODE_VIEW_H
 #define WB_NODE_REDIS_NODE_VIEW_H
 
@@ -18,21 +18,21 @@ struct script_store;
 enum { REDIS_NODE_ID_CHARS = 40 };
 
 struct redis_view_node {
-    char id[REDIS_NODE_ID_CHARS + 1]; /* hex; the same on all nodes */
+    char id[REDIS_NODE_ID_CHARS + 1]; /* in hex; all nodes compute the same id for a node */
     char host[LIMIT_HOST_BYTES + 1];
     unsigned port;      /* the Redis port */
     unsigned peer_port; /* shown as the bus port in CLUSTER NODES */
-    bool heard;         /* reachable, or this node */
-    bool returning;     /* it has come up, and will be given the group that has its index */
-    bool standby;       /* it counts for no majority */
-    bool in_transit;    /* it joins, is drained or leaves: clients should not read from it */
-    uint64_t behind;    /* log entries that it has not confirmed, in the groups that this node leads */
+    bool heard;         /* the node is reachable, or is this node */
+    bool returning;     /* the node has just started, and will get the group with its index */
+    bool standby;       /* the node is not a voter */
+    bool in_transit;    /* the node is joining, draining or leaving: clients should not read from it */
+    uint64_t behind;    /* the log entries that it has not confirmed, in the groups that this node leads */
 };
 
 /* What CLIENT LIST shows of one connection. */
 struct redis_view_client {
     const struct redis_client *client;
-    const struct user *user; /* NULL: a stranger */
+    const struct user *user; /* NULL: the client is unauthenticated */
     int fd;
     uint64_t age_s, idle_s;
     size_t input_bytes, input_free_bytes, output_bytes, output_buffer_bytes, memory_bytes;
@@ -41,10 +41,10 @@ struct redis_view_client {
 
 /* One group in the section `# WriteBehind` of INFO. */
 struct redis_view_group {
-    bool leads, serves; /* this node leads it; and is ready to serve */
+    bool leads, serves; /* this node leads the group; it is also ready to serve */
     uint64_t term, applied_index, flushed_index, dirty_entries, dirty_bytes, oldest_dirty_ms, quarantined,
         lost, entries, memory_bytes, rows_flushed, expiring, hits, misses, evicted, expired, writes, loads;
-    uint64_t mean_expiry_ms; /* of the expiring keys, since 1970; an estimate if they are many */
+    uint64_t mean_expiry_ms; /* the mean expiry time since 1970; an estimate if there are many keys */
     bool paused, recovering;
     const char *flush_state, *flush_error; /* "": none */
     int64_t fresh_as_of_us;
@@ -55,11 +55,12 @@ struct redis_node_view {
     const struct redis_view_node *nodes;
     unsigned n_nodes, self; /* index into nodes */
     uint32_t group_count;
-    const unsigned *leader;         /* of each group: index into nodes; during an election the last leader */
-    const bool *leader_known;       /* of each group: it has a leader now, as far as this node knows */
+    /* For each group, an index into nodes; during an election, the last leader. */
+    const unsigned *leader;
+    const bool *leader_known;       /* for each group, whether this node knows a current leader */
     uint64_t epoch;                 /* rises with each change of leadership */
     unsigned replicas_acknowledged; /* the followers that have every acknowledged write: quorum - 1 */
-    unsigned slot_shift;            /* changes this node's cluster_view_advance_slot */
+    unsigned slot_shift;            /* selects the slot in cluster_view_advance_slot for this node */
     const char *cluster_name;
     /* the node */
     const char *version; /* of wbcache */
@@ -69,27 +70,30 @@ struct redis_node_view {
         cache_bytes, client_bytes;
     uint64_t connections_rejected, input_bytes_total, output_bytes_total, memory_peak_bytes;
     unsigned port;
-    bool tls; /* the port speaks TLS; those of the other nodes presumably, too */
+    bool tls; /* this port uses TLS, and the other nodes are assumed to as well */
     const char *config_file;
     const char *data_dir;
     unsigned idle_timeout_s; /* of connections; 0: never */
     double cpu_user_s, cpu_system_s;
-    struct redis_stats *stats; /* the port's; commands may reset them */
+    struct redis_stats *stats; /* the port's counters, which commands may reset */
     struct script_store *scripts;
 
     void *data;
     void (*group)(void *data, uint32_t group, struct redis_view_group *out);
     void (*each_client)(void *data, void (*visit)(void *visit_data, const struct redis_view_client *client),
         void *visit_data);
-    const struct user *(*user_at)(void *data, unsigned index); /* NULL behind the last */
-    /* Visit keys in this node's memory, those of cluster_view_shows, or with @all of all groups: see
-     * state_scan. The cursor begins and ends with 0, and is valid on this node only. */
+    const struct user *(*user_at)(void *data, unsigned index); /* NULL after the last user */
+    /* Visit some of the keys in this node's memory, looking at about @looks places (see state_scan), and
+     * return the next cursor. A scan starts and ends with the cursor 0, and a cursor is valid on this node
+     * only. With @all, the keys of all groups are visited, and otherwise those of the groups that
+     * cluster_view_shows. */
     uint64_t (*scan)(void *data, uint64_t cursor, uint32_t looks, bool all,
         void (*visit)(void *visit_data, struct bytes key, uint8_t type), void *visit_data);
     uint64_t (*key_count)(void *data, bool all);
-    /* Choose one of those keys, valid until the command returns. False: there is none. */
+    /* Choose a random key of the groups that cluster_view_shows. The key is valid until the command returns.
+     * Returns false if there is no key. */
     bool (*random_key)(void *data, struct bytes *out);
-    /* End the scripts that run in slices. False: there is none. */
+    /* Interrupt the long scripts that are running in slices. Returns false if there is none. */
     bool (*kill_scripts)(void *data);
 };
 

@@ -1,8 +1,8 @@
 /* Numbers and words in commands.
  *
- * An integer has exactly one form, so reading and writing it never changes its bytes. Floats are long
- * doubles, read by the C library and written with 17 digits after the point, as in Redis. So both give the
- * same text on the same machine. */
+ * An integer has exactly one valid text, so parsing and printing it never changes its bytes. Floats are long
+ * doubles, parsed by the C library and printed with 17 digits after the point. Redis does the same, so on the
+ * same machine wbcache and Redis give the same text. */
 #include "node/redis_port/commands/number.h"
 
 #include <ctype.h>
@@ -48,10 +48,11 @@ bool redis_parse_float(struct bytes text, long double *out)
     char *end;
     errno = 0;
     long double number = strtold(copy, &end);
-    if (end != copy + text.len || isnan(number)) { /* the copy ends at a NUL inside the text */
+    if (end != copy + text.len || isnan(number)) { /* a NUL inside the text stops strtold early */
         return false;
     }
-    /* Too large, or so small that it became 0. A loss of precision is accepted, and so is "inf". */
+    /* Reject a number that is too large, or so small that it became 0. A loss of precision is accepted, and
+     * so is a literal "inf". */
     if (errno == ERANGE && (isinf(number) || fpclassify(number) == FP_ZERO)) {
         return false;
     }

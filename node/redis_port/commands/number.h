@@ -18,8 +18,8 @@ enum { REDIS_FLOAT_CHARS = 5 * 1024 };
 size_t redis_format_float(long double number, char *out);
 /* Return the next pseudo-random number (splitmix64, by Steele, Lea and Flood) from any 64-bit @state. */
 uint64_t redis_random_next(uint64_t *state);
-/* Return whether a word of a command is @word (given in lower case), ignoring case. As in Redis, a NUL ends
- * it. */
+/* Return whether @text, a word of a command, equals @word, ignoring case. @word must be in lower case. As in
+ * Redis, a NUL ends @text. */
 bool redis_word_is(struct bytes text, const char *word);
 
 #endif

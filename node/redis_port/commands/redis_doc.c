@@ -42,7 +42,7 @@ static void append_name_in_capitals(struct buf *out, const char *name)
     }
 }
 
-/* Append @item, a list item, in lines of at most LINE_CHARS_MAX characters, and release it. */
+/* Append the list item @item, wrapped into lines of at most LINE_CHARS_MAX characters, and free @item. */
 static void append_item(struct buf *out, struct buf *item)
 {
     const char *at = (const char *)item->data, *end = at + item->len;
@@ -86,6 +86,7 @@ static void append_group(struct buf *out, const char *group, const char *title)
     }
 }
 
+/* Append one list item for each reason, with all subcommands that are refused for that reason. */
 static void append_refused_subcommands(struct buf *out)
 {
     uint32_t n;
@@ -183,10 +184,13 @@ static int check_or_update(const char *option, const char *path, struct bytes ta
     }
     const char *all = (const char *)text.data;
     const char *begin = strstr(all, begin_marker), *end = begin != NULL ? strstr(begin, end_marker) : NULL;
+    if (begin != NULL) {
+        begin += strlen(begin_marker);
+    }
     int result = 1;
     if (end == NULL) {
         fprintf(stderr, "redis_doc: %s does not have the two marker lines\n", path);
-    } else if (begin += strlen(begin_marker), strcmp(option, "--update") == 0) {
+    } else if (strcmp(option, "--update") == 0) {
         result = write_document(path, all, (size_t)(begin - all), table, end);
     } else if (!bytes_equal(table, bytes_of(begin, (size_t)(end - begin)))) {
         fprintf(stderr,

@@ -9,8 +9,11 @@ bool redis_may_run(
     const struct user *user, const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     unsigned rights = command->rights;
+    /* SET with the option GET also reads the key. */
     for (uint32_t i = 3; command->run == redis_set && i < n; i++) {
-        rights |= redis_word_is(args[i], "get") ? RIGHT_READ : 0;
+        if (redis_word_is(args[i], "get")) {
+            rights |= RIGHT_READ;
+        }
     }
     return user_may(user, rights);
 }

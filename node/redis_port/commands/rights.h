@@ -1,4 +1,4 @@
-/* Whether a user may run a command. In all of these, the arity of @command fits its @n @args. Pure. */
+/* Decides whether a user may run a command. The caller must have checked the number of arguments. Pure. */
 #ifndef WB_NODE_REDIS_RIGHTS_H
 #define WB_NODE_REDIS_RIGHTS_H
 
@@ -12,7 +12,8 @@ bool redis_may_run(
 const struct bytes *redis_forbidden_key(
     const struct user *user, const struct redis_command *command, const struct bytes *args, uint32_t n);
 
-/* Return whether this is a valid AUTH, or HELLO with AUTH. (In local_connection.c.) */
+/* If the command is a well-formed AUTH, or a HELLO with AUTH, set *@name and *@password and return true.
+ * Defined in local_connection.c. */
 bool redis_find_credentials(const struct redis_command *command, const struct bytes *args, uint32_t n,
     struct bytes *name, struct bytes *password);
 

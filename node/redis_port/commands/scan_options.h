@@ -4,8 +4,8 @@
 
 #include "node/redis_port/commands/command.h"
 
-/* The most keys that a command handles at once, because the loop does nothing else meanwhile. With half a
- * million keys, a key took 0.3 to 0.6 us, so this stays well below the election timeout. */
+/* The most keys that one command may handle in one piece, while the event loop does nothing else. A key takes
+ * 0.3 to 0.6 us, so this stays well below the election timeout. */
 enum { REDIS_ALL_KEYS_MAX = 200000 };
 
 struct scan_options {
@@ -15,7 +15,8 @@ struct scan_options {
     uint32_t count;              /* 1 to LIMIT_SCAN_LOOKS */
 };
 
-/* As in Redis, "*" is no pattern: it selects the empty key as well, which it does not match. */
+/* Return the pattern to match keys with, or NULL for all keys. As in Redis, "*" counts as no pattern, so it
+ * also selects the empty key, which redis_glob would not match. */
 static inline const struct bytes *redis_key_pattern(const struct bytes *argument)
 {
     return bytes_equal(*argument, bytes_from_text("*")) ? NULL : argument;

@@ -17,7 +17,7 @@ void script_sha(struct bytes text, char out[SCRIPT_SHA_CHARS + 1])
 
 /* ---- The shebang: "#!lua flags=no-writes,allow-stale" ---- */
 
-/* Take the bytes up to the next of @separators from *@rest. */
+/* Remove the bytes up to the next of @separators from *@rest, and that separator. Returns the bytes. */
 static struct bytes take_shebang_word(struct bytes *rest, const char *separators)
 {
     size_t len = 0;
@@ -25,7 +25,9 @@ static struct bytes take_shebang_word(struct bytes *rest, const char *separators
         len++;
     }
     struct bytes word = bytes_of(rest->data, len);
-    len += len < rest->len;
+    if (len < rest->len) {
+        len++;
+    }
     *rest = bytes_of(rest->data + len, rest->len - len);
     return word;
 }
@@ -57,7 +59,8 @@ static bool parse_shebang_flags(struct script *script, struct bytes flags, struc
     return true;
 }
 
-/* The line's end stays in the code, so that errors have the right line numbers. */
+/* Parse the shebang, if there is one, and cut it off the code. Its newline stays, so that errors have the
+ * right line numbers. Returns false after writing an error. */
 static bool parse_shebang(struct script *script, struct resp_writer *w)
 {
     static const char blanks[] = " \t\r", option[] = "flags=";
@@ -167,8 +170,10 @@ static struct script *script_create(struct bytes text, const char *sha, struct r
     struct script *script = xmalloc(sizeof *script + text.len);
     *script = (struct script){.refs = 1, .bytes = sizeof *script + text.len};
     memcpy(script->sha, sha, sizeof script->sha);
-    script->code =
-        bytes_of(text.len > 0 ? memcpy(script->text, text.data, text.len) : script->text, text.len);
+    if (text.len > 0) {
+        memcpy(script->text, text.data, text.len);
+    }
+    script->code = bytes_of(script->text, text.len);
     list_init(&script->by_use);
     if (!parse_shebang(script, w)) {
         free(script);
@@ -192,6 +197,7 @@ struct script *script_store_add(struct script_store *s, struct bytes text, bool 
         return script;
     }
     if (script != NULL) {
+        /* The script is new, or SCRIPT LOAD moves it out of the scripts from EVAL. */
         script_store_remove(s, script);
         shrink_script_store(s, loaded, SCRIPT_STORE_BYTES - script->bytes);
         script->loaded = loaded;

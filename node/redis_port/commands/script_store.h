@@ -10,7 +10,8 @@
 enum {
     SCRIPT_SHA_CHARS = 40,
     SCRIPT_BYTES_MAX = 1024 * 1024,
-    SCRIPT_STORE_BYTES = 16 * 1024 * 1024, /* of those from EVAL; as much again of those from SCRIPT LOAD */
+    /* The limit for scripts from EVAL, and again for those from SCRIPT LOAD. */
+    SCRIPT_STORE_BYTES = 16 * 1024 * 1024,
 };
 
 struct script {
@@ -19,27 +20,29 @@ struct script {
     bool no_writes, no_cluster; /* flags of the shebang */
     /* private */
     unsigned refs;
-    bool loaded;
+    bool loaded; /* the script was stored by SCRIPT LOAD */
     size_t bytes;
     struct hash_link in_table;
-    struct list by_use; /* empty when it is no longer in the store */
+    struct list by_use; /* in script_store.by_use; empty once the script has left the store */
     uint8_t text[];
 };
 
-/* Scripts from EVAL are kept apart: a program that puts its arguments into the text sends no end of them. */
+/* Scripts from EVAL and from SCRIPT LOAD have separate limits. A program that builds its arguments into the
+ * text sends endless different scripts with EVAL, and these must not evict the loaded ones. */
 struct script_store {
     struct hash_table table;
-    struct list by_use[2]; /* by script.loaded; least recently used first */
+    struct list by_use[2]; /* indexed by script.loaded; least recently used first */
     size_t bytes[2];
     uint64_t hash_seed;
 };
 
 void script_store_init(struct script_store *s, uint64_t hash_seed);
-/* Drop all scripts. Those with references live on. */
+/* Drop all scripts. A script that is still referenced lives until its last script_unref. */
 void script_store_clear(struct script_store *s);
-/* Both return a reference, or NULL. To add: NULL after writing the error to @w, if the script is too large or
- * has a wrong shebang. */
+/* Return a new reference to the script with this SHA-1, or NULL. */
 struct script *script_store_find(struct script_store *s, struct bytes sha);
+/* Store a script unless it is stored already, and return a new reference. If the script is too large or has a
+ * wrong shebang, write the error to @w and return NULL. */
 struct script *script_store_add(
     struct script_store *s, struct bytes text, bool loaded, struct resp_writer *w);
 void script_store_remove(struct script_store *s, struct script *script);

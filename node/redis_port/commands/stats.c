@@ -68,8 +68,9 @@ void redis_stats_sample(struct redis_stats *s, const struct redis_node_view *vie
 
 /* ---- Slow commands ---- */
 
-/* Return how many words of a command the slow log may show. Passwords come not only with AUTH and HELLO, but
- * also with CONFIG SET, ACL SETUSER, COMMAND GETKEYS and others: so only commands on keys show arguments. */
+/* Return how many words of a command the slow log may show. Passwords appear not only in AUTH and HELLO, but
+ * also in CONFIG SET, ACL SETUSER, COMMAND GETKEYS and others. So arguments are shown only for commands that
+ * have keys or are read-only. */
 static uint32_t public_words(const struct redis_slow_call *call)
 {
     if (call->command->first_key > 0 || (call->command->flags & REDIS_READONLY) != 0) {
@@ -94,7 +95,7 @@ static void write_slow_arguments(struct resp_writer *w, const struct redis_slow_
 {
     bool cut = call->n > REDIS_SLOWLOG_ARGS_MAX;
     uint32_t kept = cut ? REDIS_SLOWLOG_ARGS_MAX - 1 : call->n, shown = public_words(call);
-    resp_array(w, kept + cut);
+    resp_array(w, cut ? kept + 1 : kept);
     for (uint32_t i = 0; i < kept; i++) {
         write_slow_argument(w, i < shown ? call->args[i] : bytes_from_text("(redacted)"));
     }
@@ -109,7 +110,9 @@ static void add_slowlog_entry(struct redis_stats *s, const struct redis_slow_cal
 {
     uint64_t id = s->slowlog_next_id++;
     struct resp_writer w = {.out = &s->slowlog[id % REDIS_SLOWLOG_ENTRIES], .protocol = 2};
-    s->slowlog_n += s->slowlog_n < REDIS_SLOWLOG_ENTRIES;
+    if (s->slowlog_n < REDIS_SLOWLOG_ENTRIES) {
+        s->slowlog_n++;
+    }
     buf_clear(w.out);
     resp_array(&w, 6);
     resp_integer(&w, (int64_t)id);

@@ -1,5 +1,5 @@
-/* What the port counts for INFO, SLOWLOG and LATENCY. Its memory is bounded, whatever clients send. Pure: the
- * dispatcher measures (../redis_port_stats.c). */
+/* What the port counts for INFO, SLOWLOG and LATENCY. The memory for this is bounded, whatever clients send.
+ * Pure: ../redis_port_meter.c reads the clock. */
 #ifndef WB_NODE_REDIS_STATS_H
 #define WB_NODE_REDIS_STATS_H
 
@@ -7,7 +7,7 @@
 #include "node/redis_port/commands/command_rows.h"
 
 enum {
-    REDIS_ERROR_CODES_MAX = 64, /* far more than the port has */
+    REDIS_ERROR_CODES_MAX = 64, /* far more codes than the port itself uses */
     /* As in Redis: */
     REDIS_SLOWLOG_ENTRIES = 128,
     REDIS_SLOWLOG_ARGS_MAX = 32,
@@ -18,7 +18,7 @@ enum {
 struct redis_command_stats {
     struct latency_histogram calls;
     uint64_t failed;   /* calls whose reply was an error */
-    uint64_t rejected; /* not run, and not among the calls */
+    uint64_t rejected; /* commands that were not run; they are not in `calls` */
 };
 
 struct redis_error_stats {
@@ -26,7 +26,7 @@ struct redis_error_stats {
     uint64_t count;
 };
 
-/* The longest duration of each second that had a slow command. */
+/* An event of LATENCY: for each second that had a slow command, the longest duration. */
 struct redis_latency_event {
     struct redis_latency_sample {
         uint64_t time_s, duration_ms;
@@ -44,7 +44,7 @@ struct redis_totals {
 };
 
 struct redis_rate {
-    uint64_t total, per_s; /* at the last sample; between the last two */
+    uint64_t total, per_s; /* the total at the last sample; the rate between the last two */
 };
 
 struct redis_stats {
@@ -53,10 +53,11 @@ struct redis_stats {
     struct redis_error_stats errors[REDIS_ERROR_CODES_MAX];
     unsigned errors_n;
     uint64_t errors_total;
-    struct redis_totals at_reset; /* at the last CONFIG RESETSTAT */
+    struct redis_totals at_reset; /* the totals at the last CONFIG RESETSTAT, which INFO subtracts */
     uint64_t sampled_ms;
     struct redis_rate command_rate, input_rate, output_rate;
-    /* A ring, by id. Each entry is kept as its reply, which is the same in RESP2 and RESP3. */
+    /* A ring, indexed by the id of the entry. Each entry is stored as its part of the reply to SLOWLOG GET,
+     * which is the same in RESP2 and RESP3. */
     struct buf slowlog[REDIS_SLOWLOG_ENTRIES];
     uint64_t slowlog_next_id;
     unsigned slowlog_n;

@@ -1,4 +1,4 @@
-/* Commands that read or write whole strings. strings_set.c has those with options. */
+/* Commands that read or write whole strings. SET and the other commands with options are in strings_set.c. */
 #include "node/redis_port/commands/strings_internal.h"
 #include "proto/limits.h"
 

@@ -4,13 +4,12 @@
 
 #include "node/redis_port/commands/command.h"
 
-/* Read the string at @key; out->value is NULL if there is no key. Returns false after replying with an error
- * if it has another type. */
+/* Read the string at @key; out->value is NULL if the key does not exist. Returns false after replying with an
+ * error if the key has another type. */
 bool redis_get_string(struct redis_call *c, struct bytes key, struct transaction_value *out);
 /* Check the length of a string. Returns false after replying with an error. */
 bool redis_string_fits(struct redis_call *c, size_t bytes);
-/* Reply with the string at @key, or null. Returns false after replying with an error if it has
- * another type. */
+/* Like redis_get_string, but also reply with the string, or with null if the key does not exist. */
 bool redis_reply_string(struct redis_call *c, struct bytes key, struct transaction_value *out);
 
 #endif

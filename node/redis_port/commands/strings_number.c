@@ -26,7 +26,7 @@ static void add_to_integer(struct redis_call *c, int64_t delta)
         resp_error(c->out, redis_error_integer);
         return;
     }
-    if (delta < 0 ? number < INT64_MIN - delta : number > INT64_MAX - delta) {
+    if ((delta < 0 && number < INT64_MIN - delta) || (delta > 0 && number > INT64_MAX - delta)) {
         resp_error(c->out, "ERR increment or decrement would overflow");
         return;
     }
@@ -71,7 +71,7 @@ void redis_decrby(struct redis_call *c)
     if (!parse_delta(c, &delta)) {
         return;
     }
-    if (delta == INT64_MIN) { /* it has no positive counterpart */
+    if (delta == INT64_MIN) { /* this number cannot be negated */
         resp_error(c->out, "ERR decrement would overflow");
         return;
     }

@@ -31,15 +31,20 @@ void redis_append(struct redis_call *c)
     resp_integer(c->out, (int64_t)(head.len + tail.len));
 }
 
-/* Convert a range, whose negative offsets count from the end of @len bytes, to positions inside the string.
- * Returns false if it is empty. */
+/* Convert an inclusive range to positions inside a string of @len bytes. Negative offsets count from the end.
+ * Returns false if the range is empty. */
 static bool clip_range(int64_t len, int64_t *first, int64_t *last)
 {
-    if (*first < 0 && *last < 0 && *first > *last) { /* as given, before they are moved into the string */
+    /* Checked first, because clipping could make both 0. */
+    if (*first < 0 && *last < 0 && *first > *last) {
         return false;
     }
-    *first += *first < 0 ? len : 0;
-    *last += *last < 0 ? len : 0;
+    if (*first < 0) {
+        *first += len;
+    }
+    if (*last < 0) {
+        *last += len;
+    }
     *first = *first < 0 ? 0 : *first;
     *last = *last < 0 ? 0 : *last;
     *last = *last >= len ? len - 1 : *last;
@@ -66,8 +71,8 @@ void redis_substr(struct redis_call *c)
     redis_getrange(c);
 }
 
-/* Return @old with @patch written over it at @offset, and zeros in a gap between them. The caller has checked
- * the length. */
+/* Return a copy of @old with @patch written at @offset. If @offset is past the end of @old, the gap is filled
+ * with zeros. The caller has checked the length. */
 static struct value *overwrite(struct bytes old, size_t offset, struct bytes patch)
 {
     size_t at = offset < old.len ? offset : old.len, behind = old.len - at;

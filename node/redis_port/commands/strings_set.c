@@ -26,7 +26,8 @@ static const struct expiry_word {
     {"pxat", {.seconds = false, .relative = false}},
 };
 
-/* Parse EX, PX, EXAT or PXAT. They exclude each other, but one may be repeated: then the last one counts. */
+/* Parse EX, PX, EXAT or PXAT, with the @number after it (NULL: missing). These options exclude each other,
+ * but the same option may be repeated, and then the last one counts. */
 static bool parse_expiry_option(struct options *o, struct bytes word, const struct bytes *number)
 {
     for (size_t i = 0; i < sizeof expiry_words / sizeof expiry_words[0]; i++) {
@@ -157,7 +158,7 @@ void redis_set(struct redis_call *c)
 
 bool redis_set_blind(const struct bytes *args, uint32_t n)
 {
-    /* The number of an expiry cannot be one of these words: such a command fails before it reads anything. */
+    /* Expiry values need not be skipped here. If one equals such a word, the command fails anyway. */
     for (uint32_t i = 3; i < n; i++) {
         if (redis_word_is(args[i], "nx") || redis_word_is(args[i], "xx") || redis_word_is(args[i], "get") ||
             redis_word_is(args[i], "keepttl")) {

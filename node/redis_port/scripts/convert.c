@@ -54,12 +54,16 @@ static const char *push_reply_elements(lua_State *L, char type, long long n, con
     return at;
 }
 
-/* Returns the end of the reply. It is one of our own, so it is whole, and nested only a little. */
+/* Push the value of the reply at @at, and return the end of that reply. The reply comes from our own
+ * commands, so it is complete and well-formed, and is not deeply nested. */
 static const char *push_reply_at(lua_State *L, const char *at)
 {
     char type = *at++;
     const char *line_end = rawmemchr(at, '\r'), *next = line_end + 2;
-    long long number = type == '+' || type == '-' || type == '_' ? 0 : strtoll(at, NULL, 10);
+    long long number = 0;
+    if (type != '+' && type != '-' && type != '_') {
+        number = strtoll(at, NULL, 10);
+    }
     luaL_checkstack(L, 4, "in the reply of a command");
     engine_work(engine_of(L), ELEMENT_STEPS);
     if (type == '+' || type == '-') {
@@ -99,7 +103,7 @@ static void write_line_reply(struct resp_writer *w, char type, struct bytes text
     buf_append(w->out, "\r\n", 2);
 }
 
-/* Write a type of RESP3 that is a bulk string in RESP2. */
+/* Write a double or a big number. RESP2 has neither type, and gets a bulk string. */
 static void write_number_reply(struct resp_writer *w, char type, struct bytes digits)
 {
     if (w->protocol >= 3) {
@@ -109,7 +113,8 @@ static void write_number_reply(struct resp_writer *w, char type, struct bytes di
     }
 }
 
-/* Each of these writes the field on top of the stack, or returns false if it is not what its name says. */
+/* Each of the following functions writes a reply from the table field on top of the stack. It returns false,
+ * without writing, if the field is malformed. */
 
 static bool write_error_field(lua_State *L, struct resp_writer *w, unsigned depth)
 {
@@ -189,7 +194,7 @@ static bool write_set_field(lua_State *L, struct resp_writer *w, unsigned depth)
     return true;
 }
 
-/* A table with one of these fields stands for a reply of that type; any other is an array. */
+/* A table with one of these fields becomes a reply of that type. Any other table becomes an array. */
 static const struct {
     const char *name;
     int type;
@@ -215,11 +220,14 @@ static void write_table_reply(lua_State *L, struct resp_writer *w, unsigned dept
             return;
         }
     }
-    for (bool more = true; more; n += more) { /* it ends at the first nil */
+    for (;; n++) { /* the array ends at the first nil */
         lua_rawgeti(L, table, n + 1);
-        more = !lua_isnil(L, -1);
+        bool is_end = lua_isnil(L, -1);
         lua_pop(L, 1);
         engine_work(engine_of(L), 1);
+        if (is_end) {
+            break;
+        }
     }
     resp_array(w, (size_t)n);
     for (int i = 1; i <= n; i++) {
@@ -228,7 +236,7 @@ static void write_table_reply(lua_State *L, struct resp_writer *w, unsigned dept
     }
 }
 
-/* Pops the value. */
+/* Pop the value on top of the stack, and write it as a reply. */
 static void write_top_value(lua_State *L, struct resp_writer *w, unsigned depth)
 {
     struct script_engine *e = engine_of(L);

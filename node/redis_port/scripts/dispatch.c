@@ -8,7 +8,8 @@
 
 enum {
     COMMAND_STEPS = 64,
-    /* More than a log entry takes: a script may delete what it has written before it ends. */
+    /* The limit while the script runs. It is more than fits into a log entry, because the script may still
+     * delete what it has written. */
     WRITTEN_BYTES_MAX = 4 * LIMIT_VALUE_BYTES,
 };
 
@@ -18,7 +19,8 @@ const struct redis_command *script_find_command(const struct bytes *args, uint32
     return command != NULL && n > 1 ? redis_command_sub(command, args, n) : command;
 }
 
-/* Commands without keys may be called if they need nothing of the node but its time. */
+/* Scripts may call all keyed commands, and the local commands that need nothing from the node but the
+ * time. */
 static bool is_for_scripts(const struct redis_command *command)
 {
     redis_local_function *local = command->local;
@@ -50,7 +52,7 @@ static const char *find_refusal(
     return NULL;
 }
 
-/* Make the keys in @args those of the transaction. Returns why that is impossible, or NULL. */
+/* Add the keys in @args to the transaction. Returns NULL, or the error if a key cannot be used. */
 static const char *use_command_keys(
     struct script_engine *e, const struct redis_command *command, struct bytes *args, uint32_t n)
 {

@@ -8,7 +8,9 @@
 
 enum {
     POLL_STEPS = 1024,
-    /* One instruction can copy or compare the largest string, and one call move the largest table. */
+    /* A single instruction can copy or compare the largest string, and a single call can move the largest
+     * table. So the number of instructions between polls is lowered until they can touch at most this many
+     * bytes. */
     POLL_BYTES = 1024 * 1024,
     HOOK_COUNT_OF_ARRAYS = 4,
     HOOK_COUNT_MAX = 256,
@@ -38,8 +40,10 @@ void engine_walk_table(struct script_engine *e)
     engine_work(e, POLL_STEPS / (size_t)e->hook_count);
 }
 
-/* Calls count, too: a C function such as table.foreach can call others without any instruction. A coroutine
- * has a count of its own, which the allocator cannot lower: so it gets the lowest at its first call. */
+/* Lua calls this after hook_count instructions, and at each function call. Calls must count, because a C
+ * function such as table.foreach can call other C functions without executing any instruction. A coroutine
+ * has its own instruction count, which the allocator cannot lower when a large block appears, so a coroutine
+ * gets the lowest count from its first call on. */
 static void engine_hook(lua_State *L, lua_Debug *event)
 {
     struct script_engine *e = engine_of(L);
@@ -53,7 +57,9 @@ static void engine_hook(lua_State *L, lua_Debug *event)
     }
 }
 
-/* A block that grows is no string. Large arrays are common, and would be slow with a poll at each step. */
+/* Lower hook_count because a large block was allocated. A block that @grows is not a string but usually an
+ * array. Large arrays are common and a poll at every instruction would make them slow, so they lower the
+ * count only to HOOK_COUNT_OF_ARRAYS. */
 static void engine_poll_more_often(struct script_engine *e, size_t block_bytes, bool grows)
 {
     int least = grows ? HOOK_COUNT_OF_ARRAYS : 1, count = (int)(POLL_BYTES / block_bytes);
@@ -66,8 +72,8 @@ static void engine_poll_more_often(struct script_engine *e, size_t block_bytes, 
     }
 }
 
-/* It never returns NULL for a failure: Lua 5.1 ends the process if that hits a coroutine that is not
- * running. */
+/* Lua's allocator. At a limit it cuts the script off instead of returning NULL, because Lua 5.1 ends the
+ * whole process if an allocation fails for a coroutine that is not running. */
 static void *engine_allocate(void *data, void *block, size_t old_size, size_t size)
 {
     struct script_engine *e = data;
@@ -84,7 +90,7 @@ static void *engine_allocate(void *data, void *block, size_t old_size, size_t si
     return script_heap_resize(&e->heap, block, old_size, size);
 }
 
-/* An error outside of any pcall. Only a stack that cannot grow is known to cause one. */
+/* Lua calls this for an error outside of any pcall. The only known cause is a stack that cannot grow. */
 static int engine_panic(lua_State *L)
 {
     engine_exit(engine_of(L), SCRIPT_NO_MEMORY);
@@ -108,8 +114,9 @@ void engine_push_text(lua_State *L)
 
 /* ---- Compiling ---- */
 
-/* In pieces, because the parser takes quadratic time for some sources. It must not let Lua collect garbage,
- * which would free the chunk's name under the parser. */
+/* Give the parser the source in small pieces, with a poll for each, because parsing takes quadratic time for
+ * some sources. This function must not let Lua collect garbage, which would free the chunk's name while the
+ * parser uses it. */
 static const char *read_source_piece(lua_State *L, void *data, size_t *len)
 {
     struct bytes *rest = data;
@@ -131,7 +138,8 @@ int engine_compile(lua_State *L, struct bytes source, const char *name)
     return lua_load(L, read_source_piece, &source, name);
 }
 
-/* Push the function of the call's script. False: it does not compile, and the reply says so. */
+/* Push the compiled function of the call's script, and compile it first if it is not cached. Returns false
+ * after writing the error to the reply if the script does not compile. */
 static bool push_script_function(struct script_engine *e)
 {
     lua_State *L = e->L;
@@ -168,7 +176,8 @@ static void push_error_text(lua_State *L)
     }
 }
 
-/* The error handler of a script: makes the reply's text, which says where the error was raised. */
+/* The error handler of a script. It returns the text for the reply, which includes the line that raised the
+ * error. */
 static int locate_script_error(lua_State *L)
 {
     lua_Debug where;
@@ -204,7 +213,7 @@ static void engine_open_state(struct script_engine *e)
     e->globals = luaL_ref(L, LUA_REGISTRYINDEX);
     lua_newtable(L);
     e->compiled = luaL_ref(L, LUA_REGISTRYINDEX);
-    lua_pushcfunction(L, locate_script_error); /* it stays at index 1 */
+    lua_pushcfunction(L, locate_script_error); /* the error handler stays at stack index 1 */
     e->L = L;
 }
 
@@ -212,7 +221,7 @@ static enum script_end engine_run_script(struct script_engine *e)
 {
     const struct script_call *call = e->call;
     if (e->L == NULL) {
-        e->credit = INT64_MAX; /* that is not the script's time */
+        e->credit = INT64_MAX; /* no polls: opening the state is not the script's work */
         engine_open_state(e);
     }
     lua_State *L = e->L;
@@ -242,7 +251,8 @@ static enum script_end engine_run_script(struct script_engine *e)
     return SCRIPT_DONE;
 }
 
-/* Free the state as it is. Nothing in it has a finalizer. */
+/* Free the memory of the state without lua_close, which is unsafe after a longjmp. Nothing in the state has a
+ * finalizer. */
 static void engine_drop_state(struct script_engine *e)
 {
     e->L = NULL;
@@ -263,7 +273,8 @@ enum script_end script_run(struct script_engine *e, const struct script_call *ca
     if (setjmp(e->exit) == 0) {
         e->end = engine_run_script(e);
     }
-    /* What earlier scripts have left must not make the next one run out of memory. */
+    /* A script that was cut off leaves the state unusable. A half-full state is dropped too, so that the
+     * garbage of earlier scripts cannot make the next script run out of memory. */
     if (e->end > SCRIPT_INVALID || script_heap_bytes(&e->heap) > e->memory_bytes_max / 2) {
         engine_drop_state(e);
     }

@@ -1,8 +1,9 @@
-/* What the files of this folder share.
+/* The engine's state and helpers, which all files of this folder share.
  *
- * A script is cut off by a longjmp from wherever it is, even from Lua's allocator, and its state is freed
- * without being looked at again. So no pcall, error handler or coroutine can hold a script that must end. In
- * return, a function that Lua calls must not own anything outside the state and the engine. */
+ * A script is cut off by a longjmp from wherever it is, even from inside Lua's allocator, and the Lua state
+ * is then freed without being used again. So no pcall, error handler or coroutine can keep a script alive.
+ * The price is that a C function called by Lua must not own any resource outside the Lua state and the
+ * engine, because the longjmp would leak it. */
 #ifndef WB_NODE_SCRIPT_ENGINE_H
 #define WB_NODE_SCRIPT_ENGINE_H
 
@@ -21,18 +22,18 @@ struct script_engine {
     size_t memory_bytes_max, block_bytes_max;
     int hook_count; /* instructions between two polls: fewer when there are large strings or tables */
     int64_t credit; /* steps until the next poll */
-    int globals;    /* a reference to the table behind _G */
-    int compiled;   /* ... and to the functions, by SHA-1 */
-    /* of the run */
+    int globals;    /* a reference in the registry to the real table behind _G */
+    int compiled;   /* a reference to the table of compiled scripts, by SHA-1 */
+    /* The current run. */
     const struct script_call *call;
     jmp_buf exit;
     enum script_end end;
     int json[JSON_SETTINGS];
-    unsigned protocol;        /* redis.setresp */
-    unsigned short random[3]; /* math.random */
-    uint64_t command_random;
-    struct buf arguments, reply; /* of a command */
-    struct buf text;             /* a string that a function composes without calling back into Lua */
+    unsigned protocol;           /* the RESP version set by redis.setresp */
+    unsigned short random[3];    /* the state of math.random */
+    uint64_t command_random;     /* gives each command its redis_call.random */
+    struct buf arguments, reply; /* of the command that the script is calling */
+    struct buf text;             /* scratch space for a result string; not safe across calls into Lua */
 };
 
 /* ---- engine.c ---- */
@@ -44,10 +45,13 @@ static inline struct script_engine *engine_of(lua_State *L)
     return e;
 }
 
+/* Cut the script off, and make script_run return @end. */
 _Noreturn void engine_exit(struct script_engine *e, enum script_end end);
+/* Ask the host whether the script may go on, and cut it off if not. */
 void engine_poll(struct script_engine *e);
 
-/* Count work that is done in C. A step is about one instruction of Lua, or ENGINE_STEP_BYTES copied. */
+/* Count work that is done in C, and poll the host when enough has added up. A step is about one Lua
+ * instruction, or copying ENGINE_STEP_BYTES. */
 enum { ENGINE_STEP_BYTES = 32 };
 static inline void engine_work(struct script_engine *e, size_t steps)
 {
@@ -57,14 +61,16 @@ static inline void engine_work(struct script_engine *e, size_t steps)
     }
 }
 
-/* Count one walk over a table: it may have any number of empty places. */
+/* Count the work of one traversal of a table. Counting its elements is not enough, because a table may have
+ * any number of empty places. The cost is estimated from the largest block so far. */
 void engine_walk_table(struct script_engine *e);
 
-/* Append to e->text, within the limit of a string; push e->text and empty it. */
+/* Append to e->text, and cut the script off if the text becomes longer than a string may be. */
 void engine_append(struct script_engine *e, const void *data, size_t len);
+/* Push e->text as a string, and empty it. */
 void engine_push_text(lua_State *L);
 
-/* Compile source code, never bytecode. Returns as lua_load. */
+/* Compile source code; bytecode is refused. The results are those of lua_load. */
 int engine_compile(lua_State *L, struct bytes source, const char *name);
 
 static inline struct bytes lua_check_bytes(lua_State *L, int index)
@@ -95,7 +101,8 @@ static inline void lua_wrap_function(lua_State *L, const char *name, lua_CFuncti
     lua_setfield(L, -2, name);
 }
 
-/* Within the same call, so that errors name the function and its caller. */
+/* Call the function that lua_wrap_function has replaced. It runs in the wrapper's own Lua call frame, so that
+ * its errors name the right function and caller. */
 static inline int lua_call_wrapped(lua_State *L)
 {
     return lua_tocfunction(L, lua_upvalueindex(1))(L);
@@ -103,7 +110,7 @@ static inline int lua_call_wrapped(lua_State *L)
 
 /* ---- globals.c ---- */
 
-/* Give @L its read-only globals, and push the table behind them. */
+/* Give @L its read-only globals, and push the real table behind them. */
 void script_open_globals(lua_State *L);
 /* Raise an error if the value at @index is one of the read-only tables. */
 void script_check_writable(lua_State *L, int index);

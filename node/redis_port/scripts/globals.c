@@ -1,13 +1,14 @@
-/* The globals of scripts. All scripts share them, so they are read-only: a script sees each table through a
- * proxy, an empty table whose metatable it cannot reach. */
-#include <lua.h> /* the next one needs it */
+/* The globals of scripts. All scripts of an engine share the globals, so they must be read-only. A script
+ * sees each global table through a proxy: an empty table whose hidden metatable forwards reads and refuses
+ * writes. */
+#include <lua.h> /* lua-bitop.h needs this first */
 
 #include <lua-bitop.h>
 #include <lualib.h>
 
 #include "node/redis_port/scripts/engine.h"
 
-/* Its address is the key under which a proxy's metatable has the real table. */
+/* The address of this variable is the key under which a proxy's metatable stores the real table. */
 static const char real_table_key;
 
 static const char read_only_error[] = "Attempt to modify a readonly table";
@@ -43,7 +44,8 @@ static int refuse_assignment(lua_State *L)
     return luaL_error(L, "%s", read_only_error);
 }
 
-/* Replace the table on top by a proxy. getmetatable gives the value at @shown for it; 0: the proxy itself. */
+/* Replace the table on top of the stack by a proxy. For the proxy, getmetatable will return the value at the
+ * index @shown, or the proxy itself if @shown is 0. */
 static void make_proxy(lua_State *L, int shown)
 {
     int real = lua_gettop(L);
@@ -95,16 +97,16 @@ static int refuse_unknown_global(lua_State *L)
 
 /* ---- The globals ---- */
 
-/* Of Lua's base library. Not here: what reaches files, prints, or changes environments; and newproxy, whose
- * finalizers would run in another script's time. */
+/* The names that are taken from Lua's base library. Left out are functions that reach files, print or change
+ * environments, and newproxy, whose finalizers would run during another script. */
 static const char *const base_names[] = {"_VERSION", "assert", "error", "gcinfo", "getmetatable", "ipairs",
     "next", "rawequal", "rawget", "rawset", "select", "setmetatable", "tonumber", "tostring", "type",
     "unpack", "xpcall"};
 
 static const struct {
     const char *name;
-    lua_CFunction open;        /* makes a global of this name; NULL: the library begins empty */
-    void (*add)(lua_State *L); /* or replace; may be NULL */
+    lua_CFunction open;        /* creates a global of this name; NULL: start with an empty table */
+    void (*add)(lua_State *L); /* adds or replaces functions; may be NULL */
 } libraries[] = {
     {"coroutine", luaopen_base, NULL},
     {"table", luaopen_table, script_open_table},
@@ -135,6 +137,7 @@ static void open_libraries(lua_State *L, int globals, int empty)
     }
 }
 
+/* All strings share one metatable. Make getmetatable("") return a read-only proxy instead of that table. */
 static void protect_string_metatable(lua_State *L, int globals, int empty)
 {
     lua_pushliteral(L, "");

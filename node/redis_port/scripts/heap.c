@@ -31,7 +31,8 @@ static size_t heap_class(size_t size)
     return (size + SCRIPT_HEAP_STEP - 1) / SCRIPT_HEAP_STEP;
 }
 
-/* A large block begins with its link. @block may be NULL. */
+/* Allocate (@block is NULL), resize or free (@size is 0) a large block. Its list link is stored in front of
+ * it. */
 static void *heap_resize_large(struct script_heap *h, void *block, size_t old_size, size_t size)
 {
     struct list *link = block != NULL ? (struct list *)block - 1 : NULL;

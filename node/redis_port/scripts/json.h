@@ -1,11 +1,12 @@
-/* cjson, with the results and errors of lua-cjson 2.1. That library cannot be used: it holds memory outside
- * the Lua state, so it cannot be cut off, and a short text can keep it busy for seconds. */
+/* Our own cjson, with the results and errors of lua-cjson 2.1. That library cannot be used: it holds memory
+ * outside the Lua state, which would leak when a script is cut off, and a short text can keep it busy for
+ * seconds. */
 #ifndef WB_NODE_SCRIPT_JSON_H
 #define WB_NODE_SCRIPT_JSON_H
 
 #include <lua.h>
 
-/* What a script can set, for one run. */
+/* The settings that a script can change. They are reset for each run. */
 enum json_setting {
     JSON_SPARSE_CONVERT,
     JSON_SPARSE_RATIO,
@@ -14,8 +15,8 @@ enum json_setting {
     JSON_DECODE_DEPTH,
     JSON_PRECISION,
     JSON_KEEP_BUFFER,    /* without effect */
-    JSON_ENCODE_INVALID, /* NaN and infinity are: 0 an error, 1 written, JSON_AS_NULL */
-    JSON_DECODE_INVALID, /* numbers that strtod knows and JSON does not are accepted */
+    JSON_ENCODE_INVALID, /* for NaN and infinity: 0 fails, 1 writes them, JSON_AS_NULL writes null */
+    JSON_DECODE_INVALID, /* accept numbers that JSON forbids, such as 0x10, +1 and inf */
     JSON_SETTINGS
 };
 enum { JSON_AS_NULL = 2 };

@@ -1,4 +1,5 @@
-/* As in lua-cjson, a NUL ends the text. */
+/* cjson.decode: a recursive descent parser that builds the values on the Lua stack. As in lua-cjson, a NUL
+ * ends the text. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,8 +15,9 @@ struct json_reader {
     const char *text, *at;
     /* the newest token */
     const char *token;
-    const char *found; /* its name in an error */
-    /* one of {}[]:, or 's': a string, 'v': another value, both pushed; NUL: the end; '?': a wrong one */
+    const char *found; /* the token's name for error messages */
+    /* The punctuation character itself, one of {}[]:, or 's' for a string, 'v' for another value, NUL for the
+     * end, and '?' for an invalid token. Strings and values have been pushed on the Lua stack. */
     char kind;
 };
 
@@ -49,20 +51,28 @@ static long read_utf16_unit(const char *at)
     return strtol(digits, NULL, 16);
 }
 
+/* Append the escape \uXXXX at r->at, or a surrogate pair of two such escapes, as UTF-8. Returns false if the
+ * escape is invalid. */
 static bool read_unicode_escape(struct json_reader *r)
 {
     enum { ESCAPE_CHARS = 6, HIGH_SURROGATE = 0xd800, LOW_SURROGATE = 0xdc00, SURROGATES = 0x400 };
     long code = read_utf16_unit(r->at);
     bool pair = code >= HIGH_SURROGATE && code < LOW_SURROGATE + SURROGATES;
-    long low = pair && code < LOW_SURROGATE ? read_utf16_unit(r->at + ESCAPE_CHARS) - LOW_SURROGATE : -1;
-    if (code < 0 || (pair && (low < 0 || low >= SURROGATES))) {
+    if (code < 0 || (pair && code >= LOW_SURROGATE)) {
         return false;
     }
-    code = pair ? 0x10000 + (code - HIGH_SURROGATE) * SURROGATES + low : code;
-    r->at += pair ? 2 * ESCAPE_CHARS : ESCAPE_CHARS;
+    if (pair) {
+        long low = read_utf16_unit(r->at + ESCAPE_CHARS) - LOW_SURROGATE;
+        if (low < 0 || low >= SURROGATES) {
+            return false;
+        }
+        code = 0x10000 + (code - HIGH_SURROGATE) * SURROGATES + low;
+        r->at += ESCAPE_CHARS;
+    }
+    r->at += ESCAPE_CHARS;
     static const uint8_t leads[] = {0, 0xc0, 0xe0, 0xf0};
     uint8_t utf8[4];
-    size_t more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
+    size_t more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000); /* continuation bytes */
     for (size_t i = more; i > 0; i--, code >>= 6) {
         utf8[i] = (uint8_t)(0x80 | (code & 0x3f));
     }
@@ -71,7 +81,7 @@ static bool read_unicode_escape(struct json_reader *r)
     return true;
 }
 
-/* Returns what is wrong at r->at, or NULL after pushing the string. */
+/* Read and push a string, and return NULL. If it is invalid, return the reason, with r->at at the fault. */
 static const char *read_json_string(struct json_reader *r)
 {
     static const char letters[] = "\"\\/bfnrt", meanings[] = "\"\\/\b\f\n\r\t";
@@ -101,7 +111,7 @@ static const char *read_json_string(struct json_reader *r)
 
 /* ---- Tokens ---- */
 
-/* Does a number begin at @at that strtod knows and JSON does not? */
+/* Return whether @at begins a number that strtod accepts but JSON forbids, such as 0x10, 007, +1 or inf. */
 static bool is_foreign_number(const char *at)
 {
     const char *digits = at + (*at == '-');
@@ -114,7 +124,10 @@ static void read_json_number(struct json_reader *r)
     bool usual = *r->at == '-' || isdigit((uint8_t)*r->at), foreign = is_foreign_number(r->at);
     bool allowed = foreign ? r->engine->json[JSON_DECODE_INVALID] : usual;
     char *end = NULL;
-    double number = allowed ? strtod(r->at, &end) : 0;
+    double number = 0;
+    if (allowed) {
+        number = strtod(r->at, &end);
+    }
     if (!allowed || end == r->at) {
         set_json_token(r, '?', allowed || usual ? "invalid number" : "invalid token");
         return;
@@ -126,9 +139,11 @@ static void read_json_number(struct json_reader *r)
 
 static bool skip_json_word(struct json_reader *r, const char *word)
 {
-    bool found = strncmp(r->at, word, strlen(word)) == 0;
-    r->at += found ? strlen(word) : 0;
-    return found;
+    if (strncmp(r->at, word, strlen(word)) != 0) {
+        return false;
+    }
+    r->at += strlen(word);
+    return true;
 }
 
 static void read_json_token(struct json_reader *r)
@@ -137,15 +152,22 @@ static void read_json_token(struct json_reader *r)
     static const char *const names[sizeof marks] = {
         "T_OBJ_BEGIN", "T_OBJ_END", "T_ARR_BEGIN", "T_ARR_END", "T_COLON", "T_COMMA", "T_END"};
     engine_work(r->engine, TOKEN_STEPS);
-    r->token = r->at += strspn(r->at, " \t\r\n");
+    r->at += strspn(r->at, " \t\r\n");
+    r->token = r->at;
     const char *mark = strchr(marks, *r->at);
     if (mark != NULL) {
         set_json_token(r, *mark, names[mark - marks]);
-        r->at += *mark != '\0';
+        if (*mark != '\0') {
+            r->at++;
+        }
     } else if (*r->at == '"') {
         const char *wrong = read_json_string(r);
-        r->token = wrong != NULL ? r->at : r->token;
-        set_json_token(r, wrong != NULL ? '?' : 's', wrong != NULL ? wrong : "T_STRING");
+        if (wrong != NULL) {
+            r->token = r->at;
+            set_json_token(r, '?', wrong);
+        } else {
+            set_json_token(r, 's', "T_STRING");
+        }
     } else if (skip_json_word(r, "true") || skip_json_word(r, "false")) {
         lua_pushboolean(r->L, *r->token == 't');
         set_json_token(r, 'v', "T_BOOLEAN");
@@ -161,7 +183,8 @@ static void read_json_token(struct json_reader *r)
 
 static void finish_json_value(struct json_reader *r, int depth);
 
-/* The newest token is its first. Sets it in the table below. */
+/* Read one member of an object, whose key is the newest token, and store it in the table below the key on the
+ * stack. */
 static void read_json_member(struct json_reader *r, int depth)
 {
     if (r->kind != 's') {

@@ -1,3 +1,4 @@
+/* cjson.encode: composes the text in the engine's scratch buffer. */
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -48,14 +49,19 @@ static void encode_json_number(lua_State *L, int index)
     if (!isfinite(number) && !invalid) {
         refuse_to_encode(L, index, "must not be NaN or Inf");
     }
-    snprintf(digits, sizeof digits, "%.*g", e->json[JSON_PRECISION], number);
-    append_json_word(e, !isfinite(number) && invalid == JSON_AS_NULL ? "null"
-                        : isnan(number)                              ? "nan"
-                                                                     : digits);
+    if (!isfinite(number) && invalid == JSON_AS_NULL) {
+        append_json_word(e, "null");
+    } else if (isnan(number)) {
+        append_json_word(e, "nan");
+    } else {
+        snprintf(digits, sizeof digits, "%.*g", e->json[JSON_PRECISION], number);
+        append_json_word(e, digits);
+    }
     engine_work(e, NUMBER_STEPS);
 }
 
-/* Return the highest index of the table on top, or 0 if it is to be an object. */
+/* Return the highest index of the table on top of the stack, or 0 if the table must be encoded as an object:
+ * it is empty, has a key that is not a positive integer, or is too sparse. */
 static double json_array_length(lua_State *L)
 {
     struct script_engine *e = engine_of(L);
@@ -124,7 +130,7 @@ static void encode_json_table(lua_State *L, int depth)
     append_json_word(e, "]");
 }
 
-/* Pops the value. */
+/* Pop the value on top of the stack, and append its JSON text. */
 static void encode_json_value(lua_State *L, int depth)
 {
     struct script_engine *e = engine_of(L);

@@ -1,7 +1,8 @@
 /* The table `cjson`, and its settings. */
 #include "node/redis_port/scripts/engine.h"
 
-/* A function sets the settings of consecutive rows, from the one with its name on. */
+/* Each named function of cjson sets the setting in its own row, and those in the rows without a name that
+ * follow. */
 static const struct {
     const char *function;
     int initial, least, most;
@@ -29,8 +30,10 @@ static int check_json_setting(lua_State *L, int argument, int setting)
 {
     const char *const words[] = {"off", "on", settings[setting].most == JSON_AS_NULL ? "null" : NULL, NULL};
     if (settings[setting].is_switch) {
-        return lua_isboolean(L, argument) ? lua_toboolean(L, argument)
-                                          : luaL_checkoption(L, argument, NULL, words);
+        if (lua_isboolean(L, argument)) {
+            return lua_toboolean(L, argument);
+        }
+        return luaL_checkoption(L, argument, NULL, words);
     }
     lua_Integer value = luaL_checkinteger(L, argument);
     if (value < settings[setting].least || value > settings[setting].most) {
@@ -41,7 +44,8 @@ static int check_json_setting(lua_State *L, int argument, int setting)
     return (int)value;
 }
 
-/* Sets those that are given, and returns all. The upvalue is the first. */
+/* Implements all of those functions; the upvalue is the first setting of the function. Changes the settings
+ * for which an argument is given, and returns the values of all its settings. */
 static int configure_json(lua_State *L)
 {
     int first = (int)lua_tointeger(L, lua_upvalueindex(1)), n = first == JSON_SPARSE_CONVERT ? 3 : 1;

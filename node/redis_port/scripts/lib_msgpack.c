@@ -10,7 +10,8 @@ enum {
     UNPACKED_DEPTH_MAX = 1000,
 };
 
-/* First bytes. Those with a size are followed by the same type with twice the size, and so on. */
+/* The first byte of each type. A type with a size in its name is followed by its wider forms: MP_UINT8 + 1 is
+ * uint16, MP_UINT8 + 2 is uint32, and so on. */
 enum {
     MP_FIXMAP = 0x80,
     MP_FIXARRAY = 0x90,
@@ -40,7 +41,8 @@ static void pack_head(struct script_engine *e, unsigned first, uint64_t number, 
     engine_append(e, head, 1 + size);
 }
 
-/* Append @number in the smallest type, from @first of @size bytes on, that holds the bits of @range. */
+/* Append @number in the narrowest form of a type in which the value @range would fit. @first is the narrowest
+ * form, which has @size bytes. */
 static void pack_smallest(
     struct script_engine *e, unsigned first, unsigned size, uint64_t number, uint64_t range)
 {
@@ -56,8 +58,11 @@ static void pack_number(struct script_engine *e, double number)
         uint64_t bits = (uint64_t)(int64_t)number;
         if (number >= -32 && number < 128) {
             pack_head(e, bits & 0xff, 0, 0);
+        } else if (number < 0) {
+            /* The complement has the significant bits, and the shift makes room for the sign. */
+            pack_smallest(e, MP_INT8, 1, bits, ~bits << 1);
         } else {
-            pack_smallest(e, number < 0 ? MP_INT8 : MP_UINT8, 1, bits, number < 0 ? ~bits << 1 : bits);
+            pack_smallest(e, MP_UINT8, 1, bits, bits);
         }
     } else if (isinf(number) || (fabs(number) <= FLT_MAX && (float)number == number)) {
         float single = (float)number;
@@ -83,7 +88,7 @@ static void pack_string(struct script_engine *e, struct bytes s)
 
 static void pack_top_value(lua_State *L, unsigned depth);
 
-/* A table is an array if its keys are 1 to n. */
+/* A table is packed as an array if its keys are exactly 1 to n, and otherwise as a map. */
 static void pack_table(lua_State *L, unsigned depth)
 {
     struct script_engine *e = engine_of(L);
@@ -117,7 +122,7 @@ static void pack_table(lua_State *L, unsigned depth)
     }
 }
 
-/* Pops the value. */
+/* Pop the value on top of the stack, and append its packed form. */
 static void pack_top_value(lua_State *L, unsigned depth)
 {
     struct script_engine *e = engine_of(L);
@@ -128,8 +133,10 @@ static void pack_top_value(lua_State *L, unsigned depth)
         pack_number(e, lua_tonumber(L, -1));
     } else if (type == LUA_TTABLE && depth < PACKED_DEPTH_MAX) {
         pack_table(L, depth);
+    } else if (type == LUA_TBOOLEAN) {
+        pack_head(e, lua_toboolean(L, -1) ? MP_TRUE : MP_FALSE, 0, 0);
     } else {
-        pack_head(e, type != LUA_TBOOLEAN ? MP_NIL : lua_toboolean(L, -1) ? MP_TRUE : MP_FALSE, 0, 0);
+        pack_head(e, MP_NIL, 0, 0);
     }
     lua_pop(L, 1);
 }
@@ -179,11 +186,15 @@ static double unpack_number(lua_State *L, struct bytes *rest, unsigned first)
     }
     static const uint64_t signs[] = {0x80, 0x8000, 0x80000000, 0x8000000000000000};
     uint64_t bits = unpack_unsigned(L, rest, 1U << (first & 3)), sign = signs[first & 3];
-    double number;
-    memcpy(&number, &bits, sizeof number);
-    return first == MP_FLOAT64 ? number
-           : first < MP_INT8   ? (double)bits
-                               : (double)(int64_t)((bits ^ sign) - sign);
+    if (first == MP_FLOAT64) {
+        double number;
+        memcpy(&number, &bits, sizeof number);
+        return number;
+    }
+    if (first < MP_INT8) {
+        return (double)bits;
+    }
+    return (double)(int64_t)((bits ^ sign) - sign); /* extends the sign */
 }
 
 static void unpack_next_value(lua_State *L, struct bytes *rest, unsigned depth);
@@ -231,8 +242,8 @@ static void unpack_next_value(lua_State *L, struct bytes *rest, unsigned depth)
     }
 }
 
-/* Return up to @limit values from @offset on, and before them the offset of the next one, or -1. If both are
- * 0, return all values and no offset. */
+/* Return to Lua the offset of the next value (-1 at the end), followed by up to @limit values from @offset
+ * on. If @limit and @offset are both 0, return all values and no offset. */
 static int unpack_values(lua_State *L, lua_Integer limit, lua_Integer offset)
 {
     struct bytes all = lua_check_bytes(L, 1), rest = all;

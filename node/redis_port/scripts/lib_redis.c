@@ -18,7 +18,8 @@ static int raise_redis_error(lua_State *L, const char *text)
 
 /* ---- Commands ---- */
 
-/* Lua itself would write 14 digits, and large integers with an exponent. */
+/* Replace the number at @index by its text. Lua's own conversion keeps only 14 digits, and so writes large
+ * integers with an exponent. */
 static void number_to_argument(lua_State *L, int index)
 {
     double number = lua_tonumber(L, index);
@@ -32,7 +33,7 @@ static void number_to_argument(lua_State *L, int index)
     lua_replace(L, index);
 }
 
-/* Return all arguments as those of a command, or NULL after pushing an error. */
+/* Convert the arguments of the Lua call to those of a command. Returns NULL after pushing an error. */
 static struct bytes *collect_command_arguments(lua_State *L)
 {
     struct script_engine *e = engine_of(L);
@@ -62,7 +63,7 @@ static struct bytes *collect_command_arguments(lua_State *L)
     return args;
 }
 
-/* Push the reply. Returns false if it is an error. */
+/* Run the command and push its reply. Returns false if the reply is an error. */
 static bool push_command_reply(lua_State *L)
 {
     struct script_engine *e = engine_of(L);
@@ -81,7 +82,10 @@ static bool push_command_reply(lua_State *L)
 
 static int lua_redis_call(lua_State *L)
 {
-    return push_command_reply(L) ? 1 : lua_error(L);
+    if (!push_command_reply(L)) {
+        return lua_error(L);
+    }
+    return 1;
 }
 
 static int lua_redis_pcall(lua_State *L)
@@ -136,7 +140,7 @@ static int lua_redis_error_reply(lua_State *L)
 {
     if (has_one_string_argument(L)) {
         const char *text = lua_tostring(L, 1);
-        script_push_error(L, bytes_from_text(text + (text[0] == '-')));
+        script_push_error(L, bytes_from_text(text[0] == '-' ? text + 1 : text));
     }
     return 1;
 }
@@ -188,7 +192,7 @@ static int lua_redis_log(lua_State *L)
     return 0;
 }
 
-/* Without effect: all writes are replicated. */
+/* redis.set_repl only checks its argument, because all writes are always replicated. */
 static int lua_redis_set_repl(lua_State *L)
 {
     double flags = trunc(lua_tonumber(L, 1));
@@ -208,7 +212,7 @@ static int lua_redis_replicate_commands(lua_State *L)
     return 1;
 }
 
-/* These two are for Redis' debugger, and do nothing without it. */
+/* redis.breakpoint and redis.debug are for Redis' debugger, and do nothing without one. */
 static int lua_redis_breakpoint(lua_State *L)
 {
     lua_pushboolean(L, false);

@@ -1,5 +1,5 @@
-/* Functions of Lua's standard libraries, and of `bit`, that are replaced: they would run without a poll,
- * keep something for the next script, or overflow. */
+/* Replacements for functions of Lua's standard libraries and of `bit`. The originals would run without a
+ * poll, leave state behind for the next script, or overflow. */
 #include <math.h>
 #include <stdlib.h>
 
@@ -7,7 +7,7 @@
 
 /* ---- The base library ---- */
 
-/* As in Redis 7.0, the error of a command reaches the caller as a string. */
+/* As in Redis 7.0, pcall returns the error of a command as a string, not as a table with the field `err`. */
 static int base_pcall(lua_State *L)
 {
     lua_settop(L, lua_gettop(L) > 0 ? lua_gettop(L) : 1);
@@ -37,7 +37,7 @@ static int base_loadstring(lua_State *L)
     return compile_chunk(L, source, luaL_optstring(L, 2, (const char *)source.data));
 }
 
-/* The pieces are collected first: no Lua may run inside the parser. */
+/* load collects all pieces before it compiles, because no Lua code may run inside the parser. */
 static int base_load(lua_State *L)
 {
     const char *name = luaL_optstring(L, 2, "=(load)");
@@ -57,7 +57,7 @@ static int base_load(lua_State *L)
     return compile_chunk(L, lua_check_bytes(L, -1), name);
 }
 
-/* The collector's settings are not the script's to change. */
+/* A script may collect garbage, but the options that change the collector's settings do nothing. */
 static int base_collectgarbage(lua_State *L)
 {
     static const char *const options[] = {
@@ -68,15 +68,23 @@ static int base_collectgarbage(lua_State *L)
         lua_pushboolean(L, lua_gc(L, LUA_GCSTEP, 0));
         return 1;
     }
-    /* The cycle under way has marked what is garbage by now, so a second one follows. */
-    for (int cycles = 0; option == COLLECT && cycles < 2; cycles += lua_gc(L, LUA_GCSTEP, 0)) {
+    /* Finish two cycles, because the cycle under way may have marked objects that have become garbage
+     * since. */
+    for (int cycles = 0; option == COLLECT && cycles < 2;) {
         engine_poll(engine_of(L));
+        if (lua_gc(L, LUA_GCSTEP, 0) != 0) {
+            cycles++;
+        }
     }
-    lua_pushnumber(L, option == COUNT ? lua_gc(L, LUA_GCCOUNT, 0) + lua_gc(L, LUA_GCCOUNTB, 0) / 1024.0 : 0);
+    double kib = 0;
+    if (option == COUNT) {
+        kib = lua_gc(L, LUA_GCCOUNT, 0) + lua_gc(L, LUA_GCCOUNTB, 0) / 1024.0;
+    }
+    lua_pushnumber(L, kib);
     return 1;
 }
 
-/* Lua's own check of the range overflows. */
+/* Check the range first, because Lua's own check overflows for a huge range. */
 static int base_unpack(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TTABLE);
@@ -97,7 +105,7 @@ void script_open_base(lua_State *L)
 
 /* ---- table ---- */
 
-/* A table of 30 elements can have a length of a billion, so each move counts. */
+/* Each move is counted as work, because a sparse table with 30 elements can have a length of a billion. */
 static void move_table_element(lua_State *L, struct script_engine *e, int64_t from, int64_t to)
 {
     lua_rawgeti(L, 1, (int)from);
@@ -144,7 +152,7 @@ static int table_less_than(lua_State *L)
     return 1;
 }
 
-/* With a function to call, the sort is polled. */
+/* Always sort with a comparison function. Each call of it runs the hook, so the sort is polled. */
 static int table_sort(lua_State *L)
 {
     if (lua_istable(L, 1) && lua_isnoneornil(L, 2)) {
@@ -161,7 +169,7 @@ void script_open_table(lua_State *L)
     lua_wrap_function(L, "sort", table_sort);
 }
 
-/* ---- math: the generator of POSIX' lrand48, which Redis has too, with a state for each run ---- */
+/* ---- math: the generator of lrand48, as in Redis, but with a new state for each run ---- */
 
 void script_seed_random(struct script_engine *e, uint32_t seed)
 {
@@ -201,7 +209,8 @@ void script_open_math(lua_State *L)
 
 /* ---- bit ---- */
 
-/* The library writes outside its buffer if the number of digits is -2^31 in its 32 bits. */
+/* Limit the number of digits to 8 first. The library writes outside its buffer if that number, cut to 32
+ * bits, is -2^31. */
 static int bit_tohex(lua_State *L)
 {
     if (!lua_isnone(L, 2)) {

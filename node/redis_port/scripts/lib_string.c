@@ -1,4 +1,5 @@
-/* The functions of `string` that could run for long without a poll: those with patterns, and rep. */
+/* Replacements for the functions of `string` that could run for a long time without a poll: rep, and the
+ * functions with patterns. */
 #include <math.h>
 #include <string.h>
 
@@ -6,7 +7,7 @@
 
 /* ---- Captures ---- */
 
-/* A pattern without captures has one all the same: the whole match. */
+/* Push the capture @i. If the pattern has no captures, the whole match counts as capture 0. */
 static void push_capture(const struct pattern_match *m, unsigned i)
 {
     struct pattern_capture whole = {.from = m->from, .to = m->to};
@@ -40,20 +41,32 @@ static bool begin_match(lua_State *L, struct pattern_match *m)
     m->subject = lua_check_bytes(L, 1);
     m->pattern = luaL_checkstring(L, 2);
     bool anchored = *m->pattern == '^';
-    m->pattern += anchored;
+    if (anchored) {
+        m->pattern++;
+    }
     return anchored;
+}
+
+/* Return where to search for the next match. After an empty match, one byte is skipped to make progress. */
+static size_t offset_after_match(const struct pattern_match *m)
+{
+    return m->to == m->from ? m->to + 1 : m->to;
 }
 
 /* ---- find, match, gmatch ---- */
 
-/* The third argument, as an offset within a subject of @len bytes. */
+/* Convert the third argument, a position that counts from 1 or back from the end, to an offset within a
+ * subject of @len bytes. */
 static size_t start_offset(lua_State *L, size_t len)
 {
     lua_Integer given = luaL_optinteger(L, 3, 1), size = (lua_Integer)len;
     if (given < 0) {
         return given < -size ? 0 : (size_t)(size + given);
     }
-    return given > size ? len : (size_t)(given > 0 ? given - 1 : 0);
+    if (given > size) {
+        return len;
+    }
+    return given > 0 ? (size_t)(given - 1) : 0;
 }
 
 static bool find_plain_text(struct pattern_match *m, size_t from, struct bytes text)
@@ -71,7 +84,13 @@ static int string_find(lua_State *L)
     bool anchored = begin_match(L, &m);
     size_t from = start_offset(L, m.subject.len);
     bool plain = lua_toboolean(L, 4) || (!anchored && strpbrk(m.pattern, "^$*+?.([%-") == NULL);
-    if (plain ? !find_plain_text(&m, from, lua_check_bytes(L, 2)) : !pattern_find(&m, from, anchored)) {
+    bool found;
+    if (plain) {
+        found = find_plain_text(&m, from, lua_check_bytes(L, 2));
+    } else {
+        found = pattern_find(&m, from, anchored);
+    }
+    if (!found) {
         lua_pushnil(L);
         return 1;
     }
@@ -91,7 +110,7 @@ static int string_match(lua_State *L)
     return push_captures(&m, 1);
 }
 
-/* Upvalues: the subject, the pattern, the offset at which to go on. */
+/* The iterator of gmatch. Its upvalues are the subject, the pattern, and the offset at which to continue. */
 static int string_next_match(lua_State *L)
 {
     struct pattern_match m;
@@ -101,7 +120,7 @@ static int string_next_match(lua_State *L)
     if (!pattern_find(&m, (size_t)lua_tointeger(L, lua_upvalueindex(3)), false)) {
         return 0;
     }
-    lua_pushinteger(L, (lua_Integer)(m.to + (m.to == m.from)));
+    lua_pushinteger(L, (lua_Integer)offset_after_match(&m));
     lua_replace(L, lua_upvalueindex(3));
     return push_captures(&m, 1);
 }
@@ -130,7 +149,10 @@ static void add_replacement_text(luaL_Buffer *out, const struct pattern_match *m
     struct script_engine *e = engine_of(m->L);
     for (size_t i = 0; i < text.len; i++) {
         bool escaped = text.data[i] == '%';
-        uint8_t c = text.data[escaped ? ++i : i]; /* a NUL follows the last byte */
+        if (escaped) {
+            i++; /* safe after a final %, because a Lua string ends with a NUL */
+        }
+        uint8_t c = text.data[i];
         engine_work(e, 2);
         if (!escaped || c < '0' || c > '9') {
             luaL_addchar(out, c);
@@ -175,9 +197,13 @@ static int string_gsub(lua_State *L)
     size_t copied = 0, next = 0;
     while (n < most && !(anchored && n > 0) && pattern_find(&m, next, anchored)) {
         add_subject_part(&out, &m, copied, m.from);
-        (text ? add_replacement_text : add_replacement_value)(&out, &m);
+        if (text) {
+            add_replacement_text(&out, &m);
+        } else {
+            add_replacement_value(&out, &m);
+        }
         copied = m.to;
-        next = m.to + (m.to == m.from);
+        next = offset_after_match(&m);
         n++;
     }
     add_subject_part(&out, &m, copied, m.subject.len);
@@ -198,7 +224,7 @@ static int string_rep(lua_State *L)
     }
     size_t len = piece.len > 0 && times > 0 ? (size_t)times * piece.len : 0;
     buf_clear(&e->text);
-    buf_reserve(&e->text, len); /* so it can be appended to itself */
+    buf_reserve(&e->text, len); /* the buffer must not move while it is appended to itself */
     engine_append(e, piece.data, len > 0 ? piece.len : 0);
     while (e->text.len < len) {
         size_t missing = len - e->text.len;

@@ -43,7 +43,7 @@ static size_t read_format_count(struct struct_format *f, size_t otherwise)
     return count;
 }
 
-/* Read what is not a field. */
+/* Read the options before the next field: spaces, byte order and alignment. */
 static void read_format_settings(struct struct_format *f)
 {
     while (*f->rest != '\0' && strchr(" <>!", *f->rest) != NULL) {
@@ -60,7 +60,8 @@ static void read_format_settings(struct struct_format *f)
     }
 }
 
-/* Read the next field, which is to begin at @offset. False: there is none. */
+/* Read the next field of the format. Its padding is computed for data that has reached @offset. Returns false
+ * at the end of the format. */
 static bool read_format_field(struct struct_format *f, size_t offset, struct struct_field *out)
 {
     static const char letters[] = "bBxhHfiIlLTdcs";
@@ -76,18 +77,23 @@ static bool read_format_field(struct struct_format *f, size_t offset, struct str
         return false;
     }
     size_t size = sizes[known - letters];
-    size = letter == 'c' || letter == 'i' || letter == 'I' ? read_format_count(f, size) : size;
+    if (letter == 'c' || letter == 'i' || letter == 'I') {
+        size = read_format_count(f, size);
+    }
     if (letter != 'c' && size > INTEGER_BYTES_MAX) {
         luaL_error(f->L, "integral size %d is larger than limit of %d", (int)size, INTEGER_BYTES_MAX);
     }
-    size_t unit = letter == 'c' || size == 0 ? 1 : size < f->alignment ? size : f->alignment;
+    size_t unit = 1; /* the field begins at a multiple of this */
+    if (letter != 'c' && size > 0) {
+        unit = size < f->alignment ? size : f->alignment;
+    }
     *out = (struct struct_field){
         .letter = letter, .size = size, .padding = (unit - (offset & (unit - 1))) & (unit - 1)};
     engine_work(engine_of(f->L), 4);
     return true;
 }
 
-/* The index in a field of @size of the byte that has the @i'th lowest value. */
+/* Return where the @i'th least significant byte is stored in a field of @size bytes. */
 static size_t struct_byte_index(const struct struct_format *f, size_t size, size_t i)
 {
     return f->big_endian ? size - 1 - i : i;
@@ -108,9 +114,13 @@ static uint64_t number_to_bits(char letter, double number)
     if (letter == 'd') {
         return bits;
     }
-    return number >= 0 && number < 0x1p64    ? (uint64_t)number
-           : number < 0 && number >= -0x1p63 ? (uint64_t)(int64_t)number
-                                             : 0;
+    if (number >= 0 && number < 0x1p64) {
+        return (uint64_t)number;
+    }
+    if (number < 0 && number >= -0x1p63) {
+        return (uint64_t)(int64_t)number;
+    }
+    return 0;
 }
 
 static void pack_number_field(const struct struct_format *f, const struct struct_field *field, int argument)
@@ -129,17 +139,24 @@ static int struct_pack(lua_State *L)
     struct script_engine *e = engine_of(L);
     struct struct_format f = begin_struct_format(L);
     struct struct_field field;
-    lua_pushnil(L); /* Redis names a missing argument nil */
+    lua_pushnil(L); /* so that errors call a missing argument nil, as in Redis */
     buf_clear(&e->text);
-    for (int argument = 2; read_format_field(&f, e->text.len, &field); argument += field.letter != 'x') {
-        engine_append(e, zeros, field.padding + (field.letter == 'x'));
+    int argument = 2;
+    while (read_format_field(&f, e->text.len, &field)) {
+        if (field.letter == 'x') {
+            engine_append(e, zeros, field.padding + 1);
+            continue;
+        }
+        engine_append(e, zeros, field.padding);
         if (field.letter == 'c' || field.letter == 's') {
             struct bytes s = lua_check_bytes(L, argument);
             luaL_argcheck(L, s.len >= field.size, argument + 1, "string too short");
-            engine_append(e, s.data, field.size > 0 ? field.size : s.len + (field.letter == 's'));
-        } else if (field.letter != 'x') {
+            size_t whole = field.letter == 's' ? s.len + 1 : s.len; /* a Lua string ends with a NUL */
+            engine_append(e, s.data, field.size > 0 ? field.size : whole);
+        } else {
             pack_number_field(&f, &field, argument);
         }
+        argument++;
     }
     engine_push_text(L);
     return 1;
@@ -169,8 +186,8 @@ static double unpack_number_field(
     return islower((uint8_t)field->letter) ? (double)(int64_t)((bits ^ sign) - sign) : (double)bits;
 }
 
-/* Push the string field that begins at @rest, and return how many bytes it takes. @has_previous: a value has
- * been pushed before. */
+/* Push the string field that begins at @rest, and return how many bytes it takes. @has_previous says whether
+ * an earlier field has pushed a value, which "c0" takes as its length. */
 static size_t unpack_string_field(
     lua_State *L, const struct struct_field *field, struct bytes rest, bool has_previous)
 {
@@ -190,7 +207,7 @@ static size_t unpack_string_field(
         lua_pop(L, 1);
     }
     lua_push_bytes(L, bytes_of(rest.data, len));
-    return len + (field->letter == 's');
+    return field->letter == 's' ? len + 1 : len;
 }
 
 static int struct_unpack(lua_State *L)

@@ -1,5 +1,6 @@
-/* A pattern has no alternatives, only repeated items. So the matcher is a loop over the items, with a stack
- * of those that could have taken another number of bytes. */
+/* A backtracking matcher without recursion. A Lua pattern has no alternatives, only items that may repeat. So
+ * the matcher loops over the items, and keeps a stack of the repeated items that could still match a
+ * different number of bytes. */
 #include "node/redis_port/scripts/pattern.h"
 
 #include <ctype.h>
@@ -7,19 +8,20 @@
 
 enum { CHOICES_MAX = 256 };
 
-/* A repeated item with a choice left. */
+/* A point to backtrack to: a repeated item that may still match a different number of bytes. */
 struct choice {
     const char *item, *item_end; /* its quantifier is at item_end */
-    size_t at, least;            /* where the rest of the pattern was tried last; where the item began */
-    unsigned n;                  /* of the match, at that time */
+    size_t at;    /* the offset in the subject at which the rest of the pattern was last tried */
+    size_t least; /* the offset after the fewest repetitions that the item allows */
+    unsigned n;   /* pattern_match.n and pattern_match.open, to restore them */
     uint32_t open;
 };
 
 struct matcher {
     struct pattern_match *m;
     struct script_engine *engine;
-    const char *item; /* the next one */
-    size_t at;        /* in the subject */
+    const char *item; /* the next item of the pattern */
+    size_t at;        /* the offset in the subject */
     unsigned choices_n;
     struct choice choices[CHOICES_MAX];
 };
@@ -28,12 +30,15 @@ struct matcher {
 
 static const char *find_set_end(struct matcher *x, const char *set)
 {
-    const char *p = set + 1 + (set[1] == '^');
+    const char *p = set[1] == '^' ? set + 2 : set + 1;
     for (bool first = true; first || *p != ']'; first = false) { /* a leading "]" is a member */
         if (*p == '\0') {
             luaL_error(x->m->L, "malformed pattern (missing ']')");
         }
-        p += p[0] == '%' && p[1] != '\0' ? 2 : 1;
+        if (p[0] == '%' && p[1] != '\0') {
+            p++;
+        }
+        p++;
     }
     engine_work(x->engine, (size_t)(p - set));
     return p + 1;
@@ -44,10 +49,14 @@ static const char *find_item_end(struct matcher *x, const char *item)
     if (item[0] == '%' && item[1] == '\0') {
         luaL_error(x->m->L, "malformed pattern (ends with '%%')");
     }
-    return item[0] == '[' ? find_set_end(x, item) : item + (item[0] == '%' ? 2 : 1);
+    if (item[0] == '[') {
+        return find_set_end(x, item);
+    }
+    return item[0] == '%' ? item + 2 : item + 1;
 }
 
-/* Does "%" and @letter match @c? */
+/* Return whether the class "%" @letter matches @c. An upper-case letter negates the class, and a character
+ * that names no class stands for itself. */
 static bool is_in_class(uint8_t letter, uint8_t c)
 {
     static int (*const tests[26])(int) = {['a' - 'a'] = isalpha,
@@ -95,9 +104,13 @@ static bool item_matches_at(struct matcher *x, const char *item, const char *ite
         return false;
     }
     uint8_t c = x->m->subject.data[at];
-    return item[0] == '['   ? is_in_set(item, item_end, c)
-           : item[0] == '%' ? is_in_class((uint8_t)item[1], c)
-                            : item[0] == '.' || (uint8_t)item[0] == c;
+    if (item[0] == '[') {
+        return is_in_set(item, item_end, c);
+    }
+    if (item[0] == '%') {
+        return is_in_class((uint8_t)item[1], c);
+    }
+    return item[0] == '.' || (uint8_t)item[0] == c;
 }
 
 static void push_choice(struct matcher *x, const char *item, const char *item_end, size_t least)
@@ -115,7 +128,7 @@ static bool match_byte_item(struct matcher *x)
     const char *item = x->item, *end = find_item_end(x, item);
     char quantifier = *end;
     bool repeated = quantifier == '*' || quantifier == '+' || quantifier == '-' || quantifier == '?';
-    x->item = end + repeated;
+    x->item = repeated ? end + 1 : end;
     if (!repeated || quantifier == '+') {
         if (!item_matches_at(x, item, end, x->at)) {
             return false;
@@ -132,20 +145,25 @@ static bool match_byte_item(struct matcher *x)
     return true;
 }
 
-/* Go on from the newest choice that is left: a greedy item gives a byte back, a lazy one takes another. */
+/* Backtrack to the newest choice that is left: a greedy item gives one byte back, and a lazy item ("-") takes
+ * one more. Returns false if no choice is left. */
 static bool take_next_choice(struct matcher *x)
 {
     for (; x->choices_n > 0; x->choices_n--) {
         struct choice *c = &x->choices[x->choices_n - 1];
         bool lazy = *c->item_end == '-';
-        if (lazy ? item_matches_at(x, c->item, c->item_end, c->at) : c->at > c->least) {
-            c->at = lazy ? c->at + 1 : c->at - 1;
-            x->at = c->at;
-            x->item = c->item_end + 1;
-            x->m->n = c->n;
-            x->m->open = c->open;
-            return true;
+        if (lazy && item_matches_at(x, c->item, c->item_end, c->at)) {
+            c->at++;
+        } else if (!lazy && c->at > c->least) {
+            c->at--;
+        } else {
+            continue;
         }
+        x->at = c->at;
+        x->item = c->item_end + 1;
+        x->m->n = c->n;
+        x->m->open = c->open;
+        return true;
     }
     return false;
 }
@@ -159,9 +177,11 @@ static bool open_capture(struct matcher *x)
     if (m->n == LUA_MAXCAPTURES) {
         return luaL_error(m->L, "too many captures");
     }
-    m->open |= position ? 0 : UINT32_C(1) << m->n;
+    if (!position) {
+        m->open |= UINT32_C(1) << m->n;
+    }
     m->captures[m->n++] = (struct pattern_capture){.from = x->at, .position = position};
-    x->item += 1 + position;
+    x->item += position ? 2 : 1;
     return true;
 }
 
@@ -178,7 +198,7 @@ static bool close_capture(struct matcher *x)
     return true;
 }
 
-/* %1 to %9 */
+/* %1 to %9: match the text of an earlier capture again. */
 static bool match_capture_again(struct matcher *x)
 {
     const struct pattern_match *m = x->m;
@@ -198,7 +218,7 @@ static bool match_capture_again(struct matcher *x)
     return same;
 }
 
-/* %bxy */
+/* %bxy: match from an x to the y that balances it, as "%b()" does with nested parentheses. */
 static bool match_balanced(struct matcher *x)
 {
     struct bytes s = x->m->subject;
@@ -211,14 +231,19 @@ static bool match_balanced(struct matcher *x)
     }
     size_t depth = 1;
     for (x->at++; depth > 0 && x->at < s.len; x->at++) {
-        depth = s.data[x->at] == closing ? depth - 1 : depth + (s.data[x->at] == opening);
+        if (s.data[x->at] == closing) {
+            depth--;
+        } else if (s.data[x->at] == opening) {
+            depth++;
+        }
         engine_work(x->engine, 1);
     }
     x->item += 4;
     return depth == 0;
 }
 
-/* %f[set]: the byte before is not in the set, and the next one is. NULs surround the subject. */
+/* %f[set]: match if the previous byte is not in the set and the next byte is. The bytes before and after the
+ * subject count as NUL. */
 static bool match_frontier(struct matcher *x)
 {
     struct bytes s = x->m->subject;
@@ -250,7 +275,10 @@ static bool match_next_item(struct matcher *x)
     if (item[0] == '%' && item[1] == 'f') {
         return match_frontier(x);
     }
-    return item[0] == '%' && isdigit((uint8_t)item[1]) ? match_capture_again(x) : match_byte_item(x);
+    if (item[0] == '%' && isdigit((uint8_t)item[1])) {
+        return match_capture_again(x);
+    }
+    return match_byte_item(x);
 }
 
 static bool match_whole_pattern(struct matcher *x, size_t from)

@@ -1,5 +1,5 @@
-/* Lua's patterns (Lua 5.1 Reference Manual, 5.4.1). Lua's own matcher cannot be interrupted, although a
- * short pattern can keep it busy for years, and a long one overflows its stack. */
+/* Lua's patterns (Lua 5.1 Reference Manual, 5.4.1). Lua's own matcher is not used, because it cannot be
+ * interrupted: a short pattern can keep it busy for years, and a long pattern overflows its stack. */
 #ifndef WB_NODE_SCRIPT_PATTERN_H
 #define WB_NODE_SCRIPT_PATTERN_H
 
@@ -7,7 +7,7 @@
 
 struct pattern_capture {
     size_t from, to;
-    bool position; /* "()" */
+    bool position; /* the capture is "()", which gives a position instead of a text */
 };
 
 struct pattern_match {
@@ -21,8 +21,8 @@ struct pattern_match {
     struct pattern_capture captures[LUA_MAXCAPTURES];
 };
 
-/* Find the first match that begins at @from, or unless @anchored, behind it. A malformed pattern raises an
- * error when the matcher gets there. */
+/* Find the first match that begins at @from or later; if @anchored, only at @from. A malformed pattern raises
+ * a Lua error once the matcher reaches the malformed part. */
 bool pattern_find(struct pattern_match *m, size_t from, bool anchored);
 
 #endif

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-#include "node/redis_port/redis_port_internal.h"
+#include "node/redis_port/redis_port_multi.h"
+#include "node/redis_port/redis_port_parts.h"
 #include "node/group/group_private.h"
 
 #define OK     "+OK\r\n"
@@ -60,7 +61,7 @@ TEST(pipelined_watches_respect_the_limit)
     enum { EACH = 100 };
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->config.multi_bytes_max = 1 << 20;
+    b.port->context.config.multi_bytes_max = 1 << 20;
     struct redis_call_of_test *last = NULL;
     for (unsigned i = 0; i <= REDIS_WATCHED_MAX / EACH; i++) {
         last = watch_many(&b, b.conn, i * EACH, EACH);
@@ -88,19 +89,19 @@ TEST(watched_keys_count_as_memory)
     more = watch_many(&b, other, 0, 100);
     redis_bench_settle(&b);
     assert_reply(more, OK);
-    assert_true(b.port->multi_bytes > 0);
+    assert_true(b.port->conns.multi_bytes > 0);
     /* EXEC and the end of a connection release all memory. */
     assert_string_equal(redis_bench_ask(&b, other, "MULTI"), OK);
     assert_string_equal(redis_bench_ask(&b, other, "EXEC"), "*0\r\n");
-    assert_int_equal(b.port->multi_bytes, 0);
+    assert_int_equal(b.port->conns.multi_bytes, 0);
     watch_many(&b, other, 0, 100);
     redis_bench_disconnect(&b, other); /* before the answer */
     redis_bench_settle(&b);
-    assert_int_equal(b.port->multi_bytes, 0);
+    assert_int_equal(b.port->conns.multi_bytes, 0);
     watch_many(&b, b.conn, 0, 100);
     redis_bench_settle(&b);
     assert_asked(&b, "RESET", "+RESET\r\n");
-    assert_int_equal(b.port->multi_bytes, 0);
+    assert_int_equal(b.port->conns.multi_bytes, 0);
     redis_bench_deinit(&b);
 }
 
@@ -120,7 +121,7 @@ TEST(replies_that_cannot_be_sent_yet_respect_the_memory_limit)
         gets[i] = redis_bench_send(&b, b.conn, "GET a");
     }
     redis_bench_turn(&b);
-    assert_in_range(b.port->reply_bytes, BIG, BUDGET_BYTES + 2 * BIG);
+    assert_in_range(b.port->pendings.reply_bytes, BIG, BUDGET_BYTES + 2 * BIG);
     group_on_barrier(b.f.group, b.f.barrier_token);
     redis_bench_settle(&b);
     int refused = 0;
@@ -129,7 +130,7 @@ TEST(replies_that_cannot_be_sent_yet_respect_the_memory_limit)
         refused += strstr((const char *)gets[i]->reply.data, "-OOM command not allowed: the replies") != NULL;
     }
     assert_in_range(refused, GETS - BUDGET_BYTES / BIG - 2, GETS - 1);
-    assert_int_equal(b.port->reply_bytes, 0);
+    assert_int_equal(b.port->pendings.reply_bytes, 0);
     b.f.lease = true;
     assert_begins(redis_bench_ask(&b, b.conn, "GET a"), "$5000\r\n");
     redis_bench_deinit(&b);
@@ -143,7 +144,7 @@ TEST(commands_over_all_keys_are_spread_over_turns)
     struct redis_bench b;
     struct redis_call_of_test *walks[WALKS];
     redis_bench_init(&b, 1);
-    b.port->config.multi_bytes_max = 1 << 20;
+    b.port->context.config.multi_bytes_max = 1 << 20;
     b.f.group->context.config.dirty_entries_max = 2 * KEYS;
     for (int i = 0; i < KEYS; i += 1000) {
         args[0] = bytes_from_text("MSET");
@@ -209,7 +210,7 @@ TEST(transaction_fails_if_it_reads_large_hashes_too_often)
         bytes_from_text("HSET"), bytes_from_text("h"), bytes_from_text("f"), bytes_of(value, BIG)};
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->config.multi_bytes_max = 1 << 20;
+    b.port->context.config.multi_bytes_max = 1 << 20;
     b.f.group->context.config.dirty_bytes_max = 64 << 20;
     redis_bench_send_args(&b, b.conn, set, 4);
     redis_bench_settle(&b);
@@ -230,7 +231,7 @@ TEST(transaction_without_keys_fails_if_its_reply_is_too_large)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->config.multi_bytes_max = 1 << 20;
+    b.port->context.config.multi_bytes_max = 1 << 20;
     assert_asked(&b, "MULTI", OK);
     for (int i = 0; i < 450; i++) {
         assert_reply(redis_bench_send(&b, b.conn, "COMMAND DOCS"), QUEUED);
@@ -245,7 +246,7 @@ TEST(transaction_can_use_a_key_many_times)
     enum { INCRS = 4200 };
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->config.multi_bytes_max = 8 << 20;
+    b.port->context.config.multi_bytes_max = 8 << 20;
     struct redis_conn *c = b.conn;
     assert_asked(&b, "MULTI", OK);
     for (int i = 0; i < INCRS; i += 400) {

@@ -1,7 +1,7 @@
 /* Commands on all keys: SCAN, KEYS, FLUSHDB, RANDOMKEY. */
 #include "node/group/group_private.h"
 #include "node/group/test/group_admin_test_help.h"
-#include "node/redis_port/redis_port_internal.h"
+#include "node/redis_port/redis_port_parts.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 
 static void for_keys(struct redis_bench *b, unsigned n, bool set)
@@ -77,7 +77,7 @@ TEST(flushdb_needs_its_setting)
     redis_bench_init(&b, 1);
     for_keys(&b, 5, true);
     assert_non_null(strstr(redis_bench_ask(&b, b.conn, "FLUSHALL"), "allow_flushdb = true"));
-    b.port->config.allow_flushdb = true;
+    b.port->context.config.allow_flushdb = true;
     assert_asked(&b, "FLUSHDB now", "-ERR syntax error\r\n");
     assert_asked(&b, "DBSIZE", ":5\r\n");
     assert_asked(&b, "FLUSHDB async", "+OK\r\n");
@@ -89,7 +89,7 @@ TEST(flushdb_says_when_it_could_not_finish)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    b.port->config.allow_flushdb = true;
+    b.port->context.config.allow_flushdb = true;
     for_keys(&b, 5, true);
     flush_now(&b.f);
     b.f.group->context.config.dirty_entries_max = 2; /* and the database commits nothing more */
@@ -115,7 +115,7 @@ TEST(flushdb_says_when_it_could_not_finish)
 static void init_with_two_masters(struct redis_bench *b)
 {
     redis_bench_init(b, 3);
-    b->port->config.allow_flushdb = true;
+    b->port->context.config.allow_flushdb = true;
     b->spread.groups = 3;
     b->spread.leader[2] = 1;
     redis_bench_turn(b);

@@ -1,0 +1,16 @@
+/* Authentication and rights on the Redis port. A password is checked outside the event loop, and the later
+ * commands of the connection wait for the result. */
+#ifndef WB_NODE_REDIS_PORT_ACCESS_H
+#define WB_NODE_REDIS_PORT_ACCESS_H
+
+#include "node/redis_port/redis_port_reply.h"
+
+/* Return whether the client may run the command. If not, the command was taken care of: it was rejected, or
+ * it carries a password and will be run when that has been checked. */
+bool redis_admit(struct redis_dispatch *d);
+/* Tell the server, which limits unauthenticated clients, that the client's login has changed. */
+void redis_update_gate(struct redis_dispatch *d);
+/* Fail the login of @c if one is in progress, because the connection has closed. */
+void redis_cancel_login(struct redis_conn *c);
+
+#endif

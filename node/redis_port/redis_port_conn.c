@@ -1,0 +1,78 @@
+#include "node/redis_port/redis_port_conn.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+
+/* Groups see the connections of both ports. The ids of the client port have this bit clear. */
+#define GROUP_CONN_BIT (UINT64_C(1) << 63)
+
+struct redis_conn *redis_conn_create(
+    struct redis_conns *all, uint64_t id, const char *peer, const char *local)
+{
+    struct redis_conn *c = xcalloc(1, sizeof *c);
+    c->all = all;
+    c->client = redis_client_create(id, peer, local);
+    c->refs = 1;
+    c->group_conn = GROUP_CONN_BIT | id;
+    list_init(&c->pending);
+    list_init(&c->flush_waits);
+    list_init(&c->held);
+    list_init(&c->link);
+    return c;
+}
+
+void redis_conn_unref(struct redis_conn *c)
+{
+    if (--c->refs == 0) {
+        redis_client_free(c->client);
+        free(c);
+    }
+}
+
+void redis_conn_resume(struct redis_conn *c)
+{
+    if (!list_empty(&c->held)) {
+        c->resume = true;
+        c->all->resume = true;
+    }
+}
+
+void redis_conn_quit_after(struct redis_conn *c, struct resp_request *request)
+{
+    request->close_after = true;
+    c->quitting = true;
+}
+
+void redis_conn_update_multi_bytes(struct redis_conn *c)
+{
+    c->all->multi_bytes -= c->multi_bytes;
+    c->multi_bytes = c->client->multi_arena.bytes + c->client->watch_arena.bytes;
+    c->all->multi_bytes += c->multi_bytes;
+}
+
+void redis_conn_release_multi_bytes(struct redis_conn *c)
+{
+    c->all->multi_bytes -= c->multi_bytes;
+    c->multi_bytes = 0;
+}
+
+static void renumber_masters(void *data, const struct resp_conn_info *info)
+{
+    const uint32_t *new_bits = data;
+    struct client_map *map = &((const struct redis_conn *)info->client)->client->map;
+    uint32_t masters = 0;
+    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+        if ((map->masters >> i & 1) != 0) {
+            masters |= new_bits[i];
+        }
+    }
+    map->masters = masters;
+}
+
+void redis_conns_renumber_nodes(struct redis_conns *all, uint32_t new_bits[LIMIT_NODES])
+{
+    if (all->server != NULL) {
+        resp_server_each(all->server, renumber_masters, new_bits);
+    }
+}

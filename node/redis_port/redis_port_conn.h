@@ -1,0 +1,71 @@
+/* The port's state for each connection: which of its commands are in progress, and why later commands must
+ * wait. The settings that commands can see and change are in struct redis_client. */
+#ifndef WB_NODE_REDIS_PORT_CONN_H
+#define WB_NODE_REDIS_PORT_CONN_H
+
+#include "node/redis_port/commands/client.h"
+#include "proto/base/list.h"
+#include "rpc/server/resp_server.h"
+
+struct redis_login;
+
+/* What all connections share. */
+struct redis_conns {
+    const struct resp_server *server; /* lists the connections; NULL until the server has started */
+    bool resume;                      /* at least one connection has `resume` set */
+    size_t multi_bytes;               /* the memory of all queued commands and watched keys */
+};
+
+/* A connection lives until its client has disconnected and all of its commands have ended. */
+struct redis_conn {
+    struct redis_conns *all;
+    struct redis_client *client; /* owned */
+    unsigned refs;               /* one while the socket is open, and one for each pending command or walk */
+    bool closed;
+    bool quitting;       /* the connection closes after an earlier reply, so later commands are not run */
+    uint64_t group_conn; /* identifies the connection in requests to groups */
+
+    /* Pending commands, as lists of redis_pending.conn_link, oldest first. */
+    struct list pending;     /* all but WB.WAITFLUSH */
+    struct list flush_waits; /* WB.WAITFLUSH, which no later command has to wait for */
+
+    /* Reasons for later commands to wait. */
+    struct redis_login *login; /* not NULL while a password is being checked */
+    /* The number of pending commands that no later command may overtake: WB.FORGET, a long script without
+     * keys, and an EXEC with local commands, which may read or change the connection's settings. */
+    unsigned run_alone;
+    unsigned jobs; /* pending commands with scripts; the user must not change until they have run */
+    bool walking;  /* SCAN, KEYS or FLUSHDB is in progress */
+    bool watching; /* a WATCH has no reply yet */
+
+    /* The commands that wait for one of these reasons, and all commands behind them. */
+    struct list held; /* of the dispatcher's struct held_request */
+    struct list link; /* in redis_dispatcher.held_conns while `held` is not empty */
+    bool resume;      /* try the held commands again in the next turn */
+    bool refused;     /* the server refused a command that arrived behind held commands */
+
+    bool script_failed;   /* the last long script failed */
+    uint64_t walk_end_ms; /* when the last walk ended; timeouts of the commands behind it start then */
+    uint64_t watch_epoch; /* rises whenever the watched keys are dropped */
+    size_t multi_bytes;   /* this connection's share of redis_conns.multi_bytes */
+};
+
+/* The new connection has one reference. @peer and @local are HOST:PORT. */
+struct redis_conn *redis_conn_create(
+    struct redis_conns *all, uint64_t id, const char *peer, const char *local);
+void redis_conn_unref(struct redis_conn *c);
+
+/* Let the next turn try the held commands of @c again. Call this when a reason to wait has ended. */
+void redis_conn_resume(struct redis_conn *c);
+/* Close @c after the reply to @request, and run none of its later commands. */
+void redis_conn_quit_after(struct redis_conn *c, struct resp_request *request);
+
+/* Update the count of multi_bytes after the queued commands or the watched keys of @c have changed. */
+void redis_conn_update_multi_bytes(struct redis_conn *c);
+/* Remove the share of @c from the count, because the connection has closed. */
+void redis_conn_release_multi_bytes(struct redis_conn *c);
+
+/* Translate the node indexes that the clients are believed to know; see redis_port_renumber_nodes. */
+void redis_conns_renumber_nodes(struct redis_conns *all, uint32_t new_bits[LIMIT_NODES]);
+
+#endif

@@ -1,0 +1,65 @@
+/* Times and counts each command when its reply is ready, for INFO, SLOWLOG, the log and the metrics. A
+ * duration starts when the server takes the command from its input, so it includes the wait for a quorum or
+ * for PostgreSQL.
+ *
+ * The server reads the clock once for all commands that arrive together. If such commands are also answered
+ * together, they share one reading of the clock at their end. So a pipeline needs few readings, and cannot
+ * flood the slow log. */
+#ifndef WB_NODE_REDIS_PORT_METER_H
+#define WB_NODE_REDIS_PORT_METER_H
+
+#include "node/redis_port/commands/stats.h"
+#include "node/redis_port/redis_port_context.h"
+
+/* The last duration that was measured, which commands with the same arrival time may share. */
+struct redis_reading {
+    uint64_t received_us, duration_us;
+    unsigned uses_left;
+};
+
+struct redis_meter {
+    const struct redis_context *context;
+    struct redis_stats stats; /* CONFIG RESETSTAT resets these counters */
+    struct outcomes outcomes; /* for the metrics; never reset */
+    struct redis_reading reading;
+};
+
+/* A command whose reply has been composed. All pointers are borrowed. */
+struct redis_answered {
+    const struct resp_request *request;
+    const struct redis_command *command;
+    struct redis_client *client;
+    const struct latency_waits *waits;  /* NULL if the command has not waited for a group */
+    const struct group_request *result; /* NULL unless the command was a struct redis_pending */
+    const struct bytes *key; /* the key to log if the command has no first key of its own, as EXEC; or NULL */
+};
+
+void redis_meter_init(struct redis_meter *meter, const struct redis_context *context);
+void redis_meter_deinit(struct redis_meter *meter);
+/* Make the next command read the clock again, because time may pass before it is answered. */
+void redis_meter_drop_reading(struct redis_meter *meter);
+
+/* Time and count a command. */
+void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a);
+/* Count a command that was not run. @command is NULL if the command is unknown. */
+void redis_meter_count_rejected(
+    struct redis_meter *meter, const struct redis_command *command, struct bytes reply);
+/* Count a command that has run and that the caller has timed. Only the beginning of @reply is read. */
+void redis_meter_count_call(
+    struct redis_meter *meter, const struct redis_command *command, struct bytes reply, uint64_t duration_us);
+/* Add a request of the client port to SLOWLOG, if the request has reached the threshold. */
+void redis_meter_add_slow(struct redis_meter *meter, const struct slow_request *request);
+
+/* Times a command's wait inside the port, between two submissions to its group. */
+struct redis_pause {
+    uint64_t since_us;
+    uint64_t *sum_us; /* the member of struct latency_waits that the wait is added to; NULL: no wait */
+};
+
+/* If the group has a leader, the wait is blamed on the database, and otherwise on the election. */
+struct redis_pause redis_pause_begin(
+    const struct redis_context *context, bool has_leader, struct latency_waits *waits);
+/* Does nothing if no wait was begun. */
+void redis_pause_end(const struct redis_context *context, struct redis_pause *pause);
+
+#endif
