@@ -1,10 +1,11 @@
-/* The slow hash runs on the thread pool, one at a time, and only until a user's password has been right once:
- * from then on a salted SHA-256 of it, kept in memory, decides.
+/* Checks logins. The slow password hash runs on the thread pool, one at a time, and only until a user's
+ * password has been right once. From then on, passwords are compared with a salted SHA-256 digest that is
+ * kept in memory.
  *
- * So the hash does not slow guessing down; penalties do. Each wrong password adds to the penalty of its
- * source (an address and a user), and no attempt of that source is answered before its penalty is over. That
- * holds for right passwords too, or a guesser would not wait for its answers. A penalty has a short maximum,
- * so nobody is locked out. */
+ * So it is not the hash that slows down guessing, but penalties. Each wrong password lengthens the penalty of
+ * its source (an address and a user), and no attempt of that source is answered before the penalty is over.
+ * Right passwords wait too, or a guesser could take any delay as "wrong" and go on at once. A penalty has a
+ * short maximum, so nobody is locked out. */
 #include "node/access/access.h"
 
 #include <arpa/inet.h>
@@ -23,7 +24,7 @@
 enum {
     PENALTY_MS = 100,
     PENALTY_MAX_MS = 1000,
-    SOURCES = 4096, /* those with the same hash share a penalty */
+    SOURCES = 4096, /* sources with the same hash share a penalty */
     TICK_MS = 20,
     LOG_LINES_MAX = 10, /* in LOG_PERIOD_MS */
     LOG_PERIOD_MS = 10 * 1000,
@@ -34,6 +35,7 @@ struct digest {
     uint8_t bytes[SHA256_DIGEST_LENGTH];
 };
 
+/* A user, with what is known about its password. */
 struct account {
     struct user user;
     uint64_t id; /* changes with the password */
@@ -43,26 +45,27 @@ struct account {
 
 struct source {
     uint64_t penalty_until_ms;
-    uint64_t last_wrong; /* a hash of the password: a client that repeats an old one is not guessing */
+    uint64_t last_wrong; /* a hash of the last wrong password: repeating it is not guessing */
 };
 
 struct access_attempt {
     struct list link; /* in access.unhashed or access.judged */
     struct access *access;
     struct source *source;
-    struct login claimed; /* all zero: certainly wrong */
+    struct login claimed; /* all zero: the name is unknown, so the attempt fails */
     char password[USER_PASSWORD_BYTES_MAX + 1];
     struct digest digest;
     char peer[PEER_BYTES];
     const char *port;
-    bool right;      /* once judged */
-    uint64_t due_ms; /* the same */
+    bool right;      /* set when the attempt is judged */
+    uint64_t due_ms; /* set when the attempt is judged: when to answer */
     struct login *login;
     access_done_fn *done;
     void *data;
 };
 
-/* It has copies, because its attempt may be cancelled and its user removed while it runs. */
+/* The work for the thread pool. It has copies of all that it needs, because its attempt may be cancelled and
+ * its user removed while it runs. */
 struct hash_job {
     uv_work_t work;
     bool running;
@@ -201,14 +204,18 @@ const struct user *access_user(const struct access *access, struct login *login)
 static struct source *source_of(struct access *access, const char *peer, uint64_t account_id)
 {
     char host[PEER_BYTES];
-    bool ipv6 = peer[0] == '[';
-    snprintf(host, sizeof host, "%.*s", (int)strcspn(peer + ipv6, ipv6 ? "%]" : ":"), peer + ipv6);
+    if (peer[0] == '[') {
+        snprintf(host, sizeof host, "%.*s", (int)strcspn(peer + 1, "%]"), peer + 1);
+    } else {
+        snprintf(host, sizeof host, "%.*s", (int)strcspn(peer, ":"), peer);
+    }
     struct bytes address = bytes_from_text(host);
     struct in6_addr number;
     if (inet_pton(AF_INET6, host, &number) == 1 && !IN6_IS_ADDR_V4MAPPED(&number)) {
         address = bytes_of(&number, 8); /* one machine can use all addresses of its /64 */
     }
-    /* Added, so that two users at one address do not share a penalty by chance. */
+    /* The account's id is added and not hashed, so that two users at one address never share a penalty by
+     * chance. */
     return &access->sources[(bytes_hash(address, access->salt[0]) + account_id) % SOURCES];
 }
 
@@ -219,8 +226,10 @@ static void source_penalize(struct source *source, const struct digest *digest, 
         return;
     }
     source->last_wrong = wrong;
-    uint64_t left_ms =
-        PENALTY_MS + (source->penalty_until_ms > now_ms ? source->penalty_until_ms - now_ms : 0);
+    uint64_t left_ms = PENALTY_MS;
+    if (source->penalty_until_ms > now_ms) {
+        left_ms += source->penalty_until_ms - now_ms;
+    }
     source->penalty_until_ms = now_ms + (left_ms < PENALTY_MAX_MS ? left_ms : PENALTY_MAX_MS);
 }
 
@@ -270,7 +279,7 @@ static void attempt_finish(struct access_attempt *attempt)
 static void access_on_tick(uv_timer_t *timer)
 {
     struct access *access = timer->data;
-    struct list rest; /* a callback may begin or cancel other attempts */
+    struct list rest; /* a list of our own, because a callback may begin or cancel other attempts */
     list_init(&rest);
     list_splice_back(&rest, &access->judged);
     for (struct list *it = list_pop_front(&rest); it != NULL; it = list_pop_front(&rest)) {
@@ -304,7 +313,8 @@ static void attempt_judge(struct access_attempt *attempt, bool right)
     }
 }
 
-/* Returns false if it takes the slow hash to judge @attempt. */
+/* Judge @attempt by the digest in memory. Returns false if there is none yet, so that the slow hash is
+ * needed. */
 static bool attempt_judge_by_digest(struct access_attempt *attempt)
 {
     const struct account *account = account_of(attempt->access, &attempt->claimed);
@@ -345,7 +355,8 @@ static void access_free_if_done(struct access *access)
     }
 }
 
-/* The next hash is for the source whose penalty ends first, so that guessers do not hold up the others. */
+/* Judge the attempts that this hash decides, and start the next hash. That one is for the source whose
+ * penalty ends first, so that guessers do not hold up other clients. */
 static void access_on_hashed(uv_work_t *work, int status)
 {
     struct access *access = work->data;
@@ -377,7 +388,8 @@ struct access_attempt *access_log_in(struct access *access, const struct access_
     struct login *login, access_done_fn *done, void *data)
 {
     if (!access_has_users(access)) {
-        *login = (struct login){.account_id = UINT64_MAX}; /* not checked, so it ends when users come */
+        /* No account has this id: the login ends when users are configured. */
+        *login = (struct login){.account_id = UINT64_MAX};
         return NULL;
     }
     const struct account *account = account_named(access, given->name);
@@ -395,7 +407,8 @@ struct access_attempt *access_log_in(struct access *access, const struct access_
         .data = data};
     snprintf(attempt->peer, sizeof attempt->peer, "%s", given->peer);
     attempt->source = source_of(access, given->peer, claimed.account_id);
-    /* What cannot be a password stays empty, which is never right. */
+    /* A password that is too long or contains a zero byte is left empty, and an empty password is never
+     * right. */
     struct bytes password = given->password;
     if (password.len > 0 && password.len <= USER_PASSWORD_BYTES_MAX &&
         memchr(password.data, '\0', password.len) == NULL) {

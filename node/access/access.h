@@ -13,19 +13,20 @@
 struct access;
 struct access_attempt;
 
-/* It has no users at first. @logger is borrowed. */
+/* Create an access without users. @logger is borrowed. */
 struct access *access_create(uv_loop_t *loop, const struct logger *logger);
-/* Free @access as the loop runs on. Attempts that are left end without their callbacks. */
+/* Close @access; it is freed in a later turn of the loop. Pending attempts end without their callbacks. */
 void access_close(struct access *access);
 
 /* Replace the users by copies of @users. A login stays valid if its user's name and password are the same. */
 void access_set_users(struct access *access, const struct user *users, unsigned n);
 
-/* In the next four a NULL @access has no users. A user is borrowed until the next access_set_users. */
+/* The next four functions accept a NULL @access, which has no users. A returned user is borrowed until the
+ * next access_set_users. */
 bool access_has_users(const struct access *access);
-/* NULL behind the last one. Without users there is user_unrestricted. */
+/* The user number @index; NULL after the last one. A node without users has only user_unrestricted. */
 const struct user *access_user_at(const struct access *access, unsigned index);
-/* Who @login is now. NULL: a stranger. */
+/* The user that @login stands for now. NULL: an unauthenticated client. */
 const struct user *access_user(const struct access *access, struct login *login);
 
 struct access_credentials {

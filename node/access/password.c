@@ -1,3 +1,4 @@
+/* Makes and checks password hashes with libxcrypt. New hashes are yescrypt; sha512crypt is accepted, too. */
 #include "node/access/password.h"
 
 #include <crypt.h>
@@ -14,7 +15,8 @@ static bool is_hash_of_method(const char *text, const char *method, size_t digit
     return strncmp(text, method, strlen(method)) == 0 && strlen(strrchr(text, '$') + 1) == digits;
 }
 
-/* Not bcrypt: it ignores the end of a long password, and access.c relies on one password for each hash. */
+/* bcrypt is not accepted: it ignores the end of a long password, and access.c relies on each hash having only
+ * one matching password. */
 bool password_is_hash(const char *text)
 {
     return strlen(text) < PASSWORD_HASH_BYTES && crypt_checksalt(text) != CRYPT_SALT_INVALID &&

@@ -6,12 +6,12 @@
 
 enum { PASSWORD_HASH_BYTES = 384 }; /* with the terminator */
 
-/* Has @text the form of a yescrypt or sha512crypt hash? */
+/* Does @text have the form of a yescrypt or sha512crypt hash? */
 bool password_is_hash(const char *text);
-/* These three are slow on purpose. password_hash sets errno if it fails. */
+/* The next three functions are slow on purpose. password_hash sets errno if it fails. */
 bool password_hash(const char *password, char out[PASSWORD_HASH_BYTES]);
 bool password_matches(const char *password, const char *hash);
-/* Can any password match @hash, which has that form? Not with a damaged salt or cost. */
+/* Can any password match @hash, which password_is_hash accepts? None can if its salt or cost is damaged. */
 bool password_hash_is_usable(const char *hash);
 
 #endif

@@ -1,3 +1,4 @@
+/* The rights and key prefixes of a user, and which of PostgreSQL's errors a user may read. */
 #include "node/access/user.h"
 
 #include <stdlib.h>
@@ -12,7 +13,10 @@ bool user_may(const struct user *user, unsigned rights)
 {
     unsigned held = RIGHT_PUBLIC;
     if (user != NULL) {
-        held |= RIGHT_LOGIN | user->rights | (user->n_prefixes == 0 ? RIGHT_ALL_KEYS : 0);
+        held |= RIGHT_LOGIN | user->rights;
+        if (user->n_prefixes == 0) {
+            held |= RIGHT_ALL_KEYS;
+        }
     }
     return rights != 0 && (rights & ~held) == 0;
 }
@@ -35,17 +39,21 @@ struct bytes user_listing_prefix(const struct user *user, struct bytes wanted, s
     if (user_has_key(user, wanted)) {
         return wanted;
     }
-    struct bytes common = {0}; /* of the user's prefixes that begin with @wanted */
+    struct bytes common = {0}; /* what the user's prefixes that begin with @wanted have in common */
     for (unsigned i = 0; i < user->n_prefixes; i++) {
         struct bytes prefix = bytes_from_text(user->prefixes[i]);
         if (bytes_begin_with(prefix, wanted)) {
-            common = common.data == NULL ? prefix : common;
+            if (common.data == NULL) {
+                common = prefix;
+            }
             while (!bytes_begin_with(prefix, common)) {
                 common.len--;
             }
         }
     }
-    common = common.data != NULL ? common : bytes_from_text(user->prefixes[0]);
+    if (common.data == NULL) {
+        common = bytes_from_text(user->prefixes[0]);
+    }
     return bytes_of(memcpy(arena_alloc(arena, common.len + 1), common.data, common.len), common.len);
 }
 

@@ -2,8 +2,8 @@ wb_core(config_core config_text.c)
 target_link_libraries(config_core PUBLIC proto_core)
 wb_fuzz(test/config_text_fuzz.c CORES config_core proto_core)
 
-wb_shell(config_shell config.c config_errors.c config_keys.c config_memory.c config_nodes.c config_peers.c
-  config_rules.c config_secrets.c config_tls.c config_users.c config_values.c)
+wb_shell(config_shell config.c config_errors.c config_nodes.c config_peers.c config_rules.c config_secrets.c
+  config_tls.c config_users.c config_values.c)
 target_link_libraries(config_shell PUBLIC access_shell raft_shell flush_shell rpc_core
                       PRIVATE config_core PkgConfig::CONFUSE PkgConfig::SSL)
 

@@ -114,12 +114,12 @@ static const struct text_option texts[] = {
 };
 enum { TEXTS = sizeof texts / sizeof texts[0] };
 
-/* Sections that hold numbers only; the other kind of section is `node`. */
+/* The sections that hold only numbers. node, user, peers and tls have files of their own. */
 static const char *const sections[] = {"raft", "flush", "redis", "limits"};
 enum { SECTIONS = sizeof sections / sizeof sections[0] };
 
-/* Libconfuse accepts the end of the file as the end of an open section. So this option is appended to the
- * text: every section knows it, but only the top level accepts it. */
+/* libconfuse accepts the end of the file as the end of an open section. To find a missing }, this option is
+ * appended to the text: every section knows the option, but only the top level accepts it. */
 #define END "end-of-file"
 enum { FILE_BYTES_MAX = 1024 * 1024, READ_BYTES = 16 * 1024 };
 _Static_assert(NUMBERS + TEXTS + ADDRESSES_MAX + 16 <= GIVEN_MAX, "room for every option");
@@ -140,31 +140,35 @@ static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, voi
     }
     bool size = row->kind == NUMBER_SIZE;
     uint64_t n;
-    bool parsed =
-        size ? config_parse_size(text, &n) : config_parse_digits(text, strlen(text), UINT64_MAX, &n);
+    bool parsed;
+    if (size) {
+        parsed = config_parse_size(text, &n);
+    } else {
+        parsed = config_parse_digits(text, strlen(text), UINT64_MAX, &n);
+    }
     if (!parsed || n < row->min || n > row->max) {
+        static const char *const units[] = {[NUMBER_COUNT] = "",
+            [NUMBER_MS] = " in milliseconds",
+            [NUMBER_SIZE] = " in bytes (or with KiB, MiB, GiB)"};
         return config_refuse(cfg, "%s must be a %s from %" PRIu64 " to %" PRIu64 "%s, not \"%s\"", opt->name,
-            size ? "size" : "whole number", row->min, row->max,
-            size                     ? " in bytes (or with KiB, MiB, GiB)"
-            : row->kind == NUMBER_MS ? " in milliseconds"
-                                     : "",
-            config_shown(text));
+            size ? "size" : "whole number", row->min, row->max, units[row->kind], config_shown(text));
     }
     if (strcmp(opt->name, "node_id") == 0) {
-        load_of(cfg)->node_id_line = cfg->line;
+        reader_of(cfg)->node_id_line = cfg->line;
     }
     *(long *)result = (long)n;
     return 0;
 }
 
-/* Nobody means a folder with such a name. But if it exists, a node has its data there. */
+/* A data_dir such as "~/data" is almost surely a mistake, because nothing expands it. But if a folder of that
+ * name exists, a node already has its data there, so it is accepted. */
 static bool check_folder_name(cfg_t *cfg, const char *path)
 {
     if ((path[0] != '~' && path[0] != '$' && !config_begins_with_typographic_quote(path)) ||
         access(path, F_OK) == 0) {
         return true;
     }
-    return config_error(load_of(cfg), cfg->line,
+    return config_error(reader_of(cfg), cfg->line,
         "data_dir begins with ~, $ or a typographic quote, which would be part of the folder's name: write "
         "the whole path, or \"${HOME}/...\" in double quotes");
 }
@@ -190,7 +194,7 @@ static int parse_text_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void 
             strstr(text, "\xc2\xa0") != NULL ? " (it has a no-break space: type its blanks again)" : "");
     }
     if (strcmp(opt->name, "database") == 0) {
-        config_check_passfile(load_of(cfg), cfg->line, text);
+        config_check_passfile(reader_of(cfg), cfg->line, text);
     }
     if (strcmp(opt->name, "data_dir") == 0 && !check_folder_name(cfg, text)) {
         return -1;
@@ -221,19 +225,75 @@ static int parse_end_marker(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *
     return config_given_twice(cfg, opt) ? -1 : 0;
 }
 
-/* ---- Whole sequences ---- */
+/* ---- The keys that the file sets. A reload compares their hashes to find what has changed. ---- */
+
+static uint64_t hash_values(cfg_opt_t *opt)
+{
+    uint64_t hash = 0;
+    for (unsigned i = 0; i < cfg_opt_size(opt); i++) {
+        if (opt->type == CFGT_STR) {
+            hash = bytes_hash(bytes_from_text(cfg_opt_getnstr(opt, i)), hash);
+        } else {
+            long n = opt->type == CFGT_BOOL ? (long)cfg_opt_getnbool(opt, i) : cfg_opt_getnint(opt, i);
+            hash = bytes_hash(bytes_of(&n, sizeof n), hash);
+        }
+    }
+    return hash;
+}
+
+static void add_keys(const struct config_reader *reader, cfg_t *section, struct config *out)
+{
+    for (cfg_opt_t *opt = section->opts; opt->name != NULL; opt++) {
+        if (!config_is_given(reader, opt)) {
+            continue;
+        }
+        struct config_key *key = &out->keys[out->n_keys++];
+        key->hash = hash_values(opt);
+        if (section == reader->root) {
+            snprintf(key->name, sizeof key->name, "%s", opt->name);
+        } else if (section->title == NULL) {
+            snprintf(key->name, sizeof key->name, "%s.%s", section->name, opt->name);
+        } else {
+            snprintf(key->name, sizeof key->name, "%s.%s.%s", section->name, section->title, opt->name);
+        }
+    }
+}
+
+static void read_given_keys(const struct config_reader *reader, struct config *out)
+{
+    out->keys = xcalloc(reader->n_given, sizeof *out->keys);
+    add_keys(reader, reader->root, out);
+    for (cfg_opt_t *opt = reader->root->opts; opt->name != NULL; opt++) {
+        for (unsigned i = 0; opt->type == CFGT_SEC && i < cfg_opt_size(opt); i++) {
+            add_keys(reader, cfg_opt_getnsec(opt, i), out);
+        }
+    }
+}
+
+const struct config_key *config_find_key(const struct config *config, const char *name)
+{
+    for (unsigned i = 0; i < config->n_keys; i++) {
+        if (strcmp(config->keys[i].name, name) == 0) {
+            return &config->keys[i];
+        }
+    }
+    return NULL;
+}
+
+/* ---- Reading the file ---- */
 
 enum { OPTIONS_MAX = NUMBERS + TEXTS + 16 };
 
-static cfg_opt_t context_option(struct load *load)
+static cfg_opt_t context_option(struct config_reader *reader)
 {
     cfg_opt_t opt = CFG_PTR_CB(CONTEXT, NULL, CFGF_NONE, NULL, NULL);
-    opt.simple_value.ptr = (void *)load;
+    opt.simple_value.ptr = (void *)reader;
     return opt;
 }
 
-/* Append the numbers of @section to @opts, then what every section has. */
-static void add_numbers(cfg_opt_t *opts, size_t n, const char *section, struct load *load)
+/* Append the numeric options of @section to the @n options in @opts, and then the hidden options that every
+ * section has. */
+static void add_numbers(cfg_opt_t *opts, size_t n, const char *section, struct config_reader *reader)
 {
     for (size_t i = 0; i < NUMBERS; i++) {
         if (strcmp(numbers[i].section, section) == 0) {
@@ -242,20 +302,20 @@ static void add_numbers(cfg_opt_t *opts, size_t n, const char *section, struct l
         }
     }
     opts[n++] = (cfg_opt_t)CFG_INT_CB(END, 0, CFGF_NONE, parse_end_marker);
-    opts[n++] = context_option(load);
+    opts[n++] = context_option(reader);
     opts[n++] = (cfg_opt_t)CFG_END();
     CHECK(n <= OPTIONS_MAX);
 }
 
 /* Describe the file to libconfuse, which copies the descriptions. */
-static cfg_t *create_config_parser(struct load *load)
+static cfg_t *create_config_parser(struct config_reader *reader)
 {
     cfg_opt_t sub[SECTIONS][OPTIONS_MAX];
     cfg_opt_t top[OPTIONS_MAX];
     cfg_opt_t node[] = {CFG_STR_CB("peer", NULL, CFGF_NONE, config_parse_address),
         CFG_STR_CB("client", NULL, CFGF_NONE, config_parse_address),
         CFG_STR_CB("redis", NULL, CFGF_NONE, config_parse_address),
-        CFG_INT_CB(END, 0, CFGF_NONE, parse_end_marker), context_option(load), CFG_END()};
+        CFG_INT_CB(END, 0, CFGF_NONE, parse_end_marker), context_option(reader), CFG_END()};
     size_t n = 0;
     for (size_t i = 0; i < TEXTS; i++) {
         top[n++] = (cfg_opt_t)CFG_STR_CB(texts[i].name, texts[i].standard, CFGF_NONE, parse_text_option);
@@ -266,23 +326,23 @@ static cfg_t *create_config_parser(struct load *load)
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("quorum_reads", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_SEC("node", node, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
     cfg_opt_t user[OPTIONS_MAX];
-    add_numbers(user, config_user_options(user), "user", load);
+    add_numbers(user, config_user_options(user), "user", reader);
     top[n++] = (cfg_opt_t)CFG_SEC("user", user, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
     for (size_t i = 0; i < SECTIONS; i++) {
-        add_numbers(sub[i], 0, sections[i], load);
+        add_numbers(sub[i], 0, sections[i], reader);
         /* MULTI, so that a second section is reported instead of replacing the first. */
         top[n++] = (cfg_opt_t)CFG_SEC(sections[i], sub[i], CFGF_MULTI);
     }
     cfg_opt_t peers[OPTIONS_MAX];
-    add_numbers(peers, config_peers_options(peers), "peers", load);
+    add_numbers(peers, config_peers_options(peers), "peers", reader);
     top[n++] = (cfg_opt_t)CFG_SEC("peers", peers, CFGF_MULTI);
     cfg_opt_t tls[OPTIONS_MAX];
-    add_numbers(tls, config_tls_options(tls), "tls", load);
+    add_numbers(tls, config_tls_options(tls), "tls", reader);
     top[n++] = (cfg_opt_t)CFG_SEC("tls", tls, CFGF_MULTI);
-    add_numbers(top, n, "root", load);
+    add_numbers(top, n, "root", reader);
     cfg_t *cfg = cfg_init(top, CFGF_NONE);
     CHECK(cfg != NULL);
-    load->root = cfg;
+    reader->root = cfg;
     cfg_set_error_function(cfg, config_on_confuse_error);
     return cfg;
 }
@@ -291,10 +351,12 @@ static void read_number_options(cfg_t *cfg, struct config *out)
 {
     for (size_t i = 0; i < NUMBERS; i++) {
         const struct number_option *row = &numbers[i];
-        bool top = strcmp(row->section, "root") == 0;
-        cfg_t *section = top                               ? cfg
-                         : cfg_size(cfg, row->section) > 0 ? cfg_getnsec(cfg, row->section, 0)
-                                                           : NULL;
+        cfg_t *section = NULL;
+        if (strcmp(row->section, "root") == 0) {
+            section = cfg;
+        } else if (cfg_size(cfg, row->section) > 0) {
+            section = cfg_getnsec(cfg, row->section, 0);
+        }
         uint64_t n = section != NULL ? (uint64_t)cfg_getint(section, row->name) : row->standard;
         char *at = (char *)out + row->at;
         if (row->size == sizeof(uint64_t)) {
@@ -307,26 +369,26 @@ static void read_number_options(cfg_t *cfg, struct config *out)
     }
 }
 
-static bool check_single_sections(struct load *load, cfg_t *cfg)
+static bool check_single_sections(struct config_reader *reader, cfg_t *cfg)
 {
     for (size_t i = 0; i < SECTIONS; i++) {
         if (cfg_size(cfg, sections[i]) > 1) {
             return config_error(
-                load, cfg_getnsec(cfg, sections[i], 1)->line, "section %s is given twice", sections[i]);
+                reader, cfg_getnsec(cfg, sections[i], 1)->line, "section %s is given twice", sections[i]);
         }
     }
     return true;
 }
 
-static bool check_required_options(struct load *load, cfg_t *cfg, const struct config *c)
+static bool check_required_options(struct config_reader *reader, cfg_t *cfg, const struct config *c)
 {
     if (c->node_id == 0 && cfg_size(cfg, "node") > 0) {
-        return config_error(load, cfg->line, "node_id is missing: which of the nodes is this one?");
+        return config_error(reader, cfg->line, "node_id is missing: which of the nodes is this one?");
     }
     for (size_t i = 0; i < TEXTS; i++) {
         if (cfg_getstr(cfg, texts[i].name) == NULL) {
             return config_error(
-                load, cfg->line, "%s is missing: it must be %s", texts[i].name, texts[i].must_be);
+                reader, cfg->line, "%s is missing: it must be %s", texts[i].name, texts[i].must_be);
         }
     }
     return true;
@@ -344,9 +406,9 @@ static void read_text_options(cfg_t *cfg, struct config *out)
 
 /* Append the content of the file to @out. (When libconfuse reads a file itself, a read error ends the
  * process.) */
-static enum status read_config_file(struct load *load, struct buf *out)
+static enum status read_config_file(struct config_reader *reader, struct buf *out)
 {
-    FILE *file = fopen(load->path, "re");
+    FILE *file = fopen(reader->path, "re");
     size_t n = 1;
     while (file != NULL && n > 0 && out->len <= FILE_BYTES_MAX) {
         uint8_t *room = buf_reserve(out, READ_BYTES);
@@ -354,31 +416,32 @@ static enum status read_config_file(struct load *load, struct buf *out)
         n = fread(room, 1, READ_BYTES, file);
         out->len += n;
     }
+    enum status status = STATUS_OK;
     if (file == NULL || ferror(file)) {
-        snprintf(load->errmsg, load->len, "%s: cannot be read: %s", load->path, strerror(errno));
+        snprintf(reader->errmsg, reader->len, "%s: cannot be read: %s", reader->path, strerror(errno));
+        status = STATUS_IO;
     }
-    enum status status = file == NULL || ferror(file) ? STATUS_IO : STATUS_OK;
     if (file != NULL) {
         fclose(file);
     }
     return status;
 }
 
-static bool parse_config_text(struct load *load, cfg_t *cfg, struct buf *text)
+static bool parse_config_text(struct config_reader *reader, cfg_t *cfg, struct buf *text)
 {
     if (text->len > FILE_BYTES_MAX) {
-        return config_error(load, 1, "this is no configuration file: it is longer than 1 MiB");
+        return config_error(reader, 1, "this is no configuration file: it is longer than 1 MiB");
     }
     if (!config_text_decode(text)) {
-        return config_error(load, 1, "this is no text in UTF-8 or UTF-16: save the file as UTF-8");
+        return config_error(reader, 1, "this is no text in UTF-8 or UTF-16: save the file as UTF-8");
     }
-    config_text_scan((char *)text->data, getenv, &load->findings);
-    if (load->findings.lost_protection_line != 0) {
-        return config_error(load, load->findings.lost_protection_line,
+    config_text_scan((char *)text->data, getenv, &reader->findings);
+    if (reader->findings.lost_protection_line != 0) {
+        return config_error(reader, reader->findings.lost_protection_line,
             "this comment is not closed, and hides a section user, tls or peers: */ is missing");
     }
-    if (load->findings.ignored.line != 0) {
-        config_warn(load, load->findings.ignored.line, "%s", load->findings.ignored.message);
+    if (reader->findings.ignored.line != 0) {
+        config_warn(reader, reader->findings.ignored.line, "%s", reader->findings.ignored.message);
     }
     if (text->len > 0 && text->data[text->len - 1] != '\n') {
         buf_append_u8(text, '\n');
@@ -386,30 +449,30 @@ static bool parse_config_text(struct load *load, cfg_t *cfg, struct buf *text)
     buf_append(text, END " = 0", sizeof END " = 0"); /* with its terminator */
     CHECK(!text->failed);
     if (cfg_parse_buf(cfg, (const char *)text->data) != CFG_SUCCESS) {
-        return config_error(load, cfg->line, "this is not understood");
+        return config_error(reader, cfg->line, "this is not understood");
     }
-    return !load->failed;
+    return !reader->failed;
 }
 
-static bool read_config(struct load *load, cfg_t *cfg, struct config *out)
+static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     read_number_options(cfg, out);
-    config_derive_limits(out, load->memory_bytes);
-    out->variable_line = load->findings.variable_line;
+    config_derive_limits(out, reader->memory_bytes);
+    out->variable_line = reader->findings.variable_line;
     out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
     out->allow_flushdb = cfg_getbool(cfg, "allow_flushdb") == cfg_true;
     out->watch = cfg_getbool(cfg, "watch") == cfg_true;
     out->quorum_reads = cfg_getbool(cfg, "quorum_reads") == cfg_true;
-    if (!check_single_sections(load, cfg) || !check_required_options(load, cfg, out) ||
-        !config_read_nodes(load, cfg, out) || !config_check_numbers(load, cfg, out) ||
-        !config_read_tls(load, cfg, &out->tls) || !config_read_peers(load, cfg, out)) {
+    if (!check_single_sections(reader, cfg) || !check_required_options(reader, cfg, out) ||
+        !config_read_nodes(reader, cfg, out) || !config_check_numbers(reader, cfg, out) ||
+        !config_read_tls(reader, cfg, &out->tls) || !config_read_peers(reader, cfg, out)) {
         return false;
     }
-    if (!config_read_users(load, cfg, out)) {
+    if (!config_read_users(reader, cfg, out)) {
         return false;
     }
     read_text_options(cfg, out);
-    config_read_keys(load, out);
+    read_given_keys(reader, out);
     return true;
 }
 
@@ -422,28 +485,28 @@ enum status config_load_for_memory(
     const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
 {
     struct config config = {0};
-    struct load load = {
+    struct config_reader reader = {
         .path = path, .errmsg = errmsg, .len = len, .config = &config, .memory_bytes = memory_bytes};
     struct buf text;
     buf_init(&text);
-    enum status status = read_config_file(&load, &text);
+    enum status status = read_config_file(&reader, &text);
     if (status == STATUS_OK) {
-        cfg_t *cfg = create_config_parser(&load);
-        if (parse_config_text(&load, cfg, &text) && read_config(&load, cfg, &config)) {
+        cfg_t *cfg = create_config_parser(&reader);
+        if (parse_config_text(&reader, cfg, &text) && read_config(&reader, cfg, &config)) {
             config.path = xstrdup(path);
-            config.warning = load.warning;
+            config.warning = reader.warning;
             *out = config;
         } else {
             config_deinit(&config);
-            free(load.warning);
+            free(reader.warning);
             status = STATUS_INVALID;
         }
         cfg_free(cfg);
     }
-    for (unsigned i = 0; i < load.n_addresses; i++) {
-        free(load.addresses[i].text);
+    for (unsigned i = 0; i < reader.n_addresses; i++) {
+        free(reader.addresses[i].text);
     }
-    buf_deinit(&load.secret);
+    buf_deinit(&reader.secret);
     buf_deinit(&text);
     return status;
 }

@@ -20,8 +20,8 @@ enum config_port { CONFIG_PEER, CONFIG_CLIENT, CONFIG_REDIS, CONFIG_HTTP, CONFIG
 struct config_node {
     uint64_t id;
     char *peer;   /* HOST:PORT, an IPv6 host in brackets */
-    char *client; /* the same */
-    char *redis;  /* the same; NULL: no node has one */
+    char *client; /* HOST:PORT */
+    char *redis;  /* HOST:PORT; NULL if no node has a Redis port */
 };
 
 struct config_raft {
@@ -29,8 +29,9 @@ struct config_raft {
     unsigned heartbeat_ms;
     uint64_t snapshot_log_bytes;
     unsigned snapshot_trailing; /* log entries */
-    unsigned spread_stable_ms;  /* 0: leaders are not spread */
+    unsigned spread_stable_ms;  /* 0: no leader balancing */
     unsigned upgrade_wait_ms;
+    /* The longest group-commit delay. */
     unsigned gather_ms;
     unsigned state_check_ms; /* 0: never */
 };
@@ -44,11 +45,11 @@ struct config_flush {
     unsigned retry_min_ms;
     unsigned retry_max_ms;
     unsigned connect_timeout_ms;
-    /* also how long an old leader's session may keep the fence row locked; 0: 5,000 */
+    /* This also limits how long an old leader's session may keep the fence row locked. 0 means 5,000. */
     unsigned lock_timeout_ms;
-    unsigned statement_timeout_ms; /* 0: 30,000 */
+    unsigned statement_timeout_ms; /* 0 means 30,000 */
     unsigned expiry_sweep_ms;      /* 0: never */
-    /* interval of an idle group's fence heartbeat, which also publishes how fresh the database is */
+    /* The interval of an idle group's fence heartbeat, which also publishes how fresh the database is. */
     unsigned note_ms;
     uint64_t retention_bytes; /* of each group */
     unsigned retention_s;     /* 0: flushed keys are not kept */
@@ -85,24 +86,25 @@ struct config_key {
     uint64_t hash;  /* of its value */
 };
 
-/* With what peer_trust_accepts_itself says. */
+/* A format, whose argument is the reason that peer_trust_accepts_itself gives. */
 #define CONFIG_PEERS_REFUSE "the other nodes would refuse the certificate of this node: %s (docs/peers.md)"
 
 enum { CONFIG_ADVICE_MAX = 8 };
 
 struct config {
     char *path; /* of the configuration file */
-    /* NULL, or "FILE:LINE: ..." of a mistake with which a cluster may be running: --check and a reload
-     * refuse it, the start only logs it. */
+    /* NULL, or "FILE:LINE: ..." of a mistake with which a cluster may already be running. --check and a
+     * reload refuse such a file; the start of a node only logs the warning. */
     char *warning;
-    /* "FILE:LINE: ..." of settings that may be meant, but are risky: they are told, and refuse nothing. */
+    /* "FILE:LINE: ..." of settings that may be intended, but are risky. They are reported, and the file is
+     * accepted. */
     char *advice[CONFIG_ADVICE_MAX];
     unsigned n_advice;
     int variable_line; /* of the first ${NAME}; 0: the file has none */
-    uint64_t
-        memory_bytes; /* that the process may use, if they have lowered the default of memory_max; or 0 */
+    /* The memory that the process may use, if that has lowered the default of memory_max; else 0. */
+    uint64_t memory_bytes;
     char *cluster;
-    uint64_t node_id; /* 0: not given, which needs a file without nodes */
+    uint64_t node_id; /* 0: not given, which only a file without node sections may do */
     char *join;       /* a member's peer address, or NULL */
     char *data_dir;
     unsigned groups;
@@ -134,7 +136,7 @@ struct config {
  * error in the file; IO, without a line, if it cannot be read. One thread at a time: libconfuse's scanner has
  * global state. */
 enum status config_load(const char *path, struct config *out, char *errmsg, size_t len);
-/* The same for a process that may use @memory_bytes. */
+/* Like config_load, for a process that may use @memory_bytes. */
 enum status config_load_for_memory(
     const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len);
 /* The least of the machine's memory and the limits of this process's cgroups; UINT64_MAX: not known. /proc
@@ -150,21 +152,22 @@ const struct config_node *config_find_node(const struct config *config, uint64_t
 /* Return the entry of this node (node_id), borrowed from @config; NULL without nodes. */
 const struct config_node *config_self(const struct config *config);
 
-/* The nodes as a list of version 0. */
+/* Get the nodes of the file as a list of members with version 0. */
 void config_members(const struct config *config, struct members *out);
-/* Have both the same addresses? @member may be NULL. */
+/* Do @node and @member have the same addresses? False if @member is NULL. */
 bool config_node_equals(const struct config_node *node, const struct member *member);
-/* Replace the nodes by those of @list. Returns whether the file has other ones. */
+/* Replace the nodes by those of @list. Returns true if @config had nodes, and they differed from @list. */
 bool config_set_nodes(struct config *config, const struct members *list);
 
-/* NULL: the file does not set it. */
+/* Find the key @name; NULL if the file does not set it. */
 const struct config_key *config_find_key(const struct config *config, const char *name);
 
 /* "peer", "client", "redis" or "http". */
 const char *config_port_name(enum config_port port);
-/* Where others reach @port of @node, and where this node listens on it. Borrowed; NULL: it is closed.
- * The HTTP port is never announced. */
+/* The address at which others reach @port of @node. Borrowed; NULL: the port is closed. The HTTP port is
+ * never announced. */
 const char *config_announced(const struct config_node *node, enum config_port port);
+/* The address on which this node listens for @port. Borrowed; NULL: the port is closed. */
 const char *config_listen_address(const struct config *config, enum config_port port);
 
 #endif

@@ -1,4 +1,5 @@
-/* The messages about a configuration: each names file, line and cause, and none a part of the password. */
+/* Errors, warnings and advice about a configuration. Each message names the file, the line and the cause. No
+ * message shows any part of a password or secret. */
 #include <stdarg.h>
 #include <string.h>
 #include <strings.h>
@@ -8,28 +9,29 @@
 
 enum { MESSAGE_BYTES = 1024 };
 
-static void set_first_error(struct load *load, int line, const char *format, va_list args)
+/* If our own scan (config_text.h) found a mistake that explains the error, report that mistake instead. */
+static void set_first_error(struct config_reader *reader, int line, const char *format, va_list args)
 {
-    if (load->failed) {
+    if (reader->failed) {
         return;
     }
-    load->failed = true;
-    const struct config_findings *found = &load->findings;
+    reader->failed = true;
+    const struct config_findings *found = &reader->findings;
     const struct config_finding *cause = found->ignored.line == line ? &found->ignored : NULL;
     if (found->syntax.line != 0 && found->syntax.line <= line) {
         cause = &found->syntax;
     }
     char message[MESSAGE_BYTES];
     vsnprintf(message, sizeof message, format, args);
-    snprintf(load->errmsg, load->len, "%s:%d: %s", load->path, cause != NULL ? cause->line : line,
+    snprintf(reader->errmsg, reader->len, "%s:%d: %s", reader->path, cause != NULL ? cause->line : line,
         cause != NULL ? cause->message : message);
 }
 
-bool config_error(struct load *load, int line, const char *format, ...)
+bool config_error(struct config_reader *reader, int line, const char *format, ...)
 {
     va_list args;
     va_start(args, format);
-    set_first_error(load, line, format, args);
+    set_first_error(reader, line, format, args);
     va_end(args);
     return false;
 }
@@ -38,39 +40,39 @@ int config_refuse(cfg_t *cfg, const char *format, ...)
 {
     va_list args;
     va_start(args, format);
-    set_first_error(load_of(cfg), cfg->line, format, args);
+    set_first_error(reader_of(cfg), cfg->line, format, args);
     va_end(args);
     return -1;
 }
 
-static char *locate_message(const struct load *load, int line, const char *format, va_list args)
+static char *locate_message(const struct config_reader *reader, int line, const char *format, va_list args)
 {
     char message[MESSAGE_BYTES], located[2 * MESSAGE_BYTES];
     vsnprintf(message, sizeof message, format, args);
-    snprintf(located, sizeof located, "%s:%d: %s", load->path, line, message);
+    snprintf(located, sizeof located, "%s:%d: %s", reader->path, line, message);
     return xstrdup(located);
 }
 
-void config_warn(struct load *load, int line, const char *format, ...)
+void config_warn(struct config_reader *reader, int line, const char *format, ...)
 {
-    if (load->warning != NULL) {
+    if (reader->warning != NULL) {
         return;
     }
     va_list args;
     va_start(args, format);
-    load->warning = locate_message(load, line, format, args);
+    reader->warning = locate_message(reader, line, format, args);
     va_end(args);
 }
 
-void config_advise(struct load *load, int line, const char *format, ...)
+void config_advise(struct config_reader *reader, int line, const char *format, ...)
 {
-    struct config *config = load->config;
+    struct config *config = reader->config;
     if (config->n_advice == CONFIG_ADVICE_MAX) {
         return;
     }
     va_list args;
     va_start(args, format);
-    config->advice[config->n_advice++] = locate_message(load, line, format, args);
+    config->advice[config->n_advice++] = locate_message(reader, line, format, args);
     va_end(args);
 }
 
@@ -96,7 +98,8 @@ static bool has_option(const cfg_opt_t *opts, const char *name, int (*compare)(c
     return false;
 }
 
-/* Anything else in the place of a name may be a secret that was pasted there. */
+/* Does @name look like the name of an option? Other text in that place may be a secret that was pasted there,
+ * and must not be shown. */
 static bool may_be_option(const char *name)
 {
     size_t len = strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-.");
@@ -105,7 +108,7 @@ static bool may_be_option(const char *name)
 
 static void explain_unknown_option(cfg_t *cfg, const char *name)
 {
-    const cfg_opt_t *top = load_of(cfg)->root->opts;
+    const cfg_opt_t *top = reader_of(cfg)->root->opts;
     char sections[128] = "";
     for (const cfg_opt_t *opt = top; opt->name != NULL; opt++) {
         if (has_option(opt->subopts, name, strcmp)) {
@@ -125,13 +128,17 @@ static void explain_unknown_option(cfg_t *cfg, const char *name)
     }
 }
 
-/* libconfuse's messages quote the token at which it stopped. */
+/* libconfuse's own messages quote the token at which it stopped. Replace them where that token could be a
+ * secret, or where we can say more. */
 void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args)
 {
-    struct load *load = load_of(cfg);
-    const char *unknown = strcmp(format, "no such option '%s'") == 0 ? va_arg(args, const char *) : NULL;
+    struct config_reader *reader = reader_of(cfg);
+    const char *unknown = NULL; /* the name of an unknown option, if that is the error */
+    if (strcmp(format, "no such option '%s'") == 0) {
+        unknown = va_arg(args, const char *);
+    }
     bool secret =
-        cfg->line >= load->findings.secret_first_line && cfg->line <= load->findings.secret_last_line;
+        cfg->line >= reader->findings.secret_first_line && cfg->line <= reader->findings.secret_last_line;
     if (secret && (unknown == NULL || strcmp(unknown, "database") != 0)) {
         config_refuse(cfg, "the line of database is not understood (and not shown, for its password): the "
                            "value needs quotes, and a \\ before each \" and \\ in it");
@@ -147,14 +154,14 @@ void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args)
     } else if (strstr(format, "escape") != NULL || strstr(format, "octal") != NULL) {
         config_refuse(cfg, "a \\ in a text begins an escape sequence: write \\\\ for a plain one");
     } else {
-        set_first_error(load, cfg->line, format, args);
+        set_first_error(reader, cfg->line, format, args);
     }
 }
 
-bool config_is_given(const struct load *load, const cfg_opt_t *opt)
+bool config_is_given(const struct config_reader *reader, const cfg_opt_t *opt)
 {
-    for (unsigned i = 0; i < load->n_given; i++) {
-        if (load->given[i] == opt) {
+    for (unsigned i = 0; i < reader->n_given; i++) {
+        if (reader->given[i] == opt) {
             return true;
         }
     }
@@ -163,16 +170,16 @@ bool config_is_given(const struct load *load, const cfg_opt_t *opt)
 
 bool config_given_twice(cfg_t *cfg, const cfg_opt_t *opt)
 {
-    struct load *load = load_of(cfg);
-    if (config_is_given(load, opt)) {
+    struct config_reader *reader = reader_of(cfg);
+    if (config_is_given(reader, opt)) {
         config_refuse(cfg, "%s is given twice", opt->name);
         return true;
     }
-    if (load->n_given == sizeof load->given / sizeof load->given[0]) {
+    if (reader->n_given == sizeof reader->given / sizeof reader->given[0]) {
         config_refuse(
             cfg, "too many sections: each but node may be given once, and user %d times", USERS_MAX);
         return true;
     }
-    load->given[load->n_given++] = opt;
+    reader->given[reader->n_given++] = opt;
     return false;
 }

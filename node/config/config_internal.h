@@ -17,12 +17,14 @@
 enum { DERIVED = 0 };
 enum { ADDRESSES_MAX = 3 * LIMIT_NODES, GIVEN_MAX = 256 + 5 * USERS_MAX };
 
+/* An address from a node section, kept to find duplicates. */
 struct seen_address {
     char *text; /* owned */
     int line;
 };
 
-struct load {
+/* The state while one file is read. */
+struct config_reader {
     const char *path;
     cfg_t *root;
     struct config_findings findings;
@@ -32,7 +34,7 @@ struct load {
     char *warning; /* owned; see struct config */
     struct config *config;
     uint64_t memory_bytes;
-    struct buf secret; /* of the file that was read last */
+    struct buf secret; /* the content of the secret's file that was read last */
     int node_id_line;
     struct seen_address addresses[ADDRESSES_MAX];
     unsigned n_addresses;
@@ -40,76 +42,80 @@ struct load {
     unsigned n_given;
 };
 
-/* A hidden option of every section, through which the callbacks find the struct load. The file cannot set it,
- * because its name is not a word of libconfuse's syntax. */
+/* A hidden option of every section, through which the callbacks find the struct config_reader. The file
+ * cannot set the option, because its name is not a word of libconfuse's syntax. */
 #define CONTEXT "(context)"
 
-static inline struct load *load_of(cfg_t *cfg)
+static inline struct config_reader *reader_of(cfg_t *cfg)
 {
     return (void *)cfg_getopt(cfg, CONTEXT)->simple_value.ptr;
 }
 
 /* ---- config_errors.c: only the first error and the first warning are kept ---- */
 
-/* Returns false. */
-bool config_error(struct load *load, int line, const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* For a callback of libconfuse, in the line that it reads. Returns -1, as the callback must. */
+/* Report an error in @line. Returns false. */
+bool config_error(struct config_reader *reader, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* Report an error from a callback of libconfuse, in the line that is being read. Returns -1, as the callback
+ * must. */
 int config_refuse(cfg_t *cfg, const char *format, ...) __attribute__((format(printf, 2, 3)));
-void config_warn(struct load *load, int line, const char *format, ...) __attribute__((format(printf, 3, 4)));
-void config_advise(struct load *load, int line, const char *format, ...)
+/* Set config.warning. */
+void config_warn(struct config_reader *reader, int line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* Add to config.advice. */
+void config_advise(struct config_reader *reader, int line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args);
 /* Return @text, or "..." if it may be a misplaced part of a connection string, with its password. */
 const char *config_shown(const char *text);
-bool config_is_given(const struct load *load, const cfg_opt_t *opt);
-/* Report an error if the file has set @opt before: libconfuse would silently use the last value. */
+bool config_is_given(const struct config_reader *reader, const cfg_opt_t *opt);
+/* Record that the file sets @opt. If it has set @opt before, report an error and return true: libconfuse
+ * would silently use the last value. */
 bool config_given_twice(cfg_t *cfg, const cfg_opt_t *opt);
-
-/* ---- config_keys.c ---- */
-
-/* Note the keys that config_given_twice has seen. */
-void config_read_keys(const struct load *load, struct config *out);
 
 /* ---- config_secrets.c ---- */
 
 /* Is @opt the option @name, or NAME_file? */
 bool config_is_option(const cfg_opt_t *opt, const char *name);
-/* For a callback: @text, or for an option NAME_file the secret in the file @text, which is valid until the
- * next call. NULL: an error is reported. */
+/* The value of @opt, for a callback. That is @text, or, for an option NAME_file, the secret in the file
+ * @text, valid until the next call. NULL: an error was reported. */
 const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *text);
 /* Set *@out to the value of @name or NAME_file, or to NULL. Both together are an error. */
-bool config_get_secret(struct load *load, cfg_t *section, const char *name, char **out);
-void config_check_passfile(struct load *load, int line, const char *dsn);
+bool config_get_secret(struct config_reader *reader, cfg_t *section, const char *name, char **out);
+/* Advise if the connection string @dsn names a password file that libpq cannot use. */
+void config_check_passfile(struct config_reader *reader, int line, const char *dsn);
 
 /* ---- config_users.c ---- */
 
 /* Put the options of a section `user` into @opts, and return their number. */
 size_t config_user_options(cfg_opt_t *opts);
-bool config_read_users(struct load *load, cfg_t *cfg, struct config *out);
+bool config_read_users(struct config_reader *reader, cfg_t *cfg, struct config *out);
 
 /* ---- config_nodes.c ---- */
 
 int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result);
 /* Set the nodes and the addresses to listen on; @out has its numbers and switches already. */
-bool config_read_nodes(struct load *load, cfg_t *cfg, struct config *out);
+bool config_read_nodes(struct config_reader *reader, cfg_t *cfg, struct config *out);
 void config_free_nodes(struct config *config);
 
 /* ---- config_tls.c ---- */
 
 /* Put the options of the section `tls` into @opts, and return their number. */
 size_t config_tls_options(cfg_opt_t *opts);
-bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out);
-void config_check_validity(struct load *load, int line, const char *path, struct tls_validity valid);
+bool config_read_tls(struct config_reader *reader, cfg_t *cfg, struct tls_policy *out);
+/* Warn if the certificate at @path has expired or is not valid yet. */
+void config_check_validity(
+    struct config_reader *reader, int line, const char *path, struct tls_validity valid);
 
 /* ---- config_peers.c ---- */
 
 size_t config_peers_options(cfg_opt_t *opts);
-/* @out has its nodes and its section `tls` already. */
-bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out);
+/* Read the section `peers`. The nodes and the section `tls` must be in @out already. */
+bool config_read_peers(struct config_reader *reader, cfg_t *cfg, struct config *out);
 
 /* ---- config_rules.c ---- */
 
 void config_derive_limits(struct config *c, uint64_t memory_bytes);
-bool config_check_numbers(struct load *load, cfg_t *cfg, const struct config *c);
+bool config_check_numbers(struct config_reader *reader, cfg_t *cfg, const struct config *c);
 
 #endif

@@ -1,4 +1,5 @@
-/* The node sections of a configuration, whose addresses others are told, and where this node listens. */
+/* The `node` sections of a configuration, which have the addresses that other nodes and clients are told, and
+ * the options *_listen, which say where this node listens. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +11,7 @@
 
 int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    struct load *load = load_of(cfg);
+    struct config_reader *reader = reader_of(cfg);
     if (config_given_twice(cfg, opt)) {
         return -1;
     }
@@ -18,49 +19,50 @@ int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *res
         return config_refuse(
             cfg, "%s must be " CONFIG_ADDRESS_FORM ", not \"%s\"", opt->name, config_shown(text));
     }
-    if (config_host_kind(text) == HOST_ANY) { /* it does work among programs on one machine */
-        config_warn(load, cfg->line,
+    if (config_host_kind(text) == HOST_ANY) { /* only a warning: it works on one machine */
+        config_warn(reader, cfg->line,
             "%s is the address that others are told, and no other machine can connect to \"%s\": write the "
             "node's name or address here, and %s_listen = \"%s\" outside of the sections",
             opt->name, text, opt->name, text);
     }
-    for (unsigned i = 0; i < load->n_addresses; i++) {
-        if (strcasecmp(load->addresses[i].text, text) == 0) {
+    for (unsigned i = 0; i < reader->n_addresses; i++) {
+        if (strcasecmp(reader->addresses[i].text, text) == 0) {
             return config_refuse(
-                cfg, "%s \"%s\" is already in use, in line %d", opt->name, text, load->addresses[i].line);
+                cfg, "%s \"%s\" is already in use, in line %d", opt->name, text, reader->addresses[i].line);
         }
     }
-    if (load->n_addresses == ADDRESSES_MAX) {
+    if (reader->n_addresses == ADDRESSES_MAX) {
         return config_refuse(cfg, "too many node sections: at most %d", LIMIT_NODES);
     }
-    load->addresses[load->n_addresses++] = (struct seen_address){.text = xstrdup(text), .line = cfg->line};
+    reader->addresses[reader->n_addresses++] =
+        (struct seen_address){.text = xstrdup(text), .line = cfg->line};
     *(const char **)result = text;
     return 0;
 }
 
-static bool read_node_sections(struct load *load, cfg_t *cfg, struct config *out)
+static bool read_node_sections(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     for (unsigned i = 0; i < cfg_size(cfg, "node"); i++) {
         cfg_t *section = cfg_getnsec(cfg, "node", i);
         const char *title = cfg_title(section);
         uint64_t id;
         if (!config_parse_digits(title, strlen(title), UINT32_MAX, &id) || title[0] == '0') {
-            return config_error(load, section->line,
+            return config_error(reader, section->line,
                 "a node's title must be its id, a whole number from 1 to %" PRIu32 ", not \"%s\"", UINT32_MAX,
                 config_shown(title));
         }
         if (i == LIMIT_NODES) {
-            return config_error(load, section->line, "too many node sections: at most %d", LIMIT_NODES);
+            return config_error(reader, section->line, "too many node sections: at most %d", LIMIT_NODES);
         }
         const char *peer = cfg_getstr(section, "peer");
         const char *client = cfg_getstr(section, "client");
         if (peer == NULL || client == NULL) {
-            return config_error(load, section->line, "node \"%s\" needs a line %s = \"HOST:PORT\"", title,
+            return config_error(reader, section->line, "node \"%s\" needs a line %s = \"HOST:PORT\"", title,
                 peer == NULL ? "peer" : "client");
         }
         const char *redis = cfg_getstr(section, "redis");
         if (i > 0 && (redis == NULL) != (out->nodes[0].redis == NULL)) {
-            return config_error(load, section->line,
+            return config_error(reader, section->line,
                 "node \"%s\" has %s line redis = \"HOST:PORT\", and node \"%" PRIu64
                 "\" has %s: all nodes have one, or none",
                 title, redis == NULL ? "no" : "a", out->nodes[0].id, redis == NULL ? "one" : "none");
@@ -73,35 +75,36 @@ static bool read_node_sections(struct load *load, cfg_t *cfg, struct config *out
     return true;
 }
 
-static bool check_node_list(struct load *load, cfg_t *cfg, const struct config *c)
+static bool check_node_list(struct config_reader *reader, cfg_t *cfg, const struct config *c)
 {
     if (c->n_nodes == 0) {
-        return true; /* see join.h */
+        return true; /* the node gets the list from its cluster: see join.h */
     }
     if (config_self(c) == NULL) {
-        return config_error(load, load->node_id_line,
+        return config_error(reader, reader->node_id_line,
             "node_id is %" PRIu64 ", but there is no section node \"%" PRIu64 "\"", c->node_id, c->node_id);
     }
     if (c->n_nodes == 1) {
-        return config_error(load, cfg->line,
+        return config_error(reader, cfg->line,
             "one node is no cluster: describe 3 nodes, which may share a machine, or 2 with "
             "allow_few_nodes = true");
     }
     if (c->n_nodes == 2 && !c->allow_few_nodes) {
-        return config_error(load, cfg->line,
+        return config_error(reader, cfg->line,
             "2 nodes cannot survive the loss of one: describe at least 3 nodes, or set allow_few_nodes = "
             "true where losing data is acceptable");
     }
     return true;
 }
 
+/* Would two listeners conflict? They do if they have the same port, and the same host or one wildcard. */
 static bool addresses_collide(const char *a, const char *b)
 {
     return strcmp(strrchr(a, ':'), strrchr(b, ':')) == 0 &&
            (strcasecmp(a, b) == 0 || config_host_kind(a) == HOST_ANY || config_host_kind(b) == HOST_ANY);
 }
 
-static bool read_listen_addresses(struct load *load, cfg_t *cfg, struct config *out)
+static bool read_listen_addresses(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     for (enum config_port port = 0; port < CONFIG_PORTS; port++) {
         char name[32];
@@ -111,7 +114,7 @@ static bool read_listen_addresses(struct load *load, cfg_t *cfg, struct config *
             continue;
         }
         if (port != CONFIG_HTTP && out->n_nodes > 0 && config_announced(config_self(out), port) == NULL) {
-            return config_error(load, cfg->line, "%s needs a line %s = \"HOST:PORT\" in each node section",
+            return config_error(reader, cfg->line, "%s needs a line %s = \"HOST:PORT\" in each node section",
                 name, config_port_name(port));
         }
         char loopback[sizeof "127.0.0.1:65535"];
@@ -122,7 +125,7 @@ static bool read_listen_addresses(struct load *load, cfg_t *cfg, struct config *
         for (enum config_port b = 0; out->listen[a] != NULL && b < CONFIG_PORTS; b++) {
             const char *other = config_listen_address(out, b);
             if (a != b && other != NULL && addresses_collide(out->listen[a], other)) {
-                return config_error(load, cfg->line,
+                return config_error(reader, cfg->line,
                     "%s_listen \"%s\" is already in use, by the %s port on \"%s\"", config_port_name(a),
                     out->listen[a], config_port_name(b), other);
             }
@@ -131,10 +134,10 @@ static bool read_listen_addresses(struct load *load, cfg_t *cfg, struct config *
     return true;
 }
 
-bool config_read_nodes(struct load *load, cfg_t *cfg, struct config *out)
+bool config_read_nodes(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
-    return read_node_sections(load, cfg, out) && check_node_list(load, cfg, out) &&
-           read_listen_addresses(load, cfg, out);
+    return read_node_sections(reader, cfg, out) && check_node_list(reader, cfg, out) &&
+           read_listen_addresses(reader, cfg, out);
 }
 
 void config_free_nodes(struct config *config)
@@ -166,7 +169,9 @@ bool config_set_nodes(struct config *config, const struct members *list)
 {
     bool differs = config->n_nodes > 0 && config->n_nodes != list->n_nodes;
     for (unsigned i = 0; i < config->n_nodes; i++) {
-        differs = differs || !config_node_equals(&config->nodes[i], members_find(list, config->nodes[i].id));
+        if (!config_node_equals(&config->nodes[i], members_find(list, config->nodes[i].id))) {
+            differs = true;
+        }
     }
     config_free_nodes(config);
     config->n_nodes = list->n_nodes;

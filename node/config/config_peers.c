@@ -14,7 +14,7 @@ static bool is_one_of(const char *text, const char *a, const char *b, const char
 
 static int parse_peers_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* a list calls for each of its items */
+    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* called for each item of a list */
         return -1;
     }
     text = config_resolve_secret(cfg, opt, text);
@@ -39,7 +39,10 @@ static int parse_peers_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void
             cfg, "certificate_name must be one DNS name of at most %d bytes", PEER_NAME_BYTES_MAX);
     }
     *(const char **)result = text;
-    return len > 0 ? 0 : config_refuse(cfg, "%s is empty: give it a value, or leave it out", opt->name);
+    if (len == 0) {
+        return config_refuse(cfg, "%s is empty: give it a value, or leave it out", opt->name);
+    }
+    return 0;
 }
 
 size_t config_peers_options(cfg_opt_t *opts)
@@ -61,7 +64,7 @@ size_t config_peers_options(cfg_opt_t *opts)
 }
 
 struct peers_source {
-    struct load *load;
+    struct config_reader *reader;
     cfg_t *peers, *tls; /* NULL: not in the file */
     int line;
 };
@@ -80,22 +83,24 @@ static bool read_peers_tls(const struct peers_source *s, enum tls_mode standard,
         .key = text_or(s->peers, "key", text_or(s->tls, "key", NULL)),
         .ca = text_or(s->peers, "ca", text_or(s->tls, "ca", NULL)),
     };
-    if (strcmp(mode, "off") == 0) { /* whoever has set a certificate expects TLS */
-        return text_or(s->peers, "tls_mode", NULL) != NULL ||
-               text_or(s->peers, "certificate", NULL) == NULL ||
-               config_error(
-                   s->load, s->line, "peers: tls_mode is missing: it must be off, optional or required");
+    if (strcmp(mode, "off") == 0) {
+        /* An operator who has set a certificate expects TLS, so "off" must not be just the default. */
+        if (text_or(s->peers, "tls_mode", NULL) == NULL && text_or(s->peers, "certificate", NULL) != NULL) {
+            return config_error(
+                s->reader, s->line, "peers: tls_mode is missing: it must be off, optional or required");
+        }
+        return true;
     }
     if (files.certificate == NULL || files.key == NULL || files.ca == NULL) {
-        return config_error(s->load, s->line,
+        return config_error(s->reader, s->line,
             "peers: tls_mode %s needs certificate, key and ca, here or in section tls", mode);
     }
     char why[2 * TLS_ERROR_BYTES];
     out->tls = tls_context_create(&files, why, sizeof why);
     if (out->tls == NULL) {
-        return config_error(s->load, s->line, "peers: %s", why);
+        return config_error(s->reader, s->line, "peers: %s", why);
     }
-    config_check_validity(s->load, s->line, files.certificate, tls_context_validity(out->tls));
+    config_check_validity(s->reader, s->line, files.certificate, tls_context_validity(out->tls));
     out->requires_tls = strcmp(mode, "required") == 0;
     snprintf(
         out->certificate_name, sizeof out->certificate_name, "%s", text_or(s->peers, "certificate_name", ""));
@@ -112,6 +117,8 @@ static bool lists_proof(cfg_t *peers, enum peer_proof proof)
     return false;
 }
 
+/* Decide how peers may authenticate: as `accept` lists, or else by the secret if there is one, or else by
+ * certificate if TLS is on. */
 static bool read_accepted_proofs(const struct peers_source *s, struct peer_trust *out)
 {
     if (s->peers == NULL || (cfg_getopt(s->peers, "accept")->flags & CFGF_MODIFIED) == 0) {
@@ -124,27 +131,35 @@ static bool read_accepted_proofs(const struct peers_source *s, struct peer_trust
     out->accepts_certificate = lists_proof(s->peers, PEER_PROOF_CERTIFICATE);
     out->requires_proof = !lists_proof(s->peers, PEER_PROOF_NONE);
     if (out->accepts_secret && out->n_keys == 0) {
-        return config_error(s->load, s->line, "peers: accept lists secret, but no secret is given");
+        return config_error(s->reader, s->line, "peers: accept lists secret, but no secret is given");
     }
     if (out->accepts_certificate && out->tls == NULL) {
         return config_error(
-            s->load, s->line, "peers: accept lists certificate, but TLS is off: set tls.mode");
+            s->reader, s->line, "peers: accept lists certificate, but TLS is off: set tls.mode");
     }
-    return cfg_size(s->peers, "accept") > 0 ||
-           config_error(s->load, s->line, "peers: accept is empty: list secret, certificate or none");
+    if (cfg_size(s->peers, "accept") == 0) {
+        return config_error(s->reader, s->line, "peers: accept is empty: list secret, certificate or none");
+    }
+    return true;
 }
 
-bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out)
+bool config_read_peers(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     if (cfg_size(cfg, "peers") > 1) {
-        return config_error(load, cfg_getnsec(cfg, "peers", 1)->line, "section peers is given twice");
+        return config_error(reader, cfg_getnsec(cfg, "peers", 1)->line, "section peers is given twice");
     }
     struct peers_source s = {
-        .load = load, .peers = cfg_getnsec(cfg, "peers", 0), .tls = cfg_getnsec(cfg, "tls", 0)};
-    s.line = s.peers != NULL ? s.peers->line : s.tls != NULL ? s.tls->line : cfg->line;
+        .reader = reader, .peers = cfg_getnsec(cfg, "peers", 0), .tls = cfg_getnsec(cfg, "tls", 0)};
+    if (s.peers != NULL) {
+        s.line = s.peers->line;
+    } else if (s.tls != NULL) {
+        s.line = s.tls->line;
+    } else {
+        s.line = cfg->line;
+    }
     for (size_t i = 0; i < PEER_SECRETS_MAX; i++) {
         char *secret = NULL;
-        if (s.peers != NULL && !config_get_secret(load, s.peers, secret_options[i], &secret)) {
+        if (s.peers != NULL && !config_get_secret(reader, s.peers, secret_options[i], &secret)) {
             return false;
         }
         if (secret != NULL) {
@@ -157,7 +172,7 @@ bool config_read_peers(struct load *load, cfg_t *cfg, struct config *out)
     char why[TLS_ERROR_BYTES];
     const char *address = out->n_nodes > 0 ? config_self(out)->peer : NULL;
     if (!peer_trust_accepts_itself(&out->peers, address, why, sizeof why)) {
-        config_warn(load, s.line, "peers: " CONFIG_PEERS_REFUSE, why);
+        config_warn(reader, s.line, "peers: " CONFIG_PEERS_REFUSE, why);
     }
     return true;
 }

@@ -1,7 +1,92 @@
-/* The rules between the numbers of a configuration, and the defaults that follow from other numbers. */
+/* The rules between the numbers of a configuration, and the defaults that follow from other numbers and from
+ * the available memory. */
 #include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "node/config/config_internal.h"
+#include "node/config/config_values.h"
+
+/* ---- The memory that this process may use ----
+ *
+ * That is the machine's memory, or less if a cgroup limits it. The kernel's cgroup-v2.rst and
+ * cgroup-v1/memory.rst describe the files. libuv 1.44 reads neither version 2 nor a cgroup's ancestors. */
+
+static FILE *open_in(const char *folder, const char *name)
+{
+    char path[PATH_MAX];
+    if (snprintf(path, sizeof path, "%s/%s", folder, name) >= (int)sizeof path) {
+        return NULL;
+    }
+    return fopen(path, "re");
+}
+
+/* Lower *@bytes to the number behind @label at the start of a line. A missing file or "max" is no limit. */
+static void lower_by_file(
+    const char *folder, const char *name, const char *label, uint64_t unit, uint64_t *bytes)
+{
+    FILE *file = open_in(folder, name);
+    if (file == NULL) {
+        return;
+    }
+    char line[256];
+    while (fgets(line, sizeof line, file) != NULL) {
+        if (strncmp(line, label, strlen(label)) != 0) {
+            continue;
+        }
+        const char *digits = line + strlen(label);
+        digits += strspn(digits, " ");
+        uint64_t n;
+        if (config_parse_digits(digits, strspn(digits, "0123456789"), *bytes / unit, &n)) {
+            *bytes = n * unit;
+        }
+    }
+    fclose(file);
+}
+
+/* Lower *@bytes to the limits of @cgroup and all its ancestors. A container may see its own cgroup directly
+ * at @mount, while @cgroup is still the host's path. Then the last step, at @mount itself, finds the
+ * limit. */
+static void lower_by_cgroup(const char *root, const char *mount, const char *cgroup, uint64_t *bytes)
+{
+    char folder[PATH_MAX];
+    snprintf(folder, sizeof folder, "%s%s%s/", root, mount, cgroup);
+    for (char *end; (end = strrchr(folder, '/')) >= folder + strlen(root) + strlen(mount);) {
+        *end = '\0';
+        lower_by_file(folder, "memory.max", "", 1, bytes);
+        lower_by_file(folder, "memory.high", "", 1, bytes); /* above it the process is throttled */
+        lower_by_file(folder, "memory.limit_in_bytes", "", 1, bytes);
+        /* Version 1: includes ancestors that a container cannot see. */
+        lower_by_file(folder, "memory.stat", "hierarchical_memory_limit", 1, bytes);
+    }
+}
+
+uint64_t config_available_memory(const char *root)
+{
+    uint64_t bytes = UINT64_MAX;
+    lower_by_file(root, "proc/meminfo", "MemTotal:", KIB, &bytes);
+    FILE *file = open_in(root, "proc/self/cgroup");
+    if (file == NULL) {
+        return bytes;
+    }
+    char line[PATH_MAX];
+    while (fgets(line, sizeof line, file) != NULL) { /* ID:CONTROLLERS:PATH */
+        char *rest = line;
+        strsep(&rest, ":");
+        const char *controllers = strsep(&rest, ":");
+        const char *cgroup = strsep(&rest, "\n");
+        if (cgroup != NULL && controllers[0] == '\0') {
+            lower_by_cgroup(root, "/sys/fs/cgroup", cgroup, &bytes);
+        } else if (cgroup != NULL && strstr(controllers, "memory") != NULL) {
+            lower_by_cgroup(root, "/sys/fs/cgroup/memory", cgroup, &bytes);
+        }
+    }
+    fclose(file);
+    return bytes;
+}
+
+/* ---- Defaults and rules ---- */
 
 /* Return the line where @section ends, or the last line of the file if there is no such section. */
 static int section_line(cfg_t *cfg, const char *section)
@@ -11,20 +96,25 @@ static int section_line(cfg_t *cfg, const char *section)
 
 static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
 {
-    return n < least ? least : n > most ? most : n;
+    if (n < least) {
+        return least;
+    }
+    return n > most ? most : n;
 }
 
 #define MEMORY_MAX_STANDARD (2048 * MIB)
 #define PROGRAM_BYTES       (16 * MIB)
 
-/* See Memory in docs/sizing.md: 1.6 x memory_max, and 2.3 x if half of it is dirty. */
+/* The memory that the process can need: 1.6 x memory_max, and 2.3 x if half of that is dirty. See "Memory" in
+ * docs/sizing.md. */
 static uint64_t memory_needed(const struct config *c)
 {
     return PROGRAM_BYTES + c->limits.memory_max / 10 * 16 + c->limits.dirty_bytes * c->groups / 10 * 14;
 }
 
-/* What fits into @memory_bytes, in steps that give machines of one size the same value. But not less than
- * config_check_numbers demands: a file that is good on a large machine is good on a small one. */
+/* The largest memory_max that fits into @memory_bytes, rounded down so that machines of about one size get
+ * the same value. It is never less than config_check_numbers demands, so that a file which is valid on a
+ * large machine is also valid on a small one. */
 static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes)
 {
     uint64_t fits = memory_bytes > PROGRAM_BYTES ? (memory_bytes - PROGRAM_BYTES) / 23 * 10 : 0;
@@ -67,41 +157,41 @@ void config_derive_limits(struct config *c, uint64_t memory_bytes)
     }
 }
 
-bool config_check_numbers(struct load *load, cfg_t *cfg, const struct config *c)
+bool config_check_numbers(struct config_reader *reader, cfg_t *cfg, const struct config *c)
 {
     if (c->raft.election_timeout_ms < 3 * c->raft.heartbeat_ms) {
-        return config_error(load, section_line(cfg, "raft"),
+        return config_error(reader, section_line(cfg, "raft"),
             "election_timeout_ms (%u) must be at least 3 * heartbeat_ms (%u)", c->raft.election_timeout_ms,
             c->raft.heartbeat_ms);
     }
     if (c->limits.dirty_bytes > c->limits.memory_max / 4 * 3 / c->groups) {
-        return config_error(load, section_line(cfg, "limits"),
+        return config_error(reader, section_line(cfg, "limits"),
             "dirty_bytes (%" PRIu64 ") of %u groups is more than three quarters of memory_max (%" PRIu64
             "): what waits for the database stays in memory; raise memory_max, or lower dirty_bytes",
             c->limits.dirty_bytes, c->groups, c->limits.memory_max);
     }
     if (c->flush.retention_bytes > clamp_u64(64 * KIB, c->limits.memory_max / 4 / c->groups, TIB)) {
-        return config_error(load, section_line(cfg, "flush"),
+        return config_error(reader, section_line(cfg, "flush"),
             "retention_bytes (%" PRIu64 ") of %u groups is more than a quarter of memory_max (%" PRIu64
             "): what is retained stays in memory; raise memory_max, or lower retention_bytes",
             c->flush.retention_bytes, c->groups, c->limits.memory_max);
     }
     if (c->flush.quarantine_retry_max_ms < c->flush.quarantine_retry_min_ms) {
-        return config_error(load, section_line(cfg, "flush"),
+        return config_error(reader, section_line(cfg, "flush"),
             "quarantine_retry_max_ms (%u) must not be less than quarantine_retry_min_ms (%u)",
             c->flush.quarantine_retry_max_ms, c->flush.quarantine_retry_min_ms);
     }
     if (c->flush.retry_max_ms < c->flush.retry_min_ms) {
-        return config_error(load, section_line(cfg, "flush"),
+        return config_error(reader, section_line(cfg, "flush"),
             "retry_max_ms (%u) must not be less than retry_min_ms (%u)", c->flush.retry_max_ms,
             c->flush.retry_min_ms);
     }
-    if (memory_needed(c) > load->memory_bytes) {
-        config_advise(load, section_line(cfg, "limits"),
+    if (memory_needed(c) > reader->memory_bytes) {
+        config_advise(reader, section_line(cfg, "limits"),
             "with a memory_max of %" PRIu64 " MiB the process can need %" PRIu64 " MiB of memory, but its "
             "machine or cgroup has %" PRIu64 " MiB, so the kernel may kill it: add memory, or lower "
             "memory_max, dirty_bytes and retention_bytes",
-            c->limits.memory_max / MIB, memory_needed(c) / MIB, load->memory_bytes / MIB);
+            c->limits.memory_max / MIB, memory_needed(c) / MIB, reader->memory_bytes / MIB);
     }
     return true;
 }

@@ -21,7 +21,8 @@ bool config_is_option(const cfg_opt_t *opt, const char *name)
            (opt->name[len] == '\0' || strcmp(opt->name + len, SUFFIX) == 0);
 }
 
-/* Returns NULL, or what is wrong with the file. */
+/* Read the secret from @fd, which is negative if open() has failed. Returns NULL, or what is wrong with the
+ * file. */
 static const char *read_secret_file(int fd, struct stat *st, struct buf *out)
 {
     if (fd < 0 || fstat(fd, st) != 0) {
@@ -37,7 +38,10 @@ static const char *read_secret_file(int fd, struct stat *st, struct buf *out)
         return strerror(errno);
     }
     out->len = (size_t)n;
-    return n > SECRET_FILE_BYTES_MAX ? "it is longer than 4 KiB" : config_text_trim_secret(out);
+    if (n > SECRET_FILE_BYTES_MAX) {
+        return "it is longer than 4 KiB";
+    }
+    return config_text_trim_secret(out);
 }
 
 const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *text)
@@ -45,11 +49,11 @@ const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *
     if (strstr(opt->name, SUFFIX) == NULL) {
         return text;
     }
-    struct load *load = load_of(cfg);
+    struct config_reader *reader = reader_of(cfg);
     struct stat st = {0};
-    load->secret.len = 0;
+    reader->secret.len = 0;
     int fd = open(text, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    const char *mistake = read_secret_file(fd, &st, &load->secret);
+    const char *mistake = read_secret_file(fd, &st, &reader->secret);
     if (fd >= 0) {
         close(fd);
     }
@@ -60,25 +64,27 @@ const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *
         return NULL;
     }
     if ((st.st_mode & (S_IROTH | S_IWOTH)) != 0) {
-        config_advise(load, cfg->line, "%s: the file is open to all users: run chmod o-rw on it", opt->name);
+        config_advise(
+            reader, cfg->line, "%s: the file is open to all users: run chmod o-rw on it", opt->name);
     }
-    return (const char *)load->secret.data;
+    return (const char *)reader->secret.data;
 }
 
-bool config_get_secret(struct load *load, cfg_t *section, const char *name, char **out)
+bool config_get_secret(struct config_reader *reader, cfg_t *section, const char *name, char **out)
 {
     char file_option[64];
     snprintf(file_option, sizeof file_option, "%s" SUFFIX, name);
     char *direct = cfg_getstr(section, name), *from_file = cfg_getstr(section, file_option);
     if (direct != NULL && from_file != NULL) {
-        return config_error(load, section->line, "%s and %s are both given: keep one", name, file_option);
+        return config_error(reader, section->line, "%s and %s are both given: keep one", name, file_option);
     }
     *out = direct != NULL ? direct : from_file;
     return true;
 }
 
-/* libpq goes on without a password file that it cannot use, and only a later connection fails. */
-void config_check_passfile(struct load *load, int line, const char *dsn)
+/* libpq ignores a password file that it cannot use, so the mistake would show only later, as a failed
+ * connection. */
+void config_check_passfile(struct config_reader *reader, int line, const char *dsn)
 {
     char *path = pg_dsn_passfile(dsn);
     if (path == NULL) {
@@ -86,9 +92,9 @@ void config_check_passfile(struct load *load, int line, const char *dsn)
     }
     struct stat st;
     if (stat(path, &st) != 0 || access(path, R_OK) != 0) {
-        config_advise(load, line, "database: the passfile cannot be read: %s", strerror(errno));
+        config_advise(reader, line, "database: the passfile cannot be read: %s", strerror(errno));
     } else if (!S_ISREG(st.st_mode) || (st.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
-        config_advise(load, line,
+        config_advise(reader, line,
             "database: libpq ignores the passfile: it must be a plain file of the node's user, of mode 600");
     }
     free(path);

@@ -1,3 +1,5 @@
+/* Converts a configuration file to UTF-8, and scans it before libconfuse does: see config_text.h. The scanner
+ * must divide the text into the same tokens as libconfuse. */
 #include "node/config/config_text.h"
 
 #include <iconv.h>
@@ -26,7 +28,8 @@ bool config_begins_with_typographic_quote(const char *text)
 
 /* ---- Encodings ---- */
 
-/* A configuration begins with a byte-order mark or with a character of ASCII. */
+/* The name of the encoding if @text is UTF-16, else NULL. A configuration begins with a byte-order mark or
+ * with an ASCII character, which in UTF-16 has one zero byte. */
 static const char *utf16_name(const struct buf *text)
 {
     if (text->len < 2) {
@@ -68,7 +71,7 @@ bool config_text_decode(struct buf *text)
     if (begins_with(chars, UTF8_MARK)) {
         buf_consume(text, strlen(UTF8_MARK));
     }
-    if (strchr(chars, '\n') == NULL) { /* or the first comment would reach to the end of the file */
+    if (strchr(chars, '\n') == NULL) { /* if lines end with \r alone, a comment would hide the whole file */
         for (char *c = strchr(chars, '\r'); c != NULL; c = strchr(c, '\r')) {
             *c = '\n';
         }
@@ -120,7 +123,10 @@ static void set_finding(struct config_finding *finding, int line, const char *me
 static void scanner_skip(struct scanner *s, size_t len)
 {
     for (; len > 0 && *s->at != '\0'; len--) {
-        s->line += *s->at++ == '\n';
+        if (*s->at == '\n') {
+            s->line++;
+        }
+        s->at++;
     }
 }
 
@@ -150,8 +156,12 @@ static bool opens_protecting_section(const char *text)
         if (len > 0) {
             before = last;
             last = bytes_of(text, len);
+            text += len;
+        } else if (*text == '#') {
+            text += strcspn(text, "\n");
+        } else {
+            text++;
         }
-        text += len > 0 ? len : *text == '#' ? strcspn(text, "\n") : 1;
     }
     return false;
 }
@@ -170,7 +180,9 @@ static void scan_comment(struct scanner *s)
         end += 2;
     }
     for (; s->at < end; scanner_skip(s, 1)) {
-        *s->at = *s->at == '\n' ? '\n' : ' ';
+        if (*s->at != '\n') {
+            *s->at = ' ';
+        }
     }
 }
 
@@ -179,7 +191,8 @@ static bool begins_variable(const char *at)
     return begins_with(at, "${") && strchr(at, '}') != NULL;
 }
 
-/* A password may have "${...}" in it by chance, so a name is shown only where it is plainly meant as one. */
+/* Report the unset variable @name. A password may contain "${...}" by chance, so the name is shown only if it
+ * looks like that of a variable. */
 static void find_unset_variable(struct scanner *s, const char *name)
 {
     bool plain = name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_")] == '\0' && s->at > s->text &&
@@ -213,7 +226,8 @@ static void scan_variable(struct scanner *s)
     scanner_skip(s, len + 3);
 }
 
-/* A text may span lines. One whose quote is missing ends where the next one begins, right before a word. */
+/* Scan a quoted text, which may span lines. If its closing quote is missing, the text seems to end at the
+ * opening quote of the next text. That shows as a quote with a word directly behind it. */
 static void scan_quoted(struct scanner *s)
 {
     int line = s->line;
@@ -234,7 +248,8 @@ static void scan_quoted(struct scanner *s)
     }
 }
 
-/* Whether a value without quotes goes on at @end, where its word ends. Another option may follow there. */
+/* Does a value without quotes continue behind its first word, which ends at @end? Example: `data_dir = my
+ * data`. Another option on the same line does not count. */
 static bool value_goes_on(const char *end)
 {
     if (nothing_follows(end) || *end == ',') {
@@ -270,7 +285,8 @@ static void scan_token(struct scanner *s)
 {
     int line = s->line;
     char first = *s->at;
-    if (s->is_value && s->is_password && !begins_variable(s->at + (first == '"'))) {
+    const char *content = first == '"' ? s->at + 1 : s->at;
+    if (s->is_value && s->is_password && !begins_variable(content)) {
         s->out->plain_password_line = line;
     }
     if (first == '"' || first == '\'') {

@@ -12,16 +12,18 @@ struct config_finding {
 
 /* The first finding of each kind. No message has a part of a value in it. */
 struct config_findings {
-    struct config_finding syntax; /* explains an error in its line or behind it; without one it is harmless */
-    struct config_finding ignored; /* libconfuse drops it silently: an unset ${NAME}, an open comment */
-    int lost_protection_line;      /* of an open comment that swallows a section user, tls or peers */
-    int plain_password_line;       /* of a `password` that does not begin with a ${NAME}, or has a default */
-    int variable_line;             /* of the first ${NAME} */
+    /* A likely cause if libconfuse reports an error in this line or later; otherwise it is ignored. */
+    struct config_finding syntax;
+    /* Libconfuse drops this silently: an unset ${NAME}, or a comment that is not closed. */
+    struct config_finding ignored;
+    int lost_protection_line; /* of an unclosed comment that swallows a section user, tls or peers */
+    int plain_password_line;  /* of a `password` that does not begin with a ${NAME}, or has a default */
+    int variable_line;        /* of the first ${NAME} */
     int secret_first_line, secret_last_line; /* of the value of `database` */
 };
 
-/* Turn a file's bytes into a C string (text->len is without the terminator) that has no byte-order mark and
- * lines that end with \n. UTF-16 becomes UTF-8. Returns false if the bytes are no text. */
+/* Turn a file's bytes into a C string (text->len is without the terminator) that has no byte-order mark, and
+ * whose lines end with \n. UTF-16 becomes UTF-8. Returns false if the bytes are no text. */
 bool config_text_decode(struct buf *text);
 
 /* Turn the bytes of a secret's file into a C string: its only line, without white space around it. Returns

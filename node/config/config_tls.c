@@ -40,24 +40,27 @@ size_t config_tls_options(cfg_opt_t *opts)
     return sizeof all / sizeof all[0];
 }
 
-/* Only a warning: a node that is restarted must not stay down for it. */
-void config_check_validity(struct load *load, int line, const char *path, struct tls_validity valid)
+/* This is only a warning, because a node that is restarted must not stay down for an expired certificate. */
+void config_check_validity(
+    struct config_reader *reader, int line, const char *path, struct tls_validity valid)
 {
     char time[TLS_TIME_BYTES];
     int64_t now_s = (int64_t)(clock_wall_ms() / 1000);
     if (now_s >= valid.until_s) {
-        config_warn(load, line, "tls: the certificate %s, or its CA's, expired at %s: renew it", path,
+        config_warn(reader, line, "tls: the certificate %s, or its CA's, expired at %s: renew it", path,
             tls_time_text(valid.until_s, time));
     } else if (now_s < valid.from_s) {
-        config_warn(load, line,
+        config_warn(reader, line,
             "tls: the certificate %s, or its CA's, is not valid before %s: check the clock", path,
             tls_time_text(valid.from_s, time));
     }
 }
 
-/* Clients may trust other CAs than those in `ca`, such as the system's. But what a client refuses although it
- * trusts the certificate itself, every client refuses. */
-static void check_as_client(struct load *load, int line, const char *path, struct tls_context *context)
+/* Try a handshake as a client of this node. A failure may only mean that clients trust other CAs than those
+ * in `ca`, such as the system's: that gives advice. But if even a client that trusts the certificate itself
+ * refuses it, every client will: that gives a warning. */
+static void check_as_client(
+    struct config_reader *reader, int line, const char *path, struct tls_context *context)
 {
     char why[TLS_ERROR_BYTES], why_not_trusting[TLS_ERROR_BYTES];
     if (tls_stream_rehearse(context, context, TLS_OFF, why)) {
@@ -66,18 +69,20 @@ static void check_as_client(struct load *load, int line, const char *path, struc
     struct tls_context *trusting =
         tls_context_create(&(struct tls_files){.ca = path}, why_not_trusting, sizeof why_not_trusting);
     if (trusting != NULL && !tls_stream_rehearse(trusting, context, TLS_OFF, why_not_trusting)) {
-        config_warn(load, line, "tls: clients would refuse %s: %s", path, why_not_trusting);
+        config_warn(reader, line, "tls: clients would refuse %s: %s", path, why_not_trusting);
     } else {
-        config_advise(load, line, "tls: clients that trust only ca would refuse %s: %s", path, why);
+        config_advise(reader, line, "tls: clients that trust only ca would refuse %s: %s", path, why);
     }
     tls_context_unref(trusting);
 }
 
-bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out)
+bool config_read_tls(struct config_reader *reader, cfg_t *cfg, struct tls_policy *out)
 {
-    if (cfg_size(cfg, "tls") != 1) {
-        return cfg_size(cfg, "tls") == 0 ||
-               config_error(load, cfg_getnsec(cfg, "tls", 1)->line, "section tls is given twice");
+    if (cfg_size(cfg, "tls") == 0) {
+        return true;
+    }
+    if (cfg_size(cfg, "tls") > 1) {
+        return config_error(reader, cfg_getnsec(cfg, "tls", 1)->line, "section tls is given twice");
     }
     cfg_t *tls = cfg_getnsec(cfg, "tls", 0);
     struct tls_files files = {
@@ -86,16 +91,21 @@ bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out)
         .ca = cfg_getstr(tls, "ca"),
     };
     enum tls_mode client_certificates = (enum tls_mode)cfg_getint(tls, "client_certificates");
-    if (cfg_size(tls, "mode") == 0) { /* whoever has set the rest expects TLS */
-        return (!files.certificate && !files.key && !files.ca && client_certificates == TLS_OFF) ||
-               config_error(load, tls->line, "tls: mode is missing: it must be off, optional or required");
+    if (cfg_size(tls, "mode") == 0) {
+        /* An operator who has set the other options expects TLS, so "off" must not be just the default. */
+        if (files.certificate != NULL || files.key != NULL || files.ca != NULL ||
+            client_certificates != TLS_OFF) {
+            return config_error(
+                reader, tls->line, "tls: mode is missing: it must be off, optional or required");
+        }
+        return true;
     }
     out->mode = (enum tls_mode)cfg_getint(tls, "mode");
     if (out->mode == TLS_OFF) {
         return true;
     }
     if (files.certificate == NULL || files.key == NULL || files.ca == NULL) {
-        return config_error(load, tls->line,
+        return config_error(reader, tls->line,
             "tls: mode %s needs certificate, key and ca; docs/tls.md shows how to make them",
             tls_mode_name(out->mode));
     }
@@ -103,9 +113,9 @@ bool config_read_tls(struct load *load, cfg_t *cfg, struct tls_policy *out)
     out->client_certificates = client_certificates;
     out->context = tls_context_create(&files, why, sizeof why);
     if (out->context == NULL) {
-        return config_error(load, tls->line, "tls: %s", why);
+        return config_error(reader, tls->line, "tls: %s", why);
     }
-    config_check_validity(load, tls->line, files.certificate, tls_context_validity(out->context));
-    check_as_client(load, tls->line, files.certificate, out->context);
+    config_check_validity(reader, tls->line, files.certificate, tls_context_validity(out->context));
+    check_as_client(reader, tls->line, files.certificate, out->context);
     return true;
 }

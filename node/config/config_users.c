@@ -19,7 +19,7 @@ static unsigned right_named(const char *name)
 
 static int parse_user_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* a list calls for each of its items */
+    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* called for each item of a list */
         return -1;
     }
     text = config_resolve_secret(cfg, opt, text);
@@ -70,30 +70,30 @@ static bool is_given(cfg_t *section, const char *name)
     return (cfg_getopt(section, name)->flags & CFGF_MODIFIED) != 0;
 }
 
-static bool read_user(struct load *load, cfg_t *section, struct user *out)
+static bool read_user(struct config_reader *reader, cfg_t *section, struct user *out)
 {
     struct user user = {.name = section->title, .n_prefixes = cfg_size(section, "prefixes")};
-    if (!config_get_secret(load, section, "password", &user.password) ||
-        !config_get_secret(load, section, "password_hash", &user.password_hash)) {
+    if (!config_get_secret(reader, section, "password", &user.password) ||
+        !config_get_secret(reader, section, "password_hash", &user.password_hash)) {
         return false;
     }
     bool nopass = is_given(section, "nopass") && cfg_parse_boolean(cfg_getstr(section, "nopass")) == 1;
     if (!config_is_cluster_name(user.name)) {
         return config_error(
-            load, section->line, "a user's name must be 1 to 64 letters, digits, '.', '_' or '-'");
+            reader, section->line, "a user's name must be 1 to 64 letters, digits, '.', '_' or '-'");
     }
     if ((user.password != NULL) + (user.password_hash != NULL) + nopass != 1) {
-        return config_error(load, section->line,
+        return config_error(reader, section->line,
             "user %s needs exactly one of password_file, password_hash, password_hash_file, password and "
             "nopass = true",
             user.name);
     }
     if (!is_given(section, "rights")) {
         return config_error(
-            load, section->line, "user %s needs rights, such as {read, write}, or {} for none", user.name);
+            reader, section->line, "user %s needs rights, such as {read, write}, or {} for none", user.name);
     }
     if (user.n_prefixes > USER_PREFIXES_MAX || (user.n_prefixes == 0 && is_given(section, "prefixes"))) {
-        return config_error(load, section->line,
+        return config_error(reader, section->line,
             "user %s must have 1 to %d prefixes; for all keys leave prefixes out", user.name,
             USER_PREFIXES_MAX);
     }
@@ -104,7 +104,7 @@ static bool read_user(struct load *load, cfg_t *section, struct user *out)
         user.prefixes[i] = cfg_getnstr(section, "prefixes", i);
     }
     if ((user.rights & RIGHT_ADMIN) != 0 && user.n_prefixes > 0) {
-        return config_error(load, section->line,
+        return config_error(reader, section->line,
             "user %s cannot have both admin and prefixes, as an admin's commands concern all keys: "
             "make two users",
             user.name);
@@ -113,25 +113,25 @@ static bool read_user(struct load *load, cfg_t *section, struct user *out)
     return true;
 }
 
-bool config_read_users(struct load *load, cfg_t *cfg, struct config *out)
+bool config_read_users(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
     unsigned n = cfg_size(cfg, "user");
     if (n > USERS_MAX) {
         return config_error(
-            load, cfg_getnsec(cfg, "user", USERS_MAX)->line, "at most %d users are allowed", USERS_MAX);
+            reader, cfg_getnsec(cfg, "user", USERS_MAX)->line, "at most %d users are allowed", USERS_MAX);
     }
-    const struct config_findings *found = &load->findings;
-    if (n > 0 && found->ignored.line != 0) { /* it could shorten a password or a prefix */
-        return config_error(load, found->ignored.line, "%s", found->ignored.message);
+    const struct config_findings *found = &reader->findings;
+    if (n > 0 && found->ignored.line != 0) { /* the ignored text could shorten a password or a prefix */
+        return config_error(reader, found->ignored.line, "%s", found->ignored.message);
     }
     if (found->plain_password_line != 0) {
-        return config_error(load, found->plain_password_line,
+        return config_error(reader, found->plain_password_line,
             "a password does not belong in this file: set password_file, or password_hash to what wbnode "
             "--hash-password prints, or password = \"${NAME}\" in double quotes and without a default");
     }
     out->users = xcalloc(n + 1, sizeof *out->users);
     for (; out->n_users < n; out->n_users++) {
-        if (!read_user(load, cfg_getnsec(cfg, "user", out->n_users), &out->users[out->n_users])) {
+        if (!read_user(reader, cfg_getnsec(cfg, "user", out->n_users), &out->users[out->n_users])) {
             return false;
         }
     }

@@ -1,3 +1,4 @@
+/* Checks and parses single values of the configuration file: names, numbers, sizes and addresses. */
 #include "node/config/config_values.h"
 
 #include <arpa/inet.h>
@@ -90,12 +91,16 @@ enum host_kind config_host_kind(const char *text)
     }
     if (inet_aton(address.host, &v4) != 0) {
         uint32_t number = ntohl(v4.s_addr);
-        return number == INADDR_ANY ? HOST_ANY : number >> 24 == IN_LOOPBACKNET ? HOST_LOOPBACK : HOST_NUMBER;
+        if (number == INADDR_ANY) {
+            return HOST_ANY;
+        }
+        return number >> 24 == IN_LOOPBACKNET ? HOST_LOOPBACK : HOST_NUMBER;
     }
     if (inet_pton(AF_INET6, address.host, &v6) == 1) {
-        return IN6_IS_ADDR_UNSPECIFIED(&v6) ? HOST_ANY
-               : IN6_IS_ADDR_LOOPBACK(&v6)  ? HOST_LOOPBACK
-                                            : HOST_NUMBER;
+        if (IN6_IS_ADDR_UNSPECIFIED(&v6)) {
+            return HOST_ANY;
+        }
+        return IN6_IS_ADDR_LOOPBACK(&v6) ? HOST_LOOPBACK : HOST_NUMBER;
     }
     return strcasecmp(address.host, "localhost") == 0 ? HOST_LOOPBACK : HOST_NAME;
 }

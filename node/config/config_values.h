@@ -12,7 +12,6 @@ bool config_is_cluster_name(const char *text);
 bool config_is_identifier(const char *text);
 /* A level that log_level_parse knows. */
 bool config_is_log_level(const char *text);
-/* Not empty. */
 bool config_is_not_empty(const char *text);
 /* HOST:PORT: a name or an IPv4 address, or an IPv6 address in brackets; a port from 1 to 65535. */
 bool config_is_address(const char *text);
@@ -27,7 +26,7 @@ enum host_kind {
     HOST_LOOPBACK, /* also the name localhost */
     HOST_NUMBER,   /* any other IP address */
 };
-/* What the host of the address @text is. No name is resolved. */
+/* Which kind of host the address @text has. No name is resolved. */
 enum host_kind config_host_kind(const char *text);
 
 /* Parse @len digits (at least one) into a number of at most @max. */

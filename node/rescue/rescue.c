@@ -30,12 +30,13 @@ struct rescue {
     struct fence_survey survey;
     struct rescue_log *logs[LIMIT_GROUPS];
     char file_path[PATH_MAX];
-    FILE *file;              /* for the keys that are not written; NULL: not open */
-    uint64_t left;           /* such keys */
-    uint64_t written_before; /* keys of batches that PostgreSQL had already: the flush counts them, too */
-    uint64_t lost;           /* see state.lost */
+    FILE *file;    /* for the keys that are not written; NULL: not open */
+    uint64_t left; /* the number of keys that are not written */
+    /* Keys of batches in flight that PostgreSQL had already; rows_flushed includes them. */
+    uint64_t written_before;
+    uint64_t lost; /* see state.lost */
     bool any_log;
-    uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before */
+    uint64_t complete_ms; /* PostgreSQL has every write that was acknowledged before this time */
 };
 
 __attribute__((format(printf, 1, 2))) static bool rescue_fail(const char *format, ...)
@@ -85,7 +86,8 @@ static bool rescue_survey(const struct rescue *r, struct fence_survey *out)
     return true;
 }
 
-/* Have the fence rows stayed as they were at first? A rescue must never fence a cluster that runs. */
+/* Are the fence rows unchanged since the first survey? If not, a cluster is running, and a rescue must never
+ * fence it. */
 static bool rescue_check_silence(const struct rescue *r)
 {
     struct fence_survey now;
@@ -100,7 +102,8 @@ static bool rescue_check_silence(const struct rescue *r)
     return true;
 }
 
-/* A leader changes its fence row with each heartbeat, or each time that it connects again. */
+/* Watch the fence rows for long enough to notice any leader. A leader changes its fence row with each
+ * heartbeat, and each time that it connects again. */
 static bool rescue_await_silence(struct rescue *r)
 {
     const struct flush_settings *settings = &r->group.flush;
@@ -177,7 +180,9 @@ static void rescue_report_log(struct rescue *r, const struct rescue_log *log)
         complete_ms = log->complete_ms > complete_ms ? log->complete_ms : complete_ms;
         list_for_each (it, next, &state->batches) {
             const struct state_batch *batch = list_entry(it, struct state_batch, link);
-            r->written_before += batch->id <= fence->last_batch ? batch->rows : 0;
+            if (batch->id <= fence->last_batch) {
+                r->written_before += batch->rows;
+            }
         }
         if (fence->last_batch < state->last_batch) {
             printf(" PostgreSQL has gone back in time: retained keys are written, too.");
@@ -227,22 +232,37 @@ static void rescue_report_end(struct rescue *r)
 
 /* ---- The steps ---- */
 
-/* Keep the better one of *@kept (may be NULL) and @log. */
+/* Is @a better than @b? Either both can be written to PostgreSQL, or neither. Of two logs of one cluster the
+ * better one goes further; otherwise, and at equal length, the higher verdict wins. */
+static bool rescue_log_is_better(const struct rescue_log *a, const struct rescue_log *b)
+{
+    if (a->verdict == b->verdict || a->verdict >= RESCUE_FITS) {
+        if (rescue_log_goes_further(a, b)) {
+            return true;
+        }
+        if (rescue_log_goes_further(b, a)) {
+            return false;
+        }
+    }
+    return a->verdict > b->verdict;
+}
+
+/* Keep the better one of *@kept (may be NULL) and @log in *@kept, and destroy the other. */
 static void keep_better_log(struct rescue_log **kept, struct rescue_log *log)
 {
-    bool better = *kept == NULL || log->verdict > (*kept)->verdict;
-    if (*kept != NULL && (log->verdict == (*kept)->verdict || log->verdict >= RESCUE_FITS)) {
-        better = rescue_log_goes_further(log, *kept) || (better && !rescue_log_goes_further(*kept, log));
-    }
-    struct rescue_log *worse = better ? *kept : log;
-    *kept = better ? log : *kept;
-    if (worse != NULL) {
-        rescue_log_destroy(worse);
+    if (*kept == NULL) {
+        *kept = log;
+    } else if (rescue_log_is_better(log, *kept)) {
+        rescue_log_destroy(*kept);
+        *kept = log;
+    } else {
+        rescue_log_destroy(log);
     }
 }
 
-/* Set r->logs[@group] to the best log that can be written, or else to an empty one. The keys of a log that
- * cannot be written go into the file, unless the written one goes as far. */
+/* Set r->logs[@group] to the best log that can be written to PostgreSQL, or else to an empty one. The keys of
+ * the best log that cannot be written go into the file, if no log can be written, or if that log is of the
+ * same cluster and goes further. */
 static bool rescue_load_group(struct rescue *r, uint32_t group)
 {
     struct rescue_log *fitting = NULL, *other = NULL;
@@ -256,7 +276,9 @@ static bool rescue_load_group(struct rescue *r, uint32_t group)
         if (group_state(log->group)->level > level_max()) {
             ok = rescue_fail("a newer version of wbnode has written %s: use that version", log->folder);
         }
-        r->any_log = r->any_log || log->verdict != RESCUE_NO_LOG;
+        if (log->verdict != RESCUE_NO_LOG) {
+            r->any_log = true;
+        }
         keep_better_log(log->verdict >= RESCUE_FITS ? &fitting : &other, log);
     }
     if (ok && fitting != NULL) {
@@ -292,7 +314,7 @@ static bool rescue_write_groups(struct rescue *r)
             errmsg, r->file_path);
     }
     if (r->left == 0) {
-        unlink(r->file_path); /* of an earlier rescue */
+        unlink(r->file_path); /* an earlier rescue may have left the file */
     }
     return saved;
 }
@@ -333,7 +355,8 @@ int rescue_run(const struct rescue_config *config)
     r->complete_ms = UINT64_MAX;
     memset(r->locks, -1, sizeof r->locks);
     snprintf(r->file_path, sizeof r->file_path, "%s/not-written.jsonl", config->folders[0]);
-    /* Every key is due at once, the leader does nothing but flush, and the quarantine is tried in rounds. */
+    /* In a rescue every key is due at once, and the leader does nothing but flush. The quarantine is not
+     * retried by time, but in rounds: see rescue_check_progress. */
     r->group = config->group;
     r->group.flush_only = true;
     r->group.quarantine_retry_min_ms = r->group.quarantine_retry_max_ms = UINT_MAX;

@@ -1,5 +1,5 @@
-/* wbnode --rescue: write to PostgreSQL what the data folders of a cluster that cannot run any more have, and
- * PostgreSQL lacks. It needs no peers. See docs/rescue.md. A shell: it blocks, and prints. */
+/* wbnode --rescue: when a cluster cannot run any more, write the unflushed keys in its data folders to
+ * PostgreSQL. This needs no peers. See docs/rescue.md. Part of the shell: it blocks, and prints. */
 #ifndef WB_NODE_RESCUE_H
 #define WB_NODE_RESCUE_H
 
@@ -13,11 +13,12 @@ struct rescue_config {
     unsigned n_folders;
     bool dry_run;
     struct group_config group;        /* as a node has it for group 0 */
-    struct pg_flusher_config flusher; /* likewise, without slots */
+    struct pg_flusher_config flusher; /* as a node has it for group 0, but without slots */
     unsigned connections;
 };
 
-/* Returns the exit status. */
+/* Run the rescue. Returns the exit status: 0, RESCUE_EXIT_KEYS_LEFT, or 1 if it was refused or is not
+ * complete. */
 int rescue_run(const struct rescue_config *config);
 
 #endif

@@ -1,3 +1,5 @@
+/* Writes dirty keys as JSON lines. Bytes that are not text are written in hexadecimal, in a member
+ * NAME_hex. */
 #include "node/rescue/rescue_file.h"
 
 #include <stdlib.h>
@@ -10,7 +12,7 @@
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
 
-/* A new string; NULL unless @hex is set or @b is text. */
+/* Make a JSON string of @b, in hexadecimal if @hex. NULL: @hex is false, and @b is not text. */
 static json_t *file_string(struct bytes b, bool hex)
 {
     if (b.len == 0) {
@@ -26,7 +28,7 @@ static json_t *file_string(struct bytes b, bool hex)
     return string;
 }
 
-/* A new object; NULL unless @hex is set or all names and values are text. */
+/* Make a JSON object of the fields of @hash. NULL: @hex is false, and a name or value is not text. */
 static json_t *file_hash(struct bytes hash, bool hex)
 {
     json_t *object = json_object();
@@ -43,7 +45,7 @@ static json_t *file_hash(struct bytes hash, bool hex)
     return object;
 }
 
-/* Add @b as @name, or else as @name_hex. */
+/* Add @b to @record as the member @name, or as NAME_hex if @b is not text. */
 static void file_set_member(
     json_t *record, const char *name, json_t *(*make)(struct bytes b, bool hex), struct bytes b)
 {
@@ -99,7 +101,7 @@ static void file_visit_key(struct dirty_keys *keys, const struct state_entry *e)
 uint64_t rescue_file_add_dirty_keys(FILE *out, const struct state *state, const char *reason)
 {
     struct dirty_keys keys = {.out = out, .reason = reason};
-    /* A key in a batch can be in one of the other lists, too. */
+    /* A key in a batch can also be in one of the other lists, and is then visited there. */
     list_for_each (it, next, &state->batches) {
         list_for_each (place, next_place, &list_entry(it, struct state_batch, link)->places) {
             const struct state_entry *e = state_batch_entry(place);

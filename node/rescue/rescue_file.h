@@ -7,8 +7,9 @@
 
 #include "node/state/state.h"
 
-/* Write a line for each dirty key of @state, and return how many. @reason NULL: PostgreSQL's message, for a
- * key in quarantine. @out NULL: only count. Check ferror(@out). */
+/* Write a line for each dirty key of @state, and return their number. If @reason is NULL, a key in quarantine
+ * gets PostgreSQL's message as its reason. If @out is NULL, the keys are only counted. The caller checks
+ * ferror(@out). */
 uint64_t rescue_file_add_dirty_keys(FILE *out, const struct state *state, const char *reason);
 
 #endif

@@ -1,3 +1,5 @@
+/* Leads the groups of a rescue on an event loop of its own, so that the ordinary flush writes their keys. It
+ * ends when nothing is left to write, when the flush halts, or after a minute without progress. */
 #include "node/rescue/rescue_flush.h"
 
 #include <errno.h>
@@ -18,22 +20,22 @@ struct rescue_flush {
     uv_timer_t timer;
     struct group_host host;
     struct flush_slots slots;
-    struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group is not led */
+    struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group has nothing to flush */
     bool settled[LIMIT_GROUPS];                /* the group has compared its log with the fence */
     uint64_t refused;                          /* keys in quarantine when they were last retried */
-    uint64_t progress, progress_ms;            /* a number that changes with any progress; since when */
+    uint64_t progress, progress_ms;            /* `progress` changes with any progress; when it last did */
     uint64_t line_ms;                          /* when the next line of progress is due */
     char *errmsg;
     size_t len;
 };
 
-/* The sums of all groups that are led. */
+/* The sums over all groups that have a flusher. */
 struct flush_totals {
     uint64_t unflushed, set_aside, written, quarantined;
-    uint64_t untried; /* of the quarantined keys */
+    uint64_t untried; /* quarantined keys whose retry in this round has not begun */
     uint32_t unsettled;
-    const char *error; /* of a flush that goes on; NULL: none */
-    const char *halt;  /* of one that needs an operator, and is left out of the sums; NULL: none */
+    const char *error; /* the error of a flush that keeps trying; NULL: none */
+    const char *halt;  /* the error of a halted flush, which the sums leave out; NULL: none */
 };
 
 static bool rescue_flush_is_needed(const struct rescue_log *log, const struct fence_survey *survey)
@@ -61,13 +63,17 @@ static void add_group_totals(struct rescue_flush *f, uint32_t i, uint64_t now_ms
     if (group_flushes(g) || strcmp(info.flush_state, "resting") == 0) {
         f->settled[i] = true;
     }
-    t->unsettled += f->settled[i] ? 0 : 1;
+    if (!f->settled[i]) {
+        t->unsettled++;
+    }
     t->unflushed += info.dirty_entries + info.batches_in_flight;
     t->set_aside += state->waiting_entries;
     t->written += info.rows_flushed;
     t->quarantined += info.quarantined;
     list_for_each (it, next, &state->quarantine) {
-        t->untried += list_entry(it, struct state_quarantine, link)->retry_now ? 1 : 0;
+        if (list_entry(it, struct state_quarantine, link)->retry_now) {
+            t->untried++;
+        }
     }
 }
 
@@ -82,8 +88,8 @@ static const char *describe_obstacle(const struct flush_totals *t)
     return t->set_aside > 0 ? "Rows are set aside: end the transactions that have locked them." : "";
 }
 
-/* Returns whether to go on. Keys in quarantine are tried again for as long as that makes them fewer: a
- * parent may have arrived. */
+/* Print the progress, and return whether to go on. The keys in quarantine are retried in rounds, for as long
+ * as each round makes them fewer: a row that a foreign key refers to may have been written since. */
 static bool rescue_check_progress(struct rescue_flush *f, uint64_t now_ms)
 {
     struct flush_totals t = {0};
@@ -143,7 +149,9 @@ static void rescue_run_loop(struct rescue_flush *f)
         uint64_t wake_ms = group_host_turn(&f->host, now_ms, 0);
         bool proposed = false;
         for (uint32_t i = 0; i < f->n; i++) {
-            proposed = proposed || f->logs[i]->proposed.len > 0;
+            if (f->logs[i]->proposed.len > 0) {
+                proposed = true;
+            }
             if (!rescue_log_commit(f->logs[i])) {
                 report_journal_error(f, f->logs[i]);
                 return;
@@ -154,7 +162,8 @@ static void rescue_run_loop(struct rescue_flush *f)
             if (!rescue_check_progress(f, now_ms)) {
                 return;
             }
-            /* A check walks the quarantine, which can be large. */
+            /* A check walks the quarantine, which can be large. So checks may take only about a tenth of the
+             * time. */
             check_ms = began_ms + TICK_MS + PAUSE_PER_CHECK * (clock_boot_ms() - began_ms);
         }
         wake_ms = wake_ms < check_ms ? wake_ms : check_ms;
@@ -176,7 +185,7 @@ static bool rescue_lead_groups(
         config.group = i;
         f->flushers[i] =
             pg_flusher_create(&f->loop, &config, group_flusher_events(), group_flusher_events_data(g));
-        CHECK(f->flushers[i] != NULL); /* the survey has used the schema's name */
+        CHECK(f->flushers[i] != NULL); /* only a bad schema name fails, and the survey has accepted it */
         group_set_flusher(g, f->flushers[i]);
         if (!rescue_log_open_journal(f->logs[i], &survey->groups[i])) {
             return report_journal_error(f, f->logs[i]);

@@ -19,6 +19,7 @@
 #include "raft/libraft/crc.h"
 #include "raft/disk/log_folder.h"
 
+/* How far the journal's indexes and its term are above those of the log: see rescue_log.h. */
 #define INDEX_GAP (UINT64_C(1) << 32)
 enum { TERM_GAP = 1 << 20, RECORD_PREFIX_BYTES = 8 };
 
@@ -42,7 +43,7 @@ static void journal_add_record(struct buf *out, struct bytes content)
     store_be32(out->data + at, crc_compute(out->data + at + 4, out->len - at - 4, 0));
 }
 
-/* Get the record at *@at, and move on. False: there is none, or it is torn. */
+/* Get the record at *@at, and advance *@at. False: there is no record, or it was not written completely. */
 static bool journal_next_record(struct bytes journal, size_t *at, struct bytes *content)
 {
     if (journal.len - *at < RECORD_PREFIX_BYTES) {
@@ -77,8 +78,9 @@ static size_t journal_apply(struct rescue_log *log, struct bytes records, size_t
     return at;
 }
 
-/* Replay the journal, if it continues this log. With @fence, only if its term holds that fence: otherwise it
- * has written nothing to the database as that is now. */
+/* Replay the journal, if it continues this log, and return whether it does. If @fence is given, the journal's
+ * term must also be the term of that fence. A journal of another term has written nothing to the database in
+ * its present state. */
 static bool journal_replay(struct rescue_log *log, const struct surveyed_fence *fence)
 {
     char path[PATH_MAX];
@@ -88,8 +90,10 @@ static bool journal_replay(struct rescue_log *log, const struct surveyed_fence *
         return false;
     }
     struct stat st;
-    void *map =
-        fstat(fd, &st) == 0 ? mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+    void *map = MAP_FAILED;
+    if (fstat(fd, &st) == 0) {
+        map = mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
+    }
     close(fd);
     if (map == MAP_FAILED) {
         return false;
@@ -117,7 +121,9 @@ static bool journal_write(const struct rescue_log *log, struct bytes records)
         if (n < 0 && errno != EINTR) {
             return false;
         }
-        at += n < 0 ? 0 : (size_t)n;
+        if (n > 0) {
+            at += (size_t)n;
+        }
     }
     return fdatasync(log->fd) == 0;
 }
@@ -132,7 +138,8 @@ static enum status rescue_propose(void *data, struct bytes entry, bool essential
     return STATUS_OK;
 }
 
-/* There is never a lease, and no barrier completes. So fresh_as_of stays as it is: writes may be missing. */
+/* A rescue never has a lease, and no barrier completes. So the flush never advances fresh_as_of, which is
+ * right: acknowledged writes may be missing from this log. */
 static bool rescue_lease_valid(void *data)
 {
     return false;
@@ -192,7 +199,9 @@ static bool command_has_change(struct bytes command)
     if (log_entry_decode(command, &arena, &entry) == STATUS_OK &&
         entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
         for (size_t i = 0; i < entry->writes->n_writes; i++) {
-            found = found || entry->writes->writes[i]->has_change;
+            if (entry->writes->writes[i]->has_change) {
+                found = true;
+            }
         }
     }
     arena_deinit(&arena);
@@ -203,20 +212,23 @@ static bool rescue_apply(void *data, uint64_t index, struct bytes command)
 {
     struct rescue_log *log = data;
     const struct state *state = group_state(log->group);
-    /* Behind a gap, a change of a large value could lack its base. */
+    /* Stop at a feature level that this build cannot run. Also stop at a change (value_change.h) behind a gap
+     * in the log, because the value that it changes may be missing. */
     if (state->level > level_max() || (log->salvage.may_have_gap && command_has_change(command))) {
         return false;
     }
     group_on_apply(log->group, index, command, 0);
-    group_evict(log->group, UINT64_MAX); /* clean keys */
-    /* A write that was acknowledged before a committed entry was proposed is before that entry in the log. */
+    group_evict(log->group, UINT64_MAX); /* a rescue needs no clean keys */
+    /* If this entry is committed, every write that was acknowledged before its timestamp is earlier in the
+     * log. */
     if (index <= log->salvage.committed_index) {
         log->complete_ms = state->stamp_ms;
     }
     return true;
 }
 
-/* The oldest record of a flushed batch may stand for earlier ones, too. */
+/* Has this log flushed @batch? Old records of flushed batches are merged, so the oldest record may stand for
+ * earlier batches, too. */
 static bool state_has_flushed(const struct state *state, uint64_t batch)
 {
     list_for_each (it, next, &state->flushed) {
@@ -228,8 +240,9 @@ static bool state_has_flushed(const struct state *state, uint64_t batch)
     return batch == state->last_batch;
 }
 
-/* Is the database's last batch one of this log? A batch in flight may be an entry that was never committed:
- * a leader of a later term may have begun another batch at the same index. */
+/* Does the database's last batch belong to this log? An equal id is not enough for a batch in flight: its
+ * entry may never have been committed, and a leader of a later term may have begun another batch at the same
+ * index. */
 static bool rescue_knows_batch(const struct rescue_log *log, const struct surveyed_fence *fence)
 {
     const struct state *state = group_state(log->group);
@@ -250,7 +263,7 @@ static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fen
     }
     if (id.group_count != survey->group_count ||
         memcmp(id.cluster_id, survey->cluster_id, CLUSTER_ID_BYTES) != 0) {
-        journal_replay(log, NULL); /* its keys were written before the adoption */
+        journal_replay(log, NULL); /* keys that an earlier rescue wrote are not dirty any more */
         return RESCUE_FOREIGN;
     }
     bool continues = journal_replay(log, fence);
@@ -312,7 +325,7 @@ static bool journal_begin(struct rescue_log *log, uint64_t fence_term)
     return written;
 }
 
-/* An operator may have paused the flush, or limited its rate. */
+/* Propose the default flush settings: an operator may have paused the flush, or limited its rate. */
 static void rescue_reset_flush_control(struct rescue_log *log)
 {
     Wblog__FlushControl control = WBLOG__FLUSH_CONTROL__INIT;

@@ -30,25 +30,26 @@ struct rescue_log {
     struct group *group;
     struct log_salvage salvage;
     enum rescue_verdict verdict;
-    uint64_t complete_ms; /* it has every write that was acknowledged before this time; 0: no such time */
+    uint64_t complete_ms; /* the log has every write acknowledged before this time; 0: no such time */
     /* the journal */
     uint64_t term, last_index, applied_index;
     int fd;              /* -1: not open */
-    size_t valid_bytes;  /* of the file that was replayed */
+    size_t valid_bytes;  /* the length of the journal's intact part, which was replayed */
     struct buf proposed; /* records that are not written yet */
 };
 
-/* Read the log of @config->group in @folder, and compare it with @survey. Changes no file. Heap object. */
+/* Read the log of @config->group in @folder, and compare it with @survey. Changes no file. Free the result
+ * with rescue_log_destroy. */
 struct rescue_log *rescue_log_load(
     const char *folder, const struct group_config *config, const struct fence_survey *survey);
-/* Create one without any entry. */
+/* Create a log without any entry. */
 struct rescue_log *rescue_log_create_empty(const struct group_config *config);
 void rescue_log_destroy(struct rescue_log *log);
 
 /* Does @a go further than @b, which is a log of the same cluster? */
 bool rescue_log_goes_further(const struct rescue_log *a, const struct rescue_log *b);
 
-/* Begin or continue the journal. The group may then lead in `term`. False: see errno. */
+/* Begin or continue the journal. The group may then lead, in log->term. False: see errno. */
 bool rescue_log_open_journal(struct rescue_log *log, const struct surveyed_fence *fence);
 /* Write what the group has proposed, wait for the disk, and apply it. False: see errno. */
 bool rescue_log_commit(struct rescue_log *log);

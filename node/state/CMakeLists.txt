@@ -1,8 +1,7 @@
 wb_core(state_core
-  evict.c pool.c sessions.c snapshot_draft.c state.c state_check.c state_clean.c state_entry.c state_expiry.c
-  state_flushed.c state_level.c state_maps.c state_quarantine.c state_queue.c state_restore.c state_rows.c
-  state_snapshot.c state_table.c value.c value_change.c value_hash.c state_aside.c state_order.c
-  row_lives.c)
+  evict.c pool.c row_lives.c sessions.c snapshot_draft.c state.c state_aside.c state_check.c state_entry.c
+  state_flushed.c state_maps.c state_order.c state_quarantine.c state_queue.c state_restore.c state_rows.c
+  state_snapshot.c state_table.c value.c value_change.c value_hash.c)
 target_link_libraries(state_core PUBLIC proto_core)
 
 if(BUILD_TESTING)
@@ -22,5 +21,6 @@ wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
 wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
 wb_fuzz(test/state_fuzz.c CORES state_core proto_core)
 if(WB_FUZZ)
+  target_sources(state_fuzz PRIVATE test/state_fuzz_commands.c)
   target_link_libraries(state_fuzz PRIVATE group_core) # it applies entries through a group
 endif()

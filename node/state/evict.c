@@ -72,12 +72,14 @@ static struct ghost_bucket *ghosts_bucket(const struct evict *v, uint32_t hash)
     return &v->ghosts[hash * v->ghost_buckets >> 32];
 }
 
+/* 0 marks an empty slot, so the hash 0 is stored as 1. */
 static uint32_t ghosts_mark(uint32_t hash)
 {
     return hash != 0 ? hash : 1;
 }
 
-/* Insert @mark at the head of @b; the marks before @place move back by one. */
+/* Insert @mark at the head of @b. The marks before @place move back by one, and the mark at @place is
+ * lost. */
 static void ghosts_shift(struct ghost_bucket *b, uint32_t place, uint32_t mark)
 {
     memmove(&b->marks[1], &b->marks[0], place * sizeof b->marks[0]);
@@ -118,7 +120,7 @@ static bool ghosts_remove(struct evict *v, uint32_t hash)
     return false;
 }
 
-/* Enforce EVICT_ENTRY_BYTES_MAX. */
+/* Drop the ghosts if they take more than EVICT_ENTRY_BYTES_MAX for each entry. */
 static void ghosts_bound(struct evict *v)
 {
     if (v->ghost_buckets * sizeof *v->ghosts > v->held * EVICT_ENTRY_BYTES_MAX) {
@@ -159,7 +161,8 @@ static void queue_remove(struct evict *v, struct state_entry *e, uint64_t bytes)
 void evict_add(struct evict *v, struct state_entry *e, uint64_t bytes)
 {
     if (e->evict_queue == QUEUE_NONE) {
-        e->evict_queue = ghosts_remove(v, e->hash) ? QUEUE_MAIN : QUEUE_SMALL;
+        bool evicted_lately = ghosts_remove(v, e->hash);
+        e->evict_queue = evicted_lately ? QUEUE_MAIN : QUEUE_SMALL;
     }
     queue_push(v, e, bytes);
 }

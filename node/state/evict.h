@@ -4,9 +4,9 @@
  * again soon after it was evicted. So a scan, or a stream of writes that nobody reads, evicts little of what
  * is in use.
  *
- * It knows clean entries only, from evict_add to evict_remove: an entry that becomes dirty is removed, and
- * added again when it is clean; its number of uses is kept meanwhile. Fields of an entry that it uses:
- * link, evict_hits, evict_queue, hash. */
+ * The policy knows clean entries only, from evict_add to evict_remove: an entry that becomes dirty is
+ * removed, and added again when it is clean; its number of uses is kept meanwhile. Fields of an entry that it
+ * uses: link, evict_hits, evict_queue, hash. */
 #ifndef WB_NODE_EVICT_H
 #define WB_NODE_EVICT_H
 

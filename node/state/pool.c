@@ -1,3 +1,5 @@
+/* A pool of records: see pool.h. Free records are poisoned for AddressSanitizer, so that it finds a use after
+ * pool_free. */
 #include "node/state/pool.h"
 
 #include <stdlib.h>
@@ -16,21 +18,22 @@
 /* A new block adds an eighth to the pool, so that a small pool wastes little. */
 enum { GROWTH_DIVISOR = 8, BLOCK_RECORDS_MAX = 1024 };
 
-/* In front of each record. */
+/* The header in front of each record. */
 union slot {
-    struct block *block;   /* while it is in use */
-    union slot *next_free; /* afterwards */
+    struct block *block;   /* while the record is in use */
+    union slot *next_free; /* after the record was freed */
 };
 
 struct block {
     struct list link; /* in pool.open, unless it is full */
-    union slot *free; /* NULL: exactly the first `used` slots are in use */
+    union slot *free; /* the list of freed slots; NULL: exactly the first `used` slots are in use */
     uint32_t used, capacity;
     union slot slots[];
 };
 
 struct pool {
-    struct list open; /* records are taken from the first block, so that the others can become empty */
+    /* Blocks that have room. Records are taken from the first, so that the others can become empty. */
+    struct list open;
     size_t record_bytes;
     uint64_t used, bytes;
 };

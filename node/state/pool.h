@@ -1,5 +1,6 @@
-/* Records of one size, in blocks of their own. For records that live shorter than what is allocated between
- * them: from malloc, each would leave a hole that is too small to reuse or to give back to the system. */
+/* A pool of records of one size, allocated in blocks. It is for short-lived records that are allocated in
+ * between long-lived ones, as pins are between entries. If each came from malloc, it would leave a hole that
+ * is too small to reuse or to give back to the system. */
 #ifndef WB_NODE_POOL_H
 #define WB_NODE_POOL_H
 
@@ -14,7 +15,7 @@ struct pool *pool_create(size_t record_bytes);
 void pool_destroy(struct pool *p);
 /* An uninitialised record; never NULL. */
 void *pool_alloc(struct pool *p);
-/* A block is freed with its last record. */
+/* Return @record to the pool. A block is freed with its last record. */
 void pool_free(struct pool *p, void *record);
 /* Memory of all blocks, with their unused records. */
 uint64_t pool_bytes(const struct pool *p);

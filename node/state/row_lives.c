@@ -1,3 +1,5 @@
+/* The lives of a key, and the rewinds of a group: see row_lives.h. Both lists have a fixed size, and forget
+ * their oldest element when they are full. */
 #include "node/state/row_lives.h"
 
 #include <string.h>
@@ -13,7 +15,7 @@ static void numbers_shift(uint64_t *numbers, size_t n)
 void timeline_fork(struct timeline *t, uint64_t newest, uint64_t resumed)
 {
     if (t->n > 0 && t->newest[t->n - 1] == newest) {
-        t->n--; /* no batch has continued from that fork */
+        t->n--; /* no batch was begun since the last rewind, so this one replaces it */
     } else if (t->n == TIMELINE_FORKS_MAX) {
         numbers_shift(t->newest, t->n);
         numbers_shift(t->resumed, t->n);

@@ -1,6 +1,7 @@
-/* Which row a key has in a database that went back in time. A key that is deleted and made anew has several
- * lives. Depending on its last batch, the database has the row of an earlier life, which must be deleted
- * again; that of the current one; or none of ours, so that a row with this key is the application's. */
+/* Which row a key has in a database that went back in time. A key that is deleted and created again has
+ * several lives. Depending on its last batch, the database has one of three things: the row of an earlier
+ * life, which must be deleted again; the row of the current life; or no row of ours, so that a row with this
+ * key belongs to the application. */
 #ifndef WB_NODE_STATE_ROW_LIVES_H
 #define WB_NODE_STATE_ROW_LIVES_H
 
@@ -10,15 +11,16 @@
 
 enum { TIMELINE_FORKS_MAX = 32, ROW_LIVES_MAX = 8 };
 
-/* The rewinds of a group, the oldest first. The batches after newest[i] continue from resumed[i], so their
- * database lacks the batches between the two. All zero: none. */
+/* The rewinds of a group, the oldest first. At rewind i, the newest batch was newest[i], and the database
+ * went back to resumed[i]. For example, with 30 and 10, a database that has batch 40 lacks the batches 11 to
+ * 30. All zero: there was no rewind. */
 struct timeline {
     size_t n;
     uint64_t newest[TIMELINE_FORKS_MAX];
     uint64_t resumed[TIMELINE_FORKS_MAX];
 };
 
-/* Forgets the oldest fork if there is no room. */
+/* Record a rewind. Forgets the oldest one if there is no room. */
 void timeline_fork(struct timeline *t, uint64_t newest, uint64_t resumed);
 /* Does a database whose last batch is @last have @batch, which was flushed once? */
 bool timeline_has(const struct timeline *t, uint64_t last, uint64_t batch);
@@ -31,17 +33,20 @@ enum row_life {
     LIFE_CURRENT = 3,
 };
 
-/* What batches have left in the database: each step is 4 * batch + enum row_life. The first has batch 0, and
- * stands for the time before the others. Without steps, the key has had only its current life. */
+/* What batches have left of a key in the database. Each step is 4 * batch + enum row_life. The first step has
+ * batch 0, and stands for the time before the other steps. A key without steps has had only its current
+ * life. */
 struct row_lives {
     size_t n;
     uint64_t steps[ROW_LIVES_MAX];
 };
 
+/* Which life of the key a database has whose last batch is @last_batch. */
 enum row_life row_lives_at(const struct row_lives *lives, const struct timeline *t, uint64_t last_batch);
-/* Record that @batch, the newest, has left @life. Batch 0: the database had that before all batches. */
+/* Record that the newest batch, @batch, has left @life in the database. @batch 0 stands for the time before
+ * all batches. */
 void row_lives_add(struct row_lives *lives, const struct timeline *t, uint64_t batch, enum row_life life);
-/* The key was deleted: its current life becomes an earlier one. False: it had none. */
+/* The key was deleted: its current life becomes an earlier one. False: it had no current life. */
 bool row_lives_end(struct row_lives *lives);
 
 #endif

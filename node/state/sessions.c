@@ -1,6 +1,6 @@
 /* Sessions and their results: two hash tables for the look-ups, and three kinds of lists (sessions by last
  * use, all results by age, a session's results by age), whose heads are forgotten next. Only the order of the
- * lists is replicated; that of the tables differs between processes. */
+ * lists is replicated; the order of the tables differs between processes. */
 #include "node/state/sessions.h"
 
 #include <stdlib.h>
@@ -59,8 +59,8 @@ static struct session_result *sessions_find_result(
     return link == NULL ? NULL : result_of(link);
 }
 
-/* May @sequence, which has no result, still be executed? UINT64_MAX is invalid: no floor could be above
- * it. */
+/* May @sequence, which has no result, still be executed? UINT64_MAX never may: the floor could not rise above
+ * it when its result is forgotten. */
 static bool sequence_is_new(const struct session *session, uint64_t sequence)
 {
     return sequence >= session->floor && sequence != UINT64_MAX;

@@ -53,7 +53,7 @@ struct sessions {
     bool limits_set;       /* the log has set the limits; else they are the defaults */
     uint64_t sessions_max; /* at least 1 */
     uint64_t bytes_max;    /* at least 1 */
-    /* Local: prevents clients from choosing sequences that collide. Set it, if at all, right after
+    /* Local: keeps clients from choosing sequences that collide in the tables. Set it, if at all, right after
      * sessions_init. */
     uint64_t hash_seed;
     /* private */
@@ -74,9 +74,10 @@ enum session_verdict sessions_look(
     const struct sessions *s, uint64_t id, uint64_t sequence, const struct session_result **out);
 bool sessions_known(const struct sessions *s, uint64_t id);
 
-/* Session ids can be guessed. So on a node with users, the upper half of each sequence is a tag of its user,
- * and a session belongs to the first tag that uses it. Its floor replicates that; until then the leader
- * remembers it. Returns false if session @id belongs to another user than that of @sequence. */
+/* Session ids can be guessed. So on a node with users, the upper half of each sequence is a tag of its user
+ * (@tagged), and a session belongs to the first tag that uses it. Once a request has applied, the session's
+ * floor contains the tag, on every replica; until then only the leader remembers it. Returns false if session
+ * @id belongs to another user than the one of @sequence. */
 enum { SESSION_TAG_SHIFT = 32 };
 bool sessions_claim(struct sessions *s, uint64_t id, uint64_t sequence, bool tagged);
 

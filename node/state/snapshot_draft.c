@@ -1,3 +1,4 @@
+/* The part of a snapshot that can run off the event loop: copying the large values, and the checksum. */
 #include "node/state/snapshot_draft.h"
 
 #include <string.h>
@@ -7,7 +8,7 @@
 #include "proto/base/check.h"
 
 struct draft_value {
-    size_t offset; /* in the output, while that has none of these values */
+    size_t offset; /* where the value belongs in the output, before any value is inserted */
     struct value *value;
 };
 
@@ -63,7 +64,7 @@ uint64_t snapshot_draft_hash(const struct snapshot_draft *draft)
     return hash;
 }
 
-/* From the end backwards, so that no second buffer is needed. */
+/* The values are inserted from the last to the first, so that no second buffer is needed. */
 void snapshot_draft_complete(const struct snapshot_draft *draft)
 {
     uint8_t *data = draft->out->data;

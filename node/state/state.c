@@ -1,4 +1,5 @@
-/* The core of the cache state: its life, look-ups, writes and scans. README.md says where the rest is. */
+/* The core of the cache state: creation, look-ups, writes, the feature level, clean copies and scans.
+ * README.md says where the rest is. */
 #include "node/state/state.h"
 
 #include <stdlib.h>
@@ -6,10 +7,12 @@
 
 #include "node/state/state_internal.h"
 #include "node/state/state_table.h"
+#include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
 /* ---- Init and deinit ---- */
 
+/* The list heads in struct state. Their members point at them, so state_move cannot just copy them. */
 static const size_t list_offsets[] = {offsetof(struct state, queue), offsetof(struct state, batches),
     offsetof(struct state, absent), offsetof(struct state, quarantine), offsetof(struct state, aside),
     offsetof(struct state, waiting), offsetof(struct state, flushed), offsetof(struct state, reloads),
@@ -180,9 +183,9 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
         state_row_attach(s, e);
     }
     if (state_entry_quarantine(e) != NULL) {
-        s->quarantine_changes++; /* the quarantine copy shows the value */
+        s->quarantine_changes++; /* whoever shows the quarantine also shows the value */
     }
-    state_aside_resume(s, e); /* the write may be tied to keys in the queue */
+    state_aside_resume(s, e); /* a waiting key must be queued: this write may be tied to queued keys */
     /* A write of a quarantined key replaces the value that waits there. While that value is being retried,
      * the write is queued instead, as for any key in a batch. */
     if (!state_entry_queued(e) && (state_entry_quarantine(e) == NULL || state_entry_batch(e) != NULL)) {
@@ -197,6 +200,163 @@ void state_apply_tie(struct state *s, struct bytes key)
     if (e != NULL && state_entry_queued(e)) {
         state_tie(s, e);
     }
+}
+
+/* ---- The feature level, and what depends on it ---- */
+
+/* This bit is set in all session ids from level 2 on, and in none of level 1. It is bit 62, so that ids stay
+ * positive as signed numbers. */
+#define SESSION_OF_CLUSTER (UINT64_C(1) << 62)
+
+void state_apply_level(struct state *s, uint32_t level)
+{
+    if (!s->level_held && level > s->level) {
+        s->level = level;
+    }
+}
+
+void state_apply_level_hold(struct state *s, bool held)
+{
+    s->level_held = held;
+}
+
+bool state_apply_members(struct state *s, struct bytes encoded)
+{
+    struct members next;
+    CHECK(members_decode(encoded, &next) && "a committed list of nodes can be decoded");
+    if (s->level < LEVEL_MEMBERS || next.version != (s->members != NULL ? s->members->version : 0) + 1) {
+        return false;
+    }
+    if (s->members == NULL) {
+        s->members = xcalloc(1, sizeof next);
+    }
+    *s->members = next;
+    return true;
+}
+
+void state_apply_hash(struct state *s, struct bytes entry)
+{
+    if (s->level >= LEVEL_STATE_CHECKS) {
+        s->log_hash = bytes_hash(entry, s->log_hash);
+    }
+}
+
+/* A client can outlive its cluster, and log indexes begin again in the next cluster. So that an old session
+ * id is not valid there, ids count from the cluster's random id. version_base would not do: it repeats if the
+ * database was emptied or restored. */
+uint64_t state_session_id(const struct state *s, uint32_t ordinal)
+{
+    uint64_t id = s->applied_index << 16 | ordinal;
+    if (s->level < LEVEL_STATE_CHECKS) {
+        return id;
+    }
+    return SESSION_OF_CLUSTER | (load_le64(s->cluster_id) + id) % SESSION_OF_CLUSTER;
+}
+
+uint64_t state_session_index(const struct state *s, uint64_t id)
+{
+    if (id / SESSION_OF_CLUSTER == 1) {
+        id = (id - load_le64(s->cluster_id)) % SESSION_OF_CLUSTER;
+    }
+    return id >> 16;
+}
+
+/* ---- Clean copies and absences ----
+ *
+ * They are local to this replica. Between two calls of state.h, state.evict holds exactly the entries that
+ * have a value and are neither dirty nor retained. Absences are evicted last, the oldest first. */
+
+void state_clean_enter(struct state *s, struct state_entry *e)
+{
+    CHECK(state_entry_clean(e));
+    state_unpin(s, e);
+    uint64_t bytes = state_entry_bytes(e);
+    s->bytes -= evict_bytes(s->evict);
+    evict_add(s->evict, e, bytes);
+    s->bytes += evict_bytes(s->evict);
+    s->clean_bytes += bytes;
+}
+
+void state_clean_leave(struct state *s, struct state_entry *e)
+{
+    CHECK(state_entry_clean(e));
+    uint64_t bytes = state_entry_bytes(e);
+    s->bytes -= evict_bytes(s->evict);
+    evict_remove(s->evict, e, bytes);
+    s->bytes += evict_bytes(s->evict);
+    s->clean_bytes -= bytes;
+}
+
+void state_put_clean(struct state *s, struct bytes key, uint8_t type, struct value *value, uint64_t version,
+    uint64_t expires_at_ms)
+{
+    CHECK(value != NULL);
+    struct state_entry *e = state_find(s, key);
+    if (e != NULL && !e->absent) {
+        value_unref(value);
+        return;
+    }
+    if (e == NULL) {
+        e = state_add(s, key, value, expires_at_ms);
+    }
+    e = state_assign(s, e, type, value, version, expires_at_ms);
+    e->loaded = true;
+    state_clean_enter(s, e);
+}
+
+static struct state_entry *oldest_absence(const struct state *s)
+{
+    return list_entry(s->absent.next, struct state_entry, link);
+}
+
+void state_put_absent(struct state *s, struct bytes key)
+{
+    if (state_find(s, key) == NULL) {
+        state_add_absence(s, key);
+        if (s->absences > STATE_ABSENCES_MAX) {
+            state_drop(s, oldest_absence(s));
+        }
+    }
+}
+
+void state_forget(struct state *s, struct state_entry *e)
+{
+    state_drop(s, e);
+}
+
+/* Choose the next entry to evict. Choosing can change the memory that the policy itself takes. */
+static struct state_entry *evict_next(struct state *s)
+{
+    s->bytes -= evict_bytes(s->evict);
+    struct state_entry *e = evict_choose(s->evict, state_entry_bytes);
+    s->bytes += evict_bytes(s->evict);
+    return e;
+}
+
+uint64_t state_evict(struct state *s, uint64_t bytes)
+{
+    uint64_t evicted = 0;
+    /* Count the entries' own memory, not state.bytes: the table may shrink, or grow for a moment, while it is
+     * resized. So the work of a call is bounded by @bytes. */
+    uint64_t freed = 0;
+    while (freed < bytes) {
+        struct state_entry *e = evict_next(s);
+        if (e == NULL) {
+            if (list_empty(&s->absent)) {
+                break;
+            }
+            e = oldest_absence(s);
+        }
+        freed += state_entry_bytes(e);
+        state_drop(s, e);
+        evicted++;
+    }
+    return evicted;
+}
+
+void state_touch(struct state_entry *e)
+{
+    evict_touch(e);
 }
 
 /* ---- Scans ---- */

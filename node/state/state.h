@@ -1,5 +1,5 @@
 /* The cache state of one group's replica: the table of keys, the writes that PostgreSQL does not have yet
- * (the queue and the batches in flight), and the flushed index F. Pure and deterministic: the replicated part
+ * (the queue and the batches in flight), and the flushed index. Pure and deterministic: the replicated part
  * changes only through the state_apply_* calls, in log order. Clean entries and remembered absences belong to
  * this replica alone.
  *
@@ -31,14 +31,16 @@
 #include "proto/maps.h"
 #include "proto/members.h"
 
+/* A batch in flight: rows that are on their way to PostgreSQL, in one database transaction. Its id is the log
+ * index of its FlushBegin. */
 struct state_batch {
     struct list link; /* in state.batches */
     uint64_t id;
-    struct list places; /* of pins' batched.link, in the queue's order */
+    struct list places; /* of state_pin.batched.link, in the queue's order */
     uint32_t rows;
     uint64_t bytes;                       /* keys and values, when the batch began */
     bool retry;                           /* its rows come from the quarantine */
-    uint64_t first_dirty, dirty_stamp_ms; /* of its oldest place, when the batch began */
+    uint64_t first_dirty, dirty_stamp_ms; /* of its oldest row, when the batch began */
 };
 
 /* A flushed batch, remembered in case the database goes back to a time before it. */
@@ -47,10 +49,11 @@ struct retained_batch {
     uint64_t id;
     uint64_t first_dirty; /* of its oldest row: every write with a lower index is in earlier batches */
     uint64_t dirty_stamp_ms;
-    uint64_t stamp_ms;  /* when it was known to be in the database */
-    struct list places; /* of pins' retained: those that no later batch wrote */
-    uint64_t trimmed;   /* rows forgotten since, which could not be written again */
-    /* the database went back to before it; its retained rows are dirty again or were flushed later */
+    uint64_t stamp_ms;  /* log timestamp of its Flushed entry */
+    struct list places; /* of state_pin.retained: the rows that no later batch wrote */
+    uint64_t trimmed;   /* rows whose retention has ended: a rewind cannot write them again */
+    /* The database went back to a time before this batch. The batch's retained rows are dirty again, or a
+     * later batch has flushed them. */
     bool undone;
 };
 
@@ -64,8 +67,8 @@ struct state_quarantine {
     /* The version that was refused; 0: one that was overwritten during the attempt. Differs from the entry's
      * version if the key was written since. */
     uint64_t refused_version;
-    /* Local to the leader, or NULL: a pointer that is kept up to date while the key stays in quarantine, and
-     * becomes NULL when it leaves. */
+    /* Local to the leader; may be NULL. The address of a variable that points to this record. The state
+     * updates the variable when it replaces the record, and clears it when the key leaves the quarantine. */
     struct state_quarantine **holder;
     uint32_t attempts;
     bool retry_now; /* local to the leader: an operator asked for a retry */
@@ -84,13 +87,14 @@ struct state_control {
     uint32_t age_ms;
 };
 
-/* Tables are numbered by map.index, and table entry comes last. */
+/* Tables are numbered by map.index. The table wb.entry, which has all unmapped keys, comes last. */
 enum { STATE_TABLE_ENTRY = MAPS_MAX, STATE_TABLES };
 
 struct state {
     uint64_t applied_index; /* of the last command applied */
-    uint64_t stamp_ms;      /* its time stamp; never decreases */
+    uint64_t stamp_ms;      /* the log timestamp of that command; never decreases */
     uint32_t level;         /* see level.h */
+    /* An operator keeps the level from rising. */
     bool level_held;
     uint64_t log_hash;       /* of all commands since LEVEL_STATE_CHECKS came into force */
     struct members *members; /* of group 0; NULL until the first change of a node */
@@ -101,14 +105,15 @@ struct state {
     uint32_t group_count;
     uint64_t version_base;
     /* the flush */
-    uint64_t last_batch;                   /* the newest batch known to be in the database; 0 at first */
-    uint64_t newest_batch;                 /* the newest batch ever begun */
-    struct state_pin *recent[STATE_AHEAD]; /* those queued last, a ring; NULL: none, or freed since */
+    uint64_t last_batch;   /* the newest batch known to be in the database; 0 at first */
+    uint64_t newest_batch; /* the newest batch ever begun */
+    /* A ring of the pins that were queued last, for prefetching; NULL: none, or freed since. */
+    struct state_pin *recent[STATE_AHEAD];
     uint32_t recent_at;
-    struct list queue;   /* of pins' queued.link, by first_dirty */
+    struct list queue;   /* of state_pin.queued.link, by first_dirty */
     struct list batches; /* of state_batch, in flight, oldest first */
     uint64_t queued_entries;
-    uint64_t tied; /* of these, the tied ones */
+    uint64_t tied; /* queued entries that must be flushed together with other keys */
     uint64_t batched_entries;
     uint64_t dirty_bytes; /* keys and values of dirty entries, each counted once */
     uint32_t batch_count;
@@ -121,40 +126,43 @@ struct state {
     struct list aside;   /* of state_aside.link, by first_dirty */
     struct list waiting; /* of state_aside.waiting, in the order in which they began to wait */
     uint64_t aside_entries, waiting_entries;
-    uint32_t waiting_rows[STATE_TABLES]; /* of each table */
+    uint32_t waiting_rows[STATE_TABLES]; /* waiting entries of each table */
     /* retention */
     bool retention_set; /* the log has set the two limits below */
     uint64_t retention_ms, retention_bytes;
-    struct list flushed; /* of state_flushed, by id */
+    struct list flushed; /* of retained_batch, by id */
     uint32_t flushed_count;
-    struct retained_batch *trimming; /* continues here: earlier records are empty; NULL: at the first */
-    uint64_t retained;               /* entries */
-    uint64_t retained_bytes;         /* their keys and values, plus STATE_RETAINED_BYTES each */
-    /* until F reaches this index again, the database lacks rows that it had before */
+    /* Trimming continues at this record, because earlier ones are empty; NULL: at the first. */
+    struct retained_batch *trimming;
+    uint64_t retained;       /* entries */
+    uint64_t retained_bytes; /* their keys and values, plus STATE_RETAINED_BYTES each */
+    /* After a rewind: until the flushed index reaches this index again, the database lacks rows that it had
+     * before. */
     uint64_t recover_index;
     uint64_t rewinds;          /* how often the database went back in time */
-    uint64_t rewound_stamp_ms; /* from level 5 on: when it did so last */
+    uint64_t rewound_stamp_ms; /* from level 5 on: log timestamp of the last rewind */
     struct timeline timeline;  /* from level 5 on */
-    /* upper bound of rows that it lost and that were not in memory either; until acknowledged */
+    /* At most this many rows were lost in rewinds and could not be written again. An operator's
+     * acknowledgement lowers the number. */
     uint64_t lost;
     uint64_t lost_stamp_ms;
     struct sessions sessions;
     /* mapped tables: see state_rows.h */
     struct maps *maps;
-    uint32_t quarantined_rows[MAPS_MAX]; /* of each mapping */
+    uint32_t quarantined_rows[MAPS_MAX]; /* quarantined keys of each mapping */
     uint16_t maps_epoch;                 /* local: changes when clean copies become outdated */
     struct list reloads;                 /* local: of state_row.reload; rows that a leader should load */
     struct list rewrites, remakes;       /* of state_row.undone, in no order: see state_order.h */
-    uint64_t database_clock_us;          /* of the Flushed that is being applied */
-    /* local: entries that expire (a binary heap, the earliest first); the eviction policy */
+    uint64_t database_clock_us;          /* the database's clock in the Flushed entry that is being applied */
+    /* local: the entries that expire, as a binary heap with the earliest first */
     struct state_entry **expiring;
     uint32_t expiring_n, expiring_cap;
     struct evict *evict;
     uint64_t clean_bytes; /* part of `bytes`: what state_evict could free by evicting clean entries */
     /* the table */
     uint64_t entries;   /* present keys and tombstones, not absences */
-    uint64_t present;   /* those that have a value */
-    uint64_t unlisted;  /* of these, the unlisted ones */
+    uint64_t present;   /* entries that have a value */
+    uint64_t unlisted;  /* present entries whose mapping leaves them out of listings */
     uint64_t absences;  /* at most STATE_ABSENCES_MAX */
     struct list absent; /* of absences' link, oldest first */
     /* Estimate of all memory in use: entries, values, pins, buckets, batches, the heap of expiries,
@@ -171,12 +179,13 @@ static inline uint64_t state_version(const struct state *s, uint64_t index, uint
     return s->version_base + (index << 16 | ordinal);
 }
 
-/* What a retained entry counts in addition to its key and value. Replicated: not tied to the layout. */
+/* What a retained entry counts in addition to its key and value. All replicas must agree on this number, so
+ * it does not follow the size of any struct. */
 enum { STATE_RETAINED_BYTES = 256 };
-/* Flushed batches that are remembered. Beyond that the two oldest are merged. */
+/* At most this many flushed batches are remembered. Beyond that, the two oldest records are merged. */
 enum { STATE_FLUSHED_MAX = 4096 };
 
-/* Absences that are remembered. Beyond that the oldest is forgotten. */
+/* At most this many absences are remembered. Beyond that, the oldest is forgotten. */
 enum { STATE_ABSENCES_MAX = 65536 };
 
 void state_init(struct state *s, uint64_t hash_seed);
@@ -194,7 +203,7 @@ uint64_t state_memory_of_key(size_t key_len, bool has_value, size_t value_len);
 
 /* ---- Applying the log. @index and @stamp_ms are those of the log entry. ---- */
 
-/* Call this first for each log entry, whatever its command is. The state's stamp never decreases. */
+/* Call this first for each log entry, whatever its command is. state.stamp_ms never decreases. */
 void state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms);
 /* Add the encoded log entry to log_hash. */
 void state_apply_hash(struct state *s, struct bytes entry);
@@ -229,9 +238,11 @@ void state_apply_tie(struct state *s, struct bytes key);
  * the batch, and the leader sends it, in one turn of the event loop. */
 enum { STATE_WHOLE_ROWS_MAX = 65536, STATE_WHOLE_BYTES_MAX = 32 << 20 };
 struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, uint64_t bytes_max);
-/* The same, but ignore transactions: for the case that the database refuses a batch as a whole. */
+/* Like state_apply_flush_begin, but the batch may split transactions. The leader uses this to find the guilty
+ * row when the database refuses a batch as a whole. */
 struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_max, uint64_t bytes_max);
-/* Begin a batch with those of @keys that are in quarantine and not in a batch. */
+/* Begin a batch of retries, with those of @keys that are in quarantine and not in a batch. NULL: there is no
+ * such key. */
 struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes *keys, uint32_t n);
 /* Record that @batch is in the database: its keys are clean unless queued again, out of quarantine, and
  * retained; last_batch = @batch. Then forget what exceeds the retention limits. Returns false, and changes
@@ -249,31 +260,33 @@ bool state_apply_quarantine(
 /* Discard the quarantined value of @key, and forget the key. False: the key is not in quarantine, is being
  * retried, or its newest version is not @version. */
 bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t version);
-/* Discard only the change of the field @name. The key stays in quarantine, with a new version, and is due for
- * a retry. Also false unless it is a mapped row with such a change. */
+/* Like state_apply_quarantine_drop, but discard only the change of the field @name. The key stays in
+ * quarantine, gets a new version, and is due for a retry. Also returns false unless the key is a mapped row
+ * in which that field was changed. */
 bool state_apply_quarantine_drop_field(
     struct state *s, struct bytes key, uint64_t version, struct bytes name);
 /* The database's last batch is @last_batch, not state.last_batch: it went back in time. Make dirty again what
- * later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if it is
+ * later batches wrote, and abort the batches in flight. Returns false, and changes nothing, if @last_batch is
  * state.last_batch, or newer than any batch ever begun. */
 bool state_apply_rewind(struct state *s, uint64_t last_batch);
 void state_apply_control(struct state *s, const struct state_control *control);
 /* An operator has acknowledged that @rows were lost. */
 void state_apply_loss_acknowledged(struct state *s, uint64_t rows);
 void state_apply_retention(struct state *s, uint64_t retention_ms, uint64_t retention_bytes);
-/* The database is there, and its last batch is @last_batch: end the retention of what is too old, but of no
- * more than @rows_max keys. Ignored unless it is state.last_batch. */
+/* The leader has reached the database, whose last batch is @last_batch. End the retention of at most
+ * @rows_max keys that are too old. Ignored unless @last_batch is state.last_batch. */
 void state_apply_trim(struct state *s, uint64_t last_batch, uint32_t rows_max);
-/* Forget the copy of @key, even a retained one, unless it is dirty or its version is not @version (0: an
- * absence; a tombstone has a version). */
+/* Forget the copy of @key, even a retained one. Returns false, and changes nothing, if the key is dirty or
+ * its version is not @version. An absence has version 0; a tombstone has the version of its delete. */
 bool state_apply_forget(struct state *s, struct bytes key, uint64_t version);
 
 /* ---- This replica's own clean copies ---- */
 
-/* Remember a row that was loaded from PostgreSQL (the reference to @value passes to the state), or that there
- * is none. Ignored if the key already has an entry, unless that is an absence. */
+/* Remember a row that was loaded from PostgreSQL; the reference to @value passes to the state. Ignored if the
+ * key already has an entry other than an absence. */
 void state_put_clean(struct state *s, struct bytes key, uint8_t type, struct value *value, uint64_t version,
     uint64_t expires_at_ms);
+/* Remember that PostgreSQL has no row for @key. Ignored if the key has an entry. */
 void state_put_absent(struct state *s, struct bytes key);
 /* Forget a clean entry or an absence; it must be evictable. */
 void state_forget(struct state *s, struct state_entry *e);
@@ -286,19 +299,20 @@ void state_touch(struct state_entry *e);
 
 /* ---- Queries ---- */
 
-/* F: every write with index <= F is in PostgreSQL, was replaced there by a newer one, or its key is in
- * quarantine. */
+/* The flushed index: every write up to this log index is in PostgreSQL, or was replaced there by a newer one,
+ * or its key is in quarantine. */
 uint64_t state_flushed_index(const struct state *s);
-/* The same, or its key is set aside. */
+/* Like state_flushed_index, but keys that are set aside do not hold this index back. */
 uint64_t state_passed_index(const struct state *s);
-/* Dirty keys that are not in quarantine; those both queued and in a batch count twice. */
+/* The number of dirty keys that are not in quarantine. A key that is both queued and in a batch counts
+ * twice. */
 static inline uint64_t state_unflushed_entries(const struct state *s)
 {
     return s->queued_entries + s->batched_entries + s->waiting_entries;
 }
 /* Number of quarantined keys that are being retried. Looks at up to FLUSH_IN_FLIGHT_MAX batches. */
 uint64_t state_retried(const struct state *s);
-/* What F will be when every batch in flight is in PostgreSQL. */
+/* What the flushed index will be when every batch in flight is in PostgreSQL. */
 uint64_t state_flushed_index_after_batches(const struct state *s);
 /* Does the database still lack rows after it went back in time? */
 bool state_recovering(const struct state *s);
@@ -306,7 +320,7 @@ bool state_recovering(const struct state *s);
 uint64_t state_newest_flushed(const struct state *s);
 /* Is any retained key too old at @stamp_ms? */
 bool state_trim_due(const struct state *s, uint64_t stamp_ms);
-/* Stamp of the oldest write that is not flushed; 0: there is none. */
+/* The log timestamp of the oldest write that is not flushed; 0: there is none. */
 uint64_t state_oldest_dirty_stamp_ms(const struct state *s);
 /* Find the batch @id in flight, or NULL. */
 struct state_batch *state_batch_find(const struct state *s, uint64_t id);

@@ -1,3 +1,6 @@
+/* Takes rows out of a batch to wait, and queues them again: see state_aside.h. When a row leaves its batch,
+ * two kinds of rows of the same slot leave with it: the rows of its transaction, and later deletes that could
+ * cascade to it. */
 #include "node/state/state_aside.h"
 
 #include <stdlib.h>
@@ -27,7 +30,7 @@ struct state_aside *state_aside_enter(
         .dirty_stamp_ms = dirty_stamp_ms,
         .slot = slot_of(state_entry_key(e))};
     list_init(&a->waiting);
-    struct list *before = &s->aside; /* nearly always the place, since batches follow the queue's order */
+    struct list *before = &s->aside; /* search from the end: batches follow the queue's order */
     while (before->prev != &s->aside &&
            list_entry(before->prev, struct state_aside, link)->first_dirty > first_dirty) {
         before = before->prev;
@@ -59,7 +62,7 @@ void state_aside_wait(struct state *s, struct state_aside *a)
 
 /* ---- Resuming ---- */
 
-/* The mark at @link, if it waits together with those of @index and @slot; else NULL. */
+/* The mark at @link in state.waiting, if it is tied and has this @index and @slot; else NULL. */
 static struct state_aside *aside_tied_at(struct state *s, struct list *link, uint64_t index, uint16_t slot)
 {
     struct state_aside *a = link == &s->waiting ? NULL : list_entry(link, struct state_aside, waiting);
@@ -120,7 +123,7 @@ void state_apply_resume(struct state *s, struct bytes key)
 
 /* ---- Setting aside ---- */
 
-/* A row of the batch. */
+/* A row of the batch, while it is decided whether the row leaves. `place` is its position in the batch. */
 struct candidate {
     struct state_entry *entry;
     uint32_t place;
@@ -128,6 +131,7 @@ struct candidate {
     bool tied, leaves;
 };
 
+/* By slot; within a slot the tied rows first; then in the order of the batch. */
 static int compare_candidates(const void *a, const void *b)
 {
     const struct candidate *x = a, *y = b;
@@ -140,17 +144,22 @@ static int compare_candidates(const void *a, const void *b)
     return x->place < y->place ? -1 : 1;
 }
 
-/* A transaction is in one slot and one log entry. So tied rows of a slot can hang together only if their
- * spans in the log, from first_dirty to the reach, overlap. */
-static void spread_over_ties(const struct state *s, struct candidate *rows, uint32_t n)
+/* If a tied row among @rows (of one slot) leaves, let all rows leave that may share a transaction with it. A
+ * transaction is one log entry, so two rows can share one only if their spans in the log, from first_dirty to
+ * state_entry_reach, overlap. */
+static void add_tied_rows(const struct state *s, struct candidate *rows, uint32_t n)
 {
     for (uint32_t first = 0, end = 0; first < n && rows[first].tied; first = end) {
         uint64_t reach = rows[first].entry->pin->batched.first_dirty;
         bool leaves = false;
         for (; end < n && rows[end].tied && rows[end].entry->pin->batched.first_dirty <= reach; end++) {
             uint64_t own = state_entry_reach(s, rows[end].entry);
-            reach = own > reach ? own : reach;
-            leaves = leaves || rows[end].leaves;
+            if (own > reach) {
+                reach = own;
+            }
+            if (rows[end].leaves) {
+                leaves = true;
+            }
         }
         for (uint32_t i = first; leaves && i < end; i++) {
             rows[i].leaves = true;
@@ -163,9 +172,10 @@ static uint64_t oldest_write(const struct state_entry *e)
     return e->pin->aside != NULL ? e->pin->aside->first_dirty : e->pin->batched.first_dirty;
 }
 
-/* A delete must not overtake an earlier write of its slot to which it could cascade. @oldest is the first
- * such write that was set aside before. Returns whether more rows leave now. */
-static bool spread_to_deletes(const struct state *s, struct candidate *rows, uint32_t n, uint64_t oldest)
+/* Let each delete among @rows (of one slot) leave that would otherwise overtake a waiting write to which it
+ * could cascade. @oldest is the log index of the oldest such write that earlier batches have set aside.
+ * Returns whether more rows leave now. */
+static bool add_later_deletes(const struct state *s, struct candidate *rows, uint32_t n, uint64_t oldest)
 {
     bool more = false;
     for (uint32_t i = 0; i < n; i++) {
@@ -183,16 +193,22 @@ static bool spread_to_deletes(const struct state *s, struct candidate *rows, uin
     return more;
 }
 
-/* For each slot, the oldest write outside of @b that is set aside, and to which a delete could cascade.
- * NULL: @b has no such delete. The caller frees it. */
+/* Return an array with, for each slot, the log index of the oldest write outside of @b that is set aside and
+ * to which a delete could cascade; 0: none. The caller frees the array. NULL: @b has no cascading delete. */
 static uint64_t *oldest_writes_by_slot(const struct state *s, const struct state_batch *b)
 {
     bool deletes = false;
     list_for_each (link, tmp, &b->places) {
-        deletes = deletes || state_entry_starts_cascade(state_batch_entry(link));
+        if (state_entry_starts_cascade(state_batch_entry(link))) {
+            deletes = true;
+            break;
+        }
     }
-    uint64_t *oldest = deletes ? xcalloc(SLOT_COUNT, sizeof *oldest) : NULL;
-    for (struct list *link = s->aside.prev; deletes && link != &s->aside; link = link->prev) {
+    if (!deletes) {
+        return NULL;
+    }
+    uint64_t *oldest = xcalloc(SLOT_COUNT, sizeof *oldest);
+    for (struct list *link = s->aside.prev; link != &s->aside; link = link->prev) {
         const struct state_aside *a = list_entry(link, struct state_aside, link);
         if (a->pin->batch != b && state_entry_fears_cascade(a->pin->entry)) {
             oldest[a->slot] = a->first_dirty;
@@ -201,7 +217,7 @@ static uint64_t *oldest_writes_by_slot(const struct state *s, const struct state
     return oldest;
 }
 
-/* @rows are those of one slot. */
+/* Move the leaving rows among @rows, which are of one slot, from their batch to state.waiting. */
 static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
@@ -220,8 +236,9 @@ static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
     }
 }
 
-/* Decide which rows follow those that leave. Sorts @rows by slot. */
-static void spread(const struct state *s, const struct state_batch *b, struct candidate *rows, uint32_t n)
+/* Decide which other rows must leave together with the rows that leave. Sorts @rows by slot. */
+static void add_dependent_rows(
+    const struct state *s, const struct state_batch *b, struct candidate *rows, uint32_t n)
 {
     uint64_t *oldest = oldest_writes_by_slot(s, b);
     qsort(rows, n, sizeof *rows, compare_candidates);
@@ -232,8 +249,8 @@ static void spread(const struct state *s, const struct state_batch *b, struct ca
         }
         uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
         do {
-            spread_over_ties(s, &rows[first], end - first);
-        } while (spread_to_deletes(s, &rows[first], end - first, before));
+            add_tied_rows(s, &rows[first], end - first);
+        } while (add_later_deletes(s, &rows[first], end - first, before));
     }
     free(oldest);
 }
@@ -242,9 +259,12 @@ static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
 {
     struct state_entry **by_place = xcalloc(n, sizeof(struct state_entry *));
     for (uint32_t i = 0; i < n; i++) {
-        by_place[rows[i].place] = rows[i].leaves ? rows[i].entry : NULL;
+        if (rows[i].leaves) {
+            by_place[rows[i].place] = rows[i].entry;
+        }
     }
-    for (uint32_t i = 0; i < n; i++) { /* in the order of first_dirty, as the list of marks has it */
+    /* In the batch's order, so that each mark is appended to state.aside. */
+    for (uint32_t i = 0; i < n; i++) {
         struct state_entry *e = by_place[i];
         if (e != NULL && e->pin->aside == NULL) {
             state_aside_enter(s, e, e->pin->batched.first_dirty, e->pin->batched.dirty_stamp_ms);
@@ -274,7 +294,8 @@ void state_aside_select(struct state *s, struct state_batch *b,
     uint32_t n = 0;
     list_for_each (link, tmp, &b->places) {
         struct state_entry *e = state_batch_entry(link);
-        /* Others wait for a row that is written again, so that row must not wait for them. */
+        /* Deletes wait for a row that a rewind has undone. If that row stayed tied to one of these deletes,
+         * each would wait for the other. */
         bool unties = for_order && state_entry_row(e) != NULL && !list_empty(&e->pin->row->undone);
         rows[n] = (struct candidate){.entry = e,
             .place = n,
@@ -283,7 +304,7 @@ void state_aside_select(struct state *s, struct state_batch *b,
             .leaves = waits(s, e, data)};
         n++;
     }
-    spread(s, b, rows, n);
+    add_dependent_rows(s, b, rows, n);
     set_rows_aside(s, rows, n);
     free(rows);
 }

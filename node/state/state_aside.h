@@ -4,14 +4,15 @@
  *
  *     batched --set aside--> waiting --resumed--> queued --> batched --flushed, or refused--> (no mark)
  *
- * Unlike a key in quarantine it holds F back, and its transaction stays whole: keys that are tied wait
- * together, and enter the queue together. */
+ * Unlike a key in quarantine, such a key holds the flushed index back, and its transaction stays whole: keys
+ * that are tied wait together, and enter the queue together. */
 #ifndef WB_NODE_STATE_ASIDE_H
 #define WB_NODE_STATE_ASIDE_H
 
 #include "node/state/state.h"
 
-/* The mark of a key, from the time when it is first set aside. */
+/* The mark of a key that was set aside. The key keeps it until its row is flushed or goes to the
+ * quarantine. */
 struct state_aside {
     struct list link;    /* in state.aside */
     struct list waiting; /* in state.waiting, or empty. Keys that are tied to each other are neighbours. */
@@ -20,20 +21,20 @@ struct state_aside {
     uint64_t dirty_stamp_ms;
     uint64_t index; /* of the log entry that last set it aside, or resumed it */
     uint16_t slot;
-    bool tied; /* it waits with its neighbours of the same index and slot */
+    bool tied; /* it is resumed together with its neighbours in state.waiting of equal index and slot */
 };
 
 static inline bool state_entry_waiting(const struct state_entry *e)
 {
     return state_entry_aside(e) != NULL && !list_empty(&e->pin->aside->waiting);
 }
-/* The number of the table of @e, which is dirty. */
+/* The number of the table of the dirty entry @e: the index of its mapping, or STATE_TABLE_ENTRY. */
 uint32_t state_entry_table(const struct state_entry *e);
 
-/* Set aside those of the @n @keys that are in @batch, and what is tied to them. Keys of a batch of retries
- * stay in quarantine instead. Sorts @keys. */
+/* Set aside those of the @n @keys that are in @batch, and the keys that are tied to them. Keys of a batch of
+ * retries stay in quarantine instead. Sorts @keys. */
 void state_apply_set_aside(struct state *s, uint64_t batch, struct bytes *keys, size_t n);
-/* Queue @key, if it waits, and what is tied to it. */
+/* If @key is waiting, queue it together with the keys that are tied to it. */
 void state_apply_resume(struct state *s, struct bytes key);
 
 #endif

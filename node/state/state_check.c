@@ -1,3 +1,5 @@
+/* Recomputes every count and sum of a state from its entries, and checks every list. The text in each CHECK
+ * is the rule, and appears in the message when the rule is broken. */
 #include "node/state/state_check.h"
 
 #include <string.h>
@@ -30,7 +32,8 @@ struct sums {
     uint64_t oldest_dirty; /* 0: none */
 };
 
-static void sum_place(struct sums *sums, const struct dirty_place *place, bool counts_for_f, uint64_t *count)
+static void sum_place(
+    struct sums *sums, const struct dirty_place *place, bool holds_flushed_index, uint64_t *count)
 {
     if (place->first_dirty == 0) {
         CHECK(place->dirty_stamp_ms == 0 && "a place without first_dirty has no stamp");
@@ -40,7 +43,7 @@ static void sum_place(struct sums *sums, const struct dirty_place *place, bool c
     CHECK(!list_empty(&place->link) && "a place with first_dirty is in a list");
     CHECK(place->first_dirty <= sums->s->applied_index && "first_dirty is an index that has applied");
     *count += 1;
-    if (counts_for_f && (sums->oldest_dirty == 0 || place->first_dirty < sums->oldest_dirty)) {
+    if (holds_flushed_index && (sums->oldest_dirty == 0 || place->first_dirty < sums->oldest_dirty)) {
         sums->oldest_dirty = place->first_dirty;
     }
 }
@@ -51,7 +54,9 @@ static void sum_links(struct sums *sums, const struct state_entry *e)
 {
     CHECK((!e->tied || state_entry_queued(e)) && "a tied entry is queued");
     CHECK((!e->tied_batched || state_entry_batch(e) != NULL) && "an entry with tied_batched is in a batch");
-    sums->tied += e->tied;
+    if (e->tied) {
+        sums->tied++;
+    }
     if (e->absent) {
         CHECK(!e->pinned && "an absence is never dirty");
         CHECK(!list_empty(&e->link) && "an absence is in the list of absences");
@@ -115,7 +120,9 @@ static void sum_aside(struct sums *sums, const struct state_entry *e)
     CHECK(state_entry_waiting(e) == (!state_entry_queued(e) && state_entry_batch(e) == NULL) &&
           "a key that is set aside waits exactly while it has no other place");
     sums->aside++;
-    sums->waiting_rows[state_entry_table(e)] += state_entry_waiting(e);
+    if (state_entry_waiting(e)) {
+        sums->waiting_rows[state_entry_table(e)]++;
+    }
     sums->bytes += STATE_ASIDE_BYTES;
     if (sums->oldest_dirty == 0 || a->first_dirty < sums->oldest_dirty) {
         sums->oldest_dirty = a->first_dirty;
@@ -138,7 +145,9 @@ static void sum_row(struct sums *sums, const struct state_entry *e)
     const struct state_row *row = state_entry_row(e);
     const struct map *map = state_entry_evictable(e) ? NULL : maps_find(sums->s->maps, state_entry_key(e));
     CHECK((row == NULL ? NULL : row->map) == map && "a mapped entry has its masks while it is replicated");
-    sums->unlisted += e->unlisted && e->has_value;
+    if (e->unlisted && e->has_value) {
+        sums->unlisted++;
+    }
     if (row != NULL) {
         CHECK((row->batched == 0 || state_entry_batch(e) != NULL) &&
               (row->kept == 0 || state_entry_flushed(e) != NULL) &&
@@ -146,7 +155,9 @@ static void sum_row(struct sums *sums, const struct state_entry *e)
         CHECK(list_empty(&row->undone) == ((row->past.flags & PAST_AWAITED) == 0) &&
               (list_empty(&row->undone) || state_entry_dirty(e)) && "others wait only for dirty rows");
         sums->bytes += STATE_ROW_BYTES;
-        sums->quarantined_rows[row->map->index] += state_entry_quarantine(e) != NULL;
+        if (state_entry_quarantine(e) != NULL) {
+            sums->quarantined_rows[row->map->index]++;
+        }
     }
 }
 
@@ -157,8 +168,14 @@ static void sum_entry(void *data, struct state_entry *e)
     CHECK(e->hash == state_table_hash(s->table, state_entry_key(e)) && "an entry's hash is that of its key");
     CHECK(state_find(s, state_entry_key(e)) == e && "a key is found, and has one entry");
     sums->bytes += state_entry_bytes(e);
-    *(e->absent ? &sums->absences : &sums->entries) += 1;
-    sums->present += e->has_value;
+    if (e->absent) {
+        sums->absences++;
+    } else {
+        sums->entries++;
+    }
+    if (e->has_value) {
+        sums->present++;
+    }
     sum_links(sums, e);
     sum_quarantine(sums, e);
     sum_aside(sums, e);
@@ -184,7 +201,7 @@ static void sum_entry(void *data, struct state_entry *e)
     }
 }
 
-/* The previous place, over all batches and then the queue. */
+/* The place that was checked last, during the walk over all batches and then the queue. */
 struct order {
     const struct state *s;
     uint64_t first_dirty;

@@ -6,8 +6,8 @@
 
 /* Abort, naming the broken rule, unless all invariants hold: consistent links in all lists, the order of
  * first_dirty over batches and queue, all counts and byte sums, batches and queue disjoint, each dirty entry
- * in the table, the heap of expiries, exactly the clean entries known to the eviction policy, and F
- * recomputed from all entries. Costs a pass over the whole table. Pure; changes nothing. */
+ * in the table, the heap of expiries, exactly the clean entries known to the eviction policy, and the flushed
+ * index recomputed from all entries. Costs a pass over the whole table. Pure; changes nothing. */
 void state_check_invariants(const struct state *s);
 
 #endif

@@ -1,4 +1,5 @@
-/* Creates, changes, moves and frees entries (state_entry.h), and counts them and their memory. */
+/* Creates, changes, moves and frees entries (state_entry.h), counts them and their memory, and keeps the heap
+ * of expiries. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,7 +8,8 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-/* glibc's malloc hands out multiples of UNIT_BYTES, of which it keeps MALLOC_OWN_BYTES. */
+/* glibc's malloc hands out blocks whose size is a multiple of UNIT_BYTES, and uses MALLOC_OWN_BYTES of each
+ * block itself. */
 enum { UNIT_BYTES = 16, MALLOC_OWN_BYTES = 8 };
 
 static size_t units_for(size_t bytes)
@@ -58,6 +60,119 @@ uint64_t state_entry_bytes(const struct state_entry *e)
         units += units_for(value_alloc_bytes(state_entry_value_len(e)));
     }
     return units * UNIT_BYTES;
+}
+
+/* ---- Expiry ----
+ *
+ * Entries that expire are in a binary heap, the earliest first. Each entry knows its index in the heap, so a
+ * change costs O(log n) and needs no search. Nothing expires here: the leader looks at the top of the heap
+ * and proposes deletes. */
+
+enum { HEAP_CAP_MIN = 64 };
+
+uint64_t state_expiring_bytes(const struct state *s)
+{
+    return s->expiring_cap == 0 ? 0 : state_alloc_bytes(s->expiring_cap * sizeof s->expiring[0]);
+}
+
+/* For a large array, realloc remaps its pages and copies nothing. */
+static void heap_resize(struct state *s, uint32_t cap)
+{
+    s->bytes -= state_expiring_bytes(s);
+    s->expiring = xrealloc(s->expiring, cap * sizeof s->expiring[0]);
+    s->expiring_cap = cap;
+    s->bytes += state_expiring_bytes(s);
+}
+
+static void heap_free(struct state *s)
+{
+    s->bytes -= state_expiring_bytes(s);
+    free(s->expiring);
+    s->expiring = NULL;
+    s->expiring_cap = 0;
+}
+
+static void heap_set(struct state *s, uint32_t at, struct state_entry *e)
+{
+    s->expiring[at] = e;
+    entry_expiry_part(e)->place = at;
+}
+
+/* Put @e at index @at, which is free, and move it up or down until the heap is in order. */
+static void heap_sift(struct state *s, uint32_t at, struct state_entry *e)
+{
+    while (at > 0) {
+        uint32_t parent = (at - 1) / 2;
+        if (state_entry_expires_at_ms(s->expiring[parent]) <= state_entry_expires_at_ms(e)) {
+            break;
+        }
+        heap_set(s, at, s->expiring[parent]);
+        at = parent;
+    }
+    for (;;) {
+        uint64_t child = 2 * (uint64_t)at + 1;
+        if (child + 1 < s->expiring_n && state_entry_expires_at_ms(s->expiring[child + 1]) <
+                                             state_entry_expires_at_ms(s->expiring[child])) {
+            child++;
+        }
+        if (child >= s->expiring_n ||
+            state_entry_expires_at_ms(s->expiring[child]) >= state_entry_expires_at_ms(e)) {
+            break;
+        }
+        heap_set(s, at, s->expiring[child]);
+        at = (uint32_t)child;
+    }
+    heap_set(s, at, e);
+}
+
+static void heap_add(struct state *s, struct state_entry *e)
+{
+    if (s->expiring_n == s->expiring_cap) {
+        CHECK(s->expiring_cap <= UINT32_MAX / 2);
+        heap_resize(s, s->expiring_cap == 0 ? HEAP_CAP_MIN : 2 * s->expiring_cap);
+    }
+    s->expiring_n++;
+    heap_sift(s, s->expiring_n - 1, e);
+}
+
+static void heap_remove(struct state *s, struct state_entry *e)
+{
+    uint32_t at = entry_expiry_part(e)->place;
+    struct state_entry *last = s->expiring[--s->expiring_n];
+    if (last != e) {
+        heap_sift(s, at, last);
+    }
+    if (s->expiring_n == 0) {
+        heap_free(s);
+    } else if (s->expiring_cap > HEAP_CAP_MIN && s->expiring_n <= s->expiring_cap / 4) {
+        /* The array is then half full, so neither growing nor shrinking follows soon. */
+        heap_resize(s, s->expiring_cap / 2);
+    }
+}
+
+static void entry_clear_expiry(struct state *s, struct state_entry *e)
+{
+    if (e->expires) {
+        heap_remove(s, e);
+        e->expires = false;
+    }
+}
+
+/* The value lies behind the expiry, so the caller must store the value again afterwards. */
+static void entry_set_expiry(struct state *s, struct state_entry *e, uint64_t expires_at_ms)
+{
+    entry_expiry_part(e)->at_ms = expires_at_ms;
+    if (e->expires) {
+        heap_sift(s, entry_expiry_part(e)->place, e);
+    } else {
+        e->expires = true;
+        heap_add(s, e);
+    }
+}
+
+struct state_entry *state_next_expiring(const struct state *s)
+{
+    return s->expiring_n > 0 ? s->expiring[0] : NULL;
 }
 
 /* ---- Pins ---- */
@@ -127,7 +242,8 @@ void state_add_absence(struct state *s, struct bytes key)
     s->absences++;
 }
 
-/* Free @e, whose value is @value. A value inside it keeps the allocation until its last reference is gone. */
+/* Free @e, whose value is @value. If the value is inside the entry, the allocation lives until the value's
+ * last reference is gone. */
 static void entry_release(struct state_entry *e, struct value *value)
 {
     if (!e->value_inside) {
@@ -143,15 +259,23 @@ void state_drop(struct state *s, struct state_entry *e)
     if (e->has_value) {
         state_clean_leave(s, e);
     }
-    state_unpin(s, e);     /* of a tombstone */
-    list_remove(&e->link); /* of an absence */
+    state_unpin(s, e);     /* a tombstone may still have its pin */
+    list_remove(&e->link); /* an absence is in state.absent */
     s->bytes -= state_table_bytes(s->table) + state_entry_bytes(e);
     state_table_remove(s->table, e);
     s->bytes += state_table_bytes(s->table);
-    state_clear_expiry(s, e);
-    *(e->absent ? &s->absences : &s->entries) -= 1;
-    s->present -= e->has_value;
-    s->unlisted -= e->unlisted && e->has_value;
+    entry_clear_expiry(s, e);
+    if (e->absent) {
+        s->absences--;
+    } else {
+        s->entries--;
+    }
+    if (e->has_value) {
+        s->present--;
+    }
+    if (e->has_value && e->unlisted) {
+        s->unlisted--;
+    }
     entry_release(e, value);
 }
 
@@ -182,7 +306,8 @@ void state_release_if_clean(struct state *s, struct state_entry *e)
 
 /* ---- New content ---- */
 
-/* Copy @old, without its value, to an allocation of @units, and redirect every pointer to it. */
+/* Copy @old, without its value, to a new allocation of @units, and redirect all pointers from @old to the
+ * copy. */
 static struct state_entry *entry_move(struct state *s, const struct state_entry *old, uint8_t units)
 {
     struct state_entry *e = entry_alloc(units);
@@ -212,7 +337,7 @@ static struct state_entry *entry_set_content(
 {
     struct value *old = state_entry_value(e);
     if (expires_at_ms == 0) {
-        state_clear_expiry(s, e);
+        entry_clear_expiry(s, e);
     }
     uint8_t units = entry_units_with(e->key_len, value, expires_at_ms);
     /* A value that others refer to must not be overwritten. */
@@ -224,7 +349,7 @@ static struct state_entry *entry_set_content(
         value_unref(old);
     }
     if (expires_at_ms != 0) {
-        state_set_expiry(s, e, expires_at_ms);
+        entry_set_expiry(s, e, expires_at_ms);
     }
     e->has_value = value != NULL;
     e->value_inside = value != NULL && value_fits_inside(e->key_len, value->len);
@@ -255,13 +380,19 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     if (state_entry_row(e) != NULL) {
         e->pin->row->restated = e->pin->row->incomplete = false;
     }
-    /* Differences, modulo 2^64. */
+    /* These two differences may be negative: unsigned addition wraps to the right sum. */
     uint64_t longer = (uint64_t)(value != NULL ? value->len : 0) - state_entry_value_len(e);
     uint64_t appeared = (uint64_t)(value != NULL) - e->has_value;
-    s->dirty_bytes += state_entry_dirty(e) ? longer : 0;
-    s->retained_bytes += state_entry_flushed(e) != NULL ? longer : 0;
+    if (state_entry_dirty(e)) {
+        s->dirty_bytes += longer;
+    }
+    if (state_entry_flushed(e) != NULL) {
+        s->retained_bytes += longer;
+    }
     s->present += appeared;
-    s->unlisted += e->unlisted ? appeared : 0;
+    if (e->unlisted) {
+        s->unlisted += appeared;
+    }
     e->maybe_changed = false;
     e->loaded = false;
     e->type = type;

@@ -2,8 +2,8 @@
  *
  *     struct state_entry | key | entry_expiry, if it expires | a small value, or entry_outside
  *
- * A key of 16 bytes with a value of 100 fills a block of 176 bytes of malloc to its last byte. What a key
- * needs while it is dirty or retained is in a state_pin beside it.
+ * The layout is tight: a 16-byte key with a 100-byte value fills a 176-byte block of malloc exactly. What a
+ * key needs while it is dirty or retained is in a state_pin beside it.
  *
  * An entry may move whenever its key gets another value or expiry: keep no pointer to it, or to its key,
  * across a change of the state. A reference to its value stays valid. */
@@ -17,16 +17,18 @@
 
 /* A value lives in its entry if neither it nor its key is longer than this. */
 enum { STATE_INSIDE_BYTES_MAX = 256 };
+/* A walk over a list prefetches the entry that is this many steps ahead. */
 enum { STATE_AHEAD = 8 };
 
 /* One key's place in the queue or in a batch. */
 struct dirty_place {
     struct list link;        /* in state.queue or state_batch.places */
     uint64_t first_dirty;    /* index of its oldest write that PostgreSQL lacks; 0: not in a list */
-    uint64_t dirty_stamp_ms; /* stamp of that log entry */
+    uint64_t dirty_stamp_ms; /* log timestamp of that write */
 };
 
-/* Why an entry cannot be evicted. It has a pin exactly while it is dirty or retained. Pins do not move. */
+/* What an entry needs on its way to the database. An entry has a pin exactly while it is dirty or retained,
+ * and cannot be evicted meanwhile. Unlike entries, pins never move in memory. */
 struct state_pin {
     struct state_entry *entry;
     struct dirty_place queued;
@@ -35,8 +37,8 @@ struct state_pin {
     struct state_row *row;               /* owned; see state_rows.h */
     struct retained_batch *flushed;      /* the newest batch in the database that wrote it, if remembered */
     struct state_batch *batch;           /* whose list `batched` is in, else NULL */
-    /* The addresses of what was queued STATE_AHEAD entries after this one, to prefetch it during a walk; 0:
-     * none. Hints that may be out of date: never dereferenced. */
+    /* The addresses of the pin and the entry that were queued STATE_AHEAD steps after this one; 0: none. They
+     * are only prefetched, never dereferenced, because they may be out of date. */
     uintptr_t pin_ahead, entry_ahead;
     struct dirty_place batched;
     struct list retained; /* in flushed->places */
@@ -45,7 +47,7 @@ struct state_pin {
 struct state_entry {
     union {
         struct state_pin *pin; /* if `pinned`; owned */
-        struct list link;      /* else: in a queue of evict.c, or in state.absent */
+        struct list link;      /* unless `pinned`: in a queue of evict.c, or in state.absent */
     };
     uint64_t version;                   /* 0 when absent */
     struct state_entry *next_in_bucket; /* private to state_table.c */
@@ -59,14 +61,15 @@ struct state_entry {
     bool has_value : 1; /* false: a tombstone, or absent */
     bool value_inside : 1;
     bool absent : 1;
-    bool null_row : 1; /* only of an absence: the row is there, and the column of its string is NULL */
-    /* local: another program may have changed the row; only of retained entries that are not dirty */
+    /* Only in an absence: the row of a string mapping exists, but its value column is NULL. */
+    bool null_row : 1;
+    /* local: another program may have changed the row. Set only in retained entries that are not dirty. */
     bool maybe_changed : 1;
     bool tied : 1;            /* queued, and written by a transaction that also wrote other keys */
     bool tied_batched : 1;    /* in a batch, and was tied when the batch began */
     bool loaded : 1;          /* local: its value came from the database, not from the log */
-    bool mapped : 1;          /* its key belongs to a mapping, */
-    bool unlisted : 1;        /* ... whose keys are left out of listings */
+    bool mapped : 1;          /* its key belongs to a mapping */
+    bool unlisted : 1;        /* its mapping leaves its keys out of listings */
     unsigned evict_hits : 2;  /* private to evict.c */
     unsigned evict_queue : 2; /* private to evict.c */
     uint8_t key[];
@@ -81,8 +84,8 @@ struct __attribute__((packed, may_alias)) entry_expiry {
 
 struct __attribute__((packed, may_alias)) entry_outside {
     struct value *value;
-    /* Walks need it of every entry, and reading it from the value would cost a cache miss. state_assign needs
-     * the old length of a value that value_splice has changed in place. */
+    /* A copy of value->len. Walks need the length of every entry, and reading it from the value would cost a
+     * cache miss. Also, state_assign needs the old length after value_splice has changed a value in place. */
     uint32_t len;
 };
 
@@ -113,7 +116,7 @@ static inline bool state_entry_present(const struct state_entry *e)
 {
     return e != NULL && e->has_value;
 }
-/* Borrowed. NULL: a tombstone, or absent. */
+/* The value of @e, borrowed. NULL: @e is a tombstone or an absence. */
 static inline struct value *state_entry_value(const struct state_entry *e)
 {
     if (!e->has_value) {
@@ -122,7 +125,7 @@ static inline struct value *state_entry_value(const struct state_entry *e)
     void *part = entry_value_part(e);
     return e->value_inside ? part : ((struct entry_outside *)part)->value;
 }
-/* 0 without a value. */
+/* The length of the value of @e; 0 if it has none. */
 static inline uint32_t state_entry_value_len(const struct state_entry *e)
 {
     if (!e->has_value) {
@@ -131,7 +134,7 @@ static inline uint32_t state_entry_value_len(const struct state_entry *e)
     void *part = entry_value_part(e);
     return e->value_inside ? ((struct value *)part)->len : ((struct entry_outside *)part)->len;
 }
-/* 0: never. */
+/* When @e expires; 0: never. */
 static inline uint64_t state_entry_expires_at_ms(const struct state_entry *e)
 {
     return e->expires ? entry_expiry_part(e)->at_ms : 0;
@@ -141,7 +144,7 @@ static inline bool state_entry_expired(const struct state_entry *e, uint64_t sta
     return e->expires && entry_expiry_part(e)->at_ms <= stamp_ms;
 }
 
-/* ---- The way to the database ---- */
+/* ---- Dirty and retained entries ---- */
 
 /* The pin of @e; all zero if it has none. */
 static inline const struct state_pin *state_entry_pin(const struct state_entry *e)
@@ -169,7 +172,8 @@ static inline struct retained_batch *state_entry_flushed(const struct state_entr
 {
     return e->pinned ? e->pin->flushed : NULL;
 }
-/* Every read asks for the row. Testing `mapped` spares other keys the cache miss of their pin. */
+/* The state_row of @e, or NULL. Every read calls this. `mapped` is tested first, so that unmapped keys do not
+ * pay the cache miss of their pin. */
 static inline struct state_row *state_entry_row(const struct state_entry *e)
 {
     return e->mapped && e->pinned ? e->pin->row : NULL;
@@ -209,10 +213,11 @@ static inline void state_prefetch(uintptr_t address, size_t len)
     __builtin_prefetch((const void *)(address + len - 1));
     __asm__ volatile(""); /* else GCC drops calls of functions that only prefetch, as having no effect */
 }
-/* What is prefetched of an entry: up to the length of its value, or with a usual value. */
+/* How many bytes of an entry are prefetched: up to the length of its value, or including a value of typical
+ * size. */
 enum { STATE_FETCH_HEAD_BYTES = 80, STATE_FETCH_WHOLE_BYTES = 168 };
-/* A walk over one of the lists above jumps through memory and would wait for every entry; so it prefetches
- * the entry that comes some steps after @e. */
+/* A walk over the queue, a batch or retained keys jumps through memory, and would stall on a cache miss at
+ * every entry. Call this at each entry @e to prefetch the entry that comes some steps later. */
 static inline void state_entry_fetch_ahead(const struct state_entry *e)
 {
     state_prefetch(e->pin->pin_ahead, sizeof *e->pin);

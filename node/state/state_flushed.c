@@ -3,8 +3,9 @@
  * newest values.
  *
  * Time and memory limit what is kept. The oldest rows are forgotten first, and only when a batch is flushed
- * or the leader has just heard from the database, so that nothing is forgotten while that is away. A record
- * outlives its rows and counts them, to report how many are missing when the database goes back. */
+ * or the leader has just heard from the database, so that nothing is forgotten while the database is
+ * unreachable. A record outlives its rows and counts them, to report how many are lost when the database goes
+ * back. */
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
@@ -28,7 +29,7 @@ static void record_free(struct state *s, struct retained_batch *f)
     free(f);
 }
 
-/* Merge the two oldest records into one that is true of both. */
+/* Merge the two oldest records into one, which has the id of the newer and the rows of both. */
 static void records_merge_oldest(struct state *s)
 {
     struct retained_batch *oldest = record_of(s->flushed.next), *next = record_of(oldest->link.next);
@@ -40,10 +41,13 @@ static void records_merge_oldest(struct state *s)
     }
     oldest->id = next->id;
     oldest->stamp_ms = next->stamp_ms;
-    /* The forgotten rows of an undone record were counted when it was undone: do not add them to one that was
-     * not. */
-    oldest->trimmed = (oldest->undone && !next->undone ? 0 : oldest->trimmed) +
-                      (next->undone && !oldest->undone ? 0 : next->trimmed);
+    /* The trimmed rows of an undone record were counted as lost when it was undone. If the merged record is
+     * not undone, leave them out, or the next rewind would count them again. */
+    if (oldest->undone == next->undone) {
+        oldest->trimmed += next->trimmed;
+    } else if (oldest->undone) {
+        oldest->trimmed = next->trimmed;
+    }
     oldest->undone = oldest->undone && next->undone;
     if (next->first_dirty < oldest->first_dirty) {
         oldest->first_dirty = next->first_dirty;
@@ -114,9 +118,12 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         bool stale = e->maybe_changed || state_entry_restated(e);
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);
-        /* A dirty key will be written anyway, but a quarantined one may be discarded, and of a mapped
-         * one only some columns are written. */
-        f->trimmed += !dirty || refused || state_entry_row(e) != NULL;
+        /* A rewind would lose this row, unless the key is dirty and will be written whole. That is not so for
+         * a quarantined key, which may be discarded, nor for a mapped row, of which only the changed columns
+         * are written. */
+        if (!dirty || refused || state_entry_row(e) != NULL) {
+            f->trimmed++;
+        }
         if (state_entry_row(e) != NULL) {
             e->pin->row->kept = 0;
             state_order_trimmed(e->pin->row);
@@ -124,7 +131,7 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         if (!dirty) {
             if (stale && e->has_value) {
                 state_clean_enter(s, e);
-                state_drop(s, e); /* not used for reads any more: another program may have changed the row */
+                state_drop(s, e); /* the copy may differ from the row, so it must not answer reads */
             } else {
                 state_release_if_clean(s, e);
             }
@@ -190,13 +197,15 @@ static bool records_after(
             oldest->first_dirty = f->first_dirty;
             oldest->dirty_stamp_ms = f->dirty_stamp_ms;
         }
-        *missing += f->undone ? 0 : f->trimmed;
+        if (!f->undone) {
+            *missing += f->trimmed;
+        }
         any = true;
     }
     return any;
 }
 
-/* Where the database is now. */
+/* The point to which the database went back. */
 struct rewind {
     uint64_t batch;
     struct dirty_place oldest; /* the oldest write that the database may lack */
@@ -209,8 +218,8 @@ static void entry_rewound(struct state *s, struct state_entry *e, const struct r
     }
 }
 
-/* Make all keys of @f dirty again, at the head of the queue. Keep the record: the newer database may come
- * back, and go back again. */
+/* Make all keys of @f dirty again, at the head of the queue. Keep the record: the database that had this
+ * batch may be put back, and may then go back in time once more. */
 static void record_undo(struct state *s, struct retained_batch *f, const struct rewind *to)
 {
     f->undone = true;
@@ -220,8 +229,8 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
         entry_rewound(s, e, to, true);
         state_unretain(s, e);
         if (state_entry_quarantine(e) != NULL) {
-            /* Its newest value is in quarantine, but may be discarded before the newer database comes
-             * back. */
+            /* The key's newest value is in quarantine, so it is not queued. An operator may discard that
+             * value, so a later rewind must count the row as lost. */
             f->trimmed++;
             continue;
         }
@@ -236,8 +245,8 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
     }
 }
 
-/* Set first_dirty of dirty keys back to that of the oldest undone batch: the undone batches may have
- * contained older values of them, which nothing remembers. */
+/* Lower first_dirty of all dirty keys to @oldest, the oldest write of the undone batches. Those batches may
+ * have contained older values of these keys, and nothing remembers which. */
 static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
 {
     list_for_each (link, tmp, &s->aside) {
@@ -266,6 +275,26 @@ static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
     }
 }
 
+/* Undo the batches that the database lacks.
+ *
+ * The database's last batch may itself be one that an earlier rewind has undone: the operator has put the
+ * newer database back. Then the database has the older undone batches again, too. */
+static void records_rewind(struct state *s, const struct rewind *to)
+{
+    struct list *link = s->flushed.prev;
+    for (; link != &s->flushed && record_of(link)->id > to->batch; link = link->prev) {
+        if (!record_of(link)->undone) {
+            record_undo(s, record_of(link), to);
+        }
+    }
+    if (link == &s->flushed || !record_of(link)->undone) {
+        return;
+    }
+    for (; link != &s->flushed; link = link->prev) {
+        record_of(link)->undone = false;
+    }
+}
+
 bool state_apply_rewind(struct state *s, uint64_t last_batch)
 {
     if (last_batch == s->last_batch || last_batch > s->newest_batch) {
@@ -281,20 +310,7 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         state_queue_entry(s->queue.next)->pin->queued.first_dirty < to.oldest.first_dirty) {
         to.oldest = state_queue_entry(s->queue.next)->pin->queued; /* keep the queue in order */
     }
-    bool first = true, other = false;
-    for (struct list *link = s->flushed.prev; link != &s->flushed; link = link->prev) {
-        struct retained_batch *f = record_of(link);
-        if (f->id > last_batch) {
-            if (!f->undone) {
-                record_undo(s, f, &to);
-            }
-            continue;
-        }
-        /* Is this the newer database again, from before it went back? Then it has what was undone. */
-        other = first ? f->undone : other;
-        first = false;
-        f->undone = f->undone && !other;
-    }
+    records_rewind(s, &to);
     if (any) {
         dirty_backdate(s, &to.oldest);
     }
@@ -338,7 +354,9 @@ void state_apply_control(struct state *s, const struct state_control *control)
 void state_apply_loss_acknowledged(struct state *s, uint64_t rows)
 {
     s->lost -= rows < s->lost ? rows : s->lost;
-    s->lost_stamp_ms = s->lost > 0 ? s->lost_stamp_ms : 0;
+    if (s->lost == 0) {
+        s->lost_stamp_ms = 0;
+    }
 }
 
 void state_apply_retention(struct state *s, uint64_t retention_ms, uint64_t retention_bytes)

@@ -34,8 +34,9 @@ struct state_entry *state_add(
     struct state *s, struct bytes key, const struct value *value, uint64_t expires_at_ms);
 void state_add_absence(struct state *s, struct bytes key);
 void state_entries_free_all(struct state *s);
-/* Give @e, which is in no list, a pin: before it becomes dirty or retained. Free its pin, if it has one. */
+/* Give a pin to @e, which is in no list. Call this before @e becomes dirty or retained. */
 void state_pin(struct state *s, struct state_entry *e);
+/* Free the pin of @e, if it has one. */
 void state_unpin(struct state *s, struct state_entry *e);
 /* Unlink and free @e, which must be evictable. */
 void state_drop(struct state *s, struct state_entry *e);
@@ -47,20 +48,22 @@ __attribute__((warn_unused_result)) struct state_entry *state_assign(struct stat
 void state_enqueue(struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms);
 /* Mark @e, which is queued, as part of a transaction with several keys. */
 void state_tie(struct state *s, struct state_entry *e);
-/* Remove @e from the queue. If that was its last place, call state_release_if_clean afterwards, or give it
- * another. */
+/* Remove @e from the queue. If @e is then no longer dirty, the caller must put it into another list, or call
+ * state_release_if_clean. */
 void state_unqueue(struct state *s, struct state_entry *e);
 /* Insert @e, which is not queued, before @position in the queue. */
 void state_enqueue_before(struct state *s, struct state_entry *e, struct list *position, uint64_t first_dirty,
     uint64_t dirty_stamp_ms);
-/* Remove @e from its batch. The same holds as for state_unqueue. */
+/* Remove @e from its batch. If @e is then no longer dirty, the caller must put it into another list, or call
+ * state_release_if_clean. */
 void state_batch_leave(struct state *s, struct state_entry *e);
 /* The log index of the last write of @e, which is dirty. */
 static inline uint64_t state_entry_written(const struct state *s, const struct state_entry *e)
 {
     return (e->version - s->version_base) >> 16;
 }
-/* The last log index at which the tied @e may have been tied to other keys. */
+/* The reach of the tied entry @e: the highest log index at which it may have been tied to other keys. That is
+ * its last write, or the log entry that last set it aside or resumed it. */
 uint64_t state_entry_reach(const struct state *s, const struct state_entry *e);
 /* Append an empty batch to those in flight. */
 struct state_batch *state_batch_add(struct state *s, uint64_t id);
@@ -68,63 +71,65 @@ struct state_batch *state_batch_add(struct state *s, uint64_t id);
 void state_batch_push(struct state *s, struct state_batch *b, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms);
 
-/* Has @e a value that is flushed and may be evicted? Also true for a moment while @e moves from one place to
- * another; only then is it unknown to the eviction policy. */
+/* Does @e have a value, and may it be evicted? Such an entry is known to the eviction policy, except for the
+ * moment in which it moves from one list to another. */
 static inline bool state_entry_clean(const struct state_entry *e)
 {
     return e->has_value && state_entry_evictable(e);
 }
-/* Call this when @e has lost a place: if it is clean now, hand it to the eviction policy; if it is a flushed
- * tombstone, free it. */
+/* Call this when @e has left a list. If @e is now clean, it goes to the eviction policy. If it is now a
+ * tombstone that nothing needs, it is freed. */
 void state_release_if_clean(struct state *s, struct state_entry *e);
-/* Hand @e, which is clean, to the eviction policy, or take it back; do the latter before its size changes. */
+/* Hand the clean entry @e to the eviction policy, or take it back. Take it back before its size changes. */
 void state_clean_enter(struct state *s, struct state_entry *e);
 void state_clean_leave(struct state *s, struct state_entry *e);
 
 /* ---- state_quarantine.c ---- */
-/* Append @e, which must not be there, to the quarantine. */
+/* Append @e, which is not in quarantine yet, to the quarantine. */
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms, const char *sqlstate, struct bytes message);
 void state_quarantine_leave(struct state *s, struct state_entry *e);
 /* Memory of @q, as state.bytes counts it. */
 uint64_t state_quarantine_bytes(const struct state_quarantine *q);
-/* Take @e out of its batch of retries without a new answer of the database. */
+/* Take @e out of its batch of retries, because its row must wait. That counts as an attempt, and @e stays in
+ * quarantine with its old error. */
 void state_quarantine_postpone(struct state *s, struct state_entry *e);
 
 /* ---- state_aside.c ---- */
 enum { STATE_ASIDE_BYTES = sizeof(struct state_aside) + STATE_ALLOC_BYTES };
-/* Give @e, which must have none, its mark. It does not wait yet. */
+/* Give @e its struct state_aside, which it must not have yet. state_aside_wait makes it wait. */
 struct state_aside *state_aside_enter(
     struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms);
-/* Remove the mark of @e, which is in a batch, if it has one. */
+/* Free the struct state_aside of @e, if it has one. @e must be in a batch. */
 void state_aside_leave(struct state *s, struct state_entry *e);
-/* Append @a, whose entry is neither queued nor in a batch, to those that wait. */
+/* Append @a to state.waiting. Its entry is not in a batch. */
 void state_aside_wait(struct state *s, struct state_aside *a);
-/* If @e waits, queue it, and what is tied to it. */
+/* If @e is waiting, queue it together with the keys that are tied to it. */
 void state_aside_resume(struct state *s, struct state_entry *e);
 void state_aside_resume_all(struct state *s);
-/* Set aside the rows of @b for which @waits returns true, and those that cannot go without them. @for_order:
- * the cause is state_order.h, and no lock. */
+/* Set aside the rows of @b for which @waits returns true, and the rows that must not reach the database
+ * without them. @for_order is true if they wait because of state_order.h, and false if they wait for a
+ * lock. */
 void state_aside_select(struct state *s, struct state_batch *b,
     bool (*waits)(struct state *s, struct state_entry *e, const void *data), const void *data,
     bool for_order);
 
-/* ---- state_order.c: the past of a row. Nothing happens below level 5. ---- */
-/* A command has named @named. */
+/* ---- state_order.c: keeps state_row.past up to date, from level 5 on ---- */
+/* A write has changed the columns and flags in the mask @named. */
 void state_order_written(struct state *s, struct state_row *row, uint64_t named);
-/* It has entered a batch, and will be sent with @named. */
+/* @row has entered a batch, and will be sent with the mask @named. */
 void state_order_begun(struct state *s, struct state_row *row, uint64_t named);
-/* Its batch is in the database, and it is still retained by the one before. */
+/* The batch of @row is in the database. Call this while pin->flushed still names the previous batch. */
 void state_order_flushed(struct state *s, struct state_row *row);
-/* The database has refused it. */
+/* The database has refused @row. */
 void state_order_refused(struct state *s, struct state_row *row);
-/* Its retention has ended. */
+/* The retention of @row has ended. */
 void state_order_trimmed(struct state_row *row);
-/* The database is at @batch. If @undone, it lacks the row's last batch. */
+/* The database went back in time, and its last batch is @batch. @undone: it lacks the last flush of @row. */
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone);
-/* Put it into the list that its past asks for. */
+/* Put @row into state.remakes, state.rewrites or neither, as its flags say. */
 void state_order_list(struct state *s, struct state_row *row);
-/* Drop its past. */
+/* Clear the past of @row. */
 void state_order_forget(struct state_row *row);
 
 /* ---- state_flushed.c ---- */
@@ -136,7 +141,7 @@ struct retained_batch *state_flushed_add(
 void state_retain(struct state *s, struct retained_batch *f, struct state_entry *e);
 /* End the retention of @e. If it is not dirty, call state_release_if_clean afterwards, or drop it. */
 void state_unretain(struct state *s, struct state_entry *e);
-/* The same, and count the row in its record as one that could not be written again. */
+/* Like state_unretain, but count the row in retained_batch.trimmed: a rewind cannot write it again. */
 void state_unretain_lost(struct state *s, struct state_entry *e);
 /* Forget what exceeds the retention limits. */
 void state_trim(struct state *s);
@@ -146,25 +151,24 @@ void state_flushed_free_all(struct state *s);
 enum { STATE_ROW_BYTES = sizeof(struct state_row) + STATE_ALLOC_BYTES };
 /* Set `mapped` and `unlisted` of @e by the present mappings. */
 void state_classify(struct state *s, struct state_entry *e);
-/* Give the mapped @e its state_row; free that, if there is one. */
+/* Give the mapped entry @e its state_row. */
 void state_row_attach(struct state *s, struct state_entry *e);
+/* Free the state_row of @e, if it has one. */
 void state_row_detach(struct state *s, struct state_entry *e);
+/* Mark @row as needing a reload. @incomplete: the copy may also lack fields. */
 void state_row_restate(struct state *s, struct state_row *row, bool incomplete);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
-/* Let @b (may be NULL), which has just begun, take over the masks of its rows. Those that cannot be sent go
- * to the quarantine, so it may become empty. */
+/* Move the masks of changed columns from `changed` to `batched` for the rows of @b (may be NULL), which has
+ * just begun. Rows that cannot be sent go to the quarantine, so the batch may become empty. */
 void state_rows_begin_flush(struct state *s, struct state_batch *b);
-/* The batch of @row is in the database. Call this before it leaves the batch. */
+/* The batch of @row is in the database. Call this before the row leaves the batch. @exact: the database has
+ * stored the row just as it was sent. */
 void state_row_flushed(struct state *s, struct state_row *row, bool exact);
-/* The database went back in time; if @undone, to before the batch that wrote @e. */
+/* The database went back in time. @undone: it lacks the batch that last wrote @e. */
 void state_row_rewound(struct state_entry *e, bool undone);
 
-/* Set or remove the expiry of @e, and update the heap. For state_entry.c only: the value lies behind the
- * expiry, and must be stored anew. */
-void state_clear_expiry(struct state *s, struct state_entry *e);
-void state_set_expiry(struct state *s, struct state_entry *e, uint64_t expires_at_ms);
-/* Memory of the heap, as state.bytes counts it. */
+/* Memory of the heap of expiries, as state.bytes counts it. */
 uint64_t state_expiring_bytes(const struct state *s);
 
 #endif

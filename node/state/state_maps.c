@@ -2,8 +2,8 @@
  * converted at once. Clean ones can be many millions: they become outdated, and are dropped step by step.
  *
  *   the key's table    a dirty entry                                      a retained one
- *   stays              keeps the fields that are still mapped             the same
- *   is new             names the fields that it has; a delete is dropped  is given up
+ *   stays              keeps the fields that are still mapped             keeps them, too
+ *   is new             writes the fields it has; a delete is dropped      is given up
  *   is another one     goes to the quarantine; a delete is dropped        is given up
  *   is wb.entry again  goes there as a whole                              is given up */
 #include <stdlib.h>
@@ -16,14 +16,19 @@
 void state_classify(struct state *s, struct state_entry *e)
 {
     const struct map *map = maps_find(s->maps, state_entry_key(e));
-    s->unlisted -= e->unlisted && e->has_value;
+    if (e->unlisted && e->has_value) {
+        s->unlisted--;
+    }
     e->maps_epoch = s->maps_epoch;
     e->mapped = map != NULL;
     e->unlisted = map != NULL && !map->def->listed;
-    s->unlisted += e->unlisted && e->has_value;
+    if (e->unlisted && e->has_value) {
+        s->unlisted++;
+    }
 }
 
-/* Does a key mean the same row under both? A table that was renamed is known only by its mapping's id. */
+/* Does a key mean the same row under both mappings? A renamed table is recognized by the id of its
+ * mapping. */
 static bool maps_share_rows(const struct map *from, const struct map *to)
 {
     const Wbmap__Map *a = from->def, *b = to->def;
@@ -37,7 +42,8 @@ static bool maps_share_rows(const struct map *from, const struct map *to)
     return same && bytes_equal(from->prefix, to->prefix) && a->is_string == b->is_string;
 }
 
-/* The field of @from that has become the @i'th of @to: that of the same name, or else of the same column. */
+/* The field of @from that has become field @i of @to: the one with the same name, or else the one of the same
+ * column. NULL: the field is new. */
 static const struct map_field *field_before(const struct map *from, const struct map *to, uint32_t i)
 {
     if (to->def->is_string) {
@@ -54,7 +60,8 @@ static const struct map_field *field_before(const struct map *from, const struct
     return found;
 }
 
-/* The entry of @row may move. */
+/* Replace the value of @row by one with the fields @texts. The entry may move. If the value would be too
+ * large, the old value stays, and is checked before its flush. */
 static void row_set_texts(struct state *s, struct state_row *row, const struct bytes *texts)
 {
     struct state_entry *e = row->entry;
@@ -70,7 +77,8 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
     buf_deinit(&value);
 }
 
-/* A write after a delete has named the fields of its own mapping, and none that a new one adds. */
+/* A mask with both a delete and a later write means "send all columns". Spell that out as the columns of the
+ * old mapping, so that it does not include columns which the new mapping adds. */
 static void row_spell_out_delete(const struct state_entry *e, uint64_t *named)
 {
     const struct map *map = e->pin->row->map;
@@ -82,6 +90,7 @@ static void row_spell_out_delete(const struct state_entry *e, uint64_t *named)
     }
 }
 
+/* Convert the value and the masks of @e to the mapping @to, under which its key means the same row. */
 static void row_convert(struct state *s, struct state_entry *e, const struct map *to)
 {
     row_spell_out_delete(e, &e->pin->row->changed);
@@ -94,16 +103,21 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     CHECK(map_split_key(to, state_entry_key(e), texts));
     bool incomplete = old.incomplete;
     row->map = to;
-    row->changed %= NAMED_FIRST_FIELD;
-    row->kept %= NAMED_FIRST_FIELD;
+    row->changed &= NAMED_FIRST_FIELD - 1; /* keep the flags; the bits of fields are translated below */
+    row->kept &= NAMED_FIRST_FIELD - 1;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
-        texts[i] = bytes_of(NULL, 0);
-        incomplete = incomplete || field == NULL;
-        if (field != NULL) {
-            texts[i] = before[field - old.map->fields];
-            row->changed |= (old.changed & field->bit) != 0 ? to->fields[i].bit : 0;
-            row->kept |= (old.kept & field->bit) != 0 ? to->fields[i].bit : 0;
+        if (field == NULL) {
+            texts[i] = bytes_of(NULL, 0);
+            incomplete = true;
+            continue;
+        }
+        texts[i] = before[field - old.map->fields];
+        if ((old.changed & field->bit) != 0) {
+            row->changed |= to->fields[i].bit;
+        }
+        if ((old.kept & field->bit) != 0) {
+            row->kept |= to->fields[i].bit;
         }
     }
     if (e->has_value) {
@@ -112,22 +126,35 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     state_row_restate(s, row, incomplete);
 }
 
-/* Make the dirty @e a row. A delete names nothing: it meant a key of the cache. */
+/* Turn the dirty entry @e into a row of the mapping that now covers its key. @refused: it was written for
+ * another table, and must not reach this one. A delete gets an empty mask, because it was not meant for this
+ * table. */
 static void row_adopt(struct state *s, struct state_entry *e, bool refused)
 {
     state_row_attach(s, e);
     struct state_row *row = e->pin->row;
     struct bytes texts[MAP_FIELDS_MAX];
     if (e->has_value) {
-        row->changed = NAMED_MADE | (state_entry_expires_at_ms(e) != 0 ? NAMED_EXPIRY : 0) |
-                       (state_row_misfit(e) != NULL ? NAMED_UNCHECKED : 0) |
-                       (refused ? NAMED_UNCHECKED | NAMED_REFUSED : 0);
+        row->changed = NAMED_MADE;
+        if (state_entry_expires_at_ms(e) != 0) {
+            row->changed |= NAMED_EXPIRY;
+        }
+        if (state_row_misfit(e) != NULL) {
+            row->changed |= NAMED_UNCHECKED;
+        }
+        if (refused) {
+            row->changed |= NAMED_UNCHECKED | NAMED_REFUSED;
+        }
     }
     if (e->has_value && e->type == map_value_type(row->map)) {
         map_split_value(row->map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
         for (uint32_t i = row->map->n_keys; i < row->map->n_fields; i++) {
             uint64_t bit = row->map->fields[i].bit;
-            row->changed |= texts[i].data == NULL ? 0 : bit != 0 ? bit : NAMED_UNCHECKED | NAMED_REFUSED;
+            if (texts[i].data != NULL && bit != 0) {
+                row->changed |= bit;
+            } else if (texts[i].data != NULL) {
+                row->changed |= NAMED_UNCHECKED | NAMED_REFUSED; /* the field is read-only */
+            }
         }
         if ((row->changed & NAMED_UNCHECKED) == 0) {
             row_set_texts(s, row, texts);
@@ -136,7 +163,7 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     state_row_restate(s, row, true);
 }
 
-/* @e is pinned. It may move, or be freed. */
+/* Adapt the dirty or retained entry @e to the current mappings. It may move, or be freed. */
 static void entry_remap(struct state *s, struct state_entry *e)
 {
     const struct map *from = e->pin->row != NULL ? e->pin->row->map : NULL;
@@ -166,17 +193,29 @@ static void entry_remap(struct state *s, struct state_entry *e)
     }
 }
 
-/* Copies stay in use when a mapping breaks, because no others could be loaded. */
-static bool maps_outdate_copies(const struct maps *old, const struct maps *new)
+static bool maps_have_definition(const struct maps *maps, uint64_t hash)
 {
-    bool outdates = maps_generation(old) != maps_generation(new) || maps_count(old) != maps_count(new);
-    for (uint32_t i = 0; !outdates && i < maps_count(new); i++) {
-        outdates = new->all[i].def->broken == NULL;
-        for (uint32_t k = 0; outdates && k < maps_count(old); k++) {
-            outdates = old->all[k].hash != new->all[i].hash;
+    for (uint32_t i = 0; i < maps_count(maps); i++) {
+        if (maps->all[i].hash == hash) {
+            return true;
         }
     }
-    return outdates;
+    return false;
+}
+
+/* Must the clean copies be dropped when @new replaces @old? Not if mappings have only become broken: their
+ * rows cannot be loaded, so the old copies are better than none. */
+static bool maps_outdate_copies(const struct maps *old, const struct maps *new)
+{
+    if (maps_generation(old) != maps_generation(new) || maps_count(old) != maps_count(new)) {
+        return true;
+    }
+    for (uint32_t i = 0; i < maps_count(new); i++) {
+        if (new->all[i].def->broken == NULL && !maps_have_definition(old, new->all[i].hash)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void state_apply_maps(struct state *s, struct maps *maps)

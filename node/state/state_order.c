@@ -1,10 +1,14 @@
+/* Records what each flush does to a mapped row (struct row_past), and decides from that record which rows
+ * must wait after a rewind. state_order.h has the rules and the terms "rewrite" and "remake". */
 #include "node/state/state_order.h"
 
 #include "node/state/state_internal.h"
 
-/* Deletes wait no longer for a rewrite that was refused so often, and so long after the rewind. */
+/* Deletes stop waiting for a rewrite once the database has refused it this often, and this much time has
+ * passed since the rewind. */
 enum { REFUSED_ATTEMPTS = 4, REFUSED_AFTER_MS = 10000 };
 
+/* Does a delete remove the row? With sql_deleted it only sets a column, which cascades to nothing. */
 static bool map_deletes_rows(const struct map *map)
 {
     return map->def->deletes && map->def->sql_deleted == NULL;
@@ -19,8 +23,13 @@ bool state_order_matters(const struct state *s)
 {
     bool starts = false, fears = false;
     for (uint32_t i = 0; s->level >= LEVEL_SHARED_TABLES && i < maps_count(s->maps); i++) {
-        starts = starts || map_starts_cascades(&s->maps->all[i]);
-        fears = fears || (s->maps->all[i].def->cascades && s->maps->all[i].def->writes);
+        const struct map *map = &s->maps->all[i];
+        if (map_starts_cascades(map)) {
+            starts = true;
+        }
+        if (map->def->cascades && map->def->writes) {
+            fears = true;
+        }
     }
     return starts && fears;
 }
@@ -56,7 +65,8 @@ void state_order_list(struct state *s, struct state_row *row)
 {
     list_remove(&row->undone);
     if ((row->past.flags & PAST_AWAITED) != 0) {
-        list_push_back((row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->remakes : &s->rewrites, &row->undone);
+        struct list *list = (row->past.flags & PAST_DELETE_AGAIN) != 0 ? &s->remakes : &s->rewrites;
+        list_push_back(list, &row->undone);
     }
 }
 
@@ -68,8 +78,12 @@ void state_order_forget(struct state_row *row)
 
 void state_order_written(struct state *s, struct state_row *row, uint64_t named)
 {
-    if (s->level >= LEVEL_SHARED_TABLES) {
-        row->past.flags |= (named & NAMED_NEW) != 0 ? PAST_WRITTEN | PAST_EXCLUSIVE : PAST_WRITTEN;
+    if (s->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    row->past.flags |= PAST_WRITTEN;
+    if ((named & NAMED_NEW) != 0) {
+        row->past.flags |= PAST_EXCLUSIVE;
     }
 }
 
@@ -103,7 +117,8 @@ static void past_record_batch(const struct state *s, struct state_row *row)
         row_lives_add(&past->lives, &s->timeline, batch, LIFE_CURRENT);
     } else if ((past->flags & PAST_ENDING) != 0) {
         if (row_lives_end(&past->lives)) {
-            past->deleted_us = s->database_clock_us + 1; /* after the writes of its batch */
+            /* The delete counts as later than the writes of its batch. */
+            past->deleted_us = s->database_clock_us + 1;
         }
         if ((past->flags & PAST_DELETING) != 0) {
             row_lives_add(&past->lives, &s->timeline, batch, LIFE_NONE);
@@ -122,12 +137,15 @@ void state_order_flushed(struct state *s, struct state_row *row)
     if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
         if ((past->flags & PAST_AWAITED) != 0) {
-            past->previous_in = pin->batch->id; /* this batch has writes of two times */
+            past->previous_in = pin->batch->id; /* this batch has both an undone write and a new one */
         }
         past->flushed_us = s->database_clock_us;
         past->since_us = 0;
     }
-    past->flags &= row->changed != 0 ? PAST_EXCLUSIVE | PAST_WRITTEN : PAST_EXCLUSIVE;
+    past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN;
+    if (row->changed == 0) {
+        past->flags &= ~(uint64_t)PAST_WRITTEN;
+    }
     list_remove(&row->undone);
 }
 
@@ -152,7 +170,8 @@ void state_order_refused(struct state *s, struct state_row *row)
     }
 }
 
-/* Decide whether @row must be deleted again, or must leave alone what the database has at @batch. */
+/* Decide how @row is written to a database whose last batch is @batch: as an update of our row; after
+ * deleting the row of an earlier life; or as an insert that leaves another program's row alone. */
 static void past_choose_write(struct state *s, struct state_row *row, uint64_t batch)
 {
     struct row_past *past = &row->past;
@@ -186,15 +205,19 @@ void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch,
     if (past->lives.n > 0) {
         past_choose_write(s, row, batch);
     }
-    /* An earlier rewind may have undone only its last flush. */
-    undone = undone || (past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0;
+    /* A row that an earlier rewind has undone, and that was not flushed since, still counts as undone. */
+    if ((past->flags & (PAST_DELETE_AGAIN | PAST_AWAITED)) != 0) {
+        undone = true;
+    }
     if (undone && state_order_matters(s) && (row->map->def->cascades || row->map->def->deletes_cascade)) {
-        past->flags |= row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0 ? PAST_AWAITED : 0;
+        if (row->map->def->cascades || (past->flags & PAST_DELETE_AGAIN) != 0) {
+            past->flags |= PAST_AWAITED;
+        }
         if (row->entry->pin->quarantine != NULL) {
-            row->entry->pin->quarantine->attempts = 1; /* others may wait for its next attempts */
+            row->entry->pin->quarantine->attempts = 1; /* retry it soon: other rows may wait for it */
         }
         if (past->previous_in > batch || past->flushed_us == 0) {
-            past->since_us = 1; /* nobody knows when the earliest of several flushes was */
+            past->since_us = 1; /* the time of its earliest undone flush is not known: assume the earliest */
         } else if (past->since_us == 0) {
             past->since_us = past->flushed_us;
         }
@@ -237,7 +260,8 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
     }
 }
 
-/* Must @e, a write that cascades can reach, come after the earliest remake? */
+/* Must @row, a write that cascades can reach, wait for the earliest remake, whose delete has the time
+ * @remakes_us? If the row was flushed both before and after that delete, this also counts it as lost. */
 static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
 {
     struct row_past *past = &row->past;

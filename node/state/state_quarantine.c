@@ -1,6 +1,6 @@
 /* The quarantine: rows that the database refuses. Each key waits here, with its newest value, until a retry
- * succeeds or an operator discards it. F has passed these writes, but they stay dirty: they are never
- * evicted, and they count against the limit of dirty bytes. */
+ * succeeds or an operator discards it. The flushed index has passed these writes, but they stay dirty: they
+ * are never evicted, and they count against the limit of dirty bytes. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -77,7 +77,7 @@ bool state_apply_quarantine(
     uint64_t first_dirty = place.first_dirty, stamp_ms = place.dirty_stamp_ms;
     struct state_quarantine *before = state_entry_quarantine(e);
     struct state_quarantine **holder = NULL;
-    /* The entry is still in a batch here, so it stays dirty throughout. */
+    /* The entry is still in its batch here, so it stays dirty while its records are replaced. */
     if (state_entry_aside(e) != NULL) {
         first_dirty = e->pin->aside->first_dirty;
         stamp_ms = e->pin->aside->dirty_stamp_ms;
@@ -149,7 +149,8 @@ bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t ver
     return true;
 }
 
-/* The field @name of @e, if an unflushed write has named it, and the value fits its mapping. Else NULL. */
+/* The field @name of @e, if an unflushed write has changed that field and the value fits its mapping. Else
+ * NULL. */
 static const struct map_field *find_changed_field(const struct state_entry *e, struct bytes name)
 {
     const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
@@ -167,8 +168,8 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     if (field == NULL) {
         return false;
     }
-    /* An insert sends the whole copy, so the copy gets what a new hash begins with. If there is a row, the
-     * reload brings its own value. */
+    /* Reset the field to its default, because an insert would send the whole copy. If the row exists, the
+     * reload brings the row's own value. */
     struct state_row *row = state_entry_row(e);
     struct bytes texts[MAP_FIELDS_MAX];
     struct buf value = {0};

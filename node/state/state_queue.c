@@ -1,15 +1,15 @@
-/* The queue of dirty keys, the batches in flight, and F.
+/* The queue of dirty keys, the batches in flight, and the flushed index.
  *
  * The invariant behind it all: the places of the batches in flight, oldest batch first, followed by those of
  * the queue, are ordered by first_dirty. A write appends the newest index, a batch takes the head of the
- * queue, an abort returns the newest batches to the head. So F is known from the heads of two lists, without
- * a search.
+ * queue, an abort returns the newest batches to the head. So the flushed index is known from the heads of two
+ * lists, without a search.
  *
  * A key that is written while it is in a batch has two places: the older one in the batch, and one in the
  * queue with the index of the new write.
  *
- * A batch of keys from the quarantine is outside this order: F has already passed them. Keys that are set
- * aside hold F back by a list of their own. */
+ * A batch of keys from the quarantine is outside this order: the flushed index has already passed them. Keys
+ * that are set aside hold the flushed index back, through a list of their own. */
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
@@ -64,16 +64,20 @@ void state_enqueue(struct state *s, struct state_entry *e, uint64_t first_dirty,
 
 void state_tie(struct state *s, struct state_entry *e)
 {
-    s->tied += !e->tied;
-    e->tied = true;
+    if (!e->tied) {
+        e->tied = true;
+        s->tied++;
+    }
 }
 
 void state_unqueue(struct state *s, struct state_entry *e)
 {
     place_leave(&e->pin->queued);
     s->queued_entries--;
-    s->tied -= e->tied;
-    e->tied = false;
+    if (e->tied) {
+        e->tied = false;
+        s->tied--;
+    }
     if (!state_entry_dirty(e)) {
         s->dirty_bytes -= state_entry_weight(e);
     }
@@ -157,10 +161,9 @@ uint64_t state_entry_reach(const struct state *s, const struct state_entry *e)
 
 /* Count the rows from the head of the queue that form a batch which splits no transaction.
  *
- * A tied entry's version names the log entry of its last write. The batch must include all writes up to that
- * log entry, @reach: no transaction that wrote the key is later. Other keys of such a transaction cannot be
- * behind the end of the batch: they were queued by that transaction or earlier, and the queue is in log
- * order. */
+ * No transaction that wrote a tied key is later than the key's reach (state_entry_reach). All other keys of
+ * such a transaction were queued by it or earlier, and the queue is in log order. So the batch may end before
+ * a row whose first_dirty is above the reach of all tied rows so far. */
 static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
     uint32_t rows = 0, whole = 0;
@@ -194,7 +197,7 @@ struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_m
     list_for_each (link, tmp, &s->queue) {
         struct state_entry *e = state_queue_entry(link);
         state_entry_fetch_ahead(e);
-        /* A key has only one place for a batch: the second batch must wait for the first. */
+        /* A key can be in only one batch at a time, so this batch ends here. */
         if (e->pin->batch != NULL || rows_max == 0) {
             break;
         }
@@ -219,8 +222,10 @@ struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_m
 
 struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
-    if (s->tied > 0 && rows_max > 0) {
-        rows_max = list_empty(&s->batches) ? whole_rows(s, rows_max, bytes_max) : 0;
+    if (s->tied > 0 && !list_empty(&s->batches)) {
+        rows_max = 0; /* a transaction may have a key in a batch in flight: wait for that batch */
+    } else if (s->tied > 0 && rows_max > 0) {
+        rows_max = whole_rows(s, rows_max, bytes_max);
         bytes_max = UINT64_MAX;
     }
     return state_apply_flush_begin_cut(s, rows_max, bytes_max);
@@ -263,8 +268,8 @@ bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predece
         struct state_entry *e = state_batch_entry(link);
         state_entry_fetch_ahead(e);
         if (state_entry_row(e) != NULL) {
-            state_row_flushed(s, state_entry_row(e),
-                place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0);
+            bool is_exact = place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0;
+            state_row_flushed(s, state_entry_row(e), is_exact);
         }
         place++;
         state_aside_leave(s, e);
@@ -289,7 +294,7 @@ static void abort_batch(struct state *s, struct state_batch *b)
         struct dirty_place place = e->pin->batched;
         bool tied = e->tied || e->tied_batched;
         if (state_entry_queued(e)) {
-            state_unqueue(s, e); /* written again since: keep one place, with the older index */
+            state_unqueue(s, e); /* it was written again: keep only the older place */
         }
         state_batch_leave(s, e);
         if (e->pin->quarantine == NULL) {
@@ -319,6 +324,7 @@ static const struct dirty_place *oldest_queued(const struct state *s)
     return list_empty(&s->queue) ? NULL : &state_queue_entry(s->queue.next)->pin->queued;
 }
 
+/* The oldest unflushed write in the batches and the queue, or NULL. Batches of retries do not count. */
 static const struct dirty_place *oldest_place(const struct state *s)
 {
     list_for_each (link, tmp, &s->batches) {
@@ -335,6 +341,7 @@ static const struct state_aside *oldest_aside(const struct state *s)
     return list_empty(&s->aside) ? NULL : list_entry(s->aside.next, struct state_aside, link);
 }
 
+/* Lower @index to just before the oldest unflushed write of @aside (may be NULL). */
 static uint64_t index_below(uint64_t index, const struct state_aside *aside)
 {
     return aside != NULL && aside->first_dirty <= index ? aside->first_dirty - 1 : index;
@@ -369,7 +376,9 @@ uint64_t state_retried(const struct state *s)
     uint64_t n = 0;
     list_for_each (link, tmp, &s->batches) {
         const struct state_batch *b = list_entry(link, struct state_batch, link);
-        n += b->retry ? b->rows : 0;
+        if (b->retry) {
+            n += b->rows;
+        }
     }
     return n;
 }

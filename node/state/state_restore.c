@@ -1,4 +1,6 @@
-/* Reads a snapshot (snapshot_format.h), and trusts nothing in it. */
+/* Reads a snapshot (snapshot_format.h) into a new state, which replaces the old one only if all is well. A
+ * checksum guards against damage. Lengths, indexes and the order of the lists are checked as well; the masks
+ * of mapped rows are taken as they are. */
 #include <string.h>
 
 #include "node/state/snapshot_format.h"
@@ -43,7 +45,9 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
             return false;
         }
     }
-    s->maps = m->has_maps && m->level >= LEVEL_TABLES ? maps_decode(pb_bytes(m->maps)) : NULL;
+    if (m->has_maps && m->level >= LEVEL_TABLES) {
+        s->maps = maps_decode(pb_bytes(m->maps));
+    }
     s->applied_index = m->applied_index;
     s->stamp_ms = m->stamp_ms;
     s->level = m->level;
@@ -123,7 +127,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
     if (m->past != NULL && m->past->n_lives > ROW_LIVES_MAX) {
         return NULL;
     }
-    if (m->has_value ? m->value.len > LIMIT_VALUE_BYTES : m->has_expires_at_ms) {
+    if ((m->has_value && m->value.len > LIMIT_VALUE_BYTES) || (!m->has_value && m->has_expires_at_ms)) {
         return NULL;
     }
     struct value *value = m->has_value ? value_create(pb_bytes(m->value)) : NULL;
@@ -226,16 +230,18 @@ static bool read_batches(struct state *s, const Wbsnap__Snapshot *m)
     return place_follows(s, &last, m->queue[0]->first_dirty, m->queue[0]->dirty_stamp_ms);
 }
 
-/* The entry of @key: described by @m, or, if @m is NULL, a dirty one from the lists before. */
+/* The entry of @key. If @m is given, create the entry from it. Otherwise an earlier list of the snapshot must
+ * have made it, as a dirty entry. NULL: the snapshot is invalid. */
 static struct state_entry *read_other_entry(struct state *s, struct bytes key, const Wbsnap__Entry *m)
 {
     if (m == NULL) {
         struct state_entry *e = state_find(s, key);
         return e != NULL && state_entry_dirty(e) ? e : NULL;
     }
-    return bytes_equal(key, pb_bytes(m->key)) && !m->has_first_dirty && !m->has_dirty_stamp_ms
-               ? read_entry(s, m)
-               : NULL;
+    if (!bytes_equal(key, pb_bytes(m->key)) || m->has_first_dirty || m->has_dirty_stamp_ms) {
+        return NULL;
+    }
+    return read_entry(s, m);
 }
 
 static bool read_quarantine(struct state *s, const Wbsnap__Snapshot *m)
@@ -281,7 +287,9 @@ static bool read_aside(struct state *s, const Wbsnap__Snapshot *m)
         struct state_aside *mark = state_aside_enter(s, e, a->first_dirty, a->dirty_stamp_ms);
         mark->index = a->index;
         mark->tied = a->tied;
-        n_waiting += a->entry != NULL ? 1 : 0;
+        if (a->entry != NULL) {
+            n_waiting++;
+        }
     }
     for (size_t i = 0; i < m->n_waiting; i++) {
         struct state_entry *e = state_find(s, pb_bytes(m->waiting[i]));
@@ -308,7 +316,7 @@ static bool read_flushed(struct state *s, const Wbsnap__Snapshot *m)
             state_flushed_add(s, f->id, f->first_dirty, f->dirty_stamp_ms, f->stamp_ms);
         to->trimmed = f->trimmed;
         to->undone = f->has_undone && f->undone;
-        if (to->undone ? f->n_retained > 0 : f->id > s->last_batch) {
+        if ((to->undone && f->n_retained > 0) || (!to->undone && f->id > s->last_batch)) {
             return false;
         }
         for (size_t r = 0; r < f->n_retained; r++) {
@@ -322,7 +330,7 @@ static bool read_flushed(struct state *s, const Wbsnap__Snapshot *m)
     return true;
 }
 
-/* Can a log entry that has applied have opened the session @id? */
+/* Could one of the applied log entries have opened the session @id? */
 static bool session_was_opened(const struct state *s, uint64_t id)
 {
     uint64_t opened = state_session_index(s, id);

@@ -1,4 +1,5 @@
-/* The masks of mapped rows, on their way from a write through a batch into retention. */
+/* The masks of changed columns of mapped rows. A write adds to state_row.changed; a batch moves that to
+ * `batched`; a completed flush moves that to `kept`; a rewind moves it back to `changed`. */
 #include "node/state/state_rows.h"
 
 #include <stdio.h>
@@ -8,7 +9,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-/* Of a row that is refused here, and not by the database. */
+/* The SQLSTATE of a row that this code refuses, without asking the database. */
 #define SQLSTATE_MISFIT "WB005"
 
 void state_row_attach(struct state *s, struct state_entry *e)
@@ -53,7 +54,8 @@ void state_apply_named(struct state *s, struct bytes key, uint64_t named)
           "a write is evaluated under the mappings with which it applies");
     struct state_row *row = state_entry_row(e);
     if ((named & NAMED_EXPIRED) != 0 && ((row->changed | row->batched) & NAMED_UNCHECKED) != 0) {
-        /* What has expired was a key of the cache, and never this row. */
+        /* The value that has expired was written before this mapping existed, and never reached the table. So
+         * its expiry must not delete the row that the table may have. */
         row->changed = row->batched = 0;
         state_order_forget(row);
         state_row_restate(s, row, true);
@@ -61,8 +63,8 @@ void state_apply_named(struct state *s, struct bytes key, uint64_t named)
     }
     row->changed = named_join(row->changed, named);
     state_order_written(s, row, named);
-    /* The key keeps its old place in the queue, but a delete that overtook earlier writes could cascade to
-     * their rows. */
+    /* The key keeps its old place in the queue, so this delete would overtake the writes queued since, and
+     * could cascade to their rows. The tie puts them all into one batch. */
     if ((named & NAMED_DELETED) != 0 && state_entry_queued(e) &&
         e->pin->queued.first_dirty < s->applied_index) {
         state_tie(s, e);
@@ -92,16 +94,21 @@ uint64_t state_row_to_send(const struct state_entry *e)
         return all | NAMED_MADE | NAMED_DELETED;
     }
     if (e->has_value) {
-        /* The database never sees a delete that was followed by a write. */
-        return (deleted ? named | all : named) & (all | NAMED_MADE | NAMED_NEW);
+        /* If a write followed a delete, the delete is not sent. All columns are sent instead, so that none
+         * keeps its old value. */
+        if (deleted) {
+            named |= all;
+        }
+        return named & (all | NAMED_MADE | NAMED_NEW);
     }
     if (!deleted) {
         return 0; /* others have deleted the row, or the delete is older than the mapping */
     }
     if ((named & NAMED_NEW) != 0) {
-        return 0; /* it was never inserted: a row with this key is another's */
+        return 0; /* we never inserted it, so a row with this key belongs to another program */
     }
-    /* The row's expiry cannot decide if the expiry that has passed never reached it. */
+    /* NAMED_EXPIRED deletes a row only if its own expiry column has passed. If the expiry was changed since
+     * the last flush, that column is out of date, so the delete must be unconditional. */
     if ((named & (NAMED_DELETED | NAMED_EXPIRY)) != 0) {
         return NAMED_DELETED;
     }
@@ -126,6 +133,8 @@ const char *state_row_misfit(const struct state_entry *e)
     return unknown ? "there is no column for one of the fields" : NULL;
 }
 
+/* Why @e must not be sent with the mask @named, or NULL. Only a write from before the current mapping can be
+ * refused here: the leader has checked all others. */
 static const char *row_refusal(const struct state_entry *e, uint64_t named)
 {
     const Wbmap__Map *def = e->pin->row->map->def;
@@ -135,10 +144,14 @@ static const char *row_refusal(const struct state_entry *e, uint64_t named)
     if (e->has_value && (e->pin->row->batched & NAMED_REFUSED) != 0) {
         return "it meant another row, or has a field of reads; drop it from the quarantine";
     }
-    return (e->pin->row->batched & NAMED_UNCHECKED) != 0 ? state_row_misfit(e) : NULL;
+    if ((e->pin->row->batched & NAMED_UNCHECKED) != 0) {
+        return state_row_misfit(e);
+    }
+    return NULL;
 }
 
-/* The messages are replicated state: they can change only with the feature level. */
+/* Move the mask of @e into its batch, or put @e into quarantine if it cannot be sent. The messages become
+ * replicated state, so their text can change only with the feature level. */
 static void row_begin_flush(struct state *s, struct state_entry *e)
 {
     const Wbmap__Map *def = e->pin->row->map->def;
@@ -146,8 +159,11 @@ static void row_begin_flush(struct state *s, struct state_entry *e)
     e->pin->row->changed = 0;
     uint64_t named = state_row_to_send(e);
     state_order_begun(s, e->pin->row, named);
-    const char *refusal = named == 0 ? NULL : row_refusal(e, named);
-    if (named != 0 && def->broken != NULL) {
+    if (named == 0) {
+        return;
+    }
+    const char *refusal = row_refusal(e, named);
+    if (def->broken != NULL) {
         state_apply_quarantine(s, e->pin->batch->id, state_entry_key(e),
             def->broken_sqlstate != NULL ? def->broken_sqlstate : SQLSTATE_MISFIT, def->broken);
     } else if (refusal != NULL) {
@@ -180,8 +196,11 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     }
     row->batched = 0;
     if (!exact) {
-        /* A key that is written all the time stays in use. The leader merges the row into it. */
-        row->restated = row->restated || !state_entry_queued(row->entry);
+        /* A key that was written again stays usable without a reload, or a busy key would never be usable.
+         * The leader merges the loaded row into its copy. */
+        if (!state_entry_queued(row->entry)) {
+            row->restated = true;
+        }
         row_want_reload(s, row);
     }
 }
@@ -197,7 +216,7 @@ void state_row_rewound(struct state_entry *e, bool undone)
         row->kept = 0;
     }
     if (e->has_value && row->map->def->creates) {
-        row->changed |= NAMED_MADE; /* a missing row no longer means that others have deleted it */
+        row->changed |= NAMED_MADE; /* after a rewind, a missing row must be inserted again */
     }
 }
 
@@ -212,11 +231,11 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
         return;
     }
     if (value != NULL && !e->has_value) {
-        e->pin->row->kept = 0; /* our delete is not the last word on this row */
+        e->pin->row->kept = 0; /* the row exists again, so a rewind must not repeat our delete */
         state_order_forget(e->pin->row);
     }
-    e = state_assign(
-        s, e, value != NULL ? map_value_type(e->pin->row->map) : e->type, value, version, expires_at_ms);
+    uint8_t type = value != NULL ? map_value_type(e->pin->row->map) : e->type;
+    e = state_assign(s, e, type, value, version, expires_at_ms);
     e->loaded = true;
     list_remove(&e->pin->row->reload);
 }

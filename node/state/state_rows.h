@@ -1,27 +1,32 @@
-/* Entries that are rows of mapped tables (proto/maps.h). Others write these tables, too, so the flush writes
- * only the columns that commands have named, and the row that results can differ from the copy in memory. */
+/* Entries that are rows of mapped tables (proto/maps.h). Other programs write these tables, too. So the flush
+ * writes only the columns that commands have changed, and the resulting row can differ from the copy in
+ * memory. A mask (NAMED_* in maps.h) records the changed columns, and whether the row was created or
+ * deleted. */
 #ifndef WB_NODE_STATE_ROWS_H
 #define WB_NODE_STATE_ROWS_H
 
 #include "node/state/state.h"
 
+/* The bits of row_past.flags. They are in snapshots. */
 enum {
-    PAST_WRITTEN = 1,      /* commands have named something since its last flush */
-    PAST_DELETING = 2,     /* its batch deletes it */
-    PAST_DELETE_AGAIN = 4, /* the database lacks a delete that was flushed */
-    PAST_AWAITED = 8,      /* a rewind has undone it, and other rows may have to wait for it */
-    PAST_STORING = 16,     /* its batch leaves a row */
-    PAST_ENDING = 32,      /* its batch has a delete as the last write, even if there is no row to delete */
-    PAST_EXCLUSIVE = 64,   /* it was once made as NAMED_NEW: the application inserts such keys, too */
-    PAST_DOUBTFUL = 128,   /* it is counted in `lost`, because nobody knows whose row the database has */
+    PAST_WRITTEN = 1,      /* commands have changed the row since its last flush */
+    PAST_DELETING = 2,     /* its batch in flight deletes the row */
+    PAST_DELETE_AGAIN = 4, /* after a rewind, the database lacks a delete that was flushed */
+    PAST_AWAITED = 8,      /* a rewind has undone its flush, and other rows may have to wait for it */
+    PAST_STORING = 16,     /* its batch in flight inserts or updates the row */
+    PAST_ENDING = 32,      /* the last write in its batch is a delete, even if none is sent */
+    PAST_EXCLUSIVE = 64,   /* it was once inserted with NAMED_NEW: the application inserts such keys, too */
+    PAST_DOUBTFUL = 128,   /* counted in state.lost: a row with this key may be ours or the application's */
 };
 
-/* What a rewind must know of the flushes of a row: see state_order.h. 0 stands for none. */
+/* What a rewind must know about the earlier flushes of a row: see state_order.h. Times are those of the
+ * database's clock. In each field, 0 stands for none. */
 struct row_past {
     struct row_lives lives;
     uint64_t deleted_us; /* the time of its last delete */
-    /* Only in tables that cascades can reach; flushes that only repeat others do not count: */
-    uint64_t previous_in; /* the batch of its last flush but one */
+    /* The next three are kept only in tables that cascading deletes can reach. A flush that only repeats an
+     * undone one does not count. */
+    uint64_t previous_in; /* the batch of its second-to-last flush */
     uint64_t flushed_us;  /* the time of its last flush */
     uint64_t since_us;    /* the time of its earliest flush that was undone, or an earlier one */
     uint64_t flags;
@@ -31,37 +36,40 @@ struct row_past {
 struct state_row {
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
-    /* What writes have named: */
-    uint64_t changed;   /* those that are in no batch yet */
-    uint64_t batched;   /* those of its batch in flight */
-    uint64_t kept;      /* those that were flushed since it has been retained */
-    bool restated;      /* the copy may differ from the row: load that before the copy is used */
-    bool incomplete;    /* restated, and it may lack fields: an increment would count from 0 */
+    /* Masks of changed columns: */
+    uint64_t changed;   /* of the writes that are in no batch yet */
+    uint64_t batched;   /* of the writes in its batch in flight */
+    uint64_t kept;      /* of the flushed writes that a rewind would have to repeat */
+    bool restated;      /* it needs a reload before it is used: the copy may differ from the row */
+    bool incomplete;    /* it needs a reload, and may lack fields: an increment would count from 0 */
     struct list reload; /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
     struct row_past past;
 };
 
-/* Must the row be deleted before it is written? */
+/* Must the row be deleted before it is written again? See "remake" in state_order.h. */
 bool state_row_is_remake(const struct state_row *row);
 
+/* Does @e need a reload, because PostgreSQL may have stored its row differently than the copy says? */
 static inline bool state_entry_restated(const struct state_entry *e)
 {
     return state_entry_row(e) != NULL && state_entry_row(e)->restated;
 }
 
-/* Replace the mappings; takes over the reference. Dirty and retained entries are converted. */
+/* Replace the mappings, and convert dirty and retained entries. The reference to @maps passes to the state.
+ * No batch may be in flight. */
 void state_apply_maps(struct state *s, struct maps *maps);
-/* Add @named to the mask of @key, which was just written. */
+/* Add the mask @named to the changed columns of @key, which was just written. */
 void state_apply_named(struct state *s, struct bytes key, uint64_t named);
-/* Call this before a delete of @key that names nothing: others have deleted the row, and with it what was
- * written to it. */
+/* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
+ * deleted the row, so our unflushed and retained changes to the row are given up. */
 void state_apply_row_gone(struct state *s, struct bytes key);
-/* state_apply_flushed, for a batch with mapped rows. Those without their bit in @exact (see log.proto) are
- * restated, unless they were written since. */
+/* Like state_apply_flushed, for a batch with mapped rows. A row without its bit in @exact (see log.proto) may
+ * have been stored differently than it was sent. The leader will load it; unless the key was written since,
+ * its copy is not used until then. */
 bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact);
-/* Put a row in the place of the retained copy of @key, unless that is dirty, or its version is not
- * @old_version. Takes over the reference to @value; NULL: there is no row. */
+/* Replace the retained copy of @key by the row that the leader has loaded, unless the key is dirty or its
+ * version is not @old_version. The reference to @value passes to the state; NULL: there is no row. */
 void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version, struct value *value,
     uint64_t version, uint64_t expires_at_ms);
 
@@ -69,7 +77,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
  * to send. */
 uint64_t state_row_to_send(const struct state_entry *e);
 
-/* Is @e a clean copy or an absence that was made under other mappings? It must not be used. */
+/* Is @e a clean copy or an absence from before the mappings changed? Then it must not be used. */
 static inline bool state_entry_outdated(const struct state *s, const struct state_entry *e)
 {
     return e->maps_epoch != s->maps_epoch && (e->mapped || maps_find(s->maps, state_entry_key(e)) != NULL);

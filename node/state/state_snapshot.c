@@ -9,9 +9,12 @@
 #include "proto/pb.h"
 #include "proto/snapshot.pb-c.h"
 
-/* A snapshot is begun on the event loop, between two heartbeats, of up to a million dirty keys and as many
- * session results. So these elements are encoded by hand, straight into the output; a test compares the
- * result with protobuf-c's encoding. */
+/* A snapshot can have a million dirty keys and as many session results, and is begun on the event loop,
+ * between two heartbeats. To be fast enough, these elements are encoded by hand, straight into the output. A
+ * test compares the result with protobuf-c's encoding.
+ *
+ * Each size_* function must agree with its put_* function. In their sums, 1 is a field's tag, 2 is a boolean
+ * with its tag, and 9 is a fixed64 with its tag. */
 
 /* What an entry takes in addition to its key and value, roughly: to reserve the output once. */
 enum { ENTRY_FRAMING_BYTES = 48 };
@@ -19,7 +22,7 @@ enum { ENTRY_FRAMING_BYTES = 48 };
 /* Protobuf's wire types: 0 varint, 1 eight bytes, 2 length-delimited. */
 static uint8_t *put_tag(uint8_t *at, unsigned number, unsigned wire_type)
 {
-    return varint_write(at, number << 3 | wire_type); /* one byte below 16, as the size functions assume */
+    return varint_write(at, number << 3 | wire_type); /* one byte if @number is below 16, as size_* assume */
 }
 
 static uint8_t *put_field_varint(uint8_t *at, unsigned number, uint64_t v)
@@ -43,9 +46,14 @@ static uint8_t *put_field_bytes(uint8_t *at, unsigned number, struct bytes b)
     return at + b.len;
 }
 
+static size_t size_field_message(size_t size)
+{
+    return 1 + varint_size(size) + size;
+}
+
 static size_t size_field_bytes(struct bytes b)
 {
-    return 1 + varint_size(b.len) + b.len;
+    return size_field_message(b.len);
 }
 
 /* Prefetch while walking over entries, which are all over memory: the entries by their own hint
@@ -58,7 +66,7 @@ static void fetch_value(const struct state_entry *e)
     state_prefetch((uintptr_t)state_entry_value(e), VALUE_BYTES);
 }
 
-/* wbsnap.Past, without its key and length. */
+/* Encode wbsnap.Past, without the field's tag and length. */
 enum { PAST_FIELDS = 5, PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX) * (1 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
 {
@@ -66,7 +74,9 @@ static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES
         p->flags, p->deleted_us, p->previous_in, p->flushed_us, p->since_us};
     uint8_t *at = out;
     for (unsigned i = 0; i < PAST_FIELDS; i++) {
-        at = fields[i] != 0 ? put_field_varint(at, i + 1, fields[i]) : at;
+        if (fields[i] != 0) {
+            at = put_field_varint(at, i + 1, fields[i]);
+        }
     }
     for (size_t i = 0; i < p->lives.n; i++) {
         at = put_field_varint(at, PAST_FIELDS + 1, p->lives.steps[i]);
@@ -96,19 +106,33 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     at = put_field_varint(at, 12, (unsigned)row->restated + row->incomplete);
     uint8_t room[PAST_BYTES_MAX];
     struct bytes past = encode_past(&row->past, room);
-    return past.len > 0 ? put_field_bytes(at, 13, past) : at;
+    if (past.len > 0) {
+        at = put_field_bytes(at, 13, past);
+    }
+    return at;
 }
 
-/* wbsnap.Entry: @e with its current value, at @place. NULL: its place is encoded elsewhere, or it has
- * none. */
+/* wbsnap.Entry: @e with its current value, at @place. @place is NULL if the entry has no place, or if that is
+ * encoded elsewhere. */
 static size_t size_entry(const struct state_entry *e, const struct dirty_place *place)
 {
-    return size_field_bytes(state_entry_key(e)) +
-           (e->has_value ? 1 + varint_size(state_entry_value_len(e)) + state_entry_value_len(e) : 0) +
-           (e->type != VALUE_STRING ? 1 + varint_size(e->type) : 0) + 9 +
-           (state_entry_expires_at_ms(e) != 0 ? 9 : 0) +
-           (place != NULL ? 1 + varint_size(place->first_dirty) + 9 : 0) +
-           (place != NULL && place == &e->pin->queued && e->tied ? 2 : 0) + size_row(state_entry_row(e));
+    size_t size = size_field_bytes(state_entry_key(e)) + 9 + size_row(state_entry_row(e));
+    if (e->has_value) {
+        size += size_field_message(state_entry_value_len(e));
+    }
+    if (e->type != VALUE_STRING) {
+        size += 1 + varint_size(e->type);
+    }
+    if (state_entry_expires_at_ms(e) != 0) {
+        size += 9;
+    }
+    if (place == NULL) {
+        return size;
+    }
+    if (place == &e->pin->queued && e->tied) {
+        size += 2;
+    }
+    return size + 1 + varint_size(place->first_dirty) + 9;
 }
 
 static uint8_t *put_entry(
@@ -133,11 +157,13 @@ static uint8_t *put_entry(
     }
     at = put_field_varint(at, 6, place->first_dirty);
     at = put_field_fixed64(at, 7, place->dirty_stamp_ms);
-    return put_row(
-        place == &e->pin->queued && e->tied ? put_field_varint(at, 8, true) : at, state_entry_row(e));
+    if (place == &e->pin->queued && e->tied) {
+        at = put_field_varint(at, 8, true);
+    }
+    return put_row(at, state_entry_row(e));
 }
 
-/* wbsnap.Place: includes the entry, unless that is in the queue, too. */
+/* wbsnap.Place. It includes the entry, unless the entry is also in the queue and was encoded there. */
 static size_t size_place(const struct state_entry *e)
 {
     size_t size = size_field_bytes(state_entry_key(e)) + 1 + varint_size(e->pin->batched.first_dirty) + 9;
@@ -157,15 +183,13 @@ static uint8_t *put_place(struct snapshot_draft *draft, uint8_t *at, const struc
         at = varint_write(put_tag(at, 4, 2), size_entry(e, &e->pin->batched));
         at = put_entry(draft, at, e, &e->pin->batched);
     }
-    return e->tied_batched ? put_field_varint(at, 5, true) : at;
+    if (e->tied_batched) {
+        at = put_field_varint(at, 5, true);
+    }
+    return at;
 }
 
-static size_t size_field_message(size_t size)
-{
-    return 1 + varint_size(size) + size;
-}
-
-/* wbsnap.Quarantined: includes the entry, unless that is in the queue or in a batch. */
+/* wbsnap.Quarantined includes the entry, unless the entry was encoded with the queue or with a batch. */
 static bool quarantined_has_entry(const struct state_entry *e)
 {
     return !state_entry_queued(e) && state_entry_batch(e) == NULL;
@@ -198,7 +222,7 @@ static uint8_t *put_quarantined(struct snapshot_draft *draft, uint8_t *at, const
     return at;
 }
 
-/* wbsnap.Retained: includes the entry, unless that is dirty, and so in one of the lists above. */
+/* wbsnap.Retained. It includes the entry, unless the entry is dirty and so is encoded with another list. */
 static size_t size_retained(const struct state_entry *e)
 {
     return size_field_bytes(state_entry_key(e)) +
@@ -215,7 +239,7 @@ static uint8_t *put_retained(struct snapshot_draft *draft, uint8_t *at, const st
     return at;
 }
 
-/* Reserve memory at the end of @out for a field of @size bytes with its key and length. Call snapshot_commit
+/* Reserve memory at the end of @out for a field of @size bytes with its tag and length. Call snapshot_commit
  * with the end of what was written. */
 static uint8_t *snapshot_reserve(struct buf *out, size_t size)
 {
@@ -449,7 +473,10 @@ static void put_level(const struct state *s, struct buf *out)
         at = put_field_varint(at, 16, s->level);
         at = put_field_fixed64(at, 17, s->log_hash);
     }
-    snapshot_commit(out, s->level_held ? put_field_varint(at, 18, true) : at);
+    if (s->level_held) {
+        at = put_field_varint(at, 18, true);
+    }
+    snapshot_commit(out, at);
 }
 
 static void put_members(const struct members *members, struct buf *out)
@@ -501,7 +528,7 @@ void state_snapshot_begin(const struct state *s, struct buf *out, struct snapsho
     memcpy(header, snapshot_magic, sizeof snapshot_magic);
     header[FORMAT_AT] = (uint8_t)(s->level + FORMAT_ABOVE_LEVEL);
     buf_append(out, header, sizeof header); /* length and hash are filled in at the end */
-    /* The sessions' own byte count is higher than what they take here. */
+    /* Reserve about the whole size at once. sessions.bytes is more than the sessions take in a snapshot. */
     buf_reserve(out, s->dirty_bytes + s->retained_bytes +
                          (s->queued_entries + s->batched_entries + s->flushed_count) * ENTRY_FRAMING_BYTES +
                          s->sessions.bytes);
@@ -542,7 +569,8 @@ bool state_hash_is_cheap(const struct state *s)
     return state_is_within(s, 10000, 8 << 20);
 }
 
-/* All releases must compute the same at one level, so these limits can change only with the level. */
+/* All releases must compute the same digest at one feature level, so these limits can change only with the
+ * level. */
 uint64_t state_digest(const struct state *s)
 {
     if (state_is_within(s, 100000, 32 << 20)) {

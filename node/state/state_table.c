@@ -1,3 +1,5 @@
+/* The hash table of entries: see state_table.h. The end of this file explains why a scan survives a
+ * resize. */
 #include "node/state/state_table.h"
 
 #include <stdlib.h>
@@ -127,7 +129,7 @@ void state_table_insert(struct state_table *t, struct state_entry *e)
     bucket_push(&t->main, e);
 }
 
-/* The pointer to @e in @b; NULL: it is not there. */
+/* The pointer in @b that points to @e; NULL: @e is not in @b. */
 static struct state_entry **buckets_link_to(const struct state_buckets *b, const struct state_entry *e)
 {
     if (b->heads == NULL) {
@@ -143,7 +145,9 @@ static struct state_entry **buckets_link_to(const struct state_buckets *b, const
 void state_table_replace(struct state_table *t, const struct state_entry *e, struct state_entry *copy)
 {
     struct state_entry **at = buckets_link_to(&t->main, e);
-    at = at != NULL ? at : buckets_link_to(&t->old, e);
+    if (at == NULL) {
+        at = buckets_link_to(&t->old, e);
+    }
     CHECK(at != NULL);
     *at = copy;
 }
@@ -162,7 +166,8 @@ static bool buckets_unlink(struct state_buckets *b, struct state_entry *e)
 
 void state_table_remove(struct state_table *t, struct state_entry *e)
 {
-    CHECK(buckets_unlink(&t->main, e) || buckets_unlink(&t->old, e));
+    bool found = buckets_unlink(&t->main, e) || buckets_unlink(&t->old, e);
+    CHECK(found);
     resize_step(t);
     if (t->old.heads == NULL && t->main.count > STATE_TABLE_BUCKETS_MIN && t->main.used < t->main.count / 8) {
         /* A quarter of the buckets gives load 1/2, far from the next resize in both directions. */
@@ -235,7 +240,8 @@ struct scan {
     void *data;
 };
 
-/* Returns the number of steps. */
+/* Visit the entries of one bucket whose ranks are in @scan. Returns the number of entries examined, but at
+ * least 1. */
 static uint64_t scan_bucket(const struct state_buckets *b, const struct scan *scan)
 {
     uint64_t steps = 0;
@@ -254,7 +260,7 @@ uint64_t state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t
     void (*visit)(void *data, const struct state_entry *e), void *data)
 {
     size_t buckets = t->main.count > t->old.count ? t->main.count : t->old.count;
-    /* last rank of a bucket minus its first: all bits below the k bits */
+    /* A bucket's last rank minus its first rank. */
     uint64_t span = UINT64_MAX / buckets;
     uint64_t done = 0;
     do {

@@ -52,17 +52,17 @@ void state_table_replace(struct state_table *t, const struct state_entry *e, str
 
 /* Entries in the table. */
 size_t state_table_count(const struct state_table *t);
-/* Memory of the table itself. It depends on past operations, but is always the same for a new table. */
+/* Memory of the table, without its entries. */
 size_t state_table_bytes(const struct state_table *t);
 /* Visit every entry, in no particular order. @visit may free the entry if the table is destroyed next. */
 void state_table_each(
     const struct state_table *t, void (*visit)(void *data, struct state_entry *e), void *data);
 /* Visit a part of the entries, from @cursor on: 0 at first, then what the previous call returned; it returns
  * 0 after the last part. Each call examines at least one bucket, and goes on until it has taken @steps steps
- * (an entry is one, an empty bucket is one), so that its cost is bounded; so is the number of calls as long
- * as the table does not grow. An entry that is in the table from the first call to the last is visited
- * exactly once, whatever is inserted, removed or resized between the calls. Any number is a valid cursor.
- * @visit must not change the table. */
+ * (an entry is one, an empty bucket is one), so that its cost is bounded. The number of calls is bounded too,
+ * as long as the table does not grow. An entry that is in the table from the first call to the last is
+ * visited exactly once, whatever is inserted, removed or resized between the calls. Any number is a valid
+ * cursor. @visit must not change the table. */
 uint64_t state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data);
 

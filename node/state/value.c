@@ -35,7 +35,7 @@ static struct value *value_alloc(size_t len)
     return v;
 }
 
-/* Copy the bytes @from to @to of @source. Returns the end of the copy. */
+/* Copy the bytes of @source from offset @from up to offset @to into @out. Returns the end of the copy. */
 static uint8_t *copy_range(uint8_t *out, struct bytes source, size_t from, size_t to)
 {
     if (to > from) {
@@ -112,7 +112,8 @@ struct value *value_create_spliced(struct bytes old, const struct splice *splice
     return v;
 }
 
-/* Only the last splice may move bytes: several moves would cost more than one copy. */
+/* Can @v be changed in place? The result must fit the same allocation. Only the last splice may change the
+ * length, because several moves of the rest would cost more than one copy. */
 static bool splices_fit_in_place(const struct value *v, const struct splice *splices, size_t n)
 {
     for (size_t i = 0; i + 1 < n; i++) {

@@ -21,8 +21,8 @@ enum { VALUE_ALIGN = _Alignof(struct value), VALUE_REFS_MAX = (1 << 24) - 1 };
  * reference. */
 struct value *value_create(struct bytes content);
 struct value *value_create_joined(struct bytes head, struct bytes tail);
-/* Create it @offset bytes into @block, which is from malloc and has room for it. The block is freed with the
- * value. @offset is a multiple of VALUE_ALIGN, below 1,024. */
+/* Create a value @offset bytes into @block, which is from malloc and has room for the value. The block is
+ * freed with the value. @offset is a multiple of VALUE_ALIGN, below 1,024. */
 void value_embed(void *block, size_t offset, struct bytes content);
 /* Add a reference (returns @v; a copy if it has VALUE_REFS_MAX), or remove one. Removing the last one frees
  * the value. */
@@ -36,20 +36,23 @@ static inline struct bytes value_bytes(const struct value *v)
     return bytes_of(v->data, v->len);
 }
 
-/* Replace @removed bytes from the offset @at on. Those of a list are in order, and do not overlap. */
+/* A splice replaces `removed` bytes from the offset `at` on by `inserted`. The splices of a list are ordered
+ * by offset, and do not overlap. */
 struct splice {
     size_t at, removed;
     struct bytes inserted;
 };
+/* Create a value from a copy of @old with @splices applied. */
 struct value *value_create_spliced(struct bytes old, const struct splice *splices, size_t n);
-/* The same for an owner that is about to replace @old by the result. If no one else has a reference, the
- * result may be a second reference to @old, changed in place. */
+/* Like value_create_spliced, for an owner that is about to replace @old by the result. If nobody else has a
+ * reference, @old may be changed in place, and the result is then a second reference to it. */
 struct value *value_splice(struct value *old, const struct splice *splices, size_t n);
 
 /* A large value has a little room to grow, and behind that a trailer for value_hash.c. */
 enum { VALUE_LARGE_BYTES = 1024 };
 struct value_trailer {
     struct hash_index *index; /* owned, one allocation; NULL: none */
+    /* Counts reads, to decide when an index is worth building. */
     uint32_t reads;
 };
 static inline bool value_is_large(const struct value *v)

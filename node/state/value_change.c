@@ -1,5 +1,5 @@
 /* A change is found by comparing the two values, not by recording what commands did. Only bytes that compare
- * equal are kept, so it is right for any two values; their type only decides how small it gets. */
+ * equal are kept, so the change is correct for any two values. Their type only helps to make it small. */
 #include "node/state/value_change.h"
 
 #include <string.h>
@@ -12,8 +12,8 @@ enum {
     CHANGE_HEADER_BYTES = 16,
     SPLICE_HEADER_BYTES_MAX = 9, /* three varints below 2^21 */
     CHECKED_MARGIN_BYTES = 32,
-    STRING_STEP_BYTES = 32, /* a splice in a string ends before so many equal bytes */
-    ALLOWED_BYTES = 64,     /* of a change, beyond half of the value */
+    STRING_STEP_BYTES = 32, /* strings are compared in pieces of this size */
+    ALLOWED_BYTES = 64,     /* a change may have half the size of the value, plus this */
 };
 _Static_assert(LIMIT_VALUE_BYTES < 1 << 21, "SPLICE_HEADER_BYTES_MAX is too small");
 
@@ -49,7 +49,8 @@ static size_t comparison_left(const struct comparison *c)
     return smaller(c->old.len - c->old_at, c->new.len - c->new_at);
 }
 
-/* How many of the next bytes are equal. memcmp is fast but does not say where it stopped: narrow it down. */
+/* Count how many of the next bytes are equal. memcmp is fast but does not say where two ranges differ, so
+ * compare ever smaller pieces. */
 static size_t comparison_count_equal(const struct comparison *c)
 {
     const uint8_t *old = c->old.data + c->old_at, *new = c->new.data + c->new_at;
@@ -89,10 +90,12 @@ static void comparison_replace(struct comparison *c, size_t removed, size_t inse
     c->old_at += removed;
     c->new_at += inserted;
     c->bytes += inserted;
-    c->too_large = c->too_large || c->bytes > c->new.len / 2 + ALLOWED_BYTES;
+    if (c->bytes > c->new.len / 2 + ALLOWED_BYTES) {
+        c->too_large = true;
+    }
 }
 
-/* No command moves bytes within a string. */
+/* No command shifts the bytes of a string, so it is enough to compare bytes at equal offsets. */
 static void compare_strings(struct comparison *c)
 {
     comparison_keep(c, comparison_count_equal(c));
@@ -105,7 +108,8 @@ static void compare_strings(struct comparison *c)
     }
 }
 
-/* Fields keep their order, and new ones are at the end. So where two names differ, the old field is gone. */
+/* The fields of a hash keep their order, and new ones are appended. So where the old and the new name differ,
+ * the old field was removed. */
 static void compare_hashes(struct comparison *c, struct value *base)
 {
     comparison_replace(c, FIELDS_HEADER_BYTES, FIELDS_HEADER_BYTES);

@@ -4,8 +4,8 @@
  *   checksum               8 bytes: of the base's length, and of its bytes in and around each splice
  *   for each splice        varints: bytes kept before it, bytes removed, bytes inserted; the inserted bytes
  *
- * The rest of the base is kept. A change is about bytes alone, so applying it knows no types or commands. The
- * checksum leaves out most of the base, or applying would take as long as a copy. Pure. */
+ * The rest of the base is kept. A change describes only bytes, so a replica applies it without knowing types
+ * or commands. The checksum leaves out most of the base, or applying would take as long as a copy. Pure. */
 #ifndef WB_NODE_VALUE_CHANGE_H
 #define WB_NODE_VALUE_CHANGE_H
 

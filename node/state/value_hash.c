@@ -2,8 +2,9 @@
  * a 16-bit tag of each name. A search compares all tags, many in one instruction, and walks only the blocks
  * with a match.
  *
- * That is linear, unlike a hash table. But every write copies the index and shifts its offsets, so it must be
- * small: about two bytes a field. And names that are chosen to collide cost no more than one walk.
+ * Such a search takes linear time, unlike a hash table. But every write copies the index and shifts its
+ * offsets, so the index must be small: it takes about two bytes a field. Also, names that a client chooses to
+ * collide cost no more than one walk over the hash.
  *
  * The tags of removed fields stay. When they are a third of all, the index is built anew. */
 #include "node/state/value_hash.h"
@@ -17,8 +18,8 @@
 enum {
     BLOCK_TAGS = 32,
     INDEX_FIELDS_MIN = 2 * BLOCK_TAGS,
-    WALKS_BEFORE_INDEX = 3, /* building it costs several walks, which a single read would not repay */
-    NAMES_MAX = 32,         /* more names are found in one walk */
+    WALKS_BEFORE_INDEX = 3, /* building an index costs several walks, which one read would not repay */
+    NAMES_MAX = 32,         /* a call with more names does without the index, and walks the hash once */
 };
 
 struct hash_block {
@@ -78,7 +79,7 @@ static void hash_index_build(struct value *hash)
     }
 }
 
-/* Copy @old for the hash that @splices make, with room for @added fields. */
+/* Copy the index @old, with its offsets shifted by @splices, and with room for @added more fields. */
 static struct hash_index *hash_index_shifted(
     const struct hash_index *old, const struct splice *splices, size_t n, uint32_t added)
 {
@@ -94,7 +95,7 @@ static struct hash_index *hash_index_shifted(
     return index;
 }
 
-/* Without a branch, so that the compiler uses vector instructions. */
+/* The loop has no branch, so that the compiler can use vector instructions. */
 static bool block_has_tag(const struct hash_block *block, uint16_t tag)
 {
     uint16_t matches = 0;
@@ -106,6 +107,7 @@ static bool block_has_tag(const struct hash_block *block, uint16_t tag)
 
 /* ---- Reading ---- */
 
+/* A field, with the offsets at which it begins and ends. */
 struct located {
     size_t at, end;
     struct field field;
@@ -144,7 +146,7 @@ static struct bytes hash_bytes(const struct value *hash)
     return hash != NULL ? value_bytes(hash) : bytes_of(NULL, 0);
 }
 
-/* Count a read of @hash. True: it has an index. */
+/* Count a read of @hash, and build its index after a few reads. Returns whether @hash has an index. */
 static bool hash_prepare_read(struct value *hash)
 {
     if (value_is_large(hash) && value_trailer(hash)->reads++ == WALKS_BEFORE_INDEX) {
@@ -181,7 +183,12 @@ void value_hash_find_all(struct value *hash, const struct bytes *names, uint32_t
 size_t value_hash_field_start(struct value *hash, size_t from, size_t at)
 {
     const struct hash_index *index = hash_index_of(hash);
-    for (size_t low = 0, high = index != NULL && from < at ? blocks_for(index->tags) : 0; low < high;) {
+    /* With an index, first skip to the last block that begins at or before @at, by binary search. */
+    size_t low = 0, high = 0;
+    if (index != NULL && from < at) {
+        high = blocks_for(index->tags);
+    }
+    while (low < high) {
         size_t middle = low + (high - low) / 2, start = index->blocks[middle].at;
         if (start <= at) {
             from = start > from ? start : from;
@@ -207,7 +214,8 @@ struct hash_edit {
     size_t added_bytes;
 };
 
-/* Splices at the same offset, those of new fields, keep their order. */
+/* Insert a splice in the order of offsets. New fields all have the same offset, and stay in the order in
+ * which they are added. */
 static void hash_edit_add(struct hash_edit *edit, size_t at, size_t end, struct bytes inserted)
 {
     size_t i = edit->n++;
@@ -297,5 +305,8 @@ struct value *value_hash_remove(struct value *hash, const struct bytes *names, u
         }
     }
     *removed = edit.removed;
-    return edit.removed > 0 ? hash_edit_finish(&edit, hash) : value_ref(hash);
+    if (edit.removed == 0) {
+        return value_ref(hash);
+    }
+    return hash_edit_finish(&edit, hash);
 }

@@ -6,17 +6,17 @@
 #include "node/state/value.h"
 #include "proto/fields.h"
 
-/* As fields_find and fields_find_all. */
+/* Like fields_find and fields_find_all. */
 bool value_hash_find(struct value *hash, struct bytes name, struct bytes *value);
 void value_hash_find_all(struct value *hash, const struct bytes *names, uint32_t n, struct bytes *values);
 
-/* As fields_set and fields_remove. Return a reference to the result, which may exceed LIMIT_VALUE_BYTES, or
- * NULL if no field is left. @hash keeps its content. */
+/* Like fields_set and fields_remove. Both return a reference to the result, which may exceed
+ * LIMIT_VALUE_BYTES, or NULL if no field is left. @hash keeps its content. */
 struct value *value_hash_set(struct value *hash, const struct field *fields, uint32_t n, uint32_t *added);
 struct value *value_hash_remove(struct value *hash, const struct bytes *names, uint32_t n, uint32_t *removed);
 
-/* The offset of the field that contains the byte @at; the end of the last field if none does. @from is the
- * offset of that field or of an earlier one. @hash is not NULL. */
+/* The offset of the field that contains the byte at offset @at, or the end of the last field if none does.
+ * The search starts at @from, the offset of that field or of an earlier one. @hash is not NULL. */
 size_t value_hash_field_start(struct value *hash, size_t from, size_t at);
 
 #endif

@@ -296,7 +296,17 @@ static void run_seed(uint64_t seed)
 static uint64_t seed_wanted; /* set by main; 0: all seeds */
 static uint64_t seed_running;
 
-static void replicas_agree_with_the_reference_after_every_step(void **state)
+/* Print the seed; also runs after a failure. */
+static int print_seed(void **state)
+{
+    if (seed_running != 0) {
+        print_message(
+            "the last seed was %" PRIu64 ": give it as the argument to run it alone\n", seed_running);
+    }
+    return 0;
+}
+
+TEST_WITH(replicas_agree_with_the_reference_after_every_step, NULL, print_seed)
 {
     for (uint64_t seed = test_seed(), end = seed + SEEDS; seed < end; seed++) {
         seed_running = seed_wanted != 0 ? seed_wanted : seed;
@@ -308,21 +318,8 @@ static void replicas_agree_with_the_reference_after_every_step(void **state)
     seed_running = 0;
 }
 
-/* Print the seed; also runs after a failure. */
-static int print_seed(void **state)
-{
-    if (seed_running != 0) {
-        print_message(
-            "the last seed was %" PRIu64 ": give it as the argument to run it alone\n", seed_running);
-    }
-    return 0;
-}
-
 int main(int argc, char **argv)
 {
     seed_wanted = argc > 1 ? strtoull(argv[1], NULL, 10) : 0;
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_teardown(replicas_agree_with_the_reference_after_every_step, print_seed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

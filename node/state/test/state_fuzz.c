@@ -1,12 +1,14 @@
 /* A libFuzzer target for the data that a replica reads from its disk and from its leader: log entries and
  * snapshots. Build and run with tools/fuzz.
  *
- * The input is a list of steps: a kind, a length, and that many bytes. Some steps are valid commands of a
- * leader, to reach interesting states; others are raw bytes, used as a log entry, as a snapshot, or as
- * changes to a snapshot of the current state. For any input:
+ * The first byte of the input says how the cluster begins. The rest is a list of steps: a kind, a length, and
+ * that many bytes. Most steps are commands of a leader (state_fuzz_commands.h), of every kind in log.proto.
+ * Others are raw bytes, used as a log entry, as a snapshot, or as changes to a snapshot of the current state.
+ * For any input:
  * - a log entry either decodes or is CORRUPT, and what decodes can be encoded again with the same meaning;
  * - a snapshot is either restored completely or rejected;
- * - the state stays sound, and a snapshot of it restores to the same snapshot;
+ * - the state keeps its invariants, and a snapshot of it restores to the same snapshot;
+ * - a replica that restored a snapshot and applies the later entries has the state of one that never did;
  * - a sequence that a session has executed is never new again.
  *
  * Log entries that no leader proposes abort the process on purpose (see group_on_apply), so they are not
@@ -14,42 +16,28 @@
 #include <string.h>
 
 #include "node/group/group.h"
+#include "node/state/snapshot_format.h"
 #include "node/state/state_check.h"
+#include "node/state/test/state_fuzz_commands.h"
 #include "proto/base/check.h"
-#include "proto/log_entry.h"
-#include "proto/pb.h"
 
+int LLVMFuzzerInitialize(int *argc, char ***argv);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-enum { SNAPSHOT_HEADER_BYTES = 24, SNAPSHOT_LENGTH_AT = 8, SNAPSHOT_HASH_AT = 16 };
-/* Indexes and versions that a cluster can reach within its lifetime. */
-static const uint64_t index_sane = UINT64_C(1) << 40, version_base_sane = UINT64_C(1) << 62;
-
+/* The kinds from STEP_FIRST_COMMAND on are the commands of state_fuzz_commands.h. */
 enum step {
-    STEP_SET,
-    STEP_DELETE,
-    STEP_FLUSH_BEGIN,
-    STEP_FLUSHED,
-    STEP_FLUSH_ABORT,
-    STEP_OPEN_SESSIONS,
-    STEP_RESULT,
-    STEP_LIMITS,
-    STEP_QUARANTINE,
-    STEP_RETRY,
-    STEP_DROP,
-    STEP_REWIND,
-    STEP_CONTROL,
-    STEP_ACKNOWLEDGE,
-    STEP_FORGET,
+    STEP_WAIT,             /* the log timestamp advances */
+    STEP_MANY_COMMANDS,    /* made from a hash of the bytes */
+    STEP_RESTART_TWIN,     /* from a snapshot of the current state */
     STEP_RAW_ENTRY,        /* the message; the header is made for it */
     STEP_BARE_ENTRY,       /* header and all */
     STEP_RAW_SNAPSHOT,     /* the message; the header is made for it */
     STEP_BARE_SNAPSHOT,    /* header and all */
     STEP_CHANGED_SNAPSHOT, /* of the current state: (position, change) pairs; the header is corrected */
-    STEPS
+    STEP_FIRST_COMMAND
 };
 
-/* The latest ones are remembered. */
+/* The latest executed requests are remembered. */
 enum { EXECUTED_MAX = 64 };
 struct executed {
     uint64_t session;
@@ -58,10 +46,11 @@ struct executed {
 
 struct run {
     struct group *group;
+    struct group *twin; /* restored from a snapshot of `group`, whose log it follows; NULL: none */
+    uint64_t wait_ms;   /* before the next command */
     struct executed executed[EXECUTED_MAX];
     size_t n_executed;
-    struct buf snapshot; /* space for one */
-    struct buf entry;
+    struct buf snapshot, entry; /* space for one of each */
 };
 
 static struct group *new_group(void)
@@ -69,46 +58,28 @@ static struct group *new_group(void)
     static const struct flusher_ops no_flusher;
     static const struct loader_ops no_loader;
     const struct group_config config = {
-        .group_count = 3, .node_id = 1, .hash_seed = 1, .flush = {.in_flight = 1}};
+        .group_count = 3, .node_id = 1, .hash_seed = 1, .state_check_ms = 1, .flush = {.in_flight = 1}};
     const struct group_env env = {.flusher = &no_flusher, .loader = &no_loader};
     return group_create(&config, &env);
 }
 
-static void check_state(const struct group *g)
+static void drop_twin(struct run *r)
 {
-    const struct state *s = group_state(g);
-    state_check_invariants(s);
-    sessions_check(&s->sessions);
+    if (r->twin != NULL) {
+        group_destroy(r->twin);
+        r->twin = NULL;
+    }
 }
 
-static uint64_t number(struct bytes b)
+static void run_deinit(struct run *r)
 {
-    uint64_t n = 0;
-    for (size_t i = 0; i < b.len && i < sizeof n; i++) {
-        n |= (uint64_t)b.data[i] << (8 * i);
-    }
-    return n;
+    drop_twin(r);
+    group_destroy(r->group);
+    buf_deinit(&r->snapshot);
+    buf_deinit(&r->entry);
 }
 
 /* ---- Log entries ---- */
-
-/* A leader checks before it proposes: no sequence is recorded twice. */
-static bool outcomes_are_new(const Wblog__Writes *writes, const struct state *s)
-{
-    for (size_t i = 0; i < writes->n_outcomes; i++) {
-        const Wblog__Outcome *o = writes->outcomes[i];
-        const struct session_result *known;
-        if (sessions_look(&s->sessions, o->session, o->sequence, &known) == SESSION_DONE) {
-            return false;
-        }
-        for (size_t k = 0; k < i; k++) {
-            if (writes->outcomes[k]->session == o->session && writes->outcomes[k]->sequence == o->sequence) {
-                return false;
-            }
-        }
-    }
-    return true;
-}
 
 /* These requests must never be executed again, even if their results are forgotten. (Outcomes of unknown
  * sessions are ignored.) */
@@ -131,73 +102,54 @@ static void check_executed(const struct run *r)
     }
 }
 
-static bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
+static void check_encodes_again(const Wblog__Entry *entry, struct arena *arena)
 {
-    switch (entry->command_case) {
-    case WBLOG__ENTRY__COMMAND_WRITES:
-        for (size_t i = 0; i < entry->writes->n_writes; i++) {
-            const Wblog__Write *w = entry->writes->writes[i];
-            if (w->key.len > LIMIT_KEY_BYTES || (w->has_value && w->value.len > LIMIT_VALUE_BYTES)) {
-                return false;
-            }
-        }
-        return s->born && entry->writes->sessions_opened <= LIMIT_ENTRY_WRITES &&
-               outcomes_are_new(entry->writes, s);
-    case WBLOG__ENTRY__COMMAND_GENESIS:
-        return entry->genesis->cluster_id.len == CLUSTER_ID_BYTES && entry->genesis->group_count >= 1 &&
-               entry->genesis->group_count <= LIMIT_GROUPS &&
-               entry->genesis->version_base < version_base_sane;
-    case WBLOG__ENTRY__COMMAND_CLAIMED:
-        return s->born;
-    case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
-    case WBLOG__ENTRY__COMMAND_FLUSHED:
-    case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
-    case WBLOG__ENTRY__COMMAND_LIMITS:
-    case WBLOG__ENTRY__COMMAND_QUARANTINE:
-    case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
-    case WBLOG__ENTRY__COMMAND_REWIND:
-    case WBLOG__ENTRY__COMMAND_FLUSH_CONTROL:
-    case WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED:
-    case WBLOG__ENTRY__COMMAND_FORGET:
-    case WBLOG__ENTRY__COMMAND_TRIM:
-        return true;
-    default:
-        return false;
+    struct buf packed = {0}, packed_again = {0};
+    Wblog__Entry *back;
+    log_entry_encode(entry, &packed);
+    CHECK(packed.len % 8 == 0);
+    CHECK(log_entry_decode(buf_bytes(&packed), arena, &back) == STATUS_OK);
+    CHECK(back->command_case == entry->command_case && back->proposal == entry->proposal);
+    log_entry_encode(back, &packed_again);
+    CHECK(bytes_equal(buf_bytes(&packed), buf_bytes(&packed_again)));
+    buf_deinit(&packed);
+    buf_deinit(&packed_again);
+}
+
+static void apply_entry(struct run *r, const Wblog__Entry *entry, struct bytes raw)
+{
+    uint64_t index = group_state(r->group)->applied_index + 1, now_ms = index;
+    if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
+        note_executed(r, entry->writes);
+    }
+    group_on_apply(r->group, index, raw, now_ms);
+    state_check_invariants(group_state(r->group));
+    check_executed(r);
+    if (r->twin != NULL) {
+        group_on_apply(r->twin, index, raw, now_ms);
+        CHECK(state_hash(group_state(r->twin)) == state_hash(group_state(r->group)));
     }
 }
 
-static void check_entry(struct run *r, struct bytes raw)
+/* Returns whether @raw was applied. */
+static bool try_entry(struct run *r, struct bytes raw)
 {
-    struct arena arena, again;
+    struct arena arena;
     arena_init(&arena);
-    arena_init(&again);
     Wblog__Entry *entry = NULL;
     enum status status = log_entry_decode(raw, &arena, &entry);
     CHECK(status == STATUS_OK || status == STATUS_CORRUPT);
     CHECK((status == STATUS_OK) == (entry != NULL));
+    bool applies = false;
     if (entry != NULL) {
-        struct buf packed, packed_again;
-        Wblog__Entry *back;
-        buf_init(&packed);
-        buf_init(&packed_again);
-        log_entry_encode(entry, &packed);
-        CHECK(packed.len % 8 == 0);
-        CHECK(log_entry_decode(buf_bytes(&packed), &again, &back) == STATUS_OK);
-        CHECK(back->command_case == entry->command_case && back->proposal == entry->proposal);
-        log_entry_encode(back, &packed_again);
-        CHECK(bytes_equal(buf_bytes(&packed), buf_bytes(&packed_again)));
-        const struct state *s = group_state(r->group);
-        if (a_leader_proposes(entry, s)) {
-            if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
-                note_executed(r, entry->writes);
-            }
-            group_on_apply(r->group, s->applied_index + 1, raw, 0);
-        }
-        buf_deinit(&packed);
-        buf_deinit(&packed_again);
+        check_encodes_again(entry, &arena);
+        applies = a_leader_proposes(entry, group_state(r->group));
+    }
+    if (applies) {
+        apply_entry(r, entry, raw);
     }
     arena_deinit(&arena);
-    arena_deinit(&again);
+    return applies;
 }
 
 static void raw_entry(struct run *r, struct bytes message)
@@ -208,434 +160,216 @@ static void raw_entry(struct run *r, struct bytes message)
     buf_append(&r->entry, message.data, message.len);
     CHECK(!r->entry.failed);
     store_le32(r->entry.data + 4, (uint32_t)message.len);
-    check_entry(r, buf_bytes(&r->entry));
+    try_entry(r, buf_bytes(&r->entry));
 }
 
-static void command(struct run *r, Wblog__Entry *entry, Wblog__Entry__CommandCase command_case)
+static bool try_command(struct run *r, size_t command, struct bytes choices)
 {
-    entry->command_case = command_case;
-    entry->stamp_ms = group_state(r->group)->stamp_ms + 1;
+    const struct state *s = group_state(r->group);
+    struct arena arena;
+    arena_init(&arena);
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.stamp_ms = s->stamp_ms + 1 + r->wait_ms;
+    r->wait_ms = 0;
+    fuzz_command_make(command, s, choices, &arena, &entry);
     buf_clear(&r->entry);
-    log_entry_encode(entry, &r->entry);
-    check_entry(r, buf_bytes(&r->entry));
+    log_entry_encode(&entry, &r->entry);
+    arena_deinit(&arena);
+    return try_entry(r, buf_bytes(&r->entry));
 }
 
-/* The first byte selects one of a few keys; the rest is the value. One bit of the first byte makes the write
- * part of a transaction that also deletes the next key. */
-static void write_key(struct run *r, struct bytes arg, bool has_value)
+static bool try_kind(struct run *r, Wblog__Entry__CommandCase kind, uint8_t choice)
 {
-    enum { TOGETHER = 0x80 };
-    uint8_t key = arg.len > 0 ? arg.data[0] % 8 : 0, other_key = (key + 1) % 8;
-    Wblog__Write write = WBLOG__WRITE__INIT, other = WBLOG__WRITE__INIT, *list[] = {&write, &other};
-    Wblog__Writes writes = WBLOG__WRITES__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    write.key = (ProtobufCBinaryData){.len = 1, .data = &key};
-    write.has_value = has_value;
-    if (arg.len > 1) {
-        write.value = (ProtobufCBinaryData){.len = arg.len - 1, .data = (uint8_t *)(uintptr_t)(arg.data + 1)};
-        write.has_expires_at_ms = has_value && arg.data[1] % 2;
-        write.expires_at_ms = arg.data[1];
-    }
-    write.has_tied = write.tied = other.has_tied = other.tied = arg.len > 0 && (arg.data[0] & TOGETHER) != 0;
-    other.key = (ProtobufCBinaryData){.len = 1, .data = &other_key};
-    writes.n_writes = write.tied ? 2 : 1;
-    writes.writes = list;
-    entry.writes = &writes;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_WRITES);
-}
-
-/* The first byte: the number of rows, and a bit that allows splitting transactions. */
-static void flush_begin(struct run *r, struct bytes arg)
-{
-    enum { CUT = 0x80 };
-    Wblog__FlushBegin begin = WBLOG__FLUSH_BEGIN__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    begin.rows_max = arg.len > 0 ? arg.data[0] % CUT : 1000;
-    begin.has_cut = begin.cut = arg.len > 0 && (arg.data[0] & CUT) != 0;
-    begin.bytes_max = arg.len > 1 ? number(bytes_of(arg.data + 1, arg.len - 1)) : 1000;
-    entry.flush_begin = &begin;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_FLUSH_BEGIN);
-}
-
-/* The oldest batch, or the one that @arg selects. */
-static void flushed(struct run *r, struct bytes arg)
-{
-    const struct state *s = group_state(r->group);
-    Wblog__Flushed done = WBLOG__FLUSHED__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    done.predecessor = s->last_batch;
-    if (arg.len > 0) {
-        done.batch = number(arg);
-    } else if (s->batch_count > 0) {
-        done.batch = list_entry(s->batches.next, struct state_batch, link)->id;
-    }
-    entry.flushed = &done;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_FLUSHED);
-}
-
-static void flush_abort(struct run *r, struct bytes arg)
-{
-    Wblog__FlushAbort back = WBLOG__FLUSH_ABORT__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    back.from_batch = number(arg);
-    entry.flush_abort = &back;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_FLUSH_ABORT);
-}
-
-static void open_sessions(struct run *r, struct bytes arg)
-{
-    Wblog__Writes writes = WBLOG__WRITES__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    writes.has_sessions_opened = 1;
-    writes.sessions_opened = arg.len > 0 ? arg.data[0] % 8 : 1;
-    entry.writes = &writes;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_WRITES);
-}
-
-/* The id of the @n'th session by last use, or an unknown one. */
-static uint64_t session_id(const struct run *r, uint8_t n)
-{
-    const struct sessions *s = &group_state(r->group)->sessions;
-    list_for_each (link, tmp, &s->by_use) {
-        if (n-- == 0) {
-            return list_entry(link, struct session, by_use)->id;
-        }
-    }
-    return 1;
-}
-
-/* Record an outcome, of a few sessions and sequences. The bytes: session, sequence, number of lower sequences
- * that are still awaited, status, results. */
-static void result(struct run *r, struct bytes arg)
-{
-    if (arg.len < 4) {
-        return;
-    }
-    Wblog__Outcome outcome = WBLOG__OUTCOME__INIT, *list = &outcome;
-    Wblog__Writes writes = WBLOG__WRITES__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    outcome.session = session_id(r, arg.data[0] % 8);
-    outcome.sequence = 1 + arg.data[1] % 32;
-    outcome.first_awaited = outcome.sequence - arg.data[2] % outcome.sequence;
-    outcome.has_status = arg.data[3] != 0;
-    outcome.status = arg.data[3];
-    outcome.has_results = arg.len > 4;
-    outcome.results = pb_borrow(bytes_of(arg.data + 4, arg.len - 4));
-    writes.n_outcomes = 1;
-    writes.outcomes = &list;
-    entry.writes = &writes;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_WRITES);
-}
-
-/* Allow few sessions, or few bytes. */
-static void name_limits(struct run *r, struct bytes arg)
-{
-    Wblog__Limits limits = WBLOG__LIMITS__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    limits.sessions_max = arg.len > 0 ? arg.data[0] % 8 : SESSIONS_DEFAULT;
-    limits.session_bytes_max = arg.len > 1 ? number(bytes_of(arg.data + 1, arg.len - 1)) : 2000;
-    limits.has_retention_ms = limits.has_retention_bytes = arg.len > 2;
-    limits.retention_ms = arg.len > 2 ? arg.data[2] : 0;
-    limits.retention_bytes = arg.len > 3 ? arg.data[3] * UINT64_C(64) : 0;
-    entry.limits = &limits;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_LIMITS);
-}
-
-/* Quarantine a key: the first byte selects one of a few keys, the second one the batch. */
-static uint64_t batch_id(const struct run *r, struct bytes arg)
-{
-    const struct state *s = group_state(r->group);
-    unsigned n = arg.len > 1 ? arg.data[1] % 4 : 0;
-    list_for_each (link, tmp, &s->batches) {
-        if (n-- == 0) {
-            return list_entry(link, struct state_batch, link)->id;
-        }
-    }
-    return 1;
-}
-
-static void quarantine(struct run *r, struct bytes arg)
-{
-    uint8_t key = arg.len > 0 ? arg.data[0] % 8 : 0;
-    char message[300] = "", sqlstate[] = "23514";
-    Wblog__Fault fault = WBLOG__FAULT__INIT, *list = &fault;
-    Wblog__Quarantine q = WBLOG__QUARANTINE__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    for (size_t i = 2; i < arg.len && i < sizeof message; i++) {
-        message[i - 2] = arg.data[i] == 0 ? '0' : (char)arg.data[i];
-    }
-    fault.key = pb_borrow(bytes_of(&key, 1));
-    fault.sqlstate = sqlstate;
-    fault.message = message;
-    q.batch = batch_id(r, arg);
-    q.n_faults = 1;
-    q.faults = &list;
-    entry.quarantine = &q;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_QUARANTINE);
-}
-
-static void retry(struct run *r, struct bytes arg)
-{
-    uint8_t bytes[8];
-    ProtobufCBinaryData keys[8];
-    size_t n = arg.len < 8 ? arg.len : 8;
-    Wblog__FlushBegin begin = WBLOG__FLUSH_BEGIN__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    for (size_t i = 0; i < n; i++) {
-        bytes[i] = arg.data[i] % 8;
-        keys[i] = pb_borrow(bytes_of(&bytes[i], 1));
-    }
-    begin.n_quarantined = n;
-    begin.quarantined = keys;
-    entry.flush_begin = &begin;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_FLUSH_BEGIN);
-}
-
-/* The version of the key that @arg selects; a wrong one if @arg says so. */
-static uint64_t version_of(const struct run *r, uint8_t key, struct bytes arg)
-{
-    const struct state_entry *e = state_find(group_state(r->group), bytes_of(&key, 1));
-    return (e == NULL ? 0 : e->version) + (arg.len > 1 ? arg.data[1] % 2 : 0);
-}
-
-static void drop_or_forget(struct run *r, struct bytes arg, bool drop)
-{
-    uint8_t key = arg.len > 0 ? arg.data[0] % 8 : 0;
-    Wblog__QuarantineDrop d = WBLOG__QUARANTINE_DROP__INIT;
-    Wblog__ForgetKey one = WBLOG__FORGET_KEY__INIT, *list = &one;
-    Wblog__Forget f = WBLOG__FORGET__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    if (drop) {
-        d.key = pb_borrow(bytes_of(&key, 1));
-        d.version = version_of(r, key, arg);
-        entry.quarantine_drop = &d;
-        command(r, &entry, WBLOG__ENTRY__COMMAND_QUARANTINE_DROP);
-        return;
-    }
-    one.key = pb_borrow(bytes_of(&key, 1));
-    one.version = version_of(r, key, arg);
-    f.n_keys = 1;
-    f.keys = &list;
-    entry.forget = &f;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_FORGET);
-}
-
-/* Go back by a number of batches, or to the one that the argument names. */
-static void go_back(struct run *r, struct bytes arg)
-{
-    const struct state *s = group_state(r->group);
-    Wblog__Rewind rewind = WBLOG__REWIND__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    rewind.last_batch = arg.len > 1 ? number(bytes_of(arg.data + 1, arg.len - 1)) : 0;
-    unsigned back = arg.len > 0 ? arg.data[0] % 8 : 0;
-    for (struct list *link = s->flushed.prev; arg.len <= 1 && link != &s->flushed; link = link->prev) {
-        rewind.last_batch = list_entry(link, struct retained_batch, link)->id;
-        if (back-- == 0) {
-            break;
-        }
-    }
-    entry.rewind = &rewind;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_REWIND);
-}
-
-static void control(struct run *r, struct bytes arg)
-{
-    Wblog__FlushControl c = WBLOG__FLUSH_CONTROL__INIT;
-    Wblog__LossAcknowledged seen = WBLOG__LOSS_ACKNOWLEDGED__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    if (arg.len == 0) {
-        seen.rows = group_state(r->group)->lost;
-        entry.loss_acknowledged = &seen;
-        command(r, &entry, WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED);
-        return;
-    }
-    c.has_paused = arg.data[0] & 1;
-    c.paused = arg.data[0] & 2;
-    c.has_rows_per_second = arg.data[0] & 4;
-    c.rows_per_second = arg.data[0];
-    c.has_batch_rows = arg.data[0] & 8;
-    c.batch_rows = arg.data[0];
-    entry.flush_control = &c;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_FLUSH_CONTROL);
-}
-
-static void genesis(struct run *r)
-{
-    uint8_t cluster_id[CLUSTER_ID_BYTES] = {7};
-    Wblog__Genesis birth = WBLOG__GENESIS__INIT;
-    Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    birth.cluster_id = (ProtobufCBinaryData){.len = sizeof cluster_id, .data = cluster_id};
-    birth.group_count = 3;
-    entry.genesis = &birth;
-    command(r, &entry, WBLOG__ENTRY__COMMAND_GENESIS);
+    return try_command(r, fuzz_command_find(kind), bytes_of(&choice, 1));
 }
 
 /* ---- Snapshots ---- */
 
-static void check_restores_to(struct bytes snapshot)
+/* Create a replica from @snapshot, which must be valid. */
+static struct group *restored_group(struct bytes snapshot)
 {
     struct group *g = new_group();
-    struct buf again;
-    buf_init(&again);
+    struct buf again = {0};
     CHECK(group_on_restore(g, snapshot) == STATUS_OK);
     state_snapshot(group_state(g), &again);
     CHECK(bytes_equal(snapshot, buf_bytes(&again)));
-    check_state(g);
     buf_deinit(&again);
-    group_destroy(g);
+    return g;
 }
 
-/* Restore @snapshot in another replica that is not empty. If it is accepted, continue the run with that
- * replica. */
-static void check_snapshot(struct run *r, struct bytes snapshot)
+static void take_snapshot(struct run *r)
+{
+    buf_clear(&r->snapshot);
+    state_snapshot(group_state(r->group), &r->snapshot);
+}
+
+static void restart_twin(struct run *r)
+{
+    drop_twin(r);
+    take_snapshot(r);
+    r->twin = restored_group(buf_bytes(&r->snapshot));
+    state_check_invariants(group_state(r->twin));
+}
+
+/* A restore relies on the checksum for the masks of mapped rows and for keys that are set aside. A snapshot
+ * with a forged checksum can break their invariants, but no replica writes such a snapshot. */
+static bool restore_verifies_all_of(const struct state *s)
+{
+    return s->maps == NULL && s->aside_entries == 0;
+}
+
+/* Restore @snapshot, which may be forged, in a replica that is not empty. No entries are applied to the
+ * result: it may be a state that no log leads to. */
+static void check_snapshot(struct bytes snapshot)
 {
     struct run other = {.group = new_group()};
-    buf_init(&other.entry);
-    genesis(&other);
-    write_key(&other, bytes_of((const uint8_t *)"\1kept", 5), true);
-    open_sessions(&other, bytes_of(NULL, 0));
-    result(&other, bytes_of((const uint8_t *)"\0\1\0\0kept", 8));
-    uint64_t before = state_hash(group_state(other.group));
-    enum status status = group_on_restore(other.group, snapshot);
+    try_kind(&other, WBLOG__ENTRY__COMMAND_GENESIS, 0);
+    try_kind(&other, WBLOG__ENTRY__COMMAND_WRITES, 0);
     const struct state *s = group_state(other.group);
-    check_state(other.group);
-    CHECK(status == STATUS_OK || status == STATUS_CORRUPT || status == STATUS_HALTED);
+    uint64_t before = state_hash(s);
+    enum status status = group_on_restore(other.group, snapshot);
     if (status == STATUS_OK) {
-        check_restores_to(snapshot);
+        group_destroy(restored_group(snapshot));
     } else {
+        CHECK(status == STATUS_CORRUPT || status == STATUS_HALTED);
         CHECK(state_hash(s) == before);
     }
-    if (status == STATUS_OK && s->applied_index < index_sane && s->version_base < version_base_sane) {
-        struct group *old = r->group;
-        r->group = other.group;
-        other.group = old;
-        r->n_executed = 0; /* in another log */
+    if (restore_verifies_all_of(s)) {
+        state_check_invariants(s);
     }
-    group_destroy(other.group);
-    buf_deinit(&other.entry);
+    run_deinit(&other);
 }
 
 /* Correct the header in r->snapshot. */
 static void fit_header(struct run *r)
 {
-    struct bytes message =
-        bytes_of(r->snapshot.data + SNAPSHOT_HEADER_BYTES, r->snapshot.len - SNAPSHOT_HEADER_BYTES);
-    store_le64(r->snapshot.data + SNAPSHOT_LENGTH_AT, message.len);
-    store_le64(r->snapshot.data + SNAPSHOT_HASH_AT, bytes_hash(message, 0));
+    struct bytes message = bytes_of(r->snapshot.data + HEADER_BYTES, r->snapshot.len - HEADER_BYTES);
+    store_le64(r->snapshot.data + LENGTH_AT, message.len);
+    store_le64(r->snapshot.data + HASH_AT, bytes_hash(message, 0));
 }
 
 static void raw_snapshot(struct run *r, struct bytes message)
 {
-    buf_clear(&r->snapshot);
-    state_snapshot(group_state(r->group), &r->snapshot);
-    r->snapshot.len = SNAPSHOT_HEADER_BYTES;
+    take_snapshot(r);
+    r->snapshot.len = HEADER_BYTES;
     buf_append(&r->snapshot, message.data, message.len);
     CHECK(!r->snapshot.failed);
     fit_header(r);
-    check_snapshot(r, buf_bytes(&r->snapshot));
+    check_snapshot(buf_bytes(&r->snapshot));
 }
 
 static void changed_snapshot(struct run *r, struct bytes changes)
 {
-    buf_clear(&r->snapshot);
-    state_snapshot(group_state(r->group), &r->snapshot);
-    size_t len = r->snapshot.len - SNAPSHOT_HEADER_BYTES;
+    take_snapshot(r);
+    size_t len = r->snapshot.len - HEADER_BYTES;
     for (size_t i = 0; i + 1 < changes.len && len > 0; i += 2) {
-        r->snapshot.data[SNAPSHOT_HEADER_BYTES + changes.data[i] % len] ^= changes.data[i + 1];
+        r->snapshot.data[HEADER_BYTES + changes.data[i] % len] ^= changes.data[i + 1];
     }
     fit_header(r);
-    check_snapshot(r, buf_bytes(&r->snapshot));
+    check_snapshot(buf_bytes(&r->snapshot));
 }
 
 /* ---- The run ---- */
 
-static void execute_step(struct run *r, enum step kind, struct bytes arg)
+/* The fuzzer begins with short inputs and lengthens them slowly, but a rewind or a retry needs a long
+ * history. So let a few bytes stand for many commands. Half of their choices are the ordinary ones. */
+static void try_many_commands(struct run *r, struct bytes seed)
+{
+    enum { COMMANDS = 48, CHOICES = 12 };
+    uint64_t random = group_state(r->group)->applied_index;
+    for (unsigned i = 0; i < COMMANDS; i++) {
+        uint8_t choices[CHOICES];
+        for (unsigned k = 0; k < CHOICES; k++) {
+            random = bytes_hash(seed, random);
+            choices[k] = random % 2 == 0 ? 0 : (uint8_t)(random >> 8);
+        }
+        try_command(r, (random >> 16) % fuzz_command_count(), bytes_of(choices, CHOICES));
+    }
+}
+
+static void execute_step(struct run *r, size_t kind, struct bytes arg)
 {
     switch (kind) {
-    case STEP_SET:
-    case STEP_DELETE:
-        write_key(r, arg, kind == STEP_SET);
-        return;
-    case STEP_FLUSH_BEGIN:
-        flush_begin(r, arg);
-        return;
-    case STEP_FLUSHED:
-        flushed(r, arg);
-        return;
-    case STEP_FLUSH_ABORT:
-        flush_abort(r, arg);
-        return;
-    case STEP_OPEN_SESSIONS:
-        open_sessions(r, arg);
-        return;
-    case STEP_RESULT:
-        result(r, arg);
-        return;
-    case STEP_LIMITS:
-        name_limits(r, arg);
-        return;
-    case STEP_QUARANTINE:
-        quarantine(r, arg);
-        return;
-    case STEP_RETRY:
-        retry(r, arg);
-        return;
-    case STEP_DROP:
-    case STEP_FORGET:
-        drop_or_forget(r, arg, kind == STEP_DROP);
-        return;
-    case STEP_REWIND:
-        go_back(r, arg);
-        return;
-    case STEP_CONTROL:
-        control(r, arg);
-        return;
-    case STEP_ACKNOWLEDGE:
-        control(r, bytes_of(NULL, 0));
-        return;
+    case STEP_WAIT:
+        r->wait_ms += arg.len > 0 ? arg.data[0] * 100U : 100U;
+        break;
+    case STEP_MANY_COMMANDS:
+        try_many_commands(r, arg);
+        break;
+    case STEP_RESTART_TWIN:
+        restart_twin(r);
+        break;
     case STEP_RAW_ENTRY:
         raw_entry(r, arg);
-        return;
+        break;
     case STEP_BARE_ENTRY:
-        check_entry(r, arg);
-        return;
+        try_entry(r, arg);
+        break;
     case STEP_RAW_SNAPSHOT:
         raw_snapshot(r, arg);
-        return;
+        break;
     case STEP_BARE_SNAPSHOT:
-        check_snapshot(r, arg);
-        return;
+        check_snapshot(arg);
+        break;
     case STEP_CHANGED_SNAPSHOT:
-    case STEPS:
         changed_snapshot(r, arg);
+        break;
+    default:
+        try_command(r, kind - STEP_FIRST_COMMAND, arg);
+    }
+}
+
+/* Apply the first entries of a cluster, so that short inputs reach far. With @how 0 the cluster has the
+ * highest level, mappings and retention; each bit of @how leaves something out. */
+static void begin_cluster(struct run *r, uint8_t how)
+{
+    enum { NO_MAPS = 1, NO_LIMITS = 2, NO_LEVEL = 4, LEVEL_1 = 8, NOTHING = 0xf0 };
+    if ((how & NOTHING) == NOTHING) {
         return;
     }
+    try_kind(r, WBLOG__ENTRY__COMMAND_GENESIS, (how & LEVEL_1) != 0 ? 1 : 0);
+    if ((how & NO_LEVEL) == 0) {
+        try_kind(r, WBLOG__ENTRY__COMMAND_LEVEL, 0);
+    }
+    if ((how & NO_LIMITS) == 0) {
+        try_kind(r, WBLOG__ENTRY__COMMAND_LIMITS, 0);
+    }
+    if ((how & NO_MAPS) == 0) {
+        try_kind(r, WBLOG__ENTRY__COMMAND_MAPS, 0);
+    }
+}
+
+/* Abort at the start unless each command of log.proto can be made and is applied. */
+int LLVMFuzzerInitialize(int *argc, char ***argv)
+{
+    for (unsigned i = 0; i < wblog__entry__descriptor.n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &wblog__entry__descriptor.fields[i];
+        if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
+            struct run r = {.group = new_group()};
+            begin_cluster(&r, 0);
+            CHECK(try_kind(&r, field->id, 0) && "the most ordinary entry of each kind is applied");
+            run_deinit(&r);
+        }
+    }
+    return 0;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct run r = {.group = new_group()};
-    buf_init(&r.snapshot);
-    buf_init(&r.entry);
-    if (size > 0 && data[0] % 8 != 0) {
-        genesis(&r); /* else the input must contain its own */
-    }
-    size_t at = 1;
-    while (at + 2 <= size) {
-        enum step kind = (enum step)(data[at] % STEPS);
+    begin_cluster(&r, size > 0 ? data[0] : 0);
+    for (size_t at = 1; at + 2 <= size;) {
+        size_t kind = data[at] % (STEP_FIRST_COMMAND + fuzz_command_count());
         size_t len = data[at + 1];
+        if (kind >= STEP_FIRST_COMMAND) {
+            len %= 16; /* or a random length would swallow the steps that follow */
+        }
         at += 2;
         len = len < size - at ? len : size - at;
         execute_step(&r, kind, bytes_of(data + at, len));
-        check_state(r.group);
-        check_executed(&r);
         at += len;
     }
-    buf_clear(&r.snapshot);
-    state_snapshot(group_state(r.group), &r.snapshot);
-    check_restores_to(buf_bytes(&r.snapshot));
-    buf_deinit(&r.snapshot);
-    buf_deinit(&r.entry);
-    group_destroy(r.group);
+    restart_twin(&r);
+    run_deinit(&r);
     return 0;
 }

@@ -155,26 +155,7 @@ static void run_seed(uint64_t seed)
     free(r);
 }
 
-static void replicas_agree_with_the_model_after_every_step(void **seed_out)
-{
-    for (uint64_t i = 0; i < seeds; i++) {
-        *(uint64_t *)*seed_out = first_seed + i;
-        run_seed(first_seed + i);
-    }
-    if (seeds >= SEEDS) {
-        assert_true(tie_effects.transactions > 1000 && tie_effects.waited > 100);
-        assert_true(tie_effects.ended_early > 100 && tie_effects.ended_late > 100);
-    }
-    *(uint64_t *)*seed_out = 0;
-}
-
-static uint64_t seed_running;
-
-static int set_up_seed(void **state)
-{
-    *state = &seed_running;
-    return 0;
-}
+static uint64_t seed_running; /* 0: none */
 
 /* Print the seed; also runs after a failure. */
 static int print_seed(void **state)
@@ -186,6 +167,19 @@ static int print_seed(void **state)
     return 0;
 }
 
+TEST_WITH(replicas_agree_with_the_model_after_every_step, NULL, print_seed)
+{
+    for (uint64_t i = 0; i < seeds; i++) {
+        seed_running = first_seed + i;
+        run_seed(first_seed + i);
+    }
+    if (seeds >= SEEDS) {
+        assert_true(tie_effects.transactions > 1000 && tie_effects.waited > 100);
+        assert_true(tie_effects.ended_early > 100 && tie_effects.ended_late > 100);
+    }
+    seed_running = 0;
+}
+
 int main(int argc, char **argv)
 {
     first_seed = test_seed();
@@ -193,9 +187,5 @@ int main(int argc, char **argv)
         first_seed = strtoull(argv[1], NULL, 10);
         seeds = argc > 2 ? strtoull(argv[2], NULL, 10) : 1;
     }
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(
-            replicas_agree_with_the_model_after_every_step, set_up_seed, print_seed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return test_run_all(NULL, NULL);
 }

@@ -1,0 +1,743 @@
+#include "node/state/test/state_fuzz_commands.h"
+
+#include <string.h>
+
+#include "node/state/state_order.h"
+#include "node/state/state_rows.h"
+#include "node/state/value_change.h"
+#include "proto/base/check.h"
+#include "proto/fields.h"
+#include "proto/pb.h"
+
+/* ---- Choices ---- */
+
+struct maker {
+    const struct state *state;
+    struct bytes choices; /* those that are left */
+    struct arena *arena;
+};
+
+/* Few keys, so that commands meet. make_maps can map the prefixes p: (parents), c: (children) and s:
+ * (strings). All keys but the last are in one slot. */
+static const char *const keys[] = {
+    "c:{a}0", "p:{a}0", "k:{a}0", "c:{a}1", "p:{a}1", "k:{a}1", "s:{a}0", "c:{b}0"};
+enum { KEYS = sizeof keys / sizeof keys[0], LIST_MAX = 4 };
+
+static uint8_t choose(struct maker *m)
+{
+    if (m->choices.len == 0) {
+        return 0;
+    }
+    m->choices.len--;
+    return *m->choices.data++;
+}
+
+static bool has_bit(unsigned bits, unsigned bit)
+{
+    return (bits >> bit & 1) != 0;
+}
+
+static struct bytes choose_key(struct maker *m)
+{
+    return bytes_from_text(keys[choose(m) % KEYS]);
+}
+
+static size_t choose_keys(struct maker *m, ProtobufCBinaryData **out)
+{
+    size_t n = 1 + choose(m) % LIST_MAX;
+    *out = arena_alloc(m->arena, n * sizeof **out);
+    for (size_t i = 0; i < n; i++) {
+        (*out)[i] = pb_borrow(choose_key(m));
+    }
+    return n;
+}
+
+/* The id of a batch in flight, or now and then of none. */
+static uint64_t choose_batch(struct maker *m)
+{
+    unsigned n = choose(m) % 4;
+    if (n < 3 && n >= m->state->batch_count) {
+        n = 0;
+    }
+    list_for_each (link, tmp, &m->state->batches) {
+        if (n-- == 0) {
+            return list_entry(link, struct state_batch, link)->id;
+        }
+    }
+    return m->state->last_batch;
+}
+
+/* The version of @key, or now and then a wrong one. */
+static uint64_t choose_version(struct maker *m, struct bytes key)
+{
+    const struct state_entry *e = state_find(m->state, key);
+    uint64_t version = e != NULL ? e->version : 0;
+    return choose(m) % 4 == 3 ? version + 1 : version;
+}
+
+/* The id of a session, or now and then of none. */
+static uint64_t choose_session(struct maker *m)
+{
+    unsigned n = choose(m) % 8;
+    list_for_each (link, tmp, &m->state->sessions.by_use) {
+        if (n-- == 0) {
+            return list_entry(link, struct session, by_use)->id;
+        }
+    }
+    return 1;
+}
+
+/* A text that fits into its entry, one that does not, or a large one (value.h). */
+static struct bytes choose_text(struct maker *m)
+{
+    static const size_t lens[] = {1, 0, 20, STATE_INSIDE_BYTES_MAX + 1, VALUE_LARGE_BYTES + 1};
+    uint8_t choice = choose(m);
+    size_t len = lens[choice % (sizeof lens / sizeof lens[0])];
+    return bytes_of(memset(arena_alloc(m->arena, len + 1), 'a' + choice % 26, len), len);
+}
+
+static void *new_message(struct maker *m, const ProtobufCMessageDescriptor *descriptor)
+{
+    void *message = arena_alloc(m->arena, descriptor->sizeof_message);
+    protobuf_c_message_init(descriptor, message);
+    return message;
+}
+
+/* An array of pointers to @n new messages. */
+static void *new_messages(struct maker *m, const ProtobufCMessageDescriptor *descriptor, size_t n)
+{
+    void **list = arena_alloc(m->arena, n * sizeof *list);
+    for (size_t i = 0; i < n; i++) {
+        list[i] = new_message(m, descriptor);
+    }
+    return list;
+}
+
+/* Move the content of @b into the arena. */
+static ProtobufCBinaryData take_buf(struct maker *m, struct buf *b)
+{
+    ProtobufCBinaryData copy = {.len = b->len, .data = arena_alloc(m->arena, b->len + 1)};
+    if (b->len > 0) {
+        memcpy(copy.data, b->data, b->len);
+    }
+    buf_deinit(b);
+    return copy;
+}
+
+/* A row of @map, in which some columns of a hash may be NULL. */
+static ProtobufCBinaryData choose_row(struct maker *m, const struct map *map, struct bytes key)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct bytes text = choose_text(m);
+    uint8_t nulls = map->def->is_string ? 0 : choose(m);
+    CHECK(map_split_key(map, key, texts));
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        texts[i] = has_bit(nulls, i % 8) ? bytes_of(NULL, 0) : text;
+    }
+    struct buf row = {0};
+    map_join_value(map, texts, &row);
+    return take_buf(m, &row);
+}
+
+/* The value from which every replica can apply a change of @key: see value_change.h. */
+static struct value_base base_of_change(const struct state *s, struct bytes key)
+{
+    const struct state_entry *e = state_find(s, key);
+    if (e == NULL || state_entry_evictable(e)) {
+        return (struct value_base){0};
+    }
+    return (struct value_base){.value = state_entry_value(e), .version = e->version};
+}
+
+/* ---- Writes and sessions ---- */
+
+enum write_kind { WRITE_SET, WRITE_DELETE, WRITE_EXPIRE, WRITE_SPECIAL, WRITE_KINDS };
+
+/* WRITE_SPECIAL appends to the string, as a change. */
+static void make_plain_write(struct maker *m, Wblog__Write *w, enum write_kind kind)
+{
+    if (kind == WRITE_DELETE || kind == WRITE_EXPIRE) {
+        return;
+    }
+    struct bytes text = choose_text(m), change;
+    struct value_base base = base_of_change(m->state, pb_bytes(w->key));
+    if (kind == WRITE_SPECIAL && base.value != NULL) {
+        struct value *longer = value_create_joined(value_bytes(base.value), text);
+        w->has_change = value_change_encode(base, longer, VALUE_STRING, m->arena, &change);
+        value_unref(longer);
+    }
+    if (w->has_change) {
+        w->change = pb_borrow(change);
+    } else {
+        w->has_value = true;
+        w->value = pb_borrow(text);
+    }
+    w->expires_at_ms = choose(m);
+    w->has_expires_at_ms = w->expires_at_ms != 0;
+}
+
+/* WRITE_SPECIAL changes no column: the leader merges what others did to the row, or their delete. */
+static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kind, const struct map *map)
+{
+    uint8_t options = choose(m);
+    w->has_named = kind != WRITE_SPECIAL;
+    if (kind == WRITE_DELETE || kind == WRITE_EXPIRE) {
+        w->named = kind == WRITE_DELETE ? NAMED_DELETED : NAMED_EXPIRED;
+        return;
+    }
+    if (kind == WRITE_SPECIAL && has_bit(options, 0)) {
+        return;
+    }
+    w->has_value = w->has_type = true;
+    w->value = choose_row(m, map, pb_bytes(w->key));
+    w->type = map_value_type(map);
+    w->named = map->field_bits & ~(options % 4 * NAMED_FIRST_FIELD);
+    if (map->def->creates && !has_bit(options, 2)) {
+        w->named |= has_bit(options, 3) ? NAMED_MADE | NAMED_NEW : NAMED_MADE;
+    }
+    if (map->def->sql_expires != NULL && has_bit(options, 4)) {
+        w->named |= NAMED_EXPIRY;
+        w->has_expires_at_ms = true;
+        w->expires_at_ms = options;
+    }
+}
+
+/* One write, several that are independent, or a transaction. */
+static void make_writes(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__Writes *writes = entry->writes;
+    uint8_t options = choose(m);
+    writes->n_writes = 1 + options % LIST_MAX;
+    writes->writes = new_messages(m, &wblog__write__descriptor, writes->n_writes);
+    for (size_t i = 0; i < writes->n_writes; i++) {
+        Wblog__Write *w = writes->writes[i];
+        w->key = pb_borrow(choose_key(m));
+        w->has_tied = w->tied = writes->n_writes > 1 && has_bit(options, 2);
+        enum write_kind kind = choose(m) % WRITE_KINDS;
+        const struct map *map = maps_find(m->state->maps, pb_bytes(w->key));
+        if (map != NULL) {
+            make_row_write(m, w, kind, map);
+        } else {
+            make_plain_write(m, w, kind);
+        }
+    }
+}
+
+static void make_sessions(struct maker *m, Wblog__Entry *entry)
+{
+    entry->writes->has_sessions_opened = true;
+    entry->writes->sessions_opened = 1 + choose(m) % 8;
+}
+
+static void make_outcome(struct maker *m, Wblog__Entry *entry)
+{
+    entry->writes->n_outcomes = 1;
+    entry->writes->outcomes = new_messages(m, &wblog__outcome__descriptor, 1);
+    Wblog__Outcome *o = entry->writes->outcomes[0];
+    o->session = choose_session(m);
+    o->sequence = 1 + choose(m) % 32;
+    o->first_awaited = o->sequence - choose(m) % o->sequence;
+    o->status = choose(m);
+    o->has_status = o->status != 0;
+    o->has_results = m->choices.len > 0;
+    o->results = pb_borrow(m->choices);
+}
+
+/* The choices lower the limits, down to 0. */
+static void make_limits(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__Limits *limits = entry->limits;
+    limits->sessions_max = 7 - choose(m) % 8;
+    limits->session_bytes_max = (UINT8_MAX - choose(m)) * UINT64_C(16);
+    limits->retention_ms = UINT8_MAX - choose(m);
+    limits->retention_bytes = (UINT8_MAX - choose(m)) * UINT64_C(64);
+    limits->has_retention_ms = limits->has_retention_bytes = !has_bit(choose(m), 0);
+}
+
+/* ---- The flush ---- */
+
+static void make_flush_begin(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__FlushBegin *begin = entry->flush_begin;
+    uint8_t options = choose(m);
+    begin->rows_max = KEYS - choose(m) % (KEYS + 1);
+    begin->bytes_max = (UINT8_MAX - choose(m)) * UINT64_C(64);
+    begin->has_cut = begin->cut = has_bit(options, 0);
+    if (has_bit(options, 1)) {
+        begin->n_quarantined = choose_keys(m, &begin->quarantined);
+    }
+    if (m->state->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    /* The rows of this group, and perhaps those of another group, that must be written again. */
+    struct state_order order = {.rewrites_us = has_bit(options, 2) ? choose(m) : UINT64_MAX,
+        .remakes_us = has_bit(options, 3) ? choose(m) : UINT64_MAX};
+    state_order_add(m->state, true, &order);
+    begin->has_rewrites_us = begin->has_remakes_us = true;
+    begin->rewrites_us = order.rewrites_us;
+    begin->remakes_us = order.remakes_us;
+}
+
+static void make_flushed(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__Flushed *flushed = entry->flushed;
+    flushed->batch = choose_batch(m);
+    flushed->predecessor = choose(m) % 4 == 3 ? 0 : m->state->last_batch;
+    flushed->has_exact = m->choices.len > 0;
+    flushed->exact = pb_borrow(m->choices);
+    flushed->has_clock_us = m->state->level >= LEVEL_SHARED_TABLES;
+    flushed->clock_us = 2 * m->state->applied_index;
+}
+
+static void make_flush_abort(struct maker *m, Wblog__Entry *entry)
+{
+    entry->flush_abort->from_batch = choose_batch(m);
+}
+
+static void make_quarantine(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__Quarantine *q = entry->quarantine;
+    q->n_faults = 1;
+    q->faults = new_messages(m, &wblog__fault__descriptor, 1);
+    q->faults[0]->key = pb_borrow(choose_key(m));
+    q->batch = choose_batch(m);
+    q->faults[0]->sqlstate = (char *)"23514";
+    /* Long enough to be cut, perhaps within a UTF-8 character. */
+    size_t len = 2 * (size_t)choose(m);
+    char *message = q->faults[0]->message = arena_alloc(m->arena, len + 1);
+    memset(message, choose(m) | 1, len);
+    message[len] = '\0';
+}
+
+static void make_quarantine_drop(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__QuarantineDrop *drop = entry->quarantine_drop;
+    drop->key = pb_borrow(choose_key(m));
+    drop->has_field = has_bit(choose(m), 0);
+    drop->field = pb_borrow(bytes_from_text("x"));
+    drop->version = choose_version(m, pb_bytes(drop->key));
+}
+
+static void make_set_aside(struct maker *m, Wblog__Entry *entry)
+{
+    entry->set_aside->n_keys = choose_keys(m, &entry->set_aside->keys);
+    entry->set_aside->batch = choose_batch(m);
+}
+
+static void make_resume(struct maker *m, Wblog__Entry *entry)
+{
+    entry->resume->n_keys = choose_keys(m, &entry->resume->keys);
+}
+
+/* The last batch of the database is one of the flushed batches, or any number. */
+static void make_rewind(struct maker *m, Wblog__Entry *entry)
+{
+    const struct list *records = &m->state->flushed;
+    struct list *link = records->prev;
+    for (unsigned back = (1 + choose(m)) % 8; back > 0 && link != records; back--) {
+        link = link->prev;
+    }
+    entry->rewind->last_batch =
+        link != records ? list_entry(link, struct retained_batch, link)->id : choose(m);
+}
+
+static void make_trim(struct maker *m, Wblog__Entry *entry)
+{
+    entry->trim->rows_max = KEYS - choose(m) % (KEYS + 1);
+    entry->trim->last_batch = choose(m) % 4 == 3 ? 0 : m->state->last_batch;
+}
+
+static void make_flush_control(struct maker *m, Wblog__Entry *entry)
+{
+    Wblog__FlushControl *c = entry->flush_control;
+    uint8_t given = choose(m);
+    c->has_paused = has_bit(given, 0);
+    c->paused = has_bit(given, 1);
+    c->has_rows_per_second = has_bit(given, 2);
+    c->has_batch_rows = has_bit(given, 3);
+    c->has_batch_bytes = has_bit(given, 4);
+    c->has_age_ms = has_bit(given, 5);
+    c->batch_bytes = c->rows_per_second = c->batch_rows = c->age_ms = choose(m);
+}
+
+static void make_loss_acknowledged(struct maker *m, Wblog__Entry *entry)
+{
+    entry->loss_acknowledged->rows = 1 + choose(m);
+}
+
+static void make_forget(struct maker *m, Wblog__Entry *entry)
+{
+    entry->forget->n_keys = 1;
+    entry->forget->keys = new_messages(m, &wblog__forget_key__descriptor, 1);
+    Wblog__ForgetKey *one = entry->forget->keys[0];
+    one->key = pb_borrow(choose_key(m));
+    one->version = has_bit(choose(m), 0) ? UINT64_MAX : choose_version(m, pb_bytes(one->key));
+}
+
+/* ---- Mapped tables ---- */
+
+static void make_field(Wbmap__Field *field, const char *name, Wbmap__Field__Role role, uint32_t column)
+{
+    field->name = (char *)name;
+    field->role = role;
+    field->has_number = true;
+    field->number = column;
+}
+
+/* Each bit of the two choices is one way in which a mapping can differ from the one before. */
+static void make_map(struct maker *m, Wbmap__Map *map, const char *prefix)
+{
+    uint8_t shape = choose(m), rights = choose(m);
+    map->id = (uint64_t)prefix[0] + (shape & 1);
+    map->pattern = map->prefix = (char *)prefix;
+    map->sql_table = (char *)(has_bit(shape, 1) ? "other" : prefix);
+    map->has_is_string = map->is_string = (prefix[0] == 's') != has_bit(shape, 2);
+    map->n_fields = map->is_string || has_bit(shape, 3) ? 2 : 3;
+    map->fields = new_messages(m, &wbmap__field__descriptor, 3);
+    make_field(map->fields[0], "id", WBMAP__FIELD__ROLE__KEY, 1);
+    make_field(map->fields[1], has_bit(shape, 4) ? "renamed" : "x", WBMAP__FIELD__ROLE__WRITTEN, 2);
+    make_field(
+        map->fields[2], "y", has_bit(shape, 5) ? WBMAP__FIELD__ROLE__READ : WBMAP__FIELD__ROLE__WRITTEN, 3);
+    map->broken = has_bit(shape, 6) ? (char *)"a column is missing" : NULL;
+    map->has_listed = map->listed = has_bit(shape, 7);
+    map->has_writes = map->writes = !has_bit(rights, 0);
+    map->has_creates = map->creates = map->writes && !has_bit(rights, 1);
+    map->has_deletes = map->deletes = map->writes && !has_bit(rights, 2);
+    map->sql_expires = map->deletes && !has_bit(rights, 3) ? (char *)"expires" : NULL;
+    map->sql_deleted = has_bit(rights, 4) ? (char *)"deleted" : NULL;
+    map->has_cascades = map->cascades = (prefix[0] == 'c') != has_bit(rights, 5);
+    map->has_deletes_cascade = map->deletes_cascade = (prefix[0] == 'p') != has_bit(rights, 6);
+}
+
+static void make_maps(struct maker *m, Wblog__Entry *entry)
+{
+    static const char *const prefixes[] = {"p:", "c:", "s:"};
+    enum { TABLES = sizeof prefixes / sizeof prefixes[0] };
+    uint8_t left_out = choose(m);
+    if (left_out == UINT8_MAX) {
+        return; /* generation 0 */
+    }
+    Wbmap__Maps maps = WBMAP__MAPS__INIT;
+    maps.generation = 1 + left_out / 64;
+    maps.maps = new_messages(m, &wbmap__map__descriptor, TABLES);
+    for (unsigned i = 0; i < TABLES; i++) {
+        if (!has_bit(left_out, i)) {
+            make_map(m, maps.maps[maps.n_maps++], prefixes[i]);
+        }
+    }
+    struct buf encoded = {0};
+    pb_pack(&maps.base, &encoded);
+    entry->maps = take_buf(m, &encoded);
+}
+
+static void make_reload(struct maker *m, Wblog__Entry *entry)
+{
+    entry->reload->n_rows = 1;
+    entry->reload->rows = new_messages(m, &wblog__reloaded_row__descriptor, 1);
+    Wblog__ReloadedRow *row = entry->reload->rows[0];
+    struct bytes key = choose_key(m);
+    uint8_t options = choose(m);
+    const struct map *map = maps_find(m->state->maps, key);
+    row->key = pb_borrow(key);
+    row->version = row->old_version = choose_version(m, key);
+    if (map != NULL && !has_bit(options, 0)) {
+        row->has_value = true;
+        row->value = choose_row(m, map, key);
+        row->version = UINT64_C(1) << 62 | options;
+        row->expires_at_ms = map->def->sql_expires != NULL ? options / 2 : 0;
+    }
+}
+
+/* ---- The cluster ---- */
+
+static void make_genesis(struct maker *m, Wblog__Entry *entry)
+{
+    static const uint8_t cluster_id[CLUSTER_ID_BYTES] = {7};
+    entry->genesis->cluster_id = pb_borrow(bytes_of(cluster_id, sizeof cluster_id));
+    entry->genesis->group_count = 3;
+    entry->genesis->has_level = true;
+    entry->genesis->level = LEVEL_OF_GENESIS - choose(m) % LEVEL_OF_GENESIS;
+    entry->genesis->version_base = (uint64_t)choose(m) << 48;
+}
+
+static void make_level(struct maker *m, Wblog__Entry *entry)
+{
+    entry->level->level = level_max() - choose(m) % level_max();
+}
+
+static void make_level_hold(struct maker *m, Wblog__Entry *entry)
+{
+    entry->level_hold->held = !has_bit(choose(m), 0);
+}
+
+/* A list of nodes with the next version, or now and then with the one after that. */
+static void make_members(struct maker *m, Wblog__Entry *entry)
+{
+    struct members list = {.version = m->state->members != NULL ? m->state->members->version : 0};
+    list.version += choose(m) % 4 == 3 ? 2 : 1;
+    members_insert(&list, 1, "a:1", "a:2", NULL);
+    members_insert(&list, 2, "b:1", "b:2", NULL);
+    members_insert(&list, 3 + choose(m), "c:1", "c:2", NULL);
+    struct buf encoded = {0};
+    members_encode(&list, &encoded);
+    entry->members = take_buf(m, &encoded);
+}
+
+static void make_state_digest(struct maker *m, Wblog__Entry *entry)
+{
+    entry->state_digest->index = m->state->applied_index - choose(m) % 4;
+    entry->state_digest->digest = choose(m);
+}
+
+static void make_nothing(struct maker *m, Wblog__Entry *entry)
+{
+    /* The command has no fields. */
+}
+
+/* ---- All commands ---- */
+
+/* The commands that move rows are listed several times, so that random input chooses them more often. */
+static const struct {
+    Wblog__Entry__CommandCase kind;
+    void (*make)(struct maker *m, Wblog__Entry *entry);
+} fuzz_commands[] = {
+    {WBLOG__ENTRY__COMMAND_WRITES, make_writes},
+    {WBLOG__ENTRY__COMMAND_WRITES, make_writes},
+    {WBLOG__ENTRY__COMMAND_WRITES, make_writes},
+    {WBLOG__ENTRY__COMMAND_WRITES, make_sessions},
+    {WBLOG__ENTRY__COMMAND_WRITES, make_outcome},
+    {WBLOG__ENTRY__COMMAND_GENESIS, make_genesis},
+    {WBLOG__ENTRY__COMMAND_CLAIMED, make_nothing},
+    {WBLOG__ENTRY__COMMAND_FLUSH_BEGIN, make_flush_begin},
+    {WBLOG__ENTRY__COMMAND_FLUSH_BEGIN, make_flush_begin},
+    {WBLOG__ENTRY__COMMAND_FLUSH_BEGIN, make_flush_begin},
+    {WBLOG__ENTRY__COMMAND_FLUSHED, make_flushed},
+    {WBLOG__ENTRY__COMMAND_FLUSHED, make_flushed},
+    {WBLOG__ENTRY__COMMAND_FLUSH_ABORT, make_flush_abort},
+    {WBLOG__ENTRY__COMMAND_LIMITS, make_limits},
+    {WBLOG__ENTRY__COMMAND_QUARANTINE, make_quarantine},
+    {WBLOG__ENTRY__COMMAND_QUARANTINE_DROP, make_quarantine_drop},
+    {WBLOG__ENTRY__COMMAND_REWIND, make_rewind},
+    {WBLOG__ENTRY__COMMAND_FLUSH_CONTROL, make_flush_control},
+    {WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED, make_loss_acknowledged},
+    {WBLOG__ENTRY__COMMAND_FORGET, make_forget},
+    {WBLOG__ENTRY__COMMAND_LEVEL, make_level},
+    {WBLOG__ENTRY__COMMAND_LEVEL_HOLD, make_level_hold},
+    {WBLOG__ENTRY__COMMAND_STATE_CHECK, make_nothing},
+    {WBLOG__ENTRY__COMMAND_STATE_DIGEST, make_state_digest},
+    {WBLOG__ENTRY__COMMAND_MAPS, make_maps},
+    {WBLOG__ENTRY__COMMAND_RELOAD, make_reload},
+    {WBLOG__ENTRY__COMMAND_TRIM, make_trim},
+    {WBLOG__ENTRY__COMMAND_MEMBERS, make_members},
+    {WBLOG__ENTRY__COMMAND_SET_ASIDE, make_set_aside},
+    {WBLOG__ENTRY__COMMAND_RESUME, make_resume},
+};
+
+size_t fuzz_command_count(void)
+{
+    return sizeof fuzz_commands / sizeof fuzz_commands[0];
+}
+
+size_t fuzz_command_find(Wblog__Entry__CommandCase kind)
+{
+    size_t i = 0;
+    while (i < fuzz_command_count() && fuzz_commands[i].kind != kind) {
+        i++;
+    }
+    CHECK(i < fuzz_command_count() && "each command of log.proto has a row in fuzz_commands");
+    return i;
+}
+
+void fuzz_command_make(
+    size_t command, const struct state *s, struct bytes choices, struct arena *arena, Wblog__Entry *entry)
+{
+    struct maker m = {.state = s, .choices = choices, .arena = arena};
+    entry->command_case = fuzz_commands[command].kind;
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field(&wblog__entry__descriptor, entry->command_case);
+    if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+        void *message = new_message(&m, field->descriptor);
+        memcpy((char *)entry + field->offset, &message, sizeof message);
+    }
+    fuzz_commands[command].make(&m, entry);
+}
+
+/* ---- What a leader proposes ---- */
+
+/* Version bases up to this one leave room for all versions of a cluster's lifetime. */
+#define VERSION_BASE_MAX (UINT64_C(1) << 62)
+
+static bool is_row_of(const struct map *map, struct bytes key, struct bytes value, uint64_t expires_at_ms)
+{
+    struct bytes texts[MAP_FIELDS_MAX];
+    if (value.len > LIMIT_VALUE_BYTES || (expires_at_ms != 0 && map->def->sql_expires == NULL)) {
+        return false;
+    }
+    return map->def->is_string ||
+           (fields_valid(value) && map_split_value(map, key, value, texts).data == NULL);
+}
+
+static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, const struct state *s)
+{
+    const struct state_entry *e = state_find(s, pb_bytes(w->key));
+    if (w->has_change) {
+        return false;
+    }
+    if (w->has_value && (w->type != map_value_type(map) ||
+                            !is_row_of(map, pb_bytes(w->key), pb_bytes(w->value), w->expires_at_ms))) {
+        return false;
+    }
+    if (!w->has_named) { /* only a copy that is there can be refreshed */
+        return e != NULL && state_entry_row(e) != NULL;
+    }
+    if (!w->has_value) {
+        return w->named == NAMED_EXPIRED || (w->named == NAMED_DELETED && map->def->deletes);
+    }
+    uint64_t allowed = map->field_bits | NAMED_EXPIRY;
+    if (map->def->creates) {
+        allowed |= NAMED_MADE;
+    }
+    if ((w->named & NAMED_MADE) != 0 && !state_entry_present(e) && s->level >= LEVEL_SHARED_TABLES) {
+        allowed |= NAMED_NEW;
+    }
+    return map->def->writes && (w->named & ~allowed) == 0;
+}
+
+static bool write_is_valid(const Wblog__Write *w, const struct state *s)
+{
+    struct bytes key = pb_bytes(w->key);
+    if (key.len > LIMIT_KEY_BYTES || w->value.len > LIMIT_VALUE_BYTES) {
+        return false;
+    }
+    const struct map *map = maps_find(s->maps, key);
+    if (map != NULL) {
+        return row_write_is_valid(w, map, s);
+    }
+    if (w->has_named) {
+        return false;
+    }
+    if (w->has_change) {
+        struct value_change change;
+        return s->level >= LEVEL_TABLES && !w->has_value && w->type == VALUE_STRING &&
+               value_change_decode(base_of_change(s, key), pb_bytes(w->change), &change);
+    }
+    return !w->has_value || w->type == VALUE_STRING ||
+           (w->type == VALUE_HASH && fields_valid(pb_bytes(w->value)));
+}
+
+/* write_is_valid judges a change and a new row by the state before the entry. That is right only if no
+ * earlier write of the entry has the same key. */
+static bool builds_on_earlier_write(const Wblog__Writes *writes, size_t i)
+{
+    const Wblog__Write *w = writes->writes[i];
+    for (size_t k = 0; k < i; k++) {
+        if (bytes_equal(pb_bytes(writes->writes[k]->key), pb_bytes(w->key))) {
+            return w->has_change || (w->named & NAMED_NEW) != 0;
+        }
+    }
+    return false;
+}
+
+/* A leader checks before it proposes: no sequence is recorded twice. */
+static bool outcomes_are_new(const Wblog__Writes *writes, const struct state *s)
+{
+    for (size_t i = 0; i < writes->n_outcomes; i++) {
+        const Wblog__Outcome *o = writes->outcomes[i];
+        const struct session_result *known;
+        if (sessions_look(&s->sessions, o->session, o->sequence, &known) == SESSION_DONE) {
+            return false;
+        }
+        for (size_t k = 0; k < i; k++) {
+            if (writes->outcomes[k]->session == o->session && writes->outcomes[k]->sequence == o->sequence) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+static bool writes_are_valid(const Wblog__Writes *writes, const struct state *s)
+{
+    for (size_t i = 0; i < writes->n_writes; i++) {
+        if (!write_is_valid(writes->writes[i], s) || builds_on_earlier_write(writes, i)) {
+            return false;
+        }
+    }
+    return s->born && writes->sessions_opened <= LIMIT_ENTRY_WRITES && outcomes_are_new(writes, s);
+}
+
+static bool genesis_is_valid(const Wblog__Genesis *genesis)
+{
+    return genesis->cluster_id.len == CLUSTER_ID_BYTES && genesis->group_count >= 1 &&
+           genesis->group_count <= LIMIT_GROUPS && genesis->version_base < VERSION_BASE_MAX &&
+           genesis->level <= level_max();
+}
+
+static bool maps_are_valid(struct bytes encoded)
+{
+    struct maps *maps = maps_decode(encoded);
+    bool valid = maps != NULL || encoded.len == 0;
+    maps_unref(maps);
+    return valid;
+}
+
+static bool reload_is_valid(const Wblog__Reload *reload, const struct state *s)
+{
+    for (size_t i = 0; i < reload->n_rows; i++) {
+        const Wblog__ReloadedRow *row = reload->rows[i];
+        const struct map *map = maps_find(s->maps, pb_bytes(row->key));
+        if (map == NULL || row->version == 0 ||
+            (row->has_value &&
+                !is_row_of(map, pb_bytes(row->key), pb_bytes(row->value), row->expires_at_ms))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The switch has no default, so that a new command does not compile until it is listed. */
+bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
+{
+    struct members members;
+    switch (entry->command_case) {
+    case WBLOG__ENTRY__COMMAND_WRITES:
+        return writes_are_valid(entry->writes, s);
+    case WBLOG__ENTRY__COMMAND_GENESIS:
+        return genesis_is_valid(entry->genesis);
+    case WBLOG__ENTRY__COMMAND_CLAIMED:
+    case WBLOG__ENTRY__COMMAND_LEVEL_HOLD:
+        return s->born;
+    case WBLOG__ENTRY__COMMAND_LEVEL:
+        return s->born && entry->level->level <= level_max();
+    case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
+    case WBLOG__ENTRY__COMMAND_FLUSHED:
+    case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
+    case WBLOG__ENTRY__COMMAND_LIMITS:
+    case WBLOG__ENTRY__COMMAND_QUARANTINE:
+    case WBLOG__ENTRY__COMMAND_REWIND:
+    case WBLOG__ENTRY__COMMAND_FLUSH_CONTROL:
+    case WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED:
+    case WBLOG__ENTRY__COMMAND_FORGET:
+        return true;
+    case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
+        return !entry->quarantine_drop->has_field || s->level >= LEVEL_SHARED_TABLES;
+    case WBLOG__ENTRY__COMMAND_STATE_CHECK:
+    case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
+        return s->level >= LEVEL_STATE_CHECKS;
+    case WBLOG__ENTRY__COMMAND_MAPS:
+        return s->level >= LEVEL_TABLES && s->batch_count == 0 && maps_are_valid(pb_bytes(entry->maps));
+    case WBLOG__ENTRY__COMMAND_RELOAD:
+        return reload_is_valid(entry->reload, s) && s->level >= LEVEL_TABLES;
+    case WBLOG__ENTRY__COMMAND_TRIM:
+        return s->level >= LEVEL_TABLES;
+    case WBLOG__ENTRY__COMMAND_MEMBERS:
+        return s->level >= LEVEL_MEMBERS && members_decode(pb_bytes(entry->members), &members);
+    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
+    case WBLOG__ENTRY__COMMAND_RESUME:
+        return s->level >= LEVEL_SHARED_TABLES;
+    case WBLOG__ENTRY__COMMAND__NOT_SET:
+    case _WBLOG__ENTRY__COMMAND__CASE_IS_INT_SIZE:
+        break;
+    }
+    return false;
+}
