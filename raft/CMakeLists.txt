@@ -1,26 +1,27 @@
 # The decisions: no clock, no socket, no library.
-wb_core(raft_core disk/folder_history.c disk/identity.c disk/log_check.c disk/log_salvage.c libraft/crc.c
-  libraft/segment_scan.c members/cluster_clock.c members/configuration_step.c members/members_copy.c
-  peer/greeting.c peer/handshake.c peer/link_codec.c peer/link_queue.c replica/lease.c send_window.c spread.c)
+wb_core(raft_core disk/folder_history.c disk/identity.c libraft/configuration_entry.c libraft/crc.c
+  libraft/log_check.c libraft/log_salvage.c libraft/segment_scan.c members/cluster_clock.c
+  members/configuration_step.c members/members_copy.c peer/greeting.c peer/handshake.c peer/link_codec.c
+  peer/link_queue.c replica/lease.c spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 
 # Replicas on any raft_io, and their right to vote: libraft, but no event loop.
 wb_shell(raft_replica libraft/replica_configuration.c libraft/replica_recv.c members/member_survey.c
-  members/roster.c members/roster_database.c members/roster_history.c members/roster_members.c
+  members/roster.c members/roster_members.c members/roster_vote.c
   replica/replica.c replica/replica_fsm.c replica/replica_members.c replica/replica_open.c)
 target_link_libraries(raft_replica PUBLIC raft_core proto_shell wb_raft)
 
-# How nodes prove themselves to each other: OpenSSL, but no event loop.
-wb_shell(raft_opening peer/peer_address.c peer/peer_opening.c peer/peer_trust.c)
-target_link_libraries(raft_opening PUBLIC raft_core proto_shell proto_tls PkgConfig::UV)
+# TLS and authentication between nodes: OpenSSL, but no event loop.
+wb_shell(raft_peer_setup peer/peer_address.c peer/peer_setup.c peer/peer_trust.c)
+target_link_libraries(raft_peer_setup PUBLIC raft_core proto_shell proto_tls PkgConfig::UV)
 
 # A node's groups on disk and sockets.
-wb_shell(raft_shell disk/data_dir.c disk/log_folder.c group_io.c group_transport.c libraft/background_free.c
-  libraft/guarded_io.c libraft/segment_fill.c libraft/snapshot_sender.c members/members_query.c
-  peer/link_stream.c peer/links.c peer/peer_connect.c peer/peer_log.c peer/peer_port.c peer/peer_socket.c
-  raft_host.c raft_host_nodes.c raft_host_poll.c)
-target_link_libraries(raft_shell PUBLIC raft_opening raft_replica proto_name_lookup PkgConfig::UV)
+wb_shell(raft_shell disk/data_dir.c group_io.c libraft/background_free.c libraft/disk_io.c
+  libraft/guarded_io.c libraft/log_folder.c libraft/segment_fill.c libraft/snapshot_sender.c
+  members/members_query.c peer/link_stream.c peer/links.c peer/peer_connect.c peer/peer_log.c
+  peer/peer_port.c peer/peer_socket.c raft_host.c raft_host_poll.c)
+target_link_libraries(raft_shell PUBLIC raft_peer_setup raft_replica proto_name_lookup PkgConfig::UV)
 
 wb_test(raft_core_test SOURCES test/raft_core_test.c LIBS raft_core)
 wb_test(configuration_step_test SOURCES members/test/configuration_step_test.c LIBS raft_core)
@@ -35,9 +36,9 @@ wb_test(link_codec_test SOURCES peer/test/link_codec_test.c LIBS raft_core)
 wb_test(link_queue_test SOURCES peer/test/link_queue_test.c LIBS raft_core)
 wb_test(link_stream_test SOURCES peer/test/link_stream_test.c LIBS raft_shell test_certificates
         -Wl,--wrap=uv_try_write)
-wb_test(peer_opening_test SOURCES peer/test/peer_opening_test.c LIBS raft_opening test_certificates)
+wb_test(peer_setup_test SOURCES peer/test/peer_setup_test.c LIBS raft_peer_setup test_certificates)
 wb_test(segment_scan_test SOURCES libraft/test/segment_scan_test.c LIBS raft_core)
-wb_test(log_folder_test SOURCES disk/test/log_folder_test.c LIBS raft_shell -Wl,--wrap=fsync)
+wb_test(log_folder_test SOURCES libraft/test/log_folder_test.c LIBS raft_shell -Wl,--wrap=fsync)
 wb_test(segment_fill_test SOURCES libraft/test/segment_fill_test.c LIBS raft_shell)
 
 if(BUILD_TESTING)
@@ -52,10 +53,10 @@ wb_test(roster_database_test SOURCES members/test/roster_database_test.c LIBS ra
 wb_test(roster_history_test SOURCES members/test/roster_history_test.c LIBS raft_test_cluster)
 wb_test(roster_members_test SOURCES members/test/roster_members_test.c LIBS raft_test_cluster)
 wb_test(data_dir_test SOURCES disk/test/data_dir_test.c LIBS raft_test_cluster -Wl,--wrap=open)
-wb_fuzz(disk/test/log_check_fuzz.c CORES raft_core proto_core)
+wb_fuzz(libraft/test/log_check_fuzz.c CORES raft_core proto_core)
 wb_fuzz(peer/test/handshake_fuzz.c CORES raft_core proto_core)
 wb_fuzz(peer/test/link_fuzz.c CORES raft_core proto_core)
 if(WB_FUZZ AND BUILD_TESTING)
-  wb_fuzz(peer/test/peer_opening_fuzz.c CORES raft_opening raft_core proto_tls proto_core)
-  target_link_libraries(peer_opening_fuzz PRIVATE test_certificates proto_shell PkgConfig::UV)
+  wb_fuzz(peer/test/peer_setup_fuzz.c CORES raft_peer_setup raft_core proto_tls proto_core)
+  target_link_libraries(peer_setup_fuzz PRIVATE test_certificates proto_shell PkgConfig::UV)
 endif()

@@ -5,13 +5,15 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "raft/libraft/internals.h"
 #include "raft/replica/replica.h"
 
+/* A call of snapshot_put that waits while a thread of the pool writes the snapshot's bytes into memory. */
 struct snapshot_fill {
     uv_work_t work; /* the first member */
     uv_sem_t done;
     struct replica *replica;
-    struct group_io *io; /* NULL: the snapshot is passed on already */
+    struct group_io *io; /* NULL: the snapshot has been passed on to the disk already */
     unsigned trailing;
     struct raft_io_snapshot_put *put;
     const struct raft_snapshot *snapshot;
@@ -24,6 +26,7 @@ static void snapshot_fill_work_cb(uv_work_t *work)
     uv_sem_post(&f->done);
 }
 
+/* Wait for the filling thread, if it still runs, and pass the snapshot on to the disk. */
 static void put_filled_snapshot(struct group_io *g)
 {
     struct snapshot_fill *f = g->fill;
@@ -51,7 +54,7 @@ static int group_io_snapshot_put(struct raft_io *io, unsigned trailing, struct r
     const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb)
 {
     struct group_io *g = (struct group_io *)io;
-    struct replica *r = list_entry(io->data, struct replica, raft);
+    struct replica *r = libraft_user_data_of_io(io);
     if (!replica_owns_snapshot(r, snapshot) || r->ops->snapshot_fill == NULL) {
         return g->uv.snapshot_put(io, trailing, req, snapshot, cb);
     }
@@ -65,7 +68,8 @@ static int group_io_snapshot_put(struct raft_io *io, unsigned trailing, struct r
     return 0;
 }
 
-/* Blocks until a snapshot is filled, so that raft_uv knows all requests that it has to cancel. */
+/* Blocks until a pending snapshot is filled and passed on, so that raft_uv knows all requests that it has to
+ * cancel. */
 static void group_io_close(struct raft_io *io, raft_io_close_cb cb)
 {
     struct group_io *g = (struct group_io *)io;
@@ -79,23 +83,9 @@ static int group_io_send(
     struct raft_io *io, struct raft_io_send *req, const struct raft_message *message, raft_io_send_cb cb)
 {
     struct group_io *g = (struct group_io *)io;
-    if (links_unsupported_by(g->links, message->server_id)) {
-        return g->uv.send(io, req, message, cb);
-    }
     req->cb = cb;
     links_send(g->links, g->group, req, message);
     return 0;
-}
-
-/* raft_uv runs two handles for each group in every turn of the loop. They call the callbacks of requests and
- * count the disk's capacity; a replica uses neither. */
-static void stop_turn_handle(uv_handle_t *handle, void *raft_uv)
-{
-    if (handle->type == UV_PREPARE && handle->data == raft_uv) {
-        uv_prepare_stop((uv_prepare_t *)handle);
-    } else if (handle->type == UV_CHECK && handle->data == raft_uv) {
-        uv_check_stop((uv_check_t *)handle);
-    }
 }
 
 static int group_io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb receive)
@@ -103,22 +93,19 @@ static int group_io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb ti
     struct group_io *g = (struct group_io *)io;
     g->tick = tick;
     g->receive = receive;
+    /* raft_uv's own timer never fires, because the host ticks all groups together. */
     int rv = g->uv.start(io, UINT_MAX, NULL, receive);
-    uv_walk(g->loop, stop_turn_handle, io->impl);
+    disk_io_stop_turn_handles(io, g->loop);
     return rv;
 }
 
 int group_io_init(struct group_io *g, const struct guarded_io_config *config, uv_loop_t *loop,
-    const char *folder, struct peer_port *port, struct links *links)
+    const char *folder, struct links *links)
 {
-    group_transport_init(&g->transport, port, config->group);
-    int rv = raft_uv_init(&g->io, loop, folder, &g->transport.base);
+    int rv = disk_io_init(&g->io, &g->transport, loop, folder);
     if (rv != 0) {
         return rv;
     }
-    raft_uv_set_auto_recovery(&g->io, false); /* it would drop acknowledged entries to get going again */
-    raft_uv_set_tracer(&g->io, NULL);
-    raft_uv_set_connect_retry_delay(&g->io, GROUP_TRANSPORT_RETRY_MS);
     g->group = config->group;
     g->loop = loop;
     g->links = links;

@@ -1,4 +1,5 @@
-/* How a host begins and ends, and how its parts are connected. Its turn is in raft_host_poll.c. */
+/* Creates, starts and closes a host, and connects its parts with each other by callbacks. The work after each
+ * turn of the loop is in raft_host_poll.c. */
 #include "raft/raft_host_private.h"
 
 #include <inttypes.h>
@@ -10,12 +11,15 @@
 #include "proto/base/clock.h"
 #include "proto/limits.h"
 #include "raft/libraft/background_free.h"
+#include "raft/libraft/internals.h"
 #include "raft/libraft/segment_fill.h"
 
 enum {
-    REPLAY_TURN_BYTES = 1024 * 1024,        /* of all groups: some milliseconds of work */
-    TRUNCATE_ROOM_BYTES = 16 * 1024 * 1024, /* two segments: the copy of a cut one, and one being prepared */
-    SPREAD_COOLDOWN_TIMEOUTS = 2,           /* in election timeouts: a transfer takes less than one */
+    /* After a start, one turn applies this much log of all groups: a few milliseconds of work. */
+    REPLAY_TURN_BYTES = 1024 * 1024,
+    /* Two segments: the shortened copy of one, and one that is being prepared. */
+    TRUNCATE_ROOM_BYTES = 16 * 1024 * 1024,
+    SPREAD_COOLDOWN_TIMEOUTS = 2, /* in election timeouts: a transfer takes less than one */
 };
 
 static uint64_t host_boot_ms(void *data)
@@ -33,7 +37,7 @@ static void host_on_message(void *data, uint32_t group, struct raft_message *mes
 
 static bool host_group_installs(void *data, uint32_t group)
 {
-    return raft_host_replica(data, group)->raft.snapshot.installing;
+    return libraft_installs_snapshot(&raft_host_replica(data, group)->raft);
 }
 
 static raft_term host_group_term(void *data, uint32_t group)
@@ -41,25 +45,21 @@ static raft_term host_group_term(void *data, uint32_t group)
     return raft_current_term(&raft_host_replica(data, group)->raft);
 }
 
-/* Restoring a large snapshot stalls its loop: a group that it led by then would fail over. */
+/* Restoring a large snapshot stalls the peer's loop, so a group that the peer led at that moment would lose
+ * its leader. Leader balancing therefore gives the peer no group for a while. */
 static void host_on_peer_restores(void *data, uint64_t node_id)
 {
     spread_set_unstable(&((struct raft_host *)data)->spread, node_id);
 }
 
-static void host_on_greeting(void *data, uint64_t node_id, const struct greeting *greeting)
+static void host_on_greeting(void *data, uint64_t node_id)
 {
-    links_on_greeting(((struct raft_host *)data)->links, node_id, greeting);
+    links_on_greeting(((struct raft_host *)data)->links, node_id);
 }
 
 static void host_on_accepted(void *data, const struct handshake_hello *hello, struct peer_socket *socket)
 {
-    struct raft_host *host = data;
-    if (hello->group == HANDSHAKE_NO_GROUP) {
-        links_on_accepted(host->links, hello, socket);
-    } else {
-        group_transport_on_accepted(&host->groups[hello->group].io.transport, hello, socket);
-    }
+    links_on_accepted(((struct raft_host *)data)->links, hello, socket);
 }
 
 static void host_tick_cb(uv_timer_t *timer)
@@ -69,6 +69,66 @@ static void host_tick_cb(uv_timer_t *timer)
     links_tick(host->links, host->config.heartbeat_ms);
     for (uint32_t g = 0; g < host->config.group_count; g++) {
         host->groups[g].io.tick(&host->groups[g].io.io);
+    }
+}
+
+/* ---- The nodes of the cluster ---- */
+
+static void host_add_node(struct raft_host *host, uint64_t id, const char *address)
+{
+    unsigned i = host->n_peers++;
+    snprintf(host->addresses[i], sizeof host->addresses[i], "%s", address);
+    host->peers[i] = (struct replica_peer){.id = id, .address = host->addresses[i]};
+}
+
+/* Can @node be the home of groups? While one of three voters is being replaced, the joining node counts
+ * already. Otherwise groups would move to the two other nodes, and back again a moment later. */
+static bool is_home(const struct member *node, unsigned n_voters)
+{
+    return node->voter || (n_voters < MEMBER_VOTERS_MIN && node->state == MEMBER_JOINING) || n_voters == 0;
+}
+
+/* Replace host->peers by the nodes of @list, with the homes first. */
+static void host_take_nodes(struct raft_host *host, const struct members *list)
+{
+    uint64_t voters[LIMIT_NODES];
+    unsigned n_voters = members_target_voters(list, voters);
+    host->n_peers = 0;
+    for (unsigned i = 0; i < list->n_nodes; i++) {
+        if (is_home(&list->nodes[i], n_voters)) {
+            host_add_node(host, list->nodes[i].id, list->nodes[i].peer);
+        }
+    }
+    host->n_homes = host->n_peers;
+    for (unsigned i = 0; i < list->n_nodes; i++) {
+        if (!is_home(&list->nodes[i], n_voters)) {
+            host_add_node(host, list->nodes[i].id, list->nodes[i].peer);
+        }
+    }
+}
+
+unsigned raft_host_node_order(const struct raft_host *host, uint64_t ids[LIMIT_NODES])
+{
+    for (unsigned i = 0; i < host->n_peers; i++) {
+        ids[i] = host->peers[i].id;
+    }
+    return host->n_homes;
+}
+
+/* Tell all parts of the host @data which nodes the roster has now. */
+static void host_follow_roster(void *data)
+{
+    struct raft_host *host = data;
+    if (host->roster.copy.members.version > 0) {
+        host_take_nodes(host, &host->roster.copy.members);
+    }
+    uint64_t ids[LIMIT_NODES];
+    raft_host_node_order(host, ids);
+    spread_set_nodes(&host->spread, ids, host->n_peers, host->n_homes);
+    peer_port_set_peers(host->port, host->peers, host->n_peers);
+    links_follow_roster(host->links);
+    for (uint32_t g = 0; g < host->config.group_count; g++) {
+        guarded_io_set_peers(&host->groups[g].io.guard, host->peers, host->n_peers);
     }
 }
 
@@ -102,9 +162,14 @@ static enum status check_config(const struct raft_host_config *c, char *errmsg, 
                 return invalid(errmsg, len, "two nodes have the same id or the same peer address");
             }
         }
-        self_found = self_found || c->peers[i].id == c->node_id;
+        if (c->peers[i].id == c->node_id) {
+            self_found = true;
+        }
     }
-    return self_found ? STATUS_OK : invalid(errmsg, len, "this node's id is not in the list of nodes");
+    if (!self_found) {
+        return invalid(errmsg, len, "this node's id is not in the list of nodes");
+    }
+    return STATUS_OK;
 }
 
 static const char *own_address(const struct raft_host *host)
@@ -125,14 +190,15 @@ static bool has_room_to_truncate(void *data)
     return data_dir_free_bytes(&host->dir, &free_bytes) != STATUS_OK || free_bytes >= TRUNCATE_ROOM_BYTES;
 }
 
-/* libraft forgets its commit index at a restart, and so cannot notice this. */
+/* Report it if a leader makes this node cut entries that were committed. libraft cannot notice that after a
+ * restart, because it does not store its commit index. The folder's mark does. */
 static void host_before_cut(void *data, uint32_t group, uint64_t index)
 {
     struct raft_host *host = data;
     struct log_folder *folder = &host->groups[group].folder;
     if (index <= folder->mark_index) {
         roster_on_committed_cut(&host->roster, group, index, folder->mark_index);
-        folder->mark_index = 0; /* the next mark replaces it */
+        folder->mark_index = 0; /* so that the next mark is written although it is lower */
     }
 }
 
@@ -175,8 +241,9 @@ static void host_save_sightings(void *data, const struct folder_sighting *sighti
     data_dir_save_sightings(&((const struct raft_host *)data)->dir, sightings);
 }
 
-/* As after the loss of the folder: this node could elect a leader that lacks the entries, and a leader that
- * believes it has them would fail an assertion of libraft. */
+/* Called at the start if a log lacks entries that this node may have acknowledged. The node then catches up
+ * as after the loss of its folder. With its vote it could elect a leader that lacks those entries, and a
+ * leader that believes that the node has them would fail an assertion of libraft. */
 static void give_up_vote(void *data)
 {
     struct raft_host *host = data;
@@ -200,7 +267,7 @@ static enum status init_io(struct host_group *g, char *errmsg, size_t len)
     if (status != STATUS_OK) {
         return status;
     }
-    if (votes && g->folder.was_empty) { /* an interrupted join looks like a lost log */
+    if (votes && g->folder.was_empty) { /* an interrupted join cannot be told from a lost log */
         give_up_vote(host);
     }
     const struct guarded_io_config guard = {
@@ -213,7 +280,7 @@ static enum status init_io(struct host_group *g, char *errmsg, size_t len)
         .room_data = host,
         .before_cut = host_before_cut,
     };
-    if (group_io_init(&g->io, &guard, host->config.loop, path, host->port, host->links) != 0) {
+    if (group_io_init(&g->io, &guard, host->config.loop, path, host->links) != 0) {
         snprintf(errmsg, len, "group %" PRIu32 ": cannot use %s: %s", g->group, path, g->io.io.errmsg);
         return STATUS_IO;
     }
@@ -239,7 +306,8 @@ static enum status init_group(struct host_group *g, char *errmsg, size_t len)
         return status;
     }
     const struct raft_host_config *c = &host->config;
-    /* A group is born at home: a move seconds later would surprise the first clients. */
+    /* In a new cluster the other nodes delay their first election, so that the group's home wins it.
+     * Otherwise leader balancing would move the group seconds later, under the first clients. */
     bool defers = c->spread_stable_ms != 0 && host->peers[g->group % host->n_homes].id != c->node_id;
     unsigned seed;
     random_bytes(&seed, sizeof seed);
@@ -318,7 +386,7 @@ static void init_roster(struct raft_host *host)
         .save_members = host_save_members,
         .save_history = host_save_history,
         .save_sightings = host_save_sightings,
-        .members_changed = raft_host_follow_roster,
+        .members_changed = host_follow_roster,
         .removed = host_removed,
     };
     const struct raft_host_config *c = &host->config;
@@ -342,6 +410,8 @@ static void init_roster(struct raft_host *host)
     roster_init(&host->roster, &config, &host->dir.identity, clock_boot_ms());
 }
 
+/* Open the data folder, and decide which list of members is in force: the newer of the folder's and the
+ * caller's. */
 static enum status host_open_folder(struct raft_host *host, char *errmsg, size_t len)
 {
     const struct raft_host_config *c = &host->config;
@@ -366,7 +436,7 @@ static enum status host_open_folder(struct raft_host *host, char *errmsg, size_t
         return invalid(errmsg, len, roster_removed_text);
     }
     if (copy->members.version > 0) {
-        raft_host_take_nodes(host, &copy->members);
+        host_take_nodes(host, &copy->members);
     }
     return status;
 }
@@ -425,7 +495,7 @@ enum status raft_host_create(
     struct raft_host *host = xcalloc(1, sizeof *host);
     host->config = *config;
     for (unsigned i = 0; i < config->n_peers; i++) {
-        raft_host_add_node(host, config->peers[i].id, config->peers[i].address);
+        host_add_node(host, config->peers[i].id, config->peers[i].address);
     }
     host->n_homes = host->n_peers;
     host->groups = xcalloc(config->group_count, sizeof *host->groups);
@@ -440,7 +510,7 @@ enum status raft_host_create(
     host->tick_timer.data = host;
     init_spread(host);
     status = host_open(host, errmsg, len);
-    host->config.data_dir = NULL; /* borrowed until here only */
+    host->config.data_dir = NULL; /* these five pointers were borrowed for this call only */
     host->config.cluster = NULL;
     host->config.trust = NULL;
     host->config.peers = NULL;
@@ -456,7 +526,7 @@ enum status raft_host_create(
 enum status raft_host_start(struct raft_host *host, char *errmsg, size_t len)
 {
     init_roster(host);
-    raft_host_follow_roster(host);
+    host_follow_roster(host);
     if (!roster_reach_level(&host->roster, host->roster.identity.level)) {
         return invalid(errmsg, len, "this release cannot run the feature level of its data folder");
     }
@@ -478,12 +548,8 @@ enum status raft_host_start(struct raft_host *host, char *errmsg, size_t len)
 
 void raft_host_set_trust(struct raft_host *host, const struct peer_trust *trust)
 {
-    if (host->closing || !peer_port_set_trust(host->port, trust)) {
-        return;
-    }
-    links_renew(host->links);
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        group_transport_disconnect(&host->groups[g].io.transport);
+    if (!host->closing && peer_port_set_trust(host->port, trust)) {
+        links_renew(host->links);
     }
 }
 
@@ -571,7 +637,7 @@ void raft_host_close(struct raft_host *host, void (*cb)(void *data), void *data)
         links_close(host->links);
     }
     uv_timer_stop(&host->tick_timer);
-    host->open = 1; /* held until all closes were asked for */
+    host->open = 1; /* keeps the count above 0 until every replica has been told to close */
     for (uint32_t g = 0; g < host->config.group_count; g++) {
         if (host->groups[g].replica_ready) {
             host->open++;

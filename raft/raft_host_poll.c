@@ -1,4 +1,5 @@
-/* What a host does after each turn of the loop: its replicas, the disk, and who leads what. */
+/* What a host does after each turn of the loop: it polls the replicas and the roster, watches the free space
+ * on the disk, and moves leaders, either for balance or before a stop. */
 #include <inttypes.h>
 
 #include "proto/base/check.h"
@@ -8,12 +9,14 @@
 enum {
     DISK_CHECK_MS = 1000,
     MARK_MS = 100,
-    HAND_OVER_TRIES = 2, /* for each group: when all nodes stop at once, it would go round between them */
+    /* For each group; when all nodes stop at once, a group would otherwise go round between them. */
+    HAND_OVER_TRIES = 2,
 };
 
 /* ---- The disk ---- */
 
-/* Only what is committed counts: other entries may be truncated. */
+/* Note on disk how far each log is committed and durable. Uncommitted entries do not count, because a leader
+ * may still truncate them. */
 static void mark_logs(struct raft_host *host, uint64_t now_ms)
 {
     if (now_ms < host->marked_ms + MARK_MS) {
@@ -25,8 +28,8 @@ static void mark_logs(struct raft_host *host, uint64_t now_ms)
     }
 }
 
-/* The library retries for ever and silently when it cannot prepare a segment, so space is watched before it
- * is gone. When it is gone all the same, guarded_io ends the process. */
+/* Watch the free space, so that the node reacts before the disk is full. When libraft cannot prepare a
+ * segment, it retries silently and for ever. If that happens nevertheless, guarded_io ends the process. */
 static void check_disk(struct raft_host *host, uint64_t now_ms)
 {
     if (host->disk_checked_ms != 0 && now_ms < host->disk_checked_ms + DISK_CHECK_MS) {
@@ -58,7 +61,8 @@ static void check_disk(struct raft_host *host, uint64_t now_ms)
 
 /* ---- Who leads what ---- */
 
-/* A node without a vote counts as silent, so that no group is handed to it. */
+/* Tell leader balancing when this group last heard from each peer. A peer without a vote counts as silent, so
+ * that it is given no group. */
 static void hear_peers(struct host_group *g)
 {
     struct raft_host *host = g->host;
@@ -89,7 +93,7 @@ static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view 
     }
 }
 
-/* A transfer begun by the spreading ends when the replica says so; whether it worked shows in who leads. */
+/* Report the end of a transfer that leader balancing began. It succeeded if the target is now the leader. */
 static void follow_move(struct host_group *g, uint64_t now_ms)
 {
     if (g->move_to == 0 || replica_transferring(&g->replica)) {
@@ -127,10 +131,13 @@ uint64_t raft_host_leader(struct raft_host *host, uint32_t group)
 {
     struct replica_info info;
     replica_info(raft_host_replica(host, group), &info);
-    return info.leader_id != 0 ? info.leader_id
-                               : roster_hearsay_leader(&host->roster, group, clock_boot_ms());
+    if (info.leader_id != 0) {
+        return info.leader_id;
+    }
+    return roster_hearsay_leader(&host->roster, group, clock_boot_ms());
 }
 
+/* Has some replica been without a leader for ROSTER_SILENT_TIMEOUTS election timeouts? */
 static bool lacks_leader(struct raft_host *host)
 {
     uint64_t silent_ms = (uint64_t)ROSTER_SILENT_TIMEOUTS * host->config.election_timeout_ms;
@@ -179,6 +186,7 @@ static void hand_over_timeout_cb(uv_timer_t *timer)
     raft_host_end_hand_over(timer->data);
 }
 
+/* Begin a transfer for each group that this node still leads. End the hand-over when none is left to try. */
 static void hand_over_step(struct raft_host *host, uint64_t now_ms)
 {
     bool leads = false;
@@ -192,7 +200,7 @@ static void hand_over_step(struct raft_host *host, uint64_t now_ms)
         if (host->views[g].ours && may_try) {
             uint64_t target = spread_best_follower(&host->spread, &host->views[g], now_ms);
             if (target != 0 && replica_transfer(&group->replica, target) == STATUS_OK) {
-                group->hand_over_tries++; /* refused: the next turn tries again */
+                group->hand_over_tries++; /* a refused transfer does not count as a try */
             }
         }
     }
@@ -226,7 +234,13 @@ static void poll_replicas(struct raft_host *host, uint64_t now_ms)
         replays = replays || replica_replaying(&group->replica);
         announces = announces || group->announces;
     }
-    host->poll_due_ms = replays ? 0 : announces ? GUARDED_IO_ANNOUNCE_MS : UINT32_MAX;
+    if (replays) {
+        host->poll_due_ms = 0;
+    } else if (announces) {
+        host->poll_due_ms = GUARDED_IO_ANNOUNCE_MS;
+    } else {
+        host->poll_due_ms = UINT32_MAX;
+    }
 }
 
 uint32_t raft_host_poll_due_ms(const struct raft_host *host)
@@ -249,6 +263,7 @@ void raft_host_poll(struct raft_host *host)
     uint64_t boot_ms = clock_boot_ms();
     roster_poll(&host->roster, boot_ms);
     tell_spread_about_nodes(host, boot_ms);
+    /* A node that has lost the database gives its groups away even if leader balancing is switched off. */
     bool plans = host->config.spread_stable_ms != 0 || host->roster.database.lost_ms != 0;
     if (host->handing_over) {
         if (host->hand_over_cb != NULL) {

@@ -5,7 +5,8 @@
 #include "proto/base/check.h"
 
 enum {
-    FAILED_COOLDOWNS = 4, /* a failed transfer is tried again after so many cool-downs, doubled each time */
+    /* A failed transfer is retried after this many pauses, and each further failure doubles the wait. */
+    FAILED_COOLDOWNS = 4,
     FAILED_DOUBLINGS_MAX = 6,
 };
 
@@ -102,7 +103,8 @@ static bool answers(const struct spread *s, unsigned position, uint64_t now_ms)
            (peer->heard_ms != 0 && now_ms <= peer->heard_ms + s->config.break_ms);
 }
 
-/* How well a node would lead. Without the database some commands fail, without room all writes. */
+/* How well a node would serve as a leader, from worst to best. Without disk space all writes fail; without
+ * the database only some commands do. */
 enum fitness { FITNESS_DISK_LOW, FITNESS_NO_DATABASE, FITNESS_FULL, FITNESS_PROVEN };
 
 static enum fitness fitness_of(const struct spread_peer *peer)
@@ -125,6 +127,7 @@ static bool can_lead(const struct spread *s, unsigned position, uint64_t now_ms)
     return is_fit(s, position, FITNESS_FULL, now_ms);
 }
 
+/* Is the node at @position a healthy peer that has answered for stable_ms without a break? */
 static bool stable(const struct spread *s, unsigned position, uint64_t now_ms)
 {
     const struct spread_peer *peer = &s->peers[position];
@@ -148,7 +151,7 @@ uint64_t spread_best_follower(const struct spread *s, const struct spread_view *
             continue;
         }
         enum fitness fitness = fitness_of(&s->peers[i]);
-        if (best == 0 || (fitness == best_fitness ? view->match[i] > best_match : fitness > best_fitness)) {
+        if (best == 0 || fitness > best_fitness || (fitness == best_fitness && view->match[i] > best_match)) {
             best_fitness = fitness;
             best = s->peers[i].id;
             best_match = view->match[i];
@@ -162,15 +165,15 @@ static bool caught_up(const struct spread_view *view, unsigned position)
     return !view->standby[position] && view->match[position] + SPREAD_LAG_MAX_ENTRIES >= view->last_index;
 }
 
-/* May @group be handed to the peer at @position now? */
+/* May the group of @view be handed to the peer at @position now? */
 static bool acceptable(
     const struct spread *s, const struct spread_view *view, unsigned position, uint64_t now_ms)
 {
     return stable(s, position, now_ms) && caught_up(view, position);
 }
 
-/* How many groups each peer leads. False when some group's leader is not known, or does not answer (then it
- * is old news, and an election is under way): no load can be compared. */
+/* Count how many groups each node leads. False if the leader of some group is unknown or does not answer: an
+ * election is then under way, and the counts would be wrong. */
 static bool count_loads(
     const struct spread *s, const struct spread_view *views, uint64_t now_ms, unsigned loads[LIMIT_NODES])
 {
@@ -187,8 +190,8 @@ static bool count_loads(
     return true;
 }
 
-/* Where a group without a home should go: to the least loaded peer, if that makes the loads more even. -1:
- * stay. */
+/* For a group whose home is away: the position of the peer that leads the fewest groups, if that is at least
+ * two fewer than this node leads. -1: the group stays. */
 static int lighter_peer(const struct spread *s, const struct spread_view *view,
     const unsigned loads[LIMIT_NODES], uint64_t now_ms)
 {
@@ -204,13 +207,13 @@ static int lighter_peer(const struct spread *s, const struct spread_view *view,
     return best;
 }
 
-/* May a group of ours be given away now, as far as its own history goes? */
+/* Has this node led @group for long enough, and is the pause after a failed transfer over? */
 static bool movable(const struct spread *s, const struct spread_view *views, uint32_t group, uint64_t now_ms)
 {
     return views[group].ours && now_ms >= s->groups[group].not_before_ms && led_long_enough(s, group, now_ms);
 }
 
-/* A group of ours that can go home. */
+/* Find a group that this node leads and that its home can take over. */
 static bool plan_home(
     const struct spread *s, const struct spread_view *views, uint64_t now_ms, struct spread_move *out)
 {
@@ -224,8 +227,8 @@ static bool plan_home(
     return false;
 }
 
-/* A group of ours whose home is away, and that would be better off elsewhere. While its home answers, it
- * waits for that, which is perhaps not stable or not caught up yet. */
+/* Find a group that this node leads, whose home is away, and that a less loaded peer can take over. A home
+ * that answers but is not yet stable or up to date is not away: its groups wait for it. */
 static bool plan_stand_in(
     const struct spread *s, const struct spread_view *views, uint64_t now_ms, struct spread_move *out)
 {
@@ -246,7 +249,9 @@ static bool plan_stand_in(
     return false;
 }
 
-/* Any group of ours, to its home or the next peer that is fit. The peers even their loads out later. */
+/* This node should lead nothing: find any group that it leads, and a peer of at least the fitness @least. The
+ * search begins at the group's home, and one node further after each failure. The peers balance their loads
+ * later. */
 static bool plan_retreat(const struct spread *s, const struct spread_view *views, enum fitness least,
     uint64_t now_ms, struct spread_move *out)
 {
@@ -277,7 +282,8 @@ bool spread_plan(
     if (s->peers[self].database == SPREAD_DATABASE_LOST) {
         return plan_retreat(s, views, FITNESS_PROVEN, now_ms, out);
     }
-    /* First home: what comes home changes the loads that the others are compared by. */
+    /* Transfers to a home come first, because they change the loads on which the other transfers are
+     * based. */
     return now_ms >= s->next_ms && (plan_home(s, views, now_ms, out) || plan_stand_in(s, views, now_ms, out));
 }
 

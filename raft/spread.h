@@ -1,16 +1,19 @@
-/* Which group should be led by whom, and which single transfer brings us nearer to it. Pure.
+/* Leader balancing: decides which node should lead which group, and plans the next single transfer. Pure.
  *
- * Only voters are given groups, so a standby comes and goes without a transfer.
- * Each group has a home: voters[group % n]. A group whose home answers belongs there. A group whose home is
- * away belongs anywhere, as long as the loads differ by at most one. Each node plans for the groups that it
- * leads, from what it sees itself; that two nodes see it differently for a moment costs a transfer, never
- * more, because of the pauses: a peer must have answered without a break for stable_ms, and the group must
- * have been led by us for as long (it may just have come from a node that is stopping and still answers);
- * each transfer is followed by a pause, a failed one by a longer.
+ * Each group has a home: with n voters, the home of group g is voter g % n. A group should be led by its
+ * home. While the home is away, any voter may lead the group, as long as the numbers of groups that the
+ * voters lead differ by at most one. Standbys get no groups, so they join and leave without a transfer.
  *
- * A node whose disk is low counts as away. It gives its own groups to peers with room without those pauses,
- * and keeps them if there is none. A node that has lost the database does the same, but only with peers that
- * are proven to reach it. */
+ * Each node plans only for the groups that it leads, from what it sees itself. If two nodes see the cluster
+ * differently for a moment, that costs one needless transfer at most, because of these pauses:
+ * - The target must have answered without a break for stable_ms.
+ * - This node must have led the group for stable_ms. The group may just have come from a node that is
+ *   stopping and still answers.
+ * - A pause follows each transfer, and a longer pause follows a failed one.
+ *
+ * A node that is low on disk space counts as away. It gives its groups, without waiting for stable_ms, to
+ * peers that have space, and keeps them if there is no such peer. A node that has lost the database gives its
+ * groups away in that way too, but only to peers that are proven to reach the database. */
 #ifndef WB_RAFT_SPREAD_H
 #define WB_RAFT_SPREAD_H
 
@@ -19,21 +22,22 @@
 
 #include "proto/limits.h"
 
-enum { SPREAD_LAG_MAX_ENTRIES = 64 }; /* a target with more to catch up would hold up the group */
+/* A target that lacks more entries would stall the group while it catches up. */
+enum { SPREAD_LAG_MAX_ENTRIES = 64 };
 
 struct spread_config {
     uint64_t self_id;
     uint32_t group_count;
-    uint64_t stable_ms; /* a target must have answered, and we must have led the group, for so long without a
-                           break */
-    uint64_t break_ms;  /* silence for longer is a break */
-    /* Between two transfers by this node; a group that failed waits for multiples of it. */
+    uint64_t stable_ms; /* see above */
+    uint64_t break_ms;  /* a peer that is silent for longer has had a break */
+    /* The pause between two transfers by this node. After a failed transfer the group waits several times as
+     * long. */
     uint64_t cooldown_ms;
 };
 
 enum spread_database {
-    SPREAD_DATABASE_PRESUMED, /* nothing says that the node does not reach it */
-    SPREAD_DATABASE_PROVEN,   /* the node reaches it while we do not */
+    SPREAD_DATABASE_PRESUMED, /* nothing says that the node has lost the database */
+    SPREAD_DATABASE_PROVEN,   /* the node reaches the database while this node does not */
     SPREAD_DATABASE_LOST,
 };
 
@@ -47,14 +51,15 @@ struct spread_peer {
 
 struct spread {
     struct spread_config config;
-    unsigned n_peers;  /* with ourselves */
-    unsigned n_voters; /* the first of them, which should vote */
+    unsigned n_peers;  /* including this node */
+    unsigned n_voters; /* the first n_voters peers are those that should vote */
     struct spread_peer peers[LIMIT_NODES];
-    uint64_t next_ms; /* no transfer before */
+    uint64_t next_ms; /* no transfer for balance begins before this time */
     struct {
+        /* After a failed transfer, the group is not tried again before this time. */
         uint64_t not_before_ms;
-        unsigned failures; /* in a row */
-        uint64_t led_term; /* the last term in which we led it, 0 for none */
+        unsigned failures; /* failed transfers in a row */
+        uint64_t led_term; /* the last term in which this node led the group; 0: none */
         uint64_t led_since_ms;
     } groups[LIMIT_GROUPS];
 };
@@ -62,10 +67,13 @@ struct spread {
 /* A group as this node sees it. */
 struct spread_view {
     uint64_t leader_id; /* 0: not known */
-    bool ours;          /* we lead it, are ready, and it is not being handed over */
+    bool ours;          /* this node is the ready leader, and no transfer is under way */
     uint64_t last_index;
-    uint64_t match[LIMIT_NODES]; /* of each peer, in the order given to spread_init; only when ours */
-    bool standby[LIMIT_NODES];   /* likewise: it is no voter in the group's configuration */
+    /* The last index that each node has stored, in the order of the nodes' ids in spread_set_nodes. Set only
+     * if `ours`. */
+    uint64_t match[LIMIT_NODES];
+    /* For each node: it is no voter in the group's configuration. Set only if `ours`. */
+    bool standby[LIMIT_NODES];
 };
 
 struct spread_move {
@@ -73,38 +81,43 @@ struct spread_move {
     uint64_t target_id;
 };
 
-/* @ids: all nodes, the same order on each of them, ourselves among them. 1 <= @n <= LIMIT_NODES. */
+/* @ids has all nodes, including this one, in the same order on every node. All of them count as voters. 1 <=
+ * @n <= LIMIT_NODES. */
 void spread_init(struct spread *s, const struct spread_config *config, const uint64_t *ids, unsigned n);
-/* Replace them; at first all are voters. What is known of those that stay is kept. */
+/* Replace the nodes. The first @n_voters of @ids are voters. What is known about nodes that stay is kept. */
 void spread_set_nodes(struct spread *s, const uint64_t *ids, unsigned n, unsigned n_voters);
 
-/* @id was last heard from at @heard_ms. An older time than known is ignored. */
+/* The node @id was last heard from at @heard_ms. A time older than the known one is ignored. */
 void spread_heard(struct spread *s, uint64_t id, uint64_t heard_ms);
 /* @id must answer for stable_ms again before it is given a group. */
 void spread_set_unstable(struct spread *s, uint64_t id);
 
-/* Whether the disk of @id, which may be ourselves, is low. The end of that counts as the end of a break. */
+/* Say whether the node @id, which may be this node, is low on disk space. When it has space again, it must
+ * answer for stable_ms before it is given a group. */
 void spread_set_disk_low(struct spread *s, uint64_t id, bool low);
-/* The same for its connection to the database. */
+/* Say whether the node @id reaches the database. After a loss, it must again answer for stable_ms. */
 void spread_set_database(struct spread *s, uint64_t id, enum spread_database database);
 
-/* We lead @group in @term and are ready. The first call for a term is its beginning. */
+/* This node is the ready leader of @group in @term. Its leadership counts from the first call for that
+ * term. */
 void spread_led(struct spread *s, uint32_t group, uint64_t term, uint64_t now_ms);
 
-/* Has @id (not ourselves) been heard from within break_ms? */
+/* Has the peer @id been heard from within break_ms? False for this node. */
 bool spread_answers(const struct spread *s, uint64_t id, uint64_t now_ms);
 
-/* Of the peers that answer, the one that holds most of the log of @view, 0 if none answers: for handing over.
- * One with a low disk is the last choice, one without the database the last but one. */
+/* The target for a hand-over before a stop: among the voters that answer, the one that has most of the log of
+ * @view; 0 if none answers. A peer without the database is chosen only if there is no healthy peer, and a
+ * peer that is low on disk space only if there is no other at all. */
 uint64_t spread_best_follower(const struct spread *s, const struct spread_view *view, uint64_t now_ms);
 
-/* The transfer to try now, if any. @views has group_count elements. Changes nothing: call spread_tried when
- * it began. */
+/* Set @out to the transfer that should be tried now; false if there is none. @views has group_count elements.
+ * This call changes nothing: call spread_tried when you try the transfer. */
 bool spread_plan(
     const struct spread *s, const struct spread_view *views, uint64_t now_ms, struct spread_move *out);
 
-/* A transfer of @group was begun; or it ended, and @group is or is not led by the target. */
+/* A transfer has been tried: the pause begins. */
 void spread_tried(struct spread *s, uint64_t now_ms);
+/* The transfer of @group has ended. @succeeded: the target is now the leader. */
 void spread_ended(struct spread *s, uint32_t group, bool succeeded, uint64_t now_ms);
 
 #endif

@@ -80,7 +80,7 @@ static void on_hello(struct sim_event *event)
     if (!n->sim->net.cut[g->from->index][n->index]) {
         g->answered = sim_node_runs(n);
         if (g->answered) {
-            roster_on_hello(&n->roster, g->from->index + 1, &g->hello, false, sim_node_now_ms(n), &g->ack);
+            roster_on_hello(&n->roster, g->from->index + 1, &g->hello, sim_node_now_ms(n), &g->ack);
             sim_level_note_offer(g->from, g->hello.level_max);
             sim_level_note_offer(n, g->ack.greeting.level_max);
         }

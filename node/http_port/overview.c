@@ -87,7 +87,7 @@ void overview_problems(const struct overview *o, uint64_t now_ms, struct problem
             statuses[i].disk_low = node->disk_low; /* older releases tell it only in their greetings */
             in.nodes[i].status = &statuses[i];
         } else {
-            in.nodes[i].code = node->link == OVERVIEW_OLD_RELEASE ? STATUS_INVALID : STATUS_UNAVAILABLE;
+            in.nodes[i].code = STATUS_UNAVAILABLE;
         }
     }
     problems_find(&in, out);

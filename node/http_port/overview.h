@@ -17,7 +17,7 @@ enum {
     OVERVIEW_QUARANTINE_LOOKS = 5000 /* the most rows examined to find them, in all groups together */
 };
 
-enum overview_link { OVERVIEW_UNLINKED, OVERVIEW_LINKED, OVERVIEW_OLD_RELEASE };
+enum overview_link { OVERVIEW_UNLINKED, OVERVIEW_LINKED };
 
 struct overview_rates {
     double writes, reads, misses, flushed; /* per second */

@@ -65,7 +65,7 @@ static json_t *shown_node(const struct overview_node *node, uint64_t now_ms)
     SHOW_NUMBER(out, node, standby);
     show_text(out, "transit", node->transit);
     SHOW_TEXT(out, node, address);
-    show_text(out, "state", heard ? "up" : node->link == OVERVIEW_OLD_RELEASE ? "old" : "silent");
+    show_text(out, "state", heard ? "up" : "silent");
     if (heard) {
         show_number(out, "writes", (uint64_t)whole_rate(node->rates.writes));
         show_number(out, "reads", (uint64_t)whole_rate(node->rates.reads));

@@ -76,9 +76,7 @@ static struct settled_view node_settled_view(const struct node *n)
 static void node_ask_peer(struct node *n, struct overview_node *node)
 {
     enum status asked = links_request_status(raft_host_links(n->raft), node->id);
-    node->link = asked == STATUS_OK        ? OVERVIEW_LINKED
-                 : asked == STATUS_INVALID ? OVERVIEW_OLD_RELEASE
-                                           : OVERVIEW_UNLINKED;
+    node->link = asked == STATUS_OK ? OVERVIEW_LINKED : OVERVIEW_UNLINKED;
     const struct roster *roster = raft_host_roster(n->raft);
     for (unsigned i = 0; i < roster->n_peers; i++) {
         if (roster->peers[i].node_id == node->id) {

@@ -17,7 +17,7 @@
 #include "proto/base/clock.h"
 #include "proto/log_entry.h"
 #include "raft/libraft/crc.h"
-#include "raft/disk/log_folder.h"
+#include "raft/libraft/log_folder.h"
 
 /* How far the journal's indexes and its term are above those of the log: see rescue_log.h. */
 #define INDEX_GAP (UINT64_C(1) << 32)

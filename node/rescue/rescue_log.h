@@ -13,7 +13,7 @@
 
 #include "flush/pg/flush/pg_fence_survey.h"
 #include "node/group/group.h"
-#include "raft/disk/log_salvage.h"
+#include "raft/libraft/log_salvage.h"
 
 /* How a log relates to the database. */
 enum rescue_verdict {

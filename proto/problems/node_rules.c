@@ -59,11 +59,6 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
         struct problem *p = problem_add(out, PROBLEM_TLS_REFUSED, s, node_bit(i));
         buf_printf(&p->title, "%s and this client do not agree on TLS", problem_nodes(p).s);
         buf_printf(&p->todo, "`wbclient --cluster %s status` shows the cause.", node->address);
-    } else if (node->code == STATUS_INVALID && s->asker != 0) {
-        struct problem *p = problem_add(out, PROBLEM_OLD_RELEASE, s, node_bit(i));
-        buf_printf(&p->title, "%s runs a release that cannot be asked", problem_nodes(p).s);
-        buf_printf(&p->text, "Its figures and problems are missing here.");
-        buf_printf(&p->todo, "Use `wbclient status`, or upgrade it.");
     } else if (!asker_lacks_link && !(s->joining & node_bit(i))) { /* see rule_links, rule_node_change */
         rule_no_answer(s, i, out);
     }

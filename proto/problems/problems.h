@@ -50,7 +50,6 @@
     X(TWO_VOTERS, "two-voters", NOTE)                                                                        \
     X(NODE_CHANGE, "node-change", NOTE)                                                                      \
     X(UPGRADE, "upgrade", NOTE)                                                                              \
-    X(OLD_RELEASE, "old-release", NOTE)                                                                      \
     X(UNWATCHED, "unwatched", NOTE)
 
 enum problem_kind {

@@ -200,9 +200,6 @@ TEST(nodes_of_the_older_release_are_judged_without_their_peers)
     expect(CLIENT, "cut-off 3, no-spare", "*node 1 to node 3: timeout*");
     w.nodes[1].status.n_peers = w.nodes[2].status.n_peers = 0;
     expect(CLIENT, "leader-unheard 3, no-spare", "*all groups*");
-    begin(3);
-    w.nodes[3].code = STATUS_INVALID;
-    expect(1, "old-release 3", NULL);
 }
 
 TEST(a_node_that_only_the_client_misses_keeps_its_vote)

@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <mntent.h>
 #include <libgen.h>
+#include <mntent.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +17,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
+#include "raft/libraft/log_folder.h"
 
 #define IDENTITY_MAGIC "wbcache-data "
 
@@ -45,7 +46,7 @@ static bool join_path(char *out, size_t len, const char *dir, const char *name)
     return n > 0 && (size_t)n < len;
 }
 
-/* As mkdir -p. */
+/* Create @path and its missing parents, like mkdir -p. */
 static enum status make_folders(const char *path, struct errmsg e)
 {
     char partial[PATH_BYTES_MAX];
@@ -97,19 +98,19 @@ static enum status lock_folder(const char *path, int *fd_out, struct errmsg e)
         return data_dir_fail(e, STATUS_IO, "cannot open %s: %s", file, strerror(errno));
     }
     if (flock(fd, LOCK_EX | LOCK_NB) != 0) {
-        enum status status =
-            errno == EWOULDBLOCK
-                ? data_dir_fail(e, STATUS_INVALID,
-                      "another process uses the data folder %s: stop it, or give this node its own", path)
-                : data_dir_fail(e, STATUS_IO, "cannot lock %s: %s", file, strerror(errno));
+        int error = errno;
         close(fd);
-        return status;
+        if (error == EWOULDBLOCK) {
+            return data_dir_fail(e, STATUS_INVALID,
+                "another process uses the data folder %s: stop it, or give this node its own", path);
+        }
+        return data_dir_fail(e, STATUS_IO, "cannot lock %s: %s", file, strerror(error));
     }
     *fd_out = fd;
     return STATUS_OK;
 }
 
-/* The type of the innermost mount that @path lies in. */
+/* Write the type of the file system that holds @path, such as "ext4", to @out. */
 static void file_system_name(const char *path, char *out, size_t len)
 {
     snprintf(out, len, "unknown");
@@ -132,21 +133,11 @@ static void file_system_name(const char *path, char *out, size_t len)
     endmntent(mounts);
 }
 
-/* Create a file as libraft creates snapshots. It does not try that at its start, and retries for ever. */
+/* Refuse a file system on which libraft could never write a snapshot. */
 static enum status probe_snapshot_files(const char *path, struct errmsg e)
 {
-    char file[PATH_BYTES_MAX + 16];
-    join_path(file, sizeof file, path, "probe.tmp");
-    unlink(file);
-    int fd = open(path, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
-    int error = errno;
-    if (fd >= 0) {
-        char unnamed[32];
-        snprintf(unnamed, sizeof unnamed, "/proc/self/fd/%d", fd);
-        error = linkat(AT_FDCWD, unnamed, AT_FDCWD, file, AT_SYMLINK_FOLLOW) == 0 ? 0 : errno;
-        close(fd);
-        unlink(file);
-    }
+    bool created;
+    int error = log_folder_try_snapshot_file(path, &created);
     if (error == 0) {
         return STATUS_OK;
     }
@@ -158,7 +149,7 @@ static enum status probe_snapshot_files(const char *path, struct errmsg e)
     return data_dir_fail(e, STATUS_IO,
         "the file system of the data folder %s (%s) cannot hold snapshots: %s fails: %s. Put the folder on "
         "ext4, XFS or btrfs; in a container, on a volume",
-        path, name, fd < 0 ? "O_TMPFILE" : "a link through /proc, which must be mounted,", strerror(error));
+        path, name, created ? "a link through /proc, which must be mounted," : "O_TMPFILE", strerror(error));
 }
 
 static enum status write_file(const char *path, struct bytes content, struct errmsg e)
@@ -170,10 +161,14 @@ static enum status write_file(const char *path, struct bytes content, struct err
     bool written = write(fd, content.data, content.len) == (ssize_t)content.len && fsync(fd) == 0;
     int error = errno;
     close(fd);
-    return written ? STATUS_OK : data_dir_fail(e, STATUS_IO, "cannot write %s: %s", path, strerror(error));
+    if (!written) {
+        return data_dir_fail(e, STATUS_IO, "cannot write %s: %s", path, strerror(error));
+    }
+    return STATUS_OK;
 }
 
-/* Via a temporary name, so that a crash leaves either nothing or all of it. */
+/* Write under a temporary name and rename, so that a crash leaves either the old file or the whole new
+ * one. */
 static enum status replace_file(const char *path, const char *name, struct bytes content, struct errmsg e)
 {
     char temporary[PATH_BYTES_MAX + 16];
@@ -190,7 +185,8 @@ static enum status replace_file(const char *path, const char *name, struct bytes
     return sync_folder(path, e);
 }
 
-/* *@len: the room in @out, then the length. OK with 0 when there is no such file. */
+/* *@len is the size of @out before the call, and the number of bytes read after it. A missing file gives OK
+ * and 0 bytes. An empty file is an error. */
 static enum status read_file(const char *path, const char *name, void *out, size_t *len, struct errmsg e)
 {
     char file[PATH_BYTES_MAX + 16];
@@ -198,9 +194,11 @@ static enum status read_file(const char *path, const char *name, void *out, size
     size_t room = *len;
     *len = 0;
     int fd = open(file, O_RDONLY | O_CLOEXEC);
+    if (fd < 0 && errno == ENOENT) {
+        return STATUS_OK;
+    }
     if (fd < 0) {
-        return errno == ENOENT ? STATUS_OK
-                               : data_dir_fail(e, STATUS_IO, "cannot open %s: %s", file, strerror(errno));
+        return data_dir_fail(e, STATUS_IO, "cannot open %s: %s", file, strerror(errno));
     }
     ssize_t n = read(fd, out, room);
     int error = errno;
@@ -284,7 +282,8 @@ static struct bytes encode_numbers(const void *numbers, size_t size, uint8_t out
     return bytes_of(out, 8 + size);
 }
 
-/* False: the file is damaged. If it is, or is missing, @numbers stay as they are. */
+/* False: the file is damaged or unreadable. A missing file is no error. In all three cases @numbers is not
+ * changed. */
 static bool read_numbers(const struct data_dir *d, const char *name, void *numbers, size_t size)
 {
     uint8_t content[NUMBERS_BYTES_MAX];
@@ -325,23 +324,42 @@ void data_dir_save_sightings(const struct data_dir *d, const struct folder_sight
 
 /* ---- The identity ---- */
 
-/* Reduce lines of the identity file to one that names the owner. */
+/* For a message: join the three lines that name the owner into one printable line, in place. */
 static const char *owner_as_one_line(char *lines)
 {
-    char *c = lines;
-    for (int ends = 0; *c != '\0' && (*c != '\n' || ++ends < 3); c++) {
-        *c = isprint((unsigned char)*c) ? *c : ' ';
+    unsigned line_ends = 0;
+    for (char *c = lines; *c != '\0'; c++) {
+        if (*c == '\n' && ++line_ends == 3) {
+            *c = '\0';
+            break;
+        }
+        if (!isprint((unsigned char)*c)) {
+            *c = ' ';
+        }
     }
-    *c = '\0';
     return lines;
 }
 
-/* Set d->identity, which is that of a new folder, from the file's @text; and the rest of what is found. */
+/* A folder of format 1 stores no identity. Its node has always voted, and may have met every other node. */
+static void assume_identity_of_format_1(struct identity *identity, const struct data_dir_owner *owner)
+{
+    identity->standing = STANDING_VOTER;
+    for (unsigned i = 0; i < LIMIT_NODES && owner->node_ids[i] != 0; i++) {
+        if (owner->node_ids[i] != owner->node_id) {
+            identity_remember(identity, owner->node_ids[i], FOLDER_ID_OF_FORMAT_1, true);
+        }
+    }
+}
+
+/* Check the owner in @text, the content of the identity file, and set d->identity from it. Then read the
+ * files `starts`, `peers` and `members`. A folder of format 1 keeps the random id that d->identity has. */
 static enum status parse_identity_file(
     struct data_dir *d, const struct data_dir_owner *owner, char *text, struct errmsg e)
 {
-    bool has_magic = strncmp(text, IDENTITY_MAGIC, strlen(IDENTITY_MAGIC)) == 0;
-    long format = has_magic ? strtol(text + strlen(IDENTITY_MAGIC), &text, 10) : 0;
+    long format = 0;
+    if (strncmp(text, IDENTITY_MAGIC, strlen(IDENTITY_MAGIC)) == 0) {
+        format = strtol(text + strlen(IDENTITY_MAGIC), &text, 10);
+    }
     if (format < 1 || *text++ != '\n') {
         return fail_damaged(d, "has a damaged identity file", e);
     }
@@ -357,16 +375,10 @@ static enum status parse_identity_file(
             d->path, owner_as_one_line(text), owner_as_one_line(d->owner));
     }
     text += strlen(d->owner);
-    if (format == 1 ? *text != '\0' : !identity_parse(text, &d->identity)) {
+    if (format == 1 && *text == '\0') {
+        assume_identity_of_format_1(&d->identity, owner);
+    } else if (format == 1 || !identity_parse(text, &d->identity)) {
         return fail_damaged(d, "has a damaged identity file", e);
-    }
-    if (format == 1) { /* it has voted, and may have met every node */
-        d->identity.standing = STANDING_VOTER;
-        for (unsigned i = 0; i < LIMIT_NODES && owner->node_ids[i] != 0; i++) {
-            if (owner->node_ids[i] != owner->node_id) {
-                identity_remember(&d->identity, owner->node_ids[i], FOLDER_ID_OF_FORMAT_1, true);
-            }
-        }
     }
     if (!read_numbers(d, "starts", &d->history, sizeof d->history)) {
         return fail_damaged(d, "has a damaged or unreadable file \"starts\"", e);
@@ -375,14 +387,16 @@ static enum status parse_identity_file(
     return read_members_copy(d, owner->node_id, e);
 }
 
-/* libraft writes this file when it starts a log, and never removes it. */
+/* In how many of the first @group_count groups has a log been started? */
 static uint32_t count_group_logs(const struct data_dir *d, uint32_t group_count)
 {
     uint32_t n = 0;
     for (uint32_t g = 0; g < group_count; g++) {
-        char file[PATH_BYTES_MAX + 32];
-        snprintf(file, sizeof file, "%s/group-%" PRIu32 "/metadata1", d->path, g);
-        n += access(file, F_OK) == 0 || errno != ENOENT;
+        char path[PATH_BYTES_MAX + 32];
+        data_dir_group_path(d, g, path, sizeof path);
+        if (log_folder_has_log(path)) {
+            n++;
+        }
     }
     return n;
 }
@@ -393,6 +407,7 @@ static void print_owner(struct data_dir *d, const struct data_dir_owner *owner)
         owner->node_id, owner->group_count);
 }
 
+/* Write the identity into a folder that has none. */
 static enum status begin_folder(const struct data_dir *d, struct errmsg e)
 {
     char path[PATH_BYTES_MAX + 32];
@@ -401,7 +416,7 @@ static enum status begin_folder(const struct data_dir *d, struct errmsg e)
         return fail_damaged(d, "holds a log but no identity file", e);
     }
     join_path(path, sizeof path, d->path, "members");
-    unlink(path); /* of whoever had the folder before */
+    unlink(path); /* a list that an earlier owner of the folder has left */
     return data_dir_save(d, &d->identity, e.text, e.len);
 }
 
@@ -422,7 +437,7 @@ static enum status load_identity(struct data_dir *d, const struct data_dir_owner
     status = parse_identity_file(d, owner, text, e);
     if (status == STATUS_OK && d->identity.standing == STANDING_VOTER &&
         count_group_logs(d, owner->group_count) < owner->group_count) {
-        d->identity.standing = STANDING_CATCHING_UP; /* a part of the folder was emptied */
+        d->identity.standing = STANDING_CATCHING_UP; /* the log of some group is gone */
         return data_dir_save(d, &d->identity, e.text, e.len);
     }
     return status;
@@ -487,7 +502,8 @@ enum status data_dir_open(
     return status;
 }
 
-/* Whether @path, or else the nearest of its parents that exists, is a folder that we may write to. */
+/* Check that this user may write to the folder @path, or, if it does not exist, to its nearest existing
+ * parent. */
 static enum status check_writable(const char *path, struct errmsg e)
 {
     char copy[PATH_BYTES_MAX];

@@ -1,12 +1,13 @@
-/* A node's data folder: a lock, so that one process at a time uses it; a small identity file, so that nobody
- * starts another node or cluster on it; a subfolder per group for libraft. A shell: blocking calls.
+/* A node's data folder. A lock ensures that only one process uses the folder at a time. The identity file
+ * ensures that no other node or cluster is started on it. All calls block.
  *
- *   lock        flock(2) is held on it as long as the folder is open
- *   identity    wbcache-data 2 / cluster=NAME / node=ID / groups=N, a line each; then the lines of
- *               identity.h, which format 1 does not have
- *   members     see members_copy.h
- *   starts      struct folder_history
- *   peers       the sightings of the peers' folders; not synced, and ignored if damaged
+ *   lock        flock(2) is held on this file as long as the folder is open
+ *   identity    the lines "wbcache-data 2", "cluster=NAME", "node=ID" and "groups=N", followed by the lines
+ *   of
+ *               identity.h. Format 1 has only the first four lines
+ *   members     the list of members: see members_copy.h
+ *   starts      the last starts of this node: struct folder_history
+ *   peers       where the peers' folders were last seen; not synced, and ignored if damaged
  *   group-N/    libraft's files, and the mark of log_check.h */
 #ifndef WB_RAFT_DATA_DIR_H
 #define WB_RAFT_DATA_DIR_H
@@ -23,60 +24,64 @@
 struct data_dir {
     char *path;
     int lock_fd;
-    char owner[384];                               /* the lines of the identity file that never change */
-    struct identity identity;                      /* as it was found */
-    struct members_copy copy;                      /* likewise; zeroed if there is none */
-    struct folder_history history;                 /* likewise */
-    struct folder_sighting sightings[LIMIT_NODES]; /* likewise */
+    char owner[384]; /* the lines of the identity file that never change */
+    /* The contents of the files when the folder was opened. A new folder gets a new identity; for the other
+     * files, a missing one leaves its field zeroed. */
+    struct identity identity;
+    struct members_copy copy;
+    struct folder_history history;
+    struct folder_sighting sightings[LIMIT_NODES];
 };
 
+/* The node that a folder belongs to. */
 struct data_dir_owner {
     const char *cluster; /* printable, no line ends, at most 255 bytes; borrowed */
     uint64_t node_id;
     uint32_t group_count;
-    uint64_t node_ids[LIMIT_NODES]; /* of the cluster, then zeros */
+    /* All nodes of the cluster, then zeros; needed for a folder of format 1. */
+    uint64_t node_ids[LIMIT_NODES];
 };
 
-/* Create what is missing, lock, and read the identity or write one into a new folder. A folder of format 1
- * stays so until data_dir_save.
- * INVALID: another process has it, or it belongs to somebody else. IO: the system refused something.
- * @errmsg then says what and what to do. On success data_dir_close() must follow. */
+/* Create missing folders, take the lock, and read the identity, or write one into a new folder. A folder of
+ * format 1 keeps that format until data_dir_save.
+ * INVALID: another process has the lock, the folder belongs to another node or cluster, or a file is damaged.
+ * IO: a system call failed. In both cases @errmsg says what is wrong and what to do.
+ * On success data_dir_close() must follow. */
 enum status data_dir_open(struct data_dir *d, const char *path, const struct data_dir_owner *owner,
     char *errmsg, size_t errmsg_len);
 
 struct data_dir_contents {
-    uint64_t node_id; /* 0, like all the rest: the folder is new */
+    uint64_t node_id; /* 0: the folder is new, and the other fields are 0 too */
     uint32_t level;
     enum standing standing;
     struct members_copy copy;
 };
 
-/* Whether data_dir_open could use @path for @owner, as far as that shows without writing. Takes no lock.
- * A node_id of 0 stands for that of the folder. @out may be NULL. */
+/* Check whether data_dir_open could use @path for @owner, as far as that can be told without writing. Takes
+ * no lock. If @owner->node_id is 0, a folder of any node id is accepted. @out may be NULL. */
 enum status data_dir_check(const char *path, const struct data_dir_owner *owner,
     struct data_dir_contents *out, char *errmsg, size_t errmsg_len);
 
-/* Replace the identity file, durably. IO, with @errmsg. */
+/* Durably replace the file `identity`. IO: @errmsg says what has failed. */
 enum status data_dir_save(
     const struct data_dir *d, const struct identity *identity, char *errmsg, size_t errmsg_len);
-/* The same for the file `members`. */
+/* Durably replace the file `members`. Fails like data_dir_save. */
 enum status data_dir_save_members(
     const struct data_dir *d, const struct members_copy *copy, char *errmsg, size_t errmsg_len);
-/* The same for the file `starts`. */
+/* Durably replace the file `starts`. Fails like data_dir_save. */
 enum status data_dir_save_history(
     const struct data_dir *d, const struct folder_history *history, char *errmsg, size_t errmsg_len);
 /* Overwrite the file `peers`. Does not wait for the disk. A failure is ignored: older sightings are still
  * true. */
 void data_dir_save_sightings(const struct data_dir *d, const struct folder_sighting sightings[LIMIT_NODES]);
 
-/* The folder of @group, without a trailing slash. Returns false when @len is too small. */
+/* Write the path of @group's folder to @out, without a trailing slash. False: @len is too small. */
 bool data_dir_group_path(const struct data_dir *d, uint32_t group, char *out, size_t len);
 
-/* Bytes that an unprivileged process may still write to the folder's file system. IO when that cannot be
- * told. */
+/* How many bytes an unprivileged process may still write to the folder's file system. IO: not known. */
 enum status data_dir_free_bytes(const struct data_dir *d, uint64_t *out);
 
-/* Gives the lock back. */
+/* Release the lock, and free what @d holds. */
 void data_dir_close(struct data_dir *d);
 
 #endif

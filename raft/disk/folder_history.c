@@ -17,7 +17,8 @@ bool folder_history_lacks(const struct folder_history *h, struct folder_position
     if (seen.start_ms == 0 || seen.start_ms < h->since_ms) {
         return false;
     }
-    /* A supervisor may have tried many starts in vain: then only the entries tell. */
+    /* The start in @seen may be older than all that are kept, for example after a supervisor has retried a
+     * failing start many times. Then only the numbers of entries can be compared. */
     const struct folder_position *oldest = &h->starts[FOLDER_HISTORY_STARTS - 1];
     if (seen.start_ms < oldest->start_ms) {
         return seen.entries > oldest->entries;

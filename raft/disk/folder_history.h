@@ -1,9 +1,13 @@
-/* Tells a data folder from an older copy of itself, such as a restored snapshot of its machine. Pure.
+/* Detects that a data folder is an older copy of itself, for example after its machine was restored from a
+ * snapshot. Pure.
  *
- * A node tells its peers its position, they remember it, and they repeat it to the node. A folder that has
- * never been at that position is an older copy. No crash can make a folder look like one, because a position
- * has only what is durable and is never taken back: a start is stored before it is told, and the entries
- * are committed and on disk, so Raft never truncates them. The clock only makes the starts differ. */
+ * A folder's position is the node's latest start together with the number of its log entries. A node tells
+ * its peers its position. The peers remember the position, and repeat it in their greetings. If the folder
+ * has never been at that position, it is an older copy.
+ *
+ * A crash cannot cause a false alarm, because a position has only what is durable and is never taken back. A
+ * start is stored before peers are told of it. The entries are committed and on disk, so Raft never truncates
+ * them. The wall clock only serves to give each start a different number. */
 #ifndef WB_RAFT_FOLDER_HISTORY_H
 #define WB_RAFT_FOLDER_HISTORY_H
 
@@ -13,14 +17,17 @@
 enum { FOLDER_HISTORY_STARTS = 16 };
 
 struct folder_position {
-    uint64_t start_ms; /* names a start of the node: its wall clock, but above all earlier ones. 0: none */
-    uint64_t entries;  /* log entries of all groups together */
+    /* Identifies a start of the node: its wall clock time, raised if needed above all earlier starts; 0:
+     * none. */
+    uint64_t start_ms;
+    uint64_t entries; /* log entries of all groups together */
 };
 
-/* Only of uint64_t, like the next struct: data_dir.c stores them word by word. */
+/* This struct and the next may contain only uint64_t, because data_dir.c stores them word by word. */
 struct folder_history {
-    uint64_t since_ms;                                    /* earlier starts are forgotten */
-    struct folder_position starts[FOLDER_HISTORY_STARTS]; /* the newest first, with the entries found then */
+    uint64_t since_ms; /* positions of starts before this one are not compared */
+    /* Newest first, each with the entries that it found. */
+    struct folder_position starts[FOLDER_HISTORY_STARTS];
 };
 
 /* Where a peer's folder was last seen. */
@@ -29,11 +36,14 @@ struct folder_sighting {
     struct folder_position position;
 };
 
-/* Add a start that has found @entries. With @forget, no earlier position is judged any more. */
+/* Add a start at which the folder had @entries. With @forget, positions from before this start never count as
+ * lacking again. */
 void folder_history_add(struct folder_history *h, uint64_t wall_ms, uint64_t entries, bool forget);
-/* Does the folder lack @seen? @entries: the most that it has told since its newest start. */
+/* Has the folder never been at the position @seen? @entries is the highest number that the node has told its
+ * peers since its newest start. */
 bool folder_history_lacks(const struct folder_history *h, struct folder_position seen, uint64_t entries);
-/* The entries at the first start after @seen, or else at the newest one. */
+/* The entries that the first start after @seen found. If there is no such start, those that the newest
+ * found. */
 uint64_t folder_history_entries_after(const struct folder_history *h, struct folder_position seen);
 
 #endif

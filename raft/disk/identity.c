@@ -9,7 +9,14 @@
 
 const char *standing_name(enum standing standing)
 {
-    return standing == STANDING_VOTER ? "voter" : standing == STANDING_NEW ? "new" : "catching-up";
+    switch (standing) {
+    case STANDING_VOTER:
+        return "voter";
+    case STANDING_NEW:
+        return "new";
+    default:
+        return "catching-up";
+    }
 }
 
 struct identity identity_of_new_folder(uint64_t random)
@@ -21,8 +28,9 @@ struct identity identity_of_new_folder(uint64_t random)
     };
 }
 
-/* The place of @node_id, else the first free one. There is one more than a node has peers; should the list
- * of nodes have been edited until all are used, the last one is used again. */
+/* The index of @node_id in self->peers, or else the first free index. The array has one element more than a
+ * node can have peers. If edits of the list of nodes have filled it nevertheless, the last element is
+ * reused. */
 static unsigned identity_place(const struct identity *self, uint64_t node_id)
 {
     unsigned i = 0;
@@ -93,14 +101,17 @@ void identity_print(const struct identity *self, char out[IDENTITY_TEXT_BYTES_MA
     snprintf(out, (size_t)(end - out), "\n");
 }
 
+/* If *@text begins with @prefix, advance behind the prefix and return true. */
 static bool identity_skip(const char **text, const char *prefix)
 {
-    bool found = strncmp(*text, prefix, strlen(prefix)) == 0;
-    *text += found ? strlen(prefix) : 0;
-    return found;
+    if (strncmp(*text, prefix, strlen(prefix)) != 0) {
+        return false;
+    }
+    *text += strlen(prefix);
+    return true;
 }
 
-/* The number behind @prefix; 0 if the text does not go on with @prefix. */
+/* Read @prefix and the number behind it. Returns 0 if *@text does not begin with @prefix. */
 static uint64_t identity_number(const char **text, const char *prefix, int base)
 {
     if (!identity_skip(text, prefix)) {
@@ -112,7 +123,7 @@ static uint64_t identity_number(const char **text, const char *prefix, int base)
     return number;
 }
 
-/* Reads leniently, and then demands that the result prints as the same text. */
+/* The text is read without checks. It is valid if the result prints as exactly the same text. */
 bool identity_parse(const char *text, struct identity *out)
 {
     const char *at = text;

@@ -1,4 +1,5 @@
-/* What a data folder knows about itself and about the folders of the other nodes. Pure. */
+/* The identity of a data folder: its random id, whether its node may vote, and the ids of the folders that
+ * the other nodes were seen with. A node that shows up with another id has lost its earlier folder. Pure. */
 #ifndef WB_RAFT_IDENTITY_H
 #define WB_RAFT_IDENTITY_H
 
@@ -10,8 +11,8 @@
 
 /* May a node vote? The numbers are those of the peer protocol. roster.h has the transitions. */
 enum standing {
-    STANDING_NEW = 0,         /* no: its folder was empty, and it does not know whether the cluster is new */
-    STANDING_CATCHING_UP = 1, /* no: it has lost an earlier log */
+    STANDING_NEW = 0,         /* no: the folder was empty, and it is not known yet whether the node is new */
+    STANDING_CATCHING_UP = 1, /* no: the node has lost an earlier log */
     STANDING_VOTER = 2,
 };
 const char *standing_name(enum standing standing);
@@ -24,8 +25,9 @@ enum {
 };
 
 struct identity_peer {
-    uint64_t node_id;                          /* 0: this place is free */
-    uint64_t folder_ids[IDENTITY_FOLDERS_MAX]; /* the one in use, then those that it replaced; 0: none */
+    uint64_t node_id; /* 0: this place is free */
+    /* The folder in use, then the earlier ones, newest first; 0: none. */
+    uint64_t folder_ids[IDENTITY_FOLDERS_MAX];
 };
 
 struct identity {
@@ -40,17 +42,18 @@ struct identity identity_of_new_folder(uint64_t random);
 
 /* Does @self know of a folder of @node_id other than @folder_id? */
 bool identity_met_other_folder(const struct identity *self, uint64_t node_id, uint64_t folder_id);
-/* Is @folder_id the one that @node_id is known to use? */
+/* Is @folder_id the folder that @node_id is known to use? */
 bool identity_is_current(const struct identity *self, uint64_t node_id, uint64_t folder_id);
 /* Has another folder of @node_id taken the place of @folder_id? */
 bool identity_is_replaced(const struct identity *self, uint64_t node_id, uint64_t folder_id);
-/* Remember the folder of a peer. It replaces an earlier one only if it is @in_use, that is, it votes or
- * acknowledges entries: until then the earlier one may come back. Returns whether @self has changed. */
+/* Remember the folder of a peer, and return whether @self has changed. The folder replaces an earlier one
+ * only if it is @in_use, which means that its node votes or acknowledges entries. Until then the operator may
+ * still put the earlier folder back. */
 bool identity_remember(struct identity *self, uint64_t node_id, uint64_t folder_id, bool in_use);
-/* Free the place of a node that was removed. */
+/* Remove self->peers[@place], whose node has left the cluster. */
 void identity_forget(struct identity *self, unsigned place);
 
-/* Lines of key=value, and back. False: @text is not what identity_print writes. */
+/* Convert to lines of key=value and back. False: @text is not exactly what identity_print writes. */
 void identity_print(const struct identity *self, char out[IDENTITY_TEXT_BYTES_MAX]);
 bool identity_parse(const char *text, struct identity *out);
 

@@ -10,7 +10,7 @@ static void *destroy_context(void *context)
     return NULL;
 }
 
-/* It takes no signals: they are the loop's. */
+/* The new thread blocks all signals, so that they are delivered to the loop's thread. */
 static int destroy_in_thread(aio_context_t context)
 {
     sigset_t all, before;
@@ -31,8 +31,12 @@ static int destroy_in_thread(aio_context_t context)
 
 int __wrap_UvOsIoDestroy(aio_context_t context)
 {
-    int error = errno; /* libraft's probe of the file system reads that of an earlier call after this one */
+    /* After this call, libraft's probe of the file system reads the errno of an earlier call. */
+    int error = errno;
     int rv = destroy_in_thread(context);
     errno = error;
-    return rv == 0 ? 0 : __real_UvOsIoDestroy(context);
+    if (rv != 0) {
+        return __real_UvOsIoDestroy(context);
+    }
+    return 0;
 }

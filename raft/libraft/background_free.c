@@ -14,7 +14,8 @@ struct free_work {
     size_t len;
 };
 
-/* In slices: while one munmap releases all the pages, the loop's own mmap and brk would wait. */
+/* Release the pages in slices first. One munmap of the whole block would hold the lock of the address space,
+ * and mmap and brk on the loop's thread would wait for it. */
 static void free_work_cb(uv_work_t *work)
 {
     struct free_work *w = (struct free_work *)work;

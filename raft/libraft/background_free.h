@@ -1,10 +1,12 @@
-/* Frees a snapshot's memory without stalling the loop: the kernel takes tens of milliseconds for 500 MB. */
+/* Frees a large block, such as a snapshot, without stalling the loop. The kernel needs tens of milliseconds
+ * to release 500 MB. */
 #ifndef WB_RAFT_BACKGROUND_FREE_H
 #define WB_RAFT_BACKGROUND_FREE_H
 
 #include <uv.h>
 
-/* Free @block, which has at least @len bytes from malloc: a small one now, a large one in @loop's pool. */
+/* Free @block, which is from malloc and has at least @len bytes. A small block is freed at once, a large one
+ * in the thread pool of @loop. */
 void background_free(uv_loop_t *loop, void *block, size_t len);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include <stdint.h>
 
-/* For each byte b: b times x^32, modulo the polynomial. */
+/* The table for the bytewise CRC: for each byte b, the remainder of b times x^32 by the CRC's polynomial. */
 static const uint32_t remainders[256] = {0x00000000, 0x04c11db7, 0x09823b6e, 0x0d4326d9, 0x130476dc,
     0x17c56b6b, 0x1a864db2, 0x1e475005, 0x2608edb8, 0x22c9f00f, 0x2f8ad6d6, 0x2b4bcb61, 0x350c9b64,
     0x31cd86d3, 0x3c8ea00a, 0x384fbdbd, 0x4c11db70, 0x48d0c6c7, 0x4593e01e, 0x4152fda9, 0x5f15adac,
@@ -58,9 +58,12 @@ __attribute__((target("ssse3"))) static __m128i load_block(const uint8_t *at)
 }
 
 /* Source: V. Gopal et al., "Fast CRC Computation for Generic Polynomials Using PCLMULQDQ Instruction", Intel
- * 2009. The first bit is the highest coefficient of a polynomial over GF(2). What is before the newest block
- * is, modulo the CRC's polynomial P, the 128 bits of `rest` times x^128: its upper half times
- * x^192 mod P, plus its lower half times x^128 mod P, which again are less than 128 bits. */
+ * 2009.
+ *
+ * The input is a polynomial over GF(2) whose first bit is the highest coefficient. `rest` has 128 bits that
+ * are congruent, modulo the CRC's polynomial P, to all blocks read so far. A further block shifts them by
+ * x^128. So the new `rest` is the sum of the block, the upper half of `rest` times x^192 mod P, and the lower
+ * half times x^128 mod P. Both products fit into 128 bits. */
 __attribute__((target("pclmul,ssse3"))) static unsigned fold(const uint8_t *at, size_t size, unsigned init)
 {
     const __m128i factors = _mm_set_epi64x(0xc5b9cd4c /* x^192 mod P */, 0xe8a45605 /* x^128 mod P */);

@@ -1,9 +1,9 @@
-/* The checksum of libraft's disk format, faster.
+/* A faster implementation of the checksum in libraft's disk format. Pure.
  *
- * libraft computes its CRC byte by byte: 0.4 GB/s, a fifth of a follower's CPU under load; and for a snapshot
- * all at once on the loop, tens of milliseconds in which nothing else happens. Its archive is linked with
- * --wrap=byteCrc32 (see tools/cmake/WbRaft.cmake), so that it calls this instead: the same function by the
- * processor's carry-less multiplication, and by a table where the processor has none. Pure. */
+ * libraft computes its CRC byte by byte, at 0.4 GB/s. Under load that is a fifth of a follower's processor
+ * time, and the CRC of a snapshot stalls the loop for tens of milliseconds. libraft's archive is linked with
+ * --wrap=byteCrc32 (see tools/cmake/WbRaft.cmake), so that it calls this implementation instead. It uses the
+ * processor's carry-less multiplication, or a table if the processor has none. */
 #ifndef WB_RAFT_CRC_H
 #define WB_RAFT_CRC_H
 
@@ -11,9 +11,9 @@
 
 /* CRC-32 of @buf, begun with @init: polynomial 0x04c11db7, highest bit first, nothing inverted. */
 unsigned crc_compute(const void *buf, size_t size, unsigned init);
-/* The same, under the name that libraft's calls are linked to. */
+/* crc_compute under the name to which the linker redirects libraft's calls. */
 unsigned __wrap_byteCrc32(const void *buf, size_t size, unsigned init);
-/* libraft's own, for tests. */
+/* libraft's own function, for tests. */
 unsigned __real_byteCrc32(const void *buf, size_t size, unsigned init);
 
 #endif

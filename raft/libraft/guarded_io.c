@@ -8,17 +8,11 @@
 #include "proto/base/check.h"
 #include "raft/peer/link_codec.h"
 
-/* An empty AppendEntries is not sent within this part of a heartbeat after what it follows. */
+/* An empty AppendEntries is left out if it follows another AppendEntries within a quarter of a heartbeat. */
 enum { APPEND_QUIET_DIVISOR = 4 };
 
-/* The library's requests carry their callback; ours take its place while the call is under way. */
-struct guarded_send {
-    struct raft_io_send req;
-    struct raft_io_send *outer;
-    struct send_window *window;
-    struct send_cost cost;
-};
-
+/* Each disk request of libraft (`outer`) is replaced by one of ours (`req`), so that the result is seen here
+ * first. */
 struct guarded_append {
     struct raft_io_append req;
     struct raft_io_append *outer;
@@ -69,12 +63,16 @@ static void pending_end(struct guarded_pending *p)
 
 static void pending_pass(struct guarded_pending *p, uint64_t ms)
 {
-    p->stalled_ms = p->count > 0 ? p->stalled_ms + ms : 0;
+    if (p->count > 0) {
+        p->stalled_ms += ms;
+    } else {
+        p->stalled_ms = 0;
+    }
 }
 
-/* What the library's writer leaves in the io's message, and nowhere else, when a write to a segment failed.
- * It writes again a quarter of a second later, which is more than a tick, to a place that is not the segment.
- */
+/* When a write to a segment fails, libraft leaves one of these two texts in the io's message, and reports the
+ * failure nowhere else. A quarter of a second later it repeats the write with a wrong pointer. A tick comes
+ * earlier, and finds the text. */
 static bool write_has_failed(const struct guarded_io *g)
 {
     return strncmp(g->io.errmsg, "write failed", strlen("write failed")) == 0 ||
@@ -104,7 +102,7 @@ static void check_puts(struct guarded_io *g)
     if (g->puts.stalled_ms < GUARDED_IO_SNAPSHOT_MS_MAX) {
         return;
     }
-    g->puts.stalled_ms = 0; /* said again after the same time */
+    g->puts.stalled_ms = 0; /* so that the line is repeated after the same time */
     log_error(g->config.logger, "raft-snapshot-stalled",
         "group=%" PRIu32
         " ms=%d text=\"a snapshot cannot be written: the disk is full, or it hangs; until then "
@@ -118,7 +116,8 @@ static void guarded_tick(struct raft_io *io)
     uint64_t now_ms = g->config.now_ms(g->config.now_data);
     uint64_t passed_ms = g->ticked_ms == 0 ? 0 : now_ms - g->ticked_ms;
     g->ticked_ms = now_ms;
-    /* A process that was stopped, or a loop that was busy, has not let the disk's answers in either. */
+    /* Count at most two ticks. While the process was stopped or the loop was busy, the disk's answers could
+     * not arrive either, so that time is no sign of a stalled disk. */
     uint64_t counted_ms = passed_ms < 2u * g->tick_ms ? passed_ms : 2u * g->tick_ms;
     pending_pass(&g->appends, counted_ms);
     pending_pass(&g->puts, counted_ms);
@@ -151,20 +150,9 @@ static int peer_position(const struct guarded_io *g, uint64_t id)
     return -1;
 }
 
-static struct send_cost cost_of(const struct raft_message *message)
-{
-    struct send_cost cost = {.snapshot = message->type == RAFT_INSTALL_SNAPSHOT};
-    if (message->type == RAFT_APPEND_ENTRIES) {
-        for (unsigned i = 0; i < message->append_entries.n_entries; i++) {
-            cost.bytes += message->append_entries.entries[i].buf.len;
-        }
-    }
-    return cost;
-}
-
-/* The library may send an empty AppendEntries at each result that it gets (its heartbeat timeout is 1 ms:
- * replica_open.c). In a busy group that doubles the messages, and behind the entries that it follows it says
- * only how far the log is committed, which the next entry says as well, or a tick's heartbeat. */
+/* libraft may send an empty AppendEntries for each result that it gets, because its heartbeat timeout is 1 ms
+ * (see replica_open.c). In a busy group that doubles the number of messages. Directly after another
+ * AppendEntries, such a message only tells the commit index, which the next entry or heartbeat tells too. */
 static bool is_superfluous(const struct guarded_io *g, int position, const struct raft_message *message)
 {
     const struct raft_append_entries *a = &message->append_entries;
@@ -186,13 +174,21 @@ static void note_sent(struct guarded_io *g, int position, const struct raft_mess
     }
 }
 
-static void sent_cb(struct raft_io_send *req, int status)
+/* Correct two fields that libraft gets wrong in the messages that it sends. */
+static void correct_outgoing(const struct guarded_io *g, struct raft_message *message)
 {
-    struct guarded_send *send = req->data;
-    struct raft_io_send *outer = send->outer;
-    send_window_give(send->window, send->cost);
-    free(send);
-    outer->cb(outer, status);
+    /* libraft decides to send a snapshot, then reads it. If a newer snapshot was stored in between, libraft
+     * corrects the index in its message but not the term. The receiver would later believe that the log
+     * conflicts with committed entries. */
+    if (message->type == RAFT_INSTALL_SNAPSHOT && message->install_snapshot.last_index == g->got_index) {
+        message->install_snapshot.last_term = g->got_term;
+    }
+    /* libraft leaves last_log_index uninitialised when it rejects entries of an older term. For all other
+     * rejections it sets the value that is computed here. */
+    if (message->type == RAFT_APPEND_ENTRIES_RESULT && message->append_entries_result.rejected > 0) {
+        raft_index last = raft_last_index(g->io.data), before = message->append_entries_result.rejected - 1;
+        message->append_entries_result.last_log_index = last < before ? last : before;
+    }
 }
 
 static int guarded_send(
@@ -200,45 +196,28 @@ static int guarded_send(
 {
     struct guarded_io *g = guard_of(io);
     req->cb = cb;
-    if (g->closing) { /* a snapshot that was being read when the close came; nothing may be started any more
-                       */
+    if (g->closing) { /* for example a snapshot that was being read when the close began */
         cb(req, RAFT_CANCELED);
         return 0;
     }
     int position = peer_position(g, message->server_id);
-    if (position >= 0 && is_superfluous(g, position, message)) {
-        cb(req, 0);
-        return 0;
-    }
-    struct send_window *window = position >= 0 ? &g->peers[position].window : NULL;
-    struct send_cost cost = cost_of(message);
-    if (window == NULL || !send_window_take(window, cost)) {
+    if (position < 0) {
         cb(req, RAFT_NOCONNECTION);
         return 0;
     }
+    if (is_superfluous(g, position, message)) {
+        cb(req, 0);
+        return 0;
+    }
     note_sent(g, position, message);
-    struct guarded_send *send = xmalloc(sizeof *send);
-    *send = (struct guarded_send){.outer = req, .window = window, .cost = cost};
-    send->req.data = send;
-    /* The list of nodes says where a peer lives. The log holds a label or an older address, and
-     * the library's pointer to it dangles if the configuration changed while a snapshot was read. */
-    struct raft_message addressed = *message;
-    /* The library decides to send a snapshot, then reads it. If a newer one was stored in between it corrects
-     * the index in its message, but not the term, and the receiver would later take the log for a conflict
-     * with what is committed. */
-    if (message->type == RAFT_INSTALL_SNAPSHOT && message->install_snapshot.last_index == g->got_index) {
-        addressed.install_snapshot.last_term = g->got_term;
-    }
-    /* The library leaves this hint unset when it rejects an older term; elsewhere it sets just this. */
-    if (message->type == RAFT_APPEND_ENTRIES_RESULT && message->append_entries_result.rejected > 0) {
-        raft_index last = raft_last_index(io->data), before = message->append_entries_result.rejected - 1;
-        addressed.append_entries_result.last_log_index = last < before ? last : before;
-    }
-    addressed.server_address = g->peers[position].address;
-    int rv = g->inner.send(io, &send->req, &addressed, sent_cb);
+    struct raft_message corrected = *message;
+    correct_outgoing(g, &corrected);
+    /* Messages are routed by server_id. libraft's pointer to the address dangles if the configuration has
+     * changed while a snapshot was read. */
+    corrected.server_address = NULL;
+    int rv = g->inner.send(io, req, &corrected, cb);
     if (rv != 0) {
-        send->req.cb = sent_cb;
-        sent_cb(&send->req, rv);
+        cb(req, rv);
     }
     return 0;
 }
@@ -258,7 +237,9 @@ bool guarded_io_announce_commit(struct guarded_io *g, uint64_t now_ms)
             sent->term != raft->current_term) {
             continue;
         }
-        sent->committed_ms = sent->committed_ms != 0 ? sent->committed_ms : now_ms;
+        if (sent->committed_ms == 0) {
+            sent->committed_ms = now_ms;
+        }
         if (now_ms < sent->committed_ms + GUARDED_IO_ANNOUNCE_MS) {
             waits = true;
             continue;
@@ -271,7 +252,8 @@ bool guarded_io_announce_commit(struct guarded_io *g, uint64_t now_ms)
                 .prev_log_term = sent->end_term,
                 .leader_commit = sent->end},
         };
-        *sent = (struct guarded_sent){0}; /* so that it is not superfluous, and is tried once */
+        /* So that is_superfluous lets the message pass, and it is sent only once. */
+        *sent = (struct guarded_sent){0};
         guarded_send(&g->io, xcalloc(1, sizeof(struct raft_io_send)), &message, announcement_sent_cb);
     }
     return waits;
@@ -282,8 +264,9 @@ static bool snapshot_would_collide(const struct raft *r)
     return r->legacy.snapshot_taking || r->legacy.snapshot_install || r->snapshot.installing;
 }
 
-/* To a snapshot or the log's beginning from an older term the library answers with success, its own term,
- * and an index that it never set. The sender may lead again by then, and would believe it. */
+/* Two messages of an older term get a false answer from libraft: an InstallSnapshot, and an AppendEntries
+ * that begins at index 1. The answer reports success, with libraft's current term and an uninitialised index.
+ * The sender may be the leader of that term by then, and would believe the answer. */
 static bool would_be_falsely_acknowledged(const struct raft *r, const struct raft_message *m)
 {
     if (m->type == RAFT_INSTALL_SNAPSHOT) {
@@ -342,11 +325,12 @@ static int guarded_set_vote(struct raft_io *io, raft_id server_id)
 static int guarded_truncate(struct raft_io *io, raft_index index)
 {
     struct guarded_io *g = guard_of(io);
-    /* The library calls this before each append; nothing is cut when it is where the last append ended. */
+    /* libraft calls truncate before each append. Nothing is cut if @index directly follows the last
+     * append. */
     bool cuts = index != g->next_index;
     g->next_index = index;
-    /* On a full disk the cut entries would stay in their segment, and what is appended in their place would
-     * come after them at the next start. */
+    /* On a full disk the entries would silently stay in their segment. At the next start, the entries that
+     * were meant to replace them would be loaded behind them. */
     if (cuts && g->config.has_room != NULL && !g->config.has_room(g->config.room_data)) {
         fatal(g, "truncate", RAFT_NOSPACE);
     }
@@ -381,16 +365,18 @@ static int guarded_append(struct raft_io *io, struct raft_io_append *req, const 
     append->req.data = append;
     req->cb = cb;
     if (g->appends.count == 0) {
-        g->io.errmsg[0] = '\0'; /* what check_appends finds there later is of this write or one behind it */
+        g->io.errmsg[0] = '\0'; /* so that check_appends sees no text from before this write */
     }
-    /* libraft leaves a barrier's bytes as malloc gave them, and they go to the disk and, after this, to all
+    /* libraft does not initialise the bytes of a barrier. Old heap contents would go to the disk and to all
      * peers. */
     for (unsigned i = 0; i < n; i++) {
         if (entries[i].type == RAFT_BARRIER) {
             memset(entries[i].buf.base, 0, entries[i].buf.len);
         }
     }
-    g->next_index += g->next_index != 0 ? n : 0;
+    if (g->next_index != 0) {
+        g->next_index += n;
+    }
     pending_begin(&g->appends);
     int rv = g->inner.append(io, &append->req, entries, n, appended_cb);
     if (rv != 0) {
@@ -431,8 +417,6 @@ static int guarded_snapshot_put(struct raft_io *io, unsigned trailing, struct ra
     return rv;
 }
 
-/* On a failed read the library frees a configuration that it never set. While closing it gets an empty
- * snapshot instead, which it then tries to send, and guarded_send cancels that. */
 struct raft_snapshot *guarded_io_empty_snapshot(void)
 {
     struct raft_snapshot *snapshot = raft_calloc(1, sizeof *snapshot);
@@ -454,7 +438,10 @@ static void got_cb(struct raft_io_snapshot_get *req, struct raft_snapshot *snaps
     }
     free(get);
     if (status != 0) {
-        raft_free(snapshot); /* the struct only: it was never filled */
+        /* After a failed read libraft would free a configuration that it never set. A read may fail only
+         * while closing. libraft then gets an empty snapshot, and guarded_send cancels the attempt to send
+         * it. */
+        raft_free(snapshot); /* the struct has no contents to free */
         snapshot = guarded_io_empty_snapshot();
     }
     g->got_index = snapshot->index;
@@ -493,15 +480,15 @@ void guarded_io_set_peers(struct guarded_io *g, const struct replica_peer *peers
             stays = stays || peers[i].id == old->id;
         }
         if (!stays) {
-            *old = (struct guarded_peer){.window = old->window};
+            *old = (struct guarded_peer){0};
         }
     }
     for (unsigned i = 0; i < n_peers; i++) {
-        int position = peer_position(g, peers[i].id);
-        position = position >= 0 ? position : peer_position(g, 0);
-        CHECK(position >= 0);
-        g->peers[position].id = peers[i].id;
-        snprintf(g->peers[position].address, sizeof g->peers[position].address, "%s", peers[i].address);
+        if (peer_position(g, peers[i].id) < 0) {
+            int free_position = peer_position(g, 0);
+            CHECK(free_position >= 0);
+            g->peers[free_position].id = peers[i].id;
+        }
     }
 }
 
@@ -520,10 +507,7 @@ void guarded_io_wrap(struct guarded_io *g, const struct guarded_io_config *confi
     g->next_index = 0;
     g->got_index = 0;
     g->got_term = 0;
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        g->peers[i] = (struct guarded_peer){0};
-        send_window_init(&g->peers[i].window, GUARDED_IO_MESSAGES_MAX, GUARDED_IO_BYTES_MAX);
-    }
+    memset(g->peers, 0, sizeof g->peers);
     guarded_io_set_peers(g, config->peers, config->n_peers);
     g->io.time = guarded_time;
     g->io.send = guarded_send;

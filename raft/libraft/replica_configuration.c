@@ -1,9 +1,11 @@
-/* What libraft gets wrong when the configuration changes, one function for each fault. The tests and the
- * simulator take them away one by one (cluster-tests/sim/sim_defects.c). */
+/* Workarounds for libraft's faults when the configuration changes, one function for each fault. The simulator
+ * switches them off one by one with the linker's --wrap (cluster-tests/sim/sim_defects.c). That works only as
+ * long as their callers are in other files. */
 #include "raft/replica/replica_private.h"
 
-/* The library notes a configuration under the index of the first new entry of its message. It then misses
- * the commit, and its snapshots keep the old voters. */
+/* libraft records a configuration under the index of the first new entry in the message, even if the
+ * configuration is a later entry. It then misses the commit of the configuration, and its snapshots keep the
+ * old voters. So a message is split in front of each configuration. */
 unsigned replica_piece_length(const struct raft_append_entries *append)
 {
     unsigned n = 1;
@@ -13,11 +15,13 @@ unsigned replica_piece_length(const struct raft_append_entries *append)
     return n;
 }
 
-/* The library has one committed and one uncommitted configuration. If the next one arrives before it has
- * seen the commit, it forgets the one in between, and a truncation takes it back by two.
+/* libraft remembers one committed and one uncommitted configuration. If a third arrives before libraft has
+ * seen the commit of the second, it forgets the second, and a truncation then takes it back to the first. So
+ * libraft gets an extra message here that commits the second configuration.
  *
- * A configuration in the log proves that the one before it is committed. The leader's commit index may not
- * say so: it begins anew with each start. The library believes this message only if the logs match. */
+ * That message is true, because a leader adds a configuration only when the previous one is committed. The
+ * leader's own commit index may not say so, because it starts low again after each restart. libraft believes
+ * the message only if the logs match. */
 void replica_commit_previous_change(struct replica *r, const struct raft_message *piece)
 {
     raft_index previous = r->raft.configuration_uncommitted_index;
@@ -30,8 +34,10 @@ void replica_commit_previous_change(struct replica *r, const struct raft_message
     }
 }
 
-/* The library votes only if its own configuration says so. But a candidate may know of a promotion that this
- * replica has missed, and need its vote (Raft thesis, 4.1). A candidate counts only its own voters. */
+/* libraft votes only if it is a voter in its own configuration. But a candidate may know of a promotion that
+ * this replica has missed, and may need its vote (Raft thesis, 4.1). So while libraft handles the request, we
+ * present this replica as a voter. That is safe, because a candidate counts only the votes of the voters in
+ * its own configuration. */
 void replica_receive_as_voter(struct replica *r, struct raft_message *request)
 {
     struct raft_configuration own = r->raft.configuration;
@@ -41,9 +47,10 @@ void replica_receive_as_voter(struct replica *r, struct raft_message *request)
     r->raft.configuration = own;
 }
 
-/* The library gives a snapshot the configuration that it holds for committed. After a start that is the last
- * but one of the log, however far the log has applied; and when several apply at once, it may take the
- * snapshot before it has noted the last. */
+/* libraft gives a snapshot the configuration that it believes to be committed, which can be too new or too
+ * old. After a start it is the last but one in the log, however little of the log has been applied. And when
+ * several configurations are applied at once, libraft may take the snapshot before it has recorded the last
+ * one. */
 bool replica_configuration_fits_snapshot(const struct replica *r)
 {
     raft_index uncommitted = r->raft.configuration_uncommitted_index;
@@ -51,9 +58,10 @@ bool replica_configuration_fits_snapshot(const struct replica *r)
            (uncommitted == 0 || uncommitted > r->raft.last_applied);
 }
 
-/* The library answers a result with more entries, even to a spare. But a server that is never a candidate
- * must not get ahead of candidates that still need its vote: not by its own demotion (configuration_step.h),
- * and not by the first entries of a leader that lacks its promotion. */
+/* libraft answers a result with more entries, even to a spare. But a server that is never a candidate must
+ * not get a longer log than the candidates that still need its vote, or it would refuse them all. So results
+ * are dropped in two cases: from a spare, which must not receive its own demotion yet (configuration_step.h),
+ * and from a standby while the leader is not ready, because that leader may lack the standby's promotion. */
 bool replica_takes_result_of(const struct replica *r, uint64_t node_id)
 {
     enum member_role role = replica_role_of(r, node_id);

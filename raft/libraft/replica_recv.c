@@ -1,5 +1,6 @@
-/* Sees messages and ticks before libraft does: to know when a leader was heard, to keep a replica
- * without a vote out of elections (its role in the configuration stays), and to avoid libraft's faults. */
+/* Sees each message and each tick before libraft does, for three purposes: to know when a leader was last
+ * heard, to keep a replica without a vote out of elections although its role in the configuration stays, and
+ * to work around faults of libraft. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -8,7 +9,8 @@
 #include "raft/peer/link_codec.h"
 #include "raft/replica/replica_private.h"
 
-/* The library has no call for this, but a leader steps down when it sees a higher term. */
+/* libraft has no call that ends leadership. But a leader steps down when it sees a higher term, so it is
+ * given a message with one. */
 static void step_down(struct replica *r)
 {
     struct raft_message message = {.type = RAFT_APPEND_ENTRIES_RESULT,
@@ -29,7 +31,8 @@ void replica_set_vote(struct replica *r, enum replica_vote vote)
     }
     r->p->vote = vote;
     if (r->p->started && vote == REPLICA_VOTE_FULL && r->p->contact_ms == 0) {
-        r->raft.election_timer_start += r->config.first_election_delay_ms; /* until a leader resets it */
+        /* The first message of a leader resets the timer. */
+        r->raft.election_timer_start += r->config.first_election_delay_ms;
     }
 }
 
@@ -48,7 +51,9 @@ void replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term)
 {
     struct catch_up *c = &r->p->catch_up;
     if (find_after_term(c, node_id) == NULL) {
-        if (c->n_leaders == LIMIT_NODES) { /* members have changed; if the oldest is one, it is named again */
+        if (c->n_leaders == LIMIT_NODES) {
+            /* Members have changed: drop the oldest record. If that node is still a member, the roster calls
+             * this function for it again. */
             memmove(c->leaders, c->leaders + 1, --c->n_leaders * sizeof *c->leaders);
         }
         c->leaders[c->n_leaders].node_id = node_id;
@@ -67,12 +72,17 @@ bool replica_caught_up(const struct replica *r)
     return r->p->catch_up.done;
 }
 
-/* The term of a message that only a leader sends, else 0. */
+/* The term of @message if only a leader sends its type; otherwise 0. */
 static raft_term leader_message_term(const struct raft_message *message)
 {
-    return message->type == RAFT_APPEND_ENTRIES     ? message->append_entries.term
-           : message->type == RAFT_INSTALL_SNAPSHOT ? message->install_snapshot.term
-                                                    : 0;
+    switch (message->type) {
+    case RAFT_APPEND_ENTRIES:
+        return message->append_entries.term;
+    case RAFT_INSTALL_SNAPSHOT:
+        return message->install_snapshot.term;
+    default:
+        return 0;
+    }
 }
 
 static bool follows_sender(const struct replica *r, const struct raft_message *message)
@@ -81,22 +91,24 @@ static bool follows_sender(const struct replica *r, const struct raft_message *m
     return replica_caught_up(r) || (after_term != NULL && leader_message_term(message) > *after_term);
 }
 
-/* A candidate that was paused may hold the vote of a node that has since lost its folder. Its next tick
- * starts another election; it must not win this one first. */
+/* A candidate whose process was paused may hold the vote of a node that has lost its folder since. Its next
+ * tick starts a new election. Until then it must not win the old one, so late votes are dropped. */
 static bool election_is_overdue(const struct replica *r)
 {
     return r->raft.io->time(r->raft.io) >
            r->raft.election_timer_start + (raft_time)REPLICA_VOTE_TIMEOUTS * r->config.election_timeout_ms;
 }
 
-/* Such a replica must not get results of votes. The library reads candidate_state.in_pre_vote in every state,
- * and here that is a byte of the pointer to the leader's address. If it happens to be 0, the follower takes
- * the term of a late pre-vote for a real one, and so deposes its leader. */
+/* A replica that follows a leader must not get the results of votes. libraft reads
+ * candidate_state.in_pre_vote in every state, and in a follower that field overlaps a byte of the pointer to
+ * the leader's address. If the byte happens to be 0, the follower takes the term of a late pre-vote for a
+ * real term, and deposes its leader. */
 static bool follows_a_leader(const struct replica *r)
 {
     return r->raft.state == RAFT_FOLLOWER && r->raft.follower_state.current_leader.address != NULL;
 }
 
+/* May libraft get @message? Otherwise the message is dropped. */
 static bool replica_accepts(const struct replica *r, const struct raft_message *message)
 {
     enum replica_vote vote = r->p->vote;
@@ -115,7 +127,9 @@ static bool replica_accepts(const struct replica *r, const struct raft_message *
     }
 }
 
-/* An entry of the leader's own term comes after all that it had when it was elected. */
+/* Fix the index up to which this replica must catch up. The index is taken from the first message that
+ * follows an entry of the leader's own term, because such an entry comes after all entries that the leader
+ * had at its election. */
 static void set_catch_up_index(struct catch_up *c, const struct raft_append_entries *append)
 {
     if (append->term > c->term && append->prev_log_term == append->term) {
@@ -128,18 +142,16 @@ static void set_catch_up_index(struct catch_up *c, const struct raft_append_entr
 static void check_caught_up(struct replica *r)
 {
     struct catch_up *c = &r->p->catch_up;
-    c->done = c->done || (c->term != 0 && c->term == raft_current_term(&r->raft) &&
-                             raft_last_applied(&r->raft) >= c->index && r->raft.last_stored >= c->index);
+    if (c->term != 0 && c->term == raft_current_term(&r->raft) && raft_last_applied(&r->raft) >= c->index &&
+        r->raft.last_stored >= c->index) {
+        c->done = true;
+    }
 }
 
-static struct replica *replica_of_io(const struct raft_io *io)
-{
-    return ((const struct raft *)io->data)->data;
-}
-
-/* The library rejects a pre-vote for a past term, but answers with the request's term: the candidate never
- * learns ours. If only that candidate's log can win, nobody is ever elected. So give the request our term,
- * and a log that is still rejected. */
+/* libraft rejects a pre-vote for a past term, but answers with the request's term, so the candidate never
+ * learns the current one. If only that candidate has a log that can win, no leader is ever elected. So the
+ * request is given our term, which the answer then carries, and an empty log, so that it is still
+ * rejected. */
 static void correct_outdated_pre_vote(const struct replica *r, struct raft_request_vote *request)
 {
     if (request->pre_vote && request->term < r->raft.current_term) {
@@ -148,7 +160,9 @@ static void correct_outdated_pre_vote(const struct replica *r, struct raft_reque
     }
 }
 
-/* The library copies the entries' bytes, and frees the array and the batch of each message. */
+/* Pass an AppendEntries to libraft in pieces, so that each configuration is the first entry of its piece.
+ * libraft copies the entries' bytes, and frees the array and the batch of each message. So each piece but the
+ * last gets an array and a dummy batch of its own. */
 static void receive_in_pieces(struct replica *r, struct raft_message *message)
 {
     struct raft_append_entries *rest = &message->append_entries;
@@ -191,8 +205,8 @@ static void pass_to_library(struct replica *r, struct raft_message *message)
     }
 }
 
-/* Does @append have another entry at an index that this replica has committed? Only a leader that was elected
- * with a restored data folder can send that. The library would free the message twice. */
+/* Does @append have a different entry at an index that this replica has committed? Only a leader that was
+ * elected with an older copy of a data folder can send such a message. libraft would free it twice. */
 static bool contradicts_committed(const struct replica *r, const struct raft_append_entries *append)
 {
     const struct replica_private *p = r->p;
@@ -200,13 +214,17 @@ static bool contradicts_committed(const struct replica *r, const struct raft_app
         return false;
     }
     raft_index overlap = p->committed.index - append->prev_log_index;
-    overlap = overlap < append->n_entries ? overlap : append->n_entries;
-    return (overlap == 0 ? append->prev_log_term : append->entries[overlap - 1].term) > p->committed.term;
+    if (overlap > append->n_entries) {
+        overlap = append->n_entries;
+    }
+    /* The term that @append has at the highest index that is committed here. */
+    raft_term term = overlap == 0 ? append->prev_log_term : append->entries[overlap - 1].term;
+    return term > p->committed.term;
 }
 
 static void replica_on_message(struct raft_io *io, struct raft_message *message)
 {
-    struct replica *r = replica_of_io(io);
+    struct replica *r = libraft_user_data_of_io(io);
     if (!replica_accepts(r, message)) {
         link_message_release(message);
         return;
@@ -222,7 +240,7 @@ static void replica_on_message(struct raft_io *io, struct raft_message *message)
             r->config.group);
         replica_fatal(r, "receive", RAFT_SHUTDOWN);
     }
-    /* The library's election timer cannot tell this: it starts anew for other reasons, too. */
+    /* Note when a leader was heard. libraft's election timer cannot tell that: other events reset it too. */
     if (leader_message_term(message) != 0 && leader_message_term(message) >= raft_current_term(&r->raft)) {
         r->p->contact_ms = io->time(io);
         if (message->type == RAFT_APPEND_ENTRIES &&
@@ -237,32 +255,54 @@ static void replica_on_message(struct raft_io *io, struct raft_message *message)
         correct_outdated_pre_vote(r, &message->request_vote);
     }
     if (message->type == RAFT_INSTALL_SNAPSHOT && !r->p->closing) {
-        replica_replay(r, UINT64_MAX); /* the library is about to free these entries */
+        replica_replay(r, UINT64_MAX); /* libraft is about to free the entries that wait */
     }
     pass_to_library(r, message);
 }
 
-void replica_forget_leader(struct replica *r)
+/* Only for a follower. */
+static void forget_leader(struct replica *r)
 {
     raft_free(r->raft.follower_state.current_leader.address);
     r->raft.follower_state.current_leader.address = NULL;
     r->raft.follower_state.current_leader.id = 0;
 }
 
-/* The library grants no vote while it knows a leader, and forgets one only when it starts an election. */
+/* libraft can bootstrap a log only before its start. So it is given the same entry in a message that seems to
+ * come from a leader of term 1, and is then made to forget that leader. */
+void replica_store_first_configuration(struct replica *r, const struct raft_configuration *configuration)
+{
+    struct raft_entry *entry = xmalloc(sizeof *entry);
+    *entry = (struct raft_entry){.term = 1, .type = RAFT_CHANGE};
+    CHECK(raft_configuration_encode(configuration, &entry->buf) == 0);
+    entry->batch = entry->buf.base;
+    struct raft_message message = {
+        .type = RAFT_APPEND_ENTRIES,
+        .server_id = r->raft.id,
+        .server_address = r->raft.address,
+        .append_entries = {.term = 1, .leader_commit = 1, .entries = entry, .n_entries = 1},
+    };
+    r->p->recv(r->raft.io, &message);
+    forget_leader(r);
+}
+
+/* libraft grants no vote while it knows a leader, and forgets the leader only when it starts an election. A
+ * replica that never starts one, such as a standby, must therefore be made to forget a silent leader. */
 static void forget_silent_leader(struct replica *r)
 {
     if (follows_a_leader(r) &&
         r->raft.io->time(r->raft.io) > r->p->contact_ms + r->config.election_timeout_ms) {
-        replica_forget_leader(r);
+        forget_leader(r);
     }
 }
 
 static void replica_on_tick(struct raft_io *io)
 {
-    struct replica *r = replica_of_io(io);
+    struct replica *r = libraft_user_data_of_io(io);
+    /* The target of a transfer may override a known leader. libraft would keep that right for all later
+     * elections of this candidate, so the right ends with the next tick. */
     if (r->raft.state == RAFT_CANDIDATE) {
-        r->raft.candidate_state.disrupt_leader = false; /* a transfer is one election: see README.md */
+        r->raft.candidate_state.disrupt_leader = false;
     }
     if (r->p->vote != REPLICA_VOTE_FULL || replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
         forget_silent_leader(r);
@@ -272,14 +312,14 @@ static void replica_on_tick(struct raft_io *io)
         r->p->tick(io);
         return;
     }
-    /* All that a tick does on a follower is to start an election. */
+    /* libraft does not get the tick, because on a follower a tick can only start an election. */
     r->raft.election_timer_start = io->time(io);
     check_caught_up(r);
 }
 
 static int replica_io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb recv)
 {
-    struct replica *r = replica_of_io(io);
+    struct replica *r = libraft_user_data_of_io(io);
     r->p->tick = tick;
     r->p->recv = recv;
     io->start = r->p->io_start;

@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 enum {
-    /* The disk has each of these before the next one is begun: so what others sync meanwhile waits behind one
-     * of them, not behind a whole segment. */
+    /* Each chunk is synced before the next one is written. A sync of the log in the meantime then waits
+     * behind one chunk, not behind a whole segment. */
     CHUNK_BYTES = 256 * 1024,
     ALIGN_BYTES = 4096,
 };
@@ -25,11 +25,12 @@ void segment_fill_link(void)
 
 static int allocate(int fd, off_t offset, off_t len)
 {
-    int rv;
-    do {
-        rv = fallocate(fd, 0, offset, len) == 0 ? 0 : errno;
-    } while (rv == EINTR);
-    return rv;
+    while (fallocate(fd, 0, offset, len) != 0) {
+        if (errno != EINTR) {
+            return errno;
+        }
+    }
+    return 0;
 }
 
 static int write_zeros(int fd, const char *zeros, off_t offset, off_t len)
@@ -41,14 +42,16 @@ static int write_zeros(int fd, const char *zeros, off_t offset, off_t len)
         if (written < 0 && errno != EINTR) {
             return errno;
         }
-        offset += written < 0 ? 0 : written;
-        len -= written < 0 ? 0 : written;
+        if (written > 0) {
+            offset += written;
+            len -= written;
+        }
     }
     return 0;
 }
 
-/* Past the page cache where that can be: libraft will write past it, too, and pages that it finds there cost
- * it time. */
+/* Bypass the page cache if possible. libraft writes with O_DIRECT too, and cached pages would slow it
+ * down. */
 static int fill_with_zeros(int fd, off_t offset, off_t len)
 {
     void *zeros = NULL;
@@ -63,7 +66,7 @@ static int fill_with_zeros(int fd, off_t offset, off_t len)
     if (direct && fcntl(fd, F_SETFL, flags) != 0 && rv == 0) {
         rv = errno;
     }
-    if (rv == EINVAL && direct) { /* a disk with larger blocks */
+    if (rv == EINVAL && direct) { /* the disk needs a larger alignment: use the page cache */
         rv = write_zeros(fd, zeros, offset, len);
     }
     free(zeros);
@@ -74,18 +77,22 @@ static bool copies_on_write(int fd)
 {
     const uint32_t zfs_magic = 0x2fc12fc1, bcachefs_magic = 0xca451a4e;
     struct statfs fs;
-    uint32_t type = fstatfs(fd, &fs) == 0 ? (uint32_t)fs.f_type : 0;
+    if (fstatfs(fd, &fs) != 0) {
+        return false;
+    }
+    uint32_t type = (uint32_t)fs.f_type;
     return type == BTRFS_SUPER_MAGIC || type == zfs_magic || type == bcachefs_magic;
 }
 
-/* In place of the C library's: see the header. */
+/* Replaces the C library's function: see the header. */
 int posix_fallocate(int fd, off_t offset, off_t len)
 {
     if (offset < 0 || len <= 0) {
         return EINVAL;
     }
     int rv = allocate(fd, offset, len);
-    /* A file system that cannot allocate is told from one that is full: libraft then tries by itself. */
+    /* Return the error unchanged, so that libraft can tell a full disk from a file system without fallocate.
+     * For the latter, libraft has a fallback of its own. */
     if (rv != 0) {
         return rv;
     }
@@ -93,5 +100,8 @@ int posix_fallocate(int fd, off_t offset, off_t len)
     if (fstat(fd, &st) != 0) {
         return errno;
     }
-    return st.st_nlink == 0 || copies_on_write(fd) ? 0 : fill_with_zeros(fd, offset, len);
+    if (st.st_nlink == 0 || copies_on_write(fd)) {
+        return 0;
+    }
+    return fill_with_zeros(fd, offset, len);
 }

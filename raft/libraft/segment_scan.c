@@ -24,8 +24,9 @@ static const uint8_t *entry_header(struct bytes file, size_t batch_at, uint64_t 
     return file.data + batch_at + BATCH_PREFIX_BYTES + i * ENTRY_HEADER_BYTES;
 }
 
-/* Types are checked before the checksum. A number of entries above 3 is no type, so the loop ends at the
- * next place where a long header could begin: trying every offset of a file takes linear time. */
+/* classify_tail tries this at every offset of a file, which must take linear time in total. So the types are
+ * checked before the checksum is computed. Where another long header could begin, its number of entries lies
+ * in the place of a type, and a number above 3 ends the loop. */
 static bool parse_batch_header(struct bytes file, size_t at, struct batch *out)
 {
     if (file.len - at < BATCH_PREFIX_BYTES) {
@@ -65,6 +66,8 @@ static bool only_zeros(struct bytes file, size_t from, size_t to)
            (file.data[from] == 0 && memcmp(file.data + from, file.data + from + 1, to - from - 1) == 0);
 }
 
+/* Is there a sector in [@from, @to) that is all zeros? Of the first sector, only the bytes from @from on
+ * count. */
 static bool has_zero_sector(struct bytes file, size_t from, size_t to)
 {
     while (from < to) {
@@ -77,12 +80,14 @@ static bool has_zero_sector(struct bytes file, size_t from, size_t to)
     return false;
 }
 
+/* Classify the bytes from @at on, where the valid batches end. */
 static enum segment_tail classify_tail(struct bytes file, size_t at)
 {
     if (only_zeros(file, at, file.len)) {
         return SEGMENT_TAIL_CLEAN;
     }
-    /* A client's value may look like a batch, so the bad batch's data is skipped if its length is known. */
+    /* Search for a valid batch behind the bad one. A client's value may look like a batch, so the search
+     * skips the data of the bad batch if its length is known. */
     struct batch bad, behind;
     bool end_known = parse_batch_header(file, at, &bad);
     for (uint64_t next = end_known ? bad.end : at + WORD_BYTES; next < file.len; next += WORD_BYTES) {
@@ -107,8 +112,12 @@ static struct segment_scan scan_batches(struct bytes file, uint64_t nth, segment
                     .data = bytes_of(file.data + data_at, load_le32(header + 12))};
                 data_at += entry.data.len;
                 scan.last_term = entry.term;
-                scan.first_term = scan.entries == 0 ? scan.last_term : scan.first_term;
-                scan.nth_term = scan.entries == nth ? scan.last_term : scan.nth_term;
+                if (scan.entries == 0) {
+                    scan.first_term = entry.term;
+                }
+                if (scan.entries == nth) {
+                    scan.nth_term = entry.term;
+                }
                 if (visit != NULL) {
                     visit(data, &entry);
                 }

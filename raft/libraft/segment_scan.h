@@ -4,8 +4,9 @@
  *   batch     CRC of the header (4), CRC of the data (4), header, data
  *   header    number of entries (8); for each one its term (8), type (4) and length (4)
  *
- * One write is under way at a time. It may hold many batches, and a power cut may keep any of its sectors.
- * The others are as before: zeros from where the write began. */
+ * libraft has one write under way at a time, and that write may hold many batches. After a power cut, any of
+ * its sectors may have reached the disk. The other sectors are as they were before, which means zeros from
+ * the offset where the write began. */
 #ifndef WB_RAFT_SEGMENT_SCAN_H
 #define WB_RAFT_SEGMENT_SCAN_H
 
@@ -18,7 +19,7 @@ enum segment_tail {
     SEGMENT_TAIL_CLEAN,   /* nothing, or zeros */
     SEGMENT_TAIL_TORN,    /* a bad batch, and nothing valid behind it */
     SEGMENT_TAIL_HOLE,    /* a bad batch with a sector of zeros, then a valid one: a power cut or damage */
-    SEGMENT_TAIL_DAMAGED, /* a bad batch without such a sector, then a valid one */
+    SEGMENT_TAIL_DAMAGED, /* a bad batch without a sector of zeros, then a valid one */
 };
 
 struct segment_scan {
@@ -28,13 +29,13 @@ struct segment_scan {
     uint64_t first_term, last_term, nth_term; /* 0: there is no such entry */
 };
 
-/* @nth counts entries from 0. */
+/* Scan @file. nth_term gets the term of entry number @nth, counted from 0. */
 struct segment_scan segment_scan(struct bytes file, uint64_t nth);
 
 struct segment_entry {
     uint64_t term;
     bool is_command;   /* neither a barrier nor a configuration */
-    struct bytes data; /* in the file */
+    struct bytes data; /* points into the file */
 };
 typedef void segment_visitor(void *data, const struct segment_entry *entry);
 

@@ -30,7 +30,8 @@ static void transfer_sent_cb(struct raft_io_send *send, int status)
     free(t);
 }
 
-/* The snapshot may be newer than the one that libraft decided to send. The guard corrects the term. */
+/* The snapshot may be newer than the one that libraft decided to send. guarded_io then corrects the term in
+ * the message. */
 static void transfer_read_cb(struct raft_io_snapshot_get *get, struct raft_snapshot *snapshot, int status)
 {
     struct snapshot_transfer *t = get->data;
@@ -76,7 +77,8 @@ static int sender_get_placeholder(
     struct raft_io *io, struct raft_io_snapshot_get *req, raft_io_snapshot_get_cb cb)
 {
     struct raft_snapshot *placeholder = guarded_io_empty_snapshot();
-    placeholder->index = UINT64_MAX; /* libraft asserts that it is no older than the one that it wants */
+    /* libraft asserts that the snapshot is no older than the one that it wants. */
+    placeholder->index = UINT64_MAX;
     cb(req, placeholder, 0);
     return 0;
 }

@@ -1,8 +1,10 @@
-/* Reads a snapshot once for each time that it is sent.
+/* A wrapper around guarded_io that reads a snapshot from the disk only once for each time that it is sent.
  *
- * libraft starts over whenever the follower rejects a heartbeat or misses a tick, and reads the whole file
- * before it says for whom. So its read is answered at once with a placeholder. When it sends that, the file
- * is read and sent, unless a snapshot is on its way to this peer already. Threading: the loop's thread. */
+ * libraft starts sending a snapshot again whenever the follower rejects a heartbeat or misses a tick. Each
+ * time it reads the whole file first, and only then says which peer the snapshot is for. So this wrapper
+ * answers libraft's read at once, with an empty placeholder. When libraft sends the placeholder, the real
+ * file is read and sent, unless a snapshot is already on its way to that peer. Threading: the loop's
+ * thread. */
 #ifndef WB_RAFT_SNAPSHOT_SENDER_H
 #define WB_RAFT_SNAPSHOT_SENDER_H
 
@@ -16,6 +18,7 @@ struct snapshot_sender {
     /* private from here on */
     uv_loop_t *loop;
     struct raft_io inner; /* the guard's functions, which never fail */
+    /* The snapshots that are being read or sent, at most one for each peer. */
     struct list transfers;
 };
 

@@ -13,9 +13,10 @@ void cluster_clock_sample(
         CHECK(c->n_peers < LIMIT_NODES - 1);
         c->node_ids[c->n_peers++] = node_id;
     } else if (now_ms - asked_ms > CLUSTER_CLOCK_TOLERANCE_MS / 2) {
-        return; /* the last sample is more exact */
+        return; /* the answer took long, so the previous sample is more exact */
     }
-    c->offsets_ms[i] = wall_ms - now_ms; /* a delay makes it early, never late */
+    /* A delayed answer makes the peer's clock seem behind, never ahead. */
+    c->offsets_ms[i] = wall_ms - now_ms;
 }
 
 void cluster_clock_forget(struct cluster_clock *c, uint64_t node_id)

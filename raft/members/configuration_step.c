@@ -2,21 +2,25 @@
 
 #include <stddef.h>
 
-/* A server of the configuration, with what the target says of it. */
+/* A server of the configuration, with the role that the target wants for it. A server is "fit" if it could
+ * serve as a voter now: it answers, may vote, is up to date, and is no spare. It is "down" if it is silent or
+ * may not vote. */
 struct seat {
     uint64_t id;
     enum member_role role, wanted;
-    enum member_wait lacks; /* why it is of no use as a voter now; MEMBER_SETTLED: it is fit */
+    enum member_wait lacks; /* why the server cannot serve as a voter now; MEMBER_SETTLED: it can */
 };
 
+/* The comparison of the configuration with the target. */
 struct census {
     struct seat seats[LIMIT_NODES];
     unsigned n_seats, voters, fit_voters, wanted_voters;
-    uint64_t missing_id;          /* a node of the target that is absent */
-    const struct seat *incoming;  /* the next to get a vote: a fit one first */
-    const struct seat *outgoing;  /* the next to lose it: one that is down first, the leader last */
-    const struct seat *unfit;     /* a voter that is not fit: one that stays first */
-    const struct seat *successor; /* a fit voter that stays */
+    uint64_t missing_id;         /* a node of the target that the configuration lacks */
+    const struct seat *incoming; /* the next server to promote; a fit one is preferred */
+    const struct seat *outgoing; /* the next voter to demote or remove: see urge_to_leave */
+    const struct seat *unfit;    /* a voter that is not fit; one that the target keeps is preferred */
+    /* A fit voter that the target keeps, and that could take over as the leader. */
+    const struct seat *successor;
     bool differs;
 };
 
@@ -33,7 +37,8 @@ enum member_role member_role_in(const struct member_view *view, uint64_t node_id
 static struct seat seat_of(
     const struct member_view *view, const struct member_server *server, const struct member_target *target)
 {
-    struct seat seat = {.id = server->id, .role = server->role};
+    struct seat seat = {
+        .id = server->id, .role = server->role, .wanted = MEMBER_ABSENT, .lacks = MEMBER_SETTLED};
     bool no_vote = false;
     for (unsigned i = 0; i < target->n_nodes; i++) {
         if (target->nodes[i].id == server->id) {
@@ -42,11 +47,16 @@ static struct seat seat_of(
         }
     }
     bool behind = server->match < view->index || server->match + MEMBER_LAG_MAX < view->last_index;
-    seat.lacks = server->id == view->leader_id ? MEMBER_SETTLED
-                 : !server->answers            ? MEMBER_WAIT_SILENT
-                 : no_vote                     ? MEMBER_WAIT_NO_VOTE
-                 : behind                      ? MEMBER_WAIT_BEHIND
-                                               : MEMBER_SETTLED;
+    if (server->id == view->leader_id) {
+        return seat;
+    }
+    if (!server->answers) {
+        seat.lacks = MEMBER_WAIT_SILENT;
+    } else if (no_vote) {
+        seat.lacks = MEMBER_WAIT_NO_VOTE;
+    } else if (behind) {
+        seat.lacks = MEMBER_WAIT_BEHIND;
+    }
     return seat;
 }
 
@@ -60,16 +70,29 @@ static bool seat_is_down(const struct seat *seat)
     return seat != NULL && (seat->lacks == MEMBER_WAIT_SILENT || seat->lacks == MEMBER_WAIT_NO_VOTE);
 }
 
+/* Of the voters that the target does not keep, the one with the highest number goes first: one that is down,
+ * then one that is behind, then a fit one, and the leader last. */
 static int urge_to_leave(const struct seat *seat, uint64_t leader_id)
 {
-    return seat == NULL ? -1 : seat_is_down(seat) + !seat_is_fit(seat) + (seat->id != leader_id);
+    if (seat == NULL) {
+        return -1;
+    }
+    if (seat->id == leader_id) {
+        return 0;
+    }
+    if (seat_is_fit(seat)) {
+        return 1;
+    }
+    return seat_is_down(seat) ? 3 : 2;
 }
 
 static void count_voter(struct census *c, const struct seat *seat, uint64_t leader_id)
 {
     bool stays = seat->wanted == MEMBER_VOTER;
     c->voters++;
-    c->fit_voters += seat_is_fit(seat);
+    if (seat_is_fit(seat)) {
+        c->fit_voters++;
+    }
     if (!seat_is_fit(seat) && (stays || c->unfit == NULL)) {
         c->unfit = seat;
     }
@@ -87,7 +110,9 @@ static void take_census(const struct member_view *view, const struct member_targ
     for (unsigned i = 0; i < view->n_servers; i++) {
         struct seat *seat = &c->seats[i];
         *seat = seat_of(view, &view->servers[i], target);
-        c->differs = c->differs || seat->role != seat->wanted;
+        if (seat->role != seat->wanted) {
+            c->differs = true;
+        }
         if (seat->role == MEMBER_VOTER) {
             count_voter(c, seat, view->leader_id);
         } else if (seat->wanted == MEMBER_VOTER && !seat_is_fit(c->incoming)) {
@@ -95,7 +120,9 @@ static void take_census(const struct member_view *view, const struct member_targ
         }
     }
     for (unsigned i = 0; i < target->n_nodes; i++) {
-        c->wanted_voters += target->nodes[i].voter;
+        if (target->nodes[i].voter) {
+            c->wanted_voters++;
+        }
         if (c->missing_id == 0 && member_role_in(view, target->nodes[i].id) == MEMBER_ABSENT) {
             c->missing_id = target->nodes[i].id;
             c->differs = true;
@@ -113,7 +140,7 @@ static struct member_step step_assign(uint64_t node_id, enum member_role role)
     return (struct member_step){MEMBER_DO_ASSIGN, MEMBER_WAIT_CHANGING, node_id, role};
 }
 
-/* May the outgoing voter go, by the number of those that would be left? */
+/* Would enough voters be left without the outgoing one? */
 static bool has_voter_to_spare(const struct census *c)
 {
     if (c->outgoing == NULL || c->voters < MEMBER_VOTERS_MIN) {
@@ -121,10 +148,11 @@ static bool has_voter_to_spare(const struct census *c)
     }
     if (c->missing_id != 0 && c->n_seats == LIMIT_NODES && c->outgoing->wanted == MEMBER_ABSENT &&
         c->incoming == NULL) {
-        return true; /* its replacement needs the place */
+        return true; /* the configuration is full, and the replacement needs the place */
     }
-    /* One that is gone goes before the promotion: two of two are easier to have than three of four. Not so
-     * one that may return: with two voters, a single lost folder would end the quorum for good. */
+    /* A voter that is down and is being removed goes before its replacement is promoted, because a quorum of
+     * two out of two is easier to reach than three out of four with one down. A voter that is only demoted
+     * must wait for the promotion: with two voters, a single lost folder would end the quorum for good. */
     if (seat_is_down(c->outgoing)) {
         return c->voters > MEMBER_VOTERS_MIN ||
                (c->outgoing->wanted == MEMBER_ABSENT && seat_is_fit(c->incoming));
@@ -132,10 +160,13 @@ static bool has_voter_to_spare(const struct census *c)
     return c->voters > MEMBER_VOTERS_MIN && c->voters > c->wanted_voters && !seat_is_fit(c->incoming);
 }
 
+/* Demote or remove the outgoing voter. Wait instead if the fit voters that remain would be no quorum, or if a
+ * working voter would go while a voter that stays is unfit. */
 static struct member_step step_take_vote(const struct census *c, uint64_t leader_id)
 {
     const struct seat *outgoing = c->outgoing;
-    bool keeps_quorum = c->fit_voters - seat_is_fit(outgoing) > (c->voters - 1) / 2;
+    unsigned fit_voters_left = seat_is_fit(outgoing) ? c->fit_voters - 1 : c->fit_voters;
+    bool keeps_quorum = fit_voters_left > (c->voters - 1) / 2;
     if (c->unfit != NULL &&
         (!keeps_quorum || (c->unfit->wanted == MEMBER_VOTER && !seat_is_down(outgoing)))) {
         return step_wait(c->unfit->lacks, c->unfit->id);
@@ -143,7 +174,8 @@ static struct member_step step_take_vote(const struct census *c, uint64_t leader
     if (outgoing->id != leader_id) {
         return step_assign(outgoing->id, outgoing->wanted == MEMBER_ABSENT ? MEMBER_ABSENT : MEMBER_SPARE);
     }
-    /* A leader without a vote could be the only one that can finish the change, and is never a candidate. */
+    /* The leader never demotes itself, but hands its leadership over. After its own demotion it could be the
+     * only server with that entry, and it would never be a candidate again. */
     return (struct member_step){
         .action = MEMBER_DO_TRANSFER, .wait = MEMBER_WAIT_CHANGING, .node_id = c->successor->id};
 }
@@ -168,7 +200,8 @@ static struct member_step step_for_voters(const struct census *c, const struct m
     return step_assign(c->incoming->id, MEMBER_VOTER);
 }
 
-/* These change no quorum. */
+/* Add a missing node as a spare, make a spare a standby, or remove a non-voter. None of these changes a
+ * quorum. */
 static struct member_step step_for_others(const struct census *c)
 {
     for (const struct seat *seat = c->seats; seat < c->seats + c->n_seats; seat++) {
@@ -179,8 +212,10 @@ static struct member_step step_for_others(const struct census *c)
             return step_assign(seat->id, MEMBER_STANDBY);
         }
     }
-    bool adds = c->missing_id != 0 && c->n_seats < LIMIT_NODES;
-    return adds ? step_assign(c->missing_id, MEMBER_SPARE) : step_wait(MEMBER_SETTLED, 0);
+    if (c->missing_id != 0 && c->n_seats < LIMIT_NODES) {
+        return step_assign(c->missing_id, MEMBER_SPARE);
+    }
+    return step_wait(MEMBER_SETTLED, 0);
 }
 
 struct member_step member_next_step(const struct member_view *view, const struct member_target *target)
@@ -200,7 +235,10 @@ struct member_step member_next_step(const struct member_view *view, const struct
         return step_wait(MEMBER_WAIT_CHANGING, 0);
     }
     struct member_step step = step_for_others(&c);
-    return step.action != MEMBER_DO_NOTHING ? step : step_for_voters(&c, view);
+    if (step.action != MEMBER_DO_NOTHING) {
+        return step;
+    }
+    return step_for_voters(&c, view);
 }
 
 const char *member_role_name(enum member_role role)

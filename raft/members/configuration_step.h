@@ -1,12 +1,14 @@
-/* The member step: the next single change that takes a group's Raft configuration towards a target. It
- * refuses what could cost the quorum, whatever the target is. Pure.
+/* Plans the next single change that takes a group's Raft configuration towards a target. Whatever the target
+ * is, no change is planned that could cost the quorum. Pure.
  *
  *   ABSENT --> SPARE --> STANDBY --> VOTER      each arrow is one log entry,
  *                ^                     |        and so is the way from any role to ABSENT
  *                +---------------------+
  *
- * A voter becomes a standby by way of SPARE, so that it hears of that only after the commit. Otherwise it
- * could be the only survivor with that entry: it would neither be a candidate nor vote for a shorter log. */
+ * A voter is demoted to SPARE first, and only then becomes a standby. A spare is sent nothing, so it learns
+ * of its demotion only after the commit. Otherwise it could be the only survivor that has the entry of its
+ * demotion. No leader could then be elected: as a standby it is no candidate, and it refuses its vote to the
+ * shorter logs of the others. */
 #ifndef WB_RAFT_CONFIGURATION_STEP_H
 #define WB_RAFT_CONFIGURATION_STEP_H
 
@@ -16,8 +18,8 @@
 #include "proto/limits.h"
 
 enum {
-    MEMBER_VOTERS_MIN = 3, /* one less while a voter that is gone is replaced */
-    MEMBER_LAG_MAX = 64,   /* entries; a server that lacks more is not up to date */
+    MEMBER_VOTERS_MIN = 3, /* there is one voter fewer while a lost voter is being replaced */
+    MEMBER_LAG_MAX = 64,   /* a server that lacks more entries is not up to date */
 };
 
 enum member_role {
@@ -33,26 +35,26 @@ struct member_target {
     unsigned n_nodes;
     struct member_target_node {
         uint64_t id;
-        bool voter;   /* else a standby */
-        bool no_vote; /* it says that it takes no part in elections yet (roster.h) */
+        bool voter;   /* false: a standby */
+        bool no_vote; /* the node says that it takes no part in elections yet (roster.h) */
     } nodes[LIMIT_NODES];
 };
 
 /* A group as one replica sees it at one moment. */
 struct member_view {
-    uint64_t index;     /* of the newest configuration in its log; 0: it has none */
-    bool committed;     /* is that one known to be? */
-    uint64_t version;   /* the highest of the targets by which its servers were added */
-    uint64_t leader_id; /* this replica, if it leads and has committed an entry of its term; else 0 */
-    bool busy;          /* with a promotion or a transfer */
-    bool just_elected;  /* a server that has not answered may not have had the time */
+    uint64_t index;     /* of the newest configuration in the log; 0: there is none */
+    bool committed;     /* that configuration is known to be committed */
+    uint64_t version;   /* the newest version of the list of members by which one of the servers was added */
+    uint64_t leader_id; /* this replica's id if it is the ready leader; else 0 */
+    bool busy;          /* a change of the configuration or a transfer is under way */
+    bool just_elected;  /* the election was so recent that a healthy server may not have answered yet */
     uint64_t last_index;
     unsigned n_servers;
     struct member_server {
         uint64_t id;
         enum member_role role;
-        bool answers;   /* within the last election timeout; only a leader knows */
-        uint64_t match; /* likewise */
+        bool answers;   /* has answered within the last election timeout; only the leader knows this */
+        uint64_t match; /* the last index that the server has stored; only the leader knows this */
     } servers[LIMIT_NODES];
 };
 
@@ -72,8 +74,8 @@ enum member_wait {
 struct member_step {
     enum member_action action;
     enum member_wait wait;
-    uint64_t node_id;      /* gets the role or the leadership, or is waited for; may be 0 */
-    enum member_role role; /* to assign */
+    uint64_t node_id;      /* the node that gets the role or the leadership, or is waited for; may be 0 */
+    enum member_role role; /* for MEMBER_DO_ASSIGN */
 };
 
 struct member_step member_next_step(const struct member_view *view, const struct member_target *target);

@@ -1,5 +1,5 @@
-/* What a data folder keeps of the list of members, outside of its logs: a node needs its peers' addresses
- * before it can apply an entry. Pure.
+/* The copy of the list of members that a data folder keeps outside its logs. The list itself is replicated in
+ * group 0, but a node needs its peers' addresses before it can apply any entry. Pure. The file's format:
  *
  *   hash of the rest (8 bytes), cluster tag (8), removed (1), the list as members_encode writes it, if any */
 #ifndef WB_RAFT_MEMBERS_COPY_H
@@ -13,10 +13,11 @@ enum {
 };
 
 struct members_copy {
-    /* A part of the cluster's id; 0: not known yet. It keeps a node of an earlier cluster, with the same name
-     * and addresses, from passing its list on to this one. */
+    /* A part of the cluster's id; 0: not known yet. Lists are accepted only from nodes with the same tag. So
+     * a leftover node of an earlier cluster with the same name and addresses cannot pass its list on to this
+     * one. */
     uint64_t cluster_tag;
-    bool removed;           /* this node */
+    bool removed;           /* this node was removed from the cluster */
     struct members members; /* the newest committed list that this node has seen; version 0 is not stored */
 };
 

@@ -10,17 +10,18 @@ struct question {
     struct query_round *round;
     struct handshake_node target;
     struct handshake_self self;
-    struct peer_connect *connect; /* NULL: it has ended */
+    struct peer_connect *connect; /* NULL: the question has been answered, or has failed */
 };
 
 struct query_round {
     struct members_query *query;
     struct question questions[MEMBERS_QUERY_ADDRESSES_MAX];
     uv_timer_t timer;
-    unsigned open; /* the questions and the timer */
+    unsigned open; /* the number of running questions, plus 1 until the timer is closed */
 };
 
-/* This node may have neither an address nor a folder yet, and the peer looks at neither. */
+/* The address and the folder id are dummies. This node may have neither yet, and the peer ignores both in a
+ * query. */
 static void question_make_hello(void *data, struct handshake_hello *hello)
 {
     const struct members_query *query = ((struct question *)data)->round->query;

@@ -1,4 +1,5 @@
-/* Asks other nodes for the list of members, before this node starts. It changes nothing there. */
+/* Asks other nodes for the list of members before this node starts. The query changes nothing on those
+ * nodes. */
 #ifndef WB_RAFT_MEMBERS_QUERY_H
 #define WB_RAFT_MEMBERS_QUERY_H
 
@@ -9,19 +10,21 @@ enum { MEMBERS_QUERY_ADDRESSES_MAX = LIMIT_NODES + 1 };
 
 struct members_query {
     /* Set by the caller; pointers are borrowed. */
-    struct handshake_self self; /* without nodes */
+    struct handshake_self self; /* its `nodes` are not used */
     const struct peer_trust *trust;
-    const char *addresses[MEMBERS_QUERY_ADDRESSES_MAX]; /* of peer ports, whichever nodes have them */
+    /* Of peer ports; the ids of their nodes need not be known. */
+    const char *addresses[MEMBERS_QUERY_ADDRESSES_MAX];
     unsigned n_addresses;
-    struct members_copy *copy; /* what is known; gets a newer list, or the news of this node's removal */
+    /* What this node knows; the query stores a newer list here, or sets `removed`. */
+    struct members_copy *copy;
 
-    /* What came of the first address: why it was not reached, or else "" and its answer. */
-    char error[PEER_OPENING_DETAIL_BYTES];
+    /* The result for the first address: why it was not reached, or else "" and its verdict. */
+    char error[PEER_SETUP_DETAIL_BYTES];
     enum handshake_verdict verdict;
 };
 
-/* Ask all at once, and run @loop until they have answered or failed. Once one has answered, the others get
- * only a moment more. */
+/* Ask all addresses at once, and run @loop until each has answered or failed. After the first useful answer,
+ * the others get only a fraction of a second more. */
 void members_query_run(struct members_query *query, uv_loop_t *loop);
 
 #endif

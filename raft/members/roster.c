@@ -1,34 +1,26 @@
+/* Makes and judges greetings, and keeps what they say about the peers: feature levels, the leaders that they
+ * hear from, and whether they reach the database. The right to vote is in roster_vote.c, and the list of
+ * members in roster_members.c. */
 #include "raft/members/roster.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "proto/base/check.h"
 #include "proto/level.h"
 #include "raft/members/roster_private.h"
 
 enum {
+    /* The intervals of greetings: while this node has no vote; while there is news to tell or to get; and
+     * otherwise, when greetings only sample the peers' clocks. */
     GREET_WITHOUT_VOTE_MS = 200,
     GREET_MS = 1000,
     GREET_FOR_CLOCK_MS = 10 * 1000,
+    /* A peer counts as silent when no greeting of it has arrived for this long. */
     SILENCE_MS = 3 * GREET_MS,
+    /* Older hearsay is ignored. */
     HEARSAY_MS = 2 * GREET_MS,
-    FIRST_REPORT_MS = 3000, /* the nodes of a new cluster do not start at the same moment */
-    REPORT_MS = 30 * 1000,
-    JOIN_WAIT_MS = 3000, /* for the answers of all nodes: to catch up without them costs elections */
+    EVIDENCE_MS = 10 * 1000, /* an older success of a probe proves nothing about the database */
 };
-
-bool roster_votes(const struct roster *r)
-{
-    return r->identity.standing == STANDING_VOTER;
-}
-
-static void set_replica_votes(struct roster *r, enum replica_vote vote)
-{
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        replica_set_vote(r->config.replicas[g], vote);
-    }
-}
 
 unsigned roster_position(const struct roster *r, uint64_t node_id)
 {
@@ -68,7 +60,6 @@ void roster_init(
     *r = (struct roster){.config = *config, .identity = *identity, .started_ms = now_ms};
     r->config.nodes = NULL;
     r->config.copy = NULL;
-    r->report_ms = now_ms + (identity->standing == STANDING_NEW ? FIRST_REPORT_MS : 0);
     if (config->copy != NULL) {
         r->copy = *config->copy;
     }
@@ -80,194 +71,7 @@ void roster_init(
     }
     CHECK(members_find(&r->copy.members, config->node_id) != NULL);
     roster_take_peers_from_list(r);
-    set_replica_votes(r, roster_votes(r) ? REPLICA_VOTE_FULL : REPLICA_VOTE_NONE);
-}
-
-/* ---- Standing ---- */
-
-static void change_standing(struct roster *r, enum standing standing, uint64_t now_ms)
-{
-    r->identity.standing = standing;
-    r->config.ops->save(r->config.data, &r->identity);
-    r->standing_ms = r->report_ms = now_ms;
-    for (unsigned i = 0; i < r->n_peers; i++) {
-        r->peers[i].answered = false;
-        r->peers[i].greet_ms = 0;
-    }
-}
-
-void roster_give_up_vote(struct roster *r, uint64_t now_ms)
-{
-    change_standing(r, STANDING_CATCHING_UP, now_ms);
-    r->started_ms = now_ms;
-    r->votes_for_others = false;
-    for (unsigned i = 0; i < r->n_peers; i++) {
-        r->peers[i].terms_known = false;
-    }
-    set_replica_votes(r, REPLICA_VOTE_NONE);
-}
-
-static uint32_t groups_caught_up(const struct roster *r)
-{
-    uint32_t n = 0;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        n += replica_caught_up(r->config.replicas[g]);
-    }
-    return n;
-}
-
-/* Only now is it certain that the file names the cluster's first nodes. Returns whether that is stored. */
-static bool found_groups(struct roster *r)
-{
-    const struct members *file = &r->copy.members;
-    struct replica_peer nodes[LIMIT_NODES];
-    for (unsigned i = 0; i < file->n_nodes; i++) {
-        nodes[i] = (struct replica_peer){.id = file->nodes[i].id, .address = file->nodes[i].peer};
-    }
-    bool stored = true;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        replica_found(r->config.replicas[g], nodes, file->n_nodes);
-        stored = stored && r->config.replicas[g]->raft.last_stored > 0;
-    }
-    return stored;
-}
-
-static void try_to_get_vote(struct roster *r, uint64_t now_ms)
-{
-    bool is_first_folder = roster_has_list(r)
-                               ? roster_is_joining(r)
-                               : r->identity.standing == STANDING_NEW && r->list_holder_id == 0;
-    bool terms_known = true;
-    for (unsigned i = 0; i < r->n_peers; i++) {
-        is_first_folder = is_first_folder && r->peers[i].answered;
-        terms_known = terms_known && (r->peers[i].terms_known || !roster_should_vote(r, r->peers[i].node_id));
-    }
-    if (is_first_folder && !roster_has_list(r) && !found_groups(r)) {
-        return;
-    }
-    if (is_first_folder || groups_caught_up(r) == r->config.group_count) {
-        change_standing(r, STANDING_VOTER, now_ms);
-        set_replica_votes(r, REPLICA_VOTE_FULL);
-        log_info(r->config.logger, "voter", "folder=%016" PRIx64 " reason=%s", r->identity.folder_id,
-            !is_first_folder     ? "caught-up"
-            : roster_has_list(r) ? "new-node"
-                                 : "new-cluster");
-    } else if (r->config.accept_loss && r->majority_emptied && terms_known && !r->votes_for_others) {
-        r->votes_for_others = true;
-        set_replica_votes(r, REPLICA_VOTE_FOR_OTHERS);
-        log_warn(r->config.logger, "loss-accepted",
-            "detail=\"this node votes for one that has kept its folder; writes that only the lost folders "
-            "had are gone\"");
-    }
-}
-
-static bool peer_is_emptied(const struct roster_peer *peer, uint64_t now_ms)
-{
-    return peer != NULL && peer->standing == STANDING_CATCHING_UP && roster_peer_answers(peer, now_ms);
-}
-
-/* During a change a group has other voters than the list. Only a node that has kept its log knows them. */
-static bool group_is_emptied(const struct roster *r, const struct raft *raft, uint64_t now_ms)
-{
-    unsigned voters = 0, emptied = 0;
-    for (unsigned i = 0; raft->state == RAFT_CANDIDATE && i < raft->configuration.n; i++) {
-        const struct raft_server *server = &raft->configuration.servers[i];
-        voters += server->role == RAFT_VOTER;
-        emptied += server->role == RAFT_VOTER && peer_is_emptied(roster_find_peer(r, server->id), now_ms);
-    }
-    return emptied > 0 && voters - emptied <= voters / 2;
-}
-
-static bool majority_is_emptied(const struct roster *r, uint64_t now_ms)
-{
-    unsigned voters = roster_should_vote(r, r->config.node_id);
-    unsigned emptied = voters == 1 && r->identity.standing == STANDING_CATCHING_UP;
-    for (unsigned i = 0; i < r->n_peers; i++) {
-        const struct roster_peer *peer = &r->peers[i];
-        if (peer->group_emptied && !roster_votes(r) && roster_peer_answers(peer, now_ms)) {
-            return true;
-        }
-        if (roster_should_vote(r, peer->node_id)) {
-            voters++;
-            emptied += peer_is_emptied(peer, now_ms);
-        }
-    }
-    return voters - emptied <= voters / 2;
-}
-
-static void append_node_id(char *list, size_t len, uint64_t node_id)
-{
-    size_t at = strlen(list);
-    snprintf(list + at, len - at, "%snode %" PRIu64, at == 0 ? "" : ", ", node_id);
-}
-
-void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES])
-{
-    char emptied[256] = "", silent[256] = "";
-    if (r->identity.standing == STANDING_CATCHING_UP) {
-        append_node_id(emptied, sizeof emptied, r->config.node_id);
-    }
-    for (unsigned i = 0; i < r->n_peers; i++) {
-        if (r->peers[i].standing == STANDING_CATCHING_UP) {
-            append_node_id(emptied, sizeof emptied, r->peers[i].node_id);
-        }
-        if (r->peers[i].answers_since_ms == 0) {
-            append_node_id(silent, sizeof silent, r->peers[i].node_id);
-        }
-    }
-    const char *no_answer = silent[0] != '\0' ? "; no answer from " : "";
-    if (r->majority_emptied) {
-        snprintf(out, ROSTER_TEXT_BYTES,
-            "no majority of the nodes has kept its data folders (emptied: %s). No leader is elected, because "
-            "it could lack acknowledged writes: put the folders back, or see docs/recovery.md "
-            "(--accept-loss needs a voter's folder, not a standby's)",
-            emptied);
-    } else if (!roster_votes(r) && !roster_has_list(r) && r->list_holder_id != 0) {
-        snprintf(out, ROSTER_TEXT_BYTES,
-            "node %" PRIu64 " is of a cluster with this name, so no new one is founded. Restart this node "
-            "with its earlier folder, or with --join; for a new cluster, after stopping all earlier nodes",
-            r->list_holder_id);
-    } else if (roster_is_joining(r)) {
-        snprintf(out, ROSTER_TEXT_BYTES,
-            "it joins: it may vote when all other nodes have confirmed that it is new, or when it is up to "
-            "date%s%s",
-            no_answer, silent);
-    } else if (r->identity.standing == STANDING_NEW && !roster_has_list(r)) {
-        snprintf(out, ROSTER_TEXT_BYTES,
-            "its data folder is empty: it votes when all other nodes have confirmed that the cluster is "
-            "new%s%s",
-            no_answer, silent);
-    } else if (!roster_votes(r)) {
-        snprintf(out, ROSTER_TEXT_BYTES,
-            "its data folder was emptied or is an older copy: it votes again when leaders that were elected "
-            "without it have brought it up to date (%" PRIu32 " of %" PRIu32 " groups are)%s%s",
-            groups_caught_up(r), r->config.group_count, no_answer, silent);
-    } else {
-        out[0] = '\0';
-    }
-}
-
-static void report_missing_votes(struct roster *r, uint64_t now_ms)
-{
-    bool was_emptied = r->majority_emptied;
-    r->group_emptied = false;
-    for (uint32_t g = 0; roster_has_list(r) && g < r->config.group_count && !r->group_emptied; g++) {
-        r->group_emptied = group_is_emptied(r, &r->config.replicas[g]->raft, now_ms);
-    }
-    r->majority_emptied = r->group_emptied || majority_is_emptied(r, now_ms);
-    bool due = now_ms >= r->report_ms || (r->majority_emptied && !was_emptied);
-    if (!due || (roster_votes(r) && !r->majority_emptied)) {
-        return;
-    }
-    r->report_ms = now_ms + REPORT_MS;
-    char text[ROSTER_TEXT_BYTES];
-    roster_explain(r, text);
-    if (r->majority_emptied) {
-        log_error(r->config.logger, "majority-emptied", "detail=\"%s\"", text);
-    } else {
-        log_warn(r->config.logger, "no-vote", "standing=%s folder=%016" PRIx64 " detail=\"%s\"",
-            standing_name(r->identity.standing), r->identity.folder_id, text);
-    }
+    roster_init_vote(r, now_ms);
 }
 
 /* ---- Levels ---- */
@@ -298,18 +102,21 @@ bool roster_reach_level(struct roster *r, uint32_t level)
     return true;
 }
 
+/* Can any node run a higher feature level than the one in force? */
 static bool higher_level_offered(const struct roster *r)
 {
-    bool offered = r->config.level_max > r->identity.level;
     for (unsigned i = 0; i < r->n_peers; i++) {
-        offered = offered || r->peers[i].level_max > r->identity.level;
+        if (r->peers[i].level_max > r->identity.level) {
+            return true;
+        }
     }
-    return offered;
+    return r->config.level_max > r->identity.level;
 }
 
 /* ---- Leaders that only peers hear ---- */
 
-/* Never hearsay: two nodes could keep a dead leader alive by telling each other. */
+/* The leader to name in a greeting: only one that @replica is, or hears from itself. Hearsay is never passed
+ * on, because two nodes could otherwise keep naming a dead leader to each other. */
 static uint64_t leader_in_contact(const struct roster *r, struct replica *replica)
 {
     struct replica_info info;
@@ -317,9 +124,10 @@ static uint64_t leader_in_contact(const struct roster *r, struct replica *replic
     if (info.leader) {
         return info.leader_ready ? info.leader_id : 0;
     }
-    return info.leader_id != 0 && replica_contact_age_ms(replica) < r->config.election_timeout_ms
-               ? info.leader_id
-               : 0;
+    if (info.leader_id != 0 && replica_contact_age_ms(replica) < r->config.election_timeout_ms) {
+        return info.leader_id;
+    }
+    return 0;
 }
 
 static void note_hearsay(struct roster *r, uint64_t peer_id, const struct greeting *answer, uint64_t asked_ms)
@@ -339,12 +147,63 @@ uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t 
     if (now_ms > h->asked_ms + HEARSAY_MS || roster_find_peer(r, h->leader_id) == NULL) {
         return 0;
     }
-    /* The peer must have heard from the leader later than this node: else the leader may just have died. */
+    /* The peer must have been asked well after this node last heard from the leader. Otherwise the leader may
+     * just have died, and the peer may not have noticed yet. */
     uint64_t silent_ms = replica_contact_age_ms(r->config.replicas[group]);
-    return h->asked_ms + silent_ms >=
-                   now_ms + (uint64_t)ROSTER_SILENT_TIMEOUTS * r->config.election_timeout_ms
-               ? h->leader_id
-               : 0;
+    uint64_t margin_ms = (uint64_t)ROSTER_SILENT_TIMEOUTS * r->config.election_timeout_ms;
+    if (h->asked_ms + silent_ms < now_ms + margin_ms) {
+        return 0;
+    }
+    return h->leader_id;
+}
+
+/* ---- Which nodes reach the database ----
+ *
+ * A node that has lost the database hands its groups only to a peer that is proven to reach the database. The
+ * proof is three events in this order: a probe of this node fails, a probe of the peer succeeds, another
+ * probe of this node fails. An outage that hits all nodes never looks like that, neither at its beginning nor
+ * at its end. */
+
+void roster_note_probe(struct roster *r, enum roster_probe result, uint64_t began_ms, uint64_t now_ms)
+{
+    struct roster_database *d = &r->database;
+    d->reached_ms = result == ROSTER_PROBE_REACHED ? began_ms : 0;
+    d->failed_ms = result == ROSTER_PROBE_FAILED ? began_ms : 0;
+    if (result != ROSTER_PROBE_FAILED) {
+        d->lost_ms = 0;
+    } else if (d->lost_ms == 0) {
+        d->lost_ms = now_ms;
+    }
+}
+
+bool roster_wants_probe(const struct roster *r, uint64_t now_ms)
+{
+    for (unsigned i = 0; i < r->n_peers; i++) {
+        const struct roster_peer *peer = &r->peers[i];
+        if (peer->database_lost && peer->leads && roster_peer_answers(peer, now_ms)) {
+            return true;
+        }
+    }
+    return r->database.lost_ms != 0;
+}
+
+void roster_note_peer_probe(const struct roster *r, struct roster_peer *peer, const struct greeting *answer,
+    uint64_t asked_ms, uint64_t now_ms)
+{
+    uint64_t age_ms = answer->database_age_ms; /* the peer measured this age at some time after @asked_ms */
+    if (r->database.lost_ms == 0 || age_ms == 0 || age_ms > EVIDENCE_MS ||
+        asked_ms < r->database.lost_ms + age_ms) {
+        peer->database_shown_ms = 0;
+    } else if (peer->database_shown_ms <= r->database.lost_ms) {
+        peer->database_shown_ms = now_ms;
+    }
+}
+
+bool roster_only_peer_reaches_database(
+    const struct roster *r, const struct roster_peer *peer, uint64_t now_ms)
+{
+    return r->database.lost_ms < peer->database_shown_ms && peer->database_shown_ms < r->database.failed_ms &&
+           !peer->database_lost && roster_peer_answers(peer, now_ms);
 }
 
 /* ---- Greetings ---- */
@@ -378,41 +237,24 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
     }
     for (uint32_t g = 0; g < r->config.group_count; g++) {
         struct replica *replica = r->config.replicas[g];
-        out->terms[g] =
-            roster_votes(r) ? raft_current_term(&replica->raft) : replica_ignored_term(replica, node_id);
+        if (roster_votes(r)) {
+            out->terms[g] = raft_current_term(&replica->raft);
+        } else {
+            out->terms[g] = replica_ignored_term(replica, node_id);
+        }
         out->leaders[g] = leader_in_contact(r, replica);
     }
 }
 
-/* Hand the groups that this node has led since @terms or before to the voter with most of their log. */
-static void hand_over_for_catch_up(struct roster *r, const uint64_t *terms)
-{
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        struct replica *replica = r->config.replicas[g];
-        struct member_view view;
-        (void)replica_members(replica, &view);
-        uint64_t target_id = 0, target_match = 0;
-        for (const struct member_server *s = view.servers; s < view.servers + view.n_servers; s++) {
-            const struct roster_peer *peer = roster_find_peer(r, s->id);
-            if (peer != NULL && peer->standing == STANDING_VOTER && s->role == MEMBER_VOTER && s->answers &&
-                s->match > target_match) {
-                target_id = s->id;
-                target_match = s->match;
-            }
-        }
-        if (target_id != 0 && raft_current_term(&replica->raft) <= terms[g]) {
-            replica_transfer(replica, target_id); /* if it fails, the next greeting asks again */
-        }
-    }
-}
-
+/* Remember that @node_id runs on @folder_id. False: a newer folder of that node has replaced this one. */
 static bool accept_folder(struct roster *r, uint64_t node_id, uint64_t folder_id, bool in_use)
 {
     if (identity_is_replaced(&r->identity, node_id, folder_id)) {
         return false;
     }
-    /* A node that has joined lately may not know the peer's earlier folder. If it remembered the unused one,
-     * a late greeting of the earlier one would replace that. */
+    /* Do not remember a member's folder that is not in use yet. If this node has joined recently, it may not
+     * know the member's earlier folder. It would then take a late greeting from that earlier folder for a
+     * replacement of the new one. */
     if (!in_use && roster_has_list(r) && members_find(&r->copy.members, node_id)->state != MEMBER_JOINING) {
         return true;
     }
@@ -429,7 +271,7 @@ bool roster_on_message(struct roster *r, uint64_t node_id, uint64_t folder_id)
 
 /* Judge the greeting of @node_id, and remember what it says. */
 static enum handshake_verdict receive_greeting(
-    struct roster *r, uint64_t node_id, const struct greeting *greeting, bool for_raft, uint64_t now_ms)
+    struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms)
 {
     enum handshake_verdict verdict = roster_admit(r, node_id, greeting, now_ms);
     if (verdict != HANDSHAKE_ACCEPTED) {
@@ -439,8 +281,7 @@ static enum handshake_verdict receive_greeting(
     if (!roster_levels_fit(r, greeting)) {
         return HANDSHAKE_LEVEL;
     }
-    if (!accept_folder(
-            r, peer->node_id, greeting->folder_id, for_raft || greeting->standing == STANDING_VOTER)) {
+    if (!accept_folder(r, peer->node_id, greeting->folder_id, greeting->standing == STANDING_VOTER)) {
         return HANDSHAKE_FOLDER;
     }
     if (greeting->standing == STANDING_CATCHING_UP && peer->standing != STANDING_CATCHING_UP) {
@@ -461,7 +302,9 @@ static enum handshake_verdict receive_greeting(
     peer->database_lost = greeting->database_lost;
     peer->leads = false;
     for (uint32_t g = 0; g < r->config.group_count; g++) {
-        peer->leads = peer->leads || greeting->leaders[g] == node_id;
+        if (greeting->leaders[g] == node_id) {
+            peer->leads = true;
+        }
     }
     peer->group_emptied = greeting->group_emptied;
     peer->level_max = greeting->level_max;
@@ -473,21 +316,22 @@ void roster_greet_soon(struct roster *r, uint64_t node_id)
     r->peers[roster_position(r, node_id)].greet_ms = 0;
 }
 
-void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, bool for_raft,
-    uint64_t now_ms, struct handshake_ack *out)
+void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms,
+    struct handshake_ack *out)
 {
-    out->verdict = receive_greeting(r, node_id, greeting, for_raft, now_ms);
+    out->verdict = receive_greeting(r, node_id, greeting, now_ms);
     if (out->verdict == HANDSHAKE_ACCEPTED && roster_is_older_copy(r, greeting)) {
-        out->verdict = HANDSHAKE_NOT_READY; /* only an ack is believed: ask for one */
+        out->verdict = HANDSHAKE_NOT_READY; /* only an ack can take this node's vote away, so ask for one */
         roster_greet_soon(r, node_id);
     }
     roster_greeting(r, node_id, &out->greeting);
     if (r->database.reached_ms != 0) {
+        /* Plus 1, because 0 means that there was no successful probe. */
         out->greeting.database_age_ms = now_ms - r->database.reached_ms + 1;
     }
     out->greeting.met_other_folder = identity_met_other_folder(&r->identity, node_id, greeting->folder_id);
     if (out->verdict == HANDSHAKE_ACCEPTED && greeting->standing != STANDING_VOTER) {
-        hand_over_for_catch_up(r, greeting->terms);
+        roster_hand_over_for_catch_up(r, greeting->terms);
     }
 }
 
@@ -501,24 +345,13 @@ static void refuse_replaced_folder(struct roster *r, uint64_t node_id)
     r->config.ops->refused(r->config.data, why);
 }
 
-/* Any election that @peer wins in a later term begins after this answer. A node without a vote is in no
- * election at all. */
-static void learn_peer_terms(struct roster *r, struct roster_peer *peer, const struct greeting *answer)
-{
-    peer->terms_known = true;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        replica_follow_after(
-            r->config.replicas[g], peer->node_id, answer->standing == STANDING_VOTER ? answer->terms[g] : 0);
-    }
-}
-
-/* Only an ack can refuse this folder or give it a vote: it comes from a configured address, and is not older
- * than this process. */
+/* Only an ack can make this node end, or change its standing. Unlike a hello, an ack is known to come from
+ * the peer's configured address, and to be newer than this process. */
 enum handshake_verdict roster_on_ack(
     struct roster *r, uint64_t node_id, const struct handshake_ack *ack, uint64_t asked_ms, uint64_t now_ms)
 {
     if (roster_find_peer(r, node_id) == NULL) {
-        return HANDSHAKE_SENDER; /* it was removed meanwhile, or only the log names it */
+        return HANDSHAKE_SENDER; /* the node was removed while the hello was under way */
     }
     if (ack->verdict == HANDSHAKE_GONE) {
         roster_leave_cluster(r);
@@ -529,32 +362,28 @@ enum handshake_verdict roster_on_ack(
     } else if (ack->verdict == HANDSHAKE_ACCEPTED && r->copy.cluster_tag == 0) {
         roster_set_cluster_tag(r, ack->greeting.cluster_tag);
     }
-    enum handshake_verdict verdict = ack->verdict == HANDSHAKE_ACCEPTED
-                                         ? receive_greeting(r, node_id, &ack->greeting, false, now_ms)
-                                         : ack->verdict;
+    if (ack->verdict != HANDSHAKE_ACCEPTED) {
+        return ack->verdict;
+    }
+    enum handshake_verdict verdict = receive_greeting(r, node_id, &ack->greeting, now_ms);
     if (verdict != HANDSHAKE_ACCEPTED) {
         return verdict;
     }
-    if (roster_is_older_copy(r, &ack->greeting)) {
-        roster_handle_older_copy(r, node_id, ack->greeting.seen, now_ms);
+    roster_check_own_folder(r, node_id, &ack->greeting, now_ms);
+    uint64_t wall_ms = ack->greeting.wall_ms;
+    if (wall_ms == 0) {
+        wall_ms = r->config.ops->wall_ms(r->config.data);
     }
-    if (r->identity.standing == STANDING_NEW && ack->greeting.met_other_folder) {
-        change_standing(r, STANDING_CATCHING_UP, now_ms);
-    }
-    uint64_t wall_ms =
-        ack->greeting.wall_ms != 0 ? ack->greeting.wall_ms : r->config.ops->wall_ms(r->config.data);
     cluster_clock_sample(&r->clock, node_id, wall_ms, asked_ms, now_ms);
     struct roster_peer *peer = &r->peers[roster_position(r, node_id)];
     peer->process_id = ack->greeting.process_id;
     roster_note_sighting(r, peer, &ack->greeting);
     roster_note_peer_probe(r, peer, &ack->greeting, asked_ms, now_ms);
     note_hearsay(r, node_id, &ack->greeting, asked_ms);
-    peer->answered = peer->answered || asked_ms > r->standing_ms;
-    /* By then no candidate counts a vote from the lost folder any more. */
-    if (asked_ms > r->started_ms + (uint64_t)REPLICA_VOTE_TIMEOUTS * r->config.election_timeout_ms &&
-        (!roster_is_joining(r) || asked_ms > r->started_ms + JOIN_WAIT_MS)) {
-        learn_peer_terms(r, peer, &ack->greeting);
+    if (asked_ms > r->standing_ms) {
+        peer->answered = true;
     }
+    roster_learn_peer_terms(r, peer, &ack->greeting, asked_ms);
     return HANDSHAKE_ACCEPTED;
 }
 
@@ -572,11 +401,7 @@ void roster_greeted(struct roster *r, uint64_t node_id, bool accepted)
 
 void roster_poll(struct roster *r, uint64_t now_ms)
 {
-    if (!roster_votes(r)) {
-        try_to_get_vote(r, now_ms);
-    }
-    report_missing_votes(r, now_ms);
-    roster_count_kept_entries(r);
+    roster_poll_vote(r, now_ms);
     bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low || r->database.lost_ms != 0 ||
                      r->lacks_leader;
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;

@@ -1,24 +1,27 @@
-/* What a node knows of the other nodes from their greetings, and whether it may vote itself.
+/* The roster: what a node knows about its peers from their greetings, and whether the node itself may vote.
  *
- * Raft is safe only if no voter forgets its votes and entries. A node with an empty folder may have:
+ * Raft is safe only if no voter forgets its votes and entries. A node with an empty folder may have forgotten
+ * some, so it must earn its vote. These are the moves of its standing:
  *
  *   NEW ---- every other node answers that it knows no other folder of this node ----> VOTER
  *    |                                                                                   ^
  *    +-- one knows another --> CATCHING_UP ---- every group has caught up (also in NEW) -+
  *
  * A group catches up only from a leader that was elected after the loss of the folder, and so without this
- * node. An earlier leader may have been replaced with this node's forgotten vote, and it believes that this
- * node still has its entries. So the node asks each peer for its terms, and follows it only in higher ones.
- * It tells the peer so, which then hands its leadership over.
+ * node's vote. An earlier leader is unsafe for two reasons: it may have been replaced with the help of this
+ * node's forgotten vote, and it believes that this node still has its entries. So the node asks each peer for
+ * its current terms, and follows that peer only in higher terms. The node's greetings tell the peer these
+ * terms, and the peer then hands its leadership over.
  *
- * A folder that turns out to be an older copy (folder_history.h) goes to CATCHING_UP, too.
+ * A voter whose folder turns out to be an older copy (folder_history.h) moves to CATCHING_UP too.
  *
- * With a list of members the upper way is only for a node that joins. VOTER says that a node may vote;
- * whether it does, or is a standby, is up to each group's configuration.
+ * Once the cluster has a list of members, only a joining node can take the upper arrow. VOTER means that the
+ * node may vote. Each group's configuration decides whether it does vote, or is a standby.
  *
- * The peers are those of the newest list that the log or a greeting has brought, else those of the file.
+ * The peers are the nodes of the newest list that the log or a greeting has brought. Without a list, they are
+ * the nodes of the configuration file.
  *
- * No I/O and no clock of its own: the simulator runs it, too. Threading: the loop's thread. */
+ * The roster does no I/O and reads no clock, so the simulator runs it too. Threading: the loop's thread. */
 #ifndef WB_RAFT_ROSTER_H
 #define WB_RAFT_ROSTER_H
 
@@ -32,30 +35,32 @@ enum { ROSTER_TEXT_BYTES = 512 };
 struct roster_ops {
     /* Store @identity durably before returning, or end the process. */
     void (*save)(void *data, const struct identity *identity);
-    /* The same for @copy. */
+    /* Store @copy durably before returning, or end the process. */
     void (*save_members)(void *data, const struct members_copy *copy);
-    /* The same for @history. */
+    /* Store @history durably before returning, or end the process. */
     void (*save_history)(void *data, const struct folder_history *history);
     /* Store LIMIT_NODES @sightings without waiting for the disk. They may get lost. */
     void (*save_sightings)(void *data, const struct folder_sighting *sightings);
-    /* Another list is in force. May be NULL. */
+    /* A newer list of members is now in force. May be NULL. */
     void (*members_changed)(void *data);
-    /* Send roster_greeting to @node_id on a connection of its own. Call roster_greeted when that has ended,
-     * later and after roster_on_ack. */
+    /* Send a hello with roster_greeting to @node_id, on a connection of its own. Pass the answer to
+     * roster_on_ack. Call roster_greeted last, also after a failure, and never inside this call. */
     void (*greet)(void *data, uint64_t node_id);
-    /* This node cannot be part of the cluster, and should end. */
+    /* This node cannot be part of the cluster with its present release or folder, and should end. */
     void (*refused)(void *data, const char *why);
-    /* The same, for ever. */
+    /* This node was removed from the cluster. It should end, and must not start again. */
     void (*removed)(void *data, const char *why);
     uint64_t (*wall_ms)(void *data);
 };
 
 struct roster_config {
     uint64_t node_id;
-    uint64_t process_id;              /* see struct greeting */
-    const struct replica_peer *nodes; /* of the file, with this one; borrowed until roster_init returns */
+    uint64_t process_id; /* see struct greeting */
+    /* The nodes of the configuration file, including this one; borrowed until roster_init returns. */
+    const struct replica_peer *nodes;
     unsigned n_nodes;
-    const struct members_copy *copy;        /* likewise; may be NULL. Its list, if any, replaces `nodes` */
+    /* Borrowed until roster_init returns; may be NULL. If it has a list, that list replaces `nodes`. */
+    const struct members_copy *copy;
     struct replica *replicas[LIMIT_GROUPS]; /* initialised, not started */
     uint32_t group_count;
     uint32_t level_max;
@@ -68,32 +73,40 @@ struct roster_config {
 
 struct roster_peer {
     uint64_t node_id;
-    /* from its last greeting */
+    /* The fields from here to answers_since_ms are from the peer's last greeting. */
     uint64_t heard_ms; /* 0: never */
     enum standing standing;
     uint32_t level_max;
     bool disk_low;
     bool database_lost;
-    bool leads; /* some group */
+    bool leads; /* the peer leads at least one group */
     bool group_emptied;
-    uint64_t answers_since_ms; /* without a break, and with this level_max; 0: it failed to answer */
-    /* our greetings to it */
-    uint64_t process_id; /* of the last ack, and so of the process at the configured address */
-    bool greeting;       /* one is under way */
-    uint64_t greet_ms;   /* when the last one began */
-    bool answered;       /* it has answered one that told our present standing */
-    bool terms_known;    /* the replicas know in which terms to follow it */
+    /* Since when the peer has answered without a break and with this level_max; 0: our last greeting to it
+     * failed. */
+    uint64_t answers_since_ms;
+
+    /* of the process that last answered at the peer's configured address */
+    uint64_t process_id;
+    bool greeting;     /* this node is greeting the peer right now */
+    uint64_t greet_ms; /* when this node last began to greet the peer; 0: do so at once */
+    bool answered;     /* the peer has answered a greeting that told this node's present standing */
+    bool terms_known;  /* the replicas know in which terms they may follow the peer */
+    /* Where the peer's folder was last seen. */
     struct folder_sighting seen;
-    uint64_t database_shown_ms; /* when it first showed a success since this node's failure; 0: it has not */
+    /* When the peer first reported a successful probe that began after this node lost the database; 0: it has
+     * not. */
+    uint64_t database_shown_ms;
 };
 
 /* What this node's probes of the database have found. */
 struct roster_database {
-    uint64_t reached_ms, failed_ms; /* when the last probe began, if it had that result; else 0 */
-    uint64_t lost_ms;               /* when the first of the failures ended; 0: the last probe did not fail */
+    /* When the last probe began, in the field for its result; the other is 0. */
+    uint64_t reached_ms, failed_ms;
+    /* When the first probe in the present run of failures ended; 0: the last probe did not fail. */
+    uint64_t lost_ms;
 };
 
-/* The leader of a group, by the word of a peer that hears from it. */
+/* Hearsay: the peer peer_id says that it hears from leader_id, in the answer to a hello made at asked_ms. */
 struct roster_hearsay {
     uint64_t leader_id, peer_id, asked_ms;
 };
@@ -101,98 +114,111 @@ struct roster_hearsay {
 struct roster {
     struct roster_config config;
     struct identity identity;
-    struct members_copy copy;              /* in force; version 0 has the file's ids and peer addresses */
+    /* The list in force; with version 0 it has the nodes of the configuration file. */
+    struct members_copy copy;
     struct roster_peer peers[LIMIT_NODES]; /* without this node */
     unsigned n_peers;
     struct cluster_clock clock;
+    /* When the roster was initialised, or when this node last gave up its vote. */
     uint64_t started_ms;
-    uint64_t standing_ms;    /* when the standing last changed */
-    uint64_t report_ms;      /* when a lack of votes is logged next */
-    uint64_t list_holder_id; /* a node that has greeted with a list: this process founds no cluster */
+    uint64_t standing_ms; /* when the standing last changed */
+    uint64_t report_ms;   /* when a missing vote is logged next */
+    /* A node whose greeting had a list, so a cluster exists and this node must not found one; 0: none. */
+    uint64_t list_holder_id;
+    /* The voters that have kept their folders are no majority, so no leader can be elected. */
     bool majority_emptied;
     bool group_emptied; /* see struct greeting */
+    /* accept_loss has taken effect: the replicas have REPLICA_VOTE_FOR_OTHERS. */
     bool votes_for_others;
-    bool disk_low;     /* set by the host; greetings tell the peers while it lasts */
-    bool lacks_leader; /* set by the host: the peers are asked for hearsay while it lasts */
+    bool disk_low;     /* set by the host; while it is true, the peers are greeted often to tell them */
+    bool lacks_leader; /* set by the host; while it is true, the peers are greeted often to get hearsay */
     struct roster_hearsay hearsay[LIMIT_GROUPS];
     struct roster_database database;
     struct folder_history history;
-    uint64_t entries_kept;   /* with the newest start, the position that peers are told */
-    uint64_t terms_at_start; /* of all groups together */
-    /* For operators: why acknowledged writes are lost or may be. "": no reason is known. It stays until the
-     * process ends. */
+    /* Committed entries on disk; with the newest start, this is the folder's position. */
+    uint64_t entries_kept;
+    uint64_t terms_at_start; /* the sum of all groups' terms at the newest start in `history` */
+    /* For operators: why acknowledged writes are lost, or may be lost. "": no reason is known. The text stays
+     * until the process ends. */
     char doubt[ROSTER_TEXT_BYTES];
 };
 
 /* All times are monotonic, and above 0. */
 void roster_init(
     struct roster *r, const struct roster_config *config, const struct identity *identity, uint64_t now_ms);
-/* Call it when the replicas have started, before any greeting, with what was saved: @sightings has
- * LIMIT_NODES elements. */
+/* Call this when the replicas have started, and before any greeting. @history and @sightings are what was
+ * saved last. @sightings has LIMIT_NODES elements. */
 void roster_start(
     struct roster *r, const struct folder_history *history, const struct folder_sighting *sightings);
-/* Greet who is due, and change the standing. Call it after each turn of the loop once the replicas run. */
+/* Greet the peers that are due, and change the standing if possible. Once the replicas run, call this after
+ * each turn of the loop. */
 void roster_poll(struct roster *r, uint64_t now_ms);
 
-/* Group 0 has applied @list, which is ignored if a newer one is known. Not from inside a call of libraft. */
+/* Group 0 has applied @list. It is ignored if a newer list is known. Do not call this from inside a callback
+ * of libraft. */
 void roster_set_members(struct roster *r, const struct members *list, uint64_t now_ms);
 /* Group 0 has applied the cluster's id: see members_copy.h. */
 void roster_set_cluster_tag(struct roster *r, uint64_t tag);
-/* Take the list of @greeting if it is newer, names both nodes and has our tag, which only the log or an ack
- * can give. Then: is its sender @node_id a peer? The functions for hellos and acks begin with this. */
+/* Is @node_id, the sender of @greeting, a peer of this cluster? First the greeting's list of members is
+ * adopted if it is newer, names both nodes, and has this cluster's tag. The tag itself is never learned from
+ * a hello, only from the log or from an ack. roster_on_hello and roster_on_ack call this function too. */
 enum handshake_verdict roster_admit(
     struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms);
-/* NULL: it is none. Valid until the list changes. */
+/* NULL: @node_id is no peer. The pointer is valid until the list changes. */
 const struct roster_peer *roster_find_peer(const struct roster *r, uint64_t node_id);
-/* For operators. */
+/* The sentence that tells an operator that this node was removed. */
 extern const char roster_removed_text[];
 
-/* The greeting of a hello to @node_id. */
+/* Make the greeting for a hello to @node_id. */
 void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *out);
-/* Answer the hello of @node_id. @for_raft: a replica of it wants to send messages. */
-void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, bool for_raft,
-    uint64_t now_ms, struct handshake_ack *out);
-/* Handle the answer to a hello whose greeting was made at @asked_ms. Returns the peer's verdict, or, if that
- * accepts, ours on the peer. */
+/* Answer the hello of @node_id. */
+void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms,
+    struct handshake_ack *out);
+/* Handle the answer to a hello whose greeting was made at @asked_ms. If the peer has refused this node,
+ * returns the peer's verdict. Otherwise returns this node's verdict on the peer. */
 enum handshake_verdict roster_on_ack(
     struct roster *r, uint64_t node_id, const struct handshake_ack *ack, uint64_t asked_ms, uint64_t now_ms);
 /* A Raft message has arrived on a link whose greeting named @folder_id. False: drop the link. */
 bool roster_on_message(struct roster *r, uint64_t node_id, uint64_t folder_id);
-/* What ops->greet began has ended. */
+/* The greeting that ops->greet began has ended. @accepted: both nodes have accepted each other. */
 void roster_greeted(struct roster *r, uint64_t node_id, bool accepted);
 
-/* A group has reached the feature level @level, or is about to. False, after ops->refused: this node cannot
- * run it. */
+/* A group has reached the feature level @level, or is about to. False: this node cannot run that level, and
+ * ops->refused has been called. */
 bool roster_reach_level(struct roster *r, uint32_t level);
 
-/* A leader makes this node cut entries that were committed. May be called from inside libraft. */
+/* Report that a leader makes this node cut entries that were committed. May be called inside libraft. */
 void roster_on_committed_cut(struct roster *r, uint32_t group, uint64_t first_index, uint64_t last_index);
 
 enum roster_probe { ROSTER_PROBE_REACHED, ROSTER_PROBE_FAILED, ROSTER_PROBE_UNDECIDED };
 /* An attempt to connect to the database has ended. */
 void roster_note_probe(struct roster *r, enum roster_probe result, uint64_t began_ms, uint64_t now_ms);
-/* Should this node probe every few seconds? It has lost the database, or a peer that leads has. */
+/* Should this node probe the database every few seconds? True if this node has lost the database, or a peer
+ * that leads a group has. */
 bool roster_wants_probe(const struct roster *r, uint64_t now_ms);
 /* Is it proven that @peer reaches the database while this node does not? */
 bool roster_only_peer_reaches_database(
     const struct roster *r, const struct roster_peer *peer, uint64_t now_ms);
 
-/* A replica lacks a leader when it has heard from none for so many election timeouts. */
+/* A replica counts as lacking a leader when it has heard from none for this many election timeouts. */
 enum { ROSTER_SILENT_TIMEOUTS = 2 };
-/* The other node that leads @group, as a peer has said since this node's replica lacks a leader; 0: none. */
+/* The leader of @group according to a peer, for a replica that lacks a leader itself. 0: no peer has named
+ * another node as the leader recently. */
 uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms);
 
 /* Greet the peer @node_id at the next poll, or when a greeting that is under way has ended. */
 void roster_greet_soon(struct roster *r, uint64_t node_id);
 
-/* Is @process_id the last one that has answered at the configured address of the peer @node_id? */
+/* Is @process_id the process that answered last at the configured address of the peer @node_id? */
 bool roster_is_at_address(const struct roster *r, uint64_t node_id, uint64_t process_id);
 /* False if @node_id has said that it has no vote. */
 bool roster_may_lead(const struct roster *r, uint64_t node_id);
-/* Does @peer answer? Known only while a node has no vote, or can run a higher level than the one in force:
- * at other times it is asked too rarely. */
+/* Does @peer answer? The result is reliable only while the peer is greeted every second: for example while a
+ * node has no vote, has lost the database, or can run a higher level than the one in force. At other times
+ * greetings are too rare (see roster_poll). */
 bool roster_peer_answers(const struct roster_peer *peer, uint64_t now_ms);
-/* Write a sentence for operators if this node or a majority has no vote, else "". */
+/* If this node or a majority of the nodes has no vote, write a sentence for operators that says why.
+ * Otherwise write "". */
 void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES]);
 
 #endif

@@ -1,4 +1,4 @@
-/* Which list of members a roster follows, and who belongs to its cluster. */
+/* Decides which list of members the roster follows, and which senders belong to its cluster. */
 #include <string.h>
 
 #include "raft/members/roster_private.h"
@@ -61,7 +61,7 @@ void roster_take_peers_from_list(struct roster *r)
         const struct roster_peer *known = roster_find_peer(r, node->id);
         if (known != NULL) {
             peers[n] = *known;
-            peers[n++].greet_ms = 0; /* it may lack the list */
+            peers[n++].greet_ms = 0; /* greet the peer soon, because it may lack the new list */
         } else if (node->id != r->config.node_id) {
             enum standing standing = node->state == MEMBER_JOINING ? STANDING_NEW : STANDING_VOTER;
             peers[n++] = (struct roster_peer){.node_id = node->id, .standing = standing};
@@ -72,7 +72,7 @@ void roster_take_peers_from_list(struct roster *r)
     roster_set_replica_targets(r);
 }
 
-/* The list in force stays, so that it always has this node. */
+/* The old list stays in force, because the roster relies on finding this node in its list. */
 void roster_leave_cluster(struct roster *r)
 {
     r->copy.removed = true;
@@ -89,7 +89,7 @@ void roster_set_members(struct roster *r, const struct members *list, uint64_t n
         if (members_is_gone(list, r->config.node_id) && !r->copy.removed) {
             roster_leave_cluster(r);
         }
-        return; /* or it is from before this node joined */
+        return; /* this node was removed, or the list is from before it joined */
     }
     r->copy.members = *list;
     r->config.ops->save_members(r->config.data, &r->copy);
@@ -119,6 +119,7 @@ bool roster_levels_fit(const struct roster *r, const struct greeting *greeting)
     return greeting->level_max >= r->identity.level && greeting->level <= r->config.level_max;
 }
 
+/* Does @greeting come from another cluster that has the same name and addresses? */
 static bool is_of_other_cluster(const struct roster *r, uint64_t node_id, const struct greeting *greeting)
 {
     if (r->copy.cluster_tag == 0 || (!roster_has_list(r) && greeting->members.version == 0)) {
@@ -127,8 +128,11 @@ static bool is_of_other_cluster(const struct roster *r, uint64_t node_id, const 
     if (greeting->cluster_tag != 0 || greeting->members.version > 0) {
         return greeting->cluster_tag != 0 && greeting->cluster_tag != r->copy.cluster_tag;
     }
-    /* Emptied nodes whose files name only each other found a cluster that gets no tag. Only a voter can tell
-     * them from nodes that lag: by their folders. An old release has no tag either, and is told its level. */
+    /* The sender has neither a tag nor a list. It may be a member that lags behind. Or it may be one of
+     * several emptied nodes whose configuration files name only each other, and that have founded a second
+     * cluster. So a sender that claims to vote is accepted only if this node votes too, and knows the
+     * sender's folder. Senders of an old release and removed nodes pass here, because they get a more exact
+     * refusal later. */
     return greeting->standing == STANDING_VOTER && roster_levels_fit(r, greeting) &&
            !members_is_gone(&r->copy.members, node_id) &&
            !(roster_votes(r) && identity_is_current(&r->identity, node_id, greeting->folder_id));

@@ -1,34 +1,52 @@
-/* Shared by the files roster*.c. */
+/* What the three files roster*.c call of each other. */
 #ifndef WB_RAFT_ROSTER_PRIVATE_H
 #define WB_RAFT_ROSTER_PRIVATE_H
 
 #include "raft/members/roster.h"
 
-bool roster_votes(const struct roster *r);
-/* n_peers: @node_id is no peer. */
+/* ---- roster.c: greetings, and what they tell about the peers ---- */
+
+/* The index of @node_id in r->peers, or n_peers if it is no peer. */
 unsigned roster_position(const struct roster *r, uint64_t node_id);
-/* Go on as a node that has just started with an emptied folder. */
-void roster_give_up_vote(struct roster *r, uint64_t now_ms);
-/* False until the first change of members: the configuration file names the nodes. */
-bool roster_has_list(const struct roster *r);
-/* @node_id must be in the list. */
-bool roster_should_vote(const struct roster *r, uint64_t node_id);
-bool roster_is_joining(const struct roster *r);
-bool roster_levels_fit(const struct roster *r, const struct greeting *greeting);
-void roster_set_replica_targets(struct roster *r);
-void roster_take_peers_from_list(struct roster *r);
-void roster_leave_cluster(struct roster *r);
-
-/* roster_history.c */
-void roster_count_kept_entries(struct roster *r);
-void roster_note_sighting(struct roster *r, struct roster_peer *peer, const struct greeting *answer);
-/* Has the sender of @greeting seen this node's folder where it has never been? */
-bool roster_is_older_copy(const struct roster *r, const struct greeting *greeting);
-void roster_handle_older_copy(
-    struct roster *r, uint64_t node_id, struct folder_position seen, uint64_t now_ms);
-
-/* roster_database.c */
+/* Take the result of @peer's last probe of the database from its ack @answer. */
 void roster_note_peer_probe(const struct roster *r, struct roster_peer *peer, const struct greeting *answer,
     uint64_t asked_ms, uint64_t now_ms);
+
+/* ---- roster_members.c: the list of members ---- */
+
+/* False until the first change of members. Until then the configuration file names the nodes. */
+bool roster_has_list(const struct roster *r);
+/* Does the list want @node_id to be a voter? @node_id must be in the list. */
+bool roster_should_vote(const struct roster *r, uint64_t node_id);
+/* Has this node a new folder, while the list says that the node is joining? */
+bool roster_is_joining(const struct roster *r);
+/* Can this node and the sender of @greeting each run the feature level that the other has reached? */
+bool roster_levels_fit(const struct roster *r, const struct greeting *greeting);
+/* Tell each replica which configuration the list asks for. */
+void roster_set_replica_targets(struct roster *r);
+/* Rebuild r->peers from the list. What is known about the peers that stay is kept. */
+void roster_take_peers_from_list(struct roster *r);
+/* Store that this node was removed from the cluster, and call ops->removed. */
+void roster_leave_cluster(struct roster *r);
+
+/* ---- roster_vote.c: the right to vote ---- */
+
+bool roster_votes(const struct roster *r);
+void roster_init_vote(struct roster *r, uint64_t now_ms);
+void roster_poll_vote(struct roster *r, uint64_t now_ms);
+/* Change the standing if the ack @answer of @node_id shows that this node's folder has replaced a lost
+ * folder, or is an older copy. */
+void roster_check_own_folder(
+    struct roster *r, uint64_t node_id, const struct greeting *answer, uint64_t now_ms);
+/* Has the sender of @greeting seen this node's folder at a position where the folder has never been? */
+bool roster_is_older_copy(const struct roster *r, const struct greeting *greeting);
+/* Remember the position of @peer's folder from its ack @answer. */
+void roster_note_sighting(struct roster *r, struct roster_peer *peer, const struct greeting *answer);
+/* Tell the replicas in which terms they may follow @peer. @answer is the ack to a hello made at @asked_ms. */
+void roster_learn_peer_terms(
+    struct roster *r, struct roster_peer *peer, const struct greeting *answer, uint64_t asked_ms);
+/* A peer without a vote ignores this node as the leader of group g up to the term @terms[g]. Hand each group
+ * that this node leads in such a term to the voter that has most of its log. */
+void roster_hand_over_for_catch_up(struct roster *r, const uint64_t *terms);
 
 #endif

@@ -4,6 +4,7 @@
 #include "proto/pb.h"
 #include "proto/peer.pb-c.h"
 
+/* Trailing zeros are not sent. The receiver takes missing numbers for 0. */
 static size_t count_without_last_zeros(const uint64_t numbers[LIMIT_GROUPS])
 {
     size_t n = LIMIT_GROUPS;

@@ -1,4 +1,5 @@
-/* What a node tells another one about itself, in each hello and in each ack (proto/peer.proto). Pure. */
+/* The greeting: what a node tells a peer about itself, in each hello and in each ack (handshake.h). The
+ * encoding is in proto/peer.proto. Pure. */
 #ifndef WB_RAFT_GREETING_H
 #define WB_RAFT_GREETING_H
 
@@ -6,34 +7,38 @@
 #include "raft/disk/folder_history.h"
 #include "raft/disk/identity.h"
 
-/* Beside the list, more than the 5.3 KiB that this version can need with 256 groups. */
+/* The list of members, and 8 KiB for the other fields. With 256 groups they need up to 5.3 KiB today. */
 enum { GREETING_BYTES_MAX = 8192 + MEMBERS_ENCODED_BYTES_MAX };
 
+/* The fields describe the sender, unless their comments name the receiver. */
 struct greeting {
-    uint64_t wall_ms; /* its wall clock; 0: not told */
+    uint64_t wall_ms; /* the wall clock; 0: not sent */
     uint64_t folder_id;
-    uint64_t process_id; /* random, new at each start; 0: not told */
+    uint64_t process_id; /* random, and new at each start; 0: not sent */
     enum standing standing;
-    uint32_t level;                /* the highest feature level that its groups have reached */
-    uint32_t level_min, level_max; /* what it can run */
-    bool met_other_folder;         /* in an ack: it knows of another folder of the receiver */
-    bool disk_low;                 /* it would refuse writes as a leader */
-    bool group_emptied;            /* a group has no leader, and by its log no majority with folders */
-    bool supports_link;            /* see links.h */
-    bool supports_status;          /* it understands LINK_STATUS_REQUEST */
-    bool supports_parts;           /* it understands LINK_PART */
-    bool opens_link;               /* in a hello: keep this connection as the link, if you support it */
-    /* For each group. From a voter: its current term. From another node: it does not follow the receiver
-     * in this term or an earlier one, and asks for another leader; 0: it asks for nothing. */
+    uint32_t level;                /* the highest feature level that a group has reached */
+    uint32_t level_min, level_max; /* the feature levels that the sender can run */
+    bool met_other_folder;         /* in an ack: the sender knows another folder of the receiver */
+    bool disk_low;                 /* as a leader, the sender would refuse writes for lack of space */
+    /* In some group without a leader, the voters that have kept their folders are no majority. */
+    bool group_emptied;
+    bool supports_link;   /* see links.h; a peer without links is refused */
+    bool supports_status; /* always sent, because earlier releases ask for the status only then */
+    bool supports_parts;  /* the sender understands LINK_PART */
+    bool opens_link;      /* in a hello: keep this connection as the link; otherwise it ends after the ack */
+    /* One term for each group. A sender that may vote sends its current term. A sender without a vote sends
+     * the term up to which it ignores the receiver as the leader, and so asks the receiver to hand the group
+     * over; 0 asks for nothing. */
     uint64_t terms[LIMIT_GROUPS];
-    uint64_t leaders[LIMIT_GROUPS];  /* of each group, if the sender is it or hears from it; else 0 */
-    bool database_lost;              /* its last probe of the database has failed */
-    uint64_t database_age_ms;        /* in an ack: since its last probe began, if that succeeded; else 0 */
-    struct folder_position position; /* of its folder */
+    /* Each group's leader, if that is the sender or the sender hears from it; else 0. */
+    uint64_t leaders[LIMIT_GROUPS];
+    bool database_lost;       /* the last probe of the database has failed */
+    uint64_t database_age_ms; /* in an ack: the time since the last probe began, if it succeeded; else 0 */
+    struct folder_position position; /* of the sender's folder */
     uint64_t seen_folder_id;         /* the receiver's folder when the sender last saw it; 0: never */
-    struct folder_position seen;     /* the position of that folder */
+    struct folder_position seen;     /* the position at which the sender last saw that folder */
     uint64_t cluster_tag;            /* see members_copy.h */
-    struct members members;          /* version 0: it has no list */
+    struct members members;          /* version 0: the sender has no list of members */
 };
 
 void greeting_encode(const struct greeting *greeting, struct buf *out);

@@ -4,7 +4,7 @@
 
 #include "proto/base/check.h"
 
-/* With bytes that a text protocol would never send, and that a line ending conversion would break. */
+/* The magics contain bytes that no text protocol sends, and that a conversion of line endings would break. */
 static const uint8_t hello_magic[8] = {0x89, 'W', 'B', 'P', 'E', 'E', '\r', '\n'};
 static const uint8_t ack_magic[8] = {0x89, 'W', 'B', 'A', 'C', 'K', '\r', '\n'};
 
@@ -67,7 +67,7 @@ enum status handshake_hello_parse(
 {
     const uint8_t *p = input.data;
     if (!handshake_may_be_hello(input)) {
-        *verdict = HANDSHAKE_GARBAGE; /* a stranger need not send all of the head to be known as one */
+        *verdict = HANDSHAKE_GARBAGE; /* known from the first bytes, without waiting for the whole head */
         return STATUS_CORRUPT;
     }
     if (input.len < HANDSHAKE_HELLO_HEAD_BYTES) {
@@ -130,6 +130,9 @@ enum handshake_verdict handshake_judge(const struct handshake_self *self, const 
     if (!only_asks && hello->target_id != self->node_id) {
         return HANDSHAKE_TARGET;
     }
+    if (!only_asks && !hello->greeting.supports_link) {
+        return HANDSHAKE_VERSION;
+    }
     const struct handshake_node *sender = handshake_find_node(self, hello->sender_id);
     if (sender == NULL || hello->sender_id == self->node_id) {
         return HANDSHAKE_SENDER;
@@ -137,11 +140,12 @@ enum handshake_verdict handshake_judge(const struct handshake_self *self, const 
     if (!only_asks && strcmp(sender->address, hello->address) != 0) {
         return HANDSHAKE_ADDRESS;
     }
-    /* The lease rests on it: a peer with a shorter timeout could win an election within our lease. */
+    /* The lease depends on equal timeouts: a peer with a shorter one could win an election during our
+     * lease. */
     if (hello->election_timeout_ms != self->election_timeout_ms) {
         return HANDSHAKE_ELECTION_TIMEOUT;
     }
-    if (hello->group >= self->group_count && hello->group != HANDSHAKE_NO_GROUP) {
+    if (hello->group != HANDSHAKE_NO_GROUP) {
         return HANDSHAKE_GROUP;
     }
     return HANDSHAKE_ACCEPTED;
@@ -170,7 +174,7 @@ size_t handshake_ack_parse(struct bytes input, struct handshake_ack *out)
     if (input.len < HANDSHAKE_ACK_HEAD_BYTES || memcmp(input.data, ack_magic, sizeof ack_magic) != 0) {
         return HANDSHAKE_ACK_HEAD_BYTES;
     }
-    /* The verdict's place is the same in all versions, so that a version mismatch can be told. */
+    /* The verdict has the same offset in all versions, so that a node can read that the versions differ. */
     enum handshake_verdict verdict = (enum handshake_verdict)load_be16(input.data + 10);
     struct bytes greeting = bytes_of(input.data + HANDSHAKE_ACK_HEAD_BYTES, load_be32(input.data + 12));
     if (verdict >= HANDSHAKE_VERDICTS || greeting.len > GREETING_BYTES_MAX) {

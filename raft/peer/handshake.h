@@ -1,6 +1,7 @@
-/* The first words on a connection between two nodes. The one that connects says hello; the other answers with
- * an ack that accepts or names the reason of its refusal. Only after the ack do messages
- * follow. TLS and a proof may come before the hello: see peer_opening.h. Pure.
+/* The handshake on a connection between two nodes. The node that connects sends a hello. The other node
+ * answers with an ack, whose verdict accepts the connection or names the reason for refusing it. Raft's
+ * messages follow only after the ack. TLS and authentication may come before the hello: see peer_setup.h.
+ * Pure.
  *
  *   hello   magic (8 bytes), version (2), length of the address (2), election timeout in ms (4), hash of the
  *           cluster's name (8), group count (4), group (4), sender's id (8), id of the node that is meant
@@ -17,17 +18,19 @@
 #include "raft/peer/greeting.h"
 
 enum {
-    HANDSHAKE_PROTOCOL = 3, /* another one needs a full stop: add to the greeting, or add a feature level */
+    /* Nodes of different versions cannot talk, so a change forces a stop of the whole cluster. Add a field to
+     * the greeting, or a feature level, instead. */
+    HANDSHAKE_PROTOCOL = 3,
     HANDSHAKE_ADDRESS_BYTES_MAX = LIMIT_ADDRESS_BYTES,
     HANDSHAKE_HELLO_HEAD_BYTES = 52,
     HANDSHAKE_HELLO_BYTES_MAX = HANDSHAKE_HELLO_HEAD_BYTES + HANDSHAKE_ADDRESS_BYTES_MAX + GREETING_BYTES_MAX,
     HANDSHAKE_ACK_HEAD_BYTES = 16,
     HANDSHAKE_ACK_BYTES_MAX = HANDSHAKE_ACK_HEAD_BYTES + GREETING_BYTES_MAX,
-    HANDSHAKE_NO_GROUP = INT32_MAX, /* as the group: a link, or only a greeting */
-    HANDSHAKE_ANY_NODE = 0,         /* as the target: only a question, see members_query.h */
+    HANDSHAKE_NO_GROUP = INT32_MAX, /* the only group that is accepted, because a link serves all groups */
+    HANDSHAKE_ANY_NODE = 0,         /* as the target: a query for the list of members (members_query.h) */
 };
 
-/* X(NAME, number on the wire, what a person reads). "here" is the node that refused. */
+/* X(NAME, number on the wire, sentence for operators). In the sentences, "here" is the node that refused. */
 #define HANDSHAKE_VERDICT_MAP(X)                                                                             \
     X(ACCEPTED, 0, "accepted")                                                                               \
     X(GARBAGE, 1, "the first bytes are not those of a peer")                                                 \
@@ -79,46 +82,47 @@ struct handshake_node {
     const char *address;
 };
 
-/* What the answering node holds a hello against. */
+/* What the answering node compares a hello with. */
 struct handshake_self {
     uint64_t cluster_hash;
     uint64_t node_id;
     uint32_t group_count;
     uint32_t election_timeout_ms;
-    const struct handshake_node *nodes; /* all of them, borrowed */
+    const struct handshake_node *nodes; /* all nodes, including this one; borrowed */
     unsigned n_nodes;
-    const struct members *members; /* says who is gone; borrowed, may be NULL */
+    const struct members *members; /* tells which nodes were removed; borrowed, may be NULL */
 };
 
-/* NULL: there is none. */
+/* NULL: no node has this @id. */
 const struct handshake_node *handshake_find_node(const struct handshake_self *self, uint64_t id);
 uint64_t handshake_cluster_hash(const char *cluster);
 
 /* Append a hello to @out. @hello->address has 1 to HANDSHAKE_ADDRESS_BYTES_MAX bytes. */
 void handshake_hello_encode(const struct handshake_hello *hello, struct buf *out);
 
-/* Looks only at the magic, or as much of it as there is. */
+/* Could @input be the beginning of a hello? Compares only the magic, as far as @input reaches. */
 bool handshake_may_be_hello(struct bytes input);
 /* Decode a hello from the start of @input.
- * OK: @out is set; exactly *@size bytes were the hello.
- * AGAIN: *@size is how many bytes are needed before it is worth another try. Never more than
- * HANDSHAKE_HELLO_BYTES_MAX. CORRUPT: *@verdict is GARBAGE or VERSION. */
+ * OK: @out is set, and the hello took *@size bytes.
+ * AGAIN: call again when @input has *@size bytes, which is never more than HANDSHAKE_HELLO_BYTES_MAX.
+ * CORRUPT: *@verdict is GARBAGE or VERSION. */
 enum status handshake_hello_parse(
     struct bytes input, struct handshake_hello *out, size_t *size, enum handshake_verdict *verdict);
 
-/* May this sender talk to this node? */
+/* Do the sender's configuration and release fit this node's? The roster judges folders and levels
+ * afterwards. */
 enum handshake_verdict handshake_judge(
     const struct handshake_self *self, const struct handshake_hello *hello);
 
-/* Is it a verdict on a node of this cluster? Nobody else is told anything. */
+/* Does an ack with @verdict carry a greeting? Only senders that are nodes of this cluster get one. */
 bool handshake_verdict_has_greeting(enum handshake_verdict verdict);
 void handshake_ack_encode(const struct handshake_ack *ack, struct buf *out);
-/* Returns how many bytes the ack at the start of @input has, as far as can be told; never more than
- * HANDSHAKE_ACK_BYTES_MAX. If @input has so many, @out is set: to GARBAGE when the bytes are no ack, or the
- * verdict's number is not known here. */
+/* Returns the size of the ack at the start of @input, as far as the bytes so far tell it, and never more than
+ * HANDSHAKE_ACK_BYTES_MAX. If @input has that many bytes, @out is set. Its verdict is GARBAGE if the bytes
+ * are no ack, or if this release does not know the verdict's number. */
 size_t handshake_ack_parse(struct bytes input, struct handshake_ack *out);
 
-/* "ELECTION_TIMEOUT", and the sentence. Never NULL. */
+/* The name of @verdict, such as "ELECTION_TIMEOUT", and its sentence. Neither is ever NULL. */
 const char *handshake_verdict_name(enum handshake_verdict verdict);
 const char *handshake_verdict_text(enum handshake_verdict verdict);
 

@@ -5,11 +5,14 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "raft/libraft/configuration_entry.h"
 
 enum { ENTRY_HEAD_BYTES = 13, PART_HEAD_BYTES = 8, FIELDS_MAX = 7 };
 
 enum field_type { FIELD_END, FIELD_FLAG, FIELD_U8, FIELD_U16, FIELD_U64 };
 
+/* A scalar field of struct raft_message. message_fields lists these for each type of message, in the order in
+ * which they are sent. The encoder and the decoder both walk that list. */
 struct message_field {
     enum field_type type;
     size_t offset;
@@ -139,7 +142,7 @@ void link_encode_status(struct bytes status, struct buf *out)
 
 /* ---- Decoding ---- */
 
-/* Once it has failed, it gives no bytes, and zeros for numbers. */
+/* Reads from a frame. After the first failure, every read returns no bytes, or the number 0. */
 struct link_reader {
     struct bytes rest;
     bool failed;
@@ -147,12 +150,15 @@ struct link_reader {
 
 static struct bytes link_read_bytes(struct link_reader *r, size_t len)
 {
-    r->failed = r->failed || len > r->rest.len;
+    if (len > r->rest.len) {
+        r->failed = true;
+    }
     struct bytes taken = bytes_of(r->rest.data, r->failed ? 0 : len);
     r->rest = bytes_of(r->rest.data + taken.len, r->rest.len - taken.len);
     return taken;
 }
 
+/* Read a big-endian number of @len bytes. The reader fails if the number is outside @min to @max. */
 static uint64_t link_read_number(struct link_reader *r, size_t len, uint64_t min, uint64_t max)
 {
     struct bytes taken = link_read_bytes(r, len);
@@ -160,7 +166,9 @@ static uint64_t link_read_number(struct link_reader *r, size_t len, uint64_t min
     for (size_t i = 0; i < taken.len; i++) {
         value = value << 8 | taken.data[i];
     }
-    r->failed = r->failed || value < min || value > max;
+    if (value < min || value > max) {
+        r->failed = true;
+    }
     return r->failed ? 0 : value;
 }
 
@@ -179,22 +187,7 @@ static void decode_message_fields(struct link_reader *r, struct raft_message *me
     }
 }
 
-/* libraft decodes a configuration entry without regard to its length, also at each later start: format (1),
- * count (8, little endian); for each server id (8), address with a 0 behind it, role (1). */
-static bool configuration_is_valid(struct bytes entry)
-{
-    struct link_reader r = {.rest = entry};
-    link_read_number(&r, 1, 1, 1);
-    uint64_t count = link_read_number(&r, 1, 1, LIMIT_NODES);
-    link_read_number(&r, 7, 0, 0);
-    for (uint64_t i = 0; i < count; i++) {
-        link_read_number(&r, 8, 1, UINT64_MAX);
-        link_read_bytes(&r, strnlen((const char *)r.rest.data, r.rest.len) + 1);
-        link_read_number(&r, 1, RAFT_STANDBY, RAFT_SPARE);
-    }
-    return !r.failed;
-}
-
+/* The entries' bytes are copied into one block, the batch, which libraft frees with the message. */
 static void decode_log_entries(struct link_reader *r, struct raft_append_entries *a)
 {
     a->n_entries = (unsigned)link_read_number(r, 4, 0, r->rest.len / ENTRY_HEAD_BYTES);
@@ -209,13 +202,17 @@ static void decode_log_entries(struct link_reader *r, struct raft_append_entries
         entry->term = link_read_number(r, 8, 1, UINT64_MAX);
         entry->type = (enum raft_entry_type)link_read_number(r, 1, RAFT_COMMAND, RAFT_CHANGE);
         entry->buf.len = link_read_number(r, 4, 1, LIMIT_ENTRY_BYTES);
-        r->failed = r->failed || entry->buf.len % 8 != 0; /* libraft could not store it */
+        if (entry->buf.len % 8 != 0) { /* libraft cannot store such an entry */
+            r->failed = true;
+        }
     }
     for (unsigned i = 0; i < a->n_entries; i++) {
         struct bytes content = link_read_bytes(r, a->entries[i].buf.len);
         a->entries[i].buf.base = memcpy(batch, content.data, content.len);
         batch += content.len;
-        r->failed = r->failed || (a->entries[i].type == RAFT_CHANGE && !configuration_is_valid(content));
+        if (a->entries[i].type == RAFT_CHANGE && !configuration_entry_is_valid(content)) {
+            r->failed = true;
+        }
     }
 }
 
@@ -230,7 +227,9 @@ static void decode_snapshot_head(struct link_reader *r, uint64_t bytes_max, stru
         server->role = (int)link_read_number(r, 1, RAFT_STANDBY, RAFT_SPARE);
         struct bytes address = link_read_bytes(r, link_read_number(r, 2, 1, LIMIT_ADDRESS_BYTES));
         server->address = memcpy(xcalloc(1, address.len + 1), address.data, address.len);
-        r->failed = r->failed || strlen(server->address) != address.len;
+        if (strlen(server->address) != address.len) {
+            r->failed = true;
+        }
     }
 }
 
@@ -300,8 +299,10 @@ static enum status decode_part(struct link_decoder *d, struct bytes body, struct
     if (parts->len < size) {
         return STATUS_OK;
     }
-    enum status status = parts->data[0] == RAFT_APPEND_ENTRIES ? decode_raft_message(d, buf_bytes(parts), out)
-                                                               : STATUS_CORRUPT;
+    enum status status = STATUS_CORRUPT;
+    if (parts->data[0] == RAFT_APPEND_ENTRIES) {
+        status = decode_raft_message(d, buf_bytes(parts), out);
+    }
     buf_deinit(parts);
     return status;
 }

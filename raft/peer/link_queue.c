@@ -10,7 +10,7 @@ struct queued_frame {
     raft_index prev_index;
     raft_term prev_term;
     struct buf bytes;
-    size_t offset; /* of the next part */
+    size_t offset; /* where the next part begins */
 };
 
 void link_queue_init(struct link_queue *q, bool sends_parts)
@@ -81,8 +81,9 @@ static void skip_first_entry(struct raft_append_entries *a)
     a->n_entries--;
 }
 
-/* While libraft probes a follower, it repeats its batch with each proposal and tick. As long as the last
- * entry is unwritten, the repeated ones are left out. A batch from further back replaces the queue. */
+/* While libraft probes a follower, it repeats its last batch of entries with each proposal and each tick.
+ * Leave the repeated entries out of @a as long as their first copy has not been written to the socket. A
+ * batch that begins before the accepted range replaces the queue. */
 static void skip_repeated_entries(
     struct link_queue *q, struct link_group_queue *g, struct raft_append_entries *a)
 {
@@ -135,6 +136,7 @@ static bool queue_takes_first_entry(
            (list_empty(&g->frames) || (q->bytes < LINK_QUEUE_BYTES && a->prev_log_index == g->last_index));
 }
 
+/* Send @message without its entries, ahead of the queue whose first frame is @first. */
 static void encode_overtaking_heartbeat(
     const struct queued_frame *first, uint32_t group, struct raft_message message, struct buf *output)
 {

@@ -1,37 +1,41 @@
-/* The log entries that wait for one connection (link_stream.h). Pure.
+/* The log entries that wait to be sent on one connection (link_stream.h). Pure.
  *
- * Entries go straight to the connection's output while that is small. Else they wait here, in a queue for
- * each group, one frame for each entry. The groups take turns, and a large frame leaves in parts. All other
- * messages overtake these queues.
+ * Entries go straight into the connection's output buffer while that buffer is small. Otherwise they wait
+ * here, in one queue for each group, with one frame for each entry. The groups take turns, and a large frame
+ * is sent in parts. All other messages, such as heartbeats and votes, overtake the queues.
  *
- * libraft takes a gap for a loss, and sends everything again. So:
- * - A group's queue has consecutive entries of one leader's term, and they leave in order.
- * - A heartbeat that overtakes entries names the entry before them, which the peer has been sent.
- * - Entries are dropped before a message of a later term can overtake them. The peer would reject them in
- *   that term, and libraft would take the rejection for one of its present messages. */
+ * libraft treats a gap between messages as a loss, and then sends everything again. Three rules avoid gaps:
+ * - A group's queue holds consecutive entries that were sent in one term, and they leave in order.
+ * - A heartbeat that overtakes entries is changed to name the entry in front of the queue, which the peer has
+ *   already been sent.
+ * - Queued entries are dropped before a message of a later term can overtake them. The peer would reject them
+ *   with that later term, and libraft would take the rejection for the answer to a current message. */
 #ifndef WB_RAFT_LINK_QUEUE_H
 #define WB_RAFT_LINK_QUEUE_H
 
 #include "proto/base/list.h"
 #include "raft/peer/link_codec.h"
 
-/* With so much waiting, a group that has a queue already loses further entries. */
+/* When this many bytes wait in all queues together, further entries are dropped for each group whose queue is
+ * not empty. */
 enum { LINK_QUEUE_BYTES = 32 * 1024 * 1024 };
 
 struct link_group_queue {
-    struct list turn; /* in link_queue.turns while it has frames */
+    struct list turn; /* in link_queue.turns while the group has frames */
     struct list frames;
-    /* The entries that were accepted last, without a gap. The frames are the end of this range. */
+    /* The latest gapless range of entries that was accepted, from prev_index + 1 to last_index. `frames`
+     * holds the end of this range; the beginning has gone to the output already. */
     raft_term term;
     raft_index prev_index, last_index;
-    uint64_t write_number; /* of the last write that takes any of them */
+    uint64_t write_number; /* the number of the last write to the socket that carries entries of this range */
 };
 
 struct link_queue {
-    bool sends_parts; /* else the peer gets whole frames */
+    bool sends_parts; /* false: the peer does not understand parts, and gets whole frames */
     size_t bytes;
-    /* The owner counts the writes of its output. */
+    /* The owner of the queue counts here its writes of the output buffer to the socket. */
     uint64_t writes_begun, writes_done;
+    /* The groups that have frames, in the order in which they are served. */
     struct list turns;
     struct link_group_queue groups[LIMIT_GROUPS];
 };
@@ -41,7 +45,7 @@ void link_queue_deinit(struct link_queue *q);
 
 /* Copy the AppendEntries @message to @output, or to the queue of @group. False: entries are lost. */
 bool link_queue_add(struct link_queue *q, uint32_t group, struct raft_message message, struct buf *output);
-/* Drop the entries of @group unless they were sent in @term. */
+/* Drop the queued entries of @group, unless libraft sent them in @term. */
 void link_queue_set_term(struct link_queue *q, uint32_t group, raft_term term);
 /* Move about LINK_PIECE_BYTES to @output, from the groups whose turn it is. */
 void link_queue_take(struct link_queue *q, struct buf *output);

@@ -11,7 +11,8 @@
 enum {
     READ_BYTES = 256 * 1024,
     KEPT_BUFFER_BYTES = 1024 * 1024, /* a larger buffer is freed when a tick finds it empty */
-    WRITES_PER_FLUSH = 32,           /* some megabytes; then the loop gets a turn */
+    WRITES_PER_FLUSH = 32,           /* a few megabytes; then the loop gets a turn */
+    /* An idle stream sends this many pings within silence_ms. */
     PINGS_PER_SILENCE = 4,
 };
 #define SNAPSHOT_BYTES_MAX (UINT64_C(1) << 40) /* as much memory as a node can be configured with */
@@ -28,28 +29,29 @@ struct link_stream {
     struct link_stream_config config;
     uv_stream_t *socket;
     uv_idle_t awake; /* keeps the loop from sleeping while there is something to flush */
-    unsigned open;   /* handles */
+    unsigned open;   /* the number of handles that are not closed yet */
     bool closing;
 
-    struct tls_stream *tls; /* NULL: plain text, and the next two are not used */
+    struct tls_stream *tls; /* NULL: plain text; tls_input and tls_output are then unused */
     struct buf tls_input;   /* room for one read */
-    struct buf tls_output;  /* between writes: what TLS has answered by itself */
+    struct buf tls_output;  /* between writes it holds only what TLS sends by itself, such as alerts */
 
     struct buf input;
-    bool has_early_input; /* it came with the ack */
+    bool has_early_input; /* bytes arrived together with the ack, and are not decoded yet */
     struct link_decoder decoder;
     unsigned silent_ms;
-    bool owes_ack[LIMIT_GROUPS]; /* for a snapshot */
-    bool status_wanted;          /* ever, by this end */
-    bool status_sent;            /* since the last tick */
+    bool owes_ack[LIMIT_GROUPS]; /* the group has received a snapshot, and SNAPSHOT_ACK is not sent yet */
+    bool status_wanted;          /* this end has asked for a status at least once */
+    bool status_sent;            /* this end has sent its status since the last tick */
 
     struct buf output;
     struct buf writing; /* not empty: the socket was full, and libuv writes the rest */
     uv_write_t write;
     struct link_queue entries;
+    /* The time since this end last wrote, counted in ticks. */
     unsigned quiet_ms;
-    struct list unsent;  /* of outgoing_snapshot */
-    struct list unacked; /* likewise */
+    struct list unsent;  /* the outgoing_snapshots that have pieces left to send */
+    struct list unacked; /* the outgoing_snapshots that are sent, and wait for SNAPSHOT_ACK */
     unsigned pieces_in_flight;
 };
 
@@ -87,6 +89,7 @@ static void stream_awake_cb(uv_idle_t *idle)
     }
 }
 
+/* While there is work, keep the loop awake, so that link_stream_flush is called again without an event. */
 static void schedule_flush(struct link_stream *s)
 {
     if (flush_is_due(s) || (s->has_early_input && !s->closing)) {
@@ -105,6 +108,8 @@ static void finish_outgoing_snapshot(struct list *node, int status)
     req->cb(req, status);
 }
 
+/* Append the next piece of the first unsent snapshot. The InstallSnapshot message precedes the first
+ * piece. */
 static void append_piece(struct link_stream *s)
 {
     struct outgoing_snapshot *snapshot = list_entry(s->unsent.next, struct outgoing_snapshot, link);
@@ -133,7 +138,8 @@ static void stream_written_cb(uv_write_t *write, int status)
     schedule_flush(s);
 }
 
-/* uv_write alone would cost another turn of the loop for its callback. Returns libuv's status. */
+/* Write the output buffer, and return libuv's status. uv_try_write is tried first, because uv_write would
+ * need another turn of the loop for its callback. */
 static int write_output(struct link_stream *s)
 {
     CHECK(!s->output.failed);
@@ -148,7 +154,9 @@ static int write_output(struct link_stream *s)
     uv_buf_t rest = {.base = (char *)wire->data, .len = wire->len};
     s->entries.writes_begun++;
     int n = uv_try_write(s->socket, &rest, 1);
-    n = n == UV_EAGAIN ? 0 : n;
+    if (n == UV_EAGAIN) {
+        n = 0;
+    }
     if (n < 0 || (size_t)n == rest.len) {
         buf_clear(wire);
         s->entries.writes_done++;
@@ -173,7 +181,10 @@ void link_stream_flush(struct link_stream *s)
         if (piece_is_due(s)) {
             append_piece(s);
         }
-        int rv = s->output.len > 0 ? write_output(s) : 0;
+        if (s->output.len == 0) {
+            continue;
+        }
+        int rv = write_output(s);
         if (rv != 0) {
             stream_break(s, uv_strerror(rv));
         }
@@ -193,7 +204,8 @@ void link_stream_send(
     } else if (s->output.len >= LINK_QUEUE_BYTES) {
         req->cb(req, RAFT_NOCONNECTION);
     } else if (message->type == RAFT_APPEND_ENTRIES) {
-        req->cb(req, link_queue_add(&s->entries, group, *message, &s->output) ? 0 : RAFT_NOCONNECTION);
+        bool accepted = link_queue_add(&s->entries, group, *message, &s->output);
+        req->cb(req, accepted ? 0 : RAFT_NOCONNECTION);
     } else {
         link_queue_set_term(&s->entries, group, s->config.ops->term(s->config.data, group));
         link_encode_message(group, message, &s->output);
@@ -265,8 +277,8 @@ static void stream_on_frame(struct link_stream *s, struct link_frame *frame)
 static void stream_alloc_cb(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)
 {
     struct link_stream *s = handle->data;
-    *buf =
-        uv_buf_init((char *)buf_reserve(s->tls != NULL ? &s->tls_input : &s->input, READ_BYTES), READ_BYTES);
+    struct buf *target = s->tls != NULL ? &s->tls_input : &s->input;
+    *buf = uv_buf_init((char *)buf_reserve(target, READ_BYTES), READ_BYTES);
 }
 
 static void decode_input(struct link_stream *s)
@@ -324,7 +336,8 @@ struct link_stream *link_stream_open(const struct link_stream_config *config, st
     list_init(&s->unacked);
     CHECK(uv_idle_init(s->socket->loop, &s->awake) == 0);
     s->awake.data = s->socket->data = s;
-    (void)uv_read_start(s->socket, stream_alloc_cb, stream_read_cb); /* a failure shows as silence */
+    /* A failure ends the stream later, as silence. */
+    (void)uv_read_start(s->socket, stream_alloc_cb, stream_read_cb);
     schedule_flush(s);
     return s;
 }
@@ -376,7 +389,7 @@ static void stream_handle_closed_cb(uv_handle_t *handle)
     buf_deinit(&s->tls_input);
     buf_deinit(&s->tls_output);
     tls_stream_destroy(s->tls);
-    raft_free(s->socket);
+    free(s->socket);
     free(s);
 }
 

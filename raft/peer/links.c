@@ -9,7 +9,9 @@
 enum {
     PAUSE_MIN_MS = 100,
     PAUSE_MAX_MS = 3000,
-    PAUSE_DIVISOR = 8, /* a network that heals is noticed within this part of its outage */
+    PAUSE_DIVISOR = 8, /* the pause between dials grows by this fraction of the outage: 1 s after 8 s */
+    /* If both nodes dial at once, the peer's connection may arrive after this node's own has become the link.
+     * The node whose dial wins (own_dial_wins) therefore closes connections from the peer for this long. */
     CROSSING_MS = 500,
     SILENCE_MIN_MS = 3000,
     SILENCE_TIMEOUTS = 4, /* in election timeouts */
@@ -20,18 +22,15 @@ struct peer_link {
     uint64_t node_id;
     char address[MEMBER_ADDRESS_BYTES];
     struct link_stream *stream; /* NULL: not connected */
-    uint64_t folder_id;         /* at its other end */
-    uint64_t process_id;        /* likewise */
-    bool unsupported;
-    bool supports_status;
+    uint64_t folder_id;         /* of the peer at the other end of the stream */
+    uint64_t process_id;        /* of the peer at the other end of the stream */
     bool dialing;
-    bool dropped;  /* no longer among the peers: the end of its dial frees it */
-    bool outdated; /* the stream was opened under an earlier trust */
-    bool renewing; /* the dial is to replace such a stream */
-    uint64_t
-        crossing_until_ms; /* the stream is from a winning dial, which one of the peer may have crossed */
-    uint64_t seen_ms;      /* the last sign of life, while not connected */
-    uint64_t dial_ms;      /* the next attempt */
+    bool dropped;               /* the node is no peer any more; this struct is freed when the dial ends */
+    bool outdated;              /* the stream was opened under an earlier trust */
+    bool renewing;              /* the running dial is meant to replace an outdated stream */
+    uint64_t crossing_until_ms; /* see CROSSING_MS; 0: the stream is not from a winning dial */
+    uint64_t seen_ms;           /* the peer's last sign of life; used while there is no stream */
+    uint64_t dial_ms;           /* when the next dial is due */
 };
 
 struct links {
@@ -41,10 +40,10 @@ struct links {
     uv_prepare_t turn_end;
     const struct links_status_ops *status_ops; /* may be NULL */
     void *status_data;
-    unsigned open; /* that handle, and the dials */
+    unsigned open; /* turn_end and the running dials; the struct is freed at 0 */
 };
 
-/* NULL: the log names a node that is no peer. */
+/* NULL: @node_id is no peer, for example a removed node that a configuration in the log still names. */
 static struct peer_link *link_to(struct links *links, uint64_t node_id)
 {
     for (unsigned i = 0; i < links->n_peers; i++) {
@@ -62,7 +61,7 @@ static void links_release(struct links *links)
     }
 }
 
-/* Of two dials that cross, that of the lower id counts. */
+/* When two nodes dial each other at the same time, the connection of the node with the lower id is kept. */
 static bool own_dial_wins(const struct peer_link *l)
 {
     return l->links->config.node_id < l->node_id;
@@ -151,14 +150,8 @@ uint64_t links_peer_process(struct links *links, uint64_t node_id)
 enum status links_request_status(struct links *links, uint64_t node_id)
 {
     const struct peer_link *l = link_to(links, node_id);
-    if (l == NULL) {
+    if (l == NULL || l->stream == NULL) {
         return STATUS_UNAVAILABLE;
-    }
-    if (l->stream == NULL) {
-        return l->unsupported ? STATUS_INVALID : STATUS_UNAVAILABLE;
-    }
-    if (!l->supports_status) {
-        return STATUS_INVALID;
     }
     link_stream_request_status(l->stream);
     return STATUS_OK;
@@ -188,7 +181,6 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
     l->stream = link_stream_open(&config, socket);
     l->folder_id = greeting->folder_id;
     l->process_id = greeting->process_id;
-    l->supports_status = greeting->supports_status;
     log_info(c->logger, "peer-connected", "peer=%" PRIu64 " tls=%s proof=%s", l->node_id,
         socket->tls != NULL ? "yes" : "no", peer_proof_name(socket->proof));
 }
@@ -218,28 +210,21 @@ static void links_turn_end_cb(uv_prepare_t *prepare)
     links_flush(prepare->data);
 }
 
-/* ---- Getting one ---- */
+/* ---- Dialing and accepting ---- */
 
-void links_on_greeting(struct links *links, uint64_t node_id, const struct greeting *greeting)
+void links_on_greeting(struct links *links, uint64_t node_id)
 {
     struct peer_link *l = link_to(links, node_id);
     if (!roster_is_at_address(links->config.roster, node_id, l->process_id)) {
         link_disconnect(l, "another process answers at the peer's address");
     }
-    l->unsupported = !greeting->supports_link;
     l->seen_ms = l->dial_ms = uv_now(links->config.loop);
-}
-
-bool links_unsupported_by(struct links *links, uint64_t node_id)
-{
-    const struct peer_link *l = link_to(links, node_id);
-    return l != NULL && l->unsupported;
 }
 
 const struct peer_failure *links_failure(struct links *links, uint64_t node_id)
 {
     const struct peer_link *l = link_to(links, node_id);
-    bool connected = l != NULL && (l->stream != NULL || l->unsupported);
+    bool connected = l != NULL && l->stream != NULL;
     return connected ? NULL : peer_port_failure(links->config.port, node_id);
 }
 
@@ -247,8 +232,7 @@ static void link_dialed_cb(void *data, struct peer_socket *socket, const struct 
 {
     struct peer_link *l = data;
     l->dialing = false;
-    if (socket != NULL && !l->dropped && greeting->supports_link &&
-        (l->stream == NULL || l->outdated || own_dial_wins(l))) {
+    if (socket != NULL && !l->dropped && (l->stream == NULL || l->outdated || own_dial_wins(l))) {
         link_attach(l, socket, greeting);
         l->crossing_until_ms = own_dial_wins(l) ? uv_now(l->links->config.loop) + CROSSING_MS : 0;
     } else if (socket != NULL) {
@@ -277,14 +261,14 @@ static void link_dial(struct peer_link *l)
     l->dial_ms = now_ms + links_pause_ms(now_ms - l->seen_ms);
     l->links->open++;
     const struct replica_peer peer = {.id = l->node_id, .address = l->address};
-    peer_port_dial(l->links->config.port, &peer, HANDSHAKE_NO_GROUP, link_dialed_cb, l);
+    peer_port_dial(l->links->config.port, &peer, link_dialed_cb, l);
 }
 
 void links_on_accepted(struct links *links, const struct handshake_hello *hello, struct peer_socket *socket)
 {
     struct peer_link *l = link_to(links, hello->sender_id);
     if (uv_now(links->config.loop) < l->crossing_until_ms && hello->greeting.process_id == l->process_id) {
-        peer_socket_close(socket); /* the peer closes it too, and keeps ours */
+        peer_socket_close(socket); /* a simultaneous dial: the peer closes it too, and keeps ours */
         return;
     }
     if (roster_is_at_address(links->config.roster, hello->sender_id, hello->greeting.process_id)) {
@@ -292,9 +276,10 @@ void links_on_accepted(struct links *links, const struct handshake_hello *hello,
         return;
     }
     peer_socket_close(socket);
+    /* The sender has not answered at the peer's address yet. Find out which process answers there. */
     if (l->stream == NULL && !l->dialing) {
         link_dial(l);
-    } else { /* a dial would replace a link that may be sound */
+    } else { /* only greet, because a dial would replace a link that may be sound */
         roster_greet_soon(links->config.roster, hello->sender_id);
     }
 }
@@ -304,7 +289,7 @@ void links_renew(struct links *links)
     for (unsigned i = 0; i < links->n_peers; i++) {
         struct peer_link *l = links->peers[i];
         l->outdated = l->stream != NULL;
-        l->renewing = l->unsupported = false;
+        l->renewing = false;
         l->crossing_until_ms = l->dial_ms = 0;
     }
 }
@@ -334,7 +319,7 @@ void links_tick(struct links *links, unsigned tick_ms)
                 link_stream_tell_restoring(l->stream);
             }
             link_stream_tick(l->stream, tick_ms);
-        } else if (votes && !l->unsupported && !l->dialing && now_ms >= l->dial_ms) {
+        } else if (votes && !l->dialing && now_ms >= l->dial_ms) {
             link_dial(l);
         }
     }

@@ -1,14 +1,15 @@
-/* A node's links. A link is the one connection between two nodes, for all groups and both directions.
+/* A node's links. A link is the single connection between two nodes, for all groups and both directions.
  *
- * Either node dials when there is none, so a node that returns does not wait for the others' next attempt.
- * A new connection replaces the old one, which the peer has evidently lost. A node without a vote waits to
- * be dialed.
+ * Either node dials when there is no link, so a node that returns need not wait for the others' next attempt.
+ * A new connection replaces the old one, because the peer would not dial if it still had the old one. A node
+ * without a vote does not dial, but waits to be dialed.
  *
- * Only the process at the peer's configured address gets a link: one that runs elsewhere on a copy of the
- * folder would vote a second time. So the dial of a process that has not answered there is closed, and this
- * node dials back. A link ends when another process answers there, or its folder is replaced.
+ * Only the process that answers at the peer's configured address gets a link. A second process that runs
+ * elsewhere on a copy of the peer's folder would vote a second time. So a connection from a process that has
+ * not answered at that address yet is closed, and this node dials the address itself. A link ends when
+ * another process answers at the address, or when the peer's folder is replaced.
  *
- * Without a connection messages are lost, and Raft sends again. Threading: the loop's thread. */
+ * Without a link messages are lost, and Raft sends them again. Threading: the loop's thread. */
 #ifndef WB_RAFT_LINKS_H
 #define WB_RAFT_LINKS_H
 
@@ -17,7 +18,7 @@
 
 struct links;
 
-/* All of it is borrowed until closed. */
+/* All pointers are borrowed until links_close. */
 struct links_config {
     uv_loop_t *loop;
     uint64_t node_id;
@@ -26,29 +27,29 @@ struct links_config {
     struct peer_port *port;
     struct roster *roster;
     const struct logger *logger;
-    /* As in link_stream_ops; the message has its sender. */
+    /* See link_stream_ops for these three. Here the message has its server_id and server_address set. */
     void (*receive)(void *data, uint32_t group, struct raft_message *message);
     bool (*installing)(void *data, uint32_t group);
     raft_term (*term)(void *data, uint32_t group);
-    /* At each tick of @node_id while it gets a snapshot, from whichever node. */
+    /* Called about once for each tick while the peer @node_id receives a snapshot, from any node. */
     void (*peer_restores)(void *data, uint64_t node_id);
     void *data;
 };
 
 struct links *links_create(const struct links_config *config);
-/* Have links to the roster's peers, and no others. A link outlives a change of its peer's address. */
+/* Add and drop links, so that there is one for each peer in the roster. A connected link stays when its
+ * peer's address changes. */
 void links_follow_roster(struct links *links);
 
 /* See peer_port_ops. */
-void links_on_greeting(struct links *links, uint64_t node_id, const struct greeting *greeting);
+void links_on_greeting(struct links *links, uint64_t node_id);
 void links_on_accepted(struct links *links, const struct handshake_hello *hello, struct peer_socket *socket);
 
-/* The trust has changed. Each link serves until one more dial has replaced it, or has failed. */
+/* The trust has changed, so each peer is dialed again. The old connection serves until that dial has replaced
+ * it, and is closed if the dial fails. */
 void links_renew(struct links *links);
 
-/* Does @node_id run a release without links? See group_transport.h. */
-bool links_unsupported_by(struct links *links, uint64_t node_id);
-/* NULL: @node_id is connected. Else as peer_port_failure. */
+/* Why there is no link to @node_id: see peer_port_failure. NULL: the peer is connected. */
 const struct peer_failure *links_failure(struct links *links, uint64_t node_id);
 /* See link_stream_send. */
 void links_send(
@@ -56,25 +57,26 @@ void links_send(
 /* See raft_host_flush. */
 void links_flush(struct links *links);
 
-/* Nodes may ask each other for their status, whose bytes mean nothing here. See link_stream_ops. */
+/* Nodes can ask each other for their status. The links only carry its bytes. See write_status and on_status
+ * in link_stream_ops. */
 struct links_status_ops {
     void (*write)(void *data, struct buf *out);
     void (*receive)(void *data, uint64_t node_id, struct bytes status);
 };
 void links_serve_status(struct links *links, const struct links_status_ops *ops, void *data);
-/* After links_serve_status. OK: an answer may follow. UNAVAILABLE: there is no link. INVALID: the peer's
- * release cannot be asked. */
+/* Ask @node_id for its status; call links_serve_status first. OK: an answer may follow. UNAVAILABLE: there is
+ * no link. */
 enum status links_request_status(struct links *links, uint64_t node_id);
 
 /* The process_id (see struct greeting) at the other end of the link to @node_id; 0: there is no link. */
 uint64_t links_peer_process(struct links *links, uint64_t node_id);
 
-/* Dial, and watch the connections. Call it every @tick_ms. */
+/* Dial the peers without a link, and end connections that are silent. Call this every @tick_ms. */
 void links_tick(struct links *links, unsigned tick_ms);
 /* The pause between the starts of two attempts to reach a node that has been gone for @gone_ms. */
 uint64_t links_pause_ms(uint64_t gone_ms);
 
-/* After peer_port_detach_roster. Nothing is called after it returns; the loop frees @links. */
+/* Call peer_port_detach_roster first. No callback follows the return. The loop frees @links later. */
 void links_close(struct links *links);
 
 #endif

@@ -1,22 +1,20 @@
-/* The happy path: resolve the address (a numeric one needs no resolver), connect to its first address, feed
- * the opening until it has the ack, hand over the socket.
+/* The normal course: resolve the name, unless the address is numeric; connect to its first address; pass
+ * bytes to the connection setup until it has the ack; hand over the socket.
  *
- * A peer that does not understand the opening is dialed again in the next weaker way, if the trust allows
- * one. Any other failure leads to the next address of the name. Every ending goes through connect_finish():
- * it closes what is open, and when the last handle is gone, finished() calls back. */
+ * If the peer does not understand the security mode, the same address is dialed again in the next weaker mode
+ * that the trust allows. After any other failure the next address of the name is tried. Every attempt ends in
+ * connect_finish(), which closes what is open. When the last handle is closed, finished() calls back. */
 #include "raft/peer/peer_connect.h"
 
-#include <string.h>
 #include <stdlib.h>
-
-#include <raft.h>
+#include <string.h>
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/resolve/name_lookup.h"
 #include "raft/peer/peer_address.h"
 
-/* While a name has more addresses, one gets only this part of the timeout to connect. */
+/* If the name has further addresses, the present one gets only a quarter of the timeout to connect. */
 enum { EARLY_ADDRESS_DIVISOR = 4 };
 
 struct peer_connect {
@@ -26,18 +24,17 @@ struct peer_connect {
     struct name_lookup *lookup; /* NULL unless the name is being resolved */
     struct addrinfo *addresses; /* of the resolver; NULL when numeric */
     struct addrinfo *next_address;
-    uv_tcp_t *tcp; /* raft_malloc'd, because the library frees it when we hand it over; NULL between two
-                      addresses */
+    uv_tcp_t *tcp; /* on the heap, because it is handed over; NULL between two connections */
     uv_connect_t connect;
     struct sockaddr_storage address;
-    enum peer_way way;
-    struct peer_opening opening;
-    char chunk[PEER_OPENING_READ_BYTES];
+    enum peer_security security;
+    struct peer_setup setup;
+    char chunk[PEER_SETUP_READ_BYTES];
 
-    bool falls_back; /* the retry is for the same address */
+    bool falls_back; /* the next connection goes to the same address, in a weaker security mode */
     bool finishing;
-    bool retrying; /* the tcp handle closes only to make room for the next one */
-    unsigned open; /* handles that have still to end: timer, tcp */
+    bool retrying; /* `tcp` is closing, and another connection will follow */
+    unsigned open; /* how many of `timer` and `tcp` are not closed yet */
     struct peer_connect_result result;
 };
 
@@ -49,7 +46,7 @@ static void finished(struct peer_connect *c)
     if (c->addresses != NULL) {
         freeaddrinfo(c->addresses);
     }
-    peer_opening_deinit(&c->opening);
+    peer_setup_deinit(&c->setup);
     c->config.done(c->config.data, &c->result);
     free(c);
 }
@@ -70,11 +67,11 @@ static void connect_timer_closed_cb(uv_handle_t *handle)
 static void tcp_closed_cb(uv_handle_t *handle)
 {
     struct peer_connect *c = handle->data;
-    raft_free(handle);
+    free(handle);
     c->tcp = NULL;
     if (c->retrying && !c->finishing) {
         c->retrying = false;
-        c->open--; /* cannot be the last: the timer is open */
+        c->open--; /* this is not the last handle, because the timer is open */
         if (c->falls_back) {
             connect_to_address(c);
         } else {
@@ -85,7 +82,7 @@ static void tcp_closed_cb(uv_handle_t *handle)
     one_ended(c);
 }
 
-/* End the attempt with what `result` holds by now. Keeps the stream when the peer accepted. */
+/* End the attempt with the present `result`. If the peer has accepted, the stream moves into the result. */
 static void connect_finish(struct peer_connect *c)
 {
     if (c->finishing) {
@@ -98,8 +95,8 @@ static void connect_finish(struct peer_connect *c)
         return;
     }
     if (c->result.error[0] == '\0' && c->result.ack.verdict == HANDSHAKE_ACCEPTED) {
-        c->result.socket = peer_socket_take((uv_stream_t *)c->tcp, &c->opening);
-        c->open--; /* no longer ours to wait for; cannot be the last: the timer is closing */
+        c->result.socket = peer_socket_take((uv_stream_t *)c->tcp, &c->setup);
+        c->open--; /* the stream is handed over; the timer, which is closing, keeps the count above 0 */
         c->tcp = NULL;
     } else if (!c->retrying) {
         uv_close((uv_handle_t *)c->tcp, tcp_closed_cb);
@@ -119,6 +116,7 @@ static void connect_fail(struct peer_connect *c, const char *error)
     }
 }
 
+/* Close this connection. tcp_closed_cb then tries a weaker security mode or the next address. */
 static void give_up_connection(struct peer_connect *c, const char *error)
 {
     set_connect_error(c, error);
@@ -129,10 +127,10 @@ static void give_up_connection(struct peer_connect *c, const char *error)
 
 static void fall_back_or_give_up(struct peer_connect *c, const char *error)
 {
-    if (c->way == PEER_WAY_TLS) {
+    if (c->security == PEER_SECURITY_TLS) {
         snprintf(c->result.tls_error, sizeof c->result.tls_error, "%s", error);
     }
-    c->falls_back = peer_trust_weaker_way(c->config.trust, &c->way);
+    c->falls_back = peer_trust_weaker_security(c->config.trust, &c->security);
     give_up_connection(c, error);
 }
 
@@ -146,23 +144,23 @@ static void timeout_cb(uv_timer_t *timer)
     }
 }
 
-static void advance_opening(struct peer_connect *c)
+static void advance_setup(struct peer_connect *c)
 {
-    struct peer_opening *o = &c->opening;
-    if (o->state == PEER_OPENING_NEEDS_HELLO) {
+    struct peer_setup *o = &c->setup;
+    if (o->state == PEER_SETUP_NEEDS_HELLO) {
         c->config.make_hello(c->config.data, &o->hello);
-        peer_opening_say_hello(o);
+        peer_setup_say_hello(o);
         CHECK(uv_timer_start(&c->timer, timeout_cb, c->config.timeout_ms, 0) == 0);
     }
-    bool written = peer_socket_write_opening((uv_stream_t *)c->tcp, o);
-    c->result.distrusted = o->state == PEER_OPENING_REFUSED;
-    if (o->state == PEER_OPENING_HAS_ACK) {
+    bool written = peer_socket_write_setup((uv_stream_t *)c->tcp, o);
+    c->result.distrusted = o->state == PEER_SETUP_REFUSED;
+    if (o->state == PEER_SETUP_HAS_ACK) {
         c->result.ack = o->ack;
         set_connect_error(c, "");
         connect_finish(c);
-    } else if (o->state == PEER_OPENING_REFUSED && o->ack.verdict == HANDSHAKE_TLS) {
+    } else if (o->state == PEER_SETUP_REFUSED && o->ack.verdict == HANDSHAKE_TLS) {
         fall_back_or_give_up(c, o->detail);
-    } else if (o->state == PEER_OPENING_REFUSED) {
+    } else if (o->state == PEER_SETUP_REFUSED) {
         give_up_connection(c, o->detail);
     } else if (!written) {
         give_up_connection(c, "the connection broke");
@@ -178,16 +176,17 @@ static void connect_alloc_cb(uv_handle_t *handle, size_t suggested, uv_buf_t *bu
 static void connect_read_cb(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 {
     static const char *const unanswered[] = {
-        [PEER_WAY_TLS] = "the peer closed the connection without an answer: is its tls.mode off?",
-        [PEER_WAY_SECRET] = "the peer closed the connection: it has ended, or its release has no secrets",
-        [PEER_WAY_BARE] = "the peer closed the connection without an answer",
+        [PEER_SECURITY_TLS] = "the peer closed the connection without an answer: is its tls.mode off?",
+        [PEER_SECURITY_SECRET] =
+            "the peer closed the connection: it has ended, or its release has no secrets",
+        [PEER_SECURITY_NONE] = "the peer closed the connection without an answer",
     };
     struct peer_connect *c = stream->data;
     if (n > 0) {
-        peer_opening_receive(&c->opening, bytes_of(c->chunk, (size_t)n));
-        advance_opening(c);
-    } else if (n < 0 && c->opening.received_bytes == 0) {
-        fall_back_or_give_up(c, unanswered[c->way]);
+        peer_setup_receive(&c->setup, bytes_of(c->chunk, (size_t)n));
+        advance_setup(c);
+    } else if (n < 0 && c->setup.received_bytes == 0) {
+        fall_back_or_give_up(c, unanswered[c->security]);
     } else if (n < 0) {
         give_up_connection(c, "the connection broke");
     }
@@ -208,9 +207,9 @@ static void connected_cb(uv_connect_t *req, int status)
     }
     CHECK(uv_timer_start(&c->timer, timeout_cb, c->config.timeout_ms, 0) == 0);
     peer_socket_tune(c->tcp);
-    peer_opening_deinit(&c->opening);
-    peer_opening_dial(&c->opening, c->config.self, c->config.trust, c->config.peer_id, c->way);
-    advance_opening(c);
+    peer_setup_deinit(&c->setup);
+    peer_setup_dial(&c->setup, c->config.self, c->config.trust, c->config.peer_id, c->security);
+    advance_setup(c);
 }
 
 static void connect_to_address(struct peer_connect *c)
@@ -218,8 +217,7 @@ static void connect_to_address(struct peer_connect *c)
     unsigned timeout_ms = c->config.timeout_ms / (c->next_address != NULL ? EARLY_ADDRESS_DIVISOR : 1);
     CHECK(uv_timer_start(&c->timer, timeout_cb, timeout_ms, 0) == 0);
     c->falls_back = false;
-    c->tcp = raft_malloc(sizeof *c->tcp);
-    CHECK(c->tcp != NULL);
+    c->tcp = xmalloc(sizeof *c->tcp);
     CHECK(uv_tcp_init(c->config.loop, c->tcp) == 0);
     c->tcp->data = c;
     c->open++;
@@ -233,13 +231,13 @@ static void connect_to_address(struct peer_connect *c)
 static void try_next_address(struct peer_connect *c)
 {
     struct addrinfo *address = c->next_address;
-    if (address == NULL) { /* result.error is that of the last one */
+    if (address == NULL) { /* result.error has the error of the last address */
         connect_finish(c);
         return;
     }
     c->next_address = address->ai_next;
     memcpy(&c->address, address->ai_addr, address->ai_addrlen);
-    c->way = peer_trust_best_way(c->config.trust);
+    c->security = peer_trust_best_security(c->config.trust);
     connect_to_address(c);
 }
 
@@ -268,7 +266,8 @@ static void connect_begin(struct peer_connect *c, const char *address)
         connect_to_address(c);
         return;
     }
-    /* Without a timeout: a slow name server is better than none, and a silent one gets no further threads. */
+    /* The lookup has no timeout, so that a slow name server still works. While a silent one blocks this
+     * attempt, no new attempt starts, so threads do not pile up. */
     c->lookup = name_lookup_start(c->config.loop, parsed.host, parsed.port, AI_ADDRCONFIG, resolved_cb, c);
 }
 
@@ -276,7 +275,7 @@ struct peer_connect *peer_connect_start(const struct peer_connect_config *config
 {
     struct peer_connect *c = xcalloc(1, sizeof *c);
     c->config = *config;
-    c->way = peer_trust_best_way(config->trust);
+    c->security = peer_trust_best_security(config->trust);
     set_connect_error(c, "the system refuses the connection");
     CHECK(uv_timer_init(config->loop, &c->timer) == 0);
     c->timer.data = c;

@@ -13,7 +13,7 @@ static struct peer_log_pauses *pauses_of(struct peer_log *log, uint64_t node_id)
     return &log->peers[node != NULL ? node - log->self->nodes : LIMIT_NODES];
 }
 
-/* May this line be written now? *@suppressed is how many like it were not. */
+/* May a line be logged now? If so, *@suppressed is the number of lines that the last pause has suppressed. */
 static bool log_allowed(struct peer_log_pause *pause, unsigned *suppressed)
 {
     uint64_t now_ms = clock_boot_ms();
@@ -27,12 +27,11 @@ static bool log_allowed(struct peer_log_pause *pause, unsigned *suppressed)
 }
 
 /* The fields that both sides log about a refusal. @peer is the greeting of the other side. */
-static void describe_refusal(const struct roster *roster, uint32_t group, enum handshake_verdict verdict,
+static void describe_refusal(const struct roster *roster, enum handshake_verdict verdict,
     const struct greeting *peer, char out[REFUSAL_TEXT_BYTES])
 {
-    int n = group == HANDSHAKE_NO_GROUP ? 0 : snprintf(out, REFUSAL_TEXT_BYTES, "group=%" PRIu32 " ", group);
-    n += snprintf(out + n, REFUSAL_TEXT_BYTES - (size_t)n, "reason=%s text=\"%s\"",
-        handshake_verdict_name(verdict), handshake_verdict_text(verdict));
+    int n = snprintf(out, REFUSAL_TEXT_BYTES, "reason=%s text=\"%s\"", handshake_verdict_name(verdict),
+        handshake_verdict_text(verdict));
     if (verdict == HANDSHAKE_LEVEL) {
         snprintf(out + n, REFUSAL_TEXT_BYTES - (size_t)n,
             " level=%" PRIu32 " level_max=%" PRIu32 " peer_level=%" PRIu32 " peer_level_max=%" PRIu32,
@@ -40,14 +39,14 @@ static void describe_refusal(const struct roster *roster, uint32_t group, enum h
     }
 }
 
-void peer_log_refused_here(struct peer_log *log, const char *from, const struct peer_opening *o)
+void peer_log_refused_here(struct peer_log *log, const char *from, const struct peer_setup *o)
 {
     unsigned suppressed;
     if (!log_allowed(&pauses_of(log, o->peer_id)->refused_here[o->ack.verdict], &suppressed)) {
         return;
     }
-    char refusal[REFUSAL_TEXT_BYTES], detail[PEER_OPENING_DETAIL_BYTES + 16] = "";
-    describe_refusal(log->roster, o->hello.group, o->ack.verdict, &o->hello.greeting, refusal);
+    char refusal[REFUSAL_TEXT_BYTES], detail[PEER_SETUP_DETAIL_BYTES + 16] = "";
+    describe_refusal(log->roster, o->ack.verdict, &o->hello.greeting, refusal);
     if (o->detail[0] != '\0') {
         snprintf(detail, sizeof detail, " detail=\"%s\"", o->detail);
     }
@@ -74,8 +73,7 @@ const struct peer_failure *peer_log_failure(struct peer_log *log, uint64_t peer_
     return &pauses_of(log, peer_id)->failure;
 }
 
-void peer_log_dialed(
-    struct peer_log *log, uint64_t peer_id, uint32_t group, const struct peer_connect_result *result)
+void peer_log_dialed(struct peer_log *log, uint64_t peer_id, const struct peer_connect_result *result)
 {
     struct peer_log_pauses *pauses = pauses_of(log, peer_id);
     pauses->failure = failure_of_dial(result);
@@ -96,7 +94,7 @@ void peer_log_dialed(
         pauses->unreachable = (struct peer_log_pause){0};
     } else if (log_allowed(&pauses->refused_there[result->ack.verdict], &suppressed)) {
         char refusal[REFUSAL_TEXT_BYTES];
-        describe_refusal(log->roster, group, result->ack.verdict, &result->ack.greeting, refusal);
+        describe_refusal(log->roster, result->ack.verdict, &result->ack.greeting, refusal);
         log_warn(log->logger, "refused-by-peer", "peer=%" PRIu64 " %s suppressed=%u", peer_id, refusal,
             suppressed);
     }

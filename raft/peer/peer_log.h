@@ -1,6 +1,6 @@
-/* What the peer port logs about connections that fail. They fail several times a second as long as a mistake
- * in a configuration stands, so each kind is logged for each peer at most once in PEER_LOG_PAUSE_MS.
- * The last failure is kept for the node's status. */
+/* Logs the connections between nodes that fail. A mistake in a configuration makes them fail several times a
+ * second, so each kind of failure is logged at most once in PEER_LOG_PAUSE_MS for each peer. The last failure
+ * to reach each peer is kept for the node's status. */
 #ifndef WB_RAFT_PEER_LOG_H
 #define WB_RAFT_PEER_LOG_H
 
@@ -23,18 +23,19 @@ struct peer_log {
         struct peer_log_pause refused_here[HANDSHAKE_VERDICTS], refused_there[HANDSHAKE_VERDICTS];
         struct peer_log_pause unreachable, without_tls;
         struct peer_failure failure;
-    } peers[LIMIT_NODES + 1]; /* the last: senders we don't know */
+    } peers[LIMIT_NODES + 1]; /* in the order of self->nodes; the last element is for unknown senders */
     struct peer_log_pause dropped, accept_failed;
 };
 
-void peer_log_refused_here(struct peer_log *log, const char *from, const struct peer_opening *o);
-/* Says nothing about a dial that went well. */
-void peer_log_dialed(
-    struct peer_log *log, uint64_t peer_id, uint32_t group, const struct peer_connect_result *result);
+/* This node has refused the connection @o from the IP address @from. */
+void peer_log_refused_here(struct peer_log *log, const char *from, const struct peer_setup *o);
+/* A dial has ended. Logs nothing if all went well. */
+void peer_log_dialed(struct peer_log *log, uint64_t peer_id, const struct peer_connect_result *result);
 const struct peer_failure *peer_log_failure(struct peer_log *log, uint64_t peer_id);
+/* A connection was closed because more than @pending were in their setup. */
 void peer_log_dropped(struct peer_log *log, unsigned pending);
 void peer_log_accept_failed(struct peer_log *log, const char *error);
-/* End the pauses: after a reload the next failure is news. */
+/* End all pauses and forget the failures, so that the first failure after a reload is logged at once. */
 void peer_log_forget(struct peer_log *log);
 
 #endif

@@ -1,7 +1,8 @@
-/* Incoming: accept, feed the opening (peer_opening.h) until it has a hello, judge that, write the ack, and if
- * that accepts hand the socket over. Every ending of an incoming connection goes through incoming_close().
+/* An incoming connection is accepted, and its bytes go to the connection setup (peer_setup.h) until that has
+ * a hello. The hello is judged and the ack is written. If the ack accepts a link, the socket is handed over.
+ * Every incoming connection ends in incoming_close().
  *
- * Outgoing: peer_connect.h does the work; here the roster judges its result. */
+ * For an outgoing connection, peer_connect.h does the work, and the roster then judges the ack. */
 #include "raft/peer/peer_port.h"
 
 #include <errno.h>
@@ -21,27 +22,27 @@
 
 enum {
     BACKLOG = 128,
-    PENDING_OF_A_CROWD = 16, /* from one address */
-    TLS_READS_PER_TURN = 8,  /* each may cost a signature */
+    PENDING_OF_A_CROWD = 16, /* an address with this many connections in their setup counts as a flood */
+    TLS_READS_PER_TURN = 8,  /* each read may cost a TLS signature */
 };
 
 struct outgoing {
     struct list link;
     struct peer_port *port;
-    uint32_t group;
-    peer_port_dial_cb cb; /* NULL: only a greeting */
+    peer_port_dial_cb cb; /* NULL: the connection only exchanges greetings */
     void *data;
+    /* When the hello was made. */
     uint64_t asked_ms;
     uint64_t peer_id;
     struct peer_connect *connect;
-    bool cancelled; /* it may have succeeded just before */
+    bool cancelled; /* ignore the result, although the dial may have succeeded just before */
 };
 
 struct incoming {
-    struct list link; /* in peer_port.pending while the handshake runs */
+    struct list link; /* in peer_port.pending during the setup */
     struct peer_port *port;
-    uv_stream_t *stream; /* raft_malloc'd; NULL once handed over */
-    struct peer_opening opening;
+    uv_stream_t *stream; /* NULL once it is handed over */
+    struct peer_setup setup;
     uv_timer_t timer;
     char from[INET6_ADDRSTRLEN];
 };
@@ -61,8 +62,8 @@ struct peer_port {
     struct peer_trust trust;
     struct peer_log log;
     uint64_t turn_ms;
-    unsigned turn_reads; /* of incoming connections, in the turn of the loop that began then */
-    char chunk[PEER_OPENING_READ_BYTES];
+    unsigned turn_reads; /* reads of incoming connections in the turn of the loop that began at turn_ms */
+    char chunk[PEER_SETUP_READ_BYTES];
     void (*close_cb)(void *data);
     void *close_data;
 };
@@ -99,13 +100,15 @@ static void incoming_close(struct incoming *in)
     list_remove(&in->link);
     in->port->pending_count--;
     if (in->stream != NULL) {
-        uv_close((uv_handle_t *)in->stream, (uv_close_cb)raft_free);
+        peer_socket_close_stream(in->stream);
     }
-    peer_opening_deinit(&in->opening);
+    peer_setup_deinit(&in->setup);
     uv_close((uv_handle_t *)&in->timer, incoming_closed_cb);
 }
 
-/* A sender or an address that is not known here may be in the list that the hello brings. */
+/* Is the sender a node of this cluster? An unknown sender or address is not refused at once, because the
+ * hello may bring a newer list of members that has it. So the roster sees the greeting first, and the hello
+ * is then judged again. */
 static enum handshake_verdict judge_sender(const struct peer_port *port, const struct handshake_hello *hello)
 {
     enum handshake_verdict verdict = handshake_judge(&port->self, hello);
@@ -117,12 +120,17 @@ static enum handshake_verdict judge_sender(const struct peer_port *port, const s
     }
     struct greeting greeting = hello->greeting;
     const struct member *sender = members_find(&greeting.members, hello->sender_id);
+    /* Ignore the list of a mere query, and a list that does not have the sender at the address in its
+     * hello. */
     if (hello->target_id == HANDSHAKE_ANY_NODE || sender == NULL ||
         strcmp(sender->peer, hello->address) != 0) {
         greeting.members.version = 0;
     }
     verdict = roster_admit(port->config.roster, hello->sender_id, &greeting, clock_boot_ms());
-    return verdict == HANDSHAKE_ACCEPTED ? handshake_judge(&port->self, hello) : verdict;
+    if (verdict != HANDSHAKE_ACCEPTED) {
+        return verdict;
+    }
+    return handshake_judge(&port->self, hello);
 }
 
 static void judge_hello(
@@ -136,24 +144,22 @@ static void judge_hello(
         roster_greeting(port->config.roster, hello->sender_id, &ack->greeting);
         return;
     }
-    bool for_raft = hello->group != HANDSHAKE_NO_GROUP;
-    roster_on_hello(port->config.roster, hello->sender_id, &hello->greeting, for_raft, clock_boot_ms(), ack);
+    roster_on_hello(port->config.roster, hello->sender_id, &hello->greeting, clock_boot_ms(), ack);
     if (ack->verdict == HANDSHAKE_ACCEPTED) {
-        port->ops->greeted(port->data, hello->sender_id, &hello->greeting);
+        port->ops->greeted(port->data, hello->sender_id);
     }
 }
 
 static void incoming_on_hello(struct incoming *in)
 {
     struct peer_port *port = in->port;
-    struct peer_opening *o = &in->opening;
+    struct peer_setup *o = &in->setup;
     judge_hello(port, &o->hello, &o->ack);
-    peer_opening_answer(o);
-    bool written = peer_socket_write_opening(in->stream, o);
-    bool only_greets = o->hello.group == HANDSHAKE_NO_GROUP && !o->hello.greeting.opens_link;
+    peer_setup_answer(o);
+    bool written = peer_socket_write_setup(in->stream, o);
     if (o->ack.verdict != HANDSHAKE_ACCEPTED) {
         peer_log_refused_here(&port->log, in->from, o);
-    } else if (written && !only_greets && o->hello.target_id != HANDSHAKE_ANY_NODE) {
+    } else if (written && o->hello.greeting.opens_link && o->hello.target_id != HANDSHAKE_ANY_NODE) {
         struct peer_socket socket = peer_socket_take(in->stream, o);
         in->stream = NULL;
         log_debug(port->config.logger, "peer-accepted", "peer=%" PRIu64, o->peer_id);
@@ -162,13 +168,17 @@ static void incoming_on_hello(struct incoming *in)
     incoming_close(in);
 }
 
-/* Many TLS handshakes at once must not delay heartbeats. Without a buffer, libuv reads in a later turn. */
+/* Many TLS handshakes at once must not delay heartbeats, so each turn of the loop allows only a few reads. If
+ * libuv gets an empty buffer, it tries the read again in a later turn. */
 static void incoming_alloc_cb(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)
 {
     struct peer_port *port = ((struct incoming *)handle->data)->port;
     uint64_t now_ms = uv_now(handle->loop);
-    port->turn_reads = port->turn_ms == now_ms ? port->turn_reads + 1 : 1;
-    port->turn_ms = now_ms;
+    if (port->turn_ms != now_ms) {
+        port->turn_ms = now_ms;
+        port->turn_reads = 0;
+    }
+    port->turn_reads++;
     bool waits = port->trust.tls != NULL && port->turn_reads > TLS_READS_PER_TURN;
     *buf = uv_buf_init(port->chunk, waits ? 0 : sizeof port->chunk);
 }
@@ -183,15 +193,15 @@ static void incoming_read_cb(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf
         incoming_close(in);
         return;
     }
-    enum peer_opening_state state = peer_opening_receive(&in->opening, bytes_of(buf->base, (size_t)n));
-    if (state == PEER_OPENING_HAS_HELLO) {
+    enum peer_setup_state state = peer_setup_receive(&in->setup, bytes_of(buf->base, (size_t)n));
+    if (state == PEER_SETUP_HAS_HELLO) {
         incoming_on_hello(in);
         return;
     }
-    if (state == PEER_OPENING_REFUSED) {
-        peer_log_refused_here(&in->port->log, in->from, &in->opening);
+    if (state == PEER_SETUP_REFUSED) {
+        peer_log_refused_here(&in->port->log, in->from, &in->setup);
     }
-    if (!peer_socket_write_opening(stream, &in->opening) || state == PEER_OPENING_REFUSED) {
+    if (!peer_socket_write_setup(stream, &in->setup) || state == PEER_SETUP_REFUSED) {
         incoming_close(in);
     }
 }
@@ -201,15 +211,21 @@ static void incoming_timeout_cb(uv_timer_t *timer)
     incoming_close(timer->data);
 }
 
-/* A crowd from one address pushes out its own connections, not those of peers. */
+/* Too many connections are in their setup: close the oldest. If the address @from of the newest connection
+ * has many of them, close the oldest from that address instead, so that a flood does not push out real
+ * peers. */
 static void make_room_for(struct peer_port *port, const char *from)
 {
     struct list *oldest_alike = NULL;
     unsigned alike = 0;
     list_for_each (node, tmp, &port->pending) {
-        if (strcmp(list_entry(node, struct incoming, link)->from, from) == 0 && alike++ == 0) {
+        if (strcmp(list_entry(node, struct incoming, link)->from, from) != 0) {
+            continue;
+        }
+        if (alike == 0) {
             oldest_alike = node;
         }
+        alike++;
     }
     peer_log_dropped(&port->log, PEER_PORT_PENDING_MAX);
     struct list *dropped = alike >= PENDING_OF_A_CROWD ? oldest_alike : port->pending.next;
@@ -231,12 +247,12 @@ static void connection_cb(uv_stream_t *listener, int status)
         peer_log_accept_failed(&port->log, uv_strerror(status));
         return;
     }
-    uv_tcp_t *tcp = raft_malloc(sizeof *tcp);
-    CHECK(tcp != NULL && uv_tcp_init(port->config.loop, tcp) == 0);
+    uv_tcp_t *tcp = xmalloc(sizeof *tcp);
+    CHECK(uv_tcp_init(port->config.loop, tcp) == 0);
     struct incoming *in = xcalloc(1, sizeof *in);
     in->port = port;
     in->stream = (uv_stream_t *)tcp;
-    peer_opening_accept(&in->opening, &port->self, &port->trust);
+    peer_setup_accept(&in->setup, &port->self, &port->trust);
     CHECK(uv_timer_init(port->config.loop, &in->timer) == 0);
     tcp->data = in->timer.data = in;
     port->open++;
@@ -264,15 +280,23 @@ static void close_pending(struct peer_port *port)
 /* ---- Outgoing ---- */
 
 /* Have both sides accepted each other? */
-static bool outgoing_accepted(const struct outgoing *out, const struct peer_connect_result *result)
+static bool outgoing_accepted(const struct outgoing *out, struct peer_connect_result *result)
 {
     struct peer_port *port = out->port;
     if (out->cancelled || port->ops == NULL) {
         return false;
     }
-    peer_log_dialed(&port->log, out->peer_id, out->group, result);
-    return result->error[0] == '\0' && roster_on_ack(port->config.roster, out->peer_id, &result->ack,
-                                           out->asked_ms, clock_boot_ms()) == HANDSHAKE_ACCEPTED;
+    bool has_accepted_us = result->error[0] == '\0' && result->ack.verdict == HANDSHAKE_ACCEPTED;
+    if (has_accepted_us && !result->ack.greeting.supports_link) {
+        snprintf(result->error, sizeof result->error, "%s", handshake_verdict_text(HANDSHAKE_VERSION));
+        result->distrusted = true;
+    }
+    peer_log_dialed(&port->log, out->peer_id, result);
+    if (result->error[0] != '\0') {
+        return false;
+    }
+    return roster_on_ack(port->config.roster, out->peer_id, &result->ack, out->asked_ms, clock_boot_ms()) ==
+           HANDSHAKE_ACCEPTED;
 }
 
 static void outgoing_done_cb(void *data, struct peer_connect_result *result)
@@ -282,7 +306,7 @@ static void outgoing_done_cb(void *data, struct peer_connect_result *result)
     list_remove(&out->link);
     bool accepted = outgoing_accepted(out, result);
     if (accepted) {
-        port->ops->greeted(port->data, out->peer_id, &result->ack.greeting);
+        port->ops->greeted(port->data, out->peer_id);
     }
     if (result->socket.stream != NULL && (!accepted || out->cb == NULL)) {
         peer_socket_close(&result->socket);
@@ -296,7 +320,8 @@ static void outgoing_done_cb(void *data, struct peer_connect_result *result)
     port_handle_closed(port);
 }
 
-/* Made when it is sent, so that the peer's clock is measured over one round trip. */
+/* The hello is made just before it is sent, not when the dial begins. The time from asked_ms to the ack is
+ * then one round trip, which bounds the error in reading the peer's clock. */
 static void outgoing_make_hello(void *data, struct handshake_hello *hello)
 {
     struct outgoing *out = data;
@@ -306,20 +331,19 @@ static void outgoing_make_hello(void *data, struct handshake_hello *hello)
         .sender_id = self->node_id,
         .target_id = out->peer_id,
         .group_count = self->group_count,
-        .group = out->group,
+        .group = HANDSHAKE_NO_GROUP,
         .election_timeout_ms = self->election_timeout_ms,
     };
     snprintf(hello->address, sizeof hello->address, "%s", handshake_find_node(self, self->node_id)->address);
     roster_greeting(out->port->config.roster, out->peer_id, &hello->greeting);
-    hello->greeting.opens_link = out->group == HANDSHAKE_NO_GROUP && out->cb != NULL;
+    hello->greeting.opens_link = out->cb != NULL;
     out->asked_ms = clock_boot_ms();
 }
 
-void peer_port_dial(
-    struct peer_port *port, const struct replica_peer *peer, uint32_t group, peer_port_dial_cb cb, void *data)
+void peer_port_dial(struct peer_port *port, const struct replica_peer *peer, peer_port_dial_cb cb, void *data)
 {
     struct outgoing *out = xmalloc(sizeof *out);
-    *out = (struct outgoing){.port = port, .group = group, .cb = cb, .data = data, .peer_id = peer->id};
+    *out = (struct outgoing){.port = port, .cb = cb, .data = data, .peer_id = peer->id};
     const struct peer_connect_config config = {
         .loop = port->config.loop,
         .self = &port->self,
@@ -339,7 +363,7 @@ void peer_port_greet(struct peer_port *port, uint64_t node_id)
 {
     const struct replica_peer peer = {
         .id = node_id, .address = handshake_find_node(&port->self, node_id)->address};
-    peer_port_dial(port, &peer, HANDSHAKE_NO_GROUP, NULL, NULL);
+    peer_port_dial(port, &peer, NULL, NULL);
 }
 
 static void cancel_dials(struct peer_port *port)
@@ -393,7 +417,7 @@ static void listener_closed_cb(uv_handle_t *handle)
     port_handle_closed(handle->data);
 }
 
-/* Bind to the first address of @text that the machine has. */
+/* Bind to the first address of the name that this machine has. */
 static int bind_to(struct peer_port *port, const struct address *address)
 {
     struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE};
@@ -479,11 +503,6 @@ int peer_port_listener(const struct peer_port *port)
     uv_os_fd_t fd;
     CHECK(uv_fileno((const uv_handle_t *)&port->listener, &fd) == 0);
     return fd;
-}
-
-unsigned peer_port_pending(const struct peer_port *port)
-{
-    return port->pending_count;
 }
 
 void peer_port_close(struct peer_port *port, void (*cb)(void *data), void *data)

@@ -1,10 +1,10 @@
 #include "raft/peer/peer_socket.h"
 
-#include <raft.h>
+#include <stdlib.h>
 
 #include "proto/base/check.h"
 
-bool peer_socket_write_opening(uv_stream_t *stream, struct peer_opening *o)
+bool peer_socket_write_setup(uv_stream_t *stream, struct peer_setup *o)
 {
     CHECK(!o->output.failed);
     const uv_buf_t all = {.base = (char *)o->output.data, .len = o->output.len};
@@ -13,30 +13,28 @@ bool peer_socket_write_opening(uv_stream_t *stream, struct peer_opening *o)
     return written;
 }
 
-struct peer_socket peer_socket_take(uv_stream_t *stream, struct peer_opening *o)
+struct peer_socket peer_socket_take(uv_stream_t *stream, struct peer_setup *o)
 {
     uv_read_stop(stream);
-    struct peer_socket socket = {.stream = stream, .tls = o->tls, .way = o->way, .proof = o->proof};
+    struct peer_socket socket = {.stream = stream, .tls = o->tls, .proof = o->proof};
     o->tls = NULL;
     buf_move(&socket.input, &o->input);
     return socket;
 }
 
-int peer_socket_fd(const struct peer_socket *socket)
+static void socket_closed_cb(uv_handle_t *handle)
 {
-    uv_os_fd_t fd;
-    CHECK(uv_fileno((const uv_handle_t *)socket->stream, &fd) == 0);
-    return fd;
+    free(handle);
 }
 
-uv_stream_t *peer_socket_strip(struct peer_socket *socket)
+void peer_socket_close_stream(uv_stream_t *stream)
 {
-    tls_stream_destroy(socket->tls);
-    buf_deinit(&socket->input);
-    return socket->stream;
+    uv_close((uv_handle_t *)stream, socket_closed_cb);
 }
 
 void peer_socket_close(struct peer_socket *socket)
 {
-    uv_close((uv_handle_t *)peer_socket_strip(socket), (uv_close_cb)raft_free);
+    tls_stream_destroy(socket->tls);
+    buf_deinit(&socket->input);
+    peer_socket_close_stream(socket->stream);
 }

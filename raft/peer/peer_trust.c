@@ -47,7 +47,7 @@ void peer_trust_name_of(
     snprintf(out, PEER_NAME_BYTES_MAX + 1, "%s", name);
 }
 
-/* The handshake of peer_opening.c. */
+/* Run in memory the TLS handshake that peer_setup.c would run between the two. */
 static bool rehearse_tls(
     const struct peer_trust *dialer, const struct peer_trust *acceptor, char why[TLS_ERROR_BYTES])
 {
@@ -55,7 +55,8 @@ static bool rehearse_tls(
         dialer->tls, acceptor->tls, acceptor->accepts_certificate ? TLS_OPTIONAL : TLS_OFF, why);
 }
 
-/* Has the certificate of @shown, at @address, the name and usage that @judge demands? */
+/* Does the certificate of @shown, a node at @address, have the name that @judge demands? With @as_proof it
+ * must also be fit to authenticate a node. */
 static bool has_demanded_name(const struct peer_trust *judge, const struct peer_trust *shown,
     const char *address, bool as_proof, char *why, size_t len)
 {
@@ -103,7 +104,7 @@ static bool have_common_secret(const struct peer_trust *a, const struct peer_tru
     return false;
 }
 
-/* Can @dialer connect to @acceptor, and does it accept the acceptor's proof? */
+/* Can @dialer connect to @acceptor, and would it accept the acceptor's authentication? */
 static bool dialer_accepts(const struct peer_trust *dialer, const struct peer_trust *acceptor,
     const char *address, char *why, size_t len)
 {
@@ -128,7 +129,9 @@ static bool dialer_accepts(const struct peer_trust *dialer, const struct peer_tr
 bool peer_trust_may_follow(
     const struct peer_trust *old, const struct peer_trust *fresh, const char *address, char *why, size_t len)
 {
-    /* Links outlive a certificate's expiry. An expired one tells nothing about the peers, and must go. */
+    /* The old certificate may have expired while the links stayed up. It then says nothing about the peers'
+     * certificates, and must not block its own replacement. So the new certificate stands in for the
+     * peers'. */
     struct peer_trust peers = *old;
     if (fresh->tls != NULL && !peer_trust_accepts_itself(old, address, why, len)) {
         peers.tls = fresh->tls;
@@ -137,23 +140,33 @@ bool peer_trust_may_follow(
            dialer_accepts(fresh, &peers, address, why, len);
 }
 
-enum peer_way peer_trust_best_way(const struct peer_trust *trust)
+enum peer_security peer_trust_best_security(const struct peer_trust *trust)
 {
-    return trust->tls != NULL ? PEER_WAY_TLS : trust->n_keys > 0 ? PEER_WAY_SECRET : PEER_WAY_BARE;
+    if (trust->tls != NULL) {
+        return PEER_SECURITY_TLS;
+    }
+    return trust->n_keys > 0 ? PEER_SECURITY_SECRET : PEER_SECURITY_NONE;
 }
 
-bool peer_trust_weaker_way(const struct peer_trust *trust, enum peer_way *way)
+bool peer_trust_weaker_security(const struct peer_trust *trust, enum peer_security *security)
 {
-    bool by_secret = *way == PEER_WAY_TLS && trust->n_keys > 0;
+    bool by_secret = *security == PEER_SECURITY_TLS && trust->n_keys > 0;
     bool proves = by_secret && trust->accepts_secret;
-    if (*way == PEER_WAY_BARE || trust->requires_tls || (trust->requires_proof && !proves)) {
+    if (*security == PEER_SECURITY_NONE || trust->requires_tls || (trust->requires_proof && !proves)) {
         return false;
     }
-    *way = by_secret ? PEER_WAY_SECRET : PEER_WAY_BARE;
+    *security = by_secret ? PEER_SECURITY_SECRET : PEER_SECURITY_NONE;
     return true;
 }
 
 const char *peer_proof_name(enum peer_proof proof)
 {
-    return proof == PEER_PROOF_CERTIFICATE ? "certificate" : proof == PEER_PROOF_SECRET ? "secret" : "none";
+    switch (proof) {
+    case PEER_PROOF_CERTIFICATE:
+        return "certificate";
+    case PEER_PROOF_SECRET:
+        return "secret";
+    default:
+        return "none";
+    }
 }

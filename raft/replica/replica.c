@@ -1,16 +1,16 @@
-/* This replica's leadership of one term:
+/* Leadership, proposals and transfers of a replica. Its leadership of one term goes through these states:
  *
  *   NONE --(elected: propose a barrier)--> STARTING --(the barrier has applied)--> READY
  *     ^                                        |                                     |
  *     +---------------(leadership lost, or transferred to another node)--------------+
  *
- * A new leader may serve only after an entry of its own term has committed (Raft thesis, 6.4).
+ * A new leader may serve only after an entry of its own term has been committed (Raft thesis, 6.4).
  *
- * What is proposed stays in `inflight`, in order, until its index has applied. libraft's request callbacks
- * are not used: only its own libuv backend calls them. The index is enough as long as this replica has led
- * the term without a break: then the entry at an index is the one that it proposed. A role that changes and
- * changes back between two polls would go unnoticed, so the step callback, which sees every step, sets
- * `lost`. */
+ * Each proposed entry stays in the list `inflight`, in log order, until its index has been applied. libraft's
+ * callbacks for proposals are not used, because only its own libuv backend calls them. The index is enough as
+ * long as this replica has led the term without a break, because the entry at that index is then the one that
+ * it proposed. A poll alone would miss a role that changes and changes back between two polls. So libraft's
+ * step callback, which runs after every event, sets `lost`. */
 #include "raft/replica/replica_private.h"
 
 #include <inttypes.h>
@@ -48,8 +48,8 @@ static bool leadership_unbroken(struct replica *r)
 
 /* ---- Leadership ---- */
 
-/* Free the requests in flight. libraft has dropped them: it does so before anyone can see the loss of
- * leadership. A transfer begins only with nothing in flight. */
+/* Free the requests in flight. libraft no longer refers to them: it drops them before the loss of leadership
+ * becomes visible, and a transfer begins only when nothing is in flight. */
 static void free_inflight(struct replica *r)
 {
     for (struct list *node; (node = list_pop_front(&r->p->inflight)) != NULL;) {
@@ -72,7 +72,8 @@ void replica_end_leadership(struct replica *r)
     }
 }
 
-/* Keep @item, whose request raft_apply or raft_barrier has accepted (@rv 0), or free it if refused. */
+/* @rv is the result of raft_apply or raft_barrier for @item. Keep an accepted item, and free a refused
+ * one. */
 static enum status inflight_submitted(struct replica *r, struct inflight *item, const char *what, int rv)
 {
     switch (rv) {
@@ -85,7 +86,7 @@ static enum status inflight_submitted(struct replica *r, struct inflight *item, 
     case RAFT_NOSPACE:
         free(item);
         return STATUS_NO_SPACE;
-    default: /* the library's log and its record of terms may disagree now: it must not take another step */
+    default: /* libraft's log and its record of terms may disagree now, so it must not go on */
         replica_fatal(r, what, rv);
     }
 }
@@ -95,7 +96,7 @@ static struct inflight *inflight_create(struct replica *r, enum inflight_kind ki
     struct inflight *item = xcalloc(1, sizeof *item);
     item->kind = kind;
     item->token = token;
-    item->proposed_ms = replica_now_ms(r); /* before the proposal: the lease counts from here */
+    item->proposed_ms = replica_now_ms(r); /* read before the proposal, because the lease counts from here */
     return item;
 }
 
@@ -110,12 +111,13 @@ static enum status submit_barrier(struct replica *r, enum inflight_kind kind, ui
 static void leadership_start(struct replica *r)
 {
     struct replica_private *p = r->p;
+    CHECK(p->leadership == LEADERSHIP_NONE && list_empty(&p->inflight));
     p->leadership = LEADERSHIP_STARTING;
     p->term = raft_current_term(&r->raft);
     p->lost = false;
-    p->changes.elected_ms = r->raft.now;
+    p->changes.elected_ms = libraft_last_event_ms(&r->raft);
     if (submit_barrier(r, INFLIGHT_FIRST_BARRIER, 0) != STATUS_OK) {
-        p->leadership = LEADERSHIP_NONE; /* a transfer is ending: the next poll tries again */
+        p->leadership = LEADERSHIP_NONE; /* refused because a transfer is ending; the next poll tries again */
     }
 }
 
@@ -126,6 +128,7 @@ static void inflight_applied(struct replica *r, struct inflight *item)
     case INFLIGHT_COMMAND:
         break;
     case INFLIGHT_FIRST_BARRIER:
+        CHECK(r->p->leadership == LEADERSHIP_STARTING);
         r->p->leadership = LEADERSHIP_READY;
         log_info(
             r->config.logger, "gate-open", "group=%" PRIu32 " term=%" PRIu64, r->config.group, r->p->term);
@@ -137,7 +140,7 @@ static void inflight_applied(struct replica *r, struct inflight *item)
     }
 }
 
-/* Remove the entries that have applied from `inflight`. Only while leadership is unbroken. */
+/* Remove the applied entries from `inflight`. Call this only while leadership is unbroken. */
 static void finish_applied(struct replica *r)
 {
     struct replica_private *p = r->p;
@@ -155,7 +158,7 @@ static void finish_applied(struct replica *r)
 
 void replica_step_cb(struct raft *raft)
 {
-    struct replica *r = raft->data;
+    struct replica *r = libraft_user_data(raft);
     r->p->stepped = true;
     if (r->p->leadership != LEADERSHIP_NONE && !leads_term(r, r->p->term)) {
         r->p->lost = true;
@@ -167,7 +170,7 @@ void replica_step_cb(struct raft *raft)
 static void transfer_send(struct replica *r)
 {
     struct replica_private *p = r->p;
-    /* Void before the library is told: the target may win without waiting for an election timeout. */
+    /* Void the lease before libraft is told: the target may win without waiting for an election timeout. */
     lease_void(&r->lease, replica_now_ms(r));
     int rv = raft_transfer(&r->raft, &p->transfer_req, p->target_id, NULL);
     if (rv != 0) {
@@ -182,8 +185,9 @@ static void transfer_send(struct replica *r)
     replica_end_leadership(r);
 }
 
-/* libraft tells the target to start an election only once, as soon as it has caught up with what it was last
- * sent. The target ignores that unless its log ends where the leader's does. So wait for it here. */
+/* libraft tells the target only once to start an election, as soon as the target has acknowledged what it was
+ * last sent. The target ignores that message unless its log ends where the leader's log does. So the transfer
+ * waits until the target has the last entry. */
 static bool target_caught_up(struct replica *r)
 {
     return replica_match_index(r, r->p->target_id) == raft_last_index(&r->raft);
@@ -208,32 +212,29 @@ static void transfer_poll(struct replica *r)
             p->transfer = TRANSFER_NONE;
         }
         return;
-    case TRANSFER_SENT: /* libraft clears the request when a new leader is known, or when it gave up */
-        if (r->raft.transfer == NULL) {
+    case TRANSFER_SENT:
+        if (!libraft_transfer_is_pending(&r->raft)) {
             p->transfer = TRANSFER_NONE;
         }
         return;
     }
 }
 
-static bool is_other_voter(const struct replica *r, const struct raft_server *server)
-{
-    return server->id != r->config.node_id && server->role == RAFT_VOTER;
-}
-
-/* The other voter @node_id, or with 0 the one that has most of the log. 0: there is none. */
+/* Returns @node_id if it is a voter other than this node. For @node_id 0, returns the other voter that has
+ * most of the log. 0: there is no such voter. */
 static uint64_t choose_transfer_target(struct replica *r, uint64_t node_id)
 {
     uint64_t best = 0;
     uint64_t best_match = 0;
-    for (unsigned i = 0; i < r->raft.configuration.n; i++) {
-        const struct raft_server *server = &r->raft.configuration.servers[i];
-        if (!is_other_voter(r, server) || (node_id != 0 && server->id != node_id)) {
+    uint64_t voters[LIMIT_NODES];
+    unsigned n_voters = replica_voters(r, voters);
+    for (unsigned i = 0; i < n_voters; i++) {
+        if (voters[i] == r->config.node_id || (node_id != 0 && voters[i] != node_id)) {
             continue;
         }
-        uint64_t match = replica_match_index(r, server->id);
+        uint64_t match = replica_match_index(r, voters[i]);
         if (best == 0 || match > best_match) {
-            best = server->id;
+            best = voters[i];
             best_match = match;
         }
     }
@@ -283,18 +284,18 @@ static void log_role(struct replica *r)
         r->config.group, info.role, info.term, info.leader_id, info.last_index, info.applied_index);
 }
 
-/* A leader with a valid lease is in contact with the leader: itself. */
+/* A leader with a valid lease has a current state, so it counts as having just heard from a leader. */
 static void update_own_contact(struct replica *r)
 {
     if (replica_lease_valid(r)) {
-        r->p->contact_ms = r->raft.io->time(r->raft.io);
+        r->p->contact_ms = libraft_now_ms(&r->raft);
     }
 }
 
 uint64_t replica_contact_age_ms(struct replica *r)
 {
     update_own_contact(r);
-    raft_time now_ms = r->raft.io->time(r->raft.io);
+    raft_time now_ms = libraft_now_ms(&r->raft);
     raft_time since_ms = r->p->contact_ms != 0 && !replica_replaying(r) ? r->p->contact_ms : r->p->start_ms;
     return now_ms > since_ms ? now_ms - since_ms : 0;
 }
@@ -317,7 +318,8 @@ void replica_poll(struct replica *r)
         return;
     }
     p->stepped = false;
-    replica_replay(r, r->config.replay_slice_bytes + p->replay.new_bytes); /* so that the queue shrinks */
+    /* A slice more than has been queued since the last poll, so that the queue shrinks under any load. */
+    replica_replay(r, r->config.replay_slice_bytes + p->replay.new_bytes);
     log_role(r);
     update_own_contact(r);
     replica_snapshot_check_due(r);
@@ -342,7 +344,7 @@ static enum status replica_submit_entry(
     struct replica *r, struct bytes entry, bool needs_space, uint64_t *index_out)
 {
     struct replica_private *p = r->p;
-    /* Any other length would be refused only after the library counted the entry as appended. */
+    /* libraft would refuse any other length, but only after it has counted the entry as appended. */
     CHECK(entry.len > 0 && entry.len % 8 == 0 && entry.len <= LIMIT_ENTRY_BYTES);
     if (p->leadership != LEADERSHIP_READY || !leadership_unbroken(r) || p->transfer != TRANSFER_NONE) {
         return STATUS_NOT_LEADER;
@@ -359,7 +361,7 @@ static enum status replica_submit_entry(
     int rv = raft_apply(&r->raft, &item->req.apply, &buf, 1, NULL);
     enum status status = inflight_submitted(r, item, "raft_apply", rv);
     if (status != STATUS_OK) {
-        raft_free(buf.base); /* the library takes it on success only */
+        raft_free(buf.base); /* libraft takes the buffer only on success */
         return status;
     }
     if (index_out != NULL) {
@@ -394,7 +396,7 @@ bool replica_lease_valid(struct replica *r)
         raft_transferee(&r->raft) != 0) {
         return false;
     }
-    /* Count what applied since the last poll. */
+    /* Entries that were applied since the last poll renew the lease too. */
     uint64_t applied = raft_last_applied(&r->raft);
     list_for_each (node, tmp, &p->inflight) {
         struct inflight *item = list_entry(node, struct inflight, link);
@@ -430,7 +432,7 @@ void replica_info(struct replica *r, struct replica_info *out)
         .leader_id = leader_id,
         .term = raft_current_term(raft),
         .last_index = raft_last_index(raft),
-        .stored_index = raft->last_stored,
+        .stored_index = libraft_stored_index(raft),
         .commit_index = raft_commit_index(raft),
         .applied_index = replica_applied_index(r),
     };
@@ -439,7 +441,8 @@ void replica_info(struct replica *r, struct replica_info *out)
 uint64_t replica_kept_index(struct replica *r)
 {
     uint64_t committed = raft_commit_index(&r->raft);
-    return committed < r->raft.last_stored ? committed : r->raft.last_stored;
+    uint64_t stored = libraft_stored_index(&r->raft);
+    return committed < stored ? committed : stored;
 }
 
 uint64_t replica_match_index(struct replica *r, uint64_t node_id)

@@ -1,4 +1,5 @@
-/* What libraft asks of the replicated state: apply, snapshot, restore; and when a snapshot is due. */
+/* The functions through which libraft uses the replicated state: apply, snapshot and restore. This file also
+ * decides when a snapshot is due, and applies the stored log in slices after a start. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,32 +8,37 @@
 #include "raft/replica/replica_private.h"
 
 enum {
-    /* What an entry costs beside its bytes, in the log kept in memory; it also makes barriers count. */
+    /* The memory that the log needs for an entry, beside the entry's bytes. With it, barriers count too. */
     ENTRY_OVERHEAD_BYTES = 64,
-    SNAPSHOT_NOW = 1, /* as the library's threshold: at its next step */
+    SNAPSHOT_NOW = 1, /* as libraft's threshold: take a snapshot at the next event */
+    /* Twice the entries that can be in flight. libraft's leader fails if a follower trims its log beyond the
+     * index that the leader believes it to have. */
     TRAILING_MIN = 64,
 };
 
-/* Bytes of the log since the last snapshot, as it lies in memory. */
+/* The memory that the @entries since the last snapshot take. */
 static uint64_t log_bytes_since(const struct replica_private *p, uint64_t entries)
 {
     return p->log_bytes + entries * ENTRY_OVERHEAD_BYTES;
 }
 
-/* The entries kept behind a snapshot are bounded by bytes too: as many of the average size as make up half of
- * the log's limit. Entries range from a hundred bytes to a megabyte. */
+/* How many entries to keep behind a snapshot. Entries range from a hundred bytes to a megabyte, so the number
+ * is limited by bytes too: entries of the average size may fill half of snapshot_log_bytes. */
 static unsigned trailing_entries(const struct replica *r, uint64_t entries)
 {
-    uint64_t average = entries == 0 ? 1 : log_bytes_since(r->p, entries) / entries;
-    uint64_t fit = r->config.snapshot_log_bytes / 2 / (average == 0 ? 1 : average);
+    uint64_t average = entries == 0 ? 0 : log_bytes_since(r->p, entries) / entries;
+    if (average == 0) {
+        average = 1;
+    }
+    uint64_t fit = r->config.snapshot_log_bytes / 2 / average;
     if (fit < TRAILING_MIN || r->p->compacting) {
         fit = TRAILING_MIN;
     }
     return fit < r->config.snapshot_trailing ? (unsigned)fit : r->config.snapshot_trailing;
 }
 
-/* The log is bounded by bytes; the library counts entries. So its threshold is out of reach until the bytes
- * say that a snapshot is due, and then anything is enough. */
+/* Our limit for the log is in bytes, but libraft's threshold counts entries. So the threshold stays out of
+ * reach until the bytes say that a snapshot is due, and is then lowered to one entry. */
 void replica_snapshot_check_due(struct replica *r)
 {
     struct replica_private *p = r->p;
@@ -44,8 +50,8 @@ void replica_snapshot_check_due(struct replica *r)
     uint64_t entries = applied > p->snapshot_index ? applied - p->snapshot_index : 0;
     uint64_t limit =
         r->config.snapshot_log_bytes > p->snapshot_bytes ? r->config.snapshot_log_bytes : p->snapshot_bytes;
-    /* Not all replicas of a group, nor all groups of a node, at the same entry: each snapshot stalls its loop
-     * a little. */
+    /* Each snapshot stalls the loop a little. So the limit varies by up to 3/8, and neither the replicas of a
+     * group nor the groups of a node all take their snapshots at the same moment. */
     limit += limit / 8 * ((r->config.group + r->config.node_id) % 4);
     if (log_bytes_since(p, entries) > limit) {
         raft_set_snapshot_threshold(&r->raft, SNAPSHOT_NOW);
@@ -63,9 +69,9 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     static const uint8_t lz4_magic[4] = {0x04, 0x22, 0x4d, 0x18};
     struct replica *r = fsm->data;
     struct replica_private *p = r->p;
-    /* The library labels the snapshot with its commit index. On a follower that can go back below what has
-     * applied (a late AppendEntries): a restart from such a snapshot would apply entries twice. It asks
-     * again. */
+    /* libraft labels the snapshot with its commit index. On a follower, a late AppendEntries can move that
+     * index back below the applied index, and a restart from such a snapshot would apply entries twice. After
+     * RAFT_BUSY libraft asks again later. */
     if (raft_last_applied(&r->raft) != raft_commit_index(&r->raft) || replica_replaying(r) ||
         !replica_configuration_fits_snapshot(r)) {
         return RAFT_BUSY;
@@ -148,9 +154,10 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
     return 0;
 }
 
-/* After a start libraft applies the whole log in one call, which can take longer than an election timeout.
- * So these entries are queued, and applied in slices. Their bytes stay in libraft's log, which only a
- * snapshot trims: none is taken or installed while entries wait. */
+/* After a start, libraft applies the whole log in one call, which can take longer than an election timeout.
+ * So fsm_apply only queues these entries, and each poll applies a slice of them. The queue points into
+ * libraft's log. That is safe because only a snapshot trims the log, and no snapshot is taken or installed
+ * while entries wait. */
 struct replay_entry {
     uint64_t index;
     struct bytes bytes;
@@ -195,20 +202,22 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf, void *
     struct replica_private *p = r->p;
     *result = NULL;
     if (p->lost && p->leadership != LEADERSHIP_NONE) {
-        /* The node must know before it applies an entry that it did not propose. */
+        /* The node must learn that its leadership has ended before it applies an entry of another leader. */
         replica_end_leadership(r);
     }
     p->log_bytes += buf->len;
     struct replay_entry entry = {raft_last_applied(&r->raft) + 1, bytes_of(buf->base, buf->len)};
     bool is_new = entry.index > p->replay.last_index;
-    /* A ready leader answers from its state, which must have all that is committed. */
+    /* A ready leader answers from its state, so it must apply committed entries at once. */
     if (!replica_replaying(r) && (is_new || p->leadership == LEADERSHIP_READY)) {
         r->ops->apply(r->data, entry.index, entry.bytes);
         return 0;
     }
     buf_append(&p->replay.queue, &entry, sizeof entry);
     CHECK(!p->replay.queue.failed);
-    p->replay.new_bytes += is_new ? buf->len + ENTRY_OVERHEAD_BYTES : 0;
+    if (is_new) {
+        p->replay.new_bytes += buf->len + ENTRY_OVERHEAD_BYTES;
+    }
     return 0;
 }
 

@@ -1,5 +1,5 @@
-/* Runs the member step (configuration_step.h) on the leader. What came of a change is read from libraft's
- * configuration, not from callbacks. */
+/* On the leader: makes the changes of the Raft configuration that configuration_step.h plans. The result of a
+ * change is read from libraft's configuration, not from a callback. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,11 +7,14 @@
 #include "proto/base/check.h"
 #include "raft/replica/replica_private.h"
 
-/* Writes wait during a transfer, so one that failed is not repeated at once. In election timeouts. */
+/* The pause between two transfers, in election timeouts. Writes wait during a transfer, so a failed transfer
+ * is not repeated at once. */
 enum { TRANSFER_PAUSE_TIMEOUTS = 5 };
 
-/* An added server's address is a label, "list 7 node 4": libraft refuses two servers with one address, and
- * guarded_io knows the real one. The version keeps a leader with an older list from removing the server. */
+/* A server is added with a label such as "list 7 node 4" in place of its address. libraft refuses two servers
+ * with one address, which a replaced node may need, and the links find peers by their ids anyway. The label
+ * has the version of the list of members, so that a leader with an older list does not remove the server
+ * again. */
 #define LABEL_PREFIX "list "
 
 static uint64_t label_version(const char *address)
@@ -22,19 +25,38 @@ static uint64_t label_version(const char *address)
 
 static enum member_role role_of_server(const struct raft_server *server)
 {
-    return server->role == RAFT_VOTER     ? MEMBER_VOTER
-           : server->role == RAFT_STANDBY ? MEMBER_STANDBY
-                                          : MEMBER_SPARE;
+    switch (server->role) {
+    case RAFT_VOTER:
+        return MEMBER_VOTER;
+    case RAFT_STANDBY:
+        return MEMBER_STANDBY;
+    default:
+        return MEMBER_SPARE;
+    }
 }
 
 enum member_role replica_role_of(const struct replica *r, uint64_t node_id)
 {
-    for (unsigned i = 0; i < r->raft.configuration.n; i++) {
-        if (r->raft.configuration.servers[i].id == node_id) {
-            return role_of_server(&r->raft.configuration.servers[i]);
+    const struct raft_configuration *configuration = libraft_configuration(&r->raft);
+    for (unsigned i = 0; i < configuration->n; i++) {
+        if (configuration->servers[i].id == node_id) {
+            return role_of_server(&configuration->servers[i]);
         }
     }
     return MEMBER_ABSENT;
+}
+
+unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_NODES])
+{
+    const struct raft_configuration *configuration = libraft_configuration(&r->raft);
+    CHECK(configuration->n <= LIMIT_NODES);
+    unsigned n = 0;
+    for (unsigned i = 0; i < configuration->n; i++) {
+        if (configuration->servers[i].role == RAFT_VOTER) {
+            ids[n++] = configuration->servers[i].id;
+        }
+    }
+    return n;
 }
 
 void replica_set_target(struct replica *r, const struct member_target *target)
@@ -43,7 +65,7 @@ void replica_set_target(struct replica *r, const struct member_target *target)
     r->p->changes.target = *target;
 }
 
-/* The record of @node_id, or else the oldest. */
+/* The record of @node_id. If there is none, the oldest record, which may be overwritten. */
 static struct server_answer *find_answer(struct changes *c, uint64_t node_id)
 {
     struct server_answer *oldest = c->answers;
@@ -51,7 +73,9 @@ static struct server_answer *find_answer(struct changes *c, uint64_t node_id)
         if (answer->node_id == node_id) {
             return answer;
         }
-        oldest = answer->until_ms < oldest->until_ms ? answer : oldest;
+        if (answer->until_ms < oldest->until_ms) {
+            oldest = answer;
+        }
     }
     return oldest;
 }
@@ -59,7 +83,7 @@ static struct server_answer *find_answer(struct changes *c, uint64_t node_id)
 void replica_note_answer(struct replica *r, uint64_t node_id)
 {
     *find_answer(&r->p->changes, node_id) =
-        (struct server_answer){node_id, r->raft.now + r->config.election_timeout_ms};
+        (struct server_answer){node_id, libraft_last_event_ms(&r->raft) + r->config.election_timeout_ms};
 }
 
 struct member_step replica_members(struct replica *r, struct member_view *view)
@@ -68,29 +92,32 @@ struct member_step replica_members(struct replica *r, struct member_view *view)
     struct changes *c = &r->p->changes;
     struct replica_info info;
     replica_info(r, &info);
-    raft_time now_ms = raft->io->time(raft->io);
-    bool committed = raft->configuration_uncommitted_index == 0;
+    raft_time now_ms = libraft_now_ms(raft);
+    const struct raft_configuration *configuration = libraft_configuration(raft);
     *view = (struct member_view){
-        .index = committed ? raft->configuration_committed_index : raft->configuration_uncommitted_index,
-        .committed = committed,
-        .leader_id = info.leader_ready ? raft->id : 0,
-        .busy = raft->legacy.change != NULL || (info.leader_ready && replica_transferring(r)),
+        .index = libraft_configuration_index(raft),
+        .committed = libraft_configuration_is_committed(raft),
+        .leader_id = info.leader_ready ? r->config.node_id : 0,
+        .busy = libraft_change_is_pending(raft) || (info.leader_ready && replica_transferring(r)),
         .just_elected = now_ms < c->elected_ms + r->config.election_timeout_ms,
         .last_index = info.last_index,
-        .n_servers = raft->configuration.n,
+        .n_servers = configuration->n,
     };
     CHECK(view->n_servers <= LIMIT_NODES);
     for (unsigned i = 0; i < view->n_servers; i++) {
-        const struct raft_server *server = &raft->configuration.servers[i];
+        const struct raft_server *server = &configuration->servers[i];
         const struct server_answer *answer = find_answer(c, server->id);
         view->servers[i] = (struct member_server){
             .id = server->id,
             .role = role_of_server(server),
-            .answers = server->id == raft->id || (answer->node_id == server->id && now_ms < answer->until_ms),
+            .answers = server->id == r->config.node_id ||
+                       (answer->node_id == server->id && now_ms < answer->until_ms),
             .match = replica_match_index(r, server->id),
         };
         uint64_t version = label_version(server->address);
-        view->version = version > view->version ? version : view->version;
+        if (version > view->version) {
+            view->version = version;
+        }
     }
     return member_next_step(view, &c->target);
 }
@@ -122,17 +149,17 @@ static void assign_role(struct replica *r, uint64_t node_id, enum member_role ro
 void replica_members_poll(struct replica *r)
 {
     struct changes *c = &r->p->changes;
-    if (!c->due || c->target.version == 0 || r->raft.state != RAFT_LEADER) {
+    if (!c->due || c->target.version == 0 || raft_state(&r->raft) != RAFT_LEADER) {
         return;
     }
     struct member_view view;
     struct member_step step = replica_members(r, &view);
     c->due = step.wait == MEMBER_WAIT_CHANGING || step.wait == MEMBER_WAIT_BEHIND;
+    raft_time now_ms = libraft_last_event_ms(&r->raft);
     if (step.action == MEMBER_DO_ASSIGN) {
         assign_role(r, step.node_id, step.role);
-    } else if (step.action == MEMBER_DO_TRANSFER && r->raft.now >= c->next_transfer_ms) {
-        c->next_transfer_ms =
-            r->raft.now + (raft_time)TRANSFER_PAUSE_TIMEOUTS * r->config.election_timeout_ms;
+    } else if (step.action == MEMBER_DO_TRANSFER && now_ms >= c->next_transfer_ms) {
+        c->next_transfer_ms = now_ms + (raft_time)TRANSFER_PAUSE_TIMEOUTS * r->config.election_timeout_ms;
         CHECK(replica_transfer(r, step.node_id) == STATUS_OK);
     }
 }

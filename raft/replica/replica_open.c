@@ -1,4 +1,5 @@
-/* How a replica begins and ends: libraft's settings, the first configuration, the load, the close. */
+/* Initialises, starts and closes a replica: libraft's settings, the first configuration, and the loading of
+ * the log. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,8 +9,9 @@
 #include "raft/replica/replica_private.h"
 
 enum {
-    /* Only this timeout tells of a lost snapshot once the leader has taken a newer one. It cancels no
-     * slow transfer: the library sends again only to a follower that answers. */
+    /* If a snapshot is lost on its way and the leader has taken a newer one since, libraft notices the loss
+     * only by this timeout. The timeout does not cancel a slow transfer, because libraft sends again only to
+     * a follower that answers. */
     INSTALL_SNAPSHOT_MS = 3000,
 };
 
@@ -19,7 +21,7 @@ enum status replica_init(struct replica *r, const struct replica_config *config,
     CHECK(config->heartbeat_ms > 0 && config->heartbeat_ms < config->election_timeout_ms);
     memset(r, 0, sizeof *r);
     r->config = *config;
-    r->config.address = NULL; /* borrowed until here only; the library has its own copy */
+    r->config.address = NULL; /* borrowed for this call only; libraft makes its own copy */
     r->ops = ops;
     r->data = data;
     replica_fsm_init(r, &r->fsm);
@@ -31,20 +33,20 @@ enum status replica_init(struct replica *r, const struct replica_config *config,
     list_init(&r->p->inflight);
     buf_init(&r->p->replay.queue);
     r->p->seen_state = -1;
-    r->raft.data = r;
-    r->raft.tracer = NULL;
-    r->raft.legacy.step_cb = replica_step_cb;
+    libraft_attach(&r->raft, r, replica_step_cb);
     raft_seed(&r->raft, config->seed);
-    /* In this order: the library triples a pair of 150 and 15 that it finds when the election timeout is set.
-     */
+    /* The election timeout must be set first. If libraft then finds a timeout of 150 ms with a heartbeat of
+     * 15 ms, it triples both. */
     raft_set_election_timeout(&r->raft, config->election_timeout_ms);
     raft_set_heartbeat_timeout(&r->raft, config->heartbeat_ms);
     raft_set_pre_vote(&r->raft, true);
-    raft_set_capacity_threshold(&r->raft, 0); /* the default one can make a refused entry look acknowledged */
+    /* With the default threshold, a refused entry can look acknowledged. */
+    raft_set_capacity_threshold(&r->raft, 0);
     raft_set_snapshot_threshold(&r->raft, REPLICA_SNAPSHOT_NEVER);
     raft_set_snapshot_trailing(&r->raft, config->snapshot_trailing > 0 ? config->snapshot_trailing : 1);
     raft_set_install_snapshot_timeout(&r->raft, INSTALL_SNAPSHOT_MS);
-    /* A promotion blocks all other changes, and its reasons get old: it happens soon, or is planned anew. */
+    /* A promotion blocks all other changes, and the reasons for it may become outdated. So a promotion either
+     * succeeds within an election timeout, or is given up and planned again. */
     raft_set_max_catch_up_rounds(&r->raft, 1);
     raft_set_max_catch_up_round_duration(&r->raft, config->election_timeout_ms);
     if (config->max_inflight != 0) {
@@ -87,7 +89,7 @@ static enum status start_failed(struct replica *r, const char *what, int rv)
     return status;
 }
 
-/* Close @out also after a failure. */
+/* Build a configuration in which all @peers are voters. Close @out also after a failure. */
 static int first_configuration(
     const struct replica_peer *peers, unsigned n_peers, struct raft_configuration *out)
 {
@@ -99,7 +101,6 @@ static int first_configuration(
     return rv;
 }
 
-/* The library bootstraps only before its start. So it gets the same entry as if from a leader of term 1. */
 void replica_found(struct replica *r, const struct replica_peer *peers, unsigned n_peers)
 {
     CHECK(r->p->started && n_peers >= 2);
@@ -107,23 +108,12 @@ void replica_found(struct replica *r, const struct replica_peer *peers, unsigned
         return;
     }
     struct raft_configuration configuration;
-    struct raft_entry *entry = xmalloc(sizeof *entry);
-    *entry = (struct raft_entry){.term = 1, .type = RAFT_CHANGE};
     CHECK(first_configuration(peers, n_peers, &configuration) == 0);
-    CHECK(raft_configuration_encode(&configuration, &entry->buf) == 0);
+    replica_store_first_configuration(r, &configuration);
     raft_configuration_close(&configuration);
-    entry->batch = entry->buf.base;
-    struct raft_message message = {
-        .type = RAFT_APPEND_ENTRIES,
-        .server_id = r->raft.id,
-        .server_address = r->raft.address,
-        .append_entries = {.term = 1, .leader_commit = 1, .entries = entry, .n_entries = 1},
-    };
-    r->p->recv(r->raft.io, &message);
-    replica_forget_leader(r);
 }
 
-/* Does nothing on a log that has content. */
+/* Write the first configuration before the start. Does nothing if the log has content. */
 static int bootstrap(struct replica *r, const struct replica_peer *peers, unsigned n_peers)
 {
     struct raft_configuration configuration;
@@ -143,19 +133,22 @@ enum status replica_start(struct replica *r, const struct replica_peer *peers, u
             "a cluster needs at least two nodes, and three to survive the loss of one");
         return STATUS_INVALID;
     }
-    int rv = n_peers == 0 ? 0 : bootstrap(r, peers, n_peers);
-    if (rv != 0) {
-        return start_failed(r, "writing the first configuration", rv);
+    if (n_peers > 0) {
+        int rv = bootstrap(r, peers, n_peers);
+        if (rv != 0) {
+            return start_failed(r, "writing the first configuration", rv);
+        }
     }
-    r->raft.errmsg[0] = '\0';
+    libraft_clear_errmsg(&r->raft);
     replica_intercept_io(r);
-    r->p->start_ms = r->raft.io->time(r->raft.io);
+    r->p->start_ms = libraft_now_ms(&r->raft);
     lease_init(&r->lease, r->config.election_timeout_ms, replica_now_ms(r) + r->config.start_delay_ms);
-    rv = raft_start(&r->raft);
+    int rv = raft_start(&r->raft);
     if (rv != 0) {
         return start_failed(r, "loading the log", rv);
     }
-    /* The tick stays what it was at start. Without this a write after a pause would wait for a tick. */
+    /* With a longer heartbeat timeout, a write that follows a pause would wait for the next tick. The
+     * interval of the ticks does not change: libraft has fixed it in raft_start. */
     raft_set_heartbeat_timeout(&r->raft, 1);
     p->replay.last_index = r->config.replay_slice_bytes != 0 ? raft_last_index(&r->raft) : 0;
     p->started = true;
@@ -164,7 +157,7 @@ enum status replica_start(struct replica *r, const struct replica_peer *peers, u
 
 static void closed_cb(struct raft *raft)
 {
-    struct replica *r = raft->data;
+    struct replica *r = libraft_user_data(raft);
     void (*cb)(struct replica *) = r->p->close_cb;
     replica_end_leadership(r);
     buf_deinit(&r->p->replay.queue);

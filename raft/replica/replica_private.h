@@ -1,4 +1,4 @@
-/* What the files replica*.c share. */
+/* The private part of struct replica, shared by raft/replica/replica*.c and raft/libraft/replica*.c. */
 #ifndef WB_RAFT_REPLICA_PRIVATE_H
 #define WB_RAFT_REPLICA_PRIVATE_H
 
@@ -6,61 +6,70 @@
 
 #include "proto/base/list.h"
 #include "proto/limits.h"
+#include "raft/libraft/internals.h"
 #include "raft/replica/replica.h"
 
-enum { REPLICA_SNAPSHOT_NEVER = INT_MAX }; /* the library's threshold in entries; ours is in bytes */
+/* As libraft's snapshot threshold, which counts entries: never reached. */
+enum { REPLICA_SNAPSHOT_NEVER = INT_MAX };
 
+/* See the drawing in replica.c. */
 enum leadership { LEADERSHIP_NONE, LEADERSHIP_STARTING, LEADERSHIP_READY };
+/* DRAINING: waiting for pending entries and for the target to catch up. SENT: libraft runs the transfer. */
 enum transfer { TRANSFER_NONE, TRANSFER_DRAINING, TRANSFER_SENT };
 enum inflight_kind { INFLIGHT_COMMAND, INFLIGHT_FIRST_BARRIER, INFLIGHT_BARRIER };
 
+/* An entry that this replica has proposed, and that has not been applied yet. */
 struct inflight {
     struct list link;
     union {
         struct raft_apply apply;
         struct raft_barrier barrier;
-    } req; /* the library links it in its own list until the index applied or leadership is lost */
+    } req; /* libraft keeps this in a list of its own, until the entry is applied or leadership is lost */
     enum inflight_kind kind;
     uint64_t index;
     uint64_t proposed_ms;
     uint64_t token;
 };
 
-/* How a replica without a vote gets up to date. */
+/* The progress of a replica that catches up without a vote. `leaders` has the calls of
+ * replica_follow_after. */
 struct catch_up {
     struct {
         uint64_t node_id;
         uint64_t after_term;
     } leaders[LIMIT_NODES];
     unsigned n_leaders;
-    uint64_t term, index; /* it is done when it has this index from the leader of this term; 0: not known */
+    /* The replica has caught up when it has `index` from the leader of `term`; 0: not known yet. */
+    uint64_t term, index;
     bool done;
 };
 
-/* Entries that libraft counts as applied, and the state has not seen yet: see replica_fsm.c. */
+/* Entries that libraft counts as applied, although the state has not seen them yet: see replica_fsm.c. */
 struct replay {
-    uint64_t last_index; /* of the log at the start */
+    uint64_t last_index; /* the last index of the log at the start */
     struct buf queue;    /* of struct replay_entry */
-    size_t next;         /* offset of the first that waits */
-    uint64_t new_bytes;  /* of entries above last_index that were queued since the last poll */
+    size_t next;         /* the offset in `queue` of the first entry that still waits */
+    uint64_t new_bytes;  /* the bytes of entries above last_index that were queued since the last poll */
 };
 
-/* For the member step. Times are the library's. */
+/* What a leader needs to change the configuration (replica_members.c). Times are by the raft_io's clock. */
 struct changes {
     struct member_target target;
     struct raft_change request;
     struct server_answer {
         uint64_t node_id;
-        raft_time until_ms; /* from then on it counts as silent */
+        raft_time until_ms; /* the server counts as silent from this time on */
     } answers[LIMIT_NODES];
     raft_time elected_ms;
     raft_time next_transfer_ms;
-    bool due; /* after each tick, and in each poll while the next change may be near */
+    /* The next poll plans a step; set by each tick, and kept while a change is under way or a server catches
+     * up. */
+    bool due;
 };
 
 struct replica_private {
     enum leadership leadership;
-    uint64_t term; /* that it leads */
+    uint64_t term; /* the term that this replica leads */
     bool lost;     /* leadership was lost in some step since the last poll */
     bool stepped;  /* libraft has handled an event since the last poll began */
     bool started;
@@ -75,27 +84,29 @@ struct replica_private {
 
     struct changes changes;
     struct replay replay;
-    uint64_t log_bytes;      /* of commands applied since the last snapshot */
+    uint64_t log_bytes;      /* the bytes of the commands applied since the last snapshot */
     uint64_t snapshot_index; /* of the last snapshot taken or restored */
-    uint64_t snapshot_bytes; /* its size */
-    bool restored;           /* snapshot_index is to be taken from last_applied */
+    uint64_t snapshot_bytes; /* the size of that snapshot */
+    bool restored;           /* a snapshot was restored: the next poll sets snapshot_index */
     bool compacting;         /* the next snapshot keeps as few entries as it may */
-    struct buf snapshot_buf; /* read by a thread of the pool until finalize */
+    struct buf snapshot_buf; /* threads of the pool use it until libraft calls snapshot_finalize */
     struct raft_buffer snapshot_view;
 
+    /* The role that was logged last. */
     int seen_state;
     uint64_t seen_term;
     uint64_t seen_leader;
 
-    raft_time contact_ms; /* the library's time when a leader was heard last; 0: never */
+    raft_time contact_ms; /* when a leader was last heard, by the raft_io's clock; 0: never */
     struct {
         raft_index index;
-        raft_term term; /* this replica's, when it had committed `index`: no entry up to there is newer */
+        /* The current term when `index` was seen committed; no entry up to `index` has a higher one. */
+        raft_term term;
     } committed;
-    raft_index leader_commit; /* the highest commit index that a leader has told */
-    raft_time start_ms;       /* the same clock at the start */
+    raft_index leader_commit; /* the highest commit index that a leader has sent */
+    raft_time start_ms;       /* when the replica started, by the raft_io's clock */
     int (*io_start)(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb recv);
-    raft_io_recv_cb recv; /* the library's: we listen before it */
+    raft_io_recv_cb recv; /* libraft's own callback; replica_recv.c sees each message before it */
     raft_io_tick_cb tick;
     enum replica_vote vote;
     struct catch_up catch_up;
@@ -104,39 +115,39 @@ struct replica_private {
     char errmsg[768];
 };
 
-/* An error of the library's after which it must not take another step. */
+/* Log and abort, for an error after which libraft must not take another step. */
 _Noreturn void replica_fatal(struct replica *r, const char *what, int rv);
 uint64_t replica_now_ms(const struct replica *r);
 
-/* End leadership, if there is one: void the lease, free what is in flight, call leader_ended. */
+/* End leadership, if there is any: void the lease, free the entries in flight, and call leader_ended. */
 void replica_end_leadership(struct replica *r);
 /* libraft's step callback: remembers that leadership was lost. */
 void replica_step_cb(struct raft *raft);
 
-/* Put replica_recv.c between the raft_io and the library. Call it before raft_start. */
+/* Put replica_recv.c between the raft_io and libraft. Call this before raft_start. */
 void replica_intercept_io(struct replica *r);
-/* Only for a follower. */
-void replica_forget_leader(struct replica *r);
+/* Make @configuration the first entry of an empty log, although libraft has started already. */
+void replica_store_first_configuration(struct replica *r, const struct raft_configuration *configuration);
 
-/* The library has just handled an AppendEntries result of @node_id. */
+/* libraft has just handled an AppendEntries result of @node_id. */
 void replica_note_answer(struct replica *r, uint64_t node_id);
-/* As leader, take the next member step. */
+/* If this replica leads, make the next change of the configuration. */
 void replica_members_poll(struct replica *r);
 
-/* How many entries of @append, which has some, the library may get in one message. */
+/* How many of the entries of @append libraft may get in one message. @append has at least one entry. */
 unsigned replica_piece_length(const struct raft_append_entries *append);
-/* Call it before the library gets @piece, which begins with a configuration. */
+/* Call this before libraft gets @piece, an AppendEntries whose first entry is a configuration. */
 void replica_commit_previous_change(struct replica *r, const struct raft_message *piece);
-/* Give the library of a replica that is no voter a RequestVote. */
+/* Pass a RequestVote to libraft on a replica that is no voter in its own configuration. */
 void replica_receive_as_voter(struct replica *r, struct raft_message *request);
-/* Would a snapshot that is taken now have the configuration of its index? */
+/* Would a snapshot that is taken now get the configuration that was in force at its index? */
 bool replica_configuration_fits_snapshot(const struct replica *r);
-/* May the library get an AppendEntries result of @node_id? */
+/* May libraft get an AppendEntries result of @node_id? */
 bool replica_takes_result_of(const struct replica *r, uint64_t node_id);
 
-/* Set in @fsm what libraft calls. */
+/* Fill @fsm with the functions of replica_fsm.c. */
 void replica_fsm_init(struct replica *r, struct raft_fsm *fsm);
-/* Apply about @bytes of the entries that wait. */
+/* Apply about @bytes of the entries that wait in struct replay. */
 void replica_replay(struct replica *r, uint64_t bytes);
 /* The index up to which the state has seen the log. */
 uint64_t replica_applied_index(struct replica *r);

@@ -5,7 +5,6 @@
 #include "raft/members/cluster_clock.h"
 #include "raft/peer/handshake.h"
 #include "raft/replica/lease.h"
-#include "raft/send_window.h"
 #include "raft/spread.h"
 
 /* ---- lease ---- */
@@ -53,48 +52,6 @@ TEST(no_lease_soon_after_the_start)
     assert_true(lease_valid(&l, 7000));
 }
 
-/* ---- send window ---- */
-
-TEST(the_window_refuses_over_its_limits_and_opens_again)
-{
-    struct send_window w;
-    send_window_init(&w, 3, 100);
-    const struct send_cost sixty = {.bytes = 60};
-    const struct send_cost forty = {.bytes = 40};
-    const struct send_cost none = {.bytes = 0};
-    assert_true(send_window_take(&w, sixty));
-    assert_false(send_window_take(&w, sixty));
-    assert_true(send_window_take(&w, forty));
-    assert_true(send_window_take(&w, none));
-    assert_false(send_window_take(&w, none));
-    assert_int_equal(w.refused, 2);
-    send_window_give(&w, sixty);
-    assert_true(send_window_take(&w, sixty));
-}
-
-TEST(a_message_alone_is_never_too_big)
-{
-    struct send_window w;
-    send_window_init(&w, 3, 100);
-    const struct send_cost big = {.bytes = 1000};
-    assert_true(send_window_take(&w, big));
-    assert_false(send_window_take(&w, (struct send_cost){.bytes = 1}));
-    send_window_give(&w, big);
-    assert_true(send_window_take(&w, (struct send_cost){.bytes = 1}));
-}
-
-TEST(one_snapshot_at_a_time_and_heartbeats_pass_it)
-{
-    struct send_window w;
-    send_window_init(&w, 3, 100);
-    const struct send_cost snapshot = {.bytes = 1000000, .snapshot = true};
-    assert_true(send_window_take(&w, snapshot));
-    assert_false(send_window_take(&w, snapshot));
-    assert_true(send_window_take(&w, (struct send_cost){.bytes = 100}));
-    send_window_give(&w, snapshot);
-    assert_true(send_window_take(&w, snapshot));
-}
-
 /* ---- handshake ---- */
 
 static struct handshake_hello some_hello(void)
@@ -104,10 +61,11 @@ static struct handshake_hello some_hello(void)
         .sender_id = 2,
         .target_id = 1,
         .group_count = 3,
-        .group = 2,
+        .group = HANDSHAKE_NO_GROUP,
         .election_timeout_ms = 300,
         .greeting = {.folder_id = 77, .standing = STANDING_VOTER, .level = 1, .level_min = 1, .level_max = 2},
     };
+    h.greeting.supports_link = true;
     h.greeting.terms[1] = 5;
     h.greeting.terms[LIMIT_GROUPS - 1] = UINT64_MAX;
     h.greeting.leaders[2] = 3;
@@ -210,7 +168,12 @@ TEST(each_difference_is_refused_with_its_own_reason)
     h.group_count = 4;
     assert_int_equal(handshake_judge(&self, &h), HANDSHAKE_GROUP_COUNT);
     h = some_hello();
-    h.group = 3;
+    h.greeting.supports_link = false;
+    assert_int_equal(handshake_judge(&self, &h), HANDSHAKE_VERSION);
+    h.target_id = HANDSHAKE_ANY_NODE; /* a query for the list of members needs no link */
+    assert_int_equal(handshake_judge(&self, &h), HANDSHAKE_ACCEPTED);
+    h = some_hello();
+    h.group = 0;
     assert_int_equal(handshake_judge(&self, &h), HANDSHAKE_GROUP);
     h = some_hello();
     h.sender_id = 9;

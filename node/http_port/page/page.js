@@ -148,9 +148,6 @@ function nodeCard(view, n) {
   const head = (tone, state) => el('div.row', el('h3', `Node ${n.id}`), pill(tone, state));
   const worst = view.problems.find(p => p.severity !== 'note' && p.nodes.includes(n.id));
   const trouble = worst?.problem.replaceAll('-', ' ');
-  if (n.state === 'old') {
-    return el('div.card.node', head('unknown', 'older release'), el('small', n.address));
-  }
   if (n.state === 'silent') {
     return el('div.card.node.bad', head('bad', trouble ?? 'no answer'), el('small', n.address),
       el('p', n.silent_ms ? `Last heard ${duration(n.silent_ms)} ago.`

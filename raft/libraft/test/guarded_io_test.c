@@ -9,6 +9,8 @@
 #include "proto/test/test.h"
 #include "raft/libraft/snapshot_sender.h"
 
+enum { SENDS_MAX = 16 };
+
 static const struct replica_peer peers[] = {{1, "here:1"}, {2, "there:2"}};
 
 /* The wrapped implementation: keeps what it was called with, answers with `rv`. */
@@ -23,13 +25,13 @@ struct fake {
     raft_io_tick_cb tick;
     unsigned ticks;
     bool has_room;
-    struct raft_io_send *sends[GUARDED_IO_MESSAGES_MAX + 1];
-    raft_io_send_cb send_cbs[GUARDED_IO_MESSAGES_MAX + 1];
+    struct raft_io_send *sends[SENDS_MAX];
+    raft_io_send_cb send_cbs[SENDS_MAX];
     unsigned n_sends;
     struct raft_message *heartbeat; /* the library sends it in its tick; NULL: nothing */
     struct raft_io_send heartbeat_req;
     raft_term snapshot_term; /* of the last InstallSnapshot sent */
-    char address[32];
+    raft_id receiver_id;     /* of the last message sent */
     struct raft_io_append *append;
     raft_io_append_cb append_cb;
     struct raft_io_snapshot_put *put;
@@ -74,7 +76,7 @@ static int fake_send(
     if (f->rv != 0) {
         return f->rv;
     }
-    snprintf(f->address, sizeof f->address, "%s", message->server_address);
+    f->receiver_id = message->server_id;
     if (message->type == RAFT_INSTALL_SNAPSHOT) {
         f->snapshot_term = message->install_snapshot.last_term;
     }
@@ -216,30 +218,6 @@ TEST_WITH(time_is_asked_afresh, reset, NULL)
     assert_true(f.g.io.time(&f.g.io) == 43);
 }
 
-TEST_WITH(a_peer_that_does_not_read_gets_no_more_than_the_window, reset, NULL)
-{
-    struct fake f;
-    fake_init(&f);
-    struct raft_io_send reqs[GUARDED_IO_MESSAGES_MAX + 1];
-    struct raft_message heartbeat = {.type = RAFT_APPEND_ENTRIES, .server_id = 2, .server_address = "old:2"};
-    for (unsigned i = 0; i < GUARDED_IO_MESSAGES_MAX; i++) {
-        f.now_ms += TICK_MS;
-        assert_int_equal(f.g.io.send(&f.g.io, &reqs[i], &heartbeat, on_sent), 0);
-    }
-    assert_int_equal(callbacks, 0);
-    f.now_ms += TICK_MS;
-    assert_string_equal(f.address, "there:2"); /* where the list of nodes says that it lives */
-    assert_int_equal(f.g.io.send(&f.g.io, &reqs[GUARDED_IO_MESSAGES_MAX], &heartbeat, on_sent), 0);
-    assert_int_equal(callbacks, 1);
-    assert_int_equal(last_status, RAFT_NOCONNECTION);
-    assert_int_equal(f.n_sends, GUARDED_IO_MESSAGES_MAX);
-    for (unsigned i = 0; i < GUARDED_IO_MESSAGES_MAX; i++) {
-        f.send_cbs[i](f.sends[i], 0);
-    }
-    assert_int_equal(callbacks, 1 + GUARDED_IO_MESSAGES_MAX);
-    assert_int_equal(last_status, 0);
-}
-
 TEST_WITH(a_peer_is_replaced_while_a_message_to_it_is_under_way, reset, NULL)
 {
     struct fake f;
@@ -254,7 +232,7 @@ TEST_WITH(a_peer_is_replaced_while_a_message_to_it_is_under_way, reset, NULL)
     assert_int_equal(f.g.io.send(&f.g.io, &reqs[1], &to_old, on_sent), 0);
     assert_int_equal(last_status, RAFT_NOCONNECTION);
     assert_int_equal(f.g.io.send(&f.g.io, &reqs[2], &to_new, on_sent), 0);
-    assert_string_equal(f.address, "there:7");
+    assert_int_equal(f.receiver_id, 7);
     f.send_cbs[0](f.sends[0], 0);
     f.send_cbs[1](f.sends[1], 0);
     assert_int_equal(callbacks, 3);
@@ -312,23 +290,6 @@ TEST_WITH(an_empty_append_right_behind_what_it_follows_is_not_sent, reset, NULL)
     for (unsigned i = 0; i < f.n_sends; i++) {
         f.send_cbs[i](f.sends[i], 0);
     }
-}
-
-TEST_WITH(a_second_snapshot_to_a_peer_waits_for_the_first, reset, NULL)
-{
-    struct fake f;
-    fake_init(&f);
-    struct raft_io_send first;
-    struct raft_io_send second;
-    struct raft_message install = {
-        .type = RAFT_INSTALL_SNAPSHOT, .server_id = 2, .server_address = "there:2"};
-    assert_int_equal(f.g.io.send(&f.g.io, &first, &install, on_sent), 0);
-    assert_int_equal(f.g.io.send(&f.g.io, &second, &install, on_sent), 0);
-    assert_int_equal(callbacks, 1);
-    f.send_cbs[0](f.sends[0], 0);
-    assert_int_equal(f.g.io.send(&f.g.io, &second, &install, on_sent), 0);
-    assert_int_equal(f.n_sends, 2);
-    f.send_cbs[1](f.sends[1], 0);
 }
 
 TEST_WITH(a_snapshot_is_sent_with_the_term_of_what_was_read, reset, NULL)

@@ -300,7 +300,7 @@ static struct greeting voter_greeting(uint64_t folder_id, uint64_t tag)
 static enum handshake_verdict hello(struct roster *r, uint64_t id, struct greeting greeting)
 {
     struct handshake_ack ack;
-    roster_on_hello(r, id, &greeting, false, clock_boot_ms(), &ack);
+    roster_on_hello(r, id, &greeting, clock_boot_ms(), &ack);
     return ack.verdict;
 }
 

@@ -113,10 +113,11 @@ static void append_good_input(enum input_kind kind, struct buf *out)
         .sender_id = 2,
         .target_id = 1,
         .group_count = 3,
-        .group = 1,
+        .group = HANDSHAKE_NO_GROUP,
         .election_timeout_ms = 300,
         .address = "10.0.0.2:9000",
         .greeting = {.folder_id = 77, .level = 1, .level_min = 1, .level_max = 2, .terms = {3, 4, 5}}};
+    hello.greeting.supports_link = true;
     hello.greeting.members.version = 1;
     members_insert(&hello.greeting.members, 2, "a:1", "a:2", NULL);
     if (kind == INPUT_MEMBERS) {

@@ -52,8 +52,8 @@ TEST(a_silent_name_server_delays_neither_a_write_nor_the_close)
     test_cluster_open_nodes(&c);
     unsigned failed = 0;
     for (unsigned i = 0; i < DIALS; i++) {
-        peer_port_dial(c.nodes[0].host->port, &(struct replica_peer){2, "silent:1"}, HANDSHAKE_NO_GROUP,
-            count_failed_dial, &failed);
+        peer_port_dial(
+            c.nodes[0].host->port, &(struct replica_peer){2, "silent:1"}, count_failed_dial, &failed);
     }
     TEST_WAIT(&c, questions == DIALS);
     test_propose(&c, 0, 1, 64);
@@ -226,7 +226,7 @@ TEST(a_crossing_dial_does_not_replace_the_one_that_has_won)
     unsigned before = disconnections(n);
     struct handshake_hello hello = {.sender_id = 2};
     roster_greeting(&c.nodes[1].host->roster, 1, &hello.greeting);
-    uv_tcp_t *tcp = raft_malloc(sizeof *tcp);
+    uv_tcp_t *tcp = malloc(sizeof *tcp);
     assert_int_equal(uv_tcp_init(&c.loop, tcp), 0);
     c.loop.time = dial_ms; /* at once, however slow the machine is */
     links_on_accepted(n->host->links, &hello, &(struct peer_socket){.stream = (uv_stream_t *)tcp});

@@ -3,14 +3,13 @@
 #include <string.h>
 
 #include "proto/base/check.h"
-#include "proto/level.h"
 #include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
 #include "raft/peer/handshake.h"
 #include "raft/peer/peer_address.h"
 #include "raft/peer/peer_port.h"
 #include "raft/test/test_cluster.h"
-#include "raft/peer/test/test_openings.h"
+#include "raft/peer/test/test_setups.h"
 
 /* ---- A raw connection ---- */
 
@@ -319,7 +318,7 @@ TEST(no_kind_of_hello_changes_anything_without_a_proof)
     test_cluster_open_nodes(&c);
     const struct roster *roster = raft_host_roster(c.nodes[0].host);
     uint64_t folder_id = raft_host_roster(c.nodes[2].host)->identity.folder_id;
-    for (unsigned i = 0; i < 3; i++) {            /* libraft's connection, a link, a greeting */
+    for (unsigned i = 0; i < 3; i++) {            /* a connection for one group, a link, a greeting */
         struct greeting greeting = test_greeting; /* of another folder, which would replace the real one */
         greeting.standing = STANDING_VOTER;
         greeting.opens_link = greeting.supports_link = i == 1;
@@ -333,21 +332,21 @@ TEST(no_kind_of_hello_changes_anything_without_a_proof)
     test_cluster_close(&c);
 }
 
-TEST(librafts_connections_are_for_old_releases_and_end_when_a_proof_is_required)
+TEST(a_peer_without_links_is_refused_with_its_reason)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
     test_node_open(&c.nodes[0]);
-    struct stranger old, newer;
+    struct stranger s;
     struct greeting greeting = test_greeting;
-    pose_as_node_3(&c, &old, 0, greeting);
-    greeting.level_max = LEVEL_TABLES;
-    pose_as_node_3(&c, &newer, 0, greeting);
-    TEST_WAIT(&c, newer.closed);
-    assert_false(old.ended);
-    const struct peer_trust trust = test_secrets("a");
-    raft_host_set_trust(c.nodes[0].host, &trust);
-    TEST_WAIT(&c, old.closed);
+    pose_as_node_3(&c, &s, HANDSHAKE_NO_GROUP, greeting);
+    TEST_WAIT(&c, s.closed);
+    assert_int_equal(stranger_verdict(&s), HANDSHAKE_VERSION);
+    assert_true(test_logged(&c.nodes[0], "reason=VERSION"));
+    greeting.supports_link = true;
+    pose_as_node_3(&c, &s, 0, greeting); /* a connection for one group */
+    TEST_WAIT(&c, s.closed);
+    assert_int_equal(stranger_verdict(&s), HANDSHAKE_GROUP);
     test_cluster_close(&c);
 }
 

@@ -5,7 +5,7 @@
  * other lacks must never get as far as a hello, or a greeting in an ack. */
 #include "proto/base/check.h"
 #include "proto/tls/test/certificates.h"
-#include "raft/peer/test/test_openings.h"
+#include "raft/peer/test/test_setups.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -35,9 +35,9 @@ static void change_output(struct buf *output, unsigned turn, struct bytes change
 
 static void run(const struct peer_trust trusts[2], bool may_succeed, bool raw, struct bytes input)
 {
-    struct peer_opening ends[2];
-    peer_opening_dial(&ends[0], &test_selves[1], &trusts[0], 2, peer_trust_best_way(&trusts[0]));
-    peer_opening_accept(&ends[1], &test_selves[2], &trusts[1]);
+    struct peer_setup ends[2];
+    peer_setup_dial(&ends[0], &test_selves[1], &trusts[0], 2, peer_trust_best_security(&trusts[0]));
+    peer_setup_accept(&ends[1], &test_selves[2], &trusts[1]);
     for (unsigned turn = 0; turn < 2 * TEST_ROUND_TRIPS; turn++) {
         if (raw) {
             test_feed(&ends[turn % 2], input);
@@ -48,11 +48,11 @@ static void run(const struct peer_trust trusts[2], bool may_succeed, bool raw, s
     }
     for (unsigned i = 0; i < 2; i++) {
         if (trusts[i].requires_proof && !may_succeed) {
-            CHECK(ends[i].hello.sender_id == 0 && ends[i].state != PEER_OPENING_HAS_HELLO);
-            CHECK(ends[i].state != PEER_OPENING_HAS_ACK ||
-                  !handshake_verdict_has_greeting(ends[i].ack.verdict));
+            CHECK(ends[i].hello.sender_id == 0 && ends[i].state != PEER_SETUP_HAS_HELLO);
+            CHECK(
+                ends[i].state != PEER_SETUP_HAS_ACK || !handshake_verdict_has_greeting(ends[i].ack.verdict));
         }
-        peer_opening_deinit(&ends[i]);
+        peer_setup_deinit(&ends[i]);
     }
 }
 

@@ -1,4 +1,4 @@
-#include "raft/peer/peer_opening.h"
+#include "raft/peer/peer_setup.h"
 
 #include <string.h>
 
@@ -14,8 +14,9 @@ static const uint8_t proof_magic[8] = {0x89, 'W', 'B', 'K', 'E', 'Y', '\r', '\n'
 
 /* ---- Messages ---- */
 
-/* Frees @message. A failure of TLS shows at the next receive. */
-static void opening_send(struct peer_opening *o, struct buf *message)
+/* Append @message to the output, encrypted if there is TLS, and free it. A failure of TLS is noticed at the
+ * next receive. */
+static void setup_send(struct peer_setup *o, struct buf *message)
 {
     CHECK(!message->failed);
     if (o->tls != NULL) {
@@ -26,57 +27,63 @@ static void opening_send(struct peer_opening *o, struct buf *message)
     buf_deinit(message);
 }
 
-void peer_opening_say_hello(struct peer_opening *o)
+void peer_setup_say_hello(struct peer_setup *o)
 {
+    CHECK(o->state == PEER_SETUP_NEEDS_HELLO);
     struct buf message = {0};
     handshake_hello_encode(&o->hello, &message);
-    opening_send(o, &message);
-    o->state = PEER_OPENING_AWAITS_ACK;
+    setup_send(o, &message);
+    o->state = PEER_SETUP_AWAITS_ACK;
 }
 
-void peer_opening_answer(struct peer_opening *o)
+void peer_setup_answer(struct peer_setup *o)
 {
     struct buf message = {0};
     handshake_ack_encode(&o->ack, &message);
-    opening_send(o, &message);
+    setup_send(o, &message);
 }
 
-static void opening_refuse(struct peer_opening *o, enum handshake_verdict verdict, const char *detail)
+static void setup_refuse(struct peer_setup *o, enum handshake_verdict verdict, const char *detail)
 {
-    o->state = PEER_OPENING_REFUSED;
+    o->state = PEER_SETUP_REFUSED;
     o->ack.verdict = verdict;
     snprintf(o->detail, sizeof o->detail, "%s", detail);
-    for (char *c = o->detail; (c = strpbrk(c, "\"\\")) != NULL;) { /* from a certificate's names */
+    for (char *c = o->detail; (c = strpbrk(c, "\"\\")) != NULL;) {
+        /* The detail may quote a certificate, and is logged in quotes. */
         *c = '?';
     }
+    /* A client that speaks another protocol, or whose TLS has failed, could not read an ack. */
     if (!o->dials && verdict != HANDSHAKE_GARBAGE && verdict != HANDSHAKE_TLS) {
-        peer_opening_answer(o);
+        peer_setup_answer(o);
     }
 }
 
-static bool input_may_be_proof(const struct peer_opening *o)
+static bool input_may_be_proof(const struct peer_setup *o)
 {
     size_t len = o->input.len < sizeof proof_magic ? o->input.len : sizeof proof_magic;
     return len == 0 || memcmp(o->input.data, proof_magic, len) == 0;
 }
 
-/* False: no name is known for the peer's id. A common name also proves a node of a newer list. */
-static bool expected_name(const struct peer_opening *o, char out[PEER_NAME_BYTES_MAX + 1])
+/* The name that the peer's certificate must have. False: no name is known for the peer's id. If all nodes
+ * share one certificate name, that name also authenticates a node that is not in this node's list yet. */
+static bool expected_name(const struct peer_setup *o, char out[PEER_NAME_BYTES_MAX + 1])
 {
     const struct handshake_node *node = handshake_find_node(o->self, o->peer_id);
     peer_trust_name_of(o->trust, node != NULL ? node->address : "", out);
     return out[0] != '\0';
 }
 
-static bool is_certified(const struct peer_opening *o)
+static bool is_certified(const struct peer_setup *o)
 {
     char name[PEER_NAME_BYTES_MAX + 1];
     return o->trust->accepts_certificate && o->tls != NULL && tls_stream_established(o->tls) &&
            expected_name(o, name) && tls_stream_peer_is_node(o->tls, name);
 }
 
-/* Whoever has not proven itself cannot send an ack that the roster would act on. */
-static void take_early_refusal(struct peer_opening *o)
+/* The acceptor has sent an ack in place of an authentication message. It has not authenticated itself, so the
+ * ack must not be one on which the roster would act. Only an acceptor with a node's certificate is believed
+ * when it says that this node was removed. */
+static void take_early_refusal(struct peer_setup *o)
 {
     if (o->input.len >= HANDSHAKE_ACK_HEAD_BYTES) {
         handshake_ack_parse(bytes_of(o->input.data, HANDSHAKE_ACK_HEAD_BYTES), &o->ack);
@@ -85,18 +92,19 @@ static void take_early_refusal(struct peer_opening *o)
         } else if (o->ack.verdict == HANDSHAKE_GONE && !is_certified(o)) {
             o->ack.verdict = HANDSHAKE_PROOF;
         }
-        o->state = PEER_OPENING_HAS_ACK;
+        o->state = PEER_SETUP_HAS_ACK;
     }
 }
 
-/* False: it is not complete, or something else has come and ended the opening. */
-static bool take_proof_message(struct peer_opening *o, void *body, size_t len)
+/* Take an authentication message with a body of @len bytes from the input. False: the message is not complete
+ * yet, or something else has arrived and has ended the setup. */
+static bool take_proof_message(struct peer_setup *o, void *body, size_t len)
 {
     if (!input_may_be_proof(o)) {
         if (o->dials) {
             take_early_refusal(o);
         } else {
-            opening_refuse(o, HANDSHAKE_GARBAGE, "");
+            setup_refuse(o, HANDSHAKE_GARBAGE, "");
         }
         return false;
     }
@@ -108,7 +116,7 @@ static bool take_proof_message(struct peer_opening *o, void *body, size_t len)
     return true;
 }
 
-static void send_nonce(struct peer_opening *o)
+static void send_nonce(struct peer_setup *o)
 {
     uint8_t *nonce = o->dials ? o->dialer_nonce : o->acceptor_nonce;
     random_bytes(nonce, PEER_NONCE_BYTES);
@@ -118,14 +126,15 @@ static void send_nonce(struct peer_opening *o)
         buf_append_be64(&message, o->self->node_id);
     }
     buf_append(&message, nonce, PEER_NONCE_BYTES);
-    opening_send(o, &message);
-    o->state = o->dials ? PEER_OPENING_AWAITS_NONCE : PEER_OPENING_AWAITS_MACS;
+    setup_send(o, &message);
+    o->state = o->dials ? PEER_SETUP_AWAITS_NONCE : PEER_SETUP_AWAITS_MACS;
 }
 
-/* ---- Proofs ---- */
+/* ---- Authentication ---- */
 
-/* False: the peer has brought TLS into a state without a binding. */
-static bool compute_mac(const struct peer_opening *o, unsigned key, bool of_dialer, uint8_t out[MAC_BYTES])
+/* Compute the MAC of the dialer or of the acceptor with key number @key. False: the peer has brought the TLS
+ * session into a state in which it has no channel binding. */
+static bool compute_mac(const struct peer_setup *o, unsigned key, bool of_dialer, uint8_t out[MAC_BYTES])
 {
     uint8_t binding[TLS_BINDING_BYTES] = {0};
     if (o->tls != NULL && !tls_stream_binding(o->tls, binding)) {
@@ -146,7 +155,7 @@ static bool compute_mac(const struct peer_opening *o, unsigned key, bool of_dial
     return true;
 }
 
-static void send_macs(struct peer_opening *o, unsigned first_key, unsigned count)
+static void send_macs(struct peer_setup *o, unsigned first_key, unsigned count)
 {
     uint8_t macs[PEER_SECRETS_MAX][MAC_BYTES] = {0};
     for (unsigned i = 0; i < count; i++) {
@@ -155,10 +164,11 @@ static void send_macs(struct peer_opening *o, unsigned first_key, unsigned count
     struct buf message = {0};
     buf_append(&message, proof_magic, sizeof proof_magic);
     buf_append(&message, macs, sizeof macs);
-    opening_send(o, &message);
+    setup_send(o, &message);
 }
 
-static bool find_shared_key(const struct peer_opening *o, const uint8_t *macs, unsigned *key)
+/* Find a key of this node with which the peer has computed one of its @macs. */
+static bool find_shared_key(const struct peer_setup *o, const uint8_t *macs, unsigned *key)
 {
     uint8_t expected[MAC_BYTES];
     for (*key = 0; *key < o->trust->n_keys && compute_mac(o, *key, !o->dials, expected); ++*key) {
@@ -171,7 +181,8 @@ static bool find_shared_key(const struct peer_opening *o, const uint8_t *macs, u
     return false;
 }
 
-static bool find_key_of_question(struct peer_opening *o, const uint8_t *macs, unsigned *key)
+/* Like find_shared_key, for a dialer that only queries the list of members and does not know our id. */
+static bool find_key_of_question(struct peer_setup *o, const uint8_t *macs, unsigned *key)
 {
     o->acceptor_id = HANDSHAKE_ANY_NODE;
     if (find_shared_key(o, macs, key)) {
@@ -181,11 +192,12 @@ static bool find_key_of_question(struct peer_opening *o, const uint8_t *macs, un
     return false;
 }
 
-static void refuse_for_proof(struct peer_opening *o)
+static void refuse_for_proof(struct peer_setup *o)
 {
-    /* A removed node's host is forgotten, so its certificate no longer proves it. */
+    /* The list no longer has the host of a removed node, so that node's certificate cannot authenticate it.
+     * Tell it the real reason. */
     if (!o->dials && o->self->members != NULL && members_is_gone(o->self->members, o->peer_id)) {
-        opening_refuse(o, HANDSHAKE_GONE, "");
+        setup_refuse(o, HANDSHAKE_GONE, "");
         return;
     }
     char name[PEER_NAME_BYTES_MAX + 1];
@@ -202,48 +214,49 @@ static void refuse_for_proof(struct peer_opening *o)
         buf_printf(&detail, " no certificate with serverAuth, clientAuth and the exact name '%s'", name);
     }
     CHECK(!detail.failed);
-    opening_refuse(o, HANDSHAKE_PROOF, (const char *)detail.data);
+    setup_refuse(o, HANDSHAKE_PROOF, (const char *)detail.data);
     buf_deinit(&detail);
 }
 
 /* ---- A function for each state ---- */
 
-static void await_first(struct peer_opening *o)
+static void await_first(struct peer_setup *o)
 {
     uint8_t body[ID_BYTES + PEER_NONCE_BYTES];
     bool is_bare = o->tls == NULL && !input_may_be_proof(o);
-    if (is_bare ? !handshake_may_be_hello(buf_bytes(&o->input)) : !input_may_be_proof(o)) {
-        opening_refuse(o, HANDSHAKE_GARBAGE, "");
+    bool may_be_peer = input_may_be_proof(o) || (is_bare && handshake_may_be_hello(buf_bytes(&o->input)));
+    if (!may_be_peer) {
+        setup_refuse(o, HANDSHAKE_GARBAGE, "");
     } else if (o->tls == NULL && o->trust->requires_tls) {
-        opening_refuse(o, HANDSHAKE_TLS_REQUIRED, "");
+        setup_refuse(o, HANDSHAKE_TLS_REQUIRED, "");
     } else if (is_bare && o->trust->requires_proof) {
-        opening_refuse(o, HANDSHAKE_PROOF, "the peer uses neither a secret nor TLS");
+        setup_refuse(o, HANDSHAKE_PROOF, "the peer uses neither a secret nor TLS");
     } else if (is_bare) {
-        o->state = PEER_OPENING_AWAITS_HELLO;
+        o->state = PEER_SETUP_AWAITS_HELLO;
     } else if (take_proof_message(o, body, sizeof body)) {
-        o->way = o->tls != NULL ? PEER_WAY_TLS : PEER_WAY_SECRET;
+        o->security = o->tls != NULL ? PEER_SECURITY_TLS : PEER_SECURITY_SECRET;
         o->peer_id = load_be64(body);
         memcpy(o->dialer_nonce, body + ID_BYTES, PEER_NONCE_BYTES);
         send_nonce(o);
     }
 }
 
-static void await_tls(struct peer_opening *o)
+static void await_tls(struct peer_setup *o)
 {
     if (tls_stream_established(o->tls)) {
         send_nonce(o);
     }
 }
 
-static void await_nonce(struct peer_opening *o)
+static void await_nonce(struct peer_setup *o)
 {
     if (take_proof_message(o, o->acceptor_nonce, PEER_NONCE_BYTES)) {
         send_macs(o, 0, o->trust->n_keys);
-        o->state = PEER_OPENING_AWAITS_MACS;
+        o->state = PEER_SETUP_AWAITS_MACS;
     }
 }
 
-static void await_macs(struct peer_opening *o)
+static void await_macs(struct peer_setup *o)
 {
     uint8_t macs[PEER_SECRETS_MAX * MAC_BYTES];
     if (!take_proof_message(o, macs, sizeof macs)) {
@@ -251,20 +264,24 @@ static void await_macs(struct peer_opening *o)
     }
     unsigned key;
     bool shares_key = find_shared_key(o, macs, &key) || (!o->dials && find_key_of_question(o, macs, &key));
-    o->proof = shares_key && o->trust->accepts_secret ? PEER_PROOF_SECRET
-               : is_certified(o)                      ? PEER_PROOF_CERTIFICATE
-                                                      : PEER_PROOF_NONE;
+    if (shares_key && o->trust->accepts_secret) {
+        o->proof = PEER_PROOF_SECRET;
+    } else if (is_certified(o)) {
+        o->proof = PEER_PROOF_CERTIFICATE;
+    } else {
+        o->proof = PEER_PROOF_NONE;
+    }
     if (o->proof == PEER_PROOF_NONE && o->trust->requires_proof) {
         refuse_for_proof(o);
     } else if (o->dials) {
-        o->state = PEER_OPENING_NEEDS_HELLO;
+        o->state = PEER_SETUP_NEEDS_HELLO;
     } else {
         send_macs(o, key, shares_key ? 1 : 0);
-        o->state = PEER_OPENING_AWAITS_HELLO;
+        o->state = PEER_SETUP_AWAITS_HELLO;
     }
 }
 
-static void await_hello(struct peer_opening *o)
+static void await_hello(struct peer_setup *o)
 {
     size_t size;
     enum handshake_verdict verdict = HANDSHAKE_GARBAGE;
@@ -273,63 +290,63 @@ static void await_hello(struct peer_opening *o)
         return;
     }
     if (status != STATUS_OK) {
-        opening_refuse(o, verdict, "");
-    } else if (o->way != PEER_WAY_BARE && o->hello.sender_id != o->peer_id) {
-        opening_refuse(o, HANDSHAKE_PROOF, "the hello is from another node than the proof");
+        setup_refuse(o, verdict, "");
+    } else if (o->security != PEER_SECURITY_NONE && o->hello.sender_id != o->peer_id) {
+        setup_refuse(o, HANDSHAKE_PROOF, "the hello is from another node than the proof");
     } else if (o->acceptor_id == HANDSHAKE_ANY_NODE && o->hello.target_id != HANDSHAKE_ANY_NODE) {
-        opening_refuse(o, HANDSHAKE_PROOF, "the proof is only for a question");
+        setup_refuse(o, HANDSHAKE_PROOF, "the proof is only for a question");
     } else {
         buf_consume(&o->input, size);
         o->peer_id = o->hello.sender_id;
-        o->state = PEER_OPENING_HAS_HELLO;
+        o->state = PEER_SETUP_HAS_HELLO;
     }
 }
 
-static void await_ack(struct peer_opening *o)
+static void await_ack(struct peer_setup *o)
 {
     size_t size = handshake_ack_parse(buf_bytes(&o->input), &o->ack);
     if (o->input.len >= size) {
         buf_consume(&o->input, size);
-        o->state = PEER_OPENING_HAS_ACK;
+        o->state = PEER_SETUP_HAS_ACK;
     }
 }
 
 /* ---- Bytes ---- */
 
-static void opening_take_bytes(struct peer_opening *o, struct bytes received)
+static void setup_take_bytes(struct peer_setup *o, struct bytes received)
 {
     if (!o->dials && o->received_bytes == 0 && received.data[0] == TLS_FIRST_BYTE) {
         if (o->trust->tls == NULL) {
-            opening_refuse(o, HANDSHAKE_TLS, "TLS between nodes is off here");
+            setup_refuse(o, HANDSHAKE_TLS, "TLS between nodes is off here");
             return;
         }
         o->tls = tls_stream_accept(o->trust->tls, o->trust->accepts_certificate ? TLS_OPTIONAL : TLS_OFF);
         CHECK(o->tls != NULL);
     }
     o->received_bytes += received.len;
-    if (o->received_bytes > PEER_OPENING_BYTES_MAX) {
-        opening_refuse(o, HANDSHAKE_GARBAGE, "the handshake is longer than 48 KiB");
+    if (o->received_bytes > PEER_SETUP_BYTES_MAX) {
+        setup_refuse(o, HANDSHAKE_GARBAGE, "the handshake is longer than 48 KiB");
     } else if (o->tls == NULL) {
         buf_append(&o->input, received.data, received.len);
     } else if (tls_stream_receive(o->tls, received, &o->input, &o->output) != STATUS_OK) {
-        opening_refuse(o, HANDSHAKE_TLS, tls_stream_error(o->tls));
+        setup_refuse(o, HANDSHAKE_TLS, tls_stream_error(o->tls));
     }
 }
 
-enum peer_opening_state peer_opening_receive(struct peer_opening *o, struct bytes received)
+enum peer_setup_state peer_setup_receive(struct peer_setup *o, struct bytes received)
 {
-    static void (*const waits[PEER_OPENING_REFUSED + 1])(struct peer_opening *) = {
-        [PEER_OPENING_AWAITS_FIRST] = await_first,
-        [PEER_OPENING_AWAITS_TLS] = await_tls,
-        [PEER_OPENING_AWAITS_NONCE] = await_nonce,
-        [PEER_OPENING_AWAITS_MACS] = await_macs,
-        [PEER_OPENING_AWAITS_HELLO] = await_hello,
-        [PEER_OPENING_AWAITS_ACK] = await_ack,
+    static void (*const waits[PEER_SETUP_REFUSED + 1])(struct peer_setup *) = {
+        [PEER_SETUP_AWAITS_FIRST] = await_first,
+        [PEER_SETUP_AWAITS_TLS] = await_tls,
+        [PEER_SETUP_AWAITS_NONCE] = await_nonce,
+        [PEER_SETUP_AWAITS_MACS] = await_macs,
+        [PEER_SETUP_AWAITS_HELLO] = await_hello,
+        [PEER_SETUP_AWAITS_ACK] = await_ack,
     };
     CHECK(waits[o->state] != NULL && received.len > 0);
-    opening_take_bytes(o, received);
+    setup_take_bytes(o, received);
     for (bool moved = true; moved && waits[o->state] != NULL;) {
-        enum peer_opening_state before = o->state;
+        enum peer_setup_state before = o->state;
         waits[before](o);
         moved = o->state != before;
     }
@@ -338,34 +355,39 @@ enum peer_opening_state peer_opening_receive(struct peer_opening *o, struct byte
 
 /* ---- Beginning and end ---- */
 
-void peer_opening_accept(
-    struct peer_opening *o, const struct handshake_self *self, const struct peer_trust *trust)
+void peer_setup_accept(
+    struct peer_setup *o, const struct handshake_self *self, const struct peer_trust *trust)
 {
-    *o = (struct peer_opening){
-        .self = self, .trust = trust, .acceptor_id = self->node_id, .hello.group = HANDSHAKE_NO_GROUP};
+    *o = (struct peer_setup){.self = self, .trust = trust, .acceptor_id = self->node_id};
 }
 
-void peer_opening_dial(struct peer_opening *o, const struct handshake_self *self,
-    const struct peer_trust *trust, uint64_t peer_id, enum peer_way way)
+void peer_setup_dial(struct peer_setup *o, const struct handshake_self *self, const struct peer_trust *trust,
+    uint64_t peer_id, enum peer_security security)
 {
-    *o = (struct peer_opening){
-        .self = self, .trust = trust, .dials = true, .peer_id = peer_id, .acceptor_id = peer_id, .way = way};
-    if (way == PEER_WAY_BARE) {
+    *o = (struct peer_setup){.self = self,
+        .trust = trust,
+        .dials = true,
+        .peer_id = peer_id,
+        .acceptor_id = peer_id,
+        .security = security};
+    if (security == PEER_SECURITY_NONE) {
         CHECK(!trust->requires_proof && !trust->requires_tls);
-        o->state = PEER_OPENING_NEEDS_HELLO;
-    } else if (way == PEER_WAY_SECRET) {
+        o->state = PEER_SETUP_NEEDS_HELLO;
+    } else if (security == PEER_SECURITY_SECRET) {
         send_nonce(o);
     } else {
         char name[PEER_NAME_BYTES_MAX + 1];
-        o->state = PEER_OPENING_AWAITS_TLS;
-        o->tls = expected_name(o, name) ? tls_stream_connect(trust->tls, name, &o->output) : NULL;
+        o->state = PEER_SETUP_AWAITS_TLS;
+        if (expected_name(o, name)) {
+            o->tls = tls_stream_connect(trust->tls, name, &o->output);
+        }
         if (o->tls == NULL) {
-            opening_refuse(o, HANDSHAKE_TLS, "the peer has no name that a certificate could have");
+            setup_refuse(o, HANDSHAKE_TLS, "the peer has no name that a certificate could have");
         }
     }
 }
 
-void peer_opening_deinit(struct peer_opening *o)
+void peer_setup_deinit(struct peer_setup *o)
 {
     tls_stream_destroy(o->tls);
     buf_deinit(&o->input);

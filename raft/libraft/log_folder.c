@@ -1,9 +1,10 @@
-#include "raft/disk/log_folder.h"
+#include "raft/libraft/log_folder.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -11,7 +12,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/buf.h"
-#include "raft/disk/log_check.h"
+#include "raft/libraft/log_check.h"
 
 #define WAY_OUT                                                                                              \
     "move this node's data folder aside and start it again. The other nodes then bring it up to date; see "  \
@@ -28,6 +29,7 @@ struct recovery {
     size_t errmsg_len;
 };
 
+/* Always returns false, for the caller to return. */
 static bool report_errno(struct recovery *r, const char *verb, const char *name)
 {
     snprintf(r->errmsg, r->errmsg_len, "cannot %s %s/%s: %s. If that cannot be repaired, " WAY_OUT, verb,
@@ -42,13 +44,18 @@ static bool list_log_files(struct recovery *r)
         errno = 0;
         const struct dirent *entry = readdir(r->dir);
         if (entry == NULL) {
-            return errno == 0 || report_errno(r, "list", "");
+            if (errno != 0) {
+                return report_errno(r, "list", "");
+            }
+            return true;
         }
         if (check->n_files == cap) {
             cap = 2 * cap + 16;
             check->files = xrealloc(check->files, cap * sizeof *check->files);
         }
-        check->n_files += log_file_parse(entry->d_name, &check->files[check->n_files]);
+        if (log_file_parse(entry->d_name, &check->files[check->n_files])) {
+            check->n_files++;
+        }
     }
 }
 
@@ -65,12 +72,14 @@ static bool read_whole(struct recovery *r, int fd, struct bytes *out)
         r->content_cap = size;
     }
     for (size_t len = 0; len < size;) {
-        errno = EIO; /* if the file ends early */
+        errno = EIO; /* the error to report if the file ends early */
         ssize_t n = read(fd, r->content + len, size - len);
         if (n <= 0 && errno != EINTR) {
             return false;
         }
-        len += n < 0 ? 0 : (size_t)n;
+        if (n > 0) {
+            len += (size_t)n;
+        }
     }
     *out = bytes_of(r->content, size);
     return true;
@@ -83,24 +92,33 @@ static bool read_log_file(void *data, const char *name, struct bytes *out)
     if (fd < 0) {
         return report_errno(r, "open", name);
     }
-    bool done = read_whole(r, fd, out) || report_errno(r, "read", name);
+    bool done = read_whole(r, fd, out);
+    if (!done) {
+        report_errno(r, "read", name);
+    }
     close(fd);
     return done;
 }
 
 static bool sync_names(struct recovery *r)
 {
-    return fsync(dirfd(r->dir)) == 0 || report_errno(r, "sync", "");
+    if (fsync(dirfd(r->dir)) != 0) {
+        return report_errno(r, "sync", "");
+    }
+    return true;
 }
 
 static bool remove_log_file(struct recovery *r, const struct log_file *file)
 {
     log_warn(r->logger, "log-repaired", "removed=\"%s/%s\" reason=\"%s\"", r->path, file->name, file->remove);
-    return unlinkat(dirfd(r->dir), file->name, 0) == 0 ? sync_names(r)
-                                                       : report_errno(r, "remove", file->name);
+    if (unlinkat(dirfd(r->dir), file->name, 0) != 0) {
+        return report_errno(r, "remove", file->name);
+    }
+    return sync_names(r);
 }
 
-/* Zeros are cut as well: libraft fails if exactly 8 are left. It removes the files that are empty. */
+/* Cut an open segment to its valid batches. Trailing zeros are cut too, because libraft fails if exactly 8
+ * bytes of them are left. libraft itself removes the files that become empty. */
 static bool cut_open_segment(struct recovery *r, const struct log_file *file)
 {
     bool torn = file->scan.tail != SEGMENT_TAIL_CLEAN;
@@ -114,14 +132,18 @@ static bool cut_open_segment(struct recovery *r, const struct log_file *file)
         return report_errno(r, "open", file->name);
     }
     off_t len = file->scan.entries > 0 ? (off_t)file->scan.valid_bytes : 0;
-    bool done = (ftruncate(fd, len) == 0 && (!torn || fsync(fd) == 0)) || report_errno(r, "cut", file->name);
+    bool done = ftruncate(fd, len) == 0 && (!torn || fsync(fd) == 0);
+    if (!done) {
+        report_errno(r, "cut", file->name);
+    }
     close(fd);
     return done;
 }
 
 static bool repair_log_files(struct recovery *r)
 {
-    /* A killed process may have named a snapshot without a sync, and the repairs rely on it. */
+    /* A killed process may have given a snapshot its name without syncing the folder. The repairs remove
+     * segments that the snapshot replaces, so that name must be durable first. */
     bool done = r->check.n_files == 0 || sync_names(r);
     for (size_t i = 0; done && i < r->check.n_files; i++) {
         const struct log_file *file = &r->check.files[i];
@@ -149,7 +171,9 @@ enum status log_folder_recover(
     if (loses_entries) {
         folder->before_loss(folder->data);
     }
-    done = done && repair_log_files(&r);
+    if (done) {
+        done = repair_log_files(&r);
+    }
     closedir(r.dir);
     free(r.content);
     free(r.check.files);
@@ -198,4 +222,33 @@ void log_folder_mark(struct log_folder *folder, uint64_t index)
         folder->mark_index = index;
     }
     close(fd);
+}
+
+/* libraft writes the file metadata1 when it starts a log, and never removes that file. */
+bool log_folder_has_log(const char *path)
+{
+    char file[PATH_MAX];
+    snprintf(file, sizeof file, "%s/metadata1", path);
+    return access(file, F_OK) == 0 || errno != ENOENT;
+}
+
+int log_folder_try_snapshot_file(const char *path, bool *created)
+{
+    char file[PATH_MAX];
+    snprintf(file, sizeof file, "%s/probe.tmp", path);
+    unlink(file);
+    int fd = open(path, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+    *created = fd >= 0;
+    if (fd < 0) {
+        return errno;
+    }
+    char unnamed[32];
+    snprintf(unnamed, sizeof unnamed, "/proc/self/fd/%d", fd);
+    int error = 0;
+    if (linkat(AT_FDCWD, unnamed, AT_FDCWD, file, AT_SYMLINK_FOLLOW) != 0) {
+        error = errno;
+    }
+    close(fd);
+    unlink(file);
+    return error;
 }

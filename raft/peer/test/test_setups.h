@@ -1,8 +1,8 @@
-/* Openings between the nodes 1, 2 and 3 of a cluster, without sockets. */
-#ifndef WB_RAFT_TEST_OPENINGS_H
-#define WB_RAFT_TEST_OPENINGS_H
+/* Connection setups between the nodes 1, 2 and 3 of a cluster, without sockets. */
+#ifndef WB_RAFT_TEST_SETUPS_H
+#define WB_RAFT_TEST_SETUPS_H
 
-#include "raft/peer/peer_opening.h"
+#include "raft/peer/peer_setup.h"
 
 static const struct handshake_node test_nodes[] = {
     {1, "n1.wb.test:1"}, {2, "n2.wb.test:1"}, {3, "n3.wb.test:1"}};
@@ -23,28 +23,28 @@ static inline struct peer_trust test_secrets(const char *secrets)
 }
 
 /* Give @o the bytes, without TLS one by one, and do what its caller would. */
-static inline void test_feed(struct peer_opening *o, struct bytes received)
+static inline void test_feed(struct peer_setup *o, struct bytes received)
 {
-    for (size_t i = 0, len; i < received.len && o->state < PEER_OPENING_NEEDS_HELLO; i += len) {
+    for (size_t i = 0, len; i < received.len && o->state < PEER_SETUP_NEEDS_HELLO; i += len) {
         len = o->tls != NULL ? received.len - i : 1;
-        if (peer_opening_receive(o, bytes_of(received.data + i, len)) == PEER_OPENING_HAS_HELLO) {
+        if (peer_setup_receive(o, bytes_of(received.data + i, len)) == PEER_SETUP_HAS_HELLO) {
             o->ack = (struct handshake_ack){HANDSHAKE_ACCEPTED, test_greeting};
-            peer_opening_answer(o);
+            peer_setup_answer(o);
         }
     }
-    if (o->state == PEER_OPENING_NEEDS_HELLO) {
+    if (o->state == PEER_SETUP_NEEDS_HELLO) {
         o->hello = (struct handshake_hello){
             .sender_id = o->self->node_id, .address = "x:1", .greeting = test_greeting};
-        peer_opening_say_hello(o);
+        peer_setup_say_hello(o);
     }
 }
 
-static inline void test_pass(struct peer_opening *from, struct peer_opening *to)
+static inline void test_pass(struct peer_setup *from, struct peer_setup *to)
 {
     test_feed(to, buf_bytes(&from->output));
     buf_clear(&from->output);
 }
 
-enum { TEST_ROUND_TRIPS = 6 }; /* enough for any opening */
+enum { TEST_ROUND_TRIPS = 6 }; /* enough for any setup */
 
 #endif

@@ -3,13 +3,13 @@
 
 #include "proto/test/test.h"
 #include "proto/tls/test/certificates.h"
-#include "raft/peer/test/test_openings.h"
+#include "raft/peer/test/test_setups.h"
 
 enum { NONCE_MESSAGE_BYTES = 40 };
 
 static char *dir;
 static struct peer_trust dialer_trust, acceptor_trust;
-static struct peer_opening dialer, acceptor;
+static struct peer_setup dialer, acceptor;
 static struct buf dialer_sent, acceptor_sent;
 
 static struct peer_trust with_tls(struct peer_trust trust, const char *certificate)
@@ -27,14 +27,14 @@ static struct peer_trust certified(const char *certificate)
 /* Takes both, and frees the pair before. */
 static void begin(struct peer_trust of_dialer, struct peer_trust of_acceptor)
 {
-    peer_opening_deinit(&dialer);
-    peer_opening_deinit(&acceptor);
+    peer_setup_deinit(&dialer);
+    peer_setup_deinit(&acceptor);
     peer_trust_deinit(&dialer_trust);
     peer_trust_deinit(&acceptor_trust);
     dialer_trust = of_dialer;
     acceptor_trust = of_acceptor;
-    peer_opening_dial(&dialer, &test_selves[1], &dialer_trust, 2, peer_trust_best_way(&dialer_trust));
-    peer_opening_accept(&acceptor, &test_selves[2], &acceptor_trust);
+    peer_setup_dial(&dialer, &test_selves[1], &dialer_trust, 2, peer_trust_best_security(&dialer_trust));
+    peer_setup_accept(&acceptor, &test_selves[2], &acceptor_trust);
 }
 
 static void talk(unsigned round_trips)
@@ -52,18 +52,18 @@ static void talk(unsigned round_trips)
 static void expect_proof(enum peer_proof proof)
 {
     talk(TEST_ROUND_TRIPS);
-    assert_true(dialer.state == PEER_OPENING_HAS_ACK && dialer.ack.verdict == HANDSHAKE_ACCEPTED);
+    assert_true(dialer.state == PEER_SETUP_HAS_ACK && dialer.ack.verdict == HANDSHAKE_ACCEPTED);
     assert_true(dialer.proof == proof && acceptor.proof == proof);
 }
 
-static void assert_refused(const struct peer_opening *o, enum handshake_verdict verdict)
+static void assert_refused(const struct peer_setup *o, enum handshake_verdict verdict)
 {
-    assert_int_equal(o->state, PEER_OPENING_REFUSED);
+    assert_int_equal(o->state, PEER_SETUP_REFUSED);
     assert_int_equal(o->ack.verdict, verdict);
     assert_int_equal(o->hello.sender_id, 0); /* none was made or decoded */
 }
 
-static void expect_refusal_by(const struct peer_opening *o, enum handshake_verdict verdict)
+static void expect_refusal_by(const struct peer_setup *o, enum handshake_verdict verdict)
 {
     talk(TEST_ROUND_TRIPS);
     assert_refused(o, verdict);
@@ -100,7 +100,7 @@ TEST(an_acceptor_without_the_secret_gets_no_hello_and_is_not_believed)
     for (size_t i = 0; i < 3; i++) {
         begin(test_secrets("a"), (struct peer_trust){0});
         handshake_ack_encode(&(struct handshake_ack){verdicts[i], test_greeting}, &acceptor.output);
-        peer_opening_receive(&dialer, buf_bytes(&acceptor.output));
+        peer_setup_receive(&dialer, buf_bytes(&acceptor.output));
         assert_int_equal(dialer.ack.verdict, HANDSHAKE_GARBAGE);
     }
 }
@@ -130,7 +130,7 @@ TEST(a_proof_is_for_one_pair_of_one_cluster)
     static const unsigned others[] = {0, 1, 3};
     for (size_t i = 0; i < 3; i++) {
         begin(test_secrets("a"), test_secrets("a"));
-        peer_opening_accept(&acceptor, &test_selves[others[i]], &acceptor_trust);
+        peer_setup_accept(&acceptor, &test_selves[others[i]], &acceptor_trust);
         expect_refusal_by(&acceptor, HANDSHAKE_PROOF);
     }
     begin(test_secrets("a"), test_secrets("a"));
@@ -144,7 +144,7 @@ TEST(a_proof_is_for_one_pair_of_one_cluster)
 }
 
 static void forward(
-    struct peer_opening *from, struct tls_stream *in, struct tls_stream *out, struct peer_opening *to)
+    struct peer_setup *from, struct tls_stream *in, struct tls_stream *out, struct peer_setup *to)
 {
     struct buf plain = {0}, back = {0}, on = {0};
     assert_int_equal(tls_stream_receive(in, buf_bytes(&from->output), &plain, &back), STATUS_OK);
@@ -204,13 +204,13 @@ TEST(neither_end_goes_below_what_it_requires)
 {
     begin(test_secrets("a"), with_tls(test_secrets("a"), "n2"));
     expect_refusal_by(&acceptor, HANDSHAKE_TLS_REQUIRED);
-    enum peer_way way = PEER_WAY_TLS;
-    assert_false(peer_trust_weaker_way(&acceptor_trust, &way));
+    enum peer_security security = PEER_SECURITY_TLS;
+    assert_false(peer_trust_weaker_security(&acceptor_trust, &security));
     acceptor_trust.requires_tls = false;
-    assert_true(peer_trust_weaker_way(&acceptor_trust, &way) && way == PEER_WAY_SECRET);
-    assert_false(peer_trust_weaker_way(&acceptor_trust, &way));
+    assert_true(peer_trust_weaker_security(&acceptor_trust, &security) && security == PEER_SECURITY_SECRET);
+    assert_false(peer_trust_weaker_security(&acceptor_trust, &security));
     acceptor_trust.requires_proof = false;
-    assert_true(peer_trust_weaker_way(&acceptor_trust, &way) && way == PEER_WAY_BARE);
+    assert_true(peer_trust_weaker_security(&acceptor_trust, &security) && security == PEER_SECURITY_NONE);
 }
 
 TEST(an_endless_tls_handshake_is_refused)
@@ -219,7 +219,7 @@ TEST(an_endless_tls_handshake_is_refused)
     static const uint8_t head[] = {TLS_FIRST_BYTE, 3, 1, 0, 4, 1, 1, 0, 0}; /* a ClientHello of 64 KiB */
     static const uint8_t record[5 + 256] = {TLS_FIRST_BYTE, 3, 1, 1, 0};
     test_feed(&acceptor, bytes_of(head, sizeof head));
-    for (size_t n = 0; n < PEER_OPENING_BYTES_MAX; n += sizeof record) {
+    for (size_t n = 0; n < PEER_SETUP_BYTES_MAX; n += sizeof record) {
         test_feed(&acceptor, bytes_of(record, sizeof record));
     }
     assert_refused(&acceptor, HANDSHAKE_GARBAGE);
@@ -245,7 +245,7 @@ TEST(a_removal_is_believed_only_of_a_proven_node)
     for (unsigned i = 0; i < 3; i++) {
         begin(i < 2 ? certified("n1") : test_secrets("a"),
             i < 2 ? certified(i == 0 ? "n2" : "wildcard") : test_secrets("b"));
-        peer_opening_accept(&acceptor, &without_dialer, &acceptor_trust);
+        peer_setup_accept(&acceptor, &without_dialer, &acceptor_trust);
         expect_refusal_by(&acceptor, HANDSHAKE_GONE);
         assert_int_equal(dialer.ack.verdict, i == 0 ? HANDSHAKE_GONE : HANDSHAKE_PROOF);
     }

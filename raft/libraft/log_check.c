@@ -1,4 +1,4 @@
-#include "raft/disk/log_check.h"
+#include "raft/libraft/log_check.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -24,13 +24,14 @@ struct checker {
     struct log_check *check;
     struct file_range files[LOG_FILE_KINDS];
     uint64_t current_term;
-    uint64_t snapshot_index, snapshot_term; /* of the newest complete one, or 0 */
-    const struct log_file *half_snapshot;   /* a newer one that has only one of its two files */
+    uint64_t snapshot_index, snapshot_term; /* of the newest snapshot that has both its files; 0: none */
+    const struct log_file *half_snapshot;   /* a newer snapshot that has only one of its two files */
     const struct log_file *last_used_open;  /* the newest open segment that is not all zeros */
     uint64_t open_entries;
-    uint64_t closed_end; /* the index that the open segments follow */
+    uint64_t closed_end; /* the last index in front of the open segments */
 };
 
+/* Always returns false, for the caller to return. */
 __attribute__((format(printf, 2, 3))) static bool report_damage(struct checker *c, const char *format, ...)
 {
     va_list args;
@@ -47,7 +48,7 @@ static bool read_content(struct checker *c, const struct log_file *file, struct 
 
 /* ---- Names ---- */
 
-/* Each # of @pattern stands for a decimal number. */
+/* Does @name match @pattern? Each # in @pattern stands for a decimal number, which is stored in @numbers. */
 static bool match_name(const char *name, const char *pattern, uint64_t *numbers)
 {
     for (; *pattern != '\0'; pattern++) {
@@ -102,16 +103,19 @@ void log_files_sort(struct log_file *files, size_t n)
     }
 }
 
-/* By kind, then newest first: the mark goes before the entries that it names, and no new gap opens. */
+/* The order of the repairs: by kind, then newest first. So the mark is removed before the entries that it
+ * covers, and an interrupted repair leaves no new gap between segments. */
 static int compare_repairs(const void *left, const void *right)
 {
     const struct log_file *a = left, *b = right;
-    return a->kind == b->kind ? -compare_files(a, b) : compare_files(a, b);
+    int order = compare_files(a, b);
+    return a->kind == b->kind ? -order : order;
 }
 
 /* ---- Each file by itself ---- */
 
-/* The two files are overwritten in turns, with rising versions. They have no checksum. */
+/* metadata1 and metadata2 hold the term and the vote. libraft overwrites them in turns, each time with the
+ * next version number, so metadata1 has the odd versions. The files have no checksum. */
 static bool check_metadata(struct checker *c)
 {
     struct file_range files = c->files[LOG_FILE_METADATA];
@@ -137,7 +141,8 @@ static bool check_metadata(struct checker *c)
         files.at->remove = "the first start was interrupted";
         c->current_term = 0;
     } else if (c->check->may_be_empty && versions[newer] == 0) {
-        return true; /* libraft prepares segments before the first term; an entry would fail check_term */
+        /* libraft prepares segments before it stores a term. An entry in them would fail check_term. */
+        return true;
     } else if (versions[0] % 2 != 1 || versions[newer] != versions[1 - newer] + 1 ||
                terms[newer] < terms[1 - newer]) {
         return report_damage(c, "metadata1 or metadata2 is missing or damaged: term and vote are not known");
@@ -147,9 +152,11 @@ static bool check_metadata(struct checker *c)
 
 static bool check_term(struct checker *c, const struct log_file *file, uint64_t term)
 {
-    return term <= c->current_term ||
-           report_damage(c, "%s has term %" PRIu64 ", but metadata1 and metadata2 end at term %" PRIu64,
-               file->name, term, c->current_term);
+    if (term <= c->current_term) {
+        return true;
+    }
+    return report_damage(c, "%s has term %" PRIu64 ", but metadata1 and metadata2 end at term %" PRIu64,
+        file->name, term, c->current_term);
 }
 
 uint64_t log_mark_parse(struct bytes content)
@@ -168,8 +175,9 @@ static bool read_mark(struct checker *c)
     return true;
 }
 
-/* In place of one that it cannot read, libraft would take an older one, and number the open segments from
- * there. The data's own checksum is verified when it is restored. */
+/* The newest snapshot must be readable. Otherwise libraft would silently take an older one, and give the
+ * entries of the open segments wrong indexes. The checksum of the snapshot's data is verified later, when the
+ * state is restored. */
 static bool check_snapshot(struct checker *c, const struct log_file *data, const struct log_file *meta)
 {
     struct bytes content;
@@ -185,10 +193,14 @@ static bool check_snapshot(struct checker *c, const struct log_file *data, const
     }
     c->snapshot_index = data->number;
     c->snapshot_term = data->term;
-    return content.len == 0 ? report_damage(c, "%s is empty", data->name) : check_term(c, data, data->term);
+    if (content.len == 0) {
+        return report_damage(c, "%s is empty", data->name);
+    }
+    return check_term(c, data, data->term);
 }
 
-/* libraft removes half snapshots by itself. */
+/* Check the newest snapshot that has both its data file and its .meta file. libraft itself removes a snapshot
+ * that has only one of them. */
 static bool check_newest_snapshot(struct checker *c)
 {
     struct file_range files = c->files[LOG_FILE_SNAPSHOT];
@@ -233,7 +245,8 @@ static bool check_closed_segments(struct checker *c)
 static bool check_open_segments(struct checker *c)
 {
     struct file_range files = c->files[LOG_FILE_OPEN];
-    const struct log_file *log_end = NULL; /* the first one that is torn or unused */
+    /* The first segment that is torn or unused; no later one may have entries. */
+    const struct log_file *log_end = NULL;
     for (struct log_file *file = files.at; file < files.at + files.n; file++) {
         struct bytes content;
         if (!read_content(c, file, &content)) {
@@ -270,22 +283,25 @@ static void remove_segments(struct log_file *from, const struct log_file *to, co
     }
 }
 
+/* Do the terms in the closed segment @file show that it is of another log than the snapshot? */
 static bool contradicts_snapshot(const struct checker *c, const struct log_file *file)
 {
-    return file->number == c->snapshot_index + 1
-               ? file->scan.first_term < c->snapshot_term
-               : file->scan.nth_term != 0 && file->scan.nth_term != c->snapshot_term;
+    if (file->number == c->snapshot_index + 1) {
+        return file->scan.first_term < c->snapshot_term;
+    }
+    return file->scan.nth_term != 0 && file->scan.nth_term != c->snapshot_term;
 }
 
-/* Could libraft have been removing the closed segments up to @newest? It does so only for a leader of a later
- * term. Without a mark to confirm it, there must be open segments, which a clean stop does not leave. */
+/* Could libraft have been interrupted while it removed the closed segments up to @newest? It removes them
+ * only for a leader of a later term. If there is no mark to check the result against, there must also be open
+ * segments: a clean stop leaves none, so they show that the node was interrupted. */
 static bool removal_is_plausible(const struct checker *c, const struct log_file *newest)
 {
     return c->open_entries == 0 && newest->scan.last_term < c->current_term &&
            (c->check->mark_index != 0 || c->files[LOG_FILE_OPEN].n > 0);
 }
 
-/* Keep the run of closed segments that continues the snapshot. */
+/* Keep the unbroken run of closed segments that continues the snapshot, and mark the others for removal. */
 static bool chain_closed_segments(struct checker *c)
 {
     static const char replaced[] = "the snapshot replaces it";
@@ -293,11 +309,11 @@ static bool chain_closed_segments(struct checker *c)
     struct log_file *begin = c->files[LOG_FILE_CLOSED].at;
     struct log_file *end = begin + c->files[LOG_FILE_CLOSED].n;
     struct log_file *file = begin;
-    const struct log_file *kept = NULL; /* the run's last one */
+    const struct log_file *kept = NULL; /* the last segment of the run so far */
     for (; file < end; file++) {
         uint64_t next = kept == NULL ? 1 : kept->last + 1;
         if (kept != NULL && file->number == kept->number) {
-            file->remove = discarded; /* `kept` is its shorter copy */
+            file->remove = discarded; /* `kept` is the shorter copy that a truncation made of this file */
             continue;
         }
         if (kept != NULL && file->number < next) {
@@ -328,6 +344,7 @@ static bool chain_closed_segments(struct checker *c)
     return true;
 }
 
+/* Check that the log reaches the mark. If it does not, only a torn last write is accepted as the cause. */
 static bool check_log_end(struct checker *c)
 {
     struct log_check *check = c->check;

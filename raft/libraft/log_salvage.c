@@ -1,4 +1,4 @@
-#include "raft/disk/log_salvage.h"
+#include "raft/libraft/log_salvage.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -10,10 +10,11 @@ struct salvager {
     struct log_check *folder;
     uint64_t newest_snapshot; /* the highest index in a snapshot's name, usable or not */
     uint64_t closed_end;      /* the last index of the last closed segment that was passed; 0: none */
-    uint64_t next_index;      /* of the entry that the present segment has next */
+    uint64_t next_index;      /* the index of the next entry in the segment that is being read */
     bool ended;               /* no later entry is known to continue the log */
 };
 
+/* Only the first damage is kept. */
 __attribute__((format(printf, 2, 3))) static void note_damage(struct salvager *s, const char *format, ...)
 {
     if (s->out->damage[0] != '\0') {
@@ -43,9 +44,11 @@ static void salvage_snapshot(struct salvager *s)
         if (file->kind != LOG_FILE_SNAPSHOT) {
             continue;
         }
-        s->newest_snapshot = file->number > s->newest_snapshot ? file->number : s->newest_snapshot;
+        if (file->number > s->newest_snapshot) {
+            s->newest_snapshot = file->number;
+        }
         if (strchr(file->name, '.') != NULL) {
-            continue; /* .meta has only the configuration */
+            continue; /* a .meta file holds only the configuration */
         }
         if (s->out->restore(s->out->data, salvage_read(s, file))) {
             s->out->last_index = file->number;
@@ -56,8 +59,8 @@ static void salvage_snapshot(struct salvager *s)
     }
 }
 
-/* Pass over entries that the snapshot has. Behind a leader's snapshot, segments of an older log can remain:
- * their terms do not fit. */
+/* Apply the next entry, unless the snapshot covers it. After a snapshot from a leader, segments of an older
+ * log can remain. Their terms do not fit the snapshot's, which ends the log. */
 static void salvage_entry(void *data, const struct segment_entry *entry)
 {
     struct salvager *s = data;
@@ -83,7 +86,8 @@ static void salvage_closed_segments(struct salvager *s)
     uint64_t previous_first = 0;
     for (size_t i = 0; i < s->folder->n_files && !s->ended; i++) {
         const struct log_file *file = &s->folder->files[i];
-        /* Of two segments with one first index, the shorter is the result of a truncation. */
+        /* If two segments have the same first index, the shorter one comes first and counts: a truncation
+         * made it. */
         if (file->kind != LOG_FILE_CLOSED || file->number == previous_first) {
             continue;
         }
@@ -106,8 +110,8 @@ static void salvage_closed_segments(struct salvager *s)
     }
 }
 
-/* Open segments do not store their first index. If the log ends cleanly but too early, a whole file before
- * them may be missing, and their indexes are not certain. */
+/* Open segments do not store their first index. If they end without damage but before the mark, a whole file
+ * in front of them may be missing. The indexes of their entries are then uncertain. */
 static void check_open_length(struct salvager *s)
 {
     uint64_t end = s->out->last_index;
@@ -131,6 +135,7 @@ static void check_open_length(struct salvager *s)
 static void salvage_open_segments(struct salvager *s)
 {
     uint64_t last = s->out->last_index;
+    /* Is the first index of the open segments known? Only if everything in front of them was read. */
     bool numbered = s->newest_snapshot <= last && (s->closed_end == 0 || s->closed_end == last);
     if (numbered) {
         check_open_length(s);

@@ -13,7 +13,7 @@
 #include "proto/base/buf.h"
 #include "proto/test/test.h"
 #include "raft/libraft/crc.h"
-#include "raft/disk/log_folder.h"
+#include "raft/libraft/log_folder.h"
 #include "raft/libraft/test/test_segment.h"
 
 static struct log_folder folder;

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "proto/base/check.h"
-#include "raft/disk/log_salvage.h"
+#include "raft/libraft/log_salvage.h"
 #include "raft/libraft/test/test_segment.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
