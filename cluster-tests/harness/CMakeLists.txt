@@ -12,7 +12,9 @@ add_library(cluster_harness STATIC
             address.c cluster.c cluster_evidence.c cluster_status.c guardian.c load.c scenario.c verify.c)
 target_compile_definitions(cluster_harness PRIVATE
                            WB_SOURCE_DIR="${CMAKE_SOURCE_DIR}" WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
-target_link_libraries(cluster_harness PUBLIC cluster_watch wbcache_static)
+target_link_libraries(cluster_harness PUBLIC cluster_watch wbcache_static test_runner)
+add_library(scenario_main STATIC scenario_main.c)
+target_link_libraries(scenario_main PUBLIC cluster_harness)
 
 # Attackers of a node, and the steady clients that must not notice them.
 add_library(cluster_attackers STATIC

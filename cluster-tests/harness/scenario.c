@@ -13,16 +13,19 @@
 #include "proto/base/clock.h"
 #include "proto/test/seed.h"
 
+__attribute__((weak)) struct scenario_defaults scenario_defaults;
+static struct scenario_options program_options;
+
 static unsigned number_from_environment(const char *name, unsigned otherwise)
 {
     const char *text = getenv(name);
     return text == NULL || *text == '\0' ? otherwise : (unsigned)strtoul(text, NULL, 10);
 }
 
-void scenario_options(struct scenario_options *o, int argc, char **argv, unsigned rounds, unsigned seconds)
+static void read_options(struct scenario_options *o, int argc, char **argv)
 {
-    o->rounds = number_from_environment("WBCACHE_TEST_ROUNDS", rounds);
-    o->seconds = number_from_environment("WBCACHE_TEST_SECONDS", seconds);
+    o->rounds = number_from_environment("WBCACHE_TEST_ROUNDS", scenario_defaults.rounds);
+    o->seconds = number_from_environment("WBCACHE_TEST_SECONDS", scenario_defaults.seconds);
     o->seed = test_seed();
     o->keep = false;
     static const struct option known[] = {
@@ -59,6 +62,12 @@ void scenario_options(struct scenario_options *o, int argc, char **argv, unsigne
     }
 }
 
+int scenario_main(int argc, char **argv)
+{
+    read_options(&program_options, argc, argv);
+    return test_run_all(NULL, NULL) != 0;
+}
+
 const char *scenario_take_option(int *argc, char **argv, const char *name)
 {
     for (int i = 1; i + 1 < *argc; i++) {
@@ -74,7 +83,7 @@ const char *scenario_take_option(int *argc, char **argv, const char *name)
 
 int scenario_setup(void **state)
 {
-    const struct scenario_options *options = *state;
+    const struct scenario_options *options = &program_options;
     struct scenario *s = xcalloc(1, sizeof *s);
     s->options = *options;
     s->random = random_state(options->seed, 0);

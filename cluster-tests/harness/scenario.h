@@ -1,14 +1,17 @@
 /* The frame of a scenario: its options, its transcript, and that everything is stopped and removed at its
  * end. A test's body reads as a transcript: say what is done, do it, check what must be seen.
  *
- *     static void a_killed_leader_loses_nothing(void **state)
+ *     SCENARIO_DEFAULTS(.rounds = 5);
+ *
+ *     SCENARIO(a_killed_leader_loses_nothing)
  *     {
  *         struct scenario *s = *state;
  *         cluster_start(&s->cluster, NULL);
  *         ...
  *         s->passed = true;
  *     }
- */
+ *
+ * A program without a main() gets that of scenario_main.c. */
 #ifndef WB_CLUSTER_TESTS_SCENARIO_H
 #define WB_CLUSTER_TESTS_SCENARIO_H
 
@@ -30,22 +33,29 @@ struct scenario {
     struct cluster cluster;
     struct cluster other;  /* a second one, for the scenarios that need it */
     struct ledger *ledger; /* created by the test, destroyed by the teardown */
-    struct load *load;     /* likewise; stopped first */
+    struct load *load;     /* created by the test, stopped by the teardown */
     bool passed;           /* set by the last statement of the test */
 };
 
-/* Fill @o from the defaults, the environment and the command line. Exits with the usage when an option is
- * unknown. */
-void scenario_options(struct scenario_options *o, int argc, char **argv, unsigned rounds, unsigned seconds);
+/* The options' values when neither the command line nor the environment gives one. A program sets them with
+ * SCENARIO_DEFAULTS; otherwise they are 0. */
+struct scenario_defaults {
+    unsigned rounds, seconds;
+};
+extern struct scenario_defaults scenario_defaults;
+#define SCENARIO_DEFAULTS(...) struct scenario_defaults scenario_defaults = {__VA_ARGS__}
 
-/* Remove the option "@name VALUE", which only this scenario has, from the arguments. Returns VALUE, or
- * NULL. Call it before scenario_options. */
+/* Define a test whose *state is a new struct scenario. */
+#define SCENARIO(name) TEST_WITH(name, scenario_setup, scenario_teardown)
+int scenario_setup(void **state);
+int scenario_teardown(void **state);
+
+/* Read the options and run all tests of the program. Returns the exit code; 2 for an unknown option. */
+int scenario_main(int argc, char **argv);
+
+/* Remove the option "@name VALUE", which only this program has, from the arguments. Returns VALUE, or
+ * NULL. Call it before scenario_main. */
 const char *scenario_take_option(int *argc, char **argv, const char *name);
-
-int scenario_setup(void **state);    /* *state: the options */
-int scenario_teardown(void **state); /* *state: the scenario */
-#define scenario_test(f, options)                                                                            \
-    cmocka_unit_test_prestate_setup_teardown(f, scenario_setup, scenario_teardown, options)
 
 /* Print one line of the transcript, with the time since the program's start. Any thread. */
 void say(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -6,6 +6,7 @@ Usage: run.py BUILD [NAME...]       NAME: only these clients (default: all)
 """
 
 import argparse
+import fcntl
 import os
 import queue
 import shutil
@@ -156,6 +157,13 @@ def install_node_packages(build):
     """Install the packages of package.json, unless they are installed. Returns their folder."""
     folder = os.path.join(build, "redis-clients")
     os.makedirs(folder, exist_ok=True)
+    with open(os.path.join(folder, "lock"), "w", encoding="utf-8") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # tests that run at the same time share the folder
+        install_unless_current(folder)
+    return os.path.join(folder, "node_modules")
+
+
+def install_unless_current(folder):
     with open(os.path.join(HERE, "package.json"), encoding="utf-8") as file:
         wanted = file.read()
     copy, stamp = os.path.join(folder, "package.json"), os.path.join(folder, "installed")
@@ -172,7 +180,6 @@ def install_node_packages(build):
             raise AssertionError("npm install failed: %s%s" % (run.stdout, run.stderr))
         with open(stamp, "w", encoding="utf-8") as file:
             file.write(wanted)
-    return os.path.join(folder, "node_modules")
 
 
 def require(program):

@@ -11,9 +11,12 @@ wb_test(redis_script_test SOURCES test/script_test.c LIBS cluster_redis_script)
 add_library(cluster_redis STATIC exchange.c random_part.c reference.c router.c script_part.c show.c wire.c)
 target_link_libraries(cluster_redis PUBLIC cluster_redis_script cluster_harness)
 
-wb_test(redis_conformance_test SOURCES conformance_test.c LIBS cluster_redis LABELS cluster)
+wb_test(redis_conformance_test SOURCES conformance_test.c LIBS cluster_redis LABELS cluster
+        ARGS --sequences 1500)
 target_compile_definitions(redis_conformance_test PRIVATE
                            WB_REDIS_SCRIPTS="${CMAKE_CURRENT_SOURCE_DIR}/scripts")
-set_tests_properties(redis_conformance_test PROPERTIES
+add_test(NAME redis_conformance_long_test COMMAND redis_conformance_test)
+set_tests_properties(redis_conformance_test redis_conformance_long_test PROPERTIES LABELS cluster
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}" COST 30)
+wb_long(redis_conformance_long_test)
 add_dependencies(redis_conformance_test wbnode wbclient)

@@ -14,7 +14,7 @@
 #include "proto/base/clock.h"
 #include "proto/test/seed.h"
 
-enum { TESTS = 4, SEQUENCES = 8000, LANES = 128, SHOWN = 10, OUTPUT_BYTES = 16384, ADDRESSES_BYTES = 512 };
+enum { SEQUENCES = 8000, LANES = 128, SHOWN = 10, OUTPUT_BYTES = 16384, ADDRESSES_BYTES = 512 };
 
 static const char *const script_names[] = {
     "strings.resp",
@@ -46,7 +46,7 @@ struct options {
     bool keep;
 };
 
-struct conformance {
+static struct conformance {
     struct options options;
     struct reference redis, valkey;
     struct cluster cluster;
@@ -54,8 +54,7 @@ struct conformance {
     bool is_wbcache;
     struct script scripts[SCRIPTS];
     bool started;
-    unsigned passed;
-};
+} conformance;
 
 /* ---- Setup ---- */
 
@@ -109,9 +108,9 @@ static bool start_reference(struct reference *r, enum reference_kind kind, const
 }
 
 /* This is a test, because the start of a cluster can fail. */
-static void wbcache_and_the_reference_start(void **state)
+TEST(wbcache_and_the_reference_start)
 {
-    struct conformance *c = *state;
+    struct conformance *c = &conformance;
     const struct options *o = &c->options;
     show("seed %" PRIu64, o->seed);
     assert_true(read_scripts(c));
@@ -125,12 +124,11 @@ static void wbcache_and_the_reference_start(void **state)
         find_addresses(c);
     }
     c->started = true;
-    c->passed++;
 }
 
-static void stop_all(struct conformance *c)
+static void stop_all(struct conformance *c, bool failed)
 {
-    cluster_end(&c->cluster, c->options.keep || c->passed < TESTS);
+    cluster_end(&c->cluster, c->options.keep || failed);
     reference_stop(&c->redis);
     reference_stop(&c->valkey);
     for (unsigned i = 0; i < SCRIPTS; i++) {
@@ -140,9 +138,9 @@ static void stop_all(struct conformance *c)
 
 /* ---- Tests ---- */
 
-static void replies_to_scripts_equal_the_reference(void **state)
+TEST(replies_to_scripts_equal_the_reference)
 {
-    struct conformance *c = *state;
+    struct conformance *c = &conformance;
     assert_true(c->started);
     const struct script_part part = {
         .references = {c->redis.address, c->is_wbcache ? c->valkey.address : NULL},
@@ -161,22 +159,20 @@ static void replies_to_scripts_equal_the_reference(void **state)
     assert_true(all.left_out == 0 || !c->is_wbcache);
     assert_int_equal(all.broken, 0);
     assert_int_equal(all.differences, 0);
-    c->passed++;
 }
 
-static void every_listed_command_is_in_a_script(void **state)
+TEST(every_listed_command_is_in_a_script)
 {
-    struct conformance *c = *state;
+    struct conformance *c = &conformance;
     assert_true(c->started);
     if (c->is_wbcache) {
         assert_int_equal(script_part_missing(c->ours, c->scripts, SCRIPTS), 0);
     }
-    c->passed++;
 }
 
-static void replies_to_random_sequences_equal_the_reference(void **state)
+TEST(replies_to_random_sequences_equal_the_reference)
 {
-    struct conformance *c = *state;
+    struct conformance *c = &conformance;
     const struct options *o = &c->options;
     assert_true(c->started);
     const struct random_part part = {
@@ -200,7 +196,6 @@ static void replies_to_random_sequences_equal_the_reference(void **state)
     assert_false(r.broken);
     assert_int_equal(r.differences, 0);
     assert_int_equal(r.sequences, part.count);
-    c->passed++;
 }
 
 /* ---- Options ---- */
@@ -302,17 +297,10 @@ static void read_options(struct options *o, int argc, char **argv)
 
 int main(int argc, char **argv)
 {
-    struct conformance *c = xcalloc(1, sizeof *c);
+    struct conformance *c = &conformance;
     c->cluster.guardian_fd = -1;
     read_options(&c->options, argc, argv);
-    const struct CMUnitTest tests[TESTS] = {
-        cmocka_unit_test_prestate(wbcache_and_the_reference_start, c),
-        cmocka_unit_test_prestate(replies_to_scripts_equal_the_reference, c),
-        cmocka_unit_test_prestate(every_listed_command_is_in_a_script, c),
-        cmocka_unit_test_prestate(replies_to_random_sequences_equal_the_reference, c),
-    };
-    int failed = cmocka_run_group_tests_name("conformance", tests, NULL, NULL);
-    stop_all(c);
-    free(c);
+    bool failed = test_run_all(NULL, NULL) != 0;
+    stop_all(c, failed);
     return failed;
 }

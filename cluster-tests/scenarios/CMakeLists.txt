@@ -1,12 +1,8 @@
-# Each starts three nodes and a PostgreSQL. Several may run at once, but those that measure time run alone.
+# Each scenario starts three nodes and a PostgreSQL.
 function(wb_scenario FOLDER NAME)
-  wb_test(${NAME}_test SOURCES ${FOLDER}/${NAME}_test.c LIBS cluster_harness ${ARGN}
-          LABELS cluster)
+  wb_test(${NAME}_test SOURCES ${FOLDER}/${NAME}_test.c LIBS scenario_main ${ARGN} LABELS cluster)
   set_tests_properties(${NAME}_test PROPERTIES
                        ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-  if(NAME MATCHES "^(greedy|hostile|hot_keys|redis_hostile)$")
-    set_tests_properties(${NAME}_test PROPERTIES RUN_SERIAL TRUE)
-  endif()
   add_dependencies(${NAME}_test wbnode wbclient)
 endfunction()
 
@@ -25,7 +21,7 @@ wb_scenario(consensus reads)
 wb_scenario(consensus two_down)
 # libraft writes to a disk in another way than to memory, where tools/check puts the other clusters.
 set_property(TEST all_killed_test failover_test APPEND PROPERTY ENVIRONMENT TMPDIR=/var/tmp)
-# They also run a node that does not check its lease, and must find old values.
+# These two also run a node that does not check its lease, and must then find old values.
 foreach(name stale_leader cut_leader)
   wb_scenario(consensus ${name} cluster_old_leader)
   target_compile_definitions(${name}_test PRIVATE WBNODE_WITHOUT_LEASE="$<TARGET_FILE:wbnode_without_lease>")
@@ -92,8 +88,13 @@ foreach(name columns constraints first_start options restore shared under_fire u
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
 
+# These judge latencies, so they run alone.
+set_tests_properties(greedy_test hostile_test hot_keys_test redis_hostile_test PROPERTIES RUN_SERIAL TRUE)
+# These judge only latency, memory or processor time.
+wb_long(few_files_test greedy_test hostile_test hot_keys_test idle_test memory_test redis_hostile_test)
+
 # COST is about the seconds of a test. ctest starts the longest first, so that none runs alone at the end.
-set_tests_properties(emptied_test promises_test upgrade_test PROPERTIES COST 80)
+set_tests_properties(emptied_test promises_test rescue_test upgrade_test PROPERTIES COST 80)
 set_tests_properties(cut_commit_test databases_test freshness_test locks_test retries_test stale_leader_test
                      time_travel_test watch_test PROPERTIES COST 50)
 set_tests_properties(bounded_test control_test misses_test redis_promises_test replace_test

@@ -28,13 +28,10 @@ endforeach()
 add_executable(wbsim wbsim.c)
 target_link_libraries(wbsim PRIVATE sim_cluster)
 
-wb_test(sim_io_test SOURCES test/sim_io_test.c LIBS sim_io)
 wb_test(sim_replica_test SOURCES test/sim_replica_test.c test/replica_world.c LIBS sim_io raft_replica)
 wb_test(sim_member_step_test SOURCES test/sim_member_step_test.c test/replica_world.c
         LIBS sim_io raft_replica)
 wb_test(sim_configuration_test SOURCES test/sim_configuration_test.c test/replica_world.c LIBS sim_cluster)
-wb_test(fake_db_test SOURCES test/fake_db_test.c test/fake_db_test_help.c LIBS fake_db)
-wb_test(fake_db_errors_test SOURCES test/fake_db_errors_test.c test/fake_db_test_help.c LIBS fake_db)
 wb_test(sim_check_database_test SOURCES test/sim_check_database_test.c LIBS sim_cluster)
 wb_test(sim_history_test SOURCES test/sim_history_test.c LIBS sim_cluster)
 wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cluster)
@@ -48,6 +45,7 @@ if(BUILD_TESTING)
   # These search many seeds for planted defects: tools/check runs them in the release build, and the short
   # runs below with sanitizers.
   set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test APPEND PROPERTY LABELS defects)
+  set_tests_properties(sim_test PROPERTIES COST 40)
   add_test(NAME wbsim_shop_seeds COMMAND wbsim --shop --forks --seeds 12..13)
   add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
   add_test(NAME wbsim_seeds COMMAND wbsim --seeds 101..112)

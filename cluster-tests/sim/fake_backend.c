@@ -41,6 +41,7 @@ struct backend *backend_create(struct fake_flusher *client)
     struct backend *b = xcalloc(1, sizeof *b);
     b->db = client->db;
     b->client = client;
+    b->last_arrival_us = b->db->clock->now_us + b->db->connect_us;
     list_init(&b->arriving);
     list_init(&b->queue);
     list_init(&b->wait_link);

@@ -103,6 +103,7 @@ struct fake_db {
     unsigned slow_permille;      /* it lasts up to slow_max_us, and may end with a timeout */
     uint64_t slow_max_us;
     uint64_t latency_min_us, latency_max_us; /* of the network, one way */
+    uint64_t connect_us;                     /* until a new connection of a flusher is open */
     uint64_t work_min_us, work_max_us;       /* of a transaction */
     size_t load_bytes_max; /* the limit for all values of one load's result; the other keys come later */
     /* Is @write refused at the moment? NULL: no row ever is. */

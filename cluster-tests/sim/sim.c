@@ -275,6 +275,9 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     if (config->lean) {
         make_lean(sim);
     }
+    if (config->slow_connects) {
+        sim->db.connect_us = 700 * 1000;
+    }
     if (config->shop && sim->n_groups == 1 && sim_chance(&sim->clock, 700)) {
         sim->n_groups = sim->group_config.group_count = 2;
     }

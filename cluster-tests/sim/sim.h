@@ -28,6 +28,7 @@ struct sim_config {
     bool members;            /* with member changes: see sim_members.h */
     bool scripts;            /* some transactions are Lua scripts: see sim_script.c */
     bool lean;               /* short, with few requests and no faults of the database */
+    bool slow_connects;      /* a new leader takes the fence late, as its connection opens slowly */
     enum fake_db_defect defect;  /* a defect of the database that the checks must find */
     enum sim_defect node_defect; /* a defect of the nodes or clients that the checks must find */
     FILE *trace;                 /* gets every line of the trace; may be NULL */

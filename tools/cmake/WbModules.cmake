@@ -3,8 +3,8 @@
 # Everything that the tests labelled `unit` need: tools/check --quick builds nothing else.
 add_custom_target(unit_tests)
 
-# tools/check runs whole clusters in one build and the other tests in another. cluster_tests and module_tests
-# are all programs, without the test programs that only the other one runs.
+# tools/check runs whole clusters in the release build and the other tests in the debug build. The targets
+# cluster_tests and module_tests each leave out the test programs that only the other build runs.
 add_custom_target(cluster_tests)
 add_custom_target(module_tests)
 add_dependencies(module_tests unit_tests)
@@ -76,7 +76,8 @@ function(wb_test NAME)
   endif()
   add_executable(${NAME} ${T_SOURCES})
   target_link_libraries(${NAME} PRIVATE ${T_LIBS} test_runner)
-  # Optimising a test takes longer than it saves. Without it, gcc can only guess the lengths of texts.
+  # Optimising a test takes longer than it saves. Unoptimised, gcc can only guess the lengths of
+  # strings, and would warn of truncations that cannot happen.
   target_compile_options(${NAME} PRIVATE -O0 $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
   add_test(NAME ${NAME} COMMAND ${NAME} ${T_ARGS})
   if(NOT T_LABELS)
@@ -87,6 +88,11 @@ function(wb_test NAME)
   if(T_LABELS STREQUAL unit)
     add_dependencies(unit_tests ${NAME})
   endif()
+endfunction()
+
+# wb_long(TEST...): only tools/check --long runs these tests. Never one that guards against a loss of data.
+function(wb_long)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
 endfunction()
 
 # wb_protobuf(OUT_VAR file.proto...): generate protobuf-c sources into the build folder.
@@ -106,12 +112,14 @@ function(wb_protobuf OUT)
   set(${OUT} ${sources} PARENT_SCOPE)
 endfunction()
 
-# wb_fuzz(test/NAME.c CORES ... [LIBS ...]): the libFuzzer program NAME, in the build folder's fuzz/; only
-# with -DWB_FUZZ=ON. The cores' sources are built again, with the fuzzer's instrumentation, which their
-# archives don't have.
-option(WB_FUZZ "Build the fuzz targets (clang only)" OFF)
+# wb_fuzz(test/NAME.c CORES ... [LIBS ...]): the libFuzzer program NAME, in the build folder's fuzz/. Build it
+# with the preset fuzz, which compiles all libraries with the fuzzer's instrumentation.
+option(WB_FUZZ "Define the fuzz targets (clang only)" OFF)
 if(WB_FUZZ AND NOT CMAKE_C_COMPILER_ID MATCHES "Clang")
-  message(FATAL_ERROR "WB_FUZZ needs clang: configure with -DCMAKE_C_COMPILER=clang")
+  message(FATAL_ERROR "WB_FUZZ needs clang: use the preset fuzz")
+endif()
+if(WB_FUZZ)
+  add_custom_target(fuzz_targets)
 endif()
 function(wb_fuzz SOURCE)
   get_filename_component(NAME ${SOURCE} NAME_WE)
@@ -119,21 +127,9 @@ function(wb_fuzz SOURCE)
   if(NOT WB_FUZZ)
     return()
   endif()
-  set(sources)
-  foreach(core ${F_CORES})
-    get_target_property(parts ${core} SOURCES)
-    get_target_property(dir ${core} SOURCE_DIR)
-    list(TRANSFORM parts PREPEND "${dir}/" REGEX "^[^/]")
-    list(APPEND sources ${parts})
-  endforeach()
-  add_executable(${NAME} ${SOURCE} ${sources})
-  add_dependencies(${NAME} ${F_CORES}) # their generated sources
-  target_link_libraries(${NAME} PRIVATE PkgConfig::PROTOBUF_C PkgConfig::XXHASH ${F_LIBS})
-  target_compile_options(${NAME} PRIVATE -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -g -O1)
-  target_link_options(${NAME} PRIVATE -fsanitize=fuzzer,address,undefined)
+  add_executable(${NAME} ${SOURCE})
+  target_link_libraries(${NAME} PRIVATE ${F_CORES} ${F_LIBS})
+  target_link_options(${NAME} PRIVATE -fsanitize=fuzzer)
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/fuzz)
-  if(NOT TARGET fuzz_targets)
-    add_custom_target(fuzz_targets)
-  endif()
   add_dependencies(fuzz_targets ${NAME})
 endfunction()

@@ -19,7 +19,7 @@ add_custom_command(
           ../../node/wbnode.conf.example ../../rpc/client/wbcache.h ../../docs/install.md
   COMMENT "Generating man pages and completion" VERBATIM)
 add_custom_target(manuals ALL DEPENDS ${out}/stamp)
-# For those who have built only the programs.
+# Generate the manuals during the installation if only the programs were built.
 install(CODE "if(NOT EXISTS [[${out}/stamp]])
   execute_process(COMMAND [[${CMAKE_COMMAND}]] --build [[${CMAKE_BINARY_DIR}]] --target manuals
                   COMMAND_ERROR_IS_FATAL ANY)
@@ -46,7 +46,7 @@ wb_install_completion(wbbench client)
 install(CODE "set(WB_SBINDIR \"${CMAKE_INSTALL_SBINDIR}\")" CODE "set(WB_UNITDIR ${unit_dir})"
         SCRIPT InstallUnits.cmake COMPONENT server)
 
-# Messages name docs/NAME.md. What those pages link to keeps its path, so that the links work.
+# Messages name docs/NAME.md. Files that those pages link to keep their paths, so that the links work.
 foreach(path README.md docs tools/monitoring node/wbnode.conf.example rpc/client/wbcache.h
              proto/base/status.h proto/client.proto proto/maps.proto proto/members.proto)
   set(kind FILES)
@@ -71,4 +71,5 @@ if(BUILD_TESTING)
   # COST: it starts first, as it takes longest.
   add_test(NAME package_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/package_test)
   set_tests_properties(package_test PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 COST 1000)
+  wb_long(package_test)
 endif()

@@ -1,4 +1,4 @@
-# Runs at installation, as only then the prefix is known. Writes wbnode.service and wbnode@.service.
+# Writes wbnode.service and wbnode@.service. It runs at installation, because only then is the prefix known.
 cmake_path(ABSOLUTE_PATH CMAKE_INSTALL_PREFIX OUTPUT_VARIABLE prefix)
 cmake_path(APPEND prefix ${WB_SBINDIR} wbnode OUTPUT_VARIABLE WBNODE)
 cmake_path(APPEND prefix ${WB_UNITDIR} OUTPUT_VARIABLE units)

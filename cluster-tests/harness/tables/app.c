@@ -6,6 +6,8 @@
 #include "cluster-tests/harness/group_sums.h"
 #include "proto/slot.h"
 
+static struct app *program_app;
+
 static void app_note_warning(void *data, const PGresult *notice)
 {
     struct app *a = data;
@@ -41,7 +43,7 @@ static void app_start_plain_database(struct cluster *c, char *dsn, size_t dsn_le
 
 static void app_start(struct app *a)
 {
-    void *state = &a->options;
+    void *state;
     scenario_setup(&state);
     a->scenario = state;
     a->cluster = &a->scenario->cluster;
@@ -99,7 +101,8 @@ static void app_delete_key(void *data, const struct sql_entry *entry)
 
 int app_setup(void **state)
 {
-    struct app *a = *state;
+    struct app *a = program_app;
+    *state = a;
     if (a->scenario == NULL) {
         app_start(a);
         redis_ask_init(&a->redis, a->cluster);
@@ -122,17 +125,19 @@ int app_setup(void **state)
     return 0;
 }
 
-int app_end(struct app *a, int failures)
+int app_main(struct app *a, int argc, char **argv)
 {
+    program_app = a;
+    int code = scenario_main(argc, argv);
     PQfinish(a->conn);
     wbcache_close(a->library);
     redis_ask_deinit(&a->redis);
     if (a->scenario != NULL) {
         void *state = a->scenario;
-        a->scenario->passed = failures == 0;
+        a->scenario->passed = code == 0;
         scenario_teardown(&state);
     }
-    return failures;
+    return code;
 }
 
 /* a->answer is a time. */

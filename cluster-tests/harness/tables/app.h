@@ -17,8 +17,7 @@
 enum { APP_TEXT_BYTES = 2048, APP_WAIT_MS = 40000 };
 
 struct app {
-    /* Set before app_run. */
-    struct scenario_options options;
+    /* Set before app_main. */
     bool unwatched;
     bool plain_role;         /* nodes and application are no superusers; PostgreSQL cannot be stopped */
     const char *settings[4]; /* as in struct cluster_options */
@@ -32,11 +31,11 @@ struct app {
     char warnings[APP_TEXT_BYTES]; /* of the last call of app_change */
 };
 
+/* Define a test whose *state is the program's struct app. */
+#define APP_TEST(name) TEST_WITH(name, app_setup, NULL)
 int app_setup(void **state);
-#define app_test(f, app) cmocka_unit_test_prestate_setup_teardown(f, app_setup, NULL, app)
-/* Remove the cluster, or keep its folder if there are @failures. Returns them. */
-int app_end(struct app *a, int failures);
-#define app_run(app, name, tests) app_end(app, cmocka_run_group_tests_name(name, tests, NULL, NULL))
+/* Do what scenario_main does, and then remove the cluster; after a failure its folder is kept. */
+int app_main(struct app *a, int argc, char **argv);
 
 /* Open a new SQL session, with TimeZone UTC. */
 void app_reconnect(struct app *a);

@@ -79,7 +79,7 @@ struct counters *counters_start(struct app *a, const struct counters_config *con
     struct counters *c = xcalloc(1, sizeof *c + (config->keys + 1) * sizeof c->of[0]);
     c->config = *config;
     c->app = a;
-    c->random = a->options.seed | 1;
+    c->random = a->scenario->options.seed | 1;
     c->cache = cluster_open_cache(a->cluster, APP_WAIT_MS);
     assert_int_equal(pthread_create(&c->thread, NULL, counters_run, c), 0);
     say("a client increments %s of %u keys %s*", config->field, config->keys, config->prefix);

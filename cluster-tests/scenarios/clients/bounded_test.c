@@ -51,14 +51,12 @@ static uint64_t resident_max(uint64_t memory_max, unsigned groups)
     return PROGRAM_BYTES + held + held / 4;
 }
 
-struct bounded_options {
-    struct scenario_options scenario;
+static struct bounded_options {
     uint32_t keys;
     uint64_t memory_max;
-};
+} bounded_options;
 
 struct bounded {
-    const struct bounded_options *options;
     struct scenario *scenario;
     struct filler *filler; /* both are created by the test, and destroyed by the teardown */
     struct filler *clean;
@@ -67,10 +65,8 @@ struct bounded {
 static int setup(void **state)
 {
     struct bounded *b = xcalloc(1, sizeof *b);
-    b->options = *state;
-    void *scenario = (void *)(uintptr_t)&b->options->scenario;
-    scenario_setup(&scenario);
-    b->scenario = scenario;
+    scenario_setup(state);
+    b->scenario = *state;
     *state = b;
     return 0;
 }
@@ -239,11 +235,11 @@ static void expect_all_read(const struct filler_numbers *n)
 
 /* ---- More keys than memory ---- */
 
-static void more_keys_than_memory_holds_stay_readable(void **state)
+TEST_WITH(more_keys_than_memory_holds_stay_readable, setup, teardown)
 {
     struct bounded *b = *state;
     struct scenario *s = b->scenario;
-    const struct bounded_options *o = b->options;
+    const struct bounded_options *o = &bounded_options;
     struct cluster *c = &s->cluster;
     start(s, o->memory_max);
     struct watch watch;
@@ -373,11 +369,11 @@ static void expect_small_keys_can_be_changed(struct cluster *c)
     wbcache_close(cache);
 }
 
-static void a_full_budget_without_a_database_loses_nothing(void **state)
+TEST_WITH(a_full_budget_without_a_database_loses_nothing, setup, teardown)
 {
     struct bounded *b = *state;
     struct scenario *s = b->scenario;
-    const struct bounded_options *o = b->options;
+    const struct bounded_options *o = &bounded_options;
     struct cluster *c = &s->cluster;
     start(s, o->memory_max);
     struct watch watch;
@@ -445,18 +441,11 @@ static void a_full_budget_without_a_database_loses_nothing(void **state)
 
 int main(int argc, char **argv)
 {
-    struct bounded_options options;
+    struct bounded_options *o = &bounded_options;
     const char *memory = scenario_take_option(&argc, argv, "--memory");
     const char *keys = scenario_take_option(&argc, argv, "--keys");
-    options.memory_max = (memory == NULL ? 16 : strtoull(memory, NULL, 10)) * MIB;
+    o->memory_max = (memory == NULL ? 16 : strtoull(memory, NULL, 10)) * MIB;
     /* By default about four times what memory holds. */
-    options.keys = (uint32_t)(keys == NULL ? options.memory_max / 56 : strtoull(keys, NULL, 10));
-    scenario_options(&options.scenario, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_prestate_setup_teardown(
-            more_keys_than_memory_holds_stay_readable, setup, teardown, &options),
-        cmocka_unit_test_prestate_setup_teardown(
-            a_full_budget_without_a_database_loses_nothing, setup, teardown, &options),
-    };
-    return cmocka_run_group_tests_name("bounded", tests, NULL, NULL);
+    o->keys = (uint32_t)(keys == NULL ? o->memory_max / 56 : strtoull(keys, NULL, 10));
+    return scenario_main(argc, argv);
 }

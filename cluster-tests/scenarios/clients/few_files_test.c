@@ -144,7 +144,7 @@ static void a_node_without_files_waits_for_them(
     assert_int_equal(lines, event == NULL ? 0 : 1);
 }
 
-static void a_node_without_files_recovers(void **state)
+SCENARIO(a_node_without_files_recovers)
 {
     struct siege g;
     const char *const settings[] = {NULL};
@@ -159,16 +159,11 @@ static void a_node_without_files_recovers(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
     /* The nodes inherit the hard limit: tools/cluster raises their soft limit to it. */
     const struct rlimit files = {.rlim_cur = FILES_MAX, .rlim_max = FILES_MAX};
     if (setrlimit(RLIMIT_NOFILE, &files) != 0) {
         perror("few_files: cannot lower the limit of open files");
         return 1;
     }
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_node_without_files_recovers, &options),
-    };
-    return cmocka_run_group_tests_name("few_files", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

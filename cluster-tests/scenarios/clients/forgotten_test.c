@@ -88,7 +88,7 @@ static void expect_number(struct asker *a, const char *key, const char *wanted)
     arena_deinit(&arena);
 }
 
-static void a_forgotten_session_executes_nothing(void **state)
+SCENARIO(a_forgotten_session_executes_nothing)
 {
     struct scenario *s = *state;
     struct asker a;
@@ -138,7 +138,7 @@ static void a_forgotten_session_executes_nothing(void **state)
     s->passed = true;
 }
 
-static void the_library_replaces_a_forgotten_session(void **state)
+SCENARIO(the_library_replaces_a_forgotten_session)
 {
     struct scenario *s = *state;
     struct asker a;
@@ -193,7 +193,7 @@ static void open_answered_sessions(struct asker *a, const char *name, uint64_t s
     }
 }
 
-static void a_client_that_outlives_its_cluster_gets_no_answer_of_another(void **state)
+SCENARIO(a_client_that_outlives_its_cluster_gets_no_answer_of_another)
 {
     struct scenario *s = *state;
     struct asker a;
@@ -216,16 +216,4 @@ static void a_client_that_outlives_its_cluster_gets_no_answer_of_another(void **
     }
     asker_deinit(&a);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_forgotten_session_executes_nothing, &options),
-        scenario_test(the_library_replaces_a_forgotten_session, &options),
-        scenario_test(a_client_that_outlives_its_cluster_gets_no_answer_of_another, &options),
-    };
-    return cmocka_run_group_tests_name("forgotten", tests, NULL, NULL);
 }

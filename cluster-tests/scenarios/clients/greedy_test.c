@@ -153,7 +153,7 @@ static void misses_are_bounded(struct siege *g, const char *prefix, unsigned key
     siege_wait_alone(g);
 }
 
-static void greedy_clients_disturb_no_others(void **state)
+SCENARIO(greedy_clients_disturb_no_others)
 {
     struct siege g;
     char rows[32];
@@ -172,14 +172,4 @@ static void greedy_clients_disturb_no_others(void **state)
     siege_end(&g);
     siege_expect_same_leaders(&g);
     g.scenario->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(greedy_clients_disturb_no_others, &options),
-    };
-    return cmocka_run_group_tests_name("greedy", tests, NULL, NULL);
 }

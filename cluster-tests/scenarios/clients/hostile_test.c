@@ -167,7 +167,9 @@ static void connections_beyond_the_limit_are_closed(struct siege *g)
                     (const char *const[]){"clients-at-capacity", NULL}) >= 0);
 }
 
-static void hostile_clients_disturb_no_others(void **state)
+SCENARIO_DEFAULTS(.seconds = 5);
+
+SCENARIO(hostile_clients_disturb_no_others)
 {
     struct siege g;
     const char *const settings[] = {"limits.frame_timeout_ms=3000", "limits.connections=5500", NULL};
@@ -182,14 +184,4 @@ static void hostile_clients_disturb_no_others(void **state)
     siege_expect_same_nodes(
         &g, HALF_FRAMES * (uint64_t)(CONNECTION_BYTES_MAX + FRAME_BYTES) + SLACK_BYTES, LOG_GROWTH_MAX_BYTES);
     g.scenario->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 5);
-    const struct CMUnitTest tests[] = {
-        scenario_test(hostile_clients_disturb_no_others, &options),
-    };
-    return cmocka_run_group_tests_name("hostile", tests, NULL, NULL);
 }

@@ -18,7 +18,9 @@ enum {
     GROWTH_MAX_SHORT_BYTES = 96 * 1024 * 1024,
 };
 
-static void memory_stays_flat_under_overwrites(void **state)
+SCENARIO_DEFAULTS(.seconds = 15);
+
+SCENARIO(memory_stays_flat_under_overwrites)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -65,10 +67,5 @@ int main(int argc, char **argv)
 {
     /* The address sanitizer would keep hundreds of megabytes of freed memory. */
     setenv("ASAN_OPTIONS", "quarantine_size_mb=4", 0);
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 15);
-    const struct CMUnitTest tests[] = {
-        scenario_test(memory_stays_flat_under_overwrites, &options),
-    };
-    return cmocka_run_group_tests_name("memory", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

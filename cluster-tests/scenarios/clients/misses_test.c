@@ -208,7 +208,7 @@ static void ask_for_one_key(struct scenario *s, PGconn *conn, const char *name, 
     asker_deinit(&asker);
 }
 
-static void many_readers_of_a_missing_key_cause_one_select(void **state)
+SCENARIO(many_readers_of_a_missing_key_cause_one_select)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -222,7 +222,7 @@ static void many_readers_of_a_missing_key_cause_one_select(void **state)
     s->passed = true;
 }
 
-static void reads_of_many_missing_keys_share_selects(void **state)
+SCENARIO(reads_of_many_missing_keys_share_selects)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -329,7 +329,7 @@ static void start_small(struct scenario *s, struct pressure *p)
     *p = (struct pressure){.scenario = s, .cache = cluster_open_cache(&s->cluster, DEADLINE_MS)};
 }
 
-static void evicted_keys_keep_their_versions(void **state)
+SCENARIO(evicted_keys_keep_their_versions)
 {
     struct scenario *s = *state;
     struct pressure p;
@@ -377,7 +377,7 @@ static bool all_swept(struct cluster *c, void *data)
     return sql_number_or_fail(data, "SELECT count(*) FROM wb.entry WHERE key LIKE 'brief%%'") == 0;
 }
 
-static void evicted_keys_expire(void **state)
+SCENARIO(evicted_keys_expire)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -425,17 +425,4 @@ static void evicted_keys_expire(void **state)
     PQfinish(conn);
     wbcache_close(p.cache);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(many_readers_of_a_missing_key_cause_one_select, &options),
-        scenario_test(reads_of_many_missing_keys_share_selects, &options),
-        scenario_test(evicted_keys_keep_their_versions, &options),
-        scenario_test(evicted_keys_expire, &options),
-    };
-    return cmocka_run_group_tests_name("misses", tests, NULL, NULL);
 }

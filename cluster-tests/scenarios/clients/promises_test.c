@@ -158,7 +158,9 @@ static void run_rounds(struct promises *p)
     expect_enough_happened(p, s->options.rounds);
 }
 
-static void every_key_is_linearizable_under_faults(void **state)
+SCENARIO_DEFAULTS(.rounds = 30);
+
+SCENARIO(every_key_is_linearizable_under_faults)
 {
     struct scenario *s = *state;
     /* Frequent snapshots, so that sessions are restored from them; leaders that are soon spread again, by
@@ -184,11 +186,6 @@ static void every_key_is_linearizable_under_faults(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
     history_path = scenario_take_option(&argc, argv, "--history");
-    scenario_options(&options, argc, argv, 30, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(every_key_is_linearizable_under_faults, &options),
-    };
-    return cmocka_run_group_tests_name("promises", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

@@ -176,7 +176,9 @@ static void expect_next_is_executed(struct writes *w)
 
 /* ---- At the next leader ---- */
 
-static void a_retry_at_the_next_leader_gives_the_first_answer(void **state)
+SCENARIO_DEFAULTS(.rounds = 4);
+
+SCENARIO(a_retry_at_the_next_leader_gives_the_first_answer)
 {
     struct scenario *s = *state;
     cluster_start(&s->cluster, NULL);
@@ -243,7 +245,7 @@ static void kill_before_the_answer_is_read(
     arena_deinit(&arena);
 }
 
-static void a_retry_of_a_write_whose_answer_was_lost_executes_it_once(void **state)
+SCENARIO(a_retry_of_a_write_whose_answer_was_lost_executes_it_once)
 {
     struct scenario *s = *state;
     cluster_start(&s->cluster, NULL);
@@ -306,7 +308,7 @@ static void make_leader(struct asker *a, unsigned node)
     fail_msg("node %u does not become the leader", node);
 }
 
-static void a_leader_restored_from_a_snapshot_gives_the_first_answer(void **state)
+SCENARIO(a_leader_restored_from_a_snapshot_gives_the_first_answer)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -339,7 +341,7 @@ static void a_leader_restored_from_a_snapshot_gives_the_first_answer(void **stat
     s->passed = true;
 }
 
-static void after_sigkill_of_all_nodes_a_retry_gives_the_first_answer(void **state)
+SCENARIO(after_sigkill_of_all_nodes_a_retry_gives_the_first_answer)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -365,17 +367,4 @@ static void after_sigkill_of_all_nodes_a_retry_gives_the_first_answer(void **sta
     writes_deinit(&from_snapshot);
     asker_deinit(&a);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 4, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_retry_at_the_next_leader_gives_the_first_answer, &options),
-        scenario_test(a_retry_of_a_write_whose_answer_was_lost_executes_it_once, &options),
-        scenario_test(a_leader_restored_from_a_snapshot_gives_the_first_answer, &options),
-        scenario_test(after_sigkill_of_all_nodes_a_retry_gives_the_first_answer, &options),
-    };
-    return cmocka_run_group_tests_name("retries", tests, NULL, NULL);
 }

@@ -5,7 +5,9 @@
 
 enum { KEYS = 3000, WRITES_BEFORE = 500, AWAIT_MS = 30000 };
 
-static void acknowledged_writes_survive_when_everything_is_killed(void **state)
+SCENARIO_DEFAULTS(.rounds = 2);
+
+SCENARIO(acknowledged_writes_survive_when_everything_is_killed)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -24,14 +26,4 @@ static void acknowledged_writes_survive_when_everything_is_killed(void **state)
         verify_all(c, s->ledger);
     }
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 2, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(acknowledged_writes_survive_when_everything_is_killed, &options),
-    };
-    return cmocka_run_group_tests_name("all_killed", tests, NULL, NULL);
 }

@@ -24,7 +24,9 @@ static bool skewed_node_leads(struct cluster *c, void *data)
     return cluster_leader(c, 1) == SKEWED;
 }
 
-static void one_wrong_clock_expires_nothing_and_a_real_stop_does(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(one_wrong_clock_expires_nothing_and_a_real_stop_does)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -55,14 +57,4 @@ static void one_wrong_clock_expires_nothing_and_a_real_stop_does(void **state)
     }
     assert_true(cluster_log_find(c, SKEWED, 0, (const char *const[]){"clock-off", "peers=", NULL}) >= 0);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(one_wrong_clock_expires_nothing_and_a_real_stop_does, &options),
-    };
-    return cmocka_run_group_tests_name("clock", tests, NULL, NULL);
 }

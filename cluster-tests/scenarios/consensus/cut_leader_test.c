@@ -124,7 +124,15 @@ static void start(struct scenario *s, struct old_leader *o, const char *wbnode)
     old_leader_init(o, &s->cluster, scenario_random(s, s->cluster.groups));
 }
 
-static void an_isolated_leader_never_returns_an_old_value(void **state)
+static int leave_and_tear_down(void **state)
+{
+    netns_leave();
+    return scenario_teardown(state);
+}
+
+SCENARIO_DEFAULTS(.rounds = 4);
+
+TEST_WITH(an_isolated_leader_never_returns_an_old_value, scenario_setup, leave_and_tear_down)
 {
     struct scenario *s = *state;
     struct old_leader o;
@@ -140,7 +148,7 @@ static void an_isolated_leader_never_returns_an_old_value(void **state)
 /* The leader is stopped in every try. One that is only cut off rarely returns an old value, even without
  * the lease check: libraft's leader steps down an election timeout after it last heard from a majority,
  * and the followers need about as long to elect another one. */
-static void without_the_lease_check_an_isolated_leader_returns_old_values(void **state)
+TEST_WITH(without_the_lease_check_an_isolated_leader_returns_old_values, scenario_setup, leave_and_tear_down)
 {
     struct scenario *s = *state;
     struct old_leader o;
@@ -155,26 +163,12 @@ static void without_the_lease_check_an_isolated_leader_returns_old_values(void *
     s->passed = true;
 }
 
-static int leave_and_tear_down(void **state)
-{
-    netns_leave();
-    return scenario_teardown(state);
-}
-
-#define cut_test(f) cmocka_unit_test_prestate_setup_teardown(f, scenario_setup, leave_and_tear_down, &options)
-
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 4, 0);
     char why[160];
     if (!netns_available(why, sizeof why)) {
         printf("skipped: %s\n", why);
         return EXIT_SKIPPED;
     }
-    const struct CMUnitTest tests[] = {
-        cut_test(an_isolated_leader_never_returns_an_old_value),
-        cut_test(without_the_lease_check_an_isolated_leader_returns_old_values),
-    };
-    return cmocka_run_group_tests_name("cut_leader", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

@@ -77,7 +77,15 @@ static void expect_native_redirect(const struct cluster *c)
     wbcache_close(cache);
 }
 
-static void clients_are_sent_on_while_the_group_has_a_leader(void **state)
+static int leave_and_tear_down(void **state)
+{
+    netns_leave();
+    return scenario_teardown(state);
+}
+
+SCENARIO_DEFAULTS(.rounds = 1);
+
+TEST_WITH(clients_are_sent_on_while_the_group_has_a_leader, scenario_setup, leave_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -104,22 +112,12 @@ static void clients_are_sent_on_while_the_group_has_a_leader(void **state)
     s->passed = true;
 }
 
-static int leave_and_tear_down(void **state)
-{
-    netns_leave();
-    return scenario_teardown(state);
-}
-
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
     char why[160];
     if (!netns_available(why, sizeof why)) {
         printf("skipped: %s\n", why);
         return EXIT_SKIPPED;
     }
-    const struct CMUnitTest tests[] = {cmocka_unit_test_prestate_setup_teardown(
-        clients_are_sent_on_while_the_group_has_a_leader, scenario_setup, leave_and_tear_down, &options)};
-    return cmocka_run_group_tests_name("cut_link", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

@@ -40,7 +40,7 @@ static void write_until_snapshots(struct scenario *s)
     ledger_destroy(other);
 }
 
-static void a_replica_that_differs_is_named_until_its_folder_is_emptied(void **state)
+SCENARIO(a_replica_that_differs_is_named_until_its_folder_is_emptied)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -75,14 +75,4 @@ static void a_replica_that_differs_is_named_until_its_folder_is_emptied(void **s
     assert_non_null(strstr(output, "leader"));
     assert_null(strstr(output, "DIFFER"));
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_replica_that_differs_is_named_until_its_folder_is_emptied, &options),
-    };
-    return cmocka_run_group_tests_name("differing", tests, NULL, NULL);
 }

@@ -266,7 +266,7 @@ static void a_failed_write_stops_the_node(struct scenario *s, unsigned node)
 
 /* ---- The test ---- */
 
-static void a_full_or_failing_disk_loses_nothing(void **state)
+TEST_WITH(a_full_or_failing_disk_loses_nothing, scenario_setup, teardown)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -295,12 +295,6 @@ static void a_full_or_failing_disk_loses_nothing(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
     signal(SIGXFSZ, SIG_IGN); /* inherited by the nodes: a write beyond the limit is an error */
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_prestate_setup_teardown(
-            a_full_or_failing_disk_loses_nothing, scenario_setup, teardown, &options),
-    };
-    return cmocka_run_group_tests_name("disk_full", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

@@ -66,7 +66,9 @@ static void lose_one_of_two_copies(struct scenario *s, uint32_t first_key, const
     verify_cache(c, s->ledger);
 }
 
-static void no_order_of_starts_loses_a_write(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(no_order_of_starts_loses_a_write)
 {
     static const unsigned orders[ORDERS][3] = {
         {2, 3, 1}, {3, 2, 1}, {1, 2, 3}, {2, 1, 3}, {1, 3, 2}, {3, 1, 2}};
@@ -119,7 +121,7 @@ static unsigned rely_on(struct scenario *s, unsigned node)
     return other;
 }
 
-static void an_emptied_node_catches_up_under_load(void **state)
+SCENARIO(an_emptied_node_catches_up_under_load)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -160,7 +162,7 @@ static void an_emptied_node_catches_up_under_load(void **state)
 
 /* ---- A majority ---- */
 
-static void an_emptied_majority_is_refused_until_the_loss_is_accepted(void **state)
+SCENARIO(an_emptied_majority_is_refused_until_the_loss_is_accepted)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -214,7 +216,7 @@ static void run_in_cluster_folder(const struct cluster *c, const char *command)
         program_run(WORDS("sh", "-ec", "cd \"$0\"; eval \"$1\"", c->dir, command), output, sizeof output), 0);
 }
 
-static void a_node_that_was_cut_off_reports_the_writes_that_an_older_copy_has_lost(void **state)
+SCENARIO(a_node_that_was_cut_off_reports_the_writes_that_an_older_copy_has_lost)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -245,17 +247,4 @@ static void a_node_that_was_cut_off_reports_the_writes_that_an_older_copy_has_lo
     cluster_restart(c, leader);
     program_wbclient_wait(c, "status", WORDS("WRITES IN DOUBT"));
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(no_order_of_starts_loses_a_write, &options),
-        scenario_test(an_emptied_node_catches_up_under_load, &options),
-        scenario_test(an_emptied_majority_is_refused_until_the_loss_is_accepted, &options),
-        scenario_test(a_node_that_was_cut_off_reports_the_writes_that_an_older_copy_has_lost, &options),
-    };
-    return cmocka_run_group_tests_name("emptied", tests, NULL, NULL);
 }

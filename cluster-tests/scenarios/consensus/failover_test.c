@@ -40,7 +40,9 @@ static int compare_u64(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
-static void a_killed_leader_loses_no_acknowledged_write(void **state)
+SCENARIO_DEFAULTS(.rounds = 5);
+
+SCENARIO(a_killed_leader_loses_no_acknowledged_write)
 {
     struct scenario *s = *state;
     unsigned rounds = s->options.rounds;
@@ -64,14 +66,4 @@ static void a_killed_leader_loses_no_acknowledged_write(void **state)
     }
     free(gaps_ms);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 5, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_killed_leader_loses_no_acknowledged_write, &options),
-    };
-    return cmocka_run_group_tests_name("failover", tests, NULL, NULL);
 }

@@ -80,8 +80,13 @@ static uint64_t leave_behind(struct scenario *s, unsigned node)
     return gap_ms;
 }
 
-static void a_follower_far_behind_catches_up_by_snapshot(void **state)
+static unsigned long snapshot_mb; /* --snapshot-mb: only measure, with a snapshot of this size */
+
+SCENARIO(a_follower_far_behind_catches_up_by_snapshot)
 {
+    if (snapshot_mb != 0) {
+        skip();
+    }
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     cluster_start(c, &(struct cluster_options){
@@ -108,7 +113,6 @@ static void a_follower_far_behind_catches_up_by_snapshot(void **state)
 /* ---- The measurement ---- */
 
 enum { SNAPSHOT_MB_MAX = 2000, QUIET_MS = 5000, WINDOW_MS = 3000 };
-static unsigned long snapshot_mb;
 
 static struct filler *start_writing_to_group_0(struct cluster *c, const char *prefix, unsigned pipeline)
 {
@@ -164,8 +168,11 @@ static void measure_while_snapshots_are_made(struct cluster *c, struct steady *s
     filler_destroy(filler);
 }
 
-static void measure_what_a_snapshot_costs_the_clients(void **state)
+SCENARIO(measure_what_a_snapshot_costs_the_clients)
 {
+    if (snapshot_mb == 0) {
+        skip();
+    }
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     char log_bytes[64];
@@ -199,21 +206,13 @@ static void measure_what_a_snapshot_costs_the_clients(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
     const char *mb = scenario_take_option(&argc, argv, "--snapshot-mb");
-    scenario_options(&options, argc, argv, 0, 0);
     if (mb != NULL) {
         snapshot_mb = strtoul(mb, NULL, 10);
         if (snapshot_mb < 10 || snapshot_mb > SNAPSHOT_MB_MAX) {
             fprintf(stderr, "--snapshot-mb takes 10 to %d\n", SNAPSHOT_MB_MAX);
             return 2;
         }
-        const struct CMUnitTest measurement[] = {
-            scenario_test(measure_what_a_snapshot_costs_the_clients, &options)};
-        return cmocka_run_group_tests_name("far_behind", measurement, NULL, NULL);
     }
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_follower_far_behind_catches_up_by_snapshot, &options),
-    };
-    return cmocka_run_group_tests_name("far_behind", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

@@ -36,7 +36,9 @@ static uint64_t restart_node(struct scenario *s, unsigned node)
     return gap_ms;
 }
 
-static void a_rolling_restart_leaves_no_write_unknown(void **state)
+SCENARIO_DEFAULTS(.rounds = 3);
+
+SCENARIO(a_rolling_restart_leaves_no_write_unknown)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -56,14 +58,4 @@ static void a_rolling_restart_leaves_no_write_unknown(void **state)
     assert_int_equal(n.unknown, 0);
     assert_int_equal(n.refused, 0);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 3, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_rolling_restart_leaves_no_write_unknown, &options),
-    };
-    return cmocka_run_group_tests_name("hand_over", tests, NULL, NULL);
 }

@@ -23,7 +23,9 @@ static bool leaders_are_spread(struct cluster *c, void *data)
     return spread;
 }
 
-static void an_idle_node_sleeps(void **state)
+SCENARIO_DEFAULTS(.seconds = 5);
+
+SCENARIO(an_idle_node_sleeps)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -64,11 +66,6 @@ static void an_idle_node_sleeps(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
     groups = scenario_take_option(&argc, argv, "--groups");
-    scenario_options(&options, argc, argv, 0, 5);
-    const struct CMUnitTest tests[] = {
-        scenario_test(an_idle_node_sleeps, &options),
-    };
-    return cmocka_run_group_tests_name("idle", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

@@ -203,7 +203,9 @@ static bool read_under_one_lease(struct scenario *s)
     return true;
 }
 
-static void reads_under_a_lease_write_nothing_to_the_log(void **state)
+SCENARIO_DEFAULTS(.seconds = 4);
+
+SCENARIO(reads_under_a_lease_write_nothing_to_the_log)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -261,7 +263,7 @@ static void read_for_or_fail(struct scenario *s, unsigned n, unsigned seconds)
     }
 }
 
-static void without_writes_reads_cost_one_barrier_for_each_lease(void **state)
+SCENARIO(without_writes_reads_cost_one_barrier_for_each_lease)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -281,15 +283,4 @@ static void without_writes_reads_cost_one_barrier_for_each_lease(void **state)
     say("without reads no log moves");
     verify_all(c, s->ledger);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 4);
-    const struct CMUnitTest tests[] = {
-        scenario_test(reads_under_a_lease_write_nothing_to_the_log, &options),
-        scenario_test(without_writes_reads_cost_one_barrier_for_each_lease, &options),
-    };
-    return cmocka_run_group_tests_name("reads", tests, NULL, NULL);
 }

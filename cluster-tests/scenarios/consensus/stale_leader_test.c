@@ -77,7 +77,9 @@ static uint64_t replace_the_leader(struct scenario *s, struct old_leader *o, boo
     return o->old - old_before;
 }
 
-static void a_replaced_leader_never_returns_an_old_value(void **state)
+SCENARIO_DEFAULTS(.rounds = 6);
+
+SCENARIO(a_replaced_leader_never_returns_an_old_value)
 {
     struct scenario *s = *state;
     cluster_start(&s->cluster, &(const struct cluster_options){.settings = {NO_SPREADING}});
@@ -91,7 +93,7 @@ static void a_replaced_leader_never_returns_an_old_value(void **state)
     s->passed = true;
 }
 
-static void without_the_lease_check_a_replaced_leader_returns_old_values(void **state)
+SCENARIO(without_the_lease_check_a_replaced_leader_returns_old_values)
 {
     struct scenario *s = *state;
     cluster_start(&s->cluster,
@@ -115,15 +117,4 @@ static void without_the_lease_check_a_replaced_leader_returns_old_values(void **
         assert_int_equal(replace_the_leader(s, &o, true), 0);
     }
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 6, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_replaced_leader_never_returns_an_old_value, &options),
-        scenario_test(without_the_lease_check_a_replaced_leader_returns_old_values, &options),
-    };
-    return cmocka_run_group_tests_name("stale_leader", tests, NULL, NULL);
 }

@@ -69,7 +69,7 @@ static void expect_no_acknowledgements(struct scenario *s)
     }
 }
 
-static void nothing_is_acknowledged_while_two_nodes_are_dead(void **state)
+SCENARIO(nothing_is_acknowledged_while_two_nodes_are_dead)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -98,7 +98,7 @@ static void nothing_is_acknowledged_while_two_nodes_are_dead(void **state)
     s->passed = true;
 }
 
-static void nothing_is_acknowledged_while_two_nodes_are_stopped(void **state)
+SCENARIO(nothing_is_acknowledged_while_two_nodes_are_stopped)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -123,15 +123,4 @@ static void nothing_is_acknowledged_while_two_nodes_are_stopped(void **state)
     write_each(c, s->ledger, WRITE_MS);
     verify_all(c, s->ledger);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(nothing_is_acknowledged_while_two_nodes_are_dead, &options),
-        scenario_test(nothing_is_acknowledged_while_two_nodes_are_stopped, &options),
-    };
-    return cmocka_run_group_tests_name("two_down", tests, NULL, NULL);
 }

@@ -118,7 +118,9 @@ static void all_nodes_round(struct kills *k)
     bad_rows_unblock(k->trap);
 }
 
-static void no_row_is_lost_when_nodes_die_during_the_search(void **state)
+SCENARIO_DEFAULTS(.rounds = 4);
+
+SCENARIO(no_row_is_lost_when_nodes_die_during_the_search)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -149,14 +151,4 @@ static void no_row_is_lost_when_nodes_die_during_the_search(void **state)
     PQfinish(k.trap);
     PQfinish(k.conn);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 4, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(no_row_is_lost_when_nodes_die_during_the_search, &options),
-    };
-    return cmocka_run_group_tests_name("bad_rows_kill", tests, NULL, NULL);
 }

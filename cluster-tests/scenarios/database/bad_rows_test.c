@@ -130,7 +130,7 @@ static void expect_output(const char *output, const char *part)
 
 /* ---- One of a thousand ---- */
 
-static void one_refused_row_delays_no_others(void **state)
+SCENARIO(one_refused_row_delays_no_others)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -224,7 +224,7 @@ static int64_t many_right_rows(PGconn *conn)
         MANY_VALUE_BYTES);
 }
 
-static void a_thousand_refused_rows_do_not_stall_the_flush(void **state)
+SCENARIO(a_thousand_refused_rows_do_not_stall_the_flush)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -333,7 +333,7 @@ static void expect_listed(struct cluster *c)
     program_wbclient_wait(c, "status", WORDS("quarantine"));
 }
 
-static void a_refused_key_stays_in_quarantine_until_it_can_be_flushed(void **state)
+SCENARIO(a_refused_key_stays_in_quarantine_until_it_can_be_flushed)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -391,16 +391,4 @@ static void a_refused_key_stays_in_quarantine_until_it_can_be_flushed(void **sta
     PQfinish(conn);
     wbcache_close(cache);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(one_refused_row_delays_no_others, &options),
-        scenario_test(a_thousand_refused_rows_do_not_stall_the_flush, &options),
-        scenario_test(a_refused_key_stays_in_quarantine_until_it_can_be_flushed, &options),
-    };
-    return cmocka_run_group_tests_name("bad_rows", tests, NULL, NULL);
 }

@@ -129,7 +129,7 @@ static void expect_no_flush(struct cluster *c, PGconn *conn)
     assert_true(after.dirty >= KEYS);
 }
 
-static void a_paused_flush_only_delays_the_database(void **state)
+SCENARIO(a_paused_flush_only_delays_the_database)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -309,7 +309,7 @@ static void expect_settings_survive(struct cluster *c)
     json_decref(groups);
 }
 
-static void the_flush_obeys_its_settings(void **state)
+SCENARIO(the_flush_obeys_its_settings)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -328,15 +328,4 @@ static void the_flush_obeys_its_settings(void **state)
     assert_int_not_equal(code, 0);
     PQfinish(conn);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_paused_flush_only_delays_the_database, &options),
-        scenario_test(the_flush_obeys_its_settings, &options),
-    };
-    return cmocka_run_group_tests_name("control", tests, NULL, NULL);
 }

@@ -342,12 +342,14 @@ static void run_cuts(struct scenario *s, bool isolating)
     s->passed = true;
 }
 
-static void a_flush_cut_at_any_byte_is_committed_once(void **state)
+SCENARIO_DEFAULTS(.rounds = 120);
+
+SCENARIO(a_flush_cut_at_any_byte_is_committed_once)
 {
     run_cuts(*state, false);
 }
 
-static void an_isolating_flush_cut_at_any_byte_is_committed_once(void **state)
+SCENARIO(an_isolating_flush_cut_at_any_byte_is_committed_once)
 {
     run_cuts(*state, true);
 }
@@ -356,11 +358,5 @@ int main(int argc, char **argv)
 {
     const char *every = scenario_take_option(&argc, argv, "--every");
     cut_every = every == NULL ? 0 : (unsigned)strtoul(every, NULL, 10);
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 120, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_flush_cut_at_any_byte_is_committed_once, &options),
-        scenario_test(an_isolating_flush_cut_at_any_byte_is_committed_once, &options),
-    };
-    return cmocka_run_group_tests_name("cut_commit", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

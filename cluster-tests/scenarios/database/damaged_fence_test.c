@@ -62,7 +62,7 @@ static void expect_halted(struct cluster *c, const char *word)
     wbcache_status_free(status);
 }
 
-static void a_damaged_fence_halts_the_flush_until_it_is_repaired(void **state)
+SCENARIO(a_damaged_fence_halts_the_flush_until_it_is_repaired)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -92,14 +92,4 @@ static void a_damaged_fence_halts_the_flush_until_it_is_repaired(void **state)
     }
     PQfinish(conn);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_damaged_fence_halts_the_flush_until_it_is_repaired, &options),
-    };
-    return cmocka_run_group_tests_name("damaged_fence", tests, NULL, NULL);
 }

@@ -43,7 +43,9 @@ static uint64_t stop_the_database(struct scenario *s)
     return gap_ms;
 }
 
-static void writes_continue_without_the_database(void **state)
+SCENARIO_DEFAULTS(.rounds = 3, .seconds = 5);
+
+SCENARIO(writes_continue_without_the_database)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -58,7 +60,7 @@ static void writes_continue_without_the_database(void **state)
     s->passed = true;
 }
 
-static void database_crashes_lose_and_repeat_nothing(void **state)
+SCENARIO(database_crashes_lose_and_repeat_nothing)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -82,15 +84,4 @@ static void database_crashes_lose_and_repeat_nothing(void **state)
     assert_true(seen.readings > 0 && seen.changes > 0);
     assert_int_equal(seen.went_back, 0);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 3, 5);
-    const struct CMUnitTest tests[] = {
-        scenario_test(writes_continue_without_the_database, &options),
-        scenario_test(database_crashes_lose_and_repeat_nothing, &options),
-    };
-    return cmocka_run_group_tests_name("database_away", tests, NULL, NULL);
 }

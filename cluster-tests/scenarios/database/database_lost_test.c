@@ -19,7 +19,9 @@ static void wait_for_all_to_log(struct cluster *c, const long *places, const cha
     }
 }
 
-static void groups_move_only_to_where_the_database_is(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(groups_move_only_to_where_the_database_is)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -63,12 +65,4 @@ static void groups_move_only_to_where_the_database_is(void **state)
         assert_int_equal(cluster_log_find(c, node, places[node], WORDS("spread group=")), -1);
     }
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {scenario_test(groups_move_only_to_where_the_database_is, &options)};
-    return cmocka_run_group_tests_name("database_lost", tests, NULL, NULL);
 }

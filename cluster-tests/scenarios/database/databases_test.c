@@ -48,7 +48,7 @@ static void expect_halted(struct cluster *c)
     wbcache_status_free(status);
 }
 
-static void a_running_cluster_refuses_an_empty_database(void **state)
+SCENARIO(a_running_cluster_refuses_an_empty_database)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -121,7 +121,7 @@ static void expect_refused_writes(struct cluster *c, struct ledger *l)
     }
 }
 
-static void a_foreign_database_is_refused_until_it_is_adopted(void **state)
+SCENARIO(a_foreign_database_is_refused_until_it_is_adopted)
 {
     struct scenario *s = *state;
     struct cluster *old = &s->cluster;
@@ -171,15 +171,4 @@ static void a_foreign_database_is_refused_until_it_is_adopted(void **state)
     ledger_destroy(late);
     verify_all(new, s->ledger);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_running_cluster_refuses_an_empty_database, &options),
-        scenario_test(a_foreign_database_is_refused_until_it_is_adopted, &options),
-    };
-    return cmocka_run_group_tests_name("databases", tests, NULL, NULL);
 }

@@ -100,7 +100,7 @@ static void expect_harmless_return(struct scenario *s, struct cluster *c, unsign
     assert_int_equal(seen.went_back, 0);
 }
 
-static void a_leader_stopped_inside_its_transaction_overwrites_nothing(void **state)
+SCENARIO(a_leader_stopped_inside_its_transaction_overwrites_nothing)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -160,7 +160,7 @@ static struct pg_proxy *start_behind_a_proxy(struct scenario *s)
     return proxy;
 }
 
-static void a_transaction_that_arrives_late_is_refused_by_the_fence(void **state)
+SCENARIO(a_transaction_that_arrives_late_is_refused_by_the_fence)
 {
     struct scenario *s = *state;
     struct pg_proxy *proxy = start_behind_a_proxy(s);
@@ -203,15 +203,4 @@ static void a_transaction_that_arrives_late_is_refused_by_the_fence(void **state
     cluster_end(c, s->options.keep);
     pg_proxy_stop(proxy);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_leader_stopped_inside_its_transaction_overwrites_nothing, &options),
-        scenario_test(a_transaction_that_arrives_late_is_refused_by_the_fence, &options),
-    };
-    return cmocka_run_group_tests_name("fenced", tests, NULL, NULL);
 }

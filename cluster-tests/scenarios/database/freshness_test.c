@@ -102,7 +102,9 @@ static void cause_database_fault(struct scenario *s)
     }
 }
 
-static void fresh_as_of_is_true_during_faults(void **state)
+SCENARIO_DEFAULTS(.seconds = 10);
+
+TEST_WITH(fresh_as_of_is_true_during_faults, scenario_setup, stop_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -163,7 +165,7 @@ static bool a_forged_time_was_found(struct cluster *c, void *conn)
     return a_false_time_was_found(c, watch);
 }
 
-static void fresh_as_of_advances_while_idle(void **state)
+TEST_WITH(fresh_as_of_advances_while_idle, scenario_setup, stop_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -209,7 +211,7 @@ static bool view_counts(struct cluster *c, void *data)
                e->quarantined, e->quarantined) == 1;
 }
 
-static void refused_rows_do_not_delay_fresh_as_of(void **state)
+TEST_WITH(refused_rows_do_not_delay_fresh_as_of, scenario_setup, stop_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -283,7 +285,7 @@ static void go_back_in_time(PGconn *conn)
         "COMMIT");
 }
 
-static void a_restored_database_is_not_fresh_until_it_has_recovered(void **state)
+TEST_WITH(a_restored_database_is_not_fresh_until_it_has_recovered, scenario_setup, stop_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -323,20 +325,4 @@ static void a_restored_database_is_not_fresh_until_it_has_recovered(void **state
         1);
     PQfinish(conn);
     s->passed = true;
-}
-
-#define watched_test(f, options)                                                                             \
-    cmocka_unit_test_prestate_setup_teardown(f, scenario_setup, stop_and_tear_down, options)
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 10);
-    const struct CMUnitTest tests[] = {
-        watched_test(fresh_as_of_is_true_during_faults, &options),
-        watched_test(fresh_as_of_advances_while_idle, &options),
-        watched_test(refused_rows_do_not_delay_fresh_as_of, &options),
-        watched_test(a_restored_database_is_not_fresh_until_it_has_recovered, &options),
-    };
-    return cmocka_run_group_tests_name("freshness", tests, NULL, NULL);
 }

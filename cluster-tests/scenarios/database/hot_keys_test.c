@@ -87,7 +87,9 @@ static uint64_t watch_hot_keys(struct scenario *s)
     return seen.age_max_ms;
 }
 
-static void hot_keys_are_coalesced_and_flushed_in_time(void **state)
+SCENARIO_DEFAULTS(.seconds = 6);
+
+SCENARIO(hot_keys_are_coalesced_and_flushed_in_time)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -174,7 +176,7 @@ static void say_ages(const char *which, const struct row_watch_numbers *seen)
         which, seen->readings, seen->age_max_ms, seen->went_back, seen->problem);
 }
 
-static void hot_keys_do_not_delay_the_flush_of_others(void **state)
+SCENARIO(hot_keys_do_not_delay_the_flush_of_others)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -225,15 +227,4 @@ static void hot_keys_do_not_delay_the_flush_of_others(void **state)
     wbcache_close(cache);
     ledger_destroy(others);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 6);
-    const struct CMUnitTest tests[] = {
-        scenario_test(hot_keys_are_coalesced_and_flushed_in_time, &options),
-        scenario_test(hot_keys_do_not_delay_the_flush_of_others, &options),
-    };
-    return cmocka_run_group_tests_name("hot_keys", tests, NULL, NULL);
 }

@@ -172,7 +172,21 @@ static void stop_and_verify(struct scenario *s, uint64_t age_max_ms)
     s->passed = true;
 }
 
-static void locks_of_others_halt_and_lose_nothing(void **state)
+/* Stop the threads of a failed test. */
+static int stop_and_tear_down(void **state)
+{
+    adversary_stop(adversary);
+    adversary = NULL;
+    if (watch != NULL) {
+        row_watch_stop(watch);
+        watch = NULL;
+    }
+    return scenario_teardown(state);
+}
+
+SCENARIO_DEFAULTS(.seconds = 15);
+
+TEST_WITH(locks_of_others_halt_and_lose_nothing, scenario_setup, stop_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -331,12 +345,12 @@ static void stop_a_leader_inside_its_transaction(struct scenario *s, bool idle)
     s->passed = true;
 }
 
-static void a_leader_stopped_with_an_open_transaction_is_replaced_in_time(void **state)
+TEST_WITH(a_leader_stopped_with_an_open_transaction_is_replaced_in_time, scenario_setup, stop_and_tear_down)
 {
     stop_a_leader_inside_its_transaction(*state, true);
 }
 
-static void a_leader_stopped_while_it_waits_for_a_lock_is_replaced_in_time(void **state)
+TEST_WITH(a_leader_stopped_while_it_waits_for_a_lock_is_replaced_in_time, scenario_setup, stop_and_tear_down)
 {
     stop_a_leader_inside_its_transaction(*state, false);
 }
@@ -404,7 +418,7 @@ static void one_outage(struct scenario *s)
     }
 }
 
-static void outages_lose_and_halt_nothing(void **state)
+TEST_WITH(outages_lose_and_halt_nothing, scenario_setup, stop_and_tear_down)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -423,32 +437,4 @@ static void outages_lose_and_halt_nothing(void **state)
     }
     witness_close(&witness);
     stop_and_verify(s, AGE_MAX_MS);
-}
-
-/* Stop the threads of a failed test. */
-static int stop_and_tear_down(void **state)
-{
-    adversary_stop(adversary);
-    adversary = NULL;
-    if (watch != NULL) {
-        row_watch_stop(watch);
-        watch = NULL;
-    }
-    return scenario_teardown(state);
-}
-
-#define watched_test(f, options)                                                                             \
-    cmocka_unit_test_prestate_setup_teardown(f, scenario_setup, stop_and_tear_down, options)
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 15);
-    const struct CMUnitTest tests[] = {
-        watched_test(locks_of_others_halt_and_lose_nothing, &options),
-        watched_test(a_leader_stopped_with_an_open_transaction_is_replaced_in_time, &options),
-        watched_test(a_leader_stopped_while_it_waits_for_a_lock_is_replaced_in_time, &options),
-        watched_test(outages_lose_and_halt_nothing, &options),
-    };
-    return cmocka_run_group_tests_name("locks", tests, NULL, NULL);
 }

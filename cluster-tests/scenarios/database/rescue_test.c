@@ -72,7 +72,9 @@ static void interrupt_a_rescue(struct app *a)
     PQfinish(locker);
 }
 
-static void one_folder_saves_keys_and_rows(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+APP_TEST(one_folder_saves_keys_and_rows)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -122,7 +124,7 @@ static void one_folder_saves_keys_and_rows(void **state)
     sql(a, "SELECT usr, n FROM orders WHERE id = 99", "42|0");
 }
 
-static void an_older_folder_never_overwrites_newer_rows(void **state)
+APP_TEST(an_older_folder_never_overwrites_newer_rows)
 {
     struct app *a = *state;
     app_pause_flush(a, true);
@@ -180,7 +182,7 @@ static void tear_log(struct app *a, unsigned node, const char *text)
     assert_int_equal(torn, 1);
 }
 
-static void logs_that_are_torn_everywhere_fill_a_restored_database(void **state)
+APP_TEST(logs_that_are_torn_everywhere_fill_a_restored_database)
 {
     struct app *a = *state;
     pg_copy_create(a->cluster, "backup");
@@ -208,12 +210,12 @@ static void logs_that_are_torn_everywhere_fill_a_restored_database(void **state)
 }
 
 /* Each acknowledged write is in at least one of any two folders. */
-static void two_folders_lose_nothing_of_a_load(void **state)
+APP_TEST(two_folders_lose_nothing_of_a_load)
 {
     struct app *a = *state;
     struct scenario *s = a->scenario;
     s->ledger = ledger_create("load", 300);
-    for (unsigned round = 0; round < a->options.rounds; round++) {
+    for (unsigned round = 0; round < a->scenario->options.rounds; round++) {
         s->load = load_start(&(struct load_config){.cluster = a->cluster->addresses,
             .ledger = s->ledger,
             .groups = a->cluster->groups,
@@ -234,12 +236,5 @@ static void two_folders_lose_nothing_of_a_load(void **state)
 int main(int argc, char **argv)
 {
     struct app a = {.settings = {"raft.snapshot_log_bytes=65536", "flush.note_ms=200"}};
-    scenario_options(&a.options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(one_folder_saves_keys_and_rows, &a),
-        app_test(an_older_folder_never_overwrites_newer_rows, &a),
-        app_test(logs_that_are_torn_everywhere_fill_a_restored_database, &a),
-        app_test(two_folders_lose_nothing_of_a_load, &a),
-    };
-    return app_run(&a, "rescue", tests);
+    return app_main(&a, argc, argv);
 }

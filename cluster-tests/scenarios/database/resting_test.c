@@ -33,7 +33,7 @@ static bool fresh_without_connecting(struct cluster *c, void *db)
                                   " AND epochs = (SELECT sum(epoch) FROM wb.flush_state)") == 1;
 }
 
-static void resting_groups_share_a_heartbeat(void **state)
+SCENARIO(resting_groups_share_a_heartbeat)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -64,14 +64,4 @@ static void resting_groups_share_a_heartbeat(void **state)
     PQfinish(db);
     verify_all(c, s->ledger);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(resting_groups_share_a_heartbeat, &options),
-    };
-    return cmocka_run_group_tests_name("resting", tests, NULL, NULL);
 }

@@ -146,23 +146,12 @@ static void lose_and_repair(struct scenario *s, const char *retention)
     s->passed = true;
 }
 
-static void a_loss_by_a_short_retention_time_is_reported_and_repaired(void **state)
+SCENARIO(a_loss_by_a_short_retention_time_is_reported_and_repaired)
 {
     lose_and_repair(*state, "flush.retention_s=2");
 }
 
-static void a_loss_by_a_small_retention_memory_is_reported_and_repaired(void **state)
+SCENARIO(a_loss_by_a_small_retention_memory_is_reported_and_repaired)
 {
     lose_and_repair(*state, "flush.retention_bytes=64KiB");
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_loss_by_a_short_retention_time_is_reported_and_repaired, &options),
-        scenario_test(a_loss_by_a_small_retention_memory_is_reported_and_repaired, &options),
-    };
-    return cmocka_run_group_tests_name("time_travel_loss", tests, NULL, NULL);
 }

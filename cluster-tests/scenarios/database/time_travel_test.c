@@ -148,7 +148,9 @@ static void expect_in_the_logs(struct cluster *c, const char *line)
     }
 }
 
-static void an_older_database_is_brought_up_to_date(void **state)
+SCENARIO_DEFAULTS(.rounds = 3);
+
+SCENARIO(an_older_database_is_brought_up_to_date)
 {
     struct scenario *s = *state;
     struct traveller t;
@@ -172,7 +174,7 @@ static void an_older_database_is_brought_up_to_date(void **state)
     s->passed = true;
 }
 
-static void the_database_may_go_back_again_during_the_recovery(void **state)
+SCENARIO(the_database_may_go_back_again_during_the_recovery)
 {
     struct scenario *s = *state;
     struct traveller t;
@@ -191,7 +193,7 @@ static void the_database_may_go_back_again_during_the_recovery(void **state)
     s->passed = true;
 }
 
-static void retained_rows_are_kept_while_the_database_is_away(void **state)
+SCENARIO(retained_rows_are_kept_while_the_database_is_away)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -213,16 +215,4 @@ static void retained_rows_are_kept_while_the_database_is_away(void **state)
     assert_true(load_await(s->load, -1, WRITES, AWAIT_MS));
     expect_recovery(&t);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 3, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(an_older_database_is_brought_up_to_date, &options),
-        scenario_test(the_database_may_go_back_again_during_the_recovery, &options),
-        scenario_test(retained_rows_are_kept_while_the_database_is_away, &options),
-    };
-    return cmocka_run_group_tests_name("time_travel", tests, NULL, NULL);
 }

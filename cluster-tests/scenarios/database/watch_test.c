@@ -128,7 +128,9 @@ static int64_t rows_with(struct two_writers *b, const char *value)
 
 /* ---- Changes ---- */
 
-static void changes_by_others_are_seen(void **state)
+SCENARIO_DEFAULTS(.rounds = 8, .seconds = 5);
+
+SCENARIO(changes_by_others_are_seen)
 {
     struct two_writers b;
     start_with_watch(&b, *state);
@@ -159,7 +161,7 @@ static void changes_by_others_are_seen(void **state)
     finish(&b);
 }
 
-static void unflushed_writes_win(void **state)
+SCENARIO(unflushed_writes_win)
 {
     struct two_writers b;
     start_with_watch(&b, *state);
@@ -177,7 +179,7 @@ static void unflushed_writes_win(void **state)
 }
 
 /* Flush and change commit in any order; cache and database agree in the end. */
-static void changes_during_flushes_leave_cache_and_database_equal(void **state)
+SCENARIO(changes_during_flushes_leave_cache_and_database_equal)
 {
     struct two_writers b;
     start_with_watch(&b, *state);
@@ -227,7 +229,7 @@ static void changes_during_flushes_leave_cache_and_database_equal(void **state)
 
 /* ---- Lost connections, new leaders ---- */
 
-static void changes_while_no_node_is_connected_are_seen_afterwards(void **state)
+SCENARIO(changes_while_no_node_is_connected_are_seen_afterwards)
 {
     struct two_writers b;
     start_with_watch(&b, *state);
@@ -249,7 +251,7 @@ static void changes_while_no_node_is_connected_are_seen_afterwards(void **state)
     finish(&b);
 }
 
-static void a_new_leader_returns_no_values_from_its_time_as_a_follower(void **state)
+SCENARIO(a_new_leader_returns_no_values_from_its_time_as_a_follower)
 {
     struct two_writers b;
     start_with_watch(&b, *state);
@@ -278,7 +280,7 @@ static void a_new_leader_returns_no_values_from_its_time_as_a_follower(void **st
 
 /* ---- Without watch ---- */
 
-static void without_watch_changes_are_not_seen(void **state)
+SCENARIO(without_watch_changes_are_not_seen)
 {
     struct two_writers b;
     start(&b, *state, &(struct cluster_options){0});
@@ -298,7 +300,7 @@ static void without_watch_changes_are_not_seen(void **state)
     finish(&b);
 }
 
-static void a_missing_trigger_is_logged(void **state)
+SCENARIO(a_missing_trigger_is_logged)
 {
     struct two_writers b;
     start(&b, *state, &(struct cluster_options){.settings = {"watch=true"}});
@@ -311,20 +313,4 @@ static void a_missing_trigger_is_logged(void **state)
     sql_run_or_fail(b.sql, "SELECT wb.watch(false)");
     cluster_wait(b.cluster, "no node watches for changes", SEEN_MS, all_watch, &no);
     finish(&b);
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 8, 5);
-    const struct CMUnitTest tests[] = {
-        scenario_test(changes_by_others_are_seen, &options),
-        scenario_test(unflushed_writes_win, &options),
-        scenario_test(changes_during_flushes_leave_cache_and_database_equal, &options),
-        scenario_test(changes_while_no_node_is_connected_are_seen_afterwards, &options),
-        scenario_test(a_new_leader_returns_no_values_from_its_time_as_a_follower, &options),
-        scenario_test(without_watch_changes_are_not_seen, &options),
-        scenario_test(a_missing_trigger_is_logged, &options),
-    };
-    return cmocka_run_group_tests_name("watch", tests, NULL, NULL);
 }

@@ -118,7 +118,9 @@ static void shrink_to_three(struct scenario *s)
     members_await_writes(s);
 }
 
-static void three_nodes_become_five_and_three_again(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(three_nodes_become_five_and_three_again)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -149,14 +151,4 @@ static void three_nodes_become_five_and_three_again(void **state)
         assert_true(cluster_log_find(c, node, 0, WORDS("Sanitizer")) < 0);
     }
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(three_nodes_become_five_and_three_again, &options),
-    };
-    return cmocka_run_group_tests_name("grow", tests, NULL, NULL);
 }

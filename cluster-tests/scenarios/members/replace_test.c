@@ -111,7 +111,9 @@ static void kill_leaders_amid_changes(struct scenario *s)
     }
 }
 
-static void dead_nodes_are_replaced_and_nothing_is_lost(void **state)
+SCENARIO_DEFAULTS(.rounds = CHANGES);
+
+SCENARIO(dead_nodes_are_replaced_and_nothing_is_lost)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -131,14 +133,4 @@ static void dead_nodes_are_replaced_and_nothing_is_lost(void **state)
         assert_true(cluster_log_find(c, node, 0, WORDS("replicas-differ")) < 0);
     }
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, CHANGES, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(dead_nodes_are_replaced_and_nothing_is_lost, &options),
-    };
-    return cmocka_run_group_tests_name("replace", tests, NULL, NULL);
 }

@@ -186,7 +186,7 @@ static void go_back_in_time(struct cluster *c, struct redis_ask *a)
     }
 }
 
-static void redis_clients_lose_nothing_when_the_database_fails(void **state)
+SCENARIO(redis_clients_lose_nothing_when_the_database_fails)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -201,14 +201,4 @@ static void redis_clients_lose_nothing_when_the_database_fails(void **state)
     go_back_in_time(c, &a);
     redis_ask_deinit(&a);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(redis_clients_lose_nothing_when_the_database_fails, &options),
-    };
-    return cmocka_run_group_tests_name("redis_database", tests, NULL, NULL);
 }

@@ -194,7 +194,7 @@ static void clients_that_leave_while_they_wait_are_forgotten(
     cluster_pg_start(&g->scenario->cluster);
 }
 
-static void hostile_clients_of_the_redis_port_disturb_no_others(void **state)
+SCENARIO(hostile_clients_of_the_redis_port_disturb_no_others)
 {
     struct siege g;
     struct redis_ask a;
@@ -213,14 +213,4 @@ static void hostile_clients_of_the_redis_port_disturb_no_others(void **state)
     siege_expect_same_leaders(&g);
     redis_ask_deinit(&a);
     g.scenario->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(hostile_clients_of_the_redis_port_disturb_no_others, &options),
-    };
-    return cmocka_run_group_tests_name("redis_hostile", tests, NULL, NULL);
 }

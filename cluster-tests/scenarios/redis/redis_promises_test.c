@@ -359,7 +359,9 @@ static void run_rounds(struct redis_promises *p)
     expect_enough_happened(p, options->rounds);
 }
 
-static void redis_objects_are_linearizable_under_faults(void **state)
+SCENARIO_DEFAULTS(.rounds = 12);
+
+SCENARIO(redis_objects_are_linearizable_under_faults)
 {
     struct scenario *s = *state;
     /* The first four as in promises_test. The small dirty budget and the short timeouts cause all kinds of
@@ -396,11 +398,6 @@ static void redis_objects_are_linearizable_under_faults(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
     history_path = scenario_take_option(&argc, argv, "--history");
-    scenario_options(&options, argc, argv, 12, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(redis_objects_are_linearizable_under_faults, &options),
-    };
-    return cmocka_run_group_tests_name("redis_promises", tests, NULL, NULL);
+    return scenario_main(argc, argv);
 }

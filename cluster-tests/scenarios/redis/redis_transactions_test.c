@@ -538,7 +538,9 @@ static void kill_a_leader_and_crash_the_database(struct cluster *c, struct world
     await_changes(w);
 }
 
-static void sql_never_sees_a_part_of_a_transaction(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(sql_never_sees_a_part_of_a_transaction)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -564,14 +566,4 @@ static void sql_never_sees_a_part_of_a_transaction(void **state)
     assert_true(w->seen.failures >= s->options.rounds); /* PostgreSQL was away */
     destroy(w);
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(sql_never_sees_a_part_of_a_transaction, &options),
-    };
-    return cmocka_run_group_tests_name("redis_transactions", tests, NULL, NULL);
 }

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static void a_row_is_a_hash_of_its_mapped_columns(void **state)
+APP_TEST(a_row_is_a_hash_of_its_mapped_columns)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -13,7 +13,7 @@ static void a_row_is_a_hash_of_its_mapped_columns(void **state)
     sql_soon(a, "SELECT pattern, watch, acquired, broken FROM wb.maps", "user:<id>|watched|t|NULL");
 }
 
-static void an_increment_changes_its_column_and_nothing_else(void **state)
+APP_TEST(an_increment_changes_its_column_and_nothing_else)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -23,7 +23,7 @@ static void an_increment_changes_its_column_and_nothing_else(void **state)
     sql(a, "SELECT count(*) FROM wb.entry", "0");
 }
 
-static void an_unmapped_not_null_column_does_not_hinder_updates(void **state)
+APP_TEST(an_unmapped_not_null_column_does_not_hinder_updates)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -34,7 +34,7 @@ static void an_unmapped_not_null_column_does_not_hinder_updates(void **state)
     sql(a, "SELECT count(*) FROM wb.quarantine", "0");
 }
 
-static void a_new_row_gets_its_defaults_and_the_cache_shows_them(void **state)
+APP_TEST(a_new_row_gets_its_defaults_and_the_cache_shows_them)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -50,7 +50,7 @@ static void a_new_row_gets_its_defaults_and_the_cache_shows_them(void **state)
     redis_ask_expect(&a->redis, WORDS("HGETALL", "user:50"), same_bytes);
 }
 
-static void deleted_fields_are_null_and_the_row_stays(void **state)
+APP_TEST(deleted_fields_are_null_and_the_row_stays)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -65,7 +65,7 @@ static void deleted_fields_are_null_and_the_row_stays(void **state)
     cache(a, "HEXISTS user:42 city", "0");
 }
 
-static void del_and_hset_before_one_flush_keep_the_unmapped_columns(void **state)
+APP_TEST(del_and_hset_before_one_flush_keep_the_unmapped_columns)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -78,7 +78,7 @@ static void del_and_hset_before_one_flush_keep_the_unmapped_columns(void **state
     cache(a, "HGETALL user:42", "created_at=" ANN_CREATED_AT " id=42 name=New visits=0");
 }
 
-static void a_text_that_is_too_long_is_refused_and_not_cut(void **state)
+APP_TEST(a_text_that_is_too_long_is_refused_and_not_cut)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -89,7 +89,7 @@ static void a_text_that_is_too_long_is_refused_and_not_cut(void **state)
     sql(a, "SELECT code FROM users", "old");
 }
 
-static void jsonb_arrays_and_enums_are_converted_by_postgresql(void **state)
+APP_TEST(jsonb_arrays_and_enums_are_converted_by_postgresql)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -104,7 +104,7 @@ static void jsonb_arrays_and_enums_are_converted_by_postgresql(void **state)
     quarantined(a, "user:42", "22P02 *OK*");
 }
 
-static void every_node_reads_times_in_utc_whatever_the_servers_zone(void **state)
+APP_TEST(every_node_reads_times_in_utc_whatever_the_servers_zone)
 {
     struct app *a = *state;
     sql(a, "ALTER SYSTEM SET TimeZone = 'America/New_York'", "");
@@ -121,7 +121,7 @@ static void every_node_reads_times_in_utc_whatever_the_servers_zone(void **state
     cache_on_each_node(a, "HGET user:42 seen", "2026-05-01 08:00:00+00");
 }
 
-static void names_with_capitals_blanks_and_quotes_stay_names(void **state)
+APP_TEST(names_with_capitals_blanks_and_quotes_stay_names)
 {
     struct app *a = *state;
     app_change(a, "CREATE TABLE \"Order Items\" (\"ItemId\" int PRIMARY KEY, \"unitPrice\" numeric, "
@@ -138,7 +138,7 @@ static void names_with_capitals_blanks_and_quotes_stay_names(void **state)
     cache_soon(a, "HGETALL item:1", "ItemId=1 a\"b=heard select=\\x41 unitPrice=3.0");
 }
 
-static void watch_fails_if_and_only_if_the_row_has_changed(void **state)
+APP_TEST(watch_fails_if_and_only_if_the_row_has_changed)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -153,7 +153,7 @@ static void watch_fails_if_and_only_if_the_row_has_changed(void **state)
     transaction(a, "user:42", WORDS("HINCRBY user:42 visits 1"), "4");
 }
 
-static void a_row_cannot_expire_without_a_column_for_it(void **state)
+APP_TEST(a_row_cannot_expire_without_a_column_for_it)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -168,7 +168,7 @@ static void a_row_cannot_expire_without_a_column_for_it(void **state)
     cache(a, "EXISTS user:42", "1");
 }
 
-static void another_spelling_of_an_id_is_refused(void **state)
+APP_TEST(another_spelling_of_an_id_is_refused)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -180,7 +180,7 @@ static void another_spelling_of_an_id_is_refused(void **state)
     sql(a, "TABLE users", "42|Ann|Oslo|3|NULL|NULL|s|" ANN_CREATED_AT);
 }
 
-static void what_no_row_can_hold_is_refused_at_once(void **state)
+APP_TEST(what_no_row_can_hold_is_refused_at_once)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -194,7 +194,7 @@ static void what_no_row_can_hold_is_refused_at_once(void **state)
     sql(a, "TABLE users", "42|Ann|Oslo|3|NULL|NULL|s|" ANN_CREATED_AT);
 }
 
-static void libwbcache_reads_and_writes_rows(void **state)
+APP_TEST(libwbcache_reads_and_writes_rows)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -238,7 +238,7 @@ static void libwbcache_reads_and_writes_rows(void **state)
     assert_non_null(strstr(wbcache_errmsg(a->library), "nick"));
 }
 
-static void from_the_flush_on_values_are_read_as_postgresql_stores_them(void **state)
+APP_TEST(from_the_flush_on_values_are_read_as_postgresql_stores_them)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -264,24 +264,5 @@ static void from_the_flush_on_values_are_read_as_postgresql_stores_them(void **s
 int main(int argc, char **argv)
 {
     struct app app = {0};
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(a_row_is_a_hash_of_its_mapped_columns, &app),
-        app_test(an_increment_changes_its_column_and_nothing_else, &app),
-        app_test(an_unmapped_not_null_column_does_not_hinder_updates, &app),
-        app_test(a_new_row_gets_its_defaults_and_the_cache_shows_them, &app),
-        app_test(deleted_fields_are_null_and_the_row_stays, &app),
-        app_test(del_and_hset_before_one_flush_keep_the_unmapped_columns, &app),
-        app_test(a_text_that_is_too_long_is_refused_and_not_cut, &app),
-        app_test(jsonb_arrays_and_enums_are_converted_by_postgresql, &app),
-        app_test(every_node_reads_times_in_utc_whatever_the_servers_zone, &app),
-        app_test(names_with_capitals_blanks_and_quotes_stay_names, &app),
-        app_test(watch_fails_if_and_only_if_the_row_has_changed, &app),
-        app_test(a_row_cannot_expire_without_a_column_for_it, &app),
-        app_test(another_spelling_of_an_id_is_refused, &app),
-        app_test(what_no_row_can_hold_is_refused_at_once, &app),
-        app_test(libwbcache_reads_and_writes_rows, &app),
-        app_test(from_the_flush_on_values_are_read_as_postgresql_stores_them, &app),
-    };
-    return app_run(&app, "table_columns", tests);
+    return app_main(&app, argc, argv);
 }

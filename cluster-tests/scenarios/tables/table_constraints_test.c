@@ -7,7 +7,7 @@
 #include "cluster-tests/harness/group_sums.h"
 #include "cluster-tests/harness/tables/counters.h"
 
-static void an_incomplete_row_waits_until_a_command_brings_the_rest(void **state)
+APP_TEST(an_incomplete_row_waits_until_a_command_brings_the_rest)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -20,7 +20,7 @@ static void an_incomplete_row_waits_until_a_command_brings_the_rest(void **state
     sql_soon(a, "SELECT count(*) FROM wb.quarantine", "0");
 }
 
-static void one_bad_row_among_5000_is_the_only_one_refused(void **state)
+APP_TEST(one_bad_row_among_5000_is_the_only_one_refused)
 {
     struct app *a = *state;
     enum { KEYS = 5000, AT_ONCE = 500, BAD = 2345 };
@@ -58,7 +58,7 @@ static void map_orders(struct app *a, const char *line_pattern)
                       line_pattern));
 }
 
-static void an_order_and_its_line_arrive_in_one_transaction_at_the_first_try(void **state)
+APP_TEST(an_order_and_its_line_arrive_in_one_transaction_at_the_first_try)
 {
     struct app *a = *state;
     map_orders(a, "{order:<order_id>}:line:<no>");
@@ -77,7 +77,7 @@ static void an_order_and_its_line_arrive_in_one_transaction_at_the_first_try(voi
     assert_int_equal(cluster_log_find(a->cluster, 0, place, WORDS("violates")), -1);
 }
 
-static void a_line_in_another_group_waits_for_its_order(void **state)
+APP_TEST(a_line_in_another_group_waits_for_its_order)
 {
     struct app *a = *state;
     map_orders(a, "line:<order_id>:<no>");
@@ -91,7 +91,7 @@ static void a_line_in_another_group_waits_for_its_order(void **state)
     all_flushed(a);
 }
 
-static void rows_that_a_delete_cascades_to_leave_the_cache(void **state)
+APP_TEST(rows_that_a_delete_cascades_to_leave_the_cache)
 {
     struct app *a = *state;
     map_orders(a, "{order:<order_id>}:line:<no>");
@@ -118,7 +118,7 @@ static void map_two_users_with_mail(struct app *a)
         "SELECT wb.map('{user}:<id>', 'users', fields => '{name, mail}')");
 }
 
-static void two_rows_exchange_a_deferrable_unique_value_in_one_step(void **state)
+APP_TEST(two_rows_exchange_a_deferrable_unique_value_in_one_step)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -130,7 +130,7 @@ static void two_rows_exchange_a_deferrable_unique_value_in_one_step(void **state
     sql(a, "SELECT count(DISTINCT xmin::text) FROM users", "1");
 }
 
-static void an_exchange_waits_until_its_constraint_is_deferrable(void **state)
+APP_TEST(an_exchange_waits_until_its_constraint_is_deferrable)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -146,7 +146,7 @@ static void an_exchange_waits_until_its_constraint_is_deferrable(void **state)
     sql(a, "SELECT id, mail FROM users ORDER BY id", "42|b@x 44|a@x");
 }
 
-static void a_duplicate_unique_value_never_changes_a_strangers_row(void **state)
+APP_TEST(a_duplicate_unique_value_never_changes_a_strangers_row)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -157,7 +157,7 @@ static void a_duplicate_unique_value_never_changes_a_strangers_row(void **state)
     sql(a, "SELECT *, xmin FROM users WHERE id <> 42", before);
 }
 
-static void a_column_that_became_shorter_cuts_no_value(void **state)
+APP_TEST(a_column_that_became_shorter_cuts_no_value)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -196,7 +196,7 @@ static void expect_counts_in_town(struct app *a, struct counters *users)
     counters_expect(users, "SELECT id, town FROM users WHERE id <= 40");
 }
 
-static void a_renamed_column_stops_only_its_table_until_it_is_mapped_again(void **state)
+APP_TEST(a_renamed_column_stops_only_its_table_until_it_is_mapped_again)
 {
     struct app *a = *state;
     struct counters *others = counters_start(
@@ -217,7 +217,7 @@ static void a_renamed_column_stops_only_its_table_until_it_is_mapped_again(void 
     expect_counts_in_town(a, users);
 }
 
-static void a_column_renamed_and_mapped_in_one_transaction_quarantines_nothing(void **state)
+APP_TEST(a_column_renamed_and_mapped_in_one_transaction_quarantines_nothing)
 {
     struct app *a = *state;
     struct counters *users = count_in_city(a);
@@ -238,19 +238,5 @@ static void a_column_renamed_and_mapped_in_one_transaction_quarantines_nothing(v
 int main(int argc, char **argv)
 {
     struct app app = {0};
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(an_incomplete_row_waits_until_a_command_brings_the_rest, &app),
-        app_test(one_bad_row_among_5000_is_the_only_one_refused, &app),
-        app_test(an_order_and_its_line_arrive_in_one_transaction_at_the_first_try, &app),
-        app_test(a_line_in_another_group_waits_for_its_order, &app),
-        app_test(rows_that_a_delete_cascades_to_leave_the_cache, &app),
-        app_test(two_rows_exchange_a_deferrable_unique_value_in_one_step, &app),
-        app_test(an_exchange_waits_until_its_constraint_is_deferrable, &app),
-        app_test(a_duplicate_unique_value_never_changes_a_strangers_row, &app),
-        app_test(a_column_that_became_shorter_cuts_no_value, &app),
-        app_test(a_renamed_column_stops_only_its_table_until_it_is_mapped_again, &app),
-        app_test(a_column_renamed_and_mapped_in_one_transaction_quarantines_nothing, &app),
-    };
-    return app_run(&app, "table_constraints", tests);
+    return app_main(&app, argc, argv);
 }

@@ -12,7 +12,7 @@ enum { MISSES = 10000, AT_ONCE = 500 };
 
 static uint64_t rows = 1000000;
 
-static void unlogged_tables_views_and_row_security_are_refused_with_the_reason(void **state)
+APP_TEST(unlogged_tables_views_and_row_security_are_refused_with_the_reason)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -34,7 +34,7 @@ static double ms_since(uint64_t start_ns)
     return (double)(clock_boot_ns() - start_ns) / 1e6;
 }
 
-static void behind_an_open_transaction_map_gives_up_and_lets_others_write(void **state)
+APP_TEST(behind_an_open_transaction_map_gives_up_and_lets_others_write)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -85,7 +85,7 @@ static void read_rows_all_over_the_table(struct app *a)
     say("%d misses took %.0f ms", MISSES, ms_since(start_ns));
 }
 
-static void a_large_table_is_mapped_read_and_written_without_a_scan(void **state)
+APP_TEST(a_large_table_is_mapped_read_and_written_without_a_scan)
 {
     struct app *a = *state;
     assert_true(rows >= MISSES);
@@ -131,11 +131,5 @@ int main(int argc, char **argv)
     struct app app = {.plain_role = true};
     const char *option = scenario_take_option(&argc, argv, "--rows");
     rows = option == NULL ? rows : strtoull(option, NULL, 10);
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(unlogged_tables_views_and_row_security_are_refused_with_the_reason, &app),
-        app_test(behind_an_open_transaction_map_gives_up_and_lets_others_write, &app),
-        app_test(a_large_table_is_mapped_read_and_written_without_a_scan, &app),
-    };
-    return app_run(&app, "table_first_start", tests);
+    return app_main(&app, argc, argv);
 }

@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-static void a_mapping_without_writes_only_reads(void **state)
+APP_TEST(a_mapping_without_writes_only_reads)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -22,7 +22,7 @@ static void a_mapping_without_writes_only_reads(void **state)
     verified(a, "user:42", "");
 }
 
-static void a_mapping_without_creates_and_deletes_only_updates(void **state)
+APP_TEST(a_mapping_without_creates_and_deletes_only_updates)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -36,7 +36,7 @@ static void a_mapping_without_creates_and_deletes_only_updates(void **state)
     sql(a, "SELECT id, name FROM users", "42|Bo");
 }
 
-static void a_string_is_one_column(void **state)
+APP_TEST(a_string_is_one_column)
 {
     struct app *a = *state;
     app_change(a, "CREATE TABLE page (slug text PRIMARY KEY, body text, author text DEFAULT 'nobody'); "
@@ -60,7 +60,7 @@ static void a_string_is_one_column(void **state)
     sql(a, "TABLE hits ORDER BY day", "2026-05-01|8 2026-05-02|1");
 }
 
-static void without_creates_a_string_gets_its_first_value(void **state)
+APP_TEST(without_creates_a_string_gets_its_first_value)
 {
     struct app *a = *state;
     app_change(a, "CREATE TABLE t (id int PRIMARY KEY, n numeric(5,2)); INSERT INTO t VALUES (1), (2), (3); "
@@ -81,7 +81,7 @@ static void without_creates_a_string_gets_its_first_value(void **state)
     sql(a, "TABLE t ORDER BY id", "1|7.00 3|8.00");
 }
 
-static void what_a_column_cannot_hold_is_refused_at_once(void **state)
+APP_TEST(what_a_column_cannot_hold_is_refused_at_once)
 {
     struct app *a = *state;
     int64_t sum;
@@ -106,7 +106,7 @@ static void what_a_column_cannot_hold_is_refused_at_once(void **state)
     sql(a, "TABLE t ORDER BY id", "a|32767|6.00|NULL b|NULL|3.50|NULL");
 }
 
-static void no_write_creates_a_key_that_misses_its_row(void **state)
+APP_TEST(no_write_creates_a_key_that_misses_its_row)
 {
     struct app *a = *state;
     cache(a, "SET {k}:007 old", "OK");
@@ -144,7 +144,7 @@ static void map_users_with_expiry(struct app *a)
                       ", expires => 'until'"));
 }
 
-static void the_expiry_is_a_column_that_only_expire_and_persist_name(void **state)
+APP_TEST(the_expiry_is_a_column_that_only_expire_and_persist_name)
 {
     struct app *a = *state;
     map_users_with_expiry(a);
@@ -164,7 +164,7 @@ static void the_expiry_is_a_column_that_only_expire_and_persist_name(void **stat
     sql(a, "SELECT city, until FROM users", "Rome|NULL");
 }
 
-static void expired_rows_are_deleted_in_memory_or_not(void **state)
+APP_TEST(expired_rows_are_deleted_in_memory_or_not)
 {
     struct app *a = *state;
     map_users_with_expiry(a);
@@ -182,7 +182,7 @@ static void expired_rows_are_deleted_in_memory_or_not(void **state)
     cache(a, "EXISTS user:2", "0");
 }
 
-static void a_row_whose_expiry_others_have_extended_stays(void **state)
+APP_TEST(a_row_whose_expiry_others_have_extended_stays)
 {
     struct app *a = *state;
     map_users_with_expiry(a);
@@ -203,7 +203,7 @@ static uint64_t version_of(struct app *a, const char *key)
     return result.version;
 }
 
-static void a_version_column_keeps_the_version_of_a_write(void **state)
+APP_TEST(a_version_column_keeps_the_version_of_a_write)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -223,7 +223,7 @@ static void a_version_column_keeps_the_version_of_a_write(void **state)
     verified(a, "user:42", "");
 }
 
-static void a_soft_delete_marks_the_row_and_a_new_hash_revives_it(void **state)
+APP_TEST(a_soft_delete_marks_the_row_and_a_new_hash_revives_it)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -238,7 +238,7 @@ static void a_soft_delete_marks_the_row_and_a_new_hash_revives_it(void **state)
     sql(a, "SELECT name, city, visits, secret, deleted_at FROM users", "New|NULL|0|s|NULL");
 }
 
-static void bumps_let_the_applications_optimistic_lock_see_the_cache(void **state)
+APP_TEST(bumps_let_the_applications_optimistic_lock_see_the_cache)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -252,7 +252,7 @@ static void bumps_let_the_applications_optimistic_lock_see_the_cache(void **stat
     sql(a, "SELECT city, lock_version, updated_at > now() - interval '1 h' FROM users", "Bergen|8|t");
 }
 
-static void keys_of_the_pattern_are_refused_or_moved_into_the_table(void **state)
+APP_TEST(keys_of_the_pattern_are_refused_or_moved_into_the_table)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -269,7 +269,7 @@ static void keys_of_the_pattern_are_refused_or_moved_into_the_table(void **state
     cache(a, "EXISTS user:42", "1");
 }
 
-static void a_new_mapping_takes_unflushed_writes_but_no_deletes(void **state)
+APP_TEST(a_new_mapping_takes_unflushed_writes_but_no_deletes)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -287,7 +287,7 @@ static void a_new_mapping_takes_unflushed_writes_but_no_deletes(void **state)
     cache(a, "HGET user:42 name", "Ann");
 }
 
-static void after_unmap_the_keys_are_ordinary_and_the_rows_stay(void **state)
+APP_TEST(after_unmap_the_keys_are_ordinary_and_the_rows_stay)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -326,7 +326,7 @@ static void expect_flushall_to_spare_the_rows(struct app *a)
     cache(a, "HGET user:42 name", "Ann");
 }
 
-static void rows_are_not_listed_and_flushall_spares_them(void **state)
+APP_TEST(rows_are_not_listed_and_flushall_spares_them)
 {
     struct app *a = *state;
     use_three_rows_and_a_key(a, MAP_USERS(""));
@@ -340,7 +340,7 @@ static void rows_are_not_listed_and_flushall_spares_them(void **state)
     cache_on_leaders(a, "RANDOMKEY", "");
 }
 
-static void listed_rows_are_listed_and_flushall_spares_them_too(void **state)
+APP_TEST(listed_rows_are_listed_and_flushall_spares_them_too)
 {
     struct app *a = *state;
     use_three_rows_and_a_key(a, MAP_USERS(", listed => true"));
@@ -359,25 +359,5 @@ int main(int argc, char **argv)
     struct app app = {.unwatched = true,
         .plain_role = true,
         .settings = {"allow_flushdb=true", "flush.expiry_sweep_ms=200"}};
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(a_mapping_without_writes_only_reads, &app),
-        app_test(a_mapping_without_creates_and_deletes_only_updates, &app),
-        app_test(a_string_is_one_column, &app),
-        app_test(without_creates_a_string_gets_its_first_value, &app),
-        app_test(what_a_column_cannot_hold_is_refused_at_once, &app),
-        app_test(no_write_creates_a_key_that_misses_its_row, &app),
-        app_test(the_expiry_is_a_column_that_only_expire_and_persist_name, &app),
-        app_test(expired_rows_are_deleted_in_memory_or_not, &app),
-        app_test(a_row_whose_expiry_others_have_extended_stays, &app),
-        app_test(a_version_column_keeps_the_version_of_a_write, &app),
-        app_test(a_soft_delete_marks_the_row_and_a_new_hash_revives_it, &app),
-        app_test(bumps_let_the_applications_optimistic_lock_see_the_cache, &app),
-        app_test(keys_of_the_pattern_are_refused_or_moved_into_the_table, &app),
-        app_test(a_new_mapping_takes_unflushed_writes_but_no_deletes, &app),
-        app_test(after_unmap_the_keys_are_ordinary_and_the_rows_stay, &app),
-        app_test(rows_are_not_listed_and_flushall_spares_them, &app),
-        app_test(listed_rows_are_listed_and_flushall_spares_them_too, &app),
-    };
-    return app_run(&app, "table_options", tests);
+    return app_main(&app, argc, argv);
 }

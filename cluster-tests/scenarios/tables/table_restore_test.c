@@ -12,7 +12,7 @@ static void run_or_fail(struct app *a, const char *const *argv)
     }
 }
 
-static void watch_holds_across_dump_and_restore(void **state)
+APP_TEST(watch_holds_across_dump_and_restore)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -79,7 +79,7 @@ static void replace_the_leader_inside_its_flush(struct app *a)
     sql(a, "SELECT city, visits, xmin FROM users WHERE id = 42", row);
 }
 
-static void flushed_rows_survive_a_stopped_leader_and_an_older_database(void **state)
+APP_TEST(flushed_rows_survive_a_stopped_leader_and_an_older_database)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -119,7 +119,7 @@ static void flushed_rows_survive_a_stopped_leader_and_an_older_database(void **s
     cache_soon(a, "HMGET user:42 city mail", "Newer nil");
 }
 
-static void a_database_from_before_the_mapping_halts_the_flush_until_it_is_mapped_again(void **state)
+APP_TEST(a_database_from_before_the_mapping_halts_the_flush_until_it_is_mapped_again)
 {
     struct app *a = *state;
     app_create_users(a);
@@ -149,11 +149,5 @@ static void a_database_from_before_the_mapping_halts_the_flush_until_it_is_mappe
 int main(int argc, char **argv)
 {
     struct app app = {.settings = {"flush.lock_timeout_ms=2000"}};
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(watch_holds_across_dump_and_restore, &app),
-        app_test(flushed_rows_survive_a_stopped_leader_and_an_older_database, &app),
-        app_test(a_database_from_before_the_mapping_halts_the_flush_until_it_is_mapped_again, &app),
-    };
-    return app_run(&app, "table_restore", tests);
+    return app_main(&app, argc, argv);
 }

@@ -4,7 +4,7 @@
 #include "cluster-tests/harness/postgres/pg_copy.h"
 #include "cluster-tests/harness/program.h"
 
-static void a_new_row_overwrites_none_that_the_application_has_inserted(void **state)
+APP_TEST(a_new_row_overwrites_none_that_the_application_has_inserted)
 {
     struct app *a = *state;
     app_change(a, "CREATE TABLE orders (id serial PRIMARY KEY, buyer text);"
@@ -43,7 +43,7 @@ static void a_new_row_overwrites_none_that_the_application_has_inserted(void **s
 
 #define BALANCES "SELECT balance FROM accounts ORDER BY id"
 
-static void a_lock_delays_its_row_and_its_transaction_and_nothing_else(void **state)
+APP_TEST(a_lock_delays_its_row_and_its_transaction_and_nothing_else)
 {
     struct app *a = *state;
     app_change(a, "CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL DEFAULT 0);"
@@ -89,7 +89,7 @@ static void a_lock_delays_its_row_and_its_transaction_and_nothing_else(void **st
     sql_soon(a, "SELECT account FROM cards WHERE id = 2", "5");
 }
 
-static void deletes_that_cascade_keep_their_order_in_an_older_database(void **state)
+APP_TEST(deletes_that_cascade_keep_their_order_in_an_older_database)
 {
     struct app *a = *state;
     app_change(a,
@@ -129,11 +129,5 @@ static void deletes_that_cascade_keep_their_order_in_an_older_database(void **st
 int main(int argc, char **argv)
 {
     struct app app = {0};
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(a_new_row_overwrites_none_that_the_application_has_inserted, &app),
-        app_test(a_lock_delays_its_row_and_its_transaction_and_nothing_else, &app),
-        app_test(deletes_that_cascade_keep_their_order_in_an_older_database, &app),
-    };
-    return app_run(&app, "table_shared", tests);
+    return app_main(&app, argc, argv);
 }

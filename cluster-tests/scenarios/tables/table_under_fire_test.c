@@ -60,7 +60,9 @@ static void await_progress(struct app *a, struct counters *hits)
     pass_ms(scenario_random(a->scenario, 100)); /* anywhere in the flush's period */
 }
 
-static void neither_the_application_nor_the_cache_loses_a_change(void **state)
+SCENARIO_DEFAULTS(.rounds = 2);
+
+APP_TEST(neither_the_application_nor_the_cache_loses_a_change)
 {
     struct app *a = *state;
     struct cluster *c = a->cluster;
@@ -85,7 +87,7 @@ static void neither_the_application_nor_the_cache_loses_a_change(void **state)
         a, &(struct counters_config){.prefix = "account:", .field = "hits", .keys = SHARED_ROWS});
     await_progress(a, hits);
 
-    for (unsigned round = 1; round <= a->options.rounds; round++) {
+    for (unsigned round = 1; round <= a->scenario->options.rounds; round++) {
         unsigned leader = cluster_leader(c, scenario_random(a->scenario, c->groups));
         say("round %u: node %u, a leader, is killed", round, leader);
         cluster_kill(c, leader);
@@ -120,9 +122,5 @@ int main(int argc, char **argv)
 {
     struct app app = {
         .settings = {"raft.election_timeout_ms=600", "flush.age_ms=50", "raft.state_check_ms=500"}};
-    scenario_options(&app.options, argc, argv, 2, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(neither_the_application_nor_the_cache_loses_a_change, &app),
-    };
-    return app_run(&app, "table_under_fire", tests);
+    return app_main(&app, argc, argv);
 }

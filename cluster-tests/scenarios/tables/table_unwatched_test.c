@@ -13,7 +13,7 @@ static void make_a_stale_copy(struct app *a)
     cache(a, "HGET user:42 city", "Oslo");
 }
 
-static void a_stale_copy_does_not_overwrite_a_column_that_was_not_named(void **state)
+APP_TEST(a_stale_copy_does_not_overwrite_a_column_that_was_not_named)
 {
     struct app *a = *state;
     make_a_stale_copy(a);
@@ -23,7 +23,7 @@ static void a_stale_copy_does_not_overwrite_a_column_that_was_not_named(void **s
     cache(a, "HGET user:42 city", "Bergen");
 }
 
-static void a_named_column_is_written_even_if_the_copy_had_that_value(void **state)
+APP_TEST(a_named_column_is_written_even_if_the_copy_had_that_value)
 {
     struct app *a = *state;
     make_a_stale_copy(a);
@@ -32,7 +32,7 @@ static void a_named_column_is_written_even_if_the_copy_had_that_value(void **sta
     sql(a, "SELECT city FROM users", "Oslo");
 }
 
-static void a_change_of_a_stale_copy_does_not_bring_a_deleted_row_back(void **state)
+APP_TEST(a_change_of_a_stale_copy_does_not_bring_a_deleted_row_back)
 {
     struct app *a = *state;
     make_a_stale_copy(a);
@@ -43,7 +43,7 @@ static void a_change_of_a_stale_copy_does_not_bring_a_deleted_row_back(void **st
     cache(a, "EXISTS user:42", "0");
 }
 
-static void forget_drops_a_clean_copy_but_no_row_and_no_write(void **state)
+APP_TEST(forget_drops_a_clean_copy_but_no_row_and_no_write)
 {
     struct app *a = *state;
     make_a_stale_copy(a);
@@ -63,7 +63,7 @@ static void forget_drops_a_clean_copy_but_no_row_and_no_write(void **state)
     cache_on_each_node(a, "HGET user:42 city", "Rome");
 }
 
-static void a_key_that_is_written_all_the_time_shows_another_writers_column(void **state)
+APP_TEST(a_key_that_is_written_all_the_time_shows_another_writers_column)
 {
     struct app *a = *state;
     app_map_users(a);
@@ -83,13 +83,5 @@ static void a_key_that_is_written_all_the_time_shows_another_writers_column(void
 int main(int argc, char **argv)
 {
     struct app app = {.unwatched = true};
-    scenario_options(&app.options, argc, argv, 0, 0);
-    const struct CMUnitTest tests[] = {
-        app_test(a_stale_copy_does_not_overwrite_a_column_that_was_not_named, &app),
-        app_test(a_named_column_is_written_even_if_the_copy_had_that_value, &app),
-        app_test(a_change_of_a_stale_copy_does_not_bring_a_deleted_row_back, &app),
-        app_test(forget_drops_a_clean_copy_but_no_row_and_no_write, &app),
-        app_test(a_key_that_is_written_all_the_time_shows_another_writers_column, &app),
-    };
-    return app_run(&app, "table_unwatched", tests);
+    return app_main(&app, argc, argv);
 }

@@ -144,7 +144,9 @@ static void expect_no_port_without_tls(unsigned node)
     wbcache_close(cache);
 }
 
-static void tls_and_secrets_come_without_a_lost_or_refused_write(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(tls_and_secrets_come_without_a_lost_or_refused_write)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -188,17 +190,12 @@ static void tls_and_secrets_come_without_a_lost_or_refused_write(void **state)
 
 int main(int argc, char **argv)
 {
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
     certificates = test_certificates_create();
     char ca[PATH_BYTES];
     snprintf(ca, sizeof ca, "%s/ca.crt", certificates);
     with_tls = wbcache_settings_create();
     wbcache_settings_set_tls_ca(with_tls, ca);
-    const struct CMUnitTest tests[] = {
-        scenario_test(tls_and_secrets_come_without_a_lost_or_refused_write, &options),
-    };
-    int failed = cmocka_run_group_tests_name("tls_switch", tests, NULL, NULL);
+    int failed = scenario_main(argc, argv);
     wbcache_settings_destroy(with_tls);
     test_certificates_destroy(certificates);
     return failed;

@@ -283,7 +283,9 @@ static void refuse_old_release(struct upgrade *u, unsigned node)
     }
 }
 
-static void a_rolling_upgrade_loses_and_refuses_nothing(void **state)
+SCENARIO_DEFAULTS(.rounds = 1);
+
+SCENARIO(a_rolling_upgrade_loses_and_refuses_nothing)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
@@ -326,14 +328,4 @@ static void a_rolling_upgrade_loses_and_refuses_nothing(void **state)
         assert_true(cluster_log_find(c, node, 0, WORDS(" replicas-differ ")) < 0);
     }
     s->passed = true;
-}
-
-int main(int argc, char **argv)
-{
-    struct scenario_options options;
-    scenario_options(&options, argc, argv, 1, 0);
-    const struct CMUnitTest tests[] = {
-        scenario_test(a_rolling_upgrade_loses_and_refuses_nothing, &options),
-    };
-    return cmocka_run_group_tests_name("upgrade", tests, NULL, NULL);
 }

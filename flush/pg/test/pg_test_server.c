@@ -8,6 +8,7 @@
 #include <limits.h>
 #include <pwd.h>
 #include <signal.h>
+#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -131,6 +132,54 @@ int pg_test_server_restart(struct pg_test_server *s)
     return s->pid < 0 ? -1 : wait_until_ready(s);
 }
 
+static int remove_one(const char *path, const struct stat *info, int type, struct FTW *ftw)
+{
+    return remove(path);
+}
+
+static int copy_folder(const char *from, const char *to)
+{
+    const char *const argv[] = {"cp", "-a", from, to, NULL};
+    pid_t pid;
+    if (posix_spawnp(&pid, argv[0], NULL, NULL, (char *const *)(uintptr_t)argv, environ) != 0) {
+        return -1;
+    }
+    return wait_for(pid);
+}
+
+static int run_initdb(const struct pg_test_server *s)
+{
+    const char *const argv[] = {"initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8",
+        "--locale=C", "--no-sync", NULL};
+    pid_t pid = spawn(s->dir, argv);
+    return pid < 0 ? -1 : wait_for(pid);
+}
+
+/* initdb takes a second of processor time. If $WBCACHE_PG_TEMPLATE is set, as tools/check does, the first
+ * test leaves a copy of its new data folder beside that path, and the others start from the copy. */
+static int make_data_folder(const struct pg_test_server *s)
+{
+    const char *prefix = getenv("WBCACHE_PG_TEMPLATE");
+    if (prefix == NULL || prefix[0] == '\0') {
+        return run_initdb(s);
+    }
+    char data[PATH_MAX], template[PATH_MAX], unfinished[PATH_MAX];
+    snprintf(data, sizeof data, "%s/data", s->dir);
+    snprintf(template, sizeof template, "%s-trust", prefix);
+    snprintf(unfinished, sizeof unfinished, "%s-trust.%d", prefix, (int)getpid());
+    if (access(template, F_OK) == 0) {
+        return copy_folder(template, data);
+    }
+    if (run_initdb(s) != 0) {
+        return -1;
+    }
+    /* The rename fails if another test was first. */
+    if (copy_folder(data, unfinished) != 0 || rename(unfinished, template) != 0) {
+        nftw(unfinished, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+    }
+    return 0;
+}
+
 int pg_test_server_start(struct pg_test_server *s)
 {
     *s = (struct pg_test_server){.dir = "/tmp/wb-test-pg-XXXXXX"};
@@ -146,10 +195,7 @@ int pg_test_server_start(struct pg_test_server *s)
         }
     }
     snprintf(s->dsn, sizeof s->dsn, "host=%s port=5432 user=postgres dbname=postgres", s->dir);
-    const char *const argv[] = {"initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8",
-        "--locale=C", "--no-sync", NULL};
-    pid_t pid = spawn(s->dir, argv);
-    if (pid < 0 || wait_for(pid) != 0) {
+    if (make_data_folder(s) != 0) {
         fprintf(stderr, "initdb failed; its log:\n");
         show_log(s);
         return -1;
@@ -174,14 +220,6 @@ void pg_test_server_stop(struct pg_test_server *s)
 void pg_test_server_kill(struct pg_test_server *s)
 {
     end_with(s, SIGQUIT); /* "immediate" */
-}
-
-static int remove_one(const char *path, const struct stat *info, int type, struct FTW *ftw)
-{
-    (void)info;
-    (void)type;
-    (void)ftw;
-    return remove(path);
 }
 
 void pg_test_server_destroy(struct pg_test_server *s)

@@ -62,7 +62,8 @@ set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS "libwbcache0 ${same}")
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_RECOMMENDS "libprotobuf-c-dev, libssl-dev, libxxhash-dev")
 set(CPACK_DEBIAN_DOC_PACKAGE_ARCHITECTURE all)
 
-# Templates, which postinst copies. As conffiles, dpkg would offer to replace a node's id and secrets by them.
+# Templates, which postinst copies. If they were conffiles, dpkg would offer to overwrite a node's id and
+# secrets with them.
 install(FILES ../wbnode.conf ../wbnode.env DESTINATION share/wbcache COMPONENT server)
 install(DIRECTORY DESTINATION /etc/wbcache COMPONENT server)
 install(FILES /usr/share/doc/libraft-dev/copyright RENAME copyright.libraft

@@ -1,4 +1,4 @@
-"""Writes the man pages and the completion from where their facts stand: the programs' help, the example
+"""Writes the man pages and the completion from these sources: the programs' help, the example
 configuration, wbcache.h and docs/install.md. Usage: generate.py FOLDER_OF_THE_PROGRAMS OUT"""
 import gzip
 import re
