@@ -67,7 +67,8 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         }
         struct bytes key = pb_bytes(w->key);
         if (value == NULL && !w->has_named && g->state.maps != NULL) {
-            /* A reload has found that another program deleted the row. */
+            /* For a mapped key, a delete without changed columns comes from a reload: another program has
+             * deleted the row. */
             state_apply_row_gone(&g->state, key);
         }
         state_apply_write(
@@ -310,7 +311,7 @@ static bool apply_cluster_command(struct group *group, const Wblog__Entry *entry
     return false;
 }
 
-/* Returns whether a command of an operator has changed the state. */
+/* Returns `effect` for admin_on_applied. */
 static bool apply_command(struct group *group, uint64_t index, const Wblog__Entry *entry, uint64_t now_ms)
 {
     struct group_context *g = &group->context;

@@ -103,7 +103,8 @@ bool group_claimed_identity(const struct group_context *g, struct flush_identity
 struct flush_settings group_flush_settings(const struct group_context *g);
 /* The message of the flush's present error, or NULL. */
 const char *group_flush_error(const struct group_context *g);
-/* Is a load from the table of @map expected to fail? Then copies that need a reload are used as they are. */
+/* Is a load from the table of @map expected to fail? Then complete copies that need a reload are used as they
+ * are. */
 bool group_table_is_away(const struct group_context *g, const struct map *map);
 /* Do the refused and the locked rows of @map's table use up their share of the dirty budget? @row_bytes is
  * the size of the row that is to be written, and is taken as the size of all of them. */

@@ -1,5 +1,5 @@
-/* The parts of a group. Only group.c, group_apply.c and group_host.c, which connect the parts, include this.
- * README.md shows the layers. */
+/* The parts of a group. Only group.c, group_apply.c and group_host.c, which connect the parts, and tests
+ * include this. README.md shows the layers. */
 #ifndef WB_NODE_GROUP_PRIVATE_H
 #define WB_NODE_GROUP_PRIVATE_H
 

@@ -5,7 +5,7 @@
  * that moment it knows everything that will apply before the entry: it has applied, or this leader has
  * proposed it. The base of a change is the key's newest write among these. Every replica has the base as long
  * as the key is dirty or retained, also after a snapshot. So a write is logged whole if a command in flight
- * could make the key clean:
+ * could remove or replace the base:
  *
  *   in flight                      the base is pending or queued    only batched, quarantined or retained
  *   Flushed, Trim, Forget, Reload  change                           whole

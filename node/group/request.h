@@ -14,8 +14,9 @@
  *
  * Any state can end in DONE. request_set_state (requests/request_queue.c) checks each move.
  *
- * The answer of a request that writes nothing is computed once, in the order of its connection's requests. It
- * is sent when the writes that it has read have applied, and only under the leader's lease.
+ * The answer of a request that writes nothing is computed in the order of its connection's requests, and
+ * again only if the log refuses a write that the request has read. It is sent when the writes that it has
+ * read have applied, and only under the leader's lease.
  *
  * Each request finishes exactly once, never inside group_submit. A write that may be in the log finishes with
  * OK when its entry applies, or with UNKNOWN when leadership ends or its deadline passes. */
@@ -119,7 +120,7 @@ struct group_scan {
     struct key_listing *listing; /* in and out, instead of `cursor` */
     uint32_t skipped_types;      /* a bit for each enum value_type */
     bool without_tables;         /* do not go through mapped tables, even listed ones */
-    uint32_t examined;           /* out: rows of the database, or buckets of the hash table */
+    uint32_t examined;           /* out: rows of the database, or steps of state_scan */
     /* private: the page that was asked for, and the state of the flush at that time */
     uint64_t token, last_batch, flushed_index;
 };

@@ -88,7 +88,7 @@ struct problems_node {
     uint64_t id;
     const char *address;              /* for clients */
     const Wbrpc__StatusReply *status; /* NULL if the node did not answer */
-    /* Why there is no status; STATUS_INVALID: the node's release is too old to be asked. */
+    /* Why there is no status. */
     int code;
 };
 

@@ -6,8 +6,8 @@
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
 
-/* The pause between two attempts: at least 200 ms, and four times as long as the last attempt took. So other
- * rows get the flush for most of the time. */
+/* The pause after an attempt that met a lock or made no progress: at least 200 ms, and four times as long as
+ * the last attempt took. So other rows get the flush for most of the time. */
 enum { RESUME_PAUSE_MS = 200, RESUME_PAUSE_PER_ATTEMPT = 4 };
 /* Keys of one table in an attempt. If the last attempt met a lock, they are so few that the search for locked
  * rows can try each one (table_write_search.h). */

@@ -1,9 +1,9 @@
 /* The leader's part in keys that are set aside (node/state/state_aside.h): it decides when they are resumed.
  * Pure.
  *
- * A key is set aside while another program has locked its row. After the database went back in time, a key is
- * also set aside until older rows of other groups, which it may reference, are written again
- * (state_order.h). */
+ * A key is set aside while another program has locked its row. After the database went back in time, a delete
+ * that can cascade is also set aside, until all groups have rewritten the rows that it could reach. Later
+ * writes wait for a delete that is repeated (node/state/state_order.h). */
 #ifndef WB_NODE_ASIDE_H
 #define WB_NODE_ASIDE_H
 

@@ -15,8 +15,8 @@ struct flush_due {
     uint64_t tokens_ms; /* when `tokens` was computed; 0: there is no limit */
 };
 
-/* Set the members of @view that say what is due. Rows up to the log index @urgent_index are due at once. If
- * no row is due, the group wakes when the first one is. */
+/* Set the members of @view that say what is due. Rows up to the log index @urgent_index are due at once. If a
+ * batch could begin, none is in flight and no row is due, the group wakes when the first row is due. */
 void flush_due_count(struct flush_due *d, uint64_t urgent_index, struct flush_view *view);
 /* Count @rows of the queue, which were sent, against the rate limit. */
 void flush_due_on_sent(struct flush_due *d, uint32_t rows);

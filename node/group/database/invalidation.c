@@ -7,7 +7,7 @@
 #include "proto/base/alloc.h"
 
 enum {
-    SWEEP_STEPS = 4096,   /* buckets that a sweep visits in one turn */
+    SWEEP_STEPS = 4096,   /* of state_table_scan, in one turn */
     DEFERRED_MAX = 65536, /* deferred keys; with more, all keys are swept */
 };
 
@@ -88,9 +88,8 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
     }
 }
 
-/* Keys in a normal batch are left to the second sweep, which runs once the flushed index has passed the
- * batch. The flushed index does not wait for retries of the quarantine, so their keys are deferred one by
- * one. */
+/* Keys in a normal batch are left to the second sweep, which runs once state_passed_index has passed the
+ * batch. That index does not wait for retries of the quarantine, so their keys are deferred one by one. */
 static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry *e)
 {
     struct group_context *g = inv->context;
@@ -144,8 +143,8 @@ static void invalidate_finished_loads(struct invalidation *inv)
     }
 }
 
-/* Invalidate deferred keys whose batch has ended. If the flushed index has passed but the key is still in a
- * batch, that batch is a retry of the quarantine, and the key is deferred again. */
+/* Invalidate deferred keys whose batch has ended. If state_passed_index has passed it but the key is still in
+ * a batch, that batch is a retry of the quarantine, and the key is deferred again. */
 static void invalidate_deferred(struct invalidation *inv)
 {
     struct group_context *g = inv->context;

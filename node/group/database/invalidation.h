@@ -9,7 +9,7 @@
  *   become clean with an old value. So its invalidation is deferred until the batch has ended.
  *
  * To invalidate all rows, a sweep visits the whole table, a part in each turn. A second sweep runs once the
- * flushed index has passed the batches that were in flight. */
+ * batches that were in flight have ended. */
 #ifndef WB_NODE_INVALIDATION_H
 #define WB_NODE_INVALIDATION_H
 

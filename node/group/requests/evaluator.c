@@ -456,9 +456,11 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
     if (status == STATUS_AGAIN && !t->paused && g->overlay.in_flight_count == 0) {
         /* Propose the open entry, which gives its writes their versions. Merely waiting could take forever
          * with a hot key, as each later entry may have a write of the key, too. */
+        if (!open_entry_propose(e->entry)) {
+            return NO_ROOM; /* its keys may have been known only by the refused writes */
+        }
         transaction_end(e, t);
         request_clear_results(r);
-        open_entry_propose(e->entry);
         transaction_begin(t, r);
         if (!expire_and_call(e, t, &status)) {
             return NO_ROOM;

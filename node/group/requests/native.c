@@ -108,12 +108,15 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
     op.map = transaction_map(t, op.key);
     struct transaction_value now;
     transaction_get(t, op.key, &now);
+    if (op.kind == OPERATION_HASH) {
+        transaction_add_work(t, op.value.len); /* its fields are searched even if nothing is written */
+    }
 
     struct operation_effect effect;
     enum status status = operation_evaluate(&op, &now, transaction_now_ms(t), &effect, result);
     if (status != STATUS_OK && now.own) {
         /* The result would describe a write of this request, which is not executed. */
-        r->message = "a key with a condition is named twice";
+        group_explain_refusal(r, "a key with a condition is named twice");
         return STATUS_INVALID;
     }
     if (status == STATUS_OK && effect.kind != EFFECT_NONE) {
@@ -131,6 +134,9 @@ enum status native_update(struct group_request *r, struct transaction *t)
 {
     for (uint32_t i = 0; i < r->n; i++) {
         enum status status = execute_operation(r, i, t);
+        if (status == STATUS_OK && transaction_written_bytes(t) > LIMIT_ENTRY_BYTES) {
+            status = STATUS_TOO_BIG; /* stop early: thousands of operations could each copy a large value */
+        }
         if (status == STATUS_OK) {
             continue;
         }

@@ -110,11 +110,9 @@ static bool open_entry_may_go(const struct overlay *o)
     return overlay_has_open_entry(o) && o->in_flight_count == 0;
 }
 
-void open_entry_propose(struct open_entry *e)
+bool open_entry_propose(struct open_entry *e)
 {
-    if (open_entry_may_go(&e->context->overlay)) {
-        propose_open_entry(e);
-    }
+    return !open_entry_may_go(&e->context->overlay) || propose_open_entry(e);
 }
 
 void open_entry_propose_when_due(struct open_entry *e)

@@ -38,8 +38,9 @@ bool open_entry_expire_key(struct open_entry *e, struct bytes key);
 /* Evaluate @r, a GROUP_OPEN_SESSION. */
 enum evaluated open_entry_add_session(struct open_entry *e, struct group_request *r);
 
-/* Give the open entry to the log, unless it is empty or another entry is in flight. */
-void open_entry_propose(struct open_entry *e);
+/* Give the open entry to the log, unless it is empty or another entry is in flight. False: the log has
+ * refused it, and its writes are undone. */
+bool open_entry_propose(struct open_entry *e);
 /* Like open_entry_propose, but the entry may first wait a moment for more writes (commit_delay.h). */
 void open_entry_propose_when_due(struct open_entry *e);
 /* The entry @p has applied at @index. Answer the requests that wait for it, and free it. */

@@ -34,7 +34,8 @@ static inline bool ready_queue_is_empty(const struct ready_queue *q)
     return list_empty(&q->requests) && list_empty(&q->expensive);
 }
 /* Move @requests, which have waited for loads, into the queue. Each goes before the ready requests that were
- * submitted after it, as those may be of the same connection and use the same keys. */
+ * submitted after it, as those may be of the same connection and use the same keys. A blocker
+ * (request_order.h) goes to the end instead. */
 void ready_queue_merge(struct ready_queue *q, struct list *requests);
 /* Call @evaluate for the requests that are ready now, as far as the work of one turn allows. */
 void ready_queue_run(struct ready_queue *q, struct group_context *g, ready_evaluate *evaluate, void *data);

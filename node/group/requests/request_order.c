@@ -190,11 +190,11 @@ static bool wait_for_loads(
 bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
 {
-    struct group_request *blocker = find_blocker(o, r);
     if (r->stale) {
         /* A stale read need not see the writes of its connection. It waits only behind a stale script. */
-        if (blocker != NULL && blocker->stale) {
-            wait_behind(o, r, blocker);
+        struct group_request *script = find_blocker(o, r);
+        if (script != NULL && script->stale) {
+            wait_behind(o, r, script);
             return true;
         }
         return wait_for_loads(o, r, stamp_ms, only);
@@ -202,6 +202,7 @@ bool request_order_wait_for_keys(
     if (wait_for_loads(o, r, stamp_ms, only)) {
         return true;
     }
+    struct group_request *blocker = find_blocker(o, r);
     if (blocker == NULL) {
         return false;
     }

@@ -43,7 +43,7 @@ static bool row_check_rights(struct row_write *w)
     if (!def->writes) {
         return row_refuse(w, "the key is a row of %s, which is mapped with writes => false", def->sql_table);
     }
-    if (w->expires && def->sql_expires == NULL) {
+    if (w->sets_expiry && def->sql_expires == NULL) {
         return row_refuse(
             w, "the key is a row of %s, and cannot expire: wb.map needs expires => 'column'", def->sql_table);
     }

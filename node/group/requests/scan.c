@@ -22,8 +22,8 @@
 
 enum {
     PAGES_MAX = 8,          /* pages that are read at once; clients' misses wait behind them */
-    PIECE_PLACES = 50,      /* buckets that are walked before the number of keys is checked */
-    PLACE_WORK_BYTES = 256, /* the work of one bucket: see transaction_work */
+    PIECE_PLACES = 50,      /* steps of state_scan between two checks of the number of keys */
+    PLACE_WORK_BYTES = 256, /* the work of one step: see transaction_work */
 };
 
 struct listing_step {

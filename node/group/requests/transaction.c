@@ -219,7 +219,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
             .key = key,
             .change = change,
             .type = type,
-            .expires = expires_at_ms != 0,
+            .sets_expiry = expires_at_ms != 0 && (change == NULL || change->expiry),
             .value = value};
         if (!transaction_check_row(t, &row)) {
             return false;

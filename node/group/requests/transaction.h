@@ -39,7 +39,8 @@ uint32_t transaction_pin_version(struct transaction *t, struct bytes key);
 uint64_t transaction_entry_bytes(struct bytes key, const struct value *value);
 /* Write @key, one of the request's keys. Takes over the reference to @value, which has at most
  * LIMIT_VALUE_BYTES. An expiry that is not after transaction_now_ms makes it a delete. Only the last write of
- * a key is logged. Not allowed in a stale or read-only request. */
+ * a key is logged, unless transaction_pin_version was called for an earlier one. Not allowed in a stale or
+ * read-only request. */
 void transaction_put(
     struct transaction *t, struct bytes key, uint8_t type, struct value *value, uint64_t expires_at_ms);
 void transaction_delete(struct transaction *t, struct bytes key);

@@ -1,4 +1,5 @@
-/* The newest value of each key that a transaction has written, in the order of their first writes. Pure. */
+/* The writes of a transaction, in the order in which their keys were first written. A later write of a key
+ * replaces the earlier one, unless that is pinned. Pure. */
 #ifndef WB_NODE_WRITE_SET_H
 #define WB_NODE_WRITE_SET_H
 

@@ -222,6 +222,33 @@ TEST(a_request_waiting_for_a_version_continues_when_the_log_refuses_the_entry)
     fixture_deinit(&f);
 }
 
+/* The comparison proposes the open entry to learn the version of the blind write, which was all that made the
+ * key known. */
+TEST(a_comparison_loads_its_key_when_the_log_refuses_the_write_that_it_saw)
+{
+    const struct operation compare = {.kind = OPERATION_SET,
+        .key = bytes_from_text("k"),
+        .value = bytes_from_text("2"),
+        .condition = CONDITION_VERSION,
+        .if_version = 12345};
+    struct fixture f;
+    struct ask blind, compared;
+    fixture_init(&f, 0, false, true);
+    ask_set(&f, &blind, "k", "1", 1);
+    ask_update(&f, &compared, &compare, 2);
+    f.propose_status = STATUS_NO_SPACE;
+    fixture_turn(&f);
+    assert_done(&blind, STATUS_NO_SPACE);
+    assert_false(compared.done);
+    f.propose_status = STATUS_OK;
+    fixture_turn(&f);
+    loader_answer(&f, "k", "row", 0);
+    fixture_turn(&f);
+    assert_done(&compared, STATUS_CONDITION_FAILED);
+    assert_true(compared.result.found);
+    fixture_deinit(&f);
+}
+
 /* It was executed by another try, and only waits for the flush now. */
 TEST(later_requests_do_not_wait_for_the_flush_of_a_retry)
 {

@@ -343,6 +343,29 @@ TEST(a_condition_on_a_key_named_twice_is_refused)
     fixture_deinit(&f);
 }
 
+TEST(an_update_stops_as_soon_as_it_is_too_big)
+{
+    enum { OPERATIONS = 1000, VALUE_BYTES = 600 * 1024 };
+    static struct operation all[OPERATIONS];
+    static struct operation_result results[OPERATIONS];
+    static char value[VALUE_BYTES + 1];
+    struct fixture f;
+    struct ask a;
+    fixture_init(&f, 0, false, true);
+    set_now(&f, "a", memset(value, 'x', VALUE_BYTES));
+    for (int i = 0; i < OPERATIONS; i++) {
+        all[i] = (struct operation){.kind = OPERATION_APPEND, .key = bytes_from_text("a")};
+    }
+    ask_update(&f, &a, &all[0], 1);
+    a.r.n = OPERATIONS; /* evaluated in the next turn only */
+    a.r.update.operations = all;
+    a.r.results = results;
+    fixture_turn(&f);
+    assert_done(&a, STATUS_TOO_BIG);
+    assert_true(f.group->queue.ready.turn_work < 4 * VALUE_BYTES);
+    fixture_deinit(&f);
+}
+
 TEST(a_failed_update_of_several_keys_leaks_no_memory)
 {
     struct fixture f;

@@ -478,6 +478,18 @@ TEST_WITH(the_expiry_of_a_key_from_before_the_mapping_deletes_no_row, setup, tea
     load_user(t);
 }
 
+TEST_WITH(an_expiry_from_before_the_mapping_does_not_forbid_a_change, setup, teardown)
+{
+    struct table_bench *t = *state;
+    remap(t, false);
+    ask_loading(t, "HSET user:1 city Oslo", NULL, ":1\r\n");
+    ASK("EXPIRE user:1 1000", ":1");
+    remap(t, true);
+    answer(t, "city Rome visits 3");
+    ASK("HSET user:1 name Bo", ":1");
+    ASK("EXPIRE user:1 2000", "-ERR the key is a row of users, and cannot expire");
+}
+
 TEST_WITH(writes_do_not_follow_a_mapping_to_other_rows, setup, teardown)
 {
     struct table_bench *t = *state;
