@@ -147,6 +147,7 @@ struct flush_limits {
     uint64_t contended_until_ms; /* see flush_batch.contended */
     unsigned single_slow;        /* consecutive batches of a single row that timed out */
     uint64_t condemned; /* a batch of one row that cannot be written, and will be quarantined; 0: none */
+    struct flush_error condemned_by; /* the error of that batch; the reconnect may meet other errors */
 };
 
 /* A row that the database refused. Owned by the session. */

@@ -178,10 +178,12 @@ void session_tighten_limits(struct flush_session *s, const struct flush_error *e
     if (slow_single && l->single_slow >= SINGLE_SLOW_MAX) {
         l->single_slow = 0;
         l->condemned = s->sent_batch;
+        l->condemned_by = *error;
     } else if (bad_row && !slow && !isolating) {
         l->isolate = true;
     } else if (bad_row && !slow && p->rows_sent == 1) {
         l->condemned = s->isolation.batch;
+        l->condemned_by = *error;
     } else if (slow || bad_row) { /* too slow, or a bad row that only COMMIT refuses */
         *rows_max = rows > 1 ? rows / 2 : 1;
         if (bad_row && !slow && p->longer) {

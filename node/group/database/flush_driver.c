@@ -87,7 +87,7 @@ static void add_fault(
 }
 
 /* @command names a range of the session's faults. If it names none, the whole batch was refused: then all
- * rows that were sent go into quarantine, with the session's last error. */
+ * rows that were sent go into quarantine, with the error of that refusal. */
 static enum status propose_quarantine(struct group_context *g, const struct flush_command *command)
 {
     struct state_batch *refused = command->n == 0 ? state_batch_find(&g->state, command->batch) : NULL;
@@ -102,7 +102,7 @@ static enum status propose_quarantine(struct group_context *g, const struct flus
         add_fault(&quarantine, &arena, bytes_of(f->key, f->key_len), f->sqlstate, f->message);
     }
     if (refused != NULL) {
-        struct flush_error *error = &g->flush.last_error;
+        struct flush_error *error = &g->flush.limits.condemned_by;
         list_for_each (it, next, &refused->places) {
             const struct state_entry *e = state_batch_entry(it);
             if (!state_entry_sends_nothing(&g->state, e)) {

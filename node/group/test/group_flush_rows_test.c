@@ -130,6 +130,25 @@ TEST(the_quarantine_is_in_the_log_before_the_commit)
     fixture_deinit(&f);
 }
 
+TEST(a_row_that_only_the_commit_refuses_keeps_that_error_through_an_outage)
+{
+    struct fixture f;
+    fixture_init(&f, 0, false, true);
+    dirty(&f, 1);
+    fixture_pass(&f, 100);
+    fixture_commit(&f, UINT32_MAX);
+    refuse_batch(&f);
+    db_isolated(&f, newest(&f)->id, NULL, 0);
+    db_failed(&f, FLUSH_ERROR_ROW, "violates a deferred constraint");
+    db_failed(&f, FLUSH_ERROR_OUTAGE, "connection refused");
+    fixture_pass(&f, 200);
+    db_taken(&f, 0);
+    fixture_commit(&f, UINT32_MAX);
+    const struct state_entry *e = state_find(group_state(f.group), bytes_from_text("k00"));
+    assert_string_equal(state_entry_quarantine(e)->message, "violates a deferred constraint");
+    fixture_deinit(&f);
+}
+
 TEST(after_a_disconnect_before_the_commit_the_other_rows_are_written_again)
 {
     struct fixture f;
