@@ -27,11 +27,11 @@ struct flush_table_row {
     const struct map *map;
     struct flush_row row;
     /* The changed columns, and flags (proto/maps.h).
-     * For a write, never 0: the bits of the fields to update, and NAMED_EXPIRY, NAMED_MADE or NAMED_NEW. If
-     * NAMED_DELETED is set as well, the row is first deleted with the batch's deletes, then inserted again.
-     * For a delete: NAMED_DELETED; or NAMED_EXPIRED, which deletes the row only if its expiry in the database
-     * is still row.expires_at_ms or earlier. */
-    uint64_t named;
+     * For a write, never 0: the bits of the fields to update, and CHANGED_EXPIRY, CHANGED_MADE or
+     * CHANGED_NEW. If CHANGED_DELETED is set as well, the row is first deleted with the batch's deletes, then
+     * inserted again. For a delete: CHANGED_DELETED; or CHANGED_EXPIRED, which deletes the row only if its
+     * expiry in the database is still row.expires_at_ms or earlier. */
+    uint64_t changed_columns;
     uint32_t place; /* the number of this row's bit in flusher_events.stored */
 };
 

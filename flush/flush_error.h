@@ -12,7 +12,7 @@
 #define SQLSTATE_HALT        "WB003"
 #define SQLSTATE_MAPS        "WB004"
 #define SQLSTATE_SWALLOWED   "WB006" /* a trigger has skipped a new row; the row is refused */
-#define SQLSTATE_TAKEN       "WB007" /* another application has inserted the key first (NAMED_NEW) */
+#define SQLSTATE_TAKEN       "WB007" /* another application has inserted the key first (CHANGED_NEW) */
 /* PostgreSQL's lock_not_available and query_canceled: lock_timeout and statement_timeout. */
 #define SQLSTATE_LOCKED "55P03"
 #define SQLSTATE_SLOW   "57014"

@@ -26,7 +26,7 @@ enum {
     WRITE_TYPE = 3 << 3 | 0,
     WRITE_EXPIRES = 4 << 3 | 1,
     WRITE_TIED = 5 << 3 | 0,
-    WRITE_NAMED = 6 << 3 | 0,
+    WRITE_CHANGED_COLUMNS = 6 << 3 | 0,
     WRITE_CHANGE = 7 << 3 | 2,
 };
 
@@ -74,8 +74,8 @@ static size_t log_write_size(const Wblog__Write *w)
     if (w->has_tied) {
         size += 1 + 1;
     }
-    if (w->has_named) {
-        size += 1 + varint_size(w->named);
+    if (w->has_changed_columns) {
+        size += 1 + varint_size(w->changed_columns);
     }
     if (w->has_change) {
         size += log_bytes_size(w->change.len);
@@ -99,8 +99,8 @@ static uint8_t *log_put_write(uint8_t *at, const Wblog__Write *w)
     if (w->has_tied) {
         at = log_put_number(at, WRITE_TIED, w->tied != 0);
     }
-    if (w->has_named) {
-        at = log_put_number(at, WRITE_NAMED, w->named);
+    if (w->has_changed_columns) {
+        at = log_put_number(at, WRITE_CHANGED_COLUMNS, w->changed_columns);
     }
     if (w->has_change) {
         at = log_put_bytes(at, WRITE_CHANGE, w->change);
@@ -213,8 +213,8 @@ static bool log_decode_write(struct bytes in, Wblog__Write *w)
         w->has_tied = 1;
         w->tied = v != 0;
     }
-    w->has_named = log_next_is(in, WRITE_NAMED);
-    if (w->has_named && !log_read_number(&in, WRITE_NAMED, &w->named)) {
+    w->has_changed_columns = log_next_is(in, WRITE_CHANGED_COLUMNS);
+    if (w->has_changed_columns && !log_read_number(&in, WRITE_CHANGED_COLUMNS, &w->changed_columns)) {
         return false;
     }
     if (log_next_is(in, WRITE_CHANGE)) {

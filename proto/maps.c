@@ -38,7 +38,7 @@ static bool map_read_fields(struct map *map, struct arena *arena)
             if (written == MAP_WRITTEN_FIELDS_MAX) {
                 return false;
             }
-            fields[i].bit = NAMED_FIRST_FIELD << written++;
+            fields[i].bit = CHANGED_FIRST_FIELD << written++;
         }
         map->field_bits |= fields[i].bit;
         if (i < map->n_keys || def->has_initial) {

@@ -25,20 +25,20 @@ enum {
 
 /* The changed columns of a row are a mask of these flags, and of one bit for each written field
  * (map_field.bit). */
-#define NAMED_EXPIRY      UINT64_C(1)
-#define NAMED_MADE        UINT64_C(2)  /* insert the row if it does not exist */
-#define NAMED_DELETED     UINT64_C(4)  /* deleted by a command */
-#define NAMED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
-#define NAMED_UNCHECKED   UINT64_C(16) /* written before this mapping applied: the value may not fit */
-#define NAMED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
-#define NAMED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
-#define NAMED_FIRST_FIELD UINT64_C(128)
+#define CHANGED_EXPIRY      UINT64_C(1)
+#define CHANGED_MADE        UINT64_C(2)  /* insert the row if it does not exist */
+#define CHANGED_DELETED     UINT64_C(4)  /* deleted by a command */
+#define CHANGED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
+#define CHANGED_UNCHECKED   UINT64_C(16) /* written before this mapping applied: the value may not fit */
+#define CHANGED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
+#define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
+#define CHANGED_FIRST_FIELD UINT64_C(128)
 
-/* Combine the masks of two writes that coalesce. NAMED_NEW is kept only from the first write: a row that was
- * deleted and then created again must replace the row that is still in the table. */
-static inline uint64_t named_join(uint64_t older, uint64_t newer)
+/* Combine the masks of two writes that coalesce. CHANGED_NEW is kept only from the first write: a row that
+ * was deleted and then created again must replace the row that is still in the table. */
+static inline uint64_t changed_columns_join(uint64_t older, uint64_t newer)
 {
-    return older == 0 ? newer : older | (newer & ~NAMED_NEW);
+    return older == 0 ? newer : older | (newer & ~CHANGED_NEW);
 }
 
 struct map_field {

@@ -238,9 +238,9 @@ static struct shop_write decode_shop_write(const struct fake_db *db, const struc
 {
     struct shop_write w = shop_write_of(row);
     if (db->defect == FAKE_DB_NEW_OVERWRITES) {
-        w.named &= ~NAMED_NEW;
+        w.changed_columns &= ~CHANGED_NEW;
     } else if (db->defect == FAKE_DB_DELETE_JOINED && !row->row.deleted) {
-        w.named &= ~NAMED_DELETED;
+        w.changed_columns &= ~CHANGED_DELETED;
     }
     return w;
 }

@@ -10,7 +10,7 @@
 
 enum shop_table { FOLDERS, DOCS, ORDERS, TABLES };
 enum shop_field { FIELD_ID, FIELD_LIFE, FIELD_VALUE, FIELDS };
-#define NAMED_BOTH_FIELDS (3 * NAMED_FIRST_FIELD)
+#define CHANGED_BOTH_FIELDS (3 * CHANGED_FIRST_FIELD)
 
 static char prefixes[TABLES][8] = {"folder:", "doc:", "order:"};
 static char patterns[TABLES][12] = {"folder:<id>", "doc:<id>", "order:<id>"};
@@ -122,13 +122,16 @@ struct maps *fake_shop_maps(const struct fake_catalog *catalog, bool hides_casca
 struct shop_write shop_write_of(const struct flush_table_row *row)
 {
     int id = shop_id(row->row.key);
-    CHECK(id >= 0 && row->map->index == table_of((unsigned)id) && row->named != 0);
-    struct shop_write w = {
-        .key = shop_key((unsigned)id), .id = (unsigned)id, .named = row->named, .place = row->place};
+    CHECK(id >= 0 && row->map->index == table_of((unsigned)id) && row->changed_columns != 0);
+    struct shop_write w = {.key = shop_key((unsigned)id),
+        .id = (unsigned)id,
+        .changed_columns = row->changed_columns,
+        .place = row->place};
     if (row->row.deleted) {
-        CHECK(row->named == NAMED_DELETED);
+        CHECK(row->changed_columns == CHANGED_DELETED);
     } else {
-        CHECK((row->named & ~(NAMED_BOTH_FIELDS | NAMED_MADE | NAMED_NEW | NAMED_DELETED)) == 0);
+        CHECK((row->changed_columns &
+                  ~(CHANGED_BOTH_FIELDS | CHANGED_MADE | CHANGED_NEW | CHANGED_DELETED)) == 0);
         w.sent = shop_row_of_hash(row->row.value);
     }
     return w;
@@ -142,7 +145,7 @@ static bool is_child(const struct fake_shop *shop, unsigned id, unsigned parent)
 bool fake_shop_locks(const struct fake_shop *shop, const struct shop_write *w, unsigned id)
 {
     return id == w->id || (shop_is_doc(w->id) && w->sent.life != 0 && id == w->sent.value) ||
-           ((w->named & NAMED_DELETED) != 0 && is_child(shop, id, w->id));
+           ((w->changed_columns & CHANGED_DELETED) != 0 && is_child(shop, id, w->id));
 }
 
 static void delete_row(struct fake_shop *shop, unsigned id)
@@ -158,16 +161,16 @@ static void delete_row(struct fake_shop *shop, unsigned id)
 static const char *write_row(struct fake_shop *shop, const struct shop_write *w, uint64_t now_us)
 {
     struct shop_row *row = &shop->rows[w->id];
-    if (row->life == 0 && (w->named & NAMED_MADE) == 0) {
+    if (row->life == 0 && (w->changed_columns & CHANGED_MADE) == 0) {
         return NULL;
     }
     if (row->life == 0) {
         *row = (struct shop_row){w->sent.life, w->sent.value, w->sent.life, now_us};
-    } else if ((w->named & NAMED_NEW) != 0) {
+    } else if ((w->changed_columns & CHANGED_NEW) != 0) {
         return SQLSTATE_TAKEN;
     }
-    row->life = (w->named & NAMED_FIRST_FIELD) != 0 ? w->sent.life : row->life;
-    row->value = (w->named & NAMED_FIRST_FIELD << 1) != 0 ? w->sent.value : row->value;
+    row->life = (w->changed_columns & CHANGED_FIRST_FIELD) != 0 ? w->sent.life : row->life;
+    row->value = (w->changed_columns & CHANGED_FIRST_FIELD << 1) != 0 ? w->sent.value : row->value;
     return shop_is_doc(w->id) && shop->rows[row->value].life == 0 ? "23503" : NULL;
 }
 
@@ -179,7 +182,7 @@ static const char *write_rows(struct fake_shop *shop, const struct shop_write *w
         for (*at = 0; *at < n; ++*at) {
             const struct shop_write *w = &writes[*at];
             bool due = table_of(w->id) == t && w->sent.life != 0 &&
-                       ((w->named & NAMED_DELETED) != 0) == deleted_first;
+                       ((w->changed_columns & CHANGED_DELETED) != 0) == deleted_first;
             const char *sqlstate = due ? write_row(shop, w, now_us) : NULL;
             if (sqlstate != NULL) {
                 return sqlstate;
@@ -197,7 +200,7 @@ const char *fake_shop_apply(
         return sqlstate;
     }
     for (size_t i = 0; i < n; i++) {
-        if ((writes[i].named & NAMED_DELETED) != 0) {
+        if ((writes[i].changed_columns & CHANGED_DELETED) != 0) {
             delete_row(shop, writes[i].id);
         }
     }

@@ -29,7 +29,7 @@ struct shop_write {
     struct fake_text key;
     unsigned id;
     struct shop_row sent;
-    uint64_t named;
+    uint64_t changed_columns;
     uint32_t place;
 };
 

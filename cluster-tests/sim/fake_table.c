@@ -176,26 +176,27 @@ struct maps *fake_catalog_maps(const struct fake_catalog *catalog)
 struct fake_user_write fake_user_write_of(const struct flush_table_row *row)
 {
     int id = fake_user_id(row->row.key);
-    CHECK(id >= 0 && row->named != 0 && row->map->def->broken == NULL);
+    CHECK(id >= 0 && row->changed_columns != 0 && row->map->def->broken == NULL);
     struct fake_user_write w = {.id = (unsigned)id, .place = row->place};
     if (row->row.deleted) {
-        CHECK(row->named == NAMED_DELETED || row->named == NAMED_EXPIRED);
-        w.expired_ms = row->named == NAMED_EXPIRED ? row->row.expires_at_ms : 0;
+        CHECK(row->changed_columns == CHANGED_DELETED || row->changed_columns == CHANGED_EXPIRED);
+        w.expired_ms = row->changed_columns == CHANGED_EXPIRED ? row->row.expires_at_ms : 0;
         return w;
     }
     struct bytes texts[COLUMNS];
-    CHECK(
-        (row->named & ~(row->map->field_bits | NAMED_EXPIRY | NAMED_MADE | NAMED_NEW | NAMED_DELETED)) == 0);
+    CHECK((row->changed_columns &
+              ~(row->map->field_bits | CHANGED_EXPIRY | CHANGED_MADE | CHANGED_NEW | CHANGED_DELETED)) == 0);
     CHECK(row->row.type == VALUE_HASH);
     CHECK(map_split_value(row->map, row->row.key, row->row.value, texts).data == NULL);
     w.sent = fake_user_of_hash(row->row.value, row->row.expires_at_ms);
-    w.made = (row->named & NAMED_MADE) != 0;
-    w.is_new = (row->named & NAMED_NEW) != 0;
-    w.deletes_first = (row->named & NAMED_DELETED) != 0;
-    w.named = (row->named & NAMED_EXPIRY) != 0 ? 1U << COLUMN_EXPIRES : 0;
+    w.made = (row->changed_columns & CHANGED_MADE) != 0;
+    w.is_new = (row->changed_columns & CHANGED_NEW) != 0;
+    w.deletes_first = (row->changed_columns & CHANGED_DELETED) != 0;
+    w.changed_columns = (row->changed_columns & CHANGED_EXPIRY) != 0 ? 1U << COLUMN_EXPIRES : 0;
     for (uint32_t i = 1; i < row->map->n_fields; i++) {
         const struct map_field *field = &row->map->fields[i];
-        w.named |= (row->named & field->bit) != 0 ? 1U << (field->def->number - FIRST_ATTNUM) : 0;
+        w.changed_columns |=
+            (row->changed_columns & field->bit) != 0 ? 1U << (field->def->number - FIRST_ATTNUM) : 0;
     }
     return w;
 }
@@ -219,7 +220,7 @@ const char *fake_user_apply(struct fake_user *user, const struct fake_user_write
         return NULL;
     }
     for (unsigned c = 0; c < COLUMNS; c++) {
-        if (!user->exists || (w->named >> c & 1) != 0) {
+        if (!user->exists || (w->changed_columns >> c & 1) != 0) {
             user->columns[c] = fake_column_convert(c, w->sent.columns[c]);
         }
     }

@@ -48,7 +48,7 @@ struct fake_table {
 struct fake_user_write {
     unsigned id;
     struct fake_user sent;
-    unsigned named; /* a bit for each column */
+    unsigned changed_columns; /* a bit for each column */
     bool made, is_new, deletes_first;
     uint64_t expired_ms; /* not 0: delete the row only if it has expired by then */
     uint32_t place;

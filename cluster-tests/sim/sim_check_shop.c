@@ -91,7 +91,7 @@ static const char *judge_row(const struct sim_shop *shop, unsigned id, const str
     }
     struct key_lookup k;
     key_lookup(&leader->context, bytes_from_text(key.chars), VIEW_APPLIED, 0, &k);
-    if (e != NULL && k.state != KEY_NOT_LOADED && !state_entry_restated(e)) {
+    if (e != NULL && k.state != KEY_NOT_LOADED && !state_entry_needs_reload(e)) {
         copy = e->has_value ? shop_row_of_hash(value_bytes(state_entry_value(e))) : copy;
         if (!shop_rows_match(copy, row)) {
             return "differs from its copy";

@@ -177,17 +177,17 @@ void sim_table_check_writes(struct sim_table *t, uint64_t index, const Wblog__En
         for (; next < n && commands[next].position <= i; next++) {
             add_command(t, index, &commands[next]);
         }
-        if (id < 0 || (w->named != 0 && w->named != NAMED_EXPIRED)) {
+        if (id < 0 || (w->changed_columns != 0 && w->changed_columns != CHANGED_EXPIRED)) {
             continue;
         }
         bool has_value = w->has_value || w->has_change; /* a change: the key is not mapped now */
         sim_trace(t->sim, "user:%d: at %" PRIu64 " %s", id, index,
-            has_value       ? "merged"
-            : w->named != 0 ? "expired"
-                            : "disappeared");
+            has_value                 ? "merged"
+            : w->changed_columns != 0 ? "expired"
+                                      : "disappeared");
         if (has_value) {
             t->sim->result->rows_merged++;
-        } else if (w->named == NAMED_EXPIRED) {
+        } else if (w->changed_columns == CHANGED_EXPIRED) {
             add_expiry(t, (unsigned)id, index, entry->stamp_ms);
         } else {
             add_disappearance(t, (unsigned)id, index);

@@ -232,12 +232,13 @@ struct upgrade_plan __wrap_upgrade_plan(const struct upgrade_view *view)
 
 /* ---- Mapped rows ---- */
 
-__typeof__(state_apply_named) __real_state_apply_named, __wrap_state_apply_named;
-void __wrap_state_apply_named(struct state *s, struct bytes key, uint64_t named)
+__typeof__(state_apply_changed_columns) __real_state_apply_changed_columns,
+    __wrap_state_apply_changed_columns;
+void __wrap_state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
 {
-    named |= active == SIM_NAMES_ALL ? maps_find(s->maps, key)->field_bits : 0;
-    named |= active == SIM_ALWAYS_MADE ? NAMED_MADE : 0;
-    __real_state_apply_named(s, key, named);
+    changed_columns |= active == SIM_NAMES_ALL ? maps_find(s->maps, key)->field_bits : 0;
+    changed_columns |= active == SIM_ALWAYS_MADE ? CHANGED_MADE : 0;
+    __real_state_apply_changed_columns(s, key, changed_columns);
 }
 
 __typeof__(state_apply_flush_abort) __real_state_apply_flush_abort, __wrap_state_apply_flush_abort;
@@ -247,7 +248,7 @@ bool __wrap_state_apply_flush_abort(struct state *s, uint64_t from_batch)
     if (b != NULL) {
         list_for_each (link, tmp, &b->places) {
             if (state_entry_row(state_batch_entry(link)) != NULL) {
-                state_entry_row(state_batch_entry(link))->batched %= NAMED_FIRST_FIELD;
+                state_entry_row(state_batch_entry(link))->batched %= CHANGED_FIRST_FIELD;
             }
         }
     }

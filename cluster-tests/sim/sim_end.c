@@ -194,8 +194,9 @@ static void compare_database(struct sim *sim)
         const struct sim_key *key = &sim->history.keys[k];
         const struct sim_record *newest = sim_history_newest(&sim->history, k);
         const struct fake_row *row = fake_db_find(&sim->db, bytes_from_text(key->name));
-        bool named = newest != NULL && (key->quarantined || key->excused >= newest->version);
-        const struct sim_record *expected = named ? sim_history_version(key, key->db_version) : newest;
+        bool changed_columns = newest != NULL && (key->quarantined || key->excused >= newest->version);
+        const struct sim_record *expected =
+            changed_columns ? sim_history_version(key, key->db_version) : newest;
         if (!row_matches(row, expected)) {
             sim_history_fail(&sim->history,
                 "%s: after everything was flushed the database has version %" PRIu64 ", not version %" PRIu64

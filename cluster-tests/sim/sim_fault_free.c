@@ -6,8 +6,8 @@
 
 enum {
     PERIOD_US = 8000 * 1000,
-    AGE_SLACK_MS =
-        1500,       /* for a batch that waits for the previous one in a cluster that has just recovered */
+    /* For a batch that waits for the previous one in a cluster that has just recovered. */
+    AGE_SLACK_MS = 1500,
     REST_MS = 5000, /* a group that shares its connection sends fewer heartbeats */
 };
 

@@ -272,7 +272,7 @@ void sim_table_check_copies(struct sim_table *t)
         key_lookup(&s->group->context, fake_user_key(id), VIEW_NEWEST, 0, &k);
         const struct state_entry *e = k.entry;
         if (k.state != KEY_NOT_LOADED && k.pending == NULL && !state_entry_dirty(e) &&
-            !state_entry_restated(e)) {
+            !state_entry_needs_reload(e)) {
             struct fake_user copy = user_of_value(state_entry_value(e), state_entry_expires_at_ms(e));
             sim_table_check_copy(t, id, &copy);
         }

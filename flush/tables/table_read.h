@@ -28,8 +28,8 @@ char *table_read_load_sql(const struct map *map, const char *fence);
  * columns of the key; that is why wb.map allows a citext to be listed only if it is the whole key. */
 char *table_read_list_sql(const struct map *map, const char *fence, bool after);
 
-/* Find expired rows; the mapping must have an expiry column. $1 timestamptz: expired before, $2 int8:
- * rows_max
+/* Find expired rows; the mapping must have an expiry column.
+ * $1 timestamptz: expired before, $2 int8: rows_max
  * -> in_recovery bool, a text for each column of the key */
 char *table_read_expired_sql(const struct map *map);
 

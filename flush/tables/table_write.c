@@ -98,7 +98,8 @@ static bool row_is_in_phase(const struct flush_table_row *row, enum phase phase)
     if (row->row.deleted) {
         return phase == PHASE_DELETES;
     }
-    if ((row->named & NAMED_DELETED) != 0) { /* deleted and written again: a delete, then an insert */
+    /* deleted and written again: a delete, then an insert. */
+    if ((row->changed_columns & CHANGED_DELETED) != 0) {
         return phase == PHASE_DELETES || phase == PHASE_REMAKES;
     }
     return phase == PHASE_WRITES;
@@ -146,18 +147,18 @@ static void write_fill_values(
 {
     const struct map *map = row->part->map;
     struct bytes *texts = &row->elements[PARAM_FIELDS];
-    uint64_t named = from->named & ~TABLE_WRITE_INCOMPLETE;
+    uint64_t changed_columns = from->changed_columns & ~TABLE_WRITE_INCOMPLETE;
     map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, texts);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         /* The server validates every text parameter, even for a column that the update does not change. So
          * send an invalid text of an unchanged column as NULL. */
-        if ((named & map->fields[i].bit) == 0 && row->part->types[PARAM_FIELDS + i] == PG_OID_TEXT &&
-            !text_is_valid(texts[i])) {
+        if ((changed_columns & map->fields[i].bit) == 0 &&
+            row->part->types[PARAM_FIELDS + i] == PG_OID_TEXT && !text_is_valid(texts[i])) {
             texts[i] = bytes_of(NULL, 0);
-            named |= TABLE_WRITE_INCOMPLETE;
+            changed_columns |= TABLE_WRITE_INCOMPLETE;
         }
     }
-    row->elements[PARAM_CONDITION] = write_number(w, named, 8);
+    row->elements[PARAM_CONDITION] = write_number(w, changed_columns, 8);
     if (map->def->sql_expires != NULL && from->row.expires_at_ms != 0) {
         texts[map->n_fields] = write_number(w, (uint64_t)pg_time_from_unix_ms(from->row.expires_at_ms), 8);
     }
@@ -169,7 +170,7 @@ static void write_fill_delete(
     struct bytes parts[MAP_KEY_FIELDS_MAX];
     CHECK(map_split_key(row->part->map, row->key, parts));
     memcpy(&row->elements[PARAM_FIELDS], parts, row->part->map->n_keys * sizeof *parts);
-    if ((from->named & NAMED_DELETED) == 0) {
+    if ((from->changed_columns & CHANGED_DELETED) == 0) {
         /* + 1: a load rounds the expiry down to milliseconds. */
         int64_t before = pg_time_from_unix_ms(from->row.expires_at_ms + 1);
         row->elements[PARAM_CONDITION] = write_number(w, (uint64_t)before, 8);

@@ -320,7 +320,7 @@ static void put_assignments(struct buf *out, const struct map *map, const char *
         }
     }
     if (def->sql_expires != NULL) {
-        put_if_named(out, def, def->sql_expires, NAMED_EXPIRY);
+        put_if_named(out, def, def->sql_expires, CHANGED_EXPIRY);
         put_expiry_value(out, def);
         buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
     }
@@ -355,7 +355,7 @@ static void put_update(struct buf *out, const struct map *map, const char *schem
     if (def->sql_deleted != NULL && def->creates) {
         put_key_matches(out, map);
         buf_printf(out, " AND coalesce(t.%s IS NULL OR r.m & %" PRIu64 " <> 0, false)", def->sql_deleted,
-            NAMED_MADE);
+            CHANGED_MADE);
     } else {
         put_live_row_matches(out, map);
     }
@@ -431,7 +431,7 @@ static void put_insert(struct buf *out, const struct map *map, const char *schem
     buf_printf(out, ")");
 }
 
-/* Refuse a row that the cache created as new (NAMED_NEW) if the update has found another application's row
+/* Refuse a row that the cache created as new (CHANGED_NEW) if the update has found another application's row
  * under its key. The subquery sees the table as it was before the update. It excuses rows that were there
  * without counting as a key: rows marked as deleted, and strings that are NULL. */
 static void put_refuse_taken(struct buf *out, const struct map *map, const char *schema)
@@ -439,7 +439,7 @@ static void put_refuse_taken(struct buf *out, const struct map *map, const char 
     buf_printf(out,
         " UNION ALL SELECT n FROM r WHERE CASE WHEN m & %" PRIu64
         " = 0 OR NOT n = ANY (SELECT n FROM done) THEN false WHEN EXISTS (SELECT FROM %s AS t WHERE ",
-        NAMED_NEW, map->def->sql_table);
+        CHANGED_NEW, map->def->sql_table);
     put_live_row_matches(out, map);
     if (map->def->is_string) {
         buf_printf(out, " AND coalesce(t.%s IS NOT NULL, false)", map->fields[map->n_keys].def->sql_column);
@@ -483,7 +483,7 @@ char *table_write_sql(const struct map *map, const char *schema)
         ",\nmissing AS (SELECT * FROM r"
         " WHERE (SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
         " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
-        NAMED_MADE);
+        CHANGED_MADE);
     put_refuse_upper_case(out, map, schema);
     /* A row is not missing if a trigger has only skipped an update that changes nothing. In tgtype, 19 means
      * BEFORE UPDATE FOR EACH ROW. */

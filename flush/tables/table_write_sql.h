@@ -1,6 +1,7 @@
 /* The two statements that write the rows of a mapped table (README.md, "Writing mapped tables"). Pure.
  *
- * Each parameter is an array with one element for each row. `named` is the mask of the changed columns.
+ * Each parameter is an array with one element for each row. `changed_columns` is the mask of the changed
+ * columns.
  *
  *   write     place int4, named int8, each field; if mapped, expiry timestamptz and version int8
  *   delete    place int4, expires before timestamptz (NULL: no condition), each field of the key; for a soft
@@ -16,8 +17,8 @@
 
 enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + 4 };
 
-/* A flag in `named`: an unchanged field was sent as NULL because it is not valid text, so the row can be
- * updated but not inserted. This is the sign bit, so SQL tests for a complete row with m >= 0. */
+/* A flag in `changed_columns`: an unchanged field was sent as NULL because it is not valid text, so the row
+ * can be updated but not inserted. This is the sign bit, so SQL tests for a complete row with m >= 0. */
 #define TABLE_WRITE_INCOMPLETE (UINT64_C(1) << 63)
 
 /* The type in which @field is sent: int8 for an integer of the key, bytea, or text. */

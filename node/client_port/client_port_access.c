@@ -168,7 +168,7 @@ static void client_login_done(void *data, bool right)
     struct rpc_request *rpc = ((struct pending_login *)data)->rpc;
     rpc->gate->attempt = NULL;
     if (right) {
-        rpc->gate->stranger = false;
+        rpc->gate->unauthenticated = false;
     }
     client_port_answer(rpc, right ? STATUS_OK : STATUS_WRONG_PASSWORD, NULL);
 }

@@ -66,7 +66,7 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             CHECK(value != NULL && "a committed change fits the value that its key has");
         }
         struct bytes key = pb_bytes(w->key);
-        if (value == NULL && !w->has_named && g->state.maps != NULL) {
+        if (value == NULL && !w->has_changed_columns && g->state.maps != NULL) {
             /* For a mapped key, a delete without changed columns comes from a reload: another program has
              * deleted the row. */
             state_apply_row_gone(&g->state, key);
@@ -76,8 +76,8 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         if (w->has_tied && w->tied) {
             state_apply_tie(&g->state, key);
         }
-        if (w->has_named) {
-            state_apply_named(&g->state, key, w->named);
+        if (w->has_changed_columns) {
+            state_apply_changed_columns(&g->state, key, w->changed_columns);
         }
         loads_key_written(&g->loads, key);
         if (ours != NULL) {

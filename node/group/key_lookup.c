@@ -9,7 +9,7 @@ static bool entry_is_current(const struct group_context *g, const struct state_e
     if (state_entry_outdated(&g->state, e)) {
         return false; /* the copy was made under earlier mappings */
     }
-    if (state_entry_restated(e)) {
+    if (state_entry_needs_reload(e)) {
         /* PostgreSQL stored the row differently than it was sent. While it cannot be reloaded, a complete
          * copy is better than an error. */
         return !state_entry_row(e)->incomplete && group_table_is_away(g, state_entry_row(e)->map);
@@ -22,7 +22,7 @@ static bool entry_has_unflushed_expiry(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
     return row != NULL &&
-           ((row->changed | row->batched) & (NAMED_EXPIRY | NAMED_DELETED | NAMED_EXPIRED)) != 0;
+           ((row->changed | row->batched) & (CHANGED_EXPIRY | CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
 }
 
 /* The state of a key whose expiry, in @k->now, has passed. */

@@ -51,13 +51,13 @@ const struct pending_write *overlay_older(const struct overlay *o, const struct 
     return w->older_seq > o->applied_seq ? w->older : NULL;
 }
 
-uint64_t overlay_named(const struct overlay *o, const struct pending_write *w)
+uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_write *w)
 {
-    uint64_t named = 0;
+    uint64_t changed_columns = 0;
     for (; w != NULL; w = overlay_older(o, w)) {
-        named |= w->named;
+        changed_columns |= w->changed_columns;
     }
-    return named;
+    return changed_columns;
 }
 
 struct proposal *overlay_open(struct overlay *o)

@@ -18,7 +18,7 @@ struct pending_write {
     struct bytes key;    /* in the proposal's arena */
     struct value *value; /* a reference; NULL: delete */
     uint64_t expires_at_ms;
-    uint64_t named; /* of a mapped row: the changed columns (proto/maps.h) */
+    uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
     uint8_t type;
     uint32_t ordinal; /* its place in the entry */
     uint64_t conn_id;
@@ -84,7 +84,7 @@ struct pending_write *overlay_find(const struct overlay *o, struct bytes key);
 /* The previous write of the key of @w, unless it has applied; else NULL. */
 const struct pending_write *overlay_older(const struct overlay *o, const struct pending_write *w);
 /* The columns that @w (may be NULL) and the older pending writes of its key have changed. */
-uint64_t overlay_named(const struct overlay *o, const struct pending_write *w);
+uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_write *w);
 /* The open proposal; created if there is none. */
 struct proposal *overlay_open(struct overlay *o);
 /* The number of writes, outcomes and new sessions in @p. */

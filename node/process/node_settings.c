@@ -31,14 +31,14 @@ static bool listens_beyond_loopback(const struct node *n)
            (n->redis.server != NULL && !listen_is_loopback(resp_server_listener(n->redis.server)));
 }
 
-static bool login_is_stranger(void *access, struct login *login)
+static bool login_is_missing(void *access, struct login *login)
 {
     return access_user(access, login) == NULL;
 }
 
 struct gate_keeper node_gate_keeper(const struct node *n)
 {
-    return (struct gate_keeper){.is_stranger = login_is_stranger, .data = n->access};
+    return (struct gate_keeper){.is_unauthenticated = login_is_missing, .data = n->access};
 }
 
 void node_set_users(struct node *n, const struct config *config)

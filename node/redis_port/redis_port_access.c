@@ -64,7 +64,7 @@ void redis_update_gate(struct redis_dispatch *d)
 {
     struct conn_gate *gate = d->request->gate;
     gate->login = d->conn->client->login;
-    gate->stranger = redis_user(d->context, d->conn->client) == NULL;
+    gate->unauthenticated = redis_user(d->context, d->conn->client) == NULL;
     gate->attempt = d->conn->login;
 }
 

@@ -115,7 +115,7 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         struct state_entry *e = state_retained_entry(f->places.next);
         state_entry_fetch_ahead(e);
         bool dirty = state_entry_dirty(e);
-        bool stale = e->maybe_changed || state_entry_restated(e);
+        bool stale = e->maybe_changed || state_entry_needs_reload(e);
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);
         /* A rewind would lose this row, unless the key is dirty and will be written whole. That is not so for

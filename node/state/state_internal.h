@@ -115,10 +115,10 @@ void state_aside_select(struct state *s, struct state_batch *b,
     bool for_order);
 
 /* ---- state_order.c: keeps state_row.past up to date, from level 5 on ---- */
-/* A write has changed the columns and flags in the mask @named. */
-void state_order_written(struct state *s, struct state_row *row, uint64_t named);
-/* @row has entered a batch, and will be sent with the mask @named. */
-void state_order_begun(struct state *s, struct state_row *row, uint64_t named);
+/* A write has changed the columns and flags in the mask @changed_columns. */
+void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns);
+/* @row has entered a batch, and will be sent with the mask @changed_columns. */
+void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns);
 /* The batch of @row is in the database. Call this while pin->flushed still names the previous batch. */
 void state_order_flushed(struct state *s, struct state_row *row);
 /* The database has refused @row. */
@@ -156,7 +156,7 @@ void state_row_attach(struct state *s, struct state_entry *e);
 /* Free the state_row of @e, if it has one. */
 void state_row_detach(struct state *s, struct state_entry *e);
 /* Mark @row as needing a reload. @incomplete: the copy may also lack fields. */
-void state_row_restate(struct state *s, struct state_row *row, bool incomplete);
+void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
 /* Move the masks of changed columns from `changed` to `batched` for the rows of @b (may be NULL), which has

@@ -72,21 +72,22 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
         row->entry = state_assign(s, e, e->type, value_create(buf_bytes(&value)), e->version,
             map->def->sql_expires != NULL ? state_entry_expires_at_ms(e) : 0);
     } else {
-        row->changed |= NAMED_UNCHECKED;
+        row->changed |= CHANGED_UNCHECKED;
     }
     buf_deinit(&value);
 }
 
 /* A mask with both a delete and a later write means "send all columns". Spell that out as the columns of the
  * old mapping, so that it does not include columns which the new mapping adds. */
-static void row_spell_out_delete(const struct state_entry *e, uint64_t *named)
+static void row_spell_out_delete(const struct state_entry *e, uint64_t *changed_columns)
 {
     const struct map *map = e->pin->row->map;
-    if (e->has_value && (*named & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
-        *named = (*named & ~(NAMED_DELETED | NAMED_EXPIRED)) | map->field_bits | NAMED_EXPIRY;
+    if (e->has_value && (*changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        *changed_columns =
+            (*changed_columns & ~(CHANGED_DELETED | CHANGED_EXPIRED)) | map->field_bits | CHANGED_EXPIRY;
     }
     if (map->def->sql_expires == NULL) {
-        *named &= ~NAMED_EXPIRY;
+        *changed_columns &= ~CHANGED_EXPIRY;
     }
 }
 
@@ -103,8 +104,8 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     CHECK(map_split_key(to, state_entry_key(e), texts));
     bool incomplete = old.incomplete;
     row->map = to;
-    row->changed &= NAMED_FIRST_FIELD - 1; /* keep the flags; the bits of fields are translated below */
-    row->kept &= NAMED_FIRST_FIELD - 1;
+    row->changed &= CHANGED_FIRST_FIELD - 1; /* keep the flags; the bits of fields are translated below */
+    row->kept &= CHANGED_FIRST_FIELD - 1;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
         if (field == NULL) {
@@ -123,7 +124,7 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     if (e->has_value) {
         row_set_texts(s, row, texts);
     }
-    state_row_restate(s, row, incomplete);
+    state_row_request_reload(s, row, incomplete);
 }
 
 /* Turn the dirty entry @e into a row of the mapping that now covers its key. @refused: it was written for
@@ -135,15 +136,15 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     struct state_row *row = e->pin->row;
     struct bytes texts[MAP_FIELDS_MAX];
     if (e->has_value) {
-        row->changed = NAMED_MADE;
+        row->changed = CHANGED_MADE;
         if (state_entry_expires_at_ms(e) != 0) {
-            row->changed |= NAMED_EXPIRY;
+            row->changed |= CHANGED_EXPIRY;
         }
         if (state_row_misfit(e) != NULL) {
-            row->changed |= NAMED_UNCHECKED;
+            row->changed |= CHANGED_UNCHECKED;
         }
         if (refused) {
-            row->changed |= NAMED_UNCHECKED | NAMED_REFUSED;
+            row->changed |= CHANGED_UNCHECKED | CHANGED_REFUSED;
         }
     }
     if (e->has_value && e->type == map_value_type(row->map)) {
@@ -153,14 +154,14 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
             if (texts[i].data != NULL && bit != 0) {
                 row->changed |= bit;
             } else if (texts[i].data != NULL) {
-                row->changed |= NAMED_UNCHECKED | NAMED_REFUSED; /* the field is read-only */
+                row->changed |= CHANGED_UNCHECKED | CHANGED_REFUSED; /* the field is read-only */
             }
         }
-        if ((row->changed & NAMED_UNCHECKED) == 0) {
+        if ((row->changed & CHANGED_UNCHECKED) == 0) {
             row_set_texts(s, row, texts);
         }
     }
-    state_row_restate(s, row, true);
+    state_row_request_reload(s, row, true);
 }
 
 /* Adapt the dirty or retained entry @e to the current mappings. It may move, or be freed. */

@@ -76,31 +76,31 @@ void state_order_forget(struct state_row *row)
     list_remove(&row->undone);
 }
 
-void state_order_written(struct state *s, struct state_row *row, uint64_t named)
+void state_order_written(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     if (s->level < LEVEL_SHARED_TABLES) {
         return;
     }
     row->past.flags |= PAST_WRITTEN;
-    if ((named & NAMED_NEW) != 0) {
+    if ((changed_columns & CHANGED_NEW) != 0) {
         row->past.flags |= PAST_EXCLUSIVE;
     }
 }
 
-void state_order_begun(struct state *s, struct state_row *row, uint64_t named)
+void state_order_begun(struct state *s, struct state_row *row, uint64_t changed_columns)
 {
     uint64_t *flags = &row->past.flags;
     if (s->level < LEVEL_SHARED_TABLES) {
         return;
     }
     *flags &= ~(uint64_t)(PAST_DELETING | PAST_STORING | PAST_ENDING);
-    if ((named & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
         *flags |= PAST_DELETING;
     }
-    if (row->entry->has_value && named != 0) {
+    if (row->entry->has_value && changed_columns != 0) {
         *flags |= PAST_STORING;
     }
-    if (!row->entry->has_value && (row->batched & (NAMED_DELETED | NAMED_EXPIRED)) != 0) {
+    if (!row->entry->has_value && (row->batched & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
         *flags |= PAST_ENDING;
     }
 }
@@ -110,7 +110,7 @@ static void past_record_batch(const struct state *s, struct state_row *row)
 {
     struct row_past *past = &row->past;
     uint64_t batch = row->entry->pin->batch->id;
-    if (past->lives.n == 0 && (row->batched & NAMED_NEW) != 0) {
+    if (past->lives.n == 0 && (row->batched & CHANGED_NEW) != 0) {
         row_lives_add(&past->lives, &s->timeline, 0, LIFE_NONE);
     }
     if ((past->flags & PAST_STORING) != 0) {
@@ -179,15 +179,15 @@ static void past_choose_write(struct state *s, struct state_row *row, uint64_t b
     bool exclusive = (past->flags & PAST_EXCLUSIVE) != 0;
     past->flags &= ~(uint64_t)PAST_DELETE_AGAIN;
     if (life == LIFE_CURRENT) {
-        row->changed &= ~NAMED_NEW;
+        row->changed &= ~CHANGED_NEW;
     } else if (life == LIFE_EARLIER || (life == LIFE_FORGOTTEN && !exclusive)) {
-        row->changed &= ~NAMED_NEW;
+        row->changed &= ~CHANGED_NEW;
         past->flags |= PAST_DELETE_AGAIN;
-        if (!row->entry->has_value && (row->changed & NAMED_EXPIRED) == 0) {
-            row->changed |= NAMED_DELETED;
+        if (!row->entry->has_value && (row->changed & CHANGED_EXPIRED) == 0) {
+            row->changed |= CHANGED_DELETED;
         }
     } else if (exclusive) {
-        row->changed |= NAMED_NEW;
+        row->changed |= CHANGED_NEW;
         if (life == LIFE_FORGOTTEN && (past->flags & PAST_DOUBTFUL) == 0) {
             past->flags |= PAST_DOUBTFUL;
             s->lost++;

@@ -154,7 +154,7 @@ bool state_apply_quarantine_drop(struct state *s, struct bytes key, uint64_t ver
 static const struct map_field *find_changed_field(const struct state_entry *e, struct bytes name)
 {
     const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    if (row == NULL || row->map->def->is_string || (row->changed & NAMED_UNCHECKED) != 0) {
+    if (row == NULL || row->map->def->is_string || (row->changed & CHANGED_UNCHECKED) != 0) {
         return NULL;
     }
     const struct map_field *field = map_find_field(row->map, name);
@@ -187,7 +187,7 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     row->kept &= ~field->bit;
     e->pin->quarantine->retry_now = true;
     state_apply_write(s, 0, key, e->type, value_create(buf_bytes(&value)), state_entry_expires_at_ms(e));
-    state_row_restate(s, row, true);
+    state_row_request_reload(s, row, true);
     buf_deinit(&value);
     return true;
 }

@@ -121,7 +121,7 @@ void state_batch_leave(struct state *s, struct state_entry *e)
     place_leave(&e->pin->batched);
     e->tied_batched = false;
     if (state_entry_row(e) != NULL) {
-        e->pin->row->changed = named_join(e->pin->row->batched, e->pin->row->changed);
+        e->pin->row->changed = changed_columns_join(e->pin->row->batched, e->pin->row->changed);
         e->pin->row->batched = 0;
     }
     e->pin->batch->rows--;

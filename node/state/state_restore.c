@@ -142,8 +142,8 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         if (m->past != NULL) {
             read_past(s, e->pin->row, m->past);
         }
-        if (m->restated != 0) {
-            state_row_restate(s, state_entry_row(e), m->restated == 2);
+        if (m->needs_reload != 0) {
+            state_row_request_reload(s, state_entry_row(e), m->needs_reload == 2);
         }
     }
     return e;

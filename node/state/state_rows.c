@@ -40,32 +40,33 @@ static void row_want_reload(struct state *s, struct state_row *row)
     }
 }
 
-void state_row_restate(struct state *s, struct state_row *row, bool incomplete)
+void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete)
 {
-    row->restated = true;
+    row->needs_reload = true;
     row->incomplete = incomplete;
     row_want_reload(s, row);
 }
 
-void state_apply_named(struct state *s, struct bytes key, uint64_t named)
+void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
 {
     struct state_entry *e = state_find(s, key);
     CHECK(e != NULL && state_entry_row(e) != NULL &&
           "a write is evaluated under the mappings with which it applies");
     struct state_row *row = state_entry_row(e);
-    if ((named & NAMED_EXPIRED) != 0 && ((row->changed | row->batched) & NAMED_UNCHECKED) != 0) {
+    if ((changed_columns & CHANGED_EXPIRED) != 0 &&
+        ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
         /* The value that has expired was written before this mapping existed, and never reached the table. So
          * its expiry must not delete the row that the table may have. */
         row->changed = row->batched = 0;
         state_order_forget(row);
-        state_row_restate(s, row, true);
+        state_row_request_reload(s, row, true);
         return;
     }
-    row->changed = named_join(row->changed, named);
-    state_order_written(s, row, named);
+    row->changed = changed_columns_join(row->changed, changed_columns);
+    state_order_written(s, row, changed_columns);
     /* The key keeps its old place in the queue, so this delete would overtake the writes queued since, and
      * could cascade to their rows. The tie puts them all into one batch. */
-    if ((named & NAMED_DELETED) != 0 && state_entry_queued(e) &&
+    if ((changed_columns & CHANGED_DELETED) != 0 && state_entry_queued(e) &&
         e->pin->queued.first_dirty < s->applied_index) {
         state_tie(s, e);
     }
@@ -87,32 +88,32 @@ void state_apply_row_gone(struct state *s, struct bytes key)
 uint64_t state_row_to_send(const struct state_entry *e)
 {
     const struct map *map = e->pin->row->map;
-    uint64_t named = e->pin->row->batched;
-    uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? NAMED_EXPIRY : 0);
-    bool deleted = (named & (NAMED_DELETED | NAMED_EXPIRED)) != 0;
-    if (state_row_is_remake(e->pin->row) && (named & NAMED_NEW) == 0) {
-        return all | NAMED_MADE | NAMED_DELETED;
+    uint64_t changed_columns = e->pin->row->batched;
+    uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
+    bool deleted = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+    if (state_row_is_remake(e->pin->row) && (changed_columns & CHANGED_NEW) == 0) {
+        return all | CHANGED_MADE | CHANGED_DELETED;
     }
     if (e->has_value) {
         /* If a write followed a delete, the delete is not sent. All columns are sent instead, so that none
          * keeps its old value. */
         if (deleted) {
-            named |= all;
+            changed_columns |= all;
         }
-        return named & (all | NAMED_MADE | NAMED_NEW);
+        return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
     }
     if (!deleted) {
         return 0; /* others have deleted the row, or the delete is older than the mapping */
     }
-    if ((named & NAMED_NEW) != 0) {
+    if ((changed_columns & CHANGED_NEW) != 0) {
         return 0; /* we never inserted it, so a row with this key belongs to another program */
     }
-    /* NAMED_EXPIRED deletes a row only if its own expiry column has passed. If the expiry was changed since
+    /* CHANGED_EXPIRED deletes a row only if its own expiry column has passed. If the expiry was changed since
      * the last flush, that column is out of date, so the delete must be unconditional. */
-    if ((named & (NAMED_DELETED | NAMED_EXPIRY)) != 0) {
-        return NAMED_DELETED;
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRY)) != 0) {
+        return CHANGED_DELETED;
     }
-    return map->def->sql_expires != NULL ? NAMED_EXPIRED : 0;
+    return map->def->sql_expires != NULL ? CHANGED_EXPIRED : 0;
 }
 
 const char *state_row_misfit(const struct state_entry *e)
@@ -133,18 +134,19 @@ const char *state_row_misfit(const struct state_entry *e)
     return unknown ? "there is no column for one of the fields" : NULL;
 }
 
-/* Why @e must not be sent with the mask @named, or NULL. Only a write from before the current mapping can be
- * refused here: the leader has checked all others. */
-static const char *row_refusal(const struct state_entry *e, uint64_t named)
+/* Why @e must not be sent with the mask @changed_columns, or NULL. Only a write from before the current
+ * mapping can be refused here: the leader has checked all others. */
+static const char *row_refusal(const struct state_entry *e, uint64_t changed_columns)
 {
     const Wbmap__Map *def = e->pin->row->map->def;
-    if (!def->writes || (!e->has_value && !def->deletes) || ((named & NAMED_MADE) != 0 && !def->creates)) {
+    if (!def->writes || (!e->has_value && !def->deletes) ||
+        ((changed_columns & CHANGED_MADE) != 0 && !def->creates)) {
         return "writes, creates or deletes is false";
     }
-    if (e->has_value && (e->pin->row->batched & NAMED_REFUSED) != 0) {
+    if (e->has_value && (e->pin->row->batched & CHANGED_REFUSED) != 0) {
         return "it meant another row, or has a field of reads; drop it from the quarantine";
     }
-    if ((e->pin->row->batched & NAMED_UNCHECKED) != 0) {
+    if ((e->pin->row->batched & CHANGED_UNCHECKED) != 0) {
         return state_row_misfit(e);
     }
     return NULL;
@@ -157,12 +159,12 @@ static void row_begin_flush(struct state *s, struct state_entry *e)
     const Wbmap__Map *def = e->pin->row->map->def;
     e->pin->row->batched = e->pin->row->changed;
     e->pin->row->changed = 0;
-    uint64_t named = state_row_to_send(e);
-    state_order_begun(s, e->pin->row, named);
-    if (named == 0) {
+    uint64_t changed_columns = state_row_to_send(e);
+    state_order_begun(s, e->pin->row, changed_columns);
+    if (changed_columns == 0) {
         return;
     }
-    const char *refusal = row_refusal(e, named);
+    const char *refusal = row_refusal(e, changed_columns);
     if (def->broken != NULL) {
         state_apply_quarantine(s, e->pin->batch->id, state_entry_key(e),
             def->broken_sqlstate != NULL ? def->broken_sqlstate : SQLSTATE_MISFIT, def->broken);
@@ -189,17 +191,17 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b)
 void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
     /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
-    bool sent = (row->batched & NAMED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
+    bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
     state_order_flushed(s, row);
     if (sent) {
-        row->kept |= row->batched & ~(NAMED_UNCHECKED | NAMED_REFUSED | NAMED_MADE | NAMED_NEW);
+        row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW);
     }
     row->batched = 0;
     if (!exact) {
         /* A key that was written again stays usable without a reload, or a busy key would never be usable.
          * The leader merges the loaded row into its copy. */
         if (!state_entry_queued(row->entry)) {
-            row->restated = true;
+            row->needs_reload = true;
         }
         row_want_reload(s, row);
     }
@@ -212,11 +214,11 @@ void state_row_rewound(struct state_entry *e, bool undone)
         return;
     }
     if (undone) {
-        row->changed = named_join(row->kept, row->changed);
+        row->changed = changed_columns_join(row->kept, row->changed);
         row->kept = 0;
     }
     if (e->has_value && row->map->def->creates) {
-        row->changed |= NAMED_MADE; /* after a rewind, a missing row must be inserted again */
+        row->changed |= CHANGED_MADE; /* after a rewind, a missing row must be inserted again */
     }
 }
 

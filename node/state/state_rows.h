@@ -1,6 +1,6 @@
 /* Entries that are rows of mapped tables (proto/maps.h). Other programs write these tables, too. So the flush
  * writes only the columns that commands have changed, and the resulting row can differ from the copy in
- * memory. A mask (NAMED_* in maps.h) records the changed columns, and whether the row was created or
+ * memory. A mask (CHANGED_* in maps.h) records the changed columns, and whether the row was created or
  * deleted. */
 #ifndef WB_NODE_STATE_ROWS_H
 #define WB_NODE_STATE_ROWS_H
@@ -15,7 +15,7 @@ enum {
     PAST_AWAITED = 8,      /* a rewind has undone its flush, and other rows may have to wait for it */
     PAST_STORING = 16,     /* its batch in flight inserts or updates the row */
     PAST_ENDING = 32,      /* the last write in its batch is a delete, even if none is sent */
-    PAST_EXCLUSIVE = 64,   /* it was once inserted with NAMED_NEW: the application inserts such keys, too */
+    PAST_EXCLUSIVE = 64,   /* it was once inserted with CHANGED_NEW: the application inserts such keys, too */
     PAST_DOUBTFUL = 128,   /* counted in state.lost: a row with this key may be ours or the application's */
 };
 
@@ -40,7 +40,7 @@ struct state_row {
     uint64_t changed;   /* of the writes that are in no batch yet */
     uint64_t batched;   /* of the writes in its batch in flight */
     uint64_t kept;      /* of the flushed writes that a rewind would have to repeat */
-    bool restated;      /* it needs a reload before it is used: the copy may differ from the row */
+    bool needs_reload;  /* it needs a reload before it is used: the copy may differ from the row */
     bool incomplete;    /* it needs a reload, and may lack fields: an increment would count from 0 */
     struct list reload; /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
@@ -51,16 +51,16 @@ struct state_row {
 bool state_row_is_remake(const struct state_row *row);
 
 /* Does @e need a reload, because PostgreSQL may have stored its row differently than the copy says? */
-static inline bool state_entry_restated(const struct state_entry *e)
+static inline bool state_entry_needs_reload(const struct state_entry *e)
 {
-    return state_entry_row(e) != NULL && state_entry_row(e)->restated;
+    return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
 }
 
 /* Replace the mappings, and convert dirty and retained entries. The reference to @maps passes to the state.
  * No batch may be in flight. */
 void state_apply_maps(struct state *s, struct maps *maps);
-/* Add the mask @named to the changed columns of @key, which was just written. */
-void state_apply_named(struct state *s, struct bytes key, uint64_t named);
+/* Add the mask @changed_columns to the changed columns of @key, which was just written. */
+void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns);
 /* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
  * deleted the row, so our unflushed and retained changes to the row are given up. */
 void state_apply_row_gone(struct state *s, struct bytes key);

@@ -103,7 +103,7 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     at = put_field_varint(at, 9, row->changed);
     at = put_field_varint(at, 10, row->batched);
     at = put_field_varint(at, 11, row->kept);
-    at = put_field_varint(at, 12, (unsigned)row->restated + row->incomplete);
+    at = put_field_varint(at, 12, (unsigned)row->needs_reload + row->incomplete);
     uint8_t room[PAST_BYTES_MAX];
     struct bytes past = encode_past(&row->past, room);
     if (past.len > 0) {

@@ -72,7 +72,7 @@ TEST(the_encoding_decides_what_is_equal)
     struct maps *other = maps_create(&d.message);
     assert_true(maps_equal(a, same) && a->all->hash == same->all->hash);
     assert_false(maps_equal(a, other) || a->all->hash == other->all->hash || maps_equal(a, NULL));
-    assert_int_equal(a->all->field_bits, (UINT64_C(1) << 63) - NAMED_FIRST_FIELD);
+    assert_int_equal(a->all->field_bits, (UINT64_C(1) << 63) - CHANGED_FIRST_FIELD);
     for (size_t len = 3; len < a->encoded.len; len++) { /* the first two bytes are the generation */
         assert_null(maps_decode(bytes_of(a->encoded.data, len)));
     }

@@ -3,8 +3,7 @@
  *
  *   lock        flock(2) is held on this file as long as the folder is open
  *   identity    the lines "wbcache-data 2", "cluster=NAME", "node=ID" and "groups=N", followed by the lines
- *   of
- *               identity.h. Format 1 has only the first four lines
+ *               of identity.h. Format 1 has only the first four lines
  *   members     the list of members: see members_copy.h
  *   starts      the last starts of this node: struct folder_history
  *   peers       where the peers' folders were last seen; not synced, and ignored if damaged

@@ -166,8 +166,8 @@ static bool server_conn_is_full(const struct server_conn *conn)
 {
     const struct server_limits *limits = &conn->server->limits;
     if (conn->gate.attempt != NULL ||
-        (conn->gate.stranger &&
-            (conn->requests_pending > 0 || server_conn_unsent(conn) > STRANGER_BYTES_MAX))) {
+        (conn->gate.unauthenticated &&
+            (conn->requests_pending > 0 || server_conn_unsent(conn) > UNAUTHENTICATED_BYTES_MAX))) {
         return true;
     }
     return conn->requests_pending >= limits->requests_max || conn->frame_bytes > SERVER_REQUEST_BYTES_MAX ||
@@ -333,7 +333,8 @@ static void server_conn_process(struct server_conn *conn)
     server_conn_recount(conn);
     bool full = server_conn_is_full(conn);
     bool whole = codec->message_complete(conn); /* if not full: the message waits for memory or for a turn */
-    if (conn->gate.stranger && !full && !whole && conn_input_pending(&conn->in) > STRANGER_BYTES_MAX) {
+    if (conn->gate.unauthenticated && !full && !whole &&
+        conn_input_pending(&conn->in) > UNAUTHENTICATED_BYTES_MAX) {
         server_conn_refuse(
             conn, STATUS_NO_AUTH, "Protocol error: unauthenticated message above 16 KiB; log in first");
         return;
@@ -404,7 +405,7 @@ void server_address_text(const struct sockaddr_storage *name, int rc, char *out,
 static bool server_gate_ask(struct server_conn *conn)
 {
     const struct gate_keeper *keeper = &conn->server->keeper;
-    return keeper->is_stranger != NULL && keeper->is_stranger(keeper->data, &conn->gate.login);
+    return keeper->is_unauthenticated != NULL && keeper->is_unauthenticated(keeper->data, &conn->gate.login);
 }
 
 static void server_gate_open(struct server_conn *conn)
@@ -413,7 +414,7 @@ static void server_gate_open(struct server_conn *conn)
     int len = sizeof name;
     int rc = uv_tcp_getpeername(&conn->tcp, (struct sockaddr *)&name, &len);
     server_address_text(&name, rc, conn->gate.peer, sizeof conn->gate.peer);
-    conn->gate.stranger = server_gate_ask(conn);
+    conn->gate.unauthenticated = server_gate_ask(conn);
     conn->admitted_ms = uv_now(conn->server->loop);
 }
 
@@ -421,22 +422,22 @@ static void server_gate_open(struct server_conn *conn)
 static bool server_gate_is_overdue(struct server_conn *conn, uint64_t now_ms)
 {
     unsigned frame_ms = conn->server->limits.frame_timeout_ms;
-    if (!conn->gate.stranger) {
+    if (!conn->gate.unauthenticated) {
         conn->admitted_ms = now_ms;
     }
     return now_ms - conn->admitted_ms >=
-           (frame_ms > 0 && frame_ms < STRANGER_MS_MAX ? frame_ms : STRANGER_MS_MAX);
+           (frame_ms > 0 && frame_ms < UNAUTHENTICATED_MS_MAX ? frame_ms : UNAUTHENTICATED_MS_MAX);
 }
 
 void server_recheck_logins(struct server *server)
 {
     list_for_each (it, tmp, &server->conns) {
         struct server_conn *conn = list_entry(it, struct server_conn, link);
-        bool stranger = server_gate_ask(conn);
-        if (stranger && !conn->gate.stranger) {
+        bool unauthenticated = server_gate_ask(conn);
+        if (unauthenticated && !conn->gate.unauthenticated) {
             server_conn_end_with_goodbye(conn); /* clients log in again only on a new connection */
         }
-        conn->gate.stranger = stranger;
+        conn->gate.unauthenticated = unauthenticated;
     }
 }
 
@@ -565,7 +566,7 @@ static void server_conn_sweep_idle(struct server_conn *conn, size_t unsent, uint
     }
 }
 
-static void server_conn_sweep_stranger(struct server_conn *conn, size_t unsent, uint64_t now_ms)
+static void server_conn_sweep_unauthenticated(struct server_conn *conn, size_t unsent, uint64_t now_ms)
 {
     if (!server_gate_is_overdue(conn, now_ms)) {
         return;
@@ -598,7 +599,7 @@ void server_conn_sweep(struct server_conn *conn, uint64_t now_ms)
     server_conn_sweep_waiting(conn, now_ms);
     server_conn_sweep_idle(conn, unsent, now_ms);
     server_conn_sweep_gone(conn, now_ms);
-    server_conn_sweep_stranger(conn, unsent, now_ms);
+    server_conn_sweep_unauthenticated(conn, unsent, now_ms);
 }
 
 void server_conn_open(struct server *server, int fd)

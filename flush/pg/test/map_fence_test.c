@@ -136,7 +136,7 @@ TEST_WITH(all_arguments_arrive_and_the_call_recreates_them, catalog_reset, NULL)
     assert_string_equal(users->fields[1]->sql_column, "name");
     assert_int_equal(users->fields[1]->type_oid, PG_OID_TEXT);
     assert_true(users->fields[0]->not_null && users->fields[2]->generated && users->fields[3]->identity);
-    assert_int_equal(maps->all[1].field_bits, NAMED_FIRST_FIELD);
+    assert_int_equal(maps->all[1].field_bits, CHANGED_FIRST_FIELD);
     catalog_run("SELECT wb.unmap(pattern) FROM wb.mapping");
     for (int i = 0; i < 3; i++) {
         catalog_run(maps->all[i].def->sql_call);

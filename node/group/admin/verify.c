@@ -76,7 +76,7 @@ static enum comparability comparability_of(const struct group_context *g, const 
     if (e == NULL || e->maybe_changed || state_entry_outdated(&g->state, e)) {
         return GONE;
     }
-    if (state_entry_dirty(e) || state_entry_restated(e) ||
+    if (state_entry_dirty(e) || state_entry_needs_reload(e) ||
         overlay_find(&g->overlay, state_entry_key(e)) != NULL) {
         return DIRTY;
     }

@@ -122,7 +122,7 @@ static struct list *parent_bucket(const struct quarantine_retries *rs, struct by
 static bool entry_is_to_be_inserted(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    return row != NULL && ((row->changed | row->batched) & NAMED_MADE) != 0;
+    return row != NULL && ((row->changed | row->batched) & CHANGED_MADE) != 0;
 }
 
 /* The first parent of @r that is still to be inserted, and not by the batch that is being put together. */
@@ -543,7 +543,7 @@ void quarantine_retries_on_flushed(struct quarantine_retries *rs, const struct s
         if (own) {
             retry_note_passed(rs, state_entry_quarantine(e));
         }
-        if (state_entry_row(e) != NULL && (state_entry_row(e)->batched & NAMED_MADE) != 0) {
+        if (state_entry_row(e) != NULL && (state_entry_row(e)->batched & CHANGED_MADE) != 0) {
             retry_wake_children(rs, state_entry_key(e));
         }
     }

@@ -52,7 +52,7 @@ static bool copy_stands_in(struct group_context *g, struct bytes key)
     }
     struct key_lookup k;
     key_lookup(g, key, VIEW_APPLIED, group_stamp(g), &k);
-    return !key_must_load(&k) && state_entry_restated(k.entry);
+    return !key_must_load(&k) && state_entry_needs_reload(k.entry);
 }
 
 static void load_batch_fail(

@@ -38,14 +38,14 @@ void reloads_start(struct reloads *r)
 
 /* ---- Dirty copies ---- */
 
-/* Merge @row (NULL: there is none) into the copy *@now. @named are the columns that unflushed writes have
- * changed: these keep their values, and all others take those of @row. */
-static void merge_row(const struct map *map, struct bytes key, uint64_t named, const struct load_row *row,
-    struct transaction_value *now)
+/* Merge @row (NULL: there is none) into the copy *@now. @changed_columns are the columns that unflushed
+ * writes have changed: these keep their values, and all others take those of @row. */
+static void merge_row(const struct map *map, struct bytes key, uint64_t changed_columns,
+    const struct load_row *row, struct transaction_value *now)
 {
     struct bytes ours[MAP_FIELDS_MAX], theirs[MAP_FIELDS_MAX];
-    if ((named & (NAMED_DELETED | NAMED_EXPIRED | NAMED_UNCHECKED | NAMED_NEW)) != 0 ||
-        (row == NULL && (named & NAMED_MADE) != 0)) {
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED | CHANGED_UNCHECKED | CHANGED_NEW)) != 0 ||
+        (row == NULL && (changed_columns & CHANGED_MADE) != 0)) {
         return;
     }
     if (row == NULL) {
@@ -57,7 +57,7 @@ static void merge_row(const struct map *map, struct bytes key, uint64_t named, c
     if (now->value != NULL) {
         map_split_value(map, key, value_bytes(now->value), ours);
         for (uint32_t i = 0; i < map->n_fields; i++) {
-            if ((named & map->fields[i].bit) != 0) {
+            if ((changed_columns & map->fields[i].bit) != 0) {
                 theirs[i] = ours[i];
             }
         }
@@ -65,7 +65,7 @@ static void merge_row(const struct map *map, struct bytes key, uint64_t named, c
     struct buf merged = {0};
     map_join_value(map, theirs, &merged);
     if (merged.len <= LIMIT_VALUE_BYTES) {
-        if (now->value == NULL || (named & NAMED_EXPIRY) == 0) {
+        if (now->value == NULL || (changed_columns & CHANGED_EXPIRY) == 0) {
             now->expires_at_ms = row->expires_at_ms;
         }
         value_unref(now->value);
@@ -91,16 +91,16 @@ static void reload_dirty(struct open_entry *entry, struct state_entry *e, const 
     struct transaction_value now = old;
     now.value = old.value != NULL ? value_ref(old.value) : NULL;
     const struct map *map = state_entry_row(e)->map;
-    uint64_t named =
-        state_entry_row(e)->changed | state_entry_row(e)->batched | overlay_named(&g->overlay, w);
+    uint64_t changed_columns =
+        state_entry_row(e)->changed | state_entry_row(e)->batched | overlay_changed_columns(&g->overlay, w);
     /* A row whose value is NULL does not delete the copy while a write of the value is still to be
      * flushed. */
-    if (!load->null_row || (named & map->field_bits) == 0) {
-        merge_row(map, key, named, load->row, &now);
+    if (!load->null_row || (changed_columns & map->field_bits) == 0) {
+        merge_row(map, key, changed_columns, load->row, &now);
     }
     bool same = values_equal(old.value, now.value) && old.expires_at_ms == now.expires_at_ms;
     size_t bytes = overlay_write_bytes(key.len, now.value != NULL ? now.value->len : 0);
-    if (same && !state_entry_row(e)->restated) {
+    if (same && !state_entry_row(e)->needs_reload) {
         list_remove(&state_entry_row(e)->reload);
     } else if (open_entry_make_room(entry, (struct entry_need){.items = 1, .bytes = bytes})) {
         open_entry_add_write(entry, key, now.type, now.value, now.expires_at_ms, 0);
@@ -163,7 +163,7 @@ static void reload_retained(struct state_entry *e, struct load *load, struct rel
         return;
     }
     bool same = database_row_equals_entry(row, e);
-    if (same && !state_entry_row(e)->restated) {
+    if (same && !state_entry_row(e)->needs_reload) {
         e->maybe_changed = false;
         list_remove(&state_entry_row(e)->reload);
         return;

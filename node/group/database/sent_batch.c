@@ -31,7 +31,7 @@ static struct flush_table_row describe_row(const struct state *s, const struct s
         }};
     if (state_entry_row(e) != NULL) {
         out.map = state_entry_row(e)->map;
-        out.named = state_row_to_send(e);
+        out.changed_columns = state_row_to_send(e);
         /* The delete of an expired row spares the row if it was prolonged beyond this time. */
         if (!e->has_value) {
             out.row.expires_at_ms = s->stamp_ms;
@@ -58,7 +58,7 @@ static uint32_t send_rows(const struct sent_batch *b, struct group_context *g, u
     for (uint32_t place = 0; place < b->n; place++) {
         if (b->rows[place].map == NULL) {
             rows[n++] = b->rows[place].row;
-        } else if (b->rows[place].named != 0) {
+        } else if (b->rows[place].changed_columns != 0) {
             table_rows[n_table_rows] = b->rows[place];
             table_rows[n_table_rows++].place = place;
         }

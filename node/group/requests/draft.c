@@ -70,7 +70,7 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
             write_set_put(&t->writes, from->key, value, from->type, from->expires_at_ms);
         to->partial = from->partial;
         to->put = from->put;
-        to->named = from->named;
+        to->changed_columns = from->changed_columns;
     }
     t->refused = draft->refused;
     return true;

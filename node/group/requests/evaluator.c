@@ -258,7 +258,7 @@ static void log_write(struct evaluator *e, struct transaction *t, struct transac
         pending->replaceable = !w->pinned;
     }
     w->value = NULL; /* the overlay has taken the reference */
-    pending->named = named_join(pending->named, w->named);
+    pending->changed_columns = changed_columns_join(pending->changed_columns, w->changed_columns);
     /* Only Redis transactions promise that their keys reach the database in one batch. */
     if (t->request->op == GROUP_TRANSACTION && t->writes.n > 1) {
         pending->tied = true;

@@ -34,8 +34,8 @@ static Wblog__Write **encode_writes(const struct log_changes *changes, struct pr
             writes[n].has_tied = 1;
             writes[n].tied = 1;
         }
-        writes[n].has_named = w->named != 0;
-        writes[n].named = w->named;
+        writes[n].has_changed_columns = w->changed_columns != 0;
+        writes[n].changed_columns = w->changed_columns;
         list[n] = &writes[n];
     }
     return list;
@@ -170,7 +170,7 @@ bool open_entry_expire_key(struct open_entry *e, struct bytes key)
     }
     struct pending_write *w = open_entry_add_write(e, key, VALUE_STRING, NULL, 0, 0);
     if (maps_find(e->context->state.maps, key) != NULL) {
-        w->named = NAMED_EXPIRED;
+        w->changed_columns = CHANGED_EXPIRED;
     }
     e->expired++;
     return true;

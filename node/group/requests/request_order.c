@@ -87,7 +87,7 @@ static bool request_needs_key(const struct group_context *g, const struct group_
 }
 
 /* Where a sequence makes the table's keys, even a blind write loads @key once, to learn whether it creates
- * the row (NAMED_NEW). The write goes on if that load fails. */
+ * the row (CHANGED_NEW). The write goes on if that load fails. */
 static bool request_wants_key(const struct group_context *g, const struct group_request *r, struct bytes key)
 {
     const struct map *map = maps_find(g->state.maps, key);

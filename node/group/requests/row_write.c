@@ -83,7 +83,7 @@ static bool row_check_key_field(struct row_write *w, const struct map_field *fie
 static bool row_mark_changed_columns(struct row_write *w)
 {
     const struct transaction_change *change = w->change;
-    w->named = change->string ? w->map->field_bits : 0;
+    w->changed_columns = change->string ? w->map->field_bits : 0;
     unsigned checked_keys = 0;
     for (size_t i = 0; i < change->n_fields && !w->map->def->is_string; i++) {
         const struct map_field *field = map_find_field(w->map, change->fields[i * change->step]);
@@ -99,14 +99,14 @@ static bool row_mark_changed_columns(struct row_write *w)
             return false;
         }
         checked_keys |= key_bit;
-        w->named |= field->bit;
+        w->changed_columns |= field->bit;
     }
     return true;
 }
 
 static bool row_mark_all_columns(struct row_write *w)
 {
-    w->named = w->map->field_bits;
+    w->changed_columns = w->map->field_bits;
     for (uint32_t i = 0; i < w->map->n_keys && w->type == VALUE_HASH; i++) {
         if (!row_check_key_field(w, &w->map->fields[i], false)) {
             return false;
@@ -173,7 +173,7 @@ static bool row_check_texts(struct row_write *w)
     map_split_value(map, w->key, value_bytes(w->value), texts);
     for (uint32_t i = 0; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
-        bool checked = i < map->n_keys ? makes_row : (w->named & field->bit) != 0;
+        bool checked = i < map->n_keys ? makes_row : (w->changed_columns & field->bit) != 0;
         if (checked && texts[i].data != NULL && !row_check_text(w, field, texts[i])) {
             return false;
         }
@@ -192,19 +192,19 @@ bool row_write_check(struct row_write *w)
         return false;
     }
     if (w->change == NULL || w->change->expiry) {
-        w->named |= NAMED_EXPIRY;
+        w->changed_columns |= CHANGED_EXPIRY;
     }
     if (w->value == NULL) {
-        w->named = NAMED_DELETED;
+        w->changed_columns = CHANGED_DELETED;
         return true;
     }
     /* A partial change of an existing copy is only an UPDATE: it must not bring back a row that another
      * program has deleted. */
     if (w->map->def->creates && (w->old == NULL || !is_partial)) {
-        w->named |= NAMED_MADE;
+        w->changed_columns |= CHANGED_MADE;
     }
     if (w->absent && w->map->def->creates && w->map->def->key_has_sequence) {
-        w->named |= NAMED_NEW;
+        w->changed_columns |= CHANGED_NEW;
     }
     return (w->type != VALUE_HASH || row_complete_hash(w)) && row_check_texts(w);
 }

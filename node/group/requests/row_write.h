@@ -15,9 +15,9 @@ struct row_write {
     bool absent;                             /* the key is known not to exist; always false below level 5 */
     bool null_row;                           /* the key does not exist, but its row does: see loader.h */
     uint8_t type;
-    bool sets_expiry;    /* the write gives the key an expiry, instead of keeping one */
-    struct value *value; /* in and out: a reference, or NULL for a delete */
-    uint64_t named;      /* out: the changed columns (proto/maps.h) */
+    bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
+    struct value *value;      /* in and out: a reference, or NULL for a delete */
+    uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps.h) */
     char refusal[LIMIT_REFUSAL_BYTES + 1];
 };
 

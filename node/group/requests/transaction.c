@@ -210,7 +210,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     CHECK(value == NULL || value->len <= LIMIT_VALUE_BYTES);
     const struct map *map = transaction_map(t, key);
     bool put = value != NULL, absent = false;
-    uint64_t named = 0;
+    uint64_t changed_columns = 0;
     if (put) {
         t->work += value->len;
     }
@@ -225,7 +225,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
             return false;
         }
         value = row.value;
-        named = row.named;
+        changed_columns = row.changed_columns;
         absent = row.absent;
     }
     if (expires_at_ms > OPERATION_EXPIRES_AT_MAX_MS) {
@@ -236,7 +236,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         value = NULL;
         type = VALUE_STRING;
         expires_at_ms = 0;
-        named = map != NULL ? NAMED_DELETED : 0;
+        changed_columns = map != NULL ? CHANGED_DELETED : 0;
     } else if (map == NULL && !transaction_check_unmapped(t, key)) {
         value_unref(value);
         return false;
@@ -244,8 +244,8 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     struct transaction_write *w = write_set_put(&t->writes, key, value, type, expires_at_ms);
     w->put = w->put || put;
     w->partial = transaction_change_is_partial(change);
-    w->made = w->made || (absent && (named & NAMED_MADE) != 0);
-    w->named = named_join(w->named, named);
+    w->made = w->made || (absent && (changed_columns & CHANGED_MADE) != 0);
+    w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
     return true;
 }
 
@@ -253,7 +253,7 @@ void transaction_expect_absent(struct transaction *t, struct bytes key)
 {
     struct transaction_write *w = write_set_find(&t->writes, key);
     if (w != NULL && w->made) {
-        w->named |= NAMED_NEW;
+        w->changed_columns |= CHANGED_NEW;
     }
 }
 

@@ -17,8 +17,8 @@ struct transaction_write {
     bool made;    /* its first command made a mapped row of a key that was known not to exist */
     bool pinned;  /* a client gets its version, so a later write of the key is added beside it */
     uint64_t expires_at_ms;
-    uint64_t named; /* of a mapped row: the changed columns (proto/maps.h) */
-    uint32_t next;  /* in its bucket: index + 1; 0: none */
+    uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
+    uint32_t next;            /* in its bucket: index + 1; 0: none */
 };
 
 /* It points into itself, so it must not be moved. */

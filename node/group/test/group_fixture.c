@@ -81,11 +81,13 @@ static void print_table_row(FILE *out, const struct flush_table_row *r)
     struct bytes texts[MAP_FIELDS_MAX];
     map_split_value(r->map, r->row.key, r->row.value, texts);
     fwrite(r->row.key.data, 1, r->row.key.len, out);
-    fprintf(out, "%s%s%s%s", r->named & NAMED_MADE ? " made" : "", r->named & NAMED_EXPIRY ? " expiry" : "",
-        r->named & NAMED_DELETED ? " deleted" : "", r->named & NAMED_EXPIRED ? " expired" : "");
+    fprintf(out, "%s%s%s%s", r->changed_columns & CHANGED_MADE ? " made" : "",
+        r->changed_columns & CHANGED_EXPIRY ? " expiry" : "",
+        r->changed_columns & CHANGED_DELETED ? " deleted" : "",
+        r->changed_columns & CHANGED_EXPIRED ? " expired" : "");
     for (uint32_t i = 0; i < r->map->n_fields; i++) {
         struct bytes text = texts[i].data != NULL ? texts[i] : bytes_from_text("NULL");
-        if ((r->named & r->map->fields[i].bit) != 0) {
+        if ((r->changed_columns & r->map->fields[i].bit) != 0) {
             fprintf(out, " %s=", r->map->fields[i].def->name);
             fwrite(text.data, 1, text.len, out);
         }

@@ -175,10 +175,10 @@ static void insert(struct bench *b, unsigned id, unsigned parent, const char *no
     map_join_value(map, texts, &value);
     Wblog__Write write = WBLOG__WRITE__INIT, *list = &write;
     write.key = pb_borrow(bytes_from_text(key));
-    write.has_value = write.has_type = write.has_named = 1;
+    write.has_value = write.has_type = write.has_changed_columns = 1;
     write.value = pb_borrow(buf_bytes(&value));
     write.type = VALUE_HASH;
-    write.named = NAMED_MADE | map->field_bits;
+    write.changed_columns = CHANGED_MADE | map->field_bits;
     Wblog__Writes writes = WBLOG__WRITES__INIT;
     writes.n_writes = 1;
     writes.writes = &list;

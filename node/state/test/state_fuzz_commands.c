@@ -180,9 +180,9 @@ static void make_plain_write(struct maker *m, Wblog__Write *w, enum write_kind k
 static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kind, const struct map *map)
 {
     uint8_t options = choose(m);
-    w->has_named = kind != WRITE_SPECIAL;
+    w->has_changed_columns = kind != WRITE_SPECIAL;
     if (kind == WRITE_DELETE || kind == WRITE_EXPIRE) {
-        w->named = kind == WRITE_DELETE ? NAMED_DELETED : NAMED_EXPIRED;
+        w->changed_columns = kind == WRITE_DELETE ? CHANGED_DELETED : CHANGED_EXPIRED;
         return;
     }
     if (kind == WRITE_SPECIAL && has_bit(options, 0)) {
@@ -191,12 +191,12 @@ static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kin
     w->has_value = w->has_type = true;
     w->value = choose_row(m, map, pb_bytes(w->key));
     w->type = map_value_type(map);
-    w->named = map->field_bits & ~(options % 4 * NAMED_FIRST_FIELD);
+    w->changed_columns = map->field_bits & ~(options % 4 * CHANGED_FIRST_FIELD);
     if (map->def->creates && !has_bit(options, 2)) {
-        w->named |= has_bit(options, 3) ? NAMED_MADE | NAMED_NEW : NAMED_MADE;
+        w->changed_columns |= has_bit(options, 3) ? CHANGED_MADE | CHANGED_NEW : CHANGED_MADE;
     }
     if (map->def->sql_expires != NULL && has_bit(options, 4)) {
-        w->named |= NAMED_EXPIRY;
+        w->changed_columns |= CHANGED_EXPIRY;
         w->has_expires_at_ms = true;
         w->expires_at_ms = options;
     }
@@ -587,20 +587,22 @@ static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, con
                             !is_row_of(map, pb_bytes(w->key), pb_bytes(w->value), w->expires_at_ms))) {
         return false;
     }
-    if (!w->has_named) { /* only a copy that is there can be refreshed */
+    if (!w->has_changed_columns) { /* only a copy that is there can be refreshed */
         return e != NULL && state_entry_row(e) != NULL;
     }
     if (!w->has_value) {
-        return w->named == NAMED_EXPIRED || (w->named == NAMED_DELETED && map->def->deletes);
+        return w->changed_columns == CHANGED_EXPIRED ||
+               (w->changed_columns == CHANGED_DELETED && map->def->deletes);
     }
-    uint64_t allowed = map->field_bits | NAMED_EXPIRY;
+    uint64_t allowed = map->field_bits | CHANGED_EXPIRY;
     if (map->def->creates) {
-        allowed |= NAMED_MADE;
+        allowed |= CHANGED_MADE;
     }
-    if ((w->named & NAMED_MADE) != 0 && !state_entry_present(e) && s->level >= LEVEL_SHARED_TABLES) {
-        allowed |= NAMED_NEW;
+    if ((w->changed_columns & CHANGED_MADE) != 0 && !state_entry_present(e) &&
+        s->level >= LEVEL_SHARED_TABLES) {
+        allowed |= CHANGED_NEW;
     }
-    return map->def->writes && (w->named & ~allowed) == 0;
+    return map->def->writes && (w->changed_columns & ~allowed) == 0;
 }
 
 static bool write_is_valid(const Wblog__Write *w, const struct state *s)
@@ -613,7 +615,7 @@ static bool write_is_valid(const Wblog__Write *w, const struct state *s)
     if (map != NULL) {
         return row_write_is_valid(w, map, s);
     }
-    if (w->has_named) {
+    if (w->has_changed_columns) {
         return false;
     }
     if (w->has_change) {
@@ -632,7 +634,7 @@ static bool builds_on_earlier_write(const Wblog__Writes *writes, size_t i)
     const Wblog__Write *w = writes->writes[i];
     for (size_t k = 0; k < i; k++) {
         if (bytes_equal(pb_bytes(writes->writes[k]->key), pb_bytes(w->key))) {
-            return w->has_change || (w->named & NAMED_NEW) != 0;
+            return w->has_change || (w->changed_columns & CHANGED_NEW) != 0;
         }
     }
     return false;

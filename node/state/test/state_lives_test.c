@@ -3,9 +3,9 @@
 #include "proto/fields.h"
 
 #define KEY     "order:1"
-#define UPDATE  (NAMED_FIRST_FIELD | NAMED_MADE)
-#define INSERT  (UPDATE | NAMED_NEW)
-#define REMAKE  (UPDATE | NAMED_DELETED)
+#define UPDATE  (CHANGED_FIRST_FIELD | CHANGED_MADE)
+#define INSERT  (UPDATE | CHANGED_NEW)
+#define REMAKE  (UPDATE | CHANGED_DELETED)
 #define NOTHING 0
 
 static void init(struct state *s)
@@ -34,16 +34,16 @@ static void init(struct state *s)
     state_apply_maps(s, maps_create(&message));
 }
 
-static void write_key(struct state *s, uint64_t named)
+static void write_key(struct state *s, uint64_t changed_columns)
 {
     struct buf hash = {0};
     fields_begin(&hash);
     fields_add(&hash, bytes_from_text("id"), bytes_from_text("1"));
     fields_end(&hash, 1);
     at(s, s->applied_index + 1);
-    struct value *value = named == NAMED_DELETED ? NULL : value_create(buf_bytes(&hash));
+    struct value *value = changed_columns == CHANGED_DELETED ? NULL : value_create(buf_bytes(&hash));
     state_apply_write(s, 0, bytes_from_text(KEY), VALUE_HASH, value, 0);
-    state_apply_named(s, bytes_from_text(KEY), named);
+    state_apply_changed_columns(s, bytes_from_text(KEY), changed_columns);
     buf_deinit(&hash);
 }
 
@@ -58,10 +58,10 @@ static uint64_t flush_as(struct state *s, uint64_t expected)
     return batch;
 }
 
-static uint64_t write_and_flush(struct state *s, uint64_t named)
+static uint64_t write_and_flush(struct state *s, uint64_t changed_columns)
 {
-    write_key(s, named);
-    return flush_as(s, named);
+    write_key(s, changed_columns);
+    return flush_as(s, changed_columns);
 }
 
 /* The state passes through a snapshot before, as on a node that was restarted. */
@@ -80,7 +80,7 @@ static void toggle(struct state *s, uint64_t make, size_t n, uint64_t *batches)
     init(s);
     batches[0] = 0;
     for (size_t i = 1; i <= n; i++) {
-        batches[i] = write_and_flush(s, i % 2 == 1 ? make : NAMED_DELETED);
+        batches[i] = write_and_flush(s, i % 2 == 1 ? make : CHANGED_DELETED);
     }
 }
 
@@ -89,8 +89,8 @@ TEST(only_the_row_of_an_earlier_life_is_deleted)
     const struct {
         size_t writes, kept;
         uint64_t sent;
-    } cases[] = {{1, 0, INSERT}, {2, 0, NOTHING}, {2, 1, NAMED_DELETED}, {3, 0, INSERT}, {3, 1, REMAKE},
-        {3, 2, INSERT}, {4, 1, NAMED_DELETED}, {4, 2, NOTHING}, {4, 3, NAMED_DELETED}, {5, 1, REMAKE},
+    } cases[] = {{1, 0, INSERT}, {2, 0, NOTHING}, {2, 1, CHANGED_DELETED}, {3, 0, INSERT}, {3, 1, REMAKE},
+        {3, 2, INSERT}, {4, 1, CHANGED_DELETED}, {4, 2, NOTHING}, {4, 3, CHANGED_DELETED}, {5, 1, REMAKE},
         {5, 2, INSERT}, {5, 3, REMAKE}, {5, 4, INSERT}, {6, 2, NOTHING}, {6, 4, NOTHING}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct state s;
@@ -111,7 +111,7 @@ TEST(a_delete_that_was_not_needed_is_done_when_the_database_goes_back_further)
     go_back(&s, batches[2]);
     flush_as(&s, NOTHING);
     go_back(&s, batches[1]);
-    flush_as(&s, NAMED_DELETED);
+    flush_as(&s, CHANGED_DELETED);
     state_deinit(&s);
 }
 
@@ -162,7 +162,7 @@ TEST(the_delete_of_such_a_key_is_always_sent_again)
     uint64_t batches[5];
     toggle(&s, UPDATE, 4, batches);
     go_back(&s, batches[2]);
-    flush_as(&s, NAMED_DELETED);
+    flush_as(&s, CHANGED_DELETED);
     state_deinit(&s);
 }
 

@@ -31,8 +31,8 @@ struct native_result {
     struct histogram writes; /* latencies in ns of successful writes */
     uint64_t misses;         /* reads that found no key */
     uint64_t unknown;        /* writes that were answered UNKNOWN, or whose connection broke */
-    uint64_t
-        unanswered; /* reads whose connection broke, and requests with no answer long after the deadline */
+    /* reads whose connection broke, and requests with no answer long after the deadline. */
+    uint64_t unanswered;
     /* Failed requests by status; the last element also counts all higher statuses. A request that was retried
      * until its deadline counts under the status of its last try. */
     uint64_t errors[NATIVE_STATUSES];

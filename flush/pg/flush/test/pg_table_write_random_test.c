@@ -158,13 +158,13 @@ static char add_write(struct row *row, struct bytes key, bool may_refuse)
     bool made = draw(3) > 0, whole = made && !row->exists, refused = false;
     struct row after = {.exists = row->exists || made, .texts = {row->texts[0]}};
     bool exact = after.exists;
-    uint64_t named = made ? NAMED_MADE : 0;
+    uint64_t changed_columns = made ? CHANGED_MADE : 0;
     for (unsigned i = 1; i < FIELDS; i++) {
         const struct type *type = model.types[i];
         bool is_named = i == 1 || draw(3) > 0, used = is_named || whole;
         const char *sent = draw_value(type, !used || (may_refuse && after.exists));
         const char *stored = sent == NULL || type->sent == NULL ? sent : type->stored;
-        named |= is_named ? map->fields[i].bit : 0;
+        changed_columns |= is_named ? map->fields[i].bit : 0;
         texts[i] = sent == NULL ? bytes_of(NULL, 0) : bytes_from_text(sent);
         after.texts[i] = used ? stored : row->texts[i];
         if (sent == NULL && whole && !row->marked) {
@@ -175,7 +175,7 @@ static char add_write(struct row *row, struct bytes key, bool may_refuse)
     }
     struct buf value = {0};
     map_join_value(map, texts, &value);
-    write_add(key, buf_bytes(&value), named);
+    write_add(key, buf_bytes(&value), changed_columns);
     buf_deinit(&value);
     if (refused) {
         return 'x';

@@ -19,7 +19,7 @@ static void create_function(const char *body)
     execute(sql);
 }
 
-WRITE_TEST(only_named_columns_change)
+WRITE_TEST(only_changed_columns_are_written)
 {
     write_open(USERS "ALTER TABLE u ALTER secret SET NOT NULL, ALTER secret DROP DEFAULT");
     write_update("u:2", "~name=Bo|~city=Stale|visits=9");
@@ -175,10 +175,10 @@ WRITE_TEST(nothing_is_cut_silently)
     assert_non_null(strstr(write_maps()->all[0].def->broken, "cuts long values"));
 }
 
-static struct flush_table_row *expiring(struct flush_table_row *row, uint64_t at_ms, uint64_t named)
+static struct flush_table_row *expiring(struct flush_table_row *row, uint64_t at_ms, uint64_t changed_columns)
 {
     row->row.expires_at_ms = at_ms;
-    row->named = (row->named & ~NAMED_DELETED) | named;
+    row->changed_columns = (row->changed_columns & ~CHANGED_DELETED) | changed_columns;
     return row;
 }
 
@@ -191,13 +191,13 @@ WRITE_TEST(an_expired_row_stays_if_others_have_prolonged_it)
                " wb.map('n:<id>', 'n', fields => '{v}', expires => 'e')");
     expiring(write_update("t:1", "v=b"), 5000, 0);
     expiring(write_update("t:2", "v=b"), 9000, 0);
-    expiring(write_update("t:3", "~v=a"), 5001, NAMED_EXPIRY);
-    expiring(write_update("t:4", "~v=a"), 0, NAMED_EXPIRY);
+    expiring(write_update("t:3", "~v=a"), 5001, CHANGED_EXPIRY);
+    expiring(write_update("t:4", "~v=a"), 0, CHANGED_EXPIRY);
     expiring(write_make("t:5", "v=c"), 4000, 0);
     write_make("n:1", "v=c");
     write_commit("101111");
     for (char key[] = "t:1"; key[2] <= '6'; key[2]++) {
-        expiring(write_delete(key), 5000, NAMED_EXPIRED);
+        expiring(write_delete(key), 5000, CHANGED_EXPIRED);
     }
     write_commit("110011");
     assert_rows("SELECT id, date_part('epoch', e) FROM t", "(3,5.001) (4,)");
@@ -252,8 +252,8 @@ WRITE_TEST(in_a_local_zone_texts_stay_in_utc_and_expiries_follow_summer_time)
     write_update(summer, "at=never");
     write_refuse("t:2026-07-01 00:00:00+00 22007");
     assert_non_null(strstr(writer.faults[0].message, "never"));
-    expiring(write_delete(winter), winter_ms, NAMED_EXPIRED);
-    expiring(write_delete(summer), summer_ms - 1, NAMED_EXPIRED);
+    expiring(write_delete(winter), winter_ms, CHANGED_EXPIRED);
+    expiring(write_delete(summer), summer_ms - 1, CHANGED_EXPIRED);
     write_commit("10");
 }
 
@@ -266,14 +266,14 @@ WRITE_TEST(an_expiry_may_be_milliseconds)
                " wb.map('n:<id>', 'n', value => 'v', expires => 'e');"
                "INSERT INTO t VALUES (1, 'a', 1500000000), (2, 'a', 1)");
     write_update("t:1", "b");
-    expiring(write_update("t:2", "b"), time_ms + 1, NAMED_EXPIRY);
+    expiring(write_update("t:2", "b"), time_ms + 1, CHANGED_EXPIRY);
     expiring(write_make("t:3", "b"), time_ms, 0);
     write_make("t:4", "b");
     expiring(write_make("t:5", "b"), 5000, 0);
     write_make("n:1", "b");
     write_commit("111101");
     for (char key[] = "t:1"; key[2] <= '5'; key[2]++) {
-        expiring(write_delete(key), time_ms, NAMED_EXPIRED);
+        expiring(write_delete(key), time_ms, CHANGED_EXPIRED);
     }
     write_commit("00101");
     assert_rows("SELECT id, e FROM t", "(1,1500000000) (2,1500000000124) (4,)");
@@ -654,7 +654,7 @@ WRITE_TEST(a_row_that_is_made_anew_is_deleted_after_the_writes_and_then_inserted
 {
     write_open(USERS "CREATE TABLE c (id int PRIMARY KEY, u bigint REFERENCES u ON DELETE CASCADE);"
                      "INSERT INTO c VALUES (1, 1), (2, 1); SELECT wb.map('c:<id>', 'c', fields => '{u}')");
-    write_make("u:1", "name=New")->named |= NAMED_DELETED;
+    write_make("u:1", "name=New")->changed_columns |= CHANGED_DELETED;
     write_update("c:2", "u=2");
     write_commit(NULL);
     assert_rows("SELECT name, secret FROM u", "(Bo,s) (New,d)");

@@ -94,14 +94,14 @@ static struct bytes write_copy(struct bytes from)
                          : bytes_of(memcpy(arena_alloc(&arena, from.len), from.data, from.len), from.len);
 }
 
-struct flush_table_row *write_add(struct bytes key, struct bytes value, uint64_t named)
+struct flush_table_row *write_add(struct bytes key, struct bytes value, uint64_t changed_columns)
 {
     assert_true(n_rows < ROWS_MAX);
-    rows[n_rows] = (struct flush_table_row){.named = named,
+    rows[n_rows] = (struct flush_table_row){.changed_columns = changed_columns,
         .row = {.key = write_copy(key),
             .value = write_copy(value),
             .version = 7,
-            .deleted = named == NAMED_DELETED}};
+            .deleted = changed_columns == CHANGED_DELETED}};
     return &rows[n_rows++];
 }
 
@@ -109,11 +109,11 @@ struct flush_table_row *write_update(const char *key, const char *fields)
 {
     const struct map *map = maps_find(maps, bytes_from_text(key));
     if (map == NULL || map->def->is_string) {
-        return write_add(bytes_from_text(key), bytes_from_text(fields), NAMED_FIRST_FIELD);
+        return write_add(bytes_from_text(key), bytes_from_text(fields), CHANGED_FIRST_FIELD);
     }
     struct bytes texts[MAP_FIELDS_MAX] = {{0}};
     struct buf value = {0};
-    uint64_t named = 0;
+    uint64_t changed_columns = 0;
     assert_true(map_split_key(map, bytes_from_text(key), texts));
     for (const char *at = fields; *at != '\0'; at += *at == '|') {
         bool unnamed = *at == '~';
@@ -121,14 +121,14 @@ struct flush_table_row *write_update(const char *key, const char *fields)
         size_t name = strcspn(at, "=|"), len = strcspn(at, "|");
         const struct map_field *field = map_find_field(map, bytes_of(at, name));
         assert_non_null(field);
-        named |= unnamed ? 0 : field->bit;
+        changed_columns |= unnamed ? 0 : field->bit;
         if (name < len) {
             texts[field - map->fields] = bytes_of(at + name + 1, len - name - 1);
         }
         at += len;
     }
     map_join_value(map, texts, &value);
-    struct flush_table_row *row = write_add(bytes_from_text(key), buf_bytes(&value), named);
+    struct flush_table_row *row = write_add(bytes_from_text(key), buf_bytes(&value), changed_columns);
     row->row.type = VALUE_HASH;
     buf_deinit(&value);
     return row;
@@ -137,13 +137,13 @@ struct flush_table_row *write_update(const char *key, const char *fields)
 struct flush_table_row *write_make(const char *key, const char *fields)
 {
     struct flush_table_row *row = write_update(key, fields);
-    row->named |= NAMED_MADE;
+    row->changed_columns |= CHANGED_MADE;
     return row;
 }
 
 struct flush_table_row *write_delete(const char *key)
 {
-    return write_add(bytes_from_text(key), bytes_of(NULL, 0), NAMED_DELETED);
+    return write_add(bytes_from_text(key), bytes_of(NULL, 0), CHANGED_DELETED);
 }
 
 void write_send(bool isolate)

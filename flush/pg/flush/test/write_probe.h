@@ -19,7 +19,7 @@ void write_open_as(const char *role, const struct pg_limits *limits, const char 
 const struct maps *write_maps(void);
 
 /* Add a row to the next batch; a copy is returned, which may be changed. */
-struct flush_table_row *write_add(struct bytes key, struct bytes value, uint64_t named);
+struct flush_table_row *write_add(struct bytes key, struct bytes value, uint64_t changed_columns);
 /* The same with @fields as in "a=1|~b=2|c": a is named, b is there but not named, c is named and deleted.
  * For a string, or a key of table entry, it is the value. */
 struct flush_table_row *write_update(const char *key, const char *fields);
