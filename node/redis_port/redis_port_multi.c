@@ -215,9 +215,12 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
             local_work += p->d.context->local_work - before;
         }
     }
+    if (status != STATUS_OK || t == NULL) {
+        return status; /* if a script was cut off, @t may be a draft whose request has ended */
+    }
     /* The writes depend on the watched keys. If a watched key was absent and has become a new mapped row,
      * that row must not overwrite one that another program inserts before the flush. */
-    for (const struct redis_watched *k = e->watched; t != NULL && k != NULL; k = k->next) {
+    for (const struct redis_watched *k = e->watched; k != NULL; k = k->next) {
         transaction_expect_absent(t, k->key);
     }
     return status;

@@ -257,6 +257,19 @@ TEST_WITH(a_watched_key_that_changes_during_a_long_script_fails_its_transaction,
     assert_asked(b, "get a", "$-1\r\n");
 }
 
+/* The key that the script finds is freed with its request. Only AddressSanitizer sees a later use of it. */
+TEST_WITH(a_watched_transaction_with_a_long_script_ends_with_the_leadership, begin, end)
+{
+    assert_asked(b, "watch {a}w", "+OK\r\n");
+    assert_asked(b, "multi", "+OK\r\n");
+    send_script(b->conn, "redis.call('set', '{a}x', 1)" HOLD, "a");
+    struct redis_call_of_test *exec = redis_bench_send(b, b->conn, "exec");
+    redis_bench_settle(b);
+    b->leader = 1;
+    fixture_depose(&b->f);
+    assert_begins(await_reply(exec), "-MOVED");
+}
+
 TEST_WITH(a_transaction_cannot_kill_itself, begin, end)
 {
     assert_asked(b, "multi", "+OK\r\n");
