@@ -1,5 +1,6 @@
 #include "node/group/test/group_fixture.h"
 
+#include "node/group/group_private.h"
 #include "proto/base/alloc.h"
 
 static enum status propose(void *data, struct bytes entry, bool essential, uint64_t *index)
@@ -253,6 +254,12 @@ void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready)
     if (ready) {
         fixture_make_ready(f);
     }
+}
+
+void fixture_deinit_idle(struct fixture *f)
+{
+    assert_true(list_empty(&f->group->queue.live));
+    fixture_deinit(f);
 }
 
 void fixture_deinit(struct fixture *f)

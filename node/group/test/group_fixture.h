@@ -76,6 +76,22 @@ struct ask {
  * the database and flushes (ACTIVE, last batch 0). */
 void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready);
 void fixture_deinit(struct fixture *f);
+/* Like fixture_deinit, but fails the test if a request is still pending. */
+void fixture_deinit_idle(struct fixture *f);
+
+/* A test whose body gets `struct fixture *f`: group 0 as a ready leader that flushes. The body must finish
+ * its requests, because they are on its stack. */
+#define GROUP_TEST(name)                                                                                     \
+    static void name##_body(struct fixture *f);                                                              \
+    TEST(name)                                                                                               \
+    {                                                                                                        \
+        struct fixture f;                                                                                    \
+        fixture_init(&f, 0, false, true);                                                                    \
+        name##_body(&f);                                                                                     \
+        fixture_deinit_idle(&f);                                                                             \
+    }                                                                                                        \
+    static void name##_body(struct fixture *f)
+
 void fixture_turn(struct fixture *f);
 /* Let @ms pass, then take a turn. */
 void fixture_pass(struct fixture *f, uint64_t ms);

@@ -154,422 +154,368 @@ TEST(other_groups_report_why_group_0_cannot_claim)
     fixture_deinit(&f);
 }
 
-TEST(rows_wait_for_the_flush_age_and_coalesce)
+GROUP_TEST(rows_wait_for_the_flush_age_and_coalesce)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
     for (int i = 0; i < 50; i++) {
-        set_now(&f, "hot", "v");
+        set_now(f, "hot", "v");
     }
-    fixture_pass(&f, 99);
-    assert_int_equal(fixture_commit(&f, UINT32_MAX), 0);
-    fixture_pass(&f, 1);
-    assert_int_equal(fixture_commit(&f, UINT32_MAX), 1); /* FlushBegin */
-    assert_int_equal(f.sent_n, 1);
-    assert_int_equal(f.sent[0].upserts, 1);
-    assert_int_equal(info_of(&f).batches_in_flight, 1);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    struct group_info info = info_of(&f);
+    fixture_pass(f, 99);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 0);
+    fixture_pass(f, 1);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1); /* FlushBegin */
+    assert_int_equal(f->sent_n, 1);
+    assert_int_equal(f->sent[0].upserts, 1);
+    assert_int_equal(info_of(f).batches_in_flight, 1);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    struct group_info info = info_of(f);
     assert_int_equal(info.rows_flushed, 1);
     assert_int_equal(info.dirty_entries, 0);
     assert_int_equal(info.flushed_index, info.applied_index);
-    assert_int_equal(info.last_batch, f.sent[0].id);
-    fixture_deinit(&f);
+    assert_int_equal(info.last_batch, f->sent[0].id);
 }
 
-TEST(rows_near_the_flush_age_are_included_and_younger_ones_wait)
+GROUP_TEST(rows_near_the_flush_age_are_included_and_younger_ones_wait)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "old", "v");
-    fixture_pass(&f, 25);
-    set_now(&f, "nearly", "v");
-    fixture_pass(&f, 5);
-    set_now(&f, "young", "v");
-    fixture_pass(&f, 69);
-    assert_int_equal(fixture_commit(&f, UINT32_MAX), 0); /* no row has reached the flush age */
-    fixture_pass(&f, 1);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 1);
-    assert_int_equal(f.sent[0].upserts, 2);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_pass(&f, 29);
-    assert_int_equal(fixture_commit(&f, UINT32_MAX), 0);
-    fixture_pass(&f, 1);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    assert_int_equal(f.sent[1].upserts, 1);
-    db_committed(&f, f.sent[1].id);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_deinit(&f);
+    set_now(f, "old", "v");
+    fixture_pass(f, 25);
+    set_now(f, "nearly", "v");
+    fixture_pass(f, 5);
+    set_now(f, "young", "v");
+    fixture_pass(f, 69);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 0); /* no row has reached the flush age */
+    fixture_pass(f, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 1);
+    assert_int_equal(f->sent[0].upserts, 2);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 29);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 0);
+    fixture_pass(f, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    assert_int_equal(f->sent[1].upserts, 1);
+    db_committed(f, f->sent[1].id);
+    fixture_commit(f, UINT32_MAX);
 }
 
-TEST(a_row_that_a_request_waits_for_is_flushed_at_once)
+GROUP_TEST(a_row_that_a_request_waits_for_is_flushed_at_once)
 {
-    struct fixture f;
     struct ask clean, a;
-    fixture_init(&f, 0, false, true);
-    ask_flush(&f, &clean);
-    fixture_turn(&f);
+    ask_flush(f, &clean);
+    fixture_turn(f);
     assert_done(&clean, STATUS_OK); /* nothing is dirty */
-    set_now(&f, "k", "v");
-    uint64_t index = f.last_index;
-    ask_flush(&f, &a);
-    fixture_turn(&f);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 1);
+    set_now(f, "k", "v");
+    uint64_t index = f->last_index;
+    ask_flush(f, &a);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 1);
     assert_false(a.done);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
     assert_done(&a, STATUS_OK);
     assert_true(a.r.index >= index);
-    fixture_deinit(&f);
 }
 
-TEST(two_full_batches_may_be_in_flight)
+GROUP_TEST(two_full_batches_may_be_in_flight)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    dirty(&f, 25);
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_pass(&f, 10);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    assert_int_equal(f.sent[0].upserts, 10);
-    assert_int_equal(f.sent[1].predecessor, f.sent[0].id);
-    fixture_pass(&f, 10);
-    assert_int_equal(fixture_commit(&f, UINT32_MAX), 0); /* but no third one */
-    db_committed(&f, f.sent[0].id);
-    db_committed(&f, f.sent[1].id);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_pass(&f, 10);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 3);
-    assert_int_equal(f.sent[2].upserts, 5);
-    assert_int_equal(f.sent[2].predecessor, f.sent[1].id);
-    fixture_deinit(&f);
+    dirty(f, 25);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 10);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    assert_int_equal(f->sent[0].upserts, 10);
+    assert_int_equal(f->sent[1].predecessor, f->sent[0].id);
+    fixture_pass(f, 10);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 0); /* but no third one */
+    db_committed(f, f->sent[0].id);
+    db_committed(f, f->sent[1].id);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 10);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 3);
+    assert_int_equal(f->sent[2].upserts, 5);
+    assert_int_equal(f->sent[2].predecessor, f->sent[1].id);
 }
 
-TEST(a_failed_batch_is_settled_by_the_fence_row_and_written_again)
+GROUP_TEST(a_failed_batch_is_settled_by_the_fence_row_and_written_again)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    set_now(&f, "k", "v2"); /* while the batch is in flight */
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "connection lost");
-    assert_string_equal(info_of(&f).flush_state, "backoff");
-    assert_string_equal(info_of(&f).flush_error, "connection lost");
-    uint64_t flushed = info_of(&f).flushed_index;
-    fixture_pass(&f, 200);
-    db_taken(&f, 0);       /* the database does not have the batch */
-    fixture_commit(&f, 1); /* ABORT */
-    fixture_commit(&f, UINT32_MAX);
-    fixture_pass(&f, 1);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    assert_int_equal(f.sent[1].predecessor, 0);
-    assert_int_equal(f.sent[1].upserts, 1);
-    assert_int_equal(info_of(&f).flushed_index, flushed);
-    db_committed(&f, f.sent[1].id);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(info_of(&f).dirty_entries, 0);
-    fixture_deinit(&f);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    set_now(f, "k", "v2"); /* while the batch is in flight */
+    db_failed(f, FLUSH_ERROR_OUTAGE, "connection lost");
+    assert_string_equal(info_of(f).flush_state, "backoff");
+    assert_string_equal(info_of(f).flush_error, "connection lost");
+    uint64_t flushed = info_of(f).flushed_index;
+    fixture_pass(f, 200);
+    db_taken(f, 0);       /* the database does not have the batch */
+    fixture_commit(f, 1); /* ABORT */
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    assert_int_equal(f->sent[1].predecessor, 0);
+    assert_int_equal(f->sent[1].upserts, 1);
+    assert_int_equal(info_of(f).flushed_index, flushed);
+    db_committed(f, f->sent[1].id);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(info_of(f).dirty_entries, 0);
 }
 
-TEST(a_commit_whose_answer_was_lost_is_settled_as_flushed)
+GROUP_TEST(a_commit_whose_answer_was_lost_is_settled_as_flushed)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    uint64_t batch = f.sent[0].id;
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "connection lost");
-    fixture_pass(&f, 200);
-    db_taken(&f, batch); /* the database has the batch */
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(info_of(&f).dirty_entries, 0);
-    assert_int_equal(info_of(&f).last_batch, batch);
-    assert_int_equal(f.sent_n, 1);
-    assert_string_equal(info_of(&f).flush_state, "active");
-    fixture_deinit(&f);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    uint64_t batch = f->sent[0].id;
+    db_failed(f, FLUSH_ERROR_OUTAGE, "connection lost");
+    fixture_pass(f, 200);
+    db_taken(f, batch); /* the database has the batch */
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(info_of(f).dirty_entries, 0);
+    assert_int_equal(info_of(f).last_batch, batch);
+    assert_int_equal(f->sent_n, 1);
+    assert_string_equal(info_of(f).flush_state, "active");
 }
 
-TEST(a_new_leader_settles_the_old_leaders_batches)
+GROUP_TEST(a_new_leader_settles_the_old_leaders_batches)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    dirty(&f, 20);
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_pass(&f, 10);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    group_on_leader_ended(f.group); /* two batches are in flight; the database has the first */
-    fixture_turn(&f);
-    assert_int_equal(f.disconnects, 1);
-    group_on_leader_ready(f.group, 2, f.now_ms);
-    fixture_turn(&f);
-    assert_int_equal(f.db_term, 2);
-    db_taken(&f, f.sent[0].id);
-    fixture_commit(&f, 2); /* FLUSHED, ABORT */
-    assert_int_equal(info_of(&f).last_batch, f.sent[0].id);
-    assert_int_equal(info_of(&f).batches_in_flight, 0);
-    assert_int_equal(info_of(&f).dirty_entries, 10);
-    fixture_pass(&f, 1);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 3);
-    assert_int_equal(f.sent[2].predecessor, f.sent[0].id);
-    fixture_deinit(&f);
+    dirty(f, 20);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    fixture_pass(f, 10);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    group_on_leader_ended(f->group); /* two batches are in flight; the database has the first */
+    fixture_turn(f);
+    assert_int_equal(f->disconnects, 1);
+    group_on_leader_ready(f->group, 2, f->now_ms);
+    fixture_turn(f);
+    assert_int_equal(f->db_term, 2);
+    db_taken(f, f->sent[0].id);
+    fixture_commit(f, 2); /* FLUSHED, ABORT */
+    assert_int_equal(info_of(f).last_batch, f->sent[0].id);
+    assert_int_equal(info_of(f).batches_in_flight, 0);
+    assert_int_equal(info_of(f).dirty_entries, 10);
+    fixture_pass(f, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 3);
+    assert_int_equal(f->sent[2].predecessor, f->sent[0].id);
 }
 
-TEST(a_begin_that_applies_after_a_disconnect_is_settled)
+GROUP_TEST(a_begin_that_applies_after_a_disconnect_is_settled)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v");
-    fixture_pass(&f, 100); /* FlushBegin is proposed, not applied */
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "gone");
-    fixture_pass(&f, 200);
-    db_taken(&f, 0);
-    fixture_pass(&f, 10);
-    assert_string_equal(info_of(&f).flush_state, "settling");
-    fixture_commit(&f, 1); /* it applies now */
-    assert_int_equal(f.sent_n, 0);
-    fixture_commit(&f, UINT32_MAX); /* ABORT, and a new BEGIN */
-    fixture_pass(&f, 1);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 1);
-    assert_string_equal(info_of(&f).flush_state, "active");
-    fixture_deinit(&f);
+    set_now(f, "k", "v");
+    fixture_pass(f, 100); /* FlushBegin is proposed, not applied */
+    db_failed(f, FLUSH_ERROR_OUTAGE, "gone");
+    fixture_pass(f, 200);
+    db_taken(f, 0);
+    fixture_pass(f, 10);
+    assert_string_equal(info_of(f).flush_state, "settling");
+    fixture_commit(f, 1); /* it applies now */
+    assert_int_equal(f->sent_n, 0);
+    fixture_commit(f, UINT32_MAX); /* ABORT, and a new BEGIN */
+    fixture_pass(f, 1);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 1);
+    assert_string_equal(info_of(f).flush_state, "active");
 }
 
-TEST(a_database_newer_than_the_log_halts_the_flush)
+GROUP_TEST(a_database_newer_than_the_log_halts_the_flush)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "gone");
-    fixture_pass(&f, 200);
-    db_taken(&f, f.sent[0].id + 1000);
-    assert_string_equal(info_of(&f).flush_state, "halted");
-    assert_non_null(strstr(info_of(&f).flush_error, "older than the database"));
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "gone");
+    fixture_pass(f, 200);
+    db_taken(f, f->sent[0].id + 1000);
+    assert_string_equal(info_of(f).flush_state, "halted");
+    assert_non_null(strstr(info_of(f).flush_error, "older than the database"));
     struct ask a; /* the cache still accepts writes */
-    ask_set(&f, &a, "k", "v2", 1);
-    fixture_turn(&f);
-    fixture_commit(&f, UINT32_MAX);
+    ask_set(f, &a, "k", "v2", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
     assert_done(&a, STATUS_OK);
-    fixture_deinit(&f);
 }
 
 /* This group retains no flushed rows, so it cannot write the lost ones again: it counts them. */
-TEST(rows_lost_by_a_database_that_went_back_in_time_are_counted)
+GROUP_TEST(rows_lost_by_a_database_that_went_back_in_time_are_counted)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "gone");
-    fixture_pass(&f, 200);
-    db_taken(&f, 0);
-    assert_string_equal(info_of(&f).flush_state, "settling");
-    assert_int_equal(fixture_commit(&f, UINT32_MAX), 1); /* REWIND */
-    assert_string_equal(info_of(&f).flush_state, "active");
-    assert_int_equal(info_of(&f).last_batch, 0);
-    assert_int_equal(info_of(&f).rewinds, 1);
-    assert_int_equal(info_of(&f).lost, 1);
-    set_now(&f, "k", "v2");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    assert_int_equal(f.sent[1].predecessor, 0);
-    assert_int_equal(f.sent[1].heartbeat.lost, 1);
-    fixture_deinit(&f);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "gone");
+    fixture_pass(f, 200);
+    db_taken(f, 0);
+    assert_string_equal(info_of(f).flush_state, "settling");
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1); /* REWIND */
+    assert_string_equal(info_of(f).flush_state, "active");
+    assert_int_equal(info_of(f).last_batch, 0);
+    assert_int_equal(info_of(f).rewinds, 1);
+    assert_int_equal(info_of(f).lost, 1);
+    set_now(f, "k", "v2");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    assert_int_equal(f->sent[1].predecessor, 0);
+    assert_int_equal(f->sent[1].heartbeat.lost, 1);
 }
 
-TEST(a_database_that_comes_back_only_in_part_is_reported_as_gone_back)
+GROUP_TEST(a_database_that_comes_back_only_in_part_is_reported_as_gone_back)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
     for (int i = 0; i < 2; i++) {
-        set_now(&f, "k", "flushed");
-        fixture_pass(&f, 100);
-        fixture_commit(&f, UINT32_MAX);
-        db_committed(&f, f.sent[i].id);
-        fixture_commit(&f, UINT32_MAX);
+        set_now(f, "k", "flushed");
+        fixture_pass(f, 100);
+        fixture_commit(f, UINT32_MAX);
+        db_committed(f, f->sent[i].id);
+        fixture_commit(f, UINT32_MAX);
     }
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "gone");
-    fixture_pass(&f, 200);
-    db_taken(&f, 0);
-    fixture_commit(&f, UINT32_MAX);
-    db_failed(&f, FLUSH_ERROR_OUTAGE, "gone");
-    set_now(&f, "k", "dirty");
-    fixture_pass(&f, 1000);
-    uint64_t before = info_of(&f).flushed_index;
-    db_taken(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(info_of(&f).last_batch, f.sent[0].id);
-    assert_true(info_of(&f).flushed_index < before);
-    assert_int_equal(info_of(&f).rewinds, 2);
-    assert_true(info_of(&f).recovering);
-    fixture_deinit(&f);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "gone");
+    fixture_pass(f, 200);
+    db_taken(f, 0);
+    fixture_commit(f, UINT32_MAX);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "gone");
+    set_now(f, "k", "dirty");
+    fixture_pass(f, 1000);
+    uint64_t before = info_of(f).flushed_index;
+    db_taken(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(info_of(f).last_batch, f->sent[0].id);
+    assert_true(info_of(f).flushed_index < before);
+    assert_int_equal(info_of(f).rewinds, 2);
+    assert_true(info_of(f).recovering);
 }
 
-TEST(a_fenced_leader_reports_it_and_retries_slowly)
+GROUP_TEST(a_fenced_leader_reports_it_and_retries_slowly)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    db_failed(&f, FLUSH_ERROR_FENCED, "term 3 holds the fence");
-    assert_string_equal(info_of(&f).flush_state, "fenced");
-    assert_int_equal(info_of(&f).fenced, 1);
-    fixture_pass(&f, 200);
-    assert_int_equal(f.db_call, DB_TAKE);
-    fixture_deinit(&f);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    db_failed(f, FLUSH_ERROR_FENCED, "term 3 holds the fence");
+    assert_string_equal(info_of(f).flush_state, "fenced");
+    assert_int_equal(info_of(f).fenced, 1);
+    fixture_pass(f, 200);
+    assert_int_equal(f->db_call, DB_TAKE);
 }
 
-TEST(a_refusal_from_before_a_leader_change_is_still_reported)
+GROUP_TEST(a_refusal_from_before_a_leader_change_is_still_reported)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    group_on_leader_ended(f.group); /* applied first; the database's answer is read next */
-    assert_int_equal(f.disconnects, 0);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    group_on_leader_ended(f->group); /* applied first; the database's answer is read next */
+    assert_int_equal(f->disconnects, 0);
     struct flush_error error = {.class = FLUSH_ERROR_FENCED};
-    group_flusher_events()->failed(group_flusher_events_data(f.group), &error);
-    fixture_turn(&f);
-    assert_int_equal(info_of(&f).fenced, 1);
-    assert_string_equal(info_of(&f).flush_state, "off");
-    fixture_deinit(&f);
+    group_flusher_events()->failed(group_flusher_events_data(f->group), &error);
+    fixture_turn(f);
+    assert_int_equal(info_of(f).fenced, 1);
+    assert_string_equal(info_of(f).flush_state, "off");
 }
 
-TEST(a_load_from_an_older_database_is_discarded)
+GROUP_TEST(a_load_from_an_older_database_is_discarded)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
     struct ask a;
-    ask_get(&f, &a, "other", 1);
-    fixture_turn(&f);
-    loader_answer(&f, "other", "old", 0);
+    ask_get(f, &a, "other", 1);
+    fixture_turn(f);
+    loader_answer(f, "other", "old", 0);
     assert_done(&a, STATUS_DATABASE_DOWN);
-    assert_null(state_find(group_state(f.group), bytes_from_text("other")));
+    assert_null(state_find(group_state(f->group), bytes_from_text("other")));
     /* The fence is acquired again, which shows the database's last batch. */
-    assert_string_equal(info_of(&f).flush_state, "backoff");
-    fixture_deinit(&f);
+    assert_string_equal(info_of(f).flush_state, "backoff");
 }
 
 /* The loads' connection may stay on an old primary. Then loads fail, but the flush must go on. */
-TEST(loads_from_another_server_do_not_stop_the_flush)
+GROUP_TEST(loads_from_another_server_do_not_stop_the_flush)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    uint64_t batch = f.sent[0].id;
-    db_committed(&f, batch);
-    fixture_commit(&f, UINT32_MAX);
-    ask_get(&f, &a, "other", 1);
-    fixture_turn(&f);
-    loader_answer(&f, "other", "old", 0);
-    fixture_pass(&f, 100);
-    db_taken(&f, batch);
-    fixture_turn(&f);
-    set_now(&f, "k", "v2");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    unsigned disconnects = f.disconnects;
-    ask_get(&f, &a, "other", 1);
-    fixture_turn(&f);
-    loader_answer(&f, "other", "old", 0);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    uint64_t batch = f->sent[0].id;
+    db_committed(f, batch);
+    fixture_commit(f, UINT32_MAX);
+    ask_get(f, &a, "other", 1);
+    fixture_turn(f);
+    loader_answer(f, "other", "old", 0);
+    fixture_pass(f, 100);
+    db_taken(f, batch);
+    fixture_turn(f);
+    set_now(f, "k", "v2");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    unsigned disconnects = f->disconnects;
+    ask_get(f, &a, "other", 1);
+    fixture_turn(f);
+    loader_answer(f, "other", "old", 0);
     assert_done(&a, STATUS_DATABASE_DOWN);
-    assert_int_equal(f.disconnects, disconnects);
-    assert_string_equal(info_of(&f).flush_state, "active");
-    db_committed(&f, f.sent[1].id);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(info_of(&f).dirty_entries, 0);
-    fixture_pass(&f, 5000);
-    ask_get(&f, &a, "other", 1);
-    fixture_turn(&f);
-    loader_answer(&f, "other", "old", 0);
-    assert_int_equal(f.disconnects, disconnects + 1);
-    fixture_deinit(&f);
+    assert_int_equal(f->disconnects, disconnects);
+    assert_string_equal(info_of(f).flush_state, "active");
+    db_committed(f, f->sent[1].id);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(info_of(f).dirty_entries, 0);
+    fixture_pass(f, 5000);
+    ask_get(f, &a, "other", 1);
+    fixture_turn(f);
+    loader_answer(f, "other", "old", 0);
+    assert_int_equal(f->disconnects, disconnects + 1);
 }
 
-TEST(a_key_written_while_in_flight_is_flushed_again)
+GROUP_TEST(a_key_written_while_in_flight_is_flushed_again)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v1");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    set_now(&f, "k", "v2");
-    uint64_t second = f.last_index;
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(info_of(&f).flushed_index, second - 1);
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 2);
-    db_committed(&f, f.sent[1].id);
-    fixture_commit(&f, UINT32_MAX);
-    assert_true(info_of(&f).flushed_index > second);
-    fixture_deinit(&f);
+    set_now(f, "k", "v1");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    set_now(f, "k", "v2");
+    uint64_t second = f->last_index;
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(info_of(f).flushed_index, second - 1);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 2);
+    db_committed(f, f->sent[1].id);
+    fixture_commit(f, UINT32_MAX);
+    assert_true(info_of(f).flushed_index > second);
 }
 
-TEST(a_nearly_full_disk_stops_writes_but_not_the_flush)
+GROUP_TEST(a_nearly_full_disk_stops_writes_but_not_the_flush)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "v");
-    f.propose_status = STATUS_NO_SPACE;
+    set_now(f, "k", "v");
+    f->propose_status = STATUS_NO_SPACE;
     struct ask a;
-    ask_set(&f, &a, "k", "v2", 1);
-    fixture_turn(&f);
+    ask_set(f, &a, "k", "v2", 1);
+    fixture_turn(f);
     assert_done(&a, STATUS_NO_SPACE);
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(f.sent_n, 1);
-    db_committed(&f, f.sent[0].id);
-    fixture_commit(&f, UINT32_MAX);
-    assert_int_equal(info_of(&f).dirty_entries, 0);
-    fixture_deinit(&f);
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(f->sent_n, 1);
+    db_committed(f, f->sent[0].id);
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(info_of(f).dirty_entries, 0);
 }
 
-TEST(an_idle_group_writes_nothing_to_its_log)
+GROUP_TEST(an_idle_group_writes_nothing_to_its_log)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    uint64_t index = f.last_index;
+    uint64_t index = f->last_index;
     for (int i = 0; i < 1000; i++) {
-        fixture_pass(&f, 100);
+        fixture_pass(f, 100);
     }
-    assert_int_equal(f.last_index, index);
+    assert_int_equal(f->last_index, index);
     /* It does not ask to be called soon. */
-    assert_true(group_turn(f.group, f.now_ms, f.now_ms) > f.now_ms + 1000000);
-    fixture_deinit(&f);
+    assert_true(group_turn(f->group, f->now_ms, f->now_ms) > f->now_ms + 1000000);
 }

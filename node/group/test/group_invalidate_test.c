@@ -4,40 +4,34 @@
 
 /* ---- Clean and queued copies ---- */
 
-TEST(a_clean_copy_or_an_absence_is_dropped)
+GROUP_TEST(a_clean_copy_or_an_absence_is_dropped)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    start_miss(&f, &a, "k");
-    answer(&f, "k", "one", 5);
+    start_miss(f, &a, "k");
+    answer(f, "k", "one", 5);
     assert_got(&a, "one");
-    assert_in_memory(&f, "k", "one");
-    change_row_elsewhere(&f, "k");
-    assert_null(entry(&f, "k"));
-    start_miss(&f, &a, "k");
-    answer(&f, "k", NULL, 0);
+    assert_in_memory(f, "k", "one");
+    change_row_elsewhere(f, "k");
+    assert_null(entry(f, "k"));
+    start_miss(f, &a, "k");
+    answer(f, "k", NULL, 0);
     assert_got(&a, NULL);
-    assert_in_memory(&f, "k", NULL);
-    change_row_elsewhere(&f, "k");
-    change_row_elsewhere(&f, "never heard of");
-    start_miss(&f, &a, "k");
-    answer(&f, "k", "two", 5);
+    assert_in_memory(f, "k", NULL);
+    change_row_elsewhere(f, "k");
+    change_row_elsewhere(f, "never heard of");
+    start_miss(f, &a, "k");
+    answer(f, "k", "two", 5);
     assert_got(&a, "two");
-    fixture_deinit(&f);
 }
 
-TEST(a_queued_key_is_not_invalidated)
+GROUP_TEST(a_queued_key_is_not_invalidated)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "ours");
-    change_row_elsewhere(&f, "k");
-    assert_in_memory(&f, "k", "ours");
-    begin_batch(&f);
-    end_batch(&f); /* the flush has overwritten the other program's change */
-    assert_in_memory(&f, "k", "ours");
-    fixture_deinit(&f);
+    set_now(f, "k", "ours");
+    change_row_elsewhere(f, "k");
+    assert_in_memory(f, "k", "ours");
+    begin_batch(f);
+    end_batch(f); /* the flush has overwritten the other program's change */
+    assert_in_memory(f, "k", "ours");
 }
 
 TEST(a_change_during_a_batch_is_noticed_when_it_has_ended)
@@ -71,42 +65,36 @@ TEST(a_change_during_a_batch_is_noticed_when_it_has_ended)
     }
 }
 
-TEST(a_write_after_the_change_wins)
+GROUP_TEST(a_write_after_the_change_wins)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "k", "first");
-    begin_batch(&f);
-    change_row_elsewhere(&f, "k");
-    set_now(&f, "k", "second");
-    end_batch(&f);
-    assert_in_memory(&f, "k", "second");
-    begin_batch(&f);
-    end_batch(&f);
-    assert_in_memory(&f, "k", "second");
-    fixture_deinit(&f);
+    set_now(f, "k", "first");
+    begin_batch(f);
+    change_row_elsewhere(f, "k");
+    set_now(f, "k", "second");
+    end_batch(f);
+    assert_in_memory(f, "k", "second");
+    begin_batch(f);
+    end_batch(f);
+    assert_in_memory(f, "k", "second");
 }
 
 /* ---- Retained copies ---- */
 
-TEST(a_retained_copy_that_equals_its_row_stays)
+GROUP_TEST(a_retained_copy_that_equals_its_row_stays)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "k", "ours");
-    uint64_t version = entry(&f, "k")->version;
-    assert_non_null(state_entry_flushed(entry(&f, "k")));
-    change_row_elsewhere(&f, "k");
-    unsigned proposals = f.proposals;
-    start_miss(&f, &a, "k");
-    answer(&f, "k", "ours", version);
+    retain(f);
+    set_flushed(f, "k", "ours");
+    uint64_t version = entry(f, "k")->version;
+    assert_non_null(state_entry_flushed(entry(f, "k")));
+    change_row_elsewhere(f, "k");
+    unsigned proposals = f->proposals;
+    start_miss(f, &a, "k");
+    answer(f, "k", "ours", version);
     assert_got(&a, "ours");
-    assert_int_equal(f.proposals, proposals);
-    assert_in_memory(&f, "k", "ours");
-    assert_non_null(state_entry_flushed(entry(&f, "k")));
-    fixture_deinit(&f);
+    assert_int_equal(f->proposals, proposals);
+    assert_in_memory(f, "k", "ours");
+    assert_non_null(state_entry_flushed(entry(f, "k")));
 }
 
 TEST(a_retained_copy_that_differs_is_removed_by_the_log)
@@ -144,155 +132,134 @@ TEST(a_retained_copy_that_differs_is_removed_by_the_log)
     }
 }
 
-TEST(a_retained_tombstone_is_compared_too)
+GROUP_TEST(a_retained_tombstone_is_compared_too)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "k", "ours");
-    ask_del(&f, &a, "k", 1);
-    fixture_turn(&f);
-    fixture_commit(&f, UINT32_MAX);
+    retain(f);
+    set_flushed(f, "k", "ours");
+    ask_del(f, &a, "k", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
     assert_done(&a, STATUS_OK);
-    begin_batch(&f);
-    end_batch(&f);
-    assert_in_memory(&f, "k", NULL);
-    change_row_elsewhere(&f, "k");
-    start_miss(&f, &a, "k");
-    answer(&f, "k", NULL, 0);
+    begin_batch(f);
+    end_batch(f);
+    assert_in_memory(f, "k", NULL);
+    change_row_elsewhere(f, "k");
+    start_miss(f, &a, "k");
+    answer(f, "k", NULL, 0);
     assert_got(&a, NULL);
-    assert_in_memory(&f, "k", NULL);
-    change_row_elsewhere(&f, "k");
-    start_miss(&f, &a, "k");
-    answer(&f, "k", "inserted", 3);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_turn(&f);
-    answer(&f, "k", "inserted", 3);
+    assert_in_memory(f, "k", NULL);
+    change_row_elsewhere(f, "k");
+    start_miss(f, &a, "k");
+    answer(f, "k", "inserted", 3);
+    fixture_commit(f, UINT32_MAX);
+    fixture_turn(f);
+    answer(f, "k", "inserted", 3);
     assert_got(&a, "inserted");
-    fixture_deinit(&f);
 }
 
-TEST(a_write_before_the_forget_applies_makes_the_copy_valid)
+GROUP_TEST(a_write_before_the_forget_applies_makes_the_copy_valid)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "k", "ours");
-    change_row_elsewhere(&f, "k");
-    start_miss(&f, &a, "k");
-    answer(&f, "k", "theirs", 5);
-    set_now(&f, "k", "newer"); /* its entry follows the Forget: both apply */
-    fixture_turn(&f);
+    retain(f);
+    set_flushed(f, "k", "ours");
+    change_row_elsewhere(f, "k");
+    start_miss(f, &a, "k");
+    answer(f, "k", "theirs", 5);
+    set_now(f, "k", "newer"); /* its entry follows the Forget: both apply */
+    fixture_turn(f);
     assert_got(&a, "newer");
-    assert_in_memory(&f, "k", "newer");
-    check_invariants(&f);
-    fixture_deinit(&f);
+    assert_in_memory(f, "k", "newer");
+    check_invariants(f);
 }
 
-TEST(conditions_and_increments_reload_the_row)
+GROUP_TEST(conditions_and_increments_reload_the_row)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "n", "1");
-    uint64_t version = entry(&f, "n")->version;
-    change_row_elsewhere(&f, "n");
-    unsigned loads = f.loads;
-    ask_incr(&f, &a, "n", 1, 1);
-    fixture_turn(&f);
-    assert_int_equal(f.loads, loads + 1);
-    answer(&f, "n", "10", version);
-    fixture_commit(&f, UINT32_MAX);
-    fixture_turn(&f);
-    answer(&f, "n", "10", version);
-    fixture_commit(&f, UINT32_MAX);
+    retain(f);
+    set_flushed(f, "n", "1");
+    uint64_t version = entry(f, "n")->version;
+    change_row_elsewhere(f, "n");
+    unsigned loads = f->loads;
+    ask_incr(f, &a, "n", 1, 1);
+    fixture_turn(f);
+    assert_int_equal(f->loads, loads + 1);
+    answer(f, "n", "10", version);
+    fixture_commit(f, UINT32_MAX);
+    fixture_turn(f);
+    answer(f, "n", "10", version);
+    fixture_commit(f, UINT32_MAX);
     assert_done(&a, STATUS_OK);
     assert_int_equal(a.result.number, 11);
-    fixture_deinit(&f);
 }
 
-TEST(a_scan_omits_stale_copies)
+GROUP_TEST(a_scan_omits_stale_copies)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "one", "v");
-    set_flushed(&f, "two", "v");
-    change_row_elsewhere(&f, "one");
-    ask_scan(&f, &a, 0, "", 1000);
-    fixture_turn(&f);
+    retain(f);
+    set_flushed(f, "one", "v");
+    set_flushed(f, "two", "v");
+    change_row_elsewhere(f, "one");
+    ask_scan(f, &a, 0, "", 1000);
+    fixture_turn(f);
     assert_done(&a, STATUS_OK);
     assert_int_equal(a.scan.n, 1);
     assert_memory_equal(a.scan.keys.data + 4, "two", 3);
     buf_deinit(&a.scan.keys);
-    fixture_deinit(&f);
 }
 
-TEST(a_stale_read_returns_the_stale_copy)
+GROUP_TEST(a_stale_read_returns_the_stale_copy)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "k", "ours");
-    change_row_elsewhere(&f, "k");
-    fixture_depose(&f);
-    ask_stale(&f, &a, "k");
-    fixture_turn(&f);
+    retain(f);
+    set_flushed(f, "k", "ours");
+    change_row_elsewhere(f, "k");
+    fixture_depose(f);
+    ask_stale(f, &a, "k");
+    fixture_turn(f);
     assert_got(&a, "ours");
-    fixture_deinit(&f);
 }
 
-TEST(without_the_database_a_stale_copy_answers_no_read)
+GROUP_TEST(without_the_database_a_stale_copy_answers_no_read)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
-    set_flushed(&f, "k", "ours");
-    change_row_elsewhere(&f, "k");
-    start_miss(&f, &a, "k");
-    loader_fail(&f, "away");
+    retain(f);
+    set_flushed(f, "k", "ours");
+    change_row_elsewhere(f, "k");
+    start_miss(f, &a, "k");
+    loader_fail(f, "away");
     assert_done(&a, STATUS_DATABASE_DOWN);
-    fixture_deinit(&f);
 }
 
 /* ---- Expiry ---- */
 
-TEST(an_expired_stale_key_is_reloaded_before_its_delete)
+GROUP_TEST(an_expired_stale_key_is_reloaded_before_its_delete)
 {
-    struct fixture f;
     struct ask a;
-    fixture_init(&f, 0, false, true);
-    retain(&f);
+    retain(f);
     const struct operation set = {.kind = OPERATION_SET,
         .key = text("k"),
         .value = text("v"),
         .expires = true,
         .expire_relative = true,
         .expire_ms = 500};
-    ask_update(&f, &a, &set, 1);
-    fixture_turn(&f);
-    fixture_commit(&f, UINT32_MAX);
+    ask_update(f, &a, &set, 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
     assert_done(&a, STATUS_OK);
-    begin_batch(&f);
-    end_batch(&f);
-    change_row_elsewhere(&f, "k"); /* another program removed the expiry */
-    uint64_t version = entry(&f, "k")->version;
-    unsigned loads = f.loads, proposals = f.proposals;
-    fixture_pass(&f, 1000);
-    assert_int_equal(f.loads, loads + 1);
-    assert_int_equal(f.proposals, proposals);
-    answer(&f, "k", "v", version);
-    fixture_commit(&f, UINT32_MAX); /* Forget */
-    fixture_pass(&f, 1000);
-    assert_null(entry(&f, "k"));
-    start_miss(&f, &a, "k");
-    answer(&f, "k", "v", version);
+    begin_batch(f);
+    end_batch(f);
+    change_row_elsewhere(f, "k"); /* another program removed the expiry */
+    uint64_t version = entry(f, "k")->version;
+    unsigned loads = f->loads, proposals = f->proposals;
+    fixture_pass(f, 1000);
+    assert_int_equal(f->loads, loads + 1);
+    assert_int_equal(f->proposals, proposals);
+    answer(f, "k", "v", version);
+    fixture_commit(f, UINT32_MAX); /* Forget */
+    fixture_pass(f, 1000);
+    assert_null(entry(f, "k"));
+    start_miss(f, &a, "k");
+    answer(f, "k", "v", version);
     assert_got(&a, "v");
-    fixture_deinit(&f);
 }

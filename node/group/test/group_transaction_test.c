@@ -128,27 +128,24 @@ static const struct state_entry *entry(const struct fixture *f, const char *key)
     return state_find(group_state(f->group), bytes_from_text(key));
 }
 
-TEST(all_writes_of_a_transaction_are_in_one_entry)
+GROUP_TEST(all_writes_of_a_transaction_are_in_one_entry)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "1");
-    set_now(&f, "b", "2");
-    unsigned before = f.proposals;
+    set_now(f, "a", "1");
+    set_now(f, "b", "2");
+    unsigned before = f->proposals;
     struct script *s =
-        begin(&f, "a b !c", "get a; put a x; get a; get b; put b y; del a; get a; put a z; put c w", 1);
-    fixture_turn(&f);
-    assert_int_equal(f.proposals - before, 1);
+        begin(f, "a b !c", "get a; put a x; get a; get b; put b y; del a; get a; put a z; put c w", 1);
+    fixture_turn(f);
+    assert_int_equal(f->proposals - before, 1);
     assert_false(s->done);
-    fixture_commit(&f, UINT32_MAX);
+    fixture_commit(f, UINT32_MAX);
     assert_int_not_equal(s->r.index, 0);
     assert_end(s, STATUS_OK, "1 x 2 - ");
-    assert_memory_equal(state_entry_value(entry(&f, "a"))->data, "z", 1);
-    assert_memory_equal(state_entry_value(entry(&f, "b"))->data, "y", 1);
-    assert_memory_equal(state_entry_value(entry(&f, "c"))->data, "w", 1);
+    assert_memory_equal(state_entry_value(entry(f, "a"))->data, "z", 1);
+    assert_memory_equal(state_entry_value(entry(f, "b"))->data, "y", 1);
+    assert_memory_equal(state_entry_value(entry(f, "c"))->data, "w", 1);
     /* of two writes of a key only the last one is in the log */
-    assert_int_equal(f.group->writes_applied, 2 + 3);
-    fixture_deinit(&f);
+    assert_int_equal(f->group->writes_applied, 2 + 3);
 }
 
 /* Assert the writes of the newest entry that was proposed, as "a+ b": those with a + are tied. */
@@ -253,139 +250,118 @@ TEST(a_write_that_replaces_a_tied_one_is_tied)
 }
 
 /* A native write, whose version the client gets, does not replace the tied one. */
-TEST(a_native_write_keeps_the_tie_of_its_key)
+GROUP_TEST(a_native_write_keeps_the_tie_of_its_key)
 {
-    struct fixture f;
     struct ask incr;
-    fixture_init(&f, 0, false, true);
-    struct script *first = begin(&f, "!x", "put x 1", 1);
-    fixture_turn(&f);
-    struct script *both = begin(&f, "!a !b", "put a 1; put b 1", 1);
-    ask_incr(&f, &incr, "a", 1, 1);
-    fixture_turn(&f);
-    assert_int_equal(fixture_commit(&f, 1), 1);
-    assert_proposed(&f, "a+ b+ a");
-    fixture_commit(&f, UINT32_MAX);
+    struct script *first = begin(f, "!x", "put x 1", 1);
+    fixture_turn(f);
+    struct script *both = begin(f, "!a !b", "put a 1; put b 1", 1);
+    ask_incr(f, &incr, "a", 1, 1);
+    fixture_turn(f);
+    assert_int_equal(fixture_commit(f, 1), 1);
+    assert_proposed(f, "a+ b+ a");
+    fixture_commit(f, UINT32_MAX);
     assert_done(&incr, STATUS_OK);
-    assert_memory_equal(state_entry_value(entry(&f, "a"))->data, "2", 1);
-    assert_tied(&f, "a b", 2);
+    assert_memory_equal(state_entry_value(entry(f, "a"))->data, "2", 1);
+    assert_tied(f, "a b", 2);
     assert_end(first, STATUS_OK, "");
     assert_end(both, STATUS_OK, "");
-    fixture_deinit(&f);
 }
 
-TEST(a_failed_transaction_writes_nothing)
+GROUP_TEST(a_failed_transaction_writes_nothing)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "1");
-    unsigned before = f.proposals;
-    struct script *s = begin(&f, "a", "put a 2; get a; fail a", 1);
-    settle(&f);
+    set_now(f, "a", "1");
+    unsigned before = f->proposals;
+    struct script *s = begin(f, "a", "put a 2; get a; fail a", 1);
+    settle(f);
     assert_end(s, STATUS_CONDITION_FAILED, "2 ");
-    assert_int_equal(f.proposals, before);
-    run_now(&f, "a", "get a", "1 ");
-    fixture_deinit(&f);
+    assert_int_equal(f->proposals, before);
+    run_now(f, "a", "get a", "1 ");
 }
 
-TEST(deleting_a_missing_key_writes_nothing)
+GROUP_TEST(deleting_a_missing_key_writes_nothing)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "1");
-    run_now(&f, "a", "del a", "");
-    unsigned before = f.proposals;
-    run_now(&f, "a", "del a; del a", "");
-    assert_int_equal(f.proposals, before);
+    set_now(f, "a", "1");
+    run_now(f, "a", "del a", "");
+    unsigned before = f->proposals;
+    run_now(f, "a", "del a; del a", "");
+    assert_int_equal(f->proposals, before);
     /* clients who watch the key notice the write */
-    uint64_t version = entry(&f, "a")->version;
-    run_now(&f, "a", "del a; put a 2; del a", "");
-    assert_int_equal(f.proposals, ++before);
-    assert_true(entry(&f, "a")->version > version);
+    uint64_t version = entry(f, "a")->version;
+    run_now(f, "a", "del a; put a 2; del a", "");
+    assert_int_equal(f->proposals, ++before);
+    assert_true(entry(f, "a")->version > version);
     /* whether a blind key exists is not known */
-    run_now(&f, "!b", "del b", "");
-    assert_int_equal(f.proposals, before + 1);
-    fixture_deinit(&f);
+    run_now(f, "!b", "del b", "");
+    assert_int_equal(f->proposals, before + 1);
 }
 
-TEST(a_transaction_does_not_wait_for_blind_keys)
+GROUP_TEST(a_transaction_does_not_wait_for_blind_keys)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    struct script *blind = begin(&f, "!x", "put x 1", 1);
-    struct script *s = begin(&f, "a !b", "get a; put b 1", 2);
-    settle(&f);
+    struct script *blind = begin(f, "!x", "put x 1", 1);
+    struct script *s = begin(f, "a !b", "get a; put b 1", 2);
+    settle(f);
     assert_end(blind, STATUS_OK, "");
     assert_false(s->done);
-    assert_int_equal(f.load_keys, 1);
-    loader_answer(&f, "a", "row", 0);
-    settle(&f);
+    assert_int_equal(f->load_keys, 1);
+    loader_answer(f, "a", "row", 0);
+    settle(f);
     assert_end(s, STATUS_OK, "row ");
-    fixture_deinit(&f);
 }
 
-TEST(a_transaction_that_needs_a_version_waits_for_it)
+GROUP_TEST(a_transaction_that_needs_a_version_waits_for_it)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "other", "1"); /* known */
+    set_now(f, "other", "1"); /* known */
     struct ask in_flight, newest;
-    ask_set(&f, &in_flight, "other", "2", 1);
-    fixture_turn(&f);
-    ask_set(&f, &newest, "k", "v", 1); /* in the open entry */
-    struct script *s = begin(&f, "k", "version k", 1);
-    fixture_turn(&f);
+    ask_set(f, &in_flight, "other", "2", 1);
+    fixture_turn(f);
+    ask_set(f, &newest, "k", "v", 1); /* in the open entry */
+    struct script *s = begin(f, "k", "version k", 1);
+    fixture_turn(f);
     assert_false(s->done);
-    settle(&f);
-    settle(&f);
+    settle(f);
+    settle(f);
     assert_done(&newest, STATUS_OK);
     assert_true(s->done);
-    assert_int_equal(s->version, entry(&f, "k")->version);
+    assert_int_equal(s->version, entry(f, "k")->version);
     assert_int_equal(s->version, newest.result.version);
     assert_end(s, STATUS_OK, "");
     /* a deleted key has the version of the delete, so that clients who watch it notice */
-    run_now(&f, "k", "del k", "");
-    s = begin(&f, "k", "version k", 1);
-    settle(&f);
-    assert_int_equal(s->version, entry(&f, "k")->version);
+    run_now(f, "k", "del k", "");
+    s = begin(f, "k", "version k", 1);
+    settle(f);
+    assert_int_equal(s->version, entry(f, "k")->version);
     assert_end(s, STATUS_OK, "");
-    fixture_deinit(&f);
 }
 
-TEST(a_read_need_not_see_unacknowledged_writes)
+GROUP_TEST(a_read_need_not_see_unacknowledged_writes)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "old");
+    set_now(f, "a", "old");
     struct ask write;
-    ask_set(&f, &write, "a", "new", 1);
-    struct script *others = begin(&f, "a", "get a", 2);
-    struct script *own = begin(&f, "a", "get a", 1);
-    fixture_turn(&f);
-    fixture_turn(&f);
+    ask_set(f, &write, "a", "new", 1);
+    struct script *others = begin(f, "a", "get a", 2);
+    struct script *own = begin(f, "a", "get a", 1);
+    fixture_turn(f);
+    fixture_turn(f);
     assert_end(others, STATUS_OK, "old ");
     assert_false(own->done);
-    settle(&f);
+    settle(f);
     assert_done(&write, STATUS_OK);
     assert_end(own, STATUS_OK, "new ");
-    fixture_deinit(&f);
 }
 
-TEST(a_transaction_runs_again_when_the_log_refuses_what_it_read)
+GROUP_TEST(a_transaction_runs_again_when_the_log_refuses_what_it_read)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "old");
-    f.propose_status = STATUS_NO_SPACE;
-    struct script *write = begin(&f, "a", "put a new", 1);
-    struct script *read = begin(&f, "a", "get a", 1);
-    fixture_turn(&f);
-    fixture_turn(&f);
+    set_now(f, "a", "old");
+    f->propose_status = STATUS_NO_SPACE;
+    struct script *write = begin(f, "a", "put a new", 1);
+    struct script *read = begin(f, "a", "get a", 1);
+    fixture_turn(f);
+    fixture_turn(f);
     assert_end(write, STATUS_NO_SPACE, "");
     assert_true(read->runs >= 2);
     assert_end(read, STATUS_OK, "old ");
-    f.propose_status = STATUS_OK;
-    fixture_deinit(&f);
+    f->propose_status = STATUS_OK;
 }
 
 /* What is over is gone when its delete is committed: not when the log refused that. */
@@ -410,102 +386,85 @@ TEST(an_expired_key_is_not_gone_while_the_log_refuses_its_delete)
     fixture_deinit(&f);
 }
 
-TEST(a_full_budget_refuses_only_writes)
+GROUP_TEST(a_full_budget_refuses_only_writes)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "1");
-    f.group->context.config.dirty_entries_max = 1;
-    struct script *s = begin(&f, "!b", "put b 1", 1);
-    struct script *no = begin(&f, "a", "put a 1; fail a", 1);
-    struct script *same = begin(&f, "a", "put a 2", 1); /* it is dirty already, and not longer */
-    settle(&f);
+    set_now(f, "a", "1");
+    f->group->context.config.dirty_entries_max = 1;
+    struct script *s = begin(f, "!b", "put b 1", 1);
+    struct script *no = begin(f, "a", "put a 1; fail a", 1);
+    struct script *same = begin(f, "a", "put a 2", 1); /* it is dirty already, and not longer */
+    settle(f);
     assert_end(s, STATUS_OVERLOADED, "");
     assert_end(no, STATUS_CONDITION_FAILED, "");
     assert_end(same, STATUS_OK, "");
-    run_now(&f, "a", "get a", "2 ");
-    fixture_deinit(&f);
+    run_now(f, "a", "get a", "2 ");
 }
 
-TEST(a_transaction_larger_than_an_entry_is_too_big)
+GROUP_TEST(a_transaction_larger_than_an_entry_is_too_big)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    f.group->context.config.dirty_bytes_max = 64 << 20;
+    f->group->context.config.dirty_bytes_max = 64 << 20;
     static char words[2 * LIMIT_VALUE_BYTES];
     strcpy(words, "put a ");
     memset(words + 6, 'x', 600 * 1024);
     strcat(words, "; put b ");
     memset(words + strlen(words), 'y', 600 * 1024);
-    struct script *s = begin(&f, "!a !b", words, 1);
-    settle(&f);
+    struct script *s = begin(f, "!a !b", words, 1);
+    settle(f);
     assert_end(s, STATUS_TOO_BIG, "");
     words[6 + 600 * 1024] = '\0';
-    run_now(&f, "!a", words, "");
-    assert_int_equal(state_entry_value(entry(&f, "a"))->len, 600 * 1024);
-    fixture_deinit(&f);
+    run_now(f, "!a", words, "");
+    assert_int_equal(state_entry_value(entry(f, "a"))->len, 600 * 1024);
 }
 
-TEST(an_expiry_in_the_past_deletes)
+GROUP_TEST(an_expiry_in_the_past_deletes)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "1");
-    run_now(&f, "a", "expire a 0 x; get a", "- ");
-    run_now(&f, "a", "expire a 1000 x; get a", "x ");
-    fixture_pass(&f, 999);
-    run_now(&f, "a", "get a", "x ");
-    fixture_pass(&f, 1);
-    run_now(&f, "a", "get a", "- ");
-    assert_true(entry(&f, "a") == NULL || !entry(&f, "a")->has_value);
-    fixture_deinit(&f);
+    set_now(f, "a", "1");
+    run_now(f, "a", "expire a 0 x; get a", "- ");
+    run_now(f, "a", "expire a 1000 x; get a", "x ");
+    fixture_pass(f, 999);
+    run_now(f, "a", "get a", "x ");
+    fixture_pass(f, 1);
+    run_now(f, "a", "get a", "- ");
+    assert_true(entry(f, "a") == NULL || !entry(f, "a")->has_value);
 }
 
-TEST(a_follower_answers_stale_transactions)
+GROUP_TEST(a_follower_answers_stale_transactions)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "1");
+    set_now(f, "a", "1");
     struct ask write;
-    ask_set(&f, &write, "a", "2", 1);
-    fixture_turn(&f);
-    fixture_depose(&f);
-    struct script *s = begin(&f, "a", "get a", 1), *stale = begin(&f, "a", "get a", 1);
+    ask_set(f, &write, "a", "2", 1);
+    fixture_turn(f);
+    fixture_depose(f);
+    struct script *s = begin(f, "a", "get a", 1), *stale = begin(f, "a", "get a", 1);
     stale->r.stale = true;
-    f.contact_age_ms = 17;
-    fixture_turn(&f);
+    f->contact_age_ms = 17;
+    fixture_turn(f);
     assert_end(s, STATUS_NOT_LEADER, "");
     assert_int_equal(stale->r.age_ms, 17);
     assert_end(stale, STATUS_OK, "1 ");
     assert_done(&write, STATUS_UNKNOWN);
-    fixture_deinit(&f);
 }
 
-TEST(a_proposed_write_is_unknown_when_leadership_ends)
+GROUP_TEST(a_proposed_write_is_unknown_when_leadership_ends)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    struct script *sent = begin(&f, "!a", "put a 1", 1);
-    fixture_turn(&f);
-    struct script *open = begin(&f, "!b", "put b 1", 1);
-    fixture_turn(&f);
-    fixture_depose(&f);
+    struct script *sent = begin(f, "!a", "put a 1", 1);
+    fixture_turn(f);
+    struct script *open = begin(f, "!b", "put b 1", 1);
+    fixture_turn(f);
+    fixture_depose(f);
     assert_end(sent, STATUS_UNKNOWN, "");
     assert_end(open, STATUS_NOT_LEADER, "");
-    fixture_deinit(&f);
 }
 
 /* The other key of the first request is in memory: without care the write would be evaluated before it. */
-TEST(requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load)
+GROUP_TEST(requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "old");
-    struct script *both = begin(&f, "a b", "get a; get b", 1);
-    struct script *more = begin(&f, "b c", "get b; get c", 1);
-    struct script *write = begin(&f, "!a", "put a new", 1);
-    struct script *stranger = begin(&f, "!x", "put x 1", 2);
-    settle(&f);
+    set_now(f, "a", "old");
+    struct script *both = begin(f, "a b", "get a; get b", 1);
+    struct script *more = begin(f, "b c", "get b; get c", 1);
+    struct script *write = begin(f, "!a", "put a new", 1);
+    struct script *stranger = begin(f, "!x", "put x 1", 2);
+    settle(f);
     assert_end(stranger, STATUS_OK, "");
     assert_false(both->done);
     assert_false(write->done);
@@ -514,227 +473,200 @@ TEST(requests_of_a_connection_do_not_overtake_one_that_waits_for_a_load)
     struct bytes later[] = {bytes_from_text("c")};
     result.later = later;
     result.later_n = 1;
-    group_loader_events.loaded(f.group, f.load_token, &result);
-    settle(&f);
+    group_loader_events.loaded(f->group, f->load_token, &result);
+    settle(f);
     assert_end(both, STATUS_OK, "old row ");
     assert_false(more->done);
     assert_false(write->done);
-    loader_answer(&f, "c", "cc", 0);
-    settle(&f);
-    settle(&f);
+    loader_answer(f, "c", "cc", 0);
+    settle(f);
+    settle(f);
     assert_end(more, STATUS_OK, "row cc ");
     assert_end(write, STATUS_OK, "");
-    run_now(&f, "a", "get a", "new ");
-    fixture_deinit(&f);
+    run_now(f, "a", "get a", "new ");
 }
 
 /* The last one's key is known before the second one is evaluated, which writes it. */
-TEST(requests_do_not_overtake_those_that_wait_behind_another)
+GROUP_TEST(requests_do_not_overtake_those_that_wait_behind_another)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    struct script *both = begin(&f, "a b", "get a; get b", 1);
-    struct script *write = begin(&f, "!k", "put k new", 1);
-    struct script *read = begin(&f, "k", "get k", 1);
-    struct script *del = begin(&f, "k x", "get k; del k; del x", 1);
-    struct script *last = begin(&f, "k", "get k", 1);
-    settle(&f);
-    assert_int_equal(f.load_keys, 4);
-    loader_answer(&f, "a", "1", 0); /* the others have no rows */
-    settle(&f);
-    settle(&f);
+    struct script *both = begin(f, "a b", "get a; get b", 1);
+    struct script *write = begin(f, "!k", "put k new", 1);
+    struct script *read = begin(f, "k", "get k", 1);
+    struct script *del = begin(f, "k x", "get k; del k; del x", 1);
+    struct script *last = begin(f, "k", "get k", 1);
+    settle(f);
+    assert_int_equal(f->load_keys, 4);
+    loader_answer(f, "a", "1", 0); /* the others have no rows */
+    settle(f);
+    settle(f);
     assert_end(both, STATUS_OK, "1 - ");
     assert_end(write, STATUS_OK, "");
     assert_end(read, STATUS_OK, "new ");
     assert_end(del, STATUS_OK, "new ");
     assert_end(last, STATUS_OK, "- ");
-    fixture_deinit(&f);
 }
 
-TEST(a_hot_key_is_in_an_entry_once)
+GROUP_TEST(a_hot_key_is_in_an_entry_once)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "0");
-    struct script *first = begin(&f, "a", "put a 1", 1);
-    fixture_turn(&f); /* in flight: the others are in the next entry */
-    uint64_t writes = f.group->writes_applied;
+    set_now(f, "a", "0");
+    struct script *first = begin(f, "a", "put a 1", 1);
+    fixture_turn(f); /* in flight: the others are in the next entry */
+    uint64_t writes = f->group->writes_applied;
     struct script *more[20];
     for (int i = 0; i < 20; i += 2) {
-        more[i] = begin(&f, "a", i % 4 == 0 ? "get a; put a x" : "get a; put a y", (uint64_t)i);
-        more[i + 1] = begin(&f, "a !b", "get a; put b 1", (uint64_t)i);
+        more[i] = begin(f, "a", i % 4 == 0 ? "get a; put a x" : "get a; put a y", (uint64_t)i);
+        more[i + 1] = begin(f, "a !b", "get a; put b 1", (uint64_t)i);
     }
-    settle(&f);
+    settle(f);
     assert_end(first, STATUS_OK, "");
     for (int i = 0; i < 20; i += 2) {
         assert_end(more[i], STATUS_OK, i == 0 ? "1 " : i % 4 == 0 ? "y " : "x ");
         assert_end(more[i + 1], STATUS_OK, i % 4 == 0 ? "x " : "y ");
     }
-    assert_int_equal(f.group->writes_applied - writes, 1 + 2);
-    assert_memory_equal(state_entry_value(entry(&f, "a"))->data, "y", 1);
-    fixture_deinit(&f);
+    assert_int_equal(f->group->writes_applied - writes, 1 + 2);
+    assert_memory_equal(state_entry_value(entry(f, "a"))->data, "y", 1);
 }
 
 /* The client may compare with that version later. */
-TEST(a_write_whose_version_was_read_is_not_replaced)
+GROUP_TEST(a_write_whose_version_was_read_is_not_replaced)
 {
-    struct fixture f;
     struct ask got, incr;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "0");
-    struct script *first = begin(&f, "a", "put a 1", 1);
-    fixture_turn(&f);
-    struct script *second = begin(&f, "a", "put a 2", 1);
-    ask_get(&f, &got, "a", 1);
-    struct script *third = begin(&f, "a", "put a 3", 1);
-    ask_incr(&f, &incr, "a", 1, 1);
-    struct script *fourth = begin(&f, "a", "put a 5", 1);
-    settle(&f);
+    set_now(f, "a", "0");
+    struct script *first = begin(f, "a", "put a 1", 1);
+    fixture_turn(f);
+    struct script *second = begin(f, "a", "put a 2", 1);
+    ask_get(f, &got, "a", 1);
+    struct script *third = begin(f, "a", "put a 3", 1);
+    ask_incr(f, &incr, "a", 1, 1);
+    struct script *fourth = begin(f, "a", "put a 5", 1);
+    settle(f);
     assert_end(first, STATUS_OK, "");
     assert_end(second, STATUS_OK, "");
     assert_end(third, STATUS_OK, "");
     assert_end(fourth, STATUS_OK, "");
     assert_int_equal(incr.result.number, 4);
     assert_true(got.result.version < incr.result.version);
-    assert_true(incr.result.version < entry(&f, "a")->version);
+    assert_true(incr.result.version < entry(f, "a")->version);
     assert_got(&got, "2");
-    fixture_deinit(&f);
 }
 
-TEST(a_failed_load_ends_the_wait_behind_it)
+GROUP_TEST(a_failed_load_ends_the_wait_behind_it)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
-    set_now(&f, "a", "old");
-    struct script *both = begin(&f, "a b", "get a; get b", 1);
-    struct script *write = begin(&f, "!a", "put a new", 1);
-    settle(&f);
-    loader_fail(&f, "gone");
-    settle(&f);
+    set_now(f, "a", "old");
+    struct script *both = begin(f, "a b", "get a; get b", 1);
+    struct script *write = begin(f, "!a", "put a new", 1);
+    settle(f);
+    loader_fail(f, "gone");
+    settle(f);
     assert_end(both, STATUS_DATABASE_DOWN, "");
     assert_end(write, STATUS_OK, "");
-    fixture_deinit(&f);
 }
 
-TEST(a_native_read_of_a_hash_is_a_wrong_type)
+GROUP_TEST(a_native_read_of_a_hash_is_a_wrong_type)
 {
-    struct fixture f;
     struct ask get, incr, old, plain;
-    fixture_init(&f, 0, false, true);
-    run_now(&f, "!h", "hash h fields", "");
+    run_now(f, "!h", "hash h fields", "");
     struct operation swap = {.kind = OPERATION_SET,
         .key = bytes_from_text("h"),
         .value = bytes_from_text("v"),
         .return_old = true};
-    ask_get(&f, &get, "h", 1);
-    ask_incr(&f, &incr, "h", 1, 1);
-    ask_update(&f, &old, &swap, 1);
-    settle(&f);
+    ask_get(f, &get, "h", 1);
+    ask_incr(f, &incr, "h", 1, 1);
+    ask_update(f, &old, &swap, 1);
+    settle(f);
     assert_done(&get, STATUS_WRONG_TYPE);
     assert_done(&incr, STATUS_WRONG_TYPE);
     assert_done(&old, STATUS_WRONG_TYPE);
     assert_null(old.result.value);
-    assert_int_equal(entry(&f, "h")->type, VALUE_HASH);
-    ask_set(&f, &plain, "h", "v", 1);
-    settle(&f);
+    assert_int_equal(entry(f, "h")->type, VALUE_HASH);
+    ask_set(f, &plain, "h", "v", 1);
+    settle(f);
     assert_done(&plain, STATUS_OK);
-    ask_get(&f, &get, "h", 1);
-    settle(&f);
+    ask_get(f, &get, "h", 1);
+    settle(f);
     assert_got(&get, "v");
-    fixture_deinit(&f);
 }
 
-TEST(a_transaction_can_write_thousands_of_keys)
+GROUP_TEST(a_transaction_can_write_thousands_of_keys)
 {
-    struct fixture f;
     static char names[KEYS_MAX * 8], words[KEYS_MAX * 32];
-    fixture_init(&f, 0, false, true);
     names[0] = words[0] = '\0';
     for (int i = 0; i < KEYS_MAX; i++) {
         sprintf(names + strlen(names), i == 0 ? "!k%d" : " !k%d", i);
         sprintf(words + strlen(words), i == 0 ? "put k%d a%d" : "; put k%d a%d", i, i);
     }
     strcat(words, "; get k0; get k1500; get k2999; put k1500 new; get k1500");
-    struct script *s = begin(&f, names, words, 1);
-    settle(&f);
+    struct script *s = begin(f, names, words, 1);
+    settle(f);
     assert_end(s, STATUS_OK, "a0 a1500 a2999 new ");
-    assert_int_equal(f.group->writes_applied, KEYS_MAX);
-    fixture_deinit(&f);
+    assert_int_equal(f->group->writes_applied, KEYS_MAX);
 }
 
 /* The delete that it finds in flight may never come to be: then it was not done for this one, either. */
-TEST(a_needless_delete_is_answered_after_the_pending_one)
+GROUP_TEST(a_needless_delete_is_answered_after_the_pending_one)
 {
-    struct fixture f;
-    fixture_init(&f, 0, false, true);
     for (int lost = 0; lost < 2; lost++) {
-        set_now(&f, "a", "1");
-        struct script *del = begin(&f, "a", "get a; del a", 1);
-        fixture_turn(&f);
-        struct script *blind = begin(&f, "!a", "del a", 2);
-        fixture_turn(&f);
-        fixture_turn(&f);
+        set_now(f, "a", "1");
+        struct script *del = begin(f, "a", "get a; del a", 1);
+        fixture_turn(f);
+        struct script *blind = begin(f, "!a", "del a", 2);
+        fixture_turn(f);
+        fixture_turn(f);
         assert_false(blind->done);
         if (lost) {
-            fixture_depose(&f);
+            fixture_depose(f);
             assert_int_not_equal(blind->r.status, STATUS_OK);
         }
-        settle(&f);
+        settle(f);
         assert_end(del, lost ? STATUS_UNKNOWN : STATUS_OK, "1 ");
         assert_end(blind, lost ? blind->r.status : STATUS_OK, "");
     }
-    fixture_deinit(&f);
 }
 
-TEST(the_version_of_a_hot_key_is_available_soon)
+GROUP_TEST(the_version_of_a_hot_key_is_available_soon)
 {
     enum { ROUNDS = 8 };
-    struct fixture f;
     struct ask writes[2 * ROUNDS];
-    fixture_init(&f, 0, false, true);
     struct script *s = NULL;
     for (int i = 0; i < ROUNDS; i++) { /* there are always two that came before it */
-        ask_set(&f, &writes[2 * i], "k", "a", 2);
-        ask_set(&f, &writes[2 * i + 1], "k", "b", 3);
-        s = s == NULL ? begin(&f, "k", "version k", 1) : s;
-        fixture_commit(&f, 1);
-        fixture_turn(&f);
+        ask_set(f, &writes[2 * i], "k", "a", 2);
+        ask_set(f, &writes[2 * i + 1], "k", "b", 3);
+        s = s == NULL ? begin(f, "k", "version k", 1) : s;
+        fixture_commit(f, 1);
+        fixture_turn(f);
     }
     assert_true(s->done);
-    settle(&f);
+    settle(f);
     assert_end(s, STATUS_OK, "");
     for (int i = 0; i < 2 * ROUNDS; i++) {
         assert_done(&writes[i], STATUS_OK);
     }
-    fixture_deinit(&f);
 }
 
 /* Each look at such a hash takes a while, and the node must go on in between. In the order in which they
  * came. */
-TEST(the_work_of_a_turn_is_limited_for_large_hashes)
+GROUP_TEST(the_work_of_a_turn_is_limited_for_large_hashes)
 {
     enum { LOOKS = 100 };
-    struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
-    fixture_init(&f, 0, false, true);
-    f.group->context.config.dirty_bytes_max = 64 << 20;
+    f->group->context.config.dirty_bytes_max = 64 << 20;
     strcpy(words, "hash h ");
     memset(words + 7, 'x', 1000 * 1000);
-    run_now(&f, "!h", words, "");
+    run_now(f, "!h", words, "");
     struct script *looks[LOOKS];
     for (int i = 0; i < LOOKS; i++) {
-        looks[i] = begin(&f, "h", "version h", 1);
+        looks[i] = begin(f, "h", "version h", 1);
     }
     int done = 0;
     for (int turns = 0; done < LOOKS; turns++) {
         int before = done;
         assert_true(turns < LOOKS);
-        uint64_t wake_ms = group_turn(f.group, f.now_ms, f.now_ms);
+        uint64_t wake_ms = group_turn(f->group, f->now_ms, f->now_ms);
         while (done < LOOKS && looks[done]->done) {
             done++;
         }
         assert_in_range(done - before, 1, 10);
-        assert_true(done == LOOKS || wake_ms <= f.now_ms); /* and it goes on at once */
+        assert_true(done == LOOKS || wake_ms <= f->now_ms); /* and it goes on at once */
         for (int i = done; i < LOOKS; i++) {
             assert_false(looks[i]->done);
         }
@@ -742,7 +674,6 @@ TEST(the_work_of_a_turn_is_limited_for_large_hashes)
     for (int i = 0; i < LOOKS; i++) {
         assert_end(looks[i], STATUS_OK, "");
     }
-    fixture_deinit(&f);
 }
 
 /* An answer of a megabyte is work, too: a client that asks for thousands does not stop the node. */
@@ -800,35 +731,32 @@ TEST(the_work_of_a_turn_is_limited_for_large_reads)
 }
 
 /* Only the requests of one connection keep their order. */
-TEST(cheap_requests_do_not_queue_behind_expensive_ones)
+GROUP_TEST(cheap_requests_do_not_queue_behind_expensive_ones)
 {
     enum { LOOKS = 100, MUCH = 1, OTHER = 2 };
-    struct fixture f;
     static char words[LIMIT_VALUE_BYTES + 64];
-    fixture_init(&f, 0, false, true);
-    f.group->context.config.dirty_bytes_max = 64 << 20;
+    f->group->context.config.dirty_bytes_max = 64 << 20;
     strcpy(words, "hash h ");
     memset(words + 7, 'x', 1000 * 1000);
-    run_now(&f, "!h", words, "");
-    run_now(&f, "!a", "put a v1", "");
+    run_now(f, "!h", words, "");
+    run_now(f, "!a", "put a v1", "");
     struct script *looks[LOOKS], *own = NULL;
     for (int i = 0; i < LOOKS; i++) {
-        looks[i] = begin(&f, "h", "version h", MUCH);
+        looks[i] = begin(f, "h", "version h", MUCH);
     }
-    own = begin(&f, "a", "get a", MUCH);
-    struct script *other = begin(&f, "a", "get a", OTHER);
-    group_turn(f.group, f.now_ms, f.now_ms);
+    own = begin(f, "a", "get a", MUCH);
+    struct script *other = begin(f, "a", "get a", OTHER);
+    group_turn(f->group, f->now_ms, f->now_ms);
     assert_end(other, STATUS_OK, "v1 ");
     assert_true(looks[0]->done);
     assert_false(looks[LOOKS - 1]->done || own->done);
     for (int turns = 0; !own->done; turns++) {
         assert_true(turns < LOOKS);
-        group_turn(f.group, f.now_ms, f.now_ms);
+        group_turn(f->group, f->now_ms, f->now_ms);
         assert_true(!own->done || looks[LOOKS - 1]->done);
     }
     assert_end(own, STATUS_OK, "v1 ");
     for (int i = 0; i < LOOKS; i++) {
         assert_end(looks[i], STATUS_OK, "");
     }
-    fixture_deinit(&f);
 }

@@ -4,62 +4,57 @@
 
 /* ---- Differences ---- */
 
-TEST(equal_keys_are_not_reported)
+GROUP_TEST(equal_keys_are_not_reported)
 {
-    struct fixture f;
     struct table t = {0};
     struct admin_ask x;
-    fixture_init(&f, 0, false, true);
-    store_now(&f, &t, "a", "1");
-    store_now(&f, &t, "b", "2");
-    miss_now(&f, &t, "absent");
-    verify_begin(&f, &x);
-    assert_true(verify_is_loading(&x, &f));
-    assert_int_equal(f.load_keys, 3);
-    table_answer_newest(&f, &t);
+    store_now(f, &t, "a", "1");
+    store_now(f, &t, "b", "2");
+    miss_now(f, &t, "absent");
+    verify_begin(f, &x);
+    assert_true(verify_is_loading(&x, f));
+    assert_int_equal(f->load_keys, 3);
+    table_answer_newest(f, &t);
     assert_int_equal(x.a.looked, 3);
     assert_int_equal(x.a.compared, 3);
     assert_int_equal(x.a.dirty, 0);
     assert_int_equal(x.a.n_differences, 0);
     assert_int_equal(x.a.cursor, 0);
     assert_admin_done(&x, STATUS_OK);
-    fixture_deinit(&f);
 }
 
-TEST(each_kind_of_difference_is_found)
+GROUP_TEST(each_kind_of_difference_is_found)
 {
-    struct fixture f;
     struct table t = {0};
     struct admin_ask x;
     char key[TEXT_MAX];
-    fixture_init(&f, 0, false, true);
-    retain(&f, 60000, 1 << 20);
+    retain(f, 60000, 1 << 20);
     for (int i = 0; i < 9; i++) {
         snprintf(key, sizeof key, "k%d", i);
-        store_now(&f, &t, key, "value");
+        store_now(f, &t, key, "value");
     }
-    miss_now(&f, &t, "absent");
-    miss_now(&f, &t, "absent-bad");
-    delete_now(&f, "k8");
-    fixture_pass(&f, 100);
-    fixture_commit(&f, UINT32_MAX);
-    table_commit(&t, &f.sent[0]);
-    settle_batches(&f); /* a tombstone, retained */
+    miss_now(f, &t, "absent");
+    miss_now(f, &t, "absent-bad");
+    delete_now(f, "k8");
+    fixture_pass(f, 100);
+    fixture_commit(f, UINT32_MAX);
+    table_commit(&t, &f->sent[0]);
+    settle_batches(f); /* a tombstone, retained */
     uint64_t version = row_find(&t, bytes_from_text("k1"))->version;
     row_delete(&t, bytes_from_text("k0"));
     row_find(&t, bytes_from_text("k1"))->version--;
     /* no write of ours has such a high version */
     row_find(&t, bytes_from_text("k2"))->version += UINT64_C(1) << 40;
     row_text(row_find(&t, bytes_from_text("k3"))->value, bytes_from_text("other"));
-    row_find(&t, bytes_from_text("k4"))->expires_at_ms = f.now_ms + 1000;
+    row_find(&t, bytes_from_text("k4"))->expires_at_ms = f->now_ms + 1000;
     /* expired in the database, but not in memory */
-    row_find(&t, bytes_from_text("k5"))->expires_at_ms = f.now_ms - 1;
+    row_find(&t, bytes_from_text("k5"))->expires_at_ms = f->now_ms - 1;
     row_find(&t, bytes_from_text("k6"))->bad = true;
     row_put(&t, bytes_from_text("k8"), bytes_from_text("back"), 1);
     row_put(&t, bytes_from_text("absent"), bytes_from_text("there"), UINT64_C(1) << 40);
     row_put(&t, bytes_from_text("absent-bad"), bytes_from_text("there"), 1)->bad = true;
-    verify_begin(&f, &x);
-    table_answer_newest(&f, &t);
+    verify_begin(f, &x);
+    table_answer_newest(f, &t);
     assert_true(x.done);
     assert_int_equal(x.a.compared, 11);
     assert_int_equal(x.a.n_differences, 10);
@@ -85,65 +80,59 @@ TEST(each_kind_of_difference_is_found)
         }
     }
     assert_admin_done(&x, STATUS_OK);
-    fixture_deinit(&f);
 }
 
-TEST(expired_on_both_sides_counts_as_equal)
+GROUP_TEST(expired_on_both_sides_counts_as_equal)
 {
-    struct fixture f;
     struct table t = {0};
     struct admin_ask x;
     struct ask a;
-    fixture_init(&f, 0, false, true);
     const char *keys[] = {"kept", "gone", "changed", "revived"};
     for (int i = 0; i < 4; i++) {
-        row_put(&t, bytes_from_text(keys[i]), bytes_from_text("v"), 10)->expires_at_ms = f.now_ms + 50;
-        ask_get(&f, &a, keys[i], 1);
-        fixture_turn(&f);
-        table_answer_newest(&f, &t);
+        row_put(&t, bytes_from_text(keys[i]), bytes_from_text("v"), 10)->expires_at_ms = f->now_ms + 50;
+        ask_get(f, &a, keys[i], 1);
+        fixture_turn(f);
+        table_answer_newest(f, &t);
         assert_got(&a, "v");
     }
-    miss_now(&f, &t, "absent");
-    verify_begin(&f, &x);
-    assert_true(verify_is_loading(&x, &f));
-    f.propose_status = STATUS_NO_SPACE; /* their deletes are not proposed */
-    f.now_ms += 50;
+    miss_now(f, &t, "absent");
+    verify_begin(f, &x);
+    assert_true(verify_is_loading(&x, f));
+    f->propose_status = STATUS_NO_SPACE; /* their deletes are not proposed */
+    f->now_ms += 50;
     row_delete(&t, bytes_from_text("gone"));
     row_text(row_find(&t, bytes_from_text("changed"))->value, bytes_from_text("other"));
     row_find(&t, bytes_from_text("revived"))->expires_at_ms = 0;
-    row_put(&t, bytes_from_text("absent"), bytes_from_text("v"), 11)->expires_at_ms = f.now_ms;
-    fixture_turn(&f);
-    table_answer_newest(&f, &t);
+    row_put(&t, bytes_from_text("absent"), bytes_from_text("v"), 11)->expires_at_ms = f->now_ms;
+    fixture_turn(f);
+    table_answer_newest(f, &t);
     assert_int_equal(x.a.compared, 5);
     assert_int_equal(x.a.n_differences, 1);
     assert_int_equal(verify_reported(&x, "revived"), DIFFERENCE_CHANGED);
     assert_admin_done(&x, STATUS_OK);
-    fixture_deinit(&f);
 }
 
-TEST(prefix_and_sample_select_the_keys)
+GROUP_TEST(prefix_and_sample_select_the_keys)
 {
-    struct fixture f;
     struct table t = {0};
     struct admin_ask x;
     char key[TEXT_MAX];
-    fixture_init(&f, 0, false, true);
     for (int i = 0; i < 60; i++) {
         snprintf(key, sizeof key, "%c%d", i < 30 ? 'a' : 'b', i);
         row_put(&t, bytes_from_text(key), bytes_from_text("v"), 5);
         struct ask a;
-        ask_get(&f, &a, key, 1);
-        fixture_turn(&f);
-        table_answer_newest(&f, &t);
+        ask_get(f, &a, key, 1);
+        fixture_turn(f);
+        table_answer_newest(f, &t);
         assert_got(&a, "v");
     }
     ask_admin_init(&x, ADMIN_VERIFY);
     x.a.count = 3000;
     x.a.prefix = bytes_from_text("b");
-    ask_admin(&f, &x);
-    fixture_turn(&f);
-    assert_int_equal(f.load_keys, 30);
-    table_answer_newest(&f, &t);
+    ask_admin(f, &x);
+    fixture_turn(f);
+    assert_int_equal(f->load_keys, 30);
+    table_answer_newest(f, &t);
     assert_int_equal(x.a.looked, 60);
     assert_int_equal(x.a.compared, 30);
     assert_admin_done(&x, STATUS_OK);
@@ -152,30 +141,27 @@ TEST(prefix_and_sample_select_the_keys)
         ask_admin_init(&x, ADMIN_VERIFY);
         x.a.count = 3000;
         x.a.one_in = 4;
-        ask_admin(&f, &x);
-        fixture_turn(&f);
-        chosen[i] = f.load_keys;
-        table_answer_newest(&f, &t);
+        ask_admin(f, &x);
+        fixture_turn(f);
+        chosen[i] = f->load_keys;
+        table_answer_newest(f, &t);
         assert_admin_done(&x, STATUS_OK);
     }
     assert_int_equal(chosen[0], chosen[1]);
     assert_true(chosen[0] > 0 && chosen[0] < 40);
-    fixture_deinit(&f);
 }
 
-TEST(consecutive_requests_visit_every_key_once)
+GROUP_TEST(consecutive_requests_visit_every_key_once)
 {
-    struct fixture f;
     struct admin_ask x;
     char key[TEXT_MAX];
     enum { N = 5000 };
-    fixture_init(&f, 0, false, true);
     for (int i = 0; i < N; i++) {
         snprintf(key, sizeof key, "k%d", i);
         struct ask a;
-        ask_get(&f, &a, key, 1);
-        fixture_turn(&f);
-        loader_answer(&f, key, "v", 0);
+        ask_get(f, &a, key, 1);
+        fixture_turn(f);
+        loader_answer(f, key, "v", 0);
         assert_got(&a, "v");
     }
     uint64_t cursor = 0, looked = 0;
@@ -184,12 +170,12 @@ TEST(consecutive_requests_visit_every_key_once)
         ask_admin_init(&x, ADMIN_VERIFY);
         x.a.count = UINT32_MAX; /* reduced to 3000 */
         x.a.cursor = cursor;
-        ask_admin(&f, &x);
-        fixture_turn(&f);
+        ask_admin(f, &x);
+        fixture_turn(f);
         while (!x.done) {
-            assert_true(f.load_keys <= 1000);
+            assert_true(f->load_keys <= 1000);
             loads++;
-            loader_answer(&f, NULL, NULL, 0); /* none of the rows exists */
+            loader_answer(f, NULL, NULL, 0); /* none of the rows exists */
         }
         assert_int_equal(x.a.n_differences, x.a.compared);
         assert_int_equal(x.a.looked, x.a.compared);
@@ -200,12 +186,10 @@ TEST(consecutive_requests_visit_every_key_once)
     } while (cursor != 0);
     assert_int_equal(looked, N);
     assert_true(steps > 1 && loads > steps);
-    fixture_deinit(&f);
 }
 
-TEST(a_request_ends_early_with_large_values)
+GROUP_TEST(a_request_ends_early_with_large_values)
 {
-    struct fixture f;
     struct admin_ask x;
     char key[TEXT_MAX];
     enum { N = 100 };
@@ -213,22 +197,20 @@ TEST(a_request_ends_early_with_large_values)
     assert_non_null(big);
     memset(big, 'x', LIMIT_VALUE_BYTES);
     big[LIMIT_VALUE_BYTES] = '\0';
-    fixture_init(&f, 0, false, true);
     for (int i = 0; i < N; i++) {
         struct ask a;
         snprintf(key, sizeof key, "k%d", i);
-        ask_get(&f, &a, key, 1);
-        fixture_turn(&f);
-        loader_answer(&f, key, big, 0);
+        ask_get(f, &a, key, 1);
+        fixture_turn(f);
+        loader_answer(f, key, big, 0);
         assert_got(&a, big);
     }
-    verify_begin(&f, &x);
-    assert_true(f.load_keys >= 16 && f.load_keys < 64);
-    loader_answer(&f, NULL, NULL, 0);
+    verify_begin(f, &x);
+    assert_true(f->load_keys >= 16 && f->load_keys < 64);
+    loader_answer(f, NULL, NULL, 0);
     assert_int_not_equal(x.a.cursor, 0);
     assert_admin_done(&x, STATUS_OK);
     free(big);
-    fixture_deinit(&f);
 }
 
 /* ---- Failures ---- */
@@ -256,18 +238,15 @@ TEST(an_unsuitable_database_ends_the_comparison)
     }
 }
 
-TEST(a_failed_load_ends_the_comparison_with_its_message)
+GROUP_TEST(a_failed_load_ends_the_comparison_with_its_message)
 {
-    struct fixture f;
     struct table t = {0};
     struct admin_ask x;
-    fixture_init(&f, 0, false, true);
-    store_now(&f, &t, "k", "v");
-    verify_begin(&f, &x);
-    loader_fail(&f, "no route");
+    store_now(f, &t, "k", "v");
+    verify_begin(f, &x);
+    loader_fail(f, "no route");
     assert_true(x.had_message);
     assert_admin_done(&x, STATUS_DATABASE_DOWN);
-    fixture_deinit(&f);
 }
 
 TEST(rows_that_arrive_after_the_request_ended_are_ignored)
@@ -325,24 +304,21 @@ TEST(without_a_lease_the_result_waits_for_a_barrier)
     }
 }
 
-TEST(the_number_of_concurrent_comparisons_is_limited)
+GROUP_TEST(the_number_of_concurrent_comparisons_is_limited)
 {
-    struct fixture f;
     struct table t = {0};
     struct admin_ask x[ADMIN_VERIFY_MAX + 1];
-    fixture_init(&f, 0, false, true);
-    store_now(&f, &t, "k", "v");
+    store_now(f, &t, "k", "v");
     for (int i = 0; i <= ADMIN_VERIFY_MAX; i++) {
-        verify_begin(&f, &x[i]);
+        verify_begin(f, &x[i]);
     }
     assert_admin_done(&x[ADMIN_VERIFY_MAX], STATUS_UNAVAILABLE);
     for (int i = ADMIN_VERIFY_MAX - 1; i >= 0; i--) { /* in any order */
-        table_answer(&f, &t, x[i].a.token, &f.load_asked, 0);
+        table_answer(f, &t, x[i].a.token, &f->load_asked, 0);
         assert_int_equal(x[i].a.compared, 1);
         assert_admin_done(&x[i], STATUS_OK);
     }
-    verify_begin(&f, &x[0]);
-    table_answer_newest(&f, &t);
+    verify_begin(f, &x[0]);
+    table_answer_newest(f, &t);
     assert_admin_done(&x[0], STATUS_OK);
-    fixture_deinit(&f);
 }
