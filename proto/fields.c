@@ -72,7 +72,7 @@ struct index_slot {
 
 struct names_index {
     uint32_t n;
-    struct index_entry *entries; /* ordered by number; once `sorted`, by name and then number */
+    struct index_entry *entries; /* in the order of adding; once `sorted`, by name, then that order */
     uint32_t *first;             /* for each number, the lowest number that has the same name */
     struct index_slot *slots;    /* the hash table; NULL if the names are few, or sorted */
     uint32_t mask;               /* number of slots - 1 */

@@ -85,7 +85,7 @@ static void send_held_answer(struct group *group, struct group_request *r)
             group->queue.ready.turn_work += r->results[i].value->len;
         }
     }
-    if (!request_waits_for_lease(r)) {
+    if (!request_wait_for_lease(r)) {
         request_finish(r, r->status, r->message);
     }
 }

@@ -18,13 +18,4 @@ void arena_reset(struct arena *a);
 /* Memory aligned for any type, until reset or deinit. Never NULL (aborts when out of memory). */
 void *arena_alloc(struct arena *a, size_t size);
 
-/* A position in an arena, to which arena_rollback can return. */
-struct arena_mark {
-    struct arena_block *block;
-    size_t used;
-};
-struct arena_mark arena_mark(const struct arena *a);
-/* Free what was allocated since @mark, which must be newer than the last reset. */
-void arena_rollback(struct arena *a, struct arena_mark mark);
-
 #endif

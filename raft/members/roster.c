@@ -351,7 +351,7 @@ enum handshake_verdict roster_on_ack(
     struct roster *r, uint64_t node_id, const struct handshake_ack *ack, uint64_t asked_ms, uint64_t now_ms)
 {
     if (roster_find_peer(r, node_id) == NULL) {
-        return HANDSHAKE_SENDER; /* the node was removed while the hello was under way */
+        return HANDSHAKE_SENDER; /* refuse: the peer left our list after we sent the hello */
     }
     if (ack->verdict == HANDSHAKE_GONE) {
         roster_leave_cluster(r);

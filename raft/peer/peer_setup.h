@@ -60,7 +60,8 @@ struct peer_setup {
     enum peer_setup_state state;
     enum peer_security security;
     uint64_t peer_id;
-    uint64_t acceptor_id;  /* the acceptor's id as it goes into the MACs */
+    /* The acceptor's node id for the MACs, or HANDSHAKE_ANY_NODE if the dialer does not know it. */
+    uint64_t acceptor_id;
     enum peer_proof proof; /* how the peer has authenticated itself */
     struct tls_stream *tls;
     uint8_t dialer_nonce[PEER_NONCE_BYTES], acceptor_nonce[PEER_NONCE_BYTES];

@@ -543,7 +543,7 @@ void admin_evaluate(struct admin *ad, struct group_request *r)
 {
     struct group_admin *a = r->admin;
     /* A leader without a lease may have been replaced, and may not know the latest state. */
-    if (!a->begun && request_waits_for_lease(r)) {
+    if (!a->begun && request_wait_for_lease(r)) {
         return;
     }
     a->begun = true;

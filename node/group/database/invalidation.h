@@ -1,5 +1,5 @@
 /* Invalidation: another program may have changed a row, or any row, so this replica's copies must not answer
- * reads any more. Pure.
+ * reads any more, except reads that accept a stale value. Pure.
  *
  * - A clean copy is dropped.
  * - A retained copy is replicated state. It is marked `maybe_changed`, which counts as not loaded

@@ -20,8 +20,8 @@ enum status quarantine_retries_propose(struct quarantine_retries *rs, struct asi
 /* Make all keys of the quarantine due now. */
 void quarantine_retries_force(struct quarantine_retries *rs);
 
-/* Call this for every group of the node before a Flushed of @batch applies in any of them: a quarantined row
- * may wait for a parent row in @batch. @own: @batch is of this group. */
+/* Before a group applies the Flushed entry of @batch, call this for every group of the node: their
+ * quarantined rows may wait for a parent row in @batch. @own: @batch belongs to the group of @rs. */
 void quarantine_retries_on_flushed(struct quarantine_retries *rs, const struct state_batch *batch, bool own);
 /* Call this when anything but a write may have made keys due, or has emptied the quarantine. */
 void quarantine_retries_review(struct quarantine_retries *rs);

@@ -17,8 +17,9 @@ static void flush_waiters_add(struct flush_waiters *w, struct group_request *r, 
 
 void flush_waiters_evaluate(struct flush_waiters *w, struct group_request *r)
 {
-    /* Without the lease, another leader may have acknowledged writes that this node does not know. */
-    if (!request_waits_for_lease(r)) {
+    /* Wait for the lease first: without it, applied_index may lack writes that another leader has
+     * acknowledged. */
+    if (!request_wait_for_lease(r)) {
         flush_waiters_add(w, r, r->wait_index != 0 ? r->wait_index : w->state->applied_index);
     }
 }

@@ -180,7 +180,7 @@ static void request_fail_not_flushed(struct group_request *r)
 
 /* ---- The lease ---- */
 
-bool request_waits_for_lease(struct group_request *r)
+bool request_wait_for_lease(struct group_request *r)
 {
     struct request_queue *q = r->progress.queue;
     if (r->progress.lease_proved || group_lease_proves_reads(q->context)) {
@@ -197,7 +197,7 @@ void request_answer(struct group_request *r, enum status status, struct proposal
     r->progress.lease_proved = false; /* an earlier barrier proves nothing about this answer */
     if (seen != NULL) {
         request_move(r, REQUEST_WAIT_OVERLAY, &seen->readers);
-    } else if (!request_waits_for_lease(r)) {
+    } else if (!request_wait_for_lease(r)) {
         request_finish(r, status, r->message);
     }
 }

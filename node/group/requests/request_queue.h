@@ -60,7 +60,7 @@ void request_clear_results(struct group_request *r);
 
 /* Return false if this node is proved to be the leader for @r. Else @r waits for a barrier, and is evaluated
  * again after it. */
-bool request_waits_for_lease(struct group_request *r);
+bool request_wait_for_lease(struct group_request *r);
 /* Answer @r, which writes nothing, with @status, r->message and its results. @seen is the newest unapplied
  * log entry that @r has read from, or NULL. The answer is sent once @seen has applied, and under the
  * lease. */

@@ -314,7 +314,7 @@ void scans_evaluate(struct scans *s, struct group_request *r)
 {
     struct group_context *g = s->context;
     /* Unlike a read, a scan waits for the lease first: its answer is too large to be kept meanwhile. */
-    if (!r->stale && request_waits_for_lease(r)) {
+    if (!r->stale && request_wait_for_lease(r)) {
         return;
     }
     if (r->scan->listing != NULL) {

@@ -151,7 +151,6 @@ void write_send(bool isolate)
     static struct flush_row entries[ROWS_MAX];
     static struct flush_table_row mapped[ROWS_MAX];
     struct flush_batch batch;
-    struct arena_mark mark = arena_mark(&arena);
     uint32_t n_entries = 0, n = 0;
     for (uint32_t i = 0; i < n_rows; i++) {
         mapped[n] = rows[i];
@@ -180,7 +179,6 @@ void write_send(bool isolate)
             memset((void *)(uintptr_t)mapped[i].row.value.data, '?', mapped[i].row.value.len);
         }
     }
-    arena_rollback(&arena, mark);
 }
 
 void write_commit(const char *exact)
