@@ -457,7 +457,9 @@ static enum evaluated evaluate_transaction(struct evaluator *e, struct transacti
         /* Propose the open entry, which gives its writes their versions. Merely waiting could take forever
          * with a hot key, as each later entry may have a write of the key, too. */
         if (!open_entry_propose(e->entry)) {
-            return NO_ROOM; /* its keys may have been known only by the refused writes */
+            /* Begin anew in the next turn: the keys may have been known only by the refused writes. */
+            request_order_postpone(e->order, r, REQUEST_READY, &e->order->queue->ready.requests);
+            return EVALUATED;
         }
         transaction_end(e, t);
         request_clear_results(r);

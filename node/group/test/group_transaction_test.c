@@ -374,8 +374,13 @@ TEST(an_expired_key_is_not_gone_while_the_log_refuses_its_delete)
     f.now_ms += 1000;
     f.propose_status = STATUS_NO_SPACE;
     struct script *s = begin(&f, "a", "version a; get a", 1);
+    struct ask other;
+    ask_stale(&f, &other, "a");
     fixture_turn(&f);
-    assert_true(s->runs >= 2); /* its version was wanted at once */
+    assert_true(other.done); /* other requests go on */
+    operation_result_clear(&other.result);
+    fixture_turn(&f);
+    assert_true(s->runs >= 2);
     assert_false(s->done);
     f.propose_status = STATUS_OK;
     settle(&f);
