@@ -26,22 +26,22 @@ struct flush_row {
 struct flush_table_row {
     const struct map *map;
     struct flush_row row;
-    /* The changed columns, and flags (proto/maps.h).
-     * For a write, never 0: the bits of the fields to update, and CHANGED_EXPIRY, CHANGED_MADE or
-     * CHANGED_NEW. If CHANGED_DELETED is set as well, the row is first deleted with the batch's deletes, then
-     * inserted again. For a delete: CHANGED_DELETED; or CHANGED_EXPIRED, which deletes the row only if its
-     * expiry in the database is still row.expires_at_ms or earlier. */
+    /* A mask of the changed columns, with the CHANGED_* flags of proto/maps.h.
+     *   - A write (never 0): a bit for each field to update, and any of CHANGED_EXPIRY, CHANGED_MADE and
+     *     CHANGED_NEW. With CHANGED_DELETED as well, the row is deleted and then inserted again.
+     *   - A delete: CHANGED_DELETED deletes the row in any case; CHANGED_EXPIRED alone deletes it only if its
+     *     expiry in the database is row.expires_at_ms or earlier. */
     uint64_t changed_columns;
-    uint32_t place; /* the number of this row's bit in flusher_events.stored */
+    uint32_t place; /* the row's position in the batch: its bit in the bitmap of flusher_events.stored */
 };
 
 /* What every fenced transaction writes into the group's fence row, for SQL readers. */
 struct flush_heartbeat {
     int64_t fresh_as_of_us;      /* since 1970, by the server's clock; 0: unchanged */
     uint64_t quarantined;        /* the number of quarantined keys */
-    uint64_t lost;               /* the number of lost rows, until an operator acknowledges the loss */
+    uint64_t lost;               /* rows that a rewind could not restore; an operator resets the count */
     bool recovering;             /* the database went back in time, and does not have all rows again yet */
-    struct flush_shared *shared; /* the resting groups; only flusher_ops.heartbeat uses it; may be NULL */
+    struct flush_shared *shared; /* resting groups to check too, or NULL; only for flusher_ops.heartbeat */
 };
 
 /* A resting group (one without a connection) whose fence row is checked by another group's heartbeat. The
@@ -50,7 +50,7 @@ struct flush_heartbeat {
 struct flush_resting {
     uint32_t group;
     uint64_t term, epoch, last_batch;
-    int64_t server_us; /* the start time that the server must have; 0: any server */
+    int64_t server_us; /* confirm only on the server that started at this time; 0: on any server */
     struct flush_heartbeat heartbeat;
     bool confirmed; /* set by the flusher */
 };
@@ -70,13 +70,14 @@ struct flush_batch {
     uint64_t id;          /* the log index of its FlushBegin */
     uint64_t predecessor; /* the last_batch that the fence row must have before this batch */
     bool isolate;         /* find the rows that the database refuses, and write the others */
-    /* The batch does not wait for locks of other applications. An ordinary batch fails with SQLSTATE_LOCKED
-     * instead. An isolating batch leaves out the locked rows, and reports them as faults with that code. */
+    /* The batch waits only briefly for locks of other applications. After that wait, an ordinary batch fails
+     * with SQLSTATE_LOCKED; an isolating batch leaves out the locked rows, and reports them as faults with
+     * that code. */
     bool yields;
     /* Locks of other applications are likely, so probe for locked rows before writing. A row that takes
      * longer than the statement timeout counts as locked. Implies `isolate` and `yields`. */
     bool contended;
-    bool retry; /* the rows come from the quarantine: try each one, however many fail */
+    bool retry; /* the rows come from the quarantine: try each, even if many rows of its table fail */
     struct flush_heartbeat heartbeat;
     uint32_t upserts;
     uint32_t hashes; /* how many of the upserts are hashes */
@@ -136,7 +137,7 @@ struct flush_identity {
 /* The fence row at the moment when it was acquired. */
 struct fence_row {
     uint64_t epoch;      /* the epoch that this acquire has written */
-    uint64_t last_batch; /* tells which batches with an unanswered COMMIT are in the database */
+    uint64_t last_batch; /* the group's newest batch that the database has committed */
     int64_t clock_us;    /* the server's clock_timestamp(), since 1970 */
     int schema_version;
     struct maps *maps; /* borrowed; NULL: generation 0 */
@@ -153,7 +154,7 @@ enum flush_inspection {
 };
 struct flush_inspected {
     enum flush_inspection found;
-    /* Of the cluster that was found; not set if the database is empty. */
+    /* The next two fields describe the cluster that owns the fence rows; not set for FLUSH_DB_EMPTY. */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint32_t group_count;
     uint64_t version_ceiling; /* above every version that the found cluster has written; 0 when empty */
@@ -174,8 +175,8 @@ enum flush_error_class {
 struct flush_error {
     enum flush_error_class class;
     char sqlstate[6];  /* "" if the connection itself failed */
-    bool in_rows;      /* a statement for the batch's rows, or its COMMIT, failed; not the fence check */
-    uint64_t hidden;   /* a hash of the full message if details were left out of `message`; else 0 */
+    bool in_rows;      /* the error came from writing the batch's rows or from COMMIT, not the fence check */
+    uint64_t hidden;   /* a hash of the full message, to compare errors whose `message` omits details; or 0 */
     char message[512]; /* one line: what happened, and what to do if that is known */
 };
 

@@ -152,7 +152,8 @@ void flush_batch_build(
     b->deletes = 0;
     bool expires_has_nulls = false;
     for (uint32_t i = 0; i < n; i++) {
-        /* ON CONFLICT cannot update a row twice, and a key cannot be both upserted and deleted. */
+        /* Keys must be distinct: ON CONFLICT cannot update a row twice, and a key must not be both upserted
+         * and deleted. */
         const struct flush_row *row = sorted[i].row;
         CHECK(
             i == 0 || sorted[i - 1].head != sorted[i].head || !bytes_equal(sorted[i - 1].row->key, row->key));

@@ -129,8 +129,8 @@ void flush_error_summary_of(const char *sqlstate, const char *message, char out[
     flush_error_summary(sqlstate, null ? "column" : "constraint", name, out);
 }
 
-/* Append one alternative of the pattern. It matches the codes that begin with the first @len characters of
- * error_table[@row], and whose next character belongs to no entry outside class ROW; for example
+/* Append one alternative of the pattern: the first @len characters of error_table[@row], then any character
+ * with which no entry outside class ROW continues. For example, 53000 to 53400 are outages, so @len 2 gives
  * "53[^01234]". Append nothing if an earlier entry has already produced this alternative. */
 static void append_alternative(struct buf *out, size_t row, size_t len)
 {

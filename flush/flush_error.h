@@ -18,8 +18,8 @@
 #define SQLSTATE_SLOW   "57014"
 
 /* Return the class of @sqlstate (five characters; NULL or "" if the connection itself failed). An unknown
- * code counts as an outage, because trying again loses no data. A write of rows overrides that by
- * flush_error_is_refusal. */
+ * code counts as an outage, because trying again loses no data. For statements that may run triggers, see
+ * flush_error_is_refusal instead. */
 enum flush_error_class flush_error_classify(const char *sqlstate);
 
 /* Whether a write that fails with @sqlstate was refused because of its data. That is so if the class is ROW,

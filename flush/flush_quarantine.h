@@ -16,7 +16,7 @@ struct flush_quarantine_arrays {
     struct buf attempts;    /* int4[] */
     struct buf since;       /* timestamptz[] */
     struct buf refused_at;  /* timestamptz[] */
-    struct buf fields;      /* bytea[], a hash's JSON text in UTF-8 (fields_json.h); NULL if too long */
+    struct buf fields;      /* bytea[], JSON text (fields_json.h); NULL if deleted, a string, or too long */
 };
 
 /* The limit for all values and JSON texts of one copy together. A value that would exceed it is left out. */

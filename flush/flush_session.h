@@ -9,7 +9,7 @@
  *
  *   CLAIMING   A new cluster: inspect whose database it is, propose the genesis, and claim the fence rows.
  *   ACQUIRING  The fence row gets this leader's term and a new epoch, which excludes older connections.
- *   SETTLING   The fence row's last_batch tells the fate of every batch in flight. Propose FLUSHED for the
+ *   SETTLING   The fence row's last_batch tells which batches in flight committed. Propose FLUSHED for the
  *              batches up to last_batch and ABORT for the rest; REWIND if the database went back in time;
  *              then MAPS if the mappings have changed. No batch begins before these commands have applied.
  *   ACTIVE     Batches are sent, several in one pipeline. After a batch has failed because of a bad row,
@@ -19,8 +19,8 @@
  *              locked rows aside, and the rest of their batch is sent again.
  *   RESTING    The group has given its connection to other groups, whose heartbeats check its fence row.
  *
- * Invariant: a batch is sent only in ACTIVE. So if the log has a batch that this connection has not sent, the
- * fence row alone tells whether that batch is in the database. */
+ * Invariant: a batch is sent only in ACTIVE, after the acquire has shut out all older connections. So in
+ * SETTLING no batch can still commit, and the fence row alone tells which batches are in the database. */
 #ifndef WB_FLUSH_FLUSH_SESSION_H
 #define WB_FLUSH_FLUSH_SESSION_H
 
@@ -51,7 +51,7 @@ enum flush_command_kind {
     FLUSH_COMMAND_FLUSHED,
     FLUSH_COMMAND_ABORT,
     FLUSH_COMMAND_RETRY,      /* like BEGIN, for the quarantined keys that the caller finds due */
-    FLUSH_COMMAND_QUARANTINE, /* quarantine @n rows of @batch: isolation.faults, from @first on */
+    FLUSH_COMMAND_QUARANTINE, /* quarantine the @n rows of @batch at isolation.faults[@first] */
     FLUSH_COMMAND_REWIND,     /* the database went back in time: its last batch is @batch */
     FLUSH_COMMAND_MAPS,       /* adopt flush_session.maps, the mappings of the database */
     FLUSH_COMMAND_SET_ASIDE,  /* like QUARANTINE, for rows that other applications have locked */
@@ -65,8 +65,8 @@ struct flush_command {
     uint64_t batch;                 /* FLUSHED: this batch; ABORT: this batch and all later ones */
     uint64_t predecessor;           /* FLUSHED */
     int64_t clock_us;               /* FLUSHED: the server's clock, during the batch or later */
-    /* QUARANTINE, SET_ASIDE: a range of the faults. If n is 0: all rows of the batch, with the session's last
-     * error as their cause. */
+    /* QUARANTINE, SET_ASIDE: a range of isolation.faults. If n is 0: all rows of the batch, with
+     * limits.condemned_by as their error. */
     uint32_t first, n;
 };
 
@@ -91,7 +91,7 @@ struct flush_view {
     /* How many rows at the front of the dirty queue are due. The count stops at a key that is still in a
      * batch, and at the size of one batch. */
     uint32_t rows_due;
-    bool overdue;                 /* the first due row has waited much longer than it should */
+    bool overdue;                 /* the first due row has been dirty for over twice the flush age */
     bool due_full;                /* the due rows fill a batch, by rows or bytes */
     bool group0_known;            /* this node knows that group 0 of this cluster is born and claimed */
     struct flush_identity group0; /* valid if group0_known; its field `group` is ignored */
@@ -113,7 +113,7 @@ struct flush_claim {
     bool inspected;
     struct flush_inspected database; /* when inspected */
     uint64_t foreign_since_ms; /* when this term first found another cluster's database; 0: it has not */
-    bool fence_claimed;        /* the fence rows are written */
+    bool fence_claimed;        /* the claim has written the fence rows */
     bool genesis_proposed, claimed_proposed;
 };
 
@@ -122,7 +122,7 @@ struct flush_backoff {
     uint64_t retry_at_ms;
     unsigned delay_ms;         /* the last delay, before jitter; 0: no failure since a batch was written */
     uint64_t suspect_after_ms; /* flush_session_suspect does nothing before this time */
-    uint64_t maps_after_ms;    /* before this time, another report of changed mappings counts as a failure */
+    uint64_t maps_after_ms;    /* until this time, a further FLUSH_ERROR_MAPS counts as a failure */
 };
 
 /* Facts about the batch that began last, and about the batch that was sent last. */
@@ -133,7 +133,7 @@ struct flush_pacing {
     bool retry;             /* the batch consists of quarantined keys */
     uint32_t rows_asked;
     uint32_t rows_sent;
-    bool longer;                   /* more rows were sent than asked, to keep transactions whole */
+    bool longer;                   /* rows_sent > rows_asked, so as not to split a client's transaction */
     uint32_t batches_before_retry; /* ordinary batches to begin before the next retry, if rows are due */
 };
 
@@ -188,17 +188,17 @@ struct flush_freshness {
 struct flush_heartbeat_state {
     uint64_t due_ms;
     bool pending;
-    bool answered;           /* a heartbeat has succeeded; the owner of the session resets this */
+    bool answered;           /* a heartbeat has succeeded since the caller last cleared this flag */
     bool copied;             /* the database has a quarantine copy from this term */
     uint64_t copied_changes; /* flush_view.quarantine_changes when that copy was made */
     uint64_t copy_after_ms;
 };
 
-/* The state for resting, during which other groups use this group's connection slot. */
+/* The state of a rest: the time in FLUSH_RESTING, while other groups use this group's connection slot. */
 struct flush_rest {
     uint64_t active_since_ms;
-    uint64_t epoch;    /* of the fence when the rest began; 0 after the next acquire or failure */
-    int64_t server_us; /* the server's start time; 0: no shared heartbeat was confirmed in this rest */
+    uint64_t epoch;    /* the fence's epoch when the rest began; 0 after the next acquire or failure */
+    int64_t server_us; /* the server's start time; 0 until a shared heartbeat confirms the fence row */
     uint64_t sample_at_ms;
 };
 
@@ -218,18 +218,18 @@ struct flush_session {
     bool adopt;      /* group 0 of a new cluster may claim another cluster's database */
     uint32_t random; /* for jitter */
 
-    /* These survive a term. */
+    /* These fields are kept from one term to the next. */
     struct flush_error last_error; /* message "": the last attempt succeeded */
     uint64_t error_since_ms;
-    uint64_t error_cleared_ms; /* when the error seemed over, and no batch was written since; 0: never */
+    uint64_t error_cleared_ms; /* when last_error was cleared; 0: never, or a batch has committed since */
     uint64_t failures, fenced_count;
     int schema_version; /* as read when the fence was last acquired; 0 before */
     struct maps *maps;  /* as read when the fence was last acquired; a reference */
     struct flush_stored stored[FLUSH_IN_FLIGHT_MAX]; /* a ring */
     uint32_t stored_at;
-    struct flush_shared shared; /* of the last heartbeat; owns its rows */
+    struct flush_shared shared; /* the resting groups in our last heartbeat; owns its rows */
 
-    /* One term. */
+    /* These fields describe the current term. */
     enum flush_session_state state;
     uint64_t now_ms;
     uint64_t term;
@@ -302,8 +302,8 @@ void flush_session_finish(struct flush_session *s, const struct flush_heartbeat 
     const struct flush_quarantine *copy, uint64_t changes);
 void flush_session_heartbeat(struct flush_session *s, const struct flush_heartbeat *heartbeat,
     const struct flush_quarantine *copy, uint64_t changes);
-/* Return the newest sampled server time before which every acknowledged write had a log index of at most
- * @index, or 0 if there is none. The session records the result as published. */
+/* Return the fresh_as_of that holds once the log is flushed up to @index: the time of the newest flush_sample
+ * whose index is at most @index, or 0 if there is none. A result other than 0 is stored in published_us. */
 int64_t flush_session_fresh(struct flush_session *s, uint64_t index);
 
 /* Fill *@out so that the heartbeat of @sender also checks the fence row of the resting @s. @changes is the
@@ -318,7 +318,7 @@ void flush_session_joined(
  * batch. Does nothing if such a call took effect in the last few seconds. */
 void flush_session_suspect(struct flush_session *s, const char *why);
 
-/* Acquire the fence again, if the session is idle, to learn the last batches of the other groups. */
+/* If the session is idle, acquire the fence again, which reads every group's last_batch into last_batches. */
 void flush_session_refresh(struct flush_session *s, const struct flush_view *view);
 /* Find out now, not with the next heartbeat, whether the mappings have changed. */
 void flush_session_check_maps(struct flush_session *s);

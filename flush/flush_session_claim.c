@@ -7,8 +7,8 @@
 #include "flush/flush_error.h"
 #include "flush/flush_session_internal.h"
 
-/* Versions are a bigint in PostgreSQL, which ends at 2^63. Half of that range is reserved for the new
- * cluster's own versions. */
+/* The highest version base of a new cluster. A version must fit a bigint (below 2^63), so this leaves the
+ * cluster half of the range. */
 #define VERSION_BASE_MAX (UINT64_C(1) << 62)
 
 static void session_refuse_foreign(struct flush_session *s)

@@ -33,7 +33,7 @@ void session_take_sample(struct flush_session *s, const struct flush_view *view)
     struct flush_sample sample = {.clock_us = f->clock_us, .index = view->applied_index};
     f->clock_us = 0;
     if (f->n_samples == 0) {
-        if (s->state == FLUSH_ACTIVE) { /* earlier heartbeats had no sample, so send one that has */
+        if (s->state == FLUSH_ACTIVE) { /* first sample: publish fresh_as_of by a heartbeat now */
             s->heartbeat.due_ms = s->now_ms;
         }
         f->samples[f->n_samples++] = sample;
@@ -123,14 +123,15 @@ void session_on_heartbeat(void *data, int64_t clock_us)
 
 /* How late the next shared heartbeat may be before the resting group connects by itself. */
 enum { CONFIRM_PATIENCE_MS = 2000 };
-/* How often a resting group takes a sample. A sample needs the lease, which costs an idle group a log
- * entry. */
+/* How often a resting group takes a sample. A sample needs a valid lease, and an idle group must commit a log
+ * entry to renew its lease. */
 enum { SAMPLE_EVERY_MS = 3500 };
 
 bool flush_session_join(struct flush_session *s, const struct flush_session *sender,
     struct flush_heartbeat heartbeat, uint64_t changes, struct flush_resting *out)
 {
-    /* A shared heartbeat checks only the sender's mappings, and carries only the sender's quarantine copy. */
+    /* Make @s connect if its mappings differ from the sender's, or its quarantine copy is outdated: a shared
+     * heartbeat checks only the sender's mappings, and carries only the sender's copy. */
     if (!maps_equal(s->maps, sender->maps) || flush_session_copy_outdated(s, changes)) {
         s->heartbeat.due_ms = s->now_ms;
         return false;

@@ -30,10 +30,10 @@ void session_free_isolation(struct flush_session *s);
 /* Call when the connection is lost. Like session_free_isolation, but also drop the queued commands that carry
  * faults or mappings. */
 void session_abort_isolation(struct flush_session *s);
-/* Propose the next part of the faults, once the part before has been proposed. */
+/* Queue a QUARANTINE or SET_ASIDE for the next log entry's worth of faults, if no command is queued. */
 void session_propose_faults(struct flush_session *s);
-/* Note in the limits if @error means that another application holds a lock. Returns true if the error is no
- * failure, because the next batch can avoid it by setting the locked rows aside. */
+/* Set limits.lock_met if @error suggests that another application holds a lock. Returns true if the error
+ * does not count as a failure, because the next batch will set the locked rows aside. */
 bool session_meet_lock(struct flush_session *s, const struct flush_error *error);
 /* A batch failed: adapt the limits of the next ones. */
 void session_tighten_limits(struct flush_session *s, const struct flush_error *error);
@@ -42,7 +42,7 @@ void session_relax_limits(struct flush_session *s);
 
 /* ---- flush_session_heartbeat.c ---- */
 void session_on_heartbeat(void *data, int64_t clock_us);
-/* Turn the clock that the server sent into a sample, if the lease is valid. */
+/* If the lease is valid, pair the server's last reported time with the applied index, as a flush_sample. */
 void session_take_sample(struct flush_session *s, const struct flush_view *view);
 uint64_t session_heartbeat_interval_ms(const struct flush_session *s);
 /* Remember that a quarantine copy, made at @changes, was sent. Does nothing if @copy is NULL. */

@@ -63,7 +63,7 @@ void session_on_isolated(void *data, uint64_t batch, const struct flush_fault *f
     i->faults = n == 0 ? NULL : xcalloc(n, sizeof *i->faults);
     for (uint32_t k = 0; k < n; k++) {
         if (i->locked && !fault_is_lock(s, &faults[k])) {
-            continue; /* the row may have failed only for want of a locked row; a real fault will recur */
+            continue; /* skip: the row may just depend on a locked row; a real fault will recur */
         }
         struct flush_session_fault *f = &i->faults[i->n_faults++];
         f->key = xmalloc(faults[k].key.len + 1);
@@ -150,8 +150,8 @@ bool session_meet_lock(struct flush_session *s, const struct flush_error *error)
     if (!p->yields || !error->in_rows) {
         return false;
     }
-    /* A batch that exceeds its limit is one client transaction, and cannot be shortened. So if it times out,
-     * look for locks as well. */
+    /* Also suspect a lock if a batch times out that had more rows than asked for. Such a batch keeps a
+     * client's transaction whole, so a lower limit of rows would not shorten it. */
     bool locked = strcmp(error->sqlstate, SQLSTATE_LOCKED) == 0;
     if (locked || (p->longer && strcmp(error->sqlstate, SQLSTATE_SLOW) == 0)) {
         s->limits.lock_met = true;

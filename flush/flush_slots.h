@@ -1,5 +1,5 @@
-/* A node's limit of connections for flushing: its groups share a number of slots, and wait for one in order.
- * Pure.
+/* Limit a node's connections for flushing. A slot (unrelated to the slots of keys) is the right to one
+ * connection; the node's groups wait for a slot first come, first served. Pure.
  *
  * A group asks for a slot when one of its rows is due, so the group that has waited longest has the oldest
  * rows. No group is forced to give up its slot: each holder polls flush_slots_wanted, and releases the slot

@@ -1,9 +1,10 @@
 /* The database as the flush's core sees it: libpq in a node (flush/pg/flush/pg_flusher.h), a fake in the
  * simulator. One flusher serves one group, and has at most one connection.
  *
- * Each call except disconnect and release is followed by exactly one event, never from within the call.
- * After disconnect, no event of an earlier call follows. After `failed` the connection is closed, and
- * every pending call has failed with it; only inspect, claim or acquire may follow. */
+ * Each call except disconnect, release and wanted is answered by exactly one event (`stored` is an extra),
+ * never from within the call. After disconnect, no event of an earlier call follows. After `failed` the
+ * connection is closed, and every pending call has failed with it; only inspect, claim or acquire may
+ * follow. */
 #ifndef WB_FLUSH_FLUSHER_H
 #define WB_FLUSH_FLUSHER_H
 
@@ -13,9 +14,9 @@ struct flusher_events {
     void (*inspected)(void *data, const struct flush_inspected *found);
     void (*claimed)(void *data);
     void (*acquired)(void *data, const struct fence_row *row);
-    /* Fires before `committed` for a batch with rows of mapped tables, unless the batch took several tries. A
-     * row's bit in @exact (see wblog.Flushed) is set if a load would now return exactly the value and expiry
-     * that were sent, or no row after a delete. The other rows need a reload. */
+    /* Fires before `committed` for a batch with rows of mapped tables, unless isolation needed several tries.
+     * @exact is a bitmap, indexed by flush_table_row.place. A row's bit is set if a load would now return
+     * exactly the value and expiry that were sent, or no row after a delete. The other rows need a reload. */
     void (*stored)(void *data, uint64_t batch, struct bytes exact);
     /* The server has answered the batch's COMMIT with the tag COMMIT. Fires in the order of the batches.
      * @clock_us is the server's clock_timestamp() during the transaction, since 1970. */
@@ -33,12 +34,12 @@ struct flusher_ops {
      * zero), those of another cluster, or none. */
     void (*inspect)(void *flusher, const uint8_t cluster_id[CLUSTER_ID_BYTES]);
     /* In one transaction: create the schema if it is missing, check that the fence rows are still those of
-     * @expected, and replace them by @id->group_count rows of this cluster with last_batch 0. Rows that
-     * are this cluster's already stay. */
+     * @expected, and replace them by @id->group_count rows of this cluster with last_batch 0. If the rows
+     * already belong to this cluster, keep them. */
     void (*claim)(void *flusher, const struct flush_identity *id, const struct flush_inspected *expected);
-    /* Acquire the fence on a new connection: lock the group's row, and set term = @term and epoch = epoch
-     * + 1, if the row's term is not newer, and cluster and group count match. If an older connection of
-     * the same group keeps the row locked for too long, its backend is terminated. */
+    /* Acquire the fence on a new connection: lock the group's fence row, set its term to @term, and increment
+     * its epoch. Fails if the row has a newer term, another cluster or another group count. If an older
+     * connection of the same group keeps the row locked for too long, its backend is terminated. */
     void (*acquire)(void *flusher, const struct flush_identity *id, uint64_t term);
     /* Send one transaction after those already sent: check and advance the fence row, upsert, delete, COMMIT.
      * The fence must be held. Takes over the content of @batch, which is empty afterwards.

@@ -13,15 +13,15 @@ struct load_row {
 };
 
 /* The result of one load: the rows that exist, in any order, and the fence row from the same SQL snapshot.
- * A key that is in none of rows, later and bad has no row. The result contains at least one key, unless
- * none was asked for, or a standby answered. Expired rows are included. All keys are borrowed like rows. */
+ * A key that is in none of the four arrays has no row. A load never puts all its keys into `later`, unless a
+ * standby answered. Expired rows are included. All keys are borrowed until the event returns. */
 struct load_result {
     const struct load_row *rows;
     uint32_t n;
     const struct bytes *later; /* load them again: their values did not fit into this result */
     uint32_t later_n;
-    /* Keys whose rows this cache cannot have written: the value is missing or too long, the fields are not a
-     * hash, or the version is below 1. */
+    /* Keys whose rows are invalid, and so were not written by this cache: the value is missing or too long,
+     * the fields are not a hash, or the version is below 1. */
     const struct bytes *bad;
     uint32_t bad_n;
     /* Only for a string mapping without `creates`: rows whose value column is NULL. For clients these keys do

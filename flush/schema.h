@@ -22,7 +22,7 @@ enum { SCHEMA_STEP_LOCK_TIMEOUT_MS = 500 };
 /* One SQL statement each, marked with its name in flush/sql/. */
 enum schema_sql {
     /* schema.sql, in the order of creation */
-    /* Sent only if the schema is missing: it needs a right that operators may not grant. */
+    /* CREATE SCHEMA is sent only if the schema is missing, as the role may lack the right to run it. */
     SCHEMA_CREATE_SCHEMA,
     SCHEMA_CREATE_ENTRY,
     SCHEMA_CREATE_EXPIRY_INDEX,

@@ -209,9 +209,9 @@ static const char *apply_join_arguments(const struct arguments *arguments, struc
     return NULL;
 }
 
-/* The file descriptors that a node needs beside its clients' connections, with a margin. A group of three
- * nodes has about 7 open, and briefly more while it writes a snapshot or its peers reconnect. FILES_OF_A_NODE
- * covers database connections, logs and pipes. */
+/* The file descriptors that a node needs beside its clients' connections, with a margin. In a cluster of
+ * three nodes, each group keeps about 7 open, and briefly more while it writes a snapshot or its peers
+ * reconnect. FILES_OF_A_NODE covers database connections, logs and pipes. */
 enum { FILES_OF_A_NODE = 256, FILES_OF_A_GROUP = 16, FILES_OF_A_PEER = 4, CONNECTIONS_MIN = 16 };
 
 /* Raise the limit of open files to what the configured connections need, or else lower the number of
@@ -316,7 +316,8 @@ static bool start_node(
         log_warn(d->logger, "file-differs", "file=%s detail=\"%s\"", config->path, file_differs);
     }
     if (folder->copy.removed && (folder->node_id == 0 || config->n_nodes == 0)) {
-        /* In the other cases node_start ends the process, after it has marked the folder as removed. */
+        /* This node was removed, and has a new folder or knows no nodes: exit now. Any other removed node
+         * exits in node_start, which first marks the folder as removed. */
         node_exit_removed(d->logger);
     }
     if (ok && !prepare_files(config, d->logger)) {
@@ -393,7 +394,7 @@ static bool check_password_hashes(const struct config *config)
     return true;
 }
 
-/* Look for what would stop the start on this machine. Returns the exit status. */
+/* Run --check: report what would keep the node from starting on this machine. Returns the exit status. */
 static int print_check(struct config *config)
 {
     if (config->warning != NULL) {
@@ -425,8 +426,8 @@ static int print_check(struct config *config)
     }
     for (enum config_port port = 0; port < CONFIG_PORTS; port++) {
         if (!listen_check(config, port, errmsg, sizeof errmsg)) {
-            /* An announced address that this machine lacks is only a warning, because an operator may check
-             * the files of all nodes on one machine. */
+            /* Without a *_listen setting the port uses its announced address. If this machine lacks that
+             * address, only warn, because an operator may check the files of all nodes on one machine. */
             bool given = config->listen[port] != NULL;
             fprintf(stderr, "wbnode: %s: %s%s\n", config->path, given ? "" : "warning: ", errmsg);
             if (given) {

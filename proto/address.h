@@ -21,8 +21,8 @@ bool address_split(struct bytes text, struct bytes *host, struct bytes *port);
  * number from 0 to 65535, an IPv6 address without brackets, empty or unclosed brackets, a blank or control
  * character, a host of ADDRESS_HOST_BYTES or more.
  *
- * member_address_is_valid() builds on this function and judges replicated data, so an address that it accepts
- * must never be refused here. */
+ * Do not make this function stricter: member_address_is_valid() calls it while log entries apply, and every
+ * release must accept the same addresses there. */
 enum status address_parse(struct bytes text, struct address *out);
 
 /* Remove the next item from the front of the comma-separated @list, and strip the blanks around the item.

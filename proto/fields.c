@@ -5,9 +5,9 @@
  *
  * The index is a hash table. Clients choose the names, and can compute their hashes: the functions here are
  * pure and have no secret seed. A client could therefore send thousands of colliding names, and each look-up
- * would compare all of them. So the table has an allowance of probes (INDEX_PROBES for each look-up), of
- * which ordinary names use only a small part. When the allowance is used up, the names are sorted and found
- * by binary search instead. The worst case is then O((fields + n) log n) comparisons.
+ * would compare all of them. So the table has an allowance of probes (INDEX_PROBES for each look-up), which
+ * names that do not collide on purpose hardly use. When the allowance is used up, the names are sorted and
+ * found by binary search instead. The worst case is then O((fields + n) log n) comparisons.
  *
  * Without memory for the index, the process aborts (alloc.h). Without memory for the result, the result's
  * buffer is marked `failed`. */
@@ -23,7 +23,7 @@ enum {
     FIELD_BYTES_MIN = 2,      /* the lengths of an empty name and an empty value */
     INDEX_DIRECT_MAX = 8,     /* up to this number, names are compared one by one, which is faster */
     INDEX_PROBES = 8,         /* slots that a look-up may probe beyond the first, on average */
-    INDEX_PROBES_FREE = 1024, /* slots that may be probed in any case */
+    INDEX_PROBES_FREE = 1024, /* the initial allowance of probes */
 };
 
 /* ---- One field ---- */
@@ -73,7 +73,7 @@ struct index_slot {
 struct names_index {
     uint32_t n;
     struct index_entry *entries; /* in the order of adding; once `sorted`, by name, then that order */
-    uint32_t *first;             /* for each number, the lowest number that has the same name */
+    uint32_t *first;             /* first[i]: the number of the first added name that equals name i */
     struct index_slot *slots;    /* the hash table; NULL if the names are few, or sorted */
     uint32_t mask;               /* number of slots - 1 */
     uint64_t allowance;          /* probes left before the index falls back to sorting */
@@ -203,7 +203,7 @@ static uint32_t names_index_bisect(const struct names_index *x, struct bytes nam
     return low < x->n && bytes_equal(x->entries[low].name, name) ? x->entries[low].number : NO_NAME;
 }
 
-/* The lowest number of @name, or NO_NAME. */
+/* Return the number that @name got when it was first added, or NO_NAME. */
 static uint32_t names_index_find(struct names_index *x, struct bytes name)
 {
     if (x->slots != NULL) {
@@ -299,7 +299,7 @@ bool fields_equal(struct bytes a, struct bytes b)
 {
     uint32_t count = fields_count(a);
     if (a.len != b.len || count != fields_count(b)) {
-        return false; /* the order of the fields does not affect the length */
+        return false; /* equal hashes have equal lengths, whatever the order of their fields */
     }
     if (bytes_equal(a, b)) {
         return true;
@@ -344,7 +344,7 @@ void fields_end(struct buf *out, uint32_t count)
     }
 }
 
-/* End the hash; without fields it has no bytes at all. */
+/* Like fields_end, but leave @out empty if there are no fields. */
 static void fields_end_or_clear(struct buf *out, uint32_t count)
 {
     if (count == 0) {

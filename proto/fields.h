@@ -36,7 +36,7 @@ bool fields_equal(struct bytes a, struct bytes b);
 
 /* Apply @n @changes to @old (no bytes: a new hash), one after the other, and write the result to the empty
  * @out. An existing field keeps its place and gets the new value; a new field is added at the end. Returns
- * the number of new fields. Without memory, @out is `failed`. Expected O(fields + n). */
+ * the number of new fields. If memory runs out, @out->failed is set. Expected O(fields + n). */
 uint32_t fields_set(struct bytes old, const struct field *changes, uint32_t n, struct buf *out);
 /* Write @old without the fields @names to the empty @out. Returns how many fields were removed. If no field
  * is left, @out stays empty. */

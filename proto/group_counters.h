@@ -2,8 +2,8 @@
  * StatusReply, the library's structs, `wbclient --json status` and the metrics are all made from its rows.
  *
  * A row is (field, metric, help text of the metric). The field has the same name in GroupStatus of
- * client.proto, in struct group_info, in wbcache.h and in the JSON, which has the order of the rows.
- * node/http_port/metrics.h has the rules for the names of metrics. There are three kinds of row:
+ * client.proto, in struct group_info, in wbcache.h and in the JSON. The JSON lists the fields in the rows'
+ * order. node/http_port/metrics.h has the rules for the names of metrics. There are three kinds of row:
  *
  *    REQUIRED   a required field in client.proto, and a member of struct wbcache_group_status
  *    OPTIONAL   an optional field in client.proto, and a member of struct wbcache_group_status

@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 enum {
-    /* The level of a log that has never named one. Every release can run this level. */
+    /* The level of a log in which no entry has set a level. Every release can run this level. */
     LEVEL_MIN = 1,
     /* Session ids depend on the cluster's id. Replicas compare their states. */
     LEVEL_STATE_CHECKS = 2,
@@ -16,7 +16,7 @@ enum {
     LEVEL_TABLES = 3,
     /* Group 0 can have a list of nodes (members.h), and the voters of groups can change. */
     LEVEL_MEMBERS = 4,
-    /* A batch sets aside rows that others have locked. Creating a row never overwrites one that the
+    /* A batch sets aside rows that other programs have locked. Creating a row never overwrites one that the
      * application has inserted. After a database restore, deletes are repeated in their order. Keys can have
      * more column types. */
     LEVEL_SHARED_TABLES = 5,

@@ -10,7 +10,7 @@ enum {
     LIMIT_ENTRY_BYTES = LIMIT_VALUE_BYTES + LIMIT_KEY_BYTES + 4096,
     /* Group commit closes an entry at this size, far below the limit. */
     LIMIT_ENTRY_TARGET_BYTES = 64 * 1024,
-    /* Writes in one entry: a version has 16 bits for the ordinal. */
+    /* Writes in one log entry. A version has only 16 bits for the write's position in its entry. */
     LIMIT_ENTRY_WRITES = 16384,
     /* A frame of the client protocol has room for the largest write, or for an answer with many values. */
     LIMIT_FRAME_BYTES = 4 * 1024 * 1024,

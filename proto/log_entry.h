@@ -18,8 +18,8 @@ enum { LOG_ENTRY_HEADER_BYTES = 8, LOG_ENTRY_FORMAT = 1 };
 /* Append @entry, with header and padding, to the empty @out. */
 void log_entry_encode(const Wblog__Entry *entry, struct buf *out);
 
-/* Decode into @arena; keys and values may be borrowed from @raw. CORRUPT, and *@out is not set: the bytes
- * are not an entry of a known format. */
+/* Decode into @arena; keys and values may be borrowed from @raw. Returns CORRUPT, and leaves *@out unset, if
+ * @raw is not an entry of a known format. */
 enum status log_entry_decode(struct bytes raw, struct arena *arena, Wblog__Entry **out);
 
 #endif

@@ -121,7 +121,7 @@ bool log_writes_encode(const Wblog__Entry *entry, struct buf *out)
     }
     uint8_t *at = buf_reserve(out, 5 * (1 + VARINT_BYTES_MAX) + body);
     if (at == NULL) {
-        return true; /* @out is `failed` */
+        return true; /* out of memory: the caller sees @out->failed */
     }
     at = log_put_number(at, NODE_ID, entry->node_id);
     at = log_put_number(at, TERM, entry->term);

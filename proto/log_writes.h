@@ -8,8 +8,8 @@
 #include "proto/base/buf.h"
 #include "proto/log.pb-c.h"
 
-/* Append the message of @entry to @out. Returns false, and appends nothing, if the entry has more than
- * writes. */
+/* Append the message of @entry to @out. Returns false, and appends nothing, if the entry is another command,
+ * or has outcomes or opened sessions. */
 bool log_writes_encode(const Wblog__Entry *entry, struct buf *out);
 
 /* Decode a message into @arena; keys and values are borrowed from @raw. Returns NULL if the message is not in

@@ -1,4 +1,4 @@
-/* What clients, servers and a node's users share about logging in. */
+/* Definitions for logging in, shared by the client library, the servers and node/access. */
 #ifndef WB_PROTO_LOGIN_H
 #define WB_PROTO_LOGIN_H
 

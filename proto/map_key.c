@@ -29,8 +29,8 @@ static bool key_is_hex_digit(uint8_t c)
     return key_is_digit(c) || (c >= 'a' && c <= 'f');
 }
 
-/* In a form, '9' stands for a decimal digit, 'f' for a hexadecimal one, and any other character for
- * itself. */
+/* Does @c match one character of a template such as "9999-99-99"? '9' stands for a decimal digit, 'f' for a
+ * hexadecimal one, and any other character for itself. */
 static bool key_fits_form(uint8_t c, char form)
 {
     if (form == '9') {
@@ -193,7 +193,7 @@ static bool key_is_char(struct bytes text, const Wbmap__Field *def)
            (!def->has_typmod || characters + MAP_TYPMOD_OFFSET <= def->typmod);
 }
 
-/* Is @text a label of the enum? A broken mapping may have no labels. Then any text counts, so that the
+/* Is @text a label of the enum? A broken mapping may have no labels. Then any text is accepted, so that the
  * mapping's keys do not turn into unmapped keys. */
 static bool key_is_label(struct bytes text, const Wbmap__Field *def)
 {
@@ -316,7 +316,8 @@ unsigned map_count_splits(
 }
 
 /* The map_key_fits for keys with an inet column before the last one. An address such as "::1" may contain the
- * suffix ":", so the first suffix need not end it. All other columns end by their usual rule. */
+ * suffix ":", so the column does not always end at the first ":". All other columns end by their usual
+ * rule. */
 static bool key_fits_beside_inet(const struct map *map, uint32_t i, struct bytes text)
 {
     const struct map_field *field = &map->fields[i];

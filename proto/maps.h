@@ -19,7 +19,7 @@ enum {
     MAP_KEY_FIELDS_MAX = 8,
     MAP_WRITTEN_FIELDS_MAX = 56,
     MAP_FIELDS_MAX = 256,
-    MAP_INET_BYTES = 52,   /* of the longest address, with its mask and a terminator */
+    MAP_INET_BYTES = 52,   /* the longest inet text, with its netmask and a terminating 0 */
     MAP_TYPMOD_OFFSET = 4, /* what the typmod of char, varchar and numeric adds to the declared size */
 };
 
@@ -29,13 +29,14 @@ enum {
 #define CHANGED_MADE        UINT64_C(2)  /* insert the row if it does not exist */
 #define CHANGED_DELETED     UINT64_C(4)  /* deleted by a command */
 #define CHANGED_EXPIRED     UINT64_C(8)  /* deleted by its expiry */
-#define CHANGED_UNCHECKED   UINT64_C(16) /* written before this mapping applied: the value may not fit */
+#define CHANGED_UNCHECKED   UINT64_C(16) /* written before the mapping existed; may not fit the table */
 #define CHANGED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
 #define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
 #define CHANGED_FIRST_FIELD UINT64_C(128)
 
-/* Combine the masks of two writes that coalesce. CHANGED_NEW is kept only from the first write: a row that
- * was deleted and then created again must replace the row that is still in the table. */
+/* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
+ * first write: a row that was deleted and then created again must replace the row that is still in the
+ * table. */
 static inline uint64_t changed_columns_join(uint64_t older, uint64_t newer)
 {
     return older == 0 ? newer : older | (newer & ~CHANGED_NEW);
@@ -46,7 +47,7 @@ struct map_field {
     struct bytes name;
     struct bytes suffix;  /* of a key column: the literal that follows it in the pattern */
     struct bytes initial; /* the field's value in a new hash; data is NULL if it has none */
-    uint64_t bit;         /* in a mask of changed columns; 0 unless the role is WRITTEN */
+    uint64_t bit;         /* the field's bit among the changed columns; 0 unless its role is WRITTEN */
 };
 
 struct map {
@@ -98,8 +99,8 @@ bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *
 
 /* Whether @text can stand for the key's column @i. */
 typedef bool map_key_fits(const struct map *map, uint32_t i, struct bytes text);
-/* A map_key_fits that accepts PostgreSQL's spelling of any value, even one that contains the column's
- * suffix. */
+/* A map_key_fits: is @text a value of key column @i, spelled as PostgreSQL prints it? The value may contain
+ * the column's suffix. */
 bool map_is_key_text(const struct map *map, uint32_t i, struct bytes text);
 /* Count the ways to split @key into the pattern's literals and column texts that @fits accepts. Returns 0, 1,
  * or 2 for several. Unless the result is 0, @parts gets the split in which the last columns are shortest. */

@@ -35,7 +35,7 @@ struct member {
 
 struct members {
     uint64_t version;                 /* rises by 1 with each change; 0: from a configuration file */
-    struct member nodes[LIMIT_NODES]; /* by id */
+    struct member nodes[LIMIT_NODES]; /* sorted by id */
     unsigned n_nodes;
     /* Removed ids, which are never used again. Only the highest ones are kept, in ascending order. In
      * addition, every id up to gone_floor counts as removed unless it is in `nodes`. */
@@ -57,14 +57,15 @@ const struct member *members_find(const struct members *m, uint64_t id);
 bool members_is_gone(const struct members *m, uint64_t id);
 /* An id above all that were ever used. */
 uint64_t members_next_id(const struct members *m);
-/* Get the ids of the nodes that should vote, in ascending order, and return their number. From version 1 on
- * there are 3 or 5. There are fewer while fewer than 3 nodes are UP, as during the replacement of one node of
- * three. */
+/* Get the ids of the nodes that should vote, in ascending order, and return their number. From version 1 of
+ * the list on there are 3 or 5, but fewer while fewer than 3 nodes are UP, as during the replacement of one
+ * node of three. */
 unsigned members_target_voters(const struct members *m, uint64_t out[LIMIT_NODES]);
 /* "joining", "up", "drained", "leaving" */
 const char *member_state_name(enum member_state state);
-/* Is @text a HOST:PORT or [IPV6]:PORT that the list may hold? Stricter than address_parse: there must be a
- * host, of few kinds of characters, and the port must not begin with 0. */
+/* Is @text a HOST:PORT or [IPV6]:PORT that the list may hold? Stricter than address_parse: the host must not
+ * be empty, and may contain only letters, digits and ".-_" (in brackets: ":.%"); the port must not begin with
+ * 0. */
 bool member_address_is_valid(const char *text);
 
 /* Append at most MEMBERS_ENCODED_BYTES_MAX bytes. Equal lists give equal bytes. */

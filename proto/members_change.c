@@ -89,7 +89,8 @@ static bool has_addresses(const struct member *node, const struct members_change
            (c->redis == NULL || strcmp(c->redis, node->redis) == 0);
 }
 
-/* @address points into @m. Return the id of a node that has the same text in another of its fields, or 0. */
+/* Return the id of a node that also uses @address, or 0. @address is one of the address fields in @m; that
+ * field itself is skipped. */
 static uint64_t other_user_of(const struct members *m, const char *address)
 {
     for (unsigned i = 0; i < m->n_nodes; i++) {
@@ -137,7 +138,7 @@ static enum members_verdict set_addresses(const struct decision *d, struct membe
 
 /* ---- Changes by operators ---- */
 
-/* Add the node @id, with the addresses of @like where none are given. */
+/* Add the node @id as JOINING. Addresses that the change does not give are copied from @like. */
 static enum members_verdict admit_node(const struct decision *d, uint64_t id, const struct member *like)
 {
     if (id == 0 || id > UINT32_MAX) {
@@ -228,7 +229,7 @@ static bool any_is_gone(const struct members *m, const struct member_ids *set)
     return false;
 }
 
-/* Check that every group keeps a quorum if node @id is cut off at once, as replace and move do.
+/* Check that every group keeps a quorum without node @id, which a replace or a move disconnects at once.
  *
  * A leader may be about to promote a standby, following an earlier list, and no configuration shows that yet.
  * So if a standby is cut off too, the quorum must also hold with that standby counted as a missing voter. */
@@ -393,8 +394,10 @@ bool members_advance(const struct members *m, const struct members_view *view, s
         for (uint32_t g = 0; g < view->group_count; g++) {
             const struct members_group *group = &view->groups[g];
             joined = joined && member_ids_has(&group->standbys, node->id);
+            /* Keep a leaving node while a removed node is still a voter: a leader that follows an earlier
+             * list may be about to promote the leaving node (see check_quorums_without). */
             left = left && group->current && !member_ids_has(&group->voters, node->id) &&
-                   !any_is_gone(m, &group->voters); /* see check_quorums_without */
+                   !any_is_gone(m, &group->voters);
         }
         if (joined || left) {
             *next = *m;

@@ -22,7 +22,7 @@ struct members_group {
 
 struct members_view {
     struct member_ids answering; /* the nodes that answer, including the deciding node */
-    /* The answering nodes that can vote: not still catching up from an empty data folder. */
+    /* The answering nodes that may vote. A node that still catches up from an empty data folder may not. */
     struct member_ids able;
     const struct members_group *groups;
     uint32_t group_count;
@@ -49,7 +49,7 @@ enum members_verdict {
     MEMBERS_CHANGED,   /* *next has the next version */
     MEMBERS_UNCHANGED, /* the list has the change already; *next is the present list */
     MEMBERS_REFUSED,   /* @why has the cause, and what to do */
-    MEMBERS_NOT_NOW,   /* refused too, but the cause usually passes within an election */
+    MEMBERS_NOT_NOW,   /* like REFUSED, but a retry after an election will probably succeed */
 };
 
 /* Decide on an operator's @change, whose fields are unchecked input. @next must not be @m. */

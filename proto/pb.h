@@ -1,4 +1,4 @@
-/* protobuf-c on our memory: unpack into an arena, pack at the end of a buf. */
+/* Helpers for protobuf-c: decode a message into an arena, or append an encoded message to a buf. */
 #ifndef WB_PROTO_PB_H
 #define WB_PROTO_PB_H
 
@@ -7,8 +7,8 @@
 #include "proto/base/arena.h"
 #include "proto/base/buf.h"
 
-/* Decode @data as @type. The message and all that it points to live in @arena; never free it otherwise.
- * Returns NULL when the bytes are not such a message. */
+/* Decode @data as @type. The message and all that it points to live in @arena, so do not call free_unpacked
+ * on it. Returns NULL when the bytes are not such a message. */
 ProtobufCMessage *pb_unpack(const ProtobufCMessageDescriptor *type, struct bytes data, struct arena *arena);
 
 /* Encode @message at the end of @out. */

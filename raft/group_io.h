@@ -17,7 +17,7 @@
 #include "raft/peer/links.h"
 
 struct group_io {
-    union { /* one object: each of these structs has the one above as its first member */
+    union { /* three views of one object: `sender` begins with `guard`, which begins with `io` */
         struct raft_io io;
         struct guarded_io guard;
         struct snapshot_sender sender;
@@ -30,7 +30,7 @@ struct group_io {
     uv_loop_t *loop;
     struct links *links;
     struct raft_uv_transport transport;
-    struct raft_io uv;          /* the functions of disk_io, before they were wrapped */
+    struct raft_io uv;          /* raft_uv's original functions (disk_io.h), which the wrappers call */
     struct snapshot_fill *fill; /* NULL: no snapshot is being filled */
 };
 

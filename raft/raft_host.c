@@ -17,7 +17,8 @@
 enum {
     /* After a start, one turn applies this much log of all groups: a few milliseconds of work. */
     REPLAY_TURN_BYTES = 1024 * 1024,
-    /* Two segments: the shortened copy of one, and one that is being prepared. */
+    /* The free space that a truncation of the log needs: two segments. One is the shortened copy of a
+     * segment, the other is the next segment, which libraft prepares in advance. */
     TRUNCATE_ROOM_BYTES = 16 * 1024 * 1024,
     SPREAD_COOLDOWN_TIMEOUTS = 2, /* in election timeouts: a transfer takes less than one */
 };
@@ -81,8 +82,9 @@ static void host_add_node(struct raft_host *host, uint64_t id, const char *addre
     host->peers[i] = (struct replica_peer){.id = id, .address = host->addresses[i]};
 }
 
-/* Can @node be the home of groups? While one of three voters is being replaced, the joining node counts
- * already. Otherwise groups would move to the two other nodes, and back again a moment later. */
+/* Can @node be the home of groups (spread.h)? A voter can, and so can a joining node while there are fewer
+ * than three voters. Otherwise, during the replacement of a voter, groups would move to the two other nodes,
+ * and back again a moment later. */
 static bool is_home(const struct member *node, unsigned n_voters)
 {
     return node->voter || (n_voters < MEMBER_VOTERS_MIN && node->state == MEMBER_JOINING) || n_voters == 0;
@@ -190,8 +192,8 @@ static bool has_room_to_truncate(void *data)
     return data_dir_free_bytes(&host->dir, &free_bytes) != STATUS_OK || free_bytes >= TRUNCATE_ROOM_BYTES;
 }
 
-/* Report it if a leader makes this node cut entries that were committed. libraft cannot notice that after a
- * restart, because it does not store its commit index. The folder's mark does. */
+/* Report it if a leader makes this node cut entries that were committed. libraft forgets its commit index at
+ * a restart, so @index is compared with the mark: the commit index that we keep on disk (log_check.h). */
 static void host_before_cut(void *data, uint32_t group, uint64_t index)
 {
     struct raft_host *host = data;
@@ -242,8 +244,8 @@ static void host_save_sightings(void *data, const struct folder_sighting *sighti
 }
 
 /* Called at the start if a log lacks entries that this node may have acknowledged. The node then catches up
- * as after the loss of its folder. With its vote it could elect a leader that lacks those entries, and a
- * leader that believes that the node has them would fail an assertion of libraft. */
+ * as after the loss of its folder. Otherwise its vote could elect a leader that lacks those entries. And a
+ * leader that has the node's acknowledgements of them would fail an assertion in libraft. */
 static void give_up_vote(void *data)
 {
     struct raft_host *host = data;
@@ -267,7 +269,7 @@ static enum status init_io(struct host_group *g, char *errmsg, size_t len)
     if (status != STATUS_OK) {
         return status;
     }
-    if (votes && g->folder.was_empty) { /* an interrupted join cannot be told from a lost log */
+    if (votes && g->folder.was_empty) { /* assume a lost log, though it may only be an interrupted join */
         give_up_vote(host);
     }
     const struct guarded_io_config guard = {

@@ -17,8 +17,8 @@ struct raft_host_config {
     const char *cluster;  /* the cluster's name; peers must agree on it */
     uint64_t node_id;
     /* All nodes, including this one, with the HOST:PORT of their peer ports; copied. The order must be equal
-     * on all nodes, because it decides which node is the home of which group. Once the cluster has a list of
-     * members, that list replaces these nodes. */
+     * on all nodes, because it decides each group's home: the node that should lead it (spread.h). Once the
+     * cluster has a list of members, that list replaces these nodes. */
     const struct replica_peer *peers;
     unsigned n_peers;
     /* A list of members, stored if it is newer than the folder's; may be NULL; copied. */
@@ -32,11 +32,11 @@ struct raft_host_config {
     unsigned snapshot_trailing;
     /* With less free space the node hands its groups over, and replica_propose answers NO_SPACE. */
     uint64_t disk_free_min_bytes;
-    /* Leader balancing gives a group to a peer only after the peer has answered, and this node has led the
-     * group, for this long. 0 switches leader balancing off. */
+    /* Leader balancing moves a group only if the target has answered for this long, and this node has led the
+     * group for this long. 0 switches leader balancing off. */
     unsigned spread_stable_ms;
     uint32_t level_max; /* the highest feature level that this node can run */
-    /* See roster_config. */
+    /* If a majority has lost its folders, vote for a node that has kept its folder. */
     bool accept_loss;
     const struct logger *logger;
     /* The upcalls of all replicas, borrowed until the host is closed. group_data returns the `data` for the
@@ -62,8 +62,8 @@ enum status raft_host_create(
     const struct raft_host_config *config, struct raft_host **out, char *errmsg, size_t len);
 
 /* Load and start every group. The call blocks while it reads the logs and restores the snapshots. The entries
- * behind a snapshot are applied later, when a leader says how far they are committed. After a failure call
- * raft_host_close. With CORRUPT, @errmsg says how to get the node back. */
+ * that follow a snapshot are applied later, when a leader says how far they are committed. After a failure
+ * call raft_host_close. With CORRUPT, @errmsg says how to get the node back. */
 enum status raft_host_start(struct raft_host *host, char *errmsg, size_t len);
 
 /* @trust is copied. If it differs from the trust in force, every connection to a peer is replaced or
@@ -86,9 +86,9 @@ void raft_host_flush(struct raft_host *host);
 uint32_t raft_host_poll_due_ms(const struct raft_host *host);
 
 /* Before a stop: transfer every group that this node leads to another node. Each group is tried at most
- * twice, because groups come back when the other nodes stop as well. @cb fires when nothing is left to try,
- * after @timeout_ms, or in raft_host_close, whichever comes first. Only one hand-over may run at a time. From
- * this call on, the host takes no part in leader balancing. */
+ * twice, because peers that are stopping too would keep handing it back. @cb fires when nothing is left to
+ * try, after @timeout_ms, or in raft_host_close, whichever comes first. Only one hand-over may run at a time.
+ * From this call on, the host takes no part in leader balancing. */
 void raft_host_hand_over(struct raft_host *host, unsigned timeout_ms, void (*cb)(void *data), void *data);
 
 /* Write the ids of all nodes to @ids. Returns the number h of nodes that can be homes, which come first: the
@@ -97,7 +97,7 @@ unsigned raft_host_node_order(const struct raft_host *host, uint64_t ids[LIMIT_N
 
 /* The node to which clients of @group should be sent; 0: no leader is known. This is the leader that the
  * replica knows. If the replica knows none, for example because only this node's link to the leader is cut,
- * it is a leader that a peer hears from. */
+ * it is the leader that a peer has recently named in a greeting. */
 uint64_t raft_host_leader(struct raft_host *host, uint32_t group);
 
 /* Has any replica of this node heard from @node_id within an election timeout? The answer is useful only on a

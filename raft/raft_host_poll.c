@@ -9,7 +9,7 @@
 enum {
     DISK_CHECK_MS = 1000,
     MARK_MS = 100,
-    /* For each group; when all nodes stop at once, a group would otherwise go round between them. */
+    /* Transfers for each group before a stop. Without a limit, stopping nodes would keep passing it round. */
     HAND_OVER_TRIES = 2,
 };
 

@@ -38,7 +38,7 @@ struct raft_host {
     uint32_t poll_due_ms;
     bool started;
     bool closing;
-    unsigned open; /* while closing: first the number of replicas, then of timers, that are not closed yet */
+    unsigned open; /* while closing: the replicas that are still open; after them, the timers */
 
     struct spread spread;
     struct spread_view *views; /* scratch, one per group */

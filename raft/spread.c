@@ -249,9 +249,9 @@ static bool plan_stand_in(
     return false;
 }
 
-/* This node should lead nothing: find any group that it leads, and a peer of at least the fitness @least. The
- * search begins at the group's home, and one node further after each failure. The peers balance their loads
- * later. */
+/* For a node that is low on disk space or has lost the database: find any group that this node leads, and a
+ * peer of at least the fitness @least. Each failed transfer of the group shifts the search by one node, so
+ * that another peer is tried first. The peers balance their loads later. */
 static bool plan_retreat(const struct spread *s, const struct spread_view *views, enum fitness least,
     uint64_t now_ms, struct spread_move *out)
 {

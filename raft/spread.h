@@ -4,8 +4,8 @@
  * home. While the home is away, any voter may lead the group, as long as the numbers of groups that the
  * voters lead differ by at most one. Standbys get no groups, so they join and leave without a transfer.
  *
- * Each node plans only for the groups that it leads, from what it sees itself. If two nodes see the cluster
- * differently for a moment, that costs one needless transfer at most, because of these pauses:
+ * Each node plans only for the groups that it leads, from what it sees itself. Two nodes may see the cluster
+ * differently for a moment. These waits limit the cost to one needless transfer:
  * - The target must have answered without a break for stable_ms.
  * - This node must have led the group for stable_ms. The group may just have come from a node that is
  *   stopping and still answers.

@@ -1,6 +1,6 @@
 /* libpq in pipeline mode returns results in the order of sending, without saying which statement they answer.
- * So the connection keeps a queue of the answers that it expects. The queue tells the owner's results from
- * those of the connection's own checks, and exposes an answer out of turn. */
+ * So the connection keeps a queue of the answers that it expects. With the queue it separates the owner's
+ * results from those of its own checks, and detects an answer that arrives out of order. */
 #include "flush/pg/pg_connection.h"
 
 #include <inttypes.h>
@@ -186,8 +186,8 @@ void pg_connection_close_then(struct pg_connection *c, void (*cb)(void *data), v
     PQfinish(c->conn);
     c->conn = NULL;
     uv_close((uv_handle_t *)&c->timer, connection_on_timer_closed);
-    /* The handles of these three close in the same turn of the loop as the timer, so they need not be
-     * counted. */
+    /* The dial and the checks are not counted in c->handles: their handles close in the same turn of the loop
+     * as the timer. */
     pg_dial_cancel(c->dial);
     pg_pooler_check_close(c->pooler_check);
     pg_server_check_close(c->server_check);
@@ -240,8 +240,8 @@ static void connection_flush(struct pg_connection *c)
     } else {
         connection_poll(c, UV_READABLE | (more ? UV_WRITABLE : 0));
     }
-    /* When a write fails or would block, PQflush also reads. No socket event will announce what it has
-     * read. */
+    /* Process buffered input by the timer: when a write fails or would block, PQflush also reads, and no
+     * socket event will announce that input. */
     bool results = more && c->state == CONNECTION_READY && c->expected.len > 0 && !PQisBusy(c->conn);
     if (session_is_open(c) && (bad || results || connection_has_decrypted_input(c))) {
         c->process_due = true;
@@ -506,7 +506,7 @@ static void connection_on_timer(uv_timer_t *timer)
 {
     struct pg_connection *c = timer->data;
     if (c->state == CONNECTION_FAILED) {
-        struct flush_error error = c->error; /* `lost` may free @c */
+        struct flush_error error = c->error; /* a copy, because `lost` may close @c */
         c->events->lost(c->data, &error);
         return;
     }

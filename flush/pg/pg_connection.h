@@ -30,7 +30,7 @@ struct pg_limits {
     /* The server ends a session that is idle this long inside a transaction. Default 15,000. */
     unsigned idle_in_transaction_ms;
     /* The connection is lost if an answer is due and nothing arrives for this long, as with a frozen server.
-     * Keep this limit above the three server limits. Default 45,000. */
+     * Keep this limit higher than the three limits above. Default 45,000. */
     unsigned answer_timeout_ms;
     /* The connection is lost if the network acknowledges nothing for this long. Default 10,000. */
     unsigned tcp_user_timeout_ms;
@@ -44,7 +44,7 @@ struct pg_limits {
 /* Periodic checks of the server (pg_server_check.c), for connections that do not flush. */
 struct pg_checks {
     /* The number of groups in the cluster. If the server is full while a group has no connection for its
-     * flush, this connection reports `lost` to free a place. 0: no checks at all. */
+     * flush, this connection reports `lost`, so that the flush can connect instead. 0: no checks at all. */
     uint32_t group_count;
     /* Warn if an old snapshot keeps dead versions of the fence rows in this schema from being vacuumed. NULL:
      * no such check. */
@@ -60,7 +60,7 @@ struct pg_connection_config {
     const struct logger *logger; /* may be NULL; borrowed */
     struct pg_checks checks;
     struct pg_dial_memory *memory; /* may be NULL; borrowed until the connection is closed */
-    bool bare; /* ready right after the login: accepts a standby, and skips checks and settings */
+    bool bare; /* only log in: accept a standby, and skip the checks and the session's settings */
 };
 
 /* No event fires inside a call, or after pg_connection_close(). Every event may close the connection. */

@@ -1,5 +1,5 @@
-/* What a connection shares with the checks that it runs between its owner's statements. The close call of a
- * check accepts NULL, and stops the check's callbacks; the loop frees the check later. */
+/* What a connection shares with the checks that it runs between its owner's statements. Both pg_*_check_close
+ * functions accept NULL, and stop the check's callbacks; the loop frees the check later. */
 #ifndef WB_FLUSH_PG_CONNECTION_INTERNAL_H
 #define WB_FLUSH_PG_CONNECTION_INTERNAL_H
 
@@ -11,7 +11,7 @@ void pg_connection_ask(struct pg_connection *c, const char *sql, const struct pg
     void (*cb)(void *data, const PGresult *result), void *data);
 /* Report @error to the owner from the loop, not inside the owner's call. Only the first error is reported. */
 void pg_connection_fail(struct pg_connection *c, const struct flush_error *error);
-/* Call once no other client is known to share the server session. Sends the session's settings. */
+/* Send the session's settings. Call this once the check for a pooler has passed. */
 void pg_connection_set_up(struct pg_connection *c);
 
 /* Start the check for a pooler (pg_pooler_check.c). It ends with pg_connection_set_up or pg_connection_fail,

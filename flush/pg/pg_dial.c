@@ -32,7 +32,7 @@ struct pg_dial {
     uv_poll_t *poll;
     uv_timer_t timer;         /* the attempt's deadline; or started with 0, for the next step */
     bool waited;              /* an attempt has timed out, or a name could not be resolved */
-    struct flush_error error; /* of all attempts so far */
+    struct flush_error error; /* the joined errors of all attempts so far */
 };
 
 static void dial_next(uv_timer_t *timer);

@@ -49,8 +49,8 @@ static bool uri_has_stray_at(const char *uri)
     return rest[strcspn(rest, "@?")] == '@';
 }
 
-/* Write the message for a DSN that libpq cannot parse. An unknown keyword is quoted only if it cannot be part
- * of a password, as "word" is in "password=my word=x". */
+/* Write the message for a DSN that libpq cannot parse. An unknown keyword is not quoted if it may be part of
+ * a password, like "word" in "password=my word=x". */
 static void explain_syntax(const char *dsn, const char *libpq_message, char *errmsg, size_t len)
 {
     char word[32];
@@ -133,8 +133,8 @@ static PQconninfoOption *effective_options(const char *dsn)
     return options;
 }
 
-/* Whether libpq would try to connect with this option ("dbname" may be a DSN). The address given is
- * invalid, so nothing is sent. */
+/* Whether libpq would try to connect with this option; the value of "dbname" may be a whole DSN. The test
+ * uses the invalid address "-", so nothing is sent. */
 static bool libpq_accepts(const char *keyword, const char *value)
 {
     const char *const names[] = {keyword, "host", "hostaddr", "port", NULL};

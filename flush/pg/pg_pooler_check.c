@@ -7,7 +7,8 @@
  *   - A pooler that prefers the session used last, or has only one, gives us the same ID each time. But it
  *     also gives that ID to a second connection, the witness. We query both connections in turn, several
  *     times, because other clients may take the session in between.
- *   - If the witness gets no session although ours is idle, the pool is full and our session is not shared.
+ *   - If the witness gets no answer although our session is idle, our session is not shared: otherwise the
+ *     pooler would have given it to the witness.
  *
  * Behind a pooler the query is repeated periodically, because a pooler's mode can change while it runs. */
 #include <stdlib.h>

@@ -1,5 +1,5 @@
-/* Read libpq's results: typed columns in binary format, and errors. Nothing here trusts what the server
- * has sent. */
+/* Read libpq's results: typed columns in binary format, and errors. The readers check that each column exists
+ * and has the expected size. */
 #ifndef WB_FLUSH_PG_RESULT_H
 #define WB_FLUSH_PG_RESULT_H
 

@@ -2,8 +2,9 @@
  * is too full for a group's flush, or an old snapshot bloats the fence rows.
  *
  * A group that gets no connection cannot free one, as other nodes may hold them all. So each less important
- * connection (loader, watcher) asks the server whether a flush is locked out, and disconnects if so. They ask
- * at random times: once the first has left, the server is no longer full, and the others stay. */
+ * connection (loader, watcher) asks the server whether a flush is locked out, and disconnects if so. These
+ * connections ask at random times, so that not all of them leave: once one has left, the server is no longer
+ * full. */
 #include <stdlib.h>
 
 #include "flush/flush_error.h"

@@ -9,7 +9,7 @@
 
 enum {
     OID_VARCHAR = 1043,
-    /* A row whose stored size is larger cannot have texts within the limit. */
+    /* A row with a larger stored size counts as above LIMIT_VALUE_BYTES, without converting it to text. */
     STORED_BYTES_MAX = 16 * LIMIT_VALUE_BYTES,
     FIELD_LENGTHS_BYTES = 5, /* the most bytes that a hash needs for the lengths of a name and its value */
 };
@@ -176,11 +176,11 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
     buf_printf(sql, " <= $4");
 }
 
-/* Append the clauses that find the row for key k, written so that the planner must use the key's index. LIMIT
- * 1 forces one look-up for each key. In a table that it believes small, the planner might still scan the
- * whole of another index that contains a key column; ORDER BY rules that out, because sorting is turned off.
- * The first column is compared with = ANY, since with a plain = the planner would drop the ORDER BY as
- * needless. */
+/* Append the clauses that find the row for key k, written so that the planner must use the key's index:
+ *   - LIMIT 1 forces one look-up for each key.
+ *   - ORDER BY the index's first column rules out other indexes, because sorting is turned off. Otherwise the
+ *     planner might scan a whole other index of a table that it believes small.
+ *   - That column is compared with = ANY, since with a plain = the planner would drop the ORDER BY. */
 static void sql_add_look_up(struct buf *sql, const struct map *map)
 {
     uint32_t first = 0;

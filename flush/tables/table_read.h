@@ -1,9 +1,9 @@
 /* The statements that read a mapped table. Pure.
  *
- * Each statement is malloc'd for the caller. @map is not broken. @fence is the text of SCHEMA_LOAD_FENCE: its
- * three parameters and three columns come first. If no row of the table follows, there is one row in which
- * the other columns are NULL. The types and collations of all columns are fixed, so that a prepared statement
- * survives ALTER TABLE. */
+ * Each statement is malloc'd for the caller. @map is not broken. @fence is the text of SCHEMA_LOAD_FENCE,
+ * which takes the parameters $1 to $3 and gives the first three columns of each result row. If the table has
+ * no matching row, the result is one row whose other columns are NULL. The types and collations of all
+ * columns are fixed, so that a prepared statement survives ALTER TABLE. */
 #ifndef WB_FLUSH_TABLE_READ_H
 #define WB_FLUSH_TABLE_READ_H
 
@@ -16,7 +16,7 @@ enum {
     TABLE_READ_VERSION, /* int8 */
     TABLE_READ_EXPIRES, /* timestamptz */
     TABLE_READ_USABLE,  /* bool; in a load: the texts are within the size limit; in a list: the key exists */
-    TABLE_READ_TEXTS    /* a column for each field that is not in the key (load), or that is (list) */
+    TABLE_READ_TEXTS    /* from here, a column for each non-key field (load) or key field (list) */
 };
 
 /* Load rows by key. $4 int4: the most bytes of a row's texts; then a text[] for each column of the key. */
@@ -24,8 +24,9 @@ char *table_read_load_sql(const struct map *map, const char *fence);
 
 /* List a page of rows. $4 int8: rows_max; then, if @after, a text for each column of the key to continue
  * after. Rows that are marked as deleted count towards rows_max, so that a page has a bounded cost. Rows
- * without a key do not count, because a listing could not continue after them. One operator compares all
- * columns of the key; that is why wb.map allows a citext to be listed only if it is the whole key. */
+ * whose columns form no valid key do not count, because a listing could not continue after them. One operator
+ * compares all columns of the key, and citext needs its own operator; so wb.map allows listing a citext only
+ * if it is the whole key. */
 char *table_read_list_sql(const struct map *map, const char *fence, bool after);
 
 /* Find expired rows; the mapping must have an expiry column.

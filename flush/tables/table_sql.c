@@ -33,7 +33,7 @@ void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *co
     case WBMAP__FIELD__KEY_TYPE__INET: /* a cast to text would add /32 */
         buf_printf(out, "abbrev(t.%s::inet)", column);
         break;
-    case WBMAP__FIELD__KEY_TYPE__CITEXT: /* citext ignores the column's collation, too */
+    case WBMAP__FIELD__KEY_TYPE__CITEXT: /* citext compares by the default collation, too */
         buf_printf(out, "lower(t.%s::text COLLATE \"default\")", column);
         break;
     default:
@@ -41,9 +41,9 @@ void table_sql_key_text(struct buf *out, const Wbmap__Field *key, const char *co
     }
 }
 
-/* Enums and citexts are cast to their base type. A domain over an enum has no operators. For a domain over
- * citext, other roles could create operators in the extension's schema that match better than the extension's
- * own. */
+/* Cast an enum or citext column to its base type, in case the column is a domain. A domain over an enum has
+ * no operators. For a domain over citext, other roles could create operators in the extension's schema, which
+ * PostgreSQL would prefer to the extension's own. */
 void table_sql_key_column(struct buf *out, const Wbmap__Field *key, const char *column)
 {
     buf_printf(out, "t.%s", column);
@@ -148,7 +148,7 @@ void table_sql_expires_before(struct buf *out, const Wbmap__Map *def, const char
     table_sql_expiry_value(out, def, time);
     if (def->expires_type == MAP_TYPE_INT8) {
         buf_printf(out, " AND t.%s >= " EXPIRY_MS_MIN, def->sql_expires);
-    } else if (expiry_is_local(def)) { /* near a clock change, local times sort unlike instants */
+    } else if (expiry_is_local(def)) { /* also compare as timestamptz: local times can repeat */
         buf_printf(out, " AND ");
         table_sql_expiry(out, def, def->sql_expires);
         buf_printf(out, " < %s", time);

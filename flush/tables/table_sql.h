@@ -1,7 +1,7 @@
 /* Expressions that the statements for a mapped table share (table_read.h, table_write_sql.h). Pure.
  *
- * Each function appends to @out. A @column belongs to the row with the alias t; a @text is an expression for
- * the part of a key, as clients spell it. */
+ * Each function appends to @out. A @column belongs to the row with the alias t; a @text is an SQL expression
+ * for one column's part of a key, such as the "42" of "user:42". */
 #ifndef WB_FLUSH_TABLE_SQL_H
 #define WB_FLUSH_TABLE_SQL_H
 
@@ -17,8 +17,8 @@ void table_sql_key_column(struct buf *out, const Wbmap__Field *key, const char *
 void table_sql_key_value(struct buf *out, const Wbmap__Field *key, const char *text);
 void table_sql_key_operator(struct buf *out, const Wbmap__Field *key, const char *name);
 
-/* Append the condition that the key's column has the value that @text spells. With @any, the operator is "=
- * ANY". */
+/* Append the condition that the key's column has the value that @text spells. With @any, write
+ * "= ANY (ARRAY[value])" instead of "= value", to steer the planner. */
 void table_sql_key_matches(struct buf *out, const Wbmap__Field *key, const char *text, bool any);
 
 /* Append the condition that @text, a citext part of a key, is in lower case. Nodes can check only A to Z

@@ -86,8 +86,8 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
 
 enum { PARAM_PLACE, PARAM_CONDITION, PARAM_FIELDS }; /* see table_write_sql.h */
 
-/* If a row is deleted and then inserted again, only the insert tells whether the row is stored exactly.
- * Adding this to the place of the delete moves that place out of the range that is read. */
+/* If a row is deleted and then inserted again, only the insert may report the row as stored exactly. So the
+ * delete is sent with this added to its place, and the reader of the result ignores so high a place. */
 enum { PLACE_IGNORED = 1 << 30 };
 
 /* The statements of a table, in their order. */
@@ -98,7 +98,7 @@ static bool row_is_in_phase(const struct flush_table_row *row, enum phase phase)
     if (row->row.deleted) {
         return phase == PHASE_DELETES;
     }
-    /* deleted and written again: a delete, then an insert. */
+    /* A key that was deleted and written again needs a delete, then an insert. */
     if ((row->changed_columns & CHANGED_DELETED) != 0) {
         return phase == PHASE_DELETES || phase == PHASE_REMAKES;
     }
@@ -171,7 +171,7 @@ static void write_fill_delete(
     CHECK(map_split_key(row->part->map, row->key, parts));
     memcpy(&row->elements[PARAM_FIELDS], parts, row->part->map->n_keys * sizeof *parts);
     if ((from->changed_columns & CHANGED_DELETED) == 0) {
-        /* + 1: a load rounds the expiry down to milliseconds. */
+        /* Delete only if the row expires before this time. Add 1 ms, as a load rounds the expiry down. */
         int64_t before = pg_time_from_unix_ms(from->row.expires_at_ms + 1);
         row->elements[PARAM_CONDITION] = write_number(w, (uint64_t)before, 8);
     }

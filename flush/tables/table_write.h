@@ -11,7 +11,7 @@
 
 #include "flush/flush.h"
 
-/* The rows of one statement. */
+/* A part of a batch: one statement, which writes or deletes rows of one table. */
 struct table_part {
     const struct map *map; /* NULL: table entry */
     bool deletes;
@@ -45,7 +45,8 @@ void table_write_deinit(struct table_write *w);
 
 /* Return the index of the part's first parameter that holds a key column. */
 uint32_t table_part_first_key(const struct table_part *part);
-/* Append the array for parameter @param of @n rows of one part. @rows are indexes of w->rows. */
+/* Append the array for parameter @param, with an element for each of the @n @rows. @rows are indexes into
+ * w->rows, and all belong to one part. */
 void table_write_param(
     const struct table_write *w, const uint32_t *rows, uint32_t n, uint32_t param, struct buf *out);
 

@@ -9,8 +9,8 @@
 
 enum {
     HANDFUL = 4,          /* up to this many rows are tried one by one: bisection would take as many tries */
-    KEPT_MAX = 48,        /* more than 64 subtransactions slow down all visibility checks of the server */
-    JOINT_ROWS_MAX = 5000 /* step 2 is quadratic: this is enough for about 100 rows that are really bad */
+    KEPT_MAX = 48,        /* merge this many accepted tries: over 64 subtransactions slow the server down */
+    JOINT_ROWS_MAX = 5000 /* rows in all tries of step 2, which is quadratic: enough for 100 bad rows */
 };
 
 static void search_push(struct table_search *s, uint32_t end)
@@ -106,13 +106,13 @@ static void search_count_streak(struct table_search *s, uint32_t row)
 static void search_on_range(struct table_search *s, const struct flush_error *error, bool deferred)
 {
     if (s->rewind && error != NULL) {
-        s->no_rewinds = true; /* the rows that passed in pieces fail together */
+        s->no_rewinds = true; /* stop merging tries: rows that passed separately have failed together */
     }
     s->rewind = false;
     if (error == NULL) {
         s->at = s->ends[--s->depth];
         s->streak = 0;
-        /* Replace the subtransactions by one that writes all their rows. */
+        /* Merge the accepted tries: roll them back, and write all their rows again in a single try. */
         if (++s->kept >= KEPT_MAX && !s->no_rewinds) {
             search_push(s, s->at);
             s->at = 0;

@@ -3,8 +3,8 @@
  *
  *   1. Bisect, from the whole batch down to single rows.
  *   2. Some rows fail alone only because they need another row's change, such as two rows that swap a unique
- *      value. Try all such rows together. If that fails, leave out the rows that had the same error alone,
- *      and try the rest again.
+ *      value. Try all such rows together. If that fails, the cause is each row that got the same error when
+ *      tried alone: leave those rows out, and try the rest again.
  *
  * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
  * partition is missing. The table's remaining rows are then refused without a try. */
@@ -27,7 +27,7 @@ struct table_search {
     bool rewind; /* roll back all earlier tries first */
     /* Set by the owner, after init. */
     const uint8_t *tables; /* the table number of each row; borrowed. NULL: never give up on a table */
-    uint8_t thorough_from; /* give up on tables with this number or a higher one only because of locks */
+    uint8_t thorough_from; /* from this table number on, only a streak of locked rows gives a table up */
     /* The outcome. */
     struct table_refusal **refusals; /* indexed by row; NULL: the row is written */
     uint32_t tries;
@@ -36,7 +36,7 @@ struct table_search {
     uint32_t at;       /* step 1 has decided all rows before this index */
     uint32_t ends[72]; /* a stack: the end of each range that is still to be tried */
     uint32_t depth;
-    uint32_t kept; /* accepted subtransactions since the last rewind */
+    uint32_t kept; /* accepted tries since `rewind` was last set */
     bool no_rewinds;
     uint32_t streak, streak_row; /* consecutive refusals with the table and SQLSTATE of streak_row */
     uint32_t joint_rows;         /* the sum of the rows of all tries in step 2 */

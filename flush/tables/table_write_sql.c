@@ -118,10 +118,9 @@ static void put_version_and_bumps(struct buf *out, const Wbmap__Map *def)
     }
 }
 
-/* Begin the statement's final SELECT, which also undoes SCHEMA_TABLE_SETTINGS. The statement itself is
- * already planned when it runs. It resets the settings before it fetches the first row of a WITH query, so
- * triggers and foreign keys are planned with the normal settings. At the same moment it sets @time_zone,
- * unless that is NULL. */
+/* Begin the statement's final SELECT. Before it runs any WITH query, this SELECT undoes
+ * SCHEMA_TABLE_SETTINGS, and sets @time_zone unless that is NULL. The statement itself is already planned by
+ * then, but the queries of triggers and foreign keys are planned with the normal settings. */
 static void put_result_begin(struct buf *out, const char *time_zone, const char *select)
 {
     static const char *const settings[] = {"enable_seqscan", "enable_indexscan", "enable_bitmapscan",
@@ -372,8 +371,8 @@ static bool is_inserted(const struct map *map, uint32_t i, bool with_identities)
            !is_column(field, map->def->sql_deleted);
 }
 
-/* Add @column and its @value to an INSERT, unless @column is NULL, or is a field and so gets its value from
- * put_value. */
+/* Add @column and its @value to an INSERT. Do nothing if @column is NULL, or is a mapped field, whose value
+ * comes from put_value. */
 static void put_filled(
     struct buf *columns, struct buf *values, const Wbmap__Map *def, const char *column, const char *value)
 {
@@ -432,8 +431,8 @@ static void put_insert(struct buf *out, const struct map *map, const char *schem
 }
 
 /* Refuse a row that the cache created as new (CHANGED_NEW) if the update has found another application's row
- * under its key. The subquery sees the table as it was before the update. It excuses rows that were there
- * without counting as a key: rows marked as deleted, and strings that are NULL. */
+ * under its key. The subquery sees the table as it was before the update. It ignores rows that did not exist
+ * for clients: rows marked as deleted, and a string mapping's rows whose value is NULL. */
 static void put_refuse_taken(struct buf *out, const struct map *map, const char *schema)
 {
     buf_printf(out,
@@ -485,8 +484,8 @@ char *table_write_sql(const struct map *map, const char *schema)
         " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
         CHANGED_MADE);
     put_refuse_upper_case(out, map, schema);
-    /* A row is not missing if a trigger has only skipped an update that changes nothing. In tgtype, 19 means
-     * BEFORE UPDATE FOR EACH ROW. */
+    /* Do not insert a row that already has the sent values: it is absent from `done` only because a trigger
+     * has skipped its update. In tgtype, 19 means BEFORE UPDATE FOR EACH ROW. */
     buf_printf(out,
         " WHEN EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32
         "' AND tgtype & 19 = 19) AND (SELECT ",

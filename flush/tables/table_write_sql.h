@@ -1,9 +1,9 @@
 /* The two statements that write the rows of a mapped table (README.md, "Writing mapped tables"). Pure.
  *
- * Each parameter is an array with one element for each row. `changed_columns` is the mask of the changed
- * columns.
+ * Each parameter is an array with one element for each row. For `place` and `changed_columns`, see struct
+ * flush_table_row.
  *
- *   write     place int4, named int8, each field; if mapped, expiry timestamptz and version int8
+ *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz and version int8
  *   delete    place int4, expires before timestamptz (NULL: no condition), each field of the key; for a soft
  *             delete, if mapped, version int8
  *
@@ -34,7 +34,7 @@ char *table_write_delete_sql(const struct map *map);
  * must follow SCHEMA_TABLE_SETTINGS. */
 char *table_write_lock_sql(const struct map *map, bool deletes);
 
-/* Return the value for the parameter of SCHEMA_TABLE_SETTINGS. */
+/* Whether rows of @map must be found by a bitmap scan: the parameter of SCHEMA_TABLE_SETTINGS. */
 bool table_write_needs_bitmap_scan(const struct map *map);
 
 #endif

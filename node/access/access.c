@@ -2,10 +2,10 @@
  * password has been right once. From then on, passwords are compared with a salted SHA-256 digest that is
  * kept in memory.
  *
- * So it is not the hash that slows down guessing, but penalties. Each wrong password lengthens the penalty of
+ * That comparison is fast, so penalties slow down guessing. Each wrong password lengthens the penalty of
  * its source (an address and a user), and no attempt of that source is answered before the penalty is over.
- * Right passwords wait too, or a guesser could take any delay as "wrong" and go on at once. A penalty has a
- * short maximum, so nobody is locked out. */
+ * Right passwords wait, too: otherwise a guesser could read any delay as "wrong", and try the next password
+ * at once. A penalty has a short maximum, so nobody is locked out. */
 #include "node/access/access.h"
 
 #include <arpa/inet.h>
@@ -24,7 +24,7 @@
 enum {
     PENALTY_MS = 100,
     PENALTY_MAX_MS = 1000,
-    SOURCES = 4096, /* sources with the same hash share a penalty */
+    SOURCES = 4096, /* slots for penalties; sources that hash to one slot share a penalty */
     TICK_MS = 20,
     LOG_LINES_MAX = 10, /* in LOG_PERIOD_MS */
     LOG_PERIOD_MS = 10 * 1000,
@@ -38,7 +38,7 @@ struct digest {
 /* A user, with what is known about its password. */
 struct account {
     struct user user;
-    uint64_t id; /* changes with the password */
+    uint64_t id; /* a new password gives a new id, which ends the existing logins */
     bool digest_known;
     struct digest digest; /* of the right password */
 };
@@ -243,7 +243,7 @@ static void attempt_log_failure(struct access_attempt *attempt, uint64_t now_ms)
     }
     if (access->log_lines < LOG_LINES_MAX) {
         access->log_lines++;
-        /* An unknown name may be a password in the wrong place. */
+        /* Do not log an unknown name: it may be a password in the wrong place. */
         const struct account *account = account_of(access, &attempt->claimed);
         log_warn(access->logger, "login-failed", "port=%s peer=%s user=%s failures=%" PRIu64, attempt->port,
             attempt->peer, account != NULL ? account->user.name : "(unknown)", access->failures);
@@ -355,7 +355,7 @@ static void access_free_if_done(struct access *access)
     }
 }
 
-/* Judge the attempts that this hash decides, and start the next hash. That one is for the source whose
+/* Judge the attempts that the finished hash decides. Then start the hash for the waiting attempt whose
  * penalty ends first, so that guessers do not hold up other clients. */
 static void access_on_hashed(uv_work_t *work, int status)
 {
@@ -388,7 +388,8 @@ struct access_attempt *access_log_in(struct access *access, const struct access_
     struct login *login, access_done_fn *done, void *data)
 {
     if (!access_has_users(access)) {
-        /* No account has this id: the login ends when users are configured. */
+        /* Accept any login, with an id that no account has, so that the login ends once users are
+         * configured. */
         *login = (struct login){.account_id = UINT64_MAX};
         return NULL;
     }

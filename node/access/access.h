@@ -13,7 +13,7 @@
 struct access;
 struct access_attempt;
 
-/* Create an access without users. @logger is borrowed. */
+/* Create the login checker, at first without users. @logger is borrowed. */
 struct access *access_create(uv_loop_t *loop, const struct logger *logger);
 /* Close @access; it is freed in a later turn of the loop. Pending attempts end without their callbacks. */
 void access_close(struct access *access);
@@ -40,12 +40,12 @@ typedef void access_done_fn(void *data, bool right);
  *
  * Returns NULL if they are right and nothing needs to wait, which is the usual case; @done is not called.
  * Otherwise @done is called once, later, unless the attempt is cancelled before; @login must live until then.
- * A connection must have only one attempt at a time, or its guesses are not slowed down. */
+ * A connection must have only one attempt at a time: parallel guesses would wait out one penalty together. */
 struct access_attempt *access_log_in(struct access *access, const struct access_credentials *given,
     struct login *login, access_done_fn *done, void *data);
 void access_cancel(struct access_attempt *attempt);
 
-/* Wrong names and passwords since the start. */
+/* The number of failed logins since the start. */
 uint64_t access_failures(const struct access *access);
 
 #endif

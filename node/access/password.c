@@ -15,8 +15,8 @@ static bool is_hash_of_method(const char *text, const char *method, size_t digit
     return strncmp(text, method, strlen(method)) == 0 && strlen(strrchr(text, '$') + 1) == digits;
 }
 
-/* bcrypt is not accepted: it ignores the end of a long password, and access.c relies on each hash having only
- * one matching password. */
+/* bcrypt is not accepted: it ignores the end of a long password, so several passwords match one hash.
+ * access.c remembers only one right password for each user. */
 bool password_is_hash(const char *text)
 {
     return strlen(text) < PASSWORD_HASH_BYTES && crypt_checksalt(text) != CRYPT_SALT_INVALID &&

@@ -39,8 +39,8 @@ bool user_has_key(const struct user *user, struct bytes key);
 
 /* The prefix by which to list keys for a user who asks for @wanted. That is @wanted itself if the user may
  * access all such keys, or else a prefix in @arena that is taken from the user's own prefixes. The caller
- * filters the result. If a user could list by any prefix, the number of steps would betray other users'
- * keys. */
+ * filters the result. Filtering alone would not do: the number of steps of a listing would reveal whether
+ * other users' keys begin with @wanted. */
 struct bytes user_listing_prefix(const struct user *user, struct bytes wanted, struct arena *arena);
 bool user_sees_all_rows(const struct user *user);
 /* PostgreSQL's errors can quote any row. Return @error (may be NULL or empty), or a substitute if @user may

@@ -162,7 +162,8 @@ static void client_request_done(struct group_request *r)
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     Wbrpc__ScanReply scan = WBRPC__SCAN_REPLY__INIT;
     if (r->op == GROUP_SCAN && client_port_user(p->port, p->rpc) == NULL) {
-        /* Without a user, fill_scan would drop all keys, and the client would take the page for complete. */
+        /* Refuse the scan if a reload has ended the login. Otherwise fill_scan would drop all keys, and the
+         * client would take the empty page for a valid one. */
         r->status = STATUS_NO_AUTH;
         r->message = "the user was removed, or got another password, during the scan";
     }

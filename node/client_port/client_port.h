@@ -23,8 +23,8 @@ struct client_port_ops {
     void (*status)(void *data, struct arena *arena, Wbrpc__StatusReply *out);
     /* Set how many database connections the flushes of this node share. NULL: they cannot be changed. */
     void (*set_database_connections)(void *data, unsigned connections);
-    /* Call members_change with the current list and a survey of the groups. Called only on the leader of
-     * group 0. */
+    /* Decide on @change: call members_change with the current list of nodes and the groups' configurations.
+     * Called only on the leader of group 0. */
     enum members_verdict (*change_members)(
         void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
     /* Report a request that has taken client_port.slow_us or longer. */
@@ -41,7 +41,7 @@ struct client_port {
     uint32_t group_count;
     uint16_t scan_tag;      /* random; marks the cursors of this process's scans */
     struct cursors cursors; /* the positions of scan_all; the owner calls cursors_deinit */
-    uint64_t cursor_serial; /* makes each of these cursors unique; begins at a random value */
+    uint64_t cursor_serial; /* a counter that makes scan_all cursors unique; starts at a random value */
     bool closing;           /* reject new requests with SHUTTING_DOWN */
     uint64_t slow_us;       /* the threshold for ops->slow */
     struct latency_histogram latencies[CLIENT_PORT_OPERATIONS]; /* by operation */

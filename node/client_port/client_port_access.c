@@ -82,8 +82,8 @@ bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc)
     return false;
 }
 
-/* The default user's tag is 0, like the upper bits of a sequence on a node without users. So open sessions
- * remain valid when users are first configured. */
+/* The default user's tag is 0, which leaves its sequence numbers as they are on a node without users. So open
+ * sessions remain valid when users are first configured. */
 bool client_port_own_sequence(
     const struct client_port *port, struct rpc_request *rpc, struct group_request *r)
 {
@@ -104,9 +104,10 @@ bool client_port_own_sequence(
 
 /* ---- What not everybody sees ---- */
 
-/* The request is not simply refused, because an older library, which cannot log in, would treat the refusal
- * like no answer and retry until its deadline. The reply claims instead that this node leads all groups. The
- * library then sends its first real call here, and reports that call's NO_AUTH to the application. */
+/* The topology request of an unauthenticated client is not refused, because an older library, which cannot
+ * log in, would treat the refusal like no answer and retry until its deadline. The reply claims instead that
+ * this node leads all groups. The library then sends its first real call here, and reports that call's
+ * NO_AUTH to the application. */
 void client_port_hide_topology(const struct client_port *port, Wbrpc__TopologyReply *topology)
 {
     for (size_t i = 0; i < topology->n_nodes; i++) {
@@ -131,7 +132,7 @@ void client_port_hide_error(const struct user *user, char **error)
 static void hide_mapping_errors(const struct user *user, struct arena *arena, ProtobufCBinaryData *encoded)
 {
     Wbmap__Maps *maps = (Wbmap__Maps *)pb_unpack(&wbmap__maps__descriptor, pb_bytes(*encoded), arena);
-    CHECK(maps != NULL); /* the state has decoded them before */
+    CHECK(maps != NULL); /* cannot fail: these bytes were decoded when they applied */
     for (size_t i = 0; i < maps->n_maps; i++) {
         client_port_hide_error(user, &maps->maps[i]->broken);
     }

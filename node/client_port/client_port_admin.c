@@ -10,8 +10,8 @@
 #include "proto/limits.h"
 #include "proto/pb.h"
 
-/* Upper bounds of encoded sizes: of one row of a response without its key, value and message, and of the
- * frame without its rows. */
+/* Upper bounds for the size of a quarantine listing. ROW_BYTES: one encoded row without its key, value and
+ * message. FRAME_REST_BYTES: the frame without its rows. */
 enum { ROW_BYTES = 128, FRAME_REST_BYTES = 4096 };
 
 /* One operator's request while its group works on it. It lives in the arena of the rpc request. */

@@ -31,7 +31,7 @@ bool client_port_parse_cursor(
 
 /* Turn a cursor of state_scan into a cursor for clients; the inverse of client_port_parse_cursor. */
 uint64_t client_port_make_cursor(const struct client_port *port, uint32_t group, uint64_t cursor);
-/* Limit the number of keys that a client wants one step of a scan to examine to 1..LIMIT_SCAN_LOOKS. */
+/* Clamp @count, the number of keys to examine in one step of a scan, to 1..LIMIT_SCAN_LOOKS. */
 uint32_t client_port_limit_looks(uint32_t count);
 
 /* Set the fields that every group request has; the caller sets the others. */
@@ -48,8 +48,8 @@ void client_port_fill_outcome(const struct client_port *port, const struct rpc_r
 const struct user *client_port_user(const struct client_port *port, const struct rpc_request *rpc);
 /* Check that the user has the rights for the operation. Returns like the checks above. */
 bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc);
-/* Put the user's tag into the sequence numbers of @r, so that no other user can use the session; see
- * sessions_claim. Returns like the checks above. */
+/* Put a tag, a hash of the user's name, into the upper bits of @r's sequence numbers, so that no other user
+ * can use the session; see sessions_claim. Returns like the checks above. */
 bool client_port_own_sequence(
     const struct client_port *port, struct rpc_request *rpc, struct group_request *r);
 /* Reduce @topology to what an unauthenticated client may see. */

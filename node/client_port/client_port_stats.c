@@ -42,7 +42,7 @@ void client_port_on_reply(void *data, const struct rpc_request *rpc, enum status
     unsigned op_case = rpc->msg->op_case;
     uint64_t duration_us = clock_boot_ns() / 1000 - rpc->received_us;
     CHECK(op_case < CLIENT_PORT_OPERATIONS);
-    if (status != STATUS_NOT_LEADER) { /* the client repeats a redirected request, and the leader counts it */
+    if (status != STATUS_NOT_LEADER) { /* a redirected request is measured only at the leader */
         latency_add(&port->latencies[op_case], duration_us);
         const struct group_request *r = rpc->context;
         if (r != NULL && (r->op == GROUP_READ || r->op == GROUP_UPDATE)) {

@@ -49,8 +49,9 @@ static const struct number_option numbers[] = {
     {IN(raft, election_timeout_ms), NUMBER_MS, 300, 50, MINUTE_MS},
     {IN(raft, heartbeat_ms), NUMBER_MS, 50, 5, MINUTE_MS},
     {IN(raft, snapshot_log_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
-    /* The minimum is more than libraft sends to a follower at a time (32). With less, a leader that missed
-     * the follower's answers never catches it up again after a snapshot, or crashes. */
+    /* The minimum must exceed the 32 entries that libraft sends to a follower at a time. With less, a leader
+     * that missed the follower's answers and then takes a snapshot crashes, or never brings that follower up
+     * to date. */
     {IN(raft, snapshot_trailing), NUMBER_COUNT, 8192, 64, 10 * 1000 * 1000},
     {IN(raft, spread_stable_ms), NUMBER_MS, 3000, 0, DAY_MS},
     {IN(raft, upgrade_wait_ms), NUMBER_MS, MINUTE_MS, 0, DAY_MS},
@@ -114,7 +115,7 @@ static const struct text_option texts[] = {
 };
 enum { TEXTS = sizeof texts / sizeof texts[0] };
 
-/* The sections that hold only numbers. node, user, peers and tls have files of their own. */
+/* The sections that hold only numbers. The sections node, user, peers and tls have their own config_*.c. */
 static const char *const sections[] = {"raft", "flush", "redis", "limits"};
 enum { SECTIONS = sizeof sections / sizeof sections[0] };
 
@@ -160,8 +161,8 @@ static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, voi
     return 0;
 }
 
-/* A data_dir such as "~/data" is almost surely a mistake, because nothing expands it. But if a folder of that
- * name exists, a node already has its data there, so it is accepted. */
+/* Refuse a data_dir such as "~/data", because nothing expands the ~. But accept it if a folder of that
+ * literal name exists: a node may already have its data there. */
 static bool check_folder_name(cfg_t *cfg, const char *path)
 {
     if ((path[0] != '~' && path[0] != '$' && !config_begins_with_typographic_quote(path)) ||

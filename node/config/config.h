@@ -16,7 +16,7 @@
 
 enum config_port { CONFIG_PEER, CONFIG_CLIENT, CONFIG_REDIS, CONFIG_HTTP, CONFIG_PORTS };
 
-/* A node, with the addresses that others are told. */
+/* A node, with the addresses that it announces to other nodes and to clients. */
 struct config_node {
     uint64_t id;
     char *peer;   /* HOST:PORT, an IPv6 host in brackets */
@@ -45,7 +45,8 @@ struct config_flush {
     unsigned retry_min_ms;
     unsigned retry_max_ms;
     unsigned connect_timeout_ms;
-    /* This also limits how long an old leader's session may keep the fence row locked. 0 means 5,000. */
+    /* How long a statement waits for a lock. This also limits how long an old leader's session may keep the
+     * fence row locked. 0 means 5,000. */
     unsigned lock_timeout_ms;
     unsigned statement_timeout_ms; /* 0 means 30,000 */
     unsigned expiry_sweep_ms;      /* 0: never */
@@ -80,31 +81,31 @@ struct config_limits {
     uint64_t disk_free_min_bytes;
 };
 
-/* A key that the file sets. */
+/* An option that the file sets. A reload compares the hashes to find what has changed. */
 struct config_key {
     char name[128]; /* KEY, SECTION.KEY or SECTION.TITLE.KEY */
     uint64_t hash;  /* of its value */
 };
 
-/* A format, whose argument is the reason that peer_trust_accepts_itself gives. */
+/* A printf format. Its argument is the reason that peer_trust_accepts_itself gives. */
 #define CONFIG_PEERS_REFUSE "the other nodes would refuse the certificate of this node: %s (docs/peers.md)"
 
 enum { CONFIG_ADVICE_MAX = 8 };
 
 struct config {
     char *path; /* of the configuration file */
-    /* NULL, or "FILE:LINE: ..." of a mistake with which a cluster may already be running. --check and a
-     * reload refuse such a file; the start of a node only logs the warning. */
+    /* NULL, or "FILE:LINE: ..." of a mistake that --check and a reload refuse. A starting node only logs it,
+     * because a cluster may already be running with this file. */
     char *warning;
     /* "FILE:LINE: ..." of settings that may be intended, but are risky. They are reported, and the file is
      * accepted. */
     char *advice[CONFIG_ADVICE_MAX];
     unsigned n_advice;
     int variable_line; /* of the first ${NAME}; 0: the file has none */
-    /* The memory that the process may use, if that has lowered the default of memory_max; else 0. */
+    /* If the default of memory_max was lowered to fit the available memory: that memory. Else 0. */
     uint64_t memory_bytes;
     char *cluster;
-    uint64_t node_id; /* 0: not given, which only a file without node sections may do */
+    uint64_t node_id; /* 0: not given; allowed only in a file without node sections */
     char *join;       /* a member's peer address, or NULL */
     char *data_dir;
     unsigned groups;
@@ -159,7 +160,7 @@ bool config_node_equals(const struct config_node *node, const struct member *mem
 /* Replace the nodes by those of @list. Returns true if @config had nodes, and they differed from @list. */
 bool config_set_nodes(struct config *config, const struct members *list);
 
-/* Find the key @name; NULL if the file does not set it. */
+/* Find the option @name; NULL if the file does not set it. */
 const struct config_key *config_find_key(const struct config *config, const char *name);
 
 /* "peer", "client", "redis" or "http". */

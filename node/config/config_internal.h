@@ -66,7 +66,8 @@ void config_warn(struct config_reader *reader, int line, const char *format, ...
 void config_advise(struct config_reader *reader, int line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void config_on_confuse_error(cfg_t *cfg, const char *format, va_list args);
-/* Return @text, or "..." if it may be a misplaced part of a connection string, with its password. */
+/* Return @text for use in a message, or "..." if it looks like a connection string, which may have a
+ * password. */
 const char *config_shown(const char *text);
 bool config_is_given(const struct config_reader *reader, const cfg_opt_t *opt);
 /* Record that the file sets @opt. If it has set @opt before, report an error and return true: libconfuse
@@ -77,8 +78,8 @@ bool config_given_twice(cfg_t *cfg, const cfg_opt_t *opt);
 
 /* Is @opt the option @name, or NAME_file? */
 bool config_is_option(const cfg_opt_t *opt, const char *name);
-/* The value of @opt, for a callback. That is @text, or, for an option NAME_file, the secret in the file
- * @text, valid until the next call. NULL: an error was reported. */
+/* For a callback of libconfuse: return @text, unless @opt is an option NAME_file. Then @text is a path, and
+ * the result is the secret in that file, valid until the next call. NULL: an error was reported. */
 const char *config_resolve_secret(cfg_t *cfg, const cfg_opt_t *opt, const char *text);
 /* Set *@out to the value of @name or NAME_file, or to NULL. Both together are an error. */
 bool config_get_secret(struct config_reader *reader, cfg_t *section, const char *name, char **out);
@@ -94,7 +95,7 @@ bool config_read_users(struct config_reader *reader, cfg_t *cfg, struct config *
 /* ---- config_nodes.c ---- */
 
 int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result);
-/* Set the nodes and the addresses to listen on; @out has its numbers and switches already. */
+/* Read the nodes and the addresses to listen on. node_id and allow_few_nodes must be in @out already. */
 bool config_read_nodes(struct config_reader *reader, cfg_t *cfg, struct config *out);
 void config_free_nodes(struct config *config);
 

@@ -19,7 +19,7 @@ int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *res
         return config_refuse(
             cfg, "%s must be " CONFIG_ADDRESS_FORM ", not \"%s\"", opt->name, config_shown(text));
     }
-    if (config_host_kind(text) == HOST_ANY) { /* only a warning: it works on one machine */
+    if (config_host_kind(text) == HOST_ANY) { /* only a warning: it works if all nodes share a machine */
         config_warn(reader, cfg->line,
             "%s is the address that others are told, and no other machine can connect to \"%s\": write the "
             "node's name or address here, and %s_listen = \"%s\" outside of the sections",

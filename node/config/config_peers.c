@@ -14,7 +14,8 @@ static bool is_one_of(const char *text, const char *a, const char *b, const char
 
 static int parse_peers_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* called for each item of a list */
+    /* libconfuse calls this for each item of a list, so look for a duplicate only at the first item. */
+    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) {
         return -1;
     }
     text = config_resolve_secret(cfg, opt, text);
@@ -33,7 +34,7 @@ static int parse_peers_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void
     if (strcmp(opt->name, "tls_mode") == 0 && !is_one_of(text, "off", "optional", "required")) {
         return config_refuse(cfg, "tls_mode must be off, optional or required");
     }
-    /* To OpenSSL a leading dot means any name in that domain. */
+    /* Refuse wildcards, including a leading dot: to OpenSSL that means any name in the domain. */
     if (strcmp(opt->name, "certificate_name") == 0 && (len > PEER_NAME_BYTES_MAX || strspn(text, ".*") > 0)) {
         return config_refuse(
             cfg, "certificate_name must be one DNS name of at most %d bytes", PEER_NAME_BYTES_MAX);
@@ -84,7 +85,7 @@ static bool read_peers_tls(const struct peers_source *s, enum tls_mode standard,
         .ca = text_or(s->peers, "ca", text_or(s->tls, "ca", NULL)),
     };
     if (strcmp(mode, "off") == 0) {
-        /* An operator who has set a certificate expects TLS, so "off" must not be just the default. */
+        /* With a certificate, demand an explicit tls_mode: the operator probably expects TLS. */
         if (text_or(s->peers, "tls_mode", NULL) == NULL && text_or(s->peers, "certificate", NULL) != NULL) {
             return config_error(
                 s->reader, s->line, "peers: tls_mode is missing: it must be off, optional or required");

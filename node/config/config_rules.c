@@ -11,7 +11,8 @@
 /* ---- The memory that this process may use ----
  *
  * That is the machine's memory, or less if a cgroup limits it. The kernel's cgroup-v2.rst and
- * cgroup-v1/memory.rst describe the files. libuv 1.44 reads neither version 2 nor a cgroup's ancestors. */
+ * cgroup-v1/memory.rst describe the files. We read them ourselves, because libuv 1.44 knows neither cgroup v2
+ * nor the limits of a cgroup's ancestors. */
 
 static FILE *open_in(const char *folder, const char *name)
 {
@@ -57,7 +58,7 @@ static void lower_by_cgroup(const char *root, const char *mount, const char *cgr
         lower_by_file(folder, "memory.max", "", 1, bytes);
         lower_by_file(folder, "memory.high", "", 1, bytes); /* above it the process is throttled */
         lower_by_file(folder, "memory.limit_in_bytes", "", 1, bytes);
-        /* Version 1: includes ancestors that a container cannot see. */
+        /* In cgroup v1, this number also covers ancestors that a container cannot see. */
         lower_by_file(folder, "memory.stat", "hierarchical_memory_limit", 1, bytes);
     }
 }
@@ -105,8 +106,8 @@ static uint64_t clamp_u64(uint64_t least, uint64_t n, uint64_t most)
 #define MEMORY_MAX_STANDARD (2048 * MIB)
 #define PROGRAM_BYTES       (16 * MIB)
 
-/* The memory that the process can need: 1.6 x memory_max, and 2.3 x if half of that is dirty. See "Memory" in
- * docs/sizing.md. */
+/* The memory that the process can need: 1.6 x memory_max, plus 1.4 x the dirty budgets of all groups. That is
+ * 2.3 x memory_max if the budgets add up to half of memory_max. See "Memory" in docs/sizing.md. */
 static uint64_t memory_needed(const struct config *c)
 {
     return PROGRAM_BYTES + c->limits.memory_max / 10 * 16 + c->limits.dirty_bytes * c->groups / 10 * 14;
@@ -130,8 +131,8 @@ static uint64_t default_memory_max(const struct config *c, uint64_t memory_bytes
  *     dirty_entries       one per KiB, so that the overhead of each entry fits, too
  *     session_bytes       a sixteenth, for the results that sessions remember
  *     snapshot_log_bytes  a sixteenth, for the log in memory
- *     retention_bytes     a thirty-second, or 1 MiB if a quarter has room for that: flushed keys, which are
- *                         written again when the database goes back in time */
+ *     retention_bytes     a thirty-second, raised to 1 MiB but not above a quarter, for flushed keys, which
+ *                         are written again when the database goes back in time */
 void config_derive_limits(struct config *c, uint64_t memory_bytes)
 {
     if (c->limits.memory_max == DERIVED) {

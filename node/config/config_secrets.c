@@ -1,5 +1,5 @@
-/* Secrets from files: an option NAME_file gives the value of the option NAME. No message shows the content,
- * or the path, which may be the secret itself in the wrong place. */
+/* Secrets from files: an option NAME_file gives the value of the option NAME. No message shows the file's
+ * content or its path: an operator may have written the secret itself in place of the path. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>

@@ -106,7 +106,7 @@ struct scanner {
     int line;
     int token_line;   /* of the token before the one at hand */
     bool is_value;    /* the token at hand follows a '=' */
-    bool is_database; /* the last name was `database` */
+    bool is_database; /* the option being read is `database` */
     bool is_password;
     char *(*lookup)(const char *name);
     struct config_findings *out;
@@ -227,7 +227,7 @@ static void scan_variable(struct scanner *s)
 }
 
 /* Scan a quoted text, which may span lines. If its closing quote is missing, the text seems to end at the
- * opening quote of the next text. That shows as a quote with a word directly behind it. */
+ * opening quote of the next text. So a closing quote with a word directly behind it is reported. */
 static void scan_quoted(struct scanner *s)
 {
     int line = s->line;

@@ -1,5 +1,5 @@
-/* Prepares the text of a configuration for libconfuse, and finds the mistakes that libconfuse accepts, or
- * reports lines later under another name. Pure. */
+/* Prepares the text of a configuration for libconfuse, and finds the mistakes that libconfuse accepts
+ * silently, or reports in a later line with a misleading message. Pure. */
 #ifndef WB_NODE_CONFIG_TEXT_H
 #define WB_NODE_CONFIG_TEXT_H
 
@@ -10,11 +10,12 @@ struct config_finding {
     char message[256];
 };
 
-/* The first finding of each kind. No message has a part of a value in it. */
+/* What config_text_scan has found; line 0 stands for no finding. `syntax` and `ignored` keep their first
+ * finding. No message quotes any part of a value. */
 struct config_findings {
-    /* A likely cause if libconfuse reports an error in this line or later; otherwise it is ignored. */
+    /* A probable syntax error. It is reported only in place of another error in the same or a later line. */
     struct config_finding syntax;
-    /* Libconfuse drops this silently: an unset ${NAME}, or a comment that is not closed. */
+    /* Text that libconfuse drops silently: an unset ${NAME}, or a comment that is not closed. */
     struct config_finding ignored;
     int lost_protection_line; /* of an unclosed comment that swallows a section user, tls or peers */
     int plain_password_line;  /* of a `password` that does not begin with a ${NAME}, or has a default */
@@ -30,8 +31,8 @@ bool config_text_decode(struct buf *text);
  * NULL, or what is wrong. */
 const char *config_text_trim_secret(struct buf *text);
 
-/* Fill @out, and overwrite the comments of @text with blanks: libconfuse 3.3 counts a line with a comment
- * as three. @lookup is getenv. */
+/* Fill @out, and overwrite the comments of @text with blanks: libconfuse 3.3 counts a line with a comment as
+ * three lines, so its line numbers would be wrong. @lookup is getenv. */
 void config_text_scan(char *text, char *(*lookup)(const char *name), struct config_findings *out);
 
 bool config_begins_with_typographic_quote(const char *text);

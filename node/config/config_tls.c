@@ -56,9 +56,9 @@ void config_check_validity(
     }
 }
 
-/* Try a handshake as a client of this node. A failure may only mean that clients trust other CAs than those
- * in `ca`, such as the system's: that gives advice. But if even a client that trusts the certificate itself
- * refuses it, every client will: that gives a warning. */
+/* Try a handshake as a client that trusts `ca`. A failure gives only advice, because real clients may trust
+ * other CAs, such as the system's. But warn if even a client that trusts the certificate itself refuses it:
+ * then every client will. */
 static void check_as_client(
     struct config_reader *reader, int line, const char *path, struct tls_context *context)
 {
@@ -92,7 +92,7 @@ bool config_read_tls(struct config_reader *reader, cfg_t *cfg, struct tls_policy
     };
     enum tls_mode client_certificates = (enum tls_mode)cfg_getint(tls, "client_certificates");
     if (cfg_size(tls, "mode") == 0) {
-        /* An operator who has set the other options expects TLS, so "off" must not be just the default. */
+        /* With any other option, demand an explicit mode: the operator probably expects TLS. */
         if (files.certificate != NULL || files.key != NULL || files.ca != NULL ||
             client_certificates != TLS_OFF) {
             return config_error(

@@ -19,7 +19,8 @@ static unsigned right_named(const char *name)
 
 static int parse_user_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
-    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) { /* called for each item of a list */
+    /* libconfuse calls this for each item of a list, so look for a duplicate only at the first item. */
+    if (opt->nvalues <= 1 && config_given_twice(cfg, opt)) {
         return -1;
     }
     text = config_resolve_secret(cfg, opt, text);
@@ -121,7 +122,9 @@ bool config_read_users(struct config_reader *reader, cfg_t *cfg, struct config *
             reader, cfg_getnsec(cfg, "user", USERS_MAX)->line, "at most %d users are allowed", USERS_MAX);
     }
     const struct config_findings *found = &reader->findings;
-    if (n > 0 && found->ignored.line != 0) { /* the ignored text could shorten a password or a prefix */
+    /* With users, text that libconfuse drops is an error: an unset ${NAME} could shorten a password or a
+     * prefix. */
+    if (n > 0 && found->ignored.line != 0) {
         return config_error(reader, found->ignored.line, "%s", found->ignored.message);
     }
     if (found->plain_password_line != 0) {

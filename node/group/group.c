@@ -69,17 +69,17 @@ static void refuse_unserved(const struct group_context *g, struct group_request 
     } else if (error == NULL) {
         request_abort(r, STATUS_UNAVAILABLE, "the cluster is being set up in the database");
     } else {
-        /* The error's class decides, not the session's state: a halted session inspects the database again
-         * and again, and keeps its error meanwhile. */
+        /* Tell HALTED by the error's class, not by the session's state: a halted session leaves that state
+         * for each new attempt, but keeps its error. */
         request_abort(
             r, g->flush.last_error.class == FLUSH_ERROR_HALT ? STATUS_HALTED : STATUS_UNAVAILABLE, error);
     }
 }
 
-/* Send the answer that @r has had since an earlier evaluation, if the lease allows. */
+/* Send the answer that an earlier evaluation of @r has computed, or let @r wait for the lease. */
 static void send_held_answer(struct group *group, struct group_request *r)
 {
-    /* After a barrier, thousands of reads can be due at once. Their values count as the turn's work. */
+    /* Count the values against the turn's work limit: a barrier can release thousands of reads at once. */
     for (uint32_t i = 0; r->op == GROUP_READ && i < r->n; i++) {
         if (r->results[i].value != NULL) {
             group->queue.ready.turn_work += r->results[i].value->len;
@@ -195,8 +195,8 @@ void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms)
     struct group_context *g = &group->context;
     group_wake(g);
     CHECK(!g->leader_ready);
-    flush_session_stop(&g->flush); /* in case there was no turn since the last leadership */
-    /* The loads of a follower accept a database that has only the batches that the follower knew. */
+    flush_session_stop(&g->flush); /* group_turn stops the last term's session, but may not have run yet */
+    /* Cancel the loads sent as a follower: they would accept a database that lacks the newest batches. */
     request_queue_cancel_loads(&group->queue);
     g->leader_ready = true;
     g->term = term;

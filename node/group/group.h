@@ -3,8 +3,8 @@
  * committed entries to its cache state. Pure: the group reaches everything outside through struct group_env,
  * and is called back through group_on_*; time is an argument.
  *
- * A node calls group_turn through group_host.h, after each turn of its event loop. Work that needs no event
- * happens there: requests are evaluated, entries proposed, and loads sent. */
+ * A node calls group_turn through group_host.h, after each turn of its event loop. group_turn evaluates
+ * requests, proposes log entries, and sends loads. */
 #ifndef WB_NODE_GROUP_H
 #define WB_NODE_GROUP_H
 
@@ -33,7 +33,7 @@ struct group_env {
     void (*random)(void *data, void *out, unsigned len);
     /* Milliseconds since this replica last heard from the group's leader; 0 when it leads itself. */
     uint64_t (*contact_age_ms)(void *data);
-    /* Get the identity of group 0, if this node's replica of it has applied Genesis and Claimed. */
+    /* Call group_identity for this node's replica of group 0. */
     bool (*group0_identity)(void *data, struct flush_identity *out);
     /* Is this replica in contact with its leader, and has it applied nearly all that is committed? May be
      * NULL, which means yes. */
@@ -84,14 +84,16 @@ void group_destroy(struct group *group);
 void group_submit(struct group *group, struct group_request *request);
 
 /* Do everything that is due. Returns the time at which the next turn is due even without an event
- * (UINT64_MAX: none). @wall_ms is the wall clock of most nodes (0: not known yet), @now_ms the boot time. */
+ * (UINT64_MAX: none). @wall_ms is the median of the nodes' wall clocks (0: not known yet), @now_ms the boot
+ * time. */
 uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms);
 
-/* As leader, propose the feature level @level, unless it is in force, proposed or held. Every node must be
- * able to run it. Call this right after group_turn. */
+/* As leader, propose the feature level @level, unless it is in force, another Level is in flight, or an
+ * operator holds the upgrade back. Every node must be able to run @level. Call this right after
+ * group_turn. */
 void group_raise_level(struct group *group, uint32_t level);
-/* As leader of group 0, propose @next as the list of nodes, unless another one is in flight. It takes effect
- * only if it has the next version. Call this right after group_turn. */
+/* As leader of group 0, propose @next as the list of nodes, unless another list is in flight. @next takes
+ * effect only if its version directly follows that of the present list. Call this right after group_turn. */
 void group_propose_members(struct group *group, const struct members *next);
 /* True for some seconds after an operator has allowed the upgrade, or after the cluster was created. The
  * level then rises without the usual wait. */
@@ -136,12 +138,13 @@ void group_set_flusher(struct group *group, void *flusher_data);
 const struct flusher_events *group_flusher_events(void);
 void *group_flusher_events_data(struct group *group);
 extern const struct loader_events group_loader_events; /* data: the group */
-/* Get the identity of the group's database. False until Genesis and Claimed have applied. */
+/* Get the identity under which the group is known in the database. False until the cluster is set up: until
+ * the log entries Genesis and Claimed have applied. */
 bool group_identity(const struct group *group, struct flush_identity *out);
 
 struct group_info {
     bool leader_ready, born, claimed;
-    /* The counters that only the replica knows, such as `term`, are 0. */
+    /* group_info leaves Raft's counters, such as `term`, at 0. */
 #define MEMBER(field, metric, help) uint64_t field;
     GROUP_COUNTERS(MEMBER, MEMBER, MEMBER)
 #undef MEMBER
@@ -155,12 +158,12 @@ struct group_info {
     uint64_t clean_bytes;
 };
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out);
-/* Move the group's log timestamps to @wall_ms if that is ahead, however far. They may have stood still while
- * the whole cluster was stopped. */
+/* Move the clock of the group's log timestamps forward to @wall_ms, however far; never back. That clock may
+ * have stood still while the group had no leader. */
 void group_advance_clock(struct group *group, uint64_t now_ms, uint64_t wall_ms);
-/* Is the wall clock further from the log timestamps than stamp.h corrects? Then the nodes' clocks need
- * attention; *@offset_ms is how far the wall clock is ahead. False until the group has a timestamp of this
- * process. */
+/* Do the wall clock and the log timestamps differ by more than STAMP_BOUND_MS, so that stamp.h no longer
+ * corrects them? *@offset_ms is how far the wall clock is ahead. False while the group's clock stands at a
+ * timestamp from disk or from a snapshot. */
 bool group_clock_is_off(const struct group *group, uint64_t now_ms, uint64_t wall_ms, int64_t *offset_ms);
 /* Is the flush connected to the database, and does it hold the fence? */
 bool group_flushes(const struct group *group);

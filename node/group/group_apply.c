@@ -25,8 +25,8 @@ static void apply_sessions(struct state *s, uint64_t index, const Wblog__Writes 
     }
 }
 
-/* Prefetch the entries of the writes from the @i'th on, and the values of @ours, the pending write for the
- * @i'th (NULL on a follower). */
+/* Prefetch the key entries of the next writes, from the @i'th on. On the proposer, prefetch their values too:
+ * @ours is the pending write that belongs to the @i'th, or NULL on other nodes. */
 static void prefetch_written(
     const struct state *s, const Wblog__Writes *writes, uint32_t i, const struct pending_write *ours)
 {
@@ -48,8 +48,8 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
     struct proposal *p = NULL;
     if (entry_is_ours(g, entry)) {
         p = overlay_applied(&g->overlay, entry->proposal);
-        /* NULL: since the entry was proposed, leadership has ended and begun again in the same term. Its
-         * requests have got UNKNOWN. */
+        /* p is NULL if leadership has ended and begun again, in the same term, since the entry was proposed.
+         * The entry's requests were then answered UNKNOWN. */
         CHECK(p == NULL || p->n_writes == entry->writes->n_writes);
     }
     const struct pending_write *ours = p == NULL ? NULL : p->first;
@@ -118,7 +118,8 @@ static void apply_flush_begin(struct group *group, const Wblog__Entry *entry)
     }
 }
 
-/* Tell those who wait for mapped rows of @batch that the rows are in the database. */
+/* @batch is in the database. Mark running loads of its keys as unusable, and tell the quarantines of all
+ * groups, whose rows may wait for a parent row in @batch. */
 static void note_flushed_rows(struct group *group, const struct state_batch *batch)
 {
     struct loads *loads = &group->context.loads;
@@ -252,7 +253,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     struct maps *maps = maps_decode(encoded);
     CHECK(maps != NULL || encoded.len == 0);
     state_apply_maps(&g->state, maps);
-    /* What was known about the tables refers to the old mappings. */
+    /* End the hold on requests, and reset the timers that belong to the old mappings. */
     g->maps_changes++;
     g->hold = (struct log_mark){0};
     memset(g->table_away_until_ms, 0, sizeof g->table_away_until_ms);
@@ -281,7 +282,7 @@ static void apply_genesis(struct group *group, const Wblog__Entry *entry)
         state_apply_level(&g->state, genesis->level);
     }
     if (entry_is_ours(g, entry) && level_max() > g->state.level) {
-        /* A new cluster need not stay compatible with an older release. */
+        /* Raise the level without the usual wait: a new cluster has no older release to return to. */
         cluster_commands_urge_upgrade(&group->cluster);
     }
 }
@@ -311,7 +312,7 @@ static bool apply_cluster_command(struct group *group, const Wblog__Entry *entry
     return false;
 }
 
-/* Returns `effect` for admin_on_applied. */
+/* Returns true if an operator's command has changed the state: see admin_on_applied. */
 static bool apply_command(struct group *group, uint64_t index, const Wblog__Entry *entry, uint64_t now_ms)
 {
     struct group_context *g = &group->context;

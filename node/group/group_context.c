@@ -3,8 +3,8 @@
 #include <string.h>
 
 enum {
-    /* libraft has at most 32 entries in flight to a follower, and slows down beyond that. Writes leave space
-     * for barriers and for the flush's commands. */
+    /* libraft has at most 32 entries in flight to a follower, and slows down beyond that. Writes use only 8
+     * of them, to leave room for barriers and for the flush's commands. */
     ENTRIES_IN_FLIGHT = 8,
     /* The refused and locked rows of one table may take a quarter of the dirty budget. */
     TABLE_SHARE_DIVISOR = 4,
@@ -49,7 +49,8 @@ void group_wake(struct group_context *g)
     }
     list_push_back(&siblings->awake, &g->awake_link);
     siblings->woken = true;
-    /* The clocks of a sleeping group are old, and the event that wakes it may compute a delay from them. */
+    /* Update the group's clocks, which stood still while it slept: the caller may compute a delay from
+     * them. */
     g->now_ms = g->flush.now_ms = siblings->now_ms;
     g->wall_ms = siblings->wall_ms;
 }

@@ -1,6 +1,6 @@
-/* What all parts of a group share: the configuration, the clocks, the cache state, what is on its way to the
- * log and from the database, and the call that proposes a log entry. This is the lowest layer of a group, and
- * calls none of its parts. Pure. */
+/* What all parts of a group share: the configuration, the clocks, the cache state, the pending writes and
+ * loads, and the call that proposes a log entry. This is the lowest layer of a group, and calls none of its
+ * parts. Pure. */
 #ifndef WB_NODE_GROUP_CONTEXT_H
 #define WB_NODE_GROUP_CONTEXT_H
 
@@ -51,7 +51,7 @@ void group_context_deinit(struct group_context *g);
 
 /* ---- Time ---- */
 
-/* Have the host give the group a turn. Every call and event from outside that may cause work begins so. */
+/* Have the host give the group a turn. Call this in every entry point that may cause work. */
 void group_wake(struct group_context *g);
 /* Ask for a turn at @at_ms at the latest. */
 void group_wake_at(struct group_context *g, uint64_t at_ms);
@@ -88,9 +88,9 @@ static inline bool group_lease_proves_reads(const struct group_context *g)
 {
     return !g->config.quorum_reads && g->env.lease_valid(g->env.data);
 }
-/* True while a command is on its way that changes what writes of mapped keys build on: new mappings, or the
- * QuarantineDrop of a mapped key. No request is evaluated until the command has applied, so each write
- * applies under the mappings that checked it. */
+/* True while new mappings are about to be proposed or in flight, or the QuarantineDrop of a mapped key is in
+ * flight. No request is evaluated meanwhile: a write would be checked against mappings, or build on a value,
+ * that are gone when the write applies. */
 bool group_requests_are_held(const struct group_context *g);
 /* Would @bytes and @entries more exceed the dirty budget? */
 bool group_over_budget(const struct group_context *g, uint64_t bytes, uint64_t entries);
@@ -103,11 +103,11 @@ bool group_claimed_identity(const struct group_context *g, struct flush_identity
 struct flush_settings group_flush_settings(const struct group_context *g);
 /* The message of the flush's present error, or NULL. */
 const char *group_flush_error(const struct group_context *g);
-/* Is a load from the table of @map expected to fail? Then complete copies that need a reload are used as they
- * are. */
+/* Is a load from the table of @map expected to fail? Then a copy that needs a reload is used without one,
+ * unless it may lack fields. */
 bool group_table_is_away(const struct group_context *g, const struct map *map);
-/* Do the refused and the locked rows of @map's table use up their share of the dirty budget? @row_bytes is
- * the size of the row that is to be written, and is taken as the size of all of them. */
+/* Do the refused and the locked rows of @map's table use up their share of the dirty budget? Their bytes are
+ * estimated as their number times @row_bytes, the size of the row that is to be written. */
 bool group_table_is_full(const struct group_context *g, const struct map *map, size_t row_bytes);
 
 #endif

@@ -66,7 +66,7 @@ static void visit_group(struct group_host *host, struct group *group)
     group_count_memory(group);
     if (group_may_sleep(group)) {
         list_remove(&g->awake_link);
-        /* At the next full second, so that all sleeping groups share one wake-up. */
+        /* Wake at the next full second at the latest, so that all sleeping groups share one wake-up. */
         group_wake_at(g, (host->siblings.now_ms / SLEEP_MAX_MS + 1) * SLEEP_MAX_MS);
         host->wake_ms = earlier(host->wake_ms, g->wake_ms);
     }

@@ -13,7 +13,7 @@ struct group_siblings {
     struct list awake;        /* of group_context.awake_link: the groups that the next turn visits */
     bool woken;               /* a group has woken since the turn began its visits */
     uint64_t now_ms, wall_ms; /* of the last turn */
-    uint64_t heartbeat_at_ms; /* when the resting groups next join another group's fence heartbeat */
+    uint64_t heartbeat_at_ms; /* when a connected group next sends the resting groups' heartbeats */
 };
 
 #endif

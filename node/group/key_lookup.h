@@ -9,17 +9,17 @@
 enum key_view {
     VIEW_NEWEST,  /* the leader's view: the key's newest pending write, else as VIEW_APPLIED */
     VIEW_APPLIED, /* the applied entry, unless the row in the database may differ from it */
-    VIEW_STALE,   /* the applied entry, whatever the database has; gives no state with EXPIRED in its name */
+    VIEW_STALE,   /* the applied entry, whatever the database has; an expired key is KEY_ABSENT */
 };
 
 enum key_state {
     KEY_PRESENT,
     KEY_ABSENT,
-    /* Its time has passed, but a later leader with a slower clock could still find it. So its delete must be
-     * logged before a client may notice that the key is gone. */
+    /* The key has expired, and its delete must be logged before a client may see that it is gone. Otherwise a
+     * later leader with a slower clock could show the key again. */
     KEY_EXPIRED,
-    /* The copy of a mapped row has expired, but the application may have prolonged the row with SQL. A
-     * request that reads the key must load it; a blind write treats it as KEY_EXPIRED. */
+    /* The copy of a mapped row has expired, but another program may have extended the row's expiry with SQL.
+     * A request that reads the key must load it; a blind write treats it as KEY_EXPIRED. */
     KEY_MAYBE_EXPIRED,
     KEY_NOT_LOADED, /* only the database knows */
 };

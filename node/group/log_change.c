@@ -47,7 +47,7 @@ static struct value_base replicated_base(const struct state_entry *e)
     return (struct value_base){.value = state_entry_value(e), .version = e->version};
 }
 
-/* What the key of @w will have on every replica when @w applies, if that is certain. */
+/* The value that the key of @w has on every replica just before @w applies; empty if that is not certain. */
 static struct value_base certain_base(const struct log_changes *c, const struct pending_write *w)
 {
     const struct state *s = c->state;

@@ -2,12 +2,12 @@
  * APPEND of ten bytes to a value of 100 KB then costs the log about ten bytes. Pure.
  *
  * Requests and the overlay know whole values only. The leader chooses the form when it proposes the entry. At
- * that moment it knows everything that will apply before the entry: it has applied, or this leader has
- * proposed it. The base of a change is the key's newest write among these. Every replica has the base as long
- * as the key is dirty or retained, also after a snapshot. So a write is logged whole if a command in flight
- * could remove or replace the base:
+ * that moment each earlier log entry has either applied or was proposed by this leader. So the leader knows
+ * the *base* of the change: the key's previous value. Every replica has the base as long as the key is dirty
+ * or retained, also after a snapshot. So a write is logged whole if a command in flight could remove or
+ * replace the base:
  *
- *   in flight                      the base is pending or queued    only batched, quarantined or retained
+ *   in flight                      the base is pending or queued    it is only batched, quarantined, retained
  *   Flushed, Trim, Forget, Reload  change                           whole
  *   QuarantineDrop, Maps           whole                            whole
  *
@@ -22,7 +22,8 @@ struct log_changes {
     const struct state *state;
     const struct overlay *overlay;
     unsigned bytes_min; /* smaller values are always logged whole */
-    /* The log indexes of the newest proposed commands of the table's first and second row. */
+    /* The log index of the newest proposed command that could remove a base that is not queued (such as
+     * Flushed), and of the newest that could remove any base (such as Maps). */
     uint64_t unqueued_unsafe_index, all_unsafe_index;
 };
 
@@ -33,8 +34,8 @@ void log_changes_init(
 void log_changes_note_proposed(struct log_changes *c, const Wblog__Entry *entry, uint64_t index);
 /* Is @value (may be NULL) of @key a candidate for a change? */
 bool log_changes_may_encode(const struct log_changes *c, struct bytes key, const struct value *value);
-/* Encode @w as a change, in the arena of its entry, which is proposed next. False: @w must be logged
- * whole. */
+/* Encode @w, a write of the entry that is proposed next, as a change in that entry's arena. False: @w must be
+ * logged whole. */
 bool log_changes_encode(const struct log_changes *c, const struct pending_write *w, struct bytes *out);
 
 /* Return a reference to the value that results from the committed change @w; pass it to state_apply_write at

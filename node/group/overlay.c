@@ -227,7 +227,7 @@ struct pending_outcome *overlay_find_outcome(const struct overlay *o, uint64_t s
 
 static void remove_proposal(struct overlay *o, struct proposal *p, bool refused)
 {
-    /* From the newest to the oldest, as a key may have been written twice. */
+    /* Undo the writes newest first: removing a key's second write can uncover its first. */
     struct pending_write *reversed = reverse_writes(p->first);
     p->first = NULL;
     for (struct pending_write *w = reversed, *next; w != NULL; w = next) {

@@ -1,7 +1,7 @@
 /* What the leader has proposed and not applied yet: the log entries in flight, and the one that is being
- * filled. Finds the newest proposed write of each key, against which the next request is evaluated, and the
- * outcome of each request with a session, which its retries join. Pure. Emptied when the leader's term
- * ends. */
+ * filled. Finds the newest proposed write of a key, against which the next request is evaluated. Also finds
+ * the outcome (status and results) of a request with a session, so that a retry gets the same answer. Pure.
+ * Emptied when the leader's term ends. */
 #ifndef WB_NODE_OVERLAY_H
 #define WB_NODE_OVERLAY_H
 
@@ -22,7 +22,9 @@ struct pending_write {
     uint8_t type;
     uint32_t ordinal; /* its place in the entry */
     uint64_t conn_id;
-    bool shared; /* another connection has seen it, or has written the key before: every read must see it */
+    /* Another connection has seen this write, or made or seen an older pending write of the key. So every
+     * read must see this write. */
+    bool shared;
     bool replaceable; /* no client will know its version: see overlay_replace */
     bool tied;        /* written by a transaction that wrote other keys, too */
     struct proposal *proposal;
@@ -30,7 +32,7 @@ struct pending_write {
     /* private */
     struct hash_link in_table;   /* if it is the newest write of its key */
     struct pending_write *older; /* the previous pending write of the key, which this one hides */
-    uint64_t older_seq;          /* the proposal of `older`; once it has applied, `older` is invalid */
+    uint64_t older_seq;          /* `seq` of the proposal of `older`, which is freed when it applies */
 };
 
 /* The outcome of a request with a session. */
@@ -70,7 +72,7 @@ struct overlay {
     struct proposal *open; /* being filled, or NULL */
     uint64_t last_seq;
     uint64_t applied_seq; /* the newest proposal that has applied */
-    uint64_t bytes;       /* of the keys and values in all proposals */
+    uint64_t bytes;       /* the sum of all proposals' `bytes` */
 };
 
 /* The approximate size of one write in a log entry. */
@@ -107,10 +109,10 @@ static inline void pending_write_show(struct pending_write *w, uint64_t conn_id)
 /* Add a write to the open proposal: copies @key, takes over the reference to @value (NULL: delete). */
 struct pending_write *overlay_add(struct overlay *o, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, uint64_t conn_id);
-/* Replace @w by another write of its key (takes over the reference to @value), so that a key that many
- * requests write is in the entry once. @w must be replaceable, the newest write of its key, and in the open
- * proposal. Requests that have read the replaced value are answered when the entry has applied, as if both
- * writes were in it. */
+/* Coalesce a new write of the same key into @w (takes over the reference to @value), so that a hot key is in
+ * the log entry only once. @w must be replaceable, the newest write of its key, and in the open proposal.
+ * Requests that have read the replaced value are answered when the entry has applied, as if both writes were
+ * in it. */
 void overlay_replace(struct overlay *o, struct pending_write *w, uint8_t type, struct value *value,
     uint64_t expires_at_ms, uint64_t conn_id);
 /* Add the outcome of request @sequence of @session to the open proposal. There must be none yet. Copies
@@ -124,7 +126,7 @@ void overlay_proposed(struct overlay *o, uint64_t index);
  * it with proposal_destroy. */
 /* The log has refused the open proposal. */
 struct proposal *overlay_refused(struct overlay *o);
-/* The oldest proposal in flight has applied. NULL unless its number is @seq. */
+/* The proposal @seq has applied. Returns NULL unless it is the oldest one in flight. */
 struct proposal *overlay_applied(struct overlay *o, uint64_t seq);
 /* The term has ended: any proposal, in flight or open, oldest first; NULL when none is left. */
 struct proposal *overlay_abandon(struct overlay *o);

@@ -14,9 +14,9 @@
  *
  * Any state can end in DONE. request_set_state (requests/request_queue.c) checks each move.
  *
- * The answer of a request that writes nothing is computed in the order of its connection's requests, and
- * again only if the log refuses a write that the request has read. It is sent when the writes that it has
- * read have applied, and only under the leader's lease.
+ * A request that writes nothing is evaluated in the order of its connection's requests. Its answer is then
+ * kept until the writes that it has read have applied, and the leader's lease is valid. The answer is
+ * computed again only if the log refuses one of those writes.
  *
  * Each request finishes exactly once, never inside group_submit. A write that may be in the log finishes with
  * OK when its entry applies, or with UNKNOWN when leadership ends or its deadline passes. */
@@ -71,14 +71,15 @@ struct group_update {
     const struct operation *operations; /* `n` of them; all are executed, in their order, or none */
     /* Exactly once (node/state/sessions.h): a retry with the same session and sequence gets the first
      * answer. */
-    uint64_t session; /* 0: none */
-    uint64_t sequence, first_awaited;
-    bool retry;  /* the client has sent this sequence number before */
-    bool tagged; /* `sequence` contains a tag of the client's user: see sessions_claim */
+    uint64_t session;                 /* 0: none */
+    uint64_t sequence, first_awaited; /* first_awaited: the lowest sequence that the client still waits for */
+    bool retry;                       /* the client has sent this sequence number before */
+    bool tagged;                      /* `sequence` contains a tag of the client's user: see sessions_claim */
 };
 
-/* The function of a transaction. OK: apply its writes. AGAIN: the function needs a version that is not known
- * yet, and is called again later. Any other status: apply nothing, and answer with this status. */
+/* The function of a transaction. OK: apply its writes. AGAIN: call the function again later; it has paused,
+ * or needs the version of a write that has no log index yet. Any other status: apply nothing, and answer with
+ * this status. */
 typedef enum status group_evaluate(struct group_request *request, struct transaction *t);
 
 struct group_transaction {
@@ -119,9 +120,9 @@ struct group_scan {
     /* only for a listing of all keys */
     struct key_listing *listing; /* in and out, instead of `cursor` */
     uint32_t skipped_types;      /* a bit for each enum value_type */
-    bool without_tables;         /* do not go through mapped tables, even listed ones */
+    bool without_tables;         /* skip all mapped tables, even those mapped as `listed` */
     uint32_t examined;           /* out: rows of the database, or steps of state_scan */
-    /* private: the page that was asked for, and the state of the flush at that time */
+    /* private: the token of the query for a page of rows, and the flush's position when the query was sent */
     uint64_t token, last_batch, flushed_index;
 };
 
@@ -190,8 +191,8 @@ struct group_request {
         struct added_keys *added; /* keys that its function has found; NULL: none */
         char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
         bool loaded;              /* it has waited for a load */
-        bool missed;              /* it was counted as a miss, so it is no hit */
-        bool load_for_order;      /* it waits for loads only to keep the order of its connection */
+        bool missed;              /* it was counted as a cache miss */
+        bool load_for_order;      /* it goes on if its load fails: it needs no row, e.g. only keeps order */
         bool answered;            /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;        /* a barrier that was proposed after its evaluation has applied */
         bool in_quarantine;       /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */
@@ -221,13 +222,13 @@ static inline bool request_has_open_keys(const struct group_request *r)
     return r->op == GROUP_TRANSACTION && r->transaction.open_keys;
 }
 
-/* Let the paused @r be evaluated again, and the later requests of its connection. */
+/* Make the paused @r ready again, together with the later requests of its connection. */
 void group_resume(struct group_request *r);
-/* The message of the TIMEOUT of paused requests. */
+/* The message with which a paused request times out. */
 extern const char group_paused_too_long[];
 
-/* Give the submitted @r a sentence, cut at LIMIT_REFUSAL_BYTES. It becomes the message if @r finishes, now or
- * later, with INVALID and no other message. */
+/* Store a reason for refusing the submitted @r, cut at LIMIT_REFUSAL_BYTES. The reason becomes r->message if
+ * @r finishes, now or later, with INVALID and no other message. */
 void group_explain_refusal(struct group_request *r, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -55,7 +55,7 @@ uint64_t stamp_now(struct stamp_clock *c, uint64_t now_ms, uint64_t wall_ms)
         stamp = stamp < c->newest_ms ? c->newest_ms : stamp;
         c->seen_ms = now_ms;
     } else {
-        return stamp; /* too little time to correct anything: keep the base, so that corrections add up */
+        return stamp; /* an eighth of `passed` rounds to 0: keep the base, so that the time adds up */
     }
     c->stamp_ms = stamp;
     return stamp;

@@ -13,14 +13,15 @@
 enum { STAMP_BOUND_MS = 60 * 1000 };
 
 struct stamp_clock {
-    uint64_t stamp_ms;  /* the newest stamp issued, or applied and ahead of this clock */
+    uint64_t stamp_ms;  /* the clock's base: a stamp that was issued here, or a later one that applied */
     uint64_t seen_ms;   /* monotonic time at that moment */
     uint64_t newest_ms; /* the newest stamp applied: no later stamp is lower */
     bool live;          /* seen_ms is valid: this process has measured it */
 };
 
-/* Note that a log entry with @stamp_ms was applied at @now_ms. The entry is older than @now_ms, so it never
- * sets the clock back. @replaying: it comes from disk, so its age is unknown. */
+/* Note that a log entry with @stamp_ms was applied at @now_ms. The clock moves only forward, as the stamp is
+ * from some time before @now_ms. @replaying: the entry comes from disk or a snapshot, so its age is
+ * unknown. */
 void stamp_observe(struct stamp_clock *c, uint64_t stamp_ms, uint64_t now_ms, bool replaying);
 /* Move the clock to @wall_ms if that is ahead, however far. */
 void stamp_advance(struct stamp_clock *c, uint64_t now_ms, uint64_t wall_ms);

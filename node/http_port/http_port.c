@@ -9,8 +9,8 @@
 #include "proto/address.h"
 #include "proto/base/alloc.h"
 
-/* One request, until its reply. Each request is authenticated separately, because a proxy sends the requests
- * of many people over one connection. */
+/* The state of one HTTP request until it is answered. Each request is authenticated separately, because a
+ * proxy sends the requests of many people over one connection. */
 struct visit {
     struct http_port *port;
     struct http_request *request;
@@ -98,8 +98,8 @@ static const struct route {
 /* ---- Who may ask ---- */
 
 /* Does the Host header name this node? This guards against DNS rebinding: a web site can point its own name
- * at this node's address, and then use a visitor's browser to read all that needs no password. Such a request
- * has the web site's name in its Host header. */
+ * at this node's address, and then use a visitor's browser to read every page that needs no password. Such a
+ * request has the web site's name in its Host header. */
 static bool is_own_host(const struct http_port *port, struct bytes host)
 {
     char name[ADDRESS_HOST_BYTES] = "";
@@ -175,7 +175,7 @@ void http_port_on_request(void *data, struct http_request *request)
     if (http_basic_decode(request->head.authorization, room, &given.name, &given.password)) {
         v->attempt = access_log_in(v->port->access, &given, &v->login, visit_on_login, v);
     }
-    if (v->attempt == NULL) { /* accepted at once, or no credentials: then the default user applies */
+    if (v->attempt == NULL) { /* accepted at once, or no credentials (the default user) */
         visit_on_login(v, true);
     }
 }

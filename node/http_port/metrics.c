@@ -11,7 +11,7 @@
 #define LATENCY     "wbcache_request_duration_seconds"
 #define KEY_LATENCY "wbcache_key_request_duration_seconds"
 #define REFUSALS    "wbcache_refusals_total"
-enum { FIRST_BUCKET = 5, LAST_BUCKET = 24 }; /* 32 microseconds to 17 seconds */
+enum { FIRST_BUCKET = 5, LAST_BUCKET = 24 }; /* the exported buckets: 32 microseconds to 17 seconds */
 
 static bool name_ends_with(const char *name, const char *end)
 {
@@ -72,7 +72,8 @@ static void metric_write_groups(
 {
     for (size_t i = 0; i < status->n_groups; i++) {
         const Wbrpc__GroupStatus *group = status->groups[i];
-        /* A former leader keeps its last error, which would raise an alert for ever. */
+        /* Skip the flush error of a former leader: it keeps its last error, which would raise an alert for
+         * ever. */
         if (strstr(row->field, "flush_error") != NULL && strcmp(group->flush_state, "off") == 0) {
             continue;
         }

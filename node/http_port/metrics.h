@@ -31,11 +31,12 @@ struct metric_row {
 extern const struct metric_row metric_rows[];
 extern const size_t metric_row_count;
 
-/* Append all rows and the outcomes, and then the heading of the commands' latencies. */
+/* Append all metrics except the commands' latencies. The text ends with the HELP and TYPE lines for those
+ * latencies, which metrics_write_latency appends. */
 void metrics_write(const Wbrpc__StatusReply *status, const struct metric_extras *extras, struct buf *out);
 
-/* metrics_write_latency appends the histogram of one command, and must follow metrics_write. It is a
- * latency_visit whose data is a struct metrics_port. */
+/* metrics_write_latency appends the histogram of one command; call it after metrics_write. It is a
+ * latency_visit callback, and its @data is this struct. */
 struct metrics_port {
     const char *name;
     struct buf *out;

@@ -84,7 +84,7 @@ void overview_problems(const struct overview *o, uint64_t now_ms, struct problem
         in.nodes[i] = (struct problems_node){.id = node->id, .address = node->address};
         if (overview_hears(node, now_ms)) {
             statuses[i] = *node->status;
-            statuses[i].disk_low = node->disk_low; /* older releases tell it only in their greetings */
+            statuses[i].disk_low = node->disk_low; /* from the greeting: older statuses lack it */
             in.nodes[i].status = &statuses[i];
         } else {
             in.nodes[i].code = STATUS_UNAVAILABLE;

@@ -66,7 +66,7 @@ void overview_deinit(struct overview *o);
  * their status. */
 void overview_set_nodes(struct overview *o, const struct members *list, uint64_t self_id);
 
-/* Begin a sample, which the statuses that follow will complete. */
+/* Begin a new sample of the history. overview_on_status fills it in as statuses arrive. */
 void overview_tick(struct overview *o, uint64_t now_ms);
 /* Store a packed StatusReply of @node_id, which may be this node. A status from an unknown node, or with
  * another number of groups, is ignored. */
@@ -85,7 +85,7 @@ void overview_problems(const struct overview *o, uint64_t now_ms, struct problem
 /* Append the metric wbcache_problem: one series for each kind of problem that is present. */
 void overview_write_problem_metrics(const struct overview *o, uint64_t now_ms, struct buf *out);
 
-/* What the user may see, apart from numbers. */
+/* Which keys and messages the user of the page may see. Every user sees all numbers. */
 struct overview_viewer {
     bool (*sees_key)(const void *user, struct bytes key);
     const void *user;

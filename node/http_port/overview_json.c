@@ -97,8 +97,8 @@ static json_t *integer_or_null(bool known, json_int_t number)
     return known ? json_integer(number) : json_null();
 }
 
-/* Oldest first: [milliseconds ago, writes, reads, rows flushed, milliseconds behind, refusals, hits in a
- * thousand reads, p50 and p99 in microseconds]. */
+/* One array for each sample, the oldest first: [milliseconds ago, writes, reads, rows flushed, milliseconds
+ * behind, refusals, hits in a thousand reads, p50 and p99 in microseconds]. */
 static json_t *shown_history(const struct overview *o, uint64_t now_ms)
 {
     json_t *out = json_array();

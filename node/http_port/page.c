@@ -6,7 +6,8 @@
 
 extern const unsigned char page_text[]; /* from page/embed.cmake; it ends with a 0 */
 
-/* Append a directive that allows the inline element between the two tags, by its hash. */
+/* Append a Content-Security-Policy @directive with the SHA-256 of the page's text between the two tags, so
+ * that the browser accepts that inline script or style. */
 static void page_allow(const char *directive, const char *begin_tag, const char *end_tag, struct buf *out)
 {
     const char *begin = strstr((const char *)page_text, begin_tag) + strlen(begin_tag);

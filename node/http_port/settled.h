@@ -20,7 +20,7 @@ struct settled_view {
     unsigned self; /* index into the list */
     uint32_t group_count;
     struct settled_node {
-        const Wbrpc__StatusReply *status; /* has all groups; NULL: the connected process has sent none */
+        const Wbrpc__StatusReply *status; /* NULL: not connected, or no status since the node's start */
         uint64_t heard_ms;
     } nodes[LIMIT_NODES]; /* in the order of the list */
     uint64_t now_ms;

@@ -33,9 +33,10 @@ struct slow_log {
     uint64_t skipped, skipped_max_us;
 };
 
-/* Log @request if it has reached the threshold, and the period has a line left. */
+/* Log @request if it took at least threshold_us. If the period's lines are used up, only count it. */
 void slow_log_add(struct slow_log *log, const struct slow_request *request);
-/* When the period has ended, log how many requests got no line. @now_ms is on the clock of received_us. */
+/* When the period has ended, log how many slow requests were skipped. @now_ms is on the clock of
+ * received_us. */
 void slow_log_turn(struct slow_log *log, uint64_t now_ms);
 
 #endif

@@ -6,8 +6,8 @@
 #include "proto/level.h"
 #include "raft/members/members_query.h"
 
-/* The question is repeated, because the other node may still be starting, or may not have applied the list
- * that has this node yet. */
+/* The query for the list of members is retried, because the other node may still be starting, or may not yet
+ * have applied the list that names this node. */
 enum { JOIN_TIMEOUT_MS = 30 * 1000, JOIN_PAUSE_MS = 200 };
 
 bool join_read_folder(struct config *config, struct data_dir_contents *out, char *errmsg, size_t len)
@@ -91,8 +91,8 @@ bool join_ask_nodes(const struct config *config, struct data_dir_contents *folde
     bool list_may_exist =
         is_new || folder->level >= LEVEL_MEMBERS || known.version > 0 || config->join != NULL;
     /* A voter that knows neither a cluster tag nor a list may have founded a second cluster of the same name.
-     * It must not ask: the question carries no folder id, so it would be given the tag of the first
-     * cluster. */
+     * Such a voter must not ask: the query carries no folder id, so the voter would be given the first
+     * cluster's tag. */
     bool may_be_foreign = folder->standing == STANDING_VOTER && copy->cluster_tag == 0 &&
                           config->n_nodes > 0 && copy->members.version == 0;
     if (copy->removed || !list_may_exist || may_be_foreign || query.n_addresses == 0) {

@@ -1,12 +1,12 @@
-/* Tells the operator whether a node can listen where it is configured to, and where it really does. */
+/* Checks that a node can listen on its configured addresses, and logs the addresses that it has bound. */
 #ifndef WB_NODE_LISTEN_H
 #define WB_NODE_LISTEN_H
 
 #include "node/config/config.h"
 
-/* Return false, with @errmsg, if this machine does not have the address that @port is to listen on. An
- * announced host name is not checked, because it may resolve only once the node runs. The check binds to port
- * 0, so it does not disturb a running node. */
+/* Return false, with @errmsg, if this machine does not have the address that @port is to listen on. A port
+ * without a *_listen setting is not checked if it announces a host name, because the name may resolve only
+ * once the node runs. The check binds to port 0, so it does not disturb a running node. */
 bool listen_check(const struct config *config, enum config_port port, char *errmsg, size_t len);
 
 /* Log the address that the socket @fd of @port is bound to. Warn if that is a loopback address although other

@@ -33,8 +33,8 @@ static void node_on_timer(uv_timer_t *timer)
 
 /* Return whether the process was suspended for longer than an election timeout. The caller then lets the loop
  * poll the sockets once before any timer is handled. Otherwise the overdue timers would end the leadership
- * first, and results of that leadership that wait in the sockets would be lost, such as the database's
- * refusal of the last flush. */
+ * first, and answers that wait in the sockets would be dropped, such as the database's refusal of the last
+ * flush. */
 static bool node_was_stopped(struct node *n, uint64_t now)
 {
     bool stopped = n->turned_ms != 0 && now > n->turned_ms + n->config->raft.election_timeout_ms;
@@ -263,7 +263,8 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     }
     node_set_slow_thresholds(n, config);
     /* libuv runs prepare handles in the reverse order of their starts. This handle is started after those of
-     * the servers, so it runs before them, and they send a turn's replies before the loop blocks. */
+     * the servers, so node_turn runs first, and the servers then send the turn's replies before the loop
+     * blocks. */
     uv_prepare_start(&n->prepare, node_on_prepare);
     node_log_listeners(n);
     node_set_users(n, config);
@@ -356,7 +357,7 @@ static void node_on_server_closed(void *data)
     }
 }
 
-/* The turns go on until all ports have closed, and must not use the closed Redis server. */
+/* Clear the pointer, because node_turn runs until all ports have closed, and must not use this server. */
 static void node_on_redis_server_closed(void *data)
 {
     struct node *n = data;

@@ -34,7 +34,8 @@ _Noreturn void node_exit_removed(const struct logger *logger);
 void node_reload(struct node *node);
 
 /* Hand leadership over, answer pending requests, close everything and free the node; then nothing keeps the
- * loop running. A second call ends the wait for clients that still receive their replies. */
+ * loop running. After a second call, ports that are not closing yet will close without waiting for clients to
+ * read their replies. */
 void node_stop(struct node *node);
 
 #endif

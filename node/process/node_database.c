@@ -1,9 +1,9 @@
 /* Observes PostgreSQL for the whole node, on two connections of its own.
  *
- * The probe finds out whether this node can connect, and tells the roster, which moves leaders to nodes that
- * can. Each probe opens a new connection, because an open connection survives a changed password or
- * pg_hba.conf, and takes long to notice dropped packets. A node probes at its start, when its flushes or
- * loads fail, and while the roster asks for probes. A healthy cluster makes no probes.
+ * The probe finds out whether this node can connect, and tells the roster (raft/members/roster.h), so that
+ * leaders move to nodes that can. Each probe opens a new connection, because an open connection survives a
+ * changed password or pg_hba.conf, and takes long to notice dropped packets. A node probes at its start, when
+ * its flushes or loads fail, and while the roster asks for probes. A healthy cluster makes no further probes.
  *
  * The watcher (option `watch`) is notified when another program changes rows. The clean copies of these rows
  * are then dropped from memory. */
@@ -24,7 +24,7 @@
 enum {
     LOOK_MS = 250,       /* between two checks whether a probe is needed */
     PROBE_MS = 2000,     /* the shortest time between the starts of two probes */
-    STALL_MIN_MS = 1000, /* a flush has stalled when two fence heartbeats and this time have passed */
+    STALL_MIN_MS = 1000, /* a stall: fresh_as_of is unchanged for two fence heartbeats plus this time */
 };
 
 #define TOO_MANY_CONNECTIONS "53300"
@@ -37,7 +37,8 @@ static void end_probe(struct node *n, const struct flush_error *error)
     bool was_lost = roster->database.lost_ms != 0;
     enum roster_probe result = ROSTER_PROBE_REACHED;
     if (error != NULL && strcmp(error->sqlstate, TOO_MANY_CONNECTIONS) == 0) {
-        /* A full server is full for all nodes, and moving the leaders would need even more connections. */
+        /* Do not count this as a failure: a server without free connections refuses all nodes, and moving the
+         * leaders would need even more connections. */
         result = ROSTER_PROBE_UNDECIDED;
     } else if (error != NULL) {
         result = ROSTER_PROBE_FAILED;

@@ -57,7 +57,7 @@ static struct group_log_progress node_group_log_progress(void *data)
 {
     const struct node_group *g = data;
     struct replica_info info = {0};
-    if (g->node->server != NULL) { /* during a stop, the replicas are closed once the server is gone */
+    if (g->node->server != NULL) { /* NULL at the end of a stop, when the replicas are being closed */
         replica_info(node_group_replica(g), &info);
     }
     return (struct group_log_progress){.now_us = clock_boot_ns() / 1000,
@@ -174,8 +174,8 @@ uint64_t node_wall_ms(struct node *n)
     uint64_t now_ms = clock_boot_ms(), own_ms = clock_wall_ms();
     uint64_t wall_ms = cluster_clock_wall_ms(clock, own_ms, now_ms);
     if (clock->n_peers != n->clocks_known) {
-        /* The median can jump ahead when a further clock becomes known: of only two clocks the earlier
-         * counts, and that may have been the wrong one. */
+        /* Let the groups' timestamps jump ahead when another peer's clock becomes known. With only two clocks
+         * the earlier one was used, and it may have been the wrong one. */
         n->clocks_known = clock->n_peers;
         for (uint32_t i = 0; i < n->config->groups; i++) {
             group_advance_clock(n->groups[i].group, now_ms, wall_ms);
@@ -191,8 +191,8 @@ uint64_t node_wall_ms(struct node *n)
     return wall_ms;
 }
 
-/* Advance the time of a group that this node begins to lead to the cluster's wall clock. The group's time may
- * have stood still while it had no leader. */
+/* When this node becomes the leader of @g, advance the group's log timestamps to the cluster's wall clock.
+ * They may have stood still while the group had no leader. */
 static void node_set_leader_clock(const struct node_group *g)
 {
     uint64_t wall_ms = node_wall_ms(g->node), now_ms = clock_boot_ms();
@@ -245,8 +245,8 @@ static void node_group_on_leader_ready(void *data, uint64_t term)
     node_set_leader_clock(g);
     group_on_leader_ready(g->group, term, clock_boot_ms());
     if (g->node->watched || (g->node->config->watch && maps_count(group_state(g->group)->maps) > 0)) {
-        /* Notifications about a key may have reached this node, as a follower, before it applied an older
-         * write of that key. That write would leave an outdated clean copy, so all copies are dropped now. */
+        /* Drop all clean copies. As a follower, this node may have been notified of a changed row first, and
+         * applied an older write of that key afterwards, which left an outdated copy. */
         group_invalidate_all(g->group);
     }
 }
@@ -377,7 +377,7 @@ static void node_create_group(struct node *n, uint32_t i, bool adopt)
         .loader = &node_group_loader_ops,
         .loader_data = g,
     };
-    /* The group and its flusher point to each other, so the group gets its pointer afterwards. */
+    /* The group and its flusher point to each other, so group_set_flusher is called once both exist. */
     g->group = group_create(&group, &env);
     g->flusher =
         pg_flusher_create(n->loop, &flusher, group_flusher_events(), group_flusher_events_data(g->group));

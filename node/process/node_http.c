@@ -21,7 +21,7 @@ struct node_http {
     struct http_port port;
     struct overview overview;
     struct settled settled;
-    uint64_t processes[LIMIT_NODES]; /* [i]: the process that sent the status of overview.nodes[i] */
+    uint64_t processes[LIMIT_NODES]; /* [i]: the id of the process that sent overview.nodes[i].status */
     uv_timer_t timer;
     uint64_t led_ms; /* when a group last had a leader; 0: never */
     void (*close_cb)(void *node);

@@ -30,14 +30,15 @@ struct logged_events {
     bool flushes;
 };
 
-/* One group of this node with what connects it to the rest of the node. */
+/* One group on this node, with its flusher and the node's bookkeeping for it. */
 struct node_group {
     struct node *node;
     uint32_t index;
     struct group *group;
     struct pg_flusher *flusher;
     struct logged_events logged;
-    /* Entries up to this index were already on disk when the node started, so their age is unknown. */
+    /* Entries up to this index were already on disk when the node started, so the time of their writes is
+     * unknown. */
     uint64_t replay_until;
     struct snapshot_draft snapshot; /* in use while a snapshot is being made */
 };
@@ -107,7 +108,7 @@ struct node {
     struct pg_loader *loader;
     struct flush_slots slots;   /* the connections that the groups' flushers share */
     struct pg_watcher *watcher; /* NULL: not configured */
-    bool watched;               /* the watcher is notified of changes by others */
+    bool watched;               /* the watcher is connected, and all tables have their triggers */
     struct node_schema schema;
     struct node_probe probe;
     struct node_quiet quiet;
@@ -123,7 +124,7 @@ struct node {
     struct client_port client_port;
     struct node_redis redis;
     struct node_http *http; /* NULL: closed */
-    unsigned servers;       /* ports that are being closed; 0 until then */
+    unsigned servers;       /* during a stop: how many ports are still closing; else 0 */
     uv_prepare_t prepare;
     uv_timer_t timer;
     bool replaying; /* raft_host_start is applying the log on disk */
@@ -158,24 +159,25 @@ uint64_t node_wall_ms(struct node *n);
 
 /* ---- node_members.c: the list of members ---- */
 
-/* Put a newer list in force. Call it in each turn. It ends the process if this node was removed. */
+/* Adopt a newer list of members, if there is one. Ends the process if this node was removed. Call it in each
+ * turn. */
 void node_follow_members(struct node *n, uint64_t now_ms);
 /* See client_port_ops.change_members. */
 enum members_verdict node_change_members(
     void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
 /* As the leader of group 0, complete joins and removals. Call it after the groups' turn. */
 void node_advance_members(struct node *n, uint64_t now_ms);
-/* Add the list to @out, and the voters to each group that @out has. */
+/* Add the list of members to @out, and each group's voters and standbys to @out->groups. */
 void node_fill_members_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
 
 /* ---- node_settings.c: the settings that a reload can change ---- */
 
-/* Put a part of @config in force, also for open connections. @config is borrowed until return. The ports must
- * be listening. */
+/* Each applies its part of @config, also to open connections. @config is borrowed until return. The ports
+ * must be listening. */
 void node_set_users(struct node *n, const struct config *config);
 void node_set_peers(struct node *n, const struct config *config);
 void node_set_slow_thresholds(struct node *n, const struct config *config);
-/* Put @policy, which is borrowed until return, in force. */
+/* Make @policy the node's TLS settings. @policy is borrowed until return. */
 void node_set_tls(struct node *n, const struct tls_policy *policy);
 /* Return the callback with which a server asks whether a connection is unauthenticated. */
 struct gate_keeper node_gate_keeper(const struct node *n);
@@ -190,7 +192,8 @@ uint64_t node_memory(const struct node *n);
 /* Evict clean keys while the groups hold more than memory_max, as far as one turn of the loop allows. Returns
  * true if there is more to evict. */
 bool node_evict(struct node *n);
-/* When writes and their retention have ended, give the memory that they needed back to the system. */
+/* Once the node is idle and has no dirty or retained keys, compact the Raft logs and return free memory to
+ * the system. */
 void node_release_memory(struct node *n, uint64_t now_ms);
 
 /* ---- node_database.c: the probe and the watcher ---- */

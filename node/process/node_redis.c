@@ -51,10 +51,9 @@ void node_redis_note_leaders(struct node *n, uint64_t now_ms)
     }
 }
 
-/* Has @node just come up, so that leader balancing will soon give it a group? A node that is stopping looks
- * similar: it answers, and leads nothing. The difference is that a restarted node has sent a greeting since
- * it last led. The greeting arrives shortly before the leaders reach the node, so for RECONNECT_MS the
- * greeting alone is enough. */
+/* Has @node just come up, so that leader balancing will soon give it a group? A stopping node also answers
+ * and leads nothing, but only a restarted node has sent a greeting since it last led. For RECONNECT_MS after
+ * its greeting the node need not answer yet, because the leaders reach it a little later. */
 static bool node_is_returning(const struct node *n, unsigned node)
 {
     enum { RECONNECT_MS = 1000 };

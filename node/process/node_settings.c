@@ -1,6 +1,6 @@
 /* The settings that can change while a node runs: users, the authentication of peers, TLS, and the thresholds
  * for slow requests. Each has a function node_set_..., which the start and every reload call, and which warns
- * the operator if the setting leaves a gap.
+ * the operator of a risk, such as a port that needs no password.
  *
  * A reload is all or nothing: every step that can fail belongs in reload_prepare, and reload_commit cannot
  * fail. node.config remains the configuration of the start, so each node_set_... copies what it needs. */
@@ -227,8 +227,8 @@ static bool check_peers_accept(const struct node *n, struct reload *r)
         return true;
     }
     char why[TLS_ERROR_BYTES + 32];
-    /* The address comes from the list of members. A file without node sections lacks it, so config_load could
-     * not make this check. */
+    /* Check the new certificate against this node's peer address. config_load could not do that for a file
+     * without node sections, because the address is then only in the list of members. */
     if (!peer_trust_accepts_itself(fresh, self->peer, why, sizeof why)) {
         snprintf(r->error, sizeof r->error, "%s: peers: " CONFIG_PEERS_REFUSE, n->config->path, why);
         return false;
@@ -243,8 +243,9 @@ static bool check_peers_accept(const struct node *n, struct reload *r)
     return true;
 }
 
-/* Refuse a new certificate that clients would probably reject. If the file `ca` verifies the present
- * certificate, clients are likely to trust only that file, so it must verify the new certificate, too. */
+/* Refuse a new certificate that clients would probably reject. If the configured CA file (`ca`) verifies the
+ * present certificate, clients probably trust only those CAs. So `ca` must verify the new certificate,
+ * too. */
 static bool check_clients_accept(const struct node *n, struct reload *r)
 {
     struct tls_context *old = n->tls.policy.context, *fresh = r->config.tls.context;
@@ -265,7 +266,7 @@ static bool reload_prepare(const struct node *n, struct reload *r)
     if (config_load(n->config->path, &r->config, r->error, sizeof r->error) != STATUS_OK) {
         return false;
     }
-    if (r->config.warning != NULL) { /* such as an unclosed comment, which hides the users after it */
+    if (r->config.warning != NULL) { /* refuse: an unclosed comment, for example, may hide users */
         snprintf(r->error, sizeof r->error, "%s", r->config.warning);
         return false;
     }

@@ -36,7 +36,8 @@ static void add_replica_counters(
     info->last_index = raft->last_index;
     info->commit_index = raft->commit_index;
     info->contact_age_ms = replica_contact_age_ms(node_group_replica(g));
-    /* The group's own indexes can be lower: barriers and configuration changes do not reach the group. */
+    /* Use the replica's applied index. The group's can be lower, because the group never sees barriers and
+     * configuration changes. */
     info->applied_index = raft->applied_index;
     if (info->dirty_entries == 0) {
         info->flushed_index = raft->applied_index;
@@ -187,7 +188,7 @@ static int refusal_cause(const Wbrpc__RefusalCount *refusals)
     return cause;
 }
 
-/* Subtract the counts of 10 to 20 seconds ago from out->refusals, which must be filled in already. */
+/* Set out->recent_refusals to out->refusals, which must be filled in, less the counts of 10 to 20 s ago. */
 static void fill_recent_refusals(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->recent_refusals = arena_alloc(arena, (out->n_refusals + 1) * sizeof(Wbrpc__RefusalCount *));

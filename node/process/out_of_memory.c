@@ -10,8 +10,8 @@
 
 #include "proto/base/alloc.h"
 
-/* libraft allocates whatever length a peer's message states. If an absurdly large allocation fails, only that
- * connection must end, not the node. */
+/* A failed allocation above this size returns NULL instead of aborting. libraft allocates whatever length a
+ * peer's message states, and an absurd length must end only that connection, not the node. */
 enum { PLAUSIBLE_BYTES_MAX = 1024 * 1024 * 1024 };
 
 static void *heap_checked(void *ptr, size_t size)

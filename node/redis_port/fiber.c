@@ -46,7 +46,7 @@ static void fiber_prepare_context(struct fiber *f)
     f->own.uc_link = &f->caller;
     uint64_t address = (uintptr_t)f;
     makecontext(&f->own, (void (*)(void))fiber_main, 2, (unsigned)(address >> 32), (unsigned)address);
-    /* If the context names its stack, AddressSanitizer forgets the stack's frames at each switch. */
+    /* Hide the stack from AddressSanitizer, which would forget the stack's frames at each switch. */
     f->own.uc_stack = (stack_t){0};
 }
 

@@ -13,14 +13,15 @@
 /* What the port needs from the node around it. */
 struct redis_port_ops {
     struct group *(*group)(void *data, uint32_t group);
-    /* Fill in *@out, except its functions, `data` and `stats`. Pointers stay valid until the next call. */
+    /* Fill in *@out, except the functions, `data`, `stats`, `scripts` and `slot_shift`, which the port sets.
+     * Pointers stay valid until the next call. */
     void (*view)(void *data, struct redis_node_view *out);
     /* Return the current leader of @group as an index into the view's nodes, or -1 if it is unknown. This
      * must be cheap, because a client with an outdated slot map causes a call for each command. */
     int (*leader)(void *data, uint32_t group);
     /* Return the term of this node's replica of @group. */
     uint64_t (*term)(void *data, uint32_t group);
-    /* Read the clock of resp_request.received_us. */
+    /* Return the current time, on the same clock as resp_request.received_us. */
     uint64_t (*now_us)(void *data);
 };
 
@@ -38,8 +39,8 @@ struct redis_port_config {
     struct slow_log *slow_log;   /* the node's log of slow requests, with its own threshold; borrowed */
     const struct logger *logger; /* for redis.log; may be NULL */
     unsigned script_ms;          /* the processor time after which a script is ended */
-    /* A limit for all connections together. It applies separately to what MULTI and WATCH keep, to replies
-     * that wait for their group, and to the keys that unfinished SCAN and KEYS commands have found. */
+    /* The limit for each of three sums over all connections: queued commands and watched keys; replies that
+     * wait for their group; the keys that unfinished SCAN and KEYS commands have found. */
     size_t multi_bytes_max;
     uint64_t random_seed;
     bool allow_flushdb;
@@ -58,7 +59,8 @@ void redis_port_on_error(void *data, struct bytes reply);
 void redis_port_on_close(void *data, void *client);
 /* Set the server whose connections CLIENT LIST shows. */
 void redis_port_set_server(struct redis_port *port, const struct resp_server *server);
-/* Reject all new commands and those that wait for a leader, because the node stops. */
+/* Call this when the node begins to stop. Fails the commands that wait in the port. From now on, a command
+ * that needs a group gets MOVED or CLUSTERDOWN. */
 void redis_port_stop(struct redis_port *port);
 /* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
  * wait for a leader, walks and long scripts. */
@@ -76,8 +78,8 @@ void redis_port_visit_latencies(const struct redis_port *port, latency_visit *vi
 /* Return the counters for the metrics, which CONFIG RESETSTAT does not reset. Valid as long as the port. */
 const struct outcomes *redis_port_outcomes(const struct redis_port *port);
 
-/* Call this when the list of nodes in the view has changed. For each former index of a node, @new_bits has
- * 1 << its new index, or 0 if the node has left. */
+/* Call this when the list of nodes in the view has changed. @new_bits[i] is 1 << j if the node at index i has
+ * moved to index j, and 0 if that node has left. */
 void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES]);
 
 #endif

@@ -70,7 +70,7 @@ void redis_update_gate(struct redis_dispatch *d)
 
 static void redis_login_done(void *data, bool right)
 {
-    struct redis_dispatch d = ((struct redis_login *)data)->d; /* the reply frees the original */
+    struct redis_dispatch d = ((struct redis_login *)data)->d; /* a copy: replying frees @data */
     d.conn->login = NULL;
     redis_update_gate(&d);
     redis_conn_resume(d.conn);

@@ -5,10 +5,11 @@
 
 #include "node/redis_port/redis_port_reply.h"
 
-/* Return whether the client may run the command. If not, the command was taken care of: it was rejected, or
- * it carries a password and will be run when that has been checked. */
+/* Return whether the client may run the command. If not, the caller has nothing more to do: the command was
+ * rejected, or is a login, which is answered here once its password has been checked. */
 bool redis_admit(struct redis_dispatch *d);
-/* Tell the server, which limits unauthenticated clients, that the client's login has changed. */
+/* Copy the client's login state to the server's conn_gate, which limits unauthenticated clients. Call this
+ * whenever that state changes. */
 void redis_update_gate(struct redis_dispatch *d);
 /* Fail the login of @c if one is in progress, because the connection has closed. */
 void redis_cancel_login(struct redis_conn *c);

@@ -3,12 +3,12 @@
 #include "node/redis_port/commands/cluster_view.h"
 #include "node/redis_port/redis_port_keyed.h"
 
-enum { DELETE_KEYS_MAX = 512 }; /* half a log entry, if the keys are as long as they can be */
+enum { DELETE_KEYS_MAX = 512 }; /* so many keys of the maximum length fill half a log entry */
 
 struct clearing {
     struct redis_walk walk;
-    /* Offsets in the keys of the last listing step: the end of the deleted keys, and of the batch in
-     * flight. */
+    /* Offsets into walk.scan.keys. The keys before deleted_bytes are deleted; those from there to batch_end
+     * are being deleted. */
     size_t deleted_bytes, batch_end;
     uint64_t memory_cursor;
     bool all_listed;     /* both the listing and the scan of memory of the current group are complete */
@@ -34,7 +34,8 @@ static void clear_delete_batch(struct clearing *c)
 {
     struct redis_walk *w = &c->walk;
     const struct redis_context *context = w->d.context;
-    /* Leave part of the dirty budget to other clients, but do not wait for ever if they keep it full. */
+    /* Pause while the dirty budget is short, to leave the rest to other clients. Go on after half the request
+     * timeout, in case those clients keep the budget short. */
     if (group_budget_is_short(redis_group_at(context, w->at.group)) &&
         context->now_ms < w->progress_ms + context->config.request_timeout_ms / 2) {
         redis_walk_pause(w);
@@ -53,9 +54,9 @@ static void clear_delete_batch(struct clearing *c)
     redis_walk_write(w, c->keys, c->blind, n, evaluate_deletes);
 }
 
-/* Only its leader can clear a group. If a group has moved away, the client must not get OK, because it may
- * have sent its FLUSHDB to the new leader before the move. The client's map is updated, so that the error is
- * given only once and a repeated command can succeed. */
+/* Reply OK, or with an error if a group was skipped because another node leads it now. That group may still
+ * have its keys, even if the client has sent FLUSHDB to all masters. Also update the client's map, so that a
+ * repeated FLUSHDB does not expect the group here and can succeed. */
 static void clear_reply(struct clearing *c, const struct redis_node_view *view)
 {
     struct resp_writer out = redis_writer(&c->walk.d);

@@ -1,6 +1,6 @@
 /* FLUSHDB and FLUSHALL: a walk that lists the keys of this node's groups and deletes them by ordinary writes,
- * no faster than the flush frees the dirty budget. After the listing of a group comes a scan of its memory,
- * which finds cached copies of rows that another program has deleted in the database. */
+ * no faster than the flush frees the dirty budget. After listing a group, the walk also scans the group's
+ * memory: the listing misses cached keys whose rows another program has deleted. */
 #ifndef WB_NODE_REDIS_PORT_CLEAR_H
 #define WB_NODE_REDIS_PORT_CLEAR_H
 

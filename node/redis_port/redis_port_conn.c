@@ -4,7 +4,7 @@
 
 #include "proto/base/alloc.h"
 
-/* Groups see the connections of both ports. The ids of the client port have this bit clear. */
+/* Set in the connection ids that this port gives to groups, so that they differ from the client port's. */
 #define GROUP_CONN_BIT (UINT64_C(1) << 63)
 
 struct redis_conn *redis_conn_create(

@@ -38,7 +38,7 @@ struct redis_conn {
     bool walking;  /* SCAN, KEYS or FLUSHDB is in progress */
     bool watching; /* a WATCH has no reply yet */
 
-    /* The commands that wait for one of these reasons, and all commands behind them. */
+    /* Held commands: the first command that must wait, and all that arrived after it. */
     struct list held; /* of the dispatcher's struct held_request */
     struct list link; /* in redis_dispatcher.held_conns while `held` is not empty */
     bool resume;      /* try the held commands again in the next turn */
@@ -60,12 +60,12 @@ void redis_conn_resume(struct redis_conn *c);
 /* Close @c after the reply to @request, and run none of its later commands. */
 void redis_conn_quit_after(struct redis_conn *c, struct resp_request *request);
 
-/* Update the count of multi_bytes after the queued commands or the watched keys of @c have changed. */
+/* Update redis_conns.multi_bytes after the queued commands or the watched keys of @c have changed. */
 void redis_conn_update_multi_bytes(struct redis_conn *c);
-/* Remove the share of @c from the count, because the connection has closed. */
+/* Subtract the share of @c from redis_conns.multi_bytes, because the connection has closed. */
 void redis_conn_release_multi_bytes(struct redis_conn *c);
 
-/* Translate the node indexes that the clients are believed to know; see redis_port_renumber_nodes. */
+/* Renumber the nodes in each client's `map.masters`; see redis_port_renumber_nodes. */
 void redis_conns_renumber_nodes(struct redis_conns *all, uint32_t new_bits[LIMIT_NODES]);
 
 #endif

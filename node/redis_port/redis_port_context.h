@@ -12,7 +12,7 @@
 struct redis_context {
     struct redis_port_config config;
     bool closing;    /* the node is stopping, so no further turn is certain to come */
-    uint64_t now_ms; /* the boot time at the start of the current or last turn */
+    uint64_t now_ms; /* clock_boot_ms at the start of the current or last turn */
     uint64_t random;
     /* The work done in this turn outside of the groups, which have budgets of their own. The unit is about
      * the time that it takes to visit one key. */
@@ -34,7 +34,7 @@ static inline uint64_t redis_next_random(struct redis_context *context)
     return redis_random_next(&context->random);
 }
 
-/* Read the clock of resp_request.received_us. */
+/* Return the current time, on the same clock as resp_request.received_us. */
 static inline uint64_t redis_now_us(const struct redis_context *context)
 {
     return context->config.ops->now_us(context->config.data);

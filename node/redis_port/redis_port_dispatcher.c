@@ -79,8 +79,8 @@ enum route_target {
 };
 
 enum route_rule {
-    /* Wait for the reply to an earlier WATCH of the connection. A WATCH may have to wait for a version, and a
-     * write that overtook it would go unnoticed. */
+    /* Wait for the reply to an earlier WATCH of the connection. The WATCH may still be waiting to read its
+     * keys' versions, and would not notice a write that overtook it. */
     RUN_AFTER_WATCH = 1 << 0,
     /* Wait for all earlier replies of the connection, in order to see what those commands have written. */
     RUN_AFTER_REPLIES = 1 << 1,
@@ -131,7 +131,7 @@ static struct route find_local_route(const struct redis_command *command)
         local == redis_local_script_flush) {
         route.rules |= RUN_AFTER_REPLIES;
     }
-    /* A transaction with scripts may run several times, and these two effects cannot be taken back. */
+    /* Refuse these two inside MULTI: an EXEC may be evaluated several times, and they cannot be undone. */
     if (local == redis_local_script_flush || local == redis_local_script_kill) {
         route.rules |= RUN_NOT_IN_MULTI;
     }
@@ -378,7 +378,7 @@ static bool dispatch_request(
     struct route route = find_route(d.command);
     bool over_budget = (route.rules & RUN_WITHIN_BUDGET) != 0 && redis_turn_work_is_spent(d.context);
     if (over_budget) {
-        /* No reply will resume the connection. redis_conn_resume would do nothing, as nothing is held yet. */
+        /* Ask for a retry in the next turn. redis_conn_resume would not, while `held` is still empty. */
         c->resume = true;
         dispatcher->conns->resume = true;
     }
@@ -420,8 +420,8 @@ void redis_dispatcher_on_request(struct redis_dispatcher *dispatcher, struct res
 
 void redis_dispatcher_on_refused(struct redis_conn *c)
 {
-    /* While earlier commands are held, it is not known which transaction the refused command belongs to. So
-     * every transaction among the held commands will fail. */
+    /* Make the open transaction fail. If commands are held, they may include MULTI or EXEC, so the refused
+     * command's transaction is unknown: then `refused` makes all transactions among them fail. */
     c->refused = !list_empty(&c->held);
     if (!c->refused) {
         redis_client_fail_multi(c->client);
@@ -482,7 +482,7 @@ void redis_dispatcher_turn(struct redis_dispatcher *dispatcher)
     if (!list_empty(&now)) {
         dispatcher->conns->resume = true;
     }
-    list_splice_front(&dispatcher->held_conns, &now); /* the rest goes first in the next turn */
+    list_splice_front(&dispatcher->held_conns, &now); /* those not tried go first in the next turn */
 }
 
 void redis_dispatcher_stop(struct redis_dispatcher *dispatcher)

@@ -18,10 +18,11 @@ enum {
     EAGER_US = 20 * 1000,
     REST_FACTOR = 20,
     REPEATED_FAILURE_FACTOR = 16, /* see delay_failed_job */
-    /* After a conflict, a job that took at most this long runs again in one piece, with twice this budget. */
+    /* If a job's draft has read a key that has changed since, and the job took at most this long, the job
+     * runs again in one piece, with a budget of 2 * SHORT_US. */
     SHORT_US = 5 * 1000,
     RUNNING_MAX = 4,
-    /* What a microsecond costs in the work budget of a turn: in a group's budget, and in the port's. */
+    /* What a microsecond of a script adds to transaction_work or, without keys, to local_work. */
     WORK_BYTES_PER_US = 4096,
     LOCAL_WORK_PER_US = 10,
     LOG_BYTES_MAX = 16 * 1024,
@@ -51,8 +52,8 @@ struct redis_job {
     bool time_read;
     uint64_t polls;
     uint64_t began_cpu_us; /* the thread's processor time at the start of the run, or of the slice */
-    uint64_t budget_us;    /* the processor time that is allowed from then on */
-    uint64_t check_us;     /* the budget cannot be spent before this boot time; 0: no poll yet */
+    uint64_t budget_us;    /* the processor time that is allowed after began_cpu_us */
+    uint64_t check_us;     /* by job_clock_us, the earliest that the budget can run out; 0: no poll yet */
     struct buf log;        /* the lines of redis.log, each as a byte with the level, the text, and a NUL */
 
     /* From RUNNING on. */
@@ -92,7 +93,7 @@ static uint64_t job_cpu_clock_us(void)
 static bool job_budget_is_spent(struct redis_job *job)
 {
     uint64_t now_us = job_clock_us();
-    if (job->check_us == 0) { /* most scripts end before any poll */
+    if (job->check_us == 0) { /* start measuring at the first poll: most scripts end before it */
         job->began_cpu_us = job_cpu_clock_us();
         job->check_us = now_us + job->budget_us;
     }
@@ -127,8 +128,8 @@ static const struct user *job_user(void *data)
 }
 
 /* The time for TIME. A script may build a key name from the time. If that key must be loaded, the script runs
- * again, and must get the same time, or it would never find its key ready. So once the job has added a key,
- * the first TIME of each run repeats the earlier reply. */
+ * again; with a new time, it would ask for yet another key, and so on for ever. So once the job has added a
+ * key, the first TIME of each run repeats the earlier reply. */
 static uint64_t job_wall_us(void *data)
 {
     struct redis_job *job = data;
@@ -278,11 +279,11 @@ static bool try_job_quickly(struct redis_job *job, struct transaction *t)
     const struct resp_request *request = job->p->d.request;
     for (uint32_t i = 0; i < request->n; i++) {
         if (request->args[i].len > QUICK_BLOCK_BYTES / 2) {
-            return false; /* running out of memory would make the shared engine drop its compiled scripts */
+            return false; /* the shared engine could run out of memory, and lose its compiled scripts */
         }
     }
-    /* An endless recursion may overflow its stack within the budget. Such a job is run again as a long job,
-     * so that delay_failed_job slows its client down. */
+    /* Do not accept a late failure, such as the stack overflow of an endless recursion, even within the
+     * budget. The job then runs again in slices, where delay_failed_job slows its client down. */
     return try_job_at_once(job, t, job->all->engine, QUICK_US) && !job_has_failed_late(job);
 }
 
@@ -322,7 +323,7 @@ void redis_job_reset(struct redis_job *job)
     if (job->state != JOB_QUICK) {
         job->stop = JOB_DROPPED;
         if (job->fiber != NULL) {
-            /* The script stops at its poll, and unwinds the fiber's stack. */
+            /* Resume the suspended script: its poll sees JOB_DROPPED, and the fiber ends. */
             bool returned = fiber_run(job->fiber);
             CHECK(returned);
         }
@@ -342,7 +343,8 @@ void redis_job_reset(struct redis_job *job)
 static void end_job(struct redis_job *job)
 {
     struct redis_pending *p = job->p;
-    /* Only a complete run that has decided the result gets its lines into the log. */
+    /* Write the lines of redis.log only if the last run is complete, and the command ends with that run's
+     * status (and not with a timeout, for example). */
     if (job->log.len > 0 && job->state != JOB_RUNNING && p->r.status == job->status) {
         write_job_log(job);
     }
@@ -360,8 +362,8 @@ enum status redis_job_evaluate(struct group_request *r, struct transaction *t)
     bool done = false;
     if (job->state == JOB_FINISHED) {
         release_job_place(job);
-        /* A job that has hit a limit is validated too, because wrong values may have led it there: keys that
-         * were not loaded yet, for example. */
+        /* Check the draft's reads even if the script has hit a limit. Wrong values, such as those of keys
+         * that were not loaded yet, may be the cause, and then the job must run again. */
         bool killed = job->stop == JOB_KILLED && job->end == SCRIPT_INTERRUPTED;
         if (killed || transaction_adopt(t, job->draft)) {
             return job_result(job);
@@ -485,7 +487,7 @@ static void delay_failed_job(struct redis_job *job)
             rest_ms *= REPEATED_FAILURE_FACTOR;
         }
         uint64_t due_ms = job->due_ms + rest_ms;
-        /* The client must get the script's error, and not a timeout. */
+        /* End the delay before the deadline, so that the client gets the script's error, not a timeout. */
         uint64_t latest_ms = job->p->r.deadline_ms - job->all->context->config.request_timeout_ms / 10;
         job->due_ms = due_ms < latest_ms ? due_ms : latest_ms;
     } else {
@@ -526,7 +528,7 @@ static void finish_running_job(struct redis_job *job)
     }
 }
 
-/* Jobs with keys need no such check, because groups enforce the deadlines of their requests. */
+/* Fail the jobs without keys that are past their deadline. For jobs with keys, the group does that. */
 static void time_out_keyless_jobs(struct redis_jobs *jobs, struct list *list)
 {
     list_for_each (it, next, list) {

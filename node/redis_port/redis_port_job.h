@@ -12,8 +12,8 @@
  *     |          |   \-----something has, but the job is short: it runs again without a pause----> result
  *     +----------+ something has, and the job is long
  *
- * A reset takes a job from any state back to QUICK. A job without keys has no group and no transaction. If
- * one of its scripts uses a key after all, the job starts again in the group of that key. */
+ * redis_job_reset takes a job from any state back to QUICK. A job without keys has no group and no
+ * transaction. If one of its scripts uses a key after all, the job starts again in the group of that key. */
 #ifndef WB_NODE_REDIS_PORT_JOB_H
 #define WB_NODE_REDIS_PORT_JOB_H
 
@@ -27,7 +27,7 @@ struct redis_jobs {
     struct list queued, running;  /* the jobs in these two states */
     unsigned running_n; /* RUNNING jobs, and FINISHED jobs whose draft is not yet adopted or dropped */
     uint64_t deadline_check_ms; /* when to check the deadlines of jobs without keys next */
-    uint64_t log_second_ms;     /* the start of the second in which log_lines were written */
+    uint64_t log_second_ms;     /* rate limit of redis.log: log_lines are counted since this time */
     unsigned log_lines;
 };
 
@@ -45,9 +45,10 @@ bool redis_jobs_kill(void *data);
 /* One run of a job, which composes the whole reply from the start. @t is NULL if the job has no keys. */
 typedef enum status redis_job_function(struct redis_pending *p, struct transaction *t);
 
-/* Make the transaction @p, whose keys are set, a job, and start it. Replaces redis_pending_start. */
+/* Start the transaction @p as a job. Call this instead of redis_pending_start, after setting the keys. */
 void redis_job_start(struct redis_jobs *jobs, struct redis_pending *p, redis_job_function *function);
-/* The group_evaluate of a job. An evaluation of the caller's own must call this or redis_job_reset. */
+/* The group_evaluate function for a job. If a command has its own such function, as EXEC does, that function
+ * must call either this one or redis_job_reset. */
 enum status redis_job_evaluate(struct group_request *r, struct transaction *t);
 /* Drop what @job has done so far. */
 void redis_job_reset(struct redis_job *job);

@@ -4,8 +4,8 @@
 
 #include "proto/limits.h"
 
-/* The @first key of a command sets *@slot, and the others must match it. Returns false after rejecting the
- * command. */
+/* Check the length and slot of @key. If @first, set *@slot; otherwise the key must be in *@slot. Returns
+ * false after rejecting the command. */
 static bool check_key(struct redis_dispatch *d, struct bytes key, bool first, uint16_t *slot)
 {
     if (key.len > LIMIT_KEY_BYTES) {

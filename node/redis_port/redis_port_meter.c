@@ -112,11 +112,12 @@ static void measure_command(struct redis_meter *meter, const struct redis_answer
         .uses_left = COMMANDS_PER_READING_MAX};
     bool listed = duration_us >= meter->stats.slow_us;
     bool logged = duration_us >= meter->context->config.slow_log->threshold_us;
-    /* Waiting is the purpose of WB.WAITFLUSH. */
+    /* WB.WAITFLUSH is never reported as slow: waiting is its purpose. */
     if ((!listed && !logged) || strcmp(a->command->name, "wb.waitflush") == 0) {
         return;
     }
-    /* Wrong passwords are answered slowly on purpose, and must not push real entries out of SLOWLOG. */
+    /* Skip unauthenticated clients and wrong passwords. The latter are answered slowly on purpose, and would
+     * push real entries out of SLOWLOG. */
     if (redis_user(meter->context, a->client) == NULL ||
         bytes_begin_with(buf_bytes(&a->request->reply), bytes_from_text("-WRONGPASS"))) {
         return;
@@ -199,8 +200,8 @@ void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a
         count_not_run(meter, command, reply);
         return;
     }
-    /* Only fast commands and writes may share a reading. A write did its work before the commit, but any
-     * other command may have worked for a long time since the previous reply. */
+    /* Reuse the last reading only if little time can have passed since: for a fast command, or for a write,
+     * which did its work before the commit. Other commands may have worked long just now. */
     bool prompt = (command->flags & (REDIS_FAST | REDIS_WRITE)) != 0;
     if (!prompt || meter->reading.uses_left == 0 || meter->reading.received_us != request->received_us) {
         measure_command(meter, a);

@@ -3,8 +3,8 @@
  * for PostgreSQL.
  *
  * The server reads the clock once for all commands that arrive together. If such commands are also answered
- * together, they share one reading of the clock at their end. So a pipeline needs few readings, and cannot
- * flood the slow log. */
+ * together, they share one reading of the clock at their end. Only the command that takes the reading can
+ * enter the slow log. So a pipeline needs few readings, and cannot flood that log. */
 #ifndef WB_NODE_REDIS_PORT_METER_H
 #define WB_NODE_REDIS_PORT_METER_H
 
@@ -31,7 +31,7 @@ struct redis_answered {
     struct redis_client *client;
     const struct latency_waits *waits;  /* NULL if the command has not waited for a group */
     const struct group_request *result; /* NULL unless the command was a struct redis_pending */
-    const struct bytes *key; /* the key to log if the command has no first key of its own, as EXEC; or NULL */
+    const struct bytes *key; /* for the slow log of EXEC and scripts, which have no fixed key; or NULL */
 };
 
 void redis_meter_init(struct redis_meter *meter, const struct redis_context *context);
@@ -56,7 +56,7 @@ struct redis_pause {
     uint64_t *sum_us; /* the member of struct latency_waits that the wait is added to; NULL: no wait */
 };
 
-/* If the group has a leader, the wait is blamed on the database, and otherwise on the election. */
+/* Begin a wait. It counts as @waits->database_us if @has_leader, and otherwise as @waits->quorum_us. */
 struct redis_pause redis_pause_begin(
     const struct redis_context *context, bool has_leader, struct latency_waits *waits);
 /* Does nothing if no wait was begun. */

@@ -42,7 +42,8 @@ void redis_dispatch_discard(struct redis_dispatch *d)
     redis_reply_ok(d);
 }
 
-/* Check that this node serves the slot of the command's keys. If not, reject the command and return false. */
+/* Before queueing a command, check its keys. If they are invalid, or the client must be redirected to another
+ * node, reply with the error, make EXEC fail, and return false. */
 static bool check_keys_led_here(struct redis_dispatch *d)
 {
     const struct redis_client *client = d->conn->client;
@@ -139,7 +140,7 @@ static void exec_release(struct exec *e, struct redis_conns *conns)
     arena_deinit(&e->watch_arena);
 }
 
-/* One unit of redis_context.local_work counts as this many bytes in the work of a transaction. */
+/* One unit of redis_context.local_work counts as this many bytes of transaction_work. */
 enum { LOCAL_WORK_BYTES = 1024 };
 
 static void exec_local(
@@ -178,8 +179,8 @@ static enum status exec_command(
     return STATUS_OK;
 }
 
-/* Return whether a watched key was written since its WATCH. WATCH waits until versions are known, so an
- * unknown version means a newer write. */
+/* Return whether a watched key was written since its WATCH. A write has no version until it has a log index.
+ * WATCH waits for such writes, so a write without a version came after the WATCH. */
 static bool watched_key_changed(const struct exec *e, struct transaction *t)
 {
     bool changed = false;
@@ -216,10 +217,10 @@ static enum status exec_all(struct redis_pending *p, struct transaction *t)
         }
     }
     if (status != STATUS_OK || t == NULL) {
-        return status; /* if a script was cut off, @t may be a draft whose request has ended */
+        return status; /* do not touch @t: after a cut-off script, it may be the draft of an ended request */
     }
-    /* The writes depend on the watched keys. If a watched key was absent and has become a new mapped row,
-     * that row must not overwrite one that another program inserts before the flush. */
+    /* Treat writes of watched keys as conditional, like SET NX: if one has created a mapped row, the flush
+     * must not overwrite a row that another program inserts meanwhile. */
     for (const struct redis_watched *k = e->watched; k != NULL; k = k->next) {
         transaction_expect_absent(t, k->key);
     }

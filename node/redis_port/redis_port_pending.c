@@ -83,7 +83,7 @@ static bool release_pending(struct redis_pending *p, struct resp_writer *w)
     return p->r.status == STATUS_OK;
 }
 
-/* End @p with the result in r.status, which is not a rejection. */
+/* End @p with the result in r.status, for all outcomes but MOVED and CLUSTERDOWN. */
 static void finish_with_result(struct redis_pending *p)
 {
     const struct group_request *r = &p->r;
@@ -146,7 +146,7 @@ enum status redis_pending_count_reply(struct redis_pending *p, enum status statu
     enum { SMALL_BYTES = 1024 }; /* replies up to this size are always allowed */
     struct redis_pendings *all = p->all;
     struct buf *reply = &p->d.request->reply;
-    all->reply_bytes -= p->reply_bytes; /* the limit applies to the replies of the other commands */
+    all->reply_bytes -= p->reply_bytes; /* first drop this command's share from an earlier evaluation */
     p->reply_bytes = 0;
     p->no_reply_memory = false;
     if (status == STATUS_OK && reply->len > SMALL_BYTES &&
@@ -216,7 +216,7 @@ static void fail_overtaken(struct redis_pending *p)
 static bool is_overtaken(const struct redis_pending *p)
 {
     if (p->r.op == GROUP_WAIT) {
-        return false; /* the order of a wait does not matter */
+        return false; /* later commands may overtake WB.WAITFLUSH */
     }
     for (const struct list *it = p->conn_link.next; it != &p->d.conn->pending; it = it->next) {
         const struct redis_pending *later = list_entry(it, struct redis_pending, conn_link);
@@ -242,7 +242,7 @@ static void handle_rejected(struct redis_pending *p)
     if (p->job != NULL) {
         p->job_events->rejected(p->job);
     }
-    /* A stale read is rejected if this follower cannot answer it. Then the leader must. */
+    /* Redirect to the leader if this node is not the leader, or could not answer a read after READONLY. */
     const struct redis_view_node *to = NULL;
     if (p->r.status == STATUS_NOT_LEADER || p->r.stale) {
         to = redis_view_other_leader(p->d.view, p->group);
@@ -473,7 +473,7 @@ void redis_pendings_stop(struct redis_pendings *all)
 
 void redis_pendings_cancel_flush_waits(struct redis_pendings *all, struct redis_conn *c)
 {
-    /* A request cannot be withdrawn from its group, but the group checks deadlines regularly. */
+    /* A request cannot be withdrawn from its group, so move its deadline to now: the group then ends it. */
     list_for_each (it, next, &c->flush_waits) {
         list_entry(it, struct redis_pending, conn_link)->r.deadline_ms = all->context->now_ms;
     }

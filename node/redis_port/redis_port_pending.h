@@ -23,7 +23,7 @@ struct redis_waiting;
 struct redis_pendings {
     struct redis_context *context;
     struct redis_view *view;
-    uint64_t sequence;             /* of the newest pending command */
+    uint64_t sequence;             /* numbers the commands in the order of dispatch; the last one used */
     struct redis_waiting *waiting; /* one queue for each group */
     uint32_t waiting_n;            /* the commands in all these queues */
     size_t reply_bytes;            /* the memory of replies that are composed, but may not be sent yet */
@@ -48,10 +48,10 @@ struct redis_pending {
     struct redis_dispatch d; /* holds a reference to d.conn */
     uint32_t group;
     uint16_t slot;
-    uint64_t random; /* the same in each evaluation of the command */
+    uint64_t random; /* a seed, the same in each evaluation of the command */
 
     /* The creator may set these. */
-    void *data; /* for `end` and the evaluation */
+    void *data; /* the creator's state, for `end` and the evaluate function */
     /* Called once before the reply is sent, with the result in @p->r, to release `data`. Returns true if it
      * has composed the reply. Otherwise the reply is that of the last evaluation, or the usual error. */
     bool (*end)(struct redis_pending *p, struct resp_writer *w);
@@ -66,7 +66,7 @@ struct redis_pending {
     const struct redis_job_events *job_events;
     enum redis_pending_state state;
     uint8_t protocol;     /* of the connection when the command was dispatched */
-    bool blind;           /* of `key` */
+    bool blind;           /* `key` is blind; see redis_key_use */
     bool no_reply_memory; /* the reply of the last evaluation was dropped for lack of memory */
     uint64_t sequence;
     uint64_t leader_deadline_ms; /* when the command stops waiting for a leader; 0: it has not waited yet */
@@ -113,8 +113,8 @@ void redis_pending_start(struct redis_pending *p);
  * composed. @message may be NULL. */
 void redis_pending_finish(struct redis_pending *p, enum status status, const char *message);
 
-/* Call this at the end of each evaluation, and return the result to the group. The composed reply is kept
- * until the group is done, so its memory is counted. Returns @status, or STATUS_OVERLOADED after dropping the
+/* Count the memory of the composed reply, which is kept until the group is done. Call this at the end of each
+ * evaluation, and return its result to the group. Returns @status, or STATUS_OVERLOADED after dropping the
  * reply if the kept replies take too much memory. */
 enum status redis_pending_count_reply(struct redis_pending *p, enum status status);
 

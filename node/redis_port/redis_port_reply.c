@@ -57,7 +57,7 @@ void redis_dispatch_local(struct redis_dispatch *d)
         .client = d->conn->client,
         .out = &w,
         .random = redis_next_random(d->context)};
-    /* Filling in the view visits all groups, and connection pools send PING all the time. */
+    /* PING gets no view: filling one in visits all groups, and connection pools send PING all the time. */
     if (d->command->local != redis_local_ping) {
         call.view = redis_view_get(d->view);
     }

@@ -21,7 +21,7 @@ struct key_search {
     struct bytes prefix; /* all keys that can match begin with this */
     uint64_t glob_steps; /* the steps of matching that are still allowed */
     uint64_t listed;     /* the keys that the groups have returned, before matching */
-    uint64_t examined;   /* the rows and places that the groups have looked at */
+    uint64_t examined;   /* the sum of group_scan.examined, plus REQUEST_LOOKS for each request */
 };
 
 static int compare_listed_keys(const void *a, const void *b)
@@ -29,7 +29,7 @@ static int compare_listed_keys(const void *a, const void *b)
     return bytes_compare(*(const struct bytes *)a, *(const struct bytes *)b);
 }
 
-/* A listing can have a key twice, but the reply of KEYS must not. */
+/* Write the keys sorted and without duplicates: a listing can return a key twice, but KEYS must not. */
 static void write_distinct_keys(struct resp_writer *out, const struct group_scan *found)
 {
     struct bytes *keys = xcalloc((size_t)found->n + 1, sizeof *keys);
@@ -131,8 +131,8 @@ static void search_result(struct redis_walk *w)
     if (w->at.listing.pass == LISTING_DONE) {
         redis_walk_next_group(w);
     }
-    /* A page of rows from the database has only about COUNT keys of this group. If it has a few less, they
-     * are not worth another query, so half of COUNT is enough then. */
+    /* While the listing is paging through the database (from_len > 0), half of COUNT is enough. A page has
+     * only roughly COUNT keys of this group, and a few missing keys are not worth another query. */
     uint32_t enough = w->at.listing.from_len > 0 ? (s->options.count + 1) / 2 : s->options.count;
     if (!s->whole && (s->listed >= enough || s->examined >= LIMIT_SCAN_LOOKS)) {
         search_reply(s);

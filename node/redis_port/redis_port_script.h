@@ -7,7 +7,7 @@
 
 void redis_dispatch_script(
     struct redis_pendings *pendings, struct redis_jobs *jobs, struct redis_dispatch *d);
-/* Run one of these commands that was queued by MULTI, from within the job of the EXEC @p. */
+/* Run the script command @q, which MULTI has queued, from within the job of the EXEC @p. */
 enum status redis_run_queued_script(
     struct redis_pending *p, const struct redis_queued *q, struct transaction *t, struct resp_writer *w);
 

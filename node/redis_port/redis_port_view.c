@@ -108,10 +108,9 @@ static const struct user *view_user_at(void *data, unsigned index)
 
 /* ---- Keys ---- */
 
-/* A cursor of a scan of memory has the group's index + 1 in its lowest GROUP_BITS, and above them the cursor
- * of state_scan. The latter uses only its upper bits, one for each doubling of the hash table, so its lowest
- * CUT_BITS are dropped. The result has 49 bits, which matters because some clients store cursors as floating
- * point numbers, and those are exact only up to 53 bits. */
+/* The cursor of scan_keys is (cursor of state_scan >> CUT_BITS) << GROUP_BITS | (group + 1). The cut loses
+ * nothing: state_scan uses only its upper bits, one for each doubling of the hash table. The result has 49
+ * bits, because some clients store cursors as doubles, which are exact only up to 53 bits. */
 enum { GROUP_BITS = 9, CUT_BITS = 24 };
 
 struct key_visit {
@@ -139,7 +138,7 @@ static bool is_shown(const struct redis_view *view, uint32_t group, bool all)
 static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,
     void (*visit)(void *visit_data, struct bytes key, uint8_t type), void *visit_data)
 {
-    enum { PLACES_PER_KEY = 64 }; /* passing this many empty places costs as much as visiting one key */
+    enum { PLACES_PER_KEY = 64 }; /* passing this many empty buckets costs as much as visiting one key */
     struct redis_view *view = data;
     uint64_t tag = cursor & ((1 << GROUP_BITS) - 1);
     uint64_t group = tag == 0 ? 0 : tag - 1;
@@ -198,9 +197,9 @@ static void ignore_entry(void *data, const struct state_entry *e)
 {
 }
 
-/* Try random places of the hash table until one has a key. Scanning onward from an empty place would favour
- * the keys behind long gaps. So that is only the last resort, for a table that holds mostly deleted keys, and
- * it stops when it has reached the end of the table twice. */
+/* Probe the hash table at random until a probe finds a key. After TRIES probes, as in a table of mostly
+ * deleted keys, scan on sequentially, until the end of the table was reached twice. That scan is the last
+ * resort, because it favours the keys behind long gaps. */
 static void pick_in_group(struct key_pick *pick, const struct state *s)
 {
     enum { NARROW_TRIES = 512, TRIES = 4096, WIDE_PLACES = 64, PLACES_PER_KEY = 4 };
@@ -310,8 +309,8 @@ const struct redis_view_node *redis_view_other_leader(struct redis_view *view, u
 void redis_view_write_moved(
     struct redis_view *view, uint16_t slot, const struct redis_view_node *to, struct resp_writer *w)
 {
-    /* Some clients ignore the address in MOVED and ask this node for the slot map instead. If the map shows
-     * this node with @slot in advance (see cluster_view.h), they would come back here, so show another. */
+    /* If @slot is this node's advance slot (see cluster_view.h), choose another advance slot. Some clients
+     * ignore the address in MOVED and ask this node for the slot map, which would send them back here. */
     if (cluster_view_advance_slot(&view->node, view->node.self) == slot) {
         view->node.slot_shift = ++view->slot_shift;
     }

@@ -1,5 +1,5 @@
-/* The port's view of the node and the cluster. The node fills in struct redis_node_view, at most once in a
- * turn unless a leader changes; this part adds the functions that show connections and keys. It also runs
+/* The port's view of the node and the cluster. The node fills in struct redis_node_view, which is cached
+ * until redis_view_invalidate; this part adds the functions that show connections and keys. It also runs
  * local commands, which see nothing but that view, and finds the target of a MOVED redirect. */
 #ifndef WB_NODE_REDIS_PORT_VIEW_H
 #define WB_NODE_REDIS_PORT_VIEW_H

@@ -155,7 +155,7 @@ void redis_walk_next_group(struct redis_walk *w)
     walk_find_group(w);
 }
 
-/* Choose the groups whose keys this node shows, and those that the client still expects here. */
+/* Choose the groups to visit: those of cluster_view_shows, and those that the client still expects here. */
 static void walk_choose_groups(struct redis_walk *w, const struct redis_node_view *view)
 {
     const struct redis_client *client = w->d.conn->client;
@@ -174,8 +174,8 @@ static void walk_choose_groups(struct redis_walk *w, const struct redis_node_vie
     walk_find_group(w);
 }
 
-/* Return whether the leaders are known that the next step depends on. To choose its groups, a walk needs all
- * leaders: otherwise no node would choose the group without a leader, and its keys would be missed. */
+/* Return whether the current group's leader is known or, before the walk has chosen its groups, the leaders
+ * of all groups. No node's walk would choose a group without a leader, so its keys would be missed. */
 static bool walk_leaders_known(const struct redis_walk *w, const struct redis_node_view *view)
 {
     if (w->begun) {

@@ -40,10 +40,11 @@ struct redis_walk_ops {
     void (*step)(struct redis_walk *w);
     /* Handle the result in `r`. Not called if the group had no leader: then the step is repeated. */
     void (*result)(struct redis_walk *w);
-    const char *unfinished; /* a sentence for errors that says what has not been done */
+    const char *unfinished; /* for errors, such as "not all keys were deleted" */
     bool needs_client;      /* end the walk if the client disconnects */
-    /* Also visit every group that the client believes this node to lead, to tell the client if it has moved.
-     * Otherwise a moved group is visited only if the client does not know its new leader as a master. */
+    /* Which groups to visit of those that the client believes to be here, but another node leads. If true,
+     * all of them, so that the walk can report the move. If false, only those whose new leader the client
+     * does not know as a master. */
     bool reports_moves;
 };
 
@@ -86,7 +87,7 @@ void redis_walk_list(struct redis_walk *w, struct group_scan scan);
 /* Submit a transaction to the current group. @keys and @blind must stay valid until the result. */
 void redis_walk_write(
     struct redis_walk *w, const struct bytes *keys, const bool *blind, uint32_t n, group_evaluate *evaluate);
-/* Take the next step a moment later. */
+/* Call the `step` function again after a short pause. */
 void redis_walk_pause(struct redis_walk *w);
 void redis_walk_next_group(struct redis_walk *w);
 bool redis_walk_is_done(const struct redis_walk *w);

@@ -32,7 +32,8 @@ struct rescue {
     char file_path[PATH_MAX];
     FILE *file;    /* for the keys that are not written; NULL: not open */
     uint64_t left; /* the number of keys that are not written */
-    /* Keys of batches in flight that PostgreSQL had already; rows_flushed includes them. */
+    /* Keys of batches in flight that PostgreSQL had before the rescue. The report subtracts them from
+     * rows_flushed. */
     uint64_t written_before;
     uint64_t lost; /* see state.lost */
     bool any_log;
@@ -59,7 +60,7 @@ static bool rescue_lock_folders(struct rescue *r)
         const char *folder = r->config->folders[i];
         char path[PATH_MAX];
         snprintf(path, sizeof path, "%s/identity", folder);
-        int create = access(path, F_OK) == 0 ? O_CREAT : 0; /* a copy of a data folder may lack the lock */
+        int create = access(path, F_OK) == 0 ? O_CREAT : 0; /* a copied folder may lack the lock file */
         snprintf(path, sizeof path, "%s/lock", folder);
         r->locks[i] = open(path, O_RDONLY | O_CLOEXEC | create, 0600);
         if (r->locks[i] < 0) {
@@ -232,8 +233,9 @@ static void rescue_report_end(struct rescue *r)
 
 /* ---- The steps ---- */
 
-/* Is @a better than @b? Either both can be written to PostgreSQL, or neither. Of two logs of one cluster the
- * better one goes further; otherwise, and at equal length, the higher verdict wins. */
+/* Is @a better than @b? The caller compares only logs that can both be written to PostgreSQL, or both not. If
+ * both can, or their verdicts are equal, the log that goes further wins. Otherwise, and on a tie, the higher
+ * verdict wins. */
 static bool rescue_log_is_better(const struct rescue_log *a, const struct rescue_log *b)
 {
     if (a->verdict == b->verdict || a->verdict >= RESCUE_FITS) {
@@ -260,9 +262,9 @@ static void keep_better_log(struct rescue_log **kept, struct rescue_log *log)
     }
 }
 
-/* Set r->logs[@group] to the best log that can be written to PostgreSQL, or else to an empty one. The keys of
- * the best log that cannot be written go into the file, if no log can be written, or if that log is of the
- * same cluster and goes further. */
+/* Set r->logs[@group] to the best log that can be written to PostgreSQL, or else to an empty one. Of the
+ * other logs, save the best one's dirty keys in the file of unwritten keys, but only if no log can be
+ * written, or if that log is of the same cluster and goes further. */
 static bool rescue_load_group(struct rescue *r, uint32_t group)
 {
     struct rescue_log *fitting = NULL, *other = NULL;

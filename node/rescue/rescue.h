@@ -1,5 +1,5 @@
 /* wbnode --rescue: when a cluster cannot run any more, write the unflushed keys in its data folders to
- * PostgreSQL. This needs no peers. See docs/rescue.md. Part of the shell: it blocks, and prints. */
+ * PostgreSQL. This needs no peers. See docs/rescue.md. It blocks, and prints its report. */
 #ifndef WB_NODE_RESCUE_H
 #define WB_NODE_RESCUE_H
 
@@ -13,7 +13,7 @@ struct rescue_config {
     unsigned n_folders;
     bool dry_run;
     struct group_config group;        /* as a node has it for group 0 */
-    struct pg_flusher_config flusher; /* as a node has it for group 0, but without slots */
+    struct pg_flusher_config flusher; /* as a node has it for group 0, but with `slots` NULL */
     unsigned connections;
 };
 

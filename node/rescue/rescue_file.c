@@ -90,7 +90,7 @@ static void file_visit_key(struct dirty_keys *keys, const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
     if (!e->has_value && row != NULL && ((row->changed | row->batched) & CHANGED_DELETED) == 0) {
-        return; /* no client has deleted this row: the next cluster finds out whether it has expired */
+        return; /* skip a tombstone that is no client's delete: the next cluster checks the row's expiry */
     }
     keys->n++;
     if (keys->out != NULL) {

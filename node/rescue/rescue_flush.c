@@ -23,7 +23,7 @@ struct rescue_flush {
     struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group has nothing to flush */
     bool settled[LIMIT_GROUPS];                /* the group has compared its log with the fence */
     uint64_t refused;                          /* keys in quarantine when they were last retried */
-    uint64_t progress, progress_ms;            /* `progress` changes with any progress; when it last did */
+    uint64_t progress, progress_ms;            /* a number that changes with any progress, and when it did */
     uint64_t line_ms;                          /* when the next line of progress is due */
     char *errmsg;
     size_t len;
@@ -88,8 +88,8 @@ static const char *describe_obstacle(const struct flush_totals *t)
     return t->set_aside > 0 ? "Rows are set aside: end the transactions that have locked them." : "";
 }
 
-/* Print the progress, and return whether to go on. The keys in quarantine are retried in rounds, for as long
- * as each round makes them fewer: a row that a foreign key refers to may have been written since. */
+/* Print the progress, and return whether to go on. The keys in quarantine are retried in rounds, until a
+ * round leaves no fewer of them: a row that a foreign key refused can pass once its parent row is written. */
 static bool rescue_check_progress(struct rescue_flush *f, uint64_t now_ms)
 {
     struct flush_totals t = {0};
@@ -162,8 +162,7 @@ static void rescue_run_loop(struct rescue_flush *f)
             if (!rescue_check_progress(f, now_ms)) {
                 return;
             }
-            /* A check walks the quarantine, which can be large. So checks may take only about a tenth of the
-             * time. */
+            /* Pause for ten times as long as the check took: it walks the quarantine, which can be large. */
             check_ms = began_ms + TICK_MS + PAUSE_PER_CHECK * (clock_boot_ms() - began_ms);
         }
         wake_ms = wake_ms < check_ms ? wake_ms : check_ms;

@@ -1,4 +1,4 @@
-/* Run the flushes of a rescue's groups, until PostgreSQL has every key or refuses it. A shell: it blocks. */
+/* Run the flushes of a rescue's groups, until PostgreSQL has every key or refuses it. This blocks. */
 #ifndef WB_NODE_RESCUE_FLUSH_H
 #define WB_NODE_RESCUE_FLUSH_H
 

@@ -78,9 +78,9 @@ static size_t journal_apply(struct rescue_log *log, struct bytes records, size_t
     return at;
 }
 
-/* Replay the journal, if it continues this log, and return whether it does. If @fence is given, the journal's
- * term must also be the term of that fence. A journal of another term has written nothing to the database in
- * its present state. */
+/* Replay the journal, if it continues this log, and return whether it does. If @fence is given, the journal
+ * must also have the fence's term: a journal of another term never acquired this fence, or has lost it
+ * since. */
 static bool journal_replay(struct rescue_log *log, const struct surveyed_fence *fence)
 {
     char path[PATH_MAX];
@@ -310,7 +310,8 @@ static bool journal_sync_name(const struct rescue_log *log)
     return synced;
 }
 
-/* The term is random, so that two rescues on different machines fence each other. */
+/* Choose the term, and write the header. The term is random, so that two rescues on different machines get
+ * different terms, and one fences the other. */
 static bool journal_begin(struct rescue_log *log, uint64_t fence_term)
 {
     uint32_t random;

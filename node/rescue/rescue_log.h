@@ -1,13 +1,14 @@
-/* One group during a rescue: its state, as one data folder's log gives it, and the log's continuation.
+/* One group during a rescue: its state, rebuilt from the log in one data folder, and the journal that
+ * continues that log.
  *
  * The rescue leads the group alone, so that the ordinary flush writes the keys. What that flush proposes goes
  * into a journal, the file rescue-GROUP in the data folder, and applies as soon as it is on disk. A rescue
  * that was interrupted replays its journal, and so writes nothing twice.
  *
- * The journal's term and indexes are far above those of the log. A node of the old cluster that returns is
- * fenced, and never takes a batch of the rescue for one of its own.
+ * The journal's term and indexes are far above those of the log. So if a node of the old cluster returns, it
+ * is fenced, and never mistakes a batch of the rescue for one of its own.
  *
- * A shell: blocking calls. */
+ * The calls block. */
 #ifndef WB_NODE_RESCUE_LOG_H
 #define WB_NODE_RESCUE_LOG_H
 
@@ -19,7 +20,7 @@
 enum rescue_verdict {
     RESCUE_NO_LOG,
     RESCUE_FOREIGN, /* the database belongs to another cluster */
-    RESCUE_BEHIND,  /* the database has a batch that the log does not know: rows may be newer than its keys */
+    RESCUE_BEHIND,  /* the database has a batch that the log does not know, so it may have newer rows */
     RESCUE_FITS,
     RESCUE_CONTINUES, /* it fits, and an earlier rescue from this folder has acquired the fence */
 };
@@ -46,7 +47,7 @@ struct rescue_log *rescue_log_load(
 struct rescue_log *rescue_log_create_empty(const struct group_config *config);
 void rescue_log_destroy(struct rescue_log *log);
 
-/* Does @a go further than @b, which is a log of the same cluster? */
+/* Does @a end in a later term than @b, or in the same term at a higher index? Both are of one cluster. */
 bool rescue_log_goes_further(const struct rescue_log *a, const struct rescue_log *b);
 
 /* Begin or continue the journal. The group may then lead, in log->term. False: see errno. */

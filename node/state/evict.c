@@ -11,10 +11,10 @@
  * bytes: while it has more, its oldest entry is examined, else that of `main`. The paper moves an entry to
  * `main` if it was used more than once; here once is enough, which gave more hits in our measurements.
  *
- * There are about as many ghosts as entries: a table of buckets with 16 hashes of 32 bits, a cache line each.
- * A bucket drops its oldest hash for a new one, so that the table is nearly a FIFO queue. It is allocated
- * when the first hash is recorded, and freed when it is too large or too small for the number of entries.
- * That loses all ghosts and costs a few hits, but no time: copying millions would stall the event loop. */
+ * A ghost is the hash of an entry that was evicted from `small`. There are about as many ghosts as entries,
+ * in buckets of 16 hashes (one cache line). A bucket drops its oldest hash for a new one, so the table is
+ * nearly a FIFO queue. When the table is too large or too small for the number of entries, it is replaced by
+ * an empty one. That costs a few hits, but copying millions of ghosts would stall the event loop. */
 #include "node/state/evict.h"
 
 #include <stdlib.h>

@@ -5,8 +5,8 @@
  * is in use.
  *
  * The policy knows clean entries only, from evict_add to evict_remove: an entry that becomes dirty is
- * removed, and added again when it is clean; its number of uses is kept meanwhile. Fields of an entry that it
- * uses: link, evict_hits, evict_queue, hash. */
+ * removed, and added again when it is clean; its number of uses is kept meanwhile. The policy uses these
+ * fields of an entry: link, evict_hits, evict_queue, hash. */
 #ifndef WB_NODE_EVICT_H
 #define WB_NODE_EVICT_H
 
@@ -19,11 +19,10 @@ struct state_entry;
 struct evict; /* private */
 
 enum {
-    /* Entries that one evict_choose examines at most. The last one is evicted even if it was used: if
-     * millions of entries were all used, the first call would otherwise stall the event loop to examine each
-     * of them. */
+    /* One evict_choose examines at most this many entries, and evicts the last of them even if it was used.
+     * Without this limit, a call would stall the event loop when millions of entries have all been used. */
     EVICT_EXAMINED_MAX = 64,
-    /* Memory of the policy per entry that it holds, at most, in addition to its struct. */
+    /* The policy takes at most this much memory for each entry that it holds, in addition to struct evict. */
     EVICT_ENTRY_BYTES_MAX = 8,
 };
 

@@ -26,7 +26,7 @@ union slot {
 
 struct block {
     struct list link; /* in pool.open, unless it is full */
-    union slot *free; /* the list of freed slots; NULL: exactly the first `used` slots are in use */
+    union slot *free; /* the list of freed slots; if NULL, the next unused slot is number `used` */
     uint32_t used, capacity;
     union slot slots[];
 };

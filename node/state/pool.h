@@ -1,6 +1,6 @@
-/* A pool of records of one size, allocated in blocks. It is for short-lived records that are allocated in
- * between long-lived ones, as pins are between entries. If each came from malloc, it would leave a hole that
- * is too small to reuse or to give back to the system. */
+/* A pool of records of one size, allocated in blocks. It prevents fragmentation: if the short-lived pins came
+ * from malloc, they would lie between long-lived entries, and leave holes that are too small to reuse or to
+ * give back to the system. */
 #ifndef WB_NODE_POOL_H
 #define WB_NODE_POOL_H
 

@@ -1,5 +1,5 @@
-/* Which row a key has in a database that went back in time. A key that is deleted and created again has
- * several lives. Depending on its last batch, the database has one of three things: the row of an earlier
+/* A key that is deleted and created again has several lives. This tells which of them a database has that
+ * went back in time. Depending on its last batch, the database has one of three things: the row of an earlier
  * life, which must be deleted again; the row of the current life; or no row of ours, so that a row with this
  * key belongs to the application. */
 #ifndef WB_NODE_STATE_ROW_LIVES_H
@@ -12,8 +12,8 @@
 enum { TIMELINE_FORKS_MAX = 32, ROW_LIVES_MAX = 8 };
 
 /* The rewinds of a group, the oldest first. At rewind i, the newest batch was newest[i], and the database
- * went back to resumed[i]. For example, with 30 and 10, a database that has batch 40 lacks the batches 11 to
- * 30. All zero: there was no rewind. */
+ * went back to resumed[i]. For example, after a rewind from batch 30 to batch 10, a database whose last batch
+ * is 40 lacks the batches 11 to 30. All zero: there was no rewind. */
 struct timeline {
     size_t n;
     uint64_t newest[TIMELINE_FORKS_MAX];
@@ -22,20 +22,20 @@ struct timeline {
 
 /* Record a rewind. Forgets the oldest one if there is no room. */
 void timeline_fork(struct timeline *t, uint64_t newest, uint64_t resumed);
-/* Does a database whose last batch is @last have @batch, which was flushed once? */
+/* @batch was flushed at some time. Is it in a database whose last batch is @last? */
 bool timeline_has(const struct timeline *t, uint64_t last, uint64_t batch);
 
 /* These numbers are in snapshots. */
 enum row_life {
-    LIFE_FORGOTTEN = 0, /* the key had more lives since than are remembered */
+    LIFE_FORGOTTEN = 0, /* unknown: the step for that time was dropped for lack of room */
     LIFE_NONE = 1,
     LIFE_EARLIER = 2,
     LIFE_CURRENT = 3,
 };
 
-/* What batches have left of a key in the database. Each step is 4 * batch + enum row_life. The first step has
- * batch 0, and stands for the time before the other steps. A key without steps has had only its current
- * life. */
+/* The history of a key in the database. A step says which life the database has from a batch on, and is
+ * encoded as 4 * batch + enum row_life. The first step has batch 0, and stands for the time before the other
+ * steps. A key without steps has had only its current life. */
 struct row_lives {
     size_t n;
     uint64_t steps[ROW_LIVES_MAX];

@@ -1,6 +1,6 @@
 /* Sessions and their results: two hash tables for the look-ups, and three kinds of lists (sessions by last
- * use, all results by age, a session's results by age), whose heads are forgotten next. Only the order of the
- * lists is replicated; the order of the tables differs between processes. */
+ * use, all results by age, a session's results by age). The first element of a list is forgotten first. Only
+ * the order of the lists is replicated; the order of the tables differs between processes. */
 #include "node/state/sessions.h"
 
 #include <stdlib.h>

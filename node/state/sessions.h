@@ -3,13 +3,13 @@
  *
  * What is forgotten, and in which order:
  * - A session's results below the first sequence that the client still awaits, as soon as a newer request of
- *   the session applies. This goes from the oldest result on, and stops at the first that is still awaited,
- *   so that each result is examined once.
+ *   the session applies. The walk begins at the session's oldest result, and stops at the first one that is
+ *   still awaited.
  * - Over bytes_max: the oldest result of all sessions, in log order. The floor of its session rises above its
  *   sequence. A result that exceeds the limit by itself is dropped at once, and no other is dropped for it.
- * - Over sessions_max, or when the sessions without their results take more than half of bytes_max (many idle
- *   sessions would otherwise leave no space for results): the session whose last request, or opening, is the
- *   oldest in the log, with its results. One session always stays.
+ * - Over sessions_max: the least recently used session, with its results. The same happens when the sessions
+ *   alone take more than half of bytes_max, so that idle sessions leave room for results. One session always
+ *   stays.
  * A sequence without a result below its session's floor, and any sequence of an unknown session, is EXPIRED:
  * it is unknown whether it was executed. */
 #ifndef WB_NODE_SESSIONS_H
@@ -41,7 +41,7 @@ struct session {
     struct hash_link in_table;
     uint64_t id;    /* not 0 */
     uint64_t floor; /* sequences below it without a result are EXPIRED; 1 at first */
-    uint64_t claim; /* local: see sessions_claim; 1 + the tag, or 0 */
+    uint64_t claim; /* local: 1 + the tag of the session's user; 0: not claimed. See sessions_claim */
 };
 
 struct sessions {
@@ -53,8 +53,8 @@ struct sessions {
     bool limits_set;       /* the log has set the limits; else they are the defaults */
     uint64_t sessions_max; /* at least 1 */
     uint64_t bytes_max;    /* at least 1 */
-    /* Local: keeps clients from choosing sequences that collide in the tables. Set it, if at all, right after
-     * sessions_init. */
+    /* Local: keeps clients from choosing sequences that collide in the tables. It can be set only while there
+     * are no sessions. */
     uint64_t hash_seed;
     /* private */
     struct hash_table by_id;
@@ -74,10 +74,10 @@ enum session_verdict sessions_look(
     const struct sessions *s, uint64_t id, uint64_t sequence, const struct session_result **out);
 bool sessions_known(const struct sessions *s, uint64_t id);
 
-/* Session ids can be guessed. So on a node with users, the upper half of each sequence is a tag of its user
- * (@tagged), and a session belongs to the first tag that uses it. Once a request has applied, the session's
- * floor contains the tag, on every replica; until then only the leader remembers it. Returns false if session
- * @id belongs to another user than the one of @sequence. */
+/* May the user who sent @sequence use session @id? Session ids can be guessed, so a session belongs to the
+ * first user who uses it. On a node with users (@tagged), the upper half of each sequence is a tag that
+ * stands for the user. Once a request has applied, the upper half of the session's floor has that tag on
+ * every replica. Until then only the leader remembers the tag, in session.claim. */
 enum { SESSION_TAG_SHIFT = 32 };
 bool sessions_claim(struct sessions *s, uint64_t id, uint64_t sequence, bool tagged);
 

@@ -7,8 +7,8 @@
 
 struct snapshot_draft {
     struct buf *out;
-    size_t start;       /* of the message in @out */
-    struct buf values;  /* references, each with its place in @out */
+    size_t start;       /* the offset in `out` at which the message begins, behind the header */
+    struct buf values;  /* references to the values, each with its offset in `out` */
     size_t value_bytes; /* the sum of the values' lengths */
 };
 

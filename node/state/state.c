@@ -12,7 +12,8 @@
 
 /* ---- Init and deinit ---- */
 
-/* The list heads in struct state. Their members point at them, so state_move cannot just copy them. */
+/* The list heads in struct state. A list's elements point back at its head, so state_move cannot just copy
+ * it. */
 static const size_t list_offsets[] = {offsetof(struct state, queue), offsetof(struct state, batches),
     offsetof(struct state, absent), offsetof(struct state, quarantine), offsetof(struct state, aside),
     offsetof(struct state, waiting), offsetof(struct state, flushed), offsetof(struct state, reloads),
@@ -164,7 +165,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
     CHECK(key.len <= LIMIT_KEY_BYTES && (value == NULL || value->len <= LIMIT_VALUE_BYTES));
     struct state_entry *e = state_find(s, key);
     if (e == NULL) {
-        /* Even for a delete: the database may have the row although this replica has no copy. */
+        /* Add an entry even for a delete: the database may have the row although this replica has no copy. */
         e = state_add(s, key, value, expires_at_ms);
     } else {
         if (state_entry_clean(e)) {
@@ -183,11 +184,12 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
         state_row_attach(s, e);
     }
     if (state_entry_quarantine(e) != NULL) {
-        s->quarantine_changes++; /* whoever shows the quarantine also shows the value */
+        s->quarantine_changes++; /* the value in quarantine has changed */
     }
-    state_aside_resume(s, e); /* a waiting key must be queued: this write may be tied to queued keys */
-    /* A write of a quarantined key replaces the value that waits there. While that value is being retried,
-     * the write is queued instead, as for any key in a batch. */
+    /* If the key is set aside, queue it again: this write may be tied to keys in the queue. */
+    state_aside_resume(s, e);
+    /* Queue the key, unless it is in quarantine: then the new value waits there. But while a retry of the key
+     * is in flight, queue it like any other key in a batch. */
     if (!state_entry_queued(e) && (state_entry_quarantine(e) == NULL || state_entry_batch(e) != NULL)) {
         state_enqueue(s, e, s->applied_index, s->stamp_ms);
     }
@@ -263,8 +265,9 @@ uint64_t state_session_index(const struct state *s, uint64_t id)
 
 /* ---- Clean copies and absences ----
  *
- * They are local to this replica. Between two calls of state.h, state.evict holds exactly the entries that
- * have a value and are neither dirty nor retained. Absences are evicted last, the oldest first. */
+ * They are local to this replica. Whenever no function of state.h is running, state.evict holds exactly the
+ * entries that have a value and are neither dirty nor retained. Absences are evicted last, the oldest
+ * first. */
 
 void state_clean_enter(struct state *s, struct state_entry *e)
 {

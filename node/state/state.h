@@ -7,14 +7,14 @@
  *   absent       the database has no such key (known on this replica only; never dirty)
  *   clean        the same as in PostgreSQL
  *   queued       its newest value waits in the queue
- *   batched      a value of it is in a batch in flight; it can be queued again at the same time
- *   quarantined  the database refuses its newest value, which waits here; batched while it is retried
- *   set aside    others have locked its row: it waits, and is then queued again (state_aside.h)
- * and, in addition to any of these,
+ *   batched      one of its values is in a batch in flight; a newer write queues the key at the same time
+ *   quarantined  the database refuses its newest value, which stays in memory; batched during a retry
+ *   set aside    it waits outside the queue, mostly because its row is locked (state_aside.h)
+ * and, in addition to any of these except absent,
  *   retained     the batch that wrote it is remembered: if the database goes back to a time before that
  *                batch, the entry becomes dirty again
  * A deleted key that PostgreSQL may still have, or may have again, is an entry without a value (a tombstone):
- * queued, batched, quarantined or retained.
+ * queued, batched, quarantined, set aside or retained.
  *
  * Memory: values are immutable and have a reference count. To keep one beyond the call, take a reference. */
 #ifndef WB_NODE_STATE_H
@@ -64,11 +64,11 @@ struct state_quarantine {
     uint64_t first_dirty; /* index of its oldest write that the database does not have */
     uint64_t dirty_stamp_ms;
     uint64_t refused_stamp_ms; /* of the last attempt */
-    /* The version that was refused; 0: one that was overwritten during the attempt. Differs from the entry's
-     * version if the key was written since. */
+    /* The version that was refused. Differs from the entry's version if the key was written since. 0: the key
+     * was written during the attempt, or its mapping has changed. */
     uint64_t refused_version;
-    /* Local to the leader; may be NULL. The address of a variable that points to this record. The state
-     * updates the variable when it replaces the record, and clears it when the key leaves the quarantine. */
+    /* Local to the leader; may be NULL. The address of the retry plan's pointer to this record. The state
+     * updates that pointer when it replaces the record, and clears it when the key leaves the quarantine. */
     struct state_quarantine **holder;
     uint32_t attempts;
     bool retry_now; /* local to the leader: an operator asked for a retry */
@@ -97,10 +97,10 @@ struct state {
     /* An operator keeps the level from rising. */
     bool level_held;
     uint64_t log_hash;       /* of all commands since LEVEL_STATE_CHECKS came into force */
-    struct members *members; /* of group 0; NULL until the first change of a node */
+    struct members *members; /* the list of nodes: only in group 0, and NULL until it first changes */
     /* genesis */
     bool born;    /* the Genesis entry has applied */
-    bool claimed; /* the Claimed entry has applied */
+    bool claimed; /* the Claimed entry has applied: the database has this cluster's fence rows */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint32_t group_count;
     uint64_t version_base;
@@ -132,18 +132,18 @@ struct state {
     uint64_t retention_ms, retention_bytes;
     struct list flushed; /* of retained_batch, by id */
     uint32_t flushed_count;
-    /* Trimming continues at this record, because earlier ones are empty; NULL: at the first. */
+    /* Where in `flushed` trimming continues: earlier records have no keys left. NULL: at the first. */
     struct retained_batch *trimming;
     uint64_t retained;       /* entries */
     uint64_t retained_bytes; /* their keys and values, plus STATE_RETAINED_BYTES each */
-    /* After a rewind: until the flushed index reaches this index again, the database lacks rows that it had
-     * before. */
+    /* How far the flush had come before a rewind. The group is recovering until the flushed index is here
+     * again. */
     uint64_t recover_index;
     uint64_t rewinds;          /* how often the database went back in time */
     uint64_t rewound_stamp_ms; /* from level 5 on: log timestamp of the last rewind */
     struct timeline timeline;  /* from level 5 on */
-    /* At most this many rows were lost in rewinds and could not be written again. An operator's
-     * acknowledgement lowers the number. */
+    /* An upper bound of the rows that rewinds could not write again. An operator's acknowledgement lowers
+     * it. */
     uint64_t lost;
     uint64_t lost_stamp_ms;
     struct sessions sessions;
@@ -179,8 +179,8 @@ static inline uint64_t state_version(const struct state *s, uint64_t index, uint
     return s->version_base + (index << 16 | ordinal);
 }
 
-/* What a retained entry counts in addition to its key and value. All replicas must agree on this number, so
- * it does not follow the size of any struct. */
+/* The overhead of a retained entry, as retained_bytes counts it. It is a fixed number and not a sizeof,
+ * because all replicas must agree on it. */
 enum { STATE_RETAINED_BYTES = 256 };
 /* At most this many flushed batches are remembered. Beyond that, the two oldest records are merged. */
 enum { STATE_FLUSHED_MAX = 4096 };
@@ -207,8 +207,8 @@ uint64_t state_memory_of_key(size_t key_len, bool has_value, size_t value_len);
 void state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms);
 /* Add the encoded log entry to log_hash. */
 void state_apply_hash(struct state *s, struct bytes entry);
-/* Raise the feature level, unless it is held. The caller must not apply further entries at a level that this
- * build cannot run. */
+/* Raise the feature level, unless an operator holds it (level_held). The caller must not apply further
+ * entries at a level that this build cannot run. */
 void state_apply_level(struct state *s, uint32_t level);
 void state_apply_level_hold(struct state *s, bool held);
 /* Replace the list of nodes. False, and nothing changes, unless the list @encoded has the next version. */
@@ -232,21 +232,22 @@ void state_apply_tie(struct state *s, struct bytes key);
  * @bytes_max of keys and values (but at least one row), stopping before a key that is still in a batch. NULL:
  * there is no such row.
  *
- * While the queue has tied keys, a batch begins only when no other is in flight, and does not split a
- * transaction: it ends before the limits if possible, else as soon after them as possible. A transaction that
- * exceeds STATE_WHOLE_ROWS_MAX or STATE_WHOLE_BYTES_MAX is split all the same, because every replica applies
- * the batch, and the leader sends it, in one turn of the event loop. */
+ * While the queue has tied keys, a batch begins only when no other is in flight, and ends at a transaction
+ * boundary: the last one within the limits, or else the first one beyond them. Without a boundary within
+ * STATE_WHOLE_ROWS_MAX and STATE_WHOLE_BYTES_MAX, a transaction is split: a larger batch would stall the
+ * event loop, because it is applied and sent in one turn. */
 enum { STATE_WHOLE_ROWS_MAX = 65536, STATE_WHOLE_BYTES_MAX = 32 << 20 };
 struct state_batch *state_apply_flush_begin(struct state *s, uint32_t rows_max, uint64_t bytes_max);
-/* Like state_apply_flush_begin, but the batch may split transactions. The leader uses this to find the guilty
+/* Like state_apply_flush_begin, but the batch may split transactions. The leader uses this to find the bad
  * row when the database refuses a batch as a whole. */
 struct state_batch *state_apply_flush_begin_cut(struct state *s, uint32_t rows_max, uint64_t bytes_max);
 /* Begin a batch of retries, with those of @keys that are in quarantine and not in a batch. NULL: there is no
  * such key. */
 struct state_batch *state_apply_flush_retry(struct state *s, const struct bytes *keys, uint32_t n);
-/* Record that @batch is in the database: its keys are clean unless queued again, out of quarantine, and
- * retained; last_batch = @batch. Then forget what exceeds the retention limits. Returns false, and changes
- * nothing, unless @batch is the oldest in flight and @predecessor is last_batch. */
+/* Record that @batch is in the database, and set last_batch to it. Its keys leave the quarantine, are
+ * retained, and become clean unless they were written again. Then forget what exceeds the retention limits.
+ * Returns false, and changes nothing, unless @batch is the oldest in flight and @predecessor is
+ * last_batch. */
 bool state_apply_flushed(struct state *s, uint64_t batch, uint64_t predecessor);
 /* Return the rows of @from_batch and of all later batches to the queue's head, in order and with their old
  * first_dirty. A key that is also queued keeps one place, the older one. False: no batch in flight has an id
@@ -288,13 +289,12 @@ void state_put_clean(struct state *s, struct bytes key, uint8_t type, struct val
     uint64_t expires_at_ms);
 /* Remember that PostgreSQL has no row for @key. Ignored if the key has an entry. */
 void state_put_absent(struct state *s, struct bytes key);
-/* Forget a clean entry or an absence; it must be evictable. */
+/* Forget @e, a clean entry or an absence. @e must not be retained. */
 void state_forget(struct state *s, struct state_entry *e);
 /* Evict clean entries, in the order of evict.h, then absences, until @bytes of memory are free or nothing is
  * left to evict. Returns the number of evicted entries. */
 uint64_t state_evict(struct state *s, uint64_t bytes);
-/* Tell the eviction policy that @e was read. (state_apply_write does so itself for an entry that had a
- * value.) */
+/* Tell the eviction policy that @e was read. Writes need no call: state_apply_write counts them. */
 void state_touch(struct state_entry *e);
 
 /* ---- Queries ---- */
@@ -349,9 +349,10 @@ uint32_t state_snapshot_level(struct bytes snapshot);
 /* Replace the whole state, clean entries and absences included. CORRUPT; or HALTED, if this version cannot
  * read the snapshot's format. On failure nothing has changed. */
 enum status state_restore(struct state *s, struct bytes snapshot);
-/* Hash the replicated part: replicas at the same index have the same hash. O(dirty). */
+/* Hash the replicated part: replicas at the same index have the same hash. Walks all dirty and retained keys,
+ * and the sessions. */
 uint64_t state_hash(const struct state *s);
-/* Is so little dirty that state_hash neither stalls the event loop nor needs much memory? */
+/* Is the replicated part so small that state_hash neither stalls the event loop nor needs much memory? */
 bool state_hash_is_cheap(const struct state *s);
 /* What replicas compare: state_hash, or, if that would stall the event loop, a hash of the applied commands
  * and of the sizes of all lists. */

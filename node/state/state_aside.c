@@ -30,7 +30,7 @@ struct state_aside *state_aside_enter(
         .dirty_stamp_ms = dirty_stamp_ms,
         .slot = slot_of(state_entry_key(e))};
     list_init(&a->waiting);
-    struct list *before = &s->aside; /* search from the end: batches follow the queue's order */
+    struct list *before = &s->aside; /* search from the end, where a new mark usually belongs */
     while (before->prev != &s->aside &&
            list_entry(before->prev, struct state_aside, link)->first_dirty > first_dirty) {
         before = before->prev;
@@ -123,7 +123,7 @@ void state_apply_resume(struct state *s, struct bytes key)
 
 /* ---- Setting aside ---- */
 
-/* A row of the batch, while it is decided whether the row leaves. `place` is its position in the batch. */
+/* A row of the batch that may have to be set aside (`leaves`). `place` is its position in the batch. */
 struct candidate {
     struct state_entry *entry;
     uint32_t place;
@@ -172,9 +172,9 @@ static uint64_t oldest_write(const struct state_entry *e)
     return e->pin->aside != NULL ? e->pin->aside->first_dirty : e->pin->batched.first_dirty;
 }
 
-/* Let each delete among @rows (of one slot) leave that would otherwise overtake a waiting write to which it
- * could cascade. @oldest is the log index of the oldest such write that earlier batches have set aside.
- * Returns whether more rows leave now. */
+/* A delete must not overtake an older write that is set aside, if it could cascade to that write's row. Mark
+ * such deletes among @rows (of one slot) as leaving, and return whether any was marked. @oldest is the log
+ * index of the oldest such write that earlier batches have set aside. */
 static bool add_later_deletes(const struct state *s, struct candidate *rows, uint32_t n, uint64_t oldest)
 {
     bool more = false;
@@ -193,8 +193,9 @@ static bool add_later_deletes(const struct state *s, struct candidate *rows, uin
     return more;
 }
 
-/* Return an array with, for each slot, the log index of the oldest write outside of @b that is set aside and
- * to which a delete could cascade; 0: none. The caller frees the array. NULL: @b has no cascading delete. */
+/* Find the set-aside writes outside of @b to which a delete could cascade. Returns an array with the log
+ * index of the oldest one in each slot; 0: none. The caller frees the array. NULL: @b has no cascading
+ * delete. */
 static uint64_t *oldest_writes_by_slot(const struct state *s, const struct state_batch *b)
 {
     bool deletes = false;
@@ -231,7 +232,7 @@ static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
     }
     for (uint32_t i = 0; i < n; i++) {
         if (rows[i].leaves && state_entry_queued(rows[i].entry)) {
-            state_aside_resume(s, rows[i].entry); /* it was written since the batch began */
+            state_aside_resume(s, rows[i].entry); /* written since the batch began: it cannot wait */
         }
     }
 }
@@ -263,7 +264,8 @@ static void set_rows_aside(struct state *s, struct candidate *rows, uint32_t n)
             by_place[rows[i].place] = rows[i].entry;
         }
     }
-    /* In the batch's order, so that each mark is appended to state.aside. */
+    /* Create the marks in the batch's order, so that state_aside_enter need not search far for their
+     * places. */
     for (uint32_t i = 0; i < n; i++) {
         struct state_entry *e = by_place[i];
         if (e != NULL && e->pin->aside == NULL) {
@@ -294,8 +296,8 @@ void state_aside_select(struct state *s, struct state_batch *b,
     uint32_t n = 0;
     list_for_each (link, tmp, &b->places) {
         struct state_entry *e = state_batch_entry(link);
-        /* Deletes wait for a row that a rewind has undone. If that row stayed tied to one of these deletes,
-         * each would wait for the other. */
+        /* Ignore the tie of a row that a rewind has undone. Deletes wait for such a row; if it were tied to
+         * one of them, each would wait for the other. */
         bool unties = for_order && state_entry_row(e) != NULL && !list_empty(&e->pin->row->undone);
         rows[n] = (struct candidate){.entry = e,
             .place = n,

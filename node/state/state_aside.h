@@ -1,6 +1,7 @@
 /* Keys that are set aside: their rows cannot be written now, because others have locked them, or because they
  * must come after other rows (state_order.h). Such a key leaves its batch and waits, and later keys pass it.
- * The leader resumes it, or a write does: it enters the tail of the queue, and may be set aside again.
+ * The key is resumed by the leader or by a new write: it then enters the tail of the queue, and may be set
+ * aside again.
  *
  *     batched --set aside--> waiting --resumed--> queued --> batched --flushed, or refused--> (no mark)
  *
@@ -21,7 +22,7 @@ struct state_aside {
     uint64_t dirty_stamp_ms;
     uint64_t index; /* of the log entry that last set it aside, or resumed it */
     uint16_t slot;
-    bool tied; /* it is resumed together with its neighbours in state.waiting of equal index and slot */
+    bool tied; /* resume it together with its tied neighbours in state.waiting of equal index and slot */
 };
 
 static inline bool state_entry_waiting(const struct state_entry *e)

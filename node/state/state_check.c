@@ -48,8 +48,8 @@ static void sum_place(
     }
 }
 
-/* Check which lists @e is in. The eviction policy cannot be asked for its entries; but the list of absences
- * is walked, so a link that is not there is in the policy's lists. */
+/* Check which lists @e is in. The eviction policy's lists are private, so for a clean entry this only checks
+ * that it is linked. check_absences shows that the link is not in state.absent. */
 static void sum_links(struct sums *sums, const struct state_entry *e)
 {
     CHECK((!e->tied || state_entry_queued(e)) && "a tied entry is queued");

@@ -5,9 +5,9 @@
 #include "node/state/state.h"
 
 /* Abort, naming the broken rule, unless all invariants hold: consistent links in all lists, the order of
- * first_dirty over batches and queue, all counts and byte sums, batches and queue disjoint, each dirty entry
- * in the table, the heap of expiries, exactly the clean entries known to the eviction policy, and the flushed
- * index recomputed from all entries. Costs a pass over the whole table. Pure; changes nothing. */
+ * first_dirty over batches and queue, all counts and byte sums, each dirty entry in the table, the heap of
+ * expiries, exactly the clean entries known to the eviction policy, and the flushed index recomputed from all
+ * entries. Costs a pass over the whole table. Pure; changes nothing. */
 void state_check_invariants(const struct state *s);
 
 #endif

@@ -145,7 +145,7 @@ static void heap_remove(struct state *s, struct state_entry *e)
     if (s->expiring_n == 0) {
         heap_free(s);
     } else if (s->expiring_cap > HEAP_CAP_MIN && s->expiring_n <= s->expiring_cap / 4) {
-        /* The array is then half full, so neither growing nor shrinking follows soon. */
+        /* Halving leaves the array half full, so the next resize is far off in both directions. */
         heap_resize(s, s->expiring_cap / 2);
     }
 }
@@ -158,7 +158,7 @@ static void entry_clear_expiry(struct state *s, struct state_entry *e)
     }
 }
 
-/* The value lies behind the expiry, so the caller must store the value again afterwards. */
+/* The expiry may overwrite the start of the value, so the caller must store the value afterwards. */
 static void entry_set_expiry(struct state *s, struct state_entry *e, uint64_t expires_at_ms)
 {
     entry_expiry_part(e)->at_ms = expires_at_ms;
@@ -340,7 +340,7 @@ static struct state_entry *entry_set_content(
         entry_clear_expiry(s, e);
     }
     uint8_t units = entry_units_with(e->key_len, value, expires_at_ms);
-    /* A value that others refer to must not be overwritten. */
+    /* Move the entry if its size changes, or if others still refer to the old value inside it. */
     if (units != e->units || (old != NULL && e->value_inside && old->refs > 1)) {
         struct state_entry *moved = entry_move(s, e, units);
         entry_release(e, old);

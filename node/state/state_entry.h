@@ -2,8 +2,8 @@
  *
  *     struct state_entry | key | entry_expiry, if it expires | a small value, or entry_outside
  *
- * The layout is tight: a 16-byte key with a 100-byte value fills a 176-byte block of malloc exactly. What a
- * key needs while it is dirty or retained is in a state_pin beside it.
+ * The layout is tight: a 16-byte key with a 100-byte value fills a 176-byte block of malloc exactly. A dirty
+ * or retained key also has a state_pin, which is allocated separately.
  *
  * An entry may move whenever its key gets another value or expiry: keep no pointer to it, or to its key,
  * across a change of the state. A reference to its value stays valid. */
@@ -15,7 +15,7 @@
 #include "node/state/value.h"
 #include "proto/base/list.h"
 
-/* A value lives in its entry if neither it nor its key is longer than this. */
+/* A value is stored in its entry's allocation if neither the value nor the key is longer than this. */
 enum { STATE_INSIDE_BYTES_MAX = 256 };
 /* A walk over a list prefetches the entry that is this many steps ahead. */
 enum { STATE_AHEAD = 8 };
@@ -27,8 +27,8 @@ struct dirty_place {
     uint64_t dirty_stamp_ms; /* log timestamp of that write */
 };
 
-/* What an entry needs on its way to the database. An entry has a pin exactly while it is dirty or retained,
- * and cannot be evicted meanwhile. Unlike entries, pins never move in memory. */
+/* The extra fields of a dirty or retained entry. Only such entries have a pin, and they cannot be evicted.
+ * Unlike entries, pins never move in memory. */
 struct state_pin {
     struct state_entry *entry;
     struct dirty_place queued;
@@ -36,7 +36,7 @@ struct state_pin {
     struct state_aside *aside;           /* owned; see state_aside.h */
     struct state_row *row;               /* owned; see state_rows.h */
     struct retained_batch *flushed;      /* the newest batch in the database that wrote it, if remembered */
-    struct state_batch *batch;           /* whose list `batched` is in, else NULL */
+    struct state_batch *batch;           /* the batch in flight that has the key; NULL: none */
     /* The addresses of the pin and the entry that were queued STATE_AHEAD steps after this one; 0: none. They
      * are only prefetched, never dereferenced, because they may be out of date. */
     uintptr_t pin_ahead, entry_ahead;
@@ -75,7 +75,7 @@ struct state_entry {
     uint8_t key[];
 };
 
-/* ---- The parts behind the key; for node/state only. They share bytes, hence may_alias. ---- */
+/* ---- The parts behind the key; for node/state only. They reuse the same bytes, hence may_alias. ---- */
 
 struct __attribute__((packed, may_alias)) entry_expiry {
     uint64_t at_ms;
@@ -213,8 +213,8 @@ static inline void state_prefetch(uintptr_t address, size_t len)
     __builtin_prefetch((const void *)(address + len - 1));
     __asm__ volatile(""); /* else GCC drops calls of functions that only prefetch, as having no effect */
 }
-/* How many bytes of an entry are prefetched: up to the length of its value, or including a value of typical
- * size. */
+/* How many bytes of an entry are prefetched. HEAD: through the value's header, with a typical key. WHOLE:
+ * through a value of typical size. */
 enum { STATE_FETCH_HEAD_BYTES = 80, STATE_FETCH_WHOLE_BYTES = 168 };
 /* A walk over the queue, a batch or retained keys jumps through memory, and would stall on a cache miss at
  * every entry. Call this at each entry @e to prefetch the entry that comes some steps later. */

@@ -4,8 +4,8 @@
  *
  * Time and memory limit what is kept. The oldest rows are forgotten first, and only when a batch is flushed
  * or the leader has just heard from the database, so that nothing is forgotten while the database is
- * unreachable. A record outlives its rows and counts them, to report how many are lost when the database goes
- * back. */
+ * unreachable. A record stays after its rows are forgotten, and counts them, so that a rewind can report how
+ * many rows are lost. */
 #include <stdlib.h>
 
 #include "node/state/state_internal.h"
@@ -118,9 +118,9 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         bool stale = e->maybe_changed || state_entry_needs_reload(e);
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);
-        /* A rewind would lose this row, unless the key is dirty and will be written whole. That is not so for
-         * a quarantined key, which may be discarded, nor for a mapped row, of which only the changed columns
-         * are written. */
+        /* Count the row as one that a rewind would lose, unless the key is dirty and will be written whole
+         * anyway. A quarantined key counts, because it may be discarded. A mapped row counts, because only
+         * its changed columns are written. */
         if (!dirty || refused || state_entry_row(e) != NULL) {
             f->trimmed++;
         }
@@ -139,7 +139,7 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
     }
 }
 
-/* The records before this link have no keys. */
+/* The record at which trimming continues. All records before it have no keys. */
 static struct list *trimming_link(const struct state *s)
 {
     return s->trimming != NULL ? &s->trimming->link : s->flushed.next;
@@ -246,7 +246,7 @@ static void record_undo(struct state *s, struct retained_batch *f, const struct 
 }
 
 /* Lower first_dirty of all dirty keys to @oldest, the oldest write of the undone batches. Those batches may
- * have contained older values of these keys, and nothing remembers which. */
+ * have had older values of any of these keys, and no record says of which keys. */
 static void dirty_backdate(struct state *s, const struct dirty_place *oldest)
 {
     list_for_each (link, tmp, &s->aside) {
@@ -308,7 +308,7 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
     bool any = records_after(s, last_batch, &to.oldest, &missing);
     if (any && !list_empty(&s->queue) &&
         state_queue_entry(s->queue.next)->pin->queued.first_dirty < to.oldest.first_dirty) {
-        to.oldest = state_queue_entry(s->queue.next)->pin->queued; /* keep the queue in order */
+        to.oldest = state_queue_entry(s->queue.next)->pin->queued; /* the queue must stay sorted */
     }
     records_rewind(s, &to);
     if (any) {

@@ -62,8 +62,8 @@ static inline uint64_t state_entry_written(const struct state *s, const struct s
 {
     return (e->version - s->version_base) >> 16;
 }
-/* The reach of the tied entry @e: the highest log index at which it may have been tied to other keys. That is
- * its last write, or the log entry that last set it aside or resumed it. */
+/* The reach of the tied entry @e: the highest log index at which @e may have been tied to other keys. That is
+ * the index of its last write, or of the log entry that last set it aside or resumed it, if that is later. */
 uint64_t state_entry_reach(const struct state *s, const struct state_entry *e);
 /* Append an empty batch to those in flight. */
 struct state_batch *state_batch_add(struct state *s, uint64_t id);
@@ -71,14 +71,14 @@ struct state_batch *state_batch_add(struct state *s, uint64_t id);
 void state_batch_push(struct state *s, struct state_batch *b, struct state_entry *e, uint64_t first_dirty,
     uint64_t dirty_stamp_ms);
 
-/* Does @e have a value, and may it be evicted? Such an entry is known to the eviction policy, except for the
- * moment in which it moves from one list to another. */
+/* Does @e have a value, and may it be evicted? The eviction policy holds all such entries, except while a
+ * function of state*.c is moving one between lists. */
 static inline bool state_entry_clean(const struct state_entry *e)
 {
     return e->has_value && state_entry_evictable(e);
 }
-/* Call this when @e has left a list. If @e is now clean, it goes to the eviction policy. If it is now a
- * tombstone that nothing needs, it is freed. */
+/* Call this when @e has left the queue, a batch or retention. If @e is now clean, it goes to the eviction
+ * policy. If it is now a tombstone that nothing needs, it is freed. */
 void state_release_if_clean(struct state *s, struct state_entry *e);
 /* Hand the clean entry @e to the eviction policy, or take it back. Take it back before its size changes. */
 void state_clean_enter(struct state *s, struct state_entry *e);
@@ -97,7 +97,7 @@ void state_quarantine_postpone(struct state *s, struct state_entry *e);
 
 /* ---- state_aside.c ---- */
 enum { STATE_ASIDE_BYTES = sizeof(struct state_aside) + STATE_ALLOC_BYTES };
-/* Give @e its struct state_aside, which it must not have yet. state_aside_wait makes it wait. */
+/* Give @e its struct state_aside, which it must not have yet. @e waits only after state_aside_wait. */
 struct state_aside *state_aside_enter(
     struct state *s, struct state_entry *e, uint64_t first_dirty, uint64_t dirty_stamp_ms);
 /* Free the struct state_aside of @e, if it has one. @e must be in a batch. */
@@ -108,7 +108,7 @@ void state_aside_wait(struct state *s, struct state_aside *a);
 void state_aside_resume(struct state *s, struct state_entry *e);
 void state_aside_resume_all(struct state *s);
 /* Set aside the rows of @b for which @waits returns true, and the rows that must not reach the database
- * without them. @for_order is true if they wait because of state_order.h, and false if they wait for a
+ * without them. @for_order: the rows wait for other rows after a rewind (state_order.h), and not for a
  * lock. */
 void state_aside_select(struct state *s, struct state_batch *b,
     bool (*waits)(struct state *s, struct state_entry *e, const void *data), const void *data,
@@ -129,7 +129,7 @@ void state_order_trimmed(struct state_row *row);
 void state_order_rewound(struct state *s, struct state_row *row, uint64_t batch, bool undone);
 /* Put @row into state.remakes, state.rewrites or neither, as its flags say. */
 void state_order_list(struct state *s, struct state_row *row);
-/* Clear the past of @row. */
+/* Clear row->past, and take @row out of state.remakes or state.rewrites. */
 void state_order_forget(struct state_row *row);
 
 /* ---- state_flushed.c ---- */

@@ -1,5 +1,6 @@
 /* What a change of the mappings does to the entries. Dirty and retained ones are replicated, and are
  * converted at once. Clean ones can be many millions: they become outdated, and are dropped step by step.
+ * In the table, "given up" means that the retention ends, and a rewind counts the row as lost.
  *
  *   the key's table    a dirty entry                                      a retained one
  *   stays              keeps the fields that are still mapped             keeps them, too
@@ -27,8 +28,8 @@ void state_classify(struct state *s, struct state_entry *e)
     }
 }
 
-/* Does a key mean the same row under both mappings? A renamed table is recognized by the id of its
- * mapping. */
+/* Does a key mean the same row under both mappings? A renamed table still counts as the same table if its
+ * mapping has the same id. */
 static bool maps_share_rows(const struct map *from, const struct map *to)
 {
     const Wbmap__Map *a = from->def, *b = to->def;
@@ -60,8 +61,8 @@ static const struct map_field *field_before(const struct map *from, const struct
     return found;
 }
 
-/* Replace the value of @row by one with the fields @texts. The entry may move. If the value would be too
- * large, the old value stays, and is checked before its flush. */
+/* Replace the value of @row by one with the fields @texts. The entry may move. If the new value would be too
+ * large, keep the old one, and mark it CHANGED_UNCHECKED so that the flush checks whether it fits. */
 static void row_set_texts(struct state *s, struct state_row *row, const struct bytes *texts)
 {
     struct state_entry *e = row->entry;
@@ -77,8 +78,8 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
     buf_deinit(&value);
 }
 
-/* A mask with both a delete and a later write means "send all columns". Spell that out as the columns of the
- * old mapping, so that it does not include columns which the new mapping adds. */
+/* A mask with both a delete and a later write means "send all columns". Replace the delete by the bits of the
+ * old mapping's columns, so that columns which the new mapping adds are not sent. */
 static void row_spell_out_delete(const struct state_entry *e, uint64_t *changed_columns)
 {
     const struct map *map = e->pin->row->map;
@@ -178,7 +179,7 @@ static void entry_remap(struct state *s, struct state_entry *e)
         return;
     }
     if (state_entry_quarantine(e) != NULL) {
-        e->pin->quarantine->refused_version = 0; /* so it is retried soon */
+        e->pin->quarantine->refused_version = 0; /* as if the key was written since: it is retried soon */
     }
     bool shared = from != NULL && to != NULL && maps_share_rows(from, to);
     if (shared && state_row_misfit(e) == NULL) {
@@ -204,8 +205,8 @@ static bool maps_have_definition(const struct maps *maps, uint64_t hash)
     return false;
 }
 
-/* Must the clean copies be dropped when @new replaces @old? Not if mappings have only become broken: their
- * rows cannot be loaded, so the old copies are better than none. */
+/* Must the clean copies be dropped when @new replaces @old? Not if the only difference is that mappings have
+ * become broken: their rows cannot be loaded, so the old copies are better than none. */
 static bool maps_outdate_copies(const struct maps *old, const struct maps *new)
 {
     if (maps_generation(old) != maps_generation(new) || maps_count(old) != maps_count(new)) {

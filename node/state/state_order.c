@@ -8,7 +8,7 @@
  * passed since the rewind. */
 enum { REFUSED_ATTEMPTS = 4, REFUSED_AFTER_MS = 10000 };
 
-/* Does a delete remove the row? With sql_deleted it only sets a column, which cascades to nothing. */
+/* Does a delete remove the row? A soft delete (sql_deleted) only sets a column, and cascades to nothing. */
 static bool map_deletes_rows(const struct map *map)
 {
     return map->def->deletes && map->def->sql_deleted == NULL;
@@ -117,7 +117,7 @@ static void past_record_batch(const struct state *s, struct state_row *row)
         row_lives_add(&past->lives, &s->timeline, batch, LIFE_CURRENT);
     } else if ((past->flags & PAST_ENDING) != 0) {
         if (row_lives_end(&past->lives)) {
-            /* The delete counts as later than the writes of its batch. */
+            /* Add 1, so that the delete counts as later than the writes of its batch. */
             past->deleted_us = s->database_clock_us + 1;
         }
         if ((past->flags & PAST_DELETING) != 0) {
@@ -137,7 +137,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
     if ((past->flags & PAST_WRITTEN) != 0 && row->map->def->cascades) {
         past->previous_in = pin->flushed != NULL ? pin->flushed->id : 0;
         if ((past->flags & PAST_AWAITED) != 0) {
-            past->previous_in = pin->batch->id; /* this batch has both an undone write and a new one */
+            past->previous_in = pin->batch->id; /* two flushes in one: the undone write, and a new one */
         }
         past->flushed_us = s->database_clock_us;
         past->since_us = 0;
@@ -170,8 +170,9 @@ void state_order_refused(struct state *s, struct state_row *row)
     }
 }
 
-/* Decide how @row is written to a database whose last batch is @batch: as an update of our row; after
- * deleting the row of an earlier life; or as an insert that leaves another program's row alone. */
+/* Decide how @row is written to a database whose last batch is @batch. If the database has the key's current
+ * life (row_lives.h), update the row. If it has an earlier life, delete that row first. If it may have no row
+ * of ours, and the key is PAST_EXCLUSIVE, insert without touching another program's row. */
 static void past_choose_write(struct state *s, struct state_row *row, uint64_t batch)
 {
     struct row_past *past = &row->past;
@@ -260,8 +261,8 @@ void state_order_add(const struct state *s, bool exact, struct state_order *orde
     }
 }
 
-/* Must @row, a write that cascades can reach, wait for the earliest remake, whose delete has the time
- * @remakes_us? If the row was flushed both before and after that delete, this also counts it as lost. */
+/* Must @row, to which a delete could cascade, wait for the earliest remake? @remakes_us is the time of that
+ * remake's delete. Also count the row in state.lost if it was flushed both before and after that delete. */
 static bool write_waits(struct state *s, struct state_row *row, uint64_t remakes_us)
 {
     struct row_past *past = &row->past;

@@ -3,8 +3,9 @@
  *
  *   - A delete waits until all groups have written their rewrites: the undone rows to which a delete could
  *     cascade. For example, an order may since have been moved away from the customer who is deleted.
- *   - A remake is a key that was deleted, flushed, and made anew. Its delete is done again. It waits only for
- *     the rewrites that were flushed before that delete; all later writes of such tables wait for the remake.
+ *   - A remake is a key that was deleted and created again, and whose delete the database lacks. The delete
+ *     is repeated before the row is written. A remake waits only for the rewrites and remakes that are older
+ *     than its delete. Later writes to which a delete could cascade wait for the remake.
  *
  * Times are those of the database's clock, which all groups share. A row that was flushed both before and
  * after the delete of a remake has no right place in this order: it is written after the remake, and is
@@ -24,8 +25,8 @@ struct state_order {
 
 /* Can a delete of one mapped row change another? If not, the order does not matter. */
 bool state_order_matters(const struct state *s);
-/* Lower the times in *@order to those of the rows of @s. Unless @exact, rewrites_us only tells whether there
- * is any rewrite, which is cheaper to find out. */
+/* Lower the times in *@order to those of the earliest rewrite and remake in @s. Unless @exact, the search
+ * stops at the first rewrite, so rewrites_us only tells whether there is any. */
 void state_order_add(const struct state *s, bool exact, struct state_order *order);
 /* Set aside those rows of @b, which has just begun, that must wait for the rewrites and remakes in @order. */
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order);
@@ -35,7 +36,8 @@ bool state_entry_fears_cascade(const struct state_entry *e);
 /* Is @e, which is in a batch, a delete that can cascade? The delete of a remake does not count. */
 bool state_entry_starts_cascade(const struct state_entry *e);
 
-/* Does the batch of @e send nothing for it? Always false below level 5, where that is not recorded. */
+/* Is @e in its batch without anything to send (see state_row_to_send)? Always false below level 5, where that
+ * is not recorded. */
 bool state_entry_sends_nothing(const struct state *s, const struct state_entry *e);
 
 #endif

@@ -1,12 +1,12 @@
 /* The queue of dirty keys, the batches in flight, and the flushed index.
  *
- * The invariant behind it all: the places of the batches in flight, oldest batch first, followed by those of
- * the queue, are ordered by first_dirty. A write appends the newest index, a batch takes the head of the
- * queue, an abort returns the newest batches to the head. So the flushed index is known from the heads of two
- * lists, without a search.
+ * The invariant: the keys of the batches in flight, oldest batch first, followed by the keys of the queue,
+ * are ordered by first_dirty. A write appends the newest index, a batch takes the head of the queue, an abort
+ * returns the newest batches to the head. So the flushed index is known from the heads of two lists, without
+ * a search.
  *
- * A key that is written while it is in a batch has two places: the older one in the batch, and one in the
- * queue with the index of the new write.
+ * A key that is written while it is in a batch has two places (struct dirty_place): the older one in the
+ * batch, and one in the queue with the index of the new write.
  *
  * A batch of keys from the quarantine is outside this order: the flushed index has already passed them. Keys
  * that are set aside hold the flushed index back, through a list of their own. */
@@ -31,7 +31,7 @@ static void place_leave(struct dirty_place *place)
     place->dirty_stamp_ms = 0;
 }
 
-/* Remember that @pin was queued last, for state_entry_fetch_ahead. */
+/* Make @pin the prefetch target of the pin that was queued STATE_AHEAD steps earlier. */
 static void recent_push(struct state *s, struct state_pin *pin)
 {
     struct state_pin **place = &s->recent[s->recent_at++ % STATE_AHEAD];
@@ -161,9 +161,9 @@ uint64_t state_entry_reach(const struct state *s, const struct state_entry *e)
 
 /* Count the rows from the head of the queue that form a batch which splits no transaction.
  *
- * No transaction that wrote a tied key is later than the key's reach (state_entry_reach). All other keys of
- * such a transaction were queued by it or earlier, and the queue is in log order. So the batch may end before
- * a row whose first_dirty is above the reach of all tied rows so far. */
+ * A transaction that wrote a tied key has a log index of at most the key's reach (state_entry_reach). So all
+ * keys of that transaction have a first_dirty of at most that reach, and the queue is ordered by first_dirty.
+ * Thus the batch may end before a row whose first_dirty is above the reach of all tied rows so far. */
 static uint32_t whole_rows(const struct state *s, uint32_t rows_max, uint64_t bytes_max)
 {
     uint32_t rows = 0, whole = 0;

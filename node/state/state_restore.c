@@ -90,7 +90,8 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
     return true;
 }
 
-/* Check that a place with these two values may follow @last in a list. If so, set @last to it. */
+/* May a place with @first_dirty and @stamp_ms follow @last in a list ordered by age? If so, store both in
+ * @last. */
 static bool place_follows(
     const struct state *s, struct dirty_place *last, uint64_t first_dirty, uint64_t stamp_ms)
 {
@@ -170,8 +171,8 @@ static bool read_queue(struct state *s, const Wbsnap__Snapshot *m)
     return true;
 }
 
-/* The entry of a place in batch @id: included in @place, or in the queue and written after the batch
- * began. */
+/* Get the entry for @place of batch @id. Either @place includes the entry, or the key was written after the
+ * batch began, and the entry was read with the queue. NULL: the snapshot is invalid. */
 static struct state_entry *read_place_entry(struct state *s, const Wbsnap__Place *place, uint64_t id)
 {
     if (place->entry == NULL) {
@@ -394,8 +395,8 @@ enum status state_restore(struct state *s, struct bytes snapshot)
     struct bytes message = bytes_of(snapshot.data + HEADER_BYTES, snapshot.len - HEADER_BYTES);
     bool ok = read_message(&fresh, message, &arena);
     arena_deinit(&arena);
-    /* Verify the result by its hash: nothing was overlooked (an unknown field, another encoding) or read
-     * wrongly. */
+    /* The new state must have the snapshot's hash. That shows that nothing was read wrongly or skipped, such
+     * as an unknown field. */
     if (!ok || fresh.level != level || state_hash(&fresh) != load_le64(snapshot.data + HASH_AT)) {
         state_deinit(&fresh);
         return STATUS_CORRUPT;

@@ -55,8 +55,8 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     struct state_row *row = state_entry_row(e);
     if ((changed_columns & CHANGED_EXPIRED) != 0 &&
         ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
-        /* The value that has expired was written before this mapping existed, and never reached the table. So
-         * its expiry must not delete the row that the table may have. */
+        /* Send nothing, and reload the row. The expired value was written before this mapping existed, and
+         * never reached the table, so its expiry must not delete the row that the table may have. */
         row->changed = row->batched = 0;
         state_order_forget(row);
         state_row_request_reload(s, row, true);
@@ -64,8 +64,9 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     }
     row->changed = changed_columns_join(row->changed, changed_columns);
     state_order_written(s, row, changed_columns);
-    /* The key keeps its old place in the queue, so this delete would overtake the writes queued since, and
-     * could cascade to their rows. The tie puts them all into one batch. */
+    /* Tie a delete of an already queued key, so that the writes queued since go into the same batch. The key
+     * keeps its old place, so the delete would otherwise overtake those writes, and could cascade to their
+     * rows. */
     if ((changed_columns & CHANGED_DELETED) != 0 && state_entry_queued(e) &&
         e->pin->queued.first_dirty < s->applied_index) {
         state_tie(s, e);
@@ -198,8 +199,8 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
     }
     row->batched = 0;
     if (!exact) {
-        /* A key that was written again stays usable without a reload, or a busy key would never be usable.
-         * The leader merges the loaded row into its copy. */
+        /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
+         * be usable; the leader merges the loaded row into its copy. */
         if (!state_entry_queued(row->entry)) {
             row->needs_reload = true;
         }

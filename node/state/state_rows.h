@@ -15,7 +15,7 @@ enum {
     PAST_AWAITED = 8,      /* a rewind has undone its flush, and other rows may have to wait for it */
     PAST_STORING = 16,     /* its batch in flight inserts or updates the row */
     PAST_ENDING = 32,      /* the last write in its batch is a delete, even if none is sent */
-    PAST_EXCLUSIVE = 64,   /* it was once inserted with CHANGED_NEW: the application inserts such keys, too */
+    PAST_EXCLUSIVE = 64,   /* once written with CHANGED_NEW: the application may insert the same key */
     PAST_DOUBTFUL = 128,   /* counted in state.lost: a row with this key may be ours or the application's */
 };
 
@@ -24,11 +24,11 @@ enum {
 struct row_past {
     struct row_lives lives;
     uint64_t deleted_us; /* the time of its last delete */
-    /* The next three are kept only in tables that cascading deletes can reach. A flush that only repeats an
-     * undone one does not count. */
+    /* The next three fields are kept only for tables that cascading deletes can reach. They ignore a flush
+     * that only repeats an undone one. */
     uint64_t previous_in; /* the batch of its second-to-last flush */
     uint64_t flushed_us;  /* the time of its last flush */
-    uint64_t since_us;    /* the time of its earliest flush that was undone, or an earlier one */
+    uint64_t since_us;    /* a lower bound of the time of its earliest undone flush */
     uint64_t flags;
 };
 
@@ -40,8 +40,8 @@ struct state_row {
     uint64_t changed;   /* of the writes that are in no batch yet */
     uint64_t batched;   /* of the writes in its batch in flight */
     uint64_t kept;      /* of the flushed writes that a rewind would have to repeat */
-    bool needs_reload;  /* it needs a reload before it is used: the copy may differ from the row */
-    bool incomplete;    /* it needs a reload, and may lack fields: an increment would count from 0 */
+    bool needs_reload;  /* the copy may differ from the row, and must be loaded before it is used */
+    bool incomplete;    /* with needs_reload: the copy may even lack fields that the row has */
     struct list reload; /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
     struct row_past past;
@@ -64,12 +64,13 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
 /* Call this before applying a delete of @key that has no mask. Such a delete reports that another program has
  * deleted the row, so our unflushed and retained changes to the row are given up. */
 void state_apply_row_gone(struct state *s, struct bytes key);
-/* Like state_apply_flushed, for a batch with mapped rows. A row without its bit in @exact (see log.proto) may
- * have been stored differently than it was sent. The leader will load it; unless the key was written since,
- * its copy is not used until then. */
+/* Like state_apply_flushed, for a batch with mapped rows. @exact has a bit for each row that the database
+ * stored exactly as it was sent (see log.proto). The leader will load the other rows. Until then their copies
+ * are not used, unless the key was written since. */
 bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact);
 /* Replace the retained copy of @key by the row that the leader has loaded, unless the key is dirty or its
- * version is not @old_version. The reference to @value passes to the state; NULL: there is no row. */
+ * version is not @old_version. A copy that is not retained is dropped instead. The reference to @value passes
+ * to the state; NULL: there is no row. */
 void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version, struct value *value,
     uint64_t version, uint64_t expires_at_ms);
 

@@ -16,7 +16,7 @@
  * Each size_* function must agree with its put_* function. In their sums, 1 is a field's tag, 2 is a boolean
  * with its tag, and 9 is a fixed64 with its tag. */
 
-/* What an entry takes in addition to its key and value, roughly: to reserve the output once. */
+/* An estimate of an entry's encoded size without its key and value, used to reserve the output at once. */
 enum { ENTRY_FRAMING_BYTES = 48 };
 
 /* Protobuf's wire types: 0 varint, 1 eight bytes, 2 length-delimited. */
@@ -56,8 +56,8 @@ static size_t size_field_bytes(struct bytes b)
     return size_field_message(b.len);
 }
 
-/* Prefetch while walking over entries, which are all over memory: the entries by their own hint
- * (state_entry_fetch_ahead), their values VALUES_AHEAD steps ahead. */
+/* Entries are scattered in memory, so walks prefetch them with state_entry_fetch_ahead, and prefetch their
+ * values this many steps ahead. */
 enum { VALUES_AHEAD = 4 };
 
 static void fetch_value(const struct state_entry *e)
@@ -299,7 +299,7 @@ static void put_scalars(const struct state *s, struct buf *out)
     pb_pack(&m.base, out);
 }
 
-/* The scalars that come after the lists in the message: protobuf orders fields by number. */
+/* These two scalars are not in put_scalars: protobuf-c orders fields by number, and theirs are 12 and 13. */
 static void put_session_limits(const struct sessions *s, struct buf *out)
 {
     if (s->limits_set) {

@@ -170,7 +170,7 @@ void state_table_remove(struct state_table *t, struct state_entry *e)
     CHECK(found);
     resize_step(t);
     if (t->old.heads == NULL && t->main.count > STATE_TABLE_BUCKETS_MIN && t->main.used < t->main.count / 8) {
-        /* A quarter of the buckets gives load 1/2, far from the next resize in both directions. */
+        /* Shrink to a quarter. The load factor is then about 1/2, far from both thresholds for a resize. */
         size_t count = t->main.count / 4;
         resize_start(t, count < STATE_TABLE_BUCKETS_MIN ? STATE_TABLE_BUCKETS_MIN : count);
     }
@@ -208,11 +208,11 @@ void state_table_each(
 
 /* ---- Scanning in parts, while the table is resized between them ----
  *
- * Entries are visited in the order of their ranks: an entry's rank is its hash, as 64 bits, in reverse
- * order. Bucket b of an array with 2^k buckets holds the entries whose hashes end in the k bits of b, that
- * is, those whose ranks begin with these bits in reverse order. So each bucket holds one interval of ranks,
- * and the 2^k intervals cover all ranks without a gap. (Pieter Noordhuis' dictScan in Redis walks the buckets
- * in this order, too.)
+ * Entries are visited in the order of their ranks: an entry's rank is its hash, extended to 64 bits, with the
+ * bits reversed. Bucket b of an array with 2^k buckets holds the entries whose hashes end in the k bits of b,
+ * that is, those whose ranks begin with these bits in reverse order. So each bucket holds one interval of
+ * ranks, and the 2^k intervals cover all ranks without a gap. (Pieter Noordhuis' dictScan in Redis walks the
+ * buckets in this order, too.)
  *
  * The cursor is a rank: all lower ranks were visited. One step looks at the bucket of the cursor in the
  * larger array, and at the bucket of the smaller array that covers the same ranks. It visits the entries

@@ -1,5 +1,5 @@
-/* The hash table of a cache state: chained buckets, resized a few at a time, so that no single operation pays
- * for ten million keys. It links entries; it neither creates nor frees them.
+/* The hash table of a cache state: chained buckets with incremental rehashing, so that no single operation
+ * moves ten million keys. The table links entries; it neither creates nor frees them.
  *
  * During a resize there are two arrays of buckets. Each insert and removal moves some entries from `old` to
  * `main`, bucket by bucket in rising order. New entries always go to `main`. Look-ups move nothing, so they
@@ -11,8 +11,8 @@
 
 enum {
     STATE_TABLE_BUCKETS_MIN = 64,
-    /* Chains moved, and empty buckets skipped, per operation, at most: enough to finish a resize before the
-     * next one starts. */
+    /* During a resize, each insert or removal moves at most this many chains, and skips at most this many
+     * empty buckets. That is enough to finish one resize before the next is due. */
     STATE_TABLE_STEP_CHAINS = 4,
     STATE_TABLE_STEP_EMPTY = 32,
 };
@@ -39,8 +39,8 @@ void state_table_destroy(struct state_table *t);
 uint32_t state_table_hash(const struct state_table *t, struct bytes key);
 /* Find the entry of @key, whose hash is @hash, or NULL. */
 struct state_entry *state_table_find(const struct state_table *t, struct bytes key, uint32_t hash);
-/* For looking up many keys: prefetch the bucket of @hash; then get its first entry (NULL: none). During a
- * resize the entry may be in another bucket: a hint only. */
+/* For prefetching: the first function prefetches the bucket of @hash, the second returns that bucket's first
+ * entry (NULL: none). Both ignore `old`, so during a resize they may miss the key. */
 void state_table_fetch_bucket(const struct state_table *t, uint32_t hash);
 struct state_entry *state_table_head(const struct state_table *t, uint32_t hash);
 /* Link @e, whose hash is set and whose key is not in the table. */
@@ -57,12 +57,11 @@ size_t state_table_bytes(const struct state_table *t);
 /* Visit every entry, in no particular order. @visit may free the entry if the table is destroyed next. */
 void state_table_each(
     const struct state_table *t, void (*visit)(void *data, struct state_entry *e), void *data);
-/* Visit a part of the entries, from @cursor on: 0 at first, then what the previous call returned; it returns
- * 0 after the last part. Each call examines at least one bucket, and goes on until it has taken @steps steps
- * (an entry is one, an empty bucket is one), so that its cost is bounded. The number of calls is bounded too,
- * as long as the table does not grow. An entry that is in the table from the first call to the last is
- * visited exactly once, whatever is inserted, removed or resized between the calls. Any number is a valid
- * cursor. @visit must not change the table. */
+/* Visit a part of the entries, from @cursor on: 0 at first, then what the previous call returned. Returns 0
+ * after the last part. Each call examines at least one bucket, and stops after about @steps entries (an empty
+ * bucket counts as one). The number of calls is bounded as long as the table does not grow. An entry that is
+ * in the table from the first call to the last is visited exactly once, whatever is inserted, removed or
+ * resized between the calls. Any number is a valid cursor. @visit must not change the table. */
 uint64_t state_table_scan(const struct state_table *t, uint64_t cursor, uint32_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data);
 

@@ -8,7 +8,7 @@
 #include "proto/base/bytes.h"
 #include "proto/value_type.h"
 
-/* Every small key pays for each byte of this header: see state_entry.h. */
+/* Keep this header small: it adds to the memory of every key (see state_entry.h). */
 struct value {
     uint32_t refs : 24;
     uint32_t offset : 8; /* from the start of its allocation, in units of VALUE_ALIGN */
@@ -24,8 +24,8 @@ struct value *value_create_joined(struct bytes head, struct bytes tail);
 /* Create a value @offset bytes into @block, which is from malloc and has room for the value. The block is
  * freed with the value. @offset is a multiple of VALUE_ALIGN, below 1,024. */
 void value_embed(void *block, size_t offset, struct bytes content);
-/* Add a reference (returns @v; a copy if it has VALUE_REFS_MAX), or remove one. Removing the last one frees
- * the value. */
+/* Add or remove a reference; removing the last one frees the value. Use the result of value_ref: it is a copy
+ * if @v already has VALUE_REFS_MAX references. */
 struct value *value_ref(struct value *v);
 void value_unref(struct value *v); /* NULL is allowed */
 /* Are two values of @type equal? The fields of a hash may be in any order. */
@@ -44,8 +44,8 @@ struct splice {
 };
 /* Create a value from a copy of @old with @splices applied. */
 struct value *value_create_spliced(struct bytes old, const struct splice *splices, size_t n);
-/* Like value_create_spliced, for an owner that is about to replace @old by the result. If nobody else has a
- * reference, @old may be changed in place, and the result is then a second reference to it. */
+/* Like value_create_spliced, but if the caller has the only reference to @old, this may change @old in place,
+ * and return a second reference to it. So the caller must replace @old by the result. */
 struct value *value_splice(struct value *old, const struct splice *splices, size_t n);
 
 /* A large value has a little room to grow, and behind that a trailer for value_hash.c. */

@@ -1,5 +1,6 @@
 /* A change is found by comparing the two values, not by recording what commands did. Only bytes that compare
- * equal are kept, so the change is correct for any two values. Their type only helps to make it small. */
+ * equal are kept, so the change is correct for any two values. The values' type only helps to make the change
+ * small. */
 #include "node/state/value_change.h"
 
 #include <string.h>
@@ -40,7 +41,7 @@ struct comparison {
     struct bytes old, new;
     size_t old_at, new_at; /* `change` covers all bytes before these */
     struct value_change *change;
-    size_t bytes; /* of the encoded change, at most */
+    size_t bytes; /* an upper bound of the size of the encoded change */
     bool too_large;
 };
 

@@ -5,7 +5,8 @@
  *   for each splice        varints: bytes kept before it, bytes removed, bytes inserted; the inserted bytes
  *
  * The rest of the base is kept. A change describes only bytes, so a replica applies it without knowing types
- * or commands. The checksum leaves out most of the base, or applying would take as long as a copy. Pure. */
+ * or commands. The checksum leaves out most of the base: hashing all of it would take as long as copying it.
+ * Pure. */
 #ifndef WB_NODE_VALUE_CHANGE_H
 #define WB_NODE_VALUE_CHANGE_H
 

@@ -1,12 +1,13 @@
-/* The index divides the fields, in their order, into blocks. A block has the offset of its first field, and
- * a 16-bit tag of each name. A search compares all tags, many in one instruction, and walks only the blocks
- * with a match.
+/* The index of a large hash divides the fields, in their order, into blocks. A block has the offset of its
+ * first field, and a tag for each field: 16 bits of the hash of its name. A search compares all tags, with
+ * vector instructions, and walks only the blocks with a match.
  *
  * Such a search takes linear time, unlike a hash table. But every write copies the index and shifts its
  * offsets, so the index must be small: it takes about two bytes a field. Also, names that a client chooses to
  * collide cost no more than one walk over the hash.
  *
- * The tags of removed fields stay. When they are a third of all, the index is built anew. */
+ * The tags of removed fields stay. When they are a third of all tags, the index is dropped, and built anew on
+ * demand. */
 #include "node/state/value_hash.h"
 
 #include <stdlib.h>

@@ -39,7 +39,7 @@ static size_t decimal_read_digits(struct bytes *rest, struct decimal *d, size_t 
 
 static bool decimal_read_exponent(struct bytes *rest, struct decimal *d)
 {
-    scan_all_of(rest, SCAN_BLANKS); /* as PostgreSQL does up to version 15 */
+    scan_all_of(rest, SCAN_BLANKS); /* PostgreSQL up to version 15 allows blanks after the "e" */
     bool negative = scan_sign(rest), first = true;
     int64_t exponent = 0;
     for (int digit; (digit = decimal_next_digit(rest, first)) >= 0; first = false) {

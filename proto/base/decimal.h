@@ -17,7 +17,7 @@ struct decimal {
 
 /* Parse @text, which may have blanks around it. Returns false unless it is a finite decimal number. */
 bool decimal_parse(struct bytes text, struct decimal *out);
-/* The digit at position @i, which must be below DECIMAL_DIGITS_MAX. Trailing zeros are supplied. */
+/* The digit at position @i, which must be below DECIMAL_DIGITS_MAX. 0 beyond the last digit. */
 static inline int decimal_digit(const struct decimal *d, size_t i)
 {
     return i < d->n ? d->digits[i] : 0;

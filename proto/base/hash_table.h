@@ -7,7 +7,7 @@
  *
  * The table grows and shrinks by one bucket at a time (linear hashing, Litwin 1980), so no single insert pays
  * for moving every element. Memory is proportional to the number of elements, except that an emptied table
- * keeps up to 4096 buckets. */
+ * keeps room for up to 2048 buckets. */
 #ifndef WB_PROTO_BASE_HASH_TABLE_H
 #define WB_PROTO_BASE_HASH_TABLE_H
 
@@ -23,7 +23,7 @@ struct hash_link {
 struct hash_table {
     struct hash_link **buckets;
     size_t links; /* the number of elements */
-    size_t used;  /* buckets in use, of `cap` */
+    size_t used;  /* buckets in use; `cap` buckets are allocated */
     size_t cap;
 };
 

@@ -11,9 +11,9 @@ enum { PAIRS_BYTES = 2048 };
 
 static const char *const level_names[] = {"error", "warn", "info", "debug"};
 
-/* The key=value pairs of a line while they are copied from `raw` to `escaped`. A value may contain any
- * character, so only the format string tells where the value ends. Nothing is allocated, because the line may
- * report a lack of memory. */
+/* The state of escaping a line's key=value pairs: `raw` is the output of printf, and is copied to `escaped`.
+ * A value may contain any character, so only the format string tells where the value ends. Nothing is
+ * allocated, because the line may report a lack of memory. */
 struct log_pairs {
     char format[PAIRS_BYTES];
     va_list args;

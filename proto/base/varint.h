@@ -1,5 +1,5 @@
 /* Variable-length integers as in protobuf: seven bits a byte, the lowest first; all bytes but the last have
- * the highest bit set. Inline, because requests and log entries are made of them. */
+ * the highest bit set. The functions are inline because every request and log entry needs them. */
 #ifndef WB_PROTO_BASE_VARINT_H
 #define WB_PROTO_BASE_VARINT_H
 
@@ -54,7 +54,7 @@ static inline bool varint_read_strict(struct bytes *in, uint64_t *out)
     }
     size_t len = in->len - rest.len;
     uint8_t last = in->data[len - 1];
-    if ((last == 0 && len > 1) || (len == VARINT_BYTES_MAX && last > 1)) { /* a needless byte; a 65th bit */
+    if ((last == 0 && len > 1) || (len == VARINT_BYTES_MAX && last > 1)) { /* padded, or above 64 bits */
         return false;
     }
     *in = rest;

@@ -10,7 +10,7 @@ enum {
     BUDGET_SHORT_PERCENT = 80,
 };
 
-/* The groups that a rule applies to, taken together. */
+/* A summary of all groups that one rule applies to. */
 struct finding {
     struct problem *problem;
     struct phrase names;
@@ -29,8 +29,8 @@ static unsigned percent_of(uint64_t part, uint64_t whole)
     return part >= whole ? 100 : (unsigned)(100.0 * (double)part / (double)whole);
 }
 
-/* How much of its dirty budget the group uses. If the leader's release does not report the budget, another
- * node's is taken. Returns 0 if no node reports one. */
+/* Return the percentage of its dirty budget that the group uses. If the leader's release is too old to report
+ * the budget, another node's budget is used. Returns 0 if no node reports one. */
 static unsigned budget_percent(const struct survey *s, const struct survey_group *g)
 {
     const Wbrpc__StatusReply *node = NULL;
@@ -116,7 +116,7 @@ static bool has_two_voters(const struct survey *s, const struct survey_group *g)
     return g->n_voters == 2;
 }
 
-/* Is there a node without which the others could not elect a leader, or not commit? */
+/* Would the failure of one more node leave the group without a quorum? */
 static bool lacks_spare(const struct survey *s, const struct survey_group *g)
 {
     uint32_t sound = s->running & ~(s->voteless | g->unled | g->behind | (g->silent & ~s->answering));
@@ -227,7 +227,7 @@ static void report_difference(const struct survey *s, uint32_t group, const stru
         "Stop it, move its data folder aside, start it, then `wbclient verify`: see docs/recovery.md.");
 }
 
-/* One problem for each comparison that has failed. */
+/* Add one problem for each state comparison in which replicas differed from their leader. */
 static void rule_differences(const struct survey *s, uint32_t group, struct problems *out)
 {
     struct odd_node_report reports[PROBLEMS_NODES_MAX] = {0};

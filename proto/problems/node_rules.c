@@ -59,7 +59,8 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
         struct problem *p = problem_add(out, PROBLEM_TLS_REFUSED, s, node_bit(i));
         buf_printf(&p->title, "%s and this client do not agree on TLS", problem_nodes(p).s);
         buf_printf(&p->todo, "`wbclient --cluster %s status` shows the cause.", node->address);
-    } else if (!asker_lacks_link && !(s->joining & node_bit(i))) { /* see rule_links, rule_node_change */
+    } else if (!asker_lacks_link && !(s->joining & node_bit(i))) {
+        /* The excluded cases have rules of their own: rule_links and rule_node_change. */
         rule_no_answer(s, i, out);
     }
 }
@@ -93,8 +94,8 @@ static void rule_links(const struct survey *s, unsigned i, struct problems *out)
     }
 }
 
-/* Report a node that does not hear a leader, or is far behind. A node that lacks its link to the leader or
- * its vote is skipped: other rules report those causes. */
+/* Report a node that does not hear a leader, or is far behind. Skip a node that has no link to the leader,
+ * has no vote, or is joining: other rules report those causes. */
 static void rule_stragglers(const struct survey *s, unsigned i, struct problems *out)
 {
     if ((s->voteless | s->joining) & node_bit(i)) {
@@ -219,8 +220,8 @@ static bool has_lost_watch(const struct survey *s, const Wbrpc__StatusReply *sta
            !group_rules_see_outage(s);
 }
 
-/* An older release does not report its `watch` setting. During an outage such a node is not blamed, because
- * the outage may be why it does not watch. */
+/* Is `watch` off although tables are mapped? An older release does not report the setting, only that it does
+ * not watch. During an outage of PostgreSQL that proves nothing, so such a node is then skipped. */
 static bool has_no_watch(const struct survey *s, const Wbrpc__StatusReply *status)
 {
     return maps_count(s->in->maps) > 0 && !status->watch && !status->tables_watched &&

@@ -9,8 +9,8 @@
 #include "proto/maps.h"
 #include "proto/members.h"
 
-/* X(NAME, word, severity), in the order in which they are shown. Alerts and scripts depend on the words.
- * Each has a row in docs/operations.md. */
+/* X(NAME, word, severity), in the order in which problems are shown. Alerts and scripts depend on the words.
+ * Each word has a row in docs/operations.md. */
 #define PROBLEM_MAP(X)                                                                                       \
     X(MAJORITY_EMPTIED, "majority-emptied", CRITICAL)                                                        \
     X(NO_MAJORITY, "no-majority", CRITICAL)                                                                  \
@@ -74,7 +74,7 @@ struct problem {
     bool groups[LIMIT_GROUPS];
     struct buf title; /* "node 3 does not answer" */
     struct buf text;  /* the consequences */
-    struct buf quote; /* the words of a node or of PostgreSQL */
+    struct buf quote; /* a message from a node or from PostgreSQL */
     struct buf todo;  /* the advice; backquotes mark commands */
     enum problem_readers quote_readers;
 };
@@ -88,7 +88,7 @@ struct problems_node {
     uint64_t id;
     const char *address;              /* for clients */
     const Wbrpc__StatusReply *status; /* NULL if the node did not answer */
-    /* Why there is no status. */
+    /* If `status` is NULL: the enum status that says why. */
     int code;
 };
 
@@ -97,7 +97,7 @@ struct problems_input {
     unsigned n_nodes;
     uint64_t asker_id;             /* the node that collected the statuses; 0 if a client did */
     const struct members *members; /* the newest list; NULL: none is known */
-    const struct maps *maps;       /* the newest ones, or NULL */
+    const struct maps *maps;       /* the newest mappings, or NULL */
 };
 
 /* @in is borrowed until return. Cannot fail. Release @out with problems_deinit. */

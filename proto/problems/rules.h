@@ -16,12 +16,12 @@ struct survey_group {
     /* The leader's status of the group; without a leader, that of the replica with the highest commit
      * index. */
     const Wbrpc__GroupStatus *status;
-    uint32_t leader;   /* the node that answered as leader with the highest term; may be empty */
+    uint32_t leader;   /* a set of at most one node: the leader with the highest term */
     bool led;          /* there is a leader, even if the asker has no status from it */
     uint32_t voters;   /* the voters that are in problems_input.nodes */
     unsigned n_voters; /* all voters, including removed nodes */
     uint32_t silent;   /* nodes that do not answer the leader */
-    uint32_t unled;    /* nodes that answer us, but have not heard the leader for a long time */
+    uint32_t unled;    /* nodes with a status that have not heard the leader for a long time */
     uint32_t behind;   /* nodes that hear the leader, but lack much of the log */
 };
 
@@ -29,7 +29,7 @@ struct survey {
     const struct problems_input *in;
     uint32_t asker, answering; /* the node that asked, if any; the nodes with a status */
     uint32_t heard;            /* nodes to which an answering node is connected */
-    uint32_t running;          /* answering, heard, or known to run from a refusal */
+    uint32_t running;          /* nodes that answer, are heard, or have refused a connection or a request */
     /* For each node: the other running nodes, except those to which its link is known to be cut. */
     uint32_t links[PROBLEMS_NODES_MAX];
     uint32_t cut_off;  /* nodes without any link, although other nodes run */
@@ -42,12 +42,12 @@ struct survey {
 void survey_take(const struct problems_input *in, struct survey *s);
 /* NULL: node @i has not reported @group. */
 const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uint32_t group);
-/* What node @i says of node @j, or NULL. */
+/* What node @i reports about its connection to node @j, or NULL. */
 const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j);
 /* The set of the nodes with these ids. */
 uint32_t survey_nodes(const struct survey *s, const uint64_t *ids, size_t n);
-/* Could @nodes alone form a quorum of @g? True if one voter in @nodes, with the voters in @nodes to which it
- * has links, is a majority. */
+/* Could @nodes alone form a quorum of @g? True if some voter in @nodes has links to enough other voters in
+ * @nodes to make a majority with them. */
 bool survey_has_quorum(const struct survey *s, const struct survey_group *g, uint32_t nodes);
 
 /* ---- problems.c ---- */

@@ -5,7 +5,7 @@
 
 enum {
     UNLED_MS = 3000,       /* longer than an election */
-    BEHIND_ENTRIES = 10000 /* more than a busy group commits between the answers of two nodes */
+    BEHIND_ENTRIES = 10000 /* a smaller lag may only mean that the nodes answered at different times */
 };
 
 const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uint32_t group)
@@ -133,7 +133,7 @@ static void find_stragglers(const struct survey *s, uint32_t group, struct surve
             continue;
         }
         /* A large contact age alone does not prove a lost leader: a replica that is replaying its log reports
-         * the time since its start there. */
+         * the time since its start as its contact age. */
         bool stale = replica->contact_age_ms > UNLED_MS;
         uint64_t commit = g->status->commit_index;
         uint64_t lag = commit > replica->applied_index ? commit - replica->applied_index : 0;

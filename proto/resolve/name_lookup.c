@@ -11,7 +11,7 @@
 struct name_lookup {
     name_lookup_cb *cb;
     void *data;
-    struct resolver *resolver; /* NULL: it could not start, and `idle` reports `start_errno` */
+    struct resolver *resolver; /* NULL if the start failed; `idle` then passes `start_errno` to `cb` */
     int start_errno;
     union {
         uv_handle_t handle;

@@ -12,7 +12,8 @@ struct name_lookup;
  * why. */
 typedef void name_lookup_cb(void *data, struct addrinfo *found, const char *error);
 
-/* See resolver_start. @cb fires once, never inside the call; then the lookup frees itself. */
+/* See resolver_start. @cb fires once, but never before this function has returned; then the lookup frees
+ * itself. */
 struct name_lookup *name_lookup_start(
     uv_loop_t *loop, const char *host, const char *port, int flags, name_lookup_cb *cb, void *data);
 /* Cancel a lookup whose callback has not fired yet; the callback then never fires. Does not wait for the

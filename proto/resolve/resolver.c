@@ -46,7 +46,8 @@ static void *resolver_thread(void *data)
     return NULL;
 }
 
-/* The thread may outlive its caller, and must not run the program's signal handlers. Returns an errno. */
+/* Start the thread detached, because it may outlive the caller, and with all signals blocked, so that it
+ * never runs the program's signal handlers. Returns 0 or an errno. */
 static int resolver_start_thread(struct resolver *r)
 {
     sigset_t all, before;

@@ -1,8 +1,8 @@
 /* What TLS connections share: a certificate, its key, and the trusted CAs. A context never changes. A reload
  * makes a new context, and each stream (tls_stream.h) keeps the context that it began with.
  *
- * No function in proto/tls aborts without memory or leaves anything in OpenSSL's error queue, because the
- * client library runs in programs that use OpenSSL themselves. Threading: any thread. */
+ * No function in proto/tls aborts when memory runs out, or leaves anything in OpenSSL's error queue, because
+ * the client library runs in programs that use OpenSSL themselves. Threading: any thread. */
 #ifndef WB_PROTO_TLS_CONTEXT_H
 #define WB_PROTO_TLS_CONTEXT_H
 
@@ -32,7 +32,7 @@ struct tls_files {
     const char *certificate; /* the own certificate, followed by those of intermediate CAs */
     const char *key;         /* NULL: the key is in the certificate's file */
     const char *ca;
-    bool system_ca; /* if `ca` is NULL, trust the system's CAs; otherwise no CA would be trusted */
+    bool system_ca; /* only if `ca` is NULL: true trusts the system's CAs, false trusts none */
 };
 
 /* Read the files. The result has one reference, and serves for both ends of a connection. Returns NULL on

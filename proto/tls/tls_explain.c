@@ -84,8 +84,8 @@ void tls_explain_certificate(const SSL *ssl, X509_STORE_CTX *check, char out[TLS
     }
 }
 
-/* If @reason is caused by configuration, return the words that follow "the client" or "the server"; else
- * NULL. */
+/* If @reason shows a mistake in the configuration, return a sentence without its subject, which is "the
+ * client" or "the server". Otherwise return NULL. */
 static const char *refusal_words(const SSL *ssl, int reason)
 {
     switch (reason) {

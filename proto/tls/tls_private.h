@@ -9,8 +9,8 @@
 
 #include "proto/tls/tls_stream.h"
 
-/* Host names are matched against subjectAltName only. The common name of a client certificate is a user's
- * name. */
+/* Host names are matched against subjectAltName only, because the common name of a client certificate is a
+ * user's name. */
 #define TLS_HOST_FLAGS (X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS)
 
 struct tls_context {

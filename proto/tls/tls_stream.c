@@ -73,8 +73,8 @@ BIO_METHOD *tls_transport_create(void)
 
 /* ---- Calls of OpenSSL ---- */
 
-/* SSL_get_error would mistake errors that the application left in the queue for ours. Peeking first is faster
- * than always clearing. */
+/* Clear OpenSSL's error queue, or SSL_get_error would take errors that the application left there for ours.
+ * Peeking first is faster than always clearing. */
 static void empty_error_queue(void)
 {
     if (ERR_peek_error() != 0) {

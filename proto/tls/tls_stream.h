@@ -19,7 +19,8 @@ enum {
 
 struct tls_stream;
 
-/* The server's end. An optional client certificate is verified if there is one. NULL: no memory. */
+/* Create the server's end. With TLS_OPTIONAL, a client need not send a certificate, but one that it sends is
+ * verified. NULL: no memory. */
 struct tls_stream *tls_stream_accept(struct tls_context *context, enum tls_mode client_certificates);
 /* The client's end. The server's certificate must be for @host, a DNS name or an IP address without brackets.
  * NULL: no memory, or @host is empty or longer than 255 bytes. */
@@ -28,9 +29,8 @@ struct tls_stream *tls_stream_connect(struct tls_context *context, const char *h
 void tls_stream_destroy(struct tls_stream *stream);
 
 /* Process all of @received: continue the handshake, and append the plain text of complete records to @plain,
- * which may grow whatever the result is. Returns OK; CLOSED if the peer has ended its side; INVALID if one
- * end does not accept the other, so that reconnecting is useless; or IO for another failure. A failure is
- * final. */
+ * even if the call then fails. Returns OK; CLOSED if the peer has ended its side; INVALID if one end does not
+ * accept the other, so that reconnecting is useless; or IO for another failure. A failure is final. */
 enum status tls_stream_receive(
     struct tls_stream *stream, struct bytes received, struct buf *plain, struct buf *wire);
 /* Has the handshake ended? Even then, a client may still be told that its certificate is refused. */
@@ -58,8 +58,8 @@ bool tls_stream_rehearse(struct tls_context *client, struct tls_context *server,
 bool tls_stream_peer_certified(const struct tls_stream *stream);
 /* Has the peer shown the certificate of the node at @host? See tls_context_is_node. */
 bool tls_stream_peer_is_node(const struct tls_stream *stream, const char *host);
-/* Get the channel binding: a value that only the two ends of this connection know. Including it in an
- * authentication keeps that from being relayed to another connection. Returns false without memory. */
+/* Get the channel binding: a value that only the two ends of this connection know. A proof of identity that
+ * includes this value cannot be relayed to another connection. Returns false if memory runs out. */
 bool tls_stream_binding(const struct tls_stream *stream, uint8_t out[TLS_BINDING_BYTES]);
 
 #endif

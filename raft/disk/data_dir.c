@@ -264,7 +264,7 @@ static enum status fail_damaged(const struct data_dir *d, const char *what, stru
         d->path, what);
 }
 
-/* ---- Files of numbers: a hash, then the uint64_t of a struct, each little endian ---- */
+/* ---- Files of numbers: a hash, then a struct's uint64_t fields, all little endian ---- */
 
 enum { NUMBERS_BYTES_MAX = 512 };
 _Static_assert(8 + sizeof(struct folder_history) < NUMBERS_BYTES_MAX &&
@@ -282,8 +282,8 @@ static struct bytes encode_numbers(const void *numbers, size_t size, uint8_t out
     return bytes_of(out, 8 + size);
 }
 
-/* False: the file is damaged or unreadable. A missing file is no error. In all three cases @numbers is not
- * changed. */
+/* False: the file is damaged or unreadable. A missing file returns true. @numbers is changed only if the file
+ * is intact. */
 static bool read_numbers(const struct data_dir *d, const char *name, void *numbers, size_t size)
 {
     uint8_t content[NUMBERS_BYTES_MAX];
@@ -416,7 +416,7 @@ static enum status begin_folder(const struct data_dir *d, struct errmsg e)
         return fail_damaged(d, "holds a log but no identity file", e);
     }
     join_path(path, sizeof path, d->path, "members");
-    unlink(path); /* a list that an earlier owner of the folder has left */
+    unlink(path); /* remove a list of members that an earlier owner of the folder may have left */
     return data_dir_save(d, &d->identity, e.text, e.len);
 }
 

@@ -6,7 +6,7 @@
  *               of identity.h. Format 1 has only the first four lines
  *   members     the list of members: see members_copy.h
  *   starts      the last starts of this node: struct folder_history
- *   peers       where the peers' folders were last seen; not synced, and ignored if damaged
+ *   peers       the peers' last known positions (struct folder_sighting); not synced, ignored if damaged
  *   group-N/    libraft's files, and the mark of log_check.h */
 #ifndef WB_RAFT_DATA_DIR_H
 #define WB_RAFT_DATA_DIR_H

@@ -31,7 +31,7 @@ static int destroy_in_thread(aio_context_t context)
 
 int __wrap_UvOsIoDestroy(aio_context_t context)
 {
-    /* After this call, libraft's probe of the file system reads the errno of an earlier call. */
+    /* Preserve errno: libraft's probe of the file system reads an earlier call's errno after this one. */
     int error = errno;
     int rv = destroy_in_thread(context);
     errno = error;

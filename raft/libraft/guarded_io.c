@@ -102,7 +102,7 @@ static void check_puts(struct guarded_io *g)
     if (g->puts.stalled_ms < GUARDED_IO_SNAPSHOT_MS_MAX) {
         return;
     }
-    g->puts.stalled_ms = 0; /* so that the line is repeated after the same time */
+    g->puts.stalled_ms = 0; /* log again if the stall lasts as long once more */
     log_error(g->config.logger, "raft-snapshot-stalled",
         "group=%" PRIu32
         " ms=%d text=\"a snapshot cannot be written: the disk is full, or it hangs; until then "
@@ -150,9 +150,10 @@ static int peer_position(const struct guarded_io *g, uint64_t id)
     return -1;
 }
 
-/* libraft may send an empty AppendEntries for each result that it gets, because its heartbeat timeout is 1 ms
- * (see replica_open.c). In a busy group that doubles the number of messages. Directly after another
- * AppendEntries, such a message only tells the commit index, which the next entry or heartbeat tells too. */
+/* Can @message be left out? libraft may send an empty AppendEntries for each result that it gets, because its
+ * heartbeat timeout is 1 ms (see replica_open.c). In a busy group that doubles the number of messages.
+ * Directly after another AppendEntries, such a message only tells the commit index, which the next entry or
+ * heartbeat tells too. */
 static bool is_superfluous(const struct guarded_io *g, int position, const struct raft_message *message)
 {
     const struct raft_append_entries *a = &message->append_entries;
@@ -252,7 +253,7 @@ bool guarded_io_announce_commit(struct guarded_io *g, uint64_t now_ms)
                 .prev_log_term = sent->end_term,
                 .leader_commit = sent->end},
         };
-        /* So that is_superfluous lets the message pass, and it is sent only once. */
+        /* Forget the last message to this peer, or is_superfluous could drop the announcement. */
         *sent = (struct guarded_sent){0};
         guarded_send(&g->io, xcalloc(1, sizeof(struct raft_io_send)), &message, announcement_sent_cb);
     }
@@ -329,8 +330,8 @@ static int guarded_truncate(struct raft_io *io, raft_index index)
      * append. */
     bool cuts = index != g->next_index;
     g->next_index = index;
-    /* On a full disk the entries would silently stay in their segment. At the next start, the entries that
-     * were meant to replace them would be loaded behind them. */
+    /* End the process if the disk has no room for the cut. The old entries would silently stay in their
+     * segment, and the next start would load them in front of their replacements. */
     if (cuts && g->config.has_room != NULL && !g->config.has_room(g->config.room_data)) {
         fatal(g, "truncate", RAFT_NOSPACE);
     }
@@ -367,8 +368,8 @@ static int guarded_append(struct raft_io *io, struct raft_io_append *req, const 
     if (g->appends.count == 0) {
         g->io.errmsg[0] = '\0'; /* so that check_appends sees no text from before this write */
     }
-    /* libraft does not initialise the bytes of a barrier. Old heap contents would go to the disk and to all
-     * peers. */
+    /* Zero the payload of each barrier, which libraft leaves uninitialised. Otherwise old heap contents would
+     * go to the disk and to all peers. */
     for (unsigned i = 0; i < n; i++) {
         if (entries[i].type == RAFT_BARRIER) {
             memset(entries[i].buf.base, 0, entries[i].buf.len);

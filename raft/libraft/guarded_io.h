@@ -13,7 +13,8 @@
  *   failed ends the process. A snapshot that hangs is logged.
  * - Truncation needs space for a copy of a segment, and libraft never reports its failure. Without that space
  *   the process ends before the truncation.
- * - Requests that end while the replica closes are cancelled. libraft would free pointers that it never set.
+ * - While the replica closes, sends are cancelled, and a failed read of a snapshot yields an empty snapshot.
+ *   After a reported failure, libraft would free pointers that it never set.
  *
  * The wrapper also remembers when each peer was last heard from. Threading: the loop's thread. */
 #ifndef WB_RAFT_GUARDED_IO_H
@@ -48,7 +49,7 @@ struct guarded_io_config {
     void (*before_cut)(void *data, uint32_t group, uint64_t index);
 };
 
-/* How many disk calls of one kind are pending, and for how long none of them has ended. */
+/* The pending disk calls of one kind: how many there are, and for how long they have made no progress. */
 struct guarded_pending {
     unsigned count;
     uint64_t stalled_ms;
@@ -90,12 +91,12 @@ struct guarded_io {
 
 /* Put the guards around the implementation that @g->io already holds. */
 void guarded_io_wrap(struct guarded_io *g, const struct guarded_io_config *config);
-/* Replace the nodes by @peers (copied). May be called at any time. Messages to other servers are lost. */
+/* Replace the nodes by @peers (copied). May be called at any time. Messages to unlisted ids are dropped. */
 void guarded_io_set_peers(struct guarded_io *g, const struct replica_peer *peers, unsigned n_peers);
 
-/* As the leader, tell the followers that the last entry is committed, unless a next entry has told them
- * within GUARDED_IO_ANNOUNCE_MS. libraft alone would wait for its next heartbeat. True: an announcement is
- * waiting, so call this again within GUARDED_IO_ANNOUNCE_MS. */
+/* On the leader: send an empty AppendEntries that tells the followers that the last entry is committed. Wait
+ * GUARDED_IO_ANNOUNCE_MS first, because a new entry would tell them too. libraft alone would wait for its
+ * next heartbeat. True: an announcement is waiting, so call this again within GUARDED_IO_ANNOUNCE_MS. */
 bool guarded_io_announce_commit(struct guarded_io *g, uint64_t now_ms);
 
 /* A snapshot without content, for libraft to free. */

@@ -141,7 +141,8 @@ static bool check_metadata(struct checker *c)
         files.at->remove = "the first start was interrupted";
         c->current_term = 0;
     } else if (c->check->may_be_empty && versions[newer] == 0) {
-        /* libraft prepares segments before it stores a term. An entry in them would fail check_term. */
+        /* Accept a folder with segments but no term: libraft creates empty segments before it stores a term.
+         * If a segment does have an entry, check_term fails later. */
         return true;
     } else if (versions[0] % 2 != 1 || versions[newer] != versions[1 - newer] + 1 ||
                terms[newer] < terms[1 - newer]) {
@@ -292,9 +293,10 @@ static bool contradicts_snapshot(const struct checker *c, const struct log_file 
     return file->scan.nth_term != 0 && file->scan.nth_term != c->snapshot_term;
 }
 
-/* Could libraft have been interrupted while it removed the closed segments up to @newest? It removes them
- * only for a leader of a later term. If there is no mark to check the result against, there must also be open
- * segments: a clean stop leaves none, so they show that the node was interrupted. */
+/* Can the closed segments that do not continue the log, up to @newest, be left over from an interrupted
+ * removal? libraft removes them only for a leader of a later term, and appends nothing meanwhile. If there is
+ * no mark to check the remaining log against, an open segment must exist as evidence of the interruption: a
+ * clean stop leaves none. */
 static bool removal_is_plausible(const struct checker *c, const struct log_file *newest)
 {
     return c->open_entries == 0 && newest->scan.last_term < c->current_term &&

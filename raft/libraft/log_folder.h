@@ -19,7 +19,7 @@ struct log_folder {
     bool may_be_empty; /* see struct log_check */
     /* The caller sets the fields above. */
     bool was_empty;      /* log_folder_recover found neither an entry nor a snapshot */
-    uint64_t mark_index; /* the index in the mark on disk: see LOG_MARK_NAME */
+    uint64_t mark_index; /* the commit index in the file LOG_MARK_NAME; 0: none */
 };
 
 /* Durably finish the changes that a kill or a power cut has interrupted. This call may itself be interrupted
@@ -31,11 +31,11 @@ enum status log_folder_recover(
 /* Read the undamaged part of the log in the group's folder @path, and change nothing. */
 void log_folder_salvage(const char *path, struct log_salvage *salvage);
 
-/* Write to the mark that the log is committed and durable up to @index. Does not wait for the disk. A failure
- * is ignored, because an older mark is still true. */
+/* Record in the mark (log_check.h) that the log is committed and durable up to @index. Does not wait for the
+ * disk. A failure is ignored, because an older mark is still true. */
 void log_folder_mark(struct log_folder *folder, uint64_t index);
 
-/* Has libraft ever started a log in the group's folder @path? Also true if an error hides the answer. */
+/* Has libraft ever started a log in the group's folder @path? Also true if that cannot be checked. */
 bool log_folder_has_log(const char *path);
 
 /* Create and remove a file in the folder @path the way libraft creates a snapshot: open it with O_TMPFILE,

@@ -60,7 +60,7 @@ static void salvage_snapshot(struct salvager *s)
 }
 
 /* Apply the next entry, unless the snapshot covers it. After a snapshot from a leader, segments of an older
- * log can remain. Their terms do not fit the snapshot's, which ends the log. */
+ * log can remain. Reading stops at the first entry whose term contradicts the snapshot's. */
 static void salvage_entry(void *data, const struct segment_entry *entry)
 {
     struct salvager *s = data;
@@ -86,8 +86,8 @@ static void salvage_closed_segments(struct salvager *s)
     uint64_t previous_first = 0;
     for (size_t i = 0; i < s->folder->n_files && !s->ended; i++) {
         const struct log_file *file = &s->folder->files[i];
-        /* If two segments have the same first index, the shorter one comes first and counts: a truncation
-         * made it. */
+        /* Of two segments with the same first index, read only the shorter one, which sorts first. It is the
+         * result of a truncation. */
         if (file->kind != LOG_FILE_CLOSED || file->number == previous_first) {
             continue;
         }

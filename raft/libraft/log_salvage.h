@@ -1,6 +1,6 @@
 /* Reads the undamaged part of a group's log, for a rescue: the newest snapshot that can be restored, and the
- * entries behind it up to the first damage or gap. Unlike log_check.h it refuses no folder, and needs neither
- * the term nor the vote. Pure; log_folder.h reads the files. */
+ * entries that follow it, up to the first damage or gap. Unlike log_check.h it refuses no folder, and needs
+ * neither the term nor the vote. Pure; log_folder.h reads the files. */
 #ifndef WB_RAFT_LOG_SALVAGE_H
 #define WB_RAFT_LOG_SALVAGE_H
 
@@ -9,8 +9,8 @@
 struct log_salvage {
     /* False: @snapshot cannot be used, and nothing has changed. */
     bool (*restore)(void *data, struct bytes snapshot);
-    /* Called for each command, in log order. The last commands may never have been committed. False: the log
-     * ends in front of @command. */
+    /* Called for each command, in log order. The last commands may never have been committed. False: @command
+     * was not applied; stop reading. */
     bool (*apply)(void *data, uint64_t index, struct bytes command);
     void *data;
     /* Results: */
@@ -18,7 +18,7 @@ struct log_salvage {
     /* The log was committed at least up to this index. The field is set before the first call of `apply`, and
      * may be beyond last_index. */
     uint64_t committed_index;
-    bool may_have_gap; /* entries may be missing in front of those that `apply` gets from now on */
+    bool may_have_gap; /* entries may be missing before the next one that `apply` gets */
     char damage[320];  /* the first reason why the log may be incomplete; "": none */
 };
 

@@ -47,10 +47,10 @@ void replica_receive_as_voter(struct replica *r, struct raft_message *request)
     r->raft.configuration = own;
 }
 
-/* libraft gives a snapshot the configuration that it believes to be committed, which can be too new or too
- * old. After a start it is the last but one in the log, however little of the log has been applied. And when
- * several configurations are applied at once, libraft may take the snapshot before it has recorded the last
- * one. */
+/* libraft gives a snapshot the configuration that it believes to be committed. That one can be too new: after
+ * a start it is the last but one in the log, however little of the log has been applied. It can be too old:
+ * when several configurations are applied at once, libraft may take the snapshot before it has recorded the
+ * last one. */
 bool replica_configuration_fits_snapshot(const struct replica *r)
 {
     raft_index uncommitted = r->raft.configuration_uncommitted_index;

@@ -31,7 +31,7 @@ void replica_set_vote(struct replica *r, enum replica_vote vote)
     }
     r->p->vote = vote;
     if (r->p->started && vote == REPLICA_VOTE_FULL && r->p->contact_ms == 0) {
-        /* The first message of a leader resets the timer. */
+        /* Delay the first election. The delay ends early if a leader's message resets the timer. */
         r->raft.election_timer_start += r->config.first_election_delay_ms;
     }
 }
@@ -91,8 +91,9 @@ static bool follows_sender(const struct replica *r, const struct raft_message *m
     return replica_caught_up(r) || (after_term != NULL && leader_message_term(message) > *after_term);
 }
 
-/* A candidate whose process was paused may hold the vote of a node that has lost its folder since. Its next
- * tick starts a new election. Until then it must not win the old one, so late votes are dropped. */
+/* Has the election run too long for votes to count? If the candidate's process was paused, a vote may wait in
+ * its socket from a node that has lost its folder since. Such late votes are dropped, and the next tick
+ * starts a new election. */
 static bool election_is_overdue(const struct replica *r)
 {
     return r->raft.io->time(r->raft.io) >
@@ -127,9 +128,9 @@ static bool replica_accepts(const struct replica *r, const struct raft_message *
     }
 }
 
-/* Fix the index up to which this replica must catch up. The index is taken from the first message that
- * follows an entry of the leader's own term, because such an entry comes after all entries that the leader
- * had at its election. */
+/* Choose the index up to which this replica must catch up, once for each term. Use the first @append whose
+ * previous entry is of the leader's own term: that entry comes after all entries that the leader had at its
+ * election. */
 static void set_catch_up_index(struct catch_up *c, const struct raft_append_entries *append)
 {
     if (append->term > c->term && append->prev_log_term == append->term) {
@@ -149,9 +150,9 @@ static void check_caught_up(struct replica *r)
 }
 
 /* libraft rejects a pre-vote for a past term, but answers with the request's term, so the candidate never
- * learns the current one. If only that candidate has a log that can win, no leader is ever elected. So the
- * request is given our term, which the answer then carries, and an empty log, so that it is still
- * rejected. */
+ * learns the current one. If only that candidate has a log that can win, no leader is ever elected. So put
+ * our term into the request, and the answer carries it. Also set last_log_term to 0, so that the request is
+ * still rejected. */
 static void correct_outdated_pre_vote(const struct replica *r, struct raft_request_vote *request)
 {
     if (request->pre_vote && request->term < r->raft.current_term) {
@@ -206,7 +207,8 @@ static void pass_to_library(struct replica *r, struct raft_message *message)
 }
 
 /* Does @append have a different entry at an index that this replica has committed? Only a leader that was
- * elected with an older copy of a data folder can send such a message. libraft would free it twice. */
+ * elected with an older copy of a data folder can send such a message. libraft would free the message
+ * twice. */
 static bool contradicts_committed(const struct replica *r, const struct raft_append_entries *append)
 {
     const struct replica_private *p = r->p;
@@ -217,7 +219,8 @@ static bool contradicts_committed(const struct replica *r, const struct raft_app
     if (overlap > append->n_entries) {
         overlap = append->n_entries;
     }
-    /* The term that @append has at the highest index that is committed here. */
+    /* The term, according to @append, of the last entry that @append reaches and this replica has
+     * committed. */
     raft_term term = overlap == 0 ? append->prev_log_term : append->entries[overlap - 1].term;
     return term > p->committed.term;
 }
@@ -255,7 +258,7 @@ static void replica_on_message(struct raft_io *io, struct raft_message *message)
         correct_outdated_pre_vote(r, &message->request_vote);
     }
     if (message->type == RAFT_INSTALL_SNAPSHOT && !r->p->closing) {
-        replica_replay(r, UINT64_MAX); /* libraft is about to free the entries that wait */
+        replica_replay(r, UINT64_MAX); /* apply all queued entries now: the install frees them */
     }
     pass_to_library(r, message);
 }
@@ -299,8 +302,8 @@ static void forget_silent_leader(struct replica *r)
 static void replica_on_tick(struct raft_io *io)
 {
     struct replica *r = libraft_user_data_of_io(io);
-    /* The target of a transfer may override a known leader. libraft would keep that right for all later
-     * elections of this candidate, so the right ends with the next tick. */
+    /* The target of a transfer sets disrupt_leader, which asks for votes even from nodes that know a leader.
+     * Clear the flag at the next tick: libraft would keep it for all later elections of this candidate. */
     if (r->raft.state == RAFT_CANDIDATE) {
         r->raft.candidate_state.disrupt_leader = false;
     }
@@ -312,7 +315,8 @@ static void replica_on_tick(struct raft_io *io)
         r->p->tick(io);
         return;
     }
-    /* libraft does not get the tick, because on a follower a tick can only start an election. */
+    /* Without the full vote, withhold the tick from libraft: on a follower it could only start an
+     * election. */
     r->raft.election_timer_start = io->time(io);
     check_caught_up(r);
 }

@@ -25,8 +25,8 @@ static const uint8_t *entry_header(struct bytes file, size_t batch_at, uint64_t 
 }
 
 /* classify_tail tries this at every offset of a file, which must take linear time in total. So the types are
- * checked before the checksum is computed. Where another long header could begin, its number of entries lies
- * in the place of a type, and a number above 3 ends the loop. */
+ * checked before the checksum is computed. That keeps long headers from overlapping: an inner header's number
+ * of entries would lie in a type field of the outer header, and a type above 3 ends the loop. */
 static bool parse_batch_header(struct bytes file, size_t at, struct batch *out)
 {
     if (file.len - at < BATCH_PREFIX_BYTES) {
@@ -86,8 +86,8 @@ static enum segment_tail classify_tail(struct bytes file, size_t at)
     if (only_zeros(file, at, file.len)) {
         return SEGMENT_TAIL_CLEAN;
     }
-    /* Search for a valid batch behind the bad one. A client's value may look like a batch, so the search
-     * skips the data of the bad batch if its length is known. */
+    /* Search for a valid batch header behind the bad batch. A client's value may look like a batch, so the
+     * search skips the data of the bad batch if its length is known. */
     struct batch bad, behind;
     bool end_known = parse_batch_header(file, at, &bad);
     for (uint64_t next = end_known ? bad.end : at + WORD_BYTES; next < file.len; next += WORD_BYTES) {

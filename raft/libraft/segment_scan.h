@@ -5,8 +5,8 @@
  *   header    number of entries (8); for each one its term (8), type (4) and length (4)
  *
  * libraft has one write under way at a time, and that write may hold many batches. After a power cut, any of
- * its sectors may have reached the disk. The other sectors are as they were before, which means zeros from
- * the offset where the write began. */
+ * its sectors may have reached the disk. The other sectors keep their old content, which is zeros from the
+ * write's first offset on. */
 #ifndef WB_RAFT_SEGMENT_SCAN_H
 #define WB_RAFT_SEGMENT_SCAN_H
 

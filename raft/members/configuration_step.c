@@ -70,8 +70,8 @@ static bool seat_is_down(const struct seat *seat)
     return seat != NULL && (seat->lacks == MEMBER_WAIT_SILENT || seat->lacks == MEMBER_WAIT_NO_VOTE);
 }
 
-/* Of the voters that the target does not keep, the one with the highest number goes first: one that is down,
- * then one that is behind, then a fit one, and the leader last. */
+/* Ranks the voters that the target does not keep. The highest rank loses its vote first: a voter that is
+ * down, then one that is behind, then a fit one, and the leader last. */
 static int urge_to_leave(const struct seat *seat, uint64_t leader_id)
 {
     if (seat == NULL) {
@@ -150,9 +150,9 @@ static bool has_voter_to_spare(const struct census *c)
         c->incoming == NULL) {
         return true; /* the configuration is full, and the replacement needs the place */
     }
-    /* A voter that is down and is being removed goes before its replacement is promoted, because a quorum of
-     * two out of two is easier to reach than three out of four with one down. A voter that is only demoted
-     * must wait for the promotion: with two voters, a single lost folder would end the quorum for good. */
+    /* Of three voters, one that is down is removed before its fit replacement is promoted. The quorum is then
+     * two of two, rather than three of four with one down. If the target keeps the voter as a standby, the
+     * promotion comes first: with two voters, a single lost folder would end the quorum for good. */
     if (seat_is_down(c->outgoing)) {
         return c->voters > MEMBER_VOTERS_MIN ||
                (c->outgoing->wanted == MEMBER_ABSENT && seat_is_fit(c->incoming));

@@ -6,9 +6,9 @@
  *                +---------------------+
  *
  * A voter is demoted to SPARE first, and only then becomes a standby. A spare is sent nothing, so it learns
- * of its demotion only after the commit. Otherwise it could be the only survivor that has the entry of its
- * demotion. No leader could then be elected: as a standby it is no candidate, and it refuses its vote to the
- * shorter logs of the others. */
+ * of its demotion only after the commit. If the server got the entry earlier and the leader then died, it
+ * could be the only survivor with that entry. No leader could be elected: the demoted server is no candidate,
+ * and refuses to vote for the others because their logs are shorter. */
 #ifndef WB_RAFT_CONFIGURATION_STEP_H
 #define WB_RAFT_CONFIGURATION_STEP_H
 
@@ -44,7 +44,7 @@ struct member_target {
 struct member_view {
     uint64_t index;     /* of the newest configuration in the log; 0: there is none */
     bool committed;     /* that configuration is known to be committed */
-    uint64_t version;   /* the newest version of the list of members by which one of the servers was added */
+    uint64_t version;   /* the highest version among the lists of members that added these servers */
     uint64_t leader_id; /* this replica's id if it is the ready leader; else 0 */
     bool busy;          /* a change of the configuration or a transfer is under way */
     bool just_elected;  /* the election was so recent that a healthy server may not have answered yet */
@@ -62,7 +62,7 @@ enum member_action { MEMBER_DO_NOTHING, MEMBER_DO_ASSIGN, MEMBER_DO_TRANSFER };
 
 enum member_wait {
     MEMBER_SETTLED,       /* the committed configuration is the target, or there is no target */
-    MEMBER_WAIT_LEADER,   /* only the leader knows more */
+    MEMBER_WAIT_LEADER,   /* this replica is not the ready leader, so it cannot plan the change */
     MEMBER_WAIT_CHANGING, /* a change is due or under way */
     MEMBER_WAIT_LIST,     /* the configuration was made from a newer list than the target */
     MEMBER_WAIT_SILENT,   /* node_id does not answer */

@@ -12,13 +12,14 @@ struct members_query {
     /* Set by the caller; pointers are borrowed. */
     struct handshake_self self; /* its `nodes` are not used */
     const struct peer_trust *trust;
-    /* Of peer ports; the ids of their nodes need not be known. */
+    /* The peer ports to ask, as HOST:PORT. The ids of their nodes need not be known. */
     const char *addresses[MEMBERS_QUERY_ADDRESSES_MAX];
     unsigned n_addresses;
     /* What this node knows; the query stores a newer list here, or sets `removed`. */
     struct members_copy *copy;
 
-    /* The result for the first address: why it was not reached, or else "" and its verdict. */
+    /* The result for addresses[0]: `error` says why it was not reached. If that is "", `verdict` is its
+     * answer. */
     char error[PEER_SETUP_DETAIL_BYTES];
     enum handshake_verdict verdict;
 };

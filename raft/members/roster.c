@@ -115,8 +115,9 @@ static bool higher_level_offered(const struct roster *r)
 
 /* ---- Leaders that only peers hear ---- */
 
-/* The leader to name in a greeting: only one that @replica is, or hears from itself. Hearsay is never passed
- * on, because two nodes could otherwise keep naming a dead leader to each other. */
+/* The leader to name in a greeting: this node if @replica is a ready leader, or else a leader that @replica
+ * has heard from within an election timeout; else 0. Hearsay is never passed on, because two nodes could
+ * otherwise keep naming a dead leader to each other. */
 static uint64_t leader_in_contact(const struct roster *r, struct replica *replica)
 {
     struct replica_info info;
@@ -147,8 +148,8 @@ uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t 
     if (now_ms > h->asked_ms + HEARSAY_MS || roster_find_peer(r, h->leader_id) == NULL) {
         return 0;
     }
-    /* The peer must have been asked well after this node last heard from the leader. Otherwise the leader may
-     * just have died, and the peer may not have noticed yet. */
+    /* Believe the peer only if it was asked at least margin_ms after this node last heard from a leader.
+     * Otherwise the leader may just have died, and the peer may not have noticed yet. */
     uint64_t silent_ms = replica_contact_age_ms(r->config.replicas[group]);
     uint64_t margin_ms = (uint64_t)ROSTER_SILENT_TIMEOUTS * r->config.election_timeout_ms;
     if (h->asked_ms + silent_ms < now_ms + margin_ms) {
@@ -252,9 +253,9 @@ static bool accept_folder(struct roster *r, uint64_t node_id, uint64_t folder_id
     if (identity_is_replaced(&r->identity, node_id, folder_id)) {
         return false;
     }
-    /* Do not remember a member's folder that is not in use yet. If this node has joined recently, it may not
-     * know the member's earlier folder. It would then take a late greeting from that earlier folder for a
-     * replacement of the new one. */
+    /* Accept, but do not remember, the new folder B of a member that does not vote yet. If this node has
+     * joined recently, it may never have seen the member's earlier folder A. With B remembered, a late
+     * greeting from A would look as if A had replaced B. */
     if (!in_use && roster_has_list(r) && members_find(&r->copy.members, node_id)->state != MEMBER_JOINING) {
         return true;
     }
@@ -321,7 +322,7 @@ void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *
 {
     out->verdict = receive_greeting(r, node_id, greeting, now_ms);
     if (out->verdict == HANDSHAKE_ACCEPTED && roster_is_older_copy(r, greeting)) {
-        out->verdict = HANDSHAKE_NOT_READY; /* only an ack can take this node's vote away, so ask for one */
+        out->verdict = HANDSHAKE_NOT_READY; /* refuse, and greet: only an ack can take our vote away */
         roster_greet_soon(r, node_id);
     }
     roster_greeting(r, node_id, &out->greeting);
@@ -346,7 +347,7 @@ static void refuse_replaced_folder(struct roster *r, uint64_t node_id)
 }
 
 /* Only an ack can make this node end, or change its standing. Unlike a hello, an ack is known to come from
- * the peer's configured address, and to be newer than this process. */
+ * the peer's configured address, and to have been made after this process started. */
 enum handshake_verdict roster_on_ack(
     struct roster *r, uint64_t node_id, const struct handshake_ack *ack, uint64_t asked_ms, uint64_t now_ms)
 {

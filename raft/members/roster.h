@@ -1,22 +1,23 @@
 /* The roster: what a node knows about its peers from their greetings, and whether the node itself may vote.
  *
  * Raft is safe only if no voter forgets its votes and entries. A node with an empty folder may have forgotten
- * some, so it must earn its vote. These are the moves of its standing:
+ * some, so it must earn its vote. Its standing changes like this:
  *
  *   NEW ---- every other node answers that it knows no other folder of this node ----> VOTER
  *    |                                                                                   ^
  *    +-- one knows another --> CATCHING_UP ---- every group has caught up (also in NEW) -+
  *
  * A group catches up only from a leader that was elected after the loss of the folder, and so without this
- * node's vote. An earlier leader is unsafe for two reasons: it may have been replaced with the help of this
- * node's forgotten vote, and it believes that this node still has its entries. So the node asks each peer for
- * its current terms, and follows that peer only in higher terms. The node's greetings tell the peer these
- * terms, and the peer then hands its leadership over.
+ * node's vote. An earlier leader is unsafe for two reasons: this node's forgotten vote may have elected a
+ * successor, and the earlier leader believes that this node still has the entries that it acknowledged. So
+ * the node asks each peer for its current terms, and follows that peer only in higher terms. The node repeats
+ * these terms in its greetings. A peer that leads in such a term hands the group over, which forces a new
+ * election.
  *
  * A voter whose folder turns out to be an older copy (folder_history.h) moves to CATCHING_UP too.
  *
- * Once the cluster has a list of members, only a joining node can take the upper arrow. VOTER means that the
- * node may vote. Each group's configuration decides whether it does vote, or is a standby.
+ * Once the cluster has a list of members, only a joining node can become a VOTER without catching up. VOTER
+ * means that the node may vote. Each group's configuration decides whether it does vote, or is a standby.
  *
  * The peers are the nodes of the newest list that the log or a greeting has brought. Without a list, they are
  * the nodes of the configuration file.
@@ -85,13 +86,13 @@ struct roster_peer {
      * failed. */
     uint64_t answers_since_ms;
 
-    /* of the process that last answered at the peer's configured address */
+    /* The id of the process that last answered at the peer's configured address. */
     uint64_t process_id;
     bool greeting;     /* this node is greeting the peer right now */
     uint64_t greet_ms; /* when this node last began to greet the peer; 0: do so at once */
     bool answered;     /* the peer has answered a greeting that told this node's present standing */
     bool terms_known;  /* the replicas know in which terms they may follow the peer */
-    /* Where the peer's folder was last seen. */
+    /* The peer's folder and its position (folder_history.h), as this node last saw them. */
     struct folder_sighting seen;
     /* When the peer first reported a successful probe that began after this node lost the database; 0: it has
      * not. */
@@ -100,7 +101,7 @@ struct roster_peer {
 
 /* What this node's probes of the database have found. */
 struct roster_database {
-    /* When the last probe began, in the field for its result; the other is 0. */
+    /* When the last probe began: reached_ms if it succeeded, failed_ms if it failed; otherwise 0. */
     uint64_t reached_ms, failed_ms;
     /* When the first probe in the present run of failures ended; 0: the last probe did not fail. */
     uint64_t lost_ms;
@@ -123,7 +124,7 @@ struct roster {
     uint64_t started_ms;
     uint64_t standing_ms; /* when the standing last changed */
     uint64_t report_ms;   /* when a missing vote is logged next */
-    /* A node whose greeting had a list, so a cluster exists and this node must not found one; 0: none. */
+    /* A node that has sent a list of members; 0: none. If set, a cluster exists: do not found a new one. */
     uint64_t list_holder_id;
     /* The voters that have kept their folders are no majority, so no leader can be elected. */
     bool majority_emptied;
@@ -135,7 +136,7 @@ struct roster {
     struct roster_hearsay hearsay[LIMIT_GROUPS];
     struct roster_database database;
     struct folder_history history;
-    /* Committed entries on disk; with the newest start, this is the folder's position. */
+    /* The committed entries on disk, summed over all groups: `entries` of this folder's position. */
     uint64_t entries_kept;
     uint64_t terms_at_start; /* the sum of all groups' terms at the newest start in `history` */
     /* For operators: why acknowledged writes are lost, or may be lost. "": no reason is known. The text stays
@@ -157,11 +158,12 @@ void roster_poll(struct roster *r, uint64_t now_ms);
 /* Group 0 has applied @list. It is ignored if a newer list is known. Do not call this from inside a callback
  * of libraft. */
 void roster_set_members(struct roster *r, const struct members *list, uint64_t now_ms);
-/* Group 0 has applied the cluster's id: see members_copy.h. */
+/* Store the cluster's @tag (members_copy.h). Calls ops->refused if this node has a list with another tag. */
 void roster_set_cluster_tag(struct roster *r, uint64_t tag);
-/* Is @node_id, the sender of @greeting, a peer of this cluster? First the greeting's list of members is
- * adopted if it is newer, names both nodes, and has this cluster's tag. The tag itself is never learned from
- * a hello, only from the log or from an ack. roster_on_hello and roster_on_ack call this function too. */
+/* Is @node_id, the sender of @greeting, a peer of this cluster? Before answering, adopt the greeting's list
+ * of members if that list is newer, names both nodes, and comes with this node's cluster tag. This call never
+ * changes the tag: only the log or an ack sets it. roster_on_hello and roster_on_ack call this function
+ * too. */
 enum handshake_verdict roster_admit(
     struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms);
 /* NULL: @node_id is no peer. The pointer is valid until the list changes. */

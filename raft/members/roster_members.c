@@ -72,7 +72,7 @@ void roster_take_peers_from_list(struct roster *r)
     roster_set_replica_targets(r);
 }
 
-/* The old list stays in force, because the roster relies on finding this node in its list. */
+/* Keeps the old list, which still names this node: the roster relies on finding this node in its list. */
 void roster_leave_cluster(struct roster *r)
 {
     r->copy.removed = true;
@@ -131,8 +131,8 @@ static bool is_of_other_cluster(const struct roster *r, uint64_t node_id, const 
     /* The sender has neither a tag nor a list. It may be a member that lags behind. Or it may be one of
      * several emptied nodes whose configuration files name only each other, and that have founded a second
      * cluster. So a sender that claims to vote is accepted only if this node votes too, and knows the
-     * sender's folder. Senders of an old release and removed nodes pass here, because they get a more exact
-     * refusal later. */
+     * sender's folder. For removed nodes and senders whose levels do not fit, return false: later checks
+     * refuse them with a more exact reason. */
     return greeting->standing == STANDING_VOTER && roster_levels_fit(r, greeting) &&
            !members_is_gone(&r->copy.members, node_id) &&
            !(roster_votes(r) && identity_is_current(&r->identity, node_id, greeting->folder_id));

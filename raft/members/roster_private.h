@@ -18,7 +18,7 @@ void roster_note_peer_probe(const struct roster *r, struct roster_peer *peer, co
 bool roster_has_list(const struct roster *r);
 /* Does the list want @node_id to be a voter? @node_id must be in the list. */
 bool roster_should_vote(const struct roster *r, uint64_t node_id);
-/* Has this node a new folder, while the list says that the node is joining? */
+/* Is this node's standing NEW, and does the list mark the node as joining? */
 bool roster_is_joining(const struct roster *r);
 /* Can this node and the sender of @greeting each run the feature level that the other has reached? */
 bool roster_levels_fit(const struct roster *r, const struct greeting *greeting);

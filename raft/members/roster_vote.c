@@ -72,8 +72,8 @@ static uint32_t groups_caught_up(const struct roster *r)
     return n;
 }
 
-/* Write the first configuration of each group, from the nodes of the configuration file. This waits until all
- * peers have answered, because only then is it certain that the cluster is new. Returns whether all these
+/* Write the first configuration of each group, from the nodes of the configuration file. Call this only after
+ * all peers have answered, because only then is it certain that the cluster is new. Returns whether all these
  * configurations are durable. */
 static bool found_groups(struct roster *r)
 {
@@ -149,9 +149,8 @@ static bool peer_is_emptied(const struct roster_peer *peer, uint64_t now_ms)
     return peer != NULL && peer->standing == STANDING_CATCHING_UP && roster_peer_answers(peer, now_ms);
 }
 
-/* Is @replica a candidate that cannot win, because too many of its voters have lost their folders? While
- * members change, a group's voters differ from the list's, and only a node that has kept its log knows
- * them. */
+/* Is @replica a candidate that cannot win, because too many of its voters have lost their folders? This uses
+ * the voters in the replica's log: during a change of members they differ from the list's voters. */
 static bool group_is_emptied(const struct roster *r, struct replica *replica, uint64_t now_ms)
 {
     if (raft_state(&replica->raft) != RAFT_CANDIDATE) {
@@ -168,7 +167,8 @@ static bool group_is_emptied(const struct roster *r, struct replica *replica, ui
     return emptied > 0 && voters - emptied <= voters / 2;
 }
 
-/* Are the voters that have kept their folders no majority, by the list or by the word of a peer? */
+/* Have so many of the list's voters lost their folders that the rest are no majority? For a node without a
+ * vote, it is also enough that a peer reports this of some group (group_emptied). */
 static bool majority_is_emptied(const struct roster *r, uint64_t now_ms)
 {
     unsigned voters = 0, emptied = 0;
@@ -195,12 +195,13 @@ static bool majority_is_emptied(const struct roster *r, uint64_t now_ms)
 
 /* ---- Catching up from a leader that was elected without this node ---- */
 
-/* Any election that @peer wins in a term above those in @answer begins after the answer, and so after the
- * loss of this node's folder. A peer that has no vote itself is in no election, so all its terms are safe. */
+/* Allow @peer as the leader in terms above those in @answer. The elections for such terms begin after the
+ * answer, and so after the loss of this node's folder. A peer that has no vote itself is in no election, so
+ * all its terms are safe. */
 void roster_learn_peer_terms(
     struct roster *r, struct roster_peer *peer, const struct greeting *answer, uint64_t asked_ms)
 {
-    /* Until then a candidate could still count a vote that this node gave with its lost folder. */
+    /* Ignore early answers: a candidate could still count a vote that this node gave with its lost folder. */
     if (asked_ms <= r->started_ms + (uint64_t)REPLICA_VOTE_TIMEOUTS * r->config.election_timeout_ms) {
         return;
     }
@@ -316,8 +317,8 @@ static void report_missing_votes(struct roster *r, uint64_t now_ms)
  *
  * Each greeting says at which position (folder_history.h) its sender last saw the receiver's folder. The
  * receiver compares that position with the folder's history before a link exists, and so before the two nodes
- * can vote for each other. A node replaces the position that it remembers of a peer only by the position in
- * an ack, because the sender of an ack has just made this comparison. */
+ * can vote for each other. A node updates the position that it remembers of a peer only from an ack. The peer
+ * has then just compared the old position, from our hello, with its history. */
 
 static uint64_t sum_of_entries(const struct roster *r)
 {
@@ -358,7 +359,7 @@ void roster_start(
             r->peers[position].seen = sightings[i];
         }
     }
-    /* A folder that is catching up already is expected to lack positions that peers have seen. */
+    /* If the node is catching up, forget earlier positions: the folder is known to have lost entries. */
     add_start(r, 0, r->identity.standing == STANDING_CATCHING_UP);
 }
 
@@ -410,8 +411,8 @@ static void handle_older_copy(
         "peer=%" PRIu64 " detail=\"the peer has seen this data folder in a later state, so the folder is an "
         "older copy. It counts as emptied: this node has no vote until it is up to date\"",
         node_id);
-    /* If a term or a log has changed since the copy was started, the node has voted or acknowledged with
-     * it. */
+    /* Warn if a term or a log has changed since the node started on the copy: it may then have voted, or
+     * acknowledged entries. */
     if (sum_of_terms(r) != r->terms_at_start ||
         sum_of_entries(r) != folder_history_entries_after(&r->history, seen)) {
         snprintf(r->doubt, sizeof r->doubt,
@@ -420,8 +421,8 @@ static void handle_older_copy(
             node_id);
         report_doubt(r);
     }
-    /* The standing is stored first. After a crash between the two steps, roster_start finds CATCHING_UP and
-     * forgets the history itself. */
+    /* Store the standing before the history. After a crash between these two calls, roster_start finds
+     * CATCHING_UP and forgets the history itself. */
     give_up_own_vote(r, now_ms);
     add_start(r, seen.start_ms + 1, true);
 }

@@ -7,7 +7,7 @@
 #include "raft/disk/folder_history.h"
 #include "raft/disk/identity.h"
 
-/* The list of members, and 8 KiB for the other fields. With 256 groups they need up to 5.3 KiB today. */
+/* Room for the list of members, plus 8 KiB for the other fields, which need up to 5.3 KiB with 256 groups. */
 enum { GREETING_BYTES_MAX = 8192 + MEMBERS_ENCODED_BYTES_MAX };
 
 /* The fields describe the sender, unless their comments name the receiver. */
@@ -20,10 +20,10 @@ struct greeting {
     uint32_t level_min, level_max; /* the feature levels that the sender can run */
     bool met_other_folder;         /* in an ack: the sender knows another folder of the receiver */
     bool disk_low;                 /* as a leader, the sender would refuse writes for lack of space */
-    /* In some group without a leader, the voters that have kept their folders are no majority. */
+    /* Some group cannot elect a leader, because too many of its voters have lost their folders. */
     bool group_emptied;
     bool supports_link;   /* see links.h; a peer without links is refused */
-    bool supports_status; /* always sent, because earlier releases ask for the status only then */
+    bool supports_status; /* set by every roster; older peers ask for the status only if it is set */
     bool supports_parts;  /* the sender understands LINK_PART */
     bool opens_link;      /* in a hello: keep this connection as the link; otherwise it ends after the ack */
     /* One term for each group. A sender that may vote sends its current term. A sender without a vote sends

@@ -27,7 +27,7 @@ uint64_t handshake_cluster_hash(const char *cluster)
     return bytes_hash(bytes_from_text(cluster), 0);
 }
 
-/* Append the length of @greeting, @between, and @greeting. */
+/* Append three things: the length of the encoded @greeting, the bytes @between, and the encoded @greeting. */
 static void append_greeting(struct buf *out, struct bytes between, const struct greeting *greeting)
 {
     struct buf encoded;

@@ -4,8 +4,8 @@
  * Pure.
  *
  *   hello   magic (8 bytes), version (2), length of the address (2), election timeout in ms (4), hash of the
- *           cluster's name (8), group count (4), group (4), sender's id (8), id of the node that is meant
- *           (8), length of the greeting (4), the sender's address, the greeting
+ *           cluster's name (8), group count (4), group (4), sender's id (8), intended receiver's id (8),
+ *           length of the greeting (4), the sender's address, the greeting
  *   ack     magic (8), version (2), verdict (2), length of the greeting (4), the greeting
  *
  * Numbers are big endian. An ack has a greeting if handshake_verdict_has_greeting says so. */
@@ -26,7 +26,7 @@ enum {
     HANDSHAKE_HELLO_BYTES_MAX = HANDSHAKE_HELLO_HEAD_BYTES + HANDSHAKE_ADDRESS_BYTES_MAX + GREETING_BYTES_MAX,
     HANDSHAKE_ACK_HEAD_BYTES = 16,
     HANDSHAKE_ACK_BYTES_MAX = HANDSHAKE_ACK_HEAD_BYTES + GREETING_BYTES_MAX,
-    HANDSHAKE_NO_GROUP = INT32_MAX, /* the only group that is accepted, because a link serves all groups */
+    HANDSHAKE_NO_GROUP = INT32_MAX, /* a hello's `group` must be this, because a link serves all groups */
     HANDSHAKE_ANY_NODE = 0,         /* as the target: a query for the list of members (members_query.h) */
 };
 

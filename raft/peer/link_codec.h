@@ -42,7 +42,7 @@ enum link_kind {
 struct link_frame {
     enum link_kind kind;
     uint32_t group;
-    bool has_message; /* a message that is sent in pieces or parts is returned with its last frame */
+    bool has_message; /* `message` is set; for one sent in pieces or parts, only with the last frame */
     /* server_id and server_address are not set. The payload is from malloc, like libraft's own memory. Pass
      * the message to libraft, or to link_message_release. */
     struct raft_message message;

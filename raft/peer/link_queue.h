@@ -6,8 +6,8 @@
  *
  * libraft treats a gap between messages as a loss, and then sends everything again. Three rules avoid gaps:
  * - A group's queue holds consecutive entries that were sent in one term, and they leave in order.
- * - A heartbeat that overtakes entries is changed to name the entry in front of the queue, which the peer has
- *   already been sent.
+ * - A heartbeat that overtakes entries gets a lower prev_log_index: that of the last entry before the queue,
+ *   which has already been sent.
  * - Queued entries are dropped before a message of a later term can overtake them. The peer would reject them
  *   with that later term, and libraft would take the rejection for the answer to a current message. */
 #ifndef WB_RAFT_LINK_QUEUE_H
@@ -33,7 +33,8 @@ struct link_group_queue {
 struct link_queue {
     bool sends_parts; /* false: the peer does not understand parts, and gets whole frames */
     size_t bytes;
-    /* The owner of the queue counts here its writes of the output buffer to the socket. */
+    /* How many writes of the output buffer to the socket have begun, and ended. The queue's owner counts
+     * them. */
     uint64_t writes_begun, writes_done;
     /* The groups that have frames, in the order in which they are served. */
     struct list turns;

@@ -336,7 +336,7 @@ struct link_stream *link_stream_open(const struct link_stream_config *config, st
     list_init(&s->unacked);
     CHECK(uv_idle_init(s->socket->loop, &s->awake) == 0);
     s->awake.data = s->socket->data = s;
-    /* A failure ends the stream later, as silence. */
+    /* Ignore a failure: nothing arrives then, and link_stream_tick breaks the stream as silent. */
     (void)uv_read_start(s->socket, stream_alloc_cb, stream_read_cb);
     schedule_flush(s);
     return s;

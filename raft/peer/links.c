@@ -26,7 +26,7 @@ struct peer_link {
     uint64_t process_id;        /* of the peer at the other end of the stream */
     bool dialing;
     bool dropped;               /* the node is no peer any more; this struct is freed when the dial ends */
-    bool outdated;              /* the stream was opened under an earlier trust */
+    bool outdated;              /* the stream was opened before the TLS settings or secrets changed */
     bool renewing;              /* the running dial is meant to replace an outdated stream */
     uint64_t crossing_until_ms; /* see CROSSING_MS; 0: the stream is not from a winning dial */
     uint64_t seen_ms;           /* the peer's last sign of life; used while there is no stream */
@@ -40,7 +40,7 @@ struct links {
     uv_prepare_t turn_end;
     const struct links_status_ops *status_ops; /* may be NULL */
     void *status_data;
-    unsigned open; /* turn_end and the running dials; the struct is freed at 0 */
+    unsigned open; /* counts the handle turn_end and the running dials; the struct is freed at 0 */
 };
 
 /* NULL: @node_id is no peer, for example a removed node that a configuration in the log still names. */

@@ -2,7 +2,7 @@
  *
  * Either node dials when there is no link, so a node that returns need not wait for the others' next attempt.
  * A new connection replaces the old one, because the peer would not dial if it still had the old one. A node
- * without a vote does not dial, but waits to be dialed.
+ * without a vote makes no periodic attempts, but waits to be dialed.
  *
  * Only the process that answers at the peer's configured address gets a link. A second process that runs
  * elsewhere on a copy of the peer's folder would vote a second time. So a connection from a process that has
@@ -45,8 +45,8 @@ void links_follow_roster(struct links *links);
 void links_on_greeting(struct links *links, uint64_t node_id);
 void links_on_accepted(struct links *links, const struct handshake_hello *hello, struct peer_socket *socket);
 
-/* The trust has changed, so each peer is dialed again. The old connection serves until that dial has replaced
- * it, and is closed if the dial fails. */
+/* The trust (peer_trust.h) has changed, so each connected peer is dialed again. The old connection serves
+ * until that dial has replaced it, and is closed if the dial fails. */
 void links_renew(struct links *links);
 
 /* Why there is no link to @node_id: see peer_port_failure. NULL: the peer is connected. */

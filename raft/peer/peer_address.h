@@ -1,4 +1,4 @@
-/* The address of a peer, and the options that are set on every socket between nodes. A shell. */
+/* The address of a peer, and the options that are set on every socket between nodes. */
 #ifndef WB_RAFT_PEER_ADDRESS_H
 #define WB_RAFT_PEER_ADDRESS_H
 

@@ -71,7 +71,7 @@ static void tcp_closed_cb(uv_handle_t *handle)
     c->tcp = NULL;
     if (c->retrying && !c->finishing) {
         c->retrying = false;
-        c->open--; /* this is not the last handle, because the timer is open */
+        c->open--; /* cannot reach 0: the timer is still open */
         if (c->falls_back) {
             connect_to_address(c);
         } else {
@@ -266,8 +266,8 @@ static void connect_begin(struct peer_connect *c, const char *address)
         connect_to_address(c);
         return;
     }
-    /* The lookup has no timeout, so that a slow name server still works. While a silent one blocks this
-     * attempt, no new attempt starts, so threads do not pile up. */
+    /* The lookup has no timeout, so that a slow name server still works. Lookups do not pile up behind a
+     * silent name server, because callers start a new attempt only when this one has ended. */
     c->lookup = name_lookup_start(c->config.loop, parsed.host, parsed.port, AI_ADDRCONFIG, resolved_cb, c);
 }
 

@@ -24,7 +24,7 @@ struct peer_connect_config {
     const struct handshake_self *self;
     const struct peer_trust *trust;
     uint64_t peer_id;
-    /* Applies three times to each connection: to connecting, to TLS with authentication, and to the ack. */
+    /* The limit for each of three phases: connecting, TLS with authentication, and waiting for the ack. */
     unsigned timeout_ms;
     void (*make_hello)(void *data, struct handshake_hello *out);
     /* Fires exactly once, and never inside a call of this module. The peer_connect is freed afterwards. */

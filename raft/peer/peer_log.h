@@ -32,7 +32,7 @@ void peer_log_refused_here(struct peer_log *log, const char *from, const struct 
 /* A dial has ended. Logs nothing if all went well. */
 void peer_log_dialed(struct peer_log *log, uint64_t peer_id, const struct peer_connect_result *result);
 const struct peer_failure *peer_log_failure(struct peer_log *log, uint64_t peer_id);
-/* A connection was closed because more than @pending were in their setup. */
+/* A connection was closed because the limit of @pending unfinished setups was exceeded. */
 void peer_log_dropped(struct peer_log *log, unsigned pending);
 void peer_log_accept_failed(struct peer_log *log, const char *error);
 /* End all pauses and forget the failures, so that the first failure after a reload is logged at once. */

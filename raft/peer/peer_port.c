@@ -107,8 +107,8 @@ static void incoming_close(struct incoming *in)
 }
 
 /* Is the sender a node of this cluster? An unknown sender or address is not refused at once, because the
- * hello may bring a newer list of members that has it. So the roster sees the greeting first, and the hello
- * is then judged again. */
+ * hello may bring a newer list of members that names the sender at that address. So the roster sees the
+ * greeting first, and the hello is then judged again. */
 static enum handshake_verdict judge_sender(const struct peer_port *port, const struct handshake_hello *hello)
 {
     enum handshake_verdict verdict = handshake_judge(&port->self, hello);
@@ -120,8 +120,8 @@ static enum handshake_verdict judge_sender(const struct peer_port *port, const s
     }
     struct greeting greeting = hello->greeting;
     const struct member *sender = members_find(&greeting.members, hello->sender_id);
-    /* Ignore the list of a mere query, and a list that does not have the sender at the address in its
-     * hello. */
+    /* Ignore the greeting's list of members if the hello is only a query (members_query.h), or if the list
+     * does not name the sender at the hello's address. */
     if (hello->target_id == HANDSHAKE_ANY_NODE || sender == NULL ||
         strcmp(sender->peer, hello->address) != 0) {
         greeting.members.version = 0;
@@ -417,7 +417,7 @@ static void listener_closed_cb(uv_handle_t *handle)
     port_handle_closed(handle->data);
 }
 
-/* Bind to the first address of the name that this machine has. */
+/* Resolve the host in @address, and bind to the first result that is an address of this machine. */
 static int bind_to(struct peer_port *port, const struct address *address)
 {
     struct addrinfo hints = {.ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE};

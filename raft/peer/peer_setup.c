@@ -80,9 +80,9 @@ static bool is_certified(const struct peer_setup *o)
            expected_name(o, name) && tls_stream_peer_is_node(o->tls, name);
 }
 
-/* The acceptor has sent an ack in place of an authentication message. It has not authenticated itself, so the
- * ack must not be one on which the roster would act. Only an acceptor with a node's certificate is believed
- * when it says that this node was removed. */
+/* The acceptor has sent an ack in place of an authentication message, so it is unauthenticated. Replace the
+ * verdicts on which the roster would act: those with a greeting become GARBAGE, and GONE (this node was
+ * removed) becomes PROOF unless the acceptor has a node's certificate. */
 static void take_early_refusal(struct peer_setup *o)
 {
     if (o->input.len >= HANDSHAKE_ACK_HEAD_BYTES) {
@@ -194,8 +194,8 @@ static bool find_key_of_question(struct peer_setup *o, const uint8_t *macs, unsi
 
 static void refuse_for_proof(struct peer_setup *o)
 {
-    /* The list no longer has the host of a removed node, so that node's certificate cannot authenticate it.
-     * Tell it the real reason. */
+    /* Tell a removed node that it was removed, not that its proof failed. Its certificate cannot be checked
+     * any more, because the list of members no longer has its host name. */
     if (!o->dials && o->self->members != NULL && members_is_gone(o->self->members, o->peer_id)) {
         setup_refuse(o, HANDSHAKE_GONE, "");
         return;

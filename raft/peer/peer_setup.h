@@ -39,9 +39,9 @@ enum {
 
 enum peer_setup_state {
     /* Waiting for bytes: */
-    PEER_SETUP_AWAITS_FIRST, /* the acceptor, for a nonce or a hello */
-    PEER_SETUP_AWAITS_TLS,   /* the dialer */
-    PEER_SETUP_AWAITS_NONCE, /* the dialer */
+    PEER_SETUP_AWAITS_FIRST, /* acceptor only: the first message, a nonce or a hello */
+    PEER_SETUP_AWAITS_TLS,   /* dialer only: the end of the TLS handshake */
+    PEER_SETUP_AWAITS_NONCE, /* dialer only: the acceptor's nonce */
     PEER_SETUP_AWAITS_MACS,
     PEER_SETUP_AWAITS_HELLO,
     PEER_SETUP_AWAITS_ACK,

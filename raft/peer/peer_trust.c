@@ -55,8 +55,8 @@ static bool rehearse_tls(
         dialer->tls, acceptor->tls, acceptor->accepts_certificate ? TLS_OPTIONAL : TLS_OFF, why);
 }
 
-/* Does the certificate of @shown, a node at @address, have the name that @judge demands? With @as_proof it
- * must also be fit to authenticate a node. */
+/* Does the certificate in @shown have the name that @judge demands of a node at @address? With @as_proof the
+ * certificate must also be fit to authenticate a node. */
 static bool has_demanded_name(const struct peer_trust *judge, const struct peer_trust *shown,
     const char *address, bool as_proof, char *why, size_t len)
 {
@@ -129,9 +129,9 @@ static bool dialer_accepts(const struct peer_trust *dialer, const struct peer_tr
 bool peer_trust_may_follow(
     const struct peer_trust *old, const struct peer_trust *fresh, const char *address, char *why, size_t len)
 {
-    /* The old certificate may have expired while the links stayed up. It then says nothing about the peers'
-     * certificates, and must not block its own replacement. So the new certificate stands in for the
-     * peers'. */
+    /* Assume that the peers have the settings @old. But if the old certificate is no longer accepted, for
+     * example because it has expired, assume that they have the new one. Otherwise an expired certificate
+     * would block its own replacement. */
     struct peer_trust peers = *old;
     if (fresh->tls != NULL && !peer_trust_accepts_itself(old, address, why, len)) {
         peers.tls = fresh->tls;

@@ -32,7 +32,7 @@ struct peer_trust {
     unsigned n_keys;
     uint8_t keys[PEER_SECRETS_MAX][PEER_KEY_BYTES]; /* hashes of the secrets */
 
-    struct tls_context *tls; /* a reference; NULL: off */
+    struct tls_context *tls; /* holds a reference; NULL: TLS is off */
     bool requires_tls;
     /* The name that every node's certificate has; "": each certificate has its node's host. */
     char certificate_name[PEER_NAME_BYTES_MAX + 1];
@@ -54,7 +54,8 @@ void peer_trust_name_of(
  * and says what to do. */
 bool peer_trust_accepts_itself(const struct peer_trust *trust, const char *address, char *why, size_t len);
 /* Can the node at @address change from @old to @fresh, and stay connected to peers that still have @old? The
- * node's old certificate stands in for theirs. False: @why has the cause. */
+ * peers' certificates are not known here, so the check uses this node's old certificate in their place.
+ * False: @why has the cause. */
 bool peer_trust_may_follow(
     const struct peer_trust *old, const struct peer_trust *fresh, const char *address, char *why, size_t len);
 

@@ -5,13 +5,14 @@
  *
  *   end of the lease = time just before the proposal + election timeout - margin
  *
- * This holds because every later leader must have that entry. It received the entry after the proposal, and
- * does not start an election for an election timeout after that. A leadership transfer skips this timeout. So
- * the lease is voided just before a transfer, and only entries that are proposed afterwards renew it.
+ * This holds because every later leader must have that entry. Such a node received the entry after the
+ * proposal, and does not start an election for an election timeout after that. A leadership transfer skips
+ * this timeout. So the lease is voided just before a transfer, and only entries that are proposed afterwards
+ * renew it.
  *
- * The argument counts no votes, so it also holds while the voters change: every later leader has every
- * committed entry, and a standby's election timer runs like a voter's. A standby's answer commits nothing,
- * and so renews nothing. */
+ * This reasoning does not depend on who votes, so it also holds while the voters change: every later leader
+ * has every committed entry, and a standby's election timer runs like a voter's. A standby's answer commits
+ * nothing, and so renews nothing. */
 #ifndef WB_RAFT_LEASE_H
 #define WB_RAFT_LEASE_H
 

@@ -7,10 +7,10 @@
  * A new leader may serve only after an entry of its own term has been committed (Raft thesis, 6.4).
  *
  * Each proposed entry stays in the list `inflight`, in log order, until its index has been applied. libraft's
- * callbacks for proposals are not used, because only its own libuv backend calls them. The index is enough as
- * long as this replica has led the term without a break, because the entry at that index is then the one that
- * it proposed. A poll alone would miss a role that changes and changes back between two polls. So libraft's
- * step callback, which runs after every event, sets `lost`. */
+ * callbacks for proposals are not used, because only its own libuv backend calls them. Comparing indexes is
+ * enough while this replica leads the term without a break: the entry at an index is then the one that this
+ * replica proposed. A break between two polls must not be missed, so libraft's step callback, which runs
+ * after every event, records it in `lost`. */
 #include "raft/replica/replica_private.h"
 
 #include <inttypes.h>
@@ -48,8 +48,8 @@ static bool leadership_unbroken(struct replica *r)
 
 /* ---- Leadership ---- */
 
-/* Free the requests in flight. libraft no longer refers to them: it drops them before the loss of leadership
- * becomes visible, and a transfer begins only when nothing is in flight. */
+/* Free the list `inflight`. libraft no longer points to its items: libraft drops its pending requests when it
+ * loses leadership, and a transfer begins only when nothing is in flight. */
 static void free_inflight(struct replica *r)
 {
     for (struct list *node; (node = list_pop_front(&r->p->inflight)) != NULL;) {
@@ -318,7 +318,7 @@ void replica_poll(struct replica *r)
         return;
     }
     p->stepped = false;
-    /* A slice more than has been queued since the last poll, so that the queue shrinks under any load. */
+    /* Apply the bytes queued since the last poll plus one slice, so that the queue shrinks under any load. */
     replica_replay(r, r->config.replay_slice_bytes + p->replay.new_bytes);
     log_role(r);
     update_own_contact(r);
@@ -344,7 +344,7 @@ static enum status replica_submit_entry(
     struct replica *r, struct bytes entry, bool needs_space, uint64_t *index_out)
 {
     struct replica_private *p = r->p;
-    /* libraft would refuse any other length, but only after it has counted the entry as appended. */
+    /* libraft refuses a length that is no multiple of 8, but only after counting the entry as appended. */
     CHECK(entry.len > 0 && entry.len % 8 == 0 && entry.len <= LIMIT_ENTRY_BYTES);
     if (p->leadership != LEADERSHIP_READY || !leadership_unbroken(r) || p->transfer != TRANSFER_NONE) {
         return STATUS_NOT_LEADER;

@@ -29,9 +29,9 @@ struct replica_ops {
     /* Append the whole replicated state to @out. It must be at least one byte, and must not begin with LZ4's
      * magic (04 22 4d 18), because libraft would then try to decompress it. */
     void (*snapshot)(void *data, struct buf *out);
-    /* Optional: set both or neither, and only under a raft_host. snapshot() then only gives @out its length
-     * and its first bytes, and snapshot_fill writes the rest on another thread. snapshot_filled is called
-     * afterwards, on the loop's thread. */
+    /* Optional: set both of these or neither, and only under a raft_host. snapshot() then sets only the
+     * length and the first bytes of @out, and snapshot_fill writes the rest on another thread.
+     * snapshot_filled is called afterwards, on the loop's thread. */
     void (*snapshot_fill)(void *data);
     void (*snapshot_filled)(void *data);
     /* Replace the whole state by @snapshot (borrowed). Any result but OK makes replica_start fail, or, after
@@ -40,8 +40,8 @@ struct replica_ops {
     /* This replica leads @term, and a barrier of that term has been applied: the node may now serve
      * requests. */
     void (*leader_ready)(void *data, uint64_t term);
-    /* Leadership has ended, because of another leader, a transfer or replica_close. Entries that were
-     * proposed and not applied may or may not be committed later. Called once for each leader_ready. */
+    /* Leadership has ended, for example because of another leader, a transfer or replica_close. Entries that
+     * were proposed and not applied may or may not be committed later. Called once for each leader_ready. */
     void (*leader_ended)(void *data);
     /* A barrier of replica_barrier() has been applied. Barriers that are pending at leader_ended get no
      * call. */
@@ -71,7 +71,7 @@ struct replica_config {
     /* In a new cluster, this replica delays its first election by this time, so that another replica wins. */
     unsigned first_election_delay_ms;
     unsigned seed;               /* random on a node, from the schedule in the simulator */
-    uint64_t start_delay_ms;     /* no lease is valid this long after replica_start: an election timeout */
+    uint64_t start_delay_ms;     /* no lease for this long after replica_start; one election timeout */
     const struct logger *logger; /* may be NULL */
     /* The lease's clock, in milliseconds. It must go on while the machine is suspended. The simulator's is
      * virtual. */
@@ -107,9 +107,9 @@ enum status replica_init(struct replica *r, const struct replica_config *config,
  * INVALID: @n_peers is 1. After a crash, a sole voter could use one index and term for two different entries.
  * On failure the message is in replica_errmsg(), and replica_close must still be called. */
 enum status replica_start(struct replica *r, const struct replica_peer *peers, unsigned n_peers);
-/* Write the first configuration after the start, once it is certain that the cluster is new. Does nothing if
- * the replica has an entry or has met a leader. The configuration is durable when stored_index in
- * replica_info is above 0. */
+/* Bootstrap a group: write a configuration in which all @peers are voters. Call this after replica_start,
+ * once it is certain that the cluster is new. Does nothing if the replica has an entry or has met a leader.
+ * The configuration is durable when stored_index in replica_info is above 0. */
 void replica_found(struct replica *r, const struct replica_peer *peers, unsigned n_peers);
 
 /* Notice changes of role, and begin or end leadership. Call this after each turn of the loop. */
@@ -166,9 +166,9 @@ enum replica_vote {
     REPLICA_VOTE_NONE,       /* the replica takes no part in elections */
     REPLICA_VOTE_FOR_OTHERS, /* the replica votes, but is never a candidate */
 };
-/* Without the full vote, and until it has caught up, a replica ignores all leaders except those that
- * replica_follow_after allows. REPLICA_VOTE_NONE starts the catching up from the beginning, and ends
- * leadership. Do not call this from inside a callback of libraft. */
+/* Set how the replica takes part in elections. Unless @vote is REPLICA_VOTE_FULL, the replica follows only
+ * the leaders that replica_follow_after allows, until it has caught up. REPLICA_VOTE_NONE also resets the
+ * progress of catching up, and ends leadership. Do not call this from inside a callback of libraft. */
 void replica_set_vote(struct replica *r, enum replica_vote vote);
 /* Accept @node_id as the leader in terms above @term. Only the first call for a node counts. */
 void replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term);
@@ -181,7 +181,7 @@ bool replica_caught_up(const struct replica *r);
 /* A candidate counts a vote only within this many election timeouts after it has asked for the vote. */
 enum { REPLICA_VOTE_TIMEOUTS = 2 };
 
-/* Take a snapshot soon, and keep only a few entries behind it: this frees the memory of the log. */
+/* Take a snapshot soon, and keep only a few of the entries that it covers: this frees the log's memory. */
 void replica_compact(struct replica *r);
 /* Has @r taken @snapshot itself, rather than received it from a leader? */
 bool replica_owns_snapshot(const struct replica *r, const struct raft_snapshot *snapshot);

@@ -8,11 +8,12 @@
 #include "raft/replica/replica_private.h"
 
 enum {
-    /* The memory that the log needs for an entry, beside the entry's bytes. With it, barriers count too. */
+    /* The log's memory for an entry, beside its payload. So even barriers bring a snapshot nearer. */
     ENTRY_OVERHEAD_BYTES = 64,
     SNAPSHOT_NOW = 1, /* as libraft's threshold: take a snapshot at the next event */
-    /* Twice the entries that can be in flight. libraft's leader fails if a follower trims its log beyond the
-     * index that the leader believes it to have. */
+    /* The fewest entries to keep in the log after a snapshot: twice as many as can be in flight. libraft's
+     * leader hangs or crashes if a follower trims its log beyond the leader's match index for that
+     * follower. */
     TRAILING_MIN = 64,
 };
 
@@ -22,8 +23,9 @@ static uint64_t log_bytes_since(const struct replica_private *p, uint64_t entrie
     return p->log_bytes + entries * ENTRY_OVERHEAD_BYTES;
 }
 
-/* How many entries to keep behind a snapshot. Entries range from a hundred bytes to a megabyte, so the number
- * is limited by bytes too: entries of the average size may fill half of snapshot_log_bytes. */
+/* How many entries to keep in the log after a snapshot that covers @entries new ones. Entries range from a
+ * hundred bytes to a megabyte, so the number is limited by bytes too: entries of the average size may fill
+ * half of snapshot_log_bytes. */
 static unsigned trailing_entries(const struct replica *r, uint64_t entries)
 {
     uint64_t average = entries == 0 ? 0 : log_bytes_since(r->p, entries) / entries;
@@ -50,8 +52,8 @@ void replica_snapshot_check_due(struct replica *r)
     uint64_t entries = applied > p->snapshot_index ? applied - p->snapshot_index : 0;
     uint64_t limit =
         r->config.snapshot_log_bytes > p->snapshot_bytes ? r->config.snapshot_log_bytes : p->snapshot_bytes;
-    /* Each snapshot stalls the loop a little. So the limit varies by up to 3/8, and neither the replicas of a
-     * group nor the groups of a node all take their snapshots at the same moment. */
+    /* Raise the limit by 0 to 3/8, depending on group and node. Each snapshot stalls the loop a little, so
+     * replicas should not all take theirs at the same moment. */
     limit += limit / 8 * ((r->config.group + r->config.node_id) % 4);
     if (log_bytes_since(p, entries) > limit) {
         raft_set_snapshot_threshold(&r->raft, SNAPSHOT_NOW);
@@ -69,9 +71,9 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     static const uint8_t lz4_magic[4] = {0x04, 0x22, 0x4d, 0x18};
     struct replica *r = fsm->data;
     struct replica_private *p = r->p;
-    /* libraft labels the snapshot with its commit index. On a follower, a late AppendEntries can move that
-     * index back below the applied index, and a restart from such a snapshot would apply entries twice. After
-     * RAFT_BUSY libraft asks again later. */
+    /* Postpone the snapshot unless the state is exactly at the commit index, with which libraft labels the
+     * snapshot. On a follower, a late AppendEntries can move that index below the applied index, and a
+     * restart from such a snapshot would apply entries twice. After RAFT_BUSY libraft asks again later. */
     if (raft_last_applied(&r->raft) != raft_commit_index(&r->raft) || replica_replaying(r) ||
         !replica_configuration_fits_snapshot(r)) {
         return RAFT_BUSY;
@@ -208,7 +210,8 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf, void *
     p->log_bytes += buf->len;
     struct replay_entry entry = {raft_last_applied(&r->raft) + 1, bytes_of(buf->base, buf->len)};
     bool is_new = entry.index > p->replay.last_index;
-    /* A ready leader answers from its state, so it must apply committed entries at once. */
+    /* Apply at once unless earlier entries wait, or the entry is from the log that was on disk at the start.
+     * A ready leader applies such an old entry at once too, because it answers from its state. */
     if (!replica_replaying(r) && (is_new || p->leadership == LEADERSHIP_READY)) {
         r->ops->apply(r->data, entry.index, entry.bytes);
         return 0;

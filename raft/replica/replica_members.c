@@ -12,9 +12,9 @@
 enum { TRANSFER_PAUSE_TIMEOUTS = 5 };
 
 /* A server is added with a label such as "list 7 node 4" in place of its address. libraft refuses two servers
- * with one address, which a replaced node may need, and the links find peers by their ids anyway. The label
- * has the version of the list of members, so that a leader with an older list does not remove the server
- * again. */
+ * with one address, which a replaced node may need, and the links find peers by their ids anyway. The 7 is
+ * the version of the list of members that added the server. A leader with an older list sees that number and
+ * waits, instead of removing the server again. */
 #define LABEL_PREFIX "list "
 
 static uint64_t label_version(const char *address)
@@ -65,7 +65,7 @@ void replica_set_target(struct replica *r, const struct member_target *target)
     r->p->changes.target = *target;
 }
 
-/* The record of @node_id. If there is none, the oldest record, which may be overwritten. */
+/* The element of c->answers for @node_id. If there is none, the oldest element, for the caller to reuse. */
 static struct server_answer *find_answer(struct changes *c, uint64_t node_id)
 {
     struct server_answer *oldest = c->answers;

@@ -35,18 +35,18 @@ enum status replica_init(struct replica *r, const struct replica_config *config,
     r->p->seen_state = -1;
     libraft_attach(&r->raft, r, replica_step_cb);
     raft_seed(&r->raft, config->seed);
-    /* The election timeout must be set first. If libraft then finds a timeout of 150 ms with a heartbeat of
-     * 15 ms, it triples both. */
+    /* Set the election timeout before the heartbeat. In the other order, libraft would triple both if they
+     * were 150 ms and 15 ms. */
     raft_set_election_timeout(&r->raft, config->election_timeout_ms);
     raft_set_heartbeat_timeout(&r->raft, config->heartbeat_ms);
     raft_set_pre_vote(&r->raft, true);
-    /* With the default threshold, a refused entry can look acknowledged. */
+    /* Switch off libraft's check of the disks' capacity: an entry that it refuses can look acknowledged. */
     raft_set_capacity_threshold(&r->raft, 0);
     raft_set_snapshot_threshold(&r->raft, REPLICA_SNAPSHOT_NEVER);
     raft_set_snapshot_trailing(&r->raft, config->snapshot_trailing > 0 ? config->snapshot_trailing : 1);
     raft_set_install_snapshot_timeout(&r->raft, INSTALL_SNAPSHOT_MS);
-    /* A promotion blocks all other changes, and the reasons for it may become outdated. So a promotion either
-     * succeeds within an election timeout, or is given up and planned again. */
+    /* Let libraft give up a promotion to voter after one election timeout; it is then planned again. A
+     * pending promotion blocks all other changes, and the reasons for it may become outdated. */
     raft_set_max_catch_up_rounds(&r->raft, 1);
     raft_set_max_catch_up_round_duration(&r->raft, config->election_timeout_ms);
     if (config->max_inflight != 0) {
@@ -147,8 +147,8 @@ enum status replica_start(struct replica *r, const struct replica_peer *peers, u
     if (rv != 0) {
         return start_failed(r, "loading the log", rv);
     }
-    /* With a longer heartbeat timeout, a write that follows a pause would wait for the next tick. The
-     * interval of the ticks does not change: libraft has fixed it in raft_start. */
+    /* Lower the heartbeat timeout to 1 ms, so that a write after an idle time is sent at once and not at the
+     * next tick. The ticks keep their interval, heartbeat_ms, which libraft has read in raft_start. */
     raft_set_heartbeat_timeout(&r->raft, 1);
     p->replay.last_index = r->config.replay_slice_bytes != 0 ? raft_last_index(&r->raft) : 0;
     p->started = true;

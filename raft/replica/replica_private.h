@@ -31,8 +31,8 @@ struct inflight {
     uint64_t token;
 };
 
-/* The progress of a replica that catches up without a vote. `leaders` has the calls of
- * replica_follow_after. */
+/* The progress of a replica that catches up without a vote. `leaders` lists the nodes that it may follow,
+ * from replica_follow_after. */
 struct catch_up {
     struct {
         uint64_t node_id;
@@ -62,15 +62,15 @@ struct changes {
     } answers[LIMIT_NODES];
     raft_time elected_ms;
     raft_time next_transfer_ms;
-    /* The next poll plans a step; set by each tick, and kept while a change is under way or a server catches
-     * up. */
+    /* True: the next poll plans a change of the configuration. Each tick sets this. It stays set while a
+     * change is under way or a server catches up. */
     bool due;
 };
 
 struct replica_private {
     enum leadership leadership;
     uint64_t term; /* the term that this replica leads */
-    bool lost;     /* leadership was lost in some step since the last poll */
+    bool lost;     /* libraft has lost leadership, and replica_end_leadership has not run yet */
     bool stepped;  /* libraft has handled an event since the last poll began */
     bool started;
     bool closing;
@@ -92,7 +92,7 @@ struct replica_private {
     struct buf snapshot_buf; /* threads of the pool use it until libraft calls snapshot_finalize */
     struct raft_buffer snapshot_view;
 
-    /* The role that was logged last. */
+    /* The role, term and leader in the last log line "role". */
     int seen_state;
     uint64_t seen_term;
     uint64_t seen_leader;
@@ -129,20 +129,22 @@ void replica_intercept_io(struct replica *r);
 /* Make @configuration the first entry of an empty log, although libraft has started already. */
 void replica_store_first_configuration(struct replica *r, const struct raft_configuration *configuration);
 
-/* libraft has just handled an AppendEntries result of @node_id. */
+/* Record that @node_id answers. Call this after libraft has handled its AppendEntries result. */
 void replica_note_answer(struct replica *r, uint64_t node_id);
 /* If this replica leads, make the next change of the configuration. */
 void replica_members_poll(struct replica *r);
 
-/* How many of the entries of @append libraft may get in one message. @append has at least one entry. */
+/* How many of the first entries of @append to pass to libraft in one message: all up to the next
+ * configuration, which must begin a message. @append has at least one entry. */
 unsigned replica_piece_length(const struct raft_append_entries *append);
-/* Call this before libraft gets @piece, an AppendEntries whose first entry is a configuration. */
+/* Tell libraft that its previous configuration is committed. Call this before libraft gets @piece, an
+ * AppendEntries whose first entry is the next configuration. */
 void replica_commit_previous_change(struct replica *r, const struct raft_message *piece);
 /* Pass a RequestVote to libraft on a replica that is no voter in its own configuration. */
 void replica_receive_as_voter(struct replica *r, struct raft_message *request);
 /* Would a snapshot that is taken now get the configuration that was in force at its index? */
 bool replica_configuration_fits_snapshot(const struct replica *r);
-/* May libraft get an AppendEntries result of @node_id? */
+/* Should an AppendEntries result from @node_id be passed to libraft? False: drop it. */
 bool replica_takes_result_of(const struct replica *r, uint64_t node_id);
 
 /* Fill @fsm with the functions of replica_fsm.c. */

@@ -60,7 +60,7 @@ struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
         }
         return (struct call_verdict){.next = CALL_NEXT_RENUMBER, .code = STATUS_UNAVAILABLE};
     case STATUS_NO_AUTH:
-    case STATUS_NO_PERMISSION: /* says nothing about an earlier attempt */
+    case STATUS_NO_PERMISSION: /* an earlier attempt may have been permitted, and executed */
         return verdict_report(call.perhaps_done ? STATUS_UNKNOWN : (int)status);
     case STATUS_OK:
     case STATUS_NOT_FOUND:
@@ -71,7 +71,7 @@ struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
     case STATUS_NOT_A_NUMBER:
     case STATUS_OUT_OF_RANGE:
     case STATUS_WRONG_TYPE:
-    case STATUS_QUARANTINED: /* done; waiting longer would not help */
+    case STATUS_QUARANTINED: /* the write is done, but PostgreSQL refuses its row: do not wait */
         return verdict_report((int)status);
     default:
         /* An error that does not say whether something was done. */

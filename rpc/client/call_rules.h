@@ -3,11 +3,13 @@
  * A read can always be retried. A write is retried when it was certainly not executed:
  *
  *   - the request was not passed to the kernel completely (a node acts on complete frames only), or
- *   - the node said so, in an answer or by a goodbye, which covers all requests without an answer.
+ *   - the node said so: in an answer, or in a goodbye (its last message on a connection), which means that no
+ *     unanswered request was executed.
  *
  * In a session (docs/protocol.md) a write is also retried when it may have been executed. The retry has the
- * same sequence number, so the cluster executes the write only once. The refusal of a retry says nothing
- * about the first attempt, and is therefore not reported: if the deadline passes, the result is UNKNOWN.
+ * same sequence number, so the cluster executes the write only once. If a node refuses the retry, for example
+ * with OVERLOADED, the first attempt may still have been executed. So at the deadline the result is UNKNOWN,
+ * not the refusal.
  *
  * Without a session, a write that may have been executed is UNKNOWN at once. Only the application can decide
  * about a retry, because a retry could overwrite what others have written since. */

@@ -43,7 +43,8 @@ enum {
      * gets no new calls. */
     CLIENT_SUSPECT_MS = 400,
     CLIENT_SUSPECT_MIN_MS = 50,
-    CLIENT_HELLO_LATE_MS = 100, /* if a new connection is not ready by then, other nodes are asked too */
+    /* If a new connection to a leader is not ready after this time, ask other nodes who leads. */
+    CLIENT_HELLO_LATE_MS = 100,
     /* The kernel buffers at most this much unsent output. With a small buffer, progress in sending shows that
      * the node is alive. */
     CLIENT_UNSENT_BYTES = 16 * 1024,
@@ -51,7 +52,7 @@ enum {
     CLIENT_RECONNECT_MIN_MS = 10,
     CLIENT_RECONNECT_MAX_MS = 200,
     CLIENT_GOODBYE_MS = 50, /* pause before reconnecting to a node that said goodbye with calls pending */
-    /* The pause between requests for a missing leader is between half of this and this. */
+    /* While a leader is unknown, the pause between Topology requests is 50 to 100 % of this. */
     CLIENT_TOPOLOGY_MAX_MS = 30,
     CLIENT_TOPOLOGY_WAIT_MS = 100, /* how long to wait for a Topology answer before asking another node too */
     CLIENT_TOPOLOGY_DEADLINE_MS = 2000,
@@ -62,7 +63,7 @@ enum {
     CLIENT_RETRY_MAX_MS = 100,
     CLIENT_REDIRECTS_MAX = 3,      /* redirects that are followed without a pause */
     CLIENT_SEND_BYTES = 32 * 1024, /* pipelined calls are sent when this much has collected */
-    /* The request id of a login; a call's id is higher, because generations begin at 1. */
+    /* The request id of a login. No call has this id: see call.generation, which begins at 1. */
     CLIENT_LOGIN_ID = 1,
     CLIENT_LOGIN_MS = 1200, /* extra time for a login, which a node delays after wrong passwords */
     CLIENT_MESSAGE_BYTES = LIMIT_REFUSAL_BYTES + 1,
@@ -110,7 +111,7 @@ struct call {
     enum call_state state;
     enum call_kind kind;
     enum call_owner owner;
-    bool patient;  /* the node may hold the request until the deadline, waiting for the database */
+    bool patient;  /* the request waits for a flush, so the node may hold it until the deadline */
     bool stale;    /* any node may answer */
     bool by_group; /* route by `group`, not by `slot` */
     uint16_t slot;
@@ -128,15 +129,15 @@ struct call {
      * new generation, so that a late answer to an earlier attempt is ignored. */
     uint32_t place;
     uint64_t generation;
-    unsigned attempts;  /* pauses so far */
+    unsigned attempts;  /* retries after a pause so far, for the back-off */
     unsigned redirects; /* since the last pause */
-    int refusal;        /* why the call waits; reported if the deadline passes */
+    int refusal;        /* the result code that says why the call waits; reported at the deadline */
     bool seeks_leader;  /* WAITING: the pause ends as soon as another leader is known */
     int refused_by;     /* the node whose answer, or lost connection, set `refusal` */
     /* a write in a session */
     uint64_t session; /* 0: the write has no sequence number yet */
     uint64_t sequence;
-    uint64_t first_awaited;   /* as sent in the last attempt */
+    uint64_t first_awaited;   /* the session's lowest pending sequence number, as last sent */
     bool perhaps_done;        /* an attempt may have been executed */
     bool renumbered;          /* the write has already moved from an expired session to a new one */
     struct list session_link; /* in client_session.calls, until DONE */
@@ -160,9 +161,10 @@ struct call {
  * CONNECTING begins by resolving the node's host name, if it has one. If the look-up outlasts the attempt,
  * the next attempt waits for the same resolver instead of starting another thread.
  *
- * HELLO has sent a Topology request and waits for the answer. The kernel accepts connections even for a
- * stopped process, and a write sent there would have an unknown outcome. Only a READY connection accepts
- * calls, and only if it is not suspect: silent for too long although answers are pending. */
+ * In HELLO the login, if any, and a Topology request are sent, and the first answer makes the connection
+ * READY. Connecting alone proves nothing: the kernel accepts connections even for a stopped process, and a
+ * write sent there would have an unknown outcome. Only a READY connection accepts calls, and only if it is
+ * not suspect: silent for too long although answers are pending. */
 enum conn_phase { CONN_DOWN, CONN_CONNECTING, CONN_HELLO, CONN_READY };
 
 struct client_conn {
@@ -218,11 +220,11 @@ struct wbcache {
     uint32_t n_free_places;
     uint64_t generation;
     size_t blocking;    /* calls of blocking functions that are not DONE */
-    size_t pipelined;   /* sent, and reply not received */
+    size_t pipelined;   /* pipelined calls whose replies the application has not fetched */
     struct call *shown; /* owns the memory that the last result points into */
     struct client_session sessions[LIMIT_GROUPS];
     struct wbcache_key *scan_keys; /* returned by the last step of a scan */
-    void *shown_rows;              /* returned by the last operator's call, in one piece of memory */
+    void *shown_rows;              /* the array that the last admin function returned: see client_show_rows */
     bool leader_missed;            /* some call cannot be sent because its leader is not known */
     uint64_t ask_at_ms;            /* when to send the next Topology request */
     unsigned ask_turn;             /* index of the next node to ask */
@@ -300,7 +302,8 @@ void client_sessions_init(struct wbcache *cache);
 /* Does the session allow @call to be sent now? Assigns a write its sequence number. If the group has no
  * session yet, this starts opening one. The write then waits, and so do later calls, to keep their order. */
 bool client_session_ready(struct wbcache *cache, struct call *call, uint64_t now_ms);
-/* Fill in @once for the next attempt of @call. Returns false if the call has no sequence number. */
+/* Put the session and the sequence number of @call into @once, for the next attempt. Returns false if the
+ * call has no sequence number. */
 bool client_session_once(struct wbcache *cache, struct call *call, struct request_once *once);
 /* The request to open a session has ended; @response may be NULL. */
 void client_session_opened(
@@ -310,7 +313,7 @@ void client_session_expired(struct wbcache *cache, struct call *call);
 
 /* ---- client_tls.c ---- */
 
-/* Put the beginning of a handshake with @host into `wire`, if the handle uses TLS. False: no memory. */
+/* If the handle uses TLS, put the ClientHello for @host into conn->wire. False: no memory. */
 bool client_tls_begin(struct wbcache *cache, struct client_conn *conn, const char *host);
 void client_tls_end(struct client_conn *conn);
 /* Decrypt @records into conn->in. Closes the connection if TLS fails. */
@@ -321,8 +324,8 @@ size_t client_tls_encrypt(struct client_conn *conn, struct bytes text);
 /* Close the connection because of a TLS error that a retry would only repeat, such as a refused
  * certificate. */
 void client_tls_refused(struct wbcache *cache, struct client_conn *conn, const char *why, uint64_t now_ms);
-/* If all known nodes have failed, at least one of them by client_tls_refused, return that reason; else
- * NULL. */
+/* If connecting has failed for every known node, and for at least one because TLS was refused, return that
+ * node's tls_refusal; else NULL. */
 const char *client_tls_refusal_of_cluster(const struct wbcache *cache);
 
 /* ---- client_conn.c ---- */
@@ -383,7 +386,7 @@ static inline bool client_op_is_on_hash(enum wbcache_op_kind kind)
 /* Check that the @n @fields suit @op, which need not be an operation on a hash. */
 int client_check_fields(struct wbcache *cache, const char *what, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n);
-/* Append the checked @op on a hash to @body, which is `failed` without memory. */
+/* Append the hash operation @op, which has been checked, to @body. Out of memory sets body->failed. */
 void client_pack_hash_op(
     struct buf *body, const struct wbcache_op *op, const struct wbcache_field *fields, size_t n);
 
@@ -425,7 +428,7 @@ int client_pieces_begin(struct wbcache *cache, const char *what, const struct wb
 /* Prepare the next piece. False: there is none. */
 bool client_pieces_next(struct wbcache *cache, struct client_pieces *p);
 void client_pieces_free(struct client_pieces *p);
-/* Convert flush settings for the user; NULL: none. */
+/* Convert flush settings to the public struct. If @from is NULL, no has_... flag is set. */
 struct wbcache_flush_settings client_settings(const Wbrpc__FlushSettings *from);
 /* Convert a quarantined row for the user. */
 void client_show_quarantined(

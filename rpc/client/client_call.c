@@ -299,8 +299,8 @@ struct client_conn *client_call_route(struct wbcache *cache, const struct call *
     return leader == CLUSTER_MAP_NO_NODE ? NULL : &cache->conns[leader];
 }
 
-/* Does @call wait only because its node does not lead, or is not ready? Then a new leader may take it at
- * once. */
+/* Should the pause of @call end as soon as its group has another leader? Yes if the last attempt found no
+ * working leader; not after OVERLOADED, for example. */
 static bool call_seeks_leader(const struct call *call)
 {
     return call->node == CLUSTER_MAP_NO_NODE && call->seeks_leader;
@@ -320,8 +320,8 @@ static void calls_wake_for_new_leaders(struct wbcache *cache, uint64_t now_ms)
     }
 }
 
-/* End @call if TLS was refused on @conn and no other node can take the call. That is certain once a Topology
- * answer newer than the call still names this node, or once all nodes have failed. A write that may have been
+/* End @call if TLS was refused on @conn and no other node can take the call: the call is for this node only,
+ * or is still routed here after a newer Topology answer, or all nodes have failed. A write that may have been
  * executed keeps waiting, to learn its outcome. */
 static bool call_end_if_tls_refused(struct wbcache *cache, struct call *call, const struct client_conn *conn)
 {
@@ -460,16 +460,16 @@ static void call_retry_after_pause(
     struct wbcache *cache, struct call *call, int code, const Wbrpc__Response *response, uint64_t now_ms)
 {
     uint32_t status = response->status;
+    /* These answers may mean that the leader is changing: retry sooner, and look for the new leader. */
     bool election = status == STATUS_UNAVAILABLE || status == STATUS_SHUTTING_DOWN ||
-                    status == STATUS_UNKNOWN ||
-                    status == STATUS_NOT_FLUSHED; /* the node has lost its leadership */
+                    status == STATUS_UNKNOWN || status == STATUS_NOT_FLUSHED;
     uint64_t pause_ms = backoff_ms(call->attempts++, CLIENT_RETRY_MIN_MS,
         election ? CLIENT_ELECTION_RETRY_MAX_MS : CLIENT_RETRY_MAX_MS, client_random(cache));
     if (response->has_retry_after_ms && response->retry_after_ms > 0) {
         pause_ms = response->retry_after_ms;
     }
     if (call->stale && call->node == CLUSTER_MAP_NO_NODE && ++call->redirects <= CLIENT_REDIRECTS_MAX) {
-        /* Another node may be able to answer at once. */
+        /* Retry a stale read without a pause: another node may be able to answer. */
         call_wait_again(cache, call, code, response->message, 0, now_ms);
         return;
     }
@@ -481,7 +481,7 @@ static void call_retry_after_pause(
     call->redirects = 0;
     bool hopeless = now_ms + pause_ms >= call->deadline_ms;
     if (hopeless && status == STATUS_OVERLOADED && call->kind != CALL_SESSION) {
-        /* The next attempt would come after the deadline. */
+        /* Give up now: the next attempt would come after the deadline. */
         client_call_finish(cache, call, code, response->message);
         return;
     }
@@ -536,7 +536,7 @@ static bool call_answer_fits(const struct call *call, int code, const Wbrpc__Res
     return !has_results || response->n_results == call->n_results;
 }
 
-/* End @call with the answer's @code. Returns whether the call keeps @response. */
+/* End @call with the answer's @code. Returns true if the call has taken ownership of @response. */
 static bool call_complete(struct wbcache *cache, struct call *call, int code, Wbrpc__Response *response)
 {
     if (!call_answer_fits(call, code, response)) {
@@ -549,7 +549,8 @@ static bool call_complete(struct wbcache *cache, struct call *call, int code, Wb
     return true;
 }
 
-/* Keep a NOT_FLUSHED answer: it is the result, unless a retry gets a better one by the deadline. */
+/* Keep the first NOT_FLUSHED answer in call->replicated. Returns true if the call has taken ownership of
+ * @response. */
 static bool call_keep_replicated(struct call *call, Wbrpc__Response *response)
 {
     if (response->status != STATUS_NOT_FLUSHED || call->replicated != NULL ||
@@ -585,8 +586,8 @@ enum client_frame client_call_answered(
         return CLIENT_FRAME_NEEDS_TLS;
     }
     bool kept = false;
-    /* There is no call for the answer to an abandoned attempt. Nor is there one for id 0, with which the node
- * reports bytes that it could not parse before it closes the connection. */
+    /* Ignore a response that matches no call: the answer to an abandoned attempt, or an error with id 0,
+     * which the node sends before it closes the connection. */
     struct call *call = NULL;
     if (client_login_check(cache, conn, response, now_ms)) {
         call = call_by_id(cache, response->id);
@@ -661,7 +662,7 @@ void client_calls_expire(struct wbcache *cache, uint64_t now_ms)
         if (call->deadline_ms > now_ms) {
             return;
         }
-        /* The request may have been sent, or may still be sent from the connection's output. */
+        /* A request that is still in the output buffer counts as sent, because it may yet go out. */
         bool awaiting = call->state == CALL_ON_CONN;
         const char *message = awaiting ? "no answer by the deadline" : NULL;
         /* A wait that has been sent at least once ends as NOT_FLUSHED, even if its node is now

@@ -18,7 +18,7 @@ void client_conn_init(struct client_conn *conn, int node)
 {
     *conn = (struct client_conn){.node = node, .fd = -1};
     buf_init(&conn->out);
-    /* The status of all groups can be larger than the largest request. */
+    /* Add 64 KiB, because a status answer, which covers all groups, can exceed the limit for requests. */
     conn_input_init(&conn->in, LIMIT_FRAME_BYTES + 64 * 1024);
     list_init(&conn->calls);
 }
@@ -86,9 +86,9 @@ void client_conn_lose(
     client_conn_reset(conn);
 }
 
-/* Handle a node's goodbye. It may close an idle connection at any time, and the next call connects again.
- * If calls are pending, the node is probably stopping: they look for another leader, and return to this
- * node after a pause. */
+/* Handle a node's goodbye. On an idle connection that is normal, and the next call connects again. If calls
+ * are pending, the node is probably stopping: look for another leader, and pause before reconnecting to this
+ * node. */
 static void client_conn_on_goodbye(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms)
 {
     bool busy = conn->phase == CONN_HELLO || !list_empty(&conn->calls);
@@ -377,7 +377,7 @@ void client_conn_flush(struct wbcache *cache, struct client_conn *conn, uint64_t
             conn->blocked = true;
             if (errno != EAGAIN && errno != EWOULDBLOCK) {
                 const char *why = strerror(errno);
-                /* Handle first what the node sent before it closed. */
+                /* Read before closing: the node may have sent answers or a goodbye. */
                 client_conn_receive(cache, conn, now_ms);
                 client_conn_lose(cache, conn, why, true, now_ms);
             }

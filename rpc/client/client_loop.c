@@ -142,7 +142,7 @@ void client_turn(struct wbcache *cache, uint64_t wait_ms)
             nodes[n++] = i;
         }
     }
-    /* If sending has ended a call already (connection refused, no memory), its caller must not wait. */
+    /* Do not sleep in poll if a call has ended above (connection refused, no memory): its result is ready. */
     bool ended = cache->blocking != blocking || nothing_done != list_empty(&cache->done);
     int timeout_ms = ended ? 0 : client_poll_timeout_ms(cache, now_ms, wait_ms);
     int ready = poll(fds, n, timeout_ms);

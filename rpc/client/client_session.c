@@ -58,8 +58,8 @@ bool client_session_ready(struct wbcache *cache, struct call *call, uint64_t now
     uint32_t group = client_call_group(cache, call);
     struct client_session *session = &cache->sessions[group];
     if (!call_needs_session(cache, call) || call->session != 0) {
-        /* Do not overtake writes that wait for the session to be opened, which takes one round trip. If it
-         * takes longer, go ahead. */
+        /* Do not overtake writes that wait for the session to be opened, which takes one round trip. But stop
+         * waiting once the opening has been refused or has found no leader. */
         return session->opening == NULL || session->opening->refusal != WBCACHE_OK;
     }
     if (session->id != 0) {
@@ -83,7 +83,8 @@ bool client_session_once(struct wbcache *cache, struct call *call, struct reques
     }
     const struct client_session *session = &cache->sessions[client_call_group(cache, call)];
     if (session->id == call->session) {
-        /* The first call of the list has the lowest pending sequence number, and may be @call itself. */
+        /* The first call in session->calls has the lowest pending sequence number, and may be @call
+         * itself. */
         call->first_awaited = list_entry(session->calls.next, struct call, session_link)->sequence;
     }
     *once = (struct request_once){.session = call->session,

@@ -68,15 +68,17 @@ void client_tls_received(
 {
     bool in_handshake = !tls_stream_established(conn->tls);
     enum status status = tls_stream_receive(conn->tls, records, &conn->in.buf, &conn->wire);
-    /* After CLOSED, the socket's own end of file follows. */
+    /* CLOSED needs no action here: the socket's end of file follows, and closes the connection. */
     if (status == STATUS_OK || status == STATUS_CLOSED) {
         if (in_handshake && tls_stream_established(conn->tls)) {
-            /* Restart the timeout, which a busy application may have used up. */
+            /* Restart the connect timeout: the handshake stands still while the application is busy outside
+             * the library, and that may have used up the time. */
             conn->phase_since_ms = now_ms;
         }
         return;
     }
-    (void)send(conn->fd, conn->wire.data, conn->wire.len, MSG_NOSIGNAL); /* the alert, for the node's log */
+    /* Try to send the TLS alert, so that the node can log the reason. */
+    (void)send(conn->fd, conn->wire.data, conn->wire.len, MSG_NOSIGNAL);
     if (in_handshake && node_turns_away(records)) {
         client_conn_lose(cache, conn, "the node has too many connections, or is stopping", true, now_ms);
     } else if (status == STATUS_INVALID) {

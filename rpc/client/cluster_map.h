@@ -20,10 +20,11 @@
 enum { CLUSTER_MAP_NODES_MAX = 32, CLUSTER_MAP_NO_NODE = -1 };
 
 struct cluster_node {
-    char address[ADDRESS_TEXT_BYTES];      /* HOST:PORT, as it was given; "": the place is free */
+    char address[ADDRESS_TEXT_BYTES];      /* HOST:PORT, as it was given; "": this element is unused */
     char peer_address[ADDRESS_TEXT_BYTES]; /* "" when not known */
     uint64_t id;                           /* 0 when not known */
-    bool member;      /* named by the last Topology answer; a seed may be another name of a member */
+    /* `address` is in the newest list of nodes. False for a seed that is only an alias of a listed node. */
+    bool member;
     bool unreachable; /* set by the caller */
     bool seed;        /* the application gave this address; set by the caller */
 };
@@ -43,12 +44,12 @@ void cluster_map_init(struct cluster_map *map);
  * index, or CLUSTER_MAP_NO_NODE when the address is not valid or the map is full. */
 int cluster_map_add(struct cluster_map *map, struct bytes address);
 
-/* Learn from a Topology answer. CORRUPT, and nothing changes: the answer contradicts itself (no or too many
- * groups, a group beyond the count, a leader that is no node, an invalid address), or has another group
- * count than before. */
+/* Learn from a Topology answer. Returns CORRUPT, and changes nothing, if the answer is malformed (no or too
+ * many groups, a group beyond the count, an unlisted leader, an invalid address) or has another group count
+ * than before. */
 enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyReply *reply);
 
-/* Learn from the list in a node's status, if it is newer. */
+/* Adopt the @list of nodes from a status answer, if it is newer than the map's. */
 void cluster_map_learn_members(struct cluster_map *map, const struct members *list);
 /* Has @node left the cluster? If so, call cluster_map_drop as soon as no call needs the node. */
 bool cluster_map_has_left(const struct cluster_map *map, int node);
@@ -59,10 +60,10 @@ int cluster_map_leader(const struct cluster_map *map, uint32_t group);
 /* A NOT_LEADER answer for @group named the leader's @address. Returns the node's index, or
  * CLUSTER_MAP_NO_NODE when the address is not valid; then the leader is not known. */
 int cluster_map_redirect(struct cluster_map *map, uint32_t group, const char *address);
-/* @node does not lead @group, and named no other leader. Changes nothing if the map has another leader. */
+/* If the map has @node as the leader of @group, mark the leader as unknown. */
 void cluster_map_forget(struct cluster_map *map, uint32_t group, int node);
 
-/* @node, asked as @group's leader, refused: let Topology answers replace it. */
+/* @node has refused a request: if it is the leader of @group, let Topology answers replace it again. */
 void cluster_map_unconfirm(struct cluster_map *map, uint32_t group, int node);
 
 void cluster_map_set_unreachable(struct cluster_map *map, int node, bool unreachable);

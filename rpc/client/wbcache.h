@@ -51,7 +51,7 @@ enum wbcache_result_code {
     WBCACHE_UNAVAILABLE = 3,    /* no leader could be reached by the deadline; nothing was done */
     WBCACHE_UNKNOWN = 4,        /* the write may or may not have happened */
     WBCACHE_TIMEOUT = 5,        /* the deadline passed; if the call was a write, nothing was done */
-    WBCACHE_OVERLOADED = 6,     /* too many writes wait for PostgreSQL; nothing was done */
+    WBCACHE_OVERLOADED = 6,     /* too many unflushed writes, or no memory for clients; nothing was done */
     WBCACHE_INVALID = 7,        /* an argument is not valid */
     WBCACHE_TOO_BIG = 8,        /* a key, a value or a request exceeds a limit */
     WBCACHE_CROSS_GROUP = 9,    /* the keys of one request belong to different groups */
@@ -71,7 +71,7 @@ enum wbcache_result_code {
     WBCACHE_NOT_A_NUMBER = 22,     /* incr: the value is not a 64-bit integer; nothing was done */
     WBCACHE_OUT_OF_RANGE = 23,     /* incr: the sum does not fit into 64 bits; nothing was done */
     WBCACHE_WRONG_TYPE = 24,       /* a string operation on a hash, or the reverse; nothing was done */
-    WBCACHE_SESSION_EXPIRED = 25,  /* handled by the library: it becomes UNKNOWN, or the write is retried */
+    WBCACHE_SESSION_EXPIRED = 25,  /* handled by the library, which retries the write or returns UNKNOWN */
     WBCACHE_QUARANTINED = 26,      /* level FLUSHED: done and replicated, but PostgreSQL refuses the row */
     WBCACHE_NO_AUTH = 27,          /* the node wants a user and a password; nothing was done */
     WBCACHE_WRONG_PASSWORD = 28,   /* wrong password, or no such user; nothing was done */
@@ -99,7 +99,8 @@ WBCACHE_API int wbcache_open(
     struct wbcache **out, const char *cluster, const struct wbcache_options *options);
 
 /* The login and TLS settings for wbcache_open_with. Each setter copies its text, and returns OK or NOMEM;
- * NULL unsets the setting. After a NOMEM, wbcache_open_with fails too, so you need not check each setter. */
+ * NULL unsets the setting. After a NOMEM, wbcache_open_with fails too, so you need not check each setter. But
+ * do check wbcache_settings_create: wbcache_open_with takes NULL for "no settings". */
 struct wbcache_settings;
 WBCACHE_API struct wbcache_settings *wbcache_settings_create(void); /* NULL: no memory */
 WBCACHE_API void wbcache_settings_destroy(struct wbcache_settings *settings);
@@ -160,10 +161,10 @@ WBCACHE_API int wbcache_exists(struct wbcache *cache, const void *key, size_t ke
 struct wbcache_item {
     const void *key; /* owned by you */
     size_t key_len;
-    /* Mset: owned by you, and not changed. mget: you must free() it if `code` is OK, else it is NULL. */
+    /* For mset: your value, which is only read. For mget: the result, to free(); NULL unless `code` is OK. */
     void *value;
     size_t value_len;
-    uint64_t version; /* of the value, or of the write */
+    uint64_t version; /* mget: the version of the value; mset, mdel: that of the write */
     int code;         /* the result for this key; for mget it can be NOT_FOUND */
 };
 /* Read or write many keys. For mset, the keys of one group form one request, which is executed entirely or
@@ -239,11 +240,11 @@ struct wbcache_op {
     enum wbcache_condition condition; /* set, del */
     uint64_t if_version;
     bool return_old;          /* set, del: the result has the previous value, if there was one */
-    bool keep_expiry;         /* set: without this, and without a new expiry, the key never expires */
+    bool keep_expiry;         /* set: keep the key's expiry, which a set otherwise removes */
     uint64_t expire_after_ms; /* set, expire; 0: not given */
     uint64_t expire_at_ms;    /* since 1970, by the leader's clock; 0: not given */
     enum wbcache_expire_if expire_if;
-    /* Writes. With FLUSHED the result can be NOT_FLUSHED (the deadline passed first) or QUARANTINED
+    /* For writes only. With FLUSHED the result can be NOT_FLUSHED (the deadline passed first) or QUARANTINED
      * (PostgreSQL refuses the row); the write is done in both cases. */
     enum wbcache_level level;
     bool stale; /* reads: let any node answer, preferably a follower; the value may be out of date */
@@ -252,16 +253,18 @@ struct wbcache_op {
 /* The result of an operation. */
 struct wbcache_result {
     int code;
-    bool found;        /* reads, CONDITION_FAILED: the key exists; del, expire: it existed; others: true */
+    /* Reads and CONDITION_FAILED: the key exists. Del and expire: the key existed. Other writes: true. */
+    bool found;
     const void *value; /* get, return_old: NULL if there is none; valid until the next call on this handle */
     size_t value_len;
-    /* Reads, CONDITION_FAILED: of the present value. Writes: of the write; 0 if nothing was written. */
+    /* Reads and CONDITION_FAILED: the key's current version. Writes: the new version; 0 if nothing was
+     * written. */
     uint64_t version;
     uint64_t index; /* writes: the log index, for wbcache_wait; 0 when nothing was written */
     unsigned group;
     int64_t number;         /* incr: the sum */
     const char *type;       /* inspect: "string" or "hash" */
-    size_t length;          /* inspect, append: of the value */
+    size_t length;          /* inspect, append: the length of the value */
     uint64_t expires_at_ms; /* inspect, expire: since 1970; 0: never */
     uint64_t ttl_ms;        /* inspect: the time until the expiry */
     uint64_t age_ms;        /* stale: how long ago the node last heard from its leader */
@@ -310,7 +313,8 @@ WBCACHE_API int wbcache_hincr(struct wbcache *cache, const void *key, size_t key
  *   HDEL       some     number: how many fields existed. If none did, index is 0 and the version is unchanged
  *   HINCR      one      number: the sum with `delta`
  *
- * Reads take `stale`. Writes take `level`, a condition on the key and, except for HDEL, an expiry. */
+ * In @op, reads may set `stale`. Writes may set `level`, a condition on the key and, except for HDEL, an
+ * expiry. */
 WBCACHE_API int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n, struct wbcache_result *result);
 /* Get the next field from the @result of an HGETALL; @field points into the result's value. Begin with *@at
@@ -416,8 +420,9 @@ struct wbcache_group_status {
     uint64_t rewinds; /* how often PostgreSQL was restored */
     /* Rows lost in a restore because they were no longer retained; see wbcache_acknowledge_loss. */
     uint64_t lost;
-    uint64_t lost_ms;                       /* time since that loss */
-    struct wbcache_flush_settings settings; /* in force; no has_... is set if the node did not report them */
+    uint64_t lost_ms; /* time since that loss */
+    /* The settings in force. All has_... flags are false if the node did not report them. */
+    struct wbcache_flush_settings settings;
     /* Every write that was acknowledged before this time is in PostgreSQL, unless it is in quarantine. In
      * milliseconds since 1970, by PostgreSQL's clock; 0 if not known yet. */
     uint64_t fresh_as_of_ms;
@@ -450,26 +455,26 @@ WBCACHE_API void wbcache_status_free(struct wbcache_status *status);
  * these structs yourself, because later versions add fields at their ends. Texts are never NULL. A node that
  * is too old for feature levels is reported as a voter at level 1. */
 struct wbcache_upgrade_status {
-    const char *state;  /* current, held, blocked, waiting, migrating or rising */
-    const char *detail; /* a sentence: what the upgrade waits for, and what to do */
-    bool held;
+    const char *state;        /* current, held, blocked, waiting, migrating or rising */
+    const char *detail;       /* a sentence: what the upgrade waits for, and what to do */
+    bool held;                /* an operator keeps the level from rising: see wbcache_upgrade_control */
     uint32_t schema_version;  /* of the database; 0: not known */
     const char *schema_error; /* why the last migration failed; "" when none */
 };
 struct wbcache_node_details {
     uint32_t level_min, level_max;                /* the feature levels that the node can run */
     const struct wbcache_upgrade_status *upgrade; /* from the leader of group 0; else NULL */
-    uint64_t folder_id;                           /* the random number of its data folder; 0: not reported */
-    const char *standing;                         /* voter; without a vote: new or catching-up */
+    uint64_t folder_id;          /* the random id of the node's data folder; 0: not reported */
+    const char *standing;        /* "voter"; or "new" or "catching-up", which may not vote */
     const char *standing_detail; /* an explanation, if the node has no vote or majority_emptied is set */
-    bool majority_emptied;       /* too few nodes have kept their folders to elect a leader */
+    bool majority_emptied;       /* so many nodes have lost their data that no leader can be elected */
     bool tables_watched;         /* the node is notified of changes that others make in mapped tables */
     bool unprotected;            /* the node listens beyond loopback, and needs no password */
     const char *tls_mode, *tls_client_certificates; /* off, optional or required */
     uint64_t certificate_expires_at_ms;             /* since 1970; 0: the node has no certificate */
     bool certificate_expires_soon;                  /* also true if it has expired */
     uint32_t tls_connections, plain_connections;    /* on all ports but the peer port */
-    uint64_t members_version;                       /* of its list of nodes */
+    uint64_t members_version;                       /* the version of the node's list of nodes */
     const void *encoded;                            /* the whole answer: a StatusReply of client.proto */
     size_t encoded_len;
 };
@@ -479,7 +484,7 @@ struct wbcache_node_ids {
 };
 struct wbcache_group_details {
     uint32_t level;         /* the feature level at applied_index */
-    uint64_t checked_index; /* where the state was last compared with the leader's; 0: not yet */
+    uint64_t checked_index; /* log index of the last comparison with the leader's state; 0: none yet */
     uint64_t differs_from;  /* that leader's node id, if the states differed; else 0 */
     /* The group's Raft configuration in this replica's log. A standby receives the log but has no vote. Older
      * nodes report both lists as empty. */
@@ -487,7 +492,7 @@ struct wbcache_group_details {
     bool changing; /* this configuration is not known to be committed yet */
     /* The following fields are reported by the leader only. */
     struct wbcache_node_ids silent; /* nodes that do not answer the leader */
-    /* A word for why the voters do not match the list of nodes yet; else "". */
+    /* Why the voters do not match the list of nodes yet, such as "silent" or "behind"; else "". */
     const char *change_waits_for;
     uint64_t change_node; /* the node that change_waits_for is about, or 0 */
     uint64_t set_aside;   /* dirty keys that wait, mostly because others have locked their rows */
@@ -536,7 +541,7 @@ struct wbcache_quarantined {
     const void *key;
     size_t key_len;
     uint64_t version;         /* of the newest value */
-    uint64_t refused_version; /* of the refused value: older when the key was written since */
+    uint64_t refused_version; /* of the refused value; below `version` if the key was written since */
     const char *sqlstate;
     const char *message; /* PostgreSQL's */
     uint32_t attempts;
@@ -562,9 +567,10 @@ struct wbcache_key_state {
     uint64_t in_flight; /* the id of the batch that is writing the key now; 0: none */
     bool queued;        /* the newest value waits for a batch */
     const struct wbcache_quarantined *quarantined; /* or NULL */
-    uint64_t flushed_in;                           /* the batch that last wrote the key; 0: forgotten */
-    bool evictable;                                /* the key may be evicted at any time */
-    uint64_t expires_at_ms;                        /* since 1970; 0: never */
+    /* The id of the batch that last wrote the key; 0 unless the key is still retained. */
+    uint64_t flushed_in;
+    bool evictable;         /* the key may be evicted at any time */
+    uint64_t expires_at_ms; /* since 1970; 0: never */
 };
 WBCACHE_API int wbcache_key_status(
     struct wbcache *cache, const void *key, size_t key_len, struct wbcache_key_state *state);
@@ -605,7 +611,7 @@ WBCACHE_API int wbcache_quarantine_drop_field(struct wbcache *cache, const struc
 
 struct wbcache_flush_state {
     struct wbcache_flush_settings settings; /* the settings in force, complete */
-    struct wbcache_flush_settings set;      /* set by operators; the others are as configured on each node */
+    struct wbcache_flush_settings set;      /* only the settings that operators have overridden */
 };
 /* Change how @group flushes; the change outlasts changes of the leader. With @reset, first return to the
  * configured settings and end a pause. Then apply @change, unless it is NULL. @state (may be NULL) gets the
@@ -650,7 +656,7 @@ WBCACHE_API int wbcache_change_node(
 enum wbcache_difference_kind {
     WBCACHE_MISSING = 1,    /* there is no row */
     WBCACHE_OLDER = 2,      /* the row has an older version than memory */
-    WBCACHE_CHANGED = 3,    /* another value or expiry, or a version that is not the cluster's */
+    WBCACHE_CHANGED = 3,    /* the row has another value or expiry, or a version that is not the cluster's */
     WBCACHE_UNEXPECTED = 4, /* there is a row, but memory knows that the key does not exist */
 };
 struct wbcache_difference {
@@ -668,7 +674,7 @@ struct wbcache_verify {
     unsigned count;  /* keys to examine in one step; 0: 1000 */
     uint32_t one_in; /* compare one key in this many, chosen by its hash; 0: every key */
     bool one_group;  /* compare only `group` */
-    unsigned group;  /* without one_group: used by the library */
+    unsigned group;  /* set this only with one_group; otherwise the library advances it */
     /* the result of a step */
     const struct wbcache_difference *differences;
     size_t n;

@@ -369,7 +369,7 @@ int wbcache_upgrade_control(struct wbcache *cache, bool hold)
     Wbrpc__Upgrade upgrade = WBRPC__UPGRADE__INIT;
     upgrade.hold = hold;
     code = client_ask_group(cache, "upgrade", CALL_ADMIN, 0, WBRPC__REQUEST__OP_UPGRADE, &upgrade.base, NULL);
-    if (code == WBCACHE_INVALID) { /* the request has no argument that could be wrong */
+    if (code == WBCACHE_INVALID) { /* no argument can be wrong, so the node does not know the request */
         return client_fail(cache, code,
             "upgrade: INVALID: the leader of group 0 runs a version without feature levels, and does not "
             "know this request; install a newer version on the nodes first");

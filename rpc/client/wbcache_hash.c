@@ -32,7 +32,8 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
     if (op->return_old) {
         return client_fail(cache, WBCACHE_INVALID, "%s: return_old is for strings only", what);
     }
-    /* A lower bound, enough to keep the request within a frame; the node checks the exact size. */
+    /* `bytes` is a lower bound of the encoded size. That suffices to keep the request within a frame; the
+     * node checks the exact size. */
     size_t bytes = 0;
     for (size_t i = 0; i < n; i++) {
         const struct bytes parts[] = {
@@ -144,8 +145,8 @@ int wbcache_hgetall(struct wbcache *cache, const void *key, size_t key_len, stru
     if (count == 0 || count != fields_count(bytes_of(result.value, result.value_len))) {
         return client_misfit(cache, "hgetall");
     }
-    /* value_len has room for the 0 bytes: in the encoding, each text has a length of at least one byte
-     * instead. */
+    /* value_len bytes suffice for the texts and their 0 bytes: value_len includes a length prefix of at least
+     * one byte for each text, and the prefixes are not copied. */
     struct wbcache_field *copy = malloc(count * sizeof *copy + result.value_len);
     if (copy == NULL) {
         return client_no_memory(cache, "hgetall");

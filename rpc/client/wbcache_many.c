@@ -10,7 +10,7 @@
 #include "rpc/client/client.h"
 
 enum {
-    MGET_PART_KEYS = 1024, /* if the answer is too big for one message, the part is halved */
+    MGET_PART_KEYS = 1024, /* most keys in one mget request; a request whose answer is too big is halved */
     MANY_BYTES_MAX = LIMIT_VALUE_BYTES,
 };
 
@@ -26,7 +26,7 @@ struct many {
     enum wbcache_op_kind kind;
     struct placed *order; /* n items, by group */
     size_t n;
-    struct call **parts; /* room for n */
+    struct call **parts; /* one call for each part; allocated for n, the most there can be */
     size_t n_parts;
     uint64_t deadline_ms;
 };

@@ -78,7 +78,7 @@ int wbcache_quarantine_get(
     *row = (struct wbcache_quarantined){0};
     int code = client_check_key(cache, "quarantine get", key, key_len);
     if (code == WBCACHE_OK) {
-        /* Group 0 always exists: only the topology is needed. */
+        /* Called only to wait for the topology: group 0 always exists. */
         code = client_check_group(cache, "quarantine get", 0);
     }
     if (code != WBCACHE_OK) {

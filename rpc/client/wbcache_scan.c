@@ -47,7 +47,7 @@ bool client_cursor_is_unknown(const struct call *call)
     if (call->response->has_cursor_unknown) {
         return call->response->cursor_unknown;
     }
-    /* An older node has no such field, so its message is the only sign. */
+    /* An older node does not send cursor_unknown, so recognise the error by its text. */
     return strncmp(call->message, "the scan", strlen("the scan")) == 0;
 }
 

@@ -15,9 +15,9 @@ struct status_details {
     struct wbcache_group_details groups[];
 };
 
-/* The beginning of the piece. Applications index the arrays in `status`, so the structs in these arrays can
- * never grow. Newer information is kept beside them, and reached through functions such as
- * wbcache_node_details. */
+/* The start of the allocation that wbcache_status returns. Applications index the arrays in `status`, so the
+ * structs in these arrays can never grow. Fields added in later versions are stored separately, and reached
+ * through functions such as wbcache_node_details. */
 struct status_head {
     struct wbcache_status status;
     struct wbcache_maps maps;
@@ -404,5 +404,5 @@ uint64_t wbcache_members_version(const struct wbcache_status *status)
 
 void wbcache_status_free(struct wbcache_status *status)
 {
-    free(status); /* the status is the beginning of its piece */
+    free(status); /* @status is the start of the one allocation: see struct status_head */
 }

@@ -109,7 +109,8 @@ static void verify_add_counts(struct counts *to, struct counts more)
 int wbcache_verify_all(struct wbcache *cache, struct wbcache_verify *verify,
     int (*on_step)(void *data, const struct wbcache_verify *step), void *data)
 {
-    struct counts all = {0}, group = {0}; /* `group` is reset when its group begins again */
+    /* The current group is counted separately, because its comparison may start over. */
+    struct counts all = {0}, group = {0};
     int code = WBCACHE_OK;
     while (code == WBCACHE_OK && !verify->done) {
         code = wbcache_verify_step(cache, verify);

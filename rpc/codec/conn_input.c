@@ -76,7 +76,7 @@ void conn_input_trim(struct conn_input *in, bool all)
     if (!big && !(all && rest.len == 0)) {
         return;
     }
-    struct buf big_one; /* would otherwise keep its memory as long as the connection lives */
+    struct buf big_one; /* takes over the old buffer, to free it; pending bytes move to a new one */
     buf_init(&big_one);
     conn_input_detach(in, &big_one);
     buf_deinit(&big_one);

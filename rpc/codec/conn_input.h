@@ -39,7 +39,7 @@ void conn_input_received(struct conn_input *in, size_t len);
  * bytes are needed. Returns TOO_BIG for a length of 0 or above frame_max, and so does every later call. */
 enum status conn_input_next(struct conn_input *in, struct bytes *payload);
 
-/* Without frames: all bytes that are not consumed, borrowed until conn_input_room or _clear. */
+/* For protocols without frames: all unconsumed bytes, borrowed until conn_input_room or _clear. */
 struct bytes conn_input_rest(const struct conn_input *in);
 /* Consume the first @len of those bytes; they stay valid until conn_input_room or _clear. */
 void conn_input_consume(struct conn_input *in, size_t len);
@@ -54,7 +54,7 @@ bool conn_input_whole(const struct conn_input *in);
 
 /* Free memory; frames that were handed out become invalid. A buffer that grew for a big frame is replaced by
  * a small one if few bytes are pending. With @all, the whole buffer is freed if nothing is pending.
- * conn_input_room shrinks the buffer too, but is called only when the peer sends again. */
+ * Call this after handling input: conn_input_room trims too, but only when the peer sends again. */
 void conn_input_trim(struct conn_input *in, bool all);
 
 #endif

@@ -1,6 +1,6 @@
-/* The grammar is that of RFC 9112, to which the section numbers refer. These bytes come from unauthenticated
- * clients, so whatever a proxy in front of us could read differently is refused: a bare CR, a folded header,
- * a blank before the colon, a second Host or Content-Length, and every body.
+/* The grammar is that of RFC 9112, to which the section numbers refer. Requests come from unauthenticated
+ * clients. To prevent request smuggling, we refuse whatever a proxy in front of us could parse differently: a
+ * bare CR, a folded header, a blank before the colon, a second Host or Content-Length, and every body.
  *
  * Two rules of section 3.2 are relaxed on purpose. Host may be missing, as in many health checks. And the
  * host in an absolute target is ignored: Host serves only to detect DNS rebinding, and browsers always send

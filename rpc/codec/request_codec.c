@@ -20,7 +20,7 @@ enum {
 enum {
     REQUEST_FIELDS_MAX = 64, /* id, deadline, operation, and what later versions may add */
     SMALL_FIELDS_MAX = 16,   /* of a message without lists */
-    OPTION_FIELDS_MAX = 16,  /* of a message with a list, beside the list */
+    OPTION_FIELDS_MAX = 16,  /* fields that a message may have in addition to its list of keys */
 };
 
 struct field {
@@ -145,7 +145,7 @@ static enum status request_check_content(const struct field *f, bool *operation)
         return request_check_flat(f->content, SMALL_FIELDS_MAX);
     default:
         *operation = false;
-        return STATUS_OK; /* unknown fields are not unpacked */
+        return STATUS_OK; /* not checked: protobuf-c does not look inside a field that it does not know */
     }
 }
 

@@ -27,7 +27,7 @@ bool request_is_write(const Wbrpc__Request *msg);
 
 /* Append the operation @op with its @message to @body. The value of @op is the operation's field number. */
 void request_body(struct buf *body, Wbrpc__Request__OpCase op, const ProtobufCMessage *message);
-/* Append options that belong to the request in every attempt. */
+/* Append the option `level` or `stale` to @body. Options are the same in every attempt. */
 void request_body_level(struct buf *body, Wbrpc__Level level);
 void request_body_stale(struct buf *body);
 

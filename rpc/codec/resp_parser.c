@@ -21,7 +21,7 @@ enum stage { BEGIN, INLINE, COUNT, HEADER, BODY };
 enum {
     LINE_END_BYTES = 2,
     ARG_BYTES_MIN = 6,   /* "$0\r\n\r\n" */
-    SPANS_KEEP = 1024,   /* memory for more is freed after the command */
+    SPANS_KEEP = 1024,   /* a larger `spans` array is freed after its command */
     FAST_DIGITS_MAX = 9, /* a number of this length cannot overflow */
 };
 
@@ -132,7 +132,7 @@ static enum found resp_parse_line(struct resp_parser *p, struct bytes input, str
         return found;
     }
     if (input.len - p->at < index + LINE_END_BYTES) {
-        return NOT_YET; /* `seen` stays at the carriage return */
+        return NOT_YET; /* the LF is missing; the next search resumes at the CR */
     }
     *text = index == 0 ? bytes_of(NULL, 0) : bytes_of(input.data + p->at + 1, index - 1);
     p->at += index + LINE_END_BYTES;

@@ -5,8 +5,8 @@
  *
  * The parser accepts what Redis 7.0.15 accepts, as found by experiment, and has the same error texts. Like
  * Redis, it does not check the byte after a carriage return or the two bytes after a bulk string, and it
- * never finds the end of a line that contains a NUL. The one difference: our limit on the length of a line
- * does not depend on the pieces in which the line arrives. */
+ * never finds the end of a line that contains a NUL. The one difference: we always refuse a line above the
+ * limit, whereas in Redis that depends on how the line is split over reads. */
 #ifndef WB_RPC_RESP_PARSER_H
 #define WB_RPC_RESP_PARSER_H
 
@@ -18,7 +18,7 @@ enum {
     RESP_ARGS_MAX = INT32_MAX,               /* more is a protocol error */
     RESP_BULK_BYTES_MAX = 512 * 1024 * 1024, /* a longer string is a protocol error */
     RESP_SPANS_FEW = 8,                      /* arguments for which the parser needs no extra memory */
-    RESP_NAME_BYTES = 128,                   /* kept of the first argument of a command that is too big */
+    RESP_NAME_BYTES = 128,                   /* how much of its name is kept when a command is too big */
     RESP_ERROR_BYTES = 64,
 };
 
@@ -39,9 +39,10 @@ struct resp_span {
 };
 
 struct resp_parser {
-    size_t command_bytes_max; /* of an array with all its headers; inline commands have their own limit */
-    const char *error;        /* RESP_BROKEN: lives as long as the parser */
-    bool skipping; /* in the middle of a command that is too big; parts of it may be consumed already */
+    /* Limit for a command in array form, with its headers. Inline commands have RESP_INLINE_BYTES_MAX. */
+    size_t command_bytes_max;
+    const char *error; /* RESP_BROKEN: lives as long as the parser */
+    bool skipping;     /* in the middle of a command that is too big; parts of it may be consumed already */
     /* private from here on */
     int stage;
     enum resp_parsed ready;  /* what the next resp_parse returns; RESP_MORE: not known yet */
@@ -71,7 +72,7 @@ void resp_parser_deinit(struct resp_parser *p);
  * argument, in @arena. After RESP_BROKEN every call returns RESP_BROKEN. */
 enum resp_parsed resp_parse(struct resp_parser *p, struct bytes input, struct arena *arena, size_t *consumed,
     struct bytes **args, uint32_t *n);
-/* Would resp_parse return anything but RESP_MORE? resp_parse does not repeat the scanning that this does. */
+/* Would resp_parse return anything but RESP_MORE? The progress is saved, so resp_parse need not rescan. */
 bool resp_parser_whole(struct resp_parser *p, struct bytes input);
 /* Memory that the parser uses, beyond the struct itself. */
 size_t resp_parser_bytes(const struct resp_parser *p);

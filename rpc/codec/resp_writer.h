@@ -1,7 +1,7 @@
 /* Write replies in the Redis serialization protocol, versions 2 and 3. Where version 2 has no such type,
  * the writer uses the same substitute as Redis (for a map an array of twice the length, for a boolean a
- * number). Pure; cannot fail itself, see struct buf. Source: the RESP protocol specification of Redis and
- * Valkey. */
+ * number). Pure. The functions return no errors: a failed allocation sets out->failed. Source: the RESP
+ * protocol specification of Redis and Valkey. */
 #ifndef WB_RPC_RESP_WRITER_H
 #define WB_RPC_RESP_WRITER_H
 

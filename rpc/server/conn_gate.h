@@ -18,8 +18,8 @@ struct conn_gate {
     char peer[64]; /* HOST:PORT */
     struct login login;
     bool unauthenticated; /* the client must still log in; the handler updates this together with `login` */
-    /* Set by the handler while it checks a password. No further request is handled until the handler has
-     * cleared this and replied. */
+    /* The handler's state while it checks a password, else NULL. No further request is handled until the
+     * handler has cleared this and replied. */
     void *attempt;
 };
 

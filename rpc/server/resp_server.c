@@ -27,7 +27,7 @@ enum {
 
 struct resp_server {
     struct server base;
-    struct resp_server_config config; /* without address */
+    struct resp_server_config config; /* a copy; `address`, which was only borrowed, is NULL */
 };
 
 struct resp_conn {
@@ -174,7 +174,7 @@ static void resp_keep_command(
 {
     struct conn_input *in = &conn->base.in;
     conn_input_consume(in, len);
-    /* The buffer is not much larger than the command. */
+    /* Give a big command the input buffer itself, unless the command fills less than a third of it. */
     if (len >= DETACH_BYTES_MIN && in->buf.cap / 3 <= len) {
         conn_input_detach(in, &owned->input);
         return;
@@ -343,7 +343,7 @@ static void resp_write_last_words(struct server_conn *base, enum status status, 
     }
     server_output_begin(base);
     if (status == STATUS_INVALID) {
-        resp_error(&w, words); /* the parser's text begins with a code */
+        resp_error(&w, words); /* the parser's text already begins with "ERR" */
     } else {
         resp_error_of(&w, "%s %s", status == STATUS_OVERLOADED ? "OOM" : "ERR", words);
     }

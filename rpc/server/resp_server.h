@@ -30,8 +30,8 @@ struct resp_request {
     /* Set by the handler if the command changed nothing. If there is no room for the reply, the client then
      * gets "-OOM ..." instead of "-UNKNOWN ...". */
     bool read_only;
-    uint64_t received_ms;   /* boot time */
-    uint64_t received_us;   /* boot time; equal for commands that were taken from the input together */
+    uint64_t received_ms;   /* by CLOCK_BOOTTIME */
+    uint64_t received_us;   /* the same time; equal for commands taken from the input together */
     struct resp_conn *conn; /* NULL once the connection is gone */
     void *client;           /* what on_open returned; NULL once the connection is gone */
     struct conn_gate *gate;
@@ -47,8 +47,8 @@ struct resp_server_config {
     size_t client_bytes_max;
     size_t command_bytes_max; /* with its headers; a longer command is skipped, and answered "-ERR ..." */
     unsigned idle_timeout_ms;
-    /* Also the time after which a client is disconnected that has closed its side and still waits for
-     * replies. */
+    /* As in rpc_server_config. Also: a client that has closed its side while commands are pending is
+     * disconnected after this long without progress. */
     unsigned frame_timeout_ms;
     struct port_tls *tls; /* borrowed; NULL: no TLS */
     const struct logger *logger;
@@ -85,7 +85,7 @@ struct resp_conn_info {
     uint64_t id;
     void *client;
     int fd;
-    uint64_t opened_ms, active_ms; /* boot time of the accept, and of the last command */
+    uint64_t opened_ms, active_ms; /* CLOCK_BOOTTIME at the accept, and at the last command */
     /* Input not parsed or answered yet; free space in the input buffer. */
     size_t input_bytes, input_free_bytes;
     size_t output_bytes; /* not sent yet */

@@ -14,14 +14,14 @@
 struct port_tls;
 struct rpc_server;
 
-/* One decoded request. It is valid until rpc_reply(), even if its connection closes before. op_case is never
- * 0: the server itself answers an unknown operation with INVALID. */
+/* One decoded request. It is valid until rpc_reply(), even if its connection closes before. msg->op_case is
+ * never 0 (not set): the server itself answers an unknown operation with INVALID. */
 struct rpc_request {
     const Wbrpc__Request *msg; /* in arena */
     struct arena arena;        /* free for the handler's own use until rpc_reply */
     uint64_t conn_id;          /* unique for the server's life; never reused */
-    uint64_t received_ms;      /* boot time */
-    uint64_t received_us;      /* boot time; equal for requests that were taken from the input together */
+    uint64_t received_ms;      /* by CLOCK_BOOTTIME */
+    uint64_t received_us;      /* the same time; equal for requests taken from the input together */
     const void *context;       /* for the handler to pass something to on_reply; NULL at first */
     struct conn_gate *gate;
 };
@@ -35,20 +35,20 @@ struct rpc_server_config {
     /* The most unanswered requests of one connection. At this number, the server stops reading the socket. */
     unsigned requests_max;
     /* The most unsent bytes of one connection; above that, the server stops reading the socket. Above four
-     * times as many, long answers to requests that were already accepted are replaced by OVERLOADED, or by
-     * UNKNOWN for a write. */
+     * times this limit, answers of more than 4 KiB are replaced by OVERLOADED, or by UNKNOWN for a write. */
     size_t output_max;
     /* The memory of all connections together, for unfinished input, unanswered requests and unsent answers;
      * 0: no limit. A connection's share is client_bytes_max / connections_max, but at least 32 KiB. While the
      * limit is exceeded:
      * - a connection that holds more than its share is not read;
-     * - requests and answers that would exceed the share become OVERLOADED;
+     * - a request that would exceed the share is refused with OVERLOADED, and an answer that would is
+     *   replaced as described at output_max;
      * - connections that have stalled for a second within a message or an answer are closed, the largest
      *   first.
      * The total can exceed the limit by one share for each connection. */
     size_t client_bytes_max;
-    /* A connection without a complete message for this long, and without pending requests, is closed, with
-     * a goodbye if the client reads; 0: never. */
+    /* Close a connection that has no pending request and has sent no complete message for this long; 0:
+     * never. The client gets a goodbye, unless it has stopped reading its answers. */
     unsigned idle_timeout_ms;
     /* A connection with a message unfinished for this long gets an answer with id 0 and TIMEOUT, and is
      * closed; 0: never. */

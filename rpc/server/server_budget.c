@@ -7,7 +7,7 @@
  * Over the limit,
  *   - a connection that holds less than its share is served as usual;
  *   - the others are not read, and requests and answers that are longer than the share become OVERLOADED.
- *     So the sum is bounded by the limit plus one share, and its TLS state, for each connection;
+ *     So the total exceeds the limit by at most one share and one TLS state per connection;
  *   - connections that could make progress and do not (an unfinished message, an answer that the client
  *     does not read) are closed, the largest first. Otherwise many of them could keep all others at their
  *     share forever.
@@ -68,7 +68,8 @@ struct candidate {
 
 static bool server_conn_is_stalled(const struct server_conn *conn, uint64_t now_ms)
 {
-    /* The delay is the client's fault: we do read connections that are below their share. */
+    /* `in_frame` also covers a connection that we have stopped reading for lack of memory. That happens only
+     * to one that would exceed its share. */
     bool in_frame = conn->frame_begun_ms != 0 && now_ms - conn->received_ms >= SERVER_STALL_MS;
     bool in_answer = server_conn_unsent(conn) > 0 && now_ms - conn->sent_ms >= SERVER_STALL_MS;
     return conn->state < CONN_CLOSING && (in_frame || in_answer);
@@ -121,7 +122,8 @@ void server_budget_sweep(struct server *server, uint64_t now_ms)
     for (size_t i = 0; i < n; i++) {
         gain += candidates[i].gain;
     }
-    /* When pending requests hold the memory, closing connections does not help. */
+    /* Close none if even closing all candidates would not get below the limit, as when pending requests hold
+     * the memory. */
     bool helps = held - gain <= max;
     while (helps && dropped < n && held > max) {
         held -= candidates[dropped].gain;

@@ -236,7 +236,8 @@ static void server_conn_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t
         *buf = uv_buf_init(conn->server->discard, sizeof conn->server->discard);
         return;
     }
-    /* Other connections have used up the memory in this turn: server_conn_on_read gets UV_ENOBUFS. */
+    /* Offer no buffer if the input may not grow: server_conn_on_read then gets UV_ENOBUFS, and stops
+     * reading. */
     if (!server_conn_may_read(conn)) {
         *buf = uv_buf_init(NULL, 0);
         return;
@@ -256,7 +257,7 @@ static void server_conn_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t
     server_conn_recount(conn);
 }
 
-/* Memory that the handler allocates for the request later is small, and is not counted. */
+/* What the handler allocates for the request in later turns is small, and causes no new measurement. */
 void server_conn_charge(struct server_conn *conn, struct server_request *request)
 {
     size_t bytes = conn->server->codec->request_bytes(request);
@@ -294,8 +295,9 @@ void server_conn_release(struct server_request *request)
     server_request_free(request);
 }
 
-/* Maintain frame_begun_ms, the start of an unfinished message. Time in which we do not read is not held
- * against the client. @handled says that a message was just handled, so the unfinished one is a new one. */
+/* Set frame_begun_ms to the start of an unfinished message, for frame_timeout_ms. It is 0 while
+ * server_conn_is_full, because then the server causes the delay. @handled: a message was just handled, so the
+ * unfinished message is a new one, and its time starts now. */
 static void server_conn_watch_frame(struct server_conn *conn, bool handled)
 {
     const struct server_codec *codec = conn->server->codec;
@@ -332,7 +334,8 @@ static void server_conn_process(struct server_conn *conn)
     conn_input_trim(&conn->in, false);
     server_conn_recount(conn);
     bool full = server_conn_is_full(conn);
-    bool whole = codec->message_complete(conn); /* if not full: the message waits for memory or for a turn */
+    /* Unless `full`, a complete message is left over only for lack of memory, or of time in this turn. */
+    bool whole = codec->message_complete(conn);
     if (conn->gate.unauthenticated && !full && !whole &&
         conn_input_pending(&conn->in) > UNAUTHENTICATED_BYTES_MAX) {
         server_conn_refuse(
@@ -509,8 +512,8 @@ static void server_conn_sweep_frame(struct server_conn *conn, uint64_t now_ms)
 }
 
 /* Refuse messages that have waited too long for memory. They hold memory themselves, so connections could
- * otherwise wait for each other for ever. Skip a connection whose refusal would queue behind earlier answers,
- * because that would only use more memory. */
+ * otherwise wait for each other for ever. Skip a connection whose refusal would have to wait for earlier
+ * answers: the queued refusal would only use more memory. */
 static void server_conn_sweep_waiting(struct server_conn *conn, uint64_t now_ms)
 {
     bool could_leave = !conn->server->codec->in_order || conn->requests_pending == 0;
@@ -606,7 +609,7 @@ void server_conn_open(struct server *server, int fd)
 {
     struct server_conn *conn = xcalloc(1, server->codec->conn_bytes);
     int rc = uv_tcp_init(server->loop, &conn->tcp);
-    CHECK(rc == 0); /* nothing can fail before a socket is opened */
+    CHECK(rc == 0); /* uv_tcp_init creates no socket, so it cannot fail */
     conn->tcp.data = conn;
     conn->server = server;
     conn->id = ++server->next_conn_id;

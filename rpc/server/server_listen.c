@@ -72,7 +72,7 @@ static void server_pause_accepting(struct server *server, int error)
     uint64_t now_ms = uv_now(server->loop);
     bool log_it = server->out_of_files_ms == 0 || now_ms - server->out_of_files_ms >= SERVER_NO_FILES_MS;
     uv_poll_stop(&server->listener);
-    if (!server->out_of_files && log_it) { /* not again for each client that retries */
+    if (!server->out_of_files && log_it) { /* log once, not for each failed accept */
         server_log(server, LOG_ERROR, "accept-failed",
             "error=\"%s\" connections=%u detail=\"new clients wait until it works again\"", strerror(error),
             server->n_conns);
@@ -85,7 +85,7 @@ static void server_pause_accepting(struct server *server, int error)
 static void server_on_acceptable(uv_poll_t *poll, int status, int events)
 {
     struct server *server = poll->data;
-    (void)status; /* accept reports an error of the socket as well */
+    (void)status; /* if the socket has an error, accept4 reports it below */
     (void)events;
     for (unsigned i = 0; i < SERVER_ACCEPTS_PER_TURN_MAX; i++) {
         int fd = accept4(server->listen_fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
@@ -218,7 +218,7 @@ enum status server_listen(struct server *server, const char *address, char *errm
     server->listen_fd = fd;
     server->port = socket_port(fd);
     int rc = uv_poll_init_socket(server->loop, &server->listener, fd);
-    CHECK(rc == 0); /* a socket that the kernel can watch */
+    CHECK(rc == 0); /* cannot fail for a socket that we have just opened */
     server->listener.data = server;
     rc = uv_poll_start(&server->listener, UV_READABLE, server_on_acceptable);
     CHECK(rc == 0);

@@ -205,7 +205,7 @@ static void server_start_handles(struct server *server)
     server->awake.data = server;
     server->sweeper.data = server;
     server->grace.data = server;
-    server->handles_open = 5; /* with the listener */
+    server->handles_open = 5; /* the four above, and the listener */
     uv_prepare_start(&server->output_prepare, server_on_turn_end);
     uv_timer_start(&server->sweeper, server_on_sweep, SWEEP_MIN_MS, server_sweep_period_ms(&server->limits));
 }

@@ -11,7 +11,7 @@ size_t server_conn_unsent(const struct server_conn *conn)
 void server_output_begin(struct server_conn *conn)
 {
     if (server_conn_unsent(conn) == 0) {
-        conn->sent_ms = uv_now(conn->server->loop); /* the client's time for reading begins now */
+        conn->sent_ms = uv_now(conn->server->loop); /* start the timer for a client that does not read */
     }
 }
 

@@ -34,12 +34,13 @@ enum {
     SERVER_ARENA_KEEP_BYTES = 16 * 1024,
     SERVER_OUTPUT_KEEP_BYTES = 64 * 1024,
     SERVER_REQUEST_BYTES_MAX = 8 * 1024 * 1024, /* of unanswered requests' frames, per connection */
-    SERVER_SHORT_ANSWER_BYTES = 4096,   /* up to this size, answers go even to a client that does not read */
-    SERVER_ACCEPTS_PER_TURN_MAX = 16,   /* further clients wait, so that connected ones are served */
-    SERVER_REFUSALS_LOGGED = 8,         /* between two sweeps; the rest are counted */
-    SERVER_CLOSES_PER_SWEEP_MAX = 200,  /* connections closed in one sweep: thousands at once would stall */
-    SERVER_NO_FILES_MS = 10 * 1000,     /* after this time, running out of files again is logged again */
-    SERVER_SHARE_MIN_BYTES = 32 * 1024, /* of each connection, when all together hold too much */
+    SERVER_SHORT_ANSWER_BYTES = 4096,  /* answers up to this size are queued whatever the memory limits */
+    SERVER_ACCEPTS_PER_TURN_MAX = 16,  /* further clients wait, so that connected ones are served */
+    SERVER_REFUSALS_LOGGED = 8,        /* most refusals logged per sweep; the rest are only counted */
+    SERVER_CLOSES_PER_SWEEP_MAX = 200, /* closing thousands in one sweep would stall the loop */
+    /* Running out of file descriptors is logged again only after this long without such a failure. */
+    SERVER_NO_FILES_MS = 10 * 1000,
+    SERVER_SHARE_MIN_BYTES = 32 * 1024, /* the least share of client_bytes_max that a connection gets */
     SERVER_DISCARD_BYTES = 16 * 1024,
     /* The input that one turn of the loop handles is limited, so that the node's other work is not delayed.
      * Each byte counts, and each request counts as SERVER_TURN_REQUEST_BYTES more. Once SERVER_TURN_BYTES are
@@ -51,7 +52,7 @@ enum {
     SERVER_RECORDS_BYTES = 32 * 1024,   /* TLS records read at a time */
     SERVER_HANDSHAKE_MS = 10 * 1000,    /* time for a handshake if there is no frame_timeout_ms */
     SERVER_HANDSHAKE_TURN_US = 1000,    /* time for handshakes in one turn of the loop */
-    SERVER_HANDSHAKES_OVER_BUDGET = 16, /* handshakes in progress while client_bytes_max is exceeded */
+    SERVER_HANDSHAKES_OVER_BUDGET = 16, /* most open handshakes while client_bytes_max is exceeded */
 };
 
 struct server;
@@ -59,8 +60,8 @@ struct server_conn;
 struct server_request;
 
 /* What a protocol adds. A port's connection struct begins with a struct server_conn, its server struct with a
- * struct server; its request struct contains a struct server_request. Only functions that say so may close
- * the connection. */
+ * struct server; its request struct contains a struct server_request. A function below may close its
+ * connection only if its comment says so. */
 struct server_codec {
     const char *log_prefix; /* of log events: "", "redis-" or "http-" */
     bool in_order;          /* answers leave in the order of their requests */
@@ -75,7 +76,7 @@ struct server_codec {
     /* Handle the next message, if it is complete, and return true. Return false when it is incomplete, or
      * after server_conn_refuse when the input is not the protocol. May end or close the connection. */
     bool (*handle_message)(struct server_conn *conn, uint64_t boot_ms);
-    /* Has a part of an unhandled message arrived? Has all of it? */
+    /* Has at least a part of the next message arrived (begun), or all of it (complete)? */
     bool (*message_begun)(const struct server_conn *conn);
     bool (*message_complete)(struct server_conn *conn);
 
@@ -131,8 +132,8 @@ struct server {
     /* Queues of server_conn.handshake_link: connections with input for the first step of their TLS handshake
      * (`hellos`), and for a later step (`handshakes`). */
     struct list hellos, handshakes;
-    unsigned handshakes_open; /* handshakes that are past their first step */
-    struct port_tls no_tls;   /* limits.tls, if none was given */
+    unsigned handshakes_open; /* handshakes that have begun and are not complete */
+    struct port_tls no_tls;   /* limits.tls points here if the port has no TLS */
     struct list free_requests;
     unsigned n_free_requests;
     unsigned n_conns;
@@ -142,7 +143,7 @@ struct server {
     uint64_t requests_total;
     uint64_t input_bytes_total, output_bytes_total; /* of accepted requests; of answers */
     uint64_t refused_total;                         /* connections */
-    uint64_t received_us; /* boot time when the handling of the present input began */
+    uint64_t received_us; /* CLOCK_BOOTTIME when the handling of the current input began */
     uint64_t requests_live;
     size_t held;       /* the sum of server_conn.held */
     uint64_t turn;     /* the number of this turn of the loop, from 1 */
@@ -208,26 +209,26 @@ struct server_conn {
     const char *last_words;
     enum status last_status;
     struct conn_gate gate;
-    /* When the time to log in began: at the accept, or the last sweep while logged in. */
+    /* Start of the login timeout: the accept, or the last sweep that found the client authenticated. */
     uint64_t admitted_ms;
     struct conn_input in;
     struct buf out;     /* answers of this turn */
-    struct buf leaving; /* being written by the loop */
+    struct buf leaving; /* output that libuv is still writing */
     enum conn_transport transport;
     struct list handshake_link;
     struct tls_stream *tls; /* from the first step of the handshake on */
     size_t tls_bytes;       /* the memory that `tls` holds */
-    struct buf wire;        /* TLS records, between `out` and `leaving` */
+    struct buf wire;        /* TLS records to send: `out` is encrypted into this buffer */
     size_t requests_pending;
     size_t frame_bytes;   /* input that the pending requests came from */
     size_t request_bytes; /* memory of the pending requests */
     size_t codec_bytes;   /* memory that the codec holds for the connection, beyond its struct */
-    size_t queued_bytes;  /* of answers that wait for earlier ones, in their pending requests */
+    size_t queued_bytes;  /* size of the answers that wait for earlier answers (codec.in_order) */
     size_t held;          /* what client_bytes_max counts: buffers, pending requests, codec_bytes */
     /* Times of the loop's clock. */
     uint64_t last_frame_ms;  /* the last complete message, or progress in writing */
     uint64_t received_ms;    /* the last received bytes */
-    uint64_t frame_begun_ms; /* the first bytes of an unfinished message; 0: none, or we do not read it */
+    uint64_t frame_begun_ms; /* start of an unfinished message, or 0: see server_conn_watch_frame */
     uint64_t sent_ms;        /* when output last made progress or was empty */
     uint64_t linger_until_ms;
     uint64_t wait_begun_ms; /* when the connection entered server.waiting */
@@ -236,7 +237,7 @@ struct server_conn {
     uint64_t turn;          /* the turn that turn_bytes belongs to */
     size_t turn_bytes;      /* this connection's part of server.turn_bytes */
     bool yielded;           /* has used its share of the turn, and is scheduled to continue in the next */
-    bool refusing;          /* has waited too long for memory: its complete messages are refused now */
+    bool refusing;          /* set while messages that have waited too long for memory are refused */
 };
 
 struct server_request {
@@ -307,7 +308,7 @@ void server_conn_free_if_done(struct server_conn *conn);
 bool server_conn_has_room(struct server_conn *conn, size_t bytes);
 /* Count @request, which came from @frame_bytes of input, as pending, and call its handler. */
 void server_conn_start_request(struct server_conn *conn, struct server_request *request, size_t frame_bytes);
-/* Update how much memory a pending request holds. */
+/* Measure the memory of the pending @request again, and count it against @conn. */
 void server_conn_charge(struct server_conn *conn, struct server_request *request);
 /* Free @request, which is answered. Its connection may be freed as well. */
 void server_conn_release(struct server_request *request);

@@ -1,8 +1,8 @@
 /* TLS between a connection's socket and its buffers `in` and `out`. The codecs see nothing of it.
  *
  * A client's first byte shows whether it uses TLS. One step of a handshake costs as much as a hundred
- * requests, so a step is not made when its input arrives. Instead the connection stops reading and joins a
- * queue, which gets SERVER_HANDSHAKE_TURN_US of each turn of the loop. */
+ * requests, so steps are deferred: when handshake input arrives, the connection stops reading and joins a
+ * queue. Each turn of the loop spends about SERVER_HANDSHAKE_TURN_US on queued handshakes. */
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 #include "rpc/server/server_private.h"

@@ -48,8 +48,8 @@ void histogram_add(struct histogram *h, uint64_t value)
 
 uint64_t histogram_percentile(const struct histogram *h, double percent)
 {
-    /* The last factor cancels a rounding error. Without it, 99.9 % of 1,000 values could be computed as
-     * slightly more than 999, and be rounded up to rank 1,000. */
+    /* The factor (1 - 1e-12) cancels a rounding error. Without it, 99.9 % of 1,000 values could be computed
+     * as slightly more than 999, and be rounded up to rank 1,000. */
     uint64_t rank = (uint64_t)ceil(percent / 100.0 * (double)h->count * (1 - 1e-12));
     uint64_t seen = 0;
     if (rank == 0) {

@@ -52,7 +52,7 @@ uint64_t keys_next_rank(struct keys *k)
 uint64_t keys_next(struct keys *k)
 {
     uint64_t rank = keys_next_rank(k);
-    /* Scatter the ranks. The factor is a prime above every allowed count, so no two ranks get the same
-     * key. */
+    /* Scatter the hot keys of KEYS_ZIPF over the whole range. The factor is a prime above every allowed
+     * count, so no two ranks get the same key. */
     return k->distribution == KEYS_ZIPF ? rank * 2654435761ULL % k->count : rank;
 }

@@ -129,7 +129,7 @@ static void on_connect(uv_connect_t *request, int status)
 {
     struct link *l = request->data;
     if (l->state != LINK_CONNECTING) {
-        return; /* closed meanwhile */
+        return; /* link_close was called while connecting */
     }
     if (status < 0) {
         link_close(l);
@@ -217,7 +217,8 @@ void link_flush(struct link *l)
         buf_clear(&l->out);
         return;
     }
-    /* The socket took only a part. Give the rest to libuv in `writing`, because `out` may grow and move. */
+    /* The socket took only a part. Move the rest to `writing` for uv_write, because later output can
+     * reallocate `out`. */
     buf_consume(&l->out, sent > 0 ? (size_t)sent : 0);
     buf_deinit(&l->writing);
     buf_move(&l->writing, &l->out);

@@ -35,7 +35,7 @@ struct link {
     bool was_open;
     const struct link_events *events;
     void *data;             /* for the owner's use */
-    struct list dirty_node; /* in the list `dirty` while output waits for link_flush */
+    struct list dirty_node; /* in the list `dirty` from link_output until link_flush */
     bool login_pending;     /* set by the owner while its login is unanswered; link_connect clears it */
     const char *tls_error;  /* why TLS has failed, until the next link_connect; or NULL */
     bool tls_refused;       /* the TLS error is permanent, such as an untrusted certificate */
@@ -53,8 +53,8 @@ struct link {
     struct bytes scratch;
 };
 
-/* Prepare a closed link. @events and @dirty are borrowed. @scratch is memory for reading (64 KB or more),
- * shared by all links of a loop. */
+/* Prepare a closed link. @dirty is the caller's list of links whose output waits for link_flush. @scratch is
+ * memory for reading (64 KB or more), shared by all links of a loop. All pointers are borrowed. */
 void link_init(
     struct link *l, const struct link_events *events, void *data, struct list *dirty, struct bytes scratch);
 /* Free the buffers of a closed link. */
@@ -75,7 +75,7 @@ void link_close(struct link *l);
 /* Read the login and the TLS settings from the environment, where option_table.c has put the options. Returns
  * false after printing an error. */
 bool link_read_access(struct client_access *out);
-/* Resolve "HOST:PORT". False, with @errmsg, when that does not work. Blocks. */
+/* Resolve "HOST:PORT". Blocks. Returns false, with the cause in @errmsg, on failure. */
 bool link_resolve(const char *address, struct sockaddr_storage *out, char *errmsg, size_t errmsg_len);
 
 #endif

@@ -48,7 +48,7 @@ enum load_stage {
 struct load;
 struct load_protocol {
     bool warms_up; /* false: the run skips LOAD_WARMING */
-    /* The protocol sets `data` of the clients' links. `data` of the control link is the struct load. */
+    /* In client_events, link->data is set by the protocol. In control_events, it is the struct load. */
     struct link_events client_events;
     struct link_events control_events;
     /* Append the login request to the output of a new connection. */
@@ -77,12 +77,12 @@ struct load {
     uint64_t stage_ns;   /* when LOAD_LOOKING or LOAD_WARMING began */
     uint64_t start_ns;   /* when the measured time began */
     uint64_t end_ns;     /* when load_end stopped the measured time; 0 before */
-    uint64_t last_ok_ns; /* the latest call of load_note_ok */
+    uint64_t last_ok_ns; /* when the latest successful answer arrived */
     uint64_t longest_pause_ns;
 
     struct link control; /* the connection that asks which node serves which keys */
     unsigned control_node;
-    uint64_t asked_ms;    /* when the unanswered question was sent; the protocol sets 0 on the answer */
+    uint64_t asked_ms;    /* when load_ask last asked; the protocol resets it to 0 on the answer */
     uint64_t next_ask_ms; /* no new question before this time */
     bool denied;          /* a node refused the login or TLS, so further tries are useless */
     char error[512];      /* why the clients could not be started */
@@ -122,10 +122,11 @@ bool load_resolve(struct load *l, int node);
  * first: a connection to an unresolved node fails like a refused connection. */
 void load_connect(struct load *l, struct link *link, int node);
 
-/* Whether the last question on the control link is answered, and the pause after it is over. */
+/* Whether load_ask may be called: no question is unanswered, and the last call's @pause_ms is over. */
 bool load_may_ask(const struct load *l);
-/* Connect the control link if necessary, and return the buffer to which the caller appends its question.
- * Returns NULL if the link cannot be used now. The next question is allowed after @pause_ms. */
+/* Begin to ask which node serves which keys: connect the control link if necessary, and return the buffer to
+ * which the caller appends its question. Returns NULL if the link cannot be used now. The next question is
+ * allowed after @pause_ms. */
 struct buf *load_ask(struct load *l, uint64_t pause_ms);
 /* The `closed` event of every protocol's control link: the next question goes to the next node. */
 void load_on_control_closed(struct link *link, bool was_open);

@@ -1,6 +1,6 @@
 /* The option parser of all three benchmarks. A benchmark lists its options as rows; getopt's table and the
- * help are made from the rows. The parser adds wbclient's options for the login and for TLS. Each of those
- * only sets an environment variable, because the client library and client_access.h look there. */
+ * help are made from the rows. The parser adds wbclient's options for the login and for TLS. These options
+ * only set environment variables, which the client library and client_access.h read. */
 #ifndef WB_TOOLS_WBBENCH_OPTION_TABLE_H
 #define WB_TOOLS_WBBENCH_OPTION_TABLE_H
 
@@ -14,7 +14,7 @@ struct option_row {
     const char *name;
     const char *argument; /* as the help shows it. NULL: a flag. In brackets: the argument is optional. */
     const char *help;
-    /* Exactly one of the next five fields is set. It says where the argument goes. */
+    /* Where the argument goes. Exactly one of the next five fields is set. */
     bool *flag;
     const char **text;
     unsigned *number;

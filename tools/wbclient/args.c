@@ -55,7 +55,7 @@ char *args_add_ports(const char *cluster)
     struct buf out = {0};
     struct bytes list = bytes_from_text(cluster);
     for (struct bytes item; words_next_item(&list, &item);) {
-        /* A bare number is a port without a host. With a port added, a resolver would read it as an IPv4
+        /* Add no port to a bare number such as 7101: a resolver would read the host of "7101:7101" as an IPv4
          * address. */
         uint64_t number;
         bool alone = item.len > 0 && !args_number(item, UINT64_MAX, &number) &&

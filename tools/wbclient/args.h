@@ -20,8 +20,8 @@ bool args_number(struct bytes word, uint64_t max, uint64_t *out);
  * caller frees the result. */
 char *args_add_ports(const char *cluster);
 
-/* Parse a setting into @out. Returns NULL, or a constant sentence that says what is wrong; @out is
- * unchanged then.
+/* Parse one of the flush settings below into @out. Returns NULL, or a constant sentence that says what is
+ * wrong; @out is unchanged then.
  *
  *   age=500ms         in ms, s or min; without a unit, milliseconds
  *   batch-rows=5000

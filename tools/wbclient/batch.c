@@ -119,8 +119,9 @@ static bool batch_may_repeat(const struct key_call *call)
 
 void batch_run_patiently(struct batch *b, struct session *s)
 {
-    /* A round is silent if no call finishes and none is OVERLOADED. One silent round does not show that the
-     * cluster is down: under overload, the deadline can pass while the library waits to retry. */
+    /* Give up only after several silent rounds in a row: rounds in which no call finishes and none is
+     * OVERLOADED. One silent round does not show that the cluster is down: under overload, the deadline can
+     * pass while the library waits to retry. */
     for (size_t before = b->n, silent_rounds = 0;;) {
         batch_run(b, s->cache);
         size_t left = 0;

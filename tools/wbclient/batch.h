@@ -1,8 +1,8 @@
 /* A batch of calls on different keys. The calls are sent together, and their results are kept in call order.
  *
  * The library may reorder calls when it retries them, so a key that is written must appear only once in a
- * batch. No call is in flight outside batch_run. A slow reader or writer of wbclient's files therefore cannot
- * make a call miss its deadline. */
+ * batch. No call is in flight outside batch_run, so waiting for slow input or output cannot make a call miss
+ * its deadline. */
 #ifndef WB_TOOLS_WBCLIENT_BATCH_H
 #define WB_TOOLS_WBCLIENT_BATCH_H
 
@@ -37,8 +37,8 @@ struct batch {
     bool overload_told; /* the user has been told that the cluster is overloaded */
 };
 
-/* Whether the batch must be run and cleared before @op is added: it is full, or may have @op's key
- * already. */
+/* Whether the batch must be run and cleared before @op is added: the batch is full, or has a key with the
+ * same hash as @op's key. */
 bool batch_is_closed_to(const struct batch *b, const struct wbcache_op *op);
 /* Add a copy of @call. The copy has the result code WBCACHE_AGAIN until it is run. */
 void batch_add(struct batch *b, const struct key_call *call);

@@ -182,8 +182,9 @@ static int command_line_apply(struct session *s, const struct bytes *options)
     return EXIT_DONE;
 }
 
-/* Try each place at which the options could begin, from the end backwards, until the remaining words are
- * valid arguments. Then apply the options to @s. Returns an exit code. */
+/* Split @args into arguments and options. First try all words as arguments; then take out more and more
+ * options, from the end, until the remaining words are valid arguments. Then apply the options to @s. Returns
+ * an exit code. */
 static int command_line_parse(
     struct session *s, struct command_line *line, const struct bytes *args, size_t n)
 {

@@ -7,7 +7,7 @@
 
 /* The parsed form of a command on one key. The caller zeroes it and sets `flushed`. */
 struct plan {
-    bool flushed;
+    bool flushed;         /* --flushed: a write waits until PostgreSQL has it */
     struct key_call call; /* borrows the words */
     char problem[256];    /* why the words are invalid */
 };
@@ -19,15 +19,15 @@ struct command {
     const char *details; /* more lines, or NULL */
     size_t args_min;
     size_t args_max;
-    /* Run the command. @args are the words behind its name, each followed by a 0 byte that is not counted.
-     * Returns an exit code; errors have been printed. */
+    /* Run the command. @args are the words behind its name, each followed by a 0 byte that its `len` does not
+     * count. Returns an exit code; errors have been printed. */
     int (*run)(struct session *s, const struct bytes *args, size_t n);
     /* Set instead of `run` for a command on one key, so that a pipe can batch it. Parses @args into @p and
      * prints nothing. Returns false with p->problem set. */
     bool (*plan)(struct plan *p, const struct bytes *args, size_t n);
-    bool each; /* every argument is a key, planned on its own */
-    /* For commands with `run`: whether all of @args are the command's own arguments, although some look like
-     * wbclient's options. If NULL, such words are always options. */
+    bool each; /* every argument is a key, and `plan` is called once for each */
+    /* For commands with `run`; called if some of @args look like wbclient's options. Returns true if these
+     * words are arguments all the same, like the key in `mget --json`. If NULL, they are always options. */
     bool (*takes)(const struct bytes *args, size_t n);
     bool offline; /* do not connect before `run`; the command connects if it needs to */
 };
@@ -72,7 +72,7 @@ bool plan_strlen(struct plan *p, const struct bytes *args, size_t n);
 bool plan_inspect(struct plan *p, const struct bytes *args, size_t n);
 bool plan_del(struct plan *p, const struct bytes *args, size_t n);
 bool plan_exists(struct plan *p, const struct bytes *args, size_t n);
-/* Complete p->call. Returns true. */
+/* Set the kind, key, level and `show` of p->call. Returns true. */
 bool plan_call(struct plan *p, enum wbcache_op_kind kind, struct bytes key,
     int (*show)(struct session *s, const struct key_call *call));
 /* Set p->problem. Returns false. */

@@ -93,7 +93,8 @@ static void lines_read(struct lines *l)
     }
     l->raw.len += (size_t)got;
     l->ended = got == 0;
-    /* A byte-order mark has up to three bytes, and its first byte is at least 0xef. */
+    /* Look for a byte-order mark as soon as that can be decided: a mark has up to three bytes, and its first
+     * byte is at least 0xef. */
     if (!l->begun && (l->ended || l->raw.len >= 3 || l->raw.data[0] < 0xef)) {
         lines_begin(l);
     }

@@ -27,13 +27,13 @@ struct lines {
     size_t begin, searched;
     iconv_t decoder; /* NULL: bytes stay as they are */
     bool begun;      /* the byte-order mark has been looked for */
-    bool ended;      /* read has returned 0 */
+    bool ended;      /* the end of the file has been reached */
 };
 
 /* Convert the input from @encoding to UTF-8. Returns false if iconv does not know @encoding. */
 bool lines_set_encoding(struct lines *l, const char *encoding);
-/* Get the next line, including its line end; the bytes are valid until the next call. With @wait,
- * LINES_NOT_YET is returned only after a signal, or after a second without input. */
+/* Get the next line, including its line end; the bytes are valid until the next call. Without @wait, never
+ * blocks. With @wait, returns LINES_NOT_YET only after a signal, or after a second without input. */
 enum lines_result lines_next(struct lines *l, bool wait, struct bytes *line);
 void lines_deinit(struct lines *l);
 

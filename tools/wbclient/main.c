@@ -73,7 +73,7 @@ static int parse_command_line(int argc, char **argv, struct session *s)
         {"no-pipeline", no_argument, NULL, 'n'},
         {"user", required_argument, NULL, 'u'},
         {"password-file", required_argument, NULL, 'p'},
-        /* refused; else getopt would read it as --password-file */
+        /* listed only to be refused: otherwise getopt would take it as short for --password-file */
         {"password", optional_argument, NULL, 'P'},
         {"tls", no_argument, NULL, TLS + TLS_OPTION_ON},
         {"tls-ca", required_argument, NULL, TLS + TLS_OPTION_CA},

@@ -26,7 +26,7 @@ static const char *field_role_word(const Wbmap__Field *field)
     return field->role == WBMAP__FIELD__ROLE__WRITTEN ? "written" : "read";
 }
 
-/* The options under the names of wb.map's arguments. */
+/* The mapping's options as JSON, named like the arguments of the SQL function wb.map. */
 static json_t *map_options_json(const Wbmap__Map *def)
 {
     json_t *bumps = def->n_sql_counters + def->n_sql_clocks > 0 ? json_array() : NULL;
@@ -116,10 +116,10 @@ static void maps_print_all(const struct session *s, const struct maps *maps)
     }
 }
 
-/* Print a script that recreates @maps, typically in a restored database. That database may have keys of a
- * pattern in table entry, which were either moved to the mapped table or deleted when the mapping was first
- * made. Moving keys that had been deleted would overwrite rows. Only the operator knows which case applies,
- * so keys are moved only with @moves. */
+/* Print a script that recreates @maps, typically in a restored database. That database's table `entry` may
+ * still have keys that match a mapping's pattern. When the mapping was first made, these keys were either
+ * moved to the mapped table or deleted, and only the operator knows which. The script moves them only with
+ * @moves, because moving a key that had been deleted would overwrite a row. */
 static void maps_print_sql(struct session *s, const struct maps *maps, const char *schema, bool moves)
 {
     printf("BEGIN ISOLATION LEVEL READ COMMITTED;\n"
@@ -176,7 +176,8 @@ int command_maps(struct session *s, const struct bytes *args, size_t n)
     } else if (!sql) {
         maps_print_all(s, maps);
     } else if (status_ready_groups(status) < status_group_count(status)) {
-        /* A node that has not applied its log yet knows no mappings, and the script would remove all. */
+        /* Print no script: a node that has not applied its log yet reports no mappings, and a script made
+         * from that report would unmap every table. */
         result = session_fail(s, WBCACHE_UNAVAILABLE,
             "a group has no ready leader, so the mappings may be outdated; see `wbclient status`");
     } else if (known->schema[0] == '\0') {

@@ -8,7 +8,7 @@
 /* Set the field @name to @b if @b is valid UTF-8. Otherwise set the field "<name>_hex" to @b in
  * hexadecimal. */
 void output_set_bytes(json_t *object, const char *name, struct bytes b);
-/* Set "fields" or "fields_hex" to @hash (proto/fields.h), as an export does. */
+/* Add the encoded @hash (proto/fields.h) to @object as "fields", or as "fields_hex" if it is not text. */
 void output_set_fields(json_t *object, struct bytes hash);
 /* Print a line for each field of @hash: its name and its value, both quoted. */
 void output_fields(struct bytes hash);
@@ -16,7 +16,7 @@ void output_fields(struct bytes hash);
 void output_quoted(struct bytes b);
 /* Print @b on a terminal; quoted if it contains control characters or is not valid UTF-8. */
 void output_for_terminal(struct bytes b);
-/* Print @label, then @text from a node as output_for_terminal does. */
+/* Print @label as it is, then the untrusted @text through output_for_terminal. */
 void output_labeled(const char *label, const char *text);
 /* Print a value as a command's result; a newline follows on a terminal and in the shell only. */
 void output_value(const struct session *s, struct bytes b);

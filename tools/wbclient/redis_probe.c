@@ -66,8 +66,8 @@ static enum probe probe_address(struct bytes text, unsigned wait_ms)
     }
     enum probe result = PROBE_REFUSED;
     for (const struct addrinfo *a = found; a != NULL && result == PROBE_REFUSED; a = a->ai_next) {
-        /* A client port would log PING as a bad frame. So first send a request with only an id, which a
-         * client port answers and a Redis port does not. */
+        /* First send a native request with only an id, which a client port answers and a Redis port does not.
+         * Send PING only after silence, because a client port would log PING as a bad frame. */
         static const uint8_t empty_request[] = {0, 0, 0, 2, 8, 1};
         result = probe_socket(a, bytes_of(empty_request, sizeof empty_request), wait_ms);
         if (result == PROBE_SILENT) {

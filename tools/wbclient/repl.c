@@ -79,7 +79,7 @@ static unsigned char repl_complete(EditLine *editor, int key)
 static void repl_set_locale(void)
 {
     if (setlocale(LC_CTYPE, "") == NULL || MB_CUR_MAX == 1) {
-        (void)setlocale(LC_CTYPE, "C.UTF-8"); /* without this locale, only ASCII works */
+        (void)setlocale(LC_CTYPE, "C.UTF-8"); /* if this fails too, only ASCII can be typed */
     }
 }
 

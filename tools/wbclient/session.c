@@ -158,7 +158,7 @@ int session_report(struct session *s, int code, const char *message)
             s, code, "interrupted%s", code == WBCACHE_UNKNOWN ? "; the write may or may not happen" : "");
     }
     char text[MESSAGE_BYTES];
-    /* The library's messages begin with the call and the code's name, which we print ourselves. */
+    /* Strip a prefix such as "get: TIMEOUT: ", because session_print_error prints the code's name. */
     if (message != NULL && message[0] != '\0') {
         snprintf(text, sizeof text, "%s", words_behind_name(message, wbcache_code_name(code)));
     } else {
@@ -251,7 +251,7 @@ void session_catch(struct session *s, int number)
 {
     struct sigaction old, action = {.sa_handler = session_on_signal};
     catching = s;
-    /* keep ignoring, as nohup wants */
+    /* A signal that is ignored, such as SIGHUP under nohup, stays ignored. */
     if (sigaction(number, NULL, &old) == 0 && old.sa_handler != SIG_IGN) {
         sigaction(number, &action, NULL);
     }
@@ -297,7 +297,7 @@ static int session_open(struct session *s, const char *cluster)
         return EXIT_DONE;
     }
     int result = session_report(s, code, wbcache_errmsg(s->cache));
-    return code == WBCACHE_INVALID ? EXIT_USAGE : result; /* the addresses are not valid */
+    return code == WBCACHE_INVALID ? EXIT_USAGE : result; /* INVALID: bad addresses or settings */
 }
 
 void session_disconnect(struct session *s)

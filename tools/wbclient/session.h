@@ -49,7 +49,7 @@ struct session {
     const char *last_hint; /* the advice printed last, so that it is not repeated for each line */
     struct bytes meant;    /* a "did you mean" suggestion for the next session_usage, or empty */
     bool unanswered;       /* a call got no answer; see status_cluster_is_away */
-    bool progress_shown;   /* a progress line on standard error must be erased */
+    bool progress_shown;   /* a progress line is on standard error; erase it before printing */
     bool stdout_taken;     /* an export writes to standard output, so JSON reports go to standard error */
     uint64_t progress_ms;  /* when the progress line was last drawn */
     volatile sig_atomic_t signal; /* the signal that has interrupted the command, or 0 */
@@ -58,7 +58,7 @@ struct session {
 /* From now on, the signal @number sets s->signal and interrupts the library's calls instead of ending the
  * process. */
 void session_catch(struct session *s, int number);
-/* Call session_catch for SIGINT, SIGTERM and SIGHUP, unless commands are read from standard input. */
+/* Call session_catch for SIGINT, SIGTERM and SIGHUP. Does nothing if s->shell is set. */
 void session_catch_endings(struct session *s);
 /* Print a line on standard error, with the program's name and s->line. */
 void session_say(struct session *s, const char *format, ...) __attribute__((format(printf, 2, 3)));

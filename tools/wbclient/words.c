@@ -118,7 +118,7 @@ static const char *words_parse_line(struct words *w, struct bytes line)
         if (problem != NULL) {
             return problem;
         }
-        /* Store only the length: the text can still move in memory until it is complete. */
+        /* Store only the length, because w->text may still be reallocated. words_split sets the pointers. */
         w->items[w->count++] = bytes_of(NULL, w->text.len - from);
         buf_append_u8(&w->text, 0);
     }
@@ -220,7 +220,7 @@ bool words_harmless(struct bytes b)
     for (size_t i = 0; i < b.len; i++) {
         uint8_t c = b.data[i];
         bool control = (c < 0x20 && c != '\n' && c != '\t') || c == 0x7f;
-        /* Control characters above ASCII have two bytes in UTF-8. */
+        /* The control characters U+0080 to U+009F are 0xc2 0x80 to 0xc2 0x9f in UTF-8. */
         bool high_control = c == 0xc2 && i + 1 < b.len && b.data[i + 1] >= 0x80 && b.data[i + 1] < 0xa0;
         if (control || high_control) {
             return false;

@@ -11,7 +11,7 @@
 enum { WORDS_MAX = 2 * LIMIT_REQUEST_KEYS + 8 }; /* the longest mset, with its name and options */
 
 struct words {
-    struct buf text;     /* all words, each followed by a 0 byte that is not counted */
+    struct buf text;     /* all words, each followed by a 0 byte that its `len` does not count */
     struct bytes *items; /* point into text */
     size_t count;
 };
@@ -39,8 +39,8 @@ static inline int words_shown(struct bytes b)
 /* Take the next item from the comma-separated @list, and trim its blanks. After the last item, list->data is
  * NULL and the next call returns false. */
 bool words_next_item(struct bytes *list, struct bytes *item);
-/* Whether @b is safe to print on a terminal: it has no control characters other than newline and tab. Others
- * could clear the screen or enter commands. Does not check that @b is valid UTF-8. */
+/* Whether @b is safe to print on a terminal: it has no control characters other than newline and tab. Other
+ * control characters could clear the screen or enter commands. Does not check that @b is valid UTF-8. */
 bool words_harmless(struct bytes b);
 /* Strip the prefix that ends with @name from @message: "get: TIMEOUT: no answer" gives "no answer" for the
  * name "TIMEOUT". Returns all of @message if it has no such prefix. */

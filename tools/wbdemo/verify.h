@@ -15,8 +15,8 @@ struct verify_report {
     char example[256]; /* a key that is missing or wrong, "" when there is none */
 };
 
-/* Read table entry in @schema of the database @dsn, and judge each key. Returns false, with @errmsg, if the
- * database cannot be read. */
+/* Read the table `entry` in @schema of the database @dsn, and judge each key. Returns false, with @errmsg, if
+ * the database cannot be read. */
 bool verify_run(const struct ledger *ledger, const char *dsn, const char *schema, struct verify_report *out,
     char *errmsg, size_t errmsg_len);
 

@@ -189,7 +189,7 @@ static void send_writes(struct writer *w)
             int64_t chosen = next_key(w, s);
             if (chosen < 0) {
                 if (s->in_flight == 0) {
-                    s->left = 0; /* every key of the group has an unknown outcome */
+                    s->left = 0; /* give up: every key's last write has an unknown outcome */
                 }
                 break;
             }

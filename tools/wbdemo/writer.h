@@ -18,7 +18,7 @@ struct writer_options {
 struct writer_report {
     uint64_t acknowledged;
     uint64_t unknown;
-    uint64_t refused; /* certainly not done */
+    uint64_t refused; /* writes that were certainly not executed */
     uint64_t elapsed_ms;
     uint32_t group_count;
     uint64_t node;          /* the command's $WBDEMO_NODE; 0 if no command was run */

@@ -382,9 +382,9 @@ static enum pg_fence_step fence_claim_synced(struct pg_fence *f, struct pg_conne
 
 /* ---- migrate ----
  * Apply the next step to the schema, unless the schema has the wanted version. The version is read twice:
- * first without the migration lock, which the role may have no right to take; then under the lock, because
- * another migration may have run in between. The step and its COMMIT are sent together, so the server never
- * holds the step's locks while it waits for this node. */
+ * first without the migration lock, so that a role without the right to that lock succeeds if no step is due;
+ * then under the lock, because another migration may have run in between. The step and its COMMIT are sent
+ * together, so the server never holds the step's locks while it waits for this node. */
 
 enum { PIPELINE_SERVER, PIPELINE_LOOK, PIPELINE_LOCK, PIPELINE_STEP };
 

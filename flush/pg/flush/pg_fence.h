@@ -56,9 +56,9 @@ struct pg_fence {
 #define PG_STATEMENT_QUARANTINE        "wb_mirror"
 #define PG_STATEMENT_COMMIT            "wb_commit"
 
-/* The number of the advisory lock that each transaction of the group's flush holds (shared), so that
- * pg_locks shows its backends. It depends on schema (quoted), cluster and group only, and must never
- * change between versions. */
+/* Return the number of the advisory lock that each flush transaction of the group holds in shared mode, so
+ * that a new leader finds their backends in pg_locks. The number depends only on the quoted @schema, the
+ * cluster and the group, and must be the same in all releases. */
 uint64_t pg_fence_lock(const char *schema, const struct flush_identity *id);
 
 /* @schema is a valid name, and is copied. */
@@ -67,8 +67,8 @@ void pg_fence_deinit(struct pg_fence *f);
 
 /* Send the first pipeline on the ready connection @c. */
 void pg_fence_begin(struct pg_fence *f, struct pg_connection *c);
-/* Process a result, which the call takes over, or a sync. After PG_FENCE_FAILED the owner must close the
- * connection. */
+/* Pass in each result (the call takes it over) and each answered sync. After PG_FENCE_FAILED the owner must
+ * close the connection. */
 enum pg_fence_step pg_fence_result(struct pg_fence *f, PGresult *result);
 enum pg_fence_step pg_fence_synced(struct pg_fence *f, struct pg_connection *c);
 /* Drop the operation, whether it has ended or not. */

@@ -26,20 +26,21 @@ enum sent_kind {
     SENT_FINISH,    /* advance (to the same batch), quarantine copy, COMMIT */
     SENT_HEARTBEAT, /* BEGIN, advance (to the same batch), mappings, quarantine, resting groups, COMMIT */
 };
-/* The statements of one call of flusher.h, until all of them are answered. */
+/* The statements of one call of flusher.h, until all of them are answered. The "advance" is the statement
+ * that checks and updates the fence row (pg_send_advance). */
 struct sent {
     struct list link; /* in pg_flusher.sent */
     enum sent_kind kind;
     uint64_t id; /* of the batch; for a heartbeat, of the last batch */
     /* How many results are due, not counting the results that `tables` consumes. */
     int statements;
-    int advance; /* the index of flush_advance, whose result is the server's clock */
+    int advance; /* the index of the advance among the statements; -1 if a batch is sent again */
     int answered;
     bool locks_first; /* the statement before the advance locks the tables */
     int64_t clock_us;
     struct flush_shared *shared; /* of a heartbeat, or NULL */
-    /* NULL, or the batch that sends the rows and consumes their results. A batch that is sent again has only
-     * these statements. */
+    /* For a batch that is contended or has rows of mapped tables: sends the rows, and consumes their results.
+     * Otherwise NULL. A batch that is sent again has no other statements. */
     struct pg_table_batch *tables;
 };
 
@@ -160,8 +161,8 @@ static const char *sent_name(enum sent_kind kind)
 }
 
 /* Correct the class of @error by the statement of @sent that failed. Only the statements for a batch's rows,
- * and its COMMIT, can fail because of a row. A ROW error anywhere else becomes HALT: otherwise the flush
- * would isolate rows for ever, and find none. */
+ * and its COMMIT, can fail because of a row. A ROW error anywhere else, or one that isolation has not caught,
+ * becomes HALT: otherwise the flush would isolate rows for ever, and find none. */
 static void flusher_classify_error(
     const struct pg_flusher *f, const struct sent *sent, struct flush_error *error)
 {
@@ -171,7 +172,7 @@ static void flusher_classify_error(
     } else if ((sent->kind == SENT_BATCH || sent->kind == SENT_ISOLATE) &&
                sent->answered - 1 > sent->advance) {
         error->in_rows = true;
-        if (sent->tables != NULL) { /* only COMMIT is left, which runs the deferred triggers */
+        if (sent->tables != NULL) { /* COMMIT has failed, which runs the deferred triggers */
             pg_tables_blame_rows(error);
         }
     }
@@ -220,7 +221,8 @@ static bool sent_check_result(struct sent *sent, const PGresult *result, struct 
 static void flusher_report_faults(
     struct pg_flusher *f, uint64_t id, const struct flush_fault *faults, uint32_t n, uint32_t tries)
 {
-    if (tries > 1 || (n > 0 && tries > 0) || !f->impatient) { /* otherwise the batch only probed for locks */
+    /* Do not log a yielding batch that has passed its first try, or was stopped by its probes for locks. */
+    if (tries > 1 || (n > 0 && tries > 0) || !f->impatient) {
         log_info(f->client.config.logger, "flush-isolated",
             "group=%" PRIu32 " batch=%" PRIu64 " refused=%" PRIu32 " tries=%" PRIu32, f->group, id, n, tries);
     }
@@ -333,7 +335,7 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
     if (f->fence.operation == PG_FENCE_ACQUIRE) {
         flusher_log_ended_backends(f);
     }
-    struct pg_fence ended = f->fence; /* the event may begin another operation */
+    struct pg_fence ended = f->fence; /* a copy: the event below may begin another operation */
     pg_fence_reset(&f->fence);
     if (f->slots != NULL && ended.operation != PG_FENCE_ACQUIRE) {
         flusher_reset(f); /* release the slot: the next call may come much later */
@@ -403,7 +405,7 @@ static void flusher_begin_fence_operation(struct pg_flusher *f, enum pg_fence_op
     CHECK(!f->client.closing && f->fence.operation == PG_FENCE_NONE && list_empty(&f->sent) &&
           f->isolated == 0);
     if (f->holds_fence) {
-        flusher_reset(f); /* an acquire needs a new session, where its statements are not prepared yet */
+        flusher_reset(f); /* reconnect: an acquire cannot prepare its statements twice on a connection */
     }
     f->fence.operation = kind;
     if (f->client.conn == NULL) {

@@ -6,7 +6,7 @@
 
 #include "flush/pg/flush/pg_fence.h"
 
-/* The identity under which this connection has acquired the fence. */
+/* What each fenced transaction presents to prove that this connection holds the fence. */
 struct pg_holder {
     struct flush_identity id;
     uint64_t epoch;

@@ -38,7 +38,7 @@ struct step {
     } kind;
     const struct table_part *part;
     bool returns;   /* the result is an array of places */
-    bool *prepared; /* if the statement only prepares another: the flag to clear on failure; else NULL */
+    bool *prepared; /* for a prepare: its flag in pg_tables.prepared, to clear on failure; else NULL */
 };
 
 struct pg_table_batch {
@@ -46,7 +46,7 @@ struct pg_table_batch {
     uint64_t id;
     bool isolate, yields, contended, again;
     struct table_write write;
-    struct table_search search; /* an ordinary batch is just the first try */
+    struct table_search search; /* a batch that does not isolate uses only the first try: all rows */
     struct buf steps;           /* of struct step, oldest first */
     /* A bit for each place: the row is stored exactly as it was sent. */
     uint8_t *exact;
@@ -79,7 +79,8 @@ void pg_tables_blame_mappings(struct flush_error *error)
 static void batch_execute(
     struct pg_table_batch *b, uint32_t number, struct step step, const struct pg_params *ps);
 
-/* Send the check that the @n mappings in @maps and their tables are unchanged. @b is NULL in a heartbeat. */
+/* Send the check that the @n mappings in @maps and their tables are unchanged. @b is the batch that reads the
+ * result, or NULL in a heartbeat. */
 static void tables_send_check_of(
     struct pg_tables *t, struct pg_table_batch *b, const struct map *const *maps, uint32_t n)
 {
@@ -378,7 +379,7 @@ static void batch_send_writes(struct pg_table_batch *b)
         batch_send_lock_timeout(b, YIELD_MS);
     }
     if (b->write.n_tables > 0) {
-        if (b->yields) { /* locking after the fence row cannot deadlock with so short a timeout */
+        if (b->yields) { /* lock the tables after the fence row: the short timeout averts a deadlock */
             pg_table_batch_send_lock(b);
             batch_expect(b, (struct step){.kind = STEP_TABLES});
         }

@@ -6,7 +6,7 @@
 
 #include "flush/pg/flush/pg_fence.h"
 
-/* Each mapping has four statements: write, delete, and one to lock the rows for each of these two. */
+/* Each mapping has four statements: write, delete, lock the rows to write, and lock the rows to delete. */
 enum { PG_TABLES_STATEMENTS = 4 };
 
 /* What the batches of one connection share. */

@@ -1,5 +1,5 @@
 /* Read the results of the loader's statements: those of SCHEMA_LOAD as a load_result, those of
- * SCHEMA_FIND_EXPIRED as keys. Nothing here trusts the tables' content. */
+ * SCHEMA_FIND_EXPIRED as keys. Every row is validated, as it may have been written by hand. */
 #ifndef WB_FLUSH_PG_LOAD_ANSWER_H
 #define WB_FLUSH_PG_LOAD_ANSWER_H
 
@@ -8,8 +8,8 @@
 #include "flush/loader.h"
 
 /* The most bytes that the server sends for a valid hash: its names and values, each with a length of 4 bytes.
- * The worst case is a binary text of one byte: 2 bytes in our format, and 8 from the server (the length, \x
- * and two digits). */
+ * The worst case is a name or value of one byte that is not text: 2 bytes in our format, and 8 from the
+ * server (the length, \x and two digits). */
 enum { PG_LOAD_FIELDS_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
 
 struct pg_load_answer {

@@ -7,10 +7,10 @@
 #include "proto/base/list.h"
 #include "proto/maps.h"
 
-/* The most bytes of values in one answer. Each of the n keys of a load may use 1/n of this limit; a running
- * sum in SQL would cost more. A key with a longer value is reported in `later`, to be loaded again among
- * fewer keys. (A database whose encoding is not UTF-8 measures the fields in its own encoding, so an answer
- * can be somewhat longer.) */
+/* The most bytes of values in one answer. Each of the n keys of a load may use 1/n of this limit, which is
+ * cheaper to enforce in SQL than a running sum. A key with a longer value is reported in `later`, to be
+ * loaded again among fewer keys. (A database whose encoding is not UTF-8 measures the fields in its own
+ * encoding, so an answer can be somewhat longer.) */
 enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
 enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_EXPIRED };
@@ -28,8 +28,8 @@ struct pg_load_request {
     uint32_t asked;            /* only the first `asked` keys were sent */
     uint32_t value_bytes_max;  /* each key's share of PG_LOAD_ANSWER_BYTES */
     uint32_t fields_bytes_max; /* that share, for a hash */
-    /* PG_LOAD_LIST, which also uses `id` and `keys_max`. `keys` holds the first key of the range, of this
-     * length, followed by the last key. */
+    /* PG_LOAD_LIST, which also uses `id` and `keys_max`. `keys` holds the range's first key, of `first_len`
+     * bytes, followed by its last key. */
     size_t first_len;
     /* PG_LOAD_EXPIRED. A search has two results; the first only confirms that the time limit is set. */
     uint64_t before_ms;

@@ -148,7 +148,7 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
         table_answer_texts(result, i, TABLE_READ_TEXTS, map->n_fields - map->n_keys, texts + map->n_keys);
         map_join_value(map, texts, value);
     }
-    /* A row that the server has left out although it had the full limit will never fit. */
+    /* If the server has left the value out although this key was allowed LIMIT_VALUE_BYTES, it never fits. */
     bool too_long = sent ? value->len > LIMIT_VALUE_BYTES : r->value_bytes_max == LIMIT_VALUE_BYTES;
     if (too_long) {
         a->bad[a->result.bad_n++] = key;

@@ -5,9 +5,9 @@
  *         \-----------> failed
  *
  * PostgreSQL answers in the order of sending. If no value fits in the answer to a load
- * (PG_LOAD_ANSWER_BYTES), or one row cannot be sent, the loader sends the request again, after the others,
- * for half of its keys; the rest are `later`. The loader keeps that smaller limit for the next loads, and
- * doubles the limit after each answer in which everything fits. */
+ * (PG_LOAD_ANSWER_BYTES), or the server cannot convert a row to UTF-8, the loader sends the request again
+ * with half of its keys, and reports the other keys in load_result.later. The loader keeps that smaller limit
+ * for the next loads, and doubles the limit after each answer in which everything fits. */
 #include "flush/pg/load/pg_loader.h"
 
 #include <inttypes.h>

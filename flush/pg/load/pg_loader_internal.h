@@ -11,7 +11,7 @@ enum loader_state {
     LOADER_IDLE,  /* before the first call */
     LOADER_FIRST, /* connecting for the first time: requests wait */
     LOADER_UP,    /* requests are sent */
-    LOADER_DOWN   /* requests fail; the loader waits for the next attempt to connect, or makes one */
+    LOADER_DOWN   /* requests fail; the loader is reconnecting, or waits to reconnect */
 };
 
 struct pg_loader {
@@ -54,7 +54,7 @@ void loader_go_down_in_recovery(struct pg_loader *l);
  * false in the second case: the caller must send the load again, with fewer keys. */
 bool loader_adapt_load_size(
     uint32_t *keys_per_load, const struct pg_load_request *r, const struct pg_load_answer *a);
-/* Write @key in PostgreSQL's notation, for a query by hand; a long key is cut. */
+/* Write @key as a bytea literal, such as \x6b31, for an operator's query. A long key is cut. */
 void loader_key_as_hex(struct bytes key, char *out, size_t size);
 
 /* ---- pg_loader_tables.c ---- */

@@ -27,7 +27,7 @@ enum {
     TABLE_LOG_MS = 10000,   /* the shortest time between two warnings about one table */
 };
 
-/* What this connection knows of one definition of a mapping. */
+/* This connection's state for one mapping. A changed mapping has another hash, and gets a new struct. */
 struct loader_table {
     struct list link; /* in pg_loader.tables */
     uint64_t hash;
@@ -120,8 +120,8 @@ static void loader_fail_table_request(
     loader_fail_request(l, r, error);
 }
 
-/* Begin the transaction of @r. Only a mapping of level LEVEL_SHARED_TABLES or higher may rely on row-level
- * policies; a schema with such a mapping has the function that SCHEMA_TRUST_POLICIES calls. */
+/* Begin the transaction of @r. For a mapping of LEVEL_SHARED_TABLES or higher, also accept row-level policies
+ * that hide no row. A schema with only older mappings may lack the function that checks this. */
 static void loader_begin_table_read(struct pg_loader *l, struct pg_load_request *r, unsigned timeout_ms)
 {
     pg_load_request_begin_table(l->client.conn, timeout_ms);

@@ -1,8 +1,8 @@
 /* Connect, LISTEN, query whether the triggers are installed, then receive notifications.
  *
- * The query follows the commit of LISTEN. So PostgreSQL notifies us of all later changes, and the event `all`
- * covers earlier changes. The watcher repeats the query every few seconds, and after each notification that
- * is not a key, such as the "*" that <schema>.watch() sends. */
+ * LISTEN commits before the query runs. When the query first finds a trigger, the watcher fires `all` for the
+ * changes so far; PostgreSQL notifies it of all later ones. The watcher repeats the query every few seconds,
+ * and after each notification that is not a key, such as the "*" that <schema>.watch() sends. */
 #include "flush/pg/load/pg_watcher.h"
 
 #include <inttypes.h>

@@ -86,7 +86,7 @@ static void describe_key(
 {
     *out = (struct admin_key){.key = key};
     if (e == NULL || e->maybe_changed) {
-        return; /* an invalidated copy says nothing about the key either */
+        return; /* an invalidated copy counts as not in memory */
     }
     bool expired = state_entry_expired(e, stamp_ms);
     out->in_memory = true;
@@ -299,7 +299,7 @@ static void eval_quarantine_drop(struct admin *ad, struct group_request *r)
     admin_wait_for_entries(ad, r);
 }
 
-/* Propose one entry with the next keys. False: it was rejected, and @r is finished. */
+/* Propose one Forget with the next keys of @r. False: it was rejected, and @r is finished. */
 static bool admin_propose_forget(struct group_context *g, struct group_request *r)
 {
     struct group_admin *a = r->admin;
@@ -542,7 +542,7 @@ void admin_on_applied(struct admin *ad, uint64_t index, bool effect)
 void admin_evaluate(struct admin *ad, struct group_request *r)
 {
     struct group_admin *a = r->admin;
-    /* A leader without a lease may have been replaced, and may not know the latest state. */
+    /* Wait for the lease first: without it, this leader may have been replaced, and its state be old. */
     if (!a->begun && request_wait_for_lease(r)) {
         return;
     }

@@ -18,8 +18,8 @@ struct admin {
 
 /* Evaluate @r, a GROUP_ADMIN. */
 void admin_evaluate(struct admin *ad, struct group_request *r);
-/* An entry that this leader proposed has applied as @index. @effect: it is a QuarantineDrop, Forget,
- * LossAcknowledged or Members that has changed the state. */
+/* An entry that this leader proposed has applied as @index. @effect is true if the entry is a QuarantineDrop,
+ * Forget, LossAcknowledged or Members, and has changed the state. */
 void admin_on_applied(struct admin *ad, uint64_t index, bool effect);
 
 #endif

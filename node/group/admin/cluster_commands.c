@@ -3,7 +3,8 @@
 #include "proto/base/check.h"
 #include "proto/pb.h"
 
-/* Long enough for a migration of the schema, but too short to affect the upgrade to a later release. */
+/* How long an upgrade stays urgent: enough to migrate the schema, but over before another release is
+ * installed. */
 enum { URGENT_MS = 10 * 1000 };
 
 void cluster_commands_raise_level(struct cluster_commands *c, uint32_t level)

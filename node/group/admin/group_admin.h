@@ -28,10 +28,10 @@ enum group_admin_kind {
     ADMIN_MEMBERS, /* a new list of nodes; UNAVAILABLE if another list came first */
 };
 
-/* Limits for requests of operators; beyond them they get INVALID and a message. */
+/* Limits for requests of operators. A request beyond a limit gets INVALID, unless noted otherwise. */
 enum {
-    ADMIN_DROP_KEYS_MAX = 256, /* each costs a log entry */
-    ADMIN_LIST_COUNT_MAX = 1000,
+    ADMIN_DROP_KEYS_MAX = 256,   /* each costs a log entry */
+    ADMIN_LIST_COUNT_MAX = 1000, /* a higher count is reduced to this */
     ADMIN_BATCH_ROWS_MAX = 65535,
     ADMIN_BATCH_BYTES_MIN = 1024,
     ADMIN_BATCH_BYTES_MAX = 64 * 1024 * 1024,
@@ -76,9 +76,8 @@ struct admin_difference {
     uint64_t version, row_version; /* row_version 0: there is no row, or it is unreadable */
 };
 
-/* A version in a Forget that matches any copy that the replica could evict. Such copies are no replicated
- * state, so this needs no feature level: a release that does not know the value finds no key with that
- * version. */
+/* A version in a Forget that matches any copy that the replica could evict. This needs no feature level: such
+ * copies are not replicated state, and an older release just finds no key with this version. */
 #define FORGET_ANY_VERSION UINT64_MAX
 
 struct verify; /* see verify.c */
@@ -105,7 +104,7 @@ struct group_admin {
     uint64_t cursor;     /* VERIFY: in and out; see state_scan */
     struct bytes prefix; /* VERIFY; borrowed */
     uint32_t one_in;     /* VERIFY: compare 1/one_in of the keys, chosen by their hash; 0 and 1: all */
-    bool hold;           /* UPGRADE: keep the present feature level, or let it rise again */
+    bool hold;           /* UPGRADE: true keeps the present feature level, false lets it rise again */
     /* MEMBERS: the next list of nodes, borrowed; NULL: only prove that this node leads */
     const struct members *members;
     /* out */

@@ -23,7 +23,7 @@ struct upgrade_plan upgrade_plan(const struct upgrade_view *view)
         common = node->level_max < common ? node->level_max : common;
         answered_ms = node->answered_ms < answered_ms ? node->answered_ms : answered_ms;
     }
-    /* Even the level in force may lack its schema: the database was adopted, or restored from a backup. */
+    /* Always ask for this level's schema: an adopted or restored database may have an older one. */
     struct upgrade_plan plan = {.level = view->level, .schema_version = level_schema_version(view->level)};
     if (view->held) {
         plan.state = UPGRADE_HELD;

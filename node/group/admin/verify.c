@@ -354,7 +354,7 @@ static bool compare_key(struct group_context *g, struct group_admin *a, struct i
         return false;
     }
     if (kind != DIFFERENCE_NONE && e->mapped && !item->suspect) {
-        item->suspect = true; /* a mapped row has no version to show a flush in between: look twice */
+        item->suspect = true; /* load it once more: a mapped row has no version that would reveal a flush */
         return false;
     }
     a->compared++;

@@ -1,10 +1,10 @@
-/* Compares memory with the database. One request (ADMIN_VERIFY in group_admin.h) collects the keys of a part
- * of the table, loads their rows, and compares. Pure.
+/* Compares memory with the database. One request (ADMIN_VERIFY in group_admin.h) collects some of the keys in
+ * memory, loads their rows, and compares. Pure.
  *
- * Only clean keys can be compared, because only of them PostgreSQL must have the row. A key counts as clean
- * if it is clean with the same version both when the load is sent and when the rows arrive, and if this node
- * was the leader all the time. Then no flush has written the row in between: only the leader flushes, and a
- * batch begins when its command applies here. Two cases remain:
+ * Only clean keys can be compared, because the row of a dirty key is expected to differ. A key counts as
+ * clean if it is clean with the same version both when the load is sent and when the rows arrive, and if this
+ * node was the leader all the time. Then no flush has written the row in between: only the leader flushes,
+ * and a batch begins when its command applies here. Two cases remain:
  * - The key left memory and came back meanwhile. If the flush wrote the row while it was being loaded, the
  *   row's version is above all versions that had applied when the load was sent. Such a key is loaded again.
  * - The database went back in time (Rewind). All keys are loaded again.

@@ -9,8 +9,8 @@
 /* The pause after an attempt that met a lock or made no progress: at least 200 ms, and four times as long as
  * the last attempt took. So other rows get the flush for most of the time. */
 enum { RESUME_PAUSE_MS = 200, RESUME_PAUSE_PER_ATTEMPT = 4 };
-/* Keys of one table in an attempt. If the last attempt met a lock, they are so few that the search for locked
- * rows can try each one (table_write_search.h). */
+/* The most keys of one table in a Resume. After an attempt that met a lock, the limit is so low that the
+ * search for locked rows can try each row (table_write_search.h). */
 enum { RESUME_KEYS = 4096, RESUME_KEYS_AFTER_LOCK = 32, RESUME_BYTES_MAX = 256 * 1024 };
 /* How often the fence is acquired again, while rows wait for a group that has not noticed a rewind. */
 enum { REFRESH_MS = 400 };
@@ -45,8 +45,8 @@ void aside_note_acquisition(struct aside *a)
         const struct group_context *other = g->siblings->all[i];
         bool current =
             other->leader_ready || other->env.keeps_up == NULL || other->env.keeps_up(other->env.data);
-        /* A batch of rewrites in flight may have been committed just before the database went back in time
-         * again, and will then count as flushed. So it counts as known, too. */
+        /* While a group writes rows again after a rewind, expect its batches in flight in the database, too.
+         * Such a batch may have committed just before a second rewind, and would still count as flushed. */
         bool rewrites = !list_empty(&other->state.rewrites) || !list_empty(&other->state.remakes);
         uint64_t known = rewrites ? other->state.newest_batch : other->state.last_batch;
         a->last_batches[i] = current ? known : UINT64_MAX;
@@ -69,7 +69,8 @@ static bool others_may_be_unaware(const struct aside *a)
     return false;
 }
 
-/* From which time on rows must wait, because some group must first write older rows again. */
+/* Find the times of the earliest rewrite and remake (state_order.h) that any group has yet to flush. They
+ * decide which rows of the next batch must wait. */
 static struct state_order find_rewrite_order(const struct aside *a)
 {
     struct group_context *g = a->context;
@@ -170,7 +171,7 @@ uint64_t aside_resumed_index(const struct aside *a)
 void aside_turn(struct aside *a, const struct flush_view *view)
 {
     struct group_context *g = a->context;
-    /* Retries of the quarantine wait for the other groups, too. */
+    /* Go on for quarantined keys, too: their retries also wait for the other groups' rewrites. */
     if (g->state.aside_entries == 0 && g->state.quarantined == 0) {
         return;
     }

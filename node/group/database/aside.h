@@ -2,8 +2,9 @@
  * Pure.
  *
  * A key is set aside while another program has locked its row. After the database went back in time, a delete
- * that can cascade is also set aside, until all groups have rewritten the rows that it could reach. Later
- * writes wait for a delete that is repeated (node/state/state_order.h). */
+ * that can cascade is also set aside, until all groups have rewritten the rows that it could reach. If such a
+ * delete must be repeated, later writes of those tables are set aside until it is done
+ * (node/state/state_order.h). */
 #ifndef WB_NODE_ASIDE_H
 #define WB_NODE_ASIDE_H
 
@@ -11,8 +12,9 @@
 
 struct aside_table {
     uint64_t resume_at_ms; /* 0: at once */
-    uint32_t waited; /* how many keys waited before the last Resume; 0: that attempt was judged already */
-    bool locked;     /* a resumed row was found locked again */
+    /* Keys that waited before the last Resume; fewer now means progress. 0 once that was checked. */
+    uint32_t waited;
+    bool locked; /* a resumed row was found locked again */
 };
 
 struct aside {
@@ -23,13 +25,13 @@ struct aside {
      * UINT64_MAX: not known. Owned. */
     uint64_t *last_batches;
     uint64_t acquisitions;  /* flush_session.acquisitions at that time */
-    uint64_t refresh_at_ms; /* when the fence may be acquired again, to read the other groups' rows */
+    uint64_t refresh_at_ms; /* when to acquire the fence again, to reread the other groups' fence rows */
 };
 
 void aside_deinit(struct aside *a);
 /* Propose a Resume if one is due. */
 void aside_turn(struct aside *a, const struct flush_view *view);
-/* The log index of this leader's last Resume, or 0. Its keys have waited long enough, and are due at once. */
+/* The log index of this leader's last Resume, or 0. Writes up to that index are flushed without delay. */
 uint64_t aside_resumed_index(const struct aside *a);
 /* Call this after each turn of the flush session. */
 void aside_note_acquisition(struct aside *a);

@@ -4,8 +4,8 @@
 
 #include "node/group/group_context.h"
 
-/* A bit in the loader's token says whose answer it is; a token without either is the read-through's. A node
- * whose groups share a loader uses the bits above these. */
+/* These bits of a loader's token say which part gets the answer; with neither, the read-through gets it. The
+ * higher bits are left to the node, whose groups share a loader. */
 #define LISTING_TOKEN (UINT64_C(1) << 46)
 #define VERIFY_TOKEN  (UINT64_C(1) << 47)
 
@@ -17,8 +17,8 @@ void database_load_keys(
  * itself. */
 const char *database_check_result(
     struct group_context *g, const struct load_result *result, uint64_t last_batch);
-/* Was @result read under the present mappings? @maps_changes is group_context.maps_changes at the time of the
- * question. If the database has other mappings, the flush session is told to fetch them. */
+/* Was @result read under the present mappings? @maps_changes is group_context.maps_changes at the time when
+ * the query was sent. If the database has other mappings, the flush session is told to fetch them. */
 bool database_check_maps(struct group_context *g, const struct load_result *result, uint32_t maps_changes);
 
 /* The version of @row. A table without a version column gives none: then it is a hash of the row's content,

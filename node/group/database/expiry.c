@@ -155,7 +155,8 @@ uint64_t expiry_search_turn(struct expiry_search *s)
     return s->next_at_ms;
 }
 
-/* The rows may have changed since the search, so they are only loaded here. The loaded row decides. */
+/* Only start loads here: a row may have changed since the search, and is deleted only if the loaded row has
+ * expired, too. */
 void expiry_search_on_found(struct expiry_search *s, const struct bytes *keys, uint32_t n)
 {
     if (s->unanswered > 0) {
@@ -175,8 +176,8 @@ void expiry_search_on_found(struct expiry_search *s, const struct bytes *keys, u
             loads_start(&g->loads, keys[i]);
         }
     }
-    /* A full answer means that there are more. But searching again at once would only find the stuck rows
-     * again. */
+    /* A full answer means that more rows have expired, so search again soon. But not if half of the rows are
+     * stuck: the search would mostly find those again. */
     if (n == SEARCH_KEYS && stuck < SEARCH_KEYS / 2) {
         s->next_at_ms = s->groups->now_ms + SEARCH_SOON_MS;
     }

@@ -21,7 +21,7 @@ struct expiry {
 struct expiry_search {
     struct group_siblings *groups;
     uint64_t next_at_ms;
-    uint32_t unanswered; /* questions to the database, one for each table */
+    uint32_t unanswered; /* queries in flight, one for each table */
     uint32_t last_group; /* whose loader, clock and mappings the last search used */
 };
 

@@ -285,7 +285,7 @@ void flush_driver_on_set_aside(struct flush_driver *d, uint64_t batch, uint32_t 
 
 void flush_driver_on_applied(struct flush_driver *d, const Wblog__Entry *entry)
 {
-    switch (entry->command_case) { /* those of propose_flush_command */
+    switch (entry->command_case) { /* the commands that propose_flush_command makes */
     case WBLOG__ENTRY__COMMAND_GENESIS:
     case WBLOG__ENTRY__COMMAND_CLAIMED:
     case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:

@@ -14,8 +14,8 @@ struct flush_driver {
     struct quarantine_retries retries;
     struct sent_batch batch;
     uint32_t commands_in_flight; /* of the session: proposed in this term, and not applied */
-    /* Set by each turn: the session has read the database's clock, but needs a valid lease to use that
-     * time. */
+    /* Set by each turn: the session has read the database's clock for fresh_as_of, and may use that time only
+     * under a valid lease, which this leader lacks now. */
     bool needs_lease;
     uint64_t rows_flushed, batches_flushed;
 };

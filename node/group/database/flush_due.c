@@ -1,9 +1,9 @@
 #include "node/group/database/flush_due.h"
 
 enum {
-    COUNT_EVERY_MS = 5, /* while a batch is in flight */
-    /* A row is overdue when its age exceeds twice the flush age plus this. Waiting longer coalesces few
-     * writes. */
+    COUNT_EVERY_MS = 5, /* how often due rows are counted while a batch is in flight */
+    /* A row is overdue when its age exceeds twice the flush age plus this. Its batch then begins even if it
+     * is not full and another batch is in flight. */
     OVERDUE_MS = 100,
     BURST_DIVISOR = 10, /* under the rate limit, a batch has at most the rows of a tenth of a second */
 };

@@ -6,8 +6,8 @@
 
 enum {
     TRIM_ROWS_MAX = 32768, /* keys whose retention one Trim ends: a few milliseconds on every replica */
-    /* A quarantine of up to this size is copied with each batch that changes it, a larger one after a
-     * pause. */
+    /* A quarantine of up to this size is copied to the database after each change. A larger one is copied
+     * with pauses between the copies. */
     SMALL_COPY_ROWS = 64,
 };
 
@@ -127,7 +127,8 @@ void heartbeat_handle_answer(struct group_context *g)
         g->flush.heartbeat.answered = false;
         propose_trim(g);
     }
-    /* The answer has the database's clock. Pass it on to the resting groups that had joined. */
+    /* The answer has the database's clock. Pass it on to the resting groups whose heartbeats were sent
+     * along. */
     struct flush_shared *shared = &g->flush.shared;
     while (shared->clock_us != 0 && shared->n > 0) {
         const struct flush_resting *row = &shared->rows[--shared->n];

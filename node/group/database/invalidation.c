@@ -13,7 +13,8 @@ enum {
 
 struct deferred_key {
     struct deferred_key *next;
-    uint64_t index; /* the applied index at that time; once the flush has passed it, the batch has ended */
+    /* the applied index when it was deferred; once the flush passes that, its batch has ended */
+    uint64_t index;
     uint32_t len;
     uint8_t data[];
 };
@@ -132,7 +133,8 @@ void invalidation_add_all(struct invalidation *inv)
 
 /* ---- In each turn ---- */
 
-/* Invalidate keys that were invalidated during their load, now that their requests have been answered. */
+/* Invalidate the copies whose rows may have changed during their load. This comes after the turn's requests,
+ * so that those that waited for the load could still use the copy. */
 static void invalidate_finished_loads(struct invalidation *inv)
 {
     struct group_context *g = inv->context;
@@ -143,8 +145,8 @@ static void invalidate_finished_loads(struct invalidation *inv)
     }
 }
 
-/* Invalidate deferred keys whose batch has ended. If state_passed_index has passed it but the key is still in
- * a batch, that batch is a retry of the quarantine, and the key is deferred again. */
+/* Invalidate deferred keys whose batch has ended. A key that is in a batch even so, such as a retry of the
+ * quarantine, is deferred again. */
 static void invalidate_deferred(struct invalidation *inv)
 {
     struct group_context *g = inv->context;

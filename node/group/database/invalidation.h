@@ -8,8 +8,8 @@
  * - A key in a batch in flight may have been committed before the other program's change, and would then
  *   become clean with an old value. So its invalidation is deferred until the batch has ended.
  *
- * To invalidate all rows, a sweep visits the whole table, a part in each turn. A second sweep runs once the
- * batches that were in flight have ended. */
+ * To invalidate all rows, a sweep visits all keys in memory, a part in each turn. A second sweep runs once
+ * the batches that were in flight have ended. */
 #ifndef WB_NODE_INVALIDATION_H
 #define WB_NODE_INVALIDATION_H
 

@@ -8,8 +8,8 @@
  * it still get the row, as a row that changes all the time could not be read otherwise; then the copy is
  * dropped.
  *
- * A load is held when its row differs from a retained copy in memory: it ends when that copy has been
- * removed. */
+ * A load is held when its row differs from a retained copy in memory: its requests wait until a log entry has
+ * removed or replaced that copy. */
 #ifndef WB_NODE_LOADS_H
 #define WB_NODE_LOADS_H
 
@@ -18,7 +18,7 @@
 #include "proto/base/hash_table.h"
 
 struct load {
-    struct list link;          /* in load_batch.loads, or a list of struct loads */
+    struct list link;          /* in load_batch.loads, or in one of the lists in `struct loads` */
     struct list waits;         /* of load_wait.of_load */
     struct hash_link in_table; /* of loads.by_key */
     bool dead;
@@ -47,7 +47,7 @@ struct load_wait {
 struct load_batch {
     struct list link; /* in loads.sent */
     uint64_t token;
-    uint64_t last_batch;   /* the group's, at the time of sending; a database without it went back in time */
+    uint64_t last_batch;   /* state.last_batch at the time of sending; the database must have that batch */
     uint32_t maps_changes; /* group_context.maps_changes at the time of sending */
     const struct map *map; /* of all its keys, or NULL; valid as long as the mappings have not changed */
     struct list loads;
@@ -64,7 +64,7 @@ struct loads {
     struct list held;
     struct list postponed;
     uint32_t written_n;      /* how many loads have `written` set */
-    struct list invalidated; /* finished, and no longer in the table: their keys must be forgotten */
+    struct list invalidated; /* finished loads, no longer in by_key, whose copies must be invalidated */
     uint64_t last_token;
 };
 
@@ -87,7 +87,7 @@ void loads_invalidate_key(struct loads *l, struct bytes key);
 void loads_invalidate_all(struct loads *l);
 /* Move up to @max fresh loads of one table to a new batch, to send it; NULL: there are none. */
 struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct maps *maps);
-/* Remove the batch of @token from those that were sent, now that it is answered; NULL: it was cancelled. */
+/* Take the answered batch of @token out of `sent`: the "removed batch" below. NULL: it was cancelled. */
 struct load_batch *loads_remove_batch(struct loads *l, uint64_t token);
 /* Finish a load of a removed batch, or a held one. Requests that wait for nothing else are moved to
  * @ready. */

@@ -3,7 +3,7 @@
  *   an operator asks for it                   at once
  *   a foreign key's parent has arrived        at once, with the descendants that wait for nothing else
  *   it was written since the refusal          soon
- *   a parent is still to be inserted          in a sample, and rarely: that parent may never arrive
+ *   a parent is still to be inserted          rarely, in a sample, in case that parent never arrives
  *   its table has begun to accept rows again  at once
  *   its table refuses all rows                in a sample: soon the first time, then at a random time
  *   any other                                 with growing pauses
@@ -32,13 +32,14 @@ enum {
     /* A row that a foreign key refuses is retried soon this many times, as a parent that this node does not
      * know of may be about to be flushed. */
     FOREIGN_KEY_ATTEMPTS = 8,
-    /* The pauses of a row that waits for a parent begin as if it had been refused this much more often. */
+    /* Added to the attempts of a row that waits for a parent, so that its back-off starts with long
+     * pauses. */
     WAITING_ATTEMPTS = 5,
     /* Longer cycles of references are not noticed, and wait like rows whose parent never arrives. */
     CYCLE_ROWS_MAX = 8,
     BATCH_ROWS_MAX = 256,
-    /* A table counts as refusing all rows after this many refusals with one SQLSTATE, if more than a batch of
-     * its rows is in quarantine. */
+    /* A table counts as refusing all rows after this many refusals with one SQLSTATE, if more than
+     * BATCH_ROWS_MAX of its rows are in quarantine. */
     REFUSALS_MIN = 32,
     SAMPLE_ROWS_MAX = 32,
     SAMPLE_PAUSE_MS = 100,
@@ -73,13 +74,13 @@ struct retry {
 };
 
 struct retry_table {
-    struct list due; /* rows for samples */
+    struct list due; /* due rows that may go only in a sample */
     /* The table's most frequent SQLSTATE, by majority vote: each refusal with this code adds one to
      * `refusals`, each other one subtracts one. The count restarts when a row that was refused with this code
      * is accepted. */
     char sqlstate[6];
     uint32_t refusals;
-    bool passed; /* such a row was accepted; the other refusals of its batch are not counted yet */
+    bool passed; /* such a row was accepted: reset `refusals` once its batch's refusals are counted */
     uint64_t mended_stamp_ms; /* when the table last stopped refusing all rows */
 };
 
@@ -87,13 +88,13 @@ struct retry_plan {
     uint32_t maps_changes; /* group_context.maps_changes; new mappings end the plan */
     struct list rows;      /* the sweep takes the first, and makes it the last */
     uint64_t n_rows;
-    struct list due; /* rows for whole batches */
+    struct list due; /* due rows that may go in a full-size batch */
 
     uint64_t changes;     /* state.quarantine_changes when the sweep began */
     bool outdated;        /* another sweep is needed */
     uint64_t unswept;     /* rows that the sweep has yet to visit */
     uint64_t sweep_at_ms; /* when the sweep may go on */
-    uint64_t next_ms;     /* when the next row becomes due, of those scheduled since the sweep began */
+    uint64_t next_ms;     /* the earliest due time of the rows scheduled since the sweep began */
 
     bool sampling; /* the last batch was a sample */
     uint64_t sample_at_ms;
@@ -282,8 +283,8 @@ static uint64_t retry_pause_ms(
         uint64_t rows = rs->context->state.quarantined_rows[state_entry_row(q->entry)->map->index];
         if (table->refusals >= REFUSALS_MIN && rows > BATCH_ROWS_MAX) {
             /* A row's first refusal may only mean that its whole batch was given up, so it is tried soon.
-             * Later attempts are spread at random, such that one or two rows of the table are due in each
-             * shortest pause: that is enough to notice a repair soon. */
+             * Later attempts are spread at random, so that one or two rows of the table are due per minimum
+             * pause (1 s by default). That is enough to notice a repair soon. */
             *in_sample = true;
             return q->attempts == 1 ? SOON_MS
                                     : bytes_hash(state_entry_key(q->entry), q->refused_stamp_ms) %

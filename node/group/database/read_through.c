@@ -6,8 +6,8 @@
 
 enum {
     LOAD_KEYS_MAX = 1000, /* in one SELECT */
-    /* A load that finds other mappings in the database is repeated until the log has them: for three
-     * seconds. */
+    /* A load that finds other mappings in the database is repeated until the log has them, at most 150 times,
+     * 20 ms apart. */
     POSTPONE_MS = 20,
     POSTPONED_MAX = 150,
     /* After a failed load, further loads from the table are expected to fail this long. */

@@ -156,8 +156,8 @@ static void reload_retained(struct state_entry *e, struct load *load, struct rel
 {
     const struct load_row *row = load->row;
     if (load->null_row && !e->has_value) {
-        /* A tombstone cannot record that the row exists with a NULL value; only an absence can. So the
-         * tombstone is forgotten, and the next load makes the absence. */
+        /* Have the retained delete (tombstone) forgotten. It cannot record that the row exists with a NULL
+         * value; the entry that the next load makes (state_put_absent) can. */
         e->maybe_changed = load->differs = true;
         load->old_version = e->version;
         return;

@@ -5,10 +5,11 @@
  * retained copies are replicated state, so only the leader may change them, through the log:
  *
  *   a retained copy   is replaced by a Reload, or removed by a Forget; requests for the key wait meanwhile
- *   a dirty copy      takes the columns that no unflushed write has changed. It does so by a write
+ *   a dirty copy      takes from the row the columns that no unflushed write has changed, by a logged write
  *                     for which the flush sends nothing
  *
- * Without the second, a key that is written all the time would never show what other programs change. */
+ * Without the refresh of dirty copies, a key that is written all the time would never show what other
+ * programs change. */
 #ifndef WB_NODE_RELOAD_H
 #define WB_NODE_RELOAD_H
 

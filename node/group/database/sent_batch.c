@@ -32,7 +32,8 @@ static struct flush_table_row describe_row(const struct state *s, const struct s
     if (state_entry_row(e) != NULL) {
         out.map = state_entry_row(e)->map;
         out.changed_columns = state_row_to_send(e);
-        /* The delete of an expired row spares the row if it was prolonged beyond this time. */
+        /* Send the present time with a delete. If the key has expired, the flush then keeps a row whose
+         * expiry another program has extended beyond this time. */
         if (!e->has_value) {
             out.row.expires_at_ms = s->stamp_ms;
         }

@@ -7,12 +7,12 @@
 
 enum added_key {
     ADDED_KEY_KNOWN,   /* nothing has changed */
-    ADDED_KEY_NEW,     /* the key is new, or it was blind and is read now */
+    ADDED_KEY_NEW,     /* the key is new, or was only written so far (blind) and is read now */
     ADDED_KEY_REFUSED, /* the request, or all requests of the group together, have too many keys */
 };
 
-/* Make @key one of the keys of @r, and set *@at to its index there. @group_bytes counts the added keys of all
- * requests of the group. */
+/* Make @key one of the keys of @r, and set *@at to its index there. *@group_bytes is the size of the added
+ * keys of all requests of the group, and is updated. */
 enum added_key added_keys_use(
     struct group_request *r, struct bytes key, bool blind, size_t *group_bytes, uint32_t *at);
 /* Give @r back the keys that it was submitted with. */

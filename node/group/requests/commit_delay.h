@@ -2,8 +2,8 @@
  *
  * Most of a write's cost is its share of an entry's messages and disk writes. Clients that were just answered
  * usually write again at once, but the next entry would leave just before they do, so each entry would have
- * only half of the clients. The entry therefore waits for about as many clients as were seen last. The delay
- * is skipped if there are few clients, or if recent delays gained nothing. */
+ * only half of the clients. The entry therefore waits for most of the clients that were writing when the last
+ * entry applied. The delay is skipped if there are few clients, or if recent delays gained nothing. */
 #ifndef WB_NODE_COMMIT_DELAY_H
 #define WB_NODE_COMMIT_DELAY_H
 
@@ -16,7 +16,7 @@ struct commit_delay {
     unsigned penalty;  /* the last initial value of `skip`: doubles on a timeout, shrinks on success */
 };
 
-/* A set of clients is a word with one bit for each hash of a connection's id. */
+/* A set of clients is a 64-bit mask. Return the bit of @conn_id, which a hash selects. */
 static inline uint64_t commit_delay_client_bit(uint64_t conn_id)
 {
     return UINT64_C(1) << (conn_id * UINT64_C(0x9e3779b97f4a7c15) >> 58);
@@ -24,8 +24,8 @@ static inline uint64_t commit_delay_client_bit(uint64_t conn_id)
 
 /* An entry has applied. @clients is the set of clients that wrote to it or to the open entry. */
 void commit_delay_on_applied(struct commit_delay *d, uint64_t clients);
-/* Return until when the open entry waits at most, or 0 to propose it now. It has @writes from the set
- * @clients. */
+/* Return until when the open entry waits at most, or 0 to propose it now. The entry has @writes writes, from
+ * the set @clients. @wait_ms is the longest delay. */
 uint64_t commit_delay_until_ms(
     struct commit_delay *d, uint64_t clients, uint32_t writes, uint64_t now_ms, unsigned wait_ms);
 

@@ -7,8 +7,8 @@
 #include "proto/base/list.h"
 
 /* A cursor is *open* until its client has used it. With more open cursors than the maximum, the oldest is
- * forgotten. Used cursors stay in the remaining slots, so that a client can repeat a step. They are replaced
- * first, so that a fast listing does not displace the cursor of a slow one. */
+ * forgotten. Used cursors stay in the remaining slots, so that a client can repeat a step. Used cursors are
+ * replaced first, so that a fast listing does not displace the cursor of a slow one. */
 enum { CURSORS_OPEN_MAX = 6144, CURSORS_SLOTS = 8192 };
 
 /* Zero it to begin. */

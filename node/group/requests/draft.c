@@ -1,7 +1,7 @@
 /* Drafts. A function that takes longer than a turn pauses its request, and works on a draft meanwhile. This
- * is optimistic concurrency: a draft locks nothing, and remembers what it has read. Its writes are adopted
- * only if none of that has changed, because then the function would have done the same within one
- * evaluation. */
+ * is optimistic concurrency: a draft locks nothing, and remembers what it has read. Its writes are committed
+ * (adopted) only if none of those values has changed. The result is then the same as if the function had run
+ * in one step. */
 #include <stdlib.h>
 
 #include "node/group/requests/transaction_internal.h"

@@ -29,7 +29,8 @@ static bool request_has_session(const struct group_request *r)
     return r->op == GROUP_UPDATE && r->update.session != 0;
 }
 
-/* Give @r the @status and the @results of its first try. False: they do not fit, and @r was refused. */
+/* Give @r the @status and the @results of its first try. False: @results are not those of a request with as
+ * many operations, and @r was refused. */
 static bool take_first_outcome(
     struct group_request *r, enum status status, struct bytes results, uint64_t first_version)
 {
@@ -161,8 +162,8 @@ static bool refuse_if_over_budget(struct transaction *t)
 
 /* ---- Room in the log entry ---- */
 
-/* Return the write in the open entry that @w will replace, or NULL. So a key that many Redis commands write
- * is in the entry once, unless a client gets the version of one of these writes. */
+/* Return the write in the open entry that @w will replace, or NULL. Writes of one key are coalesced in this
+ * way, except those whose version is returned to a client. */
 static struct pending_write *find_replaced(struct transaction *t, const struct transaction_write *w)
 {
     if (w->pinned) {
@@ -190,8 +191,8 @@ static struct entry_need measure_need(const struct transaction *t)
     return need;
 }
 
-/* Take out of @need the bytes that @w keeps of a large value, so that many small changes of the value share
- * one entry. */
+/* If @w changes a part of a large value, it will probably be logged as a small change (log_change.h).
+ * Discount the unchanged bytes in @need, so that many such writes fit into one entry. */
 static void discount_kept_bytes(
     struct transaction *t, const struct transaction_write *w, struct entry_need *need)
 {
@@ -210,8 +211,9 @@ static void discount_kept_bytes(
     }
 }
 
-/* The results of @r have ordinals in the entry @sent, which was proposed to make room for the writes of @r.
- * Those of other requests' writes become versions now; those of its own writes move to the next entry. */
+/* The open entry @sent was just proposed to make room for @r, but the results of @r still hold ordinals
+ * (positions) in @sent. An ordinal of another request's write becomes a version. The writes of @r itself go
+ * into the next entry, so their ordinals are counted from 0 again. */
 static void rebase_ordinals(const struct state *s, struct group_request *r, const struct proposal *sent)
 {
     for (uint32_t i = 0; r->results != NULL && i < r->n; i++) {
@@ -290,8 +292,8 @@ static void discard_writes(struct transaction *t, enum status status)
     }
 }
 
-/* Must @t go through the log? Even without writes, the outcome of a retry must: its first try may still
- * arrive, and must then find this answer instead of being executed. */
+/* Must @t go through the log? A retry logs its outcome even if it writes nothing: its delayed first try may
+ * still arrive, and must then get the same answer instead of being executed. */
 static bool transaction_needs_log(const struct transaction *t)
 {
     return t->writes.n > 0 || (request_has_session(t->request) && t->request->update.retry);
@@ -357,8 +359,8 @@ static bool expire_keys(struct evaluator *e, struct transaction *t)
     return true;
 }
 
-/* Must the read @t see the pending write of any of its keys? Then it must see those of all its keys, or it
- * could see half of another request. */
+/* Must the read @t see the pending write of any of its keys? Then it must see the pending writes of all its
+ * keys, or it could see only some writes of an atomic request. */
 static bool read_must_see_pending(const struct transaction *t)
 {
     for (uint32_t i = 0; i < t->request->n; i++) {

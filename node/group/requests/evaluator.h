@@ -9,7 +9,7 @@
  *      nothing is answered once the writes that it has read have applied, and under the lease.
  *
  * If the result cannot be used as it is (no room in the log, a version that is not known yet, a key that the
- * function has found late), it is dropped, and the function runs again later. */
+ * function has added and that must be loaded), the result is dropped, and the function runs again later. */
 #ifndef WB_NODE_EVALUATOR_H
 #define WB_NODE_EVALUATOR_H
 

@@ -32,7 +32,7 @@ static bool request_has_written(const struct group_request *r)
     if (r->op == GROUP_TRANSACTION) {
         return true;
     }
-    /* An update is in the log without a write if only its outcome was logged, for a retry. */
+    /* Check the results: a retried update logs its outcome even if it writes nothing. */
     for (uint32_t i = 0; i < r->n; i++) {
         if (r->results[i].written) {
             return true;

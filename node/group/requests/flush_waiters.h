@@ -7,7 +7,7 @@
 struct flush_waiters {
     const struct state *state;
     struct list requests;
-    uint64_t upto_index; /* the highest log index that a request waits for; the flush hurries up to there */
+    uint64_t upto_index; /* the highest index that a request waits for; writes up to it are due at once */
 };
 
 void flush_waiters_init(struct flush_waiters *w, const struct state *state);

@@ -10,9 +10,9 @@
 
 enum { SHOWN_KEY_BYTES = 160, MINUTES_PER_DAY = 24 * 60 };
 
-/* Each spell_* function returns false if a text is not meant as a value of its type. Otherwise it writes the
- * text as PostgreSQL would print it, for example 7 for 007; whether the column can hold that value is left to
- * map_is_key_text. */
+/* Each spell_* function writes a text in the form that PostgreSQL would print, for example 7 for 007. It
+ * returns false if the text does not even look like a value of the type, such as "cart" for an integer.
+ * map_is_key_text checks whether the column can hold the value. */
 struct spelling {
     char text[LIMIT_KEY_BYTES + MAP_INET_BYTES];
     size_t len;
@@ -110,8 +110,8 @@ static bool spell_label(struct bytes text, const Wbmap__Field *def, struct spell
             return spell_as(label, s);
         }
     }
-    /* Any word counts as meant for the enum: ALTER TYPE may add it as a label later, and a row with that
-     * label would then hide an ordinary key of the same name. */
+    /* Treat any other text without a colon as a label, too: ALTER TYPE may add it as a label later, and a row
+     * with that label would then hide an ordinary key of the same name. */
     return memchr(text.data, ':', text.len) == NULL && spell_as(text, s);
 }
 
@@ -149,7 +149,7 @@ static bool moment_is_on_a_day(const struct moment *m)
     return m->month >= 1 && m->month <= 12 && m->day >= 1 && m->day <= map_days_of_month(m->year, m->month);
 }
 
-/* Eight digits are a date only if there is such a day. */
+/* Read a date such as 2024-1-31 or 20240131. The form without separators counts only if the day exists. */
 static bool moment_read_date(struct bytes *rest, struct moment *m)
 {
     if (!moment_read_number(rest, 4, 4, &m->year)) {

@@ -9,7 +9,7 @@
 enum { RESULT_FRAMING_BYTES = 64 };
 
 /* @key was last written in the open log entry, so its version is not known yet. @result gets the write's
- * ordinal instead, which becomes the version when the entry applies. */
+ * ordinal (its position in the entry), which is turned into the version when the entry applies. */
 static void report_future_version(struct transaction *t, struct bytes key, struct operation_result *result)
 {
     result->written = true;
@@ -83,11 +83,12 @@ static struct transaction_change describe_change(const struct operation *op, str
     return change;
 }
 
-/* Write @effect, of @op, and release its value. False: the key's mapping forbids the write. */
+/* Write @effect, the effect of @op, to @t, which takes over the reference to its value. False: the key's
+ * mapping forbids the write. */
 static bool write_effect(struct transaction *t, const struct operation *op, struct operation_effect *effect)
 {
     if (effect->kind == EFFECT_DELETE && op->expires) {
-        effect->expires_at_ms = 1; /* deleted by an expiry in the past, which the key's table must allow */
+        effect->expires_at_ms = 1; /* pass on the past expiry, so that a mapping without expiry refuses it */
     }
     struct bytes *names = NULL;
     struct transaction_change change = describe_change(op, &names);
@@ -115,7 +116,8 @@ static enum status execute_operation(struct group_request *r, uint32_t i, struct
     struct operation_effect effect;
     enum status status = operation_evaluate(&op, &now, transaction_now_ms(t), &effect, result);
     if (status != STATUS_OK && now.own) {
-        /* The result would describe a write of this request, which is not executed. */
+        /* @op has failed on a value that this request wrote. That write is dropped now, so the result must
+         * not describe it: refuse the request instead. */
         group_explain_refusal(r, "a key with a condition is named twice");
         return STATUS_INVALID;
     }
@@ -141,7 +143,7 @@ enum status native_update(struct group_request *r, struct transaction *t)
             continue;
         }
         for (uint32_t earlier = 0; earlier < i; earlier++) {
-            operation_result_clear(&r->results[earlier]); /* no operation is executed */
+            operation_result_clear(&r->results[earlier]); /* all or nothing: their writes are dropped */
         }
         return status;
     }

@@ -133,8 +133,8 @@ void open_entry_propose_when_due(struct open_entry *e)
 
 /* ---- Filling ---- */
 
-/* The target size is compared with the probable size of the entry. The hard limit must hold even if no write
- * becomes a change. */
+/* Does @need fit into @open? The target size applies to the probable size, with large values logged as
+ * changes (log_change.h). The hard limit applies to the size with all values whole. */
 static bool need_fits(const struct group_context *g, const struct proposal *open, struct entry_need need)
 {
     size_t bytes = open->bytes + need.bytes;

@@ -27,7 +27,8 @@ struct entry_need {
 enum { ENTRY_NEED_BYTES_MAX = LIMIT_ENTRY_BYTES - 1024 };
 
 /* Make room for @need, if necessary by proposing the open entry. False: too many entries are in flight, or
- * the log has refused the open entry. What the caller has read from pending writes may then be void. */
+ * the log has refused the open entry. The caller must then discard what it has read: those pending writes may
+ * have been undone. */
 bool open_entry_make_room(struct open_entry *e, struct entry_need need);
 /* Add a write, and mark a load of @key as outdated. Takes over the reference to @value (NULL: delete). The
  * caller has made room. */

@@ -295,7 +295,8 @@ static enum status evaluate_hash(const struct evaluation *e)
     if (status != STATUS_OK || (e->op->hash == HASH_DEL && number == 0)) {
         report_present(e);
         if (status == STATUS_OK && e->op->map != NULL && now->value != NULL) {
-            /* Write the unchanged copy: the row in the database may have the fields that the copy lacks. */
+            /* The copy had none of the fields to delete, but the mapped row may have them. So write the
+             * unchanged copy, which makes the flush clear those columns. */
             set_effect_write(e, value_ref(now->value), VALUE_HASH, now->expires_at_ms);
         }
     } else if (hash == NULL || expiry_is_due(expires_at_ms, e->stamp_ms)) {

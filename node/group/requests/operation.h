@@ -21,7 +21,7 @@ enum operation_kind {
 };
 
 /* What an OPERATION_HASH does with the fields that its `value` lists (proto/fields.h; a name may occur
- * twice). It takes a condition and an expiry as a set does, and its result has a number. */
+ * twice). Conditions and expiries work as for OPERATION_SET. "Number" below is operation_result.number. */
 enum operation_hash {
     HASH_SET,     /* the result's number: how many fields are new */
     HASH_REPLACE, /* they become the key's whole value, whatever its type was; number: how many */
@@ -73,7 +73,9 @@ struct operation_effect {
 struct operation_result {
     /* The key exists (reads, failed operations), or existed (del, expire). True for set, incr and append. */
     bool found;
-    bool written;    /* by this request; within the group also: `version` is still an ordinal */
+    /* This request wrote the key. Until the request is done, the flag also marks a `version` that is still
+     * the ordinal of another request's write. */
+    bool written;
     bool has_number; /* incr */
     bool has_length; /* append, and reads that inspect: `length` and `type` are set */
     uint8_t type;
@@ -124,14 +126,14 @@ enum status operation_evaluate(const struct operation *op, const struct transact
 
 /* ---- operation_hash.c ---- */
 
-/* Is the value of @op, an OPERATION_HASH, a well-formed list of as many fields as it takes? All other
- * functions rely on that. */
+/* Is the value of @op, an OPERATION_HASH, a well-formed list of fields: one for HASH_INCR, else at least one?
+ * All other functions rely on that. */
 bool operation_hash_valid(const struct operation *op);
 /* Get the next *@name that @op lists, whether or not that field changes; borrowed from @op. Begin with *@at
  * 0. False: there is none. A name may come twice. */
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name);
-/* For operation_evaluate: apply @op to the hash @old. If OK, *@out is a reference to the new hash. For both,
- * NULL is a hash without fields. Returns OK, NOT_A_NUMBER, OUT_OF_RANGE or TOO_BIG. */
+/* For operation_evaluate: apply @op to the hash @old. If OK, *@out is a reference to the new hash. In @old
+ * and *@out, NULL is a hash without fields. Returns OK, NOT_A_NUMBER, OUT_OF_RANGE or TOO_BIG. */
 enum status operation_hash_apply(
     const struct operation *op, struct value *old, struct value **out, int64_t *number);
 

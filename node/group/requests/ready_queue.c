@@ -6,7 +6,7 @@
 #include "proto/base/alloc.h"
 
 enum {
-    /* Some milliseconds. To walk over the largest hash takes half a millisecond. */
+    /* This much work takes some milliseconds. For scale: walking the largest hash takes 0.5 ms. */
     TURN_WORK_MAX_BYTES = 8 * 1024 * 1024,
     EXPENSIVE_WORK_BYTES = 64 * 1024, /* a request with this much work marks its connection as expensive */
     EXPENSIVE_TURNS = 64,             /* after this many turns all connections count as cheap again */
@@ -80,7 +80,7 @@ void ready_queue_merge(struct ready_queue *q, struct list *requests)
         }
         if (list_empty(&r->blocking)) {
             list_insert_before(&r->link, place);
-        } else { /* later requests of its connection wait for it anyway, and earlier ones must come first */
+        } else { /* a blocker goes last: later requests wait for it anyway, and earlier ones must run first */
             list_push_back(&q->requests, &r->link);
         }
     }
@@ -97,7 +97,7 @@ struct ready_turn {
     uint32_t prefetched; /* requests at the front of the list whose entries were prefetched */
 };
 
-/* Prefetch the entries of the keys that the first of @requests ask for. Returns how many requests that
+/* Prefetch the key entries for the requests at the front of @requests. Returns how many requests that
  * covers. */
 static uint32_t prefetch_keys(const struct state *state, const struct list *requests)
 {

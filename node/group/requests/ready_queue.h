@@ -2,8 +2,8 @@
  *
  * The work of one turn is limited, because meanwhile the node neither reads from clients nor sends
  * heartbeats. So thousands of expensive requests take many turns, and cheap requests of other clients must
- * not queue behind them. A connection whose request was expensive is remembered for some turns. In each turn
- * its requests are evaluated after those of all other connections, in their order. */
+ * not queue behind them. A connection that has sent an expensive request is marked for some turns. In each
+ * turn, the requests of marked connections are evaluated last, in their original order. */
 #ifndef WB_NODE_READY_QUEUE_H
 #define WB_NODE_READY_QUEUE_H
 

@@ -2,8 +2,8 @@
 
 #include "node/group/requests/key_spelling.h"
 
-/* Keys that may be loading at once. While the database is slow, loads outlive the requests that asked for
- * them. */
+/* The most keys that may be loading at once. A load goes on after its requests have timed out, so a slow
+ * database would otherwise let loads pile up. */
 enum { LOADS_MAX = 32768 };
 
 void request_order_init(struct request_order *o, struct request_queue *queue)
@@ -86,8 +86,9 @@ static bool request_needs_key(const struct group_context *g, const struct group_
     return r->op == GROUP_READ || r->transaction.blind == NULL || !r->transaction.blind[i];
 }
 
-/* Where a sequence makes the table's keys, even a blind write loads @key once, to learn whether it creates
- * the row (CHANGED_NEW). The write goes on if that load fails. */
+/* Should a blind write try to load @key first? Yes, once, if an SQL sequence generates the table's keys: a
+ * write that creates the row gets CHANGED_NEW, and so cannot overwrite a row that another program inserts
+ * with the same key. The write goes on if that load fails. */
 static bool request_wants_key(const struct group_context *g, const struct group_request *r, struct bytes key)
 {
     const struct map *map = maps_find(g->state.maps, key);
@@ -129,7 +130,9 @@ static enum load_need find_load_need(
             return LOAD_OPTIONAL;
         }
     } else if (g->loads.written_n == 0 && g->state.maps == NULL) {
-        return LOAD_NOT_NEEDED; /* a known key has a load only if it was written meanwhile, or is mapped */
+        /* Skip the search: a key in memory has a load only if it is mapped, or was written during the
+         * load. */
+        return LOAD_NOT_NEEDED;
     }
     return earlier_request_waits_for_load(g, key, r) ? LOAD_OPTIONAL : LOAD_NOT_NEEDED;
 }

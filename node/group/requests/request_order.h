@@ -4,8 +4,8 @@
  * Example: a connection sends GET a, then SET a. The GET misses and waits for the database. The SET has
  * nothing to wait for, but must not run first. Two rules prevent that:
  *
- *   - A request waits for a load of its key if an earlier request of its connection waits for that load. It
- *     does so even if it need not know the key, or knows it by now from a write of another connection.
+ *   - A request waits for a load of its key if an earlier request of its connection waits for that load. That
+ *     holds even for a blind write, and even if another connection has written the key meanwhile.
  *   - The first rule does not protect a request that waits for several keys: one of them may be loaded
  *     already, and a later request for that key would overtake. Nor does it protect a request that waits for
  *     the version of a pending write, or one that may add keys. Such a request is a *blocker*: all later
@@ -16,7 +16,7 @@
 #include "node/group/key_lookup.h"
 #include "node/group/requests/request_queue.h"
 
-/* Each request searches for blockers of its connection: a single list would be long with many clients. */
+/* Blockers are hashed by connection, because every request searches for those of its own connection. */
 enum { BLOCKER_LISTS = 256 };
 
 struct request_order {
@@ -29,8 +29,8 @@ struct request_order {
 void request_order_init(struct request_order *o, struct request_queue *queue);
 
 /* Return false if @r can be evaluated now. Else @r waits for loads or for earlier requests of its connection,
- * or was refused because too many keys are loading. @only is the lookup of the key of @r if it has only one,
- * or NULL. */
+ * or was refused because too many keys are loading. If @r has just one key, @only may be that key's lookup,
+ * which saves a second one; else NULL. */
 bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only);
 /* Can @r use its @i'th key, whose lookup is @k, without a load and without the delete of an expired value? */

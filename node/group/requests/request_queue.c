@@ -295,7 +295,7 @@ static void request_time_out(struct group_request *r)
     } else if (state == REQUEST_WAIT_LOAD || (r->op == GROUP_ADMIN && r->admin->token != 0)) {
         request_abort(r, STATUS_TIMEOUT, "the database did not answer in time");
     } else if (state == REQUEST_PAUSED) {
-        group_resume(r); /* for the later requests of its connection */
+        group_resume(r); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT, group_paused_too_long);
     } else {
         request_abort(r, STATUS_TIMEOUT, "the group did not answer in time");

@@ -35,8 +35,8 @@ struct request_queue {
 };
 
 void request_queue_init(struct request_queue *q, struct group_context *g);
-/* Fail the requests that need no leader to wait: stale reads in a load, and paused scripts. No other request
- * may be left. */
+/* Fail the requests that can be waiting even on a follower: stale reads in a load, and paused scripts. No
+ * other request may be left. */
 void request_queue_deinit(struct request_queue *q);
 void request_queue_submit(struct request_queue *q, struct group_request *r);
 
@@ -58,8 +58,8 @@ void request_clear_results(struct group_request *r);
 
 /* ---- The lease ---- */
 
-/* Return false if this node is proved to be the leader for @r. Else @r waits for a barrier, and is evaluated
- * again after it. */
+/* Return false if @r may be answered now: the lease is valid, or a barrier has applied for @r. Else @r waits
+ * for a barrier, and becomes ready after it. */
 bool request_wait_for_lease(struct group_request *r);
 /* Answer @r, which writes nothing, with @status, r->message and its results. @seen is the newest unapplied
  * log entry that @r has read from, or NULL. The answer is sent once @seen has applied, and under the
@@ -75,8 +75,8 @@ void request_queue_on_barrier(struct request_queue *q, uint64_t token);
 
 /* Make @requests ready, whose loads have finished. */
 void request_queue_end_loads(struct request_queue *q, struct list *requests);
-/* Fail the requests that must know the key of @load. Those that only waited to keep their order become
- * ready. */
+/* @load has failed. Fail its requests, except those that can go on without a row (load_for_order): these
+ * become ready. */
 void request_queue_fail_load(
     struct request_queue *q, struct load *load, enum status status, const char *message);
 /* Cancel all loads, and fail the requests that wait for them. */
@@ -84,9 +84,9 @@ void request_queue_cancel_loads(struct request_queue *q);
 
 /* ---- All requests ---- */
 
-/* Fail the requests whose deadline has passed, and ask for the turn that the others need. */
+/* Fail the requests whose deadline has passed, and schedule the next turn if requests are left. */
 void request_queue_end_turn(struct request_queue *q);
-/* Fail all requests that wait for something that only a leader gets. */
+/* Fail all waiting requests. Ready ones stay, and are answered or refused in the next turn. */
 void request_queue_on_leader_ended(struct request_queue *q);
 
 #endif

@@ -131,7 +131,8 @@ static bool row_complete_hash(struct row_write *w)
             texts[i] = field->initial;
         } else if (!is_partial && field->bit == 0 &&
                    (w->old == NULL || !fields_find(value_bytes(w->old), field->name, &texts[i]))) {
-            texts[i] = bytes_of(NULL, 0); /* an export contains read-only fields; its import ignores them */
+            /* Ignore a read-only field that the client sent, so that a hash can be written back as read. */
+            texts[i] = bytes_of(NULL, 0);
         }
     }
     struct buf hash = {0};

@@ -12,8 +12,8 @@ struct row_write {
     struct bytes key;
     const struct value *old;                 /* NULL: the key does not exist, or is not known */
     const struct transaction_change *change; /* NULL: value and expiry are replaced or deleted */
-    bool absent;                             /* the key is known not to exist; always false below level 5 */
-    bool null_row;                           /* the key does not exist, but its row does: see loader.h */
+    bool absent;                             /* the key is known not to exist; false below feature level 5 */
+    bool null_row;                           /* the key is absent, but has a row, whose value is NULL */
     uint8_t type;
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */

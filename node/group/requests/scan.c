@@ -3,15 +3,16 @@
  *   LISTING_MEMORY  walks the hash table for *recent* entries: those that the database may have lacked when
  *                   the listing began. This pass is left out if nothing was dirty then.
  *   LISTING_ROWS    reads the database in the order of the primary key: first wb.entry, then each mapped
- *                   table that is listed. What memory knows of a key overrides its row.
+ *                   table that is `listed`. A key's entry in memory overrides its row.
  *
- * A key that exists throughout is listed: when the first pass reaches its bucket, the key is either dirty,
- * and thus recent, or has a row, which stays. The second pass leaves a key out only if the first pass must
- * have seen it: its entry is recent, was written before the listing began, and has not left memory since. So
- * a key is listed twice only if it is written meanwhile, or is recent and evicted meanwhile.
+ * No key that exists during the whole listing is missed. When the first pass reaches its bucket, the key is
+ * either dirty, and so listed as recent, or has a row, which the second pass finds. The second pass leaves a
+ * key out only if the first pass must have seen it: its entry is recent, was written before the listing
+ * began, and has not left memory since. So a key is listed twice only if it is written meanwhile, or is
+ * recent and evicted meanwhile.
  *
- * A follower that is behind the database has keys and deletes in memory that are long outdated. Each page of
- * rows shows whether the follower is behind, so a follower asks for one page before its first pass, too. */
+ * A follower that lags behind the database must not list from its outdated memory. Each page of rows tells
+ * whether the follower lags, so a follower reads one page before its first pass, only for that check. */
 #include "node/group/requests/scan.h"
 
 #include <string.h>
@@ -116,8 +117,8 @@ static void listing_walk_memory(struct listing_step *step)
 
 /* ---- The second pass ---- */
 
-/* A table has the rows of all groups, and SQL cannot select one group's. So a page is larger than the step by
- * the number of groups. */
+/* The rows to read for one step: `looks` times the number of groups, because a table has the rows of all
+ * groups, and SQL cannot select those of one group. */
 static uint32_t page_rows(const struct group_context *g, const struct group_scan *scan)
 {
     uint32_t rows = scan->looks * g->config.group_count;
@@ -184,10 +185,10 @@ static void listing_read_page(
     const struct listing_step step = listing_step_of(g, r);
     struct group_scan *scan = r->scan;
     struct key_listing *at = scan->listing;
-    /* The page is outdated if a batch was flushed after it was read. The entries of that batch may have left
-     * memory, and then no longer override the page's rows. If the batch may have had deletes from before the
-     * listing, the next step reads the page again. The batch may also have extended expiries, so the rows of
-     * an outdated page expire by the time at which the listing began. */
+    /* The page is outdated if a batch was flushed after the page was read. That batch's entries may have left
+     * memory, and then no longer correct the page's rows. The batch may have deleted rows: if it can hold
+     * writes from before the listing, drop the page, and the next step reads it again. The batch may also
+     * have extended expiries: so check the rows' expiries against the listing's start, not against now. */
     bool outdated = page->last_batch < g->state.last_batch;
     scan->examined = page->n;
     if (listing_is_void(g, at) || (outdated && scan->flushed_index < at->applied_index)) {

@@ -3,8 +3,9 @@
  * wait ends. So all requests of a turn share one reading of the clock, and a request that is answered from
  * memory needs none. Pure.
  *
- * The stopwatches of disk and quorum run for whichever of the two delays the log's oldest uncommitted entry.
- * A write that waits behind that entry is charged to the same cause. */
+ * The disk's stopwatch runs while the oldest uncommitted log entry is not on this node's disk, and the
+ * quorum's from then until that entry commits. A write that waits behind that entry is charged to the same
+ * cause. */
 #ifndef WB_NODE_STOPWATCHES_H
 #define WB_NODE_STOPWATCHES_H
 

@@ -8,7 +8,7 @@
 
 void transaction_begin(struct transaction *t, struct group_request *r)
 {
-    /* Member by member: the write set is large, and needs no zeros. */
+    /* Set each member instead of zeroing the struct: the write set is large. */
     t->context = r->progress.queue->context;
     t->request = r;
     t->stamp_ms = r->stale ? t->context->state.stamp_ms : group_stamp(t->context);
@@ -116,7 +116,7 @@ static void read_in_draft(struct transaction *t, struct bytes key, struct transa
     const struct transaction_write *read = write_set_find(t->reads, key);
     if (read == NULL) {
         read_from_group(t, key, out);
-        t->seen = NULL; /* a draft outlives log entries */
+        t->seen = NULL; /* keep no pointer to the proposal: it may be freed before the draft ends */
         struct value *value = out->value != NULL ? value_ref(out->value) : NULL;
         read = write_set_put(t->reads, key, value, out->type, out->expires_at_ms);
     }
@@ -181,7 +181,7 @@ static bool transaction_check_unmapped(struct transaction *t, struct bytes key)
     return now.value != NULL;
 }
 
-/* Tell @row what its key was before, and check it against its mapping. */
+/* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
     const struct transaction_write *own = write_set_find(&t->writes, row->key);
@@ -281,7 +281,7 @@ bool transaction_use_key(struct transaction *t, struct bytes *key, bool blind)
         return false;
     }
     *key = r->keys[at];
-    /* A draft goes on regardless: its keys are loaded before it is adopted, and compared then. */
+    /* A draft never waits for a key: its keys are loaded, and its reads checked, when it is adopted. */
     if (added == ADDED_KEY_NEW && t->reads == NULL &&
         !request_order_key_is_ready(t->context, r, at, transaction_lookup(t, *key))) {
         t->lacks_keys = true;

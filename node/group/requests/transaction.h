@@ -29,11 +29,12 @@ struct transaction_value {
     bool own; /* this transaction has written the key */
 };
 
-/* Read @key, one of the request's keys that is not blind. */
+/* Read @key, one of the request's keys. It must not be declared as `blind` (only written). */
 void transaction_get(struct transaction *t, struct bytes key, struct transaction_value *out);
-/* For a key whose version is not known: return the ordinal that its newest write has, or will have, in the
- * open log entry. That write is then not coalesced with later ones, because a client will get its version. A
- * function that pins one of its own writes must pin all of them. */
+/* For a key whose version is not known: return the ordinal (position) that its newest write has, or will
+ * have, in the open log entry. This *pins* the write: it is not coalesced with later ones, because a client
+ * will get its version. A function that pins one of its own writes must pin all of them: coalescing the
+ * others would shift the ordinals. */
 uint32_t transaction_pin_version(struct transaction *t, struct bytes key);
 /* The memory that @key takes in the cache with @value, which may be NULL, as counted for memory_max. */
 uint64_t transaction_entry_bytes(struct bytes key, const struct value *value);
@@ -88,7 +89,8 @@ bool transaction_use_key(struct transaction *t, struct bytes *key, bool blind);
  * go on to find more keys, but what it reads may be wrong. Its result is dropped, and it is called again. */
 bool transaction_lacks_keys(const struct transaction *t);
 
-/* The function returns this to let its request, and later ones of its connection, wait for group_resume. */
+/* Pause the request, and later ones of its connection, until group_resume. The request's function must return
+ * the result of this call. */
 enum status transaction_pause(struct transaction *t);
 /* Begin a draft for the paused @r: a transaction that lasts over many turns, and whose writes have no effect
  * until they are adopted. A draft knows no versions. Once @r is done, the draft can only be destroyed. */

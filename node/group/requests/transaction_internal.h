@@ -18,7 +18,7 @@ struct transaction {
     /* The last result of transaction_lookup. Most requests have one key, which is then looked up once. */
     struct key_lookup lookup;
     bool has_one_key, lookup_cached;
-    struct write_set *reads; /* of a draft: what it has read. NULL: it lives within one evaluation */
+    struct write_set *reads; /* what a draft has read; NULL: this is no draft */
     struct write_set writes;
 };
 

@@ -4,7 +4,7 @@
 
 void write_set_init(struct write_set *s, uint64_t hash_seed)
 {
-    /* Member by member, without zeros: `few` is large, and most transactions are small. */
+    /* Set each member instead of zeroing the struct: `few` is large, and mostly unused. */
     s->all = s->few;
     s->n = 0;
     s->cap = WRITE_SET_FEW;

@@ -15,7 +15,7 @@ struct transaction_write {
     bool partial; /* its last command changed a part of the value */
     bool put;     /* a command gave the key a value, even if a later one deleted it */
     bool made;    /* its first command made a mapped row of a key that was known not to exist */
-    bool pinned;  /* a client gets its version, so a later write of the key is added beside it */
+    bool pinned;  /* a client gets its version, so a later write of the key must not replace it */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
     uint32_t next;            /* in its bucket: index + 1; 0: none */
@@ -36,7 +36,8 @@ void write_set_init(struct write_set *s, uint64_t hash_seed);
 void write_set_deinit(struct write_set *s);
 /* Remove all writes. */
 void write_set_clear(struct write_set *s);
-/* Remove the deletes for which @unwanted returns true. Afterwards nothing may be put or found. */
+/* Remove the deletes for which @unwanted returns true. Do not call write_set_put or write_set_find
+ * afterwards. */
 void write_set_remove_if(
     struct write_set *s, bool (*unwanted)(void *data, const struct transaction_write *w), void *data);
 /* The newest write of @key, or NULL. */

@@ -13,7 +13,7 @@
 
 struct redis_command;
 
-enum redis_reply_mode { REDIS_REPLY_ON, REDIS_REPLY_OFF, REDIS_REPLY_SKIP };
+enum redis_reply_mode { REDIS_REPLY_ON, REDIS_REPLY_OFF };
 
 /* A command queued between MULTI and EXEC, in the client's multi_arena. */
 struct redis_queued {
@@ -38,7 +38,7 @@ struct redis_client {
     unsigned protocol;                   /* 2 or 3 */
     char *name, *lib_name, *lib_version; /* owned; NULL: not set */
     bool readonly;                       /* after READONLY: followers answer its reads */
-    bool asking;                         /* after ASKING; holds for the next command only */
+    bool asking;                         /* after ASKING, for one command or transaction; has no effect */
     bool no_evict, no_touch;             /* only shown by CLIENT INFO */
     enum redis_reply_mode reply_mode;
     bool skip_next;                   /* the last command was CLIENT REPLY SKIP */
@@ -73,7 +73,7 @@ void redis_client_end_multi(struct redis_client *client);
 /* Watch a copy of @key. If the key is watched already, its first version counts. */
 void redis_client_watch(struct redis_client *client, struct bytes key, uint64_t version);
 void redis_client_unwatch(struct redis_client *client);
-/* Set everything as on a new connection, for RESET. */
+/* RESET: restore the settings of a new connection. The library's name and version stay. */
 void redis_client_reset(struct redis_client *client);
 
 #endif

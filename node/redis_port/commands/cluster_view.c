@@ -39,7 +39,7 @@ int cluster_view_advance_slot(const struct redis_node_view *view, unsigned node)
         cluster_view_groups_led(view, node) > 0) {
         return -1;
     }
-    /* Leader balancing gives each node the group that has the node's index. */
+    /* Take a slot of the group that @node will get: leader balancing gives group i to the node at index i. */
     unsigned first = slot_first(node, groups), slots = slot_first(node + 1, groups) - first;
     return (int)(first + (node == view->self ? view->slot_shift % slots : 0));
 }

@@ -59,7 +59,7 @@ static inline bool group_set_has(const struct group_set *set, uint32_t group)
  * slot map, and the nodes that MOVED has sent it to since. */
 struct client_map {
     uint32_t masters;      /* a bit for each node that the client knows as a master */
-    struct group_set here; /* the groups that this node led */
+    struct group_set here; /* the groups that the client believes this node to lead */
 };
 
 struct client_map cluster_view_client_map(const struct redis_node_view *view);

@@ -135,8 +135,8 @@ bool redis_command_is_container(const struct redis_command *command);
 bool redis_command_is_refused(const struct redis_command *command);
 /* Return why the Redis command @name is not supported, or NULL if it is not among the refused commands. */
 const char *redis_refusal(struct bytes name);
-/* Return the names in the @i'th set of unsupported commands, separated by spaces, and set *@why to their
- * common reason. Returns NULL if @i is past the last set. */
+/* Unsupported commands are listed in sets with a common reason. Return the names in set @i, separated by
+ * spaces, and set *@why to the reason. Returns NULL if @i is past the last set. */
 const char *redis_refused_names(uint32_t i, const char **why);
 
 /* ---- errors.c: common errors, in the exact words of Redis ---- */

@@ -10,7 +10,7 @@
 
 enum { NAME_CHARS = 40 }; /* more than the longest name with its terminator */
 
-/* Write @text in lower case to @out[@at]. Returns false if no command has such a name, because it is too long
+/* Write @text in lower case to @out[@at]. Returns false if @text cannot be a name: it is empty, is too long,
  * or has a NUL. */
 static bool append_name(char out[NAME_CHARS], size_t at, struct bytes text)
 {

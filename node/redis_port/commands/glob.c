@@ -65,7 +65,7 @@ bool redis_glob(struct bytes pattern, struct bytes text)
     return redis_glob_within(pattern, text, &steps);
 }
 
-/* Subtract compared bytes from the limit. Returns false when it is used up. */
+/* Subtract one step for each of @bytes from *@steps. Returns false when no steps are left. */
 static bool pay(uint64_t *steps, size_t bytes)
 {
     *steps -= *steps < bytes ? *steps : bytes;
@@ -76,7 +76,7 @@ bool redis_glob_within(struct bytes pattern, struct bytes text, uint64_t *steps)
 {
     size_t p = 0, t = 0;
     bool star = false;
-    /* The position after the last *, and where in the text that is being tried. */
+    /* The pattern from star_p on, just after the last *, is being matched with the text from star_t on. */
     size_t star_p = 0, star_t = 0;
     while (t < text.len) {
         if (p < pattern.len && pattern.data[p] == '*') {

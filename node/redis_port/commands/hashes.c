@@ -25,7 +25,7 @@ bool hash_read(struct redis_call *c, struct hash *out)
 }
 
 /* Write @value and take over its reference; NULL deletes the key. Returns false after replying with an error
- * if the value is too large. After the key, every @step'th argument names a changed field. */
+ * if the value is too large. The changed fields are named by args[2], args[2 + @step], and so on. */
 static bool hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step)
 {
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) {
@@ -122,7 +122,7 @@ void redis_hdel(struct redis_call *c)
     if (removed == 0 && (hash.fields.len == 0 || transaction_map(c->t, c->args[1]) == NULL)) {
         value_unref(value);
     } else if (!hash_write(c, &hash, value, 1)) {
-        return; /* possible only if the hash was too large before */
+        return; /* a delete fails only if the hash was already too large */
     }
     resp_integer(c->out, removed);
 }

@@ -1,18 +1,18 @@
 /* HSCAN and HRANDFIELD.
  *
- * HSCAN returns a hash of at most HSCAN_WHOLE_MAX fields in one step, as Redis does with small ones. A larger
- * one is scanned in the order of the hashes of its field names, because positions change when a field is
- * removed. These hashes fall into HSCAN_BUCKETS buckets, and a cursor is the first bucket that was not
- * scanned. One step returns all fields of the next buckets, until there are COUNT.
+ * HSCAN returns a hash of at most HSCAN_WHOLE_MAX fields in one step, as Redis does with small ones. In a
+ * larger one, a field's position cannot be the cursor, because positions change when a field is removed. So
+ * field names are hashed into HSCAN_BUCKETS buckets, and a cursor is the first bucket that was not scanned.
+ * One step returns whole buckets, until it has at least COUNT fields.
  *
  * So a field that exists during the whole scan is returned exactly once, whatever else is added or removed,
  * and whichever nodes run the steps. A field that is added or removed meanwhile is returned once or not at
  * all. (If so many are removed that the rest is returned in one step, fields that were returned before come
  * again.)
  *
- * Each step reads the whole value. To keep a scan linear, steps return more fields than COUNT if it would
- * take more than about HSCAN_STEPS_MAX of them. Even if all names fall into one bucket, the reply of a step
- * is not longer than the value. */
+ * Each step reads the whole value. To keep the cost of a scan linear, COUNT is raised so that the scan takes
+ * at most about HSCAN_STEPS_MAX steps. Even if all names fall into one bucket, the reply of a step is not
+ * longer than the value. */
 #include <stdlib.h>
 
 #include "node/redis_port/commands/glob.h"
@@ -86,7 +86,7 @@ static uint32_t step_end(struct bytes fields, uint32_t from, int64_t count)
         returned += in_bucket[end++];
     }
     while (end < HSCAN_BUCKETS && in_bucket[end] == 0) {
-        end++; /* so that the last step is not empty */
+        end++; /* skip empty buckets, so that the last step is not empty */
     }
     return end;
 }

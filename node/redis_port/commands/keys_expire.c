@@ -117,7 +117,7 @@ static void reply_expiry(struct redis_call *c, struct redis_expiry_unit unit)
         resp_integer(c->out, -1);
         return;
     }
-    /* Not negative, because an expired key would not be there. */
+    /* The difference cannot be negative: an expired key would have been deleted. */
     uint64_t ms = now.expires_at_ms - (unit.relative ? transaction_now_ms(c->t) : 0);
     resp_integer(c->out, (int64_t)(unit.seconds ? (ms + 500) / 1000 : ms));
 }

@@ -48,7 +48,7 @@ void redis_local_client_setname(struct redis_local_call *c)
 void redis_local_client_setinfo(struct redis_local_call *c)
 {
     bool ok = false;
-    char what[sizeof "lib-name"]; /* as the client wrote it, for errors */
+    char what[sizeof "lib-name"]; /* the option in the client's spelling, for errors */
     snprintf(what, sizeof what, "%.*s",
         (int)(c->args[2].len < sizeof what ? c->args[2].len : sizeof what - 1),
         (const char *)c->args[2].data);

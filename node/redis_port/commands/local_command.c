@@ -366,8 +366,8 @@ void redis_local_command_list(struct redis_local_call *c)
         return;
     }
     struct bytes word = filter != FILTER_NONE ? c->args[4] : bytes_of(NULL, 0);
-    /* Patterns ignore case. No name is nearly as long as this buffer, so a longer pattern is not
-     * converted. */
+    /* Convert the pattern to lower case, like the names. A pattern that does not fit here, and so is far
+     * longer than any name, is used as it is. */
     uint8_t lower[256];
     if (filter == FILTER_PATTERN && word.len <= sizeof(lower)) {
         word = local_lower(word, lower);
@@ -377,7 +377,8 @@ void redis_local_command_list(struct redis_local_call *c)
 
 /* ---- COMMAND GETKEYS ---- */
 
-/* Return the command whose call begins at args[2], or NULL after replying with an error. */
+/* Return the command that is asked about, such as SET in COMMAND GETKEYS SET k v, or NULL after replying with
+ * an error. */
 static const struct redis_command *parse_call(struct redis_local_call *c)
 {
     const struct bytes *args = c->args + 2;

@@ -11,7 +11,7 @@
 #include "node/redis_port/commands/stats.h"
 
 /* The counters from `hits` to `loads` are sums over all groups. The other figures cover only the groups that
- * this node leads, except `keys`, which covers the groups that it shows. */
+ * this node leads, except `keys`, which covers the groups of cluster_view_shows. */
 struct sums {
     unsigned led, groups;
     uint64_t keys, expiring, hits, misses, evicted, expired, writes, loads;
@@ -61,8 +61,8 @@ static void sum_groups(const struct redis_node_view *view, struct sums *s)
     s->keys = view->key_count(view->data, false);
 }
 
-/* Return the time before which all writes have reached PostgreSQL. It stands for Redis' last save of its dump
- * file. */
+/* Return the time before which all writes have reached PostgreSQL. It is reported where Redis reports the
+ * last save of its dump file. */
 static uint64_t last_save_s(const struct redis_node_view *view, const struct sums *s)
 {
     return (larger(view->now_us / 1000, s->oldest_dirty_ms) - s->oldest_dirty_ms) / 1000;
@@ -135,8 +135,8 @@ static void print_memory(struct buf *out, const struct redis_node_view *view, co
 
 static void print_persistence(struct buf *out, const struct redis_node_view *view, const struct sums *s)
 {
-    /* The Raft log stands for Redis' append-only file. `loading` must be there, because clients that connect
-     * wait until it is 0. */
+    /* The aof_* fields describe the Raft log. `loading` must be there, because some clients wait after
+     * connecting until it is 0. */
     buf_printf(out,
         "# Persistence\r\nloading:0\r\nasync_loading:0\r\nrdb_changes_since_last_save:%" PRIu64 "\r\n",
         s->dirty_entries);

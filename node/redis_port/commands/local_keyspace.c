@@ -14,10 +14,10 @@
 #include "proto/value_type.h"
 
 enum {
-    /* One step of SCAN visits at most this many places, whatever COUNT says, because the loop has
-     * other work. */
+    /* One step of SCAN visits at most this many entries or empty buckets, whatever COUNT says, because the
+     * event loop has other work. */
     SCAN_LOOKS_MAX = LIMIT_SCAN_LOOKS,
-    /* The limit for all keys of a reply. */
+    /* The limit for the total size of the keys in a reply. */
     REPLY_BYTES_MAX = 32 * 1024 * 1024,
 };
 
@@ -145,7 +145,7 @@ void redis_local_scan(struct redis_local_call *c)
     walk.skipped_types = options.skipped_types;
     uint64_t cursor = options.cursor;
     uint32_t looks = options.count;
-    /* COUNT counts keys, but a step counts places of the node's tables, many of which are empty. So scan on
+    /* COUNT counts keys, but view->scan also counts the empty buckets of the hash tables. So scan on
      * until COUNT keys were visited, within the limit. */
     uint32_t left = SCAN_LOOKS_MAX;
     do {

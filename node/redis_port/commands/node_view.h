@@ -23,7 +23,7 @@ struct redis_view_node {
     unsigned port;      /* the Redis port */
     unsigned peer_port; /* shown as the bus port in CLUSTER NODES */
     bool heard;         /* the node is reachable, or is this node */
-    bool returning;     /* the node has just started, and will get the group with its index */
+    bool returning;     /* just started, at index i of `nodes`: will soon lead group i */
     bool standby;       /* the node is not a voter */
     bool in_transit;    /* the node is joining, draining or leaving: clients should not read from it */
     uint64_t behind;    /* the log entries that it has not confirmed, in the groups that this node leads */
@@ -41,7 +41,8 @@ struct redis_view_client {
 
 /* One group in the section `# WriteBehind` of INFO. */
 struct redis_view_group {
-    bool leads, serves; /* this node leads the group; it is also ready to serve */
+    /* leads: this node is the ready leader. serves: also, the entries Genesis and Claimed have applied. */
+    bool leads, serves;
     uint64_t term, applied_index, flushed_index, dirty_entries, dirty_bytes, oldest_dirty_ms, quarantined,
         lost, entries, memory_bytes, rows_flushed, expiring, hits, misses, evicted, expired, writes, loads;
     uint64_t mean_expiry_ms; /* the mean expiry time since 1970; an estimate if there are many keys */
@@ -60,7 +61,7 @@ struct redis_node_view {
     const bool *leader_known;       /* for each group, whether this node knows a current leader */
     uint64_t epoch;                 /* rises with each change of leadership */
     unsigned replicas_acknowledged; /* the followers that have every acknowledged write: quorum - 1 */
-    unsigned slot_shift;            /* selects the slot in cluster_view_advance_slot for this node */
+    unsigned slot_shift;            /* the offset of this node's advance slot; see cluster_view.h */
     const char *cluster_name;
     /* the node */
     const char *version; /* of wbcache */
@@ -83,7 +84,7 @@ struct redis_node_view {
     void (*each_client)(void *data, void (*visit)(void *visit_data, const struct redis_view_client *client),
         void *visit_data);
     const struct user *(*user_at)(void *data, unsigned index); /* NULL after the last user */
-    /* Visit some of the keys in this node's memory, looking at about @looks places (see state_scan), and
+    /* Visit some of the keys in this node's memory, looking at about @looks entries or empty buckets, and
      * return the next cursor. A scan starts and ends with the cursor 0, and a cursor is valid on this node
      * only. With @all, the keys of all groups are visited, and otherwise those of the groups that
      * cluster_view_shows. */

@@ -10,7 +10,7 @@
 enum {
     SCRIPT_SHA_CHARS = 40,
     SCRIPT_BYTES_MAX = 1024 * 1024,
-    /* The limit for scripts from EVAL, and again for those from SCRIPT LOAD. */
+    /* The limit for all scripts from EVAL together. Those from SCRIPT LOAD may take as much again. */
     SCRIPT_STORE_BYTES = 16 * 1024 * 1024,
 };
 

@@ -35,7 +35,7 @@ void redis_append(struct redis_call *c)
  * Returns false if the range is empty. */
 static bool clip_range(int64_t len, int64_t *first, int64_t *last)
 {
-    /* Checked first, because clipping could make both 0. */
+    /* Check this before clipping, which would turn an empty range such as -100 to -200 into 0 to 0. */
     if (*first < 0 && *last < 0 && *first > *last) {
         return false;
     }

@@ -158,7 +158,7 @@ void redis_set(struct redis_call *c)
 
 bool redis_set_blind(const struct bytes *args, uint32_t n)
 {
-    /* Expiry values need not be skipped here. If one equals such a word, the command fails anyway. */
+    /* This loop also looks at the value after EX or PX. That is harmless: "EX nx" fails anyway. */
     for (uint32_t i = 3; i < n; i++) {
         if (redis_word_is(args[i], "nx") || redis_word_is(args[i], "xx") || redis_word_is(args[i], "get") ||
             redis_word_is(args[i], "keepttl")) {

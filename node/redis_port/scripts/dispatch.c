@@ -8,8 +8,8 @@
 
 enum {
     COMMAND_STEPS = 64,
-    /* The limit while the script runs. It is more than fits into a log entry, because the script may still
-     * delete what it has written. */
+    /* The limit for a running script's writes. It is more than fits into a log entry, because the script may
+     * still delete what it has written. */
     WRITTEN_BYTES_MAX = 4 * LIMIT_VALUE_BYTES,
 };
 

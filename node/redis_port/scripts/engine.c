@@ -42,8 +42,8 @@ void engine_walk_table(struct script_engine *e)
 
 /* Lua calls this after hook_count instructions, and at each function call. Calls must count, because a C
  * function such as table.foreach can call other C functions without executing any instruction. A coroutine
- * has its own instruction count, which the allocator cannot lower when a large block appears, so a coroutine
- * gets the lowest count from its first call on. */
+ * has its own hook count, which engine_poll_more_often cannot lower, so that count is set to 1 at the
+ * coroutine's first call. */
 static void engine_hook(lua_State *L, lua_Debug *event)
 {
     struct script_engine *e = engine_of(L);
@@ -57,9 +57,9 @@ static void engine_hook(lua_State *L, lua_Debug *event)
     }
 }
 
-/* Lower hook_count because a large block was allocated. A block that @grows is not a string but usually an
- * array. Large arrays are common and a poll at every instruction would make them slow, so they lower the
- * count only to HOOK_COUNT_OF_ARRAYS. */
+/* Lower hook_count because a large block was allocated. @grows means a reallocation, so the block is usually
+ * an array, and not a string. Large arrays are common and a poll at every instruction would make them slow,
+ * so for them the count stays at least HOOK_COUNT_OF_ARRAYS. */
 static void engine_poll_more_often(struct script_engine *e, size_t block_bytes, bool grows)
 {
     int least = grows ? HOOK_COUNT_OF_ARRAYS : 1, count = (int)(POLL_BYTES / block_bytes);

@@ -21,7 +21,7 @@ struct script_engine {
     struct script_heap heap;
     size_t memory_bytes_max, block_bytes_max;
     int hook_count; /* instructions between two polls: fewer when there are large strings or tables */
-    int64_t credit; /* steps until the next poll */
+    int64_t credit; /* steps until the next poll; see engine_work */
     int globals;    /* a reference in the registry to the real table behind _G */
     int compiled;   /* a reference to the table of compiled scripts, by SHA-1 */
     /* The current run. */
@@ -61,8 +61,8 @@ static inline void engine_work(struct script_engine *e, size_t steps)
     }
 }
 
-/* Count the work of one traversal of a table. Counting its elements is not enough, because a table may have
- * any number of empty places. The cost is estimated from the largest block so far. */
+/* Count the work of one traversal of a table. Counting its elements is not enough, because a traversal also
+ * passes the table's empty buckets. So the cost is estimated from the largest allocation so far. */
 void engine_walk_table(struct script_engine *e);
 
 /* Append to e->text, and cut the script off if the text becomes longer than a string may be. */

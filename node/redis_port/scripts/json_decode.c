@@ -16,8 +16,8 @@ struct json_reader {
     /* the newest token */
     const char *token;
     const char *found; /* the token's name for error messages */
-    /* The punctuation character itself, one of {}[]:, or 's' for a string, 'v' for another value, NUL for the
-     * end, and '?' for an invalid token. Strings and values have been pushed on the Lua stack. */
+    /* The kind of token: the character itself for "{}[]:,", 's' for a string, 'v' for another value, NUL for
+     * the end, and '?' for an invalid token. Strings and values have been pushed on the Lua stack. */
     char kind;
 };
 

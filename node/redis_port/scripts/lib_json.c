@@ -1,8 +1,8 @@
 /* The table `cjson`, and its settings. */
 #include "node/redis_port/scripts/engine.h"
 
-/* Each named function of cjson sets the setting in its own row, and those in the rows without a name that
- * follow. */
+/* The settings, each with the cjson function that sets it. A row without a function is a further argument of
+ * the function above, as in encode_sparse_array(convert, ratio, safe). */
 static const struct {
     const char *function;
     int initial, least, most;
@@ -44,8 +44,8 @@ static int check_json_setting(lua_State *L, int argument, int setting)
     return (int)value;
 }
 
-/* Implements all of those functions; the upvalue is the first setting of the function. Changes the settings
- * for which an argument is given, and returns the values of all its settings. */
+/* Implements each function in `settings`; the upvalue is the index of the function's first setting. Changes
+ * the settings for which an argument is given, and returns the values of all its settings. */
 static int configure_json(lua_State *L)
 {
     int first = (int)lua_tointeger(L, lua_upvalueindex(1)), n = first == JSON_SPARSE_CONVERT ? 3 : 1;

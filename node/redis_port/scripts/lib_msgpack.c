@@ -41,8 +41,8 @@ static void pack_head(struct script_engine *e, unsigned first, uint64_t number, 
     engine_append(e, head, 1 + size);
 }
 
-/* Append @number in the narrowest form of a type in which the value @range would fit. @first is the narrowest
- * form, which has @size bytes. */
+/* Append @number in the narrowest form of a type, such as uint8 or uint16, that has room for all bits of
+ * @range. @first is the first byte of the type's narrowest form, which has @size bytes. */
 static void pack_smallest(
     struct script_engine *e, unsigned first, unsigned size, uint64_t number, uint64_t range)
 {
@@ -59,7 +59,7 @@ static void pack_number(struct script_engine *e, double number)
         if (number >= -32 && number < 128) {
             pack_head(e, bits & 0xff, 0, 0);
         } else if (number < 0) {
-            /* The complement has the significant bits, and the shift makes room for the sign. */
+            /* A negative number needs as many bits as its complement, plus one for the sign. */
             pack_smallest(e, MP_INT8, 1, bits, ~bits << 1);
         } else {
             pack_smallest(e, MP_UINT8, 1, bits, bits);

@@ -105,7 +105,8 @@ void script_open_base(lua_State *L)
 
 /* ---- table ---- */
 
-/* Each move is counted as work, because a sparse table with 30 elements can have a length of a billion. */
+/* Each move is counted as work: for a sparse table with 30 elements, Lua's # can be a billion, and
+ * table.insert then makes that many moves. */
 static void move_table_element(lua_State *L, struct script_engine *e, int64_t from, int64_t to)
 {
     lua_rawgeti(L, 1, (int)from);
@@ -152,7 +153,8 @@ static int table_less_than(lua_State *L)
     return 1;
 }
 
-/* Always sort with a comparison function. Each call of it runs the hook, so the sort is polled. */
+/* Supply a comparison function if the script gives none. Each call runs engine_hook, so the sort is
+ * polled. */
 static int table_sort(lua_State *L)
 {
     if (lua_istable(L, 1) && lua_isnoneornil(L, 2)) {

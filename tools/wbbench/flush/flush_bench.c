@@ -1,11 +1,11 @@
-/* The steps of `wbbench flush`. A part is one workload: updates, inserts or a drain. A side is one writer:
- * the cluster, or the peer (flush_peer.h) with one of its batch sizes. In each run of a part, the sides take
- * turns. Each run begins with a different side, so that background load on the machine affects all sides
- * alike.
+/* The steps of `wbbench flush`. A part is one workload: updates, inserts, or a drain (a large backlog of new
+ * rows). A side is one writer: the cluster, or the peer (flush_peer.h) with one of its batch sizes. In each
+ * run of a part, the sides take turns. Each run begins with a different side, so that background load on the
+ * machine affects all sides alike.
  *
- * Before a side is timed, both tables are vacuumed and PostgreSQL makes a checkpoint. The rows are counted as
- * well, so that a flush that was not paused, or a wait that ended early, gives an error and not a wrong
- * figure.
+ * Before a side is timed, both tables are vacuumed and PostgreSQL makes a checkpoint. The cluster's rows in
+ * PostgreSQL are counted before and after the timed flush. So a pause that did not work, or a wait that ended
+ * early, gives an error instead of a wrong figure.
  *
  * flush_cache.c writes through the cluster, and flush_peer.c directly. flush_database.c prepares and inspects
  * PostgreSQL. flush_rows.c makes the rows, flush_figures.c keeps the times, and flush_report.c prints
@@ -38,8 +38,8 @@ struct bench {
     struct flush_database database;
     struct flush_peer peer;
     uint8_t *value;
-    uint32_t mark; /* begins each value; changes for each side, so that its rows can be counted */
-    uint64_t seed; /* decides the order of the rows; changes for each side */
+    uint32_t mark; /* begins each value; new for each measurement, so that its rows can be counted */
+    uint64_t seed; /* decides the order of the rows; new for each measurement */
     char problem[512];
 };
 
@@ -176,7 +176,8 @@ static bool clean(struct bench *b, const struct flush_rows *rows)
     return empty_cache(b, rows);
 }
 
-/* Write all rows to both tables several times, until the size and the free space of the tables are stable. */
+/* Write all rows FILL times to the cluster's table and to the peer's, so that the size and the free space of
+ * the tables are stable. */
 static bool fill_both(struct bench *b, struct flush_rows *rows)
 {
     enum { FILL = 4 };
@@ -243,7 +244,8 @@ static bool run_keys(struct bench *b, struct flush_part *updates, struct flush_p
     return ok;
 }
 
-/* Measure a large backlog of new rows. The peer runs only with its fastest batch size for @inserts. */
+/* Measure a large backlog of new rows. The peer runs only with the batch size that was fastest in the part
+ * @inserts. */
 static bool run_drain(struct bench *b, const struct flush_part *inserts, struct flush_part *drain)
 {
     bool with_peer[FLUSH_PEERS];
@@ -259,7 +261,8 @@ static bool run_drain(struct bench *b, const struct flush_part *inserts, struct 
     return ok;
 }
 
-/* Measure updates and inserts into a mapped table. @entry holds the results for table entry, to compare. */
+/* Measure updates and inserts into a mapped table. @entry holds the results of the same two workloads on the
+ * table `entry`, for comparison. */
 static bool run_table(struct bench *b, const struct flush_part entry[2], struct flush_part table[2])
 {
     for (int i = 0; i < 2; i++) {

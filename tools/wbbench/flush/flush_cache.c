@@ -11,7 +11,7 @@
 #include "proto/base/check.h"
 
 enum {
-    WRITE_DEADLINE_MS = 10000, /* also the time until a full dirty budget is reported */
+    WRITE_DEADLINE_MS = 10000, /* with a full dirty budget, a write fails only after this time */
     AWAIT_DEADLINE_MS = 600000,
     ITEMS = 3000, /* keys in one call: many for each group, but few enough for one log entry */
 };
@@ -54,7 +54,7 @@ static bool look_at(struct flush_cache *c, unsigned group)
     return true;
 }
 
-/* Open the group's own handle. look_at uses it once, so that connecting is not part of the measured time. */
+/* Open the group's own handle. The request in look_at connects it now, outside the measured time. */
 static bool open_group(struct flush_cache *c, unsigned group, const char *cluster)
 {
     const struct wbcache_options options = {.deadline_ms = WRITE_DEADLINE_MS};

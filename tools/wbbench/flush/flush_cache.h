@@ -12,7 +12,7 @@
 
 struct flush_cache {
     struct wbcache *handle;
-    struct wbcache *of_group[LIMIT_GROUPS]; /* so that all groups can be paused or resumed in parallel */
+    struct wbcache *of_group[LIMIT_GROUPS]; /* a handle for each group, to pause or resume all in parallel */
     unsigned groups;
     uint32_t batch_rows; /* the batch size of the cluster's flush */
     bool paused;         /* this benchmark may have paused some groups */

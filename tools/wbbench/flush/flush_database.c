@@ -50,7 +50,8 @@ static void read_proc_name(int pid, char out[32])
 }
 
 /* Set d->postmaster to the parent of our backend process, or d->cpu_words to the reason why that is not
- * possible. The names are checked because in a container the backend's pid may belong to another program. */
+ * possible. The program names of both processes are checked: if PostgreSQL runs in a container, the pid that
+ * it reports may belong to another program here. */
 static void find_postmaster(struct flush_database *d)
 {
     PGresult *local =
@@ -82,7 +83,7 @@ double flush_database_cpu_seconds(const struct flush_database *d)
 
 /* ---- tables ---- */
 
-/* Create the peer's schema. Its table entry has the indexes and storage options of the cluster's table, but
+/* Create the peer's schema. Its table `entry` has the indexes and storage options of the cluster's table, but
  * no triggers. */
 static bool make_peer_table(struct flush_database *d)
 {

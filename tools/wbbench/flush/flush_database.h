@@ -10,7 +10,7 @@
 
 struct flush_database {
     PGconn *conn;
-    char *table;           /* the quoted name of the cluster's table entry */
+    char *table;           /* the cluster's table `entry`, with its quoted schema */
     char *schema;          /* the quoted name of the cluster's schema */
     bool mapped;           /* flush_database_map has mapped the benchmark's table */
     bool made_schema;      /* this benchmark created the peer's schema, and must drop it */
@@ -21,8 +21,8 @@ struct flush_database {
     char errmsg[512];
 };
 
-/* Connect, find the server's process, and create the peer's table as a copy of the definition of table entry
- * in @schema. Call flush_database_close even after a failure. */
+/* Connect, find the server's process, and create the peer's table with the same definition as the table
+ * `entry` in @schema. Call flush_database_close even after a failure. */
 bool flush_database_open(struct flush_database *d, const char *dsn, const char *schema);
 /* Remove the mapping and the schema that this benchmark has created, and disconnect. */
 void flush_database_close(struct flush_database *d);

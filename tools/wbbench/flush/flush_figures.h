@@ -19,7 +19,7 @@ struct flush_side {
 struct flush_part {
     const char *name;
     uint32_t rows;
-    const struct flush_part *entry; /* for a mapped table, the same workload on table entry; else NULL */
+    const struct flush_part *entry; /* for a mapped table, this workload on the table `entry`; else NULL */
     struct flush_side cache;
     struct flush_side peers[FLUSH_PEERS];
 };

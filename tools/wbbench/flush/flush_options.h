@@ -9,7 +9,7 @@ struct flush_options {
     const char *database;
     const char *schema;
     unsigned keys;
-    unsigned drain;            /* the number of rows to drain; 0: no drain is measured */
+    unsigned drain;            /* rows in the large backlog of --drain; 0: no drain is measured */
     unsigned table_batch_rows; /* the nodes' flush.table_batch_rows; 0: no mapped table is measured */
     unsigned value_bytes;
     unsigned runs;

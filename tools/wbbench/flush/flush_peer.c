@@ -16,7 +16,7 @@ static const char upsert[] =
     " SELECT * FROM unnest($1::bytea[], $2::bytea[], $3::int8[], $4::timestamptz[])"
     " ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,"
     " expires_at = excluded.expires_at";
-/* Here unnest is in the select list, where PostgreSQL does not materialize its rows first. */
+/* Unlike in `upsert`, unnest is in the select list: in FROM, PostgreSQL would materialize its rows first. */
 static const char upsert_users[] =
     "INSERT INTO " FLUSH_PEER_USERS " SELECT unnest($1::int8[]), unnest($2::text[]), unnest($3::text[]),"
     " unnest($4::int4[]), unnest($5::int8[]), unnest($6::timestamptz[])"

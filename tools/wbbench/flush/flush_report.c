@@ -17,7 +17,7 @@ static void print_row(
         flush_side_rows_per_second(side, part->rows), remark, cpu, flush_side_seconds(side));
 }
 
-/* The flush's rate for a mapped table, divided by its rate for table entry. */
+/* The flush's rate for a mapped table, divided by its rate for the table `entry`. */
 static double ratio_to_entry(const struct flush_part *part)
 {
     return flush_side_seconds(&part->entry->cache) / flush_side_seconds(&part->cache);

@@ -24,19 +24,19 @@ enum { FLUSH_FIRST_ID = 1000000000, FLUSH_COLUMNS = 6 };
 struct flush_rows {
     uint32_t n;
     uint32_t groups;
-    bool mapped;                      /* rows of the mapped table, not of table entry */
+    bool mapped;                      /* rows of the mapped table, not of the table `entry` */
     uint8_t (*keys)[FLUSH_KEY_BYTES]; /* indexed by row number */
     uint32_t *group_of;               /* indexed by row number */
     uint32_t *order;                  /* the row numbers in the order in which they are written */
     uint32_t *by_group;               /* the row numbers by group, and in write order within a group */
-    uint32_t *group_first;            /* where each group begins in by_group, and then the end */
+    uint32_t *group_first;            /* each group's first index in by_group; the last element is n */
 };
 
 /* @n is 1 to 2^31, and @groups at least 1. The write order is ascending until the first shuffle. */
 void flush_rows_init(struct flush_rows *r, uint32_t n, uint32_t groups, bool mapped);
-/* Choose a new random write order from @seed. Without this, each round would update the same batches as the
- * round before, and find pages that are either completely live or completely dead. A real database does not
- * look like that. */
+/* Choose a new random write order from @seed. In a fixed order, each round would update the same batches as
+ * the round before. PostgreSQL's pages would then have only live or only dead rows, unlike those of a real
+ * database. */
 void flush_rows_shuffle(struct flush_rows *r, uint64_t seed);
 void flush_rows_deinit(struct flush_rows *r);
 

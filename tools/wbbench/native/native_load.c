@@ -28,7 +28,8 @@ enum slot_state {
     SLOT_PAUSED,  /* the request has failed; the slot begins its next request at due_ms */
 };
 
-/* One of a client's `pipeline` places for a request. The request's id is WIRE_ID_FIRST + the slot's index. */
+/* A place for one request in flight; each client has `pipeline` of them. Unrelated to the slots of keys. The
+ * request's id is WIRE_ID_FIRST + the slot's index. */
 struct slot {
     enum slot_state state;
     bool read;
@@ -226,7 +227,8 @@ static void slot_redirect(struct slot *s, const struct wire_answer *a)
     if (node != s->node && n->route.leaders[group] == s->node) {
         n->route.leaders[group] = (int8_t)node;
     }
-    /* Follow the first redirect without a pause. Later ones wait, since two nodes may name each other. */
+    /* Follow a redirect of the first try at once. Later tries pause, because two nodes may each name the
+     * other as the leader. */
     slot_retry(s, STATUS_NOT_LEADER, s->tries == 0 && node != ROUTE_NONE ? 0 : LOAD_TICK_MS);
 }
 
@@ -282,7 +284,8 @@ static bool is_goodbye(const Wbrpc__Response *r)
     return r != NULL && r->id == 0 && r->status == STATUS_SHUTTING_DOWN;
 }
 
-/* The node is shutting down. Its goodbye promises that it has not executed the unanswered requests. */
+/* The node is shutting down. Its goodbye promises that it has not executed the unanswered requests, so retry
+ * them. */
 static void take_goodbye(struct link *l)
 {
     struct client *c = l->data;
@@ -299,7 +302,8 @@ static void take_goodbye(struct link *l)
     }
 }
 
-/* A frame that answers no slot: the answer to the login, a goodbye, or something that closes the link. */
+/* Handle a frame that answers no slot's request. The login's answer and a node's goodbye are expected; after
+ * any other frame, close the link. */
 static void on_client_strange_frame(struct link *l, struct bytes payload)
 {
     struct native_load *n = ((struct client *)l->data)->native;

@@ -1,8 +1,8 @@
 /* Load over wbcache's client protocol, on the loop of load.h.
  *
  * Each client keeps `pipeline` requests in flight and has its own connection to each node that it needs. A
- * request goes to the leader of its key's group, and follows redirects. If a node answers that it has done
- * nothing, the request is retried until its deadline; its latency counts from the first try.
+ * request goes to the leader of its key's group, and follows redirects. After NOT_LEADER, UNAVAILABLE or
+ * SHUTTING_DOWN, the request is retried until its deadline; its latency counts from the first try.
  *
  * Unlike libwbcache, this client sends no sequence numbers, so it cannot safely repeat a write whose
  * connection broke. Such a write is counted as unknown. */
@@ -26,7 +26,7 @@ struct native_options {
 };
 
 struct native_result {
-    uint64_t elapsed_ns; /* from the first request to the last OK, but at least `seconds` if they ran out */
+    uint64_t elapsed_ns; /* from the first request to the last OK; at least `seconds` if that time ran out */
     struct histogram reads;  /* latencies in ns of successful reads, including misses */
     struct histogram writes; /* latencies in ns of successful writes */
     uint64_t misses;         /* reads that found no key */

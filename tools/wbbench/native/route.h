@@ -20,7 +20,7 @@ bool route_init(struct route *r, const char *cluster);
 bool route_learn(struct route *r, const Wbrpc__TopologyReply *reply);
 /* The group of @key. route_learn must have succeeded before. */
 uint32_t route_group(const struct route *r, struct bytes key);
-/* Mark the leader as unknown in every group that @node leads. For a node that cannot be reached. */
+/* Mark the leader as unknown in every group that @node leads. Call it when @node cannot be reached. */
 void route_forget_node(struct route *r, int node);
 
 #endif

@@ -48,7 +48,7 @@ void wire_template_set(struct wire_template *t, size_t key_len, struct bytes val
     /* Find the key from the frame's end: only the value's tag, length and bytes follow the key. */
     Wbrpc__KeyValue empty = WBRPC__KEY_VALUE__INIT;
     empty.value = entry.value;
-    size_t behind = wbrpc__key_value__get_packed_size(&empty) - 2; /* less the empty key's tag and length */
+    size_t behind = wbrpc__key_value__get_packed_size(&empty) - 2; /* 2: the empty key's tag and length */
     t->key_at = t->frame.len - behind - key_len;
 }
 

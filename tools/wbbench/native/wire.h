@@ -6,7 +6,8 @@
 
 #include "proto/base/buf.h"
 
-/* Every id from WIRE_ID_FIRST to WIRE_ID_END - 1 is a varint of four bytes, so one can overwrite another. */
+/* Every id from WIRE_ID_FIRST to WIRE_ID_END - 1 is a varint of four bytes, so a template's id can be
+ * overwritten in place. */
 #define WIRE_ID_FIRST (UINT32_C(1) << 21)
 #define WIRE_ID_END   (UINT32_C(1) << 28)
 

@@ -15,7 +15,7 @@
 
 enum {
     MAP_EVERY_MS = 100,
-    MOVES_MAX = 16, /* MOVED errors for each operation of a burst; two nodes may name each other for ever */
+    MOVES_MAX = 16, /* more MOVED errors per operation of a burst mean a redirect loop: the run fails */
 };
 
 static const char slots_request[] = "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS\r\n";
@@ -34,7 +34,7 @@ struct redis_lane {
     unsigned head;      /* the index of the oldest key in the ring */
     unsigned n;         /* the number of keys in the ring */
     bool wait_due;      /* the next reply answers a WAITAOF */
-    unsigned confirmed; /* SETs that were answered OK, and count once that WAITAOF succeeds */
+    unsigned confirmed; /* SETs answered OK; they count as done only when their WAITAOF succeeds */
 };
 
 struct redis_client {
@@ -177,7 +177,8 @@ static uint32_t draw_key(struct redis_load *l, int node)
     return redis_keys_at(&l->keys, node, (uint32_t)(keys_random(&l->random) * redis_keys_of(&l->keys, node)));
 }
 
-/* Send the client's next burst, unless the run is ending or a fill has no keys left for this client. */
+/* Send the client's next burst, unless the run is ending, or each_key_once has used up the keys of the
+ * client's node. */
 static void redis_client_begin(struct redis_client *c)
 {
     struct redis_load *l = c->redis;
@@ -495,7 +496,8 @@ static void redis_measuring_ends(struct load *load)
 static void redis_on_tick(struct load *load)
 {
     struct redis_load *l = redis_load_of(load);
-    /* A fill keeps its first map: sorting the keys again would make it skip some keys and repeat others. */
+    /* With each_key_once, keep the first map: a new map would regroup the keys, and the run would skip some
+     * keys and repeat others. */
     if (l->map_wanted && !l->options->each_key_once && load->stage < LOAD_ENDING) {
         ask_slots(load);
     }

@@ -54,7 +54,7 @@ struct redis_result {
     uint64_t misses; /* GETs that found no key; they are part of the total */
     uint64_t moved;
     /* Errors, counted by the first word of their text. Failures that wbbench detects itself have a name in
-     * parentheses. An empty word ends the list. The last element counts all words that found no room. */
+     * parentheses. An empty word ends the list. The last element, "(others)", counts all further words. */
     struct redis_word errors[REDIS_WORDS];
     char last_error[256];
     /* Of the measured time only: */

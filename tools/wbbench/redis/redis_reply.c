@@ -89,8 +89,8 @@ static enum status parse_array(
     return STATUS_OK;
 }
 
-/* Finish an integer, a bulk string or an array, as @mark says. The first line has been parsed into
- * out->number. */
+/* Parse the rest of an integer, a bulk string or an array: @mark is ':', '$' or '*'. The first line has been
+ * parsed into out->number. */
 static enum status parse_counted(uint8_t mark, struct bytes input, size_t header, struct redis_reply *out,
     size_t *consumed, unsigned depth)
 {

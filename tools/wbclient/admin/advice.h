@@ -12,8 +12,8 @@
 const Wbrpc__StatusReply *advice_reply(const struct wbcache_status *status, size_t node, struct arena *arena);
 /* Find the problems that @status shows. Release @out with problems_deinit. */
 void advice_find(const struct wbcache_status *status, struct problems *out);
-/* Append @p as text: its kind in capitals and its title ("NO VOTE: ..."), then its explanation, quote and
- * remedy, each after @separator. */
+/* Append @p as text: its kind in capitals and its title ("NO VOTE: ..."), then p->text, p->quote and p->todo,
+ * each after @separator, unless it is empty. */
 void advice_write(const struct problem *p, const char *separator, struct buf *out);
 /* Print a paragraph for each problem. */
 void advice_print(const struct wbcache_status *status);

@@ -113,7 +113,7 @@ static int flush_change(struct session *s, const struct flush_words *words)
         }
     }
     struct wbcache_status *status = NULL;
-    /* The status gives only the column "flush". If it fails, the settings are printed anyway. */
+    /* Ignore a failure: the status is needed only for the column "flush", which then shows "unknown". */
     (void)wbcache_status(s->cache, &status);
     json_t *groups = json_array();
     if (!s->json && end > first) {

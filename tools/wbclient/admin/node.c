@@ -10,8 +10,9 @@
 #include "tools/wbclient/admin/node_wait.h"
 #include "tools/wbclient/output.h"
 
-/* The leader needs up to an election timeout to notice that a node was stopped or started. A change waits
- * this long for that, so that it is not refused on outdated knowledge. */
+/* The leader needs up to an election timeout to notice that a node was stopped or started. Before sending a
+ * change, wait up to this long for the leader to notice, or it might refuse the change on outdated
+ * knowledge. */
 enum { NOTICE_MS = 3000 };
 
 /* Actions with the goal NODE_GOAL_LISTED take addresses. The other actions take --timeout or --no-wait. */

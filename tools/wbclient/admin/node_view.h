@@ -14,8 +14,8 @@ bool node_view_is_joining(const struct wbcache_status *status, uint64_t id);
 const struct wbcache_node_status *node_view_answer(const struct wbcache_status *status, uint64_t id);
 /* The details of @group as its leader reports them, or NULL if the group has no ready leader. */
 const struct wbcache_group_details *node_view_leader(const struct wbcache_status *status, uint32_t group);
-/* The number of groups in which node @id votes. For each group, the replica with the highest commit index is
- * believed. */
+/* The number of groups in which node @id votes. Each group's voters are taken from the replica with the
+ * highest commit index. */
 uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id);
 /* "voter" if node @id votes in any group, else "standby". */
 const char *node_view_role(const struct wbcache_status *status, uint64_t id);

@@ -8,7 +8,7 @@
 
 enum { POLL_MS = 100, PROGRESS_MS = 1000 };
 
-/* Record that the wait is for node @id, because it @what. Returns false. */
+/* Set w->why to "node @id @what", such as "node 2 does not answer". Returns false. */
 static bool wait_for_node(struct node_wait *w, uint64_t id, const char *what)
 {
     snprintf(w->why, sizeof w->why, "node %" PRIu64 " %s", id, what);
@@ -74,7 +74,7 @@ static bool restart_may_go_on(struct node_wait *w)
         known = known || status->nodes[i].node_id == w->id;
     }
     if (!known) {
-        w->hopeless = node_view_leader(status, 0) != NULL; /* only that leader's list is surely current */
+        w->hopeless = node_view_leader(status, 0) != NULL; /* with no leader, the list may be outdated */
         return wait_for_node(w, w->id, "is not in the cluster: see `wbclient node list`");
     }
     bool settled = node_view_settled(status, w->why);
@@ -91,7 +91,7 @@ static bool restart_may_go_on(struct node_wait *w)
 }
 
 /* While the list has fewer than three voters, the groups keep their old voters until another node is added.
- * Waiting for the groups to follow the list could then take for ever. */
+ * The caller then does not wait for the groups to follow the list, which could take for ever. */
 static bool list_has_enough_voters(const struct wbcache_status *status)
 {
     unsigned voters = 0;

@@ -11,8 +11,8 @@ enum { NODE_WAIT_DEFAULT_S = 60, NODE_WAIT_MAX_S = 86400 };
 enum node_goal {
     NODE_GOAL_NOTICED, /* the leader of group 0 is in contact with exactly the nodes that answer us */
     NODE_GOAL_LISTED,  /* the member list has reached `version` */
-    NODE_GOAL_SETTLED, /* also, every group has the voters that the list names */
-    NODE_GOAL_GONE,    /* also, node `id` is no longer in the list */
+    NODE_GOAL_SETTLED, /* LISTED, and every group has the voters that the list names */
+    NODE_GOAL_GONE,    /* SETTLED, and node `id` is no longer in the list */
     NODE_GOAL_READY,   /* node `id` and all voters are up to date in every group */
 };
 

@@ -253,7 +253,7 @@ static int quarantine_show(struct session *s, struct bytes key)
 enum { POLL_MIN_MS = 50, POLL_MAX_MS = 1000 };
 
 /* @was is the row before the retry, and @now the row after it. @now is NULL if the row has left the
- * quarantine. */
+ * quarantine. @tried is false if the wait ended before the retry. */
 static void print_retry_outcome(
     struct session *s, const struct refused *was, const struct refused *now, bool tried)
 {
@@ -297,8 +297,8 @@ static int print_known_outcomes(
             continue;
         }
         const struct refused *is = refused_find(now, bytes_of(was->key, was->key_len));
-        /* Compare for inequality, because the count of attempts restarts when a key leaves the quarantine and
-         * returns. */
+        /* Compare `attempts` with != and not with >, because the count restarts when a key leaves the
+         * quarantine and returns. */
         bool tried =
             is != NULL && (is->attempts != was->attempts || is->refused_version != was->refused_version);
         if (is != NULL && !tried) {
@@ -588,8 +588,8 @@ static int drop_send(
 }
 
 /* One more round: drop the selected rows of the @first list that are still in quarantine with the same
- * version. Also drop matching rows that are older than that list but were missing from it. Rows that were
- * refused or written since then stay. */
+ * version. Unless the user named keys, also drop matching rows that @first lacks, if their oldest unflushed
+ * write is older than @first. */
 static int drop_again(
     struct session *s, const struct drop *d, const struct refused_list *first, uint64_t *dropped)
 {

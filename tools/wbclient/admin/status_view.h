@@ -18,9 +18,10 @@ struct view status_leader(const struct wbcache_status *status, uint32_t group);
 uint32_t status_group_count(const struct wbcache_status *status);
 /* How many groups have a leader that serves clients. */
 uint32_t status_ready_groups(const struct wbcache_status *status);
-/* Log entries that PostgreSQL does not have yet. */
+/* The number of applied log entries that PostgreSQL does not have yet. */
 uint64_t status_lag(const struct wbcache_group_status *g);
-/* What an operator should know or do about the group's last database error; "" for an unknown class. */
+/* What an operator should know or do about the group's last database error; "" if there is no advice for that
+ * class of error. */
 const char *status_advice(const struct wbcache_group_status *g);
 /* The details of the replica of @group on status->nodes[@node]; NULL when it reported none. */
 const struct wbcache_group_details *status_replica(
@@ -34,7 +35,7 @@ const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status 
 
 /* ---- status_json.c ---- */
 
-/* Everything in the status, for programs. The caller releases the objects. */
+/* The whole status, or the flush settings, as a JSON object that the caller releases. */
 json_t *status_json(const struct wbcache_status *status);
 json_t *settings_json(const struct wbcache_flush_settings *settings);
 void json_set_u64(json_t *object, const char *name, uint64_t value);

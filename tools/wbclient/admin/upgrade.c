@@ -1,4 +1,5 @@
-/* upgrade: show the cluster's feature level, hold it, or let it rise. Each action ends with the status. */
+/* upgrade: show the cluster's feature level, hold it, or let it rise. Each action then prints the state of
+ * the upgrade. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -55,7 +56,7 @@ static bool upgrade_is_complete(const struct wbcache_status *status)
             return false;
         }
     }
-    /* Also ask the leader, which may know of a higher level on a node that does not answer us. */
+    /* The leader of group 0 must agree: it may know of a higher level on a node that does not answer us. */
     return strcmp(upgrade_describe(status).state, "current") == 0;
 }
 
@@ -174,8 +175,8 @@ static int upgrade_show(struct session *s)
     return result;
 }
 
-/* Wait until the upgrade is complete. Even the state "blocked" does not end the wait early: it may be
- * outdated, or be caused by a node that is just starting. */
+/* Wait until the upgrade is complete. Keep waiting even in the state "blocked": that state may be outdated,
+ * or be caused by a node that is just starting. */
 static int upgrade_await(struct session *s, uint64_t until_ms)
 {
     for (;;) {
@@ -193,8 +194,8 @@ static int upgrade_await(struct session *s, uint64_t until_ms)
             wbcache_status_free(status);
             return result;
         }
-        /* `go` makes the leader skip the minute that it normally waits before it raises the level. That
-         * request expires, and a new leader does not know of it, so repeat it. */
+        /* Repeat the `go` request, which makes the leader raise the level without its usual minute of
+         * waiting. The earlier request may have expired, or the leader may have changed. */
         if (code == WBCACHE_OK && strcmp(upgrade_describe(status).state, "waiting") == 0) {
             (void)wbcache_upgrade_control(s->cache, false);
         }

@@ -232,7 +232,7 @@ struct found {
     uint8_t *keys; /* one allocation that holds the keys of all rows */
 };
 
-/* Copy the differences of a step, because the calls that repair them free the originals. */
+/* Copy the differences of a step, because the library frees them on its next call, such as a repair. */
 static struct found copy_differences(const struct wbcache *cache, const struct wbcache_verify *step)
 {
     size_t bytes = 0;

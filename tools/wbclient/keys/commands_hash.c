@@ -1,4 +1,4 @@
-/* Commands on the fields of a hash, planned and shown like those of commands_key.c. */
+/* Commands on the fields of a hash. As in commands_key.c, plan_* parses the words and show_* prints. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -69,9 +69,9 @@ static bool plan_hash_condition(struct plan *p, const char *command, const struc
     return true;
 }
 
-/* Parse fields of @step words each, then an optional condition. A later name that looks like an option ends
- * the fields, so a mistyped option never becomes a field. The first name is always a field, so a field of any
- * name can be written. */
+/* Parse fields of @step words each (1: a name; 2: a name and a value), then an optional condition. The first
+ * name is always a field, so that a field of any name can be written. A later name that looks like an option
+ * ends the fields, so that a mistyped option never becomes a field. */
 static bool plan_fields(struct plan *p, const char *command, const struct bytes *words, size_t n, size_t step)
 {
     size_t end = step;

@@ -13,7 +13,7 @@
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
 
-/* @word is followed by a 0 byte. */
+/* @word must be followed by a 0 byte, for strtoll. */
 static bool parse_int64(struct bytes word, int64_t *out)
 {
     char *end;
@@ -96,7 +96,7 @@ int key_call_show(struct session *s, const struct key_call *call)
     if (r->code == WBCACHE_OK || r->code == WBCACHE_NOT_FOUND) {
         return call->show(s, call);
     }
-    bool plain_del = call->show == show_existence; /* `del` reports errors in the general form */
+    bool plain_del = call->show == show_existence; /* `del` skips the detailed JSON error below */
     if (s->json && !plain_del &&
         (r->code == WBCACHE_NOT_FLUSHED || r->code == WBCACHE_QUARANTINED ||
             r->code == WBCACHE_CONDITION_FAILED)) {
@@ -310,7 +310,7 @@ static int read_value_from_stdin(struct session *s, struct buf *input)
         buf_deinit(input);
         return session_report(s, WBCACHE_IO, "the value cannot be read from standard input");
     }
-    if (input->len > LIMIT_VALUE_BYTES) { /* the rest was not read, so its size is not known */
+    if (input->len > LIMIT_VALUE_BYTES) { /* reading has stopped early, so the message names no size */
         buf_deinit(input);
         char text[96];
         snprintf(text, sizeof text, "standard input is longer than the limit for a value: %d bytes",

@@ -201,8 +201,8 @@ static bool parse_scan_words(const struct bytes *args, size_t n, struct scan_wor
 bool scan_takes(const struct bytes *args, size_t n)
 {
     struct scan_words words = {0};
-    /* For compatibility, `scan --json` lists the keys with the prefix "--json". No release did so together
-     * with --all, so there such a word is an option. */
+    /* For compatibility with existing scripts, `scan --json` lists the keys with the prefix "--json". In
+     * `scan --all --json`, the word is an option. */
     return parse_scan_words(args, n, &words) && !words.all;
 }
 

@@ -103,7 +103,7 @@ static bool flush_is_healthy(const struct wbcache_group_status *g)
     return strcmp(g->flush_state, "active") == 0 && g->flush_error[0] == '\0' && !g->settings.paused;
 }
 
-/* Print why the key is not written, when the group's flush has a problem. */
+/* Print the problem of the group's flush, which explains why the key is still dirty. */
 static void print_flush_problem(const struct wbcache_group_status *g)
 {
     printf("  the flush     %s", g->settings.paused ? "paused: `wbclient flush resume`" : g->flush_state);

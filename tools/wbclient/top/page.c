@@ -22,7 +22,8 @@ static struct args_text human_rate(const struct top_rates *rates, double rate)
     return rates->known ? human_count((uint64_t)(rate + 0.5)) : (struct args_text){"-"};
 }
 
-/* This line is written even without traffic. Otherwise the lines below it would jump up and down. */
+/* Write the line of hits, latency and refusals. It is written even without traffic, or the lines below it
+ * would jump up and down. */
 static void write_traffic(const struct top_sample *s, struct top_text *t)
 {
     const struct traffic *traffic = &s->traffic;

@@ -37,8 +37,8 @@ static void add_rates(struct top_rates *sum, const struct top_rates *part)
     sum->rows_flushed += part->rows_flushed;
 }
 
-/* Add the rates of node number @at to its own totals, its groups' and the cluster's. Every replica applies
- * each write, so writes are counted only on the leader. */
+/* Add the rates of s->status->nodes[@at] to the totals of that node, of each group, and of the cluster. Every
+ * replica applies each write, so writes are counted only on the leader. */
 static void measure_node(struct top_sample *s, size_t at, const struct top_sample *before)
 {
     const struct wbcache_node_status *node = &s->status->nodes[at], *earlier = find_earlier(before, node);

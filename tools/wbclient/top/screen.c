@@ -13,7 +13,7 @@ enum { KEY_WAIT_MS = 25, CONTROL_L = 12 };
 /* ---- Taking samples ---- */
 
 struct sampler {
-    struct wbcache *cache; /* used only by the thread while the thread runs */
+    struct wbcache *cache; /* while the thread runs, no other thread may use it */
     struct top_page *page; /* must not be changed while the thread runs */
     pthread_t thread;
     bool running;
@@ -159,7 +159,7 @@ static void show_until_quit(const struct session *s, struct sampler *sampler, un
     keypad(stdscr, TRUE);
     timeout(KEY_WAIT_MS);
     int first = draw_page(sampler->page, 0, colors), key;
-    /* isatty detects a terminal that has hung up without a signal. */
+    /* isatty ends the loop if the terminal has hung up and no signal has arrived. */
     while ((key = getch()) != 'q' && key != 'Q' && s->signal == 0 && isatty(STDIN_FILENO)) {
         if (stop_wanted) {
             stop_until_continued();

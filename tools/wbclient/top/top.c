@@ -51,7 +51,7 @@ static void print_page(const struct top_page *page, unsigned columns)
     top_text_deinit(&text);
 }
 
-/* Print only ASCII, because JSON does not escape all characters that a terminal takes as control codes. */
+/* Escape everything beyond ASCII, because a terminal takes some of those characters as control codes. */
 static void print_sample_json(const struct top_sample *sample)
 {
     json_t *object = top_sample_json(sample);

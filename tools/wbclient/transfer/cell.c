@@ -14,7 +14,7 @@
 
 enum {
     SHEET_DIGITS_MAX = 11, /* a spreadsheet shows, and saves, a longer number as 1.23457E+11 */
-    /* a data frame that writes 12.0 holds a double, which keeps only this many digits */
+    /* a whole number written like 12.0 was probably a double, which keeps only this many digits */
     DOUBLE_DIGITS_MAX = 15,
 };
 
@@ -123,8 +123,8 @@ static const struct buf *number_choose(
     const struct cell *c, bool whole, const struct buf *point, const struct buf *comma)
 {
     if (point == NULL && c->style->point_usual && c->style->decimal == 0) {
-        /* This file evidently has decimal commas. If we accepted the cell, "1.234" in another row would
-         * silently be read as a fraction instead of 1234. */
+        /* Refuse a cell such as "1,5" in a format that implies decimal points. The file evidently has decimal
+         * commas, so "1.234" in another row would silently be read as a fraction instead of 1234. */
         cell_refuse(c, "has a decimal comma, or points between thousands: give --decimal ,");
         return NULL;
     }
@@ -141,8 +141,8 @@ static const struct buf *number_choose(
     return NULL;
 }
 
-/* Write @plain, a result of number_read, to c->out. Refuses a number that a spreadsheet or a data frame has
- * probably rounded, if the column's type is exact. */
+/* Write @plain, a result of number_read, to c->out. @whole: the column is an integer. For a column of an
+ * exact type, refuses a number that the exporting program has probably rounded, such as 1.23457E+11. */
 static bool number_write(const struct cell *c, bool whole, struct bytes plain)
 {
     struct decimal d;

@@ -17,15 +17,15 @@ struct cell_style {
     char decimal;                    /* '.' or ',' from --decimal; 0: not given */
     enum cell_date_order date_order; /* from --date-order */
     bool point_usual;                /* the file's format implies decimal points: JSON, or CSV with commas */
-    /* The cell belongs to a row of a table, not to an exported record. In a row, a number or date of an
-     * unknown form is refused, and bytea is hexadecimal. In other records, such texts are passed on
-     * unchanged. */
+    /* True if the file is a table with a column for each field; false for records like those of an export. If
+     * true, a number or date of an unknown form is refused, and a bytea is decoded from hexadecimal. If
+     * false, these texts are passed on unchanged. */
     bool of_row;
 };
 
 /* Convert @text for @field, and replace the content of @out by the result. For a key field, the result is
- * spelled as in a key. On failure returns false, and @why continues a sentence that begins with the text, for
- * example "is no number". */
+ * spelled as in a key. On failure returns false, and @why says what is wrong, such as "is no number"; the
+ * caller prints it after @text. */
 bool cell_convert(const struct cell_style *style, const Wbmap__Field *field, struct bytes text,
     struct buf *out, char why[CELL_WHY_BYTES]);
 /* Whether the empty string is a valid value of @field's type. */

@@ -64,9 +64,9 @@ static int export_hash(struct walk *w, struct bytes key, const struct wbcache_re
                                .expires_at_ms = r->expires_at_ms});
 }
 
-/* Export a key that was written after it was inspected, or whose read has failed. Read the value and inspect
- * the key again, until both show the same version or the expiry stays the same. After REREADS_MAX tries, use
- * the last expiry seen. */
+/* Export a key that was written after it was inspected, or whose read has failed. A string's value and expiry
+ * come from two calls, GET and INSPECT. Repeat both until they show the same version, or the expiry equals
+ * the one seen before. After REREADS_MAX tries, use the last expiry seen. */
 static int export_changed_key(struct walk *w, struct bytes key, uint64_t expires_at_ms)
 {
     struct wbcache_op op = {.kind = WBCACHE_OP_INSPECT, .key = key.data, .key_len = key.len};
@@ -165,7 +165,7 @@ static int walk_run_batch(struct walk *w)
         } else if (!r->found) {
             /* The key was deleted, or has expired, since the scan. */
         } else if (w->file.out == NULL) {
-            w->keys++; /* warm */
+            w->keys++; /* `warm`: the inspection has loaded the key */
         } else if (r->type != NULL && strcmp(r->type, "string") != 0) {
             struct key_call all = {.op = call->op};
             all.op.kind = WBCACHE_OP_HGETALL;

@@ -23,7 +23,8 @@ enum { POLL_MS = 100 };
 struct import {
     struct session *s;
     const char *path, *encoding;
-    bool merge, replace; /* without either option, rows are merged and other records replace */
+    /* Without either option, a row of a table is merged, and any other record replaces its key's value. */
+    bool merge, replace;
     struct lines lines;
     struct record_reader reader;
     struct maps *maps;
@@ -38,7 +39,7 @@ struct import {
 
 /* ---- Options ---- */
 
-/* The options whose texts need parsing. */
+/* The values of the options that import_apply_words still has to parse. */
 struct import_words {
     const char *format, *decimal, *date_order;
 };

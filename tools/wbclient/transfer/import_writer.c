@@ -1,7 +1,7 @@
 /* No single call can both set and delete fields. A record with empty cells therefore needs two calls, in two
  * batches: first the set, then the removal of the empty fields. For a mapped row, the last call waits for the
- * flush, because only PostgreSQL knows whether it accepts the row. The flush usually combines the two calls
- * into one write. */
+ * flush, because only PostgreSQL knows whether it accepts the row. The flush usually writes both changes to
+ * PostgreSQL together. */
 #include "tools/wbclient/transfer/import_writer.h"
 
 #include <stdlib.h>
@@ -17,7 +17,7 @@ static void writer_report(struct import_writer *w, uint64_t line, int code, cons
     uint64_t of_command = w->s->line;
     w->s->line = line;
     int result;
-    if (code == WBCACHE_IO) { /* about the file, so the advice on addresses would mislead */
+    if (code == WBCACHE_IO) { /* the file failed: omit session_report's advice to check the addresses */
         result = session_fail(w->s, code, "%s", message);
     } else {
         result = session_report(w->s, code, message);

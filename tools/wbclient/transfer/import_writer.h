@@ -10,8 +10,8 @@ struct import_write {
     const struct map *map;    /* the mapping of the record's key, or NULL */
     const struct map *missed; /* the mapping that the key was probably meant for, or NULL */
     struct key_call *removal; /* the HDEL for the record's empty cells, or NULL */
-    bool needs_row_first;     /* the HDEL gives NULL, not DEFAULT, only if the row is in the table by then */
-    bool must_be_flushed;     /* if the record is not flushed in time, the exit code reports that */
+    bool needs_row_first; /* the set must be flushed before the HDEL, or empty cells get DEFAULT, not NULL */
+    bool must_be_flushed; /* if the record is not flushed in time, the exit code reports that */
 };
 
 /* To begin, zero it and set the first two fields. */
@@ -26,11 +26,11 @@ struct import_writer {
     uint64_t missed;             /* ordinary keys that were probably meant for a mapped table */
     uint64_t refused, quarantined;
     uint64_t stopped_at; /* the line at which the import stopped, or 0; all earlier lines are done */
-    uint64_t named;      /* failed lines, including those beyond IMPORT_LINES_SHOWN */
+    uint64_t named;      /* the number of failed lines, printed or not */
     int worst;           /* the highest exit code so far */
     /* private */
-    /* A write has waited for PostgreSQL in vain. Later writes do not wait, or each batch would take its whole
-     * deadline. */
+    /* A write has timed out waiting for PostgreSQL. Later writes do not wait, or each batch would take its
+     * whole deadline. */
     bool flush_is_late;
     struct batch sets, removals;
     struct import_write writes[BATCH_CALLS]; /* one for each of `sets` */

@@ -9,7 +9,8 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/words.h"
 
-/* Tells seconds from milliseconds since 1970: read as seconds, this number would be the year 5138. */
+/* A time since 1970 is plausible as seconds up to this number (the year 5138), and as milliseconds from this
+ * number on (the year 1973). */
 #define YEAR_1973_MS UINT64_C(100000000000)
 #define YEAR_9999_MS UINT64_C(253402300799999)
 
@@ -42,7 +43,7 @@ static void record_refuse_field(struct record_reader *r, enum record_field field
         r, "%s is \"%.*s\": %s", field_names[field], words_shown(text), (const char *)text.data, why);
 }
 
-/* "Expires At" and "expiresAt" are spellings of expires_at. */
+/* Whether @name is a spelling of @field, as "Expires At" and "expiresAt" are of expires_at. */
 static bool name_is_spelling_of(struct bytes name, const char *field)
 {
     size_t i = 0;
@@ -104,9 +105,9 @@ void record_note_ignored(struct record_reader *r, struct bytes hash)
     }
 }
 
-/* Without a pattern, a record is a row only if it has a column "key" and no value. --key does not count: with
- * --key id, a table would be imported under the keys "1", "2" and so on, where the user needs a pattern such
- * as user:<id>. */
+/* Without a pattern, a record is a row only if it has a column "key" and no value. A column named by --key
+ * does not make a row: with --key id, a table would be imported under the keys "1", "2" and so on, where the
+ * user needs a pattern such as user:<id>. */
 bool record_is_row(const struct record_reader *r, bool has_cells)
 {
     return r->pattern != NULL || (has_cells && r->given[FIELD_KEY] && !r->names_value &&

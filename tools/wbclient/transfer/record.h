@@ -24,7 +24,7 @@ struct record {
     const char *error; /* for writing only: marks a failed export; import refuses such a record */
     /* For reading only: */
     struct bytes nulls;     /* the names of the fields that have no value, encoded as a hash; may be empty */
-    bool is_row;            /* the record is a row of a table; `value` is empty if all cells are */
+    bool is_row;            /* the record is a row of a table; if no cell has a value, `value` is empty */
     struct bytes key_cells; /* the cells that --pattern has put into the key, in order, encoded as a hash */
     char delimiter;         /* the delimiter of the CSV file; 0 for JSON */
 };
@@ -70,19 +70,19 @@ enum record_field {
 };
 
 enum record_result {
-    RECORD_NONE,    /* a blank line, a header, or the beginning of a record */
+    RECORD_NONE,    /* a blank line, a header, or a record that continues on the next line */
     RECORD_READ,    /* see `record`, which is valid until the next line */
     RECORD_REFUSED, /* see `problem` */
     RECORD_FATAL,   /* see `problem`; later lines cannot be parsed either */
 };
 
-/* To begin, zero it and set the first fields as needed. */
+/* To begin, zero it and set the fields above "results" as needed. */
 struct record_reader {
     enum record_format format;
-    const char *key_name, *value_name; /* in place of "key" and "value" */
+    const char *key_name, *value_name; /* from --key and --value: other names for "key" and "value" */
     const char *columns;               /* the header of a CSV file that has none */
     const char *pattern;               /* if set, every record is a row; must pass record_pattern_valid */
-    const char *expires_name;          /* in place of "expires_at", also with a pattern */
+    const char *expires_name;          /* from --expires: the name of the expiry's column or member */
     const char *ignore;                /* names to leave out, separated by commas */
     const char *null_text;             /* in a CSV row, a cell with this text has no value */
     bool decimal_comma;                /* --decimal , was given, so a JSON number with a point is refused */
@@ -110,7 +110,7 @@ struct record_reader {
         bool has_rows;    /* the header shows that the records are rows of a table */
         size_t n_columns, n_cells, row_bytes;
         size_t unnamed; /* the position, from 1, of a nameless column that has a value in this row; or 0 */
-        const char *null_word; /* "NULL" or "\\N" if this row has such an ambiguous cell; else NULL */
+        const char *null_word; /* a cell "NULL" or "\\N" in this row, if --null is not given; or NULL */
         bool row_ended, row_filled, row_too_wide;
     } csv;
 };
@@ -128,9 +128,10 @@ enum record_result record_read_csv(struct record_reader *r, struct bytes line);
 /* Clear the state of the previous record. The next record begins on the current line. */
 void record_begin(struct record_reader *r);
 enum record_field record_field_of(struct record_reader *r, struct bytes name);
-/* Add each name in @hash that means FIELD_NONE to r->ignored. */
+/* Add each name in @hash that is no known field (FIELD_NONE) to r->ignored. */
 void record_note_ignored(struct record_reader *r, struct bytes hash);
-/* Whether the names seen so far make the record a row of a table. @has_cells: some name means FIELD_NONE. */
+/* Whether the names seen so far make the record a row of a table. @has_cells: at least one name is no known
+ * field (FIELD_NONE). */
 bool record_is_row(const struct record_reader *r, bool has_cells);
 /* Build r->record from r->fields and, if @is_row, from the cells. */
 enum record_result record_finish(struct record_reader *r, bool is_row);

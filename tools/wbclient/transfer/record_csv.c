@@ -124,7 +124,7 @@ static void header_on_cell(void *text, size_t len, void *data)
         r->csv.n_needed = r->csv.n_columns;
     }
     if (field == FIELD_NONE && name.len > 0) {
-        /* scratch space, read by header_names_records */
+        /* Collect the names of a table's columns for header_names_records; r->nulls is free for now. */
         record_hash_add(&r->nulls, name, bytes_of(NULL, 0));
     } else if (field < FIELD_NONE) {
         if (r->given[field]) {
@@ -245,8 +245,8 @@ static enum record_result header_read(struct record_reader *r, struct bytes line
 
 /* ---- Rows ---- */
 
-/* As in PostgreSQL's COPY, an empty cell is NULL, and "" is the empty string. The exception is a file with a
- * quoted header: its writer quotes every cell, so "" is NULL there too. */
+/* As in PostgreSQL's COPY, an empty cell is NULL, and "" is the empty string. Exception: if the header is
+ * quoted and --null is not given, "" is NULL too, because such a file has every cell in quotes. */
 static void row_add_cell(struct record_reader *r, struct bytes name, struct bytes text)
 {
     if (name.len == 0) {

@@ -30,8 +30,9 @@ static bool row_convert_cell(struct table_row *t, const struct map_field *field,
 
 /* ---- Keys ---- */
 
-/* Whether @text could be a misspelled part @i of a key of @map. user:abc and user:8.0 could be meant as
- * user:<id>. user:42:cart could not, because the colon shows that it is a different kind of key. */
+/* Whether @text could be meant for placeholder @i of @map's pattern, even if it is misspelled. user:abc and
+ * user:8.0 could be meant as user:<id>. user:42:cart could not, because the colon shows that it is a
+ * different kind of key. */
 static bool key_part_has_shape(const struct map *map, uint32_t i, struct bytes text)
 {
     Wbmap__Field__KeyType type = map->fields[i].def->key_type;
@@ -40,7 +41,7 @@ static bool key_part_has_shape(const struct map *map, uint32_t i, struct bytes t
 }
 
 /* Whether --pattern has built the key just as @map's pattern would. If so, @parts are set to the original
- * cells. Splitting the key again is not safe: a cell may contain the separator. */
+ * cells. Splitting the key to get them would not be safe: a cell may contain the separator. */
 static bool key_is_of_cells(const struct map *map, const struct record *record, struct bytes *parts)
 {
     struct buf key = {0};
@@ -59,7 +60,8 @@ static bool key_is_of_cells(const struct map *map, const struct record *record, 
     return same;
 }
 
-/* Convert @parts as @map spells them (007 becomes 7), make them the key of @record, and set t->map. */
+/* Respell the key's @parts as @map does (007 becomes 7), join them into the key of @record, and set
+ * t->map. */
 static bool key_respell(
     struct table_row *t, const struct map *map, struct record *record, struct bytes *parts)
 {
@@ -291,7 +293,7 @@ static bool row_fit_hash(struct table_row *t, struct record *record)
         return true;
     }
     if (t->value.len == 0) {
-        /* A write needs at least one field, so set the first key field to the value that it has. */
+        /* A write needs at least one field, so write the first key column, with its value from the key. */
         struct bytes parts[MAP_KEY_FIELDS_MAX];
         map_split_key(map, record->key, parts);
         record_hash_add(&t->value, map->fields[0].name, parts[0]);

@@ -1,5 +1,5 @@
-/* Fit a record to the mapped table of its key: the key's spelling, the names of fields, and the texts of
- * numbers and dates (cell.h). Pure. */
+/* Converts a record to the form that its key's mapped table expects: the key's spelling, the names of fields,
+ * and the texts of numbers and dates (cell.h). Pure. */
 #ifndef WB_TOOLS_WBCLIENT_TABLE_ROW_H
 #define WB_TOOLS_WBCLIENT_TABLE_ROW_H
 

@@ -33,7 +33,7 @@ int whole_file_open(struct whole_file *f, const char *path)
     f->partial = xmalloc(size);
     snprintf(f->partial, size, "%s%s", f->path, suffix);
     int fd = -1;
-    if (!exists || access(path, W_OK) == 0) { /* rename would replace even a read-only file */
+    if (!exists || access(path, W_OK) == 0) { /* refuse a read-only file, which rename would replace */
         fd = mkstemp(f->partial);
     }
     if (fd >= 0) {
