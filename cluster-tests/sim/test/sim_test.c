@@ -139,8 +139,8 @@ TEST(a_retention_that_runs_during_an_outage_is_caught)
 TEST(an_unproved_fresh_as_of_is_caught)
 {
     /* The defect shows only while a new leader acknowledges writes and the old leader still has the fence. */
-    assert_caught(
-        (struct sim_config){.lean = true, .slow_connects = true, .node_defect = SIM_FRESH_UNPROVED});
+    assert_caught_from(
+        77, (struct sim_config){.lean = true, .slow_connects = true, .node_defect = SIM_FRESH_UNPROVED});
 }
 
 /* Run some minutes of virtual time with frequent outages of the database. */
@@ -158,7 +158,7 @@ TEST(minutes_of_outages_pass)
 
 TEST(reads_without_a_lease_are_caught)
 {
-    assert_caught_from(13, (struct sim_config){.node_defect = SIM_NO_LEASE});
+    assert_caught_from(15, (struct sim_config){.node_defect = SIM_NO_LEASE});
 }
 
 TEST(retries_that_execute_again_are_caught)
@@ -183,7 +183,7 @@ TEST(an_unproved_answer_that_saw_a_write_in_flight_is_caught)
 
 TEST(a_load_that_outlives_a_write_is_caught)
 {
-    assert_caught_from(116, (struct sim_config){.node_defect = SIM_LOADS_LIVE});
+    assert_caught_from(374, (struct sim_config){.node_defect = SIM_LOADS_LIVE});
 }
 
 TEST(a_transaction_in_two_entries_is_caught)
