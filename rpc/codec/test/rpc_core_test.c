@@ -233,6 +233,44 @@ static void fill(struct buf *out, size_t n, struct bytes piece, size_t more, str
     }
 }
 
+TEST(every_operation_has_a_limit_of_fields_and_must_be_the_only_one)
+{
+    const struct bytes unknown = {(const uint8_t *)"\xf8\x07\x00", 3}; /* field 127, varint 0 */
+    const ProtobufCMessageDescriptor *request = &wbrpc__request__descriptor;
+    const Wbrpc__Topology empty = WBRPC__TOPOLOGY__INIT;
+    struct buf flood = {0};
+    fill(&flood, 3 * LIMIT_REQUEST_KEYS, unknown, 0, unknown);
+    unsigned operations = 0;
+    for (const ProtobufCFieldDescriptor *f = request->fields; f < request->fields + request->n_fields; f++) {
+        if (f->type != PROTOBUF_C_TYPE_MESSAGE) {
+            continue;
+        }
+        size_t memory;
+        if (decode_raw(f->id, buf_bytes(&flood), &memory) != STATUS_TOO_BIG || memory != 0) {
+            fail_msg("%s has no limit of fields", f->name);
+        }
+        if ((f->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) == 0) {
+            continue;
+        }
+        operations++;
+        struct buf two = {0};
+        struct arena arena;
+        const Wbrpc__Request *msg;
+        uint64_t id;
+        arena_init(&arena);
+        buf_append(&two, "\x08\x05", 2);
+        request_body(&two, f->id, &empty.base);
+        request_body(&two, WBRPC__REQUEST__OP_TOPOLOGY, &empty.base);
+        if (request_decode(buf_bytes(&two), &arena, &msg, &id) != STATUS_INVALID || arena.bytes != 0) {
+            fail_msg("%s is unpacked together with another operation", f->name);
+        }
+        arena_deinit(&arena);
+        buf_deinit(&two);
+    }
+    assert_true(operations > 0);
+    buf_deinit(&flood);
+}
+
 TEST(lists_have_a_limit_for_keys_and_options)
 {
     const struct bytes key = {(const uint8_t *)"\x0a\x00", 2}, option = {(const uint8_t *)"\x20\x01", 2};
