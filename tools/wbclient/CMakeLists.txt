@@ -16,12 +16,14 @@ install(TARGETS wbclient RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT c
 wb_test(wbclient_words_test SOURCES test/words_test.c LIBS wbclient_core)
 wb_test(wbclient_args_test SOURCES test/args_test.c LIBS wbclient_core)
 wb_test(wbclient_table_row_test SOURCES transfer/test/table_row_test.c LIBS wbclient_core)
-wb_test(wbclient_upgrade_test SOURCES admin/test/upgrade_test.c ../../rpc/client/test/fake_node.c
-        LIBS rpc_core Threads::Threads)
-if(BUILD_TESTING)
-  add_dependencies(wbclient_upgrade_test wbclient)
-  target_compile_definitions(wbclient_upgrade_test PRIVATE WBCLIENT="$<TARGET_FILE:wbclient>")
-endif()
+foreach(part quarantine upgrade)
+  wb_test(wbclient_${part}_test SOURCES admin/test/${part}_test.c ../../rpc/client/test/fake_node.c
+          LIBS rpc_core Threads::Threads)
+  if(BUILD_TESTING)
+    add_dependencies(wbclient_${part}_test wbclient)
+    target_compile_definitions(wbclient_${part}_test PRIVATE WBCLIENT="$<TARGET_FILE:wbclient>")
+  endif()
+endforeach()
 
 wb_fuzz(transfer/test/record_fuzz.c CORES wbclient_core proto_core)
 if(WB_FUZZ)

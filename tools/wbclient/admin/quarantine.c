@@ -588,8 +588,8 @@ static int drop_send(
 }
 
 /* One more round: drop the selected rows of the @first list that are still in quarantine with the same
- * version. Unless the user named keys, also drop matching rows that @first lacks, if their oldest unflushed
- * write is older than @first. */
+ * version. Unless the user named keys, also drop matching rows that @first lacks, if their present value
+ * was last refused before @first was loaded: only those rows were certainly in quarantine then. */
 static int drop_again(
     struct session *s, const struct drop *d, const struct refused_list *first, uint64_t *dropped)
 {
@@ -605,7 +605,8 @@ static int drop_again(
         if (was != NULL) {
             row->settled = was->settled || was->version != row->version;
         } else {
-            row->settled = d->n_keys > 0 || row->since_ms <= passed_ms || !drop_selects(d, row);
+            bool refused_before = row->refused_ms > passed_ms && row->refused_version == row->version;
+            row->settled = d->n_keys > 0 || !refused_before || !drop_selects(d, row);
         }
     }
     code = drop_send(s, d, &now, dropped);
