@@ -178,6 +178,12 @@ WBCACHE_API int wbcache_mset(struct wbcache *cache, struct wbcache_item *items, 
  * the key did not exist. */
 WBCACHE_API int wbcache_mdel(struct wbcache *cache, struct wbcache_item *items, size_t n);
 
+/* Like wbcache_mset and wbcache_mdel, but wait until the writes are in PostgreSQL. An item whose code is
+ * NOT_FLUSHED or QUARANTINED was written, too. All items of a group get QUARANTINED if PostgreSQL refuses one
+ * of their rows; wbcache_key_status tells which. */
+WBCACHE_API int wbcache_mset_flushed(struct wbcache *cache, struct wbcache_item *items, size_t n);
+WBCACHE_API int wbcache_mdel_flushed(struct wbcache *cache, struct wbcache_item *items, size_t n);
+
 /* Add @delta to the integer stored at @key; a missing key counts as 0. @sum and @version may be NULL. With
  * NOT_A_NUMBER and OUT_OF_RANGE, nothing was changed. */
 WBCACHE_API int wbcache_incr(

@@ -24,6 +24,7 @@ struct many {
     struct wbcache *cache;
     const char *what;
     enum wbcache_op_kind kind;
+    bool flushed;         /* the writes wait for PostgreSQL */
     struct placed *order; /* n items, by group */
     size_t n;
     struct call **parts; /* one call for each part; allocated for n, the most there can be */
@@ -167,6 +168,10 @@ static void many_begin_part(struct many *m, size_t place, size_t first, size_t n
     call->first = first;
     call->n = n;
     call->deadline_ms = m->deadline_ms;
+    if (m->flushed) {
+        call->patient = true;
+        request_body_level(&call->body, WBRPC__LEVEL__FLUSHED);
+    }
     if (m->kind == WBCACHE_OP_SET) {
         many_pack_entries(call, m->order + first, n);
     } else {
@@ -215,7 +220,7 @@ static void many_begin_parts(struct many *m)
 static void many_copy_result(const struct call *call, const Wbrpc__Result *result, struct wbcache_item *item)
 {
     item->version = result->version;
-    item->code = WBCACHE_OK;
+    item->code = call->code;
     if (call->op != WBCACHE_OP_GET) {
         return;
     }
@@ -267,7 +272,8 @@ static void many_copy_results(struct many *m)
             continue;
         }
         int code = client_outcome(m->cache, m->what, call);
-        if (code == WBCACHE_OK) {
+        bool done = code == WBCACHE_OK || code == WBCACHE_NOT_FLUSHED || code == WBCACHE_QUARANTINED;
+        if (done && call->response != NULL && call->response->n_results == call->n) {
             for (size_t i = 0; i < call->n; i++) {
                 many_copy_result(call, call->response->results[i], m->order[call->first + i].item);
             }
@@ -278,8 +284,8 @@ static void many_copy_results(struct many *m)
     }
 }
 
-static int many_call(
-    struct wbcache *cache, const char *what, enum wbcache_op_kind kind, struct wbcache_item *items, size_t n)
+static int many_call(struct wbcache *cache, const char *what, enum wbcache_op_kind kind, bool flushed,
+    struct wbcache_item *items, size_t n)
 {
     client_enter(cache);
     for (size_t i = 0; items != NULL && i < n; i++) {
@@ -296,6 +302,7 @@ static int many_call(
         code = many_init(&m, cache, what, kind, items, n);
     }
     if (code == WBCACHE_OK && n > 0) {
+        m.flushed = flushed;
         many_begin_parts(&m);
         many_run_parts(&m);
         many_copy_results(&m);
@@ -320,15 +327,25 @@ static int many_call(
 
 int wbcache_mget(struct wbcache *cache, struct wbcache_item *items, size_t n)
 {
-    return many_call(cache, "mget", WBCACHE_OP_GET, items, n);
+    return many_call(cache, "mget", WBCACHE_OP_GET, false, items, n);
 }
 
 int wbcache_mset(struct wbcache *cache, struct wbcache_item *items, size_t n)
 {
-    return many_call(cache, "mset", WBCACHE_OP_SET, items, n);
+    return many_call(cache, "mset", WBCACHE_OP_SET, false, items, n);
 }
 
 int wbcache_mdel(struct wbcache *cache, struct wbcache_item *items, size_t n)
 {
-    return many_call(cache, "mdel", WBCACHE_OP_DEL, items, n);
+    return many_call(cache, "mdel", WBCACHE_OP_DEL, false, items, n);
+}
+
+int wbcache_mset_flushed(struct wbcache *cache, struct wbcache_item *items, size_t n)
+{
+    return many_call(cache, "mset", WBCACHE_OP_SET, true, items, n);
+}
+
+int wbcache_mdel_flushed(struct wbcache *cache, struct wbcache_item *items, size_t n)
+{
+    return many_call(cache, "mdel", WBCACHE_OP_DEL, true, items, n);
 }

@@ -16,7 +16,7 @@ static void print_item(struct session *s, const struct wbcache_item *item, bool 
     if (s->json) {
         json_t *o = json_pack("{s:s}", "result", wbcache_code_name(item->code));
         output_set_bytes(o, "key", key);
-        if (ok) {
+        if (ok || item->code == WBCACHE_QUARANTINED) {
             json_object_set_new(o, "version", json_integer((json_int_t)item->version));
         }
         if (ok && with_value) {
@@ -37,32 +37,55 @@ static void print_item(struct session *s, const struct wbcache_item *item, bool 
     }
 }
 
-/* The exit code for a write of @items that returned @code. Prints a failure. An unknown outcome of any item
- * takes precedence over other failures, because that write may have happened. */
-static int report_many_writes(struct session *s, int code, const struct wbcache_item *items, size_t n)
+/* The result of an mset or mdel as a whole. */
+struct many_outcome {
+    int code;
+    char *message; /* a copy of the library's message, which the next call overwrites */
+};
+
+/* The library gives QUARANTINED to all keys of a group if PostgreSQL refuses one of them. So ask whether
+ * @item is really refused. Without an answer, for example without the right to read, assume that it is. */
+static bool item_is_refused(struct session *s, const struct wbcache_item *item)
 {
-    if (code == WBCACHE_OK) {
-        return EXIT_DONE;
-    }
-    for (size_t i = 0; i < n; i++) {
-        if (items[i].code == WBCACHE_UNKNOWN) {
-            code = WBCACHE_UNKNOWN;
-        }
-    }
-    return output_failure(s, code);
+    struct wbcache_key_state state;
+    return wbcache_key_status(s->cache, item->key, item->key_len, &state) != WBCACHE_OK ||
+           state.quarantined != NULL;
 }
 
-/* wbcache_mset and wbcache_mdel cannot wait for PostgreSQL. So with --flushed, wait for the whole flush after
- * them. */
-static int await_flush(struct session *s, int code)
+/* Complete a write of @items that returned @code, and leave in each item the code to print. */
+static struct many_outcome finish_many_writes(
+    struct session *s, int code, struct wbcache_item *items, size_t n)
 {
-    if (code != WBCACHE_OK || !s->flushed) {
-        return code;
+    /* Deleting a missing key writes nothing and so waits for nothing, but an earlier delete of the key may
+     * still be unflushed. */
+    if (code == WBCACHE_OK && s->flushed && wbcache_flush(s->cache) != WBCACHE_OK) {
+        code = WBCACHE_NOT_FLUSHED;
     }
-    if (wbcache_flush(s->cache) != WBCACHE_OK) {
-        return WBCACHE_NOT_FLUSHED;
+    struct many_outcome outcome = {code, xstrdup(wbcache_errmsg(s->cache))};
+    for (struct wbcache_item *item = items; item < items + n; item++) {
+        bool written = item->code == WBCACHE_NOT_FLUSHED || item->code == WBCACHE_QUARANTINED;
+        bool all_written = outcome.code == WBCACHE_NOT_FLUSHED || outcome.code == WBCACHE_QUARANTINED;
+        /* An unknown outcome takes precedence over other failures, because that write may have happened. A
+         * write that has failed takes precedence over one that only PostgreSQL lacks. */
+        if (item->code == WBCACHE_UNKNOWN || (all_written && !written && item->code != WBCACHE_OK)) {
+            outcome.code = item->code;
+        }
+        if (written && (item->code == WBCACHE_NOT_FLUSHED || !item_is_refused(s, item))) {
+            item->code = WBCACHE_OK;
+        }
     }
-    return WBCACHE_OK;
+    return outcome;
+}
+
+/* Print @outcome if it is a failure, and free its message. Returns the exit code. */
+static int report_many_writes(struct session *s, struct many_outcome outcome)
+{
+    int result = EXIT_DONE;
+    if (outcome.code != WBCACHE_OK) {
+        result = session_report(s, outcome.code, outcome.message);
+    }
+    free(outcome.message);
+    return result;
 }
 
 int command_mget(struct session *s, const struct bytes *args, size_t n)
@@ -97,17 +120,22 @@ int command_mset(struct session *s, const struct bytes *args, size_t n)
         items[i].value = (void *)(uintptr_t)args[2 * i + 1].data;
         items[i].value_len = args[2 * i + 1].len;
     }
-    int code = await_flush(s, wbcache_mset(s->cache, items, n / 2));
-    if (code == WBCACHE_OK && !s->json) {
+    int code;
+    if (s->flushed) {
+        code = wbcache_mset_flushed(s->cache, items, n / 2);
+    } else {
+        code = wbcache_mset(s->cache, items, n / 2);
+    }
+    struct many_outcome outcome = finish_many_writes(s, code, items, n / 2);
+    if (outcome.code == WBCACHE_OK && !s->json) {
         puts("OK");
     } else {
         for (size_t i = 0; i < n / 2; i++) {
             print_item(s, &items[i], false);
         }
     }
-    int result = report_many_writes(s, code, items, n / 2);
     free(items);
-    return result;
+    return report_many_writes(s, outcome);
 }
 
 int command_mdel(struct session *s, const struct bytes *args, size_t n)
@@ -117,7 +145,13 @@ int command_mdel(struct session *s, const struct bytes *args, size_t n)
         items[i].key = args[i].data;
         items[i].key_len = args[i].len;
     }
-    int code = await_flush(s, wbcache_mdel(s->cache, items, n));
+    int code;
+    if (s->flushed) {
+        code = wbcache_mdel_flushed(s->cache, items, n);
+    } else {
+        code = wbcache_mdel(s->cache, items, n);
+    }
+    struct many_outcome outcome = finish_many_writes(s, code, items, n);
     for (size_t i = 0; i < n; i++) {
         if (!s->json && items[i].code == WBCACHE_OK) {
             output_quoted(args[i]);
@@ -126,9 +160,8 @@ int command_mdel(struct session *s, const struct bytes *args, size_t n)
             print_item(s, &items[i], false);
         }
     }
-    int result = report_many_writes(s, code, items, n);
     free(items);
-    return result;
+    return report_many_writes(s, outcome);
 }
 
 int command_forget(struct session *s, const struct bytes *args, size_t n)
