@@ -117,7 +117,10 @@ uint64_t rescue_file_add_dirty_keys(FILE *out, const struct state *state, const 
         file_visit_key(&keys, list_entry(it, struct state_aside, waiting)->pin->entry);
     }
     list_for_each (it, next, &state->quarantine) {
-        file_visit_key(&keys, list_entry(it, struct state_quarantine, link)->entry);
+        const struct state_entry *e = list_entry(it, struct state_quarantine, link)->entry;
+        if (!state_entry_queued(e)) { /* a key that was written during its retry was visited in the queue */
+            file_visit_key(&keys, e);
+        }
     }
     return keys.n;
 }

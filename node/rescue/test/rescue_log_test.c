@@ -71,8 +71,8 @@ static void write_mark(uint64_t index)
     buf_deinit(&mark);
 }
 
-/* Batch 4 is flushed, and batch 8 is in flight. The log is known to be committed up to index 7. */
-static int write_log(void **state)
+/* Begin a log with its entries 1 and 2. */
+static void begin_log(void)
 {
     survey = (struct fence_survey){.group_count = 1, .cluster_id = {7}};
     last_index = 0;
@@ -81,6 +81,20 @@ static int write_log(void **state)
     genesis.group_count = 1;
     APPEND(genesis, GENESIS, &genesis);
     APPEND(claimed, CLAIMED, &(Wblog__Claimed)WBLOG__CLAIMED__INIT);
+}
+
+static void end_log(uint64_t committed_index)
+{
+    write_file("group-0/open-1", buf_bytes(&segment));
+    buf_deinit(&segment);
+    write_mark(committed_index);
+    unlink("rescue-0");
+}
+
+/* Batch 4 is flushed, and batch 8 is in flight. The log is known to be committed up to index 7. */
+static int write_log(void **state)
+{
+    begin_log();
     append_write("flushed", "1");
     append_begin();
     Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
@@ -91,10 +105,7 @@ static int write_log(void **state)
     append_begin();
     append_write("twice", "new");
     append_write("flushed", NULL);
-    write_file("group-0/open-1", buf_bytes(&segment));
-    buf_deinit(&segment);
-    write_mark(7);
-    unlink("rescue-0");
+    end_log(7);
     return 0;
 }
 
@@ -182,6 +193,38 @@ TEST_WITH(the_file_has_each_dirty_key_once, write_log, NULL)
                               "{\"key\":\"flushed\",\"error\":\"the key was deleted, or has expired\","
                               "\"reason\":\"why\"}\n");
     free(text);
+    rescue_log_destroy(log);
+}
+
+TEST(a_key_that_is_written_during_its_retry_is_counted_once)
+{
+    ProtobufCBinaryData key = pb_borrow(bytes_from_text("refused"));
+    char sqlstate[] = "23514", message[] = "no";
+    begin_log();
+    append_write("refused", "old");
+    append_begin();
+    Wblog__Fault fault = WBLOG__FAULT__INIT, *faults = &fault;
+    fault.key = key;
+    fault.sqlstate = sqlstate;
+    fault.message = message;
+    Wblog__Quarantine quarantine = WBLOG__QUARANTINE__INIT;
+    quarantine.batch = last_index;
+    quarantine.n_faults = 1;
+    quarantine.faults = &faults;
+    APPEND(quarantine, QUARANTINE, &quarantine);
+    Wblog__FlushBegin retry = WBLOG__FLUSH_BEGIN__INIT;
+    retry.rows_max = 1;
+    retry.bytes_max = 1000;
+    retry.n_quarantined = 1;
+    retry.quarantined = &key;
+    APPEND(flush_begin, FLUSH_BEGIN, &retry);
+    append_write("refused", "new");
+    end_log(last_index);
+
+    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    const struct state *s = group_state(log->group);
+    assert_true(s->quarantined == 1 && s->queued_entries == 1);
+    assert_int_equal(rescue_file_add_dirty_keys(NULL, s, NULL), 1);
     rescue_log_destroy(log);
 }
 
