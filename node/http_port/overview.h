@@ -31,6 +31,7 @@ struct overview_node {
     bool disk_low;
     bool standby;
     const char *transit; /* the node's state in the list of members; NULL: up */
+    uint64_t process;    /* the id of the process that sent `status` */
 
     const Wbrpc__StatusReply *status; /* in `arena`; NULL: none yet */
     struct arena arena;

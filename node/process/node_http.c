@@ -21,7 +21,6 @@ struct node_http {
     struct http_port port;
     struct overview overview;
     struct settled settled;
-    uint64_t processes[LIMIT_NODES]; /* [i]: the id of the process that sent overview.nodes[i].status */
     uv_timer_t timer;
     uint64_t led_ms; /* when a group last had a leader; 0: never */
     void (*close_cb)(void *node);
@@ -51,7 +50,7 @@ static void node_on_status(void *data, uint64_t node_id, struct bytes status)
         overview_on_status(&n->http->overview, node_id, status, clock_boot_ms());
         const struct member *sender = members_find(&n->members, node_id);
         if (sender != NULL) {
-            n->http->processes[sender - n->members.nodes] =
+            n->http->overview.nodes[sender - n->members.nodes].process =
                 links_peer_process(raft_host_links(n->raft), node_id);
         }
     }
@@ -66,7 +65,7 @@ static struct settled_view node_settled_view(const struct node *n)
         .list = &n->members, .self = o->self, .group_count = o->group_count, .now_ms = clock_boot_ms()};
     for (unsigned i = 0; i < o->n_nodes; i++) {
         uint64_t process = links_peer_process(raft_host_links(n->raft), o->nodes[i].id);
-        if (i == o->self || (process != 0 && process == n->http->processes[i])) {
+        if (i == o->self || (process != 0 && process == o->nodes[i].process)) {
             view.nodes[i] = (struct settled_node){o->nodes[i].status, o->nodes[i].heard_ms};
         }
     }

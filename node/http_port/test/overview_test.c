@@ -38,6 +38,20 @@ TEST(quotes_reach_only_those_who_may_see_them)
     overview_deinit(&o);
 }
 
+TEST(a_status_keeps_its_process_when_an_earlier_node_is_removed)
+{
+    struct overview o;
+    test_overview_init(&o);
+    test_tell(&o, 3, 0, (Wbrpc__GroupStatus){.ready = 1});
+    o.nodes[1].process = 22;
+    o.nodes[2].process = 33;
+    const struct members list = {.n_nodes = 2, .nodes = {{.id = 1}, {.id = 3}}};
+    overview_set_nodes(&o, &list, 1);
+    assert_non_null(o.nodes[1].status);
+    assert_int_equal(o.nodes[1].process, 33);
+    overview_deinit(&o);
+}
+
 TEST(the_page_has_refusals_hits_and_latency)
 {
     struct overview o;
