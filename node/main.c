@@ -278,8 +278,9 @@ static void on_signal(uv_signal_t *handle, int signum)
     if (d->node != NULL) {
         node_stop(d->node);
     }
-    /* The signal handles stay active, because a second signal shortens the wait for clients. But they must
-     * not keep the loop running once the node has closed. */
+    /* The signal handles stay active, so that a second signal does not kill the node. If that signal comes
+     * during the hand-over of leadership, the ports then close without waiting for clients; later it has no
+     * effect. The handles must not keep the loop running once the node has closed. */
     for (size_t i = 0; i < SIGNALS; i++) {
         uv_unref((uv_handle_t *)&d->signals[i]);
     }
