@@ -121,6 +121,12 @@ static void many_keys(void)
     }
     EXPECT_CODE(wbcache_mdel(cache, items, 2), WBCACHE_OK);
     EXPECT(items[0].code == WBCACHE_OK && items[0].version != 0);
+#ifndef WITHOUT_wbcache_mset_flushed
+    struct wbcache_item flushed = {.key = "api:f", .key_len = 5, .value = values[0], .value_len = 1};
+    EXPECT_CODE(wbcache_mset_flushed(cache, &flushed, 1), WBCACHE_OK);
+    EXPECT_CODE(wbcache_mdel_flushed(cache, &flushed, 1), WBCACHE_OK);
+    EXPECT(flushed.code == WBCACHE_OK && flushed.version != 0);
+#endif
 
     struct wbcache_scan scan;
     memset(&scan, 0, sizeof scan);
