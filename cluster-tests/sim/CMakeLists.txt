@@ -50,7 +50,7 @@ if(BUILD_TESTING)
   add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
   add_test(NAME wbsim_seeds COMMAND wbsim --seeds 101..112)
   add_test(NAME wbsim_table_seeds COMMAND wbsim --tables --seeds 101..104)
-  add_test(NAME wbsim_script_seeds COMMAND wbsim --scripts --seeds 101..104)
+  add_test(NAME wbsim_script_seeds COMMAND wbsim --scripts --seeds 83..86)
   set_tests_properties(wbsim_seeds wbsim_table_seeds wbsim_script_seeds wbsim_member_seeds
                        wbsim_shop_seeds PROPERTIES LABELS simulator)
   add_test(NAME wbsim_minutes_of_outages COMMAND wbsim --seed 1 --outages 10)

@@ -226,7 +226,7 @@ void sim_transaction_note_deletes(struct sim_attempt *t)
     uint64_t index = unknown ? h->groups[t->op->group].newest + IN_FLIGHT_MAX : t->request.index;
     for (unsigned i = 0; i < t->op->n; i++) {
         const struct sim_seen *seen = &t->seen[i];
-        if (seen->wrote && seen->after == NULL &&
+        if (seen->wrote && (seen->after == NULL || seen->expired) &&
             (unknown || (t->request.status == STATUS_OK && index != 0))) {
             sim_history_transaction_deleted(h, t->op->keys[i], index);
         }

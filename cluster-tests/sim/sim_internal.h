@@ -80,6 +80,7 @@ struct sim_seen {
     uint64_t version;
     struct value *before, *after; /* NULL: absent */
     bool wrote;
+    bool expired; /* `after` has expired while a long script ran, so readers see the write as a delete */
 };
 
 /* A long script of an attempt: see sim_script.c. */

@@ -68,6 +68,7 @@ static void note_script_writes(struct sim_attempt *t, struct transaction *tx)
         seen->wrote =
             !removes || (seen->before != NULL && (now.value == NULL || now.value->len != seen->before->len));
         seen->after = seen->wrote && now.value != NULL ? value_ref(now.value) : NULL;
+        seen->expired = now.expires_at_ms != 0 && now.expires_at_ms <= transaction_now_ms(tx);
         struct bytes after = seen->after != NULL ? value_bytes(seen->after) : bytes_of(NULL, 0);
         t->results[i].has_number = act == SIM_ADD;
         t->results[i].number = act == SIM_ADD ? sim_history_number(after) : 0;
