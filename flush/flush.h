@@ -37,11 +37,13 @@ struct flush_table_row {
 
 /* What every fenced transaction writes into the group's fence row, for SQL readers. */
 struct flush_heartbeat {
-    int64_t fresh_as_of_us;      /* since 1970, by the server's clock; 0: unchanged */
-    uint64_t quarantined;        /* the number of quarantined keys */
-    uint64_t lost;               /* rows that a rewind could not restore; an operator resets the count */
-    bool recovering;             /* the database went back in time, and does not have all rows again yet */
-    struct flush_shared *shared; /* resting groups to check too, or NULL; only for flusher_ops.heartbeat */
+    int64_t fresh_as_of_us; /* since 1970, by the server's clock; 0: unchanged */
+    uint64_t quarantined;   /* the number of quarantined keys */
+    uint64_t lost;          /* rows that a rewind could not restore; an operator resets the count */
+    bool recovering;        /* the database went back in time, and does not have all rows again yet */
+    /* Groups without a connection whose fence rows this heartbeat also checks, or NULL. Only
+     * flusher_ops.heartbeat uses it. */
+    struct flush_shared *shared;
 };
 
 /* A resting group (one without a connection) whose fence row is checked by another group's heartbeat. The

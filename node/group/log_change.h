@@ -39,7 +39,8 @@ bool log_changes_may_encode(const struct log_changes *c, struct bytes key, const
 bool log_changes_encode(const struct log_changes *c, const struct pending_write *w, struct bytes *out);
 
 /* Return a reference to the value that results from the committed change @w; pass it to state_apply_write at
- * once. @proposed is that value if this node proposed it, else NULL. Returns NULL if @s lacks the base. */
+ * once. @proposed is that value if this node proposed it, else NULL. Returns NULL if @s lacks the key's
+ * previous value, from which the change was made. */
 struct value *log_change_apply(struct state *s, const Wblog__Write *w, struct value *proposed);
 
 #endif

@@ -6,9 +6,9 @@
  *   READY         the next turn, to be evaluated                        any state
  *   WAIT_LOAD     rows that are being read from the database            READY
  *   WAIT_APPLY    the log entry with its writes                         WAIT_FLUSH, with GROUP_FLUSHED
- *   WAIT_OVERLAY  an unapplied log entry with a write that it has read  READY
+ *   WAIT_OVERLAY  the log entry of a write that the request has read    READY
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
- *   WAIT_FLUSH    the flushed index
+ *   WAIT_FLUSH    the flushed index                                     DONE
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
  *
@@ -19,7 +19,8 @@
  * computed again only if the log refuses one of those writes.
  *
  * Each request finishes exactly once, never inside group_submit. A write that may be in the log finishes with
- * OK when its entry applies, or with UNKNOWN when leadership ends or its deadline passes. */
+ * OK when its entry applies, or with UNKNOWN when leadership ends or its deadline passes. With GROUP_FLUSHED
+ * the write then waits for the flush, and may end with NOT_FLUSHED or QUARANTINED. */
 #ifndef WB_NODE_REQUEST_H
 #define WB_NODE_REQUEST_H
 

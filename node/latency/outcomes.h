@@ -5,8 +5,8 @@
 #include "node/latency/latency.h"
 #include "proto/base/status.h"
 
-/* The statuses that count as refusals. Not counted are redirects, answers about a key's value (NOT_FOUND,
- * CONDITION_FAILED, WRONG_TYPE), and writes that have taken effect (NOT_FLUSHED, QUARANTINED). */
+/* The statuses that count as refusals. Among those not counted are redirects, answers about a key's value
+ * (NOT_FOUND, CONDITION_FAILED, WRONG_TYPE), and writes that have taken effect (NOT_FLUSHED, QUARANTINED). */
 static const enum status refusal_causes[] = {STATUS_UNAVAILABLE, STATUS_UNKNOWN, STATUS_TIMEOUT,
     STATUS_OVERLOADED, STATUS_DATABASE_DOWN, STATUS_NO_SPACE, STATUS_HALTED, STATUS_CORRUPT,
     STATUS_SHUTTING_DOWN, STATUS_SESSION_EXPIRED, STATUS_NO_AUTH, STATUS_WRONG_PASSWORD, STATUS_NO_PERMISSION,

@@ -59,7 +59,8 @@ enum {
     /* How often a busy handle asks for the topology although it knows all leaders. */
     CLIENT_REFRESH_MS = 5000,
     CLIENT_RETRY_MIN_MS = 10,
-    CLIENT_ELECTION_RETRY_MAX_MS = 50, /* short, because the first write after a failover waits for it */
+    /* The longest pause between retries during an election. It delays the first write after a failover. */
+    CLIENT_ELECTION_RETRY_MAX_MS = 50,
     CLIENT_RETRY_MAX_MS = 100,
     CLIENT_REDIRECTS_MAX = 3,      /* redirects that are followed without a pause */
     CLIENT_SEND_BYTES = 32 * 1024, /* pipelined calls are sent when this much has collected */

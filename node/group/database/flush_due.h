@@ -1,6 +1,6 @@
-/* Decides whether a batch begins now, and how many rows it may have: by the age of the queue's rows, the
- * requests that wait for them, the dirty budget and the operators' rate limit. flush/flush_plan.h has the
- * rule for one row. Pure. */
+/* Counts the rows that are due, from which session_plan (flush/flush_session.c) decides to begin a batch. The
+ * count depends on the rows' age, the requests that wait for them, the dirty budget and the operators' rate
+ * limit. flush/flush_plan.h has the rule for one row. Pure. */
 #ifndef WB_NODE_FLUSH_DUE_H
 #define WB_NODE_FLUSH_DUE_H
 

@@ -22,8 +22,8 @@ struct transaction_value {
     struct value *value;
     uint8_t type;           /* enum value_type */
     uint64_t expires_at_ms; /* 0: never */
-    /* The version of the value, or of a remembered delete; 0 when there is neither. Each write changes it. A
-     * write that has no log index yet has no version: version_known is false. */
+    /* The version of the key's last write, even if that was a delete, as long as the key is in memory; else
+     * 0. A write that has no log index yet has no version: version_known is false. */
     bool version_known;
     uint64_t version;
     bool own; /* this transaction has written the key */

@@ -1,4 +1,4 @@
-/* Helpers for the tests of group_invalidate.c: changes by other programs, flushed keys, rows from the
+/* Helpers for the tests of invalidation.c: changes by other programs, flushed keys, rows from the
  * database. */
 #ifndef WB_NODE_GROUP_INVALIDATE_TEST_HELP_H
 #define WB_NODE_GROUP_INVALIDATE_TEST_HELP_H
