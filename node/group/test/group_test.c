@@ -205,6 +205,7 @@ GROUP_TEST(the_number_of_keys_being_loaded_is_limited)
     assert_false(a[REQUESTS - 2].done);
     assert_done(&a[REQUESTS - 1], STATUS_UNAVAILABLE);
     assert_int_not_equal(a[REQUESTS - 1].r.retry_after_ms, 0);
+    fixture_depose(f); /* ends the requests that still wait */
 }
 
 GROUP_TEST(del_reports_whether_the_key_existed)
