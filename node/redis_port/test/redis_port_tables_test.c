@@ -2,6 +2,7 @@
 #include "node/group/test/group_admin_test_help.h"
 #include "node/redis_port/test/redis_port_test_help.h"
 #include "node/state/state_check.h"
+#include "node/state/state_rows.h"
 #include "proto/fields.h"
 #include "proto/pb.h"
 
@@ -217,6 +218,58 @@ TEST_WITH(a_new_hash_is_made_and_begins_with_the_defaults, setup, teardown)
     ASK("DEL user:1", ":1");
     ASK("HSET user:1 name New", ":1");
     assert_sends(t, "user:1 made name=New city=NULL visits=10;");
+}
+
+/* Execute @op of the native protocol on user:1, with the one field visits. A load finds no row. */
+static struct operation_result update_natively(struct table_bench *t, struct operation op)
+{
+    struct buf fields = {0};
+    struct ask a;
+    fields_begin(&fields);
+    fields_add(&fields, bytes_from_text("visits"), bytes_from_text("1"));
+    fields_end(&fields, 1);
+    op.kind = OPERATION_HASH;
+    op.key = bytes_from_text("user:1");
+    op.value = buf_bytes(&fields);
+    ask_update(&t->b.f, &a, &op, 1);
+    settle(t);
+    if (!a.done) {
+        answer(t, NULL);
+    }
+    assert_done(&a, STATUS_OK);
+    buf_deinit(&fields);
+    return a.result;
+}
+
+static uint64_t unflushed_columns(const struct table_bench *t)
+{
+    const struct state_row *row = state_entry_row(state_find(state_of(t), bytes_from_text("user:1")));
+    return row->changed | row->batched;
+}
+
+TEST_WITH(a_native_increment_of_a_new_row_begins_with_the_default, setup, teardown)
+{
+    struct table_bench *t = *state;
+    assert_int_equal(update_natively(t, (struct operation){.hash = HASH_INCR, .delta = 1}).number, 11);
+    assert_sends(t, "user:1 made visits=11;");
+}
+
+TEST_WITH(a_native_write_under_a_condition_spares_a_row_that_others_insert, setup, teardown)
+{
+    struct table_bench *t = *state;
+    group_raise_level(t->b.f.group, LEVEL_SHARED_TABLES);
+    settle(t);
+    update_natively(t, (struct operation){.hash = HASH_SET, .condition = CONDITION_ABSENT});
+    assert_true((unflushed_columns(t) & CHANGED_NEW) != 0);
+}
+
+TEST_WITH(a_native_replace_writes_the_expiry_unless_it_keeps_it, setup, teardown)
+{
+    struct table_bench *t = *state;
+    update_natively(t, (struct operation){.hash = HASH_REPLACE, .keep_expiry = true});
+    assert_true((unflushed_columns(t) & CHANGED_EXPIRY) == 0);
+    update_natively(t, (struct operation){.hash = HASH_REPLACE});
+    assert_true((unflushed_columns(t) & CHANGED_EXPIRY) != 0);
 }
 
 /* Send a script that runs in slices. */
