@@ -224,7 +224,13 @@ static bool prepare_files(struct config *config, const struct logger *logger)
     if (config->listen[CONFIG_HTTP] != NULL) {
         own += HTTP_CONNECTIONS_MAX;
     }
-    unsigned ports = config_listen_address(config, CONFIG_REDIS) != NULL ? 2 : 1;
+    unsigned ports = 1;
+    if (config_listen_address(config, CONFIG_REDIS) != NULL) {
+        ports++;
+    }
+    if (config_listen_address(config, CONFIG_REDIS_PLAIN) != NULL) {
+        ports++;
+    }
     rlim_t wanted = own + (rlim_t)config->limits.connections * ports;
     struct rlimit limit;
     if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted) {

@@ -2,7 +2,7 @@
 wb_core(raft_core disk/folder_history.c disk/identity.c libraft/configuration_entry.c libraft/crc.c
   libraft/log_check.c libraft/log_salvage.c libraft/segment_scan.c members/cluster_clock.c
   members/configuration_step.c members/members_copy.c peer/greeting.c peer/handshake.c peer/link_codec.c
-  peer/link_queue.c replica/lease.c spread.c)
+  peer/link_queue.c peer/relay_codec.c replica/lease.c spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 
@@ -20,7 +20,7 @@ target_link_libraries(raft_peer_setup PUBLIC raft_core proto_shell proto_tls Pkg
 wb_shell(raft_shell disk/data_dir.c group_io.c libraft/background_free.c libraft/disk_io.c
   libraft/guarded_io.c libraft/log_folder.c libraft/segment_fill.c libraft/snapshot_sender.c
   members/members_query.c peer/link_stream.c peer/links.c peer/peer_connect.c peer/peer_log.c
-  peer/peer_port.c peer/peer_socket.c raft_host.c raft_host_poll.c)
+  peer/peer_port.c peer/peer_socket.c peer/relay_stream.c peer/relays.c raft_host.c raft_host_poll.c)
 target_link_libraries(raft_shell PUBLIC raft_peer_setup raft_replica proto_name_lookup PkgConfig::UV)
 
 wb_test(raft_core_test SOURCES test/raft_core_test.c LIBS raft_core)
@@ -48,6 +48,8 @@ endif()
 wb_test(raft_host_test SOURCES test/raft_host_test.c LIBS raft_test_cluster)
 wb_test(peer_port_test SOURCES peer/test/peer_port_test.c LIBS raft_test_cluster test_certificates)
 wb_test(links_test SOURCES peer/test/links_test.c LIBS raft_test_cluster -Wl,--wrap=getaddrinfo)
+wb_test(relays_test SOURCES peer/test/relays_test.c LIBS raft_test_cluster test_certificates
+        -Wl,--wrap=handshake_hello_encode,--wrap=handshake_ack_encode,--wrap=uv_try_write)
 wb_test(roster_test SOURCES members/test/roster_test.c LIBS raft_test_cluster)
 wb_test(roster_database_test SOURCES members/test/roster_database_test.c LIBS raft_replica)
 wb_test(roster_history_test SOURCES members/test/roster_history_test.c LIBS raft_test_cluster)
@@ -56,6 +58,7 @@ wb_test(data_dir_test SOURCES disk/test/data_dir_test.c LIBS raft_test_cluster -
 wb_fuzz(libraft/test/log_check_fuzz.c CORES raft_core proto_core)
 wb_fuzz(peer/test/handshake_fuzz.c CORES raft_core proto_core)
 wb_fuzz(peer/test/link_fuzz.c CORES raft_core proto_core)
+wb_fuzz(peer/test/relay_fuzz.c CORES raft_core proto_core)
 if(WB_FUZZ AND BUILD_TESTING)
   wb_fuzz(peer/test/peer_setup_fuzz.c CORES raft_peer_setup raft_core proto_tls proto_core)
   target_link_libraries(peer_setup_fuzz PRIVATE test_certificates proto_shell PkgConfig::UV)

@@ -63,11 +63,17 @@ static void host_on_accepted(void *data, const struct handshake_hello *hello, st
     links_on_accepted(((struct raft_host *)data)->links, hello, socket);
 }
 
+static void host_on_link(void *data, uint64_t node_id)
+{
+    relays_on_link(((struct raft_host *)data)->relays, node_id);
+}
+
 static void host_tick_cb(uv_timer_t *timer)
 {
     struct raft_host *host = timer->data;
     host->ticked = true;
     links_tick(host->links, host->config.heartbeat_ms);
+    relays_tick(host->relays, host->config.heartbeat_ms);
     for (uint32_t g = 0; g < host->config.group_count; g++) {
         host->groups[g].io.tick(&host->groups[g].io.io);
     }
@@ -129,6 +135,7 @@ static void host_follow_roster(void *data)
     spread_set_nodes(&host->spread, ids, host->n_peers, host->n_homes);
     peer_port_set_peers(host->port, host->peers, host->n_peers);
     links_follow_roster(host->links);
+    relays_follow_roster(host->relays);
     for (uint32_t g = 0; g < host->config.group_count; g++) {
         guarded_io_set_peers(&host->groups[g].io.guard, host->peers, host->n_peers);
     }
@@ -479,7 +486,16 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
         .installing = host_group_installs,
         .term = host_group_term,
         .peer_restores = host_on_peer_restores,
+        .connected = host_on_link,
         .data = host,
+    });
+    host->relays = relays_create(&(struct relays_config){
+        .loop = c->loop,
+        .election_timeout_ms = c->election_timeout_ms,
+        .port = host->port,
+        .links = host->links,
+        .roster = &host->roster,
+        .logger = c->logger,
     });
     for (uint32_t g = 0; g < c->group_count && status == STATUS_OK; g++) {
         status = init_group(&host->groups[g], errmsg, len);
@@ -552,6 +568,7 @@ void raft_host_set_trust(struct raft_host *host, const struct peer_trust *trust)
 {
     if (!host->closing && peer_port_set_trust(host->port, trust)) {
         links_renew(host->links);
+        relays_renew(host->relays);
     }
 }
 
@@ -571,6 +588,11 @@ struct links *raft_host_links(struct raft_host *host)
     return host->links;
 }
 
+struct relays *raft_host_relays(struct raft_host *host)
+{
+    return host->relays;
+}
+
 struct roster *raft_host_roster(struct raft_host *host)
 {
     return &host->roster;
@@ -587,6 +609,7 @@ static void host_timer_closed_cb(uv_handle_t *handle)
     if (host->dir_ready) {
         data_dir_close(&host->dir);
     }
+    relays_destroy(host->relays);
     free(host->groups);
     free(host->views);
     void (*cb)(void *) = host->close_cb;
@@ -636,6 +659,7 @@ void raft_host_close(struct raft_host *host, void (*cb)(void *data), void *data)
     raft_host_end_hand_over(host);
     if (host->port != NULL) {
         peer_port_detach_roster(host->port);
+        relays_close(host->relays);
         links_close(host->links);
     }
     uv_timer_stop(&host->tick_timer);

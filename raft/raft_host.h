@@ -77,6 +77,8 @@ int raft_host_listener(const struct raft_host *host);
 struct roster *raft_host_roster(struct raft_host *host);
 /* For questions about the peers, such as links_request_status. Valid until raft_host_close. */
 struct links *raft_host_links(struct raft_host *host);
+/* See relays.h. Valid until the callback of raft_host_close, but without connections from that call on. */
+struct relays *raft_host_relays(struct raft_host *host);
 
 /* Poll the replicas and the roster, and balance the leaders. Call this after each turn of the loop. */
 void raft_host_poll(struct raft_host *host);

@@ -5,6 +5,7 @@
 #include "raft/disk/data_dir.h"
 #include "raft/group_io.h"
 #include "raft/libraft/log_folder.h"
+#include "raft/peer/relays.h"
 #include "raft/raft_host.h"
 #include "raft/spread.h"
 
@@ -31,6 +32,7 @@ struct raft_host {
     bool dir_ready;
     struct peer_port *port;
     struct links *links;
+    struct relays *relays;
     uv_timer_t tick_timer;
     bool ticked; /* the tick timer has fired since the last poll */
     struct roster roster;

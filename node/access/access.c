@@ -187,6 +187,19 @@ const struct user *access_user_at(const struct access *access, unsigned index)
     return index < access->n_accounts ? &access->accounts[index].user : NULL;
 }
 
+bool access_adopt_login(const struct access *access, struct bytes name, struct login *login)
+{
+    *login = (struct login){0};
+    if (!access_has_users(access) || name.len == 0) {
+        return true;
+    }
+    const struct account *account = account_named(access, name);
+    if (account != NULL) {
+        *login = (struct login){.account_id = account->id, .place = (unsigned)(account - access->accounts)};
+    }
+    return account != NULL;
+}
+
 const struct user *access_user(const struct access *access, struct login *login)
 {
     if (!access_has_users(access)) {

@@ -29,6 +29,10 @@ const struct user *access_user_at(const struct access *access, unsigned index);
 /* The user that @login stands for now. NULL: an unauthenticated client. */
 const struct user *access_user(const struct access *access, struct login *login);
 
+/* Set @login to the user @name without a password, for a client that another node has authenticated. An
+ * empty name stands for no login. False: this node has users, but none of that name. */
+bool access_adopt_login(const struct access *access, struct bytes name, struct login *login);
+
 struct access_credentials {
     struct bytes name, password; /* of any length */
     const char *peer;            /* HOST:PORT, numeric, an IPv6 host in brackets */

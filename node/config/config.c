@@ -111,6 +111,8 @@ static const struct text_option texts[] = {
     {"peer_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
     {"client_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
     {"redis_listen", "", config_is_address_or_empty, CONFIG_ADDRESS_FORM},
+    {"redis_plain_listen", "", config_is_port_or_address_or_empty,
+        "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
     {"http_listen", "", config_is_port_or_address_or_empty, "a port on 127.0.0.1, or " CONFIG_ADDRESS_FORM},
 };
 enum { TEXTS = sizeof texts / sizeof texts[0] };

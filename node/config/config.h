@@ -14,7 +14,7 @@
 #include "proto/tls/tls_context.h"
 #include "raft/peer/peer_trust.h"
 
-enum config_port { CONFIG_PEER, CONFIG_CLIENT, CONFIG_REDIS, CONFIG_HTTP, CONFIG_PORTS };
+enum config_port { CONFIG_PEER, CONFIG_CLIENT, CONFIG_REDIS, CONFIG_REDIS_PLAIN, CONFIG_HTTP, CONFIG_PORTS };
 
 /* A node, with the addresses that it announces to other nodes and to clients. */
 struct config_node {
@@ -163,7 +163,7 @@ bool config_set_nodes(struct config *config, const struct members *list);
 /* Find the option @name; NULL if the file does not set it. */
 const struct config_key *config_find_key(const struct config *config, const char *name);
 
-/* "peer", "client", "redis" or "http". */
+/* "peer", "client", "redis", "redis_plain" or "http". */
 const char *config_port_name(enum config_port port);
 /* The address at which others reach @port of @node. Borrowed; NULL: the port is closed. The HTTP port is
  * never announced. */

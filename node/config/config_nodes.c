@@ -113,7 +113,8 @@ static bool read_listen_addresses(struct config_reader *reader, cfg_t *cfg, stru
         if (address[0] == '\0') {
             continue;
         }
-        if (port != CONFIG_HTTP && out->n_nodes > 0 && config_announced(config_self(out), port) == NULL) {
+        if (port != CONFIG_HTTP && port != CONFIG_REDIS_PLAIN && out->n_nodes > 0 &&
+            config_announced(config_self(out), port) == NULL) {
             return config_error(reader, cfg->line, "%s needs a line %s = \"HOST:PORT\" in each node section",
                 name, config_port_name(port));
         }
@@ -187,7 +188,7 @@ bool config_set_nodes(struct config *config, const struct members *list)
 
 const char *config_port_name(enum config_port port)
 {
-    static const char *const names[CONFIG_PORTS] = {"peer", "client", "redis", "http"};
+    static const char *const names[CONFIG_PORTS] = {"peer", "client", "redis", "redis_plain", "http"};
     return names[port];
 }
 
@@ -196,7 +197,7 @@ const char *config_announced(const struct config_node *node, enum config_port po
     if (node == NULL) {
         return NULL;
     }
-    const char *addresses[CONFIG_PORTS] = {node->peer, node->client, node->redis, NULL};
+    const char *addresses[CONFIG_PORTS] = {node->peer, node->client, node->redis, NULL, NULL};
     return addresses[port];
 }
 

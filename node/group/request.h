@@ -83,8 +83,29 @@ struct group_update {
  * this status. */
 typedef enum status group_evaluate(struct group_request *request, struct transaction *t);
 
+/* Exactly once for a transaction, whose whole result is the bytes of its reply. Each sequence number of a
+ * session is tried at most once. If the answer is lost, a *question* with the same number finds out what
+ * happened:
+ *
+ *   status             of the try                      of the question
+ *   OK                 it has run                      the try has written; `reply` is its reply, or is empty
+ *                                                      if that was too long to keep
+ *   CONDITION_FAILED   a question has cancelled it     the try has written nothing, and never will
+ *   SESSION_EXPIRED    it has not run                  nobody can tell any more
+ *
+ * A question cancels a try by an outcome in the log. So the answer stays true even if the try is still under
+ * way, for example in the socket of a paused leader that is later elected again. */
+struct group_once {
+    uint64_t session;
+    uint64_t sequence, first_awaited; /* with a tag, as in a tagged group_update */
+    struct buf *reply;                /* where the function composes the reply */
+    bool is_question;                 /* the request has no keys and no function */
+};
+enum { GROUP_KEPT_REPLY_BYTES_MAX = 4096 };
+
 struct group_transaction {
     group_evaluate *evaluate;
+    const struct group_once *once; /* NULL: no session */
     /* For each key: true if the key is only written, so it need not be loaded. NULL: all keys are read. */
     const bool *blind;
     bool open_keys; /* the function may add keys, and pause; `keys` must be sorted */

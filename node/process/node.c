@@ -54,18 +54,15 @@ static void node_turn(struct node *n)
     node_follow_members(n, now);
     uint64_t wall = node_wall_ms(n);
     uint64_t wake = now + raft_host_poll_due_ms(n->raft);
-    if (n->redis.server != NULL) {
-        node_redis_note_leaders(n, now);
-        redis_port_turn(n->redis.port, now);
-    }
+    node_redis_note_leaders(n, now);
+    redis_port_turn(n->redis.port, now);
     uint64_t groups_at = group_host_turn(&n->host, now, wall);
     wake = groups_at < wake ? groups_at : wake;
     raft_host_flush(n->raft); /* now, so that the followers work while this node answers its clients */
-    if (n->redis.server != NULL) {
-        redis_port_end_turn(n->redis.port);
-        uint64_t at = redis_port_wake_ms(n->redis.port);
-        wake = at < wake ? at : wake;
-    }
+    redis_port_end_turn(n->redis.port);
+    relays_flush(raft_host_relays(n->raft));
+    uint64_t redis_at = redis_port_wake_ms(n->redis.port);
+    wake = redis_at < wake ? redis_at : wake;
     node_drive_upgrade(n, now);
     node_advance_members(n, now);
     node_probe_database(n, now);
@@ -191,8 +188,11 @@ static void node_log_listeners(const struct node *n)
 {
     listen_log(n->config, CONFIG_PEER, raft_host_listener(n->raft), n->logger);
     listen_log(n->config, CONFIG_CLIENT, rpc_server_listener(n->server), n->logger);
-    if (n->redis.server != NULL) {
-        listen_log(n->config, CONFIG_REDIS, resp_server_listener(n->redis.server), n->logger);
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (n->redis.servers[i] != NULL) {
+            listen_log(
+                n->config, node_redis_config_port(i), resp_server_listener(n->redis.servers[i]), n->logger);
+        }
     }
     if (n->http != NULL) {
         listen_log(n->config, CONFIG_HTTP, node_http_listener(n), n->logger);
@@ -357,14 +357,6 @@ static void node_on_server_closed(void *data)
     }
 }
 
-/* Clear the pointer, because node_turn runs until all ports have closed, and must not use this server. */
-static void node_on_redis_server_closed(void *data)
-{
-    struct node *n = data;
-    n->redis.server = NULL;
-    node_on_server_closed(n);
-}
-
 static void node_close_servers(void *data)
 {
     struct node *n = data;
@@ -375,17 +367,12 @@ static void node_close_servers(void *data)
     }
     unsigned grace_ms = n->hurried ? 0 : CLOSE_GRACE_MS;
     n->servers = 1;
-    if (n->redis.server != NULL) {
-        n->servers++;
-    }
     if (n->http != NULL) {
         n->servers++;
         node_close_http(n, node_on_server_closed);
     }
+    n->servers += node_close_redis(n, grace_ms, node_on_server_closed);
     rpc_server_close(n->server, grace_ms, node_on_server_closed, n);
-    if (n->redis.server != NULL) {
-        resp_server_close(n->redis.server, grace_ms, node_on_redis_server_closed, n);
-    }
 }
 
 void node_stop(struct node *n)
@@ -396,8 +383,6 @@ void node_stop(struct node *n)
     }
     n->stopping = true;
     n->client_port.closing = true;
-    if (n->redis.port != NULL) {
-        redis_port_stop(n->redis.port);
-    }
+    redis_port_stop(n->redis.port);
     raft_host_hand_over(n->raft, HAND_OVER_MS, node_close_servers, n);
 }

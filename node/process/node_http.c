@@ -169,10 +169,8 @@ static struct metric_extras node_metric_extras(struct node *n)
             extras.mappings_broken++;
         }
     }
-    if (n->redis.server != NULL) {
-        extras.redis_connections = resp_server_connections(n->redis.server);
-        extras.redis_requests = resp_server_requests(n->redis.server);
-    }
+    extras.redis_connections = (unsigned)node_redis_totals(n).connections;
+    extras.redis_requests = node_redis_totals(n).requests;
     return extras;
 }
 
@@ -189,10 +187,7 @@ static void node_write_metrics(void *data, struct buf *out)
     arena_deinit(&arena);
     client_port_visit_latencies(
         &n->client_port, metrics_write_latency, &(struct metrics_port){"client", out});
-    if (n->redis.port != NULL) {
-        redis_port_visit_latencies(
-            n->redis.port, metrics_write_latency, &(struct metrics_port){"redis", out});
-    }
+    redis_port_visit_latencies(n->redis.port, metrics_write_latency, &(struct metrics_port){"redis", out});
 }
 
 static void node_write_overview(void *data, const struct overview_viewer *viewer, struct buf *out)

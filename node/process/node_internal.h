@@ -13,6 +13,7 @@
 #include "node/group/group_host.h"
 #include "node/state/snapshot_draft.h"
 #include "node/process/node.h"
+#include "raft/peer/relays.h"
 #include "raft/raft_host.h"
 #include "rpc/server/port_tls.h"
 #include "rpc/server/resp_server.h"
@@ -43,12 +44,14 @@ struct node_group {
     struct snapshot_draft snapshot; /* in use while a snapshot is being made */
 };
 
-/* The Redis port, and what it reports about the cluster. */
+/* The two ports for Redis clients, and what they report about the cluster. */
 struct node_redis {
-    struct redis_port *port; /* NULL: the configuration has none */
-    struct resp_server *server;
-    struct redis_view_node nodes[LIMIT_NODES]; /* in the order of raft_host_node_order */
-    uint64_t ids[LIMIT_NODES];                 /* of these nodes */
+    /* A node without a listener has this too, because other nodes may relay commands to it. NULL until the
+     * node has started. */
+    struct redis_port *port;
+    struct resp_server *servers[REDIS_LISTENERS]; /* NULL: not configured, or closed */
+    struct redis_view_node nodes[LIMIT_NODES];    /* in the order of raft_host_node_order */
+    uint64_t ids[LIMIT_NODES];                    /* of these nodes */
     unsigned n_nodes;
     unsigned n_homes;              /* leader balancing gives group g to nodes[g % n_homes] */
     unsigned self;                 /* index into nodes */
@@ -56,6 +59,7 @@ struct node_redis {
     bool leader_known[LIMIT_GROUPS];
     uint64_t led_ms[LIMIT_NODES]; /* [i]: when nodes[i] was last heard as the leader of group i */
     char run_id[40 + 1];
+    void (*closed)(void *node);           /* see node_close_redis */
     uint64_t resident_bytes, resident_ms; /* the process's memory, and when it was measured */
 };
 
@@ -247,11 +251,20 @@ void node_close_http(struct node *n, void (*cb)(void *node));
 
 /* ---- node_redis.c ---- */
 
-/* Start the Redis port, if the configuration has one. */
+/* Start the Redis port, and the listeners that the configuration has. */
 enum status node_start_redis(struct node *n, char *errmsg, size_t len);
+/* Close the listeners. @cb is called once for each; their number is returned. */
+unsigned node_close_redis(struct node *n, unsigned grace_ms, void (*cb)(void *node));
+/* The sums over both listeners. */
+struct node_redis_totals {
+    struct resp_traffic traffic;
+    uint64_t connections, connections_total, requests, client_bytes;
+};
+struct node_redis_totals node_redis_totals(const struct node *n);
+enum config_port node_redis_config_port(enum redis_listener listener);
 /* Call it when node.members has changed. */
 void node_redis_follow_members(struct node *n);
-/* Update node_redis.led_ms. Call it in each turn, if there is a Redis port. */
+/* Update node_redis.led_ms. Call it in each turn. */
 void node_redis_note_leaders(struct node *n, uint64_t now_ms);
 
 #endif

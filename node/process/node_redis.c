@@ -161,6 +161,31 @@ static uint64_t wall_us(void)
     return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000;
 }
 
+struct node_redis_totals node_redis_totals(const struct node *n)
+{
+    struct node_redis_totals sum = {0};
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        const struct resp_server *server = n->redis.servers[i];
+        if (server == NULL) {
+            continue;
+        }
+        struct resp_traffic traffic = resp_server_traffic(server);
+        sum.traffic.input_bytes += traffic.input_bytes;
+        sum.traffic.output_bytes += traffic.output_bytes;
+        sum.traffic.connections_refused += traffic.connections_refused;
+        sum.connections += resp_server_connections(server);
+        sum.connections_total += resp_server_connections_total(server);
+        sum.requests += resp_server_requests(server);
+        sum.client_bytes += resp_server_client_bytes(server);
+    }
+    return sum;
+}
+
+static unsigned redis_listener_port(const struct node_redis *r, enum redis_listener listener)
+{
+    return r->servers[listener] != NULL ? resp_server_port(r->servers[listener]) : 0;
+}
+
 static void node_fill_redis_view(void *data, struct redis_node_view *out)
 {
     struct node *n = data;
@@ -173,7 +198,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         r->resident_ms = now_ms;
     }
     uint64_t peak_bytes = (uint64_t)usage.ru_maxrss * 1024;
-    struct resp_traffic traffic = resp_server_traffic(r->server);
+    struct node_redis_totals totals = node_redis_totals(n);
     update_nodes_behind(n);
     *out = (struct redis_node_view){
         .nodes = r->nodes,
@@ -190,19 +215,20 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .uptime_s = (now_ms - n->started_ms) / 1000,
         .now_us = wall_us(),
         .run_id = r->run_id,
-        .connections = resp_server_connections(r->server),
-        .connections_total = resp_server_connections_total(r->server),
+        .connections = totals.connections,
+        .connections_total = totals.connections_total,
         .connections_max = n->config->limits.connections,
-        .commands_total = resp_server_requests(r->server),
-        .connections_rejected = traffic.connections_refused,
-        .input_bytes_total = traffic.input_bytes,
-        .output_bytes_total = traffic.output_bytes,
+        .commands_total = totals.requests,
+        .connections_rejected = totals.traffic.connections_refused,
+        .input_bytes_total = totals.traffic.input_bytes,
+        .output_bytes_total = totals.traffic.output_bytes,
         .memory_bytes = r->resident_bytes,
         .memory_peak_bytes = peak_bytes > r->resident_bytes ? peak_bytes : r->resident_bytes,
         .memory_max_bytes = n->config->limits.memory_max,
         .cache_bytes = node_memory(n),
-        .client_bytes = resp_server_client_bytes(r->server),
-        .port = resp_server_port(r->server),
+        .client_bytes = totals.client_bytes,
+        .port = redis_listener_port(r, REDIS_CLUSTER_LISTENER),
+        .plain_port = redis_listener_port(r, REDIS_PLAIN_LISTENER),
         .tls = n->tls.policy.mode != TLS_OFF,
         .config_file = n->config->path,
         .data_dir = n->config->data_dir,
@@ -212,11 +238,45 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
     };
 }
 
+static uint64_t node_redis_leader_id(void *data, uint32_t group)
+{
+    return raft_host_leader(((struct node *)data)->raft, group);
+}
+
+static struct relays *node_relays(void *data)
+{
+    return raft_host_relays(((struct node *)data)->raft);
+}
+
+static enum relay_state node_relay_state(void *data, uint64_t node_id)
+{
+    return relays_state(node_relays(data), node_id);
+}
+
+static void node_relay_send(
+    void *data, uint64_t node_id, enum relay_side side, struct bytes head, struct bytes body)
+{
+    relays_send(node_relays(data), node_id, side, head, body);
+}
+
+static size_t node_relay_unsent_bytes(void *data, uint64_t node_id, enum relay_side side)
+{
+    return relays_unsent_bytes(node_relays(data), node_id, side);
+}
+
+static const struct relays_ops node_relays_ops = {.opened = redis_port_on_relay_opened,
+    .receive = redis_port_on_relay_frame,
+    .closed = redis_port_on_relay_closed};
+
 static const struct redis_port_ops redis_ops = {.group = node_group_at,
     .view = node_fill_redis_view,
     .leader = node_redis_leader,
     .term = node_redis_term,
-    .now_us = node_redis_now_us};
+    .now_us = node_redis_now_us,
+    .leader_id = node_redis_leader_id,
+    .relay_state = node_relay_state,
+    .relay_send = node_relay_send,
+    .relay_unsent_bytes = node_relay_unsent_bytes};
 
 /* ---- Start ---- */
 
@@ -286,19 +346,57 @@ static void choose_run_id(struct node_redis *r)
     bytes_to_hex(bytes_of(random, sizeof random), r->run_id);
 }
 
+enum config_port node_redis_config_port(enum redis_listener listener)
+{
+    return listener == REDIS_PLAIN_LISTENER ? CONFIG_REDIS_PLAIN : CONFIG_REDIS;
+}
+
+static enum status start_redis_listener(
+    struct node *n, enum redis_listener listener, char *errmsg, size_t len)
+{
+    const struct config *config = n->config;
+    struct node_redis *r = &n->redis;
+    const char *address = config_listen_address(config, node_redis_config_port(listener));
+    if (address == NULL) {
+        return STATUS_OK;
+    }
+    struct resp_server_config server = {
+        .address = address,
+        .connections_max = config->limits.connections,
+        .requests_max = config->limits.requests_per_connection,
+        .output_max = config->limits.output_bytes,
+        .client_bytes_max = config->limits.client_bytes,
+        .command_bytes_max = LIMIT_FRAME_BYTES,
+        .idle_timeout_ms = config->limits.idle_timeout_ms,
+        .frame_timeout_ms = config->limits.frame_timeout_ms,
+        .tls = &n->tls,
+        .logger = n->logger,
+        .keeper = node_gate_keeper(n),
+        .on_open = listener == REDIS_PLAIN_LISTENER ? redis_port_on_open_plain : redis_port_on_open,
+        .on_request = redis_port_on_request,
+        .on_refused = redis_port_on_refused,
+        .on_error = redis_port_on_error,
+        .on_close = redis_port_on_close,
+        .data = r->port,
+    };
+    enum status status = resp_server_start(n->loop, &server, &r->servers[listener], errmsg, len);
+    if (status == STATUS_OK) {
+        redis_port_set_server(r->port, listener, r->servers[listener]);
+    }
+    return status;
+}
+
 enum status node_start_redis(struct node *n, char *errmsg, size_t len)
 {
     const struct config *config = n->config;
     struct node_redis *r = &n->redis;
-    if (config_self(config)->redis == NULL) {
-        return STATUS_OK;
-    }
     describe_nodes(n);
     choose_run_id(r);
     struct redis_port_config port = {
         .ops = &redis_ops,
         .access = n->access,
         .data = n,
+        .node_id = config->node_id,
         .group_count = config->groups,
         .request_timeout_ms = config->redis.request_timeout_ms,
         .leader_wait_ms = config->redis.leader_wait_ms,
@@ -311,28 +409,47 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
     };
     random_bytes(&port.random_seed, sizeof port.random_seed);
     r->port = redis_port_create(&port);
-    struct resp_server_config server = {
-        .address = config_listen_address(config, CONFIG_REDIS),
-        .connections_max = config->limits.connections,
-        .requests_max = config->limits.requests_per_connection,
-        .output_max = config->limits.output_bytes,
-        .client_bytes_max = config->limits.client_bytes,
-        .command_bytes_max = LIMIT_FRAME_BYTES,
-        .idle_timeout_ms = config->limits.idle_timeout_ms,
-        .frame_timeout_ms = config->limits.frame_timeout_ms,
-        .tls = &n->tls,
-        .logger = n->logger,
-        .keeper = node_gate_keeper(n),
-        .on_open = redis_port_on_open,
-        .on_request = redis_port_on_request,
-        .on_refused = redis_port_on_refused,
-        .on_error = redis_port_on_error,
-        .on_close = redis_port_on_close,
-        .data = r->port,
-    };
-    enum status status = resp_server_start(n->loop, &server, &r->server, errmsg, len);
+    enum status status = STATUS_OK;
+    for (enum redis_listener i = 0; status == STATUS_OK && i < REDIS_LISTENERS; i++) {
+        status = start_redis_listener(n, i, errmsg, len);
+    }
     if (status == STATUS_OK) {
-        redis_port_set_server(r->port, r->server);
+        relays_serve(node_relays(n), r->servers[REDIS_PLAIN_LISTENER] != NULL, &node_relays_ops, r->port);
     }
     return status;
+}
+
+/* ---- Stop ---- */
+
+/* Forget the server, because node_turn runs until all ports have closed, and must not use it. */
+static void forget_redis_listener(struct node *n, enum redis_listener listener)
+{
+    n->redis.servers[listener] = NULL;
+    redis_port_set_server(n->redis.port, listener, NULL);
+    n->redis.closed(n);
+}
+
+static void node_on_cluster_listener_closed(void *data)
+{
+    forget_redis_listener(data, REDIS_CLUSTER_LISTENER);
+}
+
+static void node_on_plain_listener_closed(void *data)
+{
+    forget_redis_listener(data, REDIS_PLAIN_LISTENER);
+}
+
+unsigned node_close_redis(struct node *n, unsigned grace_ms, void (*cb)(void *node))
+{
+    static void (*const on_closed[REDIS_LISTENERS])(void *data) = {
+        node_on_cluster_listener_closed, node_on_plain_listener_closed};
+    unsigned closing = 0;
+    n->redis.closed = cb;
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (n->redis.servers[i] != NULL) {
+            resp_server_close(n->redis.servers[i], grace_ms, on_closed[i], n);
+            closing++;
+        }
+    }
+    return closing;
 }

@@ -26,9 +26,13 @@ static bool asks_for_passwords(const struct config *config)
 
 static bool listens_beyond_loopback(const struct node *n)
 {
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (n->redis.servers[i] != NULL && !listen_is_loopback(resp_server_listener(n->redis.servers[i]))) {
+            return true;
+        }
+    }
     return !listen_is_loopback(rpc_server_listener(n->server)) ||
-           (n->http != NULL && !listen_is_loopback(node_http_listener(n))) ||
-           (n->redis.server != NULL && !listen_is_loopback(resp_server_listener(n->redis.server)));
+           (n->http != NULL && !listen_is_loopback(node_http_listener(n)));
 }
 
 static bool login_is_missing(void *access, struct login *login)
@@ -45,8 +49,10 @@ void node_set_users(struct node *n, const struct config *config)
 {
     access_set_users(n->access, config->users, config->n_users);
     rpc_server_recheck_logins(n->server);
-    if (n->redis.server != NULL) {
-        resp_server_recheck_logins(n->redis.server);
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (n->redis.servers[i] != NULL) {
+            resp_server_recheck_logins(n->redis.servers[i]);
+        }
     }
     n->unprotected = !asks_for_passwords(config) && listens_beyond_loopback(n);
     if (n->unprotected) {
@@ -177,11 +183,8 @@ void node_fill_tls_status(const struct node *n, Wbrpc__StatusReply *out)
 void node_set_slow_thresholds(struct node *n, const struct config *config)
 {
     uint64_t log_us = config->slow_request_ms == 0 ? UINT64_MAX : (uint64_t)config->slow_request_ms * 1000;
-    uint64_t slowlog_us = UINT64_MAX;
-    if (n->redis.port != NULL) {
-        slowlog_us = (uint64_t)config->redis.slowlog_ms * 1000;
-        redis_port_set_slowlog_us(n->redis.port, slowlog_us);
-    }
+    uint64_t slowlog_us = (uint64_t)config->redis.slowlog_ms * 1000;
+    redis_port_set_slowlog_us(n->redis.port, slowlog_us);
     n->slow_log.threshold_us = log_us;
     /* The client port reports to both the log and SLOWLOG, and each applies its own threshold. */
     n->client_port.slow_us = log_us < slowlog_us ? log_us : slowlog_us;

@@ -146,14 +146,8 @@ struct outcomes node_client_outcomes(const struct node *n)
 
 struct outcomes node_redis_outcomes(const struct node *n)
 {
-    struct outcomes outcomes = {0};
-    if (n->redis.port != NULL) {
-        outcomes = *redis_port_outcomes(n->redis.port);
-    }
-    if (n->redis.server != NULL) {
-        outcomes_add_errors(
-            &outcomes, STATUS_OVERLOADED, resp_server_traffic(n->redis.server).connections_refused);
-    }
+    struct outcomes outcomes = *redis_port_outcomes(n->redis.port);
+    outcomes_add_errors(&outcomes, STATUS_OVERLOADED, node_redis_totals(n).traffic.connections_refused);
     return outcomes;
 }
 
@@ -328,9 +322,7 @@ static void node_on_slow_client_request(void *node, const struct slow_request *r
 {
     struct node *n = node;
     slow_log_add(&n->slow_log, request);
-    if (n->redis.port != NULL) {
-        redis_port_add_slow(n->redis.port, request);
-    }
+    redis_port_add_slow(n->redis.port, request);
 }
 
 const struct client_port_ops node_client_port_ops = {

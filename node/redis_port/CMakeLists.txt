@@ -4,17 +4,27 @@ add_subdirectory(scripts)
 wb_shell(fiber fiber.c)
 target_link_libraries(fiber PUBLIC proto_core)
 
+wb_core(relay_core relay_message.c relay_split.c)
+target_link_libraries(relay_core PUBLIC redis_core)
+
 wb_shell(redis_port
-  redis_port.c redis_port_access.c redis_port_clear.c redis_port_conn.c redis_port_dispatcher.c
-  redis_port_job.c redis_port_keyed.c redis_port_meter.c redis_port_multi.c redis_port_own.c
-  redis_port_pending.c redis_port_reply.c redis_port_scan.c redis_port_script.c redis_port_view.c
-  redis_port_walk.c)
-target_link_libraries(redis_port PUBLIC access_shell fiber script_core latency_shell rpc_shell proto_shell)
+  redis_port.c redis_port_access.c redis_port_back.c redis_port_clear.c redis_port_conn.c
+  redis_port_dispatcher.c redis_port_front.c redis_port_job.c redis_port_keyed.c redis_port_lane.c
+  redis_port_meter.c redis_port_multi.c redis_port_own.c redis_port_pending.c redis_port_reply.c
+  redis_port_scan.c redis_port_script.c redis_port_share.c redis_port_view.c redis_port_walk.c)
+target_link_libraries(redis_port PUBLIC access_shell fiber relay_core script_core latency_shell rpc_shell
+  proto_shell)
 
 foreach(name redis_port_test redis_port_keys_test redis_port_bounds_test redis_port_multi_test
-             redis_port_stats_test redis_port_tables_test redis_port_script_test)
+             redis_port_stats_test redis_port_tables_test redis_port_script_test redis_port_database_test)
   wb_test(${name} SOURCES test/${name}.c test/redis_port_test_help.c LIBS redis_port group_test_help)
 endforeach()
+foreach(name relay_test relay_random_test)
+  wb_test(${name} SOURCES test/${name}.c test/relay_cluster.c test/redis_port_test_help.c
+    LIBS redis_port group_test_help)
+endforeach()
+wb_test(relay_split_test SOURCES test/relay_split_test.c LIBS relay_core group_core)
+wb_fuzz(test/relay_message_fuzz.c CORES relay_core LIBS redis_core group_core)
 if(BUILD_TESTING)
   target_link_options(redis_port_script_test PRIVATE LINKER:--wrap=clock_boot_ns,--wrap=clock_thread_ns)
 endif()

@@ -4,13 +4,80 @@
 
 #include <stdlib.h>
 
-#include "node/redis_port/redis_port_access.h"
 #include "node/redis_port/redis_port_parts.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 
 enum { RATE_SAMPLE_MS = 1000 };
+
+/* ---- Relay messages. Those between this node's own front and back are passed without a connection. ---- */
+
+static void send_relay_frame(
+    struct redis_port *port, uint64_t node_id, enum relay_side side, const struct relay_message *m)
+{
+    const struct redis_port_config *config = &port->context.config;
+    buf_clear(&port->head);
+    relay_message_encode_head(m, &port->head);
+    config->ops->relay_send(config->data, node_id, side, buf_bytes(&port->head), m->body);
+}
+
+static void send_to_back(void *data, uint64_t node_id, const struct relay_message *m)
+{
+    struct redis_port *port = data;
+    if (node_id == port->context.config.node_id) {
+        bool accepted = redis_back_receive(&port->back, node_id, m);
+        CHECK(accepted);
+    } else {
+        send_relay_frame(port, node_id, RELAY_FRONT, m);
+    }
+}
+
+static void send_to_front(void *data, uint64_t node_id, const struct relay_message *answer)
+{
+    struct redis_port *port = data;
+    if (node_id == port->context.config.node_id) {
+        redis_lanes_on_answer(&port->front.lanes, node_id, answer);
+    } else {
+        send_relay_frame(port, node_id, RELAY_BACK, answer);
+    }
+}
+
+void redis_port_on_relay_opened(void *data, uint64_t node_id)
+{
+    struct redis_port *port = data;
+    redis_share_on_opened(&port->share, node_id);
+}
+
+bool redis_port_on_relay_frame(void *data, uint64_t node_id, enum relay_side side, struct bytes frame)
+{
+    struct redis_port *port = data;
+    struct relay_message m;
+    if (!relay_message_decode(frame, &m) || (m.kind < RELAY_RUN) != (side == RELAY_FRONT)) {
+        return false;
+    }
+    if (side == RELAY_FRONT) {
+        redis_lanes_on_answer(&port->front.lanes, node_id, &m);
+    } else if (m.kind == RELAY_SCRIPT || m.kind == RELAY_SCRIPT_FLUSH) {
+        redis_share_receive(&port->share, &m);
+    } else {
+        return redis_back_receive(&port->back, node_id, &m);
+    }
+    return true;
+}
+
+void redis_port_on_relay_closed(void *data, uint64_t node_id, enum relay_side side)
+{
+    struct redis_port *port = data;
+    if (side == RELAY_FRONT) {
+        redis_share_on_closed(&port->share, node_id);
+        redis_lanes_on_broken(&port->front.lanes, node_id);
+    } else {
+        redis_back_on_closed(&port->back, node_id);
+    }
+}
+
+/* ---- Start and stop ---- */
 
 struct redis_port *redis_port_create(const struct redis_port_config *config)
 {
@@ -28,20 +95,32 @@ struct redis_port *redis_port_create(const struct redis_port_config *config)
     redis_pendings_init(&port->pendings, context, &port->view);
     redis_jobs_init(&port->jobs, context);
     redis_walks_init(&port->walks, context, &port->view);
+    port->share = (struct redis_share){.context = context, .send = send_to_back, .data = port};
+    redis_lanes_init(&port->front.lanes, context);
+    port->front.lanes.send = send_to_back;
+    port->front.lanes.data = port;
     port->dispatcher = (struct redis_dispatcher){.context = context,
         .conns = &port->conns,
         .view = &port->view,
         .meter = &port->meter,
         .pendings = &port->pendings,
         .jobs = &port->jobs,
-        .walks = &port->walks};
+        .walks = &port->walks,
+        .front = &port->front,
+        .share = &port->share};
     list_init(&port->dispatcher.held_conns);
+    redis_back_init(&port->back, &port->dispatcher);
+    port->back.answer = send_to_front;
+    port->back.data = port;
     return port;
 }
 
 void redis_port_destroy(struct redis_port *port)
 {
+    redis_back_deinit(&port->back);
     CHECK(list_empty(&port->dispatcher.held_conns));
+    redis_lanes_deinit(&port->front.lanes);
+    buf_deinit(&port->head);
     redis_pendings_deinit(&port->pendings);
     redis_meter_deinit(&port->meter);
     script_store_clear(&port->context.scripts);
@@ -50,9 +129,10 @@ void redis_port_destroy(struct redis_port *port)
     free(port);
 }
 
-void redis_port_set_server(struct redis_port *port, const struct resp_server *server)
+void redis_port_set_server(
+    struct redis_port *port, enum redis_listener listener, const struct resp_server *server)
 {
-    port->conns.server = server;
+    port->conns.servers[listener] = server;
 }
 
 void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES])
@@ -72,10 +152,27 @@ void redis_port_stop(struct redis_port *port)
 
 /* ---- Events of the server ---- */
 
+static struct redis_conn *open_client(
+    struct redis_port *port, uint64_t id, const char *peer, const char *local)
+{
+    /* Each server numbers its own connections, but CLIENT LIST shows those of both. */
+    port->conns.last_id = id > port->conns.last_id ? id : port->conns.last_id + 1;
+    return redis_conn_create(&port->conns, port->conns.last_id, peer, local);
+}
+
+void *redis_port_on_open_plain(
+    void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local)
+{
+    struct redis_port *port = data;
+    struct redis_conn *c = open_client(port, id, peer, local);
+    c->client->plain = true;
+    return c;
+}
+
 void *redis_port_on_open(void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local)
 {
     struct redis_port *port = data;
-    struct redis_conn *c = redis_conn_create(&port->conns, id, peer, local);
+    struct redis_conn *c = open_client(port, id, peer, local);
     c->client->map = cluster_view_client_map(redis_view_get(&port->view));
     return c;
 }
@@ -100,13 +197,7 @@ void redis_port_on_error(void *data, struct bytes reply)
 void redis_port_on_close(void *data, void *client)
 {
     struct redis_port *port = data;
-    struct redis_conn *c = client;
-    c->closed = true;
-    redis_pendings_cancel_flush_waits(&port->pendings, c);
-    redis_dispatcher_on_close(c);
-    redis_cancel_login(c);
-    redis_conn_release_multi_bytes(c);
-    redis_conn_unref(c);
+    redis_dispatcher_on_close(&port->dispatcher, client);
 }
 
 /* ---- The turn ---- */
@@ -117,6 +208,7 @@ void redis_port_turn(struct redis_port *port, uint64_t now_ms)
     port->context.local_work = 0;
     redis_view_invalidate(&port->view);
     redis_meter_drop_reading(&port->meter);
+    redis_lanes_turn(&port->front.lanes);
     redis_dispatcher_turn(&port->dispatcher);
     redis_pendings_turn(&port->pendings);
     redis_walks_turn(&port->walks);
@@ -125,6 +217,7 @@ void redis_port_turn(struct redis_port *port, uint64_t now_ms)
 
 void redis_port_end_turn(struct redis_port *port)
 {
+    redis_back_send_answers(&port->back);
     struct redis_stats *stats = &port->meter.stats;
     if (port->context.now_ms >= stats->sampled_ms + RATE_SAMPLE_MS) {
         redis_stats_sample(stats, redis_view_get(&port->view), port->context.now_ms);
@@ -136,13 +229,15 @@ void redis_port_end_turn(struct redis_port *port)
 
 uint64_t redis_port_wake_ms(const struct redis_port *port)
 {
-    if (port->conns.resume) {
+    if (port->conns.resume || redis_back_has_answers(&port->back)) {
         return port->context.now_ms;
     }
     uint64_t pendings_ms = redis_pendings_wake_ms(&port->pendings);
     uint64_t walks_ms = redis_walks_wake_ms(&port->walks);
     uint64_t jobs_ms = redis_jobs_wake_ms(&port->jobs);
     uint64_t wake_ms = pendings_ms < walks_ms ? pendings_ms : walks_ms;
+    uint64_t lanes_ms = redis_lanes_wake_ms(&port->front.lanes);
+    wake_ms = lanes_ms < wake_ms ? lanes_ms : wake_ms;
     return jobs_ms < wake_ms ? jobs_ms : wake_ms;
 }
 

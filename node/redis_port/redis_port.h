@@ -1,4 +1,4 @@
-/* The port for clients of Redis Cluster. Commands with keys become transactions of their groups. This is the
+/* The ports for Redis clients: the cluster port and the plain port. Commands with keys become transactions of their groups. This is the
  * only header of the port that the node needs; README.md lists the parts behind it. */
 #ifndef WB_NODE_REDIS_PORT_H
 #define WB_NODE_REDIS_PORT_H
@@ -8,6 +8,7 @@
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
 #include "node/redis_port/commands/node_view.h"
+#include "proto/relay_side.h"
 #include "rpc/server/resp_server.h"
 
 /* What the port needs from the node around it. */
@@ -23,14 +24,26 @@ struct redis_port_ops {
     uint64_t (*term)(void *data, uint32_t group);
     /* Return the current time, on the same clock as resp_request.received_us. */
     uint64_t (*now_us)(void *data);
+
+    /* Return the id of the node that leads @group, or 0 if it is unknown. */
+    uint64_t (*leader_id)(void *data, uint32_t group);
+    /* The relay connections: see the functions with these names in raft/peer/relays.h. */
+    enum relay_state (*relay_state)(void *data, uint64_t node_id);
+    void (*relay_send)(
+        void *data, uint64_t node_id, enum relay_side side, struct bytes head, struct bytes body);
+    size_t (*relay_unsent_bytes)(void *data, uint64_t node_id, enum relay_side side);
 };
 
 struct redis_port;
+
+/* The cluster port redirects clients to leaders; the plain port looks like one server. */
+enum redis_listener { REDIS_CLUSTER_LISTENER, REDIS_PLAIN_LISTENER, REDIS_LISTENERS };
 
 struct redis_port_config {
     const struct redis_port_ops *ops;
     void *data;
     struct access *access; /* NULL: no users are configured */
+    uint64_t node_id;
     uint32_t group_count;
     unsigned request_timeout_ms; /* a command without a result by then is answered with an error */
     /* how long a command waits while its group has no leader, before the reply CLUSTERDOWN */
@@ -39,8 +52,9 @@ struct redis_port_config {
     struct slow_log *slow_log;   /* the node's log of slow requests, with its own threshold; borrowed */
     const struct logger *logger; /* for redis.log; may be NULL */
     unsigned script_ms;          /* the processor time after which a script is ended */
-    /* The limit for each of three sums over all connections: queued commands and watched keys; replies that
-     * wait for their group; the keys that unfinished SCAN and KEYS commands have found. */
+    /* The limit for each of these sums over all connections: queued commands and watched keys; replies that
+     * wait for their group, or for other groups; the keys that unfinished SCAN and KEYS commands have found;
+     * the commands that other nodes have relayed; the unsent bytes of each relay connection. */
     size_t multi_bytes_max;
     uint64_t random_seed;
     bool allow_flushdb;
@@ -53,14 +67,21 @@ void redis_port_destroy(struct redis_port *port);
 /* The callbacks of struct resp_server_config; their data is the port. */
 void *redis_port_on_open(
     void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local);
+void *redis_port_on_open_plain(
+    void *data, struct resp_conn *conn, uint64_t id, const char *peer, const char *local);
 void redis_port_on_request(void *data, struct resp_request *request);
 void redis_port_on_refused(void *data, void *client);
 void redis_port_on_error(void *data, struct bytes reply);
 void redis_port_on_close(void *data, void *client);
-/* Set the server whose connections CLIENT LIST shows. */
-void redis_port_set_server(struct redis_port *port, const struct resp_server *server);
+/* The callbacks of struct relays_ops; their data is the port. */
+void redis_port_on_relay_opened(void *data, uint64_t node_id);
+bool redis_port_on_relay_frame(void *data, uint64_t node_id, enum relay_side side, struct bytes frame);
+void redis_port_on_relay_closed(void *data, uint64_t node_id, enum relay_side side);
+/* Set a server whose connections CLIENT LIST shows; NULL once it has closed. */
+void redis_port_set_server(
+    struct redis_port *port, enum redis_listener listener, const struct resp_server *server);
 /* Call this when the node begins to stop. Fails the commands that wait in the port. From now on, a command
- * that needs a group gets MOVED or CLUSTERDOWN. */
+ * that needs a group gets MOVED or CLUSTERDOWN, or on the plain port goes to the next leader. */
 void redis_port_stop(struct redis_port *port);
 /* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
  * wait for a leader, walks and long scripts. */

@@ -1,12 +1,17 @@
 #include "node/redis_port/redis_port_clear.h"
 
+#include <string.h>
+
 #include "node/redis_port/commands/cluster_view.h"
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/redis_port_keyed.h"
 
 enum { DELETE_KEYS_MAX = 512 }; /* so many keys of the maximum length fill half a log entry */
 
 struct clearing {
     struct redis_walk walk;
+    bool one_database; /* FLUSHDB of a plain client: the keys of other databases stay */
+    unsigned database; /* 0 unless one_database */
     /* Offsets into walk.scan.keys. The keys before deleted_bytes are deleted; those from there to batch_end
      * are being deleted. */
     size_t deleted_bytes, batch_end;
@@ -30,6 +35,19 @@ static enum status evaluate_deletes(struct group_request *r, struct transaction 
     return STATUS_OK;
 }
 
+/* Return the offset of the first key to delete in walk.scan.keys, from @at on; or the end. */
+static size_t clear_skip_others(const struct clearing *c, size_t at)
+{
+    while (c->one_database && at < c->walk.scan.keys.len) {
+        size_t next = at;
+        if (key_database(group_scan_next_key(&c->walk.scan, &next)) == c->database) {
+            break;
+        }
+        at = next;
+    }
+    return at;
+}
+
 static void clear_delete_batch(struct clearing *c)
 {
     struct redis_walk *w = &c->walk;
@@ -45,6 +63,7 @@ static void clear_delete_batch(struct clearing *c)
     uint32_t n = 0;
     for (c->batch_end = c->deleted_bytes; n < c->batch_keys && c->batch_end < w->scan.keys.len; n++) {
         uses[n] = (struct redis_key_use){.key = group_scan_next_key(&w->scan, &c->batch_end)};
+        c->batch_end = clear_skip_others(c, c->batch_end);
     }
     n = redis_merge_keys(uses, n);
     for (uint32_t i = 0; i < n; i++) {
@@ -85,11 +104,12 @@ static void clear_step(struct redis_walk *w)
 {
     struct clearing *c = list_entry(w, struct clearing, walk);
     const struct redis_node_view *view = redis_view_get(w->d.view);
+    c->deleted_bytes = clear_skip_others(c, c->deleted_bytes);
     if (c->all_listed && c->deleted_bytes == w->scan.keys.len) {
         group_set_add(&c->cleared, w->at.group);
         clear_next_group(c);
     }
-    while (!redis_walk_is_done(w) && view->leader[w->at.group] != view->self) {
+    while (!w->plain && !redis_walk_is_done(w) && view->leader[w->at.group] != view->self) {
         c->moved_to |= 1U << view->leader[w->at.group];
         c->moved_group = w->at.group;
         clear_next_group(c);
@@ -101,6 +121,7 @@ static void clear_step(struct redis_walk *w)
     } else {
         c->deleted_bytes = 0;
         redis_walk_list(w, (struct group_scan){.looks = LIMIT_SCAN_LOOKS,
+                               .prefix = redis_database_prefix(c->database),
                                .without_tables = true,
                                .listing = w->at.listing.pass != LISTING_DONE ? &w->at.listing : NULL,
                                .cursor = c->memory_cursor});
@@ -149,11 +170,15 @@ void redis_dispatch_flushdb(struct redis_walks *walks, struct redis_dispatch *d)
             "PostgreSQL, too: set allow_flushdb = true in the configuration of all nodes");
     } else if (n > 2 || (n == 2 && !redis_word_is(args[1], "sync") && !redis_word_is(args[1], "async"))) {
         redis_reply_error(d, redis_error_syntax);
-    } else if (cluster_view_master(view, view->self) != view->self) {
+    } else if (!d->conn->client->plain && cluster_view_master(view, view->self) != view->self) {
         redis_reply_error(d, "READONLY You can't write against a read only replica.");
     } else {
         struct clearing *c = arena_alloc(&d->request->arena, sizeof *c);
         *c = (struct clearing){.batch_keys = DELETE_KEYS_MAX};
+        if (d->conn->client->plain && strcmp(d->command->name, "flushdb") == 0) {
+            c->one_database = true;
+            c->database = d->conn->client->database;
+        }
         redis_walk_start(walks, &c->walk, d, &ops);
     }
 }

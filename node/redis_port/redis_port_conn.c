@@ -17,6 +17,7 @@ struct redis_conn *redis_conn_create(
     c->group_conn = GROUP_CONN_BIT | id;
     list_init(&c->pending);
     list_init(&c->flush_waits);
+    list_init(&c->parts);
     list_init(&c->held);
     list_init(&c->link);
     return c;
@@ -40,6 +41,10 @@ void redis_conn_resume(struct redis_conn *c)
 
 void redis_conn_quit_after(struct redis_conn *c, struct resp_request *request)
 {
+    if (c->client->relayed) {
+        request->not_run = true;
+        return;
+    }
     request->close_after = true;
     c->quitting = true;
 }
@@ -72,7 +77,7 @@ static void renumber_masters(void *data, const struct resp_conn_info *info)
 
 void redis_conns_renumber_nodes(struct redis_conns *all, uint32_t new_bits[LIMIT_NODES])
 {
-    if (all->server != NULL) {
-        resp_server_each(all->server, renumber_masters, new_bits);
+    if (all->servers[REDIS_CLUSTER_LISTENER] != NULL) {
+        resp_server_each(all->servers[REDIS_CLUSTER_LISTENER], renumber_masters, new_bits);
     }
 }

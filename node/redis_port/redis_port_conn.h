@@ -4,16 +4,17 @@
 #define WB_NODE_REDIS_PORT_CONN_H
 
 #include "node/redis_port/commands/client.h"
+#include "node/redis_port/redis_port.h"
 #include "proto/base/list.h"
-#include "rpc/server/resp_server.h"
 
 struct redis_login;
 
 /* What all connections share. */
 struct redis_conns {
-    const struct resp_server *server; /* lists the connections; NULL until the server has started */
-    bool resume;                      /* at least one connection has `resume` set */
-    size_t multi_bytes;               /* the memory of all queued commands and watched keys */
+    const struct resp_server *servers[REDIS_LISTENERS]; /* they list the connections; NULL: not listening */
+    uint64_t last_id;                                   /* of the newest client, of either server */
+    bool resume;                                        /* at least one connection has `resume` set */
+    size_t multi_bytes; /* the memory of all queued commands and watched keys */
 };
 
 /* A connection lives until its client has disconnected and all of its commands have ended. */
@@ -28,6 +29,12 @@ struct redis_conn {
     /* Pending commands, as lists of redis_pending.conn_link, oldest first. */
     struct list pending;     /* all but WB.WAITFLUSH */
     struct list flush_waits; /* WB.WAITFLUSH, which no later command has to wait for */
+    uint64_t last_write;     /* the highest redis_pending.sequence that has written, or may have */
+
+    /* At the front, instead of pending commands. */
+    struct list parts;              /* of redis_part.conn_link, oldest first */
+    unsigned relays;                /* the relayed commands without a reply, except WB.WAITFLUSH */
+    unsigned database_before_multi; /* SELECT inside MULTI takes effect for good only if EXEC runs */
 
     /* Reasons for later commands to wait. */
     struct redis_login *login; /* not NULL while a password is being checked */
@@ -57,7 +64,8 @@ void redis_conn_unref(struct redis_conn *c);
 
 /* Let the next turn try the held commands of @c again. Call this when a reason to wait has ended. */
 void redis_conn_resume(struct redis_conn *c);
-/* Close @c after the reply to @request, and run none of its later commands. */
+/* Close @c after the reply to @request, and run none of its later commands. A relayed command, which must
+ * not have run, goes back to its front instead. */
 void redis_conn_quit_after(struct redis_conn *c, struct resp_request *request);
 
 /* Update redis_conns.multi_bytes after the queued commands or the watched keys of @c have changed. */

@@ -50,6 +50,12 @@ static inline struct group *redis_group_of_slot(const struct redis_context *cont
     return redis_group_at(context, slot_group(slot, context->config.group_count));
 }
 
+/* May a transaction of @client use keys of different slots? */
+static inline bool redis_any_keys_fit(const struct redis_context *context, const struct redis_client *client)
+{
+    return client->plain && context->config.group_count == 1;
+}
+
 /* Return the user that @client is logged in as, or NULL if the client is unauthenticated. Do not keep the
  * result: a reload of the configuration can change the user while a command is pending. */
 static inline const struct user *redis_user(const struct redis_context *context, struct redis_client *client)

@@ -2,9 +2,11 @@
 
 #include <string.h>
 
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/redis_port_access.h"
 #include "node/redis_port/redis_port_clear.h"
+#include "node/redis_port/redis_port_envelope.h"
 #include "node/redis_port/redis_port_keyed.h"
 #include "node/redis_port/redis_port_multi.h"
 #include "node/redis_port/redis_port_own.h"
@@ -60,6 +62,7 @@ enum route_target {
     TO_KEYED,
     TO_SCRIPT,
     TO_LOCAL,
+    TO_LEADERS_LOCAL, /* a local command that a plain client must get answered by the leaders */
     TO_SCAN,
     TO_KEYS,
     TO_FLUSHDB,
@@ -123,6 +126,9 @@ static struct route find_local_route(const struct redis_command *command)
         route.target = TO_SCAN;
     } else if (local == redis_local_keys) {
         route.target = TO_KEYS;
+    } else if (local == redis_local_dbsize || local == redis_local_randomkey ||
+               local == redis_local_script_kill) {
+        route.target = TO_LEADERS_LOCAL;
     }
     if ((command->flags & REDIS_FAST) == 0) {
         route.rules |= RUN_WITHIN_BUDGET;
@@ -169,6 +175,7 @@ static void pass_to_target(
         redis_dispatch_script(pendings, dispatcher->jobs, d);
         break;
     case TO_LOCAL:
+    case TO_LEADERS_LOCAL:
         redis_dispatch_local(d);
         break;
     case TO_SCAN:
@@ -184,13 +191,13 @@ static void pass_to_target(
         redis_dispatch_multi(d);
         break;
     case TO_EXEC:
-        redis_dispatch_exec(pendings, dispatcher->jobs, d);
+        redis_dispatch_exec(pendings, dispatcher->jobs, dispatcher->front, d);
         break;
     case TO_DISCARD:
         redis_dispatch_discard(d);
         break;
     case TO_WATCH:
-        redis_dispatch_watch(pendings, d);
+        redis_dispatch_watch(pendings, dispatcher->front, d);
         break;
     case TO_UNWATCH:
         redis_dispatch_unwatch(d);
@@ -219,6 +226,73 @@ static void pass_to_target(
     case TO_UNSUPPORTED:
         redis_reply_error(d, "ERR this command is not supported");
         break;
+    }
+}
+
+/* Relay a plain client's command if it needs a group. Returns false if this node can run it. WATCH and EXEC
+ * relay themselves. */
+static bool pass_to_front(
+    struct redis_dispatcher *dispatcher, struct redis_dispatch *d, enum route_target target)
+{
+    const struct resp_request *request = d->request;
+    uint32_t groups = d->context->config.group_count;
+    switch (target) {
+    case TO_SCRIPT:
+        redis_share_script(dispatcher->share, d->command, request->args);
+        /* With several groups a script without KEYS may use no key at all. */
+        if (d->command->script == REDIS_SCRIPT_LOAD ||
+            (groups > 1 && redis_command_keys(d->command, request->args, request->n, NULL, 0) == 0)) {
+            return false;
+        }
+        redis_relay_keyed(dispatcher->front, d);
+        return true;
+    case TO_KEYED:
+    case TO_FLUSHED:
+    case TO_LAG:
+        redis_relay_keyed(dispatcher->front, d);
+        return true;
+    case TO_FORGET:
+        redis_relay_forget(dispatcher->front, d);
+        return true;
+    case TO_WAITFLUSH:
+        redis_relay_flush_wait(dispatcher->front, d);
+        return true;
+    case TO_SCAN:
+        redis_relay_scan(dispatcher->front, d, redis_scan_group(request->args[1], groups));
+        return true;
+    case TO_KEYS:
+    case TO_FLUSHDB:
+    case TO_LEADERS_LOCAL:
+        redis_relay_to_all(dispatcher->front, d);
+        return true;
+    case TO_EXEC:
+        for (const struct redis_queued *q = d->conn->client->queue; q != NULL; q = q->next) {
+            redis_share_script(dispatcher->share, q->command, q->args);
+        }
+        return false;
+    default:
+        if (d->command->local == redis_local_script_flush &&
+            redis_script_flush_is_valid(request->args, request->n)) {
+            redis_share_flush(dispatcher->share);
+        }
+        return false;
+    }
+}
+
+/* Is @target one that a front relays? The others need a socket, or the settings of the real connection. */
+static bool is_for_back(enum route_target target)
+{
+    switch (target) {
+    case TO_LOCAL:
+    case TO_MULTI:
+    case TO_DISCARD:
+    case TO_UNWATCH:
+    case TO_QUIT:
+    case TO_RESET:
+    case TO_CLIENT_REPLY:
+        return false;
+    default:
+        return true;
     }
 }
 
@@ -321,11 +395,32 @@ static bool must_wait_for_replies(const struct redis_dispatch *d, struct route r
     if (is_for_queue(c->client, route)) {
         return false;
     }
-    if (c->jobs > 0 && (d->command->flags & REDIS_NO_AUTH) != 0) {
-        return true; /* AUTH, HELLO and RESET would change the user under a pending script */
+    if ((c->jobs > 0 || c->relays > 0) && (d->command->flags & REDIS_NO_AUTH) != 0) {
+        return true; /* AUTH, HELLO and RESET would change the user under a pending script, or a relayed command */
     }
     return ((route.rules & RUN_AFTER_WATCH) != 0 && c->watching) ||
-           ((route.rules & RUN_AFTER_REPLIES) != 0 && !list_empty(&c->pending));
+           ((route.rules & RUN_AFTER_REPLIES) != 0 && (!list_empty(&c->pending) || c->relays > 0));
+}
+
+/* Return why the command cannot be queued in a transaction, or NULL. */
+static const char *queue_refusal(const struct redis_dispatch *d, struct route route)
+{
+    static const char not_allowed[] = "ERR Command not allowed inside a transaction";
+    const struct redis_command *command = d->command;
+    if ((route.rules & RUN_NOT_IN_MULTI) != 0 || (command->flags & REDIS_NO_MULTI) != 0) {
+        return not_allowed;
+    }
+    if (!d->conn->client->plain || command->local == NULL) {
+        return NULL;
+    }
+    /* A plain client's transaction runs at a leader, which has neither its connection nor the other groups. */
+    if ((command->flags & REDIS_NO_AUTH) != 0 || strncmp(command->name, "client|", strlen("client|")) == 0) {
+        return not_allowed;
+    }
+    if (route.target != TO_LOCAL && d->context->config.group_count > 1) {
+        return "ERR Command not allowed inside a transaction, unless the cluster has groups = 1";
+    }
+    return NULL;
 }
 
 static void dispatch_command(
@@ -333,12 +428,33 @@ static void dispatch_command(
 {
     d->conn->client->last = d->command;
     if (!is_for_queue(d->conn->client, route)) {
-        pass_to_target(dispatcher, d, route.target);
-    } else if ((route.rules & RUN_NOT_IN_MULTI) != 0 || (d->command->flags & REDIS_NO_MULTI) != 0) {
-        redis_reject_command(d, "ERR Command not allowed inside a transaction");
+        if (!redis_is_at_front(d) || !pass_to_front(dispatcher, d, route.target)) {
+            pass_to_target(dispatcher, d, route.target);
+        }
+        return;
+    }
+    const char *refusal = queue_refusal(d, route);
+    if (refusal != NULL) {
+        redis_reject_command(d, refusal);
     } else {
         redis_queue_command(d);
     }
+}
+
+/* Give the keys of a plain client's command their stored names. Returns false after rejecting the command. */
+static bool enter_database(struct redis_dispatch *d)
+{
+    struct resp_request *request = d->request;
+    const struct redis_client *client = d->conn->client;
+    if (!client->plain) {
+        return true;
+    }
+    const char *error =
+        redis_database_store_keys(client->database, d->command, request->args, request->n, &request->arena);
+    if (error != NULL) {
+        redis_reject_command(d, error);
+    }
+    return error == NULL;
 }
 
 static struct redis_dispatch begin_dispatch(
@@ -349,6 +465,66 @@ static struct redis_dispatch begin_dispatch(
         .meter = dispatcher->meter,
         .conn = c,
         .request = request};
+}
+
+static void drop_queued_reply(struct resp_request *request)
+{
+    buf_clear(&request->reply);
+}
+
+/* Give the connection @c of the back the transaction that a front has sent with EXEC. Its commands pass the same
+ * checks as at the front; if one fails, so does EXEC. */
+static void restore_transaction(
+    struct redis_dispatcher *dispatcher, struct redis_conn *c, const struct relay_commands *commands)
+{
+    struct resp_request step = {.on_reply = drop_queued_reply};
+    redis_client_begin_multi(c->client);
+    for (const struct redis_queued *q = commands->queue; q != NULL; q = q->next) {
+        struct redis_dispatch d = begin_dispatch(dispatcher, c, &step);
+        step.args = q->args;
+        step.n = q->n;
+        c->client->database = q->database;
+        if (find_command(dispatcher, &d) && is_for_queue(c->client, find_route(d.command))) {
+            dispatch_command(dispatcher, &d, find_route(d.command));
+        } else {
+            redis_client_fail_multi(c->client);
+        }
+    }
+    arena_deinit(&step.arena);
+    buf_deinit(&step.reply);
+    for (const struct redis_watched *w = commands->watched; w != NULL; w = w->next) {
+        redis_client_watch(c->client, w->key, w->version);
+    }
+    redis_conn_update_multi_bytes(c);
+}
+
+static void dispatch_relayed(
+    struct redis_dispatcher *dispatcher, struct redis_dispatch *d, struct route route)
+{
+    const struct redis_envelope *envelope = redis_envelope_of(d);
+    struct redis_conn *c = d->conn;
+    c->client->protocol = envelope->protocol;
+    c->client->login = envelope->login;
+    c->client->database = envelope->commands.command.database;
+    c->client->group = envelope->group;
+    if (!is_for_back(route.target)) {
+        redis_reply_error(d, "ERR this command cannot be relayed");
+        return;
+    }
+    if (route.target == TO_LEADERS_LOCAL && !group_leads(redis_group_at(d->context, envelope->group))) {
+        d->request->not_run = true;
+        redis_reply_error(d, redis_error_cluster_down);
+        return;
+    }
+    if (route.target == TO_EXEC) {
+        restore_transaction(dispatcher, c, &envelope->commands);
+    }
+    if (redis_admit(d)) {
+        dispatch_command(dispatcher, d, route);
+    }
+    if (c->client->in_multi) { /* EXEC was rejected */
+        redis_discard_transaction(c);
+    }
 }
 
 /* Run or queue the command in @request. Returns false, with the client unchanged, if it must be held. */
@@ -367,7 +543,7 @@ static bool dispatch_request(
         return false;
     }
     client->skip_next = false;
-    if (redis_word_is(request->args[0], "quit")) { /* with any arguments, as in Redis */
+    if (!client->relayed && redis_word_is(request->args[0], "quit")) { /* with any arguments, as in Redis */
         d.command = redis_command_find(request->args[0]);
         dispatch_quit(&d);
         return true;
@@ -386,7 +562,9 @@ static bool dispatch_request(
         client->skip_next = skipped;
         return false;
     }
-    if (redis_admit(&d)) {
+    if (client->relayed) {
+        dispatch_relayed(dispatcher, &d, route);
+    } else if (enter_database(&d) && redis_admit(&d)) {
         dispatch_command(dispatcher, &d, route);
     }
     /* ASKING holds for one command, or for a whole transaction. */
@@ -428,12 +606,17 @@ void redis_dispatcher_on_refused(struct redis_conn *c)
     }
 }
 
-void redis_dispatcher_on_close(struct redis_conn *c)
+void redis_dispatcher_on_close(struct redis_dispatcher *dispatcher, struct redis_conn *c)
 {
+    c->closed = true;
+    redis_pendings_cancel_flush_waits(dispatcher->pendings, c);
     while (!list_empty(&c->held)) {
         redis_send_reply(list_entry(list_pop_front(&c->held), struct held_request, link)->request, true);
     }
     list_remove(&c->link);
+    redis_cancel_login(c);
+    redis_conn_release_multi_bytes(c);
+    redis_conn_unref(c);
 }
 
 /* Run the held commands of @c until one must wait again. */
@@ -487,8 +670,14 @@ void redis_dispatcher_turn(struct redis_dispatcher *dispatcher)
 
 void redis_dispatcher_stop(struct redis_dispatcher *dispatcher)
 {
+    struct list fronts;
+    list_init(&fronts);
     while (!list_empty(&dispatcher->held_conns)) {
         struct redis_conn *c = list_entry(list_pop_front(&dispatcher->held_conns), struct redis_conn, link);
+        if (c->client->plain && !c->client->relayed) {
+            list_push_back(&fronts, &c->link);
+            continue;
+        }
         while (!list_empty(&c->held)) {
             struct held_request *h = list_entry(list_pop_front(&c->held), struct held_request, link);
             struct redis_dispatch d = begin_dispatch(dispatcher, c, h->request);
@@ -496,4 +685,5 @@ void redis_dispatcher_stop(struct redis_dispatcher *dispatcher)
             redis_reply_error(&d, redis_error_cluster_down);
         }
     }
+    list_splice_back(&dispatcher->held_conns, &fronts);
 }

@@ -8,7 +8,9 @@
 #ifndef WB_NODE_REDIS_PORT_DISPATCHER_H
 #define WB_NODE_REDIS_PORT_DISPATCHER_H
 
+#include "node/redis_port/redis_port_front.h"
 #include "node/redis_port/redis_port_job.h"
+#include "node/redis_port/redis_port_share.h"
 #include "node/redis_port/redis_port_walk.h"
 
 enum { REDIS_RECENT_COMMANDS = 61 };
@@ -22,6 +24,8 @@ struct redis_dispatcher {
     struct redis_pendings *pendings;
     struct redis_jobs *jobs;
     struct redis_walks *walks;
+    struct redis_front *front;
+    struct redis_share *share;
 
     struct list held_conns; /* of redis_conn.link: the connections with held commands; the owner inits it */
     const struct redis_command *recent[REDIS_RECENT_COMMANDS]; /* a cache of rows, by a hash of the name */
@@ -31,11 +35,12 @@ struct redis_dispatcher {
 void redis_dispatcher_on_request(struct redis_dispatcher *dispatcher, struct resp_request *request);
 /* The server has refused a command of @c, so the transaction that the command belongs to must fail. */
 void redis_dispatcher_on_refused(struct redis_conn *c);
-/* Drop the held commands of @c, which has closed, without running them. */
-void redis_dispatcher_on_close(struct redis_conn *c);
+/* @c has closed: drop its held commands without running them, and the reference of its socket. */
+void redis_dispatcher_on_close(struct redis_dispatcher *dispatcher, struct redis_conn *c);
 /* Try the held commands of the resumed connections again. */
 void redis_dispatcher_turn(struct redis_dispatcher *dispatcher);
-/* Fail all held commands and close their connections, because the node is stopping. */
+/* Fail all held commands and close their connections, because the node is stopping. A front goes on: it
+ * needs no leadership. */
 void redis_dispatcher_stop(struct redis_dispatcher *dispatcher);
 
 #endif

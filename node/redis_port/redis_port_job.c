@@ -219,7 +219,8 @@ enum script_end redis_job_run_script(struct redis_job *job, struct script_call *
 {
     call->host = &job_host;
     call->data = job;
-    call->slot = job->p->slot;
+    call->slot =
+        redis_any_keys_fit(job->all->context, job->p->d.conn->client) ? SCRIPT_ANY_SLOT : job->p->slot;
     /* An EXEC may have thousands of scripts that are each too short to poll, so poll between them. */
     bool in_exec = job->p->d.command->script == REDIS_NO_SCRIPT;
     if (in_exec && !poll_job(job)) {
@@ -396,6 +397,12 @@ static void conclude_keyless_job(struct redis_job *job)
     struct redis_pending *p = job->p;
     if (job->end != SCRIPT_NEEDS_GROUP) {
         redis_pending_finish(p, job_result(job), NULL);
+        return;
+    }
+    if (p->d.conn->client->plain && p->d.context->config.group_count > 1) {
+        p->error = "ERR the script uses a key, but names none in KEYS: name one of the same slot, or use a "
+                   "cluster with groups = 1; nothing was done";
+        redis_pending_finish(p, STATUS_TOO_BIG, NULL);
         return;
     }
     redis_job_reset(job);

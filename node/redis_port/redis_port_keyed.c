@@ -4,7 +4,26 @@
 
 #include "proto/limits.h"
 
-/* Check the length and slot of @key. If @first, set *@slot; otherwise the key must be in *@slot. Returns
+const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16_t b)
+{
+    const struct redis_client *client = d->conn->client;
+    uint32_t groups = d->context->config.group_count;
+    if (a == b || redis_any_keys_fit(d->context, client)) {
+        return NULL;
+    }
+    if (!client->plain) {
+        return redis_error_crossslot;
+    }
+    /* A piece of a split command has keys of many slots. The front has refused all other such commands, even if
+     * their slots share a group: that would be luck, which passes an application's tests and fails later. */
+    if (client->relayed && slot_group(a, groups) == slot_group(b, groups)) {
+        return NULL;
+    }
+    return "ERR the keys are in different slots, and this cluster has several groups: give them a common hash "
+           "tag, as in {user1}:a and {user1}:b, or use a cluster with groups = 1";
+}
+
+/* Check the length and slot of @key. If @first, set *@slot; otherwise the key must fit to *@slot. Returns
  * false after rejecting the command. */
 static bool check_key(struct redis_dispatch *d, struct bytes key, bool first, uint16_t *slot)
 {
@@ -13,8 +32,9 @@ static bool check_key(struct redis_dispatch *d, struct bytes key, bool first, ui
         return false;
     }
     uint16_t key_slot = slot_of(key);
-    if (!first && key_slot != *slot) {
-        redis_reject_command(d, redis_error_crossslot);
+    const char *error = first ? NULL : redis_slots_error(d, *slot, key_slot);
+    if (error != NULL) {
+        redis_reject_command(d, error);
         return false;
     }
     *slot = key_slot;
@@ -32,7 +52,7 @@ uint32_t redis_find_keys(
         return 0;
     }
     if (n > LIMIT_REQUEST_KEYS) {
-        redis_reject_command(d, "ERR too many keys: at most 4096 are possible in one command");
+        redis_reject_command(d, redis_error_many_keys);
         return 0;
     }
     if (n > REDIS_FEW_KEYS) {

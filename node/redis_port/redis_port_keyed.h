@@ -7,6 +7,9 @@
 
 void redis_dispatch_keyed(struct redis_pendings *pendings, struct redis_dispatch *d);
 
+/* Return NULL if the command @d may use keys of the slots @a and @b together, or else the error. */
+const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16_t b);
+
 /* Up to this many keys of a command fit on the caller's stack, and need no memory from the arena. */
 enum { REDIS_FEW_KEYS = 8 };
 /* Find the keys of a command and their common slot, and return the number of keys. *@at is set to their
@@ -15,7 +18,7 @@ enum { REDIS_FEW_KEYS = 8 };
 uint32_t redis_find_keys(
     struct redis_dispatch *d, const uint32_t **at, uint32_t few[REDIS_FEW_KEYS], uint16_t *slot);
 /* Like redis_find_keys, but give the keys themselves, sorted and distinct. *@uses must have room for
- * REDIS_FEW_KEYS; if there are more, it is pointed to memory in the request's arena. */
+ * the keys if they are at most REDIS_FEW_KEYS; if there are more, it is pointed to memory in the request's arena. */
 uint32_t redis_find_key_uses(struct redis_dispatch *d, struct redis_key_use **uses, uint16_t *slot);
 /* Sort @uses and merge equal keys. Returns how many are left. */
 uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n);

@@ -71,17 +71,17 @@ static enum status status_of_error(struct bytes reply)
     return STATUS_OK;
 }
 
-/* Like status_of_error, but prefer the group's @result if there is one: a script can return any error text,
+/* Like status_of_error, but prefer the group's status if there is one: a script can return any error text,
  * so the text proves nothing. */
-static enum status status_of_failed_command(const struct group_request *result, struct bytes reply)
+static enum status status_of_failed_command(const struct redis_answered *a, struct bytes reply)
 {
-    if (result == NULL || result->status == STATUS_NOT_LEADER) { /* a redirect, or CLUSTERDOWN */
+    if (!a->decided) {
         return status_of_error(reply);
     }
     if (bytes_begin_with(reply, bytes_from_text("-ERR The user executing the script can't "))) {
         return STATUS_NO_PERMISSION;
     }
-    return result->status;
+    return a->status;
 }
 
 static void log_slow_command(struct redis_meter *meter, const struct redis_answered *a, uint64_t duration_us)
@@ -187,11 +187,14 @@ void redis_meter_count_call(
 
 void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a)
 {
+    if (a->client->relayed) {
+        return;
+    }
     const struct redis_command *command = a->command;
     const struct resp_request *request = a->request;
     struct bytes reply = buf_bytes(&request->reply);
     if (is_error(reply)) {
-        outcomes_add_errors(&meter->outcomes, status_of_failed_command(a->result, reply), 1);
+        outcomes_add_errors(&meter->outcomes, status_of_failed_command(a, reply), 1);
     }
     if (is_error(reply) && is_rejection(reply)) {
         if (a->waits != NULL && a->waits->quorum_us + a->waits->database_us > 0) {
@@ -208,7 +211,7 @@ void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a
     }
     meter->reading.uses_left--;
     redis_meter_count_call(meter, command, reply, meter->reading.duration_us);
-    if (a->result != NULL && a->result->op == GROUP_TRANSACTION && a->result->n > 0) {
+    if (a->keyed) {
         latency_add(&meter->outcomes.keyed, meter->reading.duration_us);
     }
 }

@@ -29,8 +29,10 @@ struct redis_answered {
     const struct resp_request *request;
     const struct redis_command *command;
     struct redis_client *client;
-    const struct latency_waits *waits;  /* NULL if the command has not waited for a group */
-    const struct group_request *result; /* NULL unless the command was a struct redis_pending */
+    const struct latency_waits *waits; /* NULL if the command has not waited for a group */
+    bool decided;                      /* a group has decided the reply, with `status` */
+    enum status status;
+    bool keyed;              /* the command was a transaction with keys */
     const struct bytes *key; /* for the slow log of EXEC and scripts, which have no fixed key; or NULL */
 };
 
@@ -39,7 +41,7 @@ void redis_meter_deinit(struct redis_meter *meter);
 /* Make the next command read the clock again, because time may pass before it is answered. */
 void redis_meter_drop_reading(struct redis_meter *meter);
 
-/* Time and count a command. */
+/* Time and count a command. A relayed command is left to its front. */
 void redis_meter_count(struct redis_meter *meter, const struct redis_answered *a);
 /* Count a command that was not run. @command is NULL if the command is unknown. */
 void redis_meter_count_rejected(

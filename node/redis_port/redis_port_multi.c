@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "node/redis_port/commands/database.h"
+#include "node/redis_port/commands/local.h"
+#include "node/redis_port/redis_port_envelope.h"
 #include "node/redis_port/redis_port_keyed.h"
 #include "node/redis_port/redis_port_script.h"
 #include "proto/base/check.h"
@@ -18,6 +21,9 @@ static void end_watches(struct redis_conn *c)
 
 void redis_discard_transaction(struct redis_conn *c)
 {
+    if (c->client->in_multi) {
+        c->client->database = c->database_before_multi;
+    }
     redis_client_end_multi(c->client);
     end_watches(c);
 }
@@ -29,6 +35,7 @@ void redis_dispatch_multi(struct redis_dispatch *d)
         return;
     }
     redis_client_begin_multi(d->conn->client);
+    d->conn->database_before_multi = d->conn->client->database;
     redis_reply_ok(d);
 }
 
@@ -58,7 +65,7 @@ static bool check_keys_led_here(struct redis_dispatch *d)
     }
     struct resp_writer w = redis_writer(d);
     bool may_be_stale = client->readonly && !redis_command_may_write(d->command);
-    if (may_be_stale || !redis_view_redirect(d->view, slot, &w)) {
+    if (client->plain || may_be_stale || !redis_view_redirect(d->view, slot, &w)) {
         return true;
     }
     redis_client_fail_multi(d->conn->client);
@@ -98,6 +105,11 @@ void redis_queue_command(struct redis_dispatch *d)
     }
     redis_client_queue(d->conn->client, d->command, d->request->args, d->request->n);
     redis_conn_update_multi_bytes(d->conn);
+    unsigned database;
+    if (d->conn->client->plain && d->command->local == redis_local_select &&
+        redis_database_parse(d->request->args[1], &database) == NULL) {
+        d->conn->client->database = database; /* for the keys of the commands that are queued next */
+    }
     struct resp_writer w = redis_writer(d);
     resp_simple(&w, "QUEUED");
     redis_send_reply(d->request, d->silent); /* the command is counted when EXEC has run it */
@@ -114,7 +126,9 @@ struct exec {
     size_t bytes;   /* its share of redis_conns.multi_bytes */
     bool has_local; /* the queue has local commands */
     bool has_script;
-    bool ran; /* in the last evaluation, no watched key had changed */
+    bool lists_keys;   /* a local command needs the keys in the leader's memory */
+    unsigned database; /* of the client once the queue has run */
+    bool ran;          /* in the last evaluation, no watched key had changed */
 };
 
 static void exec_take_queue(struct exec *e, struct redis_dispatch *d)
@@ -126,6 +140,7 @@ static void exec_take_queue(struct exec *e, struct redis_dispatch *d)
         .queued = client->queued,
         .watched = client->watched,
         .bytes = d->conn->multi_bytes,
+        .database = client->database,
         .ran = true};
     arena_init(&client->multi_arena);
     arena_init(&client->watch_arena);
@@ -147,6 +162,7 @@ static void exec_local(
     struct redis_pending *p, const struct redis_queued *q, struct transaction *t, struct resp_writer *w)
 {
     uint64_t before = p->d.context->local_work;
+    p->d.conn->client->database = q->database;
     struct redis_local_call call = {.command = q->command,
         .args = q->args,
         .n = q->n,
@@ -286,14 +302,15 @@ static bool end_exec(struct redis_pending *p, struct resp_writer *w)
 }
 
 /* Collect the keys of all queued commands and the watched keys in *@uses, sorted and distinct, and set the
- * flags of @e. Returns the number of keys, or UINT32_MAX if their slots differ. */
+ * flags of @e. Returns the number of keys. Sets *@error if their slots do not fit together. */
 static uint32_t exec_keys(
-    struct redis_dispatch *d, struct exec *e, struct redis_key_use **uses, uint16_t *slot)
+    struct redis_dispatch *d, struct exec *e, struct redis_key_use **uses, uint16_t *slot, const char **error)
 {
     uint32_t n = 0;
     for (const struct redis_queued *q = e->queue; q != NULL; q = q->next) {
         if (q->command->local != NULL) {
             e->has_local = true;
+            e->lists_keys = e->lists_keys || (q->command->flags & REDIS_READONLY) != 0;
         }
         if (q->command->script != REDIS_NO_SCRIPT) {
             e->has_script = true;
@@ -316,10 +333,10 @@ static uint32_t exec_keys(
     for (const struct redis_watched *w = e->watched; w != NULL; w = w->next) {
         all[n++] = (struct redis_key_use){.key = w->key};
     }
-    for (uint32_t i = 0; i < n; i++) {
+    for (uint32_t i = 0; i < n && *error == NULL; i++) {
         uint16_t key_slot = slot_of(all[i].key);
-        if (i > 0 && key_slot != *slot) {
-            return UINT32_MAX;
+        if (i > 0) {
+            *error = redis_slots_error(d, *slot, key_slot);
         }
         *slot = key_slot;
     }
@@ -356,7 +373,31 @@ static void start_exec(struct redis_pending *p, struct redis_jobs *jobs, struct 
     }
 }
 
-void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *jobs, struct redis_dispatch *d)
+static void end_relayed_exec(struct redis_relay *relay, const struct relay_message *answer)
+{
+    struct exec *e = relay->data;
+    bool ran = bytes_begin_with(answer->body, bytes_from_text("*")) &&
+               !bytes_begin_with(answer->body, bytes_from_text("*-1"));
+    if (ran && e->has_local) {
+        relay->d.conn->client->database = e->database;
+    }
+    exec_release(e, relay->d.conn->all);
+}
+
+static void relay_exec(struct redis_relay *relay, struct exec *e)
+{
+    relay->part.kind = exec_reads_only(e) ? REDIS_PART_READ : REDIS_PART_WRITE;
+    relay->part.commands.queue = e->queue;
+    relay->part.commands.watched = e->watched;
+    relay->part.has_script = e->has_script;
+    relay->runs_alone = e->has_local;
+    relay->data = e;
+    relay->end = end_relayed_exec;
+    redis_relay_start(relay);
+}
+
+void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *jobs, struct redis_front *front,
+    struct redis_dispatch *d)
 {
     struct redis_client *client = d->conn->client;
     if (!client->in_multi) {
@@ -368,18 +409,24 @@ void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *job
     struct redis_key_use *uses;
     uint16_t slot = 0;
     exec_take_queue(e, d);
-    uint32_t n = exec_keys(d, e, &uses, &slot);
     const char *error = NULL;
-    if (n == UINT32_MAX) {
-        error = redis_error_crossslot;
-    } else if (failed) {
+    uint32_t n = exec_keys(d, e, &uses, &slot, &error);
+    if (error == NULL && failed) {
         error = "EXECABORT Transaction discarded because of previous errors.";
-    } else if (n > LIMIT_REQUEST_KEYS) {
+    } else if (error == NULL && n > LIMIT_REQUEST_KEYS) {
         error = "ERR too many keys: at most 4096 are possible in one transaction";
+    } else if (error == NULL && client->relayed && n == 0 && !group_leads(redis_group_at(d->context, 0))) {
+        d->request->not_run = true; /* without keys no group would notice that this node does not lead */
+        error = redis_error_cluster_down;
     }
     if (error != NULL) {
         exec_release(e, d->conn->all);
         redis_reply_error(d, error);
+        return;
+    }
+    uint32_t groups = d->context->config.group_count;
+    if (redis_is_at_front(d) && (n > 0 || e->lists_keys || (e->has_script && groups == 1))) {
+        relay_exec(redis_relay_create(front, d, slot_group(slot, groups), uses, n), e);
         return;
     }
     struct redis_pending *p =
@@ -398,9 +445,13 @@ void redis_abort_exec(struct redis_dispatch *d, const char *why)
 
 /* ---- WATCH ---- */
 
+enum { VERSION_BYTES = 8 };
+
 struct watch {
-    uint64_t epoch;     /* redis_conn.watch_epoch when the WATCH was dispatched */
-    uint64_t *versions; /* of the request's keys */
+    uint64_t epoch; /* redis_conn.watch_epoch when the WATCH was dispatched */
+    const struct redis_key_use *keys;
+    uint32_t n;
+    uint8_t *versions; /* of `keys`, as in relay_message.versions */
 };
 
 static enum status evaluate_watch(struct group_request *r, struct transaction *t)
@@ -414,39 +465,53 @@ static enum status evaluate_watch(struct group_request *r, struct transaction *t
         if (!v.version_known) {
             return STATUS_AGAIN;
         }
-        watch->versions[i] = v.version;
+        store_le64(watch->versions + (size_t)i * VERSION_BYTES, v.version);
     }
     buf_clear(w.out);
     resp_simple(&w, "OK");
     return STATUS_OK;
 }
 
-static bool end_watch(struct redis_pending *p, struct resp_writer *w)
+/* Begin to watch the keys at @versions, which is empty if the WATCH has failed. */
+static void finish_watch(struct redis_conn *c, const struct watch *watch, struct bytes versions)
 {
-    if (p->d.conn->closed) {
-        return false;
-    }
-    struct redis_conn *c = p->d.conn;
-    const struct watch *watch = p->data;
     CHECK(c->watching);
     c->watching = false;
-    if (watch->epoch != c->watch_epoch) {
-        return false; /* a later UNWATCH, DISCARD or RESET has cancelled this WATCH */
+    if (c->closed || c->client->relayed || watch->epoch != c->watch_epoch) {
+        return; /* the front keeps the versions; or a later UNWATCH, DISCARD or RESET has cancelled this WATCH */
     }
-    if (p->r.status != STATUS_OK) {
+    if (versions.len != (size_t)watch->n * VERSION_BYTES) {
         /* The client may have sent MULTI before it had this reply. Then EXEC must fail, because the keys are
          * not watched. */
         redis_client_fail_multi(c->client);
-        return false;
+        return;
     }
-    for (uint32_t i = 0; i < p->r.n; i++) {
-        redis_client_watch(c->client, p->r.keys[i], watch->versions[i]);
+    for (uint32_t i = 0; i < watch->n; i++) {
+        redis_client_watch(
+            c->client, watch->keys[i].key, load_le64(versions.data + (size_t)i * VERSION_BYTES));
     }
     redis_conn_update_multi_bytes(c);
+}
+
+static bool end_watch(struct redis_pending *p, struct resp_writer *w)
+{
+    const struct watch *watch = p->data;
+    struct bytes versions =
+        bytes_of(watch->versions, p->r.status == STATUS_OK ? watch->n * VERSION_BYTES : 0);
+    if (p->d.conn->client->relayed) {
+        redis_envelope_of(&p->d)->versions = versions;
+    }
+    finish_watch(p->d.conn, watch, versions);
     return false;
 }
 
-void redis_dispatch_watch(struct redis_pendings *pendings, struct redis_dispatch *d)
+static void end_relayed_watch(struct redis_relay *relay, const struct relay_message *answer)
+{
+    finish_watch(relay->d.conn, relay->data, answer->versions);
+}
+
+void redis_dispatch_watch(
+    struct redis_pendings *pendings, struct redis_front *front, struct redis_dispatch *d)
 {
     struct redis_conn *c = d->conn;
     uint32_t few[REDIS_FEW_KEYS];
@@ -473,15 +538,23 @@ void redis_dispatch_watch(struct redis_pendings *pendings, struct redis_dispatch
     if (!multi_memory_fits(d, bytes)) {
         return;
     }
-    struct redis_pending *p = redis_pending_create_transaction(pendings, d, slot, evaluate_watch, true);
     struct watch *watch = arena_alloc(&d->request->arena, sizeof *watch);
-    *watch = (struct watch){
-        .epoch = c->watch_epoch, .versions = arena_alloc(&d->request->arena, n * sizeof *watch->versions)};
-    p->data = watch;
-    p->end = end_watch;
-    redis_pending_set_keys(p, uses, redis_merge_keys(uses, n));
+    *watch = (struct watch){.epoch = c->watch_epoch, .keys = uses, .n = redis_merge_keys(uses, n)};
     CHECK(!c->watching);
     c->watching = true;
+    if (redis_is_at_front(d)) {
+        uint32_t group = slot_group(slot, d->context->config.group_count);
+        struct redis_relay *relay = redis_relay_create(front, d, group, uses, watch->n);
+        relay->data = watch;
+        relay->end = end_relayed_watch;
+        redis_relay_start(relay);
+        return;
+    }
+    watch->versions = arena_alloc(&d->request->arena, (size_t)n * VERSION_BYTES);
+    struct redis_pending *p = redis_pending_create_transaction(pendings, d, slot, evaluate_watch, true);
+    p->data = watch;
+    p->end = end_watch;
+    redis_pending_set_keys(p, uses, watch->n);
     redis_pending_start(p);
 }
 

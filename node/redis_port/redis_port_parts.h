@@ -3,7 +3,7 @@
 #ifndef WB_NODE_REDIS_PORT_PARTS_H
 #define WB_NODE_REDIS_PORT_PARTS_H
 
-#include "node/redis_port/redis_port_dispatcher.h"
+#include "node/redis_port/redis_port_back.h"
 
 struct redis_port {
     struct redis_context context;
@@ -13,7 +13,11 @@ struct redis_port {
     struct redis_pendings pendings;
     struct redis_jobs jobs;
     struct redis_walks walks;
+    struct redis_share share;
+    struct redis_front front;
     struct redis_dispatcher dispatcher;
+    struct redis_back back;
+    struct buf head; /* of the relay message that is being sent */
 };
 
 #endif

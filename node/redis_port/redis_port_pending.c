@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/redis_port/redis_port_envelope.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -23,17 +24,12 @@ static void pending_move(struct redis_pending *p, enum redis_pending_state from,
 
 /* ---- The end of a pending command ---- */
 
-/* Write the error for @status. @message is the group's explanation, or NULL. */
-static void write_status_error(
-    struct resp_writer *w, enum status status, const char *message, bool no_reply_memory)
+void redis_write_status_error(struct resp_writer *w, enum status status, const char *message)
 {
     const char *text = status_text(status);
     const char *colon = message != NULL ? ": " : "";
     const char *detail = message != NULL ? message : "";
-    if (status == STATUS_OVERLOADED && no_reply_memory) {
-        resp_error(
-            w, "OOM command not allowed: the replies that wait take too much memory; nothing was done");
-    } else if (status == STATUS_OVERLOADED) {
+    if (status == STATUS_OVERLOADED) {
         /* Redis clients know the code OOM, but not OVERLOADED. */
         resp_error_of(w, "OOM command not allowed: %s%s%s", text, colon, detail);
     } else if (status == STATUS_INVALID && message != NULL) {
@@ -59,9 +55,17 @@ static void finish_pending(struct redis_pending *p)
         .command = p->d.command,
         .client = c->client,
         .waits = &p->r.waits,
-        .result = &p->r,
+        .decided = p->r.status != STATUS_NOT_LEADER, /* not a redirect, or CLUSTERDOWN */
+        .status = p->r.status,
+        .keyed = p->r.op == GROUP_TRANSACTION && p->r.n > 0,
         .key = p->logged_key};
     redis_meter_count(p->d.meter, &answered);
+    struct redis_envelope *envelope = redis_envelope_of(&p->d);
+    if (envelope != NULL) {
+        envelope->status = p->r.status;
+        envelope->wrote = p->r.op == GROUP_TRANSACTION && p->r.index != 0;
+        envelope->waits = p->r.waits;
+    }
     redis_send_reply(p->d.request, p->d.silent);
     redis_conn_unref(c);
 }
@@ -96,36 +100,46 @@ static void finish_with_result(struct redis_pending *p)
     bool composed = release_pending(p, &w);
     if (!composed && error != NULL) {
         resp_error(&w, error);
+    } else if (!composed && r->status == STATUS_OVERLOADED && p->no_reply_memory) {
+        resp_error(
+            &w, "OOM command not allowed: the replies that wait take too much memory; nothing was done");
     } else if (!composed) {
         const struct user *user = redis_user(p->d.context, p->d.conn->client);
-        write_status_error(
-            &w, r->status, user_refusal_message(user, r->status, r->message), p->no_reply_memory);
+        redis_write_status_error(&w, r->status, user_refusal_message(user, r->status, r->message));
+    }
+    finish_pending(p);
+}
+
+/* End @p, which has certainly not run, with CLUSTERDOWN. If this node is stopping, also close the connection,
+ * so that the client turns to another node. A relayed command goes back to its front, unless this node leads and
+ * could not serve it: another try would fare no better. */
+static void finish_cluster_down(struct redis_pending *p)
+{
+    struct resp_writer w = redis_pending_writer(p);
+    if (p->d.context->closing) {
+        redis_conn_quit_after(p->d.conn, p->d.request);
+    } else if (p->d.conn->client->relayed) {
+        p->d.request->not_run = p->r.status != STATUS_UNAVAILABLE;
+    }
+    p->r.status = STATUS_NOT_LEADER;
+    if (!release_pending(p, &w)) {
+        resp_error(&w, redis_error_cluster_down);
     }
     finish_pending(p);
 }
 
 static void finish_moved(struct redis_pending *p, const struct redis_view_node *to)
 {
+    if (p->d.conn->client->relayed) {
+        p->r.status = STATUS_NOT_LEADER;
+        finish_cluster_down(p);
+        return;
+    }
     struct resp_writer w = redis_pending_writer(p);
     p->d.conn->client->map.masters |= 1U << (to - p->d.view->node.nodes);
     p->r.status = STATUS_NOT_LEADER;
     if (!release_pending(p, &w)) {
         redis_view_write_moved(p->d.view, p->slot, to, &w);
-    }
-    finish_pending(p);
-}
-
-/* End @p, which has certainly not run, with CLUSTERDOWN. If this node is stopping, also close the connection,
- * so that the client turns to another node. */
-static void finish_cluster_down(struct redis_pending *p)
-{
-    struct resp_writer w = redis_pending_writer(p);
-    if (p->d.context->closing) {
-        redis_conn_quit_after(p->d.conn, p->d.request);
-    }
-    p->r.status = STATUS_NOT_LEADER;
-    if (!release_pending(p, &w)) {
-        resp_error(&w, redis_error_cluster_down);
     }
     finish_pending(p);
 }
@@ -179,6 +193,9 @@ static void wait_for_leader(struct redis_pending *p)
     p->pause = redis_pause_begin(context, group_leads(redis_group_at(context, p->group)), &p->r.waits);
     if (p->leader_deadline_ms == 0) {
         p->leader_deadline_ms = context->now_ms + context->config.leader_wait_ms;
+        if (p->d.conn->client->relayed && p->r.deadline_ms < p->leader_deadline_ms) {
+            p->leader_deadline_ms = p->r.deadline_ms; /* the front waits no longer */
+        }
     }
     if (list_empty(&w->list)) {
         w->wake_ms = UINT64_MAX;
@@ -227,6 +244,14 @@ static bool is_overtaken(const struct redis_pending *p)
     return false;
 }
 
+/* Return whether a later write ended while the waiting @p was still in its group, and may have a key of @p. That
+ * takes a @p that was evaluated and so has a reply: a GET whose answer waited for the turn in which the
+ * leadership ended. */
+static bool was_overtaken_in_group(const struct redis_pending *p)
+{
+    return p->r.op == GROUP_TRANSACTION && p->d.request->reply.len > 0 && p->sequence < p->d.conn->last_write;
+}
+
 /* ---- Submitting to the group ---- */
 
 static void submit_pending(struct redis_pending *p, struct group *g)
@@ -266,6 +291,10 @@ static void redis_request_done(struct group_request *r)
         handle_rejected(p);
         return;
     }
+    bool may_have_written = r->op == GROUP_TRANSACTION && (r->index != 0 || r->status == STATUS_UNKNOWN);
+    if (may_have_written && p->sequence > p->d.conn->last_write) {
+        p->d.conn->last_write = p->sequence;
+    }
     if (p->all->waiting_n > 0 && !r->stale) {
         fail_overtaken(p);
     }
@@ -298,6 +327,15 @@ void redis_pending_start(struct redis_pending *p)
 
 /* ---- Filling in the request to the group ---- */
 
+uint64_t redis_deadline_ms(const struct redis_dispatch *d)
+{
+    if (d->conn->client->relayed) {
+        return redis_envelope_of(d)->deadline_ms;
+    }
+    uint64_t received_ms = d->request->received_ms, walk_end_ms = d->conn->walk_end_ms;
+    return (received_ms > walk_end_ms ? received_ms : walk_end_ms) + d->context->config.request_timeout_ms;
+}
+
 static struct redis_pending *create_pending(
     struct redis_pendings *all, const struct redis_dispatch *d, uint16_t slot, enum group_op op)
 {
@@ -312,15 +350,15 @@ static struct redis_pending *create_pending(
     p->slot = slot;
     p->group = slot_group(slot, context->config.group_count);
     p->protocol = (uint8_t)c->client->protocol;
+    p->database = (uint8_t)c->client->database;
     p->sequence = ++all->sequence;
     p->random = redis_next_random(context);
     list_init(&p->link);
     list_push_back(op == GROUP_WAIT ? &c->flush_waits : &c->pending, &p->conn_link);
 
-    uint64_t start_ms = d->request->received_ms > c->walk_end_ms ? d->request->received_ms : c->walk_end_ms;
     p->r.op = op;
     p->r.conn_id = c->group_conn;
-    p->r.deadline_ms = start_ms + context->config.request_timeout_ms;
+    p->r.deadline_ms = redis_deadline_ms(d);
     p->r.done = redis_request_done;
     return p;
 }
@@ -331,6 +369,10 @@ struct redis_pending *redis_pending_create_transaction(struct redis_pendings *al
     struct redis_pending *p = create_pending(all, d, slot, GROUP_TRANSACTION);
     p->r.transaction.evaluate = evaluate;
     p->r.transaction.read_only = read_only;
+    const struct redis_envelope *envelope = redis_envelope_of(d);
+    if (envelope != NULL && envelope->once.session != 0 && !read_only) {
+        p->r.transaction.once = &envelope->once;
+    }
     return p;
 }
 
@@ -391,7 +433,11 @@ static void resubmit_waiting(struct redis_pendings *all, struct redis_waiting *w
             return;
         }
         stop_waiting(p);
-        submit_pending(p, redis_group_at(all->context, p->group));
+        if (was_overtaken_in_group(p)) {
+            finish_cluster_down(p);
+        } else {
+            submit_pending(p, redis_group_at(all->context, p->group));
+        }
     }
 }
 

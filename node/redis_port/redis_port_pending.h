@@ -48,7 +48,8 @@ struct redis_pending {
     struct redis_dispatch d; /* holds a reference to d.conn */
     uint32_t group;
     uint16_t slot;
-    uint64_t random; /* a seed, the same in each evaluation of the command */
+    uint8_t database; /* of the connection when the command was dispatched */
+    uint64_t random;  /* a seed, the same in each evaluation of the command */
 
     /* The creator may set these. */
     void *data; /* the creator's state, for `end` and the evaluate function */
@@ -117,6 +118,11 @@ void redis_pending_finish(struct redis_pending *p, enum status status, const cha
  * evaluation, and return its result to the group. Returns @status, or STATUS_OVERLOADED after dropping the
  * reply if the kept replies take too much memory. */
 enum status redis_pending_count_reply(struct redis_pending *p, enum status status);
+
+/* Return when the command @d times out. */
+uint64_t redis_deadline_ms(const struct redis_dispatch *d);
+/* Write the error for @status. @message is the group's explanation, or NULL. */
+void redis_write_status_error(struct resp_writer *w, enum status status, const char *message);
 
 static inline struct redis_pending *redis_pending_of(struct group_request *r)
 {

@@ -12,12 +12,16 @@ void redis_send_reply(struct resp_request *request, bool silent)
     if (silent) {
         buf_clear(&request->reply);
     }
-    resp_reply(request);
+    if (request->on_reply != NULL) {
+        request->on_reply(request);
+    } else {
+        resp_reply(request);
+    }
 }
 
 void redis_reply(struct redis_dispatch *d)
 {
-    if (d->rejected || d->command == NULL) {
+    if ((d->rejected || d->command == NULL) && !d->conn->client->relayed) {
         redis_meter_count_rejected(d->meter, d->command, buf_bytes(&d->request->reply));
     } else {
         struct redis_answered answered = {

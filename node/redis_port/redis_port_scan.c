@@ -4,7 +4,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/glob.h"
+#include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/rights.h"
 #include "node/redis_port/commands/scan_options.h"
 #include "proto/base/alloc.h"
@@ -22,7 +24,63 @@ struct key_search {
     uint64_t glob_steps; /* the steps of matching that are still allowed */
     uint64_t listed;     /* the keys that the groups have returned, before matching */
     uint64_t examined;   /* the sum of group_scan.examined, plus REQUEST_LOOKS for each request */
+    /* Of a plain client, as they were when the command began. */
+    unsigned database;
+    uint32_t group;
 };
+
+/* ---- Cursors ---- */
+
+/* A plain client's cursor tells its group. The cursor GROUP_START + g stands for the beginning of group g,
+ * and is above the range of cursors.h. The cursors of that range have the group in their lowest random bits,
+ * which follow the bits of the slot. */
+#define GROUP_START (UINT64_C(3) << 48)
+
+static bool cursor_starts_group(uint64_t cursor)
+{
+    return cursor >= GROUP_START && cursor < GROUP_START + LIMIT_GROUPS;
+}
+
+uint32_t redis_scan_group(struct bytes cursor_argument, uint32_t group_count)
+{
+    uint64_t cursor, group = 0;
+    if (!redis_parse_cursor(cursor_argument, &cursor)) {
+        return 0;
+    }
+    if (cursor_starts_group(cursor)) {
+        group = cursor - GROUP_START;
+    } else if (cursors_in_range(cursor)) {
+        group = cursor / CURSORS_SLOTS % LIMIT_GROUPS;
+    }
+    return group < group_count ? (uint32_t)group : 0;
+}
+
+static uint64_t search_next_cursor(struct key_search *s)
+{
+    struct redis_walk *w = &s->walk;
+    if (redis_walk_is_done(w)) {
+        bool more = w->plain && s->group + 1 < w->d.context->config.group_count;
+        return more ? GROUP_START + s->group + 1 : 0;
+    }
+    uint64_t random = redis_next_random(w->d.context);
+    if (w->plain) {
+        random = random * LIMIT_GROUPS + s->group;
+    }
+    size_t bytes = offsetof(struct walk_position, listing) + listing_bytes(&w->at.listing);
+    return cursors_add(&w->all->cursors, bytes_of(&w->at, bytes), random);
+}
+
+/* Let the walk go on from @cursor. Returns false if the cursor is unknown. */
+static bool search_use_cursor(struct key_search *s, struct cursors *cursors, uint64_t cursor, bool plain)
+{
+    if (cursor == 0 || (plain && cursor == GROUP_START + s->group)) {
+        return true;
+    }
+    s->walk.begun = true;
+    return cursors_use(cursors, cursor, &s->walk.at) && (!plain || s->walk.at.group == s->group);
+}
+
+/* ---- The walk ---- */
 
 static int compare_listed_keys(const void *a, const void *b)
 {
@@ -55,13 +113,8 @@ static void search_reply(struct key_search *s)
     struct redis_walk *w = &s->walk;
     struct resp_writer out = redis_writer(&w->d);
     if (!s->whole) {
-        uint64_t cursor = 0;
-        if (!redis_walk_is_done(w)) {
-            size_t bytes = offsetof(struct walk_position, listing) + listing_bytes(&w->at.listing);
-            cursor = cursors_add(&w->all->cursors, bytes_of(&w->at, bytes), redis_next_random(w->d.context));
-        }
         char text[24];
-        snprintf(text, sizeof text, "%" PRIu64, cursor);
+        snprintf(text, sizeof text, "%" PRIu64, search_next_cursor(s));
         resp_array(&out, 2);
         resp_text(&out, text);
     }
@@ -94,8 +147,12 @@ static const char *search_collect(struct key_search *s)
     }
     uint64_t steps_before = s->glob_steps;
     for (uint32_t i = 0; i < w->scan.n; i++) {
-        struct bytes key = group_scan_next_key(&w->scan, &at);
-        if (user_has_key(user, key) &&
+        struct bytes stored = group_scan_next_key(&w->scan, &at);
+        if (w->plain && key_database(stored) != s->database) {
+            continue;
+        }
+        struct bytes key = w->plain ? redis_database_strip(stored) : stored;
+        if (user_has_key(user, stored) &&
             (s->options.pattern == NULL || redis_glob_within(*s->options.pattern, key, &s->glob_steps))) {
             group_scan_add(&w->found, key);
         }
@@ -150,8 +207,9 @@ static void search_start(
         .needs_client = true};
     struct key_search *s = arena_alloc(&d->request->arena, sizeof *s);
     *s = (struct key_search){.options = *options, .whole = whole, .glob_steps = REDIS_GLOB_STEPS_MAX};
-    s->walk.begun = options->cursor != 0;
-    if (s->walk.begun && !cursors_use(&walks->cursors, options->cursor, &s->walk.at)) {
+    s->database = d->conn->client->database;
+    s->group = d->conn->client->group;
+    if (!search_use_cursor(s, &walks->cursors, options->cursor, d->conn->client->plain)) {
         redis_reply_error(d,
             "ERR invalid cursor: it is from another node, from before this one started, or too "
             "old; begin again with 0");
@@ -161,6 +219,7 @@ static void search_start(
         uint8_t *prefix = arena_alloc(&d->request->arena, LIMIT_KEY_BYTES);
         s->prefix = bytes_of(prefix, redis_glob_prefix(*options->pattern, prefix, LIMIT_KEY_BYTES));
     }
+    s->prefix = redis_database_stored_name(s->database, s->prefix, &d->request->arena);
     s->prefix = user_listing_prefix(redis_user(d->context, d->conn->client), s->prefix, &d->request->arena);
     redis_walk_start(walks, &s->walk, d, &ops);
 }
@@ -169,9 +228,11 @@ void redis_dispatch_scan(struct redis_walks *walks, struct redis_dispatch *d)
 {
     struct scan_options options;
     const char *error = redis_parse_scan(d->request->args, d->request->n, &options);
+    /* With several groups, the plain port has no SCAN inside MULTI. */
+    bool always_walks = d->conn->client->plain && d->context->config.group_count > 1;
     if (error != NULL) {
         redis_reply_error(d, error);
-    } else if (options.cursor == 0 || cursors_in_range(options.cursor)) {
+    } else if (options.cursor == 0 || cursors_in_range(options.cursor) || always_walks) {
         search_start(walks, d, &options, false);
     } else {
         redis_dispatch_local(d); /* the cursor is from a SCAN inside MULTI, which scans only memory */

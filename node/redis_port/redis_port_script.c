@@ -59,13 +59,15 @@ static enum status run_script_command(struct redis_pending *p, const struct redi
         .read_only = p->r.transaction.read_only || script->no_writes || !redis_command_may_write(q->command),
         .n_keys = redis_command_keys(q->command, q->args, q->n, NULL, 0),
         .t = t,
+        .plain = p->d.conn->client->plain,
+        .database = q->database,
         .out = w,
         .random = p->random + w->out->len}; /* each script of an EXEC gets a different seed */
     call.keys = q->args + 3;
     call.argv = call.keys + call.n_keys;
     call.n_argv = q->n - 3 - call.n_keys;
     enum status status = STATUS_OK;
-    if (script->no_cluster && !call.compile_only) {
+    if (script->no_cluster && !call.plain && !call.compile_only) {
         resp_error(w, "ERR Can not run script on cluster, 'no-cluster' flag is set.");
     } else {
         enum script_end end = redis_job_run_script(p->job, &call);
@@ -92,7 +94,8 @@ enum status redis_run_queued_script(
 
 static enum status run_script_request(struct redis_pending *p, struct transaction *t)
 {
-    struct redis_queued q = {.command = p->d.command, .args = p->d.request->args, .n = p->d.request->n};
+    struct redis_queued q = {
+        .command = p->d.command, .args = p->d.request->args, .n = p->d.request->n, .database = p->database};
     struct resp_writer w = redis_pending_writer(p);
     buf_clear(w.out);
     return run_script_command(p, &q, p->data, t, &w);

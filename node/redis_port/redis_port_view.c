@@ -5,16 +5,43 @@
 
 /* ---- Groups ---- */
 
-/* Estimate the mean expiry time from samples spread evenly over the heap of expiring keys. Returns 0 if no
- * key expires. */
-static uint64_t mean_expiry_ms(const struct state *s)
+enum { ALL_DATABASES = KEY_DATABASES };
+
+/* Estimate the mean expiry time in @database from samples spread evenly over the heap of expiring keys.
+ * Returns 0 if no sample is in the database. */
+static uint64_t mean_expiry_ms(const struct state *s, unsigned database)
 {
     enum { SAMPLES_MAX = 128 };
-    uint64_t n = s->expiring_n < SAMPLES_MAX ? s->expiring_n : SAMPLES_MAX, sum = 0;
+    uint64_t n = s->expiring_n < SAMPLES_MAX ? s->expiring_n : SAMPLES_MAX, sum = 0, found = 0;
     for (uint64_t i = 0; i < n; i++) {
-        sum += state_entry_expires_at_ms(s->expiring[(2 * i + 1) * s->expiring_n / (2 * n)]);
+        const struct state_entry *e = s->expiring[(2 * i + 1) * s->expiring_n / (2 * n)];
+        if (database == ALL_DATABASES || state_entry_database(e) == database) {
+            sum += state_entry_expires_at_ms(e);
+            found++;
+        }
     }
-    return n > 0 ? sum / n : 0;
+    return found > 0 ? sum / found : 0;
+}
+
+static void view_database(void *data, unsigned database, struct redis_view_database *out)
+{
+    const struct redis_view *view = data;
+    double sum_ms = 0, weight = 0;
+    *out = (struct redis_view_database){0};
+    for (uint32_t i = 0; i < view->context->config.group_count; i++) {
+        const struct state *s = group_state(redis_group_at(view->context, i));
+        uint64_t expiring = s->expiring_in[database];
+        uint64_t mean_ms = expiring > 0 ? mean_expiry_ms(s, database) : 0;
+        out->keys += s->listed_in[database];
+        out->expiring += expiring;
+        if (mean_ms != 0) {
+            sum_ms += (double)mean_ms * (double)expiring;
+            weight += (double)expiring;
+        }
+    }
+    if (weight > 0) {
+        out->mean_expiry_ms = (uint64_t)(sum_ms / weight);
+    }
 }
 
 static void view_group(void *data, uint32_t group, struct redis_view_group *out)
@@ -37,7 +64,7 @@ static void view_group(void *data, uint32_t group, struct redis_view_group *out)
         .memory_bytes = info.bytes,
         .rows_flushed = info.rows_flushed,
         .expiring = info.expiring,
-        .mean_expiry_ms = mean_expiry_ms(group_state(redis_group_at(view->context, group))),
+        .mean_expiry_ms = mean_expiry_ms(group_state(redis_group_at(view->context, group)), ALL_DATABASES),
         .hits = info.hits,
         .misses = info.misses,
         .evicted = info.evicted,
@@ -95,8 +122,10 @@ static void visit_clients(
     struct redis_view *view = data;
     struct client_visit v = {
         .context = view->context, .visit = visit, .visit_data = visit_data, .now_ms = clock_boot_ms()};
-    if (view->conns->server != NULL) {
-        resp_server_each(view->conns->server, visit_conn, &v);
+    for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
+        if (view->conns->servers[i] != NULL) {
+            resp_server_each(view->conns->servers[i], visit_conn, &v);
+        }
     }
     view->context->local_work += v.n * KEYS_PER_CLIENT;
 }
@@ -132,7 +161,24 @@ static void visit_entry(void *data, const struct state_entry *e)
 /* Return whether the running command should see the keys of @group. */
 static bool is_shown(const struct redis_view *view, uint32_t group, bool all)
 {
-    return all || cluster_view_shows(&view->node, group, view->caller_readonly);
+    if (all) {
+        return true;
+    }
+    if (view->client->plain) {
+        return group == view->client->group;
+    }
+    return cluster_view_shows(&view->node, group, view->client->readonly);
+}
+
+/* Return the database whose keys the running command counts, or ALL_DATABASES. */
+static unsigned shown_database(const struct redis_view *view, bool all)
+{
+    return !all && view->client->plain ? view->client->database : ALL_DATABASES;
+}
+
+static uint64_t keys_in_database(const struct state *s, unsigned database)
+{
+    return database == ALL_DATABASES ? state_listed_keys(s) : s->listed_in[database];
 }
 
 static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,
@@ -170,7 +216,7 @@ static uint64_t count_keys(void *data, bool all)
     uint64_t n = 0;
     for (uint32_t i = 0; i < view->context->config.group_count; i++) {
         if (is_shown(view, i, all)) {
-            n += state_listed_keys(group_state(redis_group_at(view->context, i)));
+            n += keys_in_database(group_state(redis_group_at(view->context, i)), shown_database(view, all));
         }
     }
     return n;
@@ -180,14 +226,19 @@ static uint64_t count_keys(void *data, bool all)
 
 struct key_pick {
     struct redis_context *context;
+    unsigned database; /* or ALL_DATABASES */
     struct bytes key;
     uint64_t seen;
+    bool gave_up;
 };
 
 /* Reservoir sampling: the n-th key replaces the choice with probability 1/n, so all are equally likely. */
 static void pick_key(void *data, struct bytes key, uint8_t type)
 {
     struct key_pick *pick = data;
+    if (pick->database != ALL_DATABASES && key_database(key) != pick->database) {
+        return;
+    }
     if (redis_next_random(pick->context) % ++pick->seen == 0) {
         pick->key = key;
     }
@@ -199,13 +250,19 @@ static void ignore_entry(void *data, const struct state_entry *e)
 
 /* Probe the hash table at random until a probe finds a key. After TRIES probes, as in a table of mostly
  * deleted keys, scan on sequentially, until the end of the table was reached twice. That scan is the last
- * resort, because it favours the keys behind long gaps. */
+ * resort, because it favours the keys behind long gaps. A small database can be hidden among millions of
+ * other keys, so the search in one database gives up after TRIES_MAX steps. */
 static void pick_in_group(struct key_pick *pick, const struct state *s)
 {
-    enum { NARROW_TRIES = 512, TRIES = 4096, WIDE_PLACES = 64, PLACES_PER_KEY = 4 };
+    enum { NARROW_TRIES = 512, TRIES = 4096, TRIES_MAX = 8192, WIDE_PLACES = 64, PLACES_PER_KEY = 4 };
     struct key_visit v = {.visit = pick_key, .visit_data = pick, .stamp_ms = s->stamp_ms};
     uint64_t at = 0;
-    for (unsigned i = 0, ends = 0; state_listed_keys(s) > 0 && pick->seen == 0 && ends < 2; i++) {
+    for (unsigned i = 0, ends = 0; keys_in_database(s, pick->database) > 0 && pick->seen == 0 && ends < 2;
+         i++) {
+        if (i == TRIES_MAX && pick->database != ALL_DATABASES) {
+            pick->gave_up = true;
+            return;
+        }
         uint32_t places = i < NARROW_TRIES ? 1 : WIDE_PLACES;
         if (i < TRIES) {
             /* A scan from a random cursor skips part of its first bucket, so move to the next bucket. */
@@ -219,10 +276,10 @@ static void pick_in_group(struct key_pick *pick, const struct state *s)
     }
 }
 
-static bool random_key(void *data, struct bytes *out)
+static enum redis_random_key random_key(void *data, struct bytes *out)
 {
     struct redis_view *view = data;
-    struct key_pick pick = {.context = view->context};
+    struct key_pick pick = {.context = view->context, .database = shown_database(view, false)};
     uint32_t groups = view->context->config.group_count;
     uint64_t total = count_keys(view, false), passed = 0;
     uint64_t chosen = total == 0 ? 0 : redis_next_random(view->context) % total;
@@ -231,14 +288,17 @@ static bool random_key(void *data, struct bytes *out)
     for (uint32_t i = 0; i < 2 * groups && pick.seen == 0; i++) {
         if (is_shown(view, i % groups, false)) {
             const struct state *s = group_state(redis_group_at(view->context, i % groups));
-            passed += state_listed_keys(s);
+            passed += keys_in_database(s, pick.database);
             if (passed > chosen && passed <= chosen + total) {
                 pick_in_group(&pick, s);
             }
         }
     }
     *out = pick.key;
-    return pick.seen > 0;
+    if (pick.seen > 0) {
+        return REDIS_KEY_FOUND;
+    }
+    return pick.gave_up ? REDIS_KEY_TOO_RARE : REDIS_KEY_NONE;
 }
 
 /* ---- The view ---- */
@@ -260,6 +320,7 @@ const struct redis_node_view *redis_view_get(struct redis_view *view)
         node->slot_shift = view->slot_shift;
         node->data = view;
         node->group = view_group;
+        node->database = view_database;
         node->each_client = visit_clients;
         node->user_at = view_user_at;
         node->scan = scan_keys;
@@ -279,7 +340,6 @@ void redis_view_run_local(struct redis_view *view, struct redis_local_call *call
 {
     enum { BYTES_PER_KEY = 16 }; /* this much of a reply costs as much as visiting one key */
     size_t before = call->out->out->len;
-    view->caller_readonly = call->client->readonly;
     call->user = redis_user(view->context, call->client);
     /* The rights were checked before, but a reload may have changed them while an EXEC was pending. */
     if (!user_may(call->user, call->command->rights)) {
@@ -287,8 +347,10 @@ void redis_view_run_local(struct redis_view *view, struct redis_local_call *call
         return;
     }
     view->caller = call->user;
-    call->command->local(call);
+    view->client = call->client;
+    redis_command_run_local(call);
     view->caller = NULL;
+    view->client = NULL;
     view->context->local_work += (call->out->out->len - before) / BYTES_PER_KEY;
 }
 

@@ -17,10 +17,10 @@ struct redis_view {
     void *kill_data;
 
     struct redis_node_view node;
-    bool fresh;                /* `node` is up to date */
-    unsigned slot_shift;       /* see redis_node_view */
-    const struct user *caller; /* the user of the local command that is running */
-    bool caller_readonly;      /* the client of that command has sent READONLY */
+    bool fresh;                        /* `node` is up to date */
+    unsigned slot_shift;               /* see redis_node_view */
+    const struct user *caller;         /* the user of the local command that is running */
+    const struct redis_client *client; /* the client of that command */
 };
 
 /* Return the node's view, after filling it in again if it was invalidated. */

@@ -52,6 +52,7 @@ void redis_walk_fail(struct redis_walk *w)
 static void walk_fail_cluster_down(struct redis_walk *w)
 {
     struct resp_writer out = redis_writer(&w->d);
+    w->d.request->not_run = w->plain;
     if (w->begun) {
         resp_error_of(&out, "%s: %s", redis_error_cluster_down, w->ops->unfinished);
     } else {
@@ -60,7 +61,7 @@ static void walk_fail_cluster_down(struct redis_walk *w)
     redis_walk_reply(w);
 }
 
-/* The node is stopping. Close the connection too, so that the client turns to another node. */
+/* The node is stopping. Close a cluster client's connection too, so that it turns to another node. */
 static void walk_fail_closing(struct redis_walk *w)
 {
     redis_conn_quit_after(w->d.conn, w->d.request);
@@ -129,8 +130,8 @@ void redis_walk_list(struct redis_walk *w, struct group_scan scan)
         redis_walk_pause(w);
         return;
     }
-    bool leads = view->leader[w->at.group] == view->self;
-    walk_submit(w, (struct group_request){.op = GROUP_SCAN, .scan = &w->scan, .stale = !leads});
+    bool stale = !w->plain && view->leader[w->at.group] != view->self;
+    walk_submit(w, (struct group_request){.op = GROUP_SCAN, .scan = &w->scan, .stale = stale});
 }
 
 /* ---- Groups ---- */
@@ -219,8 +220,10 @@ static void walk_continue(struct redis_walk *w)
 {
     const struct redis_node_view *view = redis_view_get(w->d.view);
     redis_pause_end(w->d.context, &w->pause);
-    if (w->d.conn->closed && w->ops->needs_client) {
+    if (w->d.conn->closed && (w->ops->needs_client || w->plain)) {
         redis_walk_reply(w);
+    } else if (w->plain && view->leader_known[w->at.group] && view->leader[w->at.group] != view->self) {
+        walk_fail_cluster_down(w);
     } else if (w->has_result) {
         walk_handle_result(w);
     } else if (!walk_leaders_known(w, view)) {
@@ -240,6 +243,14 @@ void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struc
     w->all = all;
     w->d = *d;
     w->ops = ops;
+    w->plain = d->conn->client->plain;
+    if (w->plain) {
+        w->at.group = d->conn->client->group;
+        CHECK(w->at.group < all->context->config.group_count);
+        w->at.groups = (struct group_set){0};
+        group_set_add(&w->at.groups, w->at.group);
+        w->begun = true;
+    }
     /* now_ms is the time of the last turn, and the loop may have slept since then. */
     w->progress_ms = d->request->received_ms > now_ms ? d->request->received_ms : now_ms;
     d->request->read_only = (d->command->flags & REDIS_READONLY) != 0;

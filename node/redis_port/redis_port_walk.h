@@ -8,7 +8,10 @@
  *      start, pause, or new result     v           the group is done
  *                                    reply
  *
- * A walk is ACTIVE only during a call, never between turns. */
+ * A walk is ACTIVE only during a call, never between turns.
+ *
+ * The walk of a plain client visits only redis_client.group, and only as its leader. Otherwise it ends with
+ * resp_request.not_run, and the relay sends the command to the right node. */
 #ifndef WB_NODE_REDIS_PORT_WALK_H
 #define WB_NODE_REDIS_PORT_WALK_H
 
@@ -41,7 +44,7 @@ struct redis_walk_ops {
     /* Handle the result in `r`. Not called if the group had no leader: then the step is repeated. */
     void (*result)(struct redis_walk *w);
     const char *unfinished; /* for errors, such as "not all keys were deleted" */
-    bool needs_client;      /* end the walk if the client disconnects */
+    bool needs_client;      /* end the walk if the client disconnects; plain walks always end */
     /* Which groups to visit of those that the client believes to be here, but another node leads. If true,
      * all of them, so that the walk can report the move. If false, only those whose new leader the client
      * does not know as a master. */
@@ -57,6 +60,7 @@ struct redis_walk {
     const struct redis_walk_ops *ops;
     struct walk_position at;
     bool begun; /* `at` is set */
+    bool plain; /* the client is one of the plain port */
     struct group_request r;
     struct group_scan scan;  /* the last step of the listing */
     struct group_scan found; /* the keys for the reply; only `keys` and `n` are used */

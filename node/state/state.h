@@ -165,6 +165,8 @@ struct state {
     uint64_t unlisted;  /* present entries whose mapping leaves them out of listings */
     uint64_t absences;  /* at most STATE_ABSENCES_MAX */
     struct list absent; /* of absences' link, oldest first */
+    /* local: state_listed_keys and expiring_n, for each key_database */
+    uint64_t listed_in[KEY_DATABASES], expiring_in[KEY_DATABASES];
     /* Estimate of all memory in use: entries, values, pins, buckets, batches, the heap of expiries,
      * the eviction policy. Without the sessions, which count their own. */
     uint64_t bytes;

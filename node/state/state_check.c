@@ -15,6 +15,7 @@ struct sums {
     uint64_t absences;
     uint64_t present;
     uint64_t unlisted;
+    uint64_t listed_in[KEY_DATABASES], expiring_in[KEY_DATABASES];
     uint32_t quarantined_rows[MAPS_MAX];
     uint64_t queued;
     uint64_t tied;
@@ -88,6 +89,7 @@ static void sum_expiry(struct sums *sums, const struct state_entry *e)
         CHECK(expiry->place < s->expiring_n && s->expiring[expiry->place] == e &&
               "an entry knows its place in the heap");
         sums->expiring++;
+        sums->expiring_in[state_entry_database(e)]++;
     }
 }
 
@@ -147,6 +149,8 @@ static void sum_row(struct sums *sums, const struct state_entry *e)
     CHECK((row == NULL ? NULL : row->map) == map && "a mapped entry has its masks while it is replicated");
     if (e->unlisted && e->has_value) {
         sums->unlisted++;
+    } else if (e->has_value) {
+        sums->listed_in[state_entry_database(e)]++;
     }
     if (row != NULL) {
         CHECK((row->batched == 0 || state_entry_batch(e) != NULL) &&
@@ -358,6 +362,9 @@ void state_check_invariants(const struct state *s)
     CHECK(sums.entries == s->entries && "entries counts keys and tombstones");
     CHECK(sums.present == s->present && "present counts those that have a value");
     CHECK(sums.unlisted == s->unlisted && "unlisted counts the unlisted keys");
+    CHECK(memcmp(sums.listed_in, s->listed_in, sizeof s->listed_in) == 0 && "listed_in counts by database");
+    CHECK(memcmp(sums.expiring_in, s->expiring_in, sizeof s->expiring_in) == 0 &&
+          "expiring_in counts by database");
     CHECK(memcmp(sums.quarantined_rows, s->quarantined_rows, sizeof s->quarantined_rows) == 0 &&
           "quarantined_rows counts by mapping");
     CHECK(sums.absences == s->absences && "absences counts absences");

@@ -154,6 +154,7 @@ static void entry_clear_expiry(struct state *s, struct state_entry *e)
 {
     if (e->expires) {
         heap_remove(s, e);
+        s->expiring_in[state_entry_database(e)]--;
         e->expires = false;
     }
 }
@@ -167,6 +168,7 @@ static void entry_set_expiry(struct state *s, struct state_entry *e, uint64_t ex
     } else {
         e->expires = true;
         heap_add(s, e);
+        s->expiring_in[state_entry_database(e)]++;
     }
 }
 
@@ -275,6 +277,8 @@ void state_drop(struct state *s, struct state_entry *e)
     }
     if (e->has_value && e->unlisted) {
         s->unlisted--;
+    } else if (e->has_value) {
+        s->listed_in[state_entry_database(e)]--;
     }
     entry_release(e, value);
 }
@@ -392,6 +396,8 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     s->present += appeared;
     if (e->unlisted) {
         s->unlisted += appeared;
+    } else {
+        s->listed_in[state_entry_database(e)] += appeared;
     }
     e->maybe_changed = false;
     e->loaded = false;

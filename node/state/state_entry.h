@@ -14,6 +14,7 @@
 
 #include "node/state/value.h"
 #include "proto/base/list.h"
+#include "proto/key_database.h"
 
 /* A value is stored in its entry's allocation if neither the value nor the key is longer than this. */
 enum { STATE_INSIDE_BYTES_MAX = 256 };
@@ -111,6 +112,10 @@ static inline void *entry_value_part(const struct state_entry *e)
 static inline struct bytes state_entry_key(const struct state_entry *e)
 {
     return bytes_of(e->key, e->key_len);
+}
+static inline unsigned state_entry_database(const struct state_entry *e)
+{
+    return key_database(state_entry_key(e));
 }
 static inline bool state_entry_present(const struct state_entry *e)
 {

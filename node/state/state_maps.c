@@ -19,12 +19,16 @@ void state_classify(struct state *s, struct state_entry *e)
     const struct map *map = maps_find(s->maps, state_entry_key(e));
     if (e->unlisted && e->has_value) {
         s->unlisted--;
+    } else if (e->has_value) {
+        s->listed_in[state_entry_database(e)]--;
     }
     e->maps_epoch = s->maps_epoch;
     e->mapped = map != NULL;
     e->unlisted = map != NULL && !map->def->listed;
     if (e->unlisted && e->has_value) {
         s->unlisted++;
+    } else if (e->has_value) {
+        s->listed_in[state_entry_database(e)]++;
     }
 }
 

@@ -224,6 +224,7 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
         .supports_link = true,
         .supports_status = true,
         .supports_parts = true,
+        .supports_relay = true,
         .cluster_tag = r->copy.cluster_tag,
         .database_lost = r->database.lost_ms != 0,
         .position = {.start_ms = r->history.starts[0].start_ms, .entries = r->entries_kept},

@@ -32,6 +32,8 @@ void greeting_encode(const struct greeting *greeting, struct buf *out)
     m.has_supports_status = m.supports_status = greeting->supports_status;
     m.has_supports_parts = m.supports_parts = greeting->supports_parts;
     m.has_opens_link = m.opens_link = greeting->opens_link;
+    m.has_supports_relay = m.supports_relay = greeting->supports_relay;
+    m.has_opens_relay = m.opens_relay = greeting->opens_relay;
     m.terms = (uint64_t *)(uintptr_t)greeting->terms;
     m.n_terms = count_without_last_zeros(greeting->terms);
     m.leaders = (uint64_t *)(uintptr_t)greeting->leaders;
@@ -83,6 +85,8 @@ bool greeting_parse(struct bytes input, struct greeting *out)
             .supports_status = m->supports_status,
             .supports_parts = m->supports_parts,
             .opens_link = m->opens_link,
+            .supports_relay = m->supports_relay,
+            .opens_relay = m->opens_relay,
             .group_emptied = m->group_emptied,
             .cluster_tag = m->cluster_tag,
             .database_lost = m->database_lost,

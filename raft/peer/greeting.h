@@ -26,6 +26,8 @@ struct greeting {
     bool supports_status; /* set by every roster; older peers ask for the status only if it is set */
     bool supports_parts;  /* the sender understands LINK_PART */
     bool opens_link;      /* in a hello: keep this connection as the link; otherwise it ends after the ack */
+    bool supports_relay;  /* see relays.h */
+    bool opens_relay;     /* in a hello, in place of opens_link: keep this connection as a relay connection */
     /* One term for each group. A sender that may vote sends its current term. A sender without a vote sends
      * the term up to which it ignores the receiver as the leader, and so asks the receiver to hand the group
      * over; 0 asks for nothing. */

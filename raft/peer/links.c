@@ -183,6 +183,7 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
     l->process_id = greeting->process_id;
     log_info(c->logger, "peer-connected", "peer=%" PRIu64 " tls=%s proof=%s", l->node_id,
         socket->tls != NULL ? "yes" : "no", peer_proof_name(socket->proof));
+    c->connected(c->data, l->node_id);
 }
 
 void links_send(

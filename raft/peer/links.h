@@ -33,6 +33,8 @@ struct links_config {
     raft_term (*term)(void *data, uint32_t group);
     /* Called about once for each tick while the peer @node_id receives a snapshot, from any node. */
     void (*peer_restores)(void *data, uint64_t node_id);
+    /* The peer @node_id has a new link. */
+    void (*connected)(void *data, uint64_t node_id);
     void *data;
 };
 

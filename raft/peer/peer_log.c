@@ -13,8 +13,7 @@ static struct peer_log_pauses *pauses_of(struct peer_log *log, uint64_t node_id)
     return &log->peers[node != NULL ? node - log->self->nodes : LIMIT_NODES];
 }
 
-/* May a line be logged now? If so, *@suppressed is the number of lines that the last pause has suppressed. */
-static bool log_allowed(struct peer_log_pause *pause, unsigned *suppressed)
+bool peer_log_allowed(struct peer_log_pause *pause, unsigned *suppressed)
 {
     uint64_t now_ms = clock_boot_ms();
     if (now_ms < pause->until_ms) {
@@ -42,7 +41,7 @@ static void describe_refusal(const struct roster *roster, enum handshake_verdict
 void peer_log_refused_here(struct peer_log *log, const char *from, const struct peer_setup *o)
 {
     unsigned suppressed;
-    if (!log_allowed(&pauses_of(log, o->peer_id)->refused_here[o->ack.verdict], &suppressed)) {
+    if (!peer_log_allowed(&pauses_of(log, o->peer_id)->refused_here[o->ack.verdict], &suppressed)) {
         return;
     }
     char refusal[REFUSAL_TEXT_BYTES], detail[PEER_SETUP_DETAIL_BYTES + 16] = "";
@@ -79,20 +78,20 @@ void peer_log_dialed(struct peer_log *log, uint64_t peer_id, const struct peer_c
     pauses->failure = failure_of_dial(result);
     unsigned suppressed;
     if (result->error[0] != '\0') {
-        if (log_allowed(&pauses->unreachable, &suppressed)) {
+        if (peer_log_allowed(&pauses->unreachable, &suppressed)) {
             log_warn(log->logger, "peer-unreachable", "peer=%" PRIu64 " error=\"%s\" suppressed=%u", peer_id,
                 result->error, suppressed);
         }
         return;
     }
     if (result->tls_error[0] != '\0' && result->socket.tls == NULL &&
-        log_allowed(&pauses->without_tls, &suppressed)) {
+        peer_log_allowed(&pauses->without_tls, &suppressed)) {
         log_warn(log->logger, "peer-without-tls", "peer=%" PRIu64 " error=\"%s\" suppressed=%u", peer_id,
             result->tls_error, suppressed);
     }
     if (result->ack.verdict == HANDSHAKE_ACCEPTED) {
         pauses->unreachable = (struct peer_log_pause){0};
-    } else if (log_allowed(&pauses->refused_there[result->ack.verdict], &suppressed)) {
+    } else if (peer_log_allowed(&pauses->refused_there[result->ack.verdict], &suppressed)) {
         char refusal[REFUSAL_TEXT_BYTES];
         describe_refusal(log->roster, result->ack.verdict, &result->ack.greeting, refusal);
         log_warn(log->logger, "refused-by-peer", "peer=%" PRIu64 " %s suppressed=%u", peer_id, refusal,
@@ -103,7 +102,7 @@ void peer_log_dialed(struct peer_log *log, uint64_t peer_id, const struct peer_c
 void peer_log_dropped(struct peer_log *log, unsigned pending)
 {
     unsigned suppressed;
-    if (log_allowed(&log->dropped, &suppressed)) {
+    if (peer_log_allowed(&log->dropped, &suppressed)) {
         log_warn(log->logger, "peer-handshakes-dropped", "pending=%u suppressed=%u", pending, suppressed);
     }
 }
@@ -111,7 +110,7 @@ void peer_log_dropped(struct peer_log *log, unsigned pending)
 void peer_log_accept_failed(struct peer_log *log, const char *error)
 {
     unsigned suppressed;
-    if (log_allowed(&log->accept_failed, &suppressed)) {
+    if (peer_log_allowed(&log->accept_failed, &suppressed)) {
         log_warn(log->logger, "peer-accept-failed", "error=\"%s\" suppressed=%u", error, suppressed);
     }
 }

@@ -14,6 +14,9 @@ struct peer_log_pause {
     unsigned suppressed;
 };
 
+/* May a line be logged now? If so, *@suppressed is the number of lines that the last pause has suppressed. */
+bool peer_log_allowed(struct peer_log_pause *pause, unsigned *suppressed);
+
 /* Set the first three fields, which are borrowed, and zero the rest. */
 struct peer_log {
     const struct logger *logger;

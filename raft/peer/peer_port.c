@@ -1,6 +1,6 @@
 /* An incoming connection is accepted, and its bytes go to the connection setup (peer_setup.h) until that has
- * a hello. The hello is judged and the ack is written. If the ack accepts a link, the socket is handed over.
- * Every incoming connection ends in incoming_close().
+ * a hello. The hello is judged and the ack is written. If the ack accepts a link or a relay connection,
+ * the socket is handed over. Every incoming connection ends in incoming_close().
  *
  * For an outgoing connection, peer_connect.h does the work, and the roster then judges the ack. */
 #include "raft/peer/peer_port.h"
@@ -31,6 +31,7 @@ struct outgoing {
     struct peer_port *port;
     peer_port_dial_cb cb; /* NULL: the connection only exchanges greetings */
     void *data;
+    bool opens_relay;
     /* When the hello was made. */
     uint64_t asked_ms;
     uint64_t peer_id;
@@ -54,6 +55,8 @@ struct peer_port {
     uv_tcp_t listener;
     const struct peer_port_ops *ops; /* NULL before peer_port_serve, and once detached */
     void *data;
+    peer_port_accept_cb relay_accepted; /* NULL before peer_port_serve_relays */
+    void *relay_data;
     struct list pending; /* of incoming, oldest first */
     unsigned pending_count;
     struct list dialing; /* of outgoing */
@@ -150,20 +153,38 @@ static void judge_hello(
     }
 }
 
+static bool relay_is_welcome(const struct peer_port *port, const struct handshake_hello *hello)
+{
+    return port->relay_accepted != NULL &&
+           roster_is_at_address(port->config.roster, hello->sender_id, hello->greeting.process_id);
+}
+
 static void incoming_on_hello(struct incoming *in)
 {
     struct peer_port *port = in->port;
     struct peer_setup *o = &in->setup;
     judge_hello(port, &o->hello, &o->ack);
+    const struct greeting *greeting = &o->hello.greeting;
+    bool stays = o->ack.verdict == HANDSHAKE_ACCEPTED && o->hello.target_id != HANDSHAKE_ANY_NODE &&
+                 (greeting->opens_link || greeting->opens_relay);
+    bool too_early = stays && greeting->opens_relay && !relay_is_welcome(port, &o->hello);
+    if (too_early) { /* usual while a node starts, so it is not logged */
+        o->ack.verdict = HANDSHAKE_NOT_READY;
+        stays = false;
+    }
     peer_setup_answer(o);
     bool written = peer_socket_write_setup(in->stream, o);
-    if (o->ack.verdict != HANDSHAKE_ACCEPTED) {
+    if (o->ack.verdict != HANDSHAKE_ACCEPTED && !too_early) {
         peer_log_refused_here(&port->log, in->from, o);
-    } else if (written && o->hello.greeting.opens_link && o->hello.target_id != HANDSHAKE_ANY_NODE) {
+    } else if (written && stays) {
         struct peer_socket socket = peer_socket_take(in->stream, o);
         in->stream = NULL;
-        log_debug(port->config.logger, "peer-accepted", "peer=%" PRIu64, o->peer_id);
-        port->ops->accepted(port->data, &o->hello, &socket);
+        if (greeting->opens_relay) {
+            port->relay_accepted(port->relay_data, &o->hello, &socket);
+        } else {
+            log_debug(port->config.logger, "peer-accepted", "peer=%" PRIu64, o->peer_id);
+            port->ops->accepted(port->data, &o->hello, &socket);
+        }
     }
     incoming_close(in);
 }
@@ -291,7 +312,9 @@ static bool outgoing_accepted(const struct outgoing *out, struct peer_connect_re
         snprintf(result->error, sizeof result->error, "%s", handshake_verdict_text(HANDSHAKE_VERSION));
         result->distrusted = true;
     }
-    peer_log_dialed(&port->log, out->peer_id, result);
+    if (!out->opens_relay) {
+        peer_log_dialed(&port->log, out->peer_id, result);
+    }
     if (result->error[0] != '\0') {
         return false;
     }
@@ -336,27 +359,42 @@ static void outgoing_make_hello(void *data, struct handshake_hello *hello)
     };
     snprintf(hello->address, sizeof hello->address, "%s", handshake_find_node(self, self->node_id)->address);
     roster_greeting(out->port->config.roster, out->peer_id, &hello->greeting);
-    hello->greeting.opens_link = out->cb != NULL;
+    hello->greeting.opens_link = out->cb != NULL && !out->opens_relay;
+    hello->greeting.opens_relay = out->opens_relay;
     out->asked_ms = clock_boot_ms();
 }
 
-void peer_port_dial(struct peer_port *port, const struct replica_peer *peer, peer_port_dial_cb cb, void *data)
+static void outgoing_start(const struct outgoing *wanted, const char *address)
 {
+    struct peer_port *port = wanted->port;
     struct outgoing *out = xmalloc(sizeof *out);
-    *out = (struct outgoing){.port = port, .cb = cb, .data = data, .peer_id = peer->id};
+    *out = *wanted;
     const struct peer_connect_config config = {
         .loop = port->config.loop,
         .self = &port->self,
         .trust = &port->trust,
-        .peer_id = peer->id,
+        .peer_id = out->peer_id,
         .timeout_ms = PEER_PORT_CONNECT_TIMEOUT_MS,
         .make_hello = outgoing_make_hello,
         .done = outgoing_done_cb,
         .data = out,
     };
-    out->connect = peer_connect_start(&config, peer->address);
+    out->connect = peer_connect_start(&config, address);
     list_push_back(&port->dialing, &out->link);
     port->open++;
+}
+
+void peer_port_dial(struct peer_port *port, const struct replica_peer *peer, peer_port_dial_cb cb, void *data)
+{
+    outgoing_start(
+        &(struct outgoing){.port = port, .cb = cb, .data = data, .peer_id = peer->id}, peer->address);
+}
+
+void peer_port_dial_relay(struct peer_port *port, uint64_t node_id, peer_port_dial_cb cb, void *data)
+{
+    const struct outgoing out = {
+        .port = port, .cb = cb, .data = data, .peer_id = node_id, .opens_relay = true};
+    outgoing_start(&out, handshake_find_node(&port->self, node_id)->address);
 }
 
 void peer_port_greet(struct peer_port *port, uint64_t node_id)
@@ -496,6 +534,12 @@ void peer_port_serve(struct peer_port *port, const struct peer_port_ops *ops, vo
 {
     port->ops = ops;
     port->data = data;
+}
+
+void peer_port_serve_relays(struct peer_port *port, peer_port_accept_cb cb, void *data)
+{
+    port->relay_accepted = cb;
+    port->relay_data = data;
 }
 
 int peer_port_listener(const struct peer_port *port)

@@ -39,21 +39,29 @@ struct peer_port_config {
 enum status peer_port_open(
     const struct peer_port_config *config, struct peer_port **out, char *errmsg, size_t len);
 
+/* A peer has dialed this node, and was accepted. Takes @socket. */
+typedef void (*peer_port_accept_cb)(
+    void *data, const struct handshake_hello *hello, struct peer_socket *socket);
+
 struct peer_port_ops {
     /* The roster has accepted a greeting of @node_id, in a hello or in an ack. */
     void (*greeted)(void *data, uint64_t node_id);
-    /* A peer has dialed this node to open a link, and was accepted. Takes @socket. */
-    void (*accepted)(void *data, const struct handshake_hello *hello, struct peer_socket *socket);
+    peer_port_accept_cb accepted; /* for links */
 };
 
 /* Accept peers from now on. All groups must have started, because a greeting contains their terms. */
 void peer_port_serve(struct peer_port *port, const struct peer_port_ops *ops, void *data);
+/* Also accept relay connections (relays.h), but only from the process that answers at a peer's address. */
+void peer_port_serve_relays(struct peer_port *port, peer_port_accept_cb cb, void *data);
 
 /* Takes @socket. If @socket is NULL, the dial has failed and @greeting is not set. */
 typedef void (*peer_port_dial_cb)(void *data, struct peer_socket *socket, const struct greeting *greeting);
 /* Dial @peer to open a link. @cb fires once, and never inside this call. */
 void peer_port_dial(
     struct peer_port *port, const struct replica_peer *peer, peer_port_dial_cb cb, void *data);
+/* The same for a relay connection to the peer @node_id. A failure is not logged, and does not show in
+ * peer_port_failure. */
+void peer_port_dial_relay(struct peer_port *port, uint64_t node_id, peer_port_dial_cb cb, void *data);
 
 struct peer_failure {
     char text[PEER_SETUP_DETAIL_BYTES]; /* "": none */

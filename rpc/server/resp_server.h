@@ -30,6 +30,10 @@ struct resp_request {
     /* Set by the handler if the command changed nothing. If there is no room for the reply, the client then
      * gets "-OOM ..." instead of "-UNKNOWN ...". */
     bool read_only;
+    /* Only for a request that the handler has made itself, from a relayed command. `on_reply` takes the place
+     * of resp_reply. `not_run` says that the reply is void, and that the command may go to the leader. */
+    void (*on_reply)(struct resp_request *request);
+    bool not_run;
     uint64_t received_ms;   /* by CLOCK_BOOTTIME */
     uint64_t received_us;   /* the same time; equal for commands taken from the input together */
     struct resp_conn *conn; /* NULL once the connection is gone */

@@ -108,6 +108,91 @@ static void log_outcome(struct evaluator *e, const struct group_request *r)
         r->status, buf_bytes(&e->outcome_buf));
 }
 
+/* ---- Exactly once for transactions: see struct group_once ---- */
+
+static const struct group_once *request_once(const struct group_request *r)
+{
+    return r->op == GROUP_TRANSACTION ? r->transaction.once : NULL;
+}
+
+static enum session_verdict look_up_sequence(
+    struct state *s, const struct group_once *once, const struct session_result **known)
+{
+    if (!sessions_claim(&s->sessions, once->session, once->sequence, true)) {
+        return SESSION_EXPIRED;
+    }
+    return sessions_look(&s->sessions, once->session, once->sequence, known);
+}
+
+/* Refuse the try @r if a question has cancelled it, or if its session has expired. */
+static bool refuse_cancelled_try(struct evaluator *e, struct group_request *r)
+{
+    const struct group_once *once = request_once(r);
+    const struct session_result *known;
+    enum session_verdict verdict = look_up_sequence(&e->context->state, once, &known);
+    if (verdict == SESSION_EXPIRED) {
+        request_finish(r, STATUS_SESSION_EXPIRED, NULL);
+    } else if (verdict == SESSION_DONE ||
+               overlay_find_outcome(&e->context->overlay, once->session, once->sequence) != NULL) {
+        request_finish(r, STATUS_CONDITION_FAILED, NULL);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static void log_once(struct evaluator *e, const struct group_once *once, enum status status, size_t reply_bytes)
+{
+    overlay_add_outcome(&e->context->overlay, once->session, once->sequence, once->first_awaited, status,
+        bytes_of(once->reply->data, reply_bytes));
+}
+
+static enum evaluated answer_question(struct evaluator *e, struct group_request *r)
+{
+    const struct group_once *once = request_once(r);
+    struct overlay *overlay = &e->context->overlay;
+    struct pending_outcome *in_flight = overlay_find_outcome(overlay, once->session, once->sequence);
+    if (in_flight != NULL) {
+        buf_append(once->reply, in_flight->results.data, in_flight->results.len);
+        r->status = in_flight->status;
+        request_move(r, REQUEST_WAIT_APPLY, &in_flight->proposal->writers);
+        return EVALUATED;
+    }
+    const struct session_result *known = NULL;
+    switch (look_up_sequence(&e->context->state, once, &known)) {
+    case SESSION_DONE:
+        buf_append(once->reply, known->data, known->len);
+        request_finish(r, (enum status)known->status, NULL);
+        break;
+    case SESSION_EXPIRED:
+        request_answer(r, STATUS_SESSION_EXPIRED, NULL);
+        break;
+    case SESSION_NEW:
+        if (!open_entry_make_room(e->entry, (struct entry_need){.items = 1, .bytes = OUTCOME_RESULT_BYTES})) {
+            return NO_ROOM;
+        }
+        r->status = STATUS_CONDITION_FAILED;
+        log_once(e, once, r->status, 0);
+        request_move(r, REQUEST_WAIT_APPLY, &overlay->open->writers);
+        break;
+    }
+    return EVALUATED;
+}
+
+/* Add the outcome of the try @once to @need, and return how many bytes of its reply are kept: all, or none.
+ * The reply is left out rather than make the writes too large for a log entry. */
+static size_t add_need_of_once(const struct group_once *once, struct entry_need *need)
+{
+    size_t len = once->reply->len;
+    need->items++;
+    need->bytes += OUTCOME_RESULT_BYTES;
+    if (len > GROUP_KEPT_REPLY_BYTES_MAX || need->bytes + len > ENTRY_NEED_BYTES_MAX) {
+        return 0;
+    }
+    need->bytes += len;
+    return len;
+}
+
 /* ---- Room in the dirty budget ---- */
 
 static size_t write_value_bytes(const struct transaction_write *w)
@@ -315,6 +400,8 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     if (transaction_needs_log(t)) {
         need = measure_need(t);
     }
+    const struct group_once *once = request_once(r);
+    size_t kept_bytes = once != NULL ? add_need_of_once(once, &need) : 0;
     if (need.bytes > ENTRY_NEED_BYTES_MAX || need.items > LIMIT_ENTRY_WRITES) {
         status = STATUS_TOO_BIG;
         discard_writes(t, status);
@@ -336,6 +423,8 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     r->status = status;
     if (request_has_session(r)) {
         log_outcome(e, r);
+    } else if (once != NULL) {
+        log_once(e, once, status, kept_bytes);
     }
     request_move(r, REQUEST_WAIT_APPLY, &e->context->overlay.open->writers);
     return EVALUATED;
@@ -492,6 +581,12 @@ enum evaluated evaluator_run(struct evaluator *e, struct group_request *r)
     request_clear_results(r); /* an earlier evaluation may have left results that were dropped */
     r->message = NULL;
     if (request_has_session(r) && answer_retry(e, r)) {
+        return EVALUATED;
+    }
+    if (request_once(r) != NULL && request_once(r)->is_question) {
+        return answer_question(e, r);
+    }
+    if (request_once(r) != NULL && refuse_cancelled_try(e, r)) {
         return EVALUATED;
     }
     struct transaction t;

@@ -61,7 +61,7 @@ void redis_client_queue(
 {
     CHECK(client->in_multi);
     struct redis_queued *q = arena_alloc(&client->multi_arena, sizeof *q);
-    *q = (struct redis_queued){.command = command, .n = n};
+    *q = (struct redis_queued){.command = command, .n = n, .database = client->database};
     q->args = arena_alloc(&client->multi_arena, n * sizeof *q->args);
     for (uint32_t i = 0; i < n; i++) {
         q->args[i] = copy_into_arena(&client->multi_arena, args[i]);
@@ -122,6 +122,7 @@ void redis_client_reset(struct redis_client *client)
     client->protocol = 2;
     redis_client_set_text(&client->name, bytes_of(NULL, 0));
     client->login = (struct login){0};
+    client->database = 0;
     client->readonly = false;
     client->asking = false;
     client->no_evict = false;

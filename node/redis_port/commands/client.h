@@ -15,12 +15,16 @@ struct redis_command;
 
 enum redis_reply_mode { REDIS_REPLY_ON, REDIS_REPLY_OFF };
 
+/* The limits for one connection. */
+enum { REDIS_MULTI_BYTES_MAX = 4 * 1024 * 1024, REDIS_WATCHED_MAX = 1024 };
+
 /* A command queued between MULTI and EXEC, in the client's multi_arena. */
 struct redis_queued {
     const struct redis_command *command;
     struct bytes *args;
     uint32_t n;
-    size_t reply_at; /* the offset of its reply within the reply of EXEC */
+    unsigned database; /* the client's database when the command was queued */
+    size_t reply_at;   /* the offset of its reply within the reply of EXEC */
     struct redis_queued *next;
 };
 
@@ -37,13 +41,17 @@ struct redis_client {
     char peer[64], local[64];            /* HOST:PORT */
     unsigned protocol;                   /* 2 or 3 */
     char *name, *lib_name, *lib_version; /* owned; NULL: not set */
-    bool readonly;                       /* after READONLY: followers answer its reads */
-    bool asking;                         /* after ASKING, for one command or transaction; has no effect */
-    bool no_evict, no_touch;             /* only shown by CLIENT INFO */
+    bool plain;                          /* of the plain port, which looks like one server */
+    unsigned database;                   /* chosen by SELECT; always 0 unless `plain` */
+    uint32_t group; /* if `plain`: the only group whose keys DBSIZE, SCAN, FLUSHDB and the like see */
+    bool readonly;  /* after READONLY: followers answer its reads */
+    bool asking;    /* after ASKING, for one command or transaction; has no effect */
+    bool no_evict, no_touch; /* only shown by CLIENT INFO */
     enum redis_reply_mode reply_mode;
     bool skip_next;                   /* the last command was CLIENT REPLY SKIP */
     const struct redis_command *last; /* the last command, for CLIENT LIST; NULL: none yet */
     struct client_map map;
+    bool relayed; /* it stands for a `plain` client of a front, and has no socket */
     /* MULTI */
     bool in_multi;
     bool multi_failed; /* a command could not be queued, so EXEC will fail */

@@ -125,6 +125,10 @@ uint32_t redis_command_keys(
 bool redis_command_may_write(const struct redis_command *command);
 /* Run a keyed command. Returns false, without running it, if the reply would grow too large. */
 bool redis_command_run(struct redis_call *call);
+/* Return whether the plain port refuses @command, as a Redis without cluster support does. */
+bool redis_command_needs_cluster(const struct redis_command *command);
+/* Run a local command, or refuse it if its client is plain and the command needs a cluster. */
+void redis_command_run_local(struct redis_local_call *call);
 /* Return all rows, sorted by name, so that subcommands follow their container. */
 const struct redis_command *redis_commands(uint32_t *n);
 /* A subcommand has a name like "client|id", and its container is then the row "client". */
@@ -163,8 +167,12 @@ extern const char redis_error_float[];
 extern const char redis_error_crossslot[];
 /* "ERR key is too long", with the limit */
 extern const char redis_error_long_key[];
+/* "ERR too many keys", with the limit */
+extern const char redis_error_many_keys[];
 /* "CLUSTERDOWN The cluster is down" */
 extern const char redis_error_cluster_down[];
+/* "ERR This instance has cluster support disabled" */
+extern const char redis_error_no_cluster[];
 /* Write the first word of the error for @status: its name without underscores, such as "TOOBIG". */
 enum { REDIS_ERROR_CODE_BYTES = 32 };
 void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES]);

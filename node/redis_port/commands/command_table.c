@@ -133,6 +133,20 @@ bool redis_command_run(struct redis_call *call)
     return true;
 }
 
+bool redis_command_needs_cluster(const struct redis_command *command)
+{
+    return strcmp(command->group, "cluster") == 0;
+}
+
+void redis_command_run_local(struct redis_local_call *call)
+{
+    if (call->client->plain && redis_command_needs_cluster(call->command)) {
+        resp_error(call->out, redis_error_no_cluster);
+    } else {
+        call->command->local(call);
+    }
+}
+
 const struct redis_command *redis_commands(uint32_t *n)
 {
     *n = redis_command_rows_n;
@@ -191,7 +205,8 @@ static const struct refused refused[] = {
     {"fcall fcall_ro", "there are no functions; use EVAL"},
     {"psubscribe publish punsubscribe spublish ssubscribe subscribe sunsubscribe unsubscribe",
         "there are no channels; PostgreSQL has LISTEN and NOTIFY"},
-    {"move swapdb", "only database 0 exists, as in every Redis cluster"},
+    {"move swapdb",
+        "a key's database is part of its name in PostgreSQL; on the plain port, use COPY with DB, and DEL"},
     {"dump restore restore-asking migrate", "values are written to PostgreSQL, not to other Redis servers"},
     {"failover replicaof slaveof replconf psync sync",
         "leaders are elected; see CLUSTER NODES and INFO replication"},

@@ -11,6 +11,7 @@ const char redis_error_wrongtype[] = "WRONGTYPE Operation against a key holding 
 const char redis_error_integer[] = "ERR value is not an integer or out of range";
 const char redis_error_float[] = "ERR value is not a valid float";
 const char redis_error_crossslot[] = "CROSSSLOT Keys in request don't hash to the same slot";
+const char redis_error_no_cluster[] = "ERR This instance has cluster support disabled";
 const char redis_error_long_key[] = "ERR key is too long: at most 1024 bytes are possible";
 
 /* An error quotes at most this much of a command's name, and as much again of all its arguments together. */
@@ -97,6 +98,7 @@ bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *time
     return true;
 }
 
+const char redis_error_many_keys[] = "ERR too many keys: at most 4096 are possible in one command";
 const char redis_error_cluster_down[] = "CLUSTERDOWN The cluster is down";
 
 void redis_error_code(enum status status, char code[REDIS_ERROR_CODE_BYTES])

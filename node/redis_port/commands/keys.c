@@ -1,5 +1,6 @@
 /* Commands for keys of any type. RENAME and COPY keep the type and the expiry. */
 #include "node/redis_port/commands/command.h"
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/base/check.h"
 
@@ -104,36 +105,18 @@ void redis_renamenx(struct redis_call *c)
     }
 }
 
-/* The number of databases in a default configuration of Redis. A cluster can use only the first. */
-enum { DATABASES = 16 };
-
-/* Parse the number of a database. Returns false after replying with an error. */
-static bool parse_database(struct redis_call *c, struct bytes text, int64_t *out)
-{
-    int64_t number;
-    if (!redis_parse_integer(text, &number)) {
-        resp_error(c->out, redis_error_integer);
-    } else if (number < INT32_MIN || number > INT32_MAX) {
-        resp_error(c->out, "ERR value is out of range, value must between -2147483648 and 2147483647");
-    } else if (number < 0 || number >= DATABASES) {
-        resp_error(c->out, "ERR DB index is out of range");
-    } else {
-        *out = number;
-        return true;
-    }
-    return false;
-}
-
 void redis_copy(struct redis_call *c)
 {
     struct bytes from = c->args[1], to = c->args[2];
     bool replace = false;
-    int64_t database = 0;
+    unsigned database = 0; /* stays 0 on the plain port: see redis_database_store_keys */
     for (uint32_t i = 3; i < c->n; i++) {
         if (redis_word_is(c->args[i], "replace")) {
             replace = true;
         } else if (redis_word_is(c->args[i], "db") && i + 1 < c->n) {
-            if (!parse_database(c, c->args[++i], &database)) {
+            const char *error = redis_database_parse(c->args[++i], &database);
+            if (error != NULL) {
+                resp_error(c->out, error);
                 return;
             }
         } else {

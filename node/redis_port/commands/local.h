@@ -31,6 +31,7 @@ redis_local_function redis_local_acl_whoami, redis_local_acl_users, redis_local_
     redis_local_acl_getuser, redis_local_acl_cat, redis_local_acl_log, redis_local_acl_dryrun;
 /* local_script.c */
 redis_local_function redis_local_script_exists, redis_local_script_flush, redis_local_script_kill;
+bool redis_script_flush_is_valid(const struct bytes *args, uint32_t n);
 /* local_absent.c */
 redis_local_function redis_local_module_list, redis_local_function_list, redis_local_function_stats,
     redis_local_pubsub_channels, redis_local_pubsub_numpat, redis_local_pubsub_numsub;

@@ -142,8 +142,8 @@ static void print_client(struct buf *out, const struct redis_view_client *v, siz
     flags[n] = 0;
     buf_printf(out, "id=%" PRIu64 " addr=%s laddr=%s fd=%d name=%s", client->id, client->peer, client->local,
         v->fd, or_nothing(client->name));
-    buf_printf(out, " age=%" PRIu64 " idle=%" PRIu64 " flags=%s db=0 sub=0 psub=0 ssub=0 multi=%" PRId64,
-        v->age_s, v->idle_s, flags, client->in_multi ? (int64_t)client->queued : -1);
+    buf_printf(out, " age=%" PRIu64 " idle=%" PRIu64 " flags=%s db=%u sub=0 psub=0 ssub=0 multi=%" PRId64,
+        v->age_s, v->idle_s, flags, client->database, client->in_multi ? (int64_t)client->queued : -1);
     buf_printf(out,
         " qbuf=%zu qbuf-free=%zu argv-mem=%zu multi-mem=%zu rbs=%zu rbp=0 obl=%zu oll=0 omem=%zu tot-mem=%zu",
         v->input_bytes, v->input_free_bytes, args_bytes, client->multi_arena.bytes, v->output_buffer_bytes,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/redis_port/commands/cluster_view.h"
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/local_util.h"
 #include "node/redis_port/commands/number.h"
@@ -135,18 +136,30 @@ void redis_local_hello(struct redis_local_call *c)
     resp_text(c->out, "id");
     resp_integer(c->out, (int64_t)c->client->id);
     resp_text(c->out, "mode");
-    resp_text(c->out, "cluster");
+    resp_text(c->out, c->client->plain ? "standalone" : "cluster");
     resp_text(c->out, "role");
-    bool master = cluster_view_master(c->view, c->view->self) == c->view->self;
+    bool master = c->client->plain || cluster_view_master(c->view, c->view->self) == c->view->self;
     resp_text(c->out, master ? "master" : "replica");
     resp_text(c->out, "modules");
     resp_array(c->out, 0);
 }
 
+static void select_database(struct redis_local_call *c)
+{
+    const char *error = redis_database_parse(c->args[1], &c->client->database);
+    if (error != NULL) {
+        resp_error(c->out, error);
+    } else {
+        resp_simple(c->out, "OK");
+    }
+}
+
 void redis_local_select(struct redis_local_call *c)
 {
     int64_t index;
-    if (!redis_parse_integer(c->args[1], &index)) {
+    if (c->client->plain) {
+        select_database(c);
+    } else if (!redis_parse_integer(c->args[1], &index)) {
         resp_error(c->out, redis_error_integer);
     } else if (index < INT32_MIN || index > INT32_MAX) {
         resp_error(c->out, "ERR value is out of range, value must between -2147483648 and 2147483647");

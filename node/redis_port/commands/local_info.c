@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/redis_port/commands/cluster_view.h"
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/local_util.h"
 #include "node/redis_port/commands/number.h"
@@ -13,6 +14,9 @@
 /* The counters from `hits` to `loads` are sums over all groups. The other figures cover only the groups that
  * this node leads, except `keys`, which covers the groups of cluster_view_shows. */
 struct sums {
+    bool plain; /* the client is one of the plain port */
+    /* What Redis would not have saved yet: of the groups that this node leads or, if `plain`, of all. */
+    uint64_t unsaved_entries, unsaved_ms;
     unsigned led, groups;
     uint64_t keys, expiring, hits, misses, evicted, expired, writes, loads;
     uint64_t dirty_entries, dirty_bytes, oldest_dirty_ms, quarantined, lost, rows_flushed;
@@ -26,10 +30,11 @@ static uint64_t larger(uint64_t a, uint64_t b)
     return a > b ? a : b;
 }
 
-static void sum_groups(const struct redis_node_view *view, struct sums *s)
+static void sum_groups(const struct redis_local_call *c, struct sums *s)
 {
+    const struct redis_node_view *view = c->view;
     uint64_t now_ms = view->now_us / 1000;
-    *s = (struct sums){.groups = view->group_count};
+    *s = (struct sums){.plain = c->client->plain, .groups = view->group_count};
     for (uint32_t i = 0; i < view->group_count; i++) {
         struct redis_view_group g = {.flush_state = "", .flush_error = ""};
         view->group(view->data, i, &g);
@@ -39,6 +44,10 @@ static void sum_groups(const struct redis_node_view *view, struct sums *s)
         s->expired += g.expired;
         s->writes += g.writes;
         s->loads += g.loads;
+        if (g.leads || s->plain) {
+            s->unsaved_entries += g.dirty_entries;
+            s->unsaved_ms = larger(s->unsaved_ms, g.oldest_dirty_ms);
+        }
         if (!g.leads) {
             continue;
         }
@@ -65,7 +74,7 @@ static void sum_groups(const struct redis_node_view *view, struct sums *s)
  * last save of its dump file. */
 static uint64_t last_save_s(const struct redis_node_view *view, const struct sums *s)
 {
-    return (larger(view->now_us / 1000, s->oldest_dirty_ms) - s->oldest_dirty_ms) / 1000;
+    return (larger(view->now_us / 1000, s->unsaved_ms) - s->unsaved_ms) / 1000;
 }
 
 static void print_number(struct buf *out, const char *name, uint64_t number)
@@ -89,9 +98,10 @@ static void print_server(struct buf *out, const struct redis_node_view *view, co
 {
     buf_printf(
         out, "# Server\r\nredis_version:" LOCAL_REDIS_VERSION "\r\nwbcache_version:%s\r\n", view->version);
-    buf_printf(out, "redis_mode:cluster\r\narch_bits:%zu\r\nmultiplexing_api:epoll\r\n", sizeof(void *) * 8);
+    buf_printf(out, "redis_mode:%s\r\n", s->plain ? "standalone" : "cluster");
+    buf_printf(out, "arch_bits:%zu\r\nmultiplexing_api:epoll\r\n", sizeof(void *) * 8);
     buf_printf(out, "process_id:%" PRIu64 "\r\nrun_id:%s\r\ntcp_port:%u\r\n", view->process_id, view->run_id,
-        view->port);
+        s->plain ? view->plain_port : view->port);
     buf_printf(out,
         "server_time_usec:%" PRIu64 "\r\nuptime_in_seconds:%" PRIu64 "\r\nuptime_in_days:%" PRIu64 "\r\n",
         view->now_us, view->uptime_s, view->uptime_s / 86400);
@@ -139,7 +149,7 @@ static void print_persistence(struct buf *out, const struct redis_node_view *vie
      * connecting until it is 0. */
     buf_printf(out,
         "# Persistence\r\nloading:0\r\nasync_loading:0\r\nrdb_changes_since_last_save:%" PRIu64 "\r\n",
-        s->dirty_entries);
+        s->unsaved_entries);
     print_number(out, "rdb_last_save_time", last_save_s(view, s));
     buf_printf(out, "rdb_last_bgsave_status:%s\r\n", s->flush_fails ? "err" : "ok");
     buf_printf(out, "rdb_bgsave_in_progress:0\r\naof_enabled:1\r\naof_rewrite_in_progress:0\r\n"
@@ -171,6 +181,11 @@ static void print_replication(struct buf *out, const struct redis_node_view *vie
 {
     unsigned master = cluster_view_master(view, view->self), replicas = 0;
     buf_printf(out, "# Replication\r\n");
+    if (s->plain) {
+        buf_printf(out, "role:master\r\nconnected_slaves:0\r\nmaster_repl_offset:%" PRId64 "\r\n",
+            local_offset(view, view->self));
+        return;
+    }
     if (master != view->self) {
         buf_printf(out, "role:slave\r\nmaster_host:%s\r\nmaster_port:%u\r\nmaster_link_status:%s\r\n",
             view->nodes[master].host, view->nodes[master].port, view->nodes[master].heard ? "up" : "down");
@@ -232,13 +247,28 @@ static void print_errorstats(struct buf *out, const struct redis_node_view *view
 
 static void print_cluster(struct buf *out, const struct redis_node_view *view, const struct sums *s)
 {
-    buf_printf(out, "# Cluster\r\ncluster_enabled:1\r\n");
+    buf_printf(out, "# Cluster\r\ncluster_enabled:%d\r\n", !s->plain);
+}
+
+static void print_databases(struct buf *out, const struct redis_node_view *view)
+{
+    uint64_t now_ms = view->now_us / 1000;
+    for (unsigned i = 0; i < REDIS_DATABASES; i++) {
+        struct redis_view_database db;
+        view->database(view->data, i, &db);
+        if (db.keys > 0) {
+            buf_printf(out, "db%u:keys=%" PRIu64 ",expires=%" PRIu64 ",avg_ttl=%" PRIu64 "\r\n", i, db.keys,
+                db.expiring, larger(db.mean_expiry_ms, now_ms) - now_ms);
+        }
+    }
 }
 
 static void print_keyspace(struct buf *out, const struct redis_node_view *view, const struct sums *s)
 {
     buf_printf(out, "# Keyspace\r\n");
-    if (s->keys > 0) {
+    if (s->plain) {
+        print_databases(out, view);
+    } else if (s->keys > 0) {
         buf_printf(out, "db0:keys=%" PRIu64 ",expires=%" PRIu64 ",avg_ttl=%.0f\r\n", s->keys, s->expiring,
             s->ttl_ms / (double)larger(s->expiring, 1));
     }
@@ -329,7 +359,7 @@ void redis_local_info(struct redis_local_call *c)
     struct buf text;
     struct sums sums;
     buf_init(&text);
-    sum_groups(c->view, &sums);
+    sum_groups(c, &sums);
     for (unsigned i = 0; i < SECTIONS_N; i++) {
         if (wanted[i]) {
             if (text.len > 0) {
@@ -348,7 +378,7 @@ void redis_local_config_resetstat(struct redis_local_call *c)
 {
     const struct redis_node_view *view = c->view;
     struct sums s;
-    sum_groups(view, &s);
+    sum_groups(c, &s);
     struct redis_totals now = {.connections = view->connections_total,
         .connections_rejected = view->connections_rejected,
         .commands = view->commands_total,
@@ -365,14 +395,14 @@ void redis_local_config_resetstat(struct redis_local_call *c)
 void redis_local_lastsave(struct redis_local_call *c)
 {
     struct sums s;
-    sum_groups(c->view, &s);
+    sum_groups(c, &s);
     resp_integer(c->out, (int64_t)last_save_s(c->view, &s));
 }
 
-static void reply_master_role(struct resp_writer *w, const struct redis_node_view *view)
+static void reply_master_role(struct resp_writer *w, const struct redis_node_view *view, bool with_replicas)
 {
     unsigned replicas[LIMIT_NODES], n = 0;
-    for (unsigned i = 0; i < view->n_nodes; i++) {
+    for (unsigned i = 0; with_replicas && i < view->n_nodes; i++) {
         if (i != view->self && cluster_view_master(view, i) == view->self && view->nodes[i].heard) {
             replicas[n++] = i;
         }
@@ -393,8 +423,8 @@ void redis_local_role(struct redis_local_call *c)
 {
     const struct redis_node_view *view = c->view;
     unsigned master = cluster_view_master(view, view->self);
-    if (master == view->self) {
-        reply_master_role(c->out, view);
+    if (c->client->plain || master == view->self) {
+        reply_master_role(c->out, view, !c->client->plain);
         return;
     }
     resp_array(c->out, 5);
@@ -435,7 +465,7 @@ void redis_local_memory_doctor(struct redis_local_call *c)
     struct buf text;
     struct sums s;
     buf_init(&text);
-    sum_groups(view, &s);
+    sum_groups(c, &s);
     buf_printf(&text, "The process takes %" PRIu64 " bytes.\n", view->memory_bytes);
     buf_printf(&text, "The cache takes %" PRIu64 " of %" PRIu64 " bytes (limits.memory_max).\n",
         view->cache_bytes, view->memory_max_bytes);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/group/requests/cursors.h"
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/glob.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/local_util.h"
@@ -25,6 +26,7 @@ enum {
  * the reply begins with their number. */
 struct walk {
     const struct user *user;
+    const struct redis_client *client;
     const struct bytes *pattern; /* NULL: any */
     uint32_t skipped_types;      /* see scan_options */
     int slot;                    /* -1: any */
@@ -39,17 +41,22 @@ struct walk {
 
 static void walk_init(struct walk *walk, const struct redis_local_call *c)
 {
-    *walk = (struct walk){.user = c->user, .slot = -1, .most = UINT64_MAX, .steps = REDIS_GLOB_STEPS_MAX};
+    *walk = (struct walk){
+        .user = c->user, .client = c->client, .slot = -1, .most = UINT64_MAX, .steps = REDIS_GLOB_STEPS_MAX};
     buf_init(&walk->replies);
     walk->keys = (struct resp_writer){.out = &walk->replies, .protocol = c->out->protocol};
 }
 
-static void collect_key(void *data, struct bytes key, uint8_t type)
+static void collect_key(void *data, struct bytes stored, uint8_t type)
 {
     struct walk *walk = data;
     walk->seen++;
-    if (walk->n >= walk->most || !user_has_key(walk->user, key) || (walk->skipped_types >> type & 1) != 0 ||
-        (walk->slot != -1 && walk->slot != slot_of(key)) ||
+    if (walk->client->plain && key_database(stored) != walk->client->database) {
+        return;
+    }
+    struct bytes key = walk->client->plain ? redis_database_strip(stored) : stored;
+    if (walk->n >= walk->most || !user_has_key(walk->user, stored) ||
+        (walk->skipped_types >> type & 1) != 0 || (walk->slot != -1 && walk->slot != slot_of(key)) ||
         (walk->pattern != NULL && !redis_glob_within(*walk->pattern, key, &walk->steps))) {
         return;
     }
@@ -77,7 +84,8 @@ static void reply_walk(struct redis_local_call *c, struct walk *walk)
 /* Visit all keys. Returns false after replying with an error if there are too many. */
 static bool walk_all(struct redis_local_call *c, struct walk *walk, bool all_groups)
 {
-    if (c->view->key_count(c->view->data, all_groups) > REDIS_ALL_KEYS_MAX) {
+    /* A plain client's pass visits the keys of the other databases, too. */
+    if (c->view->key_count(c->view->data, all_groups || c->client->plain) > REDIS_ALL_KEYS_MAX) {
         resp_error_of(c->out, "ERR too many keys to look at all of them at once (more than %d): use SCAN",
             REDIS_ALL_KEYS_MAX);
         return false;
@@ -177,10 +185,17 @@ void redis_local_keys(struct redis_local_call *c)
 void redis_local_randomkey(struct redis_local_call *c)
 {
     struct bytes key;
-    if (c->view->random_key(c->view->data, &key)) {
-        resp_bulk(c->out, key);
-    } else {
+    switch (c->view->random_key(c->view->data, &key)) {
+    case REDIS_KEY_FOUND:
+        resp_bulk(c->out, c->client->plain ? redis_database_strip(key) : key);
+        break;
+    case REDIS_KEY_NONE:
         resp_null(c->out);
+        break;
+    case REDIS_KEY_TOO_RARE:
+        resp_error(c->out,
+            "ERR the keys of this database are too few among all keys to find one at random: use SCAN");
+        break;
     }
 }
 

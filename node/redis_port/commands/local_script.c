@@ -1,4 +1,4 @@
-/* SCRIPT EXISTS, FLUSH and KILL. They affect only this node, not the whole cluster. */
+/* SCRIPT EXISTS, FLUSH and KILL. They affect only this node; the plain port passes the last two on. */
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/script_store.h"
@@ -13,10 +13,14 @@ void redis_local_script_exists(struct redis_local_call *c)
     }
 }
 
+bool redis_script_flush_is_valid(const struct bytes *args, uint32_t n)
+{
+    return n == 2 || (n == 3 && (redis_word_is(args[2], "sync") || redis_word_is(args[2], "async")));
+}
+
 void redis_local_script_flush(struct redis_local_call *c)
 {
-    if (c->n > 3 ||
-        (c->n == 3 && !redis_word_is(c->args[2], "sync") && !redis_word_is(c->args[2], "async"))) {
+    if (!redis_script_flush_is_valid(c->args, c->n)) {
         resp_error(c->out, "ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         return;
     }

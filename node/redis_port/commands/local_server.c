@@ -29,6 +29,11 @@ static uint64_t port(const struct redis_node_view *view)
     return view->port;
 }
 
+static uint64_t plain_port(const struct redis_node_view *view)
+{
+    return view->plain_port;
+}
+
 static uint64_t timeout_s(const struct redis_node_view *view)
 {
     return view->idle_timeout_s;
@@ -113,6 +118,24 @@ static const struct parameter parameters[] = {
 
 enum { PARAMETERS_N = sizeof(parameters) / sizeof(parameters[0]) };
 
+/* The parameters that have other values on the plain port. */
+static const struct parameter plain_parameters[] = {
+    {"cluster-announce-ip", "", NULL, NULL},
+    {"cluster-enabled", "no", NULL, NULL},
+    {"databases", "16", NULL, NULL},
+    {"port", NULL, plain_port, NULL},
+};
+
+static const struct parameter *parameter_for(const struct redis_client *client, const struct parameter *usual)
+{
+    for (size_t i = 0; client->plain && i < sizeof plain_parameters / sizeof plain_parameters[0]; i++) {
+        if (strcmp(plain_parameters[i].name, usual->name) == 0) {
+            return &plain_parameters[i];
+        }
+    }
+    return usual;
+}
+
 /* Return whether @text has a wildcard. If not, it is a plain name, which the reply repeats in the client's
  * spelling. */
 static bool is_pattern(struct bytes text)
@@ -181,7 +204,7 @@ void redis_local_config_get(struct redis_local_call *c)
     for (unsigned i = 0; i < PARAMETERS_N; i++) {
         if (found[i].asked_for) {
             resp_bulk(c->out, found[i].name);
-            reply_parameter(c, &parameters[i]);
+            reply_parameter(c, parameter_for(c->client, &parameters[i]));
         }
     }
 }

@@ -51,6 +51,14 @@ struct redis_view_group {
     int64_t fresh_as_of_us;
 };
 
+/* One database of SELECT: its keys in the memory of this node, in all groups. */
+struct redis_view_database {
+    uint64_t keys, expiring;
+    uint64_t mean_expiry_ms; /* since 1970; an estimate from samples, and 0 if there is no sample */
+};
+
+enum redis_random_key { REDIS_KEY_FOUND, REDIS_KEY_NONE, REDIS_KEY_TOO_RARE };
+
 struct redis_node_view {
     /* the cluster */
     const struct redis_view_node *nodes;
@@ -70,8 +78,8 @@ struct redis_node_view {
     uint64_t connections, connections_total, connections_max, commands_total, memory_bytes, memory_max_bytes,
         cache_bytes, client_bytes;
     uint64_t connections_rejected, input_bytes_total, output_bytes_total, memory_peak_bytes;
-    unsigned port;
-    bool tls; /* this port uses TLS, and the other nodes are assumed to as well */
+    unsigned port, plain_port; /* of the two listeners; 0: closed */
+    bool tls;                  /* this port uses TLS, and the other nodes are assumed to as well */
     const char *config_file;
     const char *data_dir;
     unsigned idle_timeout_s; /* of connections; 0: never */
@@ -81,19 +89,21 @@ struct redis_node_view {
 
     void *data;
     void (*group)(void *data, uint32_t group, struct redis_view_group *out);
+    void (*database)(void *data, unsigned database, struct redis_view_database *out);
     void (*each_client)(void *data, void (*visit)(void *visit_data, const struct redis_view_client *client),
         void *visit_data);
     const struct user *(*user_at)(void *data, unsigned index); /* NULL after the last user */
     /* Visit some of the keys in this node's memory, looking at about @looks entries or empty buckets, and
      * return the next cursor. A scan starts and ends with the cursor 0, and a cursor is valid on this node
      * only. With @all, the keys of all groups are visited, and otherwise those of the groups that
-     * cluster_view_shows. */
+     * cluster_view_shows; for a plain client, those of redis_client.group, in all databases. */
     uint64_t (*scan)(void *data, uint64_t cursor, uint32_t looks, bool all,
         void (*visit)(void *visit_data, struct bytes key, uint8_t type), void *visit_data);
+    /* Count the keys that `scan` visits. Without @all, a plain client counts only its database. */
     uint64_t (*key_count)(void *data, bool all);
-    /* Choose a random key of the groups that cluster_view_shows. The key is valid until the command returns.
-     * Returns false if there is no key. */
-    bool (*random_key)(void *data, struct bytes *out);
+    /* Choose one of the keys that key_count(false) counts. Its stored name is valid until the command
+     * returns. Only the search for a plain client can give up, with REDIS_KEY_TOO_RARE. */
+    enum redis_random_key (*random_key)(void *data, struct bytes *out);
     /* Interrupt the long scripts that are running in slices. Returns false if there is none. */
     bool (*kill_scripts)(void *data);
 };

@@ -18,9 +18,10 @@ struct script {
     char sha[SCRIPT_SHA_CHARS + 1];
     struct bytes code;          /* its text without the shebang */
     bool no_writes, no_cluster; /* flags of the shebang */
+    bool shared;                /* it came through a plain port, so all nodes get it */
+    bool loaded;                /* the script was stored by SCRIPT LOAD */
     /* private */
     unsigned refs;
-    bool loaded; /* the script was stored by SCRIPT LOAD */
     size_t bytes;
     struct hash_link in_table;
     struct list by_use; /* in script_store.by_use; empty once the script has left the store */
@@ -48,6 +49,12 @@ struct script *script_store_add(
 void script_store_remove(struct script_store *s, struct script *script);
 struct script *script_ref(struct script *script);
 void script_unref(struct script *script); /* NULL is allowed */
+
+/* Return the whole text of @script, with its shebang. */
+static inline struct bytes script_text(const struct script *script)
+{
+    return bytes_of(script->text, script->bytes - sizeof *script);
+}
 
 void script_sha(struct bytes text, char out[SCRIPT_SHA_CHARS + 1]);
 

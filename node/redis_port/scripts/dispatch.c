@@ -1,4 +1,5 @@
 /* The commands that a script calls: which it may call, on which keys, and running them in its transaction. */
+#include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/rights.h"
@@ -28,19 +29,38 @@ static bool is_for_scripts(const struct redis_command *command)
            local == redis_local_echo || local == redis_local_select || local == redis_local_cluster_keyslot;
 }
 
-/* Return why the script may not call @command like this, or NULL. */
-static const char *find_refusal(
-    const struct script_call *call, const struct redis_command *command, const struct bytes *args, uint32_t n)
+const char *script_use_database(
+    struct script_engine *e, const struct redis_command *command, struct bytes *args, uint32_t n)
 {
+    if (!e->call->plain) {
+        return NULL;
+    }
+    arena_reset(&e->stored_keys);
+    return redis_database_store_keys(e->database, command, args, n, &e->stored_keys);
+}
+
+/* Give the keys in @args their stored names. Returns why the script may not call @command like this, or
+ * NULL. */
+static const char *admit_script_command(
+    struct script_engine *e, const struct redis_command *command, struct bytes *args, uint32_t n)
+{
+    const struct script_call *call = e->call;
     const struct user *user = call->host->user(call->data);
     if (!redis_command_arity_fits(command, n)) {
         return "ERR Wrong number of args calling Redis command from script";
+    }
+    if (call->plain && (command->flags & REDIS_NOSCRIPT) == 0 && redis_command_needs_cluster(command)) {
+        return redis_error_no_cluster;
     }
     if (!is_for_scripts(command)) {
         return "ERR This Redis command is not allowed from script";
     }
     if (!redis_may_run(user, command, args, n)) {
         return "ERR The user executing the script can't run this command or subcommand";
+    }
+    const char *error = script_use_database(e, command, args, n);
+    if (error != NULL) {
+        return error;
     }
     if (redis_forbidden_key(user, command, args, n) != NULL) {
         return "ERR The user executing the script can't access at least one of the keys mentioned in the "
@@ -69,7 +89,10 @@ static const char *use_command_keys(
             engine_exit(e, SCRIPT_NEEDS_GROUP);
         }
         if (call->slot != SCRIPT_ANY_SLOT && slot_of(*key) != call->slot) {
-            return "ERR Script attempted to access keys that do not hash to the same slot";
+            return call->plain
+                       ? "ERR Script attempted to access keys that do not hash to the same slot: give them "
+                         "a common hash tag, or use a cluster with groups = 1"
+                       : "ERR Script attempted to access keys that do not hash to the same slot";
         }
         if (!transaction_use_key(call->t, key, blind)) {
             engine_exit(e, SCRIPT_TOO_MANY_KEYS);
@@ -90,12 +113,17 @@ static void run_keyed_for_script(struct script_engine *e, struct redis_call *cal
     engine_work(e, (transaction_work(t) - work) / ENGINE_STEP_BYTES);
 }
 
-static void run_local_for_script(const struct script_call *script, struct redis_local_call *call)
+/* The command gets a client of its own, so that SELECT holds only for the rest of the script. */
+static void run_local_for_script(struct script_engine *e, struct redis_local_call *call)
 {
-    struct redis_node_view view = {.now_us = script->host->now_us(script->data)};
+    struct redis_node_view view = {.now_us = e->call->host->now_us(e->call->data)};
+    struct redis_client client = {.plain = e->call->plain, .database = e->database};
     call->view = &view;
+    call->client = &client;
     call->command->local(call);
     call->view = NULL;
+    call->client = NULL;
+    e->database = client.database;
 }
 
 void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
@@ -110,7 +138,7 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
             &w, "ERR Unknown Redis command called from script%s%s", why != NULL ? ": " : "", why ? why : "");
         return;
     }
-    const char *refusal = find_refusal(call, command, args, n);
+    const char *refusal = admit_script_command(e, command, args, n);
     if (refusal == NULL) {
         refusal = use_command_keys(e, command, args, n);
     }
@@ -125,6 +153,6 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
                                     .random = redis_random_next(&e->command_random)});
     } else {
         run_local_for_script(
-            call, &(struct redis_local_call){.command = command, .args = args, .n = n, .out = &w});
+            e, &(struct redis_local_call){.command = command, .args = args, .n = n, .out = &w});
     }
 }

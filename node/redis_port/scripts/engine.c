@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/redis_port/commands/database.h"
 #include "proto/base/alloc.h"
 
 enum {
@@ -193,11 +194,12 @@ static int locate_script_error(lua_State *L)
     return 1;
 }
 
-static void set_global_list(lua_State *L, const char *name, const struct bytes *list, uint32_t n)
+static void set_global_list(
+    lua_State *L, const char *name, const struct bytes *list, uint32_t n, bool strip_database)
 {
     lua_createtable(L, (int)n, 0);
     for (uint32_t i = 0; i < n; i++) {
-        lua_push_bytes(L, list[i]);
+        lua_push_bytes(L, strip_database ? redis_database_strip(list[i]) : list[i]);
         lua_rawseti(L, -2, (int)i + 1);
         engine_work(engine_of(L), 1 + list[i].len / ENGINE_STEP_BYTES);
     }
@@ -236,10 +238,11 @@ static enum script_end engine_run_script(struct script_engine *e)
         return SCRIPT_DONE;
     }
     lua_rawgeti(L, LUA_REGISTRYINDEX, e->globals);
-    set_global_list(L, "KEYS", call->keys, call->n_keys);
-    set_global_list(L, "ARGV", call->argv, call->n_argv);
+    set_global_list(L, "KEYS", call->keys, call->n_keys, call->plain);
+    set_global_list(L, "ARGV", call->argv, call->n_argv, false);
     lua_pop(L, 1);
     e->protocol = 2;
+    e->database = call->database;
     json_reset_settings(e->json);
     script_seed_random(e, (uint32_t)call->random);
     e->command_random = call->random;
@@ -278,6 +281,7 @@ enum script_end script_run(struct script_engine *e, const struct script_call *ca
     if (e->end > SCRIPT_INVALID || script_heap_bytes(&e->heap) > e->memory_bytes_max / 2) {
         engine_drop_state(e);
     }
+    arena_reset(&e->stored_keys);
     trim_engine_buffer(&e->arguments);
     trim_engine_buffer(&e->reply);
     trim_engine_buffer(&e->text);
@@ -297,6 +301,7 @@ void script_engine_destroy(struct script_engine *e)
 {
     if (e != NULL) {
         script_heap_deinit(&e->heap);
+        arena_deinit(&e->stored_keys);
         buf_deinit(&e->arguments);
         buf_deinit(&e->reply);
         buf_deinit(&e->text);

@@ -30,9 +30,11 @@ struct script_engine {
     enum script_end end;
     int json[JSON_SETTINGS];
     unsigned protocol;           /* the RESP version set by redis.setresp */
+    unsigned database;           /* changed by SELECT */
     unsigned short random[3];    /* the state of math.random */
     uint64_t command_random;     /* gives each command its redis_call.random */
     struct buf arguments, reply; /* of the command that the script is calling */
+    struct arena stored_keys;    /* the stored names of that command's keys */
     struct buf text;             /* scratch space for a result string; not safe across calls into Lua */
 };
 
@@ -133,6 +135,10 @@ void script_seed_random(struct script_engine *e, uint32_t seed);
 
 /* Return the row that @args name, or NULL. */
 const struct redis_command *script_find_command(const struct bytes *args, uint32_t n);
+/* For a plain client, replace the keys among @args by their stored names, which are valid until the next
+ * call. Returns NULL, or the error. */
+const char *script_use_database(
+    struct script_engine *e, const struct redis_command *command, struct bytes *args, uint32_t n);
 /* Run a command of the script, and compose its reply in e->reply. */
 void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n);
 

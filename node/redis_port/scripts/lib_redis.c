@@ -98,7 +98,7 @@ static int lua_redis_acl_check_cmd(lua_State *L)
 {
     const struct script_call *call = engine_of(L)->call;
     uint32_t n = (uint32_t)lua_gettop(L);
-    const struct bytes *args = collect_command_arguments(L);
+    struct bytes *args = collect_command_arguments(L);
     if (args == NULL) {
         return lua_error(L);
     }
@@ -107,8 +107,9 @@ static int lua_redis_acl_check_cmd(lua_State *L)
         return raise_redis_error(L, "ERR Invalid command passed to redis.acl_check_cmd()");
     }
     const struct user *user = call->host->user(call->data);
-    lua_pushboolean(
-        L, redis_may_run(user, command, args, n) && redis_forbidden_key(user, command, args, n) == NULL);
+    bool named = script_use_database(engine_of(L), command, args, n) == NULL;
+    lua_pushboolean(L, named && redis_may_run(user, command, args, n) &&
+                           redis_forbidden_key(user, command, args, n) == NULL);
     return 1;
 }
 

@@ -46,6 +46,8 @@ struct script_call {
     uint32_t n_keys, n_argv;
     struct transaction *t; /* its request must have open_keys; NULL: no transaction */
     uint16_t slot;         /* all keys of the script must be in this slot */
+    bool plain;            /* the client is one of the plain port */
+    unsigned database;     /* the script begins in this database; `keys` have its prefix */
     struct resp_writer *out;
     uint64_t random;
     const struct script_host *host;

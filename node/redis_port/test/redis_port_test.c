@@ -623,3 +623,22 @@ TEST(http_request_closes_the_connection_before_its_body_is_read)
         redis_bench_deinit(&b);
     }
 }
+
+TEST(a_read_is_not_repeated_after_a_later_write_that_ended_before_it)
+{
+    struct redis_bench b;
+    redis_bench_init(&b, 1);
+    redis_bench_send(&b, b.conn, "SET k 1");
+    const struct redis_call_of_test *read = redis_bench_send(&b, b.conn, "GET k");
+    redis_bench_send(&b, b.conn, "SET k 2");
+    redis_bench_turn(&b);
+    struct logged *entry = list_entry(list_pop_front(&b.f.log), struct logged, link);
+    group_on_apply(b.f.group, entry->index, buf_bytes(&entry->raw), b.f.now_ms); /* without a turn */
+    buf_deinit(&entry->raw);
+    free(entry);
+    fixture_depose(&b.f);
+    fixture_elect(&b.f, 2, 0);
+    redis_bench_settle(&b);
+    assert_reply(read, "-CLUSTERDOWN The cluster is down\r\n");
+    redis_bench_deinit(&b);
+}

@@ -50,6 +50,34 @@ static uint64_t now_us(void *data)
     return b->f.now_ms * 1000;
 }
 
+static uint64_t leader_id_of(void *data, uint32_t group)
+{
+    return (uint64_t)(leader_of(data, group) + 1);
+}
+
+static enum relay_state relay_state_of(void *data, uint64_t node_id)
+{
+    return ((struct redis_bench *)data)->relay_states[node_id - 1];
+}
+
+static void relay_send(
+    void *data, uint64_t node_id, enum relay_side side, struct bytes head, struct bytes body)
+{
+    struct redis_bench *b = data;
+    struct bench_frame *frame = xmalloc(sizeof *frame + head.len + body.len);
+    *frame = (struct bench_frame){.node_id = node_id, .side = side, .len = head.len + body.len};
+    memcpy(frame->data, head.data, head.len);
+    if (body.len > 0) {
+        memcpy(frame->data + head.len, body.data, body.len);
+    }
+    list_push_back(&b->frames, &frame->link);
+}
+
+static size_t relay_unsent_bytes(void *data, uint64_t node_id, enum relay_side side)
+{
+    return ((struct redis_bench *)data)->unsent_bytes;
+}
+
 static void view(void *data, struct redis_node_view *out)
 {
     static unsigned leaders[4];
@@ -61,6 +89,7 @@ static void view(void *data, struct redis_node_view *out)
     }
     *out = (struct redis_node_view){.nodes = b->nodes,
         .n_nodes = 3,
+        .self = b->self,
         .group_count = b->spread.groups > 0 ? b->spread.groups : 1,
         .leader = leaders,
         .leader_known = known,
@@ -73,20 +102,34 @@ static void view(void *data, struct redis_node_view *out)
         .data_dir = ""};
 }
 
-static const struct redis_port_ops ops = {
-    .group = group_of, .view = view, .leader = leader_of, .term = term_of, .now_us = now_us};
+static const struct redis_port_ops ops = {.group = group_of,
+    .view = view,
+    .leader = leader_of,
+    .term = term_of,
+    .now_us = now_us,
+    .leader_id = leader_id_of,
+    .relay_state = relay_state_of,
+    .relay_send = relay_send,
+    .relay_unsent_bytes = relay_unsent_bytes};
 
 void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 {
-    *b = (struct redis_bench){.leader_known = true, .answer_loads = true};
+    redis_bench_init_node(b, group_count, 0);
+}
+
+void redis_bench_init_node(struct redis_bench *b, uint32_t group_count, unsigned self)
+{
+    *b = (struct redis_bench){.self = self, .leader_known = true, .answer_loads = true};
     for (unsigned i = 0; i < 3; i++) {
         b->nodes[i] = (struct redis_view_node){.port = 7001 + i, .heard = true};
         snprintf(b->nodes[i].host, sizeof b->nodes[i].host, "10.0.0.%u", i + 1);
     }
+    list_init(&b->frames);
     b->slow_log = (struct slow_log){.group_count = group_count, .threshold_us = SLOWLOG_MS * UINT64_C(1000)};
     fixture_init(&b->f, 0, false, true);
     struct redis_port_config config = {.ops = &ops,
         .data = b,
+        .node_id = self + 1,
         .group_count = group_count,
         .request_timeout_ms = TIMEOUT_MS,
         .leader_wait_ms = LEADER_WAIT_MS,
@@ -108,6 +151,9 @@ void redis_bench_deinit(struct redis_bench *b)
     redis_bench_forget(b);
     redis_port_destroy(b->port);
     fixture_deinit(&b->f);
+    list_for_each (it, next, &b->frames) {
+        free(list_entry(it, struct bench_frame, link));
+    }
 }
 
 void *redis_bench_connect(struct redis_bench *b, uint64_t id)

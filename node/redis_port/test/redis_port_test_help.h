@@ -22,13 +22,23 @@ struct redis_call_of_test {
     struct buf reply; /* with a terminator */
 };
 
+/* A frame that the port has sent on a relay connection. */
+struct bench_frame {
+    struct list link;
+    uint64_t node_id;
+    enum relay_side side;
+    size_t len;
+    uint8_t data[];
+};
+
+/* The node at index i of `nodes` has the id i + 1. */
 struct redis_bench {
     struct fixture f;
     struct redis_port *port;
     struct slow_log slow_log; /* without a logger */
     void *conn;               /* the connection that most tests use */
     struct redis_view_node nodes[3];
-    unsigned leader; /* of all groups: index into nodes; 0 is this node */
+    unsigned leader; /* of all groups: index into nodes */
     bool leader_known;
     /* If `groups` is not 0, the view has so many, each with a leader of its own. */
     struct {
@@ -39,13 +49,19 @@ struct redis_bench {
     bool answer_loads; /* the database answers loads at once, without rows */
     struct redis_call_of_test *calls[CALLS_MAX];
     unsigned calls_n;
-    unsigned age_ms;         /* of commands, when they reach the port */
-    unsigned clock_readings; /* by the port */
-    uint64_t wall_ms;        /* in the view */
+    unsigned age_ms;                  /* of commands, when they reach the port */
+    unsigned clock_readings;          /* by the port */
+    uint64_t wall_ms;                 /* in the view */
+    unsigned self;                    /* index into nodes */
+    enum relay_state relay_states[3]; /* of the connections that this node dials */
+    size_t unsent_bytes;              /* of each relay connection */
+    struct list frames;
 };
 
 /* Create a port with @group_count groups, which are all the same one. It is ready and leads. */
 void redis_bench_init(struct redis_bench *b, uint32_t group_count);
+/* The same for another node than the first. */
+void redis_bench_init_node(struct redis_bench *b, uint32_t group_count, unsigned self);
 /* Closes `conn` as well. */
 void redis_bench_deinit(struct redis_bench *b);
 void *redis_bench_connect(struct redis_bench *b, uint64_t id);

@@ -119,6 +119,7 @@ static int set_up(void **state)
         .connections_max = 1000,
         .memory_max_bytes = 1073741824,
         .port = 7000,
+        .plain_port = 6379,
         .config_file = "/etc/wbnode.conf",
         .data_dir = "/var/lib/wbnode",
         .idle_timeout_s = 300,
@@ -172,7 +173,7 @@ static const char *run_args(struct fixture *f, const struct bytes *args, uint32_
             .out = &writer,
             .random = f->random};
         f->client->last = command;
-        command->local(&call);
+        redis_command_run_local(&call);
     } else {
         redis_error_arity(&writer, command);
     }
@@ -631,4 +632,44 @@ TEST_WITH(too_expensive_pattern_is_an_error, set_up, tear_down)
     const char *refused = "-ERR the pattern takes too long to compare: use a simpler one|";
     assert_string_equal(run_args(f, keys, 2), refused);
     assert_string_equal(run_args(f, scan, 4), refused);
+}
+
+/* ---- The plain port: transcripts of a Redis 7.0.15 without cluster mode ---- */
+
+TEST_WITH(follower_is_one_server_for_a_plain_client, set_up, tear_down)
+{
+    struct fixture *f = *state;
+    f->client->plain = true;
+    f->leader[0] = 1;
+    TRANSCRIPT(f, {"role", "*3|$6|master|:201|*0|"}, {"wait 2 0", ":1|"},
+        {"config get databases port cluster-enabled",
+            "*6|$15|cluster-enabled|$2|no|$9|databases|$2|16|$4|port|$4|6379|"});
+    assert_non_null(strstr(run(f, "hello"), "|mode|$10|standalone|$4|role|$6|master|"));
+    assert_non_null(strstr(run(f, "info server"), "|redis_mode:standalone|"));
+    assert_non_null(strstr(run(f, "info server"), "|tcp_port:6379|"));
+    assert_non_null(strstr(run(f, "info cluster"), "|cluster_enabled:0|"));
+    assert_non_null(
+        strstr(run(f, "info replication"), "|role:master|connected_slaves:0|master_repl_offset:"));
+    assert_non_null(strstr(run(f, "info persistence"), "|rdb_changes_since_last_save:11|"));
+}
+
+TEST_WITH(plain_client_has_no_cluster_commands, set_up, tear_down)
+{
+    struct fixture *f = *state;
+    const char *refused = "-ERR This instance has cluster support disabled|";
+    f->client->plain = true;
+    TRANSCRIPT(f, {"cluster slots", refused}, {"cluster help", refused}, {"cluster keyslot a", refused},
+        {"cluster meet a 1", refused}, {"readonly", refused}, {"readwrite", refused}, {"asking", refused},
+        {"cluster keyslot", "-ERR wrong number of arguments for 'cluster|keyslot' command|"});
+    assert_false(f->client->readonly);
+}
+
+TEST_WITH(plain_client_selects_among_16_databases, set_up, tear_down)
+{
+    struct fixture *f = *state;
+    f->client->plain = true;
+    TRANSCRIPT(f, {"select 15", "+OK|"}, {"select 16", "-ERR DB index is out of range|"},
+        {"select -1", "-ERR DB index is out of range|"},
+        {"select a", "-ERR value is not an integer or out of range|"});
+    assert_non_null(strstr(run(f, "client info"), " db=15 "));
 }

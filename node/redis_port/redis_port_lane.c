@@ -1,0 +1,484 @@
+#include "node/redis_port/redis_port_lane.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+enum {
+    LANE_RETRY_MS = 10, /* after an answer from a node that does not lead, or not yet */
+    LANE_SWEEP_MS = 25,
+    /* The back gets this much less time than the part has. Its TIMEOUT, which says that nothing was done, then
+     * arrives before the front must say UNKNOWN. */
+    ANSWER_MARGIN_MS = 100,
+    BODY_KEEP_BYTES = 64 * 1024,
+};
+
+/* The upper half of all sequence numbers. Users of the client port have the tag 0 or an odd one, so none of
+ * them can use a front's session. */
+#define FRONT_TAG           (UINT64_C(2) << SESSION_TAG_SHIFT)
+#define FRONT_SEQUENCE_LAST (FRONT_TAG + UINT32_MAX - 1)
+
+struct redis_lane {
+    struct redis_lanes *all;
+    uint32_t group;
+    struct list parts;
+    uint64_t in_state[REDIS_PART_ASKED + 1]; /* how many parts are in each state */
+    uint64_t node_id;                        /* the last known leader, which has all SENT and ASKED parts */
+    enum relay_state route;                  /* to the leader; CLOSED also while no leader is known */
+    uint64_t retry_ms;                       /* nothing is sent before this time */
+    bool due;                                /* an answer may have allowed the lane to go on */
+
+    uint64_t session;       /* 0: none */
+    uint64_t opening_id;    /* of the RELAY_OPEN_SESSION that has no answer yet; 0: none */
+    uint64_t last_sequence; /* of `session` */
+    struct list numbered;   /* the writes of `session` whose outcome the front may still ask for, in order */
+};
+
+/* ---- Parts ---- */
+
+static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_part_state to)
+{
+    lane->in_state[p->state]--;
+    lane->in_state[to]++;
+    p->state = to;
+}
+
+static bool part_is_long(const struct redis_part *p)
+{
+    return p->kind == REDIS_PART_LONG_READ || p->kind == REDIS_PART_CLEAR;
+}
+
+static bool parts_share_key(const struct redis_part *a, const struct redis_part *b)
+{
+    for (uint32_t i = 0, j = 0; i < a->n_keys && j < b->n_keys;) {
+        int order = bytes_compare(a->keys[i].key, b->keys[j].key);
+        if (order == 0) {
+            return true;
+        }
+        if (order < 0) {
+            i++;
+        } else {
+            j++;
+        }
+    }
+    return false;
+}
+
+/* @p has run, or may have. Mark the earlier parts of its client that must not run after it. A command that has
+ * only read overtakes only the writes of its declared keys: it is often answered before an earlier script. */
+static void mark_overtaken(struct redis_part *p, bool wrote)
+{
+    for (struct list *it = p->conn->parts.next; it != &p->conn_link; it = it->next) {
+        struct redis_part *earlier = list_entry(it, struct redis_part, conn_link);
+        if (earlier->overtaken || earlier->group != p->group || part_is_long(earlier)) {
+            continue;
+        }
+        if (wrote) {
+            earlier->overtaken = p->has_script || earlier->has_script || parts_share_key(earlier, p);
+        } else {
+            earlier->overtaken = earlier->kind == REDIS_PART_WRITE && parts_share_key(earlier, p);
+        }
+    }
+}
+
+static void finish_part(struct redis_lane *lane, struct redis_part *p, const struct relay_message *answer)
+{
+    if (p->id != 0) {
+        hash_table_remove(&lane->all->by_id, &p->in_table);
+    }
+    list_remove(&p->link);
+    list_remove(&p->numbered);
+    list_remove(&p->conn_link);
+    lane->in_state[p->state]--;
+    lane->all->parts_n--;
+    lane->due = true;
+    p->done(p, answer);
+}
+
+/* @reply is an error with its minus and its line end. */
+static void fail_part(struct redis_lane *lane, struct redis_part *p, const char *reply)
+{
+    finish_part(
+        lane, p, &(struct relay_message){.status = STATUS_NOT_LEADER, .body = bytes_from_text(reply)});
+}
+
+static void fail_late_part(struct redis_lane *lane, struct redis_part *p)
+{
+    if (p->kind == REDIS_PART_WRITE && p->state != REDIS_PART_UNSENT) {
+        mark_overtaken(p, true);
+        fail_part(
+            lane, p, "-UNKNOWN no leader has confirmed the write in time; it may still be executed\r\n");
+    } else if (p->kind == REDIS_PART_CLEAR && p->id != 0) {
+        fail_part(lane, p, "-UNKNOWN not all keys were deleted, because no leader has answered in time\r\n");
+    } else {
+        fail_part(lane, p, "-CLUSTERDOWN no leader has answered in time; nothing was done\r\n");
+    }
+}
+
+/* @p has not run. */
+static void return_part(struct redis_lane *lane, struct redis_part *p)
+{
+    const struct redis_context *context = lane->all->context;
+    if (part_is_long(p) && p->state == REDIS_PART_SENT && p->deadline_ms <= context->now_ms) {
+        p->deadline_ms = context->now_ms + context->config.request_timeout_ms;
+    }
+    part_move(lane, p, REDIS_PART_UNSENT);
+    list_remove(&p->numbered);
+    lane->due = true;
+}
+
+/* ---- Sending ---- */
+
+/* Return a request of @kind about @p. */
+static struct relay_message part_request(const struct redis_part *p, enum relay_kind kind, uint64_t now_ms)
+{
+    uint64_t left_ms = p->deadline_ms > now_ms ? p->deadline_ms - now_ms : 0;
+    return (struct relay_message){.kind = kind,
+        .id = p->id,
+        .group = p->group,
+        .timeout_ms = left_ms - (left_ms / 10 < ANSWER_MARGIN_MS ? left_ms / 10 : ANSWER_MARGIN_MS),
+        .client = p->conn->client->id};
+}
+
+static void number_write(struct redis_lane *lane, struct redis_part *p, struct relay_message *m)
+{
+    list_push_back(&lane->numbered, &p->numbered);
+    m->session = p->session = lane->session;
+    m->sequence = p->sequence = ++lane->last_sequence;
+    m->first_awaited = list_entry(lane->numbered.next, struct redis_part, numbered)->sequence;
+}
+
+static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t now_ms)
+{
+    struct redis_lanes *all = lane->all;
+    if (p->id != 0) {
+        hash_table_remove(&all->by_id, &p->in_table); /* answers about the earlier try mean nothing now */
+    }
+    p->id = ++all->last_id;
+    hash_table_insert(&all->by_id, &p->in_table, p->id);
+    part_move(lane, p, REDIS_PART_SENT);
+
+    struct relay_message m = part_request(p, RELAY_RUN, now_ms);
+    m.protocol = p->protocol;
+    const struct user *user = redis_user(all->context, p->conn->client);
+    if (user != NULL && access_has_users(all->context->config.access)) {
+        m.user = bytes_from_text(user->name);
+    }
+    if (p->kind == REDIS_PART_WRITE) {
+        number_write(lane, p, &m);
+    }
+    buf_clear(&all->body);
+    relay_commands_encode(&p->commands, &all->body);
+    m.body = buf_bytes(&all->body);
+    all->send(all->data, lane->node_id, &m);
+    if (all->body.cap > BODY_KEEP_BYTES) {
+        buf_deinit(&all->body);
+    }
+}
+
+static void ask_about_part(struct redis_lane *lane, struct redis_part *p)
+{
+    struct relay_message m = part_request(p, RELAY_QUESTION, lane->all->context->now_ms);
+    m.session = p->session;
+    m.sequence = p->sequence;
+    m.first_awaited = FRONT_TAG + 1;
+    part_move(lane, p, REDIS_PART_ASKED);
+    lane->all->send(lane->all->data, lane->node_id, &m);
+}
+
+/* ---- The session ---- */
+
+static void drop_lane_session(struct redis_lane *lane)
+{
+    lane->session = 0;
+    while (!list_empty(&lane->numbered)) {
+        list_pop_front(&lane->numbered);
+    }
+}
+
+/* Return whether the lane can number a write. Other clients' sessions displace the one of an idle front, and
+ * this node's replica shows that without a refused write. */
+static bool lane_has_session(struct redis_lane *lane)
+{
+    if (lane->session == 0) {
+        return false;
+    }
+    const struct state *s = group_state(redis_group_at(lane->all->context, lane->group));
+    bool displaced = list_empty(&lane->numbered) && s->born &&
+                     s->applied_index >= state_session_index(s, lane->session) &&
+                     !sessions_known(&s->sessions, lane->session);
+    if (displaced || lane->last_sequence == FRONT_SEQUENCE_LAST) {
+        drop_lane_session(lane);
+    }
+    return lane->session != 0;
+}
+
+static void open_lane_session(struct redis_lane *lane, const struct redis_part *first_write)
+{
+    if (lane->opening_id == 0) {
+        struct relay_message m = part_request(first_write, RELAY_OPEN_SESSION, lane->all->context->now_ms);
+        m.id = lane->opening_id = ++lane->all->last_id;
+        lane->all->send(lane->all->data, lane->node_id, &m);
+    }
+}
+
+static void on_session_answer(struct redis_lane *lane, const struct relay_message *answer)
+{
+    lane->opening_id = 0;
+    lane->due = true;
+    if (answer->kind != RELAY_DONE || (answer->session == 0 && answer->body.len == 0)) {
+        lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
+    } else if (answer->session != 0) {
+        lane->session = answer->session;
+        lane->last_sequence = FRONT_TAG;
+    } else { /* the leader refuses all writes, for example with a full disk: let the reads go on */
+        list_for_each (it, next, &lane->parts) {
+            struct redis_part *p = list_entry(it, struct redis_part, link);
+            if (p->kind == REDIS_PART_WRITE && p->state == REDIS_PART_UNSENT) {
+                finish_part(lane, p, answer);
+            }
+        }
+    }
+}
+
+/* ---- Changes of the leader ---- */
+
+/* Stop counting on the answers that the lane waits for. One that arrives all the same is still used. */
+static void doubt_lane(struct redis_lane *lane)
+{
+    lane->opening_id = 0;
+    if (lane->in_state[REDIS_PART_SENT] + lane->in_state[REDIS_PART_ASKED] == 0) {
+        return;
+    }
+    list_for_each (it, next, &lane->parts) {
+        struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (p->state == REDIS_PART_SENT && p->kind != REDIS_PART_WRITE) {
+            return_part(lane, p);
+        } else if (p->state != REDIS_PART_UNSENT) {
+            part_move(lane, p, REDIS_PART_DOUBTFUL);
+        }
+    }
+    lane->due = true;
+}
+
+static void follow_leader(struct redis_lane *lane)
+{
+    const struct redis_port_config *config = &lane->all->context->config;
+    uint64_t leader = config->ops->leader_id(config->data, lane->group);
+    if (leader == 0) {
+        lane->route = RELAY_CLOSED; /* the old leader may still answer */
+        return;
+    }
+    if (leader != lane->node_id) {
+        doubt_lane(lane);
+        lane->node_id = leader;
+        lane->retry_ms = 0;
+    }
+    lane->route = leader == config->node_id ? RELAY_OPEN : config->ops->relay_state(config->data, leader);
+}
+
+static bool lane_has_doubts(const struct redis_lane *lane)
+{
+    return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
+}
+
+static void ask_about_doubtful(struct redis_lane *lane)
+{
+    for (struct list *it = lane->parts.next; lane->in_state[REDIS_PART_DOUBTFUL] > 0; it = it->next) {
+        struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (p->state == REDIS_PART_DOUBTFUL) {
+            ask_about_part(lane, p);
+        }
+    }
+}
+
+static void send_unsent(struct redis_lane *lane)
+{
+    list_for_each (it, next, &lane->parts) {
+        struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (p->state != REDIS_PART_UNSENT) {
+            continue;
+        }
+        if (lane->route == RELAY_UNSUPPORTED) {
+            fail_part(lane, p,
+                "-CLUSTERDOWN the leader runs an older release, which cannot serve the plain port: finish "
+                "the upgrade; nothing was done\r\n");
+        } else if (p->overtaken) {
+            fail_part(lane, p,
+                "-TRYAGAIN the leader has changed, and a later command of this connection has used the key "
+                "already; nothing was done\r\n");
+        } else if (p->kind == REDIS_PART_WRITE && !lane_has_session(lane)) {
+            open_lane_session(lane, p);
+            return;
+        } else {
+            send_part(lane, p, lane->all->context->now_ms);
+        }
+    }
+}
+
+static void advance_lane(struct redis_lane *lane)
+{
+    follow_leader(lane);
+    if (lane->route != RELAY_CLOSED && lane->retry_ms <= lane->all->context->now_ms) {
+        if (lane->route == RELAY_OPEN) {
+            ask_about_doubtful(lane);
+        }
+        if (!lane_has_doubts(lane) && lane->in_state[REDIS_PART_UNSENT] > 0) {
+            send_unsent(lane);
+        }
+    }
+    lane->due = false;
+}
+
+/* ---- Events ---- */
+
+void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now_ms)
+{
+    struct redis_lane *lane = &all->lanes[p->group];
+    if (list_empty(&lane->parts)) {
+        follow_leader(lane); /* the turns skip an empty lane */
+    }
+    bool goes_at_once = lane->route == RELAY_OPEN && lane->in_state[REDIS_PART_UNSENT] == 0 &&
+                        !lane_has_doubts(lane) && (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
+    p->state = REDIS_PART_UNSENT;
+    p->overtaken = false;
+    p->id = 0;
+    list_init(&p->numbered);
+    list_push_back(&lane->parts, &p->link);
+    list_push_back(&p->conn->parts, &p->conn_link);
+    lane->in_state[REDIS_PART_UNSENT]++;
+    all->parts_n++;
+    if (goes_at_once) {
+        send_part(lane, p, now_ms);
+    } else {
+        lane->due = true;
+    }
+}
+
+static void on_part_answer(
+    struct redis_lane *lane, struct redis_part *p, uint64_t node_id, const struct relay_message *answer)
+{
+    if (answer->status == STATUS_SESSION_EXPIRED && p->session == lane->session) {
+        drop_lane_session(lane);
+    }
+    if (answer->kind == RELAY_DONE && answer->body.len > 0) {
+        mark_overtaken(p, answer->flag != 0);
+        finish_part(lane, p, answer);
+        return;
+    }
+    /* "Not run" is what a question is asked for. Any other answer that is not done means that the leader is
+     * not what the lane took it for, and the parts behind @p must not run before @p. */
+    bool unexpected =
+        p->state == REDIS_PART_SENT || (p->state == REDIS_PART_ASKED && answer->kind != RELAY_NOT_RUN);
+    if (unexpected && node_id == lane->node_id) {
+        doubt_lane(lane);
+        lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
+    }
+    if (answer->kind == RELAY_NOT_RUN) {
+        return_part(lane, p);
+    }
+}
+
+void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const struct relay_message *answer)
+{
+    struct hash_link *link = hash_table_first(&all->by_id, answer->id);
+    if (link != NULL) {
+        struct redis_part *p = list_entry(link, struct redis_part, in_table);
+        on_part_answer(&all->lanes[p->group], p, node_id, answer);
+        return;
+    }
+    for (uint32_t i = 0; answer->id != 0 && i < all->context->config.group_count; i++) {
+        if (all->lanes[i].opening_id == answer->id) {
+            on_session_answer(&all->lanes[i], answer);
+        }
+    }
+}
+
+void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id)
+{
+    for (uint32_t i = 0; i < all->context->config.group_count; i++) {
+        if (all->lanes[i].node_id == node_id) {
+            all->lanes[i].route = RELAY_CLOSED;
+            doubt_lane(&all->lanes[i]);
+        }
+    }
+}
+
+static void abandon_part(struct redis_lane *lane, struct redis_part *p)
+{
+    if (part_is_long(p) && p->state == REDIS_PART_SENT) {
+        struct relay_message m = {.kind = RELAY_CLIENT_GONE, .client = p->conn->client->id};
+        lane->all->send(lane->all->data, lane->node_id, &m);
+    }
+    fail_part(lane, p, "-ERR the client has gone\r\n"); /* only the statistics see this reply */
+}
+
+/* End the parts that are late. If a client has gone, its short parts go on, as a client may close right after
+ * a write; but a stopping node does not wait for them. */
+static void sweep_lane(struct redis_lane *lane)
+{
+    const struct redis_context *context = lane->all->context;
+    list_for_each (it, next, &lane->parts) {
+        struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (p->conn->closed && (context->closing || part_is_long(p))) {
+            abandon_part(lane, p);
+        } else if (p->deadline_ms <= context->now_ms && !(part_is_long(p) && p->state == REDIS_PART_SENT)) {
+            fail_late_part(lane, p);
+        }
+    }
+}
+
+void redis_lanes_turn(struct redis_lanes *all)
+{
+    bool sweeps = all->sweep_ms <= all->context->now_ms;
+    if (sweeps) {
+        all->sweep_ms = all->context->now_ms + LANE_SWEEP_MS;
+    }
+    for (uint32_t i = 0; all->parts_n > 0 && i < all->context->config.group_count; i++) {
+        struct redis_lane *lane = &all->lanes[i];
+        if (sweeps) {
+            sweep_lane(lane);
+        }
+        if (!list_empty(&lane->parts)) {
+            advance_lane(lane);
+        }
+    }
+}
+
+uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
+{
+    uint64_t now_ms = all->context->now_ms, wake_ms = all->parts_n > 0 ? all->sweep_ms : UINT64_MAX;
+    for (uint32_t i = 0; all->parts_n > 0 && i < all->context->config.group_count; i++) {
+        const struct redis_lane *lane = &all->lanes[i];
+        if (lane->in_state[REDIS_PART_UNSENT] + lane->in_state[REDIS_PART_DOUBTFUL] == 0) {
+            continue;
+        }
+        if (lane->retry_ms > now_ms) {
+            wake_ms = lane->retry_ms < wake_ms ? lane->retry_ms : wake_ms;
+        } else if (lane->due) {
+            return now_ms;
+        }
+    }
+    return wake_ms;
+}
+
+void redis_lanes_init(struct redis_lanes *all, struct redis_context *context)
+{
+    *all = (struct redis_lanes){
+        .context = context, .lanes = xcalloc(context->config.group_count, sizeof *all->lanes)};
+    all->last_id = redis_next_random(context) >> 24; /* so that no answer to an earlier process fits */
+    for (uint32_t i = 0; i < context->config.group_count; i++) {
+        all->lanes[i] = (struct redis_lane){.all = all, .group = i};
+        list_init(&all->lanes[i].parts);
+        list_init(&all->lanes[i].numbered);
+    }
+}
+
+void redis_lanes_deinit(struct redis_lanes *all)
+{
+    CHECK(all->parts_n == 0);
+    hash_table_deinit(&all->by_id);
+    buf_deinit(&all->body);
+    free(all->lanes);
+}

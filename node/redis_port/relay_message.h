@@ -1,0 +1,66 @@
+/* The messages between a front and a back (README.md), and their encoding. Pure.
+ *
+ *   message   count of numbers; the numbers, in the order of struct relay_message; user; versions; body
+ *   body      of RELAY_RUN: count of commands; for each its database, its count of arguments, the arguments;
+ *             count of watched keys; for each the key and its version
+ *
+ * Counts and numbers are varints. Bytes follow their length, except that the body is the rest of the message.
+ * Missing numbers are 0 and further numbers are ignored, so a later release can add some. */
+#ifndef WB_NODE_RELAY_MESSAGE_H
+#define WB_NODE_RELAY_MESSAGE_H
+
+#include "node/redis_port/commands/client.h"
+#include "proto/base/buf.h"
+
+enum relay_kind {
+    /* From the back. */
+    RELAY_DONE,     /* the body is the reply for the client */
+    RELAY_NOT_RUN,  /* the command has written nothing, and never will; it may be sent again */
+    RELAY_IN_DOUBT, /* the back cannot tell whether the command will take effect */
+    /* From the front, which gets one of the answers above. */
+    RELAY_RUN,
+    RELAY_QUESTION, /* what has become of the RELAY_RUN with this session and sequence? */
+    RELAY_OPEN_SESSION,
+    /* From the front, without an answer. */
+    RELAY_CLIENT_GONE,  /* end the walks and the waits for the flush of this client */
+    RELAY_SCRIPT,       /* store the script in the body; `flag` says that it is from SCRIPT LOAD */
+    RELAY_SCRIPT_FLUSH, /* drop all scripts */
+    RELAY_KINDS,
+};
+
+struct relay_message {
+    uint64_t kind; /* enum relay_kind */
+    uint64_t id;   /* chosen by the front; an answer repeats it */
+    uint64_t flag; /* RELAY_DONE: the command has written */
+    /* Answers. `status` is the enum status of the group, or NOT_LEADER if no group has decided the reply. */
+    uint64_t status, disk_us, quorum_us, database_us;
+    /* Exactly once, see struct group_once; session 0: the command writes nothing. An answer to
+     * RELAY_OPEN_SESSION has the new session. */
+    uint64_t session, sequence, first_awaited;
+    /* Requests. */
+    uint64_t group, timeout_ms;
+    uint64_t client;       /* the id of the connection at the front */
+    uint64_t protocol;     /* 2 or 3 */
+    struct bytes user;     /* empty: the client has not logged in, or the front has no users */
+    struct bytes versions; /* an answer to WATCH: 8 bytes, little endian, for each key in sorted order */
+    struct bytes body;
+};
+
+/* Append all of @m but its body, which must follow. */
+void relay_message_encode_head(const struct relay_message *m, struct buf *out);
+/* *@out borrows from @frame. False: @frame is malformed, or has an unknown kind. */
+bool relay_message_decode(struct bytes frame, struct relay_message *out);
+
+/* The body of RELAY_RUN. Keys have the prefix of their database. `redis_queued.command` is not used. */
+struct relay_commands {
+    struct redis_queued command;
+    /* Only for EXEC. */
+    struct redis_queued *queue;
+    struct redis_watched *watched;
+};
+
+void relay_commands_encode(const struct relay_commands *commands, struct buf *out);
+/* *@out borrows from @body and lives in @arena. False: @body is malformed. */
+bool relay_commands_decode(struct bytes body, struct arena *arena, struct relay_commands *out);
+
+#endif
