@@ -1,5 +1,5 @@
-# The programs around a cluster: wbclient (command line), wbbench (load), wbdemo (what tools/quickstart
-# shows). The programs land at the top of the build folder, where the scripts look for them.
+# The programs around a cluster: wbclient (command line), wbbench (load), wbdev (development server), wbdemo
+# (what tools/quickstart shows). They land at the top of the build folder, where the scripts look for them.
 function(wb_program NAME)
   add_executable(${NAME} ${ARGN})
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
@@ -7,6 +7,7 @@ endfunction()
 
 add_subdirectory(wbbench)
 add_subdirectory(wbclient)
+add_subdirectory(wbdev)
 
 wb_core(wbdemo_core wbdemo/ledger.c)
 target_link_libraries(wbdemo_core PUBLIC proto_core)
@@ -26,6 +27,8 @@ if(BUILD_TESTING)
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_maps_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME wbbench_cluster
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbbench_test ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster
+  add_test(NAME readme_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/readme_test)
+  set_tests_properties(readme_test PROPERTIES SKIP_RETURN_CODE 77)
+  set_tests_properties(wbclient_transcript wbclient_bulk wbclient_maps wbbench_cluster readme_test
                        PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
 endif()

@@ -15,7 +15,7 @@ add_custom_command(
   OUTPUT ${out}/stamp
   COMMAND ${PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/manuals/generate.py ${CMAKE_BINARY_DIR} ${out}
   COMMAND ${CMAKE_COMMAND} -E touch ${out}/stamp
-  DEPENDS wbnode wbclient wbbench ${generator}
+  DEPENDS wbnode wbclient wbbench wbdev ${generator}
           ../../node/wbnode.conf.example ../../rpc/client/wbcache.h ../../docs/install.md
   COMMENT "Generating man pages and completion" VERBATIM)
 add_custom_target(manuals ALL DEPENDS ${out}/stamp)
@@ -41,6 +41,7 @@ function(wb_install_completion PROGRAM COMPONENT)
   install(FILES ${out}/zsh/_${PROGRAM} DESTINATION ${CMAKE_INSTALL_DATADIR}/${zsh_dir} COMPONENT ${COMPONENT})
 endfunction()
 wb_install_completion(wbnode server)
+wb_install_completion(wbdev server)
 wb_install_completion(wbclient client)
 wb_install_completion(wbbench client)
 install(CODE "set(WB_SBINDIR \"${CMAKE_INSTALL_SBINDIR}\")" CODE "set(WB_UNITDIR ${unit_dir})"

@@ -133,7 +133,9 @@ static void print_writes(const struct writer_report *r)
             worst = r->pause_ms[g];
         }
     }
-    printf("  the other groups' longest pause was %.2f s\n", (double)worst / 1000);
+    if (r->group_count > 1) {
+        printf("  the other groups' longest pause was %.2f s\n", (double)worst / 1000);
+    }
 }
 
 static bool wait_for_flush(const char *cluster)

@@ -592,9 +592,9 @@ TEST(example_file_loads_and_shows_all_defaults)
     enum status status = load_text(text, &d, errmsg, sizeof errmsg);
     assert_string_equal(errmsg, "");
     assert_int_equal(status, STATUS_OK);
-    assert_int_equal(shown, 60); /* all options but the three that must be given */
+    assert_int_equal(shown, 59); /* all options but the five that the example sets */
     struct config plain;
-    assert_int_equal(load_text(GOOD, &plain, errmsg, sizeof errmsg), STATUS_OK);
+    assert_int_equal(load_text(GOOD "groups = 1\n", &plain, errmsg, sizeof errmsg), STATUS_OK);
     assert_string_equal(d.cluster, plain.cluster);
     assert_string_equal(d.schema, plain.schema);
     assert_int_equal(d.groups, plain.groups);

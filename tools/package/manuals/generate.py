@@ -15,6 +15,7 @@ PAGES = {  # the component that installs it, and its summary
     "wbcache.7": ("doc", "install and start a replicated write-behind cache for PostgreSQL"),
     "wbnode.8": ("server", "run a node of a wbcache cluster"),
     "wbnode.conf.5": ("server", "the configuration of a wbcache node"),
+    "wbdev.1": ("server", "run a wbcache cluster for development and tests"),
     "wbclient.1": ("client", "read, write and operate a wbcache cluster"),
     "wbbench.1": ("client", "put load on a wbcache cluster and measure it"),
     "libwbcache.3": ("development", "the C client library of wbcache"),
@@ -131,7 +132,7 @@ def write_completion(program, help_text, commands):
     for text in (help_text, *commands.values()):
         for option, value in re.findall(r"(?m)^(--[a-z-]+) (\S+)", "\n".join(terms(text))):
             choices = value.replace("|", " ") if "|" in value else ""
-            values[option] = "files=yes" if value == "FILE" else f"offer='{choices}'"
+            values[option] = "files=yes" if value in ("FILE", "FOLDER") else f"offer='{choices}'"
     for short, option in re.findall(r"(-\w), (--[a-z-]+) [A-Z]", help_text):
         values[short] = values[option]
     fields = {
@@ -158,6 +159,7 @@ def write_program(page, commands):
 
 
 write_program("wbnode.8", {})
+write_program("wbdev.1", {})
 write_program("wbclient.1", {name: run("wbclient", "help", name)
                              for name in re.findall(r"(?m)^  (\S+)", run("wbclient", "help"))})
 write_program("wbbench.1", {name: run("wbbench", name, "--help")

@@ -1,0 +1,8 @@
+wb_program(wbdev child.c folder.c main.c nodes.c postgres.c schema.c)
+target_link_libraries(wbdev PRIVATE wbcache_static proto_shell PkgConfig::PQ PkgConfig::JANSSON)
+install(TARGETS wbdev RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT server)
+
+if(BUILD_TESTING)
+  add_test(NAME wbdev_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbdev_test.py)
+  set_tests_properties(wbdev_test PROPERTIES LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
+endif()

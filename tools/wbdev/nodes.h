@@ -1,0 +1,31 @@
+/* The cluster of wbdev: one group on three nodes. A single voter is refused (docs/architecture.md), and with
+ * two the status always warns. Clients are told the ports of node 1. All functions complain on failure. */
+#ifndef WB_TOOLS_WBDEV_NODES_H
+#define WB_TOOLS_WBDEV_NODES_H
+
+#include "rpc/client/wbcache.h"
+#include "tools/wbdev/child.h"
+#include "tools/wbdev/folder.h"
+#include "tools/wbdev/wbdev.h"
+
+enum { NODES = 3, CLUSTER_ID_CHARS = 32 };
+
+struct nodes {
+    struct child processes[NODES];
+    struct wbcache *cache;
+    char cluster_id[CLUSTER_ID_CHARS + 1]; /* set by nodes_start */
+};
+
+/* Does @folder have the nodes' data from an earlier run? */
+bool nodes_have_data(const struct folder *folder);
+/* Start the nodes, and wait until they serve clients and hold the fence of @database. A signal to stop is a
+ * failure. */
+bool nodes_start(struct nodes *nodes, const struct settings *settings, const struct folder *folder,
+    const char *database, bool adopt);
+bool nodes_run(struct nodes *nodes);
+/* Wait until PostgreSQL has all writes. @kept: the nodes' folders will be kept. */
+bool nodes_flush(struct nodes *nodes, bool kept);
+/* Stop what runs, also after a failed start. */
+void nodes_stop(struct nodes *nodes);
+
+#endif

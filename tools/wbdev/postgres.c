@@ -1,0 +1,158 @@
+/* Makes, starts and stops the private PostgreSQL.
+ *
+ * PostgreSQL refuses to run as root, and its own user may be unable to reach a folder of root's. So its
+ * programs get their folder as an open descriptor, CHILD_FOLDER. The server has a password, because a
+ * superuser of the database can run programs as the server's user. */
+#include "tools/wbdev/postgres.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <inttypes.h>
+#include <libpq-fe.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "proto/base/clock.h"
+#include "tools/wbdev/wbdev.h"
+
+enum { PASSWORD_CHARS = 32, LONG_PATH = PATH_MAX + 32 };
+
+/* Find the folder of PostgreSQL's programs: $WBCACHE_PG_BINDIR, Debian's newest version, or one in PATH. */
+static bool find_postgres_programs(char out[PATH_MAX])
+{
+    out[0] = '\0';
+    const char *folders = getenv("WBCACHE_PG_BINDIR");
+    glob_t found;
+    if (folders == NULL || folders[0] == '\0') {
+        folders = getenv("PATH");
+        if (glob("/usr/lib/postgresql/[1-9][0-9]/bin/initdb", 0, NULL, &found) == 0) {
+            const char *newest = found.gl_pathv[found.gl_pathc - 1];
+            snprintf(out, PATH_MAX, "%.*s", (int)(strrchr(newest, '/') - newest), newest);
+            globfree(&found);
+            return true;
+        }
+    }
+    while (folders != NULL && folders[0] != '\0') {
+        int length = (int)strcspn(folders, ":");
+        char initdb[LONG_PATH];
+        snprintf(initdb, sizeof initdb, "%.*s/initdb", length, folders);
+        if (access(initdb, X_OK) == 0 && realpath(initdb, out) != NULL) {
+            *strrchr(out, '/') = '\0';
+            return true;
+        }
+        folders += length + strspn(folders + length, ":");
+    }
+    return complain(
+        "PostgreSQL's initdb was not found. Install the package postgresql, set WBCACHE_PG_BINDIR "
+        "to the folder of initdb, or name a database with --database");
+}
+
+static bool give_to_user(const char *path, const struct passwd *user)
+{
+    if (user != NULL && lchown(path, user->pw_uid, user->pw_gid) != 0) {
+        return complain("cannot give %s to the user %s: %s", path, user->pw_name, strerror(errno));
+    }
+    return true;
+}
+
+static bool write_new_password(const char *path)
+{
+    uint64_t random[2];
+    random_bytes(random, sizeof random);
+    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (fd < 0 || dprintf(fd, "%016" PRIx64 "%016" PRIx64 "\n", random[0], random[1]) < 0 || close(fd) != 0) {
+        return complain("cannot write %s: %s", path, strerror(errno));
+    }
+    return true;
+}
+
+static bool make_postgres_url(struct postgres *pg, const char *password_file, unsigned port)
+{
+    char password[PASSWORD_CHARS + 1] = "";
+    FILE *file = fopen(password_file, "re");
+    if (file == NULL) {
+        return complain("cannot read %s: %s", password_file, strerror(errno));
+    }
+    password[fread(password, 1, PASSWORD_CHARS, file)] = '\0';
+    fclose(file);
+    snprintf(pg->url, sizeof pg->url, "postgresql://wbcache:%s@127.0.0.1:%u/postgres?sslmode=disable",
+        password, port);
+    return true;
+}
+
+static bool run_initdb(struct child *initdb, const char *programs, const char *password_file)
+{
+    if (mkdir(initdb->folder, 0700) != 0 && errno != EEXIST) {
+        return complain("cannot make the folder %s: %s", initdb->folder, strerror(errno));
+    }
+    if (!write_new_password(password_file) || !give_to_user(password_file, initdb->user) ||
+        !give_to_user(initdb->folder, initdb->user)) {
+        return false;
+    }
+    char program[LONG_PATH];
+    snprintf(program, sizeof program, "%s/initdb", programs);
+    initdb->input = password_file;
+    child_start(initdb,
+        (const char *[]){program, "--pgdata", CHILD_FOLDER, "--username=wbcache", "--auth=scram-sha-256",
+            "--pwfile=/dev/stdin", "--encoding=UTF8", "--locale=C", "--no-sync", NULL});
+    initdb->input = NULL;
+    while (child_runs(initdb)) {
+        if (child_await_signal(1000, NULL)) {
+            return complain("interrupted");
+        }
+    }
+    return initdb->exit_code == 0 || child_report_end(initdb, "initdb");
+}
+
+static bool run_postgres(struct postgres *pg, const char *programs, unsigned port)
+{
+    char program[LONG_PATH], port_option[32];
+    snprintf(program, sizeof program, "%s/postgres", programs);
+    snprintf(port_option, sizeof port_option, "--port=%u", port);
+    child_start(&pg->process, (const char *[]){program, "-D", CHILD_FOLDER, port_option,
+                                  "--listen_addresses=127.0.0.1", "--unix_socket_directories=", NULL});
+    while (PQping(pg->url) != PQPING_OK) {
+        if (child_await_signal(10, NULL)) {
+            return complain("interrupted");
+        }
+        if (!child_runs(&pg->process)) {
+            return child_report_end(&pg->process, "PostgreSQL");
+        }
+    }
+    return true;
+}
+
+bool postgres_start(struct postgres *pg, const struct folder *folder, unsigned port)
+{
+    char programs[PATH_MAX], data[LONG_PATH], version_file[LONG_PATH], password_file[LONG_PATH];
+    if (!find_postgres_programs(programs)) {
+        return false;
+    }
+    snprintf(data, sizeof data, "%s/postgres", folder->path);
+    snprintf(version_file, sizeof version_file, "%s/postgres/PG_VERSION", folder->path);
+    snprintf(password_file, sizeof password_file, "%s/postgres.password", folder->path);
+    struct child *process = &pg->process;
+    snprintf(process->log, sizeof process->log, "%s/postgres.log", folder->path);
+    process->orphan_signal = SIGQUIT;
+    if (geteuid() == 0) {
+        process->user = getpwnam("postgres");
+        if (process->user == NULL) {
+            process->user = getpwnam("nobody");
+        }
+    }
+    process->folder = data;
+    bool ok = (access(version_file, F_OK) == 0 || run_initdb(process, programs, password_file)) &&
+              make_postgres_url(pg, password_file, port) && run_postgres(pg, programs, port);
+    process->folder = NULL;
+    return ok;
+}
+
+void postgres_stop(struct postgres *pg, bool keep_data)
+{
+    child_signal(&pg->process, keep_data ? SIGINT : SIGQUIT);
+    child_finish(&pg->process);
+}

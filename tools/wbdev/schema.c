@@ -1,0 +1,99 @@
+/* The queries about the owner of the cache's schema. */
+#include "tools/wbdev/schema.h"
+
+#include <string.h>
+
+#include "proto/base/buf.h"
+#include "tools/wbdev/wbdev.h"
+
+/* Run @sql with the schema's name in place of each '@'. *@yes: the last statement has returned true. */
+static bool ask_about_schema(struct schema *schema, const char *sql, bool *yes)
+{
+    struct buf text = {0};
+    for (const char *c = sql; *c != '\0'; c++) {
+        if (*c == '@') {
+            buf_printf(&text, "\"%s\"", schema->name);
+        } else {
+            buf_append_u8(&text, (uint8_t)*c);
+        }
+    }
+    buf_append_u8(&text, 0);
+    PGresult *result = PQexec(schema->connection, (const char *)text.data);
+    buf_deinit(&text);
+    bool ok = PQresultStatus(result) == PGRES_TUPLES_OK;
+    *yes = ok && strcmp(PQgetvalue(result, 0, 0), "t") == 0;
+    PQclear(result);
+    return ok || complain("cannot use the schema %s: %sChoose another with --schema, or another --database",
+                     schema->name, PQerrorMessage(schema->connection));
+}
+
+static bool connect_to_given_database(struct schema *schema, const char *database)
+{
+    /* libpq's message about the syntax could quote a part of the password. */
+    PQconninfoOption *options = PQconninfoParse(database, NULL);
+    if (options == NULL) {
+        return complain("--database wants a connection string, such as postgresql://USER:PASSWORD@HOST/NAME "
+                        "or 'host=HOST dbname=NAME'");
+    }
+    PQconninfoFree(options);
+    schema->connection =
+        PQconnectdbParams((const char *[]){"connect_timeout", "application_name", "dbname", NULL},
+            (const char *[]){"5", "wbdev", database, NULL}, 1);
+    if (PQstatus(schema->connection) != CONNECTION_OK) {
+        return complain(
+            "cannot connect to PostgreSQL: %sCorrect --database, or leave it out to get a private "
+            "PostgreSQL",
+            PQerrorMessage(schema->connection));
+    }
+    return true;
+}
+
+bool schema_open(struct schema *schema, const char *database, const char *name)
+{
+    *schema = (struct schema){.name = name, .owner = SCHEMA_UNUSED};
+    bool locked, used, marked = false;
+    if (!connect_to_given_database(schema, database) ||
+        !ask_about_schema(schema, "SELECT pg_try_advisory_lock(hashtextextended('wbdev @', 0))", &locked)) {
+        return false;
+    }
+    if (!locked) {
+        return complain("another wbdev uses the schema %s. Stop that one, or choose another --schema", name);
+    }
+    if (!ask_about_schema(schema, "SELECT to_regclass('@.flush_state') IS NOT NULL", &used) ||
+        (used && !ask_about_schema(schema, "SELECT EXISTS (SELECT FROM @.flush_state)", &used)) ||
+        (used && !ask_about_schema(schema, "SELECT to_regclass('@.wbdev') IS NOT NULL", &marked)) ||
+        (marked &&
+            !ask_about_schema(schema,
+                "SELECT bool_and(cluster_id IN (SELECT w.cluster_id FROM @.wbdev w)) FROM @.flush_state",
+                &marked))) {
+        return false;
+    }
+    if (used) {
+        schema->owner = marked ? SCHEMA_OF_WBDEV : SCHEMA_OF_ANOTHER;
+    }
+    return true;
+}
+
+bool schema_mark(struct schema *schema, const char *cluster_id)
+{
+    char sql[256];
+    snprintf(sql, sizeof sql, "SELECT bool_and(cluster_id = '%s') FROM @.flush_state", cluster_id);
+    bool own;
+    if (!ask_about_schema(schema, sql, &own)) {
+        return false;
+    }
+    if (!own) {
+        return complain("the schema %s is not that of the nodes in --data: delete the folders node-* there",
+            schema->name);
+    }
+    snprintf(sql, sizeof sql,
+        "SET client_min_messages = warning; CREATE TABLE IF NOT EXISTS @.wbdev (cluster_id uuid PRIMARY KEY);"
+        "DELETE FROM @.wbdev; INSERT INTO @.wbdev VALUES ('%s') RETURNING true",
+        cluster_id);
+    return ask_about_schema(schema, sql, &own);
+}
+
+void schema_close(struct schema *schema)
+{
+    PQfinish(schema->connection);
+}

@@ -1,0 +1,25 @@
+/* Whose is the cache's schema? Without --data, each run is a new cluster, which must adopt the schema of the
+ * run before, but never that of a real cluster. So wbdev writes its cluster's id into the table `wbdev` of
+ * the schema, and adopts only if the fence rows still have that id. All functions complain on failure. */
+#ifndef WB_TOOLS_WBDEV_SCHEMA_H
+#define WB_TOOLS_WBDEV_SCHEMA_H
+
+#include <libpq-fe.h>
+#include <stdbool.h>
+
+enum schema_owner { SCHEMA_UNUSED, SCHEMA_OF_WBDEV, SCHEMA_OF_ANOTHER };
+
+struct schema {
+    const char *name; /* has only lower case letters, digits and '_' */
+    PGconn *connection;
+    enum schema_owner owner;
+};
+
+/* Connect to @database, keep other wbdevs away from the schema until schema_close, and find the owner. */
+bool schema_open(struct schema *schema, const char *database, const char *name);
+/* Record @cluster_id, in hexadecimal digits, as wbdev's. Fails if the fence rows have another id. */
+bool schema_mark(struct schema *schema, const char *cluster_id);
+/* Also after a failure, or without schema_open if @schema is zeroed. */
+void schema_close(struct schema *schema);
+
+#endif

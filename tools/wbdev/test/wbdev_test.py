@@ -1,0 +1,206 @@
+#!/usr/bin/python3
+"""wbdev with real nodes and a real PostgreSQL. The programs are in $WBCACHE_BUILD.
+Usage: wbdev_test.py [-k PART_OF_A_NAME]. The default ports are tested by tools/test/readme_test."""
+import json
+import os
+import pwd
+import select
+import shutil
+import signal
+import socket
+import subprocess
+import tempfile
+import time
+import unittest
+import urllib.request
+from pathlib import Path
+
+import redis
+import redis.cluster
+
+PATIENCE_S = 120
+ROOT = Path(tempfile.mkdtemp())
+WBDEV = [ROOT / "bin/wbdev", "--free-ports"]
+
+
+def setUpModule():
+    """Copies of the programs, laid out as in a prefix, which every user can run."""
+    unittest.addModuleCleanup(shutil.rmtree, ROOT)
+    ROOT.chmod(0o755)
+    for path in ("bin/wbdev", "bin/wbclient", "sbin/wbnode"):
+        (ROOT / path).parent.mkdir(exist_ok=True)
+        shutil.copy(Path(os.environ["WBCACHE_BUILD"], Path(path).name), ROOT / path)
+        (ROOT / path).parent.chmod(0o755)
+        (ROOT / path).chmod(0o755)
+
+
+def sql(database, statement):
+    return subprocess.check_output(["psql", "-XAtq", database, "-c", statement], text=True).strip()
+
+
+def row(database, key, schema="wb"):
+    return sql(database, f"SELECT convert_from(value, 'UTF8') FROM {schema}.entry WHERE key = '{key}'")
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + PATIENCE_S
+    while not condition():
+        assert time.monotonic() < deadline, "waited in vain"
+        time.sleep(0.02)
+
+
+class Server:
+    """A wbdev that is ready. Its TMPDIR is a folder of its own."""
+
+    def __init__(self, add_cleanup, *options, **popen):
+        self.tmp = Path(tempfile.mkdtemp(dir=ROOT))
+        self.tmp.chmod(0o777)
+        self.process = subprocess.Popen(
+            [*WBDEV, "--json", *options], env={**os.environ, "TMPDIR": str(self.tmp)}, text=True,
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True, **popen)
+        add_cleanup(self.stop)
+        line = self.process.stdout.readline()
+        assert line, self.process.stderr.read()
+        self.variables = json.loads(line)
+        self.database = self.variables["WBCACHE_DATABASE"]
+        self.redis = redis.Redis.from_url(self.variables["REDIS_URL"], decode_responses=True)
+        self.errors = None
+
+    def stop(self, number=signal.SIGTERM):
+        """Signals the process group, as a terminal does. Returns the exit code."""
+        if self.process.returncode is None:
+            os.killpg(self.process.pid, number)
+            self.errors = self.process.communicate(timeout=PATIENCE_S)[1]
+        return self.process.returncode
+
+    def client(self, *words):
+        subprocess.run([ROOT / "bin/wbclient", "--cluster", self.variables["WBCACHE_CLUSTER"], *words],
+                       check=True, stdout=subprocess.DEVNULL)
+
+    def children(self, name=""):
+        found = subprocess.check_output(["pgrep", "-P", str(self.process.pid), name], text=True)
+        return [int(pid) for pid in found.split()]
+
+
+class Test(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        """One server runs all the time. Its PostgreSQL is the given database of the others."""
+        cls.first = Server(cls.addClassCleanup)
+        cls.database = cls.first.database
+
+    def start(self, *options, **popen):
+        return Server(self.addCleanup, *options, **popen)
+
+    def run_wbdev(self, code, *options, **variables):
+        """Runs to its end, and leaves nothing. Returns what it has printed."""
+        with tempfile.TemporaryDirectory(dir=ROOT) as tmp:
+            done = subprocess.run([*WBDEV, *options], env={**os.environ, "TMPDIR": tmp, **variables},
+                                  text=True, capture_output=True, timeout=PATIENCE_S)
+            self.assertEqual(done.returncode, code, done.stderr)
+            self.assertEqual(os.listdir(tmp), [])
+        return done.stdout + done.stderr
+
+    def test_clients_find_a_cluster(self):
+        cache, variables = self.first.redis, self.first.variables
+        self.assertEqual(cache.pipeline().set("a", "1").incr("b").execute(), [True, 1])
+        host, port = variables["WBCACHE_REDIS"].split(":")
+        self.assertEqual(redis.cluster.RedisCluster(host, int(port)).get("a"), b"1")
+        self.first.client("flush")
+        self.assertEqual(row(variables["DATABASE_URL"], "a"), "1")
+        cache.pexpire("a", 1)
+        wait_until(lambda: row(self.database, "a") == "")
+        cache.flushdb()
+        self.assertIsNone(cache.get("b"))
+        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        with direct.open(f"http://{variables['WBCACHE_HTTP']}/ready") as answer:
+            self.assertEqual(answer.status, 200)
+
+    def test_a_signal_flushes_and_the_next_run_goes_on(self):
+        for count, number in enumerate((signal.SIGINT, signal.SIGTERM), 1):
+            server = self.start("--database", self.database, "--schema", "order")
+            server.client("flush", "set", "age=60s")
+            self.assertEqual(server.redis.incr("runs"), count)
+            self.assertNotEqual(row(self.database, "runs", '"order"'), str(count))
+            self.assertEqual(server.stop(number), 0, server.errors)
+            self.assertIn("not for production", server.errors)
+            self.assertEqual(row(self.database, "runs", '"order"'), str(count))
+            self.assertEqual(os.listdir(server.tmp), [])
+
+    def test_a_refused_write_is_reported_and_another_cluster_is_left_alone(self):
+        options = ("--database", self.database, "--schema", "real", "--data", ROOT / "real")
+        server = self.start(*options)
+        sql(self.database, "ALTER TABLE real.entry ADD CHECK (key <> 'bad')")
+        server.redis.set("bad", "1")
+        self.assertEqual(server.stop(), 1)
+        self.assertIn("keys that PostgreSQL lacks: 1 ", server.errors)
+
+        # The rows are as another cluster leaves them that has adopted the schema, or has made it.
+        sql(self.database, "UPDATE real.flush_state SET cluster_id = gen_random_uuid()")
+        fence = sql(self.database, "TABLE real.flush_state")
+        self.assertIn("delete the folders node-*", self.run_wbdev(1, *options, "--", "true"))
+        self.assertIn("is left alone", self.run_wbdev(1, *options[:4], "--", "true"))
+        sql(self.database, "DROP TABLE real.wbdev")
+        self.assertIn("is left alone", self.run_wbdev(1, *options[:4], "--", "true"))
+        self.assertEqual(sql(self.database, "TABLE real.flush_state"), fence)
+
+    def test_data_is_kept_when_a_node_dies(self):
+        parent = Path(tempfile.mkdtemp(dir=ROOT))  # which PostgreSQL's user cannot enter
+        data = parent / "a \"b\" 'c' ${d}"
+        server = self.start("--data", data)
+        self.assertIn("another wbdev uses", self.run_wbdev(1, "--data", data))
+        server.client("flush", "pause")
+        server.redis.set("kept", "yes")
+        os.kill(server.children("wbnode")[0], signal.SIGKILL)
+        self.assertIn("wbnode has ended", server.process.communicate(timeout=PATIENCE_S)[1])
+        self.assertEqual(server.process.returncode, 1)
+
+        server = self.start("--data", data)
+        self.assertEqual(server.redis.get("kept"), "yes")
+        server.client("flush", "resume")
+        self.assertEqual(server.stop(), 0, server.errors)
+
+    def test_sigkill_leaves_nothing_of_an_ordinary_user(self):
+        nobody = pwd.getpwnam("nobody")
+        user = {"user": nobody.pw_uid, "group": nobody.pw_gid, "cwd": "/"} if os.getuid() == 0 else {}
+        server = self.start(**user)
+        self.assertEqual(server.redis.incr("n"), 1)
+        children = [os.pidfd_open(pid) for pid in server.children()]
+        self.assertEqual(len(children), 5)  # three nodes, PostgreSQL, and the folder's cleaner
+        server.stop(signal.SIGKILL)
+        for child in children:
+            self.assertTrue(select.select([child], [], [], PATIENCE_S)[0])
+        self.assertEqual(os.listdir(server.tmp), [])
+
+    def test_a_command_gets_the_addresses_and_gives_the_exit_code(self):
+        script = 'redis-cli -u "$REDIS_URL" set a 1 && "$0" --flushed set b 2 && exit 7'
+        self.run_wbdev(7, "--database", self.database, "--schema", "command", "--", "sh", "-c", script,
+                       ROOT / "bin/wbclient", WBCACHE_TLS="1")
+        self.assertEqual(row(self.database, "a", "command"), "1")
+
+    def test_sigterm_reaches_a_command(self):
+        server = self.start("--database", self.database, "--schema", "signal", "--", "sleep", "1000")
+        server.process.terminate()
+        server.process.communicate(timeout=PATIENCE_S)
+        self.assertEqual(server.process.returncode, 128 + signal.SIGTERM)
+
+    def test_errors_name_the_way_out(self):
+        busy = self.first.variables["WBCACHE_HTTP"].split(":")[1]
+        self.assertIn("Choose another with --http-port", self.run_wbdev(1, "--http-port", busy))
+        self.assertIn("Install the package postgresql", self.run_wbdev(1, WBCACHE_PG_BINDIR=str(ROOT)))
+        self.assertIn("new or empty folder", self.run_wbdev(1, "--data", ROOT))
+        self.assertIn("choose another --schema", self.run_wbdev(1, "--database", self.database))
+        said = self.run_wbdev(1, "--database", "password=top secret")
+        self.assertIn("wants a connection string", said)
+        self.assertNotIn("secret", said)
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            dsn = f"host=127.0.0.1 port={closed.getsockname()[1]}"
+            self.assertIn("Correct --database", self.run_wbdev(1, "--database", dsn))
+        for wrong in (["--port", "65536"], ["--port", "1x"], ["--schema", "a'b"], ["--schema", ""], ["true"],
+                      ["--database", ""], ["--port", busy, "--client-port", busy], ["--unknown"]):
+            self.run_wbdev(2, *wrong)
+
+
+if __name__ == "__main__":
+    unittest.main()

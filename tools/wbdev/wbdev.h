@@ -1,0 +1,36 @@
+/* What all parts of wbdev know: the settings of this run, and how to report a failure. */
+#ifndef WB_TOOLS_WBDEV_WBDEV_H
+#define WB_TOOLS_WBDEV_WBDEV_H
+
+#include <stdbool.h>
+
+/* Options can choose the ports before PORT_PEER. Those without a number are of node 1. */
+enum port {
+    PORT_PLAIN,
+    PORT_CLIENT,
+    PORT_HTTP,
+    PORT_CLUSTER,
+    PORT_POSTGRES,
+    PORT_PEER,
+    PORT_PEER_2,
+    PORT_CLIENT_2,
+    PORT_CLUSTER_2,
+    PORT_PEER_3,
+    PORT_CLIENT_3,
+    PORT_CLUSTER_3,
+    PORTS
+};
+
+struct settings {
+    unsigned ports[PORTS];
+    const char *database; /* the given connection string; NULL: start a private PostgreSQL */
+    const char *schema;
+    const char *data; /* the given folder; NULL: keep nothing */
+    bool json;
+    char **command; /* ends with NULL; NULL: none */
+};
+
+/* Print "wbdev: " and a line to standard error. Returns false. */
+bool complain(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+#endif
