@@ -17,6 +17,7 @@
 #include "node/process/listen.h"
 #include "node/process/node.h"
 #include "node/process/out_of_memory.h"
+#include "node/process/own_name.h"
 #include "node/process/service_manager.h"
 #include "proto/base/alloc.h"
 #include "rpc/server/http_server.h"
@@ -28,11 +29,13 @@ static const char help[] =
     "usage: wbnode --config FILE [--adopt] [--accept-loss] [--check] [--migration VERSION]\n"
     "       wbnode --config FILE --join ADDRESS [--id N]\n"
     "       wbnode --config FILE --rescue [--dry-run] [FOLDER...]\n"
+    "       wbnode --env [OPTION...]\n"
     "       wbnode --hash-password\n"
     "\n"
     "Runs one node of a wbcache cluster: a replicated write-behind cache in front of PostgreSQL.\n"
     "\n"
     "  -c, --config FILE  the configuration; wbnode.conf.example explains every option\n"
+    "      --env          take the configuration from the environment, in place of --config FILE\n"
     "      --check        check the configuration and its data folder, report the first error, and exit;\n"
     "                     it changes nothing, so the node may be running\n"
     "      --join ADDRESS\n"
@@ -56,14 +59,25 @@ static const char help[] =
     "      --version      print the version and the commit\n"
     "  -h, --help         print this help\n"
     "\n"
+    "With --env, each setting is a variable WBNODE_KEY, WBNODE_SECTION_KEY or WBNODE_SECTION_TITLE_KEY in\n"
+    "capitals, and a list has commas (docs/environment.md). For example:\n"
+    "\n"
+    "  WBNODE_NODES=a,b,c           the hosts of the nodes 1, 2 and 3, with the ports 7201, 7101 and 6380\n"
+    "  WBNODE_NODE_ID=ordinal       a number, or from the host name: wbcache-0 is node 1\n"
+    "  WBNODE_DATA_DIR=FOLDER       the key data_dir\n"
+    "  WBNODE_DATABASE_FILE=FILE    a file with the connection string; or WBNODE_DATABASE\n"
+    "  WBNODE_FLUSH_AGE_MS=100      the key age_ms of the section flush\n"
+    "  WBNODE_USER_APP_RIGHTS=read  the key rights of the section user \"app\"\n"
+    "\n"
     "SIGTERM and SIGINT stop the node cleanly: it hands leadership over first.\n"
-    "SIGHUP reloads the configuration (docs/operations.md).\n"
+    "SIGHUP reloads the configuration (docs/operations.md); with --env, the files that variables name.\n"
     "Logs go to standard error. The pages that they name, docs/*.md, are installed in share/doc/wbcache.\n"
     "Exit status: 0 stopped cleanly, 1 could not run, 2 wrong usage or configuration,\n"
     "3 this node was removed from the cluster, 4 --rescue has left keys unwritten.\n";
 
 struct arguments {
     const char *config;
+    bool env;
     bool check;
     bool rescue, dry_run;
     char **folders; /* to rescue */
@@ -88,14 +102,17 @@ static int print_password_hash(int argc)
 
 static const char *find_usage_mistake(const struct arguments *a)
 {
-    if (a->config == NULL || (a->n_folders > 0 && !a->rescue)) {
-        return "--config FILE is required, and takes no further arguments";
+    if (a->config != NULL && a->env) {
+        return "--env takes the place of --config: give one of them. A file can use variables as ${NAME}";
+    }
+    if ((a->config == NULL && !a->env) || (a->n_folders > 0 && !a->rescue)) {
+        return "--config FILE is required, or --env, and takes no further arguments";
     }
     if (!a->rescue) {
         return a->dry_run ? "--dry-run belongs to --rescue" : NULL;
     }
     if (a->check || a->migration != NULL || a->join != NULL || a->flags.adopt || a->flags.accept_loss) {
-        return "--rescue goes only with --config and --dry-run";
+        return "--rescue goes only with --config or --env, and --dry-run";
     }
     if (a->n_folders > LIMIT_NODES) {
         return "--rescue takes one folder for each node, and these are too many";
@@ -108,6 +125,7 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
 {
     enum {
         OPT_CHECK = 256,
+        OPT_ENV,
         OPT_ADOPT,
         OPT_ACCEPT_LOSS,
         OPT_RESCUE,
@@ -120,6 +138,7 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
     };
     static const struct option options[] = {
         {"config", required_argument, NULL, 'c'},
+        {"env", no_argument, NULL, OPT_ENV},
         {"check", no_argument, NULL, OPT_CHECK},
         {"join", required_argument, NULL, OPT_JOIN},
         {"id", required_argument, NULL, OPT_ID},
@@ -138,6 +157,9 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         switch (option) {
         case 'c':
             out->config = optarg;
+            break;
+        case OPT_ENV:
+            out->env = true;
             break;
         case OPT_CHECK:
             out->check = true;
@@ -263,7 +285,7 @@ enum { SIGNALS = sizeof handled_signals / sizeof handled_signals[0] };
 struct daemon {
     uv_loop_t loop;
     uv_signal_t signals[SIGNALS];
-    struct node *node; /* NULL during the start, while join_ask_nodes runs the loop */
+    struct node *node; /* NULL during the start, which runs the loop while it waits */
     bool reload_due;   /* SIGHUP arrived during the start */
     bool stopping;
     const struct logger *logger;
@@ -326,6 +348,10 @@ static bool start_node(
         /* This node was removed, and has a new folder or knows no nodes: exit now. Any other removed node
          * exits in node_start, which first marks the folder as removed. */
         node_exit_removed(d->logger);
+    }
+    ok = ok && own_name_wait(config, &d->loop, &d->stopping, d->logger, errmsg, sizeof errmsg);
+    if (d->stopping) {
+        return true;
     }
     if (ok && !prepare_files(config, d->logger)) {
         return false;
@@ -483,7 +509,9 @@ int main(int argc, char **argv)
     }
     struct config config;
     char errmsg[1024];
-    if (config_load(arguments.config, &config, errmsg, sizeof errmsg) != STATUS_OK) {
+    enum status loaded = arguments.env ? config_load_environment(environ, &config, errmsg, sizeof errmsg)
+                                       : config_load(arguments.config, &config, errmsg, sizeof errmsg);
+    if (loaded != STATUS_OK) {
         fprintf(stderr, "wbnode: %s\n", errmsg);
         return EXIT_USAGE;
     }

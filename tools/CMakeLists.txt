@@ -5,6 +5,7 @@ function(wb_program NAME)
   set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endfunction()
 
+add_subdirectory(containers)
 add_subdirectory(wbbench)
 add_subdirectory(wbclient)
 add_subdirectory(wbdev)

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,6 +47,7 @@ static const struct number_option numbers[] = {
     {TOP(node_id), NUMBER_COUNT, 0, 1, UINT32_MAX}, /* 0: not given */
     {TOP(groups), NUMBER_COUNT, 3, 1, LIMIT_GROUPS},
     {TOP(slow_request_ms), NUMBER_MS, 1000, 0, DAY_MS},
+    {TOP(name_wait_ms), NUMBER_MS, MINUTE_MS, 0, DAY_MS},
     {IN(raft, election_timeout_ms), NUMBER_MS, 300, 50, MINUTE_MS},
     {IN(raft, heartbeat_ms), NUMBER_MS, 50, 5, MINUTE_MS},
     {IN(raft, snapshot_log_bytes), NUMBER_SIZE, DERIVED, 4 * KIB, TIB},
@@ -129,6 +131,21 @@ _Static_assert(NUMBERS + TEXTS + ADDRESSES_MAX + 16 <= GIVEN_MAX, "room for ever
 
 /* ---- Callbacks that parse values ---- */
 
+/* node_id = ordinal: the id follows from the host name. */
+static int parse_ordinal(cfg_t *cfg, long *id)
+{
+    char host[HOST_NAME_MAX + 1] = "";
+    uint64_t ordinal;
+    if (gethostname(host, sizeof host) != 0 || !config_parse_ordinal(host, UINT32_MAX - 1, &ordinal)) {
+        return config_refuse(cfg,
+            "node_id is ordinal, but the host name \"%s\" does not end with - and a number, as wbcache-0 "
+            "does for node 1: change the host name, or set node_id to a number",
+            host);
+    }
+    *id = (long)ordinal + 1;
+    return 0;
+}
+
 static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *result)
 {
     const struct number_option *row = NULL;
@@ -140,6 +157,12 @@ static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, voi
     CHECK(row != NULL);
     if (config_given_twice(cfg, opt)) {
         return -1;
+    }
+    if (strcmp(opt->name, "node_id") == 0) {
+        reader_of(cfg)->node_id_line = cfg->line;
+        if (strcmp(text, "ordinal") == 0) {
+            return parse_ordinal(cfg, result);
+        }
     }
     bool size = row->kind == NUMBER_SIZE;
     uint64_t n;
@@ -155,9 +178,6 @@ static int parse_number_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, voi
             [NUMBER_SIZE] = " in bytes (or with KiB, MiB, GiB)"};
         return config_refuse(cfg, "%s must be a %s from %" PRIu64 " to %" PRIu64 "%s, not \"%s\"", opt->name,
             size ? "size" : "whole number", row->min, row->max, units[row->kind], config_shown(text));
-    }
-    if (strcmp(opt->name, "node_id") == 0) {
-        reader_of(cfg)->node_id_line = cfg->line;
     }
     *(long *)result = (long)n;
     return 0;
@@ -180,7 +200,7 @@ static int parse_text_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void 
 {
     const struct text_option *row = NULL;
     for (size_t i = 0; i < TEXTS; i++) {
-        if (strcmp(texts[i].name, opt->name) == 0) {
+        if (config_is_option(opt, texts[i].name)) {
             row = &texts[i];
         }
     }
@@ -188,15 +208,19 @@ static int parse_text_option(cfg_t *cfg, cfg_opt_t *opt, const char *text, void 
     if (config_given_twice(cfg, opt)) {
         return -1;
     }
+    text = config_resolve_secret(cfg, opt, text);
+    if (text == NULL) {
+        return -1;
+    }
     if (!row->good(text)) {
         return config_refuse(cfg, "%s must be %s, not \"%s\"", opt->name, row->must_be, config_shown(text));
     }
     char why[256];
-    if (strcmp(opt->name, "database") == 0 && !pg_dsn_check(text, why, sizeof why)) {
+    if (config_is_option(opt, "database") && !pg_dsn_check(text, why, sizeof why)) {
         return config_refuse(cfg, "database: %s%s", why,
             strstr(text, "\xc2\xa0") != NULL ? " (it has a no-break space: type its blanks again)" : "");
     }
-    if (strcmp(opt->name, "database") == 0) {
+    if (config_is_option(opt, "database")) {
         config_check_passfile(reader_of(cfg), cfg->line, text);
     }
     if (strcmp(opt->name, "data_dir") == 0 && !check_folder_name(cfg, text)) {
@@ -323,6 +347,7 @@ static cfg_t *create_config_parser(struct config_reader *reader)
     for (size_t i = 0; i < TEXTS; i++) {
         top[n++] = (cfg_opt_t)CFG_STR_CB(texts[i].name, texts[i].standard, CFGF_NONE, parse_text_option);
     }
+    top[n++] = (cfg_opt_t)CFG_STR_CB("database_file", NULL, CFGF_NONE, parse_text_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_few_nodes", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_flushdb", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("watch", cfg_false, CFGF_NONE, parse_bool_option);
@@ -386,12 +411,18 @@ static bool check_single_sections(struct config_reader *reader, cfg_t *cfg)
 static bool check_required_options(struct config_reader *reader, cfg_t *cfg, const struct config *c)
 {
     if (c->node_id == 0 && cfg_size(cfg, "node") > 0) {
-        return config_error(reader, cfg->line, "node_id is missing: which of the nodes is this one?");
+        return config_error(
+            reader, config_line_of(reader, "node_id"), "node_id is missing: which of the nodes is this one?");
+    }
+    char *database;
+    if (!config_get_secret(reader, cfg, "database", &database)) {
+        return false;
     }
     for (size_t i = 0; i < TEXTS; i++) {
-        if (cfg_getstr(cfg, texts[i].name) == NULL) {
-            return config_error(
-                reader, cfg->line, "%s is missing: it must be %s", texts[i].name, texts[i].must_be);
+        bool is_database = strcmp(texts[i].name, "database") == 0;
+        if ((is_database ? database : cfg_getstr(cfg, texts[i].name)) == NULL) {
+            return config_error(reader, config_line_of(reader, texts[i].name), "%s is missing: it must be %s",
+                texts[i].name, texts[i].must_be);
         }
     }
     return true;
@@ -402,7 +433,8 @@ static void read_text_options(cfg_t *cfg, struct config *out)
     out->cluster = xstrdup(cfg_getstr(cfg, "cluster"));
     out->join = cfg_getstr(cfg, "join")[0] != '\0' ? xstrdup(cfg_getstr(cfg, "join")) : NULL;
     out->data_dir = xstrdup(cfg_getstr(cfg, "data_dir"));
-    out->database = xstrdup(cfg_getstr(cfg, "database"));
+    const char *from_file = cfg_getstr(cfg, "database_file");
+    out->database = xstrdup(from_file != NULL ? from_file : cfg_getstr(cfg, "database"));
     out->schema = xstrdup(cfg_getstr(cfg, "schema"));
     out->log_level = (enum log_level)log_level_parse(cfg_getstr(cfg, "log_level"));
 }
@@ -479,23 +511,21 @@ static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config 
     return true;
 }
 
-enum status config_load(const char *path, struct config *out, char *errmsg, size_t len)
+/* Load the file @path; or, if @environment is not NULL, its variables, which messages then call @path. */
+static enum status load_from_source(const char *path, char *const *environment, uint64_t memory_bytes,
+    struct config *out, char *errmsg, size_t len)
 {
-    return config_load_for_memory(path, config_available_memory(""), out, errmsg, len);
-}
-
-enum status config_load_for_memory(
-    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
-{
-    struct config config = {0};
+    struct config config = {.from_environment = environment != NULL};
     struct config_reader reader = {
         .path = path, .errmsg = errmsg, .len = len, .config = &config, .memory_bytes = memory_bytes};
     struct buf text;
     buf_init(&text);
-    enum status status = read_config_file(&reader, &text);
+    enum status status = environment != NULL ? STATUS_OK : read_config_file(&reader, &text);
     if (status == STATUS_OK) {
         cfg_t *cfg = create_config_parser(&reader);
-        if (parse_config_text(&reader, cfg, &text) && read_config(&reader, cfg, &config)) {
+        bool parsed = environment != NULL ? config_read_variables(&reader, environment)
+                                          : parse_config_text(&reader, cfg, &text);
+        if (parsed && read_config(&reader, cfg, &config)) {
             config.path = xstrdup(path);
             config.warning = reader.warning;
             *out = config;
@@ -509,9 +539,37 @@ enum status config_load_for_memory(
     for (unsigned i = 0; i < reader.n_addresses; i++) {
         free(reader.addresses[i].text);
     }
+    for (unsigned i = 0; i < reader.n_places; i++) {
+        free(reader.places[i]);
+    }
+    free(reader.places);
     buf_deinit(&reader.secret);
     buf_deinit(&text);
     return status;
+}
+
+enum status config_load(const char *path, struct config *out, char *errmsg, size_t len)
+{
+    return config_load_for_memory(path, config_available_memory(""), out, errmsg, len);
+}
+
+enum status config_load_for_memory(
+    const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len)
+{
+    return load_from_source(path, NULL, memory_bytes, out, errmsg, len);
+}
+
+enum status config_load_environment(char *const *environment, struct config *out, char *errmsg, size_t len)
+{
+    return load_from_source("environment", environment, config_available_memory(""), out, errmsg, len);
+}
+
+enum status config_load_again(const struct config *old, struct config *out, char *errmsg, size_t len)
+{
+    if (old->from_environment) {
+        return config_load_environment(environ, out, errmsg, len);
+    }
+    return config_load(old->path, out, errmsg, len);
 }
 
 void config_deinit(struct config *config)

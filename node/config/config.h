@@ -1,5 +1,5 @@
 /* The configuration file of a node, read at its start and by a reload. wbnode.conf.example explains every
- * option; the format is that of libconfuse. */
+ * option; the format is that of libconfuse. Environment variables can take the place of the file. */
 #ifndef WB_NODE_CONFIG_H
 #define WB_NODE_CONFIG_H
 
@@ -93,7 +93,8 @@ struct config_key {
 enum { CONFIG_ADVICE_MAX = 8 };
 
 struct config {
-    char *path; /* of the configuration file */
+    char *path; /* of the configuration file; or "environment" */
+    bool from_environment;
     /* NULL, or "FILE:LINE: ..." of a mistake that --check and a reload refuse. A starting node only logs it,
      * because a cluster may already be running with this file. */
     char *warning;
@@ -113,6 +114,7 @@ struct config {
     char *schema;   /* a plain SQL identifier: lower case, needs no quotes */
     enum log_level log_level;
     unsigned slow_request_ms; /* 0: none is logged */
+    unsigned name_wait_ms;    /* how long a start waits for this node's own names to resolve */
     bool allow_flushdb;
     bool allow_few_nodes;
     bool quorum_reads;
@@ -140,6 +142,11 @@ enum status config_load(const char *path, struct config *out, char *errmsg, size
 /* Like config_load, for a process that may use @memory_bytes. */
 enum status config_load_for_memory(
     const char *path, uint64_t memory_bytes, struct config *out, char *errmsg, size_t len);
+/* Like config_load, from the variables WBNODE_* of @environment, which has the form of `environ`. Messages
+ * begin with "VARIABLE: " instead of "FILE:LINE: ". */
+enum status config_load_environment(char *const *environment, struct config *out, char *errmsg, size_t len);
+/* For a reload: like config_load, from the file of @old, or from this process's environment. */
+enum status config_load_again(const struct config *old, struct config *out, char *errmsg, size_t len);
 /* The least of the machine's memory and the limits of this process's cgroups; UINT64_MAX: not known. /proc
  * and /sys are looked for in @root, which is "" outside of tests. */
 uint64_t config_available_memory(const char *root);

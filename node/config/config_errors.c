@@ -1,13 +1,25 @@
-/* Errors, warnings and advice about a configuration. Each message names the file, the line and the cause. No
- * message shows any part of a password or secret. */
+/* Errors, warnings and advice about a configuration. Each message names the file and the line, or the
+ * variable, and the cause. No message shows any part of a password or secret. */
 #include <stdarg.h>
 #include <string.h>
 #include <strings.h>
 
 #include "node/config/config_internal.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 
 enum { MESSAGE_BYTES = 1024 };
+
+static void write_located(
+    const struct config_reader *reader, int line, const char *message, char *out, size_t len)
+{
+    if (reader->places != NULL) {
+        CHECK(line >= 1 && (unsigned)line <= reader->n_places);
+        snprintf(out, len, "%s: %s", reader->places[line - 1], message);
+    } else {
+        snprintf(out, len, "%s:%d: %s", reader->path, line, message);
+    }
+}
 
 /* If our own scan (config_text.h) found a mistake that explains the error, report that mistake instead. */
 static void set_first_error(struct config_reader *reader, int line, const char *format, va_list args)
@@ -23,8 +35,8 @@ static void set_first_error(struct config_reader *reader, int line, const char *
     }
     char message[MESSAGE_BYTES];
     vsnprintf(message, sizeof message, format, args);
-    snprintf(reader->errmsg, reader->len, "%s:%d: %s", reader->path, cause != NULL ? cause->line : line,
-        cause != NULL ? cause->message : message);
+    write_located(reader, cause != NULL ? cause->line : line, cause != NULL ? cause->message : message,
+        reader->errmsg, reader->len);
 }
 
 bool config_error(struct config_reader *reader, int line, const char *format, ...)
@@ -49,7 +61,7 @@ static char *locate_message(const struct config_reader *reader, int line, const 
 {
     char message[MESSAGE_BYTES], located[2 * MESSAGE_BYTES];
     vsnprintf(message, sizeof message, format, args);
-    snprintf(located, sizeof located, "%s:%d: %s", reader->path, line, message);
+    write_located(reader, line, message, located, sizeof located);
     return xstrdup(located);
 }
 

@@ -23,7 +23,7 @@ struct seen_address {
     int line;
 };
 
-/* The state while one file is read. */
+/* The state while one file, or the environment, is read. */
 struct config_reader {
     const char *path;
     cfg_t *root;
@@ -40,6 +40,10 @@ struct config_reader {
     unsigned n_addresses;
     const cfg_opt_t *given[GIVEN_MAX]; /* options that the file has set so far */
     unsigned n_given;
+    /* NULL for a file. For the environment: the names of variables, which messages show in place of the
+     * lines 1, 2, 3, ... Owned. */
+    char **places;
+    unsigned n_places;
 };
 
 /* A hidden option of every section, through which the callbacks find the struct config_reader. The file
@@ -73,6 +77,14 @@ bool config_is_given(const struct config_reader *reader, const cfg_opt_t *opt);
 /* Record that the file sets @opt. If it has set @opt before, report an error and return true: libconfuse
  * would silently use the last value. */
 bool config_given_twice(cfg_t *cfg, const cfg_opt_t *opt);
+
+/* ---- config_environment.c ---- */
+
+/* Set the options of reader.root from the variables WBNODE_* in @environment, in place of parsing a file. */
+bool config_read_variables(struct config_reader *reader, char *const *environment);
+/* The line for a mistake of the top-level @key that shows only after all options are read: the last line of a
+ * file, or one that stands for the key's variable. */
+int config_line_of(struct config_reader *reader, const char *key);
 
 /* ---- config_secrets.c ---- */
 

@@ -26,10 +26,15 @@ int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *res
             opt->name, text, opt->name, text);
     }
     for (unsigned i = 0; i < reader->n_addresses; i++) {
-        if (strcasecmp(reader->addresses[i].text, text) == 0) {
-            return config_refuse(
-                cfg, "%s \"%s\" is already in use, in line %d", opt->name, text, reader->addresses[i].line);
+        if (strcasecmp(reader->addresses[i].text, text) != 0) {
+            continue;
         }
+        int line = reader->addresses[i].line;
+        if (reader->places != NULL) {
+            return config_refuse(
+                cfg, "%s \"%s\" is already in use, in %s", opt->name, text, reader->places[line - 1]);
+        }
+        return config_refuse(cfg, "%s \"%s\" is already in use, in line %d", opt->name, text, line);
     }
     if (reader->n_addresses == ADDRESSES_MAX) {
         return config_refuse(cfg, "too many node sections: at most %d", LIMIT_NODES);
@@ -75,7 +80,7 @@ static bool read_node_sections(struct config_reader *reader, cfg_t *cfg, struct 
     return true;
 }
 
-static bool check_node_list(struct config_reader *reader, cfg_t *cfg, const struct config *c)
+static bool check_node_list(struct config_reader *reader, const struct config *c)
 {
     if (c->n_nodes == 0) {
         return true; /* the node gets the list from its cluster: see join.h */
@@ -85,12 +90,12 @@ static bool check_node_list(struct config_reader *reader, cfg_t *cfg, const stru
             "node_id is %" PRIu64 ", but there is no section node \"%" PRIu64 "\"", c->node_id, c->node_id);
     }
     if (c->n_nodes == 1) {
-        return config_error(reader, cfg->line,
+        return config_error(reader, config_line_of(reader, "nodes"),
             "one node is no cluster: describe 3 nodes, which may share a machine, or 2 with "
             "allow_few_nodes = true");
     }
     if (c->n_nodes == 2 && !c->allow_few_nodes) {
-        return config_error(reader, cfg->line,
+        return config_error(reader, config_line_of(reader, "nodes"),
             "2 nodes cannot survive the loss of one: describe at least 3 nodes, or set allow_few_nodes = "
             "true where losing data is acceptable");
     }
@@ -115,8 +120,8 @@ static bool read_listen_addresses(struct config_reader *reader, cfg_t *cfg, stru
         }
         if (port != CONFIG_HTTP && port != CONFIG_REDIS_PLAIN && out->n_nodes > 0 &&
             config_announced(config_self(out), port) == NULL) {
-            return config_error(reader, cfg->line, "%s needs a line %s = \"HOST:PORT\" in each node section",
-                name, config_port_name(port));
+            return config_error(reader, config_line_of(reader, name),
+                "%s needs a line %s = \"HOST:PORT\" in each node section", name, config_port_name(port));
         }
         char loopback[sizeof "127.0.0.1:65535"];
         snprintf(loopback, sizeof loopback, "127.0.0.1:%.5s", address);
@@ -126,9 +131,11 @@ static bool read_listen_addresses(struct config_reader *reader, cfg_t *cfg, stru
         for (enum config_port b = 0; out->listen[a] != NULL && b < CONFIG_PORTS; b++) {
             const char *other = config_listen_address(out, b);
             if (a != b && other != NULL && addresses_collide(out->listen[a], other)) {
-                return config_error(reader, cfg->line,
-                    "%s_listen \"%s\" is already in use, by the %s port on \"%s\"", config_port_name(a),
-                    out->listen[a], config_port_name(b), other);
+                char name[32];
+                snprintf(name, sizeof name, "%s_listen", config_port_name(a));
+                return config_error(reader, config_line_of(reader, name),
+                    "%s \"%s\" is already in use, by the %s port on \"%s\"", name, out->listen[a],
+                    config_port_name(b), other);
             }
         }
     }
@@ -137,7 +144,7 @@ static bool read_listen_addresses(struct config_reader *reader, cfg_t *cfg, stru
 
 bool config_read_nodes(struct config_reader *reader, cfg_t *cfg, struct config *out)
 {
-    return read_node_sections(reader, cfg, out) && check_node_list(reader, cfg, out) &&
+    return read_node_sections(reader, cfg, out) && check_node_list(reader, out) &&
            read_listen_addresses(reader, cfg, out);
 }
 

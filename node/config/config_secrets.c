@@ -76,7 +76,8 @@ bool config_get_secret(struct config_reader *reader, cfg_t *section, const char 
     snprintf(file_option, sizeof file_option, "%s" SUFFIX, name);
     char *direct = cfg_getstr(section, name), *from_file = cfg_getstr(section, file_option);
     if (direct != NULL && from_file != NULL) {
-        return config_error(reader, section->line, "%s and %s are both given: keep one", name, file_option);
+        int line = section == reader->root ? config_line_of(reader, name) : section->line;
+        return config_error(reader, line, "%s and %s are both given: keep one", name, file_option);
     }
     *out = direct != NULL ? direct : from_file;
     return true;

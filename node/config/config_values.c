@@ -49,6 +49,13 @@ bool config_parse_digits(const char *text, size_t len, uint64_t max, uint64_t *o
     return integer_parse_digits(bytes_of(text, len), max, out);
 }
 
+bool config_parse_ordinal(const char *host, uint64_t max, uint64_t *out)
+{
+    const char *end = strchrnul(host, '.');
+    const char *dash = memrchr(host, '-', (size_t)(end - host));
+    return dash != NULL && config_parse_digits(dash + 1, (size_t)(end - dash - 1), max, out);
+}
+
 bool config_parse_size(const char *text, uint64_t *out)
 {
     static const char *const units[] = {"", "KiB", "MiB", "GiB", "TiB"};

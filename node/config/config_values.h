@@ -31,6 +31,8 @@ enum host_kind config_host_kind(const char *text);
 
 /* Parse @len digits (at least one) into a number of at most @max. */
 bool config_parse_digits(const char *text, size_t len, uint64_t max, uint64_t *out);
+/* Parse the number behind the last '-' of a host name's first label: 2 for "wbcache-2.example.org". */
+bool config_parse_ordinal(const char *host, uint64_t max, uint64_t *out);
 /* Parse a size in bytes: digits, optionally followed by KiB, MiB, GiB or TiB, with or without a space. */
 bool config_parse_size(const char *text, uint64_t *out);
 

@@ -21,8 +21,9 @@ bool join_read_folder(struct config *config, struct data_dir_contents *out, char
     }
     if (config->n_nodes == 0 && config->join == NULL && out->copy.members.version == 0) {
         snprintf(errmsg, len,
-            "there is no node section: each node of a new cluster needs one. To join a running cluster, give "
-            "a member's peer address with --join, or as the key join");
+            "%s. To join a running cluster, give a member's peer address with --join, or as the key join",
+            config->from_environment ? "WBNODE_NODES is missing: a new cluster needs the hosts of its nodes"
+                                     : "there is no node section: each node of a new cluster needs one");
         return false;
     }
     config->node_id = config->node_id != 0 ? config->node_id : out->node_id;

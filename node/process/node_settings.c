@@ -266,7 +266,7 @@ static bool check_clients_accept(const struct node *n, struct reload *r)
 
 static bool reload_prepare(const struct node *n, struct reload *r)
 {
-    if (config_load(n->config->path, &r->config, r->error, sizeof r->error) != STATUS_OK) {
+    if (config_load_again(n->config, &r->config, r->error, sizeof r->error) != STATUS_OK) {
         return false;
     }
     if (r->config.warning != NULL) { /* refuse: an unclosed comment, for example, may hide users */

@@ -141,7 +141,7 @@ static struct relay_message part_request(const struct redis_part *p, enum relay_
         .client = p->conn->client->id};
 }
 
-static void number_write(struct redis_lane *lane, struct redis_part *p, struct relay_message *m)
+static void number_part(struct redis_lane *lane, struct redis_part *p, struct relay_message *m)
 {
     list_push_back(&lane->numbered, &p->numbered);
     m->session = p->session = lane->session;
@@ -166,7 +166,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
         m.user = bytes_from_text(user->name);
     }
     if (p->kind == REDIS_PART_WRITE) {
-        number_write(lane, p, &m);
+        number_part(lane, p, &m);
     }
     buf_clear(&all->body);
     relay_commands_encode(&p->commands, &all->body);

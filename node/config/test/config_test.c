@@ -592,7 +592,7 @@ TEST(example_file_loads_and_shows_all_defaults)
     enum status status = load_text(text, &d, errmsg, sizeof errmsg);
     assert_string_equal(errmsg, "");
     assert_int_equal(status, STATUS_OK);
-    assert_int_equal(shown, 59); /* all options but the five that the example sets */
+    assert_int_equal(shown, 59); /* all options but those that the example sets */
     struct config plain;
     assert_int_equal(load_text(GOOD "groups = 1\n", &plain, errmsg, sizeof errmsg), STATUS_OK);
     assert_string_equal(d.cluster, plain.cluster);
@@ -600,6 +600,7 @@ TEST(example_file_loads_and_shows_all_defaults)
     assert_int_equal(d.groups, plain.groups);
     assert_int_equal(d.log_level, plain.log_level);
     assert_int_equal(d.slow_request_ms, plain.slow_request_ms);
+    assert_int_equal(d.name_wait_ms, plain.name_wait_ms);
     assert_int_equal(d.allow_few_nodes, plain.allow_few_nodes);
     assert_int_equal(d.watch, plain.watch);
     assert_memory_equal(&d.raft, &plain.raft, sizeof d.raft);

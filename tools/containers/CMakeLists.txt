@@ -1,0 +1,6 @@
+if(BUILD_TESTING)
+  add_test(NAME containers_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/run build ${CMAKE_BINARY_DIR})
+  add_test(NAME image_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/image_test)
+  set_tests_properties(containers_test image_test PROPERTIES LABELS cluster SKIP_RETURN_CODE 77)
+  wb_long(image_test)
+endif()
