@@ -1,5 +1,6 @@
-/* The ports for Redis clients: the cluster port and the plain port. Commands with keys become transactions of their groups. This is the
- * only header of the port that the node needs; README.md lists the parts behind it. */
+/* The ports for Redis clients: the cluster port and the plain port. Commands with keys become transactions of
+ * their groups. This is the only header of the port that the node needs; README.md lists the parts behind
+ * it. */
 #ifndef WB_NODE_REDIS_PORT_H
 #define WB_NODE_REDIS_PORT_H
 

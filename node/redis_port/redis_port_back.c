@@ -27,7 +27,7 @@ struct back_client {
 struct back_request {
     struct redis_envelope envelope; /* a question and a new session use only its reply, `once` and `status` */
     struct redis_back *back;
-    struct list link; /* in redis_back.running, .answered or .spare */
+    struct list link; /* in one of the lists of redis_back */
     enum relay_kind kind;
     uint64_t node_id; /* 0: the connection has ended, and nobody gets the answer */
     uint64_t id;
@@ -103,7 +103,7 @@ static void queue_back_answer(struct resp_request *request)
 {
     struct back_request *b = list_entry(request, struct back_request, envelope.request);
     list_remove(&b->link);
-    list_push_back(&b->back->answered, &b->link);
+    list_push_back(b->envelope.wrote ? &b->back->written : &b->back->answered, &b->link);
 }
 
 static struct back_request *create_back_request(
@@ -126,6 +126,7 @@ static struct back_request *create_back_request(
         .protocol = (unsigned)m->protocol,
         .group = (uint32_t)m->group,
         .deadline_ms = now_us / 1000 + m->timeout_ms,
+        .waited_ms = m->waited_ms,
         .once = {m->session, m->sequence, m->first_awaited, &e->request.reply, m->kind == RELAY_QUESTION},
         .status = STATUS_NOT_LEADER};
     b->back = back;
@@ -252,13 +253,12 @@ static enum relay_kind judge_question(struct back_request *b)
     }
     if (e->status == STATUS_SESSION_EXPIRED) {
         set_back_error(
-            b, "UNKNOWN the leader has changed, and no longer knows whether the write was executed");
+            b, "UNKNOWN the answer was lost, and the leader no longer knows whether the write was executed");
     } else if (e->status != STATUS_OK) {
         return RELAY_IN_DOUBT;
     } else if (e->request.reply.len == 0) {
         e->status = STATUS_UNKNOWN;
-        set_back_error(
-            b, "UNKNOWN the write was executed, but its long reply was lost when the leader changed");
+        set_back_error(b, "UNKNOWN the write was executed, but its reply was lost, and was too long to keep");
     }
     e->wrote = true;
     return RELAY_DONE;
@@ -327,6 +327,7 @@ static void send_back_answer(struct redis_back *back, struct back_request *b)
 
 void redis_back_send_answers(struct redis_back *back)
 {
+    list_splice_back(&back->answered, &back->written);
     while (!list_empty(&back->answered)) {
         struct back_request *b = list_entry(back->answered.next, struct back_request, link);
         if (b->node_id != 0) {
@@ -383,6 +384,7 @@ void redis_back_on_closed(struct redis_back *back, uint64_t node_id)
 {
     orphan_back_requests(&back->running, node_id);
     orphan_back_requests(&back->answered, node_id);
+    orphan_back_requests(&back->written, node_id);
     list_for_each (it, next, &back->clients) {
         struct back_client *client = list_entry(it, struct back_client, link);
         if (client->node_id == node_id) {
@@ -397,6 +399,7 @@ void redis_back_init(struct redis_back *back, struct redis_dispatcher *dispatche
     list_init(&back->clients);
     list_init(&back->running);
     list_init(&back->answered);
+    list_init(&back->written);
     list_init(&back->spare);
 }
 
@@ -407,6 +410,7 @@ void redis_back_deinit(struct redis_back *back)
     }
     CHECK(list_empty(&back->running));
     list_splice_back(&back->spare, &back->answered);
+    list_splice_back(&back->spare, &back->written);
     list_for_each (it, next, &back->spare) {
         destroy_back_request(list_entry(it, struct back_request, link));
     }

@@ -2,7 +2,8 @@
  * them. Each client of a front has a connection without a socket here, whose commands take the usual way
  * through the dispatcher. So their order, their rights and their limits need no code of their own.
  *
- * Each message is complete in itself. The back keeps nothing that an election could lose, and never relays. */
+ * Each message is complete in itself. The back keeps nothing that an election could lose, and never
+ * relays. */
 #ifndef WB_NODE_REDIS_PORT_BACK_H
 #define WB_NODE_REDIS_PORT_BACK_H
 
@@ -18,6 +19,9 @@ struct redis_back {
     struct hash_table by_id; /* of the clients */
     struct list clients;
     struct list running, answered, spare; /* requests */
+    /* Answered requests that have written. They are sent after the others of their turn: a read between two
+     * writes ends a moment after both, and the front would take it for overtaken. */
+    struct list written;
     unsigned spare_n;
     size_t bytes;      /* of the other nodes' requests */
     uint64_t sweep_ms; /* when idle clients are dropped next */
@@ -37,7 +41,7 @@ void redis_back_send_answers(struct redis_back *back);
 
 static inline bool redis_back_has_answers(const struct redis_back *back)
 {
-    return !list_empty(&back->answered);
+    return !list_empty(&back->answered) || !list_empty(&back->written);
 }
 
 #endif

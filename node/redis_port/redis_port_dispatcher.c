@@ -396,7 +396,7 @@ static bool must_wait_for_replies(const struct redis_dispatch *d, struct route r
         return false;
     }
     if ((c->jobs > 0 || c->relays > 0) && (d->command->flags & REDIS_NO_AUTH) != 0) {
-        return true; /* AUTH, HELLO and RESET would change the user under a pending script, or a relayed command */
+        return true; /* AUTH, HELLO and RESET would change the user under a script or a relayed command */
     }
     return ((route.rules & RUN_AFTER_WATCH) != 0 && c->watching) ||
            ((route.rules & RUN_AFTER_REPLIES) != 0 && (!list_empty(&c->pending) || c->relays > 0));
@@ -413,7 +413,8 @@ static const char *queue_refusal(const struct redis_dispatch *d, struct route ro
     if (!d->conn->client->plain || command->local == NULL) {
         return NULL;
     }
-    /* A plain client's transaction runs at a leader, which has neither its connection nor the other groups. */
+    /* A plain client's transaction runs at a leader, which has neither its connection nor the other
+     * groups. */
     if ((command->flags & REDIS_NO_AUTH) != 0 || strncmp(command->name, "client|", strlen("client|")) == 0) {
         return not_allowed;
     }
@@ -472,8 +473,8 @@ static void drop_queued_reply(struct resp_request *request)
     buf_clear(&request->reply);
 }
 
-/* Give the connection @c of the back the transaction that a front has sent with EXEC. Its commands pass the same
- * checks as at the front; if one fails, so does EXEC. */
+/* Give the connection @c of the back the transaction that a front has sent with EXEC. Its commands pass the
+ * same checks as at the front; if one fails, so does EXEC. */
 static void restore_transaction(
     struct redis_dispatcher *dispatcher, struct redis_conn *c, const struct relay_commands *commands)
 {

@@ -15,7 +15,7 @@ struct redis_envelope {
     struct login login;
     unsigned protocol;
     uint32_t group;
-    uint64_t deadline_ms;
+    uint64_t deadline_ms, waited_ms;
     struct group_once once; /* session 0: none */
 
     /* What the answer says beside the reply; see struct relay_message. */

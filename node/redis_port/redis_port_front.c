@@ -7,11 +7,6 @@
 
 /* ---- A command as one part ---- */
 
-static uint64_t relay_now_ms(const struct redis_dispatch *d)
-{
-    return d->request->received_ms > d->context->now_ms ? d->request->received_ms : d->context->now_ms;
-}
-
 /* Send the composed reply, which frees @relay. */
 static void finish_relay(struct redis_relay *relay, const struct relay_message *answer)
 {
@@ -93,7 +88,7 @@ struct redis_relay *redis_relay_create(struct redis_front *front, const struct r
 void redis_relay_start(struct redis_relay *relay)
 {
     count_relay(relay);
-    redis_lanes_add(&relay->front->lanes, &relay->part, relay_now_ms(&relay->d));
+    redis_lanes_add(&relay->front->lanes, &relay->part, redis_dispatch_ms(&relay->d));
 }
 
 /* ---- A command in pieces ---- */
@@ -135,12 +130,12 @@ static void start_next_piece(struct split_relay *s)
     p->part.commands.command.n = p->piece->n;
     p->part.done = piece_done;
     if (s->split.in_turn) {
-        p->part.deadline_ms = relay_now_ms(d) + d->context->config.request_timeout_ms;
+        p->part.deadline_ms = redis_dispatch_ms(d) + d->context->config.request_timeout_ms;
     }
     if (s->split.n_keys > 0) {
         find_piece_keys(p, d);
     }
-    redis_lanes_add(&s->relay.front->lanes, &p->part, relay_now_ms(d));
+    redis_lanes_add(&s->relay.front->lanes, &p->part, redis_dispatch_ms(d));
 }
 
 static void finish_split_relay(struct split_relay *s)
@@ -221,8 +216,8 @@ static void relay_by_keys(struct redis_front *front, struct redis_dispatch *d)
     }
 }
 
-/* Create a relay for the group of the command's keys; a script without keys goes to group 0. Returns NULL after
- * rejecting the command. */
+/* Create a relay for the group of the command's keys; a script without keys goes to group 0. Returns NULL
+ * after rejecting the command. */
 static struct redis_relay *create_keyed_relay(struct redis_front *front, struct redis_dispatch *d)
 {
     uint32_t n = redis_command_keys(d->command, d->request->args, d->request->n, NULL, 0);

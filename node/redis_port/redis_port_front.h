@@ -1,5 +1,5 @@
-/* The front: passes a plain client's commands that need a group to the groups' leaders, and their replies back
- * to the client. Most commands are one part (redis_port_lane.h); relay_split.h makes several of some. */
+/* The front: passes a plain client's commands that need a group to the groups' leaders, and their replies
+ * back to the client. Most commands are one part (redis_port_lane.h); relay_split.h makes several of some. */
 #ifndef WB_NODE_REDIS_PORT_FRONT_H
 #define WB_NODE_REDIS_PORT_FRONT_H
 

@@ -14,13 +14,14 @@ const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16
     if (!client->plain) {
         return redis_error_crossslot;
     }
-    /* A piece of a split command has keys of many slots. The front has refused all other such commands, even if
-     * their slots share a group: that would be luck, which passes an application's tests and fails later. */
+    /* A piece of a split command has keys of many slots. The front has refused all other such commands, even
+     * if their slots share a group: that would be luck, which passes an application's tests and fails
+     * later. */
     if (client->relayed && slot_group(a, groups) == slot_group(b, groups)) {
         return NULL;
     }
-    return "ERR the keys are in different slots, and this cluster has several groups: give them a common hash "
-           "tag, as in {user1}:a and {user1}:b, or use a cluster with groups = 1";
+    return "ERR the keys are in different slots, and this cluster has several groups: give them a common "
+           "hash tag, as in {user1}:a and {user1}:b, or use a cluster with groups = 1";
 }
 
 /* Check the length and slot of @key. If @first, set *@slot; otherwise the key must fit to *@slot. Returns

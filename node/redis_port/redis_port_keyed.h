@@ -18,7 +18,8 @@ enum { REDIS_FEW_KEYS = 8 };
 uint32_t redis_find_keys(
     struct redis_dispatch *d, const uint32_t **at, uint32_t few[REDIS_FEW_KEYS], uint16_t *slot);
 /* Like redis_find_keys, but give the keys themselves, sorted and distinct. *@uses must have room for
- * the keys if they are at most REDIS_FEW_KEYS; if there are more, it is pointed to memory in the request's arena. */
+ * the keys if they are at most REDIS_FEW_KEYS; if there are more, it is pointed to memory in the request's
+ * arena. */
 uint32_t redis_find_key_uses(struct redis_dispatch *d, struct redis_key_use **uses, uint16_t *slot);
 /* Sort @uses and merge equal keys. Returns how many are left. */
 uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n);

@@ -8,10 +8,14 @@
 enum {
     LANE_RETRY_MS = 10, /* after an answer from a node that does not lead, or not yet */
     LANE_SWEEP_MS = 25,
-    /* The back gets this much less time than the part has. Its TIMEOUT, which says that nothing was done, then
-     * arrives before the front must say UNKNOWN. */
+    /* The back gets this much less time than the part has. Its TIMEOUT, which says that nothing was done,
+     * then arrives before the front must say UNKNOWN. */
     ANSWER_MARGIN_MS = 100,
     BODY_KEEP_BYTES = 64 * 1024,
+    /* The SENT parts of one front may take this share of a leader's memory for relayed commands, so that the
+     * other eight nodes of the largest cluster fit. Each takes about PART_BYTES there, beside its body. */
+    WINDOW_SHARE = 8,
+    PART_BYTES = 2560,
 };
 
 /* The upper half of all sequence numbers. Users of the client port have the tag 0 or an odd one, so none of
@@ -39,6 +43,8 @@ struct redis_lane {
 
 static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_part_state to)
 {
+    lane->all->window_bytes -= p->window_bytes;
+    p->window_bytes = 0;
     lane->in_state[p->state]--;
     lane->in_state[to]++;
     p->state = to;
@@ -49,37 +55,44 @@ static bool part_is_long(const struct redis_part *p)
     return p->kind == REDIS_PART_LONG_READ || p->kind == REDIS_PART_CLEAR;
 }
 
+static int compare_part_keys(const void *a, const void *b)
+{
+    return bytes_compare(((const struct redis_key_use *)a)->key, ((const struct redis_key_use *)b)->key);
+}
+
 static bool parts_share_key(const struct redis_part *a, const struct redis_part *b)
 {
-    for (uint32_t i = 0, j = 0; i < a->n_keys && j < b->n_keys;) {
-        int order = bytes_compare(a->keys[i].key, b->keys[j].key);
-        if (order == 0) {
+    const struct redis_part *fewer = a->n_keys < b->n_keys ? a : b, *more = fewer == a ? b : a;
+    for (uint32_t i = 0; i < fewer->n_keys; i++) {
+        if (bsearch(&fewer->keys[i], more->keys, more->n_keys, sizeof *more->keys, compare_part_keys) !=
+            NULL) {
             return true;
-        }
-        if (order < 0) {
-            i++;
-        } else {
-            j++;
         }
     }
     return false;
 }
 
-/* @p has run, or may have. Mark the earlier parts of its client that must not run after it. A command that has
- * only read overtakes only the writes of its declared keys: it is often answered before an earlier script. */
-static void mark_overtaken(struct redis_part *p, bool wrote)
+/* @p has written, or may have. Mark the earlier parts of its client that must not run after it. There are
+ * seldom any, because the back answers writes last. */
+static void mark_overtaken(struct redis_part *p)
 {
     for (struct list *it = p->conn->parts.next; it != &p->conn_link; it = it->next) {
         struct redis_part *earlier = list_entry(it, struct redis_part, conn_link);
-        if (earlier->overtaken || earlier->group != p->group || part_is_long(earlier)) {
-            continue;
-        }
-        if (wrote) {
+        if (!earlier->overtaken && earlier->group == p->group && !part_is_long(earlier)) {
             earlier->overtaken = p->has_script || earlier->has_script || parts_share_key(earlier, p);
-        } else {
-            earlier->overtaken = earlier->kind == REDIS_PART_WRITE && parts_share_key(earlier, p);
         }
     }
+}
+
+static bool part_follows_write(const struct redis_part *p)
+{
+    for (const struct list *it = p->conn->parts.next; it != &p->conn_link; it = it->next) {
+        const struct redis_part *earlier = list_entry(it, const struct redis_part, conn_link);
+        if (earlier->group == p->group && earlier->kind == REDIS_PART_WRITE) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void finish_part(struct redis_lane *lane, struct redis_part *p, const struct relay_message *answer)
@@ -91,6 +104,7 @@ static void finish_part(struct redis_lane *lane, struct redis_part *p, const str
     list_remove(&p->numbered);
     list_remove(&p->conn_link);
     lane->in_state[p->state]--;
+    lane->all->window_bytes -= p->window_bytes;
     lane->all->parts_n--;
     lane->due = true;
     p->done(p, answer);
@@ -106,7 +120,7 @@ static void fail_part(struct redis_lane *lane, struct redis_part *p, const char 
 static void fail_late_part(struct redis_lane *lane, struct redis_part *p)
 {
     if (p->kind == REDIS_PART_WRITE && p->state != REDIS_PART_UNSENT) {
-        mark_overtaken(p, true);
+        mark_overtaken(p);
         fail_part(
             lane, p, "-UNKNOWN no leader has confirmed the write in time; it may still be executed\r\n");
     } else if (p->kind == REDIS_PART_CLEAR && p->id != 0) {
@@ -161,6 +175,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
 
     struct relay_message m = part_request(p, RELAY_RUN, now_ms);
     m.protocol = p->protocol;
+    m.waited_ms = now_ms > p->added_ms ? now_ms - p->added_ms : 0;
     const struct user *user = redis_user(all->context, p->conn->client);
     if (user != NULL && access_has_users(all->context->config.access)) {
         m.user = bytes_from_text(user->name);
@@ -171,6 +186,10 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     buf_clear(&all->body);
     relay_commands_encode(&p->commands, &all->body);
     m.body = buf_bytes(&all->body);
+    if (!part_is_long(p)) { /* waits for a paused flush must not close the window */
+        p->window_bytes = PART_BYTES + m.body.len;
+        all->window_bytes += p->window_bytes;
+    }
     all->send(all->data, lane->node_id, &m);
     if (all->body.cap > BODY_KEEP_BYTES) {
         buf_deinit(&all->body);
@@ -197,6 +216,19 @@ static void drop_lane_session(struct redis_lane *lane)
     }
 }
 
+/* The group keeps the results of all writes after the oldest unanswered one. Has a slow write made them take
+ * a quarter of the memory for results? When that is full, the slow write would expire. */
+static bool lane_session_is_clogged(const struct redis_lane *lane, const struct sessions *sessions)
+{
+    enum { RESULT_BYTES = SESSION_RESULT_BYTES + 32 };
+    if (list_empty(&lane->numbered)) {
+        return false;
+    }
+    uint64_t kept =
+        lane->last_sequence - list_entry(lane->numbered.next, struct redis_part, numbered)->sequence;
+    return kept > lane->in_state[REDIS_PART_SENT] + sessions->bytes_max / 4 / RESULT_BYTES;
+}
+
 /* Return whether the lane can number a write. Other clients' sessions displace the one of an idle front, and
  * this node's replica shows that without a refused write. */
 static bool lane_has_session(struct redis_lane *lane)
@@ -208,7 +240,8 @@ static bool lane_has_session(struct redis_lane *lane)
     bool displaced = list_empty(&lane->numbered) && s->born &&
                      s->applied_index >= state_session_index(s, lane->session) &&
                      !sessions_known(&s->sessions, lane->session);
-    if (displaced || lane->last_sequence == FRONT_SEQUENCE_LAST) {
+    if (displaced || lane_session_is_clogged(lane, &s->sessions) ||
+        lane->last_sequence == FRONT_SEQUENCE_LAST) {
         drop_lane_session(lane);
     }
     return lane->session != 0;
@@ -278,6 +311,19 @@ static void follow_leader(struct redis_lane *lane)
     lane->route = leader == config->node_id ? RELAY_OPEN : config->ops->relay_state(config->data, leader);
 }
 
+/* Must further parts wait here, where their memory makes the server stop reading? They must while the leaders
+ * have their share of this front's parts, and while frames pile up on the connection, where they would
+ * outlive their parts. */
+static bool lane_is_congested(const struct redis_lane *lane)
+{
+    const struct redis_port_config *config = &lane->all->context->config;
+    if (lane->all->window_bytes > config->multi_bytes_max / WINDOW_SHARE) {
+        return true;
+    }
+    return lane->node_id != config->node_id &&
+           config->ops->relay_unsent_bytes(config->data, lane->node_id, RELAY_FRONT) > LIMIT_FRAME_BYTES;
+}
+
 static bool lane_has_doubts(const struct redis_lane *lane)
 {
     return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
@@ -306,8 +352,10 @@ static void send_unsent(struct redis_lane *lane)
                 "the upgrade; nothing was done\r\n");
         } else if (p->overtaken) {
             fail_part(lane, p,
-                "-TRYAGAIN the leader has changed, and a later command of this connection has used the key "
+                "-TRYAGAIN the leader was lost, and a later command of this connection has used the key "
                 "already; nothing was done\r\n");
+        } else if (lane_is_congested(lane)) {
+            return;
         } else if (p->kind == REDIS_PART_WRITE && !lane_has_session(lane)) {
             open_lane_session(lane, p);
             return;
@@ -340,10 +388,13 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
         follow_leader(lane); /* the turns skip an empty lane */
     }
     bool goes_at_once = lane->route == RELAY_OPEN && lane->in_state[REDIS_PART_UNSENT] == 0 &&
-                        !lane_has_doubts(lane) && (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
+                        !lane_has_doubts(lane) && !lane_is_congested(lane) &&
+                        (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
     p->state = REDIS_PART_UNSENT;
     p->overtaken = false;
     p->id = 0;
+    p->window_bytes = 0;
+    p->added_ms = now_ms;
     list_init(&p->numbered);
     list_push_back(&lane->parts, &p->link);
     list_push_back(&p->conn->parts, &p->conn_link);
@@ -363,8 +414,15 @@ static void on_part_answer(
         drop_lane_session(lane);
     }
     if (answer->kind == RELAY_DONE && answer->body.len > 0) {
-        mark_overtaken(p, answer->flag != 0);
-        finish_part(lane, p, answer);
+        bool wrote = answer->flag != 0;
+        if (wrote) {
+            mark_overtaken(p);
+        }
+        /* Once the lane is in doubt, an earlier write may have been refused. What @p has read without that
+         * write must not count, so @p runs again behind it. */
+        if (wrote || p->state == REDIS_PART_SENT || !part_follows_write(p)) {
+            finish_part(lane, p, answer);
+        }
         return;
     }
     /* "Not run" is what a question is asked for. Any other answer that is not done means that the leader is
@@ -435,8 +493,10 @@ void redis_lanes_turn(struct redis_lanes *all)
     if (sweeps) {
         all->sweep_ms = all->context->now_ms + LANE_SWEEP_MS;
     }
-    for (uint32_t i = 0; all->parts_n > 0 && i < all->context->config.group_count; i++) {
-        struct redis_lane *lane = &all->lanes[i];
+    uint32_t groups = all->context->config.group_count;
+    all->first_lane = (all->first_lane + 1) % groups;
+    for (uint32_t i = 0; all->parts_n > 0 && i < groups; i++) {
+        struct redis_lane *lane = &all->lanes[(all->first_lane + i) % groups];
         if (sweeps) {
             sweep_lane(lane);
         }

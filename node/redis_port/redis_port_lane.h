@@ -1,6 +1,6 @@
-/* Gets each part of a plain client's command to the leader of its group, through any change of the leader, and
- * so that a write happens once. A *lane* holds the unanswered parts of one group, in the order of dispatch.
- * The leader may be this node.
+/* Gets each part of a plain client's command to the leader of its group, through any change of the leader,
+ * and so that a write happens once. A *lane* holds the unanswered parts of one group, in the order of
+ * dispatch. The leader may be this node.
  *
  *                  sent                             the leader has changed, the connection has broken,
  *   UNSENT  ------------------>  SENT  -----------> or any part of the lane was answered but not done
@@ -13,8 +13,8 @@
  * write is DOUBTFUL or ASKED, so that the parts that have not run are sent again in their order. A write that
  * is sent again has a new sequence number.
  *
- * A part is not sent again if it was *overtaken*: a later part of its client with a common key has run. With
- * SET k 1, GET k, SET k 2, a repeated GET would read 2. Such a part fails with TRYAGAIN. */
+ * A part is not sent again if it was *overtaken*: a later part of its client with a common key has written.
+ * With SET k 1, GET k, SET k 2, a repeated GET would read 2. Such a part fails with TRYAGAIN. */
 #ifndef WB_NODE_REDIS_PORT_LANE_H
 #define WB_NODE_REDIS_PORT_LANE_H
 
@@ -35,7 +35,9 @@ struct redis_lanes {
     struct hash_table by_id;  /* of redis_part.in_table */
     uint64_t last_id;
     uint64_t parts_n;
-    uint64_t sweep_ms; /* when the deadlines are checked next */
+    size_t window_bytes; /* what the SENT parts take at their leaders */
+    uint32_t first_lane; /* of a turn; the lanes take turns at a full window */
+    uint64_t sweep_ms;   /* when the deadlines are checked next */
     struct buf body;
 };
 
@@ -68,7 +70,9 @@ struct redis_part {
     /* private */
     enum redis_part_state state;
     bool overtaken;
-    uint64_t id; /* of the newest RELAY_RUN, and of the questions about it; 0: never sent */
+    uint64_t added_ms;
+    size_t window_bytes; /* its share of redis_lanes.window_bytes */
+    uint64_t id;         /* of the newest RELAY_RUN, and of the questions about it; 0: never sent */
     uint64_t session, sequence;
     struct hash_link in_table;
     struct list link;      /* in the lane's `parts` */

@@ -477,8 +477,10 @@ static void finish_watch(struct redis_conn *c, const struct watch *watch, struct
 {
     CHECK(c->watching);
     c->watching = false;
+    /* Only the front keeps versions. A new epoch means that UNWATCH, DISCARD or RESET has cancelled this
+     * WATCH. */
     if (c->closed || c->client->relayed || watch->epoch != c->watch_epoch) {
-        return; /* the front keeps the versions; or a later UNWATCH, DISCARD or RESET has cancelled this WATCH */
+        return;
     }
     if (versions.len != (size_t)watch->n * VERSION_BYTES) {
         /* The client may have sent MULTI before it had this reply. Then EXEC must fail, because the keys are

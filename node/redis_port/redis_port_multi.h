@@ -1,8 +1,8 @@
 /* MULTI, EXEC, DISCARD, WATCH and UNWATCH. EXEC is a single request to the group of its keys. Its evaluation
  * first compares the versions of the watched keys, and then runs the queued commands one after another. So
  * all their writes form one log entry, and no other command runs in between. WATCH is a request too: it reads
- * the versions. The queue and the watched keys are kept in struct redis_client. A front relays WATCH, and EXEC together
- * with its queue and the watched versions, which are the same on all replicas. */
+ * the versions. The queue and the watched keys are kept in struct redis_client. A front relays WATCH, and
+ * EXEC together with its queue and the watched versions, which are the same on all replicas. */
 #ifndef WB_NODE_REDIS_PORT_MULTI_H
 #define WB_NODE_REDIS_PORT_MULTI_H
 

@@ -1,6 +1,7 @@
 #include "node/redis_port/redis_port_own.h"
 
 #include "node/group/admin/group_admin.h"
+#include "node/redis_port/redis_port_envelope.h"
 #include "node/redis_port/redis_port_keyed.h"
 #include "proto/base/clock.h"
 
@@ -189,6 +190,10 @@ void redis_dispatch_waitflush(struct redis_pendings *pendings, struct redis_disp
     }
     if (timeout_ms == 0 || timeout_ms > WAIT_MS_MAX) {
         timeout_ms = WAIT_MS_MAX;
+    }
+    if (d->conn->client->relayed) { /* the wait may have begun under another leader */
+        uint64_t waited_ms = redis_envelope_of(d)->waited_ms;
+        timeout_ms = waited_ms < (uint64_t)timeout_ms ? timeout_ms - (int64_t)waited_ms : 1;
     }
     uint16_t slot = 0;
     const struct bytes *key = find_only_key(d, &slot);

@@ -111,8 +111,8 @@ static void finish_with_result(struct redis_pending *p)
 }
 
 /* End @p, which has certainly not run, with CLUSTERDOWN. If this node is stopping, also close the connection,
- * so that the client turns to another node. A relayed command goes back to its front, unless this node leads and
- * could not serve it: another try would fare no better. */
+ * so that the client turns to another node. A relayed command goes back to its front, unless this node leads
+ * and could not serve it: another try would fare no better. */
 static void finish_cluster_down(struct redis_pending *p)
 {
     struct resp_writer w = redis_pending_writer(p);
@@ -244,8 +244,8 @@ static bool is_overtaken(const struct redis_pending *p)
     return false;
 }
 
-/* Return whether a later write ended while the waiting @p was still in its group, and may have a key of @p. That
- * takes a @p that was evaluated and so has a reply: a GET whose answer waited for the turn in which the
+/* Return whether a later write ended while the waiting @p was still in its group, and may have a key of @p.
+ * That takes a @p that was evaluated and so has a reply: a GET whose answer waited for the turn in which the
  * leadership ended. */
 static bool was_overtaken_in_group(const struct redis_pending *p)
 {
@@ -266,6 +266,10 @@ static void handle_rejected(struct redis_pending *p)
     const struct redis_context *context = p->d.context;
     if (p->job != NULL) {
         p->job_events->rejected(p->job);
+    }
+    if (context->closing && p->d.conn->client->relayed) {
+        finish_cluster_down(p); /* without asking for the leader: the node's replicas may be closed already */
+        return;
     }
     /* Redirect to the leader if this node is not the leader, or could not answer a read after READONLY. */
     const struct redis_view_node *to = NULL;
@@ -388,7 +392,7 @@ struct redis_pending *redis_pending_create_flush_wait(
     struct redis_pendings *all, const struct redis_dispatch *d, uint16_t slot, uint64_t timeout_ms)
 {
     struct redis_pending *p = create_pending(all, d, slot, GROUP_WAIT);
-    p->r.deadline_ms = all->context->now_ms + timeout_ms;
+    p->r.deadline_ms = redis_dispatch_ms(d) + timeout_ms;
     return p;
 }
 

@@ -19,6 +19,12 @@ struct redis_dispatch {
     bool rejected;                       /* the command is answered without being run */
 };
 
+/* Return the present time, without reading the clock. The loop may have slept since its last turn. */
+static inline uint64_t redis_dispatch_ms(const struct redis_dispatch *d)
+{
+    return d->request->received_ms > d->context->now_ms ? d->request->received_ms : d->context->now_ms;
+}
+
 /* Return a writer that appends to the command's reply. */
 struct resp_writer redis_writer(const struct redis_dispatch *d);
 /* Send the composed reply without counting the command. If @silent, the reply is dropped instead. */

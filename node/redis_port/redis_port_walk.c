@@ -52,7 +52,9 @@ void redis_walk_fail(struct redis_walk *w)
 static void walk_fail_cluster_down(struct redis_walk *w)
 {
     struct resp_writer out = redis_writer(&w->d);
-    w->d.request->not_run = w->plain;
+    /* The front sends a relayed walk again, unless this node leads and could not serve it. */
+    w->d.request->not_run = w->plain && !(w->r.status == STATUS_UNAVAILABLE &&
+                                            group_leads(redis_group_at(w->d.context, w->at.group)));
     if (w->begun) {
         resp_error_of(&out, "%s: %s", redis_error_cluster_down, w->ops->unfinished);
     } else {
@@ -251,8 +253,7 @@ void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struc
         group_set_add(&w->at.groups, w->at.group);
         w->begun = true;
     }
-    /* now_ms is the time of the last turn, and the loop may have slept since then. */
-    w->progress_ms = d->request->received_ms > now_ms ? d->request->received_ms : now_ms;
+    w->progress_ms = redis_dispatch_ms(d);
     d->request->read_only = (d->command->flags & REDIS_READONLY) != 0;
     d->conn->refs++;
     CHECK(!d->conn->walking);

@@ -41,6 +41,7 @@ struct relay_message {
     uint64_t group, timeout_ms;
     uint64_t client;       /* the id of the connection at the front */
     uint64_t protocol;     /* 2 or 3 */
+    uint64_t waited_ms;    /* since the front took the command */
     struct bytes user;     /* empty: the client has not logged in, or the front has no users */
     struct bytes versions; /* an answer to WATCH: 8 bytes, little endian, for each key in sorted order */
     struct bytes body;

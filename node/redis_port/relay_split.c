@@ -174,7 +174,8 @@ static bool move_element(struct bytes *in, struct resp_writer *w)
 
 /* ---- Merging ---- */
 
-/* Add up the numbers of @type with which the replies begin. If @rests is not NULL, it gets what follows each. */
+/* Add up the numbers of @type with which the replies begin. If @rests is not NULL, it gets what follows
+ * each. */
 static bool sum_first_lines(const struct relay_split *s, char type, struct bytes *rests, int64_t *sum)
 {
     *sum = 0;

@@ -141,7 +141,8 @@ static bool refuse_cancelled_try(struct evaluator *e, struct group_request *r)
     return true;
 }
 
-static void log_once(struct evaluator *e, const struct group_once *once, enum status status, size_t reply_bytes)
+static void log_once(
+    struct evaluator *e, const struct group_once *once, enum status status, size_t reply_bytes)
 {
     overlay_add_outcome(&e->context->overlay, once->session, once->sequence, once->first_awaited, status,
         bytes_of(once->reply->data, reply_bytes));

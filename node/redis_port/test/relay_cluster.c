@@ -11,11 +11,12 @@ void relay_cluster_init(struct relay_cluster *c)
 {
     *c = (struct relay_cluster){.term = 1};
     for (unsigned i = 0; i < RELAY_NODES; i++) {
-        /* Each fixture begins with the same entries. Later leaders never take the fence, so nothing is flushed. */
+        /* Each fixture begins with the same entries. Later leaders never take the fence, so nothing is
+         * flushed. */
         struct redis_bench *b = &c->nodes[i];
         redis_bench_init_node(b, 1, i);
         b->port->context.config.allow_flushdb = true;
-        b->port->context.config.multi_bytes_max = 1024 * 1024;
+        b->port->context.config.multi_bytes_max = 4 * 1024 * 1024;
         fixture_depose(&b->f);
         redis_bench_disconnect(b, b->conn);
         b->conn = relay_cluster_connect(c, i);

@@ -1,5 +1,6 @@
-/* Three Redis ports with one real group, for tests of the relay. The test plays the network and Raft: it decides
- * when frames arrive, when entries commit, who leads, and who knows that. Nodes are numbered from 0. */
+/* Three Redis ports with one real group, for tests of the relay. The test plays the network and Raft: it
+ * decides when frames arrive, when entries commit, who leads, and who knows that. Nodes are numbered from
+ * 0. */
 #ifndef WB_NODE_RELAY_CLUSTER_H
 #define WB_NODE_RELAY_CLUSTER_H
 

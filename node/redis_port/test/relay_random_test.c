@@ -1,6 +1,6 @@
-/* Clients of three fronts send pipelines, while leaders change, old leaders stay unaware, connections break and
- * frames are late. Each client has keys of its own, so its replies must be those of a server that runs its
- * commands one by one. Only TRYAGAIN may fail a command, which must then have had no effect.
+/* Clients of three fronts send pipelines, while leaders change, old leaders stay unaware, connections break
+ * and frames are late. Each client has keys of its own, so its replies must be those of a server that runs
+ * its commands one by one. Only TRYAGAIN may fail a command, which must then have had no effect.
  *
  * WBCACHE_TEST_SEED chooses the first seed. A failure prints its seed. */
 #include <inttypes.h>

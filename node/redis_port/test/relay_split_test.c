@@ -11,8 +11,8 @@ struct splitting {
     struct buf reply;
 };
 
-/* Split @words, which are separated by one space. With three groups, the key b is in group 0, c in group 1, and a
- * and d are in group 2. */
+/* Split @words, which are separated by one space. With three groups, the key b is in group 0, c in group 1,
+ * and a and d are in group 2. */
 static const char *split_words(struct splitting *s, const char *words)
 {
     *s = (struct splitting){0};

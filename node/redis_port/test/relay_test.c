@@ -1,4 +1,5 @@
-/* The relay between the nodes of a relay_cluster, step by step. Node 0 leads at first; clients are at node 1. */
+/* The relay between the nodes of a relay_cluster, step by step. Node 0 leads at first; clients are at node
+ * 1. */
 #include <string.h>
 
 #include "node/group/group_private.h"
@@ -141,6 +142,21 @@ RELAY_TEST(an_answered_read_does_not_overtake_a_script_on_another_key)
     assert_reply(script, ":1\r\n");
 }
 
+RELAY_TEST(a_read_between_two_writes_is_answered_before_the_second)
+{
+    send_at_1(c, "SET k 1");
+    const struct redis_call_of_test *read = send_at_1(c, "GET k");
+    send_at_1(c, "SET k 2");
+    relay_cluster_exchange(c);
+    relay_cluster_commit(c, 1);
+    redis_bench_turn(&c->nodes[0]);
+    relay_cluster_deliver(c, 0, 1, RELAY_BACK);
+    relay_cluster_deliver(c, 0, 1, RELAY_BACK);
+    relay_cluster_break(c, 1, 0);
+    fail_over(c, 2, 0);
+    assert_reply(read, "$1\r\n1\r\n");
+}
+
 RELAY_TEST(a_lost_long_reply_is_unknown)
 {
     relay_cluster_assert(c, 1, "SETRANGE k 5000 x", ":5001\r\n");
@@ -181,6 +197,36 @@ RELAY_TEST(a_write_that_meets_an_expired_session_gets_a_new_one)
 {
     displace_session(c);
     relay_cluster_assert(c, 1, "INCR n", ":1\r\n");
+}
+
+RELAY_TEST(a_read_runs_again_behind_a_write_that_was_refused)
+{
+    displace_session(c);
+    send_at_1(c, "EVAL return(redis.call('incr','n')) 0");
+    relay_cluster_assert(c, 1, "GET n", "$1\r\n1\r\n");
+}
+
+RELAY_TEST(a_slow_write_does_not_expire_under_the_results_of_later_ones)
+{
+    for (unsigned i = 0; i < RELAY_NODES; i++) {
+        relay_cluster_catch_up(c, i);
+        sessions_apply_limits(&c->nodes[i].f.group->context.state.sessions, 100, 8192);
+    }
+    c->nodes[0].answer_loads = false;
+    const struct redis_call_of_test *slow = send_at_1(c, "INCR cold");
+    for (unsigned i = 0; i < 100; i++) {
+        send_at_1(c, "INCR n");
+        relay_cluster_exchange(c);
+        relay_cluster_commit(c, UINT32_MAX);
+        relay_cluster_exchange(c);
+    }
+    loader_answer(&c->nodes[0].f, NULL, NULL, 0);
+    for (unsigned i = 0; i < 4; i++) { /* no time passes, so nothing is sent again */
+        relay_cluster_exchange(c);
+        relay_cluster_commit(c, UINT32_MAX);
+    }
+    assert_reply(slow, ":1\r\n");
+    relay_cluster_assert(c, 1, "GET n", "$3\r\n100\r\n");
 }
 
 RELAY_TEST(a_front_sees_in_its_replica_that_its_session_has_expired)
@@ -238,6 +284,30 @@ RELAY_TEST(without_a_leader_only_a_write_that_was_sent_is_unknown)
     assert_error(unsent, "-CLUSTERDOWN ");
     redis_bench_pass(&c->nodes[1], 30);
     assert_error(keys, "-CLUSTERDOWN ");
+}
+
+RELAY_TEST(a_listing_that_the_leader_cannot_serve_ends)
+{
+    c->nodes[0].f.group->context.state.claimed = false;
+    const struct redis_call_of_test *keys = send_at_1(c, "KEYS *");
+    relay_cluster_settle(c);
+    relay_cluster_pass(c, TIMEOUT_MS);
+    relay_cluster_settle(c);
+    assert_error(keys, "-CLUSTERDOWN ");
+}
+
+RELAY_TEST(a_stopped_back_does_not_ask_who_leads)
+{
+    const struct redis_call_of_test *read = send_at_1(c, "GET k");
+    deliver_all(c, 1, 0, RELAY_FRONT);
+    struct redis_port_config *config = &c->nodes[0].port->context.config;
+    const struct redis_port_ops *ops = config->ops;
+    redis_port_stop(c->nodes[0].port);
+    config->ops = &(struct redis_port_ops){0}; /* the node has closed its replicas */
+    fixture_depose(&c->nodes[0].f);
+    config->ops = ops;
+    fail_over(c, 2, 0);
+    assert_reply(read, "$1\r\n0\r\n");
 }
 
 RELAY_TEST(an_older_leader_is_named_as_the_cause)
@@ -384,6 +454,42 @@ RELAY_TEST(a_front_that_does_not_read_gets_no_long_replies)
     relay_cluster_assert(c, 1, "GET k", "-OOM ");
     relay_cluster_assert(c, 1, "GETSET k 1", "-UNKNOWN the write was executed");
     relay_cluster_assert(c, 1, "GET k", "$1\r\n1\r\n");
+}
+
+RELAY_TEST(commands_wait_at_the_front_while_its_connection_is_full)
+{
+    c->nodes[1].unsent_bytes = LIMIT_FRAME_BYTES + 1;
+    const struct redis_call_of_test *incr = send_at_1(c, "INCR n");
+    redis_bench_turn(&c->nodes[1]);
+    assert_true(list_empty(&c->nodes[1].frames));
+    c->nodes[1].unsent_bytes = 0;
+    relay_cluster_settle(c);
+    assert_reply(incr, ":1\r\n");
+}
+
+RELAY_TEST(a_flood_waits_at_the_front_instead_of_being_refused)
+{
+    const struct redis_call_of_test *last = NULL;
+    c->nodes[0].port->context.config.multi_bytes_max = c->nodes[1].port->context.config.multi_bytes_max =
+        256 * 1024;
+    for (unsigned i = 0; i < 200; i++) {
+        last = send_at_1(c, "INCR n");
+    }
+    relay_cluster_settle(c);
+    relay_cluster_settle(c);
+    assert_reply(last, ":200\r\n");
+}
+
+RELAY_TEST(a_wait_for_the_flush_keeps_its_timeout_over_a_failover)
+{
+    const struct redis_call_of_test *wait = send_at_1(c, "WB.WAITFLUSH k 1000");
+    relay_cluster_exchange(c);
+    relay_cluster_pass(c, 900);
+    fail_over(c, 2, 0);
+    assert_false(wait->done);
+    relay_cluster_pass(c, 100);
+    relay_cluster_settle(c);
+    assert_reply(wait, ":0\r\n");
 }
 
 RELAY_TEST(the_leader_refuses_commands_beyond_its_memory_for_clients)

@@ -1,0 +1,7 @@
+# Web frameworks behind HAProxy: see README.md.
+# Debian's own python3, because python3-redis works with no other.
+set(command /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/frameworks.py ${CMAKE_BINARY_DIR})
+add_test(NAME frameworks_test COMMAND ${command})
+add_test(NAME frameworks_long_test COMMAND ${command} --rounds 5 --compiled)
+set_tests_properties(frameworks_test frameworks_long_test PROPERTIES LABELS cluster COST 30)
+wb_long(frameworks_long_test)

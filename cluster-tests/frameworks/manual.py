@@ -1,0 +1,40 @@
+"""The code blocks of the manual's pages for frameworks, as files."""
+
+import re
+from pathlib import Path
+
+DOCS = Path(__file__).resolve().parents[2] / "docs"
+PAGES = ("frameworks", "guide-sessions", "guide-carts", "guide-rate-limits")
+
+
+def blocks(page):
+    """Return the language and the code of each block."""
+    return re.findall(r"^```(\w*)\n(.*?)^```$", (DOCS / (page + ".md")).read_text(), re.M | re.S)
+
+
+def file_name(code):
+    """Return the file that a block names in its first line, or None."""
+    comment = re.match(r"(?:#|//|;|--) (\S+)\n", code)
+    return comment and comment[1]
+
+
+def write_files(folder, address):
+    """Append each block to the file that it names, with `address` in place of the manual's address."""
+    host, port = address.split(":")
+    for page in PAGES:
+        for language, code in blocks(page):
+            if not file_name(code):
+                assert language == "sql", "%s.md has a block that names no file: %s" % (page, code)
+                continue
+            file = folder / file_name(code)
+            file.parent.mkdir(parents=True, exist_ok=True)
+            if language == "php" and not file.exists():
+                file.write_text("<?php\n")
+            with file.open("a") as output:
+                output.write(code.replace("6379", port).replace("cache.example", host))
+
+
+def query(page):
+    """Return the page's one block that names no file."""
+    [code] = [code for _, code in blocks(page) if not file_name(code)]
+    return code
