@@ -32,7 +32,7 @@ class Connection:
 
     def send(self, *commands):
         """Send whole commands in one write, without waiting."""
-        out = b""
+        out = bytearray()
         for args in commands:
             out += b"*%d\r\n" % len(args)
             for arg in map(_bytes, args):

@@ -16,7 +16,10 @@ wb_test(redis_conformance_test SOURCES conformance_test.c LIBS cluster_redis LAB
 target_compile_definitions(redis_conformance_test PRIVATE
                            WB_REDIS_SCRIPTS="${CMAKE_CURRENT_SOURCE_DIR}/scripts")
 add_test(NAME redis_conformance_long_test COMMAND redis_conformance_test)
-set_tests_properties(redis_conformance_test redis_conformance_long_test PROPERTIES LABELS cluster
+add_test(NAME redis_conformance_plain_test COMMAND redis_conformance_test --plain --sequences 500)
+add_test(NAME redis_conformance_plain_long_test COMMAND redis_conformance_test --plain)
+set_tests_properties(redis_conformance_test redis_conformance_long_test redis_conformance_plain_test
+                     redis_conformance_plain_long_test PROPERTIES LABELS cluster
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}" COST 30)
-wb_long(redis_conformance_long_test)
+wb_long(redis_conformance_long_test redis_conformance_plain_long_test)
 add_dependencies(redis_conformance_test wbnode wbclient)

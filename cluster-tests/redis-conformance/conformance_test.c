@@ -29,6 +29,7 @@ static const char *const script_names[] = {
     "monitoring.resp",
     "protocol.resp",
     "refused.resp",
+    "plain.resp",
     "valkey.resp",
 };
 enum { SCRIPTS = sizeof script_names / sizeof script_names[0] };
@@ -41,6 +42,7 @@ struct options {
     const char *peer;   /* another server, compared instead of a cluster of ours */
     const char *ours;   /* a running cluster */
     const char *script; /* only that file */
+    bool plain;         /* a follower's plain port, and references without cluster mode */
     bool lockstep;
     bool valkey; /* the reference is Valkey */
     bool keep;
@@ -58,19 +60,35 @@ static struct conformance {
 
 /* ---- Setup ---- */
 
-/* Find NAME='VALUE' in the output of tools/cluster env. */
-static void find_addresses(struct conformance *c)
+/* Take the addresses from a line of tools/cluster env that begins with @assignment. */
+static void find_addresses(struct conformance *c, const char *assignment)
 {
     char *output = xmalloc(OUTPUT_BYTES);
     int code = cluster_tool(&c->cluster, (const char *const[]){"env", NULL}, output, OUTPUT_BYTES);
-    const char *at = strstr(output, "WBCACHE_REDIS=");
+    const char *at = strstr(output, assignment);
     if (code == 0 && at != NULL) {
-        at += strlen("WBCACHE_REDIS=");
+        at += strlen(assignment);
         at += *at == '\'';
         snprintf(c->ours, sizeof c->ours, "%.*s", (int)strcspn(at, "'\n"), at);
     }
     free(output);
     assert_string_not_equal(c->ours, "");
+}
+
+static void start_plain_cluster(struct conformance *c)
+{
+    /* The follower must stay a follower. */
+    cluster_start(&c->cluster, &(const struct cluster_options){.groups = "1",
+                                   .settings = {"raft.spread_stable_ms=0", "raft.election_timeout_ms=1000",
+                                       "redis.request_timeout_ms=30000"}});
+    find_addresses(c, "WBCACHE_REDIS_PLAIN=");
+    const char *follower = c->ours;
+    if (cluster_leader(&c->cluster, 0) == 1) {
+        follower += strcspn(follower, ",") + 1;
+    }
+    size_t len = strcspn(follower, ",");
+    memmove(c->ours, follower, len);
+    c->ours[len] = '\0';
 }
 
 static bool read_scripts(struct conformance *c)
@@ -89,7 +107,7 @@ static bool read_scripts(struct conformance *c)
 static bool start_reference(struct reference *r, enum reference_kind kind, const char *name)
 {
     char error[256];
-    if (!reference_start(r, kind, error, sizeof error)) {
+    if (!reference_start(r, kind, conformance.options.plain, error, sizeof error)) {
         show("%s: %s", name, error);
         return false;
     }
@@ -119,9 +137,11 @@ TEST(wbcache_and_the_reference_start)
     c->is_wbcache = o->peer == NULL;
     if (o->peer != NULL || o->ours != NULL) {
         snprintf(c->ours, sizeof c->ours, "%s", o->peer != NULL ? o->peer : o->ours);
+    } else if (o->plain) {
+        start_plain_cluster(c);
     } else {
         cluster_start(&c->cluster, NULL);
-        find_addresses(c);
+        find_addresses(c, "WBCACHE_REDIS=");
     }
     c->started = true;
 }
@@ -146,6 +166,7 @@ TEST(replies_to_scripts_equal_the_reference)
         .references = {c->redis.address, c->is_wbcache ? c->valkey.address : NULL},
         .ours = c->ours,
         .is_wbcache = c->is_wbcache,
+        .plain = c->options.plain,
         .run_id = c->options.run_id};
     struct script_result all = {0};
     for (unsigned i = 0; i < SCRIPTS; i++) {
@@ -179,6 +200,7 @@ TEST(replies_to_random_sequences_equal_the_reference)
         .reference = c->redis.address,
         .ours = c->ours,
         .is_wbcache = c->is_wbcache,
+        .plain = o->plain,
         .run_id = o->run_id,
         .seed = o->seed,
         .first = o->one_sequence ? o->sequence : 0,
@@ -186,7 +208,8 @@ TEST(replies_to_random_sequences_equal_the_reference)
         .lanes = o->one_sequence ? 1 : o->lanes,
         .lockstep = o->lockstep,
         .shown_max = o->shown,
-        .replay = "redis_conformance_test --script none",
+        .replay = o->plain ? "redis_conformance_test --plain --script none"
+                           : "redis_conformance_test --script none",
     };
     uint64_t begun_ms = clock_boot_ms();
     struct random_result r = random_part_run(&part);
@@ -196,6 +219,7 @@ TEST(replies_to_random_sequences_equal_the_reference)
     assert_false(r.broken);
     assert_int_equal(r.differences, 0);
     assert_int_equal(r.sequences, part.count);
+    assert_true(r.restarts == 0 || !o->plain); /* the plain port hides a change of the leader */
 }
 
 /* ---- Options ---- */
@@ -213,6 +237,7 @@ static void usage(const char *program)
         "  --script FILE     only this script; \"none\": only random sequences\n"
         "  --ours A,B,...    test a running cluster instead of starting one\n"
         "  --peer HOST:PORT  test any other server, without steps that only wbcache refuses\n"
+        "  --plain           test a follower's plain port, with a reference without cluster mode\n"
         "  --valkey          use Valkey as the reference\n"
         "  --keep            keep the cluster's folder\n",
         program, SEQUENCES, LANES, SHOWN);
@@ -237,6 +262,7 @@ static void read_options(struct options *o, int argc, char **argv)
         {"ours", required_argument, NULL, 'o'},
         {"peer", required_argument, NULL, 'p'},
         {"lockstep", no_argument, NULL, 'w'},
+        {"plain", no_argument, NULL, 'a'},
         {"valkey", no_argument, NULL, 'v'},
         {"keep", no_argument, NULL, 'k'},
         {NULL, 0, NULL, 0},
@@ -275,6 +301,9 @@ static void read_options(struct options *o, int argc, char **argv)
             break;
         case 'w':
             o->lockstep = true;
+            break;
+        case 'a':
+            o->plain = true;
             break;
         case 'v':
             o->valkey = true;

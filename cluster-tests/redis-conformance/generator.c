@@ -19,6 +19,7 @@ enum form_flag {
     ODD_ENCODING = 1, /* afterwards OBJECT ENCODING depends on the key's history */
     DRAWN = 2,        /* preceded by HGETALL of the same key, whose reply it is compared with */
     NOT_IN_MULTI = 4,
+    NOT_IN_PLAIN_MULTI = 8,
 };
 
 static const struct form {
@@ -101,7 +102,7 @@ static const struct form {
     {1, "COMMAND GETKEYS MSET <pairs>", 0, 0, 0},
     {1, "CLUSTER KEYSLOT <value>", 0, 0, 0},
     {1, "CLIENT SETNAME <field>", 0, 0, NOT_IN_MULTI},
-    {1, "CLIENT GETNAME", 0, 0, 0},
+    {1, "CLIENT GETNAME", 0, 0, NOT_IN_PLAIN_MULTI},
     {1, "READWRITE", 0, 0, 0},
     {1, "ASKING", 0, 0, 0},
     {1, "WOMBAT <value> <key>", 0, 0, 0},
@@ -206,7 +207,8 @@ static const struct form *draw_form(struct generator *g)
 static bool add_plain_command(struct generator *g)
 {
     const struct form *form = draw_form(g);
-    while (g->in_multi && (form->flags & NOT_IN_MULTI) != 0) {
+    const unsigned not_in_multi = g->plain ? NOT_IN_MULTI | NOT_IN_PLAIN_MULTI : NOT_IN_MULTI;
+    while (g->in_multi && (form->flags & not_in_multi) != 0) {
         form = draw_form(g);
     }
     g->odd_encoding = g->odd_encoding || (form->flags & ODD_ENCODING) != 0;
@@ -236,8 +238,14 @@ static bool add_plain_command(struct generator *g)
     return !wrong;
 }
 
+static const char *const selects[] = {"SELECT 0", "SELECT 1", "SELECT 15"};
+
 static void add_command(struct generator *g)
 {
+    if (g->plain && generator_chance(g, 3)) {
+        add_line(g, PICK(g, selects));
+        return;
+    }
     if (generator_chance(g, 3)) {
         generator_add_expression(g, new_step(g));
         return;
@@ -323,12 +331,20 @@ uint32_t generator_tail(void)
     return TAIL;
 }
 
-void generator_sequence(uint64_t seed, uint64_t number, const char *tag, struct steps *out)
+void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool plain, struct steps *out)
 {
-    struct generator g = {.random = generator_mix(seed ^ generator_mix(number + 1)), .out = out};
+    struct generator g = {
+        .random = generator_mix(seed ^ generator_mix(number + 1)), .out = out, .plain = plain};
     g.wide = generator_chance(&g, 12);
     g.relative = (unsigned)generator_draw(&g, 10007);
     make_keys(&g, tag);
+    if (plain) { /* the connections are still in the databases of an earlier sequence */
+        const char *select = PICK(&g, selects);
+        g.connection = 1;
+        add_line(&g, select);
+        g.connection = 0;
+        add_line(&g, select);
+    }
     const uint32_t n = COMMANDS_MIN + (uint32_t)generator_draw(&g, COMMANDS_MAX - COMMANDS_MIN + 1);
     while (out->n < n) {
         if (generator_chance(&g, 6)) {

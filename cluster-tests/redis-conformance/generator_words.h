@@ -12,6 +12,7 @@ struct generator {
     struct bytes keys[GENERATOR_KEYS]; /* the first half mostly strings, the second mostly hashes */
     bool wide;                         /* hashes have no specified order */
     bool odd_encoding;                 /* from now on OBJECT ENCODING depends on a key's history */
+    bool plain;                        /* for the plain port */
     bool in_multi;
     unsigned relative; /* the last relative expiry, roughly in days */
     unsigned connection;

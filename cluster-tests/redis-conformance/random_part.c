@@ -91,9 +91,11 @@ static enum exchange_result run_sequence(struct lane *lane, uint64_t number, uns
     enum exchange_result result = EXCHANGE_UNSETTLED;
     for (unsigned i = 0; i < ATTEMPTS_MAX && result == EXCHANGE_UNSETTLED; i++) {
         char tag[TAG_CHARS];
-        snprintf(tag, sizeof tag, "{%08" PRIx32 ".%" PRIu64 ".%u}", run->part->run_id, number, (*attempt)++);
+        const char *brackets = run->part->plain ? "()" : "{}";
+        snprintf(tag, sizeof tag, "%c%08" PRIx32 ".%" PRIu64 ".%u%c", brackets[0], run->part->run_id, number,
+            (*attempt)++, brackets[1]);
         *steps = (struct steps){.arena = steps->arena};
-        generator_sequence(run->part->seed, number, tag, steps);
+        generator_sequence(run->part->seed, number, tag, run->part->plain, steps);
         uint32_t n = 0;
         for (uint32_t j = 0; j < steps->n; j++) {
             steps->list[j].wait = steps->list[j].wait || run->part->lockstep;
@@ -262,7 +264,7 @@ static void show_difference(struct run *run, const struct found *f)
     struct arena arena;
     arena_init(&arena);
     struct steps all = {.arena = &arena}, steps = {.arena = &arena};
-    generator_sequence(run->part->seed, f->number, "{t}", &all);
+    generator_sequence(run->part->seed, f->number, "{t}", run->part->plain, &all);
     bool kept[256];
     CHECK(all.n <= sizeof kept);
     memset(kept, true, sizeof kept);

@@ -11,6 +11,7 @@ struct random_part {
     const char *reference; /* its address */
     const char *ours;      /* addresses, separated by commas */
     bool is_wbcache;       /* as in struct exchange */
+    bool plain;            /* the servers have no cluster mode, and the keys no hash tags */
     uint32_t run_id;       /* so that runs on the same cluster have different tags */
     uint64_t seed;
     uint64_t first, count; /* numbers of the sequences */

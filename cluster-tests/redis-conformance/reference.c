@@ -79,12 +79,12 @@ static bool free_ports(unsigned out[2])
     return done;
 }
 
-static void run_server(const char *program, const char *dir, const unsigned ports[2], pid_t parent)
+static void run_server(const char *program, const struct reference *r, const unsigned ports[2], pid_t parent)
 {
     char port[16], bus[16], log[PATH_BYTES];
     snprintf(port, sizeof port, "%u", ports[0]);
     snprintf(bus, sizeof bus, "%u", ports[1]);
-    snprintf(log, sizeof log, "%s/server.log", dir);
+    snprintf(log, sizeof log, "%s/server.log", r->dir);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     /* A test can cause an endless reply, which must not use up the machine's memory. */
     setrlimit(RLIMIT_AS, &(const struct rlimit){MEMORY_MAX_BYTES, MEMORY_MAX_BYTES});
@@ -96,9 +96,9 @@ static void run_server(const char *program, const char *dir, const unsigned port
     dup2(null, STDIN_FILENO);
     dup2(out, STDOUT_FILENO);
     dup2(out, STDERR_FILENO);
-    execl(program, program, "--port", port, "--bind", "127.0.0.1", "--save", "", "--dir", dir,
-        "--cluster-enabled", "yes", "--cluster-port", bus, "--cluster-config-file", "nodes.conf",
-        (char *)NULL);
+    execl(program, program, "--port", port, "--bind", "127.0.0.1", "--save", "", "--dir", r->dir,
+        "--cluster-enabled", r->plain ? "no" : "yes", "--cluster-port", bus, "--cluster-config-file",
+        "nodes.conf", (char *)NULL);
     _exit(127);
 }
 
@@ -141,6 +141,10 @@ static bool wait_until_it_serves(struct reference *r)
             sleep_shortly();
         }
     }
+    if (r->plain) {
+        wire_close(&w);
+        return connected;
+    }
     struct reply reply;
     bool slots =
         connected && run_inline(&w, "CLUSTER ADDSLOTSRANGE 0 16383\r\n", &reply) && reply.type == '+';
@@ -154,9 +158,9 @@ static bool wait_until_it_serves(struct reference *r)
     return done;
 }
 
-bool reference_start(struct reference *r, enum reference_kind kind, char *error, size_t error_len)
+bool reference_start(struct reference *r, enum reference_kind kind, bool plain, char *error, size_t error_len)
 {
-    *r = (struct reference){.dir = "/tmp/wbcache-reference-XXXXXX"};
+    *r = (struct reference){.plain = plain, .dir = "/tmp/wbcache-reference-XXXXXX"};
     char program[PATH_BYTES];
     if (mkdtemp(r->dir) == NULL) {
         r->dir[0] = '\0';
@@ -176,7 +180,7 @@ bool reference_start(struct reference *r, enum reference_kind kind, char *error,
         snprintf(r->address, sizeof r->address, "127.0.0.1:%u", ports[0]);
         r->pid = fork();
         if (r->pid == 0) {
-            run_server(program, r->dir, ports, parent);
+            run_server(program, r, ports, parent);
         }
         if (r->pid > 0 && wait_until_it_serves(r)) {
             return true;

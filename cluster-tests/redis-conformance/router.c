@@ -58,8 +58,13 @@ static bool ask_node(struct router *r, const char *address, char *error, size_t 
         snprintf(error, error_len, "%s: %.100s", address, w.error);
         return false;
     }
-    bool ok =
-        wire_send(&w, bytes_from_text("CLUSTER SLOTS\r\n")) && wire_receive(&w, &reply) && reply.type == '*';
+    bool ok = wire_send(&w, bytes_from_text("CLUSTER SLOTS\r\n")) && wire_receive(&w, &reply);
+    if (ok && reply_is_error_of(&reply, "ERR This instance has cluster support disabled")) {
+        memset(r->node_of, (int)index_of_address(r, address), sizeof r->node_of);
+        wire_close(&w);
+        return true;
+    }
+    ok = ok && reply.type == '*';
     for (uint32_t i = 0; ok && i < reply.children; i++) {
         ok = parse_range(r, reply_next(&reply.inside), address);
     }

@@ -1,4 +1,4 @@
-/* Finds the node that serves a slot, from CLUSTER SLOTS. */
+/* Finds the node that serves a slot, from CLUSTER SLOTS. A server without cluster mode serves all. */
 #ifndef WB_CLUSTER_TESTS_REDIS_ROUTER_H
 #define WB_CLUSTER_TESTS_REDIS_ROUTER_H
 

@@ -18,6 +18,10 @@ static bool parse_conditions(struct script_case *c, char *title)
          open = strrchr(title, '(')) {
         if (strcmp(open, "(valkey)") == 0) {
             c->valkey = true;
+        } else if (strcmp(open, "(cluster)") == 0) {
+            c->only_cluster = true;
+        } else if (strcmp(open, "(plain)") == 0) {
+            c->only_plain = true;
         } else if (strcmp(open, "(RESP2)") == 0) {
             c->protocols = 1 << 2;
         } else if (strcmp(open, "(RESP3)") == 0) {

@@ -8,6 +8,8 @@ struct script_case {
     const char *title;
     unsigned line;
     bool valkey;        /* the reference is Valkey, because Redis 7.0 does not have the command */
+    bool only_cluster;  /* not for the plain port */
+    bool only_plain;    /* not for the cluster port */
     unsigned protocols; /* bit 2: in RESP2, bit 3: in RESP3 */
     const char **lines; /* the n lines of the file; tags are not replaced yet */
     const unsigned *numbers;
@@ -24,8 +26,8 @@ struct script {
  * line. */
 bool script_read(struct script *s, const char *path, char *error, size_t error_len);
 void script_free(struct script *s);
-/* Parse the steps of @c, replacing {t} and {n} by these tags, which include their {}. Returns false if a line
- * is invalid. */
+/* Parse the steps of @c, replacing {t} and {n} by these tags, braces included. Returns false if a line is
+ * invalid. */
 bool script_steps(const struct script_case *c, const char *tag, const char *near_tag, struct steps *out,
     char *error, size_t error_len);
 

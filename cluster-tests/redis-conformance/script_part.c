@@ -78,8 +78,14 @@ static enum exchange_result run_case_once(struct case_run *p)
         show("%s", error);
         return EXCHANGE_BROKEN;
     }
-    snprintf(p->tag, sizeof p->tag, "{c%08x}", p->part->run_id + p->result->tags++);
-    find_near(&router, p->tag, p->near_tag);
+    const uint32_t number = p->part->run_id + p->result->tags++;
+    if (p->part->plain) {
+        snprintf(p->tag, sizeof p->tag, "(c%08x)", number);
+        snprintf(p->near_tag, sizeof p->near_tag, "(n%08x)", number);
+    } else {
+        snprintf(p->tag, sizeof p->tag, "{c%08x}", number);
+        find_near(&router, p->tag, p->near_tag);
+    }
     struct arena arena;
     arena_init(&arena);
     struct steps steps = {.arena = &arena};
@@ -123,6 +129,9 @@ void script_part_run(
     /* A server that does not answer costs a timeout in each case, so give up after a few. */
     for (uint32_t i = 0; i < s->n && result->broken < BROKEN_MAX; i++) {
         const struct script_case *c = &s->cases[i];
+        if (part->plain ? c->only_cluster : c->only_plain) {
+            continue;
+        }
         if (part->references[c->valkey] == NULL) {
             result->left_out++;
             continue;

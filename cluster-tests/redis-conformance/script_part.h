@@ -10,6 +10,7 @@ struct script_part {
     const char *references[2];
     const char *ours; /* addresses, separated by commas */
     bool is_wbcache;  /* as in struct exchange */
+    bool plain;       /* the servers have no cluster mode, and the keys no hash tags */
     uint32_t run_id;  /* so that runs on the same cluster have different tags */
 };
 

@@ -85,6 +85,12 @@ static void set_list(struct config_reader *reader, cfg_t *section, cfg_opt_t *op
     }
 }
 
+/* Is @value in the syntax of the file, which the checks' messages show? A prefix may begin with a hash tag. */
+static bool looks_like_list_of_file(const cfg_opt_t *opt, const char *value)
+{
+    return value[0] == '{' && (value[1] == '"' || strcmp(opt->name, "prefixes") != 0);
+}
+
 /* The option's callback checks @value, and reports a mistake in @line. */
 static void set_from_variable(
     struct config_reader *reader, int line, cfg_t *section, cfg_opt_t *opt, const char *value)
@@ -92,7 +98,12 @@ static void set_from_variable(
     int section_line = section->line;
     section->line = line;
     if (config_is_given(reader, opt)) {
-        config_error(reader, line, "%s is given twice", opt->name);
+        config_error(reader, line, "%s is given twice%s", opt->name,
+            strcmp(section->name, "node") == 0 ? ": use either " PREFIX "NODES, or " PREFIX
+                                                 "NODE_1_PEER and so on"
+                                               : "");
+    } else if ((opt->flags & CFGF_LIST) != 0 && looks_like_list_of_file(opt, value)) {
+        config_error(reader, line, "in a variable, write a list without braces and quotes, as in a,b");
     } else if ((opt->flags & CFGF_LIST) != 0) {
         set_list(reader, section, opt, value);
     } else {

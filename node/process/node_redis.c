@@ -445,6 +445,9 @@ unsigned node_close_redis(struct node *n, unsigned grace_ms, void (*cb)(void *no
         node_on_cluster_listener_closed, node_on_plain_listener_closed};
     unsigned closing = 0;
     n->redis.closed = cb;
+    if (n->redis.port != NULL) { /* leave a part of the grace for sending the errors */
+        redis_port_end_relays(n->redis.port, clock_boot_ms() + grace_ms * 3 / 4);
+    }
     for (enum redis_listener i = 0; i < REDIS_LISTENERS; i++) {
         if (n->redis.servers[i] != NULL) {
             resp_server_close(n->redis.servers[i], grace_ms, on_closed[i], n);

@@ -150,6 +150,11 @@ void redis_port_stop(struct redis_port *port)
     redis_dispatcher_stop(&port->dispatcher);
 }
 
+void redis_port_end_relays(struct redis_port *port, uint64_t end_ms)
+{
+    port->front.lanes.end_ms = end_ms;
+}
+
 /* ---- Events of the server ---- */
 
 static struct redis_conn *open_client(

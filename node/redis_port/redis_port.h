@@ -84,6 +84,8 @@ void redis_port_set_server(
 /* Call this when the node begins to stop. Fails the commands that wait in the port. From now on, a command
  * that needs a group gets MOVED or CLUSTERDOWN, or on the plain port goes to the next leader. */
 void redis_port_stop(struct redis_port *port);
+/* Call this when the servers begin to close. Relayed commands that still wait at @end_ms get an error. */
+void redis_port_end_relays(struct redis_port *port, uint64_t end_ms);
 /* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
  * wait for a leader, walks and long scripts. */
 void redis_port_turn(struct redis_port *port, uint64_t now_ms);

@@ -193,7 +193,9 @@ static void run_back_command(struct redis_back *back, struct back_request *b, co
     const char *error = NULL;
     if (b->node_id != config->node_id && back->bytes > config->multi_bytes_max) {
         error = "OOM the leader's memory for clients is used up; nothing was done; try again later";
-    } else if (!access_adopt_login(config->access, m->user, &b->envelope.login)) {
+    } else if (!access_adopt_login(config->access, m->user, &b->envelope.login) ||
+               (m->flag != 0 &&
+                   !access_has_users(config->access))) { /* scripts and listings would see all keys */
         error = "NOPERM the leader does not know this user: give all nodes the same users";
     }
     if (error != NULL) {

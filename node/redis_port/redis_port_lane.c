@@ -179,6 +179,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     const struct user *user = redis_user(all->context, p->conn->client);
     if (user != NULL && access_has_users(all->context->config.access)) {
         m.user = bytes_from_text(user->name);
+        m.flag = !user_may(user, RIGHT_READ | RIGHT_WRITE | RIGHT_ALL_KEYS);
     }
     if (p->kind == REDIS_PART_WRITE) {
         number_part(lane, p, &m);
@@ -295,11 +296,16 @@ static void doubt_lane(struct redis_lane *lane)
     lane->due = true;
 }
 
+static bool lanes_have_ended(const struct redis_lanes *all)
+{
+    return all->end_ms != 0 && all->end_ms <= all->context->now_ms;
+}
+
 static void follow_leader(struct redis_lane *lane)
 {
     const struct redis_port_config *config = &lane->all->context->config;
     uint64_t leader = config->ops->leader_id(config->data, lane->group);
-    if (leader == 0) {
+    if (leader == 0 || lanes_have_ended(lane->all)) {
         lane->route = RELAY_CLOSED; /* the old leader may still answer */
         return;
     }
@@ -481,7 +487,8 @@ static void sweep_lane(struct redis_lane *lane)
         struct redis_part *p = list_entry(it, struct redis_part, link);
         if (p->conn->closed && (context->closing || part_is_long(p))) {
             abandon_part(lane, p);
-        } else if (p->deadline_ms <= context->now_ms && !(part_is_long(p) && p->state == REDIS_PART_SENT)) {
+        } else if (lanes_have_ended(lane->all) ||
+                   (p->deadline_ms <= context->now_ms && !(part_is_long(p) && p->state == REDIS_PART_SENT))) {
             fail_late_part(lane, p);
         }
     }
@@ -489,7 +496,7 @@ static void sweep_lane(struct redis_lane *lane)
 
 void redis_lanes_turn(struct redis_lanes *all)
 {
-    bool sweeps = all->sweep_ms <= all->context->now_ms;
+    bool sweeps = all->sweep_ms <= all->context->now_ms || lanes_have_ended(all);
     if (sweeps) {
         all->sweep_ms = all->context->now_ms + LANE_SWEEP_MS;
     }

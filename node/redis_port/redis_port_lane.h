@@ -29,6 +29,7 @@ struct redis_lanes {
     /* Deliver @m to the back of @node_id. No answer may arrive inside the call. */
     void (*send)(void *data, uint64_t node_id, const struct relay_message *m);
     void *data;
+    uint64_t end_ms; /* not 0: the node is about to close its connections; all parts fail at this time */
 
     /* private */
     struct redis_lane *lanes; /* one for each group */

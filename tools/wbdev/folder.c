@@ -81,6 +81,12 @@ bool folder_open(struct folder *folder, const char *path)
     if (fd < 0) {
         return complain("cannot open %s: %s. Give --data a folder of your own", lock, strerror(errno));
     }
+    struct stat status;
+    if (fstat(fd, &status) == 0 && status.st_uid != geteuid()) { /* root can open any user's lock */
+        close(fd);
+        return complain(
+            "%s has the data of another user. Run wbdev as that user, or give --data another folder", path);
+    }
     if (flock(fd, LOCK_EX | LOCK_NB) != 0) {
         close(fd);
         return complain("another wbdev uses %s. Stop that one, or give --data another folder", path);

@@ -141,6 +141,8 @@ TEST(an_error_names_the_variable_and_no_secret)
     refused("WBNODE_DATABASE: database:", VARIABLES(ID, DIR, NODES, "WBNODE_DATABASE=password=a hunter2"));
     refused("WBNODE_USER_A_PASSWORD: password must", VARIABLES(GOOD, "WBNODE_USER_A_PASSWORD="));
     refused("WBNODE_USER_A_RIGHTS: rights must", VARIABLES(GOOD, "WBNODE_USER_A_RIGHTS=read,hunter2"));
+    refused("WBNODE_USER_A_RIGHTS: in a variable", VARIABLES(GOOD, "WBNODE_USER_A_RIGHTS={read, write}"));
+    refused("WBNODE_USER_A_PREFIXES: in a variable", VARIABLES(GOOD, "WBNODE_USER_A_PREFIXES={\"cart:\"}"));
     refused("WBNODE_USER_A_*: user a needs rights", VARIABLES(GOOD, "WBNODE_USER_A_PASSWORD=" SECRET));
     refused("WBNODE_USER_A_*: user a must have 1 to",
         VARIABLES(GOOD, "WBNODE_USER_A_NOPASS=true", "WBNODE_USER_A_RIGHTS=read", "WBNODE_USER_A_PREFIXES="));
@@ -160,7 +162,8 @@ TEST(mistakes_in_the_list_of_hosts_are_refused)
     refused("WBNODE_NODES: too many", VARIABLES(ID, DIR, DB, "WBNODE_NODES=a,b,c,d,e,f,g,h,i,j"));
     refused("WBNODE_NODES: peer \"a:7201\" is already in use, in WBNODE_NODES",
         VARIABLES(ID, DIR, DB, "WBNODE_NODES=a,b,a"));
-    refused("WBNODE_NODE_1_PEER: peer is given twice", VARIABLES(GOOD, "WBNODE_NODE_1_PEER=x:1"));
+    refused("WBNODE_NODE_1_PEER: peer is given twice: use either WBNODE_NODES",
+        VARIABLES(GOOD, "WBNODE_NODE_1_PEER=x:1"));
 }
 
 TEST(names_and_their_number_have_limits)

@@ -296,6 +296,24 @@ RELAY_TEST(a_listing_that_the_leader_cannot_serve_ends)
     assert_error(keys, "-CLUSTERDOWN ");
 }
 
+RELAY_TEST(a_stopping_front_answers_all_that_waits)
+{
+    struct redis_bench *b = &c->nodes[1];
+    const struct redis_call_of_test *wait = send_at_1(c, "WB.WAITFLUSH k 0"), *sent = send_at_1(c, "INCR n");
+    const struct redis_call_of_test *keys = send_at_1(c, "KEYS *"), *held = send_at_1(c, "INCR k");
+    redis_port_stop(b->port);
+    redis_port_end_relays(b->port, b->f.now_ms + 100);
+    redis_bench_pass(b, 99);
+    assert_false(sent->done);
+    for (unsigned i = 0; i < 4; i++) {
+        redis_bench_pass(b, 1);
+    }
+    assert_error(wait, "-CLUSTERDOWN ");
+    assert_error(sent, "-UNKNOWN ");
+    assert_error(keys, "-CLUSTERDOWN ");
+    assert_error(held, "-CLUSTERDOWN ");
+}
+
 RELAY_TEST(a_stopped_back_does_not_ask_who_leads)
 {
     const struct redis_call_of_test *read = send_at_1(c, "GET k");

@@ -159,6 +159,9 @@ class Test(unittest.TestCase):
         self.assertEqual(server.redis.get("kept"), "yes")
         server.client("flush", "resume")
         self.assertEqual(server.stop(), 0, server.errors)
+        if os.getuid() == 0:
+            os.chown(data / "wbdev.lock", pwd.getpwnam("nobody").pw_uid, -1)
+            self.assertIn("another user", self.run_wbdev(1, "--data", data))
 
     def test_sigkill_leaves_nothing_of_an_ordinary_user(self):
         nobody = pwd.getpwnam("nobody")

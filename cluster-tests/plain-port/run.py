@@ -1,0 +1,123 @@
+#!/usr/bin/python3
+"""Run a suite of tests of the plain port on a cluster of its own: see README.md."""
+
+import argparse
+import fnmatch
+import os
+import signal
+import sys
+import time
+
+sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "redis-clients"))
+
+import failover  # noqa: E402
+import groups  # noqa: E402
+import guarded  # noqa: E402
+import limits  # noqa: E402
+import one_server  # noqa: E402
+import order  # noqa: E402
+import relay  # noqa: E402
+import upgrade  # noqa: E402
+from plain import Site  # noqa: E402
+
+# Leaders stay where they are, and no request times out, even on a busy machine. Suites replace some of these.
+SETTINGS = ["raft.spread_stable_ms=0", "raft.election_timeout_ms=1000", "redis.request_timeout_ms=60000",
+            "flush.age_ms=20", "allow_flushdb=true"]
+STEADY = "raft.election_timeout_ms=1500"
+BALANCED = "raft.spread_stable_ms=200"
+
+# name: the number of groups, settings, tests
+SUITES = {
+    "one_group": (1, [], [
+        one_server.every_node_says_that_it_is_one_server,
+        one_server.each_node_reads_what_another_has_just_written,
+        one_server.writes_to_several_slots_are_atomic,
+        one_server.a_scan_may_change_the_node_at_each_step,
+        one_server.databases_are_separate,
+        one_server.a_pipeline_keeps_its_order_around_listings,
+        one_server.the_commands_of_this_cache_work_at_a_follower,
+        one_server.commands_that_change_the_connection_are_refused_in_a_transaction,
+        one_server.clients_may_leave_before_their_replies,
+        one_server.the_largest_requests_pass_the_relay,
+        relay.a_lost_reply_is_repeated_as_it_was,
+        relay.a_bad_message_closes_only_its_connection,
+        relay.counters_are_exact_while_relay_connections_break,
+        order.pipelines_keep_their_order_for_each_key,
+        failover.counters_are_exact_while_leaders_fail,
+        failover.a_watch_outlives_its_leader,
+        failover.a_script_is_loaded_once,
+        failover.a_stopping_node_answers_what_it_has_accepted,
+        failover.a_stopping_node_answers_requests_that_wait,
+        failover.a_new_node_serves_and_leadership_is_handed_over]),
+    "three_groups": (3, [BALANCED], [
+        one_server.every_node_says_that_it_is_one_server,
+        groups.commands_on_many_keys_are_split,
+        groups.listings_cover_all_groups,
+        groups.other_commands_need_one_slot,
+        groups.keys_with_one_tag_share_a_slot_in_any_database,
+        one_server.a_scan_may_change_the_node_at_each_step,
+        one_server.databases_are_separate,
+        one_server.a_pipeline_keeps_its_order_around_listings,
+        one_server.clients_may_leave_before_their_replies,
+        groups.split_commands_happen_once_at_a_failover,
+        failover.counters_are_exact_while_leaders_fail]),
+    "three_groups_long": (3, [BALANCED], [
+        order.pipelines_keep_their_order_for_each_key,
+        failover.counters_are_exact_while_leaders_fail,
+        failover.a_new_leader_refuses_an_old_cursor,
+        failover.a_script_is_loaded_once,
+        failover.a_stopping_node_answers_what_it_has_accepted]),
+    "limits": (1, ["redis.request_timeout_ms=%d" % (1000 * limits.TIMEOUT_S), "limits.dirty_entries=100",
+                   "limits.sessions=%d" % limits.SESSIONS], [
+        limits.an_idle_node_replaces_its_expired_session,
+        limits.a_pipeline_keeps_its_order_at_a_failover_with_a_full_budget,
+        limits.without_a_majority_each_command_ends_in_time,
+        relay.a_silent_relay_connection_is_replaced,
+        relay.changed_bytes_in_requests_end_no_node]),
+    "memory": (1, [STEADY, "limits.client_bytes=%dMiB" % limits.CLIENT_MIB], [
+        limits.large_and_unread_replies_cause_no_election_and_take_bounded_memory,
+        limits.a_flood_of_requests_is_slowed_down_and_not_refused]),
+    "guarded": (1, [], [
+        guarded.a_stranger_cannot_open_a_relay_connection,
+        guarded.prefixes_hold_while_the_leader_has_no_users_yet,
+        guarded.rights_and_prefixes_hold_at_every_node,
+        guarded.counters_are_exact_with_tls]),
+    "upgrade": (1, [STEADY], [
+        upgrade.the_plain_port_works_once_the_leader_is_upgraded]),
+}
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=os.path.abspath, help="the folder with wbnode and wbclient")
+    parser.add_argument("suite", choices=SUITES)
+    parser.add_argument("--rounds", type=int, default=os.environ.get("WBCACHE_TEST_ROUNDS") or 3,
+                        help="how many faults a test causes (default: 3)")
+    parser.add_argument("--only", default=os.environ.get("WBCACHE_TEST_ONLY") or "*",
+                        help="only the tests whose names match, with * and ? as wildcards")
+    arguments = parser.parse_args()
+    group_count, settings, tests = SUITES[arguments.suite]
+    tests = [test for test in tests if fnmatch.fnmatch(test.__name__, arguments.only)]
+    if not tests:
+        parser.error("no test of this suite matches " + arguments.only)
+    sys.stdout.reconfigure(line_buffering=True)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+
+    wbnode = upgrade.release_wbnode(arguments.build) if arguments.suite == "upgrade" else None
+    site = Site(arguments.build, *SETTINGS, *settings, groups=group_count)
+    site.rounds = arguments.rounds
+    try:
+        site.start_nodes(wbnode)
+        for test in tests:
+            began = time.monotonic()
+            test(site)
+            print("ok %5.1f s  %s" % (time.monotonic() - began, test.__name__))
+    except BaseException:
+        print("FAILED; the cluster's logs are in %s" % site.folder)
+        site.stop()
+        raise
+    site.destroy()
+
+
+if __name__ == "__main__":
+    main()
