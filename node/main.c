@@ -349,7 +349,9 @@ static bool start_node(
          * exits in node_start, which first marks the folder as removed. */
         node_exit_removed(d->logger);
     }
-    ok = ok && own_name_wait(config, &d->loop, &d->stopping, d->logger, errmsg, sizeof errmsg);
+    if (ok && !folder->copy.removed) { /* the name of a removed node may be gone for good */
+        ok = own_name_wait(config, &d->loop, &d->stopping, d->logger, errmsg, sizeof errmsg);
+    }
     if (d->stopping) {
         return true;
     }

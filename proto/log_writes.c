@@ -12,6 +12,9 @@ _Static_assert(sizeof(Wblog__Write) ==
     "wblog.Write has fields that this file does not know");
 _Static_assert(sizeof(Wblog__Writes) == sizeof(ProtobufCMessage) + 4 * sizeof(size_t) + 8,
     "wblog.Writes has fields that this file does not know");
+_Static_assert(
+    sizeof(Wblog__Outcome) == sizeof(ProtobufCMessage) + 3 * 8 + 8 + 8 + sizeof(ProtobufCBinaryData),
+    "wblog.Outcome has fields that this file does not know");
 
 /* protobuf tags: field number << 3 | wire type. The types are 0 varint, 1 eight bytes, 2 length-delimited. */
 enum {
@@ -28,6 +31,12 @@ enum {
     WRITE_TIED = 5 << 3 | 0,
     WRITE_CHANGED_COLUMNS = 6 << 3 | 0,
     WRITE_CHANGE = 7 << 3 | 2,
+    WRITES_OUTCOME = 2 << 3 | 2,
+    OUTCOME_SESSION = 1 << 3 | 0,
+    OUTCOME_SEQUENCE = 2 << 3 | 0,
+    OUTCOME_FIRST_AWAITED = 3 << 3 | 0,
+    OUTCOME_STATUS = 4 << 3 | 0,
+    OUTCOME_RESULTS = 5 << 3 | 2,
 };
 
 /* ---- Encoding ---- */
@@ -108,16 +117,45 @@ static uint8_t *log_put_write(uint8_t *at, const Wblog__Write *w)
     return at;
 }
 
+static size_t log_outcome_size(const Wblog__Outcome *o)
+{
+    size_t size = 3 + varint_size(o->session) + varint_size(o->sequence) + varint_size(o->first_awaited);
+    if (o->has_status) {
+        size += 1 + varint_size(o->status);
+    }
+    if (o->has_results) {
+        size += log_bytes_size(o->results.len);
+    }
+    return size;
+}
+
+static uint8_t *log_put_outcome(uint8_t *at, const Wblog__Outcome *o)
+{
+    at = log_put_number(at, WRITES_OUTCOME, log_outcome_size(o));
+    at = log_put_number(at, OUTCOME_SESSION, o->session);
+    at = log_put_number(at, OUTCOME_SEQUENCE, o->sequence);
+    at = log_put_number(at, OUTCOME_FIRST_AWAITED, o->first_awaited);
+    if (o->has_status) {
+        at = log_put_number(at, OUTCOME_STATUS, o->status);
+    }
+    if (o->has_results) {
+        at = log_put_bytes(at, OUTCOME_RESULTS, o->results);
+    }
+    return at;
+}
+
 bool log_writes_encode(const Wblog__Entry *entry, struct buf *out)
 {
-    if (entry->command_case != WBLOG__ENTRY__COMMAND_WRITES || entry->writes->n_outcomes > 0 ||
-        entry->writes->has_sessions_opened) {
+    if (entry->command_case != WBLOG__ENTRY__COMMAND_WRITES || entry->writes->has_sessions_opened) {
         return false;
     }
     const Wblog__Writes *writes = entry->writes;
     size_t body = 0;
     for (size_t i = 0; i < writes->n_writes; i++) {
         body += log_bytes_size(log_write_size(writes->writes[i]));
+    }
+    for (size_t i = 0; i < writes->n_outcomes; i++) {
+        body += log_bytes_size(log_outcome_size(writes->outcomes[i]));
     }
     uint8_t *at = buf_reserve(out, 5 * (1 + VARINT_BYTES_MAX) + body);
     if (at == NULL) {
@@ -130,6 +168,9 @@ bool log_writes_encode(const Wblog__Entry *entry, struct buf *out)
     at = log_put_number(at, WRITES, body);
     for (size_t i = 0; i < writes->n_writes; i++) {
         at = log_put_write(at, writes->writes[i]);
+    }
+    for (size_t i = 0; i < writes->n_outcomes; i++) {
+        at = log_put_outcome(at, writes->outcomes[i]);
     }
     out->len = (size_t)(at - out->data);
     return true;
@@ -227,42 +268,87 @@ static bool log_decode_write(struct bytes in, Wblog__Write *w)
     return in.len == 0;
 }
 
-/* Count the writes in @in. Returns false if @in contains anything but writes. */
-static bool log_count_writes(struct bytes in, size_t *n)
+static bool log_decode_outcome(struct bytes in, Wblog__Outcome *o)
 {
     struct bytes content;
-    *n = 0;
-    while (in.len > 0) {
-        if (!log_read_bytes(&in, WRITES_WRITE, &content)) {
+    uint64_t status;
+    wblog__outcome__init(o);
+    if (!log_read_number(&in, OUTCOME_SESSION, &o->session) ||
+        !log_read_number(&in, OUTCOME_SEQUENCE, &o->sequence) ||
+        !log_read_number(&in, OUTCOME_FIRST_AWAITED, &o->first_awaited)) {
+        return false;
+    }
+    if (log_next_is(in, OUTCOME_STATUS)) {
+        if (!log_read_number(&in, OUTCOME_STATUS, &status) || status > UINT32_MAX) {
             return false;
         }
-        ++*n;
+        o->has_status = 1;
+        o->status = (uint32_t)status;
+    }
+    if (log_next_is(in, OUTCOME_RESULTS)) {
+        if (!log_read_bytes(&in, OUTCOME_RESULTS, &content)) {
+            return false;
+        }
+        o->has_results = 1;
+        o->results = pb_borrow(content);
+    }
+    return in.len == 0;
+}
+
+/* Count the fields with @tag at the front of @in, and remove them. */
+static bool log_count_fields(struct bytes *in, uint8_t tag, size_t *n)
+{
+    struct bytes content;
+    for (*n = 0; log_next_is(*in, tag); ++*n) {
+        if (!log_read_bytes(in, tag, &content)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Returns false if @body contains anything but writes, followed by outcomes. */
+static bool log_decode_body(struct bytes body, struct arena *arena, Wblog__Writes *out)
+{
+    struct bytes rest = body, content;
+    wblog__writes__init(out);
+    if (!log_count_fields(&rest, WRITES_WRITE, &out->n_writes) ||
+        !log_count_fields(&rest, WRITES_OUTCOME, &out->n_outcomes) || rest.len != 0) {
+        return false;
+    }
+    out->writes = arena_alloc(arena, (out->n_writes + 1) * sizeof *out->writes);
+    Wblog__Write *writes = arena_alloc(arena, (out->n_writes + 1) * sizeof *writes);
+    for (size_t i = 0; i < out->n_writes; i++) {
+        out->writes[i] = &writes[i];
+        if (!log_read_bytes(&body, WRITES_WRITE, &content) || !log_decode_write(content, &writes[i])) {
+            return false;
+        }
+    }
+    out->outcomes = arena_alloc(arena, (out->n_outcomes + 1) * sizeof *out->outcomes);
+    Wblog__Outcome *outcomes = arena_alloc(arena, (out->n_outcomes + 1) * sizeof *outcomes);
+    for (size_t i = 0; i < out->n_outcomes; i++) {
+        out->outcomes[i] = &outcomes[i];
+        if (!log_read_bytes(&body, WRITES_OUTCOME, &content) || !log_decode_outcome(content, &outcomes[i])) {
+            return false;
+        }
     }
     return true;
 }
 
 Wblog__Entry *log_writes_decode(struct bytes raw, struct arena *arena)
 {
-    struct bytes body, content;
+    struct bytes body;
     Wblog__Entry entry = WBLOG__ENTRY__INIT;
-    size_t n;
     if (!log_read_number(&raw, NODE_ID, &entry.node_id) || !log_read_number(&raw, TERM, &entry.term) ||
         !log_read_number(&raw, PROPOSAL, &entry.proposal) ||
         !log_read_fixed64(&raw, STAMP_MS, &entry.stamp_ms) || !log_read_bytes(&raw, WRITES, &body) ||
-        raw.len != 0 || !log_count_writes(body, &n)) {
+        raw.len != 0) {
         return NULL;
     }
     Wblog__Entry *out = arena_alloc(arena, sizeof *out);
     Wblog__Writes *writes = arena_alloc(arena, sizeof *writes);
-    wblog__writes__init(writes);
-    writes->n_writes = n;
-    writes->writes = arena_alloc(arena, (n + 1) * sizeof *writes->writes);
-    Wblog__Write *all = arena_alloc(arena, (n + 1) * sizeof *all);
-    for (size_t i = 0; i < n; i++) {
-        writes->writes[i] = &all[i];
-        if (!log_read_bytes(&body, WRITES_WRITE, &content) || !log_decode_write(content, &all[i])) {
-            return NULL;
-        }
+    if (!log_decode_body(body, arena, writes)) {
+        return NULL;
     }
     entry.command_case = WBLOG__ENTRY__COMMAND_WRITES;
     entry.writes = writes;

@@ -85,7 +85,7 @@ static void set_list(struct config_reader *reader, cfg_t *section, cfg_opt_t *op
     }
 }
 
-/* Is @value in the syntax of the file, which the checks' messages show? A prefix may begin with a hash tag. */
+/* Is @value in the file's syntax, which the checks' messages show? A prefix may begin with a hash tag. */
 static bool looks_like_list_of_file(const cfg_opt_t *opt, const char *value)
 {
     return value[0] == '{' && (value[1] == '"' || strcmp(opt->name, "prefixes") != 0);

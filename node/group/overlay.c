@@ -175,10 +175,11 @@ static struct pending_write *reverse_writes(struct pending_write *first)
 
 /* ---- Outcomes ---- */
 
+/* Consecutive sequences get neighbouring buckets, in runs of 64. */
 static uint64_t hash_request(const struct overlay *o, uint64_t session, uint64_t sequence)
 {
-    uint64_t pair[2] = {session, sequence};
-    return bytes_hash(bytes_of(pair, sizeof pair), o->hash_seed);
+    uint64_t pair[2] = {session, sequence / 64};
+    return bytes_hash(bytes_of(pair, sizeof pair), o->hash_seed) + sequence % 64;
 }
 
 void overlay_add_outcome(struct overlay *o, uint64_t session, uint64_t sequence, uint64_t first_awaited,

@@ -357,7 +357,7 @@ static enum status start_redis_listener(
     const struct config *config = n->config;
     struct node_redis *r = &n->redis;
     const char *address = config_listen_address(config, node_redis_config_port(listener));
-    if (address == NULL) {
+    if (address == NULL || (listener == REDIS_CLUSTER_LISTENER && config_self(config)->redis == NULL)) {
         return STATUS_OK;
     }
     struct resp_server_config server = {

@@ -32,6 +32,10 @@ static bool check_key(struct redis_dispatch *d, struct bytes key, bool first, ui
         redis_reject_command(d, redis_error_long_key);
         return false;
     }
+    if (redis_any_keys_fit(d->context, d->conn->client)) {
+        *slot = 0;
+        return true;
+    }
     uint16_t key_slot = slot_of(key);
     const char *error = first ? NULL : redis_slots_error(d, *slot, key_slot);
     if (error != NULL) {

@@ -221,28 +221,20 @@ static void drop_lane_session(struct redis_lane *lane)
  * a quarter of the memory for results? When that is full, the slow write would expire. */
 static bool lane_session_is_clogged(const struct redis_lane *lane, const struct sessions *sessions)
 {
-    enum { RESULT_BYTES = SESSION_RESULT_BYTES + 32 };
-    if (list_empty(&lane->numbered)) {
+    if (list_empty(&lane->numbered) || sessions->result_count == 0) {
         return false;
     }
+    uint64_t result_bytes = (sessions->bytes - sessions->count * SESSION_BYTES) / sessions->result_count;
     uint64_t kept =
         lane->last_sequence - list_entry(lane->numbered.next, struct redis_part, numbered)->sequence;
-    return kept > lane->in_state[REDIS_PART_SENT] + sessions->bytes_max / 4 / RESULT_BYTES;
+    return kept > lane->in_state[REDIS_PART_SENT] + sessions->bytes_max / 4 / result_bytes;
 }
 
-/* Return whether the lane can number a write. Other clients' sessions displace the one of an idle front, and
- * this node's replica shows that without a refused write. */
+/* Return whether the lane can number a write. */
 static bool lane_has_session(struct redis_lane *lane)
 {
-    if (lane->session == 0) {
-        return false;
-    }
-    const struct state *s = group_state(redis_group_at(lane->all->context, lane->group));
-    bool displaced = list_empty(&lane->numbered) && s->born &&
-                     s->applied_index >= state_session_index(s, lane->session) &&
-                     !sessions_known(&s->sessions, lane->session);
-    if (displaced || lane_session_is_clogged(lane, &s->sessions) ||
-        lane->last_sequence == FRONT_SEQUENCE_LAST) {
+    const struct state *replica = group_state(redis_group_at(lane->all->context, lane->group));
+    if (lane_session_is_clogged(lane, &replica->sessions) || lane->last_sequence == FRONT_SEQUENCE_LAST) {
         drop_lane_session(lane);
     }
     return lane->session != 0;

@@ -31,8 +31,8 @@ enum relay_kind {
 struct relay_message {
     uint64_t kind; /* enum relay_kind */
     uint64_t id;   /* chosen by the front; an answer repeats it */
-    uint64_t
-        flag; /* RELAY_DONE: the command has written; RELAY_RUN: the user may not read and write all keys */
+    /* RELAY_DONE: the command has written. RELAY_RUN: the user may not read and write all keys. */
+    uint64_t flag;
     /* Answers. `status` is the enum status of the group, or NOT_LEADER if no group has decided the reply. */
     uint64_t status, disk_us, quorum_us, database_us;
     /* Exactly once, see struct group_once; session 0: the command writes nothing. An answer to

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/pool.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -25,9 +26,11 @@ static uint64_t id_hash(const struct sessions *s, uint64_t id)
     return hash_mix(s->hash_seed ^ id);
 }
 
+/* Consecutive sequences get neighbouring buckets, in runs of 64: a busy session then touches few cache
+ * lines. */
 static uint64_t sequence_hash(const struct sessions *s, uint64_t id, uint64_t sequence)
 {
-    return hash_mix(id_hash(s, id) + sequence);
+    return hash_mix(id_hash(s, id) + sequence / 64) + sequence % 64;
 }
 
 static struct session *session_of(const struct hash_link *link)
@@ -52,6 +55,9 @@ static struct session *sessions_find(const struct sessions *s, uint64_t id)
 static struct session_result *sessions_find_result(
     const struct sessions *s, const struct session *of, uint64_t sequence)
 {
+    if (sequence > of->highest) {
+        return NULL;
+    }
     struct hash_link *link = hash_table_first(&s->by_sequence, sequence_hash(s, of->id, sequence));
     while (link != NULL && !(result_of(link)->session == of && result_of(link)->sequence == sequence)) {
         link = hash_table_next(link);
@@ -135,10 +141,36 @@ static void session_add(struct sessions *s, uint64_t id, uint64_t floor)
     s->bytes += SESSION_BYTES;
 }
 
+/* Most results have a few bytes, and live for milliseconds. */
+enum { POOLED_RESULT_BYTES = 24 };
+
+static struct session_result *allocate_session_result(struct sessions *s, size_t len)
+{
+    if (len > POOLED_RESULT_BYTES) {
+        return xmalloc(sizeof(struct session_result) + len);
+    }
+    if (s->small_results == NULL) {
+        s->small_results = pool_create(sizeof(struct session_result) + POOLED_RESULT_BYTES);
+    }
+    return pool_alloc(s->small_results);
+}
+
+static void free_session_result(struct sessions *s, struct session_result *r)
+{
+    if (r->len > POOLED_RESULT_BYTES) {
+        free(r);
+    } else {
+        pool_free(s->small_results, r);
+    }
+}
+
 static void session_add_result(struct sessions *s, struct session *session, uint64_t sequence, uint64_t index,
     uint32_t status, struct bytes results)
 {
-    struct session_result *r = xmalloc(sizeof *r + results.len);
+    struct session_result *r = allocate_session_result(s, results.len);
+    if (sequence > session->highest) {
+        session->highest = sequence;
+    }
     *r = (struct session_result){.session = session,
         .sequence = sequence,
         .index = index,
@@ -161,7 +193,7 @@ static void session_forget_result(struct sessions *s, struct session_result *r)
     list_remove(&r->of_session);
     s->result_count--;
     s->bytes -= result_bytes(r->len);
-    free(r);
+    free_session_result(s, r);
 }
 
 static struct session_result *session_oldest_result(const struct session *session)
@@ -215,7 +247,10 @@ void sessions_init(struct sessions *s)
 void sessions_deinit(struct sessions *s)
 {
     list_for_each (link, tmp, &s->results) {
-        free(list_entry(link, struct session_result, by_age));
+        free_session_result(s, list_entry(link, struct session_result, by_age));
+    }
+    if (s->small_results != NULL) {
+        pool_destroy(s->small_results);
     }
     list_for_each (link, tmp, &s->by_use) {
         free(list_entry(link, struct session, by_use));

@@ -39,9 +39,10 @@ struct session {
     struct list by_use; /* in sessions.by_use, least recently used first */
     struct list results;
     struct hash_link in_table;
-    uint64_t id;    /* not 0 */
-    uint64_t floor; /* sequences below it without a result are EXPIRED; 1 at first */
-    uint64_t claim; /* local: 1 + the tag of the session's user; 0: not claimed. See sessions_claim */
+    uint64_t id;      /* not 0 */
+    uint64_t floor;   /* sequences below it without a result are EXPIRED; 1 at first */
+    uint64_t claim;   /* local: 1 + the tag of the session's user; 0: not claimed. See sessions_claim */
+    uint64_t highest; /* local: no higher sequence has a result */
 };
 
 struct sessions {
@@ -59,6 +60,7 @@ struct sessions {
     /* private */
     struct hash_table by_id;
     struct hash_table by_sequence;
+    struct pool *small_results; /* NULL until the first */
 };
 
 /* Start without sessions, with the default limits. Allocates nothing yet. */

@@ -6,13 +6,15 @@
 #include "proto/pb.h"
 #include "proto/test/test.h"
 
-enum { WRITES_MAX = 40, BYTES_MAX = 300 };
+enum { WRITES_MAX = 40, OUTCOMES_MAX = 4, BYTES_MAX = 300 };
 
 struct sample {
     Wblog__Entry entry;
     Wblog__Writes writes;
     Wblog__Write all[WRITES_MAX];
     Wblog__Write *list[WRITES_MAX];
+    Wblog__Outcome outcomes[OUTCOMES_MAX];
+    Wblog__Outcome *outcome_list[OUTCOMES_MAX];
     uint8_t content[BYTES_MAX];
 };
 
@@ -61,6 +63,21 @@ static void make(struct sample *s, uint32_t seed)
         w->has_change = !w->has_value && next(&x) % 2 == 0;
         if (w->has_change) {
             w->change = pb_borrow(bytes_of(s->content, next(&x) % BYTES_MAX));
+        }
+    }
+    s->writes.n_outcomes = next(&x) % OUTCOMES_MAX;
+    s->writes.outcomes = s->outcome_list;
+    for (size_t i = 0; i < s->writes.n_outcomes; i++) {
+        Wblog__Outcome *o = s->outcome_list[i] = &s->outcomes[i];
+        wblog__outcome__init(o);
+        o->session = number(&x);
+        o->sequence = number(&x);
+        o->first_awaited = number(&x);
+        o->has_status = next(&x) % 4 == 0;
+        o->status = o->has_status ? next(&x) : 0;
+        o->has_results = next(&x) % 4 != 0;
+        if (o->has_results) {
+            o->results = pb_borrow(bytes_of(s->content, next(&x) % 200));
         }
     }
 }
@@ -150,6 +167,7 @@ static Wblog__Write *make_one(struct sample *s)
 {
     make(s, 1);
     s->writes.n_writes = 1;
+    s->writes.n_outcomes = 0;
     s->list[0] = &s->all[0];
     wblog__write__init(s->list[0]);
     s->list[0]->key = pb_borrow(bytes_from_text("key"));
@@ -231,17 +249,12 @@ TEST(other_commands_are_left_to_protobuf)
     struct arena arena;
     arena_init(&arena);
     buf_init(&raw);
-    Wblog__Outcome outcome = WBLOG__OUTCOME__INIT, *outcomes[] = {&outcome};
     make(&s, 1);
-    s.writes.n_outcomes = 1;
-    s.writes.outcomes = outcomes;
+    s.writes.has_sessions_opened = 1;
     assert_false(log_writes_encode(&s.entry, &raw));
     pb_pack(&s.entry.base, &raw);
     assert_null(log_writes_decode(buf_bytes(&raw), &arena));
     buf_clear(&raw);
-    make(&s, 1);
-    s.writes.has_sessions_opened = 1;
-    assert_false(log_writes_encode(&s.entry, &raw));
     Wblog__Claimed claimed = WBLOG__CLAIMED__INIT;
     s.entry.command_case = WBLOG__ENTRY__COMMAND_CLAIMED;
     s.entry.claimed = &claimed;

@@ -224,7 +224,7 @@ static void resp_refuse_too_big(struct resp_conn *conn, struct owned_request *ow
 static void resp_accept_command(
     struct resp_conn *conn, struct owned_request *owned, struct bytes input, size_t len)
 {
-    if (!conn->base.refusing && server_conn_has_room(&conn->base, sizeof *owned + owned->r.arena.bytes)) {
+    if (server_conn_may_start(&conn->base, sizeof *owned + owned->r.arena.bytes)) {
         resp_keep_command(conn, owned, input, len);
         resp_start_request(conn, owned, len);
         return;

@@ -128,7 +128,7 @@ static void port_handle_payload(struct server_conn *conn, struct bytes payload, 
     uint64_t id;
     enum status s = request_decode(payload, &request->r.arena, &request->r.msg, &id);
     bool known = s == STATUS_OK && request->r.msg->op_case != WBRPC__REQUEST__OP__NOT_SET;
-    bool fits = !conn->refusing && server_conn_has_room(conn, sizeof *request + request->r.arena.bytes);
+    bool fits = server_conn_may_start(conn, sizeof *request + request->r.arena.bytes);
     if (known && fits) {
         server_conn_start_request(conn, &request->base, payload.len);
         return;

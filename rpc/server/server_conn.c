@@ -257,6 +257,14 @@ static void server_conn_on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t
     server_conn_recount(conn);
 }
 
+bool server_conn_may_start(struct server_conn *conn, size_t request_bytes)
+{
+    /* A small request that ends just beyond the connection's share is taken; the next one then waits. */
+    enum { SMALL_REQUEST_BYTES = 4096 };
+    return !conn->refusing &&
+           (request_bytes <= SMALL_REQUEST_BYTES || server_conn_has_room(conn, request_bytes));
+}
+
 /* What the handler allocates for the request in later turns is small, and causes no new measurement. */
 void server_conn_charge(struct server_conn *conn, struct server_request *request)
 {

@@ -306,6 +306,8 @@ void server_conn_free_if_done(struct server_conn *conn);
 
 /* May @conn hold @bytes more? Frees its empty buffers if that helps. */
 bool server_conn_has_room(struct server_conn *conn, size_t bytes);
+/* May a decoded request of @request_bytes go to the handler? If not, it must be refused as OVERLOADED. */
+bool server_conn_may_start(struct server_conn *conn, size_t request_bytes);
 /* Count @request, which came from @frame_bytes of input, as pending, and call its handler. */
 void server_conn_start_request(struct server_conn *conn, struct server_request *request, size_t frame_bytes);
 /* Measure the memory of the pending @request again, and count it against @conn. */

@@ -35,7 +35,7 @@ void child_block_signals(void)
 {
     signal(SIGCHLD, SIG_DFL); /* if the parent has left it ignored, there would be no exit codes */
     sigset_t set = awaited_signals();
-    sigaddset(&set, SIGPIPE); /* whoever has read the addresses may close the pipe */
+    sigaddset(&set, SIGPIPE); /* the reader of the addresses may close the pipe */
     sigprocmask(SIG_BLOCK, &set, NULL);
 }
 

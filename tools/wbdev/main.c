@@ -295,6 +295,7 @@ static void start_given_command(const struct dev_server *s, struct child *comman
 {
     json_t *variables = client_variables(s), *value;
     const char *name;
+    unsetenv("DATABASE_URL"); /* an inherited one could name a real database */
     json_object_foreach(variables, name, value)
     {
         setenv(name, json_string_value(value), 1);

@@ -259,7 +259,9 @@ static void expect_old_release_refused(struct upgrade *u, unsigned node)
     snprintf(in_force, sizeof in_force, "feature level %" PRIu32, u->next.level);
     snprintf(own, sizeof own, "levels %d to %" PRIu32, LEVEL_MIN, u->old.level);
     /* The file was written for the new release. */
-    assert_int_equal(program_run(WORDS("sed", "-i", "/^http_listen/d", config), output, sizeof output), 0);
+    assert_int_equal(program_run(WORDS("sed", "-i", "/^http_listen/d; /^redis_plain_listen/d", config),
+                         output, sizeof output),
+        0);
     int code = program_run(WORDS("timeout", "60", u->old.wbnode, "--config", config), output, sizeof output);
     const char *words = strstr(output, in_force);
     if (code != 1 || words == NULL || strstr(words, own) == NULL) {

@@ -299,3 +299,14 @@ TEST(flushdb_ends_when_its_connection_closes)
     assert_asked(&b, "DBSIZE", ":3\r\n");
     redis_bench_deinit(&b);
 }
+
+TEST(slots_that_share_a_group_do_not_fit_together)
+{
+    struct redis_bench b;
+    init_plain(&b, 3);
+    assert_int_equal(
+        slot_group(slot_of(bytes_from_text("a")), 3), slot_group(slot_of(bytes_from_text("d")), 3));
+    assert_begins(redis_bench_ask(&b, b.conn, "MSETNX a 1 d 1"), "-ERR the keys are in different slots");
+    assert_asked(&b, "MSET a 1 d 1", OK);
+    redis_bench_deinit(&b);
+}

@@ -52,7 +52,8 @@ static uint64_t now_us(void *data)
 
 static uint64_t leader_id_of(void *data, uint32_t group)
 {
-    return (uint64_t)(leader_of(data, group) + 1);
+    int leader = leader_of(data, group);
+    return leader < 0 ? 0 : (uint64_t)leader + 1;
 }
 
 static enum relay_state relay_state_of(void *data, uint64_t node_id)

@@ -36,7 +36,8 @@ static void assert_merged(
 {
     struct splitting s;
     assert_null(split_words(&s, words));
-    for (uint32_t i = 0; i < s.split.n; i++) {
+    for (uint32_t i = 0; i < 3 && replies[i] != NULL; i++) {
+        assert_true(i < s.split.n);
         buf_printf(&s.split.pieces[i].reply, "%s", replies[i]);
     }
     relay_merge(&s.split, 1, &(struct resp_writer){.out = &s.reply, .protocol = protocol});
@@ -50,7 +51,7 @@ static void assert_merged(
     arena_deinit(&s.arena);
 }
 
-#define REPLIES(...) ((const char *const[]){__VA_ARGS__})
+#define REPLIES(...) ((const char *const[3]){__VA_ARGS__})
 
 TEST(a_piece_has_the_keys_of_one_group_with_their_values)
 {

@@ -122,6 +122,27 @@ RELAY_TEST(only_a_read_of_the_same_key_is_overtaken)
     assert_reply(two, OK);
 }
 
+RELAY_TEST(a_script_overtakes_a_read_of_a_key_that_it_does_not_declare)
+{
+    const struct redis_call_of_test *read = send_at_1(c, "GET n");
+    const struct redis_call_of_test *script = send_at_1(c, "EVAL return(redis.call('incr','n')) 1 k");
+    run_without_answers(c);
+    fail_over(c, 2, 1);
+    assert_error(read, "-TRYAGAIN ");
+    assert_reply(script, ":1\r\n");
+}
+
+RELAY_TEST(no_answer_goes_to_a_later_connection_of_its_front)
+{
+    send_at_1(c, "INCR n");
+    run_without_answers(c);
+    relay_cluster_reopen(c, 1, 0); /* the front could be a new process */
+    relay_cluster_commit(c, 1);
+    redis_bench_turn(&c->nodes[0]);
+    assert_true(list_empty(&c->nodes[0].frames));
+    relay_cluster_settle(c);
+}
+
 RELAY_TEST(a_write_that_had_no_effect_is_not_repeated_behind_a_later_one)
 {
     const struct redis_call_of_test *add = send_at_1(c, "SET k 1 NX"), *del = send_at_1(c, "DEL k");
@@ -218,6 +239,7 @@ RELAY_TEST(a_slow_write_does_not_expire_under_the_results_of_later_ones)
         send_at_1(c, "INCR n");
         relay_cluster_exchange(c);
         relay_cluster_commit(c, UINT32_MAX);
+        relay_cluster_catch_up(c, 1);
         relay_cluster_exchange(c);
     }
     loader_answer(&c->nodes[0].f, NULL, NULL, 0);
@@ -227,16 +249,6 @@ RELAY_TEST(a_slow_write_does_not_expire_under_the_results_of_later_ones)
     }
     assert_reply(slow, ":1\r\n");
     relay_cluster_assert(c, 1, "GET n", "$3\r\n100\r\n");
-}
-
-RELAY_TEST(a_front_sees_in_its_replica_that_its_session_has_expired)
-{
-    displace_session(c);
-    relay_cluster_catch_up(c, 1);
-    const struct redis_call_of_test *incr = send_at_1(c, "INCR n"), *read = send_at_1(c, "GET n");
-    relay_cluster_settle(c);
-    assert_reply(incr, ":1\r\n");
-    assert_reply(read, "$1\r\n1\r\n");
 }
 
 RELAY_TEST(a_write_whose_session_expires_before_the_question_is_unknown)
@@ -421,6 +433,20 @@ RELAY_TEST(commands_about_the_connection_are_not_queued)
     assert_error(send_at_1(c, "CLIENT SETNAME a"), "-ERR Command not allowed inside a transaction");
     assert_error(send_at_1(c, "HELLO 3"), "-ERR Command not allowed inside a transaction");
     relay_cluster_assert(c, 1, "EXEC", "-EXECABORT ");
+}
+
+RELAY_TEST(a_listing_and_a_change_of_the_user_wait_for_earlier_commands)
+{
+    send_at_1(c, "SET new 1");
+    const struct redis_call_of_test *size = send_at_1(c, "DBSIZE");
+    assert_int_equal(c->nodes[1].port->front.lanes.parts_n, 1); /* after a failover it could overtake */
+    relay_cluster_settle(c);
+    assert_reply(size, ":3\r\n");
+    send_at_1(c, "INCR n");
+    const struct redis_call_of_test *reset = send_at_1(c, "RESET");
+    assert_false(reset->done);
+    relay_cluster_settle(c);
+    assert_reply(reset, "+RESET\r\n");
 }
 
 RELAY_TEST(each_reply_has_the_protocol_of_its_command)

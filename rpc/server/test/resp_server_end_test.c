@@ -232,7 +232,7 @@ TEST(over_the_budget_nothing_is_refused_behind_a_pending_command)
     for (int i = 0; i < SETTLE_TURNS; i++) { /* of the sweeps, which would refuse after a second */
         fixture_await_turn(r->f);
     }
-    assert_true(resp_fixture_refused(r) <= N); /* the one for which the share was too small */
+    assert_int_equal(resp_fixture_refused(r), 0);
     assert_true(fixture_bytes_max(r->f) <= MAX + N * 2 * SHARE);
     fixture_release(r->f);
     for (int i = 0; i < N; i++) {

@@ -14,6 +14,7 @@ import time
 import unittest
 import urllib.request
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import redis
 import redis.cluster
@@ -180,6 +181,12 @@ class Test(unittest.TestCase):
         self.run_wbdev(7, "--database", self.database, "--schema", "command", "--", "sh", "-c", script,
                        ROOT / "bin/wbclient", WBCACHE_TLS="1")
         self.assertEqual(row(self.database, "a", "command"), "1")
+
+    def test_a_command_inherits_no_other_database(self):
+        url = urlsplit(self.database)
+        dsn = f"host={url.hostname} port={url.port} user=wbcache password={url.password} dbname=postgres"
+        self.run_wbdev(0, "--database", dsn, "--schema", "inherits",
+                       "--", "sh", "-c", '[ -z "$DATABASE_URL" ]', DATABASE_URL="none")
 
     def test_sigterm_reaches_a_command(self):
         server = self.start("--database", self.database, "--schema", "signal", "--", "sleep", "1000")
