@@ -17,7 +17,6 @@ struct redis_conn *redis_conn_create(
     c->group_conn = GROUP_CONN_BIT | id;
     list_init(&c->pending);
     list_init(&c->flush_waits);
-    list_init(&c->parts);
     list_init(&c->held);
     list_init(&c->link);
     return c;
@@ -27,6 +26,7 @@ void redis_conn_unref(struct redis_conn *c)
 {
     if (--c->refs == 0) {
         redis_client_free(c->client);
+        free(c->parts);
         free(c);
     }
 }

@@ -32,7 +32,8 @@ struct redis_conn {
     uint64_t last_write;     /* the highest redis_pending.sequence that has written, or may have */
 
     /* At the front, instead of pending commands. */
-    struct list parts;              /* of redis_part.conn_link, oldest first */
+    /* A list of redis_part.conn_link for each group, oldest first; owned; NULL until the first part. */
+    struct list *parts;
     unsigned relays;                /* the relayed commands without a reply, except WB.WAITFLUSH */
     unsigned database_before_multi; /* SELECT inside MULTI takes effect for good only if EXEC runs */
 

@@ -73,7 +73,7 @@ uint32_t redis_find_keys(
     return n;
 }
 
-static int compare_uses(const void *a, const void *b)
+int redis_compare_key_uses(const void *a, const void *b)
 {
     return bytes_compare(((const struct redis_key_use *)a)->key, ((const struct redis_key_use *)b)->key);
 }
@@ -84,7 +84,7 @@ uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n)
         return n;
     }
     uint32_t different = 1;
-    qsort(uses, n, sizeof *uses, compare_uses);
+    qsort(uses, n, sizeof *uses, redis_compare_key_uses);
     for (uint32_t i = 1; i < n; i++) {
         if (!bytes_equal(uses[different - 1].key, uses[i].key)) {
             uses[different++] = uses[i];

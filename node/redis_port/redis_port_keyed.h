@@ -21,6 +21,8 @@ uint32_t redis_find_keys(
  * the keys if they are at most REDIS_FEW_KEYS; if there are more, it is pointed to memory in the request's
  * arena. */
 uint32_t redis_find_key_uses(struct redis_dispatch *d, struct redis_key_use **uses, uint16_t *slot);
+/* The order of sorted keys, for qsort and bsearch on struct redis_key_use. */
+int redis_compare_key_uses(const void *a, const void *b);
 /* Sort @uses and merge equal keys. Returns how many are left. */
 uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n);
 

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/redis_port/redis_port_keyed.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -55,16 +56,11 @@ static bool part_is_long(const struct redis_part *p)
     return p->kind == REDIS_PART_LONG_READ || p->kind == REDIS_PART_CLEAR;
 }
 
-static int compare_part_keys(const void *a, const void *b)
-{
-    return bytes_compare(((const struct redis_key_use *)a)->key, ((const struct redis_key_use *)b)->key);
-}
-
 static bool parts_share_key(const struct redis_part *a, const struct redis_part *b)
 {
     const struct redis_part *fewer = a->n_keys < b->n_keys ? a : b, *more = fewer == a ? b : a;
     for (uint32_t i = 0; i < fewer->n_keys; i++) {
-        if (bsearch(&fewer->keys[i], more->keys, more->n_keys, sizeof *more->keys, compare_part_keys) !=
+        if (bsearch(&fewer->keys[i], more->keys, more->n_keys, sizeof *more->keys, redis_compare_key_uses) !=
             NULL) {
             return true;
         }
@@ -72,13 +68,13 @@ static bool parts_share_key(const struct redis_part *a, const struct redis_part 
     return false;
 }
 
-/* @p has written, or may have. Mark the earlier parts of its client that must not run after it. There are
- * seldom any, because the back answers writes last. */
+/* @p has written, or may have. Mark the earlier parts of its client that must not run after it. The back
+ * answers writes last, so the only earlier parts are usually those that wait for PostgreSQL. */
 static void mark_overtaken(struct redis_part *p)
 {
-    for (struct list *it = p->conn->parts.next; it != &p->conn_link; it = it->next) {
+    for (struct list *it = p->conn->parts[p->group].next; it != &p->conn_link; it = it->next) {
         struct redis_part *earlier = list_entry(it, struct redis_part, conn_link);
-        if (!earlier->overtaken && earlier->group == p->group && !part_is_long(earlier)) {
+        if (!earlier->overtaken && !part_is_long(earlier)) {
             earlier->overtaken = p->has_script || earlier->has_script || parts_share_key(earlier, p);
         }
     }
@@ -86,9 +82,9 @@ static void mark_overtaken(struct redis_part *p)
 
 static bool part_follows_write(const struct redis_part *p)
 {
-    for (const struct list *it = p->conn->parts.next; it != &p->conn_link; it = it->next) {
+    for (const struct list *it = p->conn->parts[p->group].next; it != &p->conn_link; it = it->next) {
         const struct redis_part *earlier = list_entry(it, const struct redis_part, conn_link);
-        if (earlier->group == p->group && earlier->kind == REDIS_PART_WRITE) {
+        if (earlier->kind == REDIS_PART_WRITE) {
             return true;
         }
     }
@@ -379,6 +375,19 @@ static void advance_lane(struct redis_lane *lane)
 
 /* ---- Events ---- */
 
+/* Return the list of the parts that the client of @p has in the group of @p. */
+static struct list *parts_of_client(const struct redis_part *p, uint32_t group_count)
+{
+    struct redis_conn *c = p->conn;
+    if (c->parts == NULL) {
+        c->parts = xmalloc(group_count * sizeof *c->parts);
+        for (uint32_t i = 0; i < group_count; i++) {
+            list_init(&c->parts[i]);
+        }
+    }
+    return &c->parts[p->group];
+}
+
 void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now_ms)
 {
     struct redis_lane *lane = &all->lanes[p->group];
@@ -395,7 +404,7 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
     p->added_ms = now_ms;
     list_init(&p->numbered);
     list_push_back(&lane->parts, &p->link);
-    list_push_back(&p->conn->parts, &p->conn_link);
+    list_push_back(parts_of_client(p, all->context->config.group_count), &p->conn_link);
     lane->in_state[REDIS_PART_UNSENT]++;
     all->parts_n++;
     if (goes_at_once) {
