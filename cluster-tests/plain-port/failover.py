@@ -116,10 +116,15 @@ def a_script_is_loaded_once(site):
     for node in site.members:
         site.restart(node)
     run_at(site.members)
-    same(site.follower().ask("SCRIPT FLUSH"), "OK")
-    for client in site.clients():
-        for key in keys:
-            refused(client.ask(["EVALSHA", shas[1], 1, key]), "NOSCRIPT")
+    flusher, clients = site.follower(), site.clients()
+
+    def flushed_everywhere():
+        # The reply does not wait for the other nodes, and a node that has just started may not be connected.
+        same(flusher.ask("SCRIPT FLUSH"), "OK")
+        return all(is_error(client.ask(["EVALSHA", shas[1], 1, key]), "NOSCRIPT")
+                   for client in clients for key in keys)
+
+    until("one node's SCRIPT FLUSH reaches all nodes", flushed_everywhere)
 
 
 def stop_under_load(site, node):
