@@ -5,8 +5,6 @@
 #include <linux/magic.h>
 #include <stdbool.h>
 #include <stdint.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <sys/vfs.h>
@@ -54,11 +52,9 @@ static int write_zeros(int fd, const char *zeros, off_t offset, off_t len)
  * down. */
 static int fill_with_zeros(int fd, off_t offset, off_t len)
 {
-    void *zeros = NULL;
-    if (posix_memalign(&zeros, ALIGN_BYTES, CHUNK_BYTES) != 0) {
-        return ENOMEM;
-    }
-    memset(zeros, 0, CHUNK_BYTES);
+    /* Never written. It is not from posix_memalign, because glibc 2.36 does not reuse such a block: the heap
+     * would grow with each segment. */
+    static _Alignas(ALIGN_BYTES) char zeros[CHUNK_BYTES];
     int flags = fcntl(fd, F_GETFL);
     bool direct = flags >= 0 && (flags & O_DIRECT) == 0 && offset % ALIGN_BYTES == 0 &&
                   len % ALIGN_BYTES == 0 && fcntl(fd, F_SETFL, flags | O_DIRECT) == 0;
@@ -69,7 +65,6 @@ static int fill_with_zeros(int fd, off_t offset, off_t len)
     if (rv == EINVAL && direct) { /* the disk needs a larger alignment: use the page cache */
         rv = write_zeros(fd, zeros, offset, len);
     }
-    free(zeros);
     return rv;
 }
 
