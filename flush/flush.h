@@ -28,10 +28,16 @@ struct flush_table_row {
     struct flush_row row;
     /* A mask of the changed columns, with the CHANGED_* flags of proto/maps.h.
      *   - A write (never 0): a bit for each field to update, and any of CHANGED_EXPIRY, CHANGED_MADE and
-     *     CHANGED_NEW. With CHANGED_DELETED as well, the row is deleted and then inserted again.
+     *     CHANGED_NEW. With CHANGED_DELETED as well, the row is deleted and then inserted again. With
+     *     CHANGED_BARE as well as CHANGED_MADE, an insert gives the unchanged columns their defaults.
+     *   - An event: CHANGED_MADE. Its key has its time (map_split_event_key).
      *   - A delete: CHANGED_DELETED deletes the row in any case; CHANGED_EXPIRED alone deletes it only if its
      *     expiry in the database is row.expires_at_ms or earlier. */
     uint64_t changed_columns;
+    /* Encoded (proto/sums.h): what to add to counters. Their bits are among the changed columns. A counter
+     * with its bit and without a sum is set to its text. An insert gives every other counter its default plus
+     * its sum, never its text, which only tells whether the row was stored exactly. */
+    struct bytes sums;
     uint32_t place; /* the row's position in the batch: its bit in the bitmap of flusher_events.stored */
 };
 
@@ -117,6 +123,7 @@ struct flush_quarantined {
     uint32_t attempts;
     const char *sqlstate;
     const char *message;
+    struct bytes sums; /* a hash with what waits to be added to each counter (sums_to_fields); may be empty */
 };
 /* The quarantine copy: the group's quarantined keys, for SQL readers. A new copy replaces all rows of the
  * group in table quarantine. */

@@ -70,6 +70,28 @@ static void quarantine_append_row(
     pg_array_int8(&a->refused_at, pg_time_from_unix_ms(row->refused_ms));
 }
 
+static void quarantine_init_sums(struct buf *array, const struct flush_quarantined *rows, uint32_t n)
+{
+    size_t left = FLUSH_QUARANTINE_VALUE_BYTES_MAX;
+    struct buf json = {0};
+    buf_init(array);
+    pg_array_begin(array, PG_OID_BYTEA, n, true);
+    for (uint32_t i = 0; i < n; i++) {
+        buf_clear(&json);
+        if (rows[i].sums.len > 0) {
+            fields_json_append(rows[i].sums, &json);
+        }
+        if (json.len > 0 && json.len <= left) {
+            pg_array_bytes(array, buf_bytes(&json));
+            left -= json.len;
+        } else {
+            pg_array_null(array);
+        }
+    }
+    CHECK(!json.failed && !array->failed);
+    buf_deinit(&json);
+}
+
 void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush_quarantine *copy)
 {
     struct {
@@ -124,6 +146,7 @@ void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush
         quarantine_append_row(a, &copy->rows[i], copied[i]);
     }
     free(copied);
+    quarantine_init_sums(&a->sums, copy->rows, n);
     for (size_t i = 0; i < sizeof arrays / sizeof arrays[0]; i++) {
         CHECK(!arrays[i].array->failed);
     }
@@ -132,7 +155,7 @@ void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush
 void flush_quarantine_deinit(struct flush_quarantine_arrays *a)
 {
     struct buf *const arrays[] = {&a->keys, &a->deleted, &a->values, &a->value_bytes, &a->versions,
-        &a->sqlstates, &a->messages, &a->attempts, &a->since, &a->refused_at, &a->fields};
+        &a->sqlstates, &a->messages, &a->attempts, &a->since, &a->refused_at, &a->fields, &a->sums};
     for (size_t i = 0; i < sizeof arrays / sizeof arrays[0]; i++) {
         buf_deinit(arrays[i]);
     }

@@ -17,9 +17,11 @@ struct flush_quarantine_arrays {
     struct buf since;       /* timestamptz[] */
     struct buf refused_at;  /* timestamptz[] */
     struct buf fields;      /* bytea[], JSON text (fields_json.h); NULL if deleted, a string, or too long */
+    struct buf sums;        /* bytea[], JSON text; NULL if there are none, or they are too long */
 };
 
-/* The limit for all values and JSON texts of one copy together. A value that would exceed it is left out. */
+/* The limit for all values and fields of one copy together. A value that would exceed it is left out. The
+ * sums have the same limit of their own, so that large values do not crowd them out. */
 enum { FLUSH_QUARANTINE_VALUE_BYTES_MAX = 16 * 1024 * 1024 };
 
 /* Use the first FLUSH_QUARANTINE_ROWS_MAX rows of @copy. In texts, bytes that are not UTF-8 become '?',

@@ -12,6 +12,8 @@
 /* This code creates schemas of SCHEMA_VERSION. It works with every schema from SCHEMA_VERSION_BASE upward
  * whose meta.readable_from is at most SCHEMA_VERSION. */
 enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 7 };
+/* The first version with the column quarantine.sums. */
+enum { SCHEMA_VERSION_SUMS = 7 };
 
 /* How long a migration step waits for a lock. It is short because other sessions queue behind the waiting
  * step. */
@@ -68,6 +70,7 @@ enum schema_sql {
     SCHEMA_ISOLATE,
     SCHEMA_TRIM_QUARANTINE,
     SCHEMA_UPSERT_QUARANTINE,
+    SCHEMA_UPDATE_QUARANTINE_SUMS,
     /* statements/load.sql */
     SCHEMA_LOAD_SETUP,
     SCHEMA_LOAD_FENCE,

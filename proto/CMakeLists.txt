@@ -3,7 +3,7 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c
-  maps.c slot.c pb.c members.c members_change.c traffic.c
+  maps.c slot.c sums.c pb.c members.c members_change.c traffic.c
   problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c problems/odd_node.c
   ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
@@ -21,6 +21,9 @@ wb_test(fields_test SOURCES test/fields_test.c LIBS proto_core)
 wb_fuzz(test/fields_fuzz.c CORES proto_core)
 wb_test(maps_test SOURCES test/maps_test.c LIBS proto_core)
 wb_fuzz(test/maps_fuzz.c CORES proto_core)
+wb_test(map_events_test SOURCES test/map_events_test.c LIBS proto_core)
+wb_test(sums_test SOURCES test/sums_test.c LIBS proto_core)
+wb_fuzz(test/sums_fuzz.c CORES proto_core)
 wb_test(members_test SOURCES test/members_test.c LIBS proto_core)
 wb_fuzz(test/members_fuzz.c CORES proto_core)
 wb_test(problems_test SOURCES test/problems_test.c LIBS proto_core

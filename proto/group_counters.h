@@ -53,7 +53,9 @@
     OPTIONAL(lost, "group_lost_rows", "Rows that could not be written again; until acknowledged.")           \
     OPTIONAL(lost_ms, "group_lost_age_seconds", "Time since that loss.")                                     \
     OPTIONAL(fresh_as_of_ms, "group_fresh_timestamp_seconds", "fresh_as_of; 0 on a follower.")               \
-    DETAIL(set_aside, "group_set_aside_keys", "Dirty keys that wait, mostly for locks of others.")
+    DETAIL(set_aside, "group_set_aside_keys", "Dirty keys that wait, mostly for locks of others.")           \
+    DETAIL(retention_ms, "group_retention_seconds", "flush.retention_s, as it is in force.")                 \
+    DETAIL(retention_covers_ms, "group_retention_covers_seconds", "How much of it fits into its bytes now.")
 
 /* Pass this to GROUP_COUNTERS for a kind of row that is not wanted. */
 #define SKIP_COUNTER(field, metric, help)

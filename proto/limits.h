@@ -5,6 +5,8 @@
 enum {
     LIMIT_KEY_BYTES = 1024,
     LIMIT_VALUE_BYTES = 1024 * 1024,
+    /* The hash of an event. LIMIT_VALUE_BYTES are for the values of its fields; the rest is for names. */
+    LIMIT_EVENT_BYTES = LIMIT_VALUE_BYTES + 2048,
     /* A log entry has room for the largest value, its key and a header. libraft recommends about 1 MB at
      * most. */
     LIMIT_ENTRY_BYTES = LIMIT_VALUE_BYTES + LIMIT_KEY_BYTES + 4096,

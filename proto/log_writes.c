@@ -7,8 +7,8 @@
 
 /* If one of these assertions fails, a field was added to the message. Either handle the field here, or leave
  * entries that have it to protobuf-c. */
-_Static_assert(sizeof(Wblog__Write) ==
-                   sizeof(ProtobufCMessage) + 3 * sizeof(ProtobufCBinaryData) + 8 + 8 + 16 + 8 + 16 + 8,
+_Static_assert(sizeof(Wblog__Write) == sizeof(ProtobufCMessage) + 4 * sizeof(ProtobufCBinaryData) + 8 + 8 +
+                                           16 + 8 + 16 + 8 + 8 + 8,
     "wblog.Write has fields that this file does not know");
 _Static_assert(sizeof(Wblog__Writes) == sizeof(ProtobufCMessage) + 4 * sizeof(size_t) + 8,
     "wblog.Writes has fields that this file does not know");
@@ -31,6 +31,8 @@ enum {
     WRITE_TIED = 5 << 3 | 0,
     WRITE_CHANGED_COLUMNS = 6 << 3 | 0,
     WRITE_CHANGE = 7 << 3 | 2,
+    WRITE_SUMS = 8 << 3 | 2,
+    WRITE_BLIND = 9 << 3 | 0,
     WRITES_OUTCOME = 2 << 3 | 2,
     OUTCOME_SESSION = 1 << 3 | 0,
     OUTCOME_SEQUENCE = 2 << 3 | 0,
@@ -89,6 +91,12 @@ static size_t log_write_size(const Wblog__Write *w)
     if (w->has_change) {
         size += log_bytes_size(w->change.len);
     }
+    if (w->has_sums) {
+        size += log_bytes_size(w->sums.len);
+    }
+    if (w->has_blind) {
+        size += 1 + 1;
+    }
     return size;
 }
 
@@ -113,6 +121,12 @@ static uint8_t *log_put_write(uint8_t *at, const Wblog__Write *w)
     }
     if (w->has_change) {
         at = log_put_bytes(at, WRITE_CHANGE, w->change);
+    }
+    if (w->has_sums) {
+        at = log_put_bytes(at, WRITE_SUMS, w->sums);
+    }
+    if (w->has_blind) {
+        at = log_put_number(at, WRITE_BLIND, w->blind != 0);
     }
     return at;
 }
@@ -264,6 +278,20 @@ static bool log_decode_write(struct bytes in, Wblog__Write *w)
         }
         w->has_change = 1;
         w->change = pb_borrow(content);
+    }
+    if (log_next_is(in, WRITE_SUMS)) {
+        if (!log_read_bytes(&in, WRITE_SUMS, &content)) {
+            return false;
+        }
+        w->has_sums = 1;
+        w->sums = pb_borrow(content);
+    }
+    if (log_next_is(in, WRITE_BLIND)) {
+        if (!log_read_number(&in, WRITE_BLIND, &v)) {
+            return false;
+        }
+        w->has_blind = 1;
+        w->blind = v != 0;
     }
     return in.len == 0;
 }

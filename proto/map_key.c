@@ -13,6 +13,7 @@
 #include "proto/base/utf8.h"
 #include "proto/limits.h"
 #include "proto/maps.h"
+#include "proto/slot.h"
 
 static bool key_has_at(struct bytes key, size_t at, struct bytes literal)
 {
@@ -327,7 +328,8 @@ static bool key_fits_beside_inet(const struct map *map, uint32_t i, struct bytes
            len == text.len;
 }
 
-bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
+static bool key_split_by_pattern(
+    const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
 {
     if (!key_has_at(key, 0, map->prefix)) {
         return false;
@@ -347,6 +349,75 @@ bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[M
         at += len + field->suffix.len;
     }
     return at == key.len;
+}
+
+/* ---- Events ---- */
+
+/* The last millisecond of the year 9999. */
+#define EVENT_STAMP_MAX_MS UINT64_C(253402300799999)
+
+struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES])
+{
+    bool braces = slot_hashed_part(stream).len == stream.len;
+    const struct bytes pieces[] = {
+        bytes_from_text(braces ? "{" : ""), stream, bytes_from_text(braces ? "}:" : ":"), id};
+    size_t len = 0;
+    for (size_t i = 0; i < sizeof pieces / sizeof pieces[0]; i++) {
+        if (pieces[i].len > LIMIT_KEY_BYTES - len) {
+            return bytes_of(NULL, 0);
+        }
+        memcpy(room + len, pieces[i].data, pieces[i].len);
+        len += pieces[i].len;
+    }
+    return bytes_of(room, len);
+}
+
+/* Remove @separator and the digits after it from the end of *@key. Returns the digits; none on a mismatch. */
+static struct bytes key_cut_digits(struct bytes *key, char separator)
+{
+    size_t at = key->len;
+    while (at > 0 && key->data[at - 1] >= '0' && key->data[at - 1] <= '9') {
+        at--;
+    }
+    if (at == 0 || key->data[at - 1] != separator) {
+        return bytes_of(NULL, 0);
+    }
+    struct bytes digits = bytes_of(key->data + at, key->len - at);
+    key->len = at - 1;
+    return digits;
+}
+
+static bool key_split_event(const struct map *map, struct bytes *key, uint64_t *stamp_ms, struct bytes *parts)
+{
+    if (!map_appends(map) || key_cut_digits(key, '-').len == 0 ||
+        !integer_parse_digits(key_cut_digits(key, ':'), EVENT_STAMP_MAX_MS, stamp_ms)) {
+        return false;
+    }
+    size_t tag_len = slot_hashed_part(*key).len;
+    if (tag_len == key->len) {
+        return false;
+    }
+    if (key_split_by_pattern(map, *key, parts)) {
+        return true;
+    }
+    *key = bytes_of(key->data + 1, key->len - 2);
+    return tag_len == key->len && key_split_by_pattern(map, *key, parts);
+}
+
+bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *stream, uint64_t *stamp_ms)
+{
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    *stream = key;
+    return key_split_event(map, stream, stamp_ms, parts);
+}
+
+/* ---- Any key ---- */
+
+bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
+{
+    struct bytes stream = key;
+    uint64_t stamp_ms;
+    return key_split_event(map, &stream, &stamp_ms, parts) || key_split_by_pattern(map, key, parts);
 }
 
 bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out)
@@ -370,9 +441,19 @@ const struct map *maps_find(const struct maps *maps, struct bytes key)
 {
     struct bytes parts[MAP_KEY_FIELDS_MAX];
     for (uint32_t i = 0; i < maps_count(maps) && key.len > 0; i++) {
-        if (maps->all[i].prefix.data[0] == key.data[0] && map_split_key(&maps->all[i], key, parts)) {
-            return &maps->all[i];
+        const struct map *map = &maps->all[i];
+        bool possible = key.data[0] == map->prefix.data[0] || (key.data[0] == '{' && map_appends(map));
+        if (possible && map_split_key(map, key, parts)) {
+            return map;
         }
     }
     return NULL;
+}
+
+const struct map *maps_find_stream(const struct maps *maps, struct bytes key)
+{
+    const struct map *map = maps_find(maps, key);
+    struct bytes stream;
+    uint64_t stamp_ms;
+    return map_appends(map) && !map_split_event_key(map, key, &stream, &stamp_ms) ? map : NULL;
 }

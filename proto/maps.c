@@ -39,12 +39,18 @@ static bool map_read_fields(struct map *map, struct arena *arena)
                 return false;
             }
             fields[i].bit = CHANGED_FIRST_FIELD << written++;
+            if (def->adds) {
+                map->counter_bits |= fields[i].bit;
+            }
         }
         map->field_bits |= fields[i].bit;
         if (i < map->n_keys || def->has_initial) {
             map->added_bytes += fields[i].name.len + fields[i].initial.len + 2 * sizeof(uint32_t);
         }
         map->n_fields++;
+    }
+    if (map_appends(map)) {
+        return map->n_keys <= MAP_KEY_FIELDS_MAX && !map->def->is_string && map->counter_bits == 0;
     }
     return map->n_keys >= 1 && map->n_keys <= MAP_KEY_FIELDS_MAX &&
            (!map->def->is_string || map->n_fields == map->n_keys + 1);
@@ -81,6 +87,9 @@ static bool maps_read(struct maps *maps)
         if (all[i].prefix.len == 0 || def->n_fields > MAP_FIELDS_MAX ||
             !map_read_fields(&all[i], &maps->arena)) {
             return false;
+        }
+        if (def->appends) {
+            maps->any_appends = true;
         }
     }
     return true;
@@ -161,6 +170,12 @@ bool map_initial_text(const struct map *map, struct bytes name, struct bytes *te
     const struct map_field *field = map == NULL ? NULL : map_find_field(map, name);
     *text = field == NULL ? bytes_of(NULL, 0) : field->initial;
     return text->data != NULL;
+}
+
+bool map_initial_string(const struct map *map, struct bytes *text)
+{
+    return map != NULL && map->def->is_string && map->def->creates && map->counter_bits != 0 &&
+           map_initial_text(map, map->fields[map->n_keys].name, text);
 }
 
 bool map_parse_integer(const struct map *map, struct bytes name, struct bytes text, int64_t *out)

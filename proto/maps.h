@@ -4,12 +4,17 @@
  * A key belongs to a mapping if some row could have that key under the mapping's pattern. The key's value is
  * a hash with the mapping's fields in their order, beginning with the columns of the key; NULL columns are
  * left out. In a string mapping the value is the text of one column, and a row in which that column is NULL
- * has no key. */
+ * has no key.
+ *
+ * A mapping that appends has streams and events instead. A stream is a key of the pattern, and never has a
+ * value. Each of its events is a row to insert, under the key "{stream}:id", or "stream:id" if the stream has
+ * a hash tag, so that both have one slot. The id is the time in milliseconds, "-", and a number. */
 #ifndef WB_PROTO_MAPS_H
 #define WB_PROTO_MAPS_H
 
 #include "proto/base/arena.h"
 #include "proto/base/buf.h"
+#include "proto/limits.h"
 #include "proto/maps.pb-c.h"
 #include "proto/value_type.h"
 
@@ -19,8 +24,10 @@ enum {
     MAP_KEY_FIELDS_MAX = 8,
     MAP_WRITTEN_FIELDS_MAX = 56,
     MAP_FIELDS_MAX = 256,
-    MAP_INET_BYTES = 52,   /* the longest inet text, with its netmask and a terminating 0 */
-    MAP_TYPMOD_OFFSET = 4, /* what the typmod of char, varchar and numeric adds to the declared size */
+    MAP_EVENT_ID_BYTES = 42,    /* with a terminating 0 */
+    MAP_STREAM_BYTES_MAX = 980, /* leaves room in a key for "{}:" and an id */
+    MAP_INET_BYTES = 52,        /* the longest inet text, with its netmask and a terminating 0 */
+    MAP_TYPMOD_OFFSET = 4,      /* what the typmod of char, varchar and numeric adds to the declared size */
 };
 
 /* The changed columns of a row are a mask of these flags, and of one bit for each written field
@@ -33,6 +40,8 @@ enum {
 #define CHANGED_REFUSED     UINT64_C(32) /* with UNCHECKED: the write must not reach this table */
 #define CHANGED_NEW         UINT64_C(64) /* with MADE: an existing row is somebody else's, and must stay */
 #define CHANGED_FIRST_FIELD UINT64_C(128)
+#define CHANGED_BARE        (UINT64_C(1) << 63) /* insert a missing row, but only with the changed columns */
+#define CHANGED_FLAGS       (CHANGED_BARE | (CHANGED_FIRST_FIELD - 1))
 
 /* Combine the masks of two writes of one key that are flushed as one row. CHANGED_NEW is kept only from the
  * first write: a row that was deleted and then created again must replace the row that is still in the
@@ -57,10 +66,11 @@ struct map {
     struct bytes prefix;
     const struct map_field *fields;
     uint32_t n_fields;
-    uint32_t n_keys;     /* the first n_keys fields are the columns of the key */
-    uint64_t field_bits; /* the bits of all fields together */
-    size_t added_bytes;  /* the most that key columns and initial values add to a new hash */
-    uint64_t hash;       /* of `def` */
+    uint32_t n_keys;       /* the first n_keys fields are the columns of the key */
+    uint64_t field_bits;   /* the bits of all fields together */
+    uint64_t counter_bits; /* the bits of the fields in `adds` */
+    size_t added_bytes;    /* the most that key columns and initial values add to a new hash */
+    uint64_t hash;         /* of `def` */
 };
 
 struct maps {
@@ -68,6 +78,7 @@ struct maps {
     uint64_t generation;
     const struct map *all;
     uint32_t n;
+    bool any_appends;
     struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;
 };
@@ -90,12 +101,24 @@ static inline uint32_t maps_count(const struct maps *maps)
 }
 /* The mapping of @key, or NULL. */
 const struct map *maps_find(const struct maps *maps, struct bytes key);
+/* Does @map (may be NULL) have streams and events? */
+static inline bool map_appends(const struct map *map)
+{
+    return map != NULL && map->def->appends;
+}
 
-/* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map. */
+/* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map.
+ * The columns of an event are those of its stream. */
 bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX]);
 /* Replace the content of @out by the key of the row whose key columns are @parts. Returns false if the row
  * has no key: the key would be too long, or would split differently, as "x:y" and "z" do under "{a}:{b}". */
 bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out);
+/* Write the key of the event @id of @stream into @room. Its data is NULL if it would be too long. */
+struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES]);
+/* The mapping of @key if the key is a stream, or else NULL. */
+const struct map *maps_find_stream(const struct maps *maps, struct bytes key);
+/* Get the stream and the time of the event @key. Returns false if @key is not an event of @map. */
+bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *stream, uint64_t *stamp_ms);
 
 /* Whether @text can stand for the key's column @i. */
 typedef bool map_key_fits(const struct map *map, uint32_t i, struct bytes text);
@@ -115,11 +138,24 @@ static inline uint8_t map_value_type(const struct map *map)
 {
     return map->def->is_string ? VALUE_STRING : VALUE_HASH;
 }
+static inline size_t map_value_bytes_max(const struct map *map)
+{
+    return map_appends(map) ? LIMIT_EVENT_BYTES : LIMIT_VALUE_BYTES;
+}
+/* The scale of a numeric column that has a typmod; negative from PostgreSQL 15 on. */
+static inline int map_numeric_scale(const Wbmap__Field *field)
+{
+    return (int)(((field->typmod - MAP_TYPMOD_OFFSET) & 0x7ff) ^ 1024) - 1024;
+}
 /* The field @name, or NULL. */
 const struct map_field *map_find_field(const struct map *map, struct bytes name);
 /* Get the value that the field @name has in a new hash of @map. Returns false if there is none, or @map is
  * NULL. */
 bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text);
+/* The text from which an increment counts if the key of a string mapping does not exist: the default of a
+ * counter's column. Returns false if there is none, or @map is NULL. Without `creates` there is none: the
+ * increment then needs a row whose value is NULL, which counts as 0. */
+bool map_initial_string(const struct map *map, struct bytes *text);
 /* Parse @text for an increment of the field @name, or of the value of a string mapping. Without a mapping
  * (@map is NULL) this is integer_parse. A numeric column may also hold a whole number in any decimal form,
  * because PostgreSQL prints 5.00 and 1e+06. */

@@ -22,7 +22,7 @@ uint16_t crc16_xmodem(struct bytes data)
     return crc;
 }
 
-uint16_t slot_of(struct bytes key)
+struct bytes slot_hashed_part(struct bytes key)
 {
     const uint8_t *open = key.len == 0 ? NULL : memchr(key.data, '{', key.len);
     if (open != NULL) {
@@ -32,7 +32,12 @@ uint16_t slot_of(struct bytes key)
             key = bytes_of(tag, (size_t)(close - tag));
         }
     }
-    return crc16_xmodem(key) % SLOT_COUNT;
+    return key;
+}
+
+uint16_t slot_of(struct bytes key)
+{
+    return crc16_xmodem(slot_hashed_part(key)) % SLOT_COUNT;
 }
 
 uint32_t slot_first(uint32_t group, uint32_t group_count)

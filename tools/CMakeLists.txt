@@ -26,6 +26,10 @@ if(BUILD_TESTING)
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_bulk_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME wbclient_maps
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_maps_test ${CMAKE_CURRENT_SOURCE_DIR})
+  add_test(NAME wbclient_additions
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbclient_additions_test ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(wbclient_additions PROPERTIES LABELS cluster
+                       ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
   add_test(NAME wbbench_cluster
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/wbbench_test ${CMAKE_CURRENT_SOURCE_DIR})
   add_test(NAME readme_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/readme_test)

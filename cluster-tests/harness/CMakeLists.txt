@@ -44,12 +44,12 @@ wb_core(cluster_redis_calls clients/redis_call.c clients/redis_call_result.c)
 target_link_libraries(cluster_redis_calls PUBLIC cluster_redis_core)
 wb_test(redis_call_test SOURCES clients/test/redis_call_test.c LIBS cluster_redis_calls)
 add_library(cluster_redis_callers STATIC
-            clients/redis_ask.c clients/redis_caller.c clients/redis_callers.c clients/redis_client.c
-            clients/redis_rows.c clients/redis_stale.c)
+            clients/redis_ask.c clients/redis_bulk.c clients/redis_caller.c clients/redis_callers.c
+            clients/redis_client.c clients/redis_rows.c clients/redis_stale.c)
 target_link_libraries(cluster_redis_callers PUBLIC cluster_redis_calls cluster_redis cluster_callers)
 
 # An application with mapped tables.
-add_library(cluster_tables STATIC tables/app.c tables/counters.c tables/transcript.c)
+add_library(cluster_tables STATIC tables/app.c tables/counters.c tables/transcript.c tables/visitors.c)
 target_link_libraries(cluster_tables PUBLIC cluster_redis_callers cluster_operator)
 
 # Nodes that are wrong on purpose: one does not check its lease, the other's clock is an hour ahead.

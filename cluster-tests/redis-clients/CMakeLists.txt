@@ -7,6 +7,8 @@ add_test(NAME redis_all_clients_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_BINARY_DIR})
 add_test(NAME redis_listing_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/listing.py ${CMAKE_BINARY_DIR})
+add_test(NAME redis_additions_test
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/additions.py ${CMAKE_BINARY_DIR})
 add_test(NAME redis_script_libraries_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/libraries.py ${CMAKE_BINARY_DIR})
 add_test(NAME tls_clients_test
@@ -16,7 +18,8 @@ add_test(NAME access_test
 add_test(NAME member_ports_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/members.py
          ${CMAKE_BINARY_DIR} $<TARGET_FILE:wbnode_next>)
 set_tests_properties(redis_clients_test redis_all_clients_test redis_listing_test redis_script_libraries_test
-                     access_test member_ports_test tls_clients_test PROPERTIES LABELS cluster)
+                     redis_additions_test access_test member_ports_test tls_clients_test
+                     PROPERTIES LABELS cluster)
 wb_long(redis_all_clients_test redis_script_libraries_test)
 set_tests_properties(redis_clients_test redis_all_clients_test PROPERTIES COST 75)
 set_tests_properties(member_ports_test redis_script_libraries_test PROPERTIES COST 30)

@@ -64,10 +64,11 @@ def ask(connection, *commands):
 class Site(Cluster):
     """Connections go to the leader of OWN and FOREIGN."""
 
-    def __init__(self, build):
+    def __init__(self, build, *settings, groups=3):
         os.environ["PASSWORD"] = PASSWORD
         super().__init__(build, "raft.election_timeout_ms=2000", "raft.spread_stable_ms=0",
-                         "limits.frame_timeout_ms=5000", "redis.request_timeout_ms=30000")
+                         "limits.frame_timeout_ms=5000", "redis.request_timeout_ms=30000", *settings,
+                         groups=groups)
         self.leader = self.node_that_leads(OWN) - 1
         self.natives = self._env("WBCACHE_CLUSTER").split(",")
         self.pids = self._env("WBCACHE_PIDS").split()
@@ -171,7 +172,7 @@ def every_native_operation_is_guarded(site):
     for_all = {"status", "flush", "wait"}
     reads = {"get", "exists", "inspect", "hget", "scan", "scan_all", "key_status", "incr", "hincr"}
     writes = {"set", "del", "append", "expire", "hset", "hreplace", "hdel", "incr", "hincr", "forget_key",
-              "open_session"}
+              "open_session", "add", "append_row"}
     body = {"key": FOREIGN, "keys": [OWN, FOREIGN], "value": "1", "fields": "\1\0\0\0\1f\1v",
             "entries": [{"key": OWN, "value": "1"}, {"key": FOREIGN, "value": "1"}]}
     assert for_all | reads | writes < set(OPERATIONS)

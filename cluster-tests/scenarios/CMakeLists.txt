@@ -64,6 +64,9 @@ wb_scenario(database locks cluster_operator)
 target_sources(locks_test PRIVATE ../harness/postgres/adversary.c)
 wb_scenario(database rescue cluster_tables)
 target_compile_definitions(rescue_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
+wb_scenario(database operator_additions cluster_tables)
+target_compile_definitions(operator_additions_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
+                           WBCLIENT="$<TARGET_FILE:wbclient>")
 wb_scenario(database resting)
 wb_scenario(database time_travel cluster_operator)
 wb_scenario(database time_travel_loss cluster_operator)
@@ -87,6 +90,24 @@ wb_scenario(redis redis_transactions cluster_redis_callers)
 foreach(name columns constraints first_start options restore shared under_fire unwatched)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
+
+foreach(name additions_database additions_once additions_time_travel additions_upgrade events_memory)
+  wb_scenario(additions ${name} cluster_tables)
+endforeach()
+target_compile_definitions(additions_once_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
+target_compile_definitions(additions_upgrade_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
+                           BUILD_RELEASE="${CMAKE_SOURCE_DIR}/cluster-tests/released/build"
+                           WB_BUILD_DIR="${CMAKE_BINARY_DIR}")
+set_tests_properties(additions_upgrade_test PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME additions_once_long_test COMMAND additions_once_test --rounds 50)
+add_test(NAME additions_database_long_test COMMAND additions_database_test --rounds 100000 --seconds 30)
+add_test(NAME additions_time_travel_long_test COMMAND additions_time_travel_test --rounds 4500)
+set(long_additions additions_once_long_test additions_database_long_test additions_time_travel_long_test)
+set_tests_properties(${long_additions} PROPERTIES
+                     LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
+set_tests_properties(additions_database_test additions_once_test additions_time_travel_test
+                     additions_upgrade_test PROPERTIES COST 30)
+wb_long(${long_additions} events_memory_test)
 
 # These judge latencies, so they run alone.
 set_tests_properties(greedy_test hostile_test hot_keys_test redis_hostile_test PROPERTIES RUN_SERIAL TRUE)

@@ -31,6 +31,7 @@ void statement_free(struct fake_db *db, struct statement *st)
     free(st->writes);
     free(st->users);
     free(st->shop_writes);
+    free(st->counter_writes);
     free(st->refused);
     fake_faults_free(st->faults, st->n_faults);
     free(st);

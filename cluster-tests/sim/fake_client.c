@@ -126,6 +126,14 @@ static void on_isolated(struct fake_flusher *f, const struct answer *a)
     free(faults);
 }
 
+static struct maps *maps_of_catalog(const struct fake_db *db, const struct fake_catalog *catalog)
+{
+    if (catalog->is_shop) {
+        return fake_shop_maps(catalog, db->defect == FAKE_DB_CASCADES_UNORDERED);
+    }
+    return catalog->has_counters ? fake_counters_maps(catalog) : fake_catalog_maps(catalog);
+}
+
 static void on_answer(struct sim_event *event)
 {
     struct answer a = *list_entry(event, struct answer, event);
@@ -149,9 +157,7 @@ static void on_answer(struct sim_event *event)
         f->lock_timed_out = false;
         f->catalog = a.catalog;
         a.row.last_batches = a.last_batches;
-        a.row.maps = a.catalog.is_shop
-                         ? fake_shop_maps(&a.catalog, f->db->defect == FAKE_DB_CASCADES_UNORDERED)
-                         : fake_catalog_maps(&a.catalog);
+        a.row.maps = maps_of_catalog(f->db, &a.catalog);
         f->events->acquired(f->events_data, &a.row);
         maps_unref(a.row.maps);
         break;
@@ -258,11 +264,14 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     st->batch = *batch;
     st->users = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->users);
     st->shop_writes = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->shop_writes);
+    st->counter_writes = xcalloc((size_t)batch->n_table_rows + 1, sizeof *st->counter_writes);
     for (uint32_t i = 0; i < batch->n_table_rows; i++) {
         const struct map *map = batch->table_rows[i].map;
         CHECK(map->owner->generation == f->catalog.generation && map->def->facts == f->catalog.facts);
         if (f->catalog.is_shop) {
             st->shop_writes[st->n_shop_writes++] = decode_shop_write(f->db, &batch->table_rows[i]);
+        } else if (f->catalog.has_counters) {
+            st->counter_writes[st->n_counter_writes++] = counter_write_of(&batch->table_rows[i]);
         } else {
             st->users[st->n_users++] = fake_user_write_of(&batch->table_rows[i]);
         }

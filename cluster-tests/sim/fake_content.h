@@ -2,6 +2,7 @@
 #ifndef WB_SIM_FAKE_CONTENT_H
 #define WB_SIM_FAKE_CONTENT_H
 
+#include "cluster-tests/sim/fake_counters.h"
 #include "cluster-tests/sim/fake_shop.h"
 #include "cluster-tests/sim/sim_net.h"
 #include "flush/flush.h"
@@ -44,6 +45,7 @@ struct fake_content {
     struct fake_fence fences[SIM_GROUPS_MAX];
     struct fake_table table;
     struct fake_shop shop;
+    struct fake_counters counters;
     uint64_t version_ceiling; /* above every version ever written */
 };
 

@@ -59,6 +59,8 @@ struct fake_commit {
     size_t n_refused;
     const struct fake_table *table; /* as the batch leaves them */
     const struct fake_shop *shop;
+    const struct counter_write *counter_writes;
+    size_t n_counter_writes;
 };
 
 /* Planted defects of the database or the fence, for tests of the checks. wbsim --defect NAME switches one
@@ -118,6 +120,7 @@ struct fake_db {
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
     uint64_t yields, rows_yielded, sent_again, rows_taken;
+    uint64_t counter_loads[COUNTER_KEYS]; /* how often each page or stream was loaded */
 };
 
 void fake_db_init(struct fake_db *db, struct sim_clock *clock);

@@ -119,12 +119,27 @@ static void load_read_shop_row(struct load *load, struct bytes key)
     }
 }
 
+static void load_read_page(struct load *load, struct bytes key)
+{
+    struct fake_db *db = load->loader->db;
+    int id = counter_id(key);
+    CHECK(id >= 0);
+    db->counter_loads[id]++;
+    if (!counter_is_stream((unsigned)id) && db->content.counters.pages[id].exists) {
+        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
+        fake_page_load((unsigned)id, db->content.counters.pages[id], value);
+        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
+    }
+}
+
 static void load_read_key(struct load *load, struct bytes key)
 {
     if (load->map == NULL) {
         load_read_row(load, key);
     } else if (load->loader->db->content.table.catalog.is_shop) {
         load_read_shop_row(load, key);
+    } else if (load->loader->db->content.table.catalog.has_counters) {
+        load_read_page(load, key);
     } else {
         load_read_user(load, key);
     }

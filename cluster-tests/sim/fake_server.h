@@ -29,6 +29,8 @@ struct statement {
     size_t n_users;
     struct shop_write *shop_writes; /* likewise */
     size_t n_shop_writes;
+    struct counter_write *counter_writes; /* likewise */
+    size_t n_counter_writes;
     struct fake_catalog catalog;      /* as its client knows it */
     struct flush_heartbeat heartbeat; /* finish, note; of an isolating batch, when it is finished */
     bool has_copy;

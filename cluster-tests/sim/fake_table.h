@@ -36,6 +36,7 @@ struct fake_catalog {
     bool maps_extra;
     bool is_shop;      /* the tables of fake_shop.h are mapped instead */
     bool has_sequence; /* it numbers their orders */
+    bool has_counters; /* the tables of fake_counters.h are mapped instead */
 };
 
 struct fake_table {

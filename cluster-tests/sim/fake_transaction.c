@@ -139,6 +139,12 @@ static bool shop_write_meets_lock(const struct fake_db *db, const struct shop_wr
     return db->rows_locked;
 }
 
+/* The key of the page or event @i of @st, for its locks and refusals. */
+static struct fake_write counter_write_at(const struct statement *st, size_t i)
+{
+    return (struct fake_write){.key = bytes_from_text(st->counter_writes[i].key)};
+}
+
 /* ---- Checks ---- */
 
 static struct fake_fence *current_fence(struct backend *b)
@@ -252,6 +258,11 @@ bool transaction_meets_lock(const struct backend *b)
             return true;
         }
     }
+    for (size_t i = 0; i < st->n_counter_writes; i++) {
+        if (fake_db_key_is_locked(b->db, counter_write_at(st, i).key)) {
+            return true;
+        }
+    }
     return false;
 }
 
@@ -316,6 +327,7 @@ static void write_rows(struct backend *b)
     struct fake_shop shop = db->content.shop;
     size_t refused;
     CHECK(fake_shop_apply(&shop, st->shop_writes, st->n_shop_writes, db->clock->now_us, &refused) == NULL);
+    counter_writes_sort(st->counter_writes, st->n_counter_writes);
     if (db->on_commit != NULL) {
         const struct fake_commit commit = {.group = st->identity.group,
             .batch = st->batch.id,
@@ -324,7 +336,9 @@ static void write_rows(struct backend *b)
             .refused = st->refused,
             .n_refused = st->n_refused,
             .table = &table,
-            .shop = &shop};
+            .shop = &shop,
+            .counter_writes = st->counter_writes,
+            .n_counter_writes = st->n_counter_writes};
         db->on_commit(db->on_data, &commit);
     }
     for (size_t i = 0; i < st->n_writes; i++) {
@@ -338,6 +352,12 @@ static void write_rows(struct backend *b)
                 .version = w->version,
                 .expires_at_ms = w->expires_at_ms};
             fake_content_upsert(&db->content, &row);
+        }
+    }
+    for (size_t i = 0; i < st->n_counter_writes; i++) {
+        const struct counter_write *w = &st->counter_writes[i];
+        if (!counter_is_stream(w->id)) {
+            fake_page_apply(&db->content.counters.pages[w->id], w);
         }
     }
     db->content.table = table;
@@ -364,6 +384,12 @@ static void send_committed(struct backend *b)
         const struct shop_write *w = &b->current->shop_writes[i];
         note_exact(&committed, w->place, shop_rows_match(b->db->content.shop.rows[w->id], w->sent));
     }
+    for (size_t i = 0; i < b->current->n_counter_writes; i++) {
+        const struct counter_write *w = &b->current->counter_writes[i];
+        if (!counter_is_stream(w->id) && w->place < 8 * sizeof committed.exact) {
+            note_exact(&committed, w->place, fake_pages_equal(b->db->content.counters.pages[w->id], w->sent));
+        }
+    }
     send_answer(b, &committed);
 }
 
@@ -379,6 +405,12 @@ static bool find_refused_row(const struct backend *b, struct fake_refusal *why)
     for (size_t i = 0; i < st->n_users; i++) {
         *why = (struct fake_refusal){FAKE_AT_STATEMENT, user_refusal(b->db, &st->users[i]), USER_REFUSED};
         if (why->sqlstate != NULL) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < st->n_counter_writes; i++) {
+        const struct fake_write w = counter_write_at(st, i);
+        if (is_refused(b->db, &w, why)) {
             return true;
         }
     }
@@ -427,6 +459,23 @@ static void remove_refused_shop_writes(struct backend *b)
     }
 }
 
+static void remove_refused_counter_writes(struct backend *b)
+{
+    struct statement *st = b->current;
+    for (size_t i = st->n_counter_writes; i-- > 0;) {
+        struct fake_write w = counter_write_at(st, i);
+        struct fake_refusal why;
+        bool locked = must_yield(b, w.key);
+        if (locked || is_refused(b->db, &w, &why)) {
+            struct counter_write removed = st->counter_writes[i];
+            st->counter_writes[i] = st->counter_writes[--st->n_counter_writes];
+            st->counter_writes[st->n_counter_writes] = removed; /* the fault borrows its key */
+            w = counter_write_at(st, st->n_counter_writes);
+            add_fault(st, &w, locked ? &row_is_locked : &why);
+        }
+    }
+}
+
 /* Move locked and refused rows from the batch to its faults: all, or only those that isolating can find. */
 static void remove_refused_rows(struct backend *b, bool all)
 {
@@ -454,6 +503,7 @@ static void remove_refused_rows(struct backend *b, bool all)
         }
     }
     remove_refused_shop_writes(b);
+    remove_refused_counter_writes(b);
 }
 
 static void commit_batch(struct backend *b)

@@ -1,3 +1,4 @@
+#include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
@@ -44,6 +45,7 @@ static void on_commit(void *data, const struct fake_commit *commit)
         commit->batch, commit->n, commit->n_refused);
     sim_table_check_commit(sim, commit);
     sim_shop_committed(sim, commit);
+    sim_counters_check_commit(sim, commit);
     sim_history_check_commit(&sim->history, commit);
     sim->result->pairs_torn += sim_history_check_pairs(&sim->history, commit);
 }
@@ -186,6 +188,7 @@ static void sim_tear_down(struct sim *sim)
     free(sim->members);
     sim_table_deinit(sim);
     sim_shop_deinit(sim);
+    sim_counters_deinit(sim);
     sim_greetings_deinit(sim);
     sim_ops_deinit(sim);
     sim_scripts_deinit(sim);
@@ -206,6 +209,7 @@ void sim_result_add(struct sim_result *sum, const struct sim_result *r)
     SIM_COUNTS(X)
     SIM_TABLE_COUNTS(X)
     SIM_SHOP_COUNTS(X)
+    SIM_COUNTER_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
 #undef X
@@ -297,6 +301,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     struct sim *sim = sim_create(config, result);
     sim_table_start(sim);
     sim_shop_start(sim);
+    sim_counters_start(sim);
     sim_members_start(sim);
     sim_defect_set(config->node_defect);
     sim_trace(sim, "seed %" PRIu64 ": %u nodes, %u groups, %u keys, %u clients", config->seed, sim->n_nodes,
@@ -308,9 +313,8 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    sim->faults_left = config->steps != 0             ? config->steps
-                       : config->lean || config->shop ? STEPS_LEAN
-                                                      : STEPS_DEFAULT;
+    bool is_short = config->lean || config->shop || config->counters;
+    sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);
     sim_operators_start(sim);

@@ -20,11 +20,12 @@ enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };
 
 struct sim_config {
     uint64_t seed;
-    unsigned steps;          /* number of faults; 0: 60, or 25 if lean or shop */
+    unsigned steps;          /* number of faults; 0: 60, or 25 with lean, shop or counters */
     unsigned outage_minutes; /* if not 0: run for this virtual time instead, mostly with database faults */
     bool tables;             /* with a mapped table: see sim_table.h */
     bool shop;               /* instead, with tables that the application uses, too: see sim_shop.h */
     bool forks;              /* with a shop: a database that was abandoned may return, as in all other runs */
+    bool counters;           /* instead, with counters and events: see sim_counters.h */
     bool members;            /* with member changes: see sim_members.h */
     bool scripts;            /* some transactions are Lua scripts: see sim_script.c */
     bool lean;               /* short, with few requests and no faults of the database */
@@ -132,6 +133,19 @@ struct sim_config {
     X(rows_passed, "rows that arrived while others stayed locked")                                           \
     X(whole_after_rewind, "runs with time travel and no counted loss")
 
+/* The same for counters and events. */
+#define SIM_COUNTER_COUNTS(X)                                                                                \
+    X(increments_added, "increments that a batch added")                                                     \
+    X(counters_set, "counters that a batch set or deleted")                                                  \
+    X(events_inserted, "events inserted")                                                                    \
+    X(events_delayed, "of them, after being refused or set aside")                                           \
+    X(counter_reads, "reads of counters")                                                                    \
+    X(foreign_increments, "increments of other programs")                                                    \
+    X(additions_retried, "retries of increments and events")                                                 \
+    X(databases_returned, "abandoned databases that returned to a group")                                    \
+    X(additions_lost, "pages and events that were lost, and counted")                                        \
+    X(exact_after_rewinds, "groups with several rewinds and no loss")
+
 /* The same for member changes. */
 #define SIM_MEMBER_COUNTS(X)                                                                                 \
     X(joins, "nodes joined")                                                                                 \
@@ -165,6 +179,7 @@ struct sim_result {
     SIM_COUNTS(X)
     SIM_TABLE_COUNTS(X)
     SIM_SHOP_COUNTS(X)
+    SIM_COUNTER_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
 #undef X

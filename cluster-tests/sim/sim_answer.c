@@ -207,6 +207,8 @@ static enum history_op history_op_of(const struct operation *op, struct history_
         arg->value = op->value;
         return HISTORY_APPEND;
     case OPERATION_EXPIRE:
+    case OPERATION_ADD:
+    case OPERATION_APPEND_ROW:
     case OPERATION_HASH:
         break;
     }

@@ -272,6 +272,8 @@ static bool claim_is_right(const struct claim *c)
         return append_is_right(c);
     case OPERATION_EXPIRE:
         return expire_is_right(c);
+    case OPERATION_ADD:
+    case OPERATION_APPEND_ROW:
     case OPERATION_HASH: /* the simulator writes hashes by transactions */
         break;
     }

@@ -55,8 +55,9 @@ static void on_think(struct sim_event *event)
     }
     uint64_t most_us = c->reader ? READER_THINK_MAX_US : THINK_MAX_US;
     most_us = sim->config->lean ? LEAN_THINK_MAX_US : most_us;
-    most_us *=
-        sim->config->outage_minutes != 0 || sim->config->tables || sim->config->shop ? SLOW_THINK_FACTOR : 1;
+    if (sim->config->outage_minutes != 0 || sim->history.has_table) {
+        most_us *= SLOW_THINK_FACTOR;
+    }
     sim_schedule(&sim->clock, &c->think, NULL, sim_between(&sim->clock, 100, most_us), on_think);
 }
 

@@ -58,6 +58,13 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_SPARE_IS_FED] = "spare-is-fed",
         [SIM_KEYS_UNLOADED] = "keys-unloaded",
         [SIM_DRAFT_FORGETS] = "draft-forgets",
+        [SIM_ADDITIONS_JOINED] = "additions-joined",
+        [SIM_BATCHES_MERGED] = "batches-merged",
+        [SIM_REWIND_TOO_FAR] = "rewind-too-far",
+        [SIM_FORKS_IGNORED] = "forks-ignored",
+        [SIM_SET_KEPT] = "set-kept",
+        [SIM_LOAD_ADDS_AGAIN] = "load-adds-again",
+        [SIM_IDS_REPEATED] = "ids-repeated",
     };
     return names[defect];
 }
@@ -341,4 +348,64 @@ bool __wrap_transaction_adopt(struct transaction *t, const struct transaction *d
     bool adopted = __real_transaction_adopt(t, draft);
     draft->reads->n = reads;
     return adopted;
+}
+
+/* ---- Counters and events ---- */
+
+__typeof__(state_additions_close) __real_state_additions_close, __wrap_state_additions_close;
+void __wrap_state_additions_close(struct state *s, struct state_row *row)
+{
+    __real_state_additions_close(s, row);
+    uint64_t first_sent = 0;
+    list_for_each (link, tmp, &row->additions) {
+        struct state_addition *a = list_entry(link, struct state_addition, link);
+        if (active == SIM_ADDITIONS_JOINED && a->stored_in == 0) {
+            first_sent = a->first_sent = first_sent != 0 ? first_sent : a->first_sent;
+        }
+    }
+}
+
+__typeof__(state_additions_store) __real_state_additions_store, __wrap_state_additions_store;
+void __wrap_state_additions_store(struct state *s, struct state_row *row)
+{
+    __real_state_additions_store(s, row);
+    list_for_each (link, tmp, &row->additions) {
+        struct state_addition *a = list_entry(link, struct state_addition, link);
+        if (active == SIM_BATCHES_MERGED && a->stored_in != 0) {
+            a->stored_in = state_entry_batch(row->entry)->id;
+            list_remove(&a->stored);
+            list_push_back(&s->additions, &a->stored);
+        }
+    }
+}
+
+__typeof__(state_additions_rewind) __real_state_additions_rewind, __wrap_state_additions_rewind;
+void __wrap_state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor)
+{
+    list_for_each (link, tmp, &row->additions) {
+        if (active == SIM_SET_KEPT) {
+            row->changed |= list_entry(link, struct state_addition, link)->set;
+        }
+    }
+    if (active == SIM_REWIND_TOO_FAR && batch > 0) {
+        batch--;
+    }
+    __real_state_additions_rewind(s, row, batch, is_ancestor || active == SIM_FORKS_IGNORED);
+}
+
+__typeof__(state_row_add_due_sums) __real_state_row_add_due_sums, __wrap_state_row_add_due_sums;
+void __wrap_state_row_add_due_sums(const struct state_row *row, bool has_batch, struct sums *sums)
+{
+    __real_state_row_add_due_sums(row, has_batch && active != SIM_LOAD_ADDS_AGAIN, sums);
+}
+
+__typeof__(group_next_event_id) __real_group_next_event_id, __wrap_group_next_event_id;
+void __wrap_group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BYTES])
+{
+    uint64_t term = g->term;
+    if (active == SIM_IDS_REPEATED) {
+        g->term = 0;
+    }
+    __real_group_next_event_id(g, id);
+    g->term = term;
 }

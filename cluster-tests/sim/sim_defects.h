@@ -45,6 +45,14 @@ enum sim_defect {
     /* only in runs with scripts */
     SIM_KEYS_UNLOADED, /* a key that a script finds is not loaded first */
     SIM_DRAFT_FORGETS, /* a draft is adopted although what it has read has changed */
+    /* only in runs with counters */
+    SIM_ADDITIONS_JOINED, /* a batch joins the additions of its row, as if all were as old as the first */
+    SIM_BATCHES_MERGED,   /* stored additions name the last batch of their row, not their own */
+    SIM_REWIND_TOO_FAR,   /* after time travel, additions of the database's last batch are due again */
+    SIM_FORKS_IGNORED,    /* an abandoned database that returns is taken for an older copy */
+    SIM_SET_KEPT,         /* any time travel repeats a set of a counter */
+    SIM_LOAD_ADDS_AGAIN,  /* a load gets the sums of a batch in flight, although it has seen that batch */
+    SIM_IDS_REPEATED,     /* a new leader may give an event the id of an earlier one */
     SIM_DEFECTS
 };
 

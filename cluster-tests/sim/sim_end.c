@@ -6,6 +6,7 @@
 
 #include "cluster-tests/history/counter_sum.h"
 #include "cluster-tests/history/linear.h"
+#include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
@@ -117,7 +118,8 @@ static bool is_settled(struct sim *sim)
         }
     }
     return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL && sim_table_settled(sim) &&
-           sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL;
+           sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL &&
+           sim_counters_find_unsettled(sim) == NULL;
 }
 
 static void fail_unsettled(struct sim *sim)
@@ -149,6 +151,9 @@ static void fail_unsettled(struct sim *sim)
     }
     if (sim_members_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_members_find_unsettled(sim));
+    }
+    if (sim_counters_find_unsettled(sim) != NULL) {
+        sim_history_fail(&sim->history, "%s long after the last fault", sim_counters_find_unsettled(sim));
     }
     if (!sim_table_settled(sim)) {
         sim_history_fail(&sim->history, "the mapped table does not settle");
@@ -317,6 +322,7 @@ void sim_compare(struct sim *sim)
     read_everything(sim);
     sim_table_compare(sim);
     sim_shop_compare(sim);
+    sim_counters_compare(sim);
     check_counters(sim);
     check_client_history(sim);
     for (unsigned i = 0; i < sim->n_nodes; i++) {

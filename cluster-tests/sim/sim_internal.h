@@ -231,9 +231,10 @@ struct sim {
     struct replica_config replica_config;
     struct sim_node nodes[SIM_NODES_MAX];
     struct sim_client clients[SIM_CLIENTS_MAX];
-    struct sim_table *table;     /* NULL: the run has none */
-    struct sim_shop *shop;       /* likewise */
-    struct sim_members *members; /* NULL: they never change */
+    struct sim_table *table;       /* NULL: the run has none */
+    struct sim_shop *shop;         /* likewise */
+    struct sim_counters *counters; /* likewise */
+    struct sim_members *members;   /* NULL: they never change */
     struct list ops;
     struct list greetings;
     uint32_t levels[SIM_GROUPS_MAX]; /* in force, by the log */

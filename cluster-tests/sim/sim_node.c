@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
@@ -61,6 +62,7 @@ static enum status env_propose(void *data, struct bytes entry, bool essential, u
                                    : replica_propose(&s->replica, entry, index);
     if (status == STATUS_OK) {
         sim_table_proposed(s, *index);
+        sim_counters_proposed(s, *index);
     }
     return status;
 }
@@ -190,6 +192,7 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     trace_entry(s, index, entry);
     sim_level_check_entry(s, index, entry);
     sim_table_applied(s, index, entry);
+    sim_counters_applied(s, index, entry);
     sim_members_applied(s);
     arena_deinit(&arena);
 }
@@ -212,7 +215,7 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
     roster_reach_level(&s->node->roster, group_state(s->group)->level);
     sim_level_check_replica(s);
     sim_history_applied(&sim->history, s->index, index, entry, group_state(s->group));
-    if (index % CHECK_EVERY == 0) {
+    if (index % CHECK_EVERY == 0 && !sim->history.failed) {
         state_check_invariants(group_state(s->group));
         sessions_check(&group_state(s->group)->sessions);
     }
@@ -266,6 +269,7 @@ static void on_leader_ready(void *data, uint64_t term)
     group_on_leader_ready(s->group, term, sim_node_now_ms(s->node));
     sim_table_leader_ready(s);
     sim_shop_leader_ready(s);
+    sim_counters_leader_ready(s);
 }
 
 static void on_leader_ended(void *data)

@@ -1,5 +1,5 @@
 /* Rows that the database refuses: by key or by value, for a while or for the rest of the run. */
-#include "cluster-tests/sim/sim_internal.h"
+#include "cluster-tests/sim/sim_counters.h"
 
 enum {
     REFUSED_KEYS_MAX = 3,
@@ -12,7 +12,10 @@ bool sim_rows_refused(void *data, const struct fake_write *write, struct fake_re
     struct sim *sim = data;
     const struct sim_key *key = sim_history_key(&sim->history, write->key);
     size_t k = key == NULL ? 0 : (size_t)(key - sim->history.keys);
-    if (key == NULL || sim->rules[k].until_us <= sim->clock.now_us) {
+    if (key == NULL) {
+        return sim_counters_refused(sim, write, out);
+    }
+    if (sim->rules[k].until_us <= sim->clock.now_us) {
         return false;
     }
     const struct sim_rule *rule = &sim->rules[k];

@@ -73,7 +73,7 @@ enum status __wrap_operation_evaluate(const struct operation *op, const struct t
     uint64_t stamp_ms, struct operation_effect *effect, struct operation_result *result)
 {
     enum status status = __real_operation_evaluate(op, now, stamp_ms, effect, result);
-    if (op->map != NULL) {
+    if (op->map != NULL && fake_user_id(op->key) >= 0) {
         observe_part(
             list_entry((void *)(uintptr_t)op->key.data, struct request_part, key), op->map, now, effect);
     }

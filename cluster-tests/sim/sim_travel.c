@@ -1,4 +1,5 @@
 /* Time travel: the database is replaced by an older copy, and perhaps by the newer one again later. */
+#include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 
@@ -15,11 +16,15 @@ static void copy_database(struct sim *sim, struct sim_copy *copy)
 
 static bool may_fork(const struct sim *sim)
 {
+    if (sim->counters != NULL) {
+        return sim->counters->forks;
+    }
     return sim->shop == NULL || sim->config->forks;
 }
 
 static void replace_database(struct sim *sim, const struct sim_copy *copy)
 {
+    sim_counters_replacing_database(sim, &copy->content);
     fake_db_become(&sim->db, &copy->content);
     sim_history_database_replaced(&sim->history, copy->versions);
     sim_table_database_replaced(sim);

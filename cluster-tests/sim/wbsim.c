@@ -11,15 +11,16 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop [--forks]] [--members] [--scripts] [--lean]\n"
+    "             [--tables | --shop [--forks] | --counters] [--members] [--scripts] [--lean]\n"
     "             [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
-    "  --steps N      faults per seed (default 60; 25 with --lean)\n"
+    "  --steps N      faults per seed (default 60; 25 with --lean, --shop or --counters)\n"
     "  --outages M    run for M minutes of virtual time instead, mostly with faults of the database\n"
     "  --tables       with a mapped table, which other programs write and alter\n"
     "  --shop         with mapped tables that cascade, and into which the application inserts\n"
     "  --forks        with --shop: a database that was abandoned may return\n"
+    "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
@@ -118,6 +119,7 @@ static const struct option options[] = {
     {"tables", no_argument, NULL, 't'},
     {"shop", no_argument, NULL, 'p'},
     {"forks", no_argument, NULL, 'f'},
+    {"counters", no_argument, NULL, 'C'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
     {"lean", no_argument, NULL, 'l'},
@@ -175,6 +177,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'f':
             a->config.forks = true;
             break;
+        case 'C':
+            a->config.counters = true;
+            break;
         case 'm':
             a->config.members = true;
             break;
@@ -199,7 +204,7 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             return false;
         }
     }
-    return seeded && optind == argc && !(a->config.tables && a->config.shop);
+    return seeded && optind == argc && a->config.tables + a->config.shop + a->config.counters <= 1;
 }
 
 static void print_failure(uint64_t seed, const struct arguments *a, const struct sim_result *r)
@@ -216,6 +221,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
         a->config.members ? " --members" : "", a->config.lean ? " --lean" : "");
     if (a->config.forks) {
         printf(" --forks");
+    }
+    if (a->config.counters) {
+        printf(" --counters");
     }
     if (a->config.steps != 0) {
         printf(" --steps %u", a->config.steps);
@@ -269,6 +277,7 @@ static void print_counts(const struct sim_result *sum)
     SIM_COUNTS(X)
     SIM_TABLE_COUNTS(X)
     SIM_SHOP_COUNTS(X)
+    SIM_COUNTER_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
 #undef X

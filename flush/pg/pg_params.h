@@ -19,7 +19,7 @@ enum {
     PG_OID_UUID = 2950
 };
 
-enum { PG_PARAMS_MAX = 260 }; /* a mapped table has one for each field */
+enum { PG_PARAMS_MAX = 316 }; /* a mapped table has one for each field, and two for a counter */
 
 /* Initialize it with n = 0. Do not copy the struct: `values` points into `numbers`. */
 struct pg_params {

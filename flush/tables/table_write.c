@@ -9,6 +9,7 @@
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
 #include "proto/base/utf8.h"
+#include "proto/sums.h"
 
 /* Copy @from into the arena. The copy of an empty text stays distinct from SQL's NULL. */
 static struct bytes write_copy(struct table_write *w, struct bytes from)
@@ -86,8 +87,8 @@ static void write_add_entries(struct table_write *w, const struct flush_batch *b
 
 enum { PARAM_PLACE, PARAM_CONDITION, PARAM_FIELDS }; /* see table_write_sql.h */
 
-/* If a row is deleted and then inserted again, only the insert may report the row as stored exactly. So the
- * delete is sent with this added to its place, and the reader of the result ignores so high a place. */
+/* Added to the place of a row that must not be reported as stored exactly: the reader of the result ignores
+ * so high a place. If a row is deleted and then inserted again, only the insert may report it. */
 enum { PLACE_IGNORED = 1 << 30 };
 
 /* The statements of a table, in their order. */
@@ -107,7 +108,7 @@ static bool row_is_in_phase(const struct flush_table_row *row, enum phase phase)
 
 uint32_t table_part_first_key(const struct table_part *part)
 {
-    return part->map != NULL ? PARAM_FIELDS : 0;
+    return part->map != NULL && !map_appends(part->map) ? PARAM_FIELDS : 0;
 }
 
 static bool part_has_version(const struct table_part *part)
@@ -118,6 +119,13 @@ static bool part_has_version(const struct table_part *part)
 static void part_set_types(struct table_part *part)
 {
     const struct map *map = part->map;
+    if (map_appends(map)) {
+        for (uint32_t i = 0; i < map->n_fields; i++) {
+            part->types[part->n_params++] = table_write_field_type(&map->fields[i]);
+        }
+        part->types[part->n_params++] = table_write_stamp_type(map);
+        return;
+    }
     part->types[part->n_params++] = PG_OID_INT4;
     part->types[part->n_params++] = part->deletes ? PG_OID_TIMESTAMPTZ : PG_OID_INT8;
     for (uint32_t i = 0; i < (part->deletes ? map->n_keys : map->n_fields); i++) {
@@ -125,6 +133,9 @@ static void part_set_types(struct table_part *part)
     }
     if (map->def->sql_expires != NULL && !part->deletes) {
         part->types[part->n_params++] = PG_OID_TIMESTAMPTZ;
+    }
+    for (uint64_t rest = part->deletes ? 0 : map->counter_bits; rest != 0; rest &= rest - 1) {
+        part->types[part->n_params++] = PG_OID_TEXT;
     }
     if (part_has_version(part)) {
         part->types[part->n_params++] = PG_OID_INT8;
@@ -142,26 +153,64 @@ static bool text_is_valid(struct bytes text)
     return true;
 }
 
+/* Set @elements to the sum of each counter of @from. Returns whether any sum is not 0. */
+static bool write_fill_sums(struct table_write *w, const struct flush_table_row *from, struct bytes *elements)
+{
+    struct sums sums;
+    sums.counters = 0;
+    CHECK(sums_add_encoded(&sums, from->sums) && (sums.counters & ~from->map->counter_bits) == 0);
+    /* Isolation could accept the second statement of such a row and refuse the first, and would add twice. */
+    CHECK(sums.counters == 0 || (from->changed_columns & CHANGED_DELETED) == 0);
+    bool adds = false;
+    for (uint64_t rest = from->map->counter_bits; rest != 0; rest &= rest - 1, elements++) {
+        const struct sum *sum = sums_find(&sums, rest & -rest);
+        char room[SUM_TEXT_BYTES];
+        if (sum != NULL) {
+            *elements = write_copy(w, sum_print(*sum, room));
+            adds = adds || sum->whole != 0 || sum->fraction != 0;
+        }
+    }
+    return adds;
+}
+
 static void write_fill_values(
     struct table_write *w, struct table_write_row *row, const struct flush_table_row *from, bool copy)
 {
     const struct map *map = row->part->map;
-    struct bytes *texts = &row->elements[PARAM_FIELDS];
-    uint64_t changed_columns = from->changed_columns & ~TABLE_WRITE_INCOMPLETE;
+    struct bytes *texts = &row->elements[PARAM_FIELDS], *rest = &texts[map->n_fields];
+    uint64_t changed_columns = from->changed_columns & ~(CHANGED_BARE | TABLE_WRITE_BARE | TABLE_WRITE_ADDS);
+    bool bare = (from->changed_columns & CHANGED_BARE) != 0;
+    /* The statement of a mapping without counters knows no bare rows: it just gets no unchanged columns. */
+    bool only_changed = bare && map->counter_bits == 0, withheld = only_changed;
     map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, texts);
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         /* The server validates every text parameter, even for a column that the update does not change. So
          * send an invalid text of an unchanged column as NULL. */
         if ((changed_columns & map->fields[i].bit) == 0 &&
-            row->part->types[PARAM_FIELDS + i] == PG_OID_TEXT && !text_is_valid(texts[i])) {
+            (only_changed ||
+                (row->part->types[PARAM_FIELDS + i] == PG_OID_TEXT && !text_is_valid(texts[i])))) {
             texts[i] = bytes_of(NULL, 0);
-            changed_columns |= TABLE_WRITE_INCOMPLETE;
+            withheld = true;
         }
     }
-    row->elements[PARAM_CONDITION] = write_number(w, changed_columns, 8);
-    if (map->def->sql_expires != NULL && from->row.expires_at_ms != 0) {
-        texts[map->n_fields] = write_number(w, (uint64_t)pg_time_from_unix_ms(from->row.expires_at_ms), 8);
+    if (map->def->sql_expires != NULL) {
+        if (from->row.expires_at_ms != 0 && (!only_changed || (changed_columns & CHANGED_EXPIRY) != 0)) {
+            *rest = write_number(w, (uint64_t)pg_time_from_unix_ms(from->row.expires_at_ms), 8);
+        }
+        rest++;
     }
+    if (write_fill_sums(w, from, rest)) {
+        changed_columns |= TABLE_WRITE_ADDS;
+    }
+    if (bare) {
+        changed_columns |= TABLE_WRITE_BARE;
+    }
+    if (withheld && bare) { /* an insert does not need these columns */
+        row->elements[PARAM_PLACE] = write_number(w, from->place + PLACE_IGNORED, 4);
+    } else if (withheld) {
+        changed_columns |= TABLE_WRITE_INCOMPLETE;
+    }
+    row->elements[PARAM_CONDITION] = write_number(w, changed_columns, 8);
 }
 
 static void write_fill_delete(
@@ -175,6 +224,38 @@ static void write_fill_delete(
         int64_t before = pg_time_from_unix_ms(from->row.expires_at_ms + 1);
         row->elements[PARAM_CONDITION] = write_number(w, (uint64_t)before, 8);
     }
+}
+
+/* Replace the texts of the key's integers by their binary form. */
+static void write_encode_key(struct table_write *w, struct table_write_row *row)
+{
+    const struct table_part *part = row->part;
+    uint32_t first = table_part_first_key(part);
+    for (uint32_t i = first; i < first + part->map->n_keys; i++) {
+        if (part->types[i] == PG_OID_INT8) {
+            int64_t number;
+            CHECK(integer_parse(row->elements[i], &number));
+            row->elements[i] = write_number(w, (uint64_t)number, 8);
+        }
+    }
+}
+
+static void write_add_event(
+    struct table_write *w, const struct table_part *part, const struct flush_table_row *from, bool copy)
+{
+    const struct map *map = part->map;
+    struct table_write_row *row = write_add_row(w, part);
+    struct bytes stream;
+    uint64_t stamp;
+    row->key = copy ? write_copy(w, from->row.key) : from->row.key;
+    row->version = from->row.version;
+    CHECK(!part->deletes && map_split_event_key(map, row->key, &stream, &stamp));
+    map_split_value(map, row->key, copy ? write_copy(w, from->row.value) : from->row.value, row->elements);
+    write_encode_key(w, row);
+    if (part->types[map->n_fields] == PG_OID_TIMESTAMPTZ) {
+        stamp = (uint64_t)pg_time_from_unix_ms(stamp);
+    }
+    row->elements[map->n_fields] = write_number(w, stamp, 8);
 }
 
 static void write_add_table_row(
@@ -192,13 +273,7 @@ static void write_add_table_row(
     } else {
         write_fill_values(w, row, from, copy);
     }
-    for (uint32_t i = PARAM_FIELDS; i < PARAM_FIELDS + part->map->n_keys; i++) {
-        if (part->types[i] == PG_OID_INT8) {
-            int64_t number;
-            CHECK(integer_parse(row->elements[i], &number));
-            row->elements[i] = write_number(w, (uint64_t)number, 8);
-        }
-    }
+    write_encode_key(w, row);
     if (part_has_version(part)) {
         row->elements[part->n_params - 1] = write_number(w, from->row.version, 8);
     }
@@ -220,6 +295,12 @@ static int write_compare_rows(const void *a, const void *b)
     return 0;
 }
 
+static int write_compare_events(const void *a, const void *b)
+{
+    const struct table_write_row *x = a, *y = b;
+    return (x->version > y->version) - (x->version < y->version);
+}
+
 static void write_add_table(
     struct table_write *w, const struct flush_batch *b, const struct map *map, enum phase phase)
 {
@@ -228,11 +309,17 @@ static void write_add_table(
     part_set_types(part);
     for (uint32_t i = 0; i < b->n_table_rows; i++) {
         const struct flush_table_row *row = &b->table_rows[i];
-        if (row->map->index == map->index && row_is_in_phase(row, phase)) {
+        if (row->map->index != map->index || !row_is_in_phase(row, phase)) {
+            continue;
+        }
+        if (map_appends(map)) {
+            write_add_event(w, part, row, b->isolate);
+        } else {
             write_add_table_row(w, part, row, b->isolate);
         }
     }
-    qsort(&w->rows[first], w->n_rows - first, sizeof *w->rows, write_compare_rows);
+    qsort(&w->rows[first], w->n_rows - first, sizeof *w->rows,
+        map_appends(map) ? write_compare_events : write_compare_rows);
 }
 
 /* ---- The batch ---- */

@@ -23,11 +23,12 @@ struct table_part {
 struct table_write_row {
     const struct table_part *part;
     struct bytes key;
+    uint64_t version;       /* only of an event */
     struct bytes *elements; /* one for each parameter; data is NULL for NULL */
 };
 
 struct table_write {
-    struct table_write_row *rows; /* sorted by statement, then by key */
+    struct table_write_row *rows; /* sorted by statement, then by key; events by version */
     uint32_t n_rows;
     struct table_part *parts;
     uint32_t n_parts;

@@ -1,7 +1,7 @@
 /* In the statements, t is the application's table and r is the set of rows that were sent. The columns of r
- * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; e, the expiry; v, the
- * version. Columns are qualified wherever t is visible, so that no column of the application can be mistaken
- * for a column of r. */
+ * are: n, the row's place; m, the mask of changed columns; cN, the text of field N; sN, the sum of counter N;
+ * e, the expiry, or the time of an event; v, the version. Columns are qualified wherever t is visible, so
+ * that no column of the application can be mistaken for a column of r. */
 #include "flush/tables/table_write_sql.h"
 
 #include <inttypes.h>
@@ -13,7 +13,8 @@
 #include "flush/tables/table_sql.h"
 #include "proto/map_types.h"
 
-#define EXACT_ROWS "SELECT n FROM done WHERE exact"
+#define EXACT_ROWS         "SELECT n FROM done WHERE exact"
+#define SOME_ROWS_NOT_DONE "(SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
 
 /* Each item of a list is written with ", " after it. Remove that separator after the last item. */
 static void end_list(struct buf *out)
@@ -23,7 +24,7 @@ static void end_list(struct buf *out)
 
 /* The expression for the text of a field in r. */
 struct sent {
-    char text[16];
+    char text[96];
 };
 
 static struct sent sent_field(uint32_t i)
@@ -31,6 +32,32 @@ static struct sent sent_field(uint32_t i)
     struct sent sent;
     snprintf(sent.text, sizeof sent.text, "r.c%u", i);
     return sent;
+}
+
+/* The expression @value, or NULL if the row is bare and @bit is not among its changed columns. Only the
+ * statements of mappings with counters know bare rows. */
+static struct sent sent_unless_bare(const struct map *map, uint64_t bit, const char *value)
+{
+    struct sent sent;
+    if (map->counter_bits == 0) {
+        snprintf(sent.text, sizeof sent.text, "%.16s", value);
+    } else {
+        snprintf(sent.text, sizeof sent.text,
+            "CASE WHEN r.m & %" PRIu64 "::int8 <> %" PRIu64 " THEN %.16s END", bit | TABLE_WRITE_BARE,
+            TABLE_WRITE_BARE, value);
+    }
+    return sent;
+}
+
+/* The text that a new row takes from the copy for field @i, which is not of the key. */
+static struct sent sent_for_new_row(const struct map *map, uint32_t i)
+{
+    return sent_unless_bare(map, map->fields[i].bit, sent_field(i).text);
+}
+
+static bool is_counter(const struct map *map, uint32_t i)
+{
+    return (map->fields[i].bit & map->counter_bits) != 0;
 }
 
 uint32_t table_write_field_type(const struct map_field *field)
@@ -44,12 +71,17 @@ uint32_t table_write_field_type(const struct map_field *field)
     return integer ? PG_OID_INT8 : PG_OID_TEXT;
 }
 
+uint32_t table_write_stamp_type(const struct map *map)
+{
+    return map->def->stamps_type == MAP_TYPE_INT8 ? PG_OID_INT8 : PG_OID_TIMESTAMPTZ;
+}
+
 bool table_write_needs_bitmap_scan(const struct map *map)
 {
     return map->n_keys > 1;
 }
 
-/* ---- Parts of both statements ---- */
+/* ---- Parts of several statements ---- */
 
 /* Append the columns of r for the first @n fields, whose arrays begin at parameter @param. Returns the number
  * of the next parameter. */
@@ -74,6 +106,11 @@ static void put_rows(struct buf *out, const struct map *map, bool deletes)
     uint32_t param = put_field_arrays(out, map, deletes ? map->n_keys : map->n_fields, 3);
     if (map->def->sql_expires != NULL && !deletes) {
         buf_printf(out, ", pg_catalog.unnest($%u::timestamptz[]) AS e", param++);
+    }
+    for (uint32_t i = map->n_keys; i < map->n_fields && !deletes; i++) {
+        if (is_counter(map, i)) {
+            buf_printf(out, ", pg_catalog.unnest($%u::text[]) AS s%u", param++, i);
+        }
     }
     if (map->def->sql_version != NULL && (!deletes || map->def->sql_deleted != NULL)) {
         buf_printf(out, ", pg_catalog.unnest($%u::int8[]) AS v", param);
@@ -168,7 +205,11 @@ static const char *field_default(const Wbmap__Map *def, const Wbmap__Field *fiel
         is_column(field, def->sql_created)) {
         return "now()";
     }
-    return is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ? "0" : field->sql_default;
+    if (is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ||
+        (field->adds && field->not_null && field->sql_default == NULL)) {
+        return "0";
+    }
+    return field->sql_default;
 }
 
 static bool is_field(const Wbmap__Map *def, const char *column)
@@ -201,25 +242,61 @@ static bool needs_utc(const Wbmap__Map *def, const Wbmap__Field *field)
     }
 }
 
-/* Append the value to store for field @i; with @or_default, its default replaces NULL. The cast is to the
- * type without its length, because a cast to varchar(n) would truncate silently. The assignment to the column
- * then checks the length. */
-static void put_value(struct buf *out, const struct map *map, const char *schema, uint32_t i, bool or_default)
+/* Append the value to store for the @text of field @i, which is not of the key; with @or_default, its default
+ * replaces NULL. The cast is to the type without its length, because a cast to varchar(n) would truncate
+ * silently. The assignment to the column then checks the length. */
+static void put_value(
+    struct buf *out, const struct map *map, const char *schema, uint32_t i, const char *text, bool or_default)
 {
     const Wbmap__Field *def = map->fields[i].def;
     const char *otherwise = or_default ? field_default(map->def, def) : NULL;
-    if (i < map->n_keys) {
-        table_sql_key_value(out, def, sent_field(i).text);
-        return;
-    }
     buf_printf(out, "%s", otherwise != NULL ? "coalesce(" : "");
     if (needs_utc(map->def, def)) {
-        buf_printf(out, "%s.map_from_utc_text(r.c%u, NULL::%s)", schema, i, def->sql_type);
+        buf_printf(out, "%s.map_from_utc_text(%s, NULL::%s)", schema, text, def->sql_type);
     } else {
-        buf_printf(out, "r.c%u::%s", i, def->sql_type);
+        buf_printf(out, "%s::%s", text, def->sql_type);
     }
     if (otherwise != NULL) {
         buf_printf(out, ", (%s)::%s)", otherwise, def->sql_type);
+    }
+}
+
+/* Append the sum of counter @i plus a value, which is @prefix followed by @base, and counts as 0 if NULL.
+ * Only the result has to fit the column. So a sum that may be too long for an int8 is added as a numeric,
+ * which is slower. */
+static void put_plus_sum(
+    struct buf *out, const struct map *map, uint32_t i, const char *prefix, const char *base)
+{
+    const Wbmap__Field *def = map->fields[i].def;
+    bool floats = def->type_oid == MAP_TYPE_FLOAT4 || def->type_oid == MAP_TYPE_FLOAT8;
+    struct buf old = {0};
+    buf_printf(&old, "coalesce((%s%s)::%s, 0)", prefix, base, def->sql_type);
+    if (floats || def->type_oid == MAP_TYPE_NUMERIC) {
+        buf_printf(out, "(%s + r.s%u::%s)::%s", old.data, i, floats ? "float8" : "numeric", def->sql_type);
+    } else {
+        buf_printf(out,
+            "CASE WHEN octet_length(r.s%u) < 19 THEN (%s::int8 + r.s%u::int8)::%s"
+            " ELSE (%s::numeric + r.s%u::numeric)::%s END",
+            i, old.data, i, def->sql_type, old.data, i, def->sql_type);
+    }
+    buf_deinit(&old);
+}
+
+/* Append the value of field @i in a row that is inserted or revived. */
+static void put_new_value(struct buf *out, const struct map *map, const char *schema, uint32_t i)
+{
+    const Wbmap__Field *def = map->fields[i].def;
+    if (i < map->n_keys) {
+        table_sql_key_value(out, def, sent_field(i).text);
+    } else if (is_counter(map, i)) {
+        const char *initial = field_default(map->def, def) != NULL ? field_default(map->def, def) : "NULL";
+        buf_printf(out, "CASE WHEN r.s%u IS NOT NULL THEN ", i);
+        put_plus_sum(out, map, i, "", initial);
+        buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0 THEN ", map->fields[i].bit);
+        put_value(out, map, schema, i, sent_field(i).text, true);
+        buf_printf(out, " ELSE (%s)::%s END", initial, def->sql_type);
+    } else {
+        put_value(out, map, schema, i, sent_for_new_row(map, i).text, true);
     }
 }
 
@@ -286,16 +363,19 @@ static void put_exact(struct buf *out, const struct map *map, const char *schema
     }
 }
 
-static void put_expiry_value(struct buf *out, const Wbmap__Map *def)
+static void put_expiry_value(struct buf *out, const struct map *map)
 {
-    table_sql_expiry_value(out, def, def->expires_not_null ? "coalesce(r.e, 'infinity')" : "r.e");
+    struct sent expiry = sent_unless_bare(map, CHANGED_EXPIRY, "r.e");
+    char or_never[sizeof expiry.text + 32];
+    snprintf(or_never, sizeof or_never, "coalesce(%s, 'infinity')", expiry.text);
+    table_sql_expiry_value(out, map->def, map->def->expires_not_null ? or_never : expiry.text);
 }
 
-/* Begin an assignment that takes effect only if @bit is among the changed columns, or if the row is marked as
+/* Begin a WHEN clause that takes effect if @bit is among the changed columns, or if the row is marked as
  * deleted: a revived row must not keep old values in mapped columns. */
-static void put_if_named(struct buf *out, const Wbmap__Map *def, const char *column, uint64_t bit)
+static void put_when_named(struct buf *out, const Wbmap__Map *def, uint64_t bit)
 {
-    buf_printf(out, "%s = CASE WHEN r.m & %" PRIu64 "::int8 <> 0", column, bit);
+    buf_printf(out, " WHEN r.m & %" PRIu64 "::int8 <> 0", bit);
     if (def->sql_deleted != NULL) {
         buf_printf(out, " OR t.%s IS NOT NULL", def->sql_deleted);
     }
@@ -307,20 +387,45 @@ static void put_refuse_incomplete(struct buf *out, const char *schema)
     buf_printf(out, "%s.map_refuse_row('22021', 'a field is not valid UTF-8, or has a NUL byte')", schema);
 }
 
+/* Append the WHEN clause by which field @i of a revived row takes nothing from the copy: the field is a
+ * counter that is not set, or a bare row does not change it. */
+static void put_when_revived(struct buf *out, const struct map *map, const char *schema, uint32_t i)
+{
+    uint64_t bit = map->fields[i].bit;
+    buf_printf(out, " WHEN t.%s IS NOT NULL AND ", map->def->sql_deleted);
+    if (is_counter(map, i)) {
+        buf_printf(out, "(r.s%u IS NOT NULL OR r.m & %" PRIu64 "::int8 = 0) THEN ", i, bit);
+    } else {
+        buf_printf(
+            out, "r.m & %" PRIu64 "::int8 = %" PRIu64 " THEN ", bit | TABLE_WRITE_BARE, TABLE_WRITE_BARE);
+    }
+    put_new_value(out, map, schema, i);
+}
+
 static void put_assignments(struct buf *out, const struct map *map, const char *schema)
 {
     const Wbmap__Map *def = map->def;
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         const struct map_field *field = &map->fields[i];
-        if (field->bit != 0) {
-            put_if_named(out, def, field->def->sql_column, field->bit);
-            put_value(out, map, schema, i, field->def->not_null);
-            buf_printf(out, " ELSE t.%s::%s END, ", field->def->sql_column, field->def->sql_type);
+        if (field->bit == 0) {
+            continue;
         }
+        buf_printf(out, "%s = CASE", field->def->sql_column);
+        if (def->sql_deleted != NULL && map->counter_bits != 0) {
+            put_when_revived(out, map, schema, i);
+        }
+        if (is_counter(map, i)) {
+            buf_printf(out, " WHEN r.s%u IS NOT NULL THEN ", i);
+            put_plus_sum(out, map, i, "t.", field->def->sql_column);
+        }
+        put_when_named(out, def, field->bit);
+        put_value(out, map, schema, i, sent_field(i).text, field->def->not_null);
+        buf_printf(out, " ELSE t.%s::%s END, ", field->def->sql_column, field->def->sql_type);
     }
     if (def->sql_expires != NULL) {
-        put_if_named(out, def, def->sql_expires, CHANGED_EXPIRY);
-        put_expiry_value(out, def);
+        buf_printf(out, "%s = CASE", def->sql_expires);
+        put_when_named(out, def, CHANGED_EXPIRY);
+        put_expiry_value(out, map);
         buf_printf(out, " ELSE t.%s END, ", def->sql_expires);
     }
     if (def->sql_deleted != NULL) {
@@ -372,7 +477,7 @@ static bool is_inserted(const struct map *map, uint32_t i, bool with_identities)
 }
 
 /* Add @column and its @value to an INSERT. Do nothing if @column is NULL, or is a mapped field, whose value
- * comes from put_value. */
+ * comes from put_new_value. */
 static void put_filled(
     struct buf *columns, struct buf *values, const Wbmap__Map *def, const char *column, const char *value)
 {
@@ -382,31 +487,31 @@ static void put_filled(
     }
 }
 
-/* Append a query that inserts rows of `missing`: with @with_identities the rows that have a value for each
- * identity column, otherwise the remaining rows. ON CONFLICT is not used, because it costs a third more. If
- * another application inserts the same row at this moment, the batch fails with 23505, and the isolating
- * batch after it updates the row. */
-static void put_insert(struct buf *out, const struct map *map, const char *schema, bool with_identities)
+/* Append an INSERT up to the end of its select list. Without @with_identities, it leaves out the identity
+ * columns that are not of the key. */
+static void put_insert_begin(struct buf *out, const struct map *map, const char *schema, bool with_identities)
 {
     const Wbmap__Map *def = map->def;
     struct buf values = {0};
-    buf_printf(out, ",\n%s AS (INSERT INTO %s AS t (", with_identities ? "made" : "numbered", def->sql_table);
+    buf_printf(out, "INSERT INTO %s AS t (", def->sql_table);
     for (uint32_t i = 0; i < map->n_fields; i++) {
         if (is_inserted(map, i, with_identities)) {
             buf_printf(out, "%s, ", map->fields[i].def->sql_column);
-            put_value(&values, map, schema, i, true);
+            put_new_value(&values, map, schema, i);
             buf_printf(&values, ", ");
         }
     }
     if (def->sql_expires != NULL) {
         buf_printf(out, "%s, ", def->sql_expires);
-        put_expiry_value(&values, def);
+        put_expiry_value(&values, map);
         buf_printf(&values, ", ");
     }
     if (def->sql_version != NULL) {
         buf_printf(out, "%s, ", def->sql_version);
         buf_printf(&values, "r.v, ");
     }
+    put_filled(
+        out, &values, def, def->sql_stamps, "r.e"); /* a timestamp is converted in the mapping's zone */
     for (size_t i = 0; i < def->n_sql_clocks; i++) {
         put_filled(out, &values, def, def->sql_clocks[i], "now()");
     }
@@ -419,10 +524,20 @@ static void put_insert(struct buf *out, const struct map *map, const char *schem
     buf_append(out, values.data, values.len);
     buf_deinit(&values);
     end_list(out);
+}
+
+/* Append a query that inserts rows of `missing`: with @with_identities the rows that have a value for each
+ * identity column, otherwise the remaining rows. ON CONFLICT is not used, because it costs a third more. If
+ * another application inserts the same row at this moment, the batch fails with 23505, and the isolating
+ * batch after it updates the row. */
+static void put_insert(struct buf *out, const struct map *map, const char *schema, bool with_identities)
+{
+    buf_printf(out, ",\n%s AS (", with_identities ? "made" : "numbered");
+    put_insert_begin(out, map, schema, with_identities);
     buf_printf(out, " FROM missing AS r WHERE %s(true", with_identities ? "" : "NOT ");
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         if (map->fields[i].def->identity) {
-            buf_printf(out, " AND r.c%u IS NOT NULL", i);
+            buf_printf(out, " AND %s IS NOT NULL", sent_for_new_row(map, i).text);
         }
     }
     buf_printf(out, ")\nRETURNING ");
@@ -466,6 +581,55 @@ static void put_refuse_upper_case(struct buf *out, const struct map *map, const 
     }
 }
 
+/* Append the condition that the table has a trigger that can skip updates. In tgtype, 19 means BEFORE UPDATE
+ * FOR EACH ROW. */
+static void put_has_update_trigger(struct buf *out, const struct map *map)
+{
+    buf_printf(out,
+        "EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32 "' AND tgtype & 19 = 19)",
+        map->def->table_oid);
+}
+
+/* Append a WHEN clause to `missing` for a row that is absent from `done` only because a trigger has skipped a
+ * needless update: the row already has the sent values, or is bare, so that its copy says nothing. A row that
+ * adds something is never such a row, even if it happens to equal its copy. */
+static void put_keep_skipped(struct buf *out, const struct map *map, const char *schema)
+{
+    buf_printf(out, " WHEN ");
+    put_has_update_trigger(out, map);
+    if (map->counter_bits != 0) {
+        buf_printf(out, " AND m & %" PRIu64 " = 0 AND (SELECT r.m & %" PRIu64 " <> 0 OR ", TABLE_WRITE_ADDS,
+            TABLE_WRITE_BARE);
+    } else {
+        buf_printf(out, " AND (SELECT ");
+    }
+    put_exact(out, map, schema, false);
+    buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
+    put_live_row_matches(out, map);
+    buf_printf(out, ") THEN false");
+}
+
+/* Refuse a row whose sums a trigger has dropped by skipping the update. A partition can have triggers of its
+ * own. With the lock, the subquery does not find a row that others have deleted during the statement. */
+static void put_refuse_skipped_sums(struct buf *out, const struct map *map, const char *schema)
+{
+    if (map->counter_bits == 0) {
+        return;
+    }
+    buf_printf(out, " UNION ALL SELECT n FROM r WHERE " SOME_ROWS_NOT_DONE " AND (");
+    put_has_update_trigger(out, map);
+    buf_printf(out,
+        " OR (SELECT relkind = 'p' FROM pg_catalog.pg_class WHERE oid = '%" PRIu32 "'))"
+        " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false"
+        " WHEN EXISTS (SELECT FROM %s AS t WHERE ",
+        map->def->table_oid, TABLE_WRITE_ADDS, map->def->sql_table);
+    put_live_row_matches(out, map);
+    buf_printf(out,
+        " FOR NO KEY UPDATE) THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
+        "', 'a trigger skipped the update that adds to the counters of this row') END",
+        schema);
+}
+
 /* The statement updates the rows that exist (`done`), inserts the rest (`missing`, `made`), and returns the
  * places of the exact rows. It uses subqueries with ANY and a FULL JOIN because these cannot become nested
  * loops, however few rows the planner expects. */
@@ -476,24 +640,17 @@ char *table_write_sql(const struct map *map, const char *schema)
     put_update(out, map, schema);
     if (!map->def->creates) {
         put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+        put_refuse_skipped_sums(out, map, schema);
         return put_result_end(out);
     }
     buf_printf(out,
         ",\nmissing AS (SELECT * FROM r"
-        " WHERE (SELECT pg_catalog.count(*) FROM done) < pg_catalog.cardinality($1)"
-        " AND CASE WHEN m & %" PRIu64 " = 0 OR n = ANY (SELECT n FROM done) THEN false",
+        " WHERE " SOME_ROWS_NOT_DONE " AND CASE WHEN m & %" PRIu64
+        " = 0 OR n = ANY (SELECT n FROM done) THEN false",
         CHANGED_MADE);
     put_refuse_upper_case(out, map, schema);
-    /* Do not insert a row that already has the sent values: it is absent from `done` only because a trigger
-     * has skipped its update. In tgtype, 19 means BEFORE UPDATE FOR EACH ROW. */
-    buf_printf(out,
-        " WHEN EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%" PRIu32
-        "' AND tgtype & 19 = 19) AND (SELECT ",
-        map->def->table_oid);
-    put_exact(out, map, schema, false);
-    buf_printf(out, " FROM %s AS t WHERE ", map->def->sql_table);
-    put_live_row_matches(out, map);
-    buf_printf(out, ") THEN false WHEN m >= 0 THEN true ELSE ");
+    put_keep_skipped(out, map, schema);
+    buf_printf(out, " WHEN m >= 0 THEN true ELSE ");
     put_refuse_incomplete(out, schema);
     buf_printf(out, " END)");
     put_insert(out, map, schema, true);
@@ -509,6 +666,7 @@ char *table_write_sql(const struct map *map, const char *schema)
         put_insert(out, map, schema, false);
     }
     put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    put_refuse_skipped_sums(out, map, schema);
     put_refuse_taken(out, map, schema);
     buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
         identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
@@ -518,7 +676,7 @@ char *table_write_sql(const struct map *map, const char *schema)
         buf_printf(out, " AND ");
         table_sql_key_column(out, map->fields[i].def, name);
         table_sql_key_operator(out, map->fields[i].def, "=");
-        put_value(out, map, schema, i, false);
+        put_new_value(out, map, schema, i);
     }
     buf_printf(out,
         "\nWHERE CASE WHEN t.c0 IS NULL THEN %s.map_refuse_row('" SQLSTATE_SWALLOWED
@@ -526,6 +684,23 @@ char *table_write_sql(const struct map *map, const char *schema)
         schema);
     put_exact(out, map, schema, true);
     buf_printf(out, " END");
+    return put_result_end(out);
+}
+
+/* ---- Events ---- */
+
+/* Without RETURNING, the role needs no right to read the table, and a trigger may skip a row. The rows are
+ * inserted in the order of the arrays. */
+char *table_write_append_sql(const struct map *map, const char *schema)
+{
+    struct buf sql = {0}, *out = &sql;
+    buf_printf(out, "WITH r AS NOT MATERIALIZED (SELECT pg_catalog.unnest($%u::%s[]) AS e", map->n_fields + 1,
+        table_write_stamp_type(map) == PG_OID_INT8 ? "int8" : "timestamptz");
+    put_field_arrays(out, map, map->n_fields, 1);
+    buf_printf(out, "),\nmade AS (");
+    put_insert_begin(out, map, schema, false);
+    buf_printf(out, " FROM r)");
+    put_result_begin(out, map->def->time_zone, "SELECT 0 WHERE false");
     return put_result_end(out);
 }
 

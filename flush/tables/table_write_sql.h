@@ -1,13 +1,15 @@
-/* The two statements that write the rows of a mapped table (README.md, "Writing mapped tables"). Pure.
+/* The statements that write the rows of a mapped table (README.md, "Writing mapped tables"). Pure.
  *
  * Each parameter is an array with one element for each row. For `place` and `changed_columns`, see struct
  * flush_table_row.
  *
- *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz and version int8
+ *   write     place int4, changed_columns int8, each field; if mapped, expiry timestamptz; the sum of each
+ *             counter, as text (NULL: none); if mapped, version int8
  *   delete    place int4, expires before timestamptz (NULL: no condition), each field of the key; for a soft
  *             delete, if mapped, version int8
+ *   append    each field; the event's time, in table_write_stamp_type
  *
- * Both return an int4[]: the places of the rows that are stored just as they were sent. Each
+ * All return an int4[]: the places of the rows that are stored just as they were sent; none for events. Each
  * execution must follow SCHEMA_TABLE_SETTINGS. If the mapping has a time_zone, the statement leaves the
  * transaction in that zone. */
 #ifndef WB_FLUSH_TABLE_WRITE_SQL_H
@@ -15,18 +17,24 @@
 
 #include "proto/maps.h"
 
-enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + 4 };
+enum { TABLE_WRITE_PARAMS_MAX = MAP_FIELDS_MAX + MAP_WRITTEN_FIELDS_MAX + 4 };
 
 /* A flag in `changed_columns`: an unchanged field was sent as NULL because it is not valid text, so the row
  * can be updated but not inserted. This is the sign bit, so SQL tests for a complete row with m >= 0. */
 #define TABLE_WRITE_INCOMPLETE (UINT64_C(1) << 63)
+/* Two more flags, in the places of flags that never reach the flush: CHANGED_BARE, and "a sum is not 0". */
+#define TABLE_WRITE_BARE CHANGED_UNCHECKED
+#define TABLE_WRITE_ADDS CHANGED_REFUSED
 
 /* The type in which @field is sent: int8 for an integer of the key, bytea, or text. */
 uint32_t table_write_field_type(const struct map_field *field);
+/* The type in which the time of an event is sent: int8 for milliseconds since 1970, or timestamptz. */
+uint32_t table_write_stamp_type(const struct map *map);
 
 /* The statements are malloc'd for the caller. @schema is the quoted name of the cache's own schema. */
 char *table_write_sql(const struct map *map, const char *schema);
 char *table_write_delete_sql(const struct map *map);
+char *table_write_append_sql(const struct map *map, const char *schema);
 
 /* A statement that locks the existing rows, including rows marked as deleted, without waiting. With @deletes,
  * it takes the stronger lock that a DELETE needs. The parameters are place and each field of the key. It

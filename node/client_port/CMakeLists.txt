@@ -8,3 +8,5 @@ wb_test(client_port_test SOURCES test/client_port_test.c test/client_port_test_h
 wb_test(client_port_refusal_test SOURCES test/client_port_refusal_test.c test/client_port_test_help.c
         LIBS client_port group_test_help)
 wb_test(client_port_admin_test SOURCES test/client_port_admin_test.c LIBS client_port)
+wb_test(client_port_additions_test SOURCES test/client_port_additions_test.c test/client_port_test_help.c
+        LIBS client_port group_test_help)

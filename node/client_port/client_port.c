@@ -434,16 +434,27 @@ static void handle_expire(struct client_port *port, struct rpc_request *rpc, con
     submit_update(port, rpc, REQUEST_EXPIRE, ops, n);
 }
 
+static bool event_fits(struct bytes list)
+{
+    size_t value_bytes = 0, at = 0;
+    for (struct field field; fields_next(list, &at, &field);) {
+        value_bytes += field.value.len;
+    }
+    return value_bytes <= LIMIT_VALUE_BYTES && list.len <= LIMIT_EVENT_BYTES;
+}
+
 static void submit_single_update(
     struct client_port *port, struct rpc_request *rpc, const struct operation *operation)
 {
     struct operation *op = arena_alloc(&rpc->arena, sizeof *op);
     *op = *operation;
-    if (op->value.len > LIMIT_VALUE_BYTES) {
+    if (op->kind == OPERATION_APPEND_ROW && !event_fits(op->value)) {
+        client_port_answer(rpc, STATUS_TOO_BIG, "an event has at most 1 MiB of values, and 2 KiB of names");
+    } else if (op->kind != OPERATION_APPEND_ROW && op->value.len > LIMIT_VALUE_BYTES) {
         client_port_answer(rpc, STATUS_TOO_BIG, "a value has at most 1 MiB");
-        return;
+    } else {
+        submit_update(port, rpc, REQUEST_UPDATE, op, 1);
     }
-    submit_update(port, rpc, REQUEST_UPDATE, op, 1);
 }
 
 static void handle_incr(struct client_port *port, struct rpc_request *rpc, const Wbrpc__Incr *msg)
@@ -483,6 +494,17 @@ static void handle_hash_write(
     } else {
         submit_single_update(port, rpc, &op);
     }
+}
+
+static void handle_row_write(
+    struct client_port *port, struct rpc_request *rpc, enum operation_kind kind, const Wbrpc__RowWrite *msg)
+{
+    struct operation op = {.kind = kind, .key = pb_bytes(msg->key), .value = pb_bytes(msg->fields)};
+    if (!operation_hash_valid(&op)) {
+        client_port_answer(rpc, STATUS_INVALID, "`fields` must list at least one field");
+        return;
+    }
+    submit_single_update(port, rpc, &op);
 }
 
 /* ---- Topology and status ---- */
@@ -556,6 +578,12 @@ static void handle_client_request(
         return;
     case WBRPC__REQUEST__OP_HINCR:
         handle_hash_write(port, rpc, HASH_INCR, msg->hincr);
+        return;
+    case WBRPC__REQUEST__OP_ADD:
+        handle_row_write(port, rpc, OPERATION_ADD, msg->add);
+        return;
+    case WBRPC__REQUEST__OP_APPEND_ROW:
+        handle_row_write(port, rpc, OPERATION_APPEND_ROW, msg->append_row);
         return;
     case WBRPC__REQUEST__OP_SCAN:
         handle_scan(port, rpc, msg->scan, false);

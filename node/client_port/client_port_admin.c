@@ -40,6 +40,8 @@ static void fill_quarantined(const struct admin_key *from, Wbrpc__QuarantinedKey
     to->retry_in_ms = from->retry_in_ms;
     to->length = from->length;
     to->has_deleted = to->deleted = from->deleted;
+    to->has_sums = from->sums.len > 0;
+    to->sums = pb_borrow(buf_bytes(&from->sums));
     if (from->value != NULL) {
         to->has_value = 1;
         to->value = pb_borrow(value_bytes(from->value));
@@ -101,7 +103,7 @@ static void fill_key_status(struct pending_admin *p, Wbrpc__Response *response)
 
 static size_t row_bytes(const struct admin_key *row)
 {
-    return ROW_BYTES + row->key.len + (row->message != NULL ? strlen(row->message) : 0) +
+    return ROW_BYTES + row->key.len + row->sums.len + (row->message != NULL ? strlen(row->message) : 0) +
            (row->value != NULL ? row->value->len : 0);
 }
 

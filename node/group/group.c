@@ -1,6 +1,7 @@
 /* Connects the parts of a group: creates them, gives each request and each event to its part, and drives them
  * all in the turn. group_apply.c does the same for committed log entries. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "flush/flush_error.h"
 #include "node/group/database/database_reads.h"
@@ -240,6 +241,7 @@ enum status group_on_restore(struct group *group, struct bytes snapshot)
     request_queue_cancel_loads(&group->queue);
     enum status status = state_restore(&g->state, snapshot);
     g->maps_changes++;
+    memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     if (status == STATUS_OK) {
         stamp_observe(&g->stamps, g->state.stamp_ms, 0, true);
     }
@@ -356,6 +358,17 @@ void group_evict(struct group *group, uint64_t bytes)
 
 /* ---- Queries ---- */
 
+/* How far back the retention reaches at @stamp_ms. This is measured, not projected from the bytes: keys that
+ * are written again and again take no more of them. */
+static uint64_t retention_reach_ms(const struct state *s, uint64_t stamp_ms)
+{
+    uint64_t since_cut_ms = stamp_ms > s->cut_stamp_ms ? stamp_ms - s->cut_stamp_ms : 0;
+    if (s->retention_bytes == 0) {
+        return 0;
+    }
+    return s->cut_stamp_ms != 0 && since_cut_ms < s->retention_ms ? since_cut_ms : s->retention_ms;
+}
+
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out)
 {
     const struct group_context *g = &group->context;
@@ -388,6 +401,8 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .retained = s->retained,
         .retained_bytes = s->retained_bytes,
         .retained_batches = s->flushed_count,
+        .retention_ms = s->retention_ms,
+        .retention_covers_ms = retention_reach_ms(s, stamp),
         .rewinds = s->rewinds,
         .lost = s->lost,
         .lost_ms = s->lost == 0 || stamp < s->lost_stamp_ms ? 0 : stamp - s->lost_stamp_ms,
@@ -409,6 +424,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .session_bytes = s->sessions.bytes,
         .clean_bytes = s->clean_bytes,
         .set_aside = s->aside_entries,
+        .incremented_fields = g->incremented_fields,
     };
     if (group_flush_error(g) != NULL) {
         out->flush_error_class = flush_error_class_name(error->class);

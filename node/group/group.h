@@ -156,6 +156,7 @@ struct group_info {
     bool paused, recovering;
     int64_t fresh_as_of_us; /* what this leader published last; 0: nothing yet */
     uint64_t clean_bytes;
+    const uint64_t *incremented_fields; /* see group_context.incremented_fields */
 };
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out);
 /* Move the clock of the group's log timestamps forward to @wall_ms, however far; never back. That clock may

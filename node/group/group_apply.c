@@ -79,6 +79,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
         if (w->has_changed_columns) {
             state_apply_changed_columns(&g->state, key, w->changed_columns);
         }
+        if (w->has_sums || w->blind) {
+            state_apply_sums(&g->state, key, pb_bytes(w->sums), w->blind);
+        }
         loads_key_written(&g->loads, key);
         if (ours != NULL) {
             ours = ours->next;
@@ -257,6 +260,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     g->maps_changes++;
     g->hold = (struct log_mark){0};
     memset(g->table_away_until_ms, 0, sizeof g->table_away_until_ms);
+    memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     group->reloads.next_at_ms = 0;
     group->read_through.resume_at_ms = 0;
     invalidation_on_new_maps(&group->invalidation);

@@ -1,6 +1,11 @@
 #include "node/group/group_context.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "proto/base/alloc.h"
 
 enum {
     /* libraft has at most 32 entries in flight to a follower, and slows down beyond that. Writes use only 8
@@ -27,6 +32,8 @@ void group_context_init(
         config->random_seed, env->flusher, env->flusher_data);
     log_changes_init(&g->changes, &g->state, &g->overlay, config->change_bytes_min);
     buf_init(&g->encode_buf);
+    g->absence = xcalloc(1, sizeof *g->absence);
+    g->absence->absent = true;
 }
 
 void group_context_deinit(struct group_context *g)
@@ -37,6 +44,7 @@ void group_context_deinit(struct group_context *g)
     overlay_deinit(&g->overlay);
     state_deinit(&g->state);
     buf_deinit(&g->encode_buf);
+    free(g->absence);
 }
 
 /* ---- Time ---- */
@@ -65,6 +73,20 @@ void group_wake_at(struct group_context *g, uint64_t at_ms)
 uint64_t group_stamp(struct group_context *g)
 {
     return stamp_now(&g->stamps, g->now_ms, g->wall_ms);
+}
+
+/* The number after the time contains the term: a new leader whose clock is behind repeats the last timestamp
+ * of the old leader, and its event must not replace one of that leader. */
+void group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BYTES])
+{
+    enum { EVENTS_IN_MS_MAX = 1000000 };
+    uint64_t stamp_ms = group_stamp(g);
+    if (stamp_ms > g->event_ms || g->events_in_ms == EVENTS_IN_MS_MAX) {
+        g->event_ms = stamp_ms > g->event_ms ? stamp_ms : g->event_ms + 1;
+        g->events_in_ms = 0;
+    }
+    snprintf(id, MAP_EVENT_ID_BYTES, "%" PRIu64 "-%" PRIu64, g->event_ms,
+        g->term * EVENTS_IN_MS_MAX + g->events_in_ms++);
 }
 
 /* ---- Proposing ---- */

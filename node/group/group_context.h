@@ -10,8 +10,8 @@
 #include "node/group/log_change.h"
 #include "node/group/overlay.h"
 #include "node/group/stamp.h"
+#include "node/state/state_additions.h"
 #include "node/state/state_aside.h"
-#include "node/state/state_rows.h"
 #include "proto/log_entry.h"
 
 /* The place of an entry that this node has proposed. All zero: none. */
@@ -40,6 +40,11 @@ struct group_context {
     uint32_t maps_changes;                  /* how often the mappings have changed on this replica */
     struct log_mark hold;                   /* see group_requests_are_held */
     uint64_t table_away_until_ms[MAPS_MAX]; /* see group_table_is_away */
+    /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
+     * not in `adds`. */
+    uint64_t incremented_fields[MAPS_MAX];
+    struct state_entry *absence;     /* what key_lookup finds for streams and events */
+    uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
 
     struct log_changes changes;
     struct buf encode_buf;
@@ -57,6 +62,8 @@ void group_wake(struct group_context *g);
 void group_wake_at(struct group_context *g, uint64_t at_ms);
 /* The leader's log timestamp for now, in milliseconds since 1970. Keys expire by it. */
 uint64_t group_stamp(struct group_context *g);
+/* Make the id of a new event. Ids rise, also from one leader to the next. */
+void group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BYTES]);
 
 /* ---- Proposing ---- */
 

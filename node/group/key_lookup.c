@@ -59,20 +59,34 @@ static struct transaction_value value_of_entry(const struct state_entry *e)
         .version = e->version};
 }
 
+/* Is the value of the key in @k known? */
+static bool lookup_knows_value(const struct group_context *g, const struct key_lookup *k, enum key_view view)
+{
+    if (k->pending != NULL) {
+        return !k->pending->blind;
+    }
+    if (k->entry == NULL) {
+        return false;
+    }
+    return view == VIEW_STALE ? !state_entry_blind(k->entry) : entry_is_current(g, k->entry);
+}
+
 void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
     struct key_lookup *out)
 {
+    const struct maps *maps = g->state.maps;
+    if (maps != NULL && maps->any_appends && map_appends(maps_find(maps, key))) {
+        *out = (struct key_lookup){.state = KEY_ABSENT, .now.version_known = true, .entry = g->absence};
+        return;
+    }
     out->entry = state_find(&g->state, key);
     out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
-    if (out->pending != NULL) {
-        out->now = value_of_pending(&g->state, out->pending);
-    } else if (out->entry != NULL && (view == VIEW_STALE || entry_is_current(g, out->entry))) {
-        out->now = value_of_entry(out->entry);
-    } else {
+    if (!lookup_knows_value(g, out, view)) {
         out->state = KEY_NOT_LOADED;
         out->now = (struct transaction_value){.version_known = true};
         return;
     }
+    out->now = out->pending != NULL ? value_of_pending(&g->state, out->pending) : value_of_entry(out->entry);
 
     bool expired = out->now.expires_at_ms != 0 && out->now.expires_at_ms <= stamp_ms;
     if (out->now.value != NULL && !expired) {

@@ -9,7 +9,7 @@
 enum key_view {
     VIEW_NEWEST,  /* the leader's view: the key's newest pending write, else as VIEW_APPLIED */
     VIEW_APPLIED, /* the applied entry, unless the row in the database may differ from it */
-    VIEW_STALE,   /* the applied entry, whatever the database has; an expired key is KEY_ABSENT */
+    VIEW_STALE,   /* the applied entry, unless it is blind; an expired key is KEY_ABSENT */
 };
 
 enum key_state {
@@ -27,12 +27,12 @@ enum key_state {
 struct key_lookup {
     enum key_state state;
     struct transaction_value now;  /* `value` is set only for KEY_PRESENT */
-    struct pending_write *pending; /* the write that `now` is from; NULL: `now` is from `entry` */
+    struct pending_write *pending; /* the newest pending write; NULL: `now` is from `entry` */
     struct state_entry *entry;     /* the applied entry, or NULL; set in every state */
 };
 
 /* Look up @key at the time @stamp_ms. The pointers in *@out are borrowed until the state or the overlay
- * changes. */
+ * changes. Streams and their events (proto/maps.h) are always absent. */
 void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
     struct key_lookup *out);
 

@@ -60,6 +60,14 @@ uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_w
     return changed_columns;
 }
 
+bool overlay_add_pending_sums(const struct overlay *o, const struct pending_write *w, struct sums *sums)
+{
+    for (; w != NULL && w->value != NULL; w = overlay_older(o, w)) {
+        CHECK(sums_add_encoded(sums, w->sums));
+    }
+    return w == NULL;
+}
+
 struct proposal *overlay_open(struct overlay *o)
 {
     if (o->open == NULL) {
@@ -78,7 +86,7 @@ struct proposal *overlay_open(struct overlay *o)
 
 static size_t pending_write_bytes(const struct pending_write *w)
 {
-    return overlay_write_bytes(w->key.len, w->value == NULL ? 0 : w->value->len);
+    return overlay_write_bytes(w->key.len, w->value == NULL ? 0 : w->value->len) + w->sums.len;
 }
 
 struct pending_write *overlay_add(struct overlay *o, struct bytes key, uint8_t type, struct value *value,
@@ -137,6 +145,14 @@ void overlay_replace(struct overlay *o, struct pending_write *w, uint8_t type, s
     size_t after = pending_write_bytes(w);
     w->proposal->bytes = w->proposal->bytes - before + after;
     o->bytes = o->bytes - before + after;
+}
+
+void overlay_join_sums(struct overlay *o, struct pending_write *w, struct bytes sums)
+{
+    size_t before = w->sums.len;
+    sums_join(&w->sums, sums, &w->proposal->arena);
+    w->proposal->bytes = w->proposal->bytes - before + w->sums.len;
+    o->bytes = o->bytes - before + w->sums.len;
 }
 
 void overlay_proposed(struct overlay *o, uint64_t index)

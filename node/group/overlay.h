@@ -10,6 +10,7 @@
 #include "proto/base/arena.h"
 #include "proto/base/hash_table.h"
 #include "proto/base/list.h"
+#include "proto/sums.h"
 
 struct proposal;
 
@@ -19,6 +20,8 @@ struct pending_write {
     struct value *value; /* a reference; NULL: delete */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
+    struct bytes sums;        /* what it adds to counters (proto/sums.h); in the proposal's arena */
+    bool blind;               /* see state_row.blind */
     uint8_t type;
     uint32_t ordinal; /* its place in the entry */
     uint64_t conn_id;
@@ -87,6 +90,9 @@ struct pending_write *overlay_find(const struct overlay *o, struct bytes key);
 const struct pending_write *overlay_older(const struct overlay *o, const struct pending_write *w);
 /* The columns that @w (may be NULL) and the older pending writes of its key have changed. */
 uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_write *w);
+/* Add to @sums what @w (may be NULL) and the older pending writes of its key add, back to the last delete.
+ * False: there is such a delete, so what was applied before no longer counts. */
+bool overlay_add_pending_sums(const struct overlay *o, const struct pending_write *w, struct sums *sums);
 /* The open proposal; created if there is none. */
 struct proposal *overlay_open(struct overlay *o);
 /* The number of writes, outcomes and new sessions in @p. */
@@ -115,6 +121,8 @@ struct pending_write *overlay_add(struct overlay *o, struct bytes key, uint8_t t
  * in it. */
 void overlay_replace(struct overlay *o, struct pending_write *w, uint8_t type, struct value *value,
     uint64_t expires_at_ms, uint64_t conn_id);
+/* Add the encoded @sums to those of @w, which is in the open proposal. */
+void overlay_join_sums(struct overlay *o, struct pending_write *w, struct bytes sums);
 /* Add the outcome of request @sequence of @session to the open proposal. There must be none yet. Copies
  * @results. */
 void overlay_add_outcome(struct overlay *o, uint64_t session, uint64_t sequence, uint64_t first_awaited,

@@ -177,9 +177,11 @@ struct group_request {
     /* Set by the caller. */
     enum group_op op;
     enum group_durability durability;
-    uint64_t conn_id;         /* a connection's reads see its writes, in the order submitted */
-    uint64_t deadline_ms;     /* boot time; 0: none */
-    bool stale;               /* read, transaction, scan: answer from this replica's memory, leader or not */
+    uint64_t conn_id;     /* a connection's reads see its writes, in the order submitted */
+    uint64_t deadline_ms; /* boot time; 0: none */
+    /* read, transaction, scan: answer from this replica's memory, leader or not. The group clears this if
+     * only the leader can know a key's value. */
+    bool stale;
     uint32_t n;               /* keys or operations: 1 to LIMIT_REQUEST_KEYS; 0 for kinds without keys */
     const struct bytes *keys; /* read, transaction; those of a transaction are all different */
     /* read, update: `n` results, initially zero; the caller releases their values after `done`. Else NULL. */
@@ -213,6 +215,7 @@ struct group_request {
         struct added_keys *added; /* keys that its function has found; NULL: none */
         char *refusal;            /* see group_explain_refusal; malloc'd, or NULL */
         bool loaded;              /* it has waited for a load */
+        bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
         bool missed;              /* it was counted as a cache miss */
         bool load_for_order;      /* it goes on if its load fails: it needs no row, e.g. only keeps order */
         bool answered;            /* its answer is computed, and waits for writes to apply or for the lease */

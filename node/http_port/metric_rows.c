@@ -100,6 +100,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(silent), NULL, "for wbclient node and ready"},
     {GROUP(change_waits_for), NULL, "for wbclient node and ready"},
     {GROUP(change_node), NULL, "for wbclient node and ready"},
+    {GROUP(incremented), NULL, "names of fields; see the problem not-in-adds"},
     {GROUP(flush_settings), NULL, "the SETTINGS rows"},
 
     {SETTINGS(paused), "group_flush_paused", "1 if an operator has paused the flush."},

@@ -88,6 +88,7 @@ static json_t *shown_group(const Wbrpc__GroupStatus *g)
     SHOW_NUMBER(out, g, oldest_dirty_ms);
     SHOW_NUMBER(out, g, quarantined);
     SHOW_NUMBER(out, g, set_aside);
+    SHOW_NUMBER(out, g, retention_covers_ms);
     SHOW_TEXT(out, g, flush_state);
     return out;
 }

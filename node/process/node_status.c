@@ -7,10 +7,12 @@
 #include "node/process/node_internal.h"
 #include "proto/base/clock.h"
 #include "proto/group_counters.h"
+#include "proto/map_types.h"
 #include "proto/pb.h"
 #include "raft/peer/links.h"
 
 enum { REFUSALS_PERIOD_MS = 10 * 1000 }; /* see StatusReply.recent_refusals */
+enum { INCREMENTED_MAX = 8 };            /* of a group; the others appear when these are mended */
 
 /* ---- The parts of the status ---- */
 
@@ -41,6 +43,32 @@ static void add_replica_counters(
     info->applied_index = raft->applied_index;
     if (info->dirty_entries == 0) {
         info->flushed_index = raft->applied_index;
+    }
+}
+
+static bool type_is_numeric(uint32_t oid)
+{
+    return oid == MAP_TYPE_INT2 || oid == MAP_TYPE_INT4 || oid == MAP_TYPE_INT8 || oid == MAP_TYPE_NUMERIC ||
+           oid == MAP_TYPE_FLOAT4 || oid == MAP_TYPE_FLOAT8;
+}
+
+/* Report the numeric fields among the bits of @incremented, which has a mask for each of @maps. */
+static void fill_incremented(
+    const struct maps *maps, const uint64_t *incremented, struct arena *arena, Wbrpc__GroupStatus *out)
+{
+    out->incremented = arena_alloc(arena, INCREMENTED_MAX * sizeof(Wbrpc__IncrementedField *));
+    for (uint32_t i = 0; i < maps_count(maps); i++) {
+        const struct map *map = &maps->all[i];
+        for (uint32_t k = 0; incremented[i] != 0 && k < map->n_fields; k++) {
+            if ((incremented[i] & map->fields[k].bit) != 0 && type_is_numeric(map->fields[k].def->type_oid) &&
+                out->n_incremented < INCREMENTED_MAX) {
+                Wbrpc__IncrementedField *field = arena_alloc(arena, sizeof *field);
+                wbrpc__incremented_field__init(field);
+                field->map = map->def->id;
+                field->field = map->fields[k].def->name;
+                out->incremented[out->n_incremented++] = field;
+            }
+        }
     }
 }
 
@@ -77,6 +105,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     out->has_checked_index = out->has_differs_from = 1;
     out->checked_index = compared->index;
     out->differs_from = compared->digest != compared->leader_digest ? compared->leader_id : 0;
+    fill_incremented(group_state(g->group)->maps, info.incremented_fields, arena, out);
     return out;
 }
 

@@ -28,6 +28,11 @@ static void group_info_of(const struct redis_pending *p, struct group_info *out)
     group_info(redis_group_of_slot(p->d.context, p->slot), clock_boot_ms(), out);
 }
 
+static const struct state *group_state_of(const struct redis_pending *p)
+{
+    return group_state(redis_group_of_slot(p->d.context, p->slot));
+}
+
 /* Find the command's only key, and its slot. Returns NULL after rejecting the command. */
 static const struct bytes *find_only_key(struct redis_dispatch *d, uint16_t *slot)
 {
@@ -66,7 +71,10 @@ static bool end_flushed(struct redis_pending *p, struct resp_writer *w)
 {
     struct group_admin *admin = p->data;
     bool answered = p->r.status == STATUS_OK;
-    if (answered) {
+    if (answered && maps_find_stream(group_state_of(p)->maps, admin->keys[0]) != NULL) {
+        resp_error(
+            w, "ERR the key is a stream: use WB.WAITFLUSH, or ask for the key of an event, {stream}:id");
+    } else if (answered) {
         const struct admin_key *key = &admin->results[0];
         bool dirty = key->dirty_index != 0 || key->quarantined;
         struct group_info info;
@@ -158,16 +166,37 @@ void redis_dispatch_lag(struct redis_pendings *pendings, struct redis_dispatch *
 
 /* ---- WB.WAITFLUSH key timeout-ms ---- */
 
+/* Find why @key, or the oldest refused event of the stream @key, is in quarantine. NULL: none is. */
+static const struct state_quarantine *find_key_refusal(const struct state *s, struct bytes key)
+{
+    const struct map *map = maps_find_stream(s->maps, key);
+    if (map == NULL) {
+        const struct state_entry *e = state_find(s, key);
+        return e != NULL ? state_entry_quarantine(e) : NULL;
+    }
+    if (s->quarantined_rows[map->index] == 0) {
+        return NULL;
+    }
+    for (const struct list *it = s->quarantine.next; it != &s->quarantine; it = it->next) {
+        const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
+        struct bytes stream;
+        uint64_t stamp_ms;
+        if (map_split_event_key(map, state_entry_key(q->entry), &stream, &stamp_ms) &&
+            bytes_equal(stream, key)) {
+            return q;
+        }
+    }
+    return NULL;
+}
+
 static bool end_waitflush(struct redis_pending *p, struct resp_writer *w)
 {
     if (p->r.status == STATUS_OK) {
-        const struct state_entry *e =
-            state_find(group_state(redis_group_of_slot(p->d.context, p->slot)), p->key);
-        if (e != NULL && state_entry_quarantine(e) != NULL) {
+        const struct state_quarantine *q = find_key_refusal(group_state_of(p), p->key);
+        if (q != NULL) {
             const struct user *user = redis_user(p->d.context, p->d.conn->client);
-            resp_error_of(w, "QUARANTINED the database refuses the row: %s %s",
-                state_entry_quarantine(e)->sqlstate,
-                user_database_error(user, state_entry_quarantine(e)->message));
+            resp_error_of(w, "QUARANTINED the database refuses the row: %s %s", q->sqlstate,
+                user_database_error(user, q->message));
         } else {
             resp_integer(w, 1);
         }

@@ -7,8 +7,8 @@
 
 #include <jansson.h>
 
+#include "node/state/state_additions.h"
 #include "node/state/state_aside.h"
-#include "node/state/state_rows.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
 
@@ -56,12 +56,57 @@ static void file_set_member(
     }
 }
 
+/* Is @e an event, or a row whose copy has a counter that no client has set? An import of the copy would then
+ * overwrite the counter, and nobody could tell whether an addition is in the database already. */
+static bool entry_needs_a_person(const struct state_entry *e)
+{
+    const struct state_row *row = state_entry_row(e);
+    if (row == NULL || !e->has_value || ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
+        return false;
+    }
+    struct sums sums;
+    state_row_sums(row, &sums); /* they may be of a column that has left `adds` */
+    return map_appends(row->map) || row->blind ||
+           (row->map->counter_bits & ~(row->changed | row->batched)) != 0 || sums.counters != 0;
+}
+
+/* Describe the changes of such an entry, with an error that makes an import refuse the line. */
+static void file_set_changes(json_t *record, const struct state_entry *e)
+{
+    const struct map *map = state_entry_row(e)->map;
+    struct buf hash = {0};
+    const char *error =
+        map_appends(map) ? "an event: see docs/rescue.md" : "has counters: see docs/rescue.md";
+    json_object_set_new(record, "error", json_string(error));
+    uint64_t changed = state_describe_changes(state_entry_row(e), &hash);
+    file_set_member(record, "fields", file_hash, buf_bytes(&hash));
+    json_t *fields = json_object_get(record, "fields");
+    for (uint32_t i = map->n_keys; fields != NULL && i < map->n_fields; i++) {
+        if ((changed & map->fields[i].bit) != 0 &&
+            json_object_get(fields, map->fields[i].def->name) == NULL) {
+            json_object_set_new(fields, map->fields[i].def->name, json_null());
+        }
+    }
+    state_describe_sums(e, &hash);
+    if (hash.len > 0) {
+        file_set_member(record, "sums", file_hash, buf_bytes(&hash));
+    }
+    buf_deinit(&hash);
+    struct bytes stream;
+    uint64_t stamp_ms;
+    if (map_appends(map) && map_split_event_key(map, state_entry_key(e), &stream, &stamp_ms)) {
+        json_object_set_new(record, "stamp_ms", json_integer((json_int_t)stamp_ms));
+    }
+}
+
 static void file_add_key(FILE *out, const struct state_entry *e, const char *reason)
 {
     json_t *record = json_object();
     file_set_member(record, "key", file_string, state_entry_key(e));
     if (!e->has_value) {
         json_object_set_new(record, "error", json_string("the key was deleted, or has expired"));
+    } else if (entry_needs_a_person(e)) {
+        file_set_changes(record, e);
     } else if (e->type == VALUE_HASH) {
         file_set_member(record, "fields", file_hash, value_bytes(state_entry_value(e)));
     } else {
@@ -91,6 +136,9 @@ static void file_visit_key(struct dirty_keys *keys, const struct state_entry *e)
     const struct state_row *row = state_entry_row(e);
     if (!e->has_value && row != NULL && ((row->changed | row->batched) & CHANGED_DELETED) == 0) {
         return; /* skip a tombstone that is no client's delete: the next cluster checks the row's expiry */
+    }
+    if (state_entry_is_event(e) && !state_row_has_due_addition(row)) {
+        return; /* the database has it, or a rewind has counted it as lost */
     }
     keys->n++;
     if (keys->out != NULL) {

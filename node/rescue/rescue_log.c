@@ -190,31 +190,44 @@ static bool rescue_restore(void *data, struct bytes snapshot)
     return restored;
 }
 
-static bool command_has_change(struct bytes command)
+static bool maps_have_additions(const struct maps *maps)
+{
+    for (uint32_t i = 0; i < maps_count(maps); i++) {
+        if (maps->all[i].counter_bits != 0 || map_appends(&maps->all[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Can @command do harm if entries before it are missing? A change (value_change.h) may lack its base. A batch
+ * would get a wrong id, and the fence row could no longer tell which sums and events the database has. */
+static bool command_needs_whole_log(const struct state *state, struct bytes command)
 {
     struct arena arena;
     arena_init(&arena);
     Wblog__Entry *entry;
-    bool found = false;
-    if (log_entry_decode(command, &arena, &entry) == STATUS_OK &&
-        entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
+    bool decoded = log_entry_decode(command, &arena, &entry) == STATUS_OK, needs = false;
+    if (decoded && entry->command_case == WBLOG__ENTRY__COMMAND_FLUSH_BEGIN) {
+        needs = maps_have_additions(state->maps);
+    } else if (decoded && entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
         for (size_t i = 0; i < entry->writes->n_writes; i++) {
             if (entry->writes->writes[i]->has_change) {
-                found = true;
+                needs = true;
             }
         }
     }
     arena_deinit(&arena);
-    return found;
+    return needs;
 }
 
 static bool rescue_apply(void *data, uint64_t index, struct bytes command)
 {
     struct rescue_log *log = data;
     const struct state *state = group_state(log->group);
-    /* Stop at a feature level that this build cannot run. Also stop at a change (value_change.h) behind a gap
-     * in the log, because the value that it changes may be missing. */
-    if (state->level > level_max() || (log->salvage.may_have_gap && command_has_change(command))) {
+    /* Stop at a feature level that this build cannot run, and where a gap in the log would matter. */
+    if (state->level > level_max() ||
+        (log->salvage.may_have_gap && command_needs_whole_log(state, command))) {
         return false;
     }
     group_on_apply(log->group, index, command, 0);

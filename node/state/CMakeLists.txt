@@ -1,19 +1,22 @@
 wb_core(state_core
-  evict.c pool.c row_lives.c sessions.c snapshot_draft.c state.c state_aside.c state_check.c state_entry.c
-  state_flushed.c state_maps.c state_order.c state_quarantine.c state_queue.c state_restore.c state_rows.c
-  state_snapshot.c state_table.c value.c value_change.c value_hash.c)
+  evict.c pool.c row_lives.c sessions.c snapshot_draft.c state.c state_additions.c state_aside.c state_check.c
+  state_entry.c state_flushed.c state_maps.c state_order.c state_quarantine.c state_queue.c state_restore.c
+  state_rows.c state_snapshot.c state_table.c value.c value_change.c value_hash.c)
 target_link_libraries(state_core PUBLIC proto_core)
 
 if(BUILD_TESTING)
+  add_library(state_test_tables STATIC test/state_test_tables.c)
+  target_link_libraries(state_test_tables PUBLIC proto_core)
   add_library(state_test_help STATIC
     test/state_model_steps.c test/state_snapshot_test_help.c test/state_test_help.c test/state_test_model.c
-    test/state_test_model_assert.c)
-  target_link_libraries(state_test_help PUBLIC state_core PkgConfig::CMOCKA)
+    test/state_test_model_assert.c test/additions_bench.c)
+  target_link_libraries(state_test_help PUBLIC state_core state_test_tables PkgConfig::CMOCKA)
 endif()
 foreach(name evict_test sessions_model_test sessions_test state_check_test state_clean_test state_expiry_test
              state_flushed_test state_model_test state_quarantine_test state_scan_test
              state_snapshot_damage_test state_snapshot_test state_table_test state_test
-             state_entry_test state_tied_recovery_test state_tied_test state_aside_test state_lives_test)
+             state_entry_test state_tied_recovery_test state_tied_test state_aside_test state_lives_test
+             additions_test additions_model_test state_event_order_test)
   wb_test(${name} SOURCES test/${name}.c LIBS state_test_help)
 endforeach()
 wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)
@@ -21,6 +24,6 @@ wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
 wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
 wb_fuzz(test/state_fuzz.c CORES state_core proto_core)
 if(WB_FUZZ)
-  target_sources(state_fuzz PRIVATE test/state_fuzz_commands.c)
+  target_sources(state_fuzz PRIVATE test/state_fuzz_commands.c test/state_fuzz_leader.c)
   target_link_libraries(state_fuzz PRIVATE group_core) # it applies entries through a group
 endif()

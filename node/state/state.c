@@ -17,7 +17,7 @@
 static const size_t list_offsets[] = {offsetof(struct state, queue), offsetof(struct state, batches),
     offsetof(struct state, absent), offsetof(struct state, quarantine), offsetof(struct state, aside),
     offsetof(struct state, waiting), offsetof(struct state, flushed), offsetof(struct state, reloads),
-    offsetof(struct state, rewrites), offsetof(struct state, remakes)};
+    offsetof(struct state, rewrites), offsetof(struct state, remakes), offsetof(struct state, additions)};
 enum { STATE_LISTS = sizeof list_offsets / sizeof list_offsets[0] };
 
 static struct list *state_list(struct state *s, size_t i)
@@ -162,7 +162,7 @@ uint64_t state_apply_write(struct state *s, uint32_t ordinal, struct bytes key, 
 {
     CHECK(s->applied_index > 0 && ordinal <= UINT16_MAX);
     /* The leader rejects larger ones before it proposes them; state_restore would reject them, too. */
-    CHECK(key.len <= LIMIT_KEY_BYTES && (value == NULL || value->len <= LIMIT_VALUE_BYTES));
+    CHECK(key.len <= LIMIT_KEY_BYTES && (value == NULL || value->len <= LIMIT_EVENT_BYTES));
     struct state_entry *e = state_find(s, key);
     if (e == NULL) {
         /* Add an entry even for a delete: the database may have the row although this replica has no copy. */

@@ -55,6 +55,7 @@ struct retained_batch {
     /* The database went back to a time before this batch. The batch's retained rows are dirty again, or a
      * later batch has flushed them. */
     bool undone;
+    bool ancestor; /* from level 5 on: the present database is known to descend from this batch */
 };
 
 /* Why a key is in quarantine. */
@@ -115,7 +116,7 @@ struct state {
     uint64_t queued_entries;
     uint64_t tied; /* queued entries that must be flushed together with other keys */
     uint64_t batched_entries;
-    uint64_t dirty_bytes; /* keys and values of dirty entries, each counted once */
+    uint64_t dirty_bytes; /* keys and values of dirty entries, each counted once, and their additions */
     uint32_t batch_count;
     struct state_control control;
     /* quarantine */
@@ -135,7 +136,10 @@ struct state {
     /* Where in `flushed` trimming continues: earlier records have no keys left. NULL: at the first. */
     struct retained_batch *trimming;
     uint64_t retained;       /* entries */
-    uint64_t retained_bytes; /* their keys and values, plus STATE_RETAINED_BYTES each */
+    uint64_t retained_bytes; /* their keys and values, plus STATE_RETAINED_BYTES each; and stored additions */
+    struct list additions;   /* of state_addition.stored, by stored_in: see state_additions.h */
+    uint64_t stored_additions;
+    uint64_t cut_stamp_ms; /* local: the stamp of the last record that was trimmed, by age or for memory */
     /* How far the flush had come before a rewind. The group is recovering until the flushed index is here
      * again. */
     uint64_t recover_index;

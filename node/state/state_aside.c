@@ -1,6 +1,6 @@
 /* Takes rows out of a batch to wait, and queues them again: see state_aside.h. When a row leaves its batch,
- * two kinds of rows of the same slot leave with it: the rows of its transaction, and later deletes that could
- * cascade to it. */
+ * three kinds of rows of the same slot leave with it: the rows of its transaction, later deletes that could
+ * cascade to it, and, if it is an event, later events. */
 #include "node/state/state_aside.h"
 
 #include <stdlib.h>
@@ -129,6 +129,7 @@ struct candidate {
     uint32_t place;
     uint16_t slot;
     bool tied, leaves;
+    bool behind; /* an event that should come after one that is set aside */
 };
 
 /* By slot; within a slot the tied rows first; then in the order of the batch. */
@@ -146,22 +147,22 @@ static int compare_candidates(const void *a, const void *b)
 
 /* If a tied row among @rows (of one slot) leaves, let all rows leave that may share a transaction with it. A
  * transaction is one log entry, so two rows can share one only if their spans in the log, from first_dirty to
- * state_entry_reach, overlap. */
+ * state_entry_reach, overlap. Such rows also leave if one is `behind`, and none has waited before. */
 static void add_tied_rows(const struct state *s, struct candidate *rows, uint32_t n)
 {
     for (uint32_t first = 0, end = 0; first < n && rows[first].tied; first = end) {
         uint64_t reach = rows[first].entry->pin->batched.first_dirty;
-        bool leaves = false;
+        bool leaves = false, behind = false, waited = false;
         for (; end < n && rows[end].tied && rows[end].entry->pin->batched.first_dirty <= reach; end++) {
             uint64_t own = state_entry_reach(s, rows[end].entry);
             if (own > reach) {
                 reach = own;
             }
-            if (rows[end].leaves) {
-                leaves = true;
-            }
+            leaves = leaves || rows[end].leaves;
+            behind = behind || rows[end].behind;
+            waited = waited || rows[end].entry->pin->aside != NULL;
         }
-        for (uint32_t i = first; leaves && i < end; i++) {
+        for (uint32_t i = first; (leaves || (behind && !waited)) && i < end; i++) {
             rows[i].leaves = true;
         }
     }
@@ -218,6 +219,61 @@ static uint64_t *oldest_writes_by_slot(const struct state *s, const struct state
     return oldest;
 }
 
+/* Which events of a slot are set aside, and in no batch. */
+enum slot_events { NO_EVENTS, TIED_EVENTS, UNTIED_EVENTS };
+
+/* Returns an enum slot_events for each slot, in an array that the caller frees, and sets state_aside.behind
+ * for the events of @b. NULL: no mapping has events. */
+static uint8_t *waiting_events_by_slot(const struct state *s, const struct state_batch *b)
+{
+    if (s->maps == NULL || !s->maps->any_appends) {
+        return NULL;
+    }
+    uint8_t *waiting = xcalloc(SLOT_COUNT, sizeof *waiting);
+    list_for_each (link, tmp, &s->aside) {
+        struct state_aside *a = list_entry(link, struct state_aside, link);
+        if (!list_empty(&a->waiting) && waiting[a->slot] >= (a->tied ? TIED_EVENTS : UNTIED_EVENTS)) {
+            continue; /* nothing new: the list can be long, so do not fetch the entry */
+        }
+        if (a->pin->batch == b) {
+            a->behind = waiting[a->slot] == UNTIED_EVENTS;
+        } else if (a->pin->batch == NULL && state_entry_is_event(a->pin->entry) &&
+                   waiting[a->slot] != UNTIED_EVENTS) {
+            waiting[a->slot] = a->tied || a->pin->entry->tied ? TIED_EVENTS : UNTIED_EVENTS;
+        }
+    }
+    return waiting;
+}
+
+/* Mark the events among @rows (of one slot) that are behind an event which leaves, or which is @waiting
+ * already. Returns whether any was marked. An event that a rewind has undone is exempt, as deletes wait for
+ * it. */
+static bool add_later_events(struct candidate *rows, uint32_t n, enum slot_events waiting)
+{
+    uint64_t first = UINT64_MAX, first_untied = UINT64_MAX; /* the lowest versions that leave */
+    for (uint32_t i = 0; i < n; i++) {
+        const struct state_entry *e = rows[i].entry;
+        if (rows[i].leaves && state_entry_is_event(e)) {
+            first = e->version < first ? e->version : first;
+            first_untied = !rows[i].tied && e->version < first_untied ? e->version : first_untied;
+        }
+    }
+    bool more = false;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct state_entry *e = rows[i].entry;
+        if (rows[i].leaves || rows[i].behind || !state_entry_is_event(e) ||
+            !list_empty(&e->pin->row->undone)) {
+            continue;
+        }
+        if (e->pin->aside != NULL ? e->pin->aside->behind || e->version > first_untied
+                                  : waiting != NO_EVENTS || e->version > first) {
+            rows[i].behind = more = true;
+            rows[i].leaves = !rows[i].tied;
+        }
+    }
+    return more;
+}
+
 /* Move the leaving rows among @rows, which are of one slot, from their batch to state.waiting. */
 static void set_slot_aside(struct state *s, struct candidate *rows, uint32_t n)
 {
@@ -242,6 +298,7 @@ static void add_dependent_rows(
     const struct state *s, const struct state_batch *b, struct candidate *rows, uint32_t n)
 {
     uint64_t *oldest = oldest_writes_by_slot(s, b);
+    uint8_t *events = waiting_events_by_slot(s, b);
     qsort(rows, n, sizeof *rows, compare_candidates);
     for (uint32_t first = 0, end = 0; first < n; first = end) {
         uint16_t slot = rows[first].slot;
@@ -251,8 +308,10 @@ static void add_dependent_rows(
         uint64_t before = oldest != NULL && oldest[slot] != 0 ? oldest[slot] : UINT64_MAX;
         do {
             add_tied_rows(s, &rows[first], end - first);
-        } while (add_later_deletes(s, &rows[first], end - first, before));
+        } while (add_later_deletes(s, &rows[first], end - first, before) ||
+                 (events != NULL && add_later_events(&rows[first], end - first, events[slot])));
     }
+    free(events);
     free(oldest);
 }
 

@@ -6,7 +6,12 @@
  *     batched --set aside--> waiting --resumed--> queued --> batched --flushed, or refused--> (no mark)
  *
  * Unlike a key in quarantine, such a key holds the flushed index back, and its transaction stays whole: keys
- * that are tied wait together, and enter the queue together. */
+ * that are tied wait together, and enter the queue together.
+ *
+ * Events keep their order: an event is set aside behind the earlier events of its slot that are, and the
+ * leader resumes the oldest events first. A transaction waits for the order only once, and an event that was
+ * resumed does not wait for one. Otherwise a transaction and the events between its own could wait for each
+ * other. */
 #ifndef WB_NODE_STATE_ASIDE_H
 #define WB_NODE_STATE_ASIDE_H
 
@@ -22,7 +27,8 @@ struct state_aside {
     uint64_t dirty_stamp_ms;
     uint64_t index; /* of the log entry that last set it aside, or resumed it */
     uint16_t slot;
-    bool tied; /* resume it together with its tied neighbours in state.waiting of equal index and slot */
+    bool tied;   /* resume it together with its tied neighbours in state.waiting of equal index and slot */
+    bool behind; /* only during state_aside_select: an older event of its slot waits outside the batch */
 };
 
 static inline bool state_entry_waiting(const struct state_entry *e)

@@ -9,7 +9,7 @@
 #include "proto/base/check.h"
 
 /* Sums of a pass over the table, to compare with the state's own. */
-struct sums {
+struct totals {
     const struct state *s;
     uint64_t entries;
     uint64_t absences;
@@ -30,11 +30,12 @@ struct sums {
     uint32_t waiting_rows[STATE_TABLES];
     uint64_t retained;
     uint64_t retained_bytes;
+    uint64_t stored_additions;
     uint64_t oldest_dirty; /* 0: none */
 };
 
 static void sum_place(
-    struct sums *sums, const struct dirty_place *place, bool holds_flushed_index, uint64_t *count)
+    struct totals *totals, const struct dirty_place *place, bool holds_flushed_index, uint64_t *count)
 {
     if (place->first_dirty == 0) {
         CHECK(place->dirty_stamp_ms == 0 && "a place without first_dirty has no stamp");
@@ -42,21 +43,21 @@ static void sum_place(
         return;
     }
     CHECK(!list_empty(&place->link) && "a place with first_dirty is in a list");
-    CHECK(place->first_dirty <= sums->s->applied_index && "first_dirty is an index that has applied");
+    CHECK(place->first_dirty <= totals->s->applied_index && "first_dirty is an index that has applied");
     *count += 1;
-    if (holds_flushed_index && (sums->oldest_dirty == 0 || place->first_dirty < sums->oldest_dirty)) {
-        sums->oldest_dirty = place->first_dirty;
+    if (holds_flushed_index && (totals->oldest_dirty == 0 || place->first_dirty < totals->oldest_dirty)) {
+        totals->oldest_dirty = place->first_dirty;
     }
 }
 
 /* Check which lists @e is in. The eviction policy's lists are private, so for a clean entry this only checks
  * that it is linked. check_absences shows that the link is not in state.absent. */
-static void sum_links(struct sums *sums, const struct state_entry *e)
+static void sum_links(struct totals *totals, const struct state_entry *e)
 {
     CHECK((!e->tied || state_entry_queued(e)) && "a tied entry is queued");
     CHECK((!e->tied_batched || state_entry_batch(e) != NULL) && "an entry with tied_batched is in a batch");
     if (e->tied) {
-        sums->tied++;
+        totals->tied++;
     }
     if (e->absent) {
         CHECK(!e->pinned && "an absence is never dirty");
@@ -65,8 +66,8 @@ static void sum_links(struct sums *sums, const struct state_entry *e)
         const struct state_pin *pin = e->pin;
         CHECK(pin->entry == e && "a pin names its entry");
         CHECK(!state_entry_evictable(e) && "only dirty and retained entries have a pin");
-        sum_place(sums, &pin->queued, true, &sums->queued);
-        sum_place(sums, &pin->batched, pin->batch == NULL || !pin->batch->retry, &sums->batched);
+        sum_place(totals, &pin->queued, true, &totals->queued);
+        sum_place(totals, &pin->batched, pin->batch == NULL || !pin->batch->retry, &totals->batched);
         CHECK((pin->batch != NULL) == (pin->batched.first_dirty != 0) &&
               "an entry names its batch exactly while it is in one");
         CHECK((pin->flushed != NULL) == !list_empty(&pin->retained) &&
@@ -76,24 +77,24 @@ static void sum_links(struct sums *sums, const struct state_entry *e)
         CHECK(!list_empty(&e->link) && "a clean entry may be evicted");
         CHECK(e->link.next->prev == &e->link && e->link.prev->next == &e->link &&
               "a clean entry's links are consistent");
-        sums->clean_bytes += state_entry_bytes(e);
+        totals->clean_bytes += state_entry_bytes(e);
     }
 }
 
-static void sum_expiry(struct sums *sums, const struct state_entry *e)
+static void sum_expiry(struct totals *totals, const struct state_entry *e)
 {
-    const struct state *s = sums->s;
+    const struct state *s = totals->s;
     if (e->expires) {
         const struct entry_expiry *expiry = entry_expiry_part(e);
         CHECK(expiry->at_ms != 0 && "an entry is in the heap while it has an expiry");
         CHECK(expiry->place < s->expiring_n && s->expiring[expiry->place] == e &&
               "an entry knows its place in the heap");
-        sums->expiring++;
-        sums->expiring_in[state_entry_database(e)]++;
+        totals->expiring++;
+        totals->expiring_in[state_entry_database(e)]++;
     }
 }
 
-static void sum_quarantine(struct sums *sums, const struct state_entry *e)
+static void sum_quarantine(struct totals *totals, const struct state_entry *e)
 {
     const struct state_quarantine *q = state_entry_quarantine(e);
     if (q == NULL) {
@@ -102,17 +103,17 @@ static void sum_quarantine(struct sums *sums, const struct state_entry *e)
         return;
     }
     CHECK(q->entry == e && "a quarantine record names its entry");
-    CHECK(q->first_dirty != 0 && q->first_dirty <= sums->s->applied_index && q->attempts > 0 &&
+    CHECK(q->first_dirty != 0 && q->first_dirty <= totals->s->applied_index && q->attempts > 0 &&
           "a quarantine record has the index of a write, and attempts");
     CHECK((state_entry_batch(e) == NULL || e->pin->batch->retry) &&
           "a key in quarantine is in a batch of retries only");
     CHECK((state_entry_batch(e) != NULL || !state_entry_queued(e)) &&
           "a key in quarantine is queued only while it is tried");
-    sums->quarantined++;
-    sums->quarantine_bytes += state_quarantine_bytes(q);
+    totals->quarantined++;
+    totals->quarantine_bytes += state_quarantine_bytes(q);
 }
 
-static void sum_aside(struct sums *sums, const struct state_entry *e)
+static void sum_aside(struct totals *totals, const struct state_entry *e)
 {
     const struct state_aside *a = state_entry_aside(e);
     if (a == NULL) {
@@ -121,36 +122,64 @@ static void sum_aside(struct sums *sums, const struct state_entry *e)
     CHECK(a->pin == e->pin && e->pin->quarantine == NULL && "a key that is set aside is not in quarantine");
     CHECK(state_entry_waiting(e) == (!state_entry_queued(e) && state_entry_batch(e) == NULL) &&
           "a key that is set aside waits exactly while it has no other place");
-    sums->aside++;
+    totals->aside++;
     if (state_entry_waiting(e)) {
-        sums->waiting_rows[state_entry_table(e)]++;
+        totals->waiting_rows[state_entry_table(e)]++;
     }
-    sums->bytes += STATE_ASIDE_BYTES;
-    if (sums->oldest_dirty == 0 || a->first_dirty < sums->oldest_dirty) {
-        sums->oldest_dirty = a->first_dirty;
+    totals->bytes += STATE_ASIDE_BYTES;
+    if (totals->oldest_dirty == 0 || a->first_dirty < totals->oldest_dirty) {
+        totals->oldest_dirty = a->first_dirty;
     }
 }
 
-static void sum_retained(struct sums *sums, const struct state_entry *e)
+static void sum_retained(struct totals *totals, const struct state_entry *e)
 {
     CHECK((!e->maybe_changed || (state_entry_flushed(e) != NULL && !state_entry_dirty(e))) &&
           "only retained entries that are not dirty are stale");
     if (state_entry_flushed(e) != NULL) {
         CHECK(!e->absent && e->version != 0 && "a retained entry has a version");
-        sums->retained++;
-        sums->retained_bytes += state_entry_weight(e) + STATE_RETAINED_BYTES;
+        totals->retained++;
+        totals->retained_bytes += state_entry_weight(e) + STATE_RETAINED_BYTES;
     }
 }
 
-static void sum_row(struct sums *sums, const struct state_entry *e)
+static void sum_additions(struct totals *totals, const struct state_row *row)
+{
+    const struct state_addition *before = NULL;
+    CHECK((row->kept & row->map->counter_bits) == 0 && "a flushed set of a counter is in an addition");
+    CHECK((!row->blind || row->incomplete) && "a blind copy is incomplete");
+    CHECK((!map_appends(row->map) || (!row->needs_reload && list_empty(&row->reload))) &&
+          "an event is never loaded");
+    list_for_each (link, tmp, &row->additions) {
+        const struct state_addition *a = list_entry(link, struct state_addition, link);
+        CHECK((before == NULL || before->first_sent != 0) && "only the newest addition is open");
+        CHECK(list_empty(&a->stored) == (a->stored_in == 0) && "stored additions are in the state's list");
+        totals->bytes += state_addition_bytes(a);
+        if (a->stored_in == 0) {
+            CHECK(state_entry_dirty(row->entry) && a->set == 0 && "a row with a due addition is dirty");
+            totals->dirty_bytes += STATE_ADDITION_BYTES + a->len;
+        } else {
+            CHECK((before == NULL || (before->stored_in != 0 && before->stored_in <= a->stored_in)) &&
+                  "stored additions come first, in the order of their batches");
+            CHECK(a->first_sent != 0 && a->first_sent <= a->stored_in &&
+                  a->stored_in <= totals->s->last_batch &&
+                  "a stored addition was sent, and the database has its batch");
+            totals->retained_bytes += STATE_ADDITION_BYTES + a->len;
+            totals->stored_additions++;
+        }
+        before = a;
+    }
+}
+
+static void sum_row(struct totals *totals, const struct state_entry *e)
 {
     const struct state_row *row = state_entry_row(e);
-    const struct map *map = state_entry_evictable(e) ? NULL : maps_find(sums->s->maps, state_entry_key(e));
+    const struct map *map = state_entry_evictable(e) ? NULL : maps_find(totals->s->maps, state_entry_key(e));
     CHECK((row == NULL ? NULL : row->map) == map && "a mapped entry has its masks while it is replicated");
     if (e->unlisted && e->has_value) {
-        sums->unlisted++;
+        totals->unlisted++;
     } else if (e->has_value) {
-        sums->listed_in[state_entry_database(e)]++;
+        totals->listed_in[state_entry_database(e)]++;
     }
     if (row != NULL) {
         CHECK((row->batched == 0 || state_entry_batch(e) != NULL) &&
@@ -158,35 +187,36 @@ static void sum_row(struct sums *sums, const struct state_entry *e)
               "a mask ends with the place that it belongs to");
         CHECK(list_empty(&row->undone) == ((row->past.flags & PAST_AWAITED) == 0) &&
               (list_empty(&row->undone) || state_entry_dirty(e)) && "others wait only for dirty rows");
-        sums->bytes += STATE_ROW_BYTES;
+        totals->bytes += STATE_ROW_BYTES;
+        sum_additions(totals, row);
         if (state_entry_quarantine(e) != NULL) {
-            sums->quarantined_rows[row->map->index]++;
+            totals->quarantined_rows[row->map->index]++;
         }
     }
 }
 
 static void sum_entry(void *data, struct state_entry *e)
 {
-    struct sums *sums = data;
-    const struct state *s = sums->s;
+    struct totals *totals = data;
+    const struct state *s = totals->s;
     CHECK(e->hash == state_table_hash(s->table, state_entry_key(e)) && "an entry's hash is that of its key");
     CHECK(state_find(s, state_entry_key(e)) == e && "a key is found, and has one entry");
-    sums->bytes += state_entry_bytes(e);
+    totals->bytes += state_entry_bytes(e);
     if (e->absent) {
-        sums->absences++;
+        totals->absences++;
     } else {
-        sums->entries++;
+        totals->entries++;
     }
     if (e->has_value) {
-        sums->present++;
+        totals->present++;
     }
-    sum_links(sums, e);
-    sum_quarantine(sums, e);
-    sum_aside(sums, e);
-    sum_retained(sums, e);
-    sum_row(sums, e);
+    sum_links(totals, e);
+    sum_quarantine(totals, e);
+    sum_aside(totals, e);
+    sum_retained(totals, e);
+    sum_row(totals, e);
     if (state_entry_dirty(e)) {
-        sums->dirty_bytes += state_entry_weight(e);
+        totals->dirty_bytes += state_entry_weight(e);
         CHECK(!e->absent && "an absence is never dirty");
         CHECK(e->version != 0 && "a dirty entry has a version");
     } else {
@@ -198,7 +228,7 @@ static void sum_entry(void *data, struct state_entry *e)
           "an entry knows its value's length");
     CHECK(!(e->absent && (e->has_value || e->version != 0)) && "an absence has no value and no version");
     CHECK(!(!e->has_value && e->expires) && "an entry without a value does not expire");
-    sum_expiry(sums, e);
+    sum_expiry(totals, e);
     if (state_entry_batch(e) != NULL && state_entry_queued(e)) {
         CHECK(e->pin->queued.first_dirty > e->pin->batch->id &&
               "a batched entry that is queued was written after the batch began");
@@ -318,6 +348,27 @@ static void check_flushed(const struct state *s)
     CHECK(retained == s->retained && "retained counts the records' entries");
 }
 
+static void check_stored_additions(const struct state *s)
+{
+    uint64_t count = 0, batch = 0;
+    struct list *record = s->flushed.next;
+    list_for_each (link, tmp, &s->additions) {
+        const struct state_addition *a = list_entry(link, struct state_addition, stored);
+        CHECK(a->stored_in >= batch && "stored additions are ordered by their batch");
+        batch = a->stored_in;
+        while (record != &s->flushed && list_entry(record, struct retained_batch, link)->id < batch) {
+            record = record->next;
+        }
+        CHECK(record != &s->flushed && !list_entry(record, struct retained_batch, link)->undone &&
+              "a stored addition has a record that is not undone");
+        CHECK(
+            (s->trimming == NULL || s->trimming->id <= list_entry(record, struct retained_batch, link)->id) &&
+            "additions are trimmed in order");
+        count++;
+    }
+    CHECK(count == s->stored_additions && "stored_additions counts the list of additions");
+}
+
 static void check_absences(const struct state *s)
 {
     uint64_t count = 0;
@@ -352,43 +403,45 @@ void state_check_invariants(const struct state *s)
     check_absences(s);
     check_quarantine(s);
     check_flushed(s);
-    struct sums sums = {.s = s};
-    state_table_each(s->table, sum_entry, &sums);
+    check_stored_additions(s);
+    struct totals totals = {.s = s};
+    state_table_each(s->table, sum_entry, &totals);
 
-    CHECK(queued == s->queued_entries && sums.queued == queued && "queued_entries counts the queue");
-    CHECK(sums.tied == s->tied && "tied counts the tied entries of the queue");
-    CHECK(batched == s->batched_entries && sums.batched == batched &&
+    CHECK(queued == s->queued_entries && totals.queued == queued && "queued_entries counts the queue");
+    CHECK(totals.tied == s->tied && "tied counts the tied entries of the queue");
+    CHECK(batched == s->batched_entries && totals.batched == batched &&
           "batched_entries counts the batches' places");
-    CHECK(sums.entries == s->entries && "entries counts keys and tombstones");
-    CHECK(sums.present == s->present && "present counts those that have a value");
-    CHECK(sums.unlisted == s->unlisted && "unlisted counts the unlisted keys");
-    CHECK(memcmp(sums.listed_in, s->listed_in, sizeof s->listed_in) == 0 && "listed_in counts by database");
-    CHECK(memcmp(sums.expiring_in, s->expiring_in, sizeof s->expiring_in) == 0 &&
+    CHECK(totals.entries == s->entries && "entries counts keys and tombstones");
+    CHECK(totals.present == s->present && "present counts those that have a value");
+    CHECK(totals.unlisted == s->unlisted && "unlisted counts the unlisted keys");
+    CHECK(memcmp(totals.listed_in, s->listed_in, sizeof s->listed_in) == 0 && "listed_in counts by database");
+    CHECK(memcmp(totals.expiring_in, s->expiring_in, sizeof s->expiring_in) == 0 &&
           "expiring_in counts by database");
-    CHECK(memcmp(sums.quarantined_rows, s->quarantined_rows, sizeof s->quarantined_rows) == 0 &&
+    CHECK(memcmp(totals.quarantined_rows, s->quarantined_rows, sizeof s->quarantined_rows) == 0 &&
           "quarantined_rows counts by mapping");
-    CHECK(sums.absences == s->absences && "absences counts absences");
-    CHECK(sums.entries + sums.absences == state_table_count(s->table) && "the table counts its entries");
-    CHECK(sums.dirty_bytes == s->dirty_bytes &&
+    CHECK(totals.absences == s->absences && "absences counts absences");
+    CHECK(totals.entries + totals.absences == state_table_count(s->table) && "the table counts its entries");
+    CHECK(totals.dirty_bytes == s->dirty_bytes &&
           "dirty_bytes counts each dirty entry once, at its current size");
-    CHECK(
-        sums.clean_bytes == s->clean_bytes && "clean_bytes counts the clean entries, at their current size");
-    CHECK(sums.quarantined == s->quarantined && "each quarantine record belongs to an entry");
-    CHECK(sums.aside == s->aside_entries &&
-          memcmp(sums.waiting_rows, s->waiting_rows, sizeof s->waiting_rows) == 0 &&
+    CHECK(totals.clean_bytes == s->clean_bytes &&
+          "clean_bytes counts the clean entries, at their current size");
+    CHECK(totals.quarantined == s->quarantined && "each quarantine record belongs to an entry");
+    CHECK(totals.aside == s->aside_entries &&
+          memcmp(totals.waiting_rows, s->waiting_rows, sizeof s->waiting_rows) == 0 &&
           "keys that are set aside are counted");
-    CHECK(sums.retained == s->retained && sums.retained_bytes == s->retained_bytes &&
+    CHECK(totals.retained == s->retained && totals.retained_bytes == s->retained_bytes &&
           "retained_bytes counts retained entries, at their current size");
-    CHECK(sums.expiring == s->expiring_n && "the heap has only entries of the table");
+    CHECK(totals.stored_additions == s->stored_additions && "each stored addition belongs to a row");
+    CHECK(totals.expiring == s->expiring_n && "the heap has only entries of the table");
     check_heap(s);
-    CHECK(sums.bytes + state_table_bytes(s->table) + s->batch_count * STATE_BATCH_BYTES +
-                  s->flushed_count * STATE_FLUSHED_BYTES + sums.quarantine_bytes + state_expiring_bytes(s) +
+    CHECK(totals.bytes + state_table_bytes(s->table) + s->batch_count * STATE_BATCH_BYTES +
+                  s->flushed_count * STATE_FLUSHED_BYTES + totals.quarantine_bytes + state_expiring_bytes(s) +
                   evict_bytes(s->evict) + pool_bytes(s->pins) ==
               s->bytes &&
           "bytes counts entries, values, pins, batches, the table, the heap and the policy's own");
     CHECK(s->last_batch <= s->newest_batch && s->newest_batch <= s->applied_index &&
           "last_batch is one of those begun");
     CHECK((s->born || !s->claimed) && "Claimed applies only after Genesis");
-    uint64_t flushed = sums.oldest_dirty != 0 ? sums.oldest_dirty - 1 : s->applied_index;
+    uint64_t flushed = totals.oldest_dirty != 0 ? totals.oldest_dirty - 1 : s->applied_index;
     CHECK(flushed == state_flushed_index(s) && "F is the oldest unflushed write's index less one");
 }

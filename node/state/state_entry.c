@@ -288,6 +288,11 @@ static void entry_destroy(void *pins, struct state_entry *e)
     if (e->pinned) {
         free(e->pin->quarantine);
         free(e->pin->aside);
+        if (e->pin->row != NULL) {
+            list_for_each (link, tmp, &e->pin->row->additions) {
+                free(list_entry(link, struct state_addition, link));
+            }
+        }
         free(e->pin->row);
         pool_free(pins, e->pin);
     }
@@ -382,7 +387,7 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
         state_classify(s, e);
     }
     if (state_entry_row(e) != NULL) {
-        e->pin->row->needs_reload = e->pin->row->incomplete = false;
+        e->pin->row->needs_reload = e->pin->row->incomplete = e->pin->row->blind = false;
     }
     /* These two differences may be negative: unsigned addition wraps to the right sum. */
     uint64_t longer = (uint64_t)(value != NULL ? value->len : 0) - state_entry_value_len(e);

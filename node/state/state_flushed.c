@@ -41,6 +41,7 @@ static void records_merge_oldest(struct state *s)
     }
     oldest->id = next->id;
     oldest->stamp_ms = next->stamp_ms;
+    oldest->ancestor = next->ancestor;
     /* The trimmed rows of an undone record were counted as lost when it was undone. If the merged record is
      * not undone, leave them out, or the next rewind would count them again. */
     if (oldest->undone == next->undone) {
@@ -99,6 +100,19 @@ void state_unretain_lost(struct state *s, struct state_entry *e)
 {
     e->pin->flushed->trimmed++;
     state_unretain(s, e);
+    if (e->pin->row != NULL) {
+        state_additions_release_stored(s, e->pin->row);
+    }
+}
+
+void state_flushed_count_trimmed(struct state *s, uint64_t batch)
+{
+    struct list *link = s->flushed.prev;
+    CHECK(link != &s->flushed);
+    while (link->prev != &s->flushed && record_of(link->prev)->id >= batch) {
+        link = link->prev;
+    }
+    record_of(link)->trimmed++;
 }
 
 static bool record_expired(const struct state *s, const struct retained_batch *f, uint64_t stamp_ms)
@@ -106,16 +120,32 @@ static bool record_expired(const struct state *s, const struct retained_batch *f
     return stamp_ms > f->stamp_ms && stamp_ms - f->stamp_ms > s->retention_ms;
 }
 
-/* Forget the keys of @f, the oldest first: all of them if @f is too old, else until the memory limit is
- * met. Stop when only @retained_min keys are retained. */
+static uint64_t retained_items(const struct state *s)
+{
+    return s->retained + s->stored_additions;
+}
+
+/* Does @f retain neither keys nor additions? All earlier records must be empty. */
+static bool record_is_empty(const struct state *s, const struct retained_batch *f)
+{
+    return list_empty(&f->places) && state_additions_oldest_batch(s) > f->id;
+}
+
+/* Forget the keys of @f, the oldest first, and then the additions of rows that later batches wrote again: all
+ * of them if @f is too old, else until the memory limit is met. Stop when @retained_min items are left. */
 static void record_trim(struct state *s, struct retained_batch *f, uint64_t retained_min)
 {
-    while (!list_empty(&f->places) && s->retained > retained_min &&
+    while (!record_is_empty(s, f) && retained_items(s) > retained_min &&
            (record_expired(s, f, s->stamp_ms) || s->retained_bytes > s->retention_bytes)) {
+        s->cut_stamp_ms = f->stamp_ms;
+        if (list_empty(&f->places)) {
+            f->trimmed += state_additions_trim_batch(s);
+            continue;
+        }
         struct state_entry *e = state_retained_entry(f->places.next);
         state_entry_fetch_ahead(e);
         bool dirty = state_entry_dirty(e);
-        bool stale = e->maybe_changed || state_entry_needs_reload(e);
+        bool stale = e->maybe_changed || state_entry_needs_reload(e) || state_entry_is_event(e);
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);
         /* Count the row as one that a rewind would lose, unless the key is dirty and will be written whole
@@ -126,6 +156,7 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         }
         if (state_entry_row(e) != NULL) {
             e->pin->row->kept = 0;
+            state_additions_release_stored(s, e->pin->row);
             state_order_trimmed(e->pin->row);
         }
         if (!dirty) {
@@ -150,7 +181,7 @@ static void records_trim(struct state *s, uint64_t retained_min)
     for (struct list *link = trimming_link(s); link != &s->flushed; link = link->next) {
         s->trimming = record_of(link);
         record_trim(s, s->trimming, retained_min);
-        if (!list_empty(&s->trimming->places)) {
+        if (!record_is_empty(s, s->trimming)) {
             break;
         }
     }
@@ -167,14 +198,14 @@ void state_trim(struct state *s)
 void state_apply_trim(struct state *s, uint64_t last_batch, uint32_t rows_max)
 {
     if (last_batch == s->last_batch) {
-        records_trim(s, s->retained > rows_max ? s->retained - rows_max : 0);
+        records_trim(s, retained_items(s) > rows_max ? retained_items(s) - rows_max : 0);
     }
 }
 
 bool state_trim_due(const struct state *s, uint64_t stamp_ms)
 {
     for (struct list *link = trimming_link(s); link != &s->flushed; link = link->next) {
-        if (!list_empty(&record_of(link)->places)) {
+        if (!record_is_empty(s, record_of(link))) {
             return record_expired(s, record_of(link), stamp_ms);
         }
     }
@@ -295,11 +326,9 @@ static void records_rewind(struct state *s, const struct rewind *to)
     }
 }
 
-bool state_apply_rewind(struct state *s, uint64_t last_batch)
+/* Make the rows of the batches after @last_batch dirty again. */
+static void rows_rewind(struct state *s, uint64_t last_batch)
 {
-    if (last_batch == s->last_batch || last_batch > s->newest_batch) {
-        return false;
-    }
     uint64_t before = state_passed_index(s);
     state_apply_flush_abort(s, 0);
     state_aside_resume_all(s);
@@ -333,6 +362,60 @@ bool state_apply_rewind(struct state *s, uint64_t last_batch)
         timeline_fork(&s->timeline, s->newest_batch, last_batch);
     }
     s->last_batch = last_batch;
+}
+
+/* Update retained_batch.ancestor for a database whose last batch is @batch. Returns whether @batch is an
+ * ancestor of the database before it. If not, nothing is known about the new database's past. */
+static bool records_rewind_ancestors(struct state *s, uint64_t batch)
+{
+    bool is_ancestor = false;
+    for (struct list *link = s->flushed.prev; link != &s->flushed && !is_ancestor; link = link->prev) {
+        is_ancestor = record_of(link)->id == batch && record_of(link)->ancestor;
+        record_of(link)->ancestor = is_ancestor;
+    }
+    return is_ancestor;
+}
+
+/* Decide the additions of all dirty rows, after rows_rewind. */
+static void additions_rewind(struct state *s)
+{
+    bool is_ancestor = records_rewind_ancestors(s, s->last_batch);
+    list_for_each (link, tmp, &s->queue) {
+        if (state_entry_row(state_queue_entry(link)) != NULL) {
+            state_additions_rewind(s, state_entry_row(state_queue_entry(link)), s->last_batch, is_ancestor);
+        }
+    }
+    list_for_each (link, tmp, &s->quarantine) {
+        struct state_row *row = state_entry_row(list_entry(link, struct state_quarantine, link)->entry);
+        if (row != NULL) {
+            state_additions_rewind(s, row, s->last_batch, is_ancestor);
+        }
+    }
+    /* The rewind may have undone a merged record whose earlier additions stay stored. They need a record that
+     * is not undone, to be counted in when they are trimmed. */
+    if (s->stored_additions > 0 && record_of(s->flushed.next)->id > s->last_batch) {
+        const struct retained_batch *merged = record_of(s->flushed.next);
+        s->trimming = state_flushed_add(
+            s, s->last_batch, merged->first_dirty, merged->dirty_stamp_ms, merged->stamp_ms);
+        list_remove(&s->trimming->link);
+        list_push_front(&s->flushed, &s->trimming->link);
+    }
+}
+
+bool state_apply_rewind(struct state *s, uint64_t last_batch)
+{
+    if (last_batch == s->last_batch || last_batch > s->newest_batch) {
+        return false;
+    }
+    /* After a rewind, the database may be replaced by one that has only some of the undone batches. Move
+     * forward to the newest of them first, so that the others are undone again, and the group recovers. That
+     * step names no real database, so additions ignore it. Below level 5 it is a log entry of its own. */
+    if (s->level >= LEVEL_SHARED_TABLES && last_batch > s->last_batch &&
+        last_batch < state_newest_flushed(s)) {
+        rows_rewind(s, state_newest_flushed(s));
+    }
+    rows_rewind(s, last_batch);
+    additions_rewind(s);
     return true;
 }
 

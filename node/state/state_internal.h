@@ -4,6 +4,7 @@
 
 #include "node/state/evict.h"
 #include "node/state/pool.h"
+#include "node/state/state_additions.h"
 #include "node/state/state_aside.h"
 #include "node/state/state_order.h"
 #include "node/state/state_rows.h"
@@ -143,6 +144,8 @@ void state_retain(struct state *s, struct retained_batch *f, struct state_entry 
 void state_unretain(struct state *s, struct state_entry *e);
 /* Like state_unretain, but count the row in retained_batch.trimmed: a rewind cannot write it again. */
 void state_unretain_lost(struct state *s, struct state_entry *e);
+/* Count a row in retained_batch.trimmed of the record that has @batch. */
+void state_flushed_count_trimmed(struct state *s, uint64_t batch);
 /* Forget what exceeds the retention limits. */
 void state_trim(struct state *s);
 void state_flushed_free_all(struct state *s);
@@ -155,8 +158,9 @@ void state_classify(struct state *s, struct state_entry *e);
 void state_row_attach(struct state *s, struct state_entry *e);
 /* Free the state_row of @e, if it has one. */
 void state_row_detach(struct state *s, struct state_entry *e);
-/* Mark @row as needing a reload. @incomplete: the copy may also lack fields. */
+/* Mark @row as needing a reload, unless it is an event. @incomplete: the copy may also lack fields. */
 void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete);
+void state_row_mark_blind(struct state_row *row);
 /* Why the value of @e cannot be a row of its table, or NULL. */
 const char *state_row_misfit(const struct state_entry *e);
 /* Move the masks of changed columns from `changed` to `batched` for the rows of @b (may be NULL), which has
@@ -167,6 +171,35 @@ void state_rows_begin_flush(struct state *s, struct state_batch *b);
 void state_row_flushed(struct state *s, struct state_row *row, bool exact);
 /* The database went back in time. @undone: it lacks the batch that last wrote @e. */
 void state_row_rewound(struct state_entry *e, bool undone);
+
+/* ---- state_additions.c ---- */
+/* Memory of @a, as state.bytes counts it. */
+uint64_t state_addition_bytes(const struct state_addition *a);
+struct state_addition *state_addition_append(
+    struct state *s, struct state_row *row, struct bytes sums, uint64_t first_sent, uint64_t stored_in);
+/* @row has entered a batch. */
+void state_additions_close(struct state *s, struct state_row *row);
+/* The batch of @row is in the database. Call this while row->batched is still set. */
+void state_additions_store(struct state *s, struct state_row *row);
+/* Record that @batch, the last one that wrote @row, has set the @counters. */
+void state_additions_note_set(struct state *s, struct state_row *row, uint64_t counters, uint64_t batch);
+/* The database's last batch is @batch. @is_ancestor: the database before the rewind descended from it. */
+void state_additions_rewind(struct state *s, struct state_row *row, uint64_t batch, bool is_ancestor);
+/* The lowest stored_in of all additions; UINT64_MAX if none is stored. */
+uint64_t state_additions_oldest_batch(const struct state *s);
+/* Free all additions of that batch, and return their number. */
+uint64_t state_additions_trim_batch(struct state *s);
+/* Free the stored additions of @row. The caller counts the row as trimmed. */
+void state_additions_release_stored(struct state *s, struct state_row *row);
+/* Free all additions of @row. If one was stored, count the row as trimmed. */
+void state_additions_give_up(struct state *s, struct state_row *row);
+/* Discard the due sums of the counter @bit. */
+void state_additions_drop_counter(struct state *s, struct state_row *row, uint64_t bit);
+/* Give the counter at each position its bit in @new_bits. 0 drops its sums, and the row counts as lost or
+ * trimmed. */
+void state_additions_convert(struct state *s, struct state_row *row, const uint64_t new_bits[SUMS_BITS]);
+/* Restore the order of state.additions, after additions were converted or stored out of order. */
+void state_additions_sort(struct state *s);
 
 /* Memory of the heap of expiries, as state.bytes counts it. */
 uint64_t state_expiring_bytes(const struct state *s);

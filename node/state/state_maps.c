@@ -6,13 +6,18 @@
  *   stays              keeps the fields that are still mapped             keeps them, too
  *   is new             writes the fields it has; a delete is dropped      is given up
  *   is another one     goes to the quarantine; a delete is dropped        is given up
- *   is wb.entry again  goes there as a whole                              is given up */
+ *   is wb.entry again  goes there as a whole                              is given up
+ *
+ * Additions follow their counters. A row counts in state.lost if it has sums for a column that is no longer
+ * written. If a row's table changes, its sums become fields such as "+visits", which
+ * no mapping has: the text of a counter in the copy must never be written as the counter's value. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/state/state_internal.h"
 #include "node/state/state_table.h"
 #include "proto/base/check.h"
+#include "proto/fields.h"
 
 void state_classify(struct state *s, struct state_entry *e)
 {
@@ -37,7 +42,7 @@ void state_classify(struct state *s, struct state_entry *e)
 static bool maps_share_rows(const struct map *from, const struct map *to)
 {
     const Wbmap__Map *a = from->def, *b = to->def;
-    bool same = from->n_keys == to->n_keys &&
+    bool same = from->n_keys == to->n_keys && map_appends(from) == map_appends(to) &&
                 (strcmp(a->sql_table, b->sql_table) == 0 ||
                     (a->id == b->id && (a->table_oid == 0 || a->table_oid == b->table_oid)));
     for (uint32_t i = 0; same && i < to->n_keys; i++) {
@@ -73,7 +78,7 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
     const struct map *map = row->map;
     struct buf value = {0};
     map_join_value(map, texts, &value);
-    if (value.len <= LIMIT_VALUE_BYTES) {
+    if (value.len <= map_value_bytes_max(map)) {
         row->entry = state_assign(s, e, e->type, value_create(buf_bytes(&value)), e->version,
             map->def->sql_expires != NULL ? state_entry_expires_at_ms(e) : 0);
     } else {
@@ -83,16 +88,35 @@ static void row_set_texts(struct state *s, struct state_row *row, const struct b
 }
 
 /* A mask with both a delete and a later write means "send all columns". Replace the delete by the bits of the
- * old mapping's columns, so that columns which the new mapping adds are not sent. */
+ * old mapping's columns, so that columns which the new mapping adds are not sent. Counters have their bits
+ * already, or in an addition. */
 static void row_spell_out_delete(const struct state_entry *e, uint64_t *changed_columns)
 {
     const struct map *map = e->pin->row->map;
     if (e->has_value && (*changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
-        *changed_columns =
-            (*changed_columns & ~(CHANGED_DELETED | CHANGED_EXPIRED)) | map->field_bits | CHANGED_EXPIRY;
+        *changed_columns = (*changed_columns & ~(CHANGED_DELETED | CHANGED_EXPIRED)) |
+                           (map->field_bits & ~map->counter_bits) | CHANGED_EXPIRY;
     }
     if (map->def->sql_expires == NULL) {
         *changed_columns &= ~CHANGED_EXPIRY;
+    }
+}
+
+/* Bring the counters of @row, whose masks are those of its new mapping, into the form of state_additions.h. A
+ * column that was no counter before was set by each write, and by a delete. */
+static void row_convert_counters(struct state *s, struct state_row *row, const uint64_t *new_bits)
+{
+    uint64_t counter_bits = row->map->counter_bits;
+    state_additions_convert(s, row, new_bits);
+    if ((row->changed & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        row->changed |= counter_bits;
+    }
+    if ((row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        row->kept |= counter_bits;
+    }
+    if ((row->kept & counter_bits) != 0) {
+        state_additions_note_set(s, row, row->kept & counter_bits, row->entry->pin->flushed->id);
+        row->kept &= ~counter_bits;
     }
 }
 
@@ -108,9 +132,10 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     map_split_value(old.map, state_entry_key(e), value, before);
     CHECK(map_split_key(to, state_entry_key(e), texts));
     bool incomplete = old.incomplete;
+    uint64_t new_bits[SUMS_BITS] = {0};
     row->map = to;
-    row->changed &= CHANGED_FIRST_FIELD - 1; /* keep the flags; the bits of fields are translated below */
-    row->kept &= CHANGED_FIRST_FIELD - 1;
+    row->changed &= CHANGED_FLAGS; /* keep the flags; the bits of fields are translated below */
+    row->kept &= CHANGED_FLAGS;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
         const struct map_field *field = field_before(old.map, to, i);
         if (field == NULL) {
@@ -119,6 +144,9 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
             continue;
         }
         texts[i] = before[field - old.map->fields];
+        if (field->bit != 0) {
+            new_bits[__builtin_ctzll(field->bit)] = to->fields[i].bit;
+        }
         if ((old.changed & field->bit) != 0) {
             row->changed |= to->fields[i].bit;
         }
@@ -126,10 +154,65 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
             row->kept |= to->fields[i].bit;
         }
     }
+    row_convert_counters(s, row, new_bits);
     if (e->has_value) {
         row_set_texts(s, row, texts);
     }
-    state_row_request_reload(s, row, incomplete);
+    if (old.blind) {
+        state_row_mark_blind(row);
+    } else {
+        state_row_request_reload(s, row, incomplete);
+    }
+}
+
+/* The dirty row @e is leaving its table. Make its value say what its additions would have done. The entry may
+ * move. */
+static struct state_entry *row_spell_out_additions(struct state *s, struct state_entry *e)
+{
+    const struct state_row *row = e->pin->row;
+    const struct map *map = row->map;
+    if (map_appends(map) && !state_row_has_due_addition(row) && (row->changed & CHANGED_UNCHECKED) == 0) {
+        return state_assign(
+            s, e, VALUE_STRING, NULL, e->version, 0); /* the event must not be inserted again */
+    }
+    if (!e->has_value || (row->changed & CHANGED_UNCHECKED) != 0) {
+        return e;
+    }
+    struct sums sums;
+    state_row_sums(row, &sums);
+    /* The other fields of a blind copy are only defaults. */
+    uint64_t omitted = ((row->blind ? map->field_bits : map->counter_bits) & ~row->changed) | sums.counters;
+    if (omitted == 0) {
+        return e;
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    struct buf value = {0}, name = {0};
+    uint32_t count = 0;
+    map_split_value(map, state_entry_key(e), value_bytes(state_entry_value(e)), texts);
+    fields_begin(&value);
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        const struct sum *sum = sums_find(&sums, field->bit);
+        char room[SUM_TEXT_BYTES];
+        if (sum != NULL) {
+            buf_clear(&name);
+            buf_printf(&name, "+%s", field->def->name);
+            fields_add(&value, buf_bytes(&name), sum_print(*sum, room));
+            count++;
+        } else if ((omitted & field->bit) == 0 && texts[i].data != NULL) {
+            fields_add(&value, field->name, texts[i]);
+            count++;
+        }
+    }
+    fields_end(&value, count);
+    CHECK(!value.failed && !name.failed);
+    if (value.len <= LIMIT_EVENT_BYTES) {
+        e = state_assign(
+            s, e, VALUE_HASH, value_create(buf_bytes(&value)), e->version, state_entry_expires_at_ms(e));
+    }
+    buf_deinit(&value);
+    buf_deinit(&name);
+    return e;
 }
 
 /* Turn the dirty entry @e into a row of the mapping that now covers its key. @refused: it was written for
@@ -140,6 +223,15 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     state_row_attach(s, e);
     struct state_row *row = e->pin->row;
     struct bytes texts[MAP_FIELDS_MAX];
+    if (e->has_value && map_appends(row->map)) {
+        struct bytes stream;
+        uint64_t stamp_ms;
+        if (!map_split_event_key(row->map, state_entry_key(e), &stream, &stamp_ms)) {
+            refused = true;
+        }
+        /* Under an earlier mapping, any batch may have carried the event. */
+        state_addition_append(s, row, bytes_of(NULL, 0), s->newest_batch > 0 ? 1 : 0, 0);
+    }
     if (e->has_value) {
         row->changed = CHANGED_MADE;
         if (state_entry_expires_at_ms(e) != 0) {
@@ -191,6 +283,9 @@ static void entry_remap(struct state *s, struct state_entry *e)
     } else if (!state_apply_forget(s, state_entry_key(e), e->version)) {
         if (state_entry_flushed(e) != NULL) {
             state_unretain_lost(s, e);
+        }
+        if (from != NULL) {
+            e = row_spell_out_additions(s, e);
         }
         state_row_detach(s, e);
         if (to != NULL) {
@@ -252,6 +347,7 @@ void state_apply_maps(struct state *s, struct maps *maps)
             }
         }
     }
+    state_additions_sort(s);
     s->quarantine_changes++;
     maps_unref(old);
 }

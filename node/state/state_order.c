@@ -143,7 +143,7 @@ void state_order_flushed(struct state *s, struct state_row *row)
         past->since_us = 0;
     }
     past->flags &= PAST_EXCLUSIVE | PAST_WRITTEN;
-    if (row->changed == 0) {
+    if (row->changed == 0 && !state_row_has_open_addition(row)) {
         past->flags &= ~(uint64_t)PAST_WRITTEN;
     }
     list_remove(&row->undone);
@@ -295,7 +295,8 @@ static bool row_waits(struct state *s, struct state_entry *e, const void *data)
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order)
 {
     bool pending = order->rewrites_us != UINT64_MAX || order->remakes_us != UINT64_MAX;
-    if ((pending || s->aside_entries > 0) && state_order_matters(s)) {
+    if ((pending || s->aside_entries > 0) &&
+        (state_order_matters(s) || (s->maps != NULL && s->maps->any_appends))) {
         state_aside_select(s, b, row_waits, order, true);
     }
 }

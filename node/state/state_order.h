@@ -28,7 +28,8 @@ bool state_order_matters(const struct state *s);
 /* Lower the times in *@order to those of the earliest rewrite and remake in @s. Unless @exact, the search
  * stops at the first rewrite, so rewrites_us only tells whether there is any. */
 void state_order_add(const struct state *s, bool exact, struct state_order *order);
-/* Set aside those rows of @b, which has just begun, that must wait for the rewrites and remakes in @order. */
+/* Set aside those rows of @b, which has just begun, that must wait for the rewrites and remakes in @order, or
+ * for earlier events (state_aside.h). */
 void state_apply_order(struct state *s, struct state_batch *b, const struct state_order *order);
 
 /* Is the dirty entry @e a write to a row that a cascading delete could change? */

@@ -158,7 +158,9 @@ static const struct map_field *find_changed_field(const struct state_entry *e, s
         return NULL;
     }
     const struct map_field *field = map_find_field(row->map, name);
-    return field != NULL && (row->changed & field->bit) != 0 ? field : NULL;
+    struct sums sums;
+    state_row_sums(row, &sums);
+    return field != NULL && ((row->changed | sums.counters) & field->bit) != 0 ? field : NULL;
 }
 
 bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64_t version, struct bytes name)
@@ -176,7 +178,7 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     map_split_value(row->map, key, value_bytes(state_entry_value(e)), texts);
     texts[field - row->map->fields] = field->initial;
     map_join_value(row->map, texts, &value);
-    if (value.len > LIMIT_VALUE_BYTES) {
+    if (value.len > map_value_bytes_max(row->map)) {
         buf_deinit(&value);
         return false;
     }
@@ -185,9 +187,14 @@ bool state_apply_quarantine_drop_field(struct state *s, struct bytes key, uint64
     }
     row->changed &= ~field->bit;
     row->kept &= ~field->bit;
+    state_additions_drop_counter(s, row, field->bit);
     e->pin->quarantine->retry_now = true;
+    bool blind = row->blind || (field->bit & row->map->counter_bits) != 0;
     state_apply_write(s, 0, key, e->type, value_create(buf_bytes(&value)), state_entry_expires_at_ms(e));
     state_row_request_reload(s, row, true);
+    if (blind) {
+        state_row_mark_blind(row);
+    }
     buf_deinit(&value);
     return true;
 }

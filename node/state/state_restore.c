@@ -118,6 +118,27 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
     state_order_list(s, row);
 }
 
+static bool read_additions(struct state *s, struct state_row *row, const Wbsnap__Entry *m)
+{
+    for (size_t i = 0; i < m->n_additions; i++) {
+        const Wbsnap__Addition *a = m->additions[i], *before = i > 0 ? m->additions[i - 1] : NULL;
+        struct sums sums;
+        sums.counters = 0;
+        if (!sums_add_encoded(&sums, pb_bytes(a->sums)) ||
+            ((sums.counters | a->set) & ~row->map->field_bits) != 0 || a->first_sent > s->newest_batch ||
+            a->stored_in > s->last_batch) {
+            return false;
+        }
+        if (before != NULL &&
+            (before->first_sent == 0 ||
+                (a->stored_in != 0 && (before->stored_in == 0 || before->stored_in > a->stored_in)))) {
+            return false;
+        }
+        state_addition_append(s, row, pb_bytes(a->sums), a->first_sent, a->stored_in)->set = a->set;
+    }
+    return true;
+}
+
 /* Add the entry that @m describes. NULL: it is invalid, or its key exists already. */
 static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
 {
@@ -128,7 +149,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
     if (m->past != NULL && m->past->n_lives > ROW_LIVES_MAX) {
         return NULL;
     }
-    if ((m->has_value && m->value.len > LIMIT_VALUE_BYTES) || (!m->has_value && m->has_expires_at_ms)) {
+    if ((m->has_value && m->value.len > LIMIT_EVENT_BYTES) || (!m->has_value && m->has_expires_at_ms)) {
         return NULL;
     }
     struct value *value = m->has_value ? value_create(pb_bytes(m->value)) : NULL;
@@ -143,8 +164,13 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         if (m->past != NULL) {
             read_past(s, e->pin->row, m->past);
         }
-        if (m->needs_reload != 0) {
+        if (m->needs_reload == 3) {
+            state_row_mark_blind(e->pin->row);
+        } else if (m->needs_reload != 0) {
             state_row_request_reload(s, state_entry_row(e), m->needs_reload == 2);
+        }
+        if (!read_additions(s, e->pin->row, m)) {
+            return NULL;
         }
     }
     return e;
@@ -317,6 +343,7 @@ static bool read_flushed(struct state *s, const Wbsnap__Snapshot *m)
             state_flushed_add(s, f->id, f->first_dirty, f->dirty_stamp_ms, f->stamp_ms);
         to->trimmed = f->trimmed;
         to->undone = f->has_undone && f->undone;
+        to->ancestor = f->ancestor;
         if ((to->undone && f->n_retained > 0) || (!to->undone && f->id > s->last_batch)) {
             return false;
         }
@@ -328,7 +355,9 @@ static bool read_flushed(struct state *s, const Wbsnap__Snapshot *m)
             state_retain(s, to, e);
         }
     }
-    return true;
+    state_additions_sort(s);
+    return s->stored_additions == 0 ||
+           list_entry(s->additions.prev, struct state_addition, stored)->stored_in <= id;
 }
 
 /* Could one of the applied log entries have opened the session @id? */

@@ -17,6 +17,7 @@ void state_row_attach(struct state *s, struct state_entry *e)
     e->pin->row = xmalloc(sizeof *e->pin->row);
     *e->pin->row = (struct state_row){.entry = e, .map = maps_find(s->maps, state_entry_key(e))};
     CHECK(e->pin->row->map != NULL);
+    list_init(&e->pin->row->additions);
     list_init(&e->pin->row->reload);
     list_init(&e->pin->row->undone);
     s->bytes += STATE_ROW_BYTES;
@@ -25,6 +26,7 @@ void state_row_attach(struct state *s, struct state_entry *e)
 void state_row_detach(struct state *s, struct state_entry *e)
 {
     if (e->pin->row != NULL) {
+        state_additions_give_up(s, e->pin->row);
         list_remove(&e->pin->row->reload);
         list_remove(&e->pin->row->undone);
         free(e->pin->row);
@@ -42,9 +44,16 @@ static void row_want_reload(struct state *s, struct state_row *row)
 
 void state_row_request_reload(struct state *s, struct state_row *row, bool incomplete)
 {
-    row->needs_reload = true;
-    row->incomplete = incomplete;
-    row_want_reload(s, row);
+    if (!map_appends(row->map)) {
+        row->needs_reload = true;
+        row->incomplete = incomplete;
+        row_want_reload(s, row);
+    }
+}
+
+void state_row_mark_blind(struct state_row *row)
+{
+    row->needs_reload = row->incomplete = row->blind = true;
 }
 
 void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t changed_columns)
@@ -58,9 +67,16 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
         /* Send nothing, and reload the row. The expired value was written before this mapping existed, and
          * never reached the table, so its expiry must not delete the row that the table may have. */
         row->changed = row->batched = 0;
+        state_additions_give_up(s, row);
         state_order_forget(row);
         state_row_request_reload(s, row, true);
         return;
+    }
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        changed_columns |= row->map->counter_bits; /* if the key is written again, its counters are set */
+    }
+    if (map_appends(row->map)) {
+        state_addition_append(s, row, bytes_of(NULL, 0), 0, 0);
     }
     row->changed = changed_columns_join(row->changed, changed_columns);
     state_order_written(s, row, changed_columns);
@@ -83,12 +99,40 @@ void state_apply_row_gone(struct state *s, struct bytes key)
         e->pin->flushed->trimmed++; /* a rewind cannot write these columns again */
     }
     e->pin->row->changed = e->pin->row->batched = e->pin->row->kept = 0;
+    state_additions_give_up(s, e->pin->row);
     state_order_forget(e->pin->row);
+}
+
+/* The counters of @row to which a flush adds. */
+static uint64_t row_summed_counters(const struct state_row *row)
+{
+    struct sums sums;
+    state_row_sums(row, &sums);
+    return sums.counters;
+}
+
+/* The mask with which the value of @e is sent, if the row is no remake. @all: the columns of its table. */
+static uint64_t value_to_send(const struct state_entry *e, uint64_t all)
+{
+    const struct state_row *row = e->pin->row;
+    uint64_t changed_columns = row->batched | row_summed_counters(row);
+    /* If a write followed a delete, the delete is not sent. All columns are sent instead, so that none keeps
+     * its old value. Counters have their bits already, unless the database has the delete. */
+    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0) {
+        changed_columns |= all & ~row->map->counter_bits;
+    }
+    if ((changed_columns & (CHANGED_BARE | CHANGED_MADE)) == CHANGED_BARE) {
+        return (changed_columns & all) | CHANGED_BARE | CHANGED_MADE;
+    }
+    return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
 }
 
 uint64_t state_row_to_send(const struct state_entry *e)
 {
     const struct map *map = e->pin->row->map;
+    if (map_appends(map)) {
+        return state_row_has_due_addition(e->pin->row) ? CHANGED_MADE : 0;
+    }
     uint64_t changed_columns = e->pin->row->batched;
     uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
     bool deleted = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
@@ -96,12 +140,7 @@ uint64_t state_row_to_send(const struct state_entry *e)
         return all | CHANGED_MADE | CHANGED_DELETED;
     }
     if (e->has_value) {
-        /* If a write followed a delete, the delete is not sent. All columns are sent instead, so that none
-         * keeps its old value. */
-        if (deleted) {
-            changed_columns |= all;
-        }
-        return changed_columns & (all | CHANGED_MADE | CHANGED_NEW);
+        return value_to_send(e, all);
     }
     if (!deleted) {
         return 0; /* others have deleted the row, or the delete is older than the mapping */
@@ -147,6 +186,9 @@ static const char *row_refusal(const struct state_entry *e, uint64_t changed_col
     if (e->has_value && (e->pin->row->batched & CHANGED_REFUSED) != 0) {
         return "it meant another row, or has a field of reads; drop it from the quarantine";
     }
+    if (e->has_value && (row_summed_counters(e->pin->row) & ~e->pin->row->map->counter_bits) != 0) {
+        return "it adds to a column that is no longer in adds; put the column back, or set the field";
+    }
     if ((e->pin->row->batched & CHANGED_UNCHECKED) != 0) {
         return state_row_misfit(e);
     }
@@ -160,6 +202,10 @@ static void row_begin_flush(struct state *s, struct state_entry *e)
     const Wbmap__Map *def = e->pin->row->map->def;
     e->pin->row->batched = e->pin->row->changed;
     e->pin->row->changed = 0;
+    if (state_row_is_remake(e->pin->row) && (e->pin->row->batched & CHANGED_NEW) == 0) {
+        e->pin->row->batched |= e->pin->row->map->counter_bits; /* the row is made from the copy */
+    }
+    state_additions_close(s, e->pin->row);
     uint64_t changed_columns = state_row_to_send(e);
     state_order_begun(s, e->pin->row, changed_columns);
     if (changed_columns == 0) {
@@ -193,12 +239,17 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
 {
     /* A new row that was deleted before its flush has left nothing that a rewind could undo. */
     bool sent = (row->batched & CHANGED_NEW) == 0 || (row->past.flags & PAST_STORING) != 0;
+    /* A rewind would write the kept columns from the copy. While a key is busy, its copy must therefore
+     * follow what others write to them, even if it is blind. */
+    bool keeps_others = (row->kept & ~row->batched) != 0;
     state_order_flushed(s, row);
+    state_additions_store(s, row);
     if (sent) {
-        row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW);
+        row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
+                                        CHANGED_BARE | row->map->counter_bits);
     }
     row->batched = 0;
-    if (!exact) {
+    if (!exact && (!row->blind || keeps_others) && !map_appends(row->map)) {
         /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
          * be usable; the leader merges the loaded row into its copy. */
         if (!state_entry_queued(row->entry)) {
@@ -235,6 +286,7 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
     }
     if (value != NULL && !e->has_value) {
         e->pin->row->kept = 0; /* the row exists again, so a rewind must not repeat our delete */
+        state_additions_give_up(s, e->pin->row);
         state_order_forget(e->pin->row);
     }
     uint8_t type = value != NULL ? map_value_type(e->pin->row->map) : e->type;

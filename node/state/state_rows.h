@@ -37,12 +37,16 @@ struct state_row {
     struct state_entry *entry;
     const struct map *map; /* of state.maps */
     /* Masks of changed columns: */
-    uint64_t changed;   /* of the writes that are in no batch yet */
-    uint64_t batched;   /* of the writes in its batch in flight */
-    uint64_t kept;      /* of the flushed writes that a rewind would have to repeat */
-    bool needs_reload;  /* the copy may differ from the row, and must be loaded before it is used */
-    bool incomplete;    /* with needs_reload: the copy may even lack fields that the row has */
-    struct list reload; /* local: in state.reloads, or empty */
+    uint64_t changed;  /* of the writes that are in no batch yet */
+    uint64_t batched;  /* of the writes in its batch in flight */
+    uint64_t kept;     /* of the flushed writes that a rewind would have to repeat */
+    bool needs_reload; /* the copy may differ from the row, and must be loaded before it is used */
+    bool incomplete;   /* with needs_reload: the copy may even lack fields that the row has */
+    /* With incomplete: the row was added to without being known, so even the counters of the copy are wrong.
+     * The row is loaded only if a client reads it, or a rewind would write its old fields. */
+    bool blind;
+    struct list additions; /* of state_addition.link */
+    struct list reload;    /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
     struct row_past past;
 };
@@ -54,6 +58,17 @@ bool state_row_is_remake(const struct state_row *row);
 static inline bool state_entry_needs_reload(const struct state_entry *e)
 {
     return state_entry_row(e) != NULL && state_entry_row(e)->needs_reload;
+}
+
+/* Is @e (may be NULL) a blind copy? */
+static inline bool state_entry_blind(const struct state_entry *e)
+{
+    return e != NULL && state_entry_row(e) != NULL && state_entry_row(e)->blind;
+}
+/* Is @e an event, which no client can read and which is never loaded? */
+static inline bool state_entry_is_event(const struct state_entry *e)
+{
+    return state_entry_row(e) != NULL && map_appends(state_entry_row(e)->map);
 }
 
 /* Replace the mappings, and convert dirty and retained entries. The reference to @maps passes to the state.

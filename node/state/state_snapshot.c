@@ -84,6 +84,21 @@ static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES
     return bytes_of(out, (size_t)(at - out));
 }
 
+static size_t size_addition(const struct state_addition *a)
+{
+    return 3 + varint_size(a->first_sent) + varint_size(a->stored_in) + varint_size(a->set) +
+           size_field_message(a->len);
+}
+
+static uint8_t *put_addition(uint8_t *at, const struct state_addition *a)
+{
+    at = varint_write(put_tag(at, 14, 2), size_addition(a));
+    at = put_field_varint(at, 1, a->first_sent);
+    at = put_field_varint(at, 2, a->stored_in);
+    at = put_field_varint(at, 3, a->set);
+    return put_field_bytes(at, 4, state_addition_sums(a));
+}
+
 static size_t size_row(const struct state_row *row)
 {
     if (row == NULL) {
@@ -91,8 +106,12 @@ static size_t size_row(const struct state_row *row)
     }
     uint8_t room[PAST_BYTES_MAX];
     struct bytes past = encode_past(&row->past, room);
-    return 5 + varint_size(row->changed) + varint_size(row->batched) + varint_size(row->kept) +
-           (past.len > 0 ? size_field_bytes(past) : 0);
+    size_t size = 5 + varint_size(row->changed) + varint_size(row->batched) + varint_size(row->kept) +
+                  (past.len > 0 ? size_field_bytes(past) : 0);
+    list_for_each (link, tmp, &row->additions) {
+        size += size_field_message(size_addition(list_entry(link, struct state_addition, link)));
+    }
+    return size;
 }
 
 static uint8_t *put_row(uint8_t *at, const struct state_row *row)
@@ -103,11 +122,14 @@ static uint8_t *put_row(uint8_t *at, const struct state_row *row)
     at = put_field_varint(at, 9, row->changed);
     at = put_field_varint(at, 10, row->batched);
     at = put_field_varint(at, 11, row->kept);
-    at = put_field_varint(at, 12, (unsigned)row->needs_reload + row->incomplete);
+    at = put_field_varint(at, 12, (unsigned)row->needs_reload + row->incomplete + row->blind);
     uint8_t room[PAST_BYTES_MAX];
     struct bytes past = encode_past(&row->past, room);
     if (past.len > 0) {
         at = put_field_bytes(at, 13, past);
+    }
+    list_for_each (link, tmp, &row->additions) {
+        at = put_addition(at, list_entry(link, struct state_addition, link));
     }
     return at;
 }
@@ -388,7 +410,7 @@ static void put_aside(const struct state_aside *a, struct snapshot_draft *draft)
 static void put_flushed(const struct retained_batch *f, struct snapshot_draft *draft)
 {
     size_t size = 1 + varint_size(f->id) + 1 + varint_size(f->first_dirty) + 9 + 9 + 1 +
-                  varint_size(f->trimmed) + (f->undone ? 2 : 0);
+                  varint_size(f->trimmed) + (f->undone ? 2 : 0) + (f->ancestor ? 2 : 0);
     list_for_each (link, tmp, &f->places) {
         state_entry_fetch_ahead(state_retained_entry(link));
         size += size_field_message(size_retained(state_retained_entry(link)));
@@ -416,6 +438,9 @@ static void put_flushed(const struct retained_batch *f, struct snapshot_draft *d
     }
     if (f->undone) {
         at = put_field_varint(at, 7, 1);
+    }
+    if (f->ancestor) {
+        at = put_field_varint(at, 8, 1);
     }
     snapshot_commit(draft->out, at);
 }
@@ -560,7 +585,7 @@ uint64_t state_hash(const struct state *s)
 static bool state_is_within(const struct state *s, uint64_t elements_max, uint64_t bytes_max)
 {
     uint64_t elements = state_unflushed_entries(s) + s->quarantined + s->flushed_count + s->retained +
-                        s->sessions.count + s->sessions.result_count;
+                        s->stored_additions + s->sessions.count + s->sessions.result_count;
     return elements <= elements_max && s->dirty_bytes + s->retained_bytes + s->sessions.bytes <= bytes_max;
 }
 

@@ -457,7 +457,8 @@ static void rule_rows(const struct survey *s, struct problems *out)
         buf_printf(&f.problem->title, "PostgreSQL has lost up to %s, %s ago", phrase_count(f.lost, "row").s,
             phrase_duration(f.first->status->lost_ms).s);
         buf_printf(&f.problem->text,
-            "It went further back in time than keys were retained. Memory may still have some of them.");
+            "It went further back in time than keys were retained; memory may still have some of them. Or "
+            "increments were given up: see docs/counters.md.");
         buf_printf(
             &f.problem->todo, "Run `wbclient verify --repair` soon, then `wbclient flush acknowledge-loss`.");
     }
@@ -498,6 +499,53 @@ static void rule_mappings(const struct survey *s, struct problems *out)
     }
 }
 
+static bool replica_reports_increments(const Wbrpc__GroupStatus *g, const struct map *map, const char *field)
+{
+    for (size_t i = 0; i < g->n_incremented; i++) {
+        if (g->incremented[i]->map == map->def->id && word_is(g->incremented[i]->field, field)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Ask all replicas, because one that has led earlier may have seen the increments. */
+static bool field_is_incremented(const struct survey *s, const struct map *map, const char *field)
+{
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__StatusReply *status = s->in->nodes[i].status;
+        for (size_t k = 0; status != NULL && k < status->n_groups; k++) {
+            if (replica_reports_increments(status->groups[k], map, field)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void rule_increments(const struct survey *s, const struct map *map, struct problems *out)
+{
+    struct problem *p = NULL;
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        const Wbmap__Field *field = map->fields[i].def;
+        if (field->adds || !field_is_incremented(s, map, field->name)) {
+            continue;
+        }
+        if (p == NULL) {
+            p = problem_add(out, PROBLEM_NOT_IN_ADDS, s, 0);
+            buf_printf(&p->title, "clients increment a column that is not in adds");
+            buf_printf(&p->text, "The flush writes the cached number, over what others have added in SQL.");
+            buf_printf(&p->quote, "%s to %s: ", map->def->pattern, map->def->sql_table);
+            buf_printf(&p->todo,
+                "Call `wb.map` again, with the column in `adds` and with `replaces => true`: "
+                "see docs/counters.md.");
+        } else {
+            buf_printf(&p->quote, ", ");
+        }
+        problem_quote(p, PROBLEM_FOR_READERS_OF_ALL_ROWS, field->name);
+    }
+}
+
 void group_rules_apply(const struct survey *s, struct problems *out)
 {
     rule_leaders(s, out);
@@ -509,4 +557,7 @@ void group_rules_apply(const struct survey *s, struct problems *out)
     rule_database_unreachable(s, out);
     rule_rows(s, out);
     rule_mappings(s, out);
+    for (uint32_t i = 0; i < maps_count(s->in->maps); i++) {
+        rule_increments(s, &s->in->maps->all[i], out);
+    }
 }

@@ -214,9 +214,19 @@ static bool is_unprotected(const struct survey *s, const Wbrpc__StatusReply *sta
     return status->unprotected;
 }
 
+bool problem_maps_need_watch(const struct maps *maps)
+{
+    for (uint32_t i = 0; i < maps_count(maps); i++) {
+        if (!map_appends(&maps->all[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_lost_watch(const struct survey *s, const Wbrpc__StatusReply *status)
 {
-    return maps_count(s->in->maps) > 0 && status->watch && !status->tables_watched &&
+    return problem_maps_need_watch(s->in->maps) && status->watch && !status->tables_watched &&
            !group_rules_see_outage(s);
 }
 
@@ -224,7 +234,7 @@ static bool has_lost_watch(const struct survey *s, const Wbrpc__StatusReply *sta
  * not watch. During an outage of PostgreSQL that proves nothing, so such a node is then skipped. */
 static bool has_no_watch(const struct survey *s, const Wbrpc__StatusReply *status)
 {
-    return maps_count(s->in->maps) > 0 && !status->watch && !status->tables_watched &&
+    return problem_maps_need_watch(s->in->maps) && !status->watch && !status->tables_watched &&
            (status->has_watch || !group_rules_see_outage(s));
 }
 

@@ -50,7 +50,8 @@
     X(TWO_VOTERS, "two-voters", NOTE)                                                                        \
     X(NODE_CHANGE, "node-change", NOTE)                                                                      \
     X(UPGRADE, "upgrade", NOTE)                                                                              \
-    X(UNWATCHED, "unwatched", NOTE)
+    X(UNWATCHED, "unwatched", NOTE)                                                                          \
+    X(NOT_IN_ADDS, "not-in-adds", NOTE)
 
 enum problem_kind {
 #define X(name, word, severity) PROBLEM_##name,
@@ -109,6 +110,8 @@ enum problem_severity problem_severity(enum problem_kind kind);
 /* "critical", "warning", "note" */
 const char *problem_severity_name(enum problem_kind kind);
 
+/* Is any of @maps (may be NULL) read, so that changes by others matter? Events are never read. */
+bool problem_maps_need_watch(const struct maps *maps);
 /* What to do about a flush error of @class; "" for an unknown class. */
 const char *problem_flush_advice(const char *class);
 /* Turn a GroupStatus.change_waits_for into the words that follow "node N", such as "is catching up". Returns

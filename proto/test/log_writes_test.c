@@ -64,6 +64,14 @@ static void make(struct sample *s, uint32_t seed)
         if (w->has_change) {
             w->change = pb_borrow(bytes_of(s->content, next(&x) % BYTES_MAX));
         }
+        w->has_changed_columns = next(&x) % 4 == 0;
+        w->changed_columns = w->has_changed_columns ? number(&x) : 0;
+        w->has_sums = next(&x) % 4 == 0;
+        if (w->has_sums) {
+            w->sums = pb_borrow(bytes_of(s->content, next(&x) % 200));
+        }
+        w->has_blind = next(&x) % 4 == 0;
+        w->blind = w->has_blind && next(&x) % 4 != 0;
     }
     s->writes.n_outcomes = next(&x) % OUTCOMES_MAX;
     s->writes.outcomes = s->outcome_list;

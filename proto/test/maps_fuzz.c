@@ -7,6 +7,7 @@
 #include "proto/base/check.h"
 #include "proto/fields.h"
 #include "proto/limits.h"
+#include "proto/slot.h"
 #include "proto/test/maps_test_draft.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -36,11 +37,33 @@ static void check_key(const struct map *map, struct bytes key)
     buf_deinit(&joined);
 }
 
+/* An event has the slot of its stream, and a stream finds its events again, unless it has stray braces. */
+static void check_events(const struct map *map, struct bytes key)
+{
+    struct bytes stream, again, parts[MAP_KEY_FIELDS_MAX];
+    uint64_t stamp_ms;
+    uint8_t room[LIMIT_KEY_BYTES];
+    if (map_split_event_key(map, key, &stream, &stamp_ms)) {
+        CHECK(slot_of(key) == slot_of(stream) && map_split_key(map, stream, parts));
+        return;
+    }
+    check_key(map, key);
+    struct bytes event = map_join_event_key(key, bytes_from_text("12-34"), room);
+    CHECK(event.data != NULL || key.len > MAP_STREAM_BYTES_MAX);
+    if (event.data != NULL && memchr(key.data, '{', key.len) == NULL &&
+        memchr(key.data, '}', key.len) == NULL) {
+        CHECK(
+            map_split_event_key(map, event, &again, &stamp_ms) && stamp_ms == 12 && bytes_equal(again, key));
+    }
+}
+
 static void check_encoded(struct bytes encoded, struct bytes key)
 {
     struct maps *maps = maps_decode(encoded);
     const struct map *map = maps_find(maps, key);
-    if (map != NULL) {
+    if (map_appends(map)) {
+        check_events(map, key);
+    } else if (map != NULL) {
         check_key(map, key);
     }
     maps_unref(maps);
@@ -54,10 +77,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (size < HEADER_BYTES) {
         return 0;
     }
-    unsigned keys = 1 + data[0] % (unsigned)KEYS_MAX;
-    bool is_string = data[0] >= 128;
+    bool is_string = data[0] >= 128, appends = data[0] / 64 == 1;
+    unsigned keys = appends ? data[0] % (KEYS_MAX + 1U) : 1 + data[0] % (unsigned)KEYS_MAX;
     draft_init(&d, keys, 1, is_string ? 0 : 2);
     d.map.is_string = is_string;
+    d.map.has_appends = d.map.appends = appends;
     for (size_t i = 0; i < keys; i++) {
         d.fields[i].key_type = (Wbmap__Field__KeyType)(data[3 + 3 * i] % 14);
         d.fields[i].has_typmod = data[3 + 3 * i] >= 14;

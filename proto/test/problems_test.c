@@ -346,6 +346,36 @@ TEST(mappings_are_broken_or_unwatched)
     expect_everywhere("broken-mapping, database-away, unwatched 3", "*user:<id> to users: no column*");
 }
 
+TEST(a_table_of_events_needs_no_watch)
+{
+    begin(3);
+    w.def = (Wbmap__Map){.appends = true};
+    w.maps.n = 1;
+    first->watch = w.nodes[2].status.has_watch = 1;
+    expect_everywhere("", NULL);
+}
+
+TEST(increments_that_any_replica_has_seen_are_advised_until_the_field_is_in_adds)
+{
+    begin(3);
+    static Wbmap__Field defs[] = {{.name = TEXT("likes")}, {.name = TEXT("size")}, {.name = TEXT("visits")}};
+    static struct map_field fields[] = {{.def = &defs[0]}, {.def = &defs[1]}, {.def = &defs[2]}};
+    w.def = (Wbmap__Map){.id = 7, .pattern = TEXT("page:<id>"), .sql_table = TEXT("page")};
+    w.map = (struct map){.def = &w.def, .fields = fields, .n_fields = 3};
+    w.maps.n = 1;
+    static Wbrpc__IncrementedField seen[] = {{.map = 7, .field = TEXT("visits")},
+        {.map = 7, .field = TEXT("likes")}, {.map = 8, .field = TEXT("size")}};
+    static Wbrpc__IncrementedField *list[] = {&seen[0], &seen[1], &seen[2]};
+    for (unsigned id = 1; id <= 3; id++) {
+        w.nodes[id].status.watch = w.nodes[id].status.tables_watched = 1;
+        w.nodes[id].groups[1].incremented = list;
+        w.nodes[id].groups[1].n_incremented = id;
+    }
+    expect_everywhere("not-in-adds", "*|page:<id> to page: likes, visits|*`adds`*");
+    defs[0].adds = defs[2].adds = true;
+    expect_everywhere("", NULL);
+}
+
 TEST(words_from_outside_are_only_in_quotes_with_their_readers)
 {
     begin(3);

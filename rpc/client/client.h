@@ -3,7 +3,7 @@
  *   wbcache.c             opening and closing a handle, error messages
  *   wbcache_settings.c    the settings of wbcache_open_with
  *   wbcache_op.c          operations on one key, blocking and pipelined
- *   wbcache_hash.c        operations on hashes
+ *   wbcache_hash.c        operations with fields: on hashes, counters and events
  *   wbcache_many.c        mget, mset, mdel: calls split by group
  *   wbcache_wait.c        flush and wait
  *   wbcache_scan.c        scans
@@ -380,9 +380,14 @@ int client_need_topology(struct wbcache *cache, uint64_t deadline_ms);
 
 /* ---- wbcache_hash.c ---- */
 
+static inline bool client_op_is_row_write(enum wbcache_op_kind kind)
+{
+    return kind == WBCACHE_OP_ADD || kind == WBCACHE_OP_APPEND_ROW;
+}
+/* The two row writes count as operations on hashes. */
 static inline bool client_op_is_on_hash(enum wbcache_op_kind kind)
 {
-    return kind >= WBCACHE_OP_HGET && kind <= WBCACHE_OP_HINCR;
+    return kind >= WBCACHE_OP_HGET && kind <= WBCACHE_OP_APPEND_ROW;
 }
 /* Check that the @n @fields suit @op, which need not be an operation on a hash. */
 int client_check_fields(struct wbcache *cache, const char *what, const struct wbcache_op *op,

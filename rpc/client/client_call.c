@@ -436,6 +436,7 @@ static void call_follow_redirect(
     struct wbcache *cache, struct call *call, const Wbrpc__Response *response, uint64_t now_ms)
 {
     uint32_t group = client_call_group(cache, call);
+    call->stale = false; /* a follower redirects a stale read if only the leader can load the row */
     int leader = CLUSTER_MAP_NO_NODE;
     if (response->leader != NULL && response->leader[0] != '\0') {
         leader = cluster_map_redirect(&cache->map, group, response->leader);
@@ -561,13 +562,49 @@ static bool call_keep_replicated(struct call *call, Wbrpc__Response *response)
     return true;
 }
 
-/* A node that is too old for hashes answers INVALID without asking the group. Such an answer says nothing
- * about an earlier attempt, which a newer leader may have executed, so it counts as UNKNOWN. */
-static uint32_t call_status_to_judge(const struct call *call, const Wbrpc__Response *response)
+/* May @response come from a node that is too old for the operation of @call? Such a node does not ask the
+ * group. It answers INVALID or, if it has users, that the user lacks a right that has no name. */
+static bool call_was_not_understood(const struct call *call, const Wbrpc__Response *response)
 {
-    bool not_understood =
-        response->status == STATUS_INVALID && !response->has_group && client_op_is_on_hash(call->op);
-    return not_understood && call->perhaps_done ? STATUS_UNKNOWN : response->status;
+    if (response->has_group || !client_op_is_on_hash(call->op)) {
+        return false;
+    }
+    return response->status == STATUS_INVALID ||
+           (response->status == STATUS_NO_PERMISSION && response->message != NULL &&
+               strstr(response->message, " lacks the right for this") != NULL);
+}
+
+/* Act on @response, the answer to @call. Returns true if the call has taken ownership of @response. */
+static bool call_handle_answer(
+    struct wbcache *cache, struct call *call, Wbrpc__Response *response, uint64_t now_ms)
+{
+    bool too_old = call_was_not_understood(call, response);
+    if (too_old && !call->perhaps_done && client_op_is_row_write(call->op)) {
+        char why[CLIENT_MESSAGE_BYTES];
+        snprintf(why, sizeof why, "the node %.110s is too old for this operation: upgrade the cluster",
+            cache->map.nodes[call->conn->node].address);
+        client_call_finish(cache, call, WBCACHE_INVALID, why);
+        return false;
+    }
+    /* The answer of an old node says nothing about an earlier attempt, which a newer leader may have
+     * executed. */
+    struct call_verdict verdict = call_judge_answer(
+        call_traits_of(call), too_old && call->perhaps_done ? STATUS_UNKNOWN : response->status);
+    call->perhaps_done = call->perhaps_done || verdict.perhaps_done;
+    bool kept = false;
+    if (call->kind == CALL_TOPOLOGY) {
+        call_topology_answered(cache, call, verdict.code, response, now_ms);
+    } else if (verdict.next == CALL_NEXT_REPORT) {
+        kept = call_complete(cache, call, verdict.code, response);
+    } else if (verdict.next == CALL_NEXT_REDIRECT && call->node == CLUSTER_MAP_NO_NODE) {
+        call_follow_redirect(cache, call, response, now_ms);
+    } else if (verdict.next == CALL_NEXT_RENUMBER) {
+        call_retry_in_new_session(cache, call, verdict.code, response, now_ms);
+    } else {
+        kept = call_keep_replicated(call, response);
+        call_retry_after_pause(cache, call, verdict.code, response, now_ms);
+    }
+    return kept;
 }
 
 enum client_frame client_call_answered(
@@ -593,21 +630,7 @@ enum client_frame client_call_answered(
         call = call_by_id(cache, response->id);
     }
     if (call != NULL && call->conn == conn) {
-        struct call_verdict verdict =
-            call_judge_answer(call_traits_of(call), call_status_to_judge(call, response));
-        call->perhaps_done = call->perhaps_done || verdict.perhaps_done;
-        if (call->kind == CALL_TOPOLOGY) {
-            call_topology_answered(cache, call, verdict.code, response, now_ms);
-        } else if (verdict.next == CALL_NEXT_REPORT) {
-            kept = call_complete(cache, call, verdict.code, response);
-        } else if (verdict.next == CALL_NEXT_REDIRECT && call->node == CLUSTER_MAP_NO_NODE) {
-            call_follow_redirect(cache, call, response, now_ms);
-        } else if (verdict.next == CALL_NEXT_RENUMBER) {
-            call_retry_in_new_session(cache, call, verdict.code, response, now_ms);
-        } else {
-            kept = call_keep_replicated(call, response);
-            call_retry_after_pause(cache, call, verdict.code, response, now_ms);
-        }
+        kept = call_handle_answer(cache, call, response, now_ms);
     }
     if (!kept) {
         wbrpc__response__free_unpacked(response, NULL);

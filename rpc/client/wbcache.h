@@ -215,6 +215,9 @@ enum wbcache_op_kind {
     WBCACHE_OP_HREPLACE,
     WBCACHE_OP_HDEL,
     WBCACHE_OP_HINCR,
+    /* On counters and events of mapped tables: see wbcache_do_fields. */
+    WBCACHE_OP_ADD,
+    WBCACHE_OP_APPEND_ROW,
 };
 /* A write with a condition happens only if the condition holds; otherwise the result is CONDITION_FAILED. */
 enum wbcache_condition {
@@ -259,7 +262,8 @@ struct wbcache_op {
 /* The result of an operation. */
 struct wbcache_result {
     int code;
-    /* Reads and CONDITION_FAILED: the key exists. Del and expire: the key existed. Other writes: true. */
+    /* Reads and CONDITION_FAILED: the key exists. Del and expire: the key existed. Add: see
+     * wbcache_do_fields. Other writes: true. */
     bool found;
     const void *value; /* get, return_old: NULL if there is none; valid until the next call on this handle */
     size_t value_len;
@@ -318,15 +322,38 @@ WBCACHE_API int wbcache_hincr(struct wbcache *cache, const void *key, size_t key
  *   HREPLACE   some     number: how many fields. They replace the whole value and its expiry, as a set does
  *   HDEL       some     number: how many fields existed. If none did, index is 0 and the version is unchanged
  *   HINCR      one      number: the sum with `delta`
+ *   ADD        some     found: false if the row is known to be missing, and may not be created
+ *   APPEND_ROW some     value: the event's id, also with NOT_FLUSHED and QUARANTINED
  *
- * In @op, reads may set `stale`. Writes may set `level`, a condition on the key and, except for HDEL, an
- * expiry. */
+ * In @op, reads may set `stale`, and writes `level`. The four writes of hashes may set a condition on the key
+ * and, except for HDEL, an expiry. */
 WBCACHE_API int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n, struct wbcache_result *result);
 /* Get the next field from the @result of an HGETALL; @field points into the result's value. Begin with *@at
  * set to 0. Returns false after the last field. */
 WBCACHE_API bool wbcache_next_field(
     const struct wbcache_result *result, size_t *at, struct wbcache_field *field);
+
+/* ---- Counters and events of mapped tables (docs/counters.md, docs/events.md) ----
+ *
+ * An acknowledged call reaches PostgreSQL exactly once, however often the library has sent it. If you repeat
+ * a call yourself after UNKNOWN, it may count twice. Values are the texts of their columns. The calls return
+ * INVALID if the key's mapping does not allow the write, or if the node is too old. To wait for PostgreSQL,
+ * use wbcache_do_fields; to pipeline, use wbcache_send_fields. */
+
+/* Add to the counters of the row @key, and set its other fields, atomically. A counter is a field of `adds`;
+ * its value here is a decimal number, such as "1" or "-0.25". The row is not read, unless its mapping has
+ * `expires`, so the call works while PostgreSQL is away. A missing row is inserted if the mapping creates
+ * rows. @version may be NULL. */
+WBCACHE_API int wbcache_add(struct wbcache *cache, const void *key, size_t key_len,
+    const struct wbcache_field *fields, size_t n, uint64_t *version);
+
+enum { WBCACHE_EVENT_ID_BYTES = 42 };
+/* Append one row with @n @fields to the table of the stream @key, whose mapping has `appends`. The values
+ * have at most 1 MiB together. @id is NULL, or has room for WBCACHE_EVENT_ID_BYTES and gets the event's id,
+ * such as "1798236000123-4000001", with a 0 byte. */
+WBCACHE_API int wbcache_append_row(struct wbcache *cache, const void *key, size_t key_len,
+    const struct wbcache_field *fields, size_t n, char *id);
 
 /* ---- Scanning keys ---- */
 
@@ -502,6 +529,9 @@ struct wbcache_group_details {
     const char *change_waits_for;
     uint64_t change_node; /* the node that change_waits_for is about, or 0 */
     uint64_t set_aside;   /* dirty keys that wait, mostly because others have locked their rows */
+    /* For how long flushed rows are to be retained, and how much of that time fits into the retention's bytes
+     * at the present rate of writes. Older nodes report both as 0. */
+    uint64_t retention_ms, retention_covers_ms;
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the
@@ -599,6 +629,11 @@ WBCACHE_API int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_qu
 /* Get one row with its value. NOT_FOUND: the key is not in quarantine. */
 WBCACHE_API int wbcache_quarantine_get(
     struct wbcache *cache, const void *key, size_t key_len, struct wbcache_quarantined *row);
+/* What waits to be added to the counters of @row, which the last call on @cache has returned: a list of
+ * fields, each with a counter's name and its sum in decimal. *@len is 0 if nothing waits. To read the list,
+ * make it the value of a wbcache_result for wbcache_next_field. It is valid as long as @row. */
+WBCACHE_API const void *wbcache_quarantined_sums(
+    const struct wbcache *cache, const struct wbcache_quarantined *row, size_t *len);
 /* Write these keys to PostgreSQL again at the next opportunity; with @n 0, all keys in quarantine. Does not
  * wait for the result. *@count (may be NULL) gets how many of the keys are in quarantine. Without this call
  * the rows are retried too, but with growing pauses. */

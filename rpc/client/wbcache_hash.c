@@ -1,5 +1,5 @@
-/* libwbcache: operations on hashes, built on wbcache_op.c. Fields are sent in the encoding of
- * proto/fields.h. */
+/* libwbcache: operations on hashes, counters and events, built on wbcache_op.c. Fields are sent in the
+ * encoding of proto/fields.h. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +11,8 @@
 
 static struct bytes field_value_sent(const struct wbcache_op *op, const struct wbcache_field *field)
 {
-    bool sets = op->kind == WBCACHE_OP_HSET || op->kind == WBCACHE_OP_HREPLACE;
+    bool sets =
+        op->kind == WBCACHE_OP_HSET || op->kind == WBCACHE_OP_HREPLACE || client_op_is_row_write(op->kind);
     return sets ? bytes_of(field->value, field->value_len) : bytes_of(NULL, 0);
 }
 
@@ -32,6 +33,12 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
     if (op->return_old) {
         return client_fail(cache, WBCACHE_INVALID, "%s: return_old is for strings only", what);
     }
+    if (client_op_is_row_write(op->kind) &&
+        (op->condition != WBCACHE_IF_ANY || op->expire_after_ms != 0 || op->expire_at_ms != 0)) {
+        return client_fail(cache, WBCACHE_INVALID, "%s: it takes no condition and no expiry", what);
+    }
+    bool event = op->kind == WBCACHE_OP_APPEND_ROW;
+    size_t bytes_max = event ? LIMIT_EVENT_BYTES : LIMIT_VALUE_BYTES;
     /* `bytes` is a lower bound of the encoded size. That suffices to keep the request within a frame; the
      * node checks the exact size. */
     size_t bytes = 0;
@@ -43,9 +50,9 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
                 return client_fail(
                     cache, WBCACHE_INVALID, "%s: field %zu has a length, but no bytes", what, i);
             }
-            if (parts[k].len >= LIMIT_VALUE_BYTES - bytes) {
-                return client_fail(
-                    cache, WBCACHE_TOO_BIG, "%s: the fields of a hash have at most 1 MiB", what);
+            if (parts[k].len >= bytes_max - bytes) {
+                return client_fail(cache, WBCACHE_TOO_BIG, "%s: %s have at most 1 MiB", what,
+                    event ? "the values of an event" : "the fields of a hash");
             }
             bytes += parts[k].len + 1;
         }
@@ -78,6 +85,15 @@ static void hash_pack_write(struct buf *body, const struct wbcache_op *op, struc
     request_body(body, cases[op->kind], &msg.base);
 }
 
+static void hash_pack_row_write(struct buf *body, const struct wbcache_op *op, struct bytes list)
+{
+    Wbrpc__RowWrite msg = WBRPC__ROW_WRITE__INIT;
+    msg.key = pb_borrow(bytes_of(op->key, op->key_len));
+    msg.fields = pb_borrow(list);
+    request_body(
+        body, op->kind == WBCACHE_OP_ADD ? WBRPC__REQUEST__OP_ADD : WBRPC__REQUEST__OP_APPEND_ROW, &msg.base);
+}
+
 void client_pack_hash_op(
     struct buf *body, const struct wbcache_op *op, const struct wbcache_field *fields, size_t n)
 {
@@ -97,7 +113,11 @@ void client_pack_hash_op(
         fields_add(&list, bytes_of(fields[i].name, fields[i].name_len), field_value_sent(op, &fields[i]));
     }
     fields_end(&list, (uint32_t)n);
-    hash_pack_write(body, op, buf_bytes(&list));
+    if (client_op_is_row_write(op->kind)) {
+        hash_pack_row_write(body, op, buf_bytes(&list));
+    } else {
+        hash_pack_write(body, op, buf_bytes(&list));
+    }
     if (list.failed) {
         body->failed = true;
     }
@@ -211,4 +231,28 @@ int wbcache_hincr(struct wbcache *cache, const void *key, size_t key_len, const 
         }
     }
     return result.code;
+}
+
+/* ---- Counters and events ---- */
+
+int wbcache_add(struct wbcache *cache, const void *key, size_t key_len, const struct wbcache_field *fields,
+    size_t n, uint64_t *version)
+{
+    struct wbcache_op op = {.kind = WBCACHE_OP_ADD, .key = key, .key_len = key_len};
+    return hash_run_counted(cache, &op, fields, n, NULL, version);
+}
+
+int wbcache_append_row(struct wbcache *cache, const void *key, size_t key_len,
+    const struct wbcache_field *fields, size_t n, char *id)
+{
+    struct wbcache_result result;
+    struct wbcache_op op = {.kind = WBCACHE_OP_APPEND_ROW, .key = key, .key_len = key_len};
+    if (wbcache_do_fields(cache, &op, fields, n, &result) != WBCACHE_OK || id == NULL) {
+        return result.code;
+    }
+    if (result.value == NULL || result.value_len >= WBCACHE_EVENT_ID_BYTES) {
+        return client_fail(cache, WBCACHE_UNKNOWN, "append_row: the node's answer has no valid id");
+    }
+    hash_copy_text(&id, result.value, result.value_len);
+    return WBCACHE_OK;
 }

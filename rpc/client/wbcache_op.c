@@ -23,6 +23,8 @@ static const char *const names[] = {
     [WBCACHE_OP_HREPLACE] = "hreplace",
     [WBCACHE_OP_HDEL] = "hdel",
     [WBCACHE_OP_HINCR] = "hincr",
+    [WBCACHE_OP_ADD] = "add",
+    [WBCACHE_OP_APPEND_ROW] = "append_row",
 };
 enum { OPS = sizeof names / sizeof names[0] };
 

@@ -108,6 +108,30 @@ int wbcache_quarantine_get(
     return WBCACHE_OK;
 }
 
+/* Find @row in @response, the answer to a request for the quarantine or for a key's status. May be NULL. */
+static const Wbrpc__QuarantinedKey *quarantine_find_row(
+    const Wbrpc__Response *response, const struct wbcache_quarantined *row)
+{
+    if (response->n_key_states == 1) {
+        return response->key_states[0]->quarantined;
+    }
+    for (size_t i = 0; response->quarantine != NULL && i < response->quarantine->n_keys; i++) {
+        if (bytes_equal(pb_bytes(response->quarantine->keys[i]->key), bytes_of(row->key, row->key_len))) {
+            return response->quarantine->keys[i];
+        }
+    }
+    return NULL;
+}
+
+const void *wbcache_quarantined_sums(
+    const struct wbcache *cache, const struct wbcache_quarantined *row, size_t *len)
+{
+    const Wbrpc__Response *response = cache->shown != NULL ? cache->shown->response : NULL;
+    const Wbrpc__QuarantinedKey *from = response != NULL ? quarantine_find_row(response, row) : NULL;
+    *len = from != NULL ? from->sums.len : 0;
+    return from != NULL ? from->sums.data : NULL;
+}
+
 /* ---- Retry and drop ---- */
 
 static int quarantine_act(

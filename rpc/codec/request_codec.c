@@ -127,6 +127,8 @@ static enum status request_check_content(const struct field *f, bool *operation)
     case WBRPC__REQUEST__OP_HREPLACE:
     case WBRPC__REQUEST__OP_HDEL:
     case WBRPC__REQUEST__OP_HINCR:
+    case WBRPC__REQUEST__OP_ADD:
+    case WBRPC__REQUEST__OP_APPEND_ROW:
     case WBRPC__REQUEST__OP_FORGET_KEY:
     case WBRPC__REQUEST__OP_FLUSH:
     case WBRPC__REQUEST__OP_WAIT:
@@ -206,6 +208,8 @@ bool request_is_write(const Wbrpc__Request *msg)
     case WBRPC__REQUEST__OP_HREPLACE:
     case WBRPC__REQUEST__OP_HDEL:
     case WBRPC__REQUEST__OP_HINCR:
+    case WBRPC__REQUEST__OP_ADD:
+    case WBRPC__REQUEST__OP_APPEND_ROW:
         return true;
     default:
         return false;

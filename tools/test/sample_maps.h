@@ -1,5 +1,5 @@
 /* Mappings for the tests of import: user:<id> to a table with columns of many types, day:<day>:<tag> to one
- * that has only its key and a note, and the strings price:<id>. */
+ * that has only its key and a note, the strings price:<id>, and the streams views:<site>. */
 #ifndef WB_TOOLS_TEST_SAMPLE_MAPS_H
 #define WB_TOOLS_TEST_SAMPLE_MAPS_H
 
@@ -15,7 +15,7 @@ static inline char *sample_text(const char *text)
 /* The caller calls maps_unref. */
 static inline struct maps *sample_maps(void)
 {
-    enum { N_MAPS = 3, N_FIELDS = 14 };
+    enum { N_MAPS = 4, N_FIELDS = 16 };
     static const struct {
         size_t map;
         const char *name, *column, *type;
@@ -39,9 +39,11 @@ static inline struct maps *sample_maps(void)
         {1, "note", "note", "text", .oid = 25},
         {2, "id", "id", "integer", MAP_TYPE_INT4, WBMAP__FIELD__KEY_TYPE__INT4, .suffix = ""},
         {2, "price", "price", "numeric", .oid = MAP_TYPE_NUMERIC},
+        {3, "site", "site", "integer", MAP_TYPE_INT4, WBMAP__FIELD__KEY_TYPE__INT4, .suffix = ""},
+        {3, "path", "path", "text", .oid = 25},
     };
-    static const char *const prefixes[] = {"user:", "day:", "price:"}, *const tables[] = {
-                                                                           "users", "days", "prices"};
+    static const char *const prefixes[] = {"user:", "day:", "price:", "views:"};
+    static const char *const tables[] = {"users", "days", "prices", "views"};
     Wbmap__Map maps[N_MAPS], *map_list[N_MAPS];
     Wbmap__Field fields[N_FIELDS], *field_lists[N_MAPS][N_FIELDS];
     for (size_t i = 0; i < N_MAPS; i++) {
@@ -49,7 +51,9 @@ static inline struct maps *sample_maps(void)
         maps[i].id = i + 1;
         maps[i].pattern = maps[i].prefix = sample_text(prefixes[i]);
         maps[i].sql_table = sample_text(tables[i]);
-        maps[i].sql_expires = sample_text("until");
+        maps[i].has_appends = maps[i].appends = i == 3;
+        maps[i].has_writes = maps[i].writes = maps[i].has_creates = maps[i].creates = maps[i].appends;
+        maps[i].sql_expires = maps[i].appends ? NULL : sample_text("until");
         maps[i].has_is_string = maps[i].is_string = i == 2;
         maps[i].fields = field_lists[i];
         map_list[i] = &maps[i];

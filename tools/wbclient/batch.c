@@ -16,7 +16,10 @@ enum {
 
 struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n)
 {
-    size_t step = call->op.kind == WBCACHE_OP_HSET || call->op.kind == WBCACHE_OP_HREPLACE ? 2 : 1;
+    enum wbcache_op_kind kind = call->op.kind;
+    bool has_values = kind == WBCACHE_OP_HSET || kind == WBCACHE_OP_HREPLACE || kind == WBCACHE_OP_ADD ||
+                      kind == WBCACHE_OP_APPEND_ROW;
+    size_t step = has_values ? 2 : 1;
     *n = call->n_words / step;
     struct wbcache_field *fields = *n > 0 ? xcalloc(*n, sizeof *fields) : NULL;
     for (size_t i = 0; i < *n; i++) {

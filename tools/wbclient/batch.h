@@ -15,7 +15,7 @@ enum { BATCH_CALLS = 1000 };
 /* An operation on one key, and its result. */
 struct key_call {
     struct wbcache_op op;
-    const struct bytes *words; /* field names; for HSET and HREPLACE, each name is followed by its value */
+    const struct bytes *words; /* field names, each followed by its value if the operation takes values */
     size_t n_words;
     struct wbcache_result result;
     const char *message; /* the library's error message, or NULL */

@@ -136,6 +136,16 @@ static const struct command commands[] = {
         "Prints the sum, as incr does. N may be negative. if-version N may follow, see help hset.",
         2, 5, .plan = plan_hincr},
     {"hincrby", "KEY FIELD N", "hincr, under its name in Redis", NULL, 3, 3, .plan = plan_hincr},
+    {"add", "KEY FIELD VALUE...", "add to the counters of a mapped row, without reading it",
+        "A field of `adds` in wb.map is added to: its VALUE is a number, such as 1 or -0.25. Other fields\n"
+        "are set. A missing row is inserted, unless it is mapped with creates => false. Prints OK.\n"
+        "A field that begins with -- must be the first one. See docs/counters.md.",
+        3, WORDS_MAX, .plan = plan_add},
+    {"xadd", "KEY FIELD VALUE...", "append a row to a mapped table; prints the event's id",
+        "KEY is a stream: its mapping has `appends`. A column without a field gets its DEFAULT. The values\n"
+        "have at most 1 MiB together. A * before the fields, as in Redis, is skipped.\n"
+        "A field that begins with -- must be the first one. See docs/events.md.",
+        3, WORDS_MAX, .plan = plan_xadd},
     {"expire", "KEY SECONDS [WHEN]", "let a key expire",
         "WHEN is nx: only if it has no expiry; xx: only if it has one; gt, lt: only if the new one is\n"
         "later, earlier. Exit code 1 when there is no such key, 5 when the condition does not hold.",
@@ -213,7 +223,7 @@ static const struct command commands[] = {
         "Each group as its leader sees it. The lag is the number of log entries that PostgreSQL does not\n"
         "have yet. --all adds the followers. Notes at the end show nodes without a vote, replicas that\n"
         "differ, mappings that are broken or not watched, and an upgrade that is held or pending.\n"
-        "Exit code 4 when a group has no ready leader.",
+        "`covers` is how far back the retention reaches. Exit code 4 when a group has no ready leader.",
         0, 1, .run = command_status},
     {"top", "[OPTIONS]", "watch the cluster",
         "Writes and reads a second, how far PostgreSQL is behind, what to do, nodes, rows in quarantine,\n"
@@ -243,7 +253,8 @@ static const struct command commands[] = {
         0, 16, .run = command_flush},
     {"quarantine", "ACTION [...]", "look at the rows that PostgreSQL refuses",
         "A refused row does not delay any other. Reads return its newest value. It is retried\n"
-        "automatically with growing pauses, and a new write to the key replaces it. Actions:\n"
+        "automatically with growing pauses, and a new write to the key replaces it. list and show also\n"
+        "give the sums that wait for counters. Actions:\n"
         "  list                   show all of them, the oldest first\n"
         "  show KEY               show one of them, with PostgreSQL's message and the value\n"
         "  retry KEY..., --all    retry now, and print the results; waits at most for the deadline or\n"

@@ -92,6 +92,8 @@ bool plan_hgetall(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hset(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hdel(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hincr(struct plan *p, const struct bytes *args, size_t n);
+bool plan_add(struct plan *p, const struct bytes *args, size_t n);
+bool plan_xadd(struct plan *p, const struct bytes *args, size_t n);
 
 /* commands_many.c: on several keys */
 bool scan_takes(const struct bytes *args, size_t n);

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/problems/problems.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
@@ -26,6 +27,31 @@ static const char *field_role_word(const Wbmap__Field *field)
     return field->role == WBMAP__FIELD__ROLE__WRITTEN ? "written" : "read";
 }
 
+/* The names of the fields in `appends` or in `adds`; NULL if the mapping has neither. */
+static json_t *map_names_json(const Wbmap__Map *def)
+{
+    json_t *names = def->appends ? json_array() : NULL;
+    for (size_t i = 0; i < def->n_fields; i++) {
+        const Wbmap__Field *f = def->fields[i];
+        if (f->adds || (def->appends && f->role == WBMAP__FIELD__ROLE__WRITTEN)) {
+            names = names != NULL ? names : json_array();
+            json_array_append_new(names, json_string(f->name));
+        }
+    }
+    return names;
+}
+
+static const char *map_type_word(const Wbmap__Map *def, bool plural)
+{
+    if (def->appends) {
+        return plural ? "streams" : "stream";
+    }
+    if (def->is_string) {
+        return plural ? "strings" : "string";
+    }
+    return plural ? "hashes" : "hash";
+}
+
 /* The mapping's options as JSON, named like the arguments of the SQL function wb.map. */
 static json_t *map_options_json(const Wbmap__Map *def)
 {
@@ -37,9 +63,10 @@ static json_t *map_options_json(const Wbmap__Map *def)
         json_array_append_new(bumps, json_string(def->sql_clocks[i]));
     }
     json_t *deletes = def->sql_deleted != NULL ? json_string(def->sql_deleted) : json_boolean(def->deletes);
-    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*, s:s*}", "writes", def->writes, "creates",
-        def->creates, "deletes", deletes, "listed", def->listed, "expires", def->sql_expires, "version",
-        def->sql_version, "bumps", bumps, "created", def->sql_created, "time_zone", def->time_zone);
+    return json_pack("{s:b, s:b, s:o, s:b, s:s*, s:s*, s:o*, s:s*, s:s*, s:o*, s:s*}", "writes", def->writes,
+        "creates", def->creates, "deletes", deletes, "listed", def->listed, "expires", def->sql_expires,
+        "version", def->sql_version, "bumps", bumps, "created", def->sql_created, "time_zone", def->time_zone,
+        def->appends ? "appends" : "adds", map_names_json(def), "stamps", def->sql_stamps);
 }
 
 static json_t *map_json(const Wbmap__Map *def)
@@ -51,8 +78,8 @@ static json_t *map_json(const Wbmap__Map *def)
                                           field_role_word(f), "column", f->sql_column, "type", f->sql_type));
     }
     return json_pack("{s:s, s:s, s:s, s:o, s:o, s:s?, s:s?, s:s?}", "pattern", def->pattern, "table",
-        def->sql_table, "type", def->is_string ? "string" : "hash", "fields", fields, "options",
-        map_options_json(def), "broken", def->broken, "sqlstate", def->broken_sqlstate, "sql", def->sql_call);
+        def->sql_table, "type", map_type_word(def, false), "fields", fields, "options", map_options_json(def),
+        "broken", def->broken, "sqlstate", def->broken_sqlstate, "sql", def->sql_call);
 }
 
 static void map_print_column(const char *label, const char *column)
@@ -65,19 +92,29 @@ static void map_print_column(const char *label, const char *column)
 static void map_print(const Wbmap__Map *def)
 {
     output_labeled("", def->pattern);
-    output_labeled(def->is_string ? ": strings in " : ": hashes in ", def->sql_table);
+    printf(": %s", map_type_word(def, true));
+    output_labeled(" in ", def->sql_table);
     map_print_column("\n  BROKEN   ", def->broken);
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
-        printf("\n  %-8s", field_role_word(f));
+        const char *role = field_role_word(f);
+        if (f->adds) {
+            role = "adds";
+        } else if (def->appends && f->role == WBMAP__FIELD__ROLE__WRITTEN) {
+            role = "appends";
+        }
+        printf("\n  %-8s", role);
         output_labeled(" ", f->name);
         if (f->sql_column != NULL && strcmp(f->sql_column, f->name) != 0) {
             output_labeled(" = ", f->sql_column);
         }
         map_print_column(": ", f->sql_type);
     }
-    printf("\n  options  %swrites, %screates, %sdeletes, %slisted", def->writes ? "" : "no ",
-        def->creates ? "" : "no ", def->deletes ? "" : "no ", def->listed ? "" : "not ");
+    if (!def->appends) {
+        printf("\n  options  %swrites, %screates, %sdeletes, %slisted", def->writes ? "" : "no ",
+            def->creates ? "" : "no ", def->deletes ? "" : "no ", def->listed ? "" : "not ");
+    }
+    map_print_column("\n  stamps   ", def->sql_stamps);
     map_print_column("\n  deletes  ", def->sql_deleted);
     map_print_column("\n  expires  ", def->sql_expires);
     map_print_column("\n  version  ", def->sql_version);
@@ -133,7 +170,8 @@ static void maps_print_sql(struct session *s, const struct maps *maps, const cha
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const Wbmap__Map *def = maps->all[i].def;
         int open_len = (int)(strrchr(def->sql_call, ')') - def->sql_call);
-        printf("%.*s%s);\n", open_len, def->sql_call, moves && def->writes ? ", moves => true" : "");
+        printf("%.*s%s);\n", open_len, def->sql_call,
+            moves && def->writes && !def->appends ? ", moves => true" : "");
         if (def->broken != NULL) {
             session_say(s, "note: the call for %s may need a correction: %s", def->pattern, def->broken);
         }
@@ -211,7 +249,7 @@ void maps_add_to_status_json(const struct wbcache_status *status, json_t *object
         }
     }
     bool unwatched = false;
-    for (size_t i = 0; i < status->n_nodes && maps_count(maps) > 0; i++) {
+    for (size_t i = 0; i < status->n_nodes && problem_maps_need_watch(maps); i++) {
         if (node_misses_changes(status, i)) {
             unwatched = true;
         }
@@ -233,7 +271,8 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const struct map *map = &maps->all[i];
         size_t common = prefix.len < map->prefix.len ? prefix.len : map->prefix.len;
-        if (map->def->listed || (common > 0 && memcmp(prefix.data, map->prefix.data, common) != 0)) {
+        if (map->def->listed || map_appends(map) ||
+            (common > 0 && memcmp(prefix.data, map->prefix.data, common) != 0)) {
             continue;
         }
         if (s->json) {

@@ -148,6 +148,11 @@ int session_fail(struct session *s, int code, const char *format, ...)
 
 int session_report(struct session *s, int code, const char *message)
 {
+    return session_report_with_advice(s, code, message, code_advice(code));
+}
+
+int session_report_with_advice(struct session *s, int code, const char *message, const char *advice)
+{
     bool unanswered = code == WBCACHE_UNAVAILABLE || code == WBCACHE_NOT_LEADER || code == WBCACHE_TIMEOUT ||
                       code == WBCACHE_UNKNOWN || code == WBCACHE_SHUTTING_DOWN;
     if (unanswered) {
@@ -164,7 +169,7 @@ int session_report(struct session *s, int code, const char *message)
     } else {
         snprintf(text, sizeof text, "%s", wbcache_strerror(code));
     }
-    return session_print_error(s, code, text, code_advice(code));
+    return session_print_error(s, code, text, advice);
 }
 
 int session_exit_code(int code)

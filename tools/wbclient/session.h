@@ -83,6 +83,8 @@ void session_disconnect(struct session *s);
 int session_exit_code(int code);
 /* Print a failed call and what to do about it. @message may be NULL. Returns the exit code. */
 int session_report(struct session *s, int code, const char *message);
+/* Like session_report, with the constant text @advice instead of the usual advice for @code. */
+int session_report_with_advice(struct session *s, int code, const char *message, const char *advice);
 /* Print what is wrong with the command line. Returns EXIT_USAGE. */
 int session_usage(struct session *s, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Print @object as one line and release it. */

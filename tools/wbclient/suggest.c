@@ -47,7 +47,9 @@ void suggest_options(struct suggestion *s, const char *help)
 {
     while (help != NULL && (help = strstr(help, "--")) != NULL) {
         size_t len = strspn(help, "abcdefghijklmnopqrstuvwxyz-");
-        suggest_word(s, bytes_of(help, len));
+        if (len > 2) { /* a bare "--" is no option, and would be suggested for a number such as -3 */
+            suggest_word(s, bytes_of(help, len));
+        }
         help += len;
     }
 }

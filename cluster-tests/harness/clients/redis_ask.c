@@ -11,20 +11,29 @@
 
 enum { OUTPUT_BYTES = 16384, PATIENCE_MS = 20000, REPLY_MS = 15000, PAUSE_MS = 20 };
 
-void redis_ask_addresses(struct cluster *c, char out[REDIS_ASK_ADDRESSES_BYTES])
+static void find_addresses(struct cluster *c, const char *name, char out[REDIS_ASK_ADDRESSES_BYTES])
 {
-    static const char name[] = "WBCACHE_REDIS=";
     char *output = xmalloc(OUTPUT_BYTES);
     int code = cluster_tool(c, (const char *const[]){"env", NULL}, output, OUTPUT_BYTES);
     const char *at = code == 0 ? strstr(output, name) : NULL;
     out[0] = '\0';
     if (at != NULL) {
-        at += sizeof name - 1;
+        at += strlen(name);
         at += *at == '\'';
         snprintf(out, REDIS_ASK_ADDRESSES_BYTES, "%.*s", (int)strcspn(at, "'\n"), at);
     }
     free(output);
     assert_string_not_equal(out, "");
+}
+
+void redis_ask_addresses(struct cluster *c, char out[REDIS_ASK_ADDRESSES_BYTES])
+{
+    find_addresses(c, "WBCACHE_REDIS=", out);
+}
+
+void redis_ask_plain_addresses(struct cluster *c, char out[REDIS_ASK_ADDRESSES_BYTES])
+{
+    find_addresses(c, "WBCACHE_REDIS_PLAIN=", out);
 }
 
 void redis_ask_init(struct redis_ask *a, struct cluster *c)

@@ -14,6 +14,8 @@ struct redis_ask {
 
 /* Copy the Redis addresses of the nodes, "HOST:PORT,HOST:PORT". */
 void redis_ask_addresses(struct cluster *c, char out[REDIS_ASK_ADDRESSES_BYTES]);
+/* The same for their plain ports. */
+void redis_ask_plain_addresses(struct cluster *c, char out[REDIS_ASK_ADDRESSES_BYTES]);
 void redis_ask_init(struct redis_ask *a, struct cluster *c);
 void redis_ask_deinit(struct redis_ask *a);
 /* Execute the command @words (NULL-terminated), also after MOVED and CLUSTERDOWN. The reply is valid until

@@ -121,12 +121,6 @@ static void many_keys(void)
     }
     EXPECT_CODE(wbcache_mdel(cache, items, 2), WBCACHE_OK);
     EXPECT(items[0].code == WBCACHE_OK && items[0].version != 0);
-#ifndef WITHOUT_wbcache_mset_flushed
-    struct wbcache_item flushed = {.key = "api:f", .key_len = 5, .value = values[0], .value_len = 1};
-    EXPECT_CODE(wbcache_mset_flushed(cache, &flushed, 1), WBCACHE_OK);
-    EXPECT_CODE(wbcache_mdel_flushed(cache, &flushed, 1), WBCACHE_OK);
-    EXPECT(flushed.code == WBCACHE_OK && flushed.version != 0);
-#endif
 
     struct wbcache_scan scan;
     memset(&scan, 0, sizeof scan);
@@ -216,6 +210,19 @@ static void hashes(void)
 #endif
 }
 
+/* These keys have no mappings. tools/test/wbclient_additions_test has calls that succeed. */
+static void counters_and_events(void)
+{
+#ifndef WITHOUT_wbcache_add
+    const struct wbcache_field visit = {KEY("visits"), KEY("1")};
+    char id[WBCACHE_EVENT_ID_BYTES];
+    EXPECT_CODE(wbcache_add(cache, KEY("api:page"), &visit, 1, NULL), WBCACHE_INVALID);
+    EXPECT(strstr(wbcache_errmsg(cache), "wb.map needs adds") != NULL);
+    EXPECT_CODE(wbcache_append_row(cache, KEY("api:views"), &visit, 1, id), WBCACHE_INVALID);
+    EXPECT(strstr(wbcache_errmsg(cache), "wb.map needs appends") != NULL);
+#endif
+}
+
 static int count_step(void *data, const struct wbcache_verify *step)
 {
     (void)step;
@@ -266,6 +273,18 @@ static void flushed(void)
 #endif
 }
 
+/* The flush must not be paused. */
+static void many_keys_flushed(void)
+{
+#ifndef WITHOUT_wbcache_mset_flushed
+    char value[] = "1";
+    struct wbcache_item flushed = {.key = "api:f", .key_len = 5, .value = value, .value_len = 1};
+    EXPECT_CODE(wbcache_mset_flushed(cache, &flushed, 1), WBCACHE_OK);
+    EXPECT_CODE(wbcache_mdel_flushed(cache, &flushed, 1), WBCACHE_OK);
+    EXPECT(flushed.code == WBCACHE_OK && flushed.version != 0);
+#endif
+}
+
 static void quarantined(void)
 {
     struct wbcache_quarantine list;
@@ -280,6 +299,11 @@ static void quarantined(void)
     struct wbcache_quarantined row;
     EXPECT_CODE(wbcache_quarantine_get(cache, KEY("q:bad"), &row), WBCACHE_OK);
     EXPECT(row.value_len == 6 && memcmp(row.value, "poison", 6) == 0 && strcmp(row.sqlstate, "23514") == 0);
+#ifndef WITHOUT_wbcache_quarantined_sums
+    size_t sums_len = 1;
+    wbcache_quarantined_sums(cache, &row, &sums_len);
+    EXPECT(sums_len == 0);
+#endif
     const struct wbcache_key keys[] = {{.key = "q:bad", .key_len = 5}, {.key = "api:cart", .key_len = 8}};
     uint64_t count = 0;
     EXPECT_CODE(wbcache_quarantine_retry(cache, keys, 1, &count), WBCACHE_OK);
@@ -386,7 +410,9 @@ int main(int argc, char **argv)
     many_keys();
     pipelined();
     hashes();
+    counters_and_events();
     flushed();
+    many_keys_flushed();
     quarantined();
     cluster_status();
     feature_levels();

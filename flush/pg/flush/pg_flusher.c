@@ -354,6 +354,9 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
             (struct pg_tables){.conn = f->client.conn, .fence = &f->fence, .maps = maps_ref(ended.row.maps)};
         f->holder = (struct pg_holder){
             .id = ended.id, .epoch = ended.row.epoch, .lock = pg_fence_lock(f->fence.schema, &ended.id)};
+        if (ended.row.schema_version >= SCHEMA_VERSION_SUMS) {
+            f->holder.sums_sql = f->fence.sql[SCHEMA_UPDATE_QUARANTINE_SUMS];
+        }
         log_info(f->client.config.logger, "fence-taken",
             "group=%" PRIu32 " term=%" PRIu64 " epoch=%" PRIu64 " last_batch=%" PRIu64 " backend=%d",
             f->group, ended.term, ended.row.epoch, ended.row.last_batch,

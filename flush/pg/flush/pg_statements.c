@@ -93,8 +93,16 @@ int pg_send_quarantine(
     pg_params_bytes(&ps, PG_OID_TIMESTAMPTZ_ARRAY, buf_bytes(&a.refused_at));
     pg_params_bytes(&ps, PG_OID_BYTEA_ARRAY, buf_bytes(&a.fields));
     pg_connection_execute(c, PG_STATEMENT_QUARANTINE, &ps);
+    int n = 2;
+    if (holder->sums_sql != NULL && copy->n > 0) {
+        struct pg_params sums = {.n = 0};
+        pg_params_bytes(&sums, PG_OID_BYTEA_ARRAY, buf_bytes(&a.keys));
+        pg_params_bytes(&sums, PG_OID_BYTEA_ARRAY, buf_bytes(&a.sums));
+        pg_connection_query(c, holder->sums_sql, &sums);
+        n++;
+    }
     flush_quarantine_deinit(&a);
-    return 2;
+    return n;
 }
 
 void pg_send_resting(struct pg_connection *c, const struct pg_fence *fence, const struct flush_shared *shared)

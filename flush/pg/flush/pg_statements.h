@@ -10,7 +10,8 @@
 struct pg_holder {
     struct flush_identity id;
     uint64_t epoch;
-    uint64_t lock; /* pg_fence_lock() */
+    uint64_t lock;        /* pg_fence_lock() */
+    const char *sums_sql; /* SCHEMA_UPDATE_QUARANTINE_SUMS, borrowed; NULL if the schema is too old for it */
 };
 
 /* Check that @holder holds the fence and that the last batch is @predecessor; then store @batch and

@@ -228,6 +228,9 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
     if (part->deletes) {
         return table_write_delete_sql(part->map);
     }
+    if (map_appends(part->map)) {
+        return table_write_append_sql(part->map, t->fence->schema);
+    }
     return table_write_sql(part->map, t->fence->schema);
 }
 
@@ -311,6 +314,10 @@ static void batch_send_probe(struct pg_table_batch *b, const uint32_t *rows, uin
     struct step step = {.kind = STEP_PROBE, .part = part};
     tables_send_lock_of(b->tables, &part->map, 1);
     batch_expect(b, step);
+    if (map_appends(part->map)) { /* events have no rows yet */
+        batch_end_try(b);
+        return;
+    }
     uint32_t n_params = 1 + (part->map != NULL ? part->map->n_keys : 1);
     struct buf *arrays = xcalloc(n_params, sizeof *arrays);
     struct pg_params ps = {.n = 0};

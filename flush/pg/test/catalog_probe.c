@@ -87,6 +87,28 @@ void catalog_expect(const char *sql, const char *words)
     }
 }
 
+void catalog_check_calls(const struct map_call *calls, size_t n, const char *level)
+{
+    for (const struct map_call *call = calls; call < calls + n; call++) {
+        char sql[1024];
+        snprintf(sql, sizeof sql, "BEGIN; %s", call->before);
+        catalog_run(sql);
+        snprintf(sql, sizeof sql, "SELECT wb.map(%s)", call->arguments);
+        const char *said = catalog_try(sql);
+        if (strstr(said, call->words) == NULL ||
+            (level == NULL ? strstr(said, "WARNING") != NULL : strstr(said, level) == NULL)) {
+            fail_msg("%s; %s: %s", call->before, sql, said);
+        }
+        if (level == NULL || strcmp(level, "ERROR") != 0) {
+            maps_unref(catalog_read());
+        }
+        if (level != NULL && strcmp(level, "WARNING") == 0) {
+            catalog_expect("SELECT string_agg(message, ' ') FROM wb.check_maps()", call->words);
+        }
+        catalog_run("ROLLBACK");
+    }
+}
+
 const char *catalog_notified(void)
 {
     catalog_run("SELECT");

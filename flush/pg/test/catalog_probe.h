@@ -21,6 +21,18 @@ const char *catalog_try(const char *sql);
 const char *catalog_run(const char *sql);
 /* Check that what catalog_try returns contains @words. */
 void catalog_expect(const char *sql, const char *words);
+
+/* SQL to run first, the arguments of a call of wb.map, and a part of its answer. */
+struct map_call {
+    const char *before, *arguments, *words;
+};
+/* Check each call, and roll it back. @level: "ERROR", "WARNING", or NULL for neither. wb.check_maps must
+ * repeat a warning. */
+void catalog_check_calls(const struct map_call *calls, size_t n, const char *level);
+/* SQL that runs @sql for the numbers 1 to @n, which replace its %s. */
+#define REPEAT(n, sql)                                                                                       \
+    "DO $$ BEGIN FOR i IN 1 .. " #n " LOOP EXECUTE format($f$" sql "$f$, i); END LOOP; END $$"
+
 /* The keys that were notified since the last call, each followed by a space. */
 const char *catalog_notified(void);
 

@@ -13,14 +13,8 @@
 #define PARTS  "CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id);"
 #define ENTRY  "INSERT INTO wb.entry (version, key, value, fields, expires_at) VALUES "
 #define CITEXT "CREATE EXTENSION citext;"
-#define REPEAT(n, sql)                                                                                       \
-    "DO $$ BEGIN FOR i IN 1 .. " #n " LOOP EXECUTE format($f$" sql "$f$, i); END LOOP; END $$"
 
-struct call {
-    const char *before, *arguments, *words;
-};
-
-static const struct call refusals[] = {
+static const struct map_call refusals[] = {
     {"", "NULL, 'users', '{}'", "must not be NULL"},
     {"", ALL ", watch => NULL", "must not be NULL"},
     {"", "'u', 'users', '{}'", "1 to 8 placeholders"},
@@ -129,7 +123,7 @@ static const struct call refusals[] = {
 #define LOCAL       "SET LOCAL TimeZone = 'Europe/London';" ALTER "ALTER at TYPE timestamp"
 #define FOREIGN_KEY "ALTER TABLE line ADD FOREIGN KEY (owner) REFERENCES users"
 
-static const struct call warnings[] = {
+static const struct map_call warnings[] = {
     {MAP FOREIGN_KEY, "'l:<owner>:<no>', 'line', '{}'", "different slots; use {u:<owner>}:line:<no>"},
     {"SELECT wb.map('l:<owner>:<no>', 'line', '{}');" FOREIGN_KEY, ALL, "different slots"},
     {ALTER "ADD boss bigint REFERENCES users", ALL, "waits in quarantine"},
@@ -147,7 +141,7 @@ static const struct call warnings[] = {
     {MAP LOCAL ", ADD day date DEFAULT CURRENT_DATE", ALL ", replaces => true", "(day) has no time zone"},
 };
 
-static const struct call accepted[] = {
+static const struct map_call accepted[] = {
     {LOCAL, ALL, "shows"},
     {LOCAL, ALL ", bumps => '{at}', time_zone => 'UTC'", "shows"},
     {LOCAL "; SET LOCAL TimeZone = UTC; CREATE INDEX ON users (at)", ALL ", expires => 'at'", "shows"},
@@ -165,39 +159,16 @@ static const struct call accepted[] = {
     {ALTER "OWNER TO app; GRANT nodes TO app; SET ROLE app", ALL, "shows"},
 };
 
-/* Each call's answer must contain its words. @level: "ERROR", "WARNING", or NULL for neither. */
-static void check_calls(const struct call *calls, size_t n, const char *level)
-{
-    for (const struct call *call = calls; call < calls + n; call++) {
-        char sql[1024];
-        snprintf(sql, sizeof sql, "BEGIN; %s", call->before);
-        catalog_run(sql);
-        snprintf(sql, sizeof sql, "SELECT wb.map(%s)", call->arguments);
-        const char *said = catalog_try(sql);
-        if (strstr(said, call->words) == NULL ||
-            (level == NULL ? strstr(said, "WARNING") != NULL : strstr(said, level) == NULL)) {
-            fail_msg("%s; %s: %s", call->before, sql, said);
-        }
-        if (level == NULL || strcmp(level, "ERROR") != 0) {
-            maps_unref(catalog_read());
-        }
-        if (calls == warnings) {
-            catalog_expect("SELECT string_agg(message, ' ') FROM wb.check_maps()", call->words);
-        }
-        catalog_run("ROLLBACK");
-    }
-}
-
-static const struct call refusals_with_icu[] = {
+static const struct map_call refusals_with_icu[] = {
     {"CREATE COLLATION c (provider = icu, locale = 'und', deterministic = false);" ALTER
      "ALTER id TYPE text COLLATE c",
         ALL, "nondeterministic"}};
 
 TEST_WITH(what_cannot_work_is_refused, catalog_reset, NULL)
 {
-    check_calls(refusals, sizeof refusals / sizeof refusals[0], "ERROR");
+    catalog_check_calls(refusals, sizeof refusals / sizeof refusals[0], "ERROR");
     if (number("SELECT count(*) FROM pg_collation WHERE collprovider = 'i'") > 0) { /* a build with ICU */
-        check_calls(refusals_with_icu, 1, "ERROR");
+        catalog_check_calls(refusals_with_icu, 1, "ERROR");
     }
     catalog_expect("SELECT wb.unmap('x')", "no mapping has the pattern 'x'");
     catalog_expect("SELECT wb.forget('x')", "no mapping has the pattern 'x'");
@@ -205,8 +176,8 @@ TEST_WITH(what_cannot_work_is_refused, catalog_reset, NULL)
 
 TEST_WITH(only_what_may_surprise_gets_a_warning, catalog_reset, NULL)
 {
-    check_calls(warnings, sizeof warnings / sizeof warnings[0], "WARNING");
-    check_calls(accepted, sizeof accepted / sizeof accepted[0], NULL);
+    catalog_check_calls(warnings, sizeof warnings / sizeof warnings[0], "WARNING");
+    catalog_check_calls(accepted, sizeof accepted / sizeof accepted[0], NULL);
 }
 
 TEST_WITH(entries_move_into_their_rows, catalog_reset, NULL)

@@ -142,6 +142,22 @@ WRITE_TEST(tables_are_written_and_their_functions_run)
     assert_rows("TABLE noted", "(at_commit) (at_once)");
 }
 
+WRITE_TEST(counters_are_added_to_and_events_inserted)
+{
+    write_open_as("node", NULL,
+        APPLICATION
+        "ALTER TABLE item ADD cost real; CREATE TABLE seen (n amount DEFAULT inlined(4), at timestamp);"
+        "SELECT wb.map('item:<id>', 'item', fields => '{name}', adds => '{n, cost}', reads => '{serial}',"
+        " expires => 'ends', deletes => 'gone'), wb.map('seen', 'seen', appends => '{n}', stamps => 'at')");
+    for (int i = 0; i < 2; i++) {
+        write_bare("item:1", "", "n=1|cost=0.5");
+        write_event("seen", 1, "");
+        write_commit(NULL);
+    }
+    assert_rows("SELECT n, cost, name FROM item", "(6,1,ab)");
+    assert_rows("SELECT n FROM seen", "(4) (4)");
+}
+
 WRITE_TEST(mappings_are_changed_and_their_triggers_run)
 {
     execute(APPLICATION "INSERT INTO item (id) VALUES (1)");

@@ -36,7 +36,7 @@ char *query_in(const char *database, const char *sql)
     PGresult *result = PQexec(conn, sql);
     ExecStatusType status = PQresultStatus(result);
     if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
-        fail_msg("%s: %s", sql, PQerrorMessage(conn));
+        fail_msg("%s in: %s", PQerrorMessage(conn), sql);
     }
     char *text = strdup(PQntuples(result) > 0 && PQnfields(result) > 0 ? PQgetvalue(result, 0, 0) : "");
     assert_non_null(text);

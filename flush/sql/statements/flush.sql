@@ -100,3 +100,13 @@ ON CONFLICT (key) DO UPDATE SET group_id = excluded.group_id, deleted = excluded
         q.sqlstate, q.message)
        <> (excluded.group_id, excluded.version, excluded.value IS NULL, excluded.fields IS NULL,
            excluded.attempts, excluded.since, excluded.refused_at, excluded.sqlstate, excluded.message);
+
+-- SCHEMA_UPDATE_QUARANTINE_SUMS
+-- Follows SCHEMA_UPSERT_QUARANTINE, from version 7 on.
+-- $1 bytea[]: keys, $2 bytea[]: sums, as JSON text in UTF-8
+UPDATE wb.quarantine AS q SET sums = u.sums
+  FROM (SELECT k, CASE WHEN pg_catalog.getdatabaseencoding() = ANY ('{UTF8, SQL_ASCII}')
+                            OR pg_catalog.length(s, 'UTF8') = pg_catalog.octet_length(s)
+                       THEN pg_catalog.convert_from(s, 'UTF8')::pg_catalog.jsonb END AS sums
+          FROM UNNEST($1::bytea[], $2::bytea[]) AS sent (k, s)) AS u
+ WHERE q.key = u.k AND coalesce(q.sums, 'null') <> coalesce(u.sums, 'null');

@@ -1,6 +1,11 @@
--- Version 7: mapped tables beside an application that uses them, too.
+-- Version 7: mapped tables beside an application that uses them, too; counters and events.
 --
 -- Where a function of version 6 only needs an addition, it gets the suffix _6, and its successor calls it.
+ALTER TABLE wb.mapping ADD COLUMN adds text[] NOT NULL DEFAULT '{}',
+    ADD COLUMN appends boolean NOT NULL DEFAULT false;
+COMMENT ON COLUMN wb.mapping.adds IS 'The columns that are counters: the nodes add increments to them.';
+COMMENT ON COLUMN wb.mapping.appends IS 'The nodes only insert into the table, a row for each event.';
+
 \ir maps_7/facts.sql
 \ir maps_7/rights.sql
 \ir maps_7/keys.sql
@@ -8,11 +13,19 @@
 \ir maps_7/encode.sql
 \ir maps_7/problems.sql
 \ir maps_7/warnings.sql
+\ir maps_7/events.sql
+\ir maps_7/arguments.sql
 \ir maps_7/move.sql
 \ir maps_7/map.sql
 \ir search_path.sql
 \ir maps_7/watch.sql
+\ir maps_7/status.sql
 
+-- Late, because it locks readers out.
+ALTER TABLE wb.quarantine ADD COLUMN sums jsonb;
+COMMENT ON COLUMN wb.quarantine.sums IS
+    'What waits to be added to each counter of the row, as an object of texts. NULL if nothing does, or '
+    'where this database''s encoding may not have the characters of a name.';
 UPDATE wb.meta SET schema_version = 7;
 
 \ir maps/owner.sql

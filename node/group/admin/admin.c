@@ -23,11 +23,17 @@ void group_admin_init(struct group_admin *a)
     buf_init(&a->names);
 }
 
+static void admin_key_deinit(struct admin_key *key)
+{
+    free(key->message);
+    value_unref(key->value);
+    buf_deinit(&key->sums);
+}
+
 void group_admin_deinit(struct group_admin *a)
 {
     for (uint32_t i = 0; i < a->n_results; i++) {
-        free(a->results[i].message);
-        value_unref(a->results[i].value);
+        admin_key_deinit(&a->results[i]);
     }
     free(a->results);
     free(a->differences);
@@ -55,6 +61,7 @@ static void describe_quarantined(
     out->attempts = q->attempts;
     memcpy(out->sqlstate, q->sqlstate, sizeof out->sqlstate);
     out->message = xstrdup(q->message);
+    state_describe_sums(q->entry, &out->sums);
 }
 
 /* Report in @out the oldest write of @e that the database lacks. It is recorded in the queue, in a batch, in
@@ -112,11 +119,15 @@ static void eval_key_status(struct admin *ad, struct group_request *r)
     size_t bytes = 0;
     a->results = xcalloc((size_t)a->n + 1, sizeof *a->results);
     for (uint32_t i = 0; i < a->n; i++) {
+        if (maps_find_stream(g->state.maps, a->keys[i]) != NULL) {
+            request_finish(r, STATUS_INVALID, "the key is a stream: ask for one of its events, {stream}:id");
+            return;
+        }
         struct admin_key *out = &a->results[a->n_results++];
         describe_key(ad, state_find(&g->state, a->keys[i]), stamp_ms, a->keys[i], out);
         bytes += STATE_FRAMING_BYTES;
         if (out->quarantined) {
-            bytes += QUARANTINED_FRAMING_BYTES + out->key.len + strlen(out->message);
+            bytes += QUARANTINED_FRAMING_BYTES + out->key.len + strlen(out->message) + out->sums.len;
         }
         if (bytes > ANSWER_BYTES) {
             request_finish(r, STATUS_TOO_BIG, "the answer is too big for one message; ask for fewer keys");
@@ -142,6 +153,19 @@ struct listing {
     size_t bytes;
 };
 
+/* A reference to the value of @e, or to what is known of it if @e is a blind copy. */
+static struct value *refused_value(const struct state_entry *e)
+{
+    if (!state_entry_blind(e)) {
+        return value_ref(state_entry_value(e));
+    }
+    struct buf known = {0};
+    state_describe_changes(state_entry_row(e), &known);
+    struct value *value = value_create(buf_bytes(&known));
+    buf_deinit(&known);
+    return value;
+}
+
 /* Add @q to the list. False: the list is full. */
 static bool listing_add(struct admin *ad, struct listing *l, const struct state_quarantine *q)
 {
@@ -151,18 +175,21 @@ static bool listing_add(struct admin *ad, struct listing *l, const struct state_
         l->skip--;
         return true;
     }
-    size_t bytes = QUARANTINED_FRAMING_BYTES + e->key_len + strlen(q->message);
-    bool with_value = a->values && e->has_value;
-    if (with_value) {
-        bytes += state_entry_value_len(e);
-    }
-    if (a->n_results == l->count || l->bytes + bytes > ANSWER_BYTES) {
+    if (a->n_results == l->count) {
         return false;
     }
-    l->bytes += bytes;
-    struct admin_key *out = &a->results[a->n_results++];
+    struct admin_key *out = &a->results[a->n_results];
     describe_key(ad, e, l->stamp_ms, state_entry_key(e), out);
-    out->value = with_value ? value_ref(state_entry_value(e)) : NULL;
+    l->bytes += QUARANTINED_FRAMING_BYTES + e->key_len + strlen(q->message) + out->sums.len;
+    if (a->values && e->has_value) {
+        out->value = refused_value(e);
+        l->bytes += out->value->len;
+    }
+    if (l->bytes > ANSWER_BYTES) {
+        admin_key_deinit(out);
+        return false;
+    }
+    a->n_results++;
     buf_append(&a->names, e->key, e->key_len);
     return true;
 }

@@ -59,6 +59,7 @@ struct admin_key {
     char sqlstate[6];
     char *message;       /* malloc'd; NULL unless quarantined */
     struct value *value; /* a reference, if requested; NULL: the refused write is a delete */
+    struct buf sums;     /* a hash with what waits to be added to each counter; empty if nothing does */
 };
 
 enum admin_difference_kind {

@@ -76,11 +76,13 @@ static enum comparability comparability_of(const struct group_context *g, const 
     if (e == NULL || e->maybe_changed || state_entry_outdated(&g->state, e)) {
         return GONE;
     }
-    if (state_entry_dirty(e) || state_entry_needs_reload(e) ||
-        overlay_find(&g->overlay, state_entry_key(e)) != NULL) {
+    if (state_entry_dirty(e) || overlay_find(&g->overlay, state_entry_key(e)) != NULL) {
         return DIRTY;
     }
-    return COMPARABLE;
+    if (state_entry_blind(e) || state_entry_is_event(e)) {
+        return GONE; /* it is only retained, and answers no read */
+    }
+    return state_entry_needs_reload(e) ? DIRTY : COMPARABLE;
 }
 
 struct collector {

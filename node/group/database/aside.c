@@ -140,27 +140,49 @@ static uint32_t count_due_keys(struct aside *a, uint32_t i)
     return waiting < most ? waiting : most;
 }
 
-/* Propose to resume @n keys, due[i] of them of table i. Those that have waited longest come first. */
-static void propose_resume(struct aside *a, uint32_t *due, size_t n)
+/* The keys of a Resume, while they are chosen. */
+struct resumed_keys {
+    Wblog__Resume resume;
+    uint32_t due[STATE_TABLES]; /* how many more of each table */
+    size_t rows, events;        /* their totals */
+    size_t bytes;
+};
+
+static void take_key_if_due(struct resumed_keys *r, const struct state_entry *e, bool events)
+{
+    if (r->due[state_entry_table(e)] > 0 && state_entry_is_event(e) == events) {
+        r->due[state_entry_table(e)]--;
+        size_t *total = events ? &r->events : &r->rows;
+        (*total)--;
+        r->resume.keys[r->resume.n_keys++] = pb_borrow(state_entry_key(e));
+        r->bytes += e->key_len + 4;
+    }
+}
+
+/* Propose to resume the keys that @r counts. Of rows, those that have waited longest come first, so that all
+ * get their turn. Of events, the oldest come first, because the others would only wait for these again. */
+static void propose_resume(struct aside *a, struct resumed_keys *r)
 {
     struct group_context *g = a->context;
-    Wblog__Resume resume = WBLOG__RESUME__INIT;
-    resume.keys = xmalloc(n * sizeof *resume.keys);
-    size_t bytes = 0;
+    r->resume.keys = xmalloc((r->rows + r->events) * sizeof *r->resume.keys);
     list_for_each (it, next, &g->state.waiting) {
-        const struct state_entry *e = list_entry(it, struct state_aside, waiting)->pin->entry;
-        if (resume.n_keys == n || bytes >= RESUME_BYTES_MAX) {
+        if (r->rows == 0 || r->bytes >= RESUME_BYTES_MAX) {
             break;
         }
-        if (due[state_entry_table(e)] > 0) {
-            due[state_entry_table(e)]--;
-            resume.keys[resume.n_keys++] = pb_borrow(state_entry_key(e));
-            bytes += e->key_len + 4;
+        take_key_if_due(r, list_entry(it, struct state_aside, waiting)->pin->entry, false);
+    }
+    list_for_each (it, next, &g->state.aside) {
+        const struct state_entry *e = list_entry(it, struct state_aside, link)->pin->entry;
+        if (r->events == 0 || r->bytes >= RESUME_BYTES_MAX) {
+            break;
+        }
+        if (state_entry_waiting(e)) {
+            take_key_if_due(r, e, true);
         }
     }
-    (void)group_propose(g, LOG_COMMAND(RESUME, resume, &resume), LOG_ESSENTIAL, &a->resume);
+    (void)group_propose(g, LOG_COMMAND(RESUME, resume, &r->resume), LOG_ESSENTIAL, &a->resume);
     group_wake_at(g, g->now_ms + RESUME_PAUSE_MS);
-    free(resume.keys);
+    free(r->resume.keys);
 }
 
 uint64_t aside_resumed_index(const struct aside *a)
@@ -184,13 +206,16 @@ void aside_turn(struct aside *a, const struct flush_view *view)
     if (state_passed_index(&g->state) < aside_resumed_index(a)) {
         return; /* the last attempt has not ended */
     }
-    uint32_t due[STATE_TABLES];
-    size_t n = 0;
+    struct resumed_keys r = {.resume = WBLOG__RESUME__INIT};
     for (uint32_t i = 0; i < STATE_TABLES; i++) {
-        due[i] = count_due_keys(a, i);
-        n += due[i];
+        r.due[i] = count_due_keys(a, i);
+        if (i < maps_count(g->state.maps) && map_appends(&g->state.maps->all[i])) {
+            r.events += r.due[i];
+        } else {
+            r.rows += r.due[i];
+        }
     }
-    if (n > 0) {
-        propose_resume(a, due, n);
+    if (r.rows + r.events > 0) {
+        propose_resume(a, &r);
     }
 }

@@ -88,7 +88,8 @@ static void count_queue_front(
         }
         view->rows_due++;
         bytes += (uint64_t)e->key_len + state_entry_value_len(e);
-        bool table_rows_full = state_entry_row(e) != NULL && ++table_rows == g->config.table_batch_rows;
+        bool locks_row = state_entry_row(e) != NULL && !state_entry_is_event(e);
+        bool table_rows_full = locks_row && ++table_rows == g->config.table_batch_rows;
         if (view->rows_due >= rows_max || bytes >= settings->batch_bytes || table_rows_full) {
             view->due_full = true;
             return;

@@ -1,6 +1,6 @@
 #include "node/group/database/heartbeat.h"
 
-#include <stdlib.h>
+#include <string.h>
 
 #include "proto/base/alloc.h"
 
@@ -23,12 +23,32 @@ struct flush_heartbeat heartbeat_make(struct group_context *g)
     };
 }
 
-/* Copy the quarantine, except the keys that are in a batch. The caller frees the rows. */
-static struct flush_quarantine copy_quarantine(const struct group_context *g)
+static struct bytes keep_in_arena(struct arena *arena, const struct buf *b)
+{
+    return b->len == 0 ? bytes_of(NULL, 0)
+                       : bytes_of(memcpy(arena_alloc(arena, b->len), b->data, b->len), b->len);
+}
+
+/* Add the sums of @e to its @row. Of a blind copy, only the fields that were set are known. */
+static void copy_additions(const struct state_entry *e, struct flush_quarantined *row, struct arena *arena)
+{
+    struct buf hash = {0};
+    state_describe_sums(e, &hash);
+    row->sums = keep_in_arena(arena, &hash);
+    if (e->has_value && state_entry_blind(e)) {
+        state_describe_changes(state_entry_row(e), &hash);
+        row->value = keep_in_arena(arena, &hash);
+        row->type = VALUE_HASH;
+    }
+    buf_deinit(&hash);
+}
+
+/* Copy the quarantine into @arena, except the keys that are in a batch. */
+static struct flush_quarantine copy_quarantine(const struct group_context *g, struct arena *arena)
 {
     const struct state *s = &g->state;
     uint64_t room = s->quarantined < FLUSH_QUARANTINE_ROWS_MAX ? s->quarantined : FLUSH_QUARANTINE_ROWS_MAX;
-    struct flush_quarantined *rows = xcalloc(room + 1, sizeof *rows);
+    struct flush_quarantined *rows = arena_alloc(arena, (room + 1) * sizeof *rows);
     uint32_t n = 0;
     list_for_each (it, next, &s->quarantine) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
@@ -39,7 +59,7 @@ static struct flush_quarantine copy_quarantine(const struct group_context *g)
         if (state_entry_batch(e) != NULL) {
             continue;
         }
-        rows[n++] = (struct flush_quarantined){
+        rows[n] = (struct flush_quarantined){
             .key = state_entry_key(e),
             .value = !e->has_value ? bytes_of(NULL, 0) : value_bytes(state_entry_value(e)),
             .type = e->type,
@@ -51,6 +71,7 @@ static struct flush_quarantine copy_quarantine(const struct group_context *g)
             .sqlstate = q->sqlstate,
             .message = q->message,
         };
+        copy_additions(e, &rows[n++], arena);
     }
     return (struct flush_quarantine){.rows = rows, .n = n};
 }
@@ -92,9 +113,11 @@ void heartbeat_send_if_due(struct group_context *g, const struct flush_view *vie
         heartbeat.shared = collect_resting_groups(g);
     }
     struct flush_quarantine copy = {0}, *with_copy = NULL;
+    struct arena arena;
+    arena_init(&arena);
     if (flush_session_copy_outdated(&g->flush, changes) &&
         (g->state.quarantined <= SMALL_COPY_ROWS || g->now_ms >= g->flush.heartbeat.copy_after_ms)) {
-        copy = copy_quarantine(g);
+        copy = copy_quarantine(g, &arena);
         with_copy = &copy;
     }
     if (finishes_batch) {
@@ -102,7 +125,7 @@ void heartbeat_send_if_due(struct group_context *g, const struct flush_view *vie
     } else {
         flush_session_heartbeat(&g->flush, &heartbeat, with_copy, changes);
     }
-    free((void *)(uintptr_t)copy.rows);
+    arena_deinit(&arena);
 }
 
 /* Each flushed batch ends the retention of old keys. A group without batches does that by a Trim after a

@@ -2,7 +2,7 @@
  *
  *   an operator asks for it                   at once
  *   a foreign key's parent has arrived        at once, with the descendants that wait for nothing else
- *   it was written since the refusal          soon
+ *   it was written since the refusal          soon; counters in a sample, if their table refuses all rows
  *   a parent is still to be inserted          rarely, in a sample, in case that parent never arrives
  *   its table has begun to accept rows again  at once
  *   its table refuses all rows                in a sample: soon the first time, then at a random time
@@ -120,10 +120,18 @@ static struct list *parent_bucket(const struct quarantine_retries *rs, struct by
     return &rs->plan->parents[bytes_hash(key, rs->context->config.random_seed) % PARENT_BUCKETS];
 }
 
+/* May the @changed_columns of @row insert it? An addition may, unless the row is known from an earlier flush:
+ * else a busy counter would make its refused children due with each of its batches. */
+static bool row_may_insert(const struct state_row *row, uint64_t changed_columns)
+{
+    return (changed_columns & CHANGED_MADE) != 0 ||
+           ((changed_columns & CHANGED_BARE) != 0 && state_entry_flushed(row->entry) == NULL);
+}
+
 static bool entry_is_to_be_inserted(const struct state_entry *e)
 {
     const struct state_row *row = state_entry_present(e) ? state_entry_row(e) : NULL;
-    return row != NULL && ((row->changed | row->batched) & CHANGED_MADE) != 0;
+    return row != NULL && row_may_insert(row, row->changed | row->batched);
 }
 
 /* The first parent of @r that is still to be inserted, and not by the batch that is being put together. */
@@ -262,6 +270,21 @@ static struct retry_table *retry_table_of(
     return row == NULL || rs->plan == NULL ? NULL : &rs->plan->tables[row->map->index];
 }
 
+/* Is @q one of many rows that its @table (may be NULL) refuses for the same reason? */
+static bool table_refuses_all(
+    const struct quarantine_retries *rs, const struct retry_table *table, const struct state_quarantine *q)
+{
+    return table != NULL && strcmp(table->sqlstate, q->sqlstate) == 0 && table->refusals >= REFUSALS_MIN &&
+           rs->context->state.quarantined_rows[state_entry_row(q->entry)->map->index] > BATCH_ROWS_MAX;
+}
+
+/* Has @q sums? Then a write since its refusal is most likely one more increment, which mends nothing. */
+static bool quarantine_has_sums(const struct state_quarantine *q)
+{
+    const struct state_row *row = state_entry_row(q->entry);
+    return row != NULL && row->map->counter_bits != 0 && state_row_has_due_addition(row);
+}
+
 /* How long after its refusal @q is due. Sets *@in_sample if the row may be retried only in a sample. */
 static uint64_t retry_pause_ms(
     const struct quarantine_retries *rs, const struct state_quarantine *q, bool *in_sample)
@@ -273,26 +296,26 @@ static uint64_t retry_pause_ms(
         return 0;
     }
     if (q->refused_version != q->entry->version) {
+        *in_sample = quarantine_has_sums(q) && table_refuses_all(rs, table, q);
         return SOON_MS;
     }
     if (waits) {
         *in_sample = true;
         return retry_growing_pause_ms(rs, q->attempts + WAITING_ATTEMPTS);
     }
-    if (table != NULL && strcmp(table->sqlstate, q->sqlstate) == 0) {
+    if (table_refuses_all(rs, table, q)) {
+        /* A row's first refusal may only mean that its whole batch was given up, so it is tried soon. Later
+         * attempts are spread at random, so that one or two rows of the table are due per minimum pause (1 s
+         * by default). That is enough to notice a repair soon. */
         uint64_t rows = rs->context->state.quarantined_rows[state_entry_row(q->entry)->map->index];
-        if (table->refusals >= REFUSALS_MIN && rows > BATCH_ROWS_MAX) {
-            /* A row's first refusal may only mean that its whole batch was given up, so it is tried soon.
-             * Later attempts are spread at random, so that one or two rows of the table are due per minimum
-             * pause (1 s by default). That is enough to notice a repair soon. */
-            *in_sample = true;
-            return q->attempts == 1 ? SOON_MS
-                                    : bytes_hash(state_entry_key(q->entry), q->refused_stamp_ms) %
-                                          retry_limit_pause_ms(rs, rows * retry_pause_min_ms(rs));
-        }
-        if (q->refused_stamp_ms < table->mended_stamp_ms) {
-            return 0;
-        }
+        *in_sample = true;
+        return q->attempts == 1 ? SOON_MS
+                                : bytes_hash(state_entry_key(q->entry), q->refused_stamp_ms) %
+                                      retry_limit_pause_ms(rs, rows * retry_pause_min_ms(rs));
+    }
+    if (table != NULL && strcmp(table->sqlstate, q->sqlstate) == 0 &&
+        q->refused_stamp_ms < table->mended_stamp_ms) {
+        return 0;
     }
     uint32_t early = quarantine_is_orphan(q) ? FOREIGN_KEY_ATTEMPTS : 0;
     return q->attempts <= early ? SOON_MS : retry_growing_pause_ms(rs, q->attempts - early);
@@ -525,7 +548,8 @@ static void retry_note_passed(struct quarantine_retries *rs, const struct state_
 {
     const struct retry *r = retry_of(q);
     struct retry_table *table = r == NULL ? NULL : retry_table_of(rs, q);
-    if (table != NULL && !r->woken && !r->waits && q->refused_version == q->entry->version &&
+    if (table != NULL && !r->woken && !r->waits &&
+        (q->refused_version == q->entry->version || quarantine_has_sums(q)) &&
         strcmp(table->sqlstate, q->sqlstate) == 0) {
         table->passed = true;
         if (table->refusals >= REFUSALS_MIN) {
@@ -544,7 +568,7 @@ void quarantine_retries_on_flushed(struct quarantine_retries *rs, const struct s
         if (own) {
             retry_note_passed(rs, state_entry_quarantine(e));
         }
-        if (state_entry_row(e) != NULL && (state_entry_row(e)->batched & CHANGED_MADE) != 0) {
+        if (state_entry_row(e) != NULL && row_may_insert(state_entry_row(e), state_entry_row(e)->batched)) {
             retry_wake_children(rs, state_entry_key(e));
         }
     }

@@ -98,7 +98,12 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
     struct bytes keys[LOAD_KEYS_MAX];
     uint32_t n = 0;
     batch->last_batch = g->state.last_batch;
+    batch->rewinds = g->state.rewinds;
     batch->maps_changes = g->maps_changes;
+    if (map_appends(batch->map)) { /* the loads began under other mappings; nothing reads this table */
+        load_batch_finish(t, batch);
+        return;
+    }
     if (batch->map != NULL && batch->map->def->broken != NULL) {
         load_batch_fail(t, batch, STATUS_DATABASE_DOWN, batch->map->def->broken);
         return;
@@ -218,6 +223,18 @@ static void store_loaded_rows(
     }
 }
 
+/* Can the leader tell which additions the rows of @batch contain, if the database's last batch was
+ * @last_batch? Not if they come from another database than the one that the state describes. */
+static bool load_batch_fits_additions(
+    const struct group_context *g, const struct load_batch *batch, uint64_t last_batch)
+{
+    if (!g->leader_ready || batch->map == NULL || batch->map->counter_bits == 0) {
+        return true;
+    }
+    return batch->rewinds == g->state.rewinds &&
+           (last_batch <= g->state.last_batch || state_batch_find(&g->state, last_batch) != NULL);
+}
+
 /* ---- Events of the loader ---- */
 
 void read_through_on_loaded(struct read_through *t, uint64_t token, const struct load_result *result)
@@ -244,10 +261,14 @@ void read_through_on_loaded(struct read_through *t, uint64_t token, const struct
             t, batch, "the database has other mappings than the cluster: see `wbclient status`");
         return;
     }
+    if (!load_batch_fits_additions(g, batch, result->last_batch)) {
+        load_batch_postpone(t, batch, "the database has other batches than this cluster has written to it");
+        return;
+    }
     store_loaded_rows(t, batch, result);
     if (batch->map != NULL && g->leader_ready) {
         expiry_on_loaded(t->entry, batch);
-        reload_rows(t->entry, batch);
+        reload_rows(t->entry, batch, result->last_batch);
     }
     if (g->leader_ready) {
         reload_forget_differing(t->queue, batch);

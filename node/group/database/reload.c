@@ -38,39 +38,88 @@ void reloads_start(struct reloads *r)
 
 /* ---- Dirty copies ---- */
 
-/* Merge @row (NULL: there is none) into the copy *@now. @changed_columns are the columns that unflushed
- * writes have changed: these keep their values, and all others take those of @row. */
-static void merge_row(const struct map *map, struct bytes key, uint64_t changed_columns,
-    const struct load_row *row, struct transaction_value *now)
+/* What the writes that a loaded row lacks do to it. */
+struct unflushed {
+    uint64_t changed_columns;
+    struct sums sums;
+};
+
+/* @row and @w are the key's dirty or retained row, and its newest pending write; each may be NULL. */
+static void find_unflushed(const struct group_context *g, const struct state_row *row,
+    const struct pending_write *w, uint64_t last_batch, struct unflushed *out)
 {
-    struct bytes ours[MAP_FIELDS_MAX], theirs[MAP_FIELDS_MAX];
-    if ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED | CHANGED_UNCHECKED | CHANGED_NEW)) != 0 ||
-        (row == NULL && (changed_columns & CHANGED_MADE) != 0)) {
+    out->changed_columns = overlay_changed_columns(&g->overlay, w);
+    out->sums.counters = 0;
+    bool applied_sums_count = overlay_add_pending_sums(&g->overlay, w, &out->sums);
+    if (row == NULL) {
         return;
     }
-    if (row == NULL) {
+    out->changed_columns |= row->changed | row->batched;
+    if (applied_sums_count) {
+        /* The load is usable, so no Flushed of the key has applied since it began. But the key's batch in
+         * flight may have committed. */
+        const struct state_batch *batch = state_entry_batch(row->entry);
+        state_row_add_due_sums(row, batch != NULL && batch->id <= last_batch, &out->sums);
+    }
+}
+
+/* Set @texts to the row that the flush will write to, if the load has found none: the row that it inserts, or
+ * the one whose value is NULL. False: there will be no row. */
+static bool find_unloaded_row(const struct map *map, const struct load *load, const struct unflushed *u,
+    const struct bytes *ours, struct bytes *texts)
+{
+    bool is_null = load->null_row && ((u->changed_columns | u->sums.counters) & map->field_bits) != 0;
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        bool from_copy =
+            (u->changed_columns & CHANGED_MADE) != 0 && (map->fields[i].bit & map->counter_bits) == 0;
+        if (i < map->n_keys || from_copy) {
+            texts[i] = ours[i];
+        } else {
+            texts[i] = is_null ? bytes_of(NULL, 0) : map->fields[i].initial;
+        }
+    }
+    return is_null || (u->changed_columns & (CHANGED_MADE | CHANGED_BARE)) != 0;
+}
+
+/* Merge the row of @load into the copy *@now. The columns that unflushed writes have changed keep their
+ * values, and all others take those of the row. */
+static void merge_row(
+    const struct map *map, const struct load *load, const struct unflushed *u, struct transaction_value *now)
+{
+    const struct load_row *row = load->row;
+    struct bytes ours[MAP_FIELDS_MAX], theirs[MAP_FIELDS_MAX];
+    if ((u->changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED | CHANGED_UNCHECKED | CHANGED_NEW)) != 0 ||
+        (row == NULL && now->value == NULL)) {
+        return;
+    }
+    if (now->value != NULL) {
+        map_split_value(map, load->key, value_bytes(now->value), ours);
+    }
+    if (row != NULL) {
+        map_split_value(map, load->key, row->value, theirs);
+    } else if (!find_unloaded_row(map, load, u, ours, theirs)) {
         value_unref(now->value);
         *now = (struct transaction_value){0};
         return;
     }
-    map_split_value(map, key, row->value, theirs);
-    if (now->value != NULL) {
-        map_split_value(map, key, value_bytes(now->value), ours);
-        for (uint32_t i = 0; i < map->n_fields; i++) {
-            if ((changed_columns & map->fields[i].bit) != 0) {
-                theirs[i] = ours[i];
-            }
+    char rooms[MAP_WRITTEN_FIELDS_MAX][SUM_TEXT_BYTES];
+    for (uint32_t i = 0, used = 0; now->value != NULL && i < map->n_fields; i++) {
+        const struct sum *sum = sums_find(&u->sums, map->fields[i].bit);
+        if ((u->changed_columns & map->fields[i].bit) != 0) {
+            theirs[i] = ours[i];
+        } else if (sum != NULL) {
+            theirs[i] = sum_add_to_text(map->fields[i].def, theirs[i], *sum, rooms[used++]);
         }
     }
     struct buf merged = {0};
     map_join_value(map, theirs, &merged);
     if (merged.len <= LIMIT_VALUE_BYTES) {
-        if (now->value == NULL || (changed_columns & CHANGED_EXPIRY) == 0) {
+        if (row != NULL && (now->value == NULL || (u->changed_columns & CHANGED_EXPIRY) == 0)) {
             now->expires_at_ms = row->expires_at_ms;
         }
         value_unref(now->value);
         now->value = value_create(buf_bytes(&merged));
-        now->type = row->type;
+        now->type = map_value_type(map);
     }
     buf_deinit(&merged);
 }
@@ -80,34 +129,37 @@ static bool values_equal(const struct value *a, const struct value *b)
     return a == NULL || b == NULL ? a == b : bytes_equal(value_bytes(a), value_bytes(b));
 }
 
-static void reload_dirty(struct open_entry *entry, struct state_entry *e, const struct load *load)
+/* Bring the row of @load into the key's newest pending write @w or, if that is NULL, into its dirty @row. */
+static void reload_dirty(struct open_entry *entry, const struct load *load, struct state_row *row,
+    const struct pending_write *w, uint64_t last_batch)
 {
     struct group_context *g = entry->context;
-    struct bytes key = state_entry_key(e);
-    const struct pending_write *w = overlay_find(&g->overlay, key);
-    struct transaction_value old = {.value = w != NULL ? w->value : state_entry_value(e),
-        .type = w != NULL ? w->type : e->type,
-        .expires_at_ms = w != NULL ? w->expires_at_ms : state_entry_expires_at_ms(e)};
+    struct transaction_value old = {.value = w != NULL ? w->value : state_entry_value(row->entry),
+        .type = w != NULL ? w->type : row->entry->type,
+        .expires_at_ms = w != NULL ? w->expires_at_ms : state_entry_expires_at_ms(row->entry)};
     struct transaction_value now = old;
     now.value = old.value != NULL ? value_ref(old.value) : NULL;
-    const struct map *map = state_entry_row(e)->map;
-    uint64_t changed_columns =
-        state_entry_row(e)->changed | state_entry_row(e)->batched | overlay_changed_columns(&g->overlay, w);
-    /* A row whose value is NULL does not delete the copy while a write of the value is still to be
-     * flushed. */
-    if (!load->null_row || (changed_columns & map->field_bits) == 0) {
-        merge_row(map, key, changed_columns, load->row, &now);
+    struct unflushed unflushed;
+    find_unflushed(g, row, w, last_batch, &unflushed);
+    merge_row(maps_find(g->state.maps, load->key), load, &unflushed, &now);
+    bool blind = w != NULL ? w->blind : row->blind;
+    if (blind && now.value == NULL && load->written) {
+        return; /* load again: the row may have been inserted, and then added to, after it was looked for */
     }
     bool same = values_equal(old.value, now.value) && old.expires_at_ms == now.expires_at_ms;
-    size_t bytes = overlay_write_bytes(key.len, now.value != NULL ? now.value->len : 0);
-    if (same && !state_entry_row(e)->needs_reload) {
-        list_remove(&state_entry_row(e)->reload);
+    bool usable = (w == NULL || !w->blind) && (row == NULL || !row->needs_reload);
+    size_t bytes = overlay_write_bytes(load->key.len, now.value != NULL ? now.value->len : 0);
+    if (same && usable) {
+        value_unref(now.value);
     } else if (open_entry_make_room(entry, (struct entry_need){.items = 1, .bytes = bytes})) {
-        open_entry_add_write(entry, key, now.type, now.value, now.expires_at_ms, 0);
-        list_remove(&state_entry_row(e)->reload);
+        open_entry_add_write(entry, load->key, now.type, now.value, now.expires_at_ms, 0);
+    } else {
+        value_unref(now.value);
         return;
     }
-    value_unref(now.value);
+    if (row != NULL) {
+        list_remove(&row->reload);
+    }
 }
 
 /* ---- Retained copies ---- */
@@ -188,7 +240,7 @@ static void reload_retained(struct state_entry *e, struct load *load, struct rel
     pending->bytes += bytes;
 }
 
-void reload_rows(struct open_entry *entry, struct load_batch *batch)
+void reload_rows(struct open_entry *entry, struct load_batch *batch, uint64_t last_batch)
 {
     struct group_context *g = entry->context;
     struct reload_entry pending; /* large, so it is not set to zero */
@@ -198,11 +250,13 @@ void reload_rows(struct open_entry *entry, struct load_batch *batch)
     list_for_each (it, next, &batch->loads) {
         struct load *load = list_entry(it, struct load, link);
         struct state_entry *e = state_find(&g->state, load->key);
-        if (e == NULL || state_entry_row(e) == NULL || load->unusable) {
+        struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
+        const struct pending_write *w = overlay_find(&g->overlay, load->key);
+        if (load->unusable || (row == NULL && (w == NULL || !w->blind))) {
             continue;
         }
-        if (state_entry_dirty(e) || overlay_find(&g->overlay, load->key) != NULL) {
-            reload_dirty(entry, e, load);
+        if (w != NULL || state_entry_dirty(e)) {
+            reload_dirty(entry, load, row, w, last_batch);
         } else if (!load->dead) {
             reload_retained(e, load, &pending);
         }

@@ -6,7 +6,7 @@
  *
  *   a retained copy   is replaced by a Reload, or removed by a Forget; requests for the key wait meanwhile
  *   a dirty copy      takes from the row the columns that no unflushed write has changed, by a logged write
- *                     for which the flush sends nothing
+ *                     for which the flush sends nothing. Counters get the sums that the row lacks
  *
  * Without the refresh of dirty copies, a key that is written all the time would never show what other
  * programs change. */
@@ -22,8 +22,9 @@ struct reloads {
 
 /* Start the loads of some rows that need a reload (state.reloads). */
 void reloads_start(struct reloads *r);
-/* As leader, bring the rows of the answered @batch, of a mapped table, into dirty and retained copies. */
-void reload_rows(struct open_entry *entry, struct load_batch *batch);
+/* As leader, bring the rows of the answered @batch, of a mapped table, into dirty and retained copies.
+ * @last_batch is from the fence row that was read with them. */
+void reload_rows(struct open_entry *entry, struct load_batch *batch, uint64_t last_batch);
 /* As leader, propose to remove the retained copies that differ from their rows in the answered @batch. */
 void reload_forget_differing(struct request_queue *queue, struct load_batch *batch);
 

@@ -17,7 +17,16 @@ void sent_batch_deinit(struct sent_batch *b)
     *b = (struct sent_batch){0};
 }
 
-static struct flush_table_row describe_row(const struct state *s, const struct state_entry *e)
+static struct bytes copy_bytes(struct arena *arena, struct bytes from)
+{
+    if (from.len == 0) { /* an empty value stays different from none */
+        return bytes_of(from.data != NULL ? "" : NULL, 0);
+    }
+    return bytes_of(memcpy(arena_alloc(arena, from.len), from.data, from.len), from.len);
+}
+
+static struct flush_table_row describe_row(
+    const struct state *s, const struct state_entry *e, struct arena *arena)
 {
     struct flush_table_row out = {
         .row = {
@@ -36,17 +45,14 @@ static struct flush_table_row describe_row(const struct state *s, const struct s
          * expiry another program has extended beyond this time. */
         if (!e->has_value) {
             out.row.expires_at_ms = s->stamp_ms;
+        } else if (out.map->counter_bits != 0) {
+            struct sums sums;
+            uint8_t room[SUMS_BYTES_MAX];
+            state_row_sums(state_entry_row(e), &sums);
+            out.sums = copy_bytes(arena, sums_encode(&sums, room));
         }
     }
     return out;
-}
-
-static struct bytes copy_bytes(struct arena *arena, struct bytes from)
-{
-    if (from.len == 0) { /* an empty value stays different from none */
-        return bytes_of(from.data != NULL ? "" : NULL, 0);
-    }
-    return bytes_of(memcpy(arena_alloc(arena, from.len), from.data, from.len), from.len);
 }
 
 /* Returns the number of rows sent. A mapped row without changed columns is left out. */
@@ -91,7 +97,7 @@ uint32_t sent_batch_begin(struct sent_batch *b, struct group_context *g, struct 
     list_for_each (it, next, &batch->places) {
         const struct state_entry *e = state_batch_entry(it);
         state_entry_fetch_ahead(e);
-        b->rows[b->n] = describe_row(&g->state, e);
+        b->rows[b->n] = describe_row(&g->state, e, &b->arena);
         struct flush_row *row = &b->rows[b->n++].row;
         if (keep) {
             row->key = copy_bytes(&b->arena, row->key);

@@ -100,8 +100,7 @@ static bool decimal_overflows(const struct decimal *d, int precision, int scale)
 
 static bool column_holds_numeric(const Wbmap__Field *field, struct bytes text, char *needs)
 {
-    uint32_t size = field->typmod - MAP_TYPMOD_OFFSET;
-    int precision = (int)(size >> 16), scale = (int)((size & 0x7ff) ^ 1024) - 1024;
+    int precision = (int)((field->typmod - MAP_TYPMOD_OFFSET) >> 16), scale = map_numeric_scale(field);
     bool limited = field->has_typmod && precision < DECIMAL_DIGITS_MAX, fits;
     struct bytes rest = scan_trim(text);
     struct decimal d;

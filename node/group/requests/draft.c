@@ -66,11 +66,15 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
     for (uint32_t i = 0; i < draft->writes.n; i++) {
         const struct transaction_write *from = &draft->writes.all[i];
         struct value *value = from->value != NULL ? value_ref(from->value) : NULL;
-        struct transaction_write *to =
-            write_set_put(&t->writes, from->key, value, from->type, from->expires_at_ms);
+        struct bytes key = from->key;
+        if (map_appends(transaction_map(t, key))) {
+            key = write_set_copy_key(&t->writes, key);
+        }
+        struct transaction_write *to = write_set_put(&t->writes, key, value, from->type, from->expires_at_ms);
         to->partial = from->partial;
         to->put = from->put;
         to->changed_columns = from->changed_columns;
+        sums_join(&to->sums, from->sums, &t->writes.arena);
     }
     t->refused = draft->refused;
     return true;

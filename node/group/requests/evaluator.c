@@ -222,7 +222,7 @@ static bool refuse_if_table_is_full(struct transaction *t, const struct transact
 }
 
 /* Refuse the request of @t with OVERLOADED if its writes do not fit into the dirty budget. A write of a key
- * that is dirty already counts only as far as the value grows. */
+ * that is dirty already counts only as far as the value grows, or if it opens an addition. */
 static bool refuse_if_over_budget(struct transaction *t)
 {
     uint64_t more_bytes = 0, more_entries = 0;
@@ -237,6 +237,10 @@ static bool refuse_if_over_budget(struct transaction *t)
             more_bytes += w->key.len + write_value_bytes(w);
         } else if (write_value_bytes(w) > state_entry_value_len(old)) {
             more_bytes += write_value_bytes(w) - state_entry_value_len(old);
+        }
+        const struct state_row *row = old != NULL && w->sums.len > 0 ? state_entry_row(old) : NULL;
+        if (row != NULL && !state_row_has_open_addition(row)) {
+            more_bytes += STATE_ADDITION_BYTES;
         }
     }
     if (more_bytes + more_entries == 0 || !group_over_budget(t->context, more_bytes, more_entries)) {
@@ -268,7 +272,8 @@ static struct entry_need measure_need(const struct transaction *t)
 {
     struct entry_need need = {.items = t->writes.n};
     for (uint32_t i = 0; i < t->writes.n; i++) {
-        need.bytes += overlay_write_bytes(t->writes.all[i].key.len, write_value_bytes(&t->writes.all[i]));
+        const struct transaction_write *w = &t->writes.all[i];
+        need.bytes += overlay_write_bytes(w->key.len, write_value_bytes(w)) + w->sums.len;
     }
     if (request_has_session(t->request)) {
         need.items++;
@@ -347,6 +352,8 @@ static void log_write(struct evaluator *e, struct transaction *t, struct transac
     }
     w->value = NULL; /* the overlay has taken the reference */
     pending->changed_columns = changed_columns_join(pending->changed_columns, w->changed_columns);
+    pending->blind = w->blind;
+    overlay_join_sums(&e->context->overlay, pending, w->sums);
     /* Only Redis transactions promise that their keys reach the database in one batch. */
     if (t->request->op == GROUP_TRANSACTION && t->writes.n > 1) {
         pending->tied = true;

@@ -52,6 +52,16 @@ void flush_waiters_add_or_finish(struct flush_waiters *w, struct group_request *
     }
 }
 
+/* The key that the @i'th operation of the update @r has written. For an event, it is in @room. */
+static struct bytes update_written_key(
+    const struct group_request *r, uint32_t i, uint8_t room[LIMIT_KEY_BYTES])
+{
+    if (r->update.operations[i].kind != OPERATION_APPEND_ROW || r->results[i].value == NULL) {
+        return request_key(r, i);
+    }
+    return map_join_event_key(request_key(r, i), value_bytes(r->results[i].value), room);
+}
+
 /* Find a key of the update @r that is in quarantine; NULL: there is none. Sets *@retried if such a key is
  * being retried, or has a newer value that will be. */
 static const struct state_quarantine *request_find_refused(
@@ -62,7 +72,8 @@ static const struct state_quarantine *request_find_refused(
     }
     const struct state_quarantine *refused = NULL;
     for (uint32_t i = 0; i < r->n; i++) {
-        const struct state_entry *e = state_find(s, request_key(r, i));
+        uint8_t room[LIMIT_KEY_BYTES];
+        const struct state_entry *e = state_find(s, update_written_key(r, i, room));
         if (e == NULL || state_entry_quarantine(e) == NULL) {
             continue;
         }
@@ -86,7 +97,8 @@ static bool request_waits_for_aside(const struct state *s, const struct group_re
         return true;
     }
     for (uint32_t i = 0; i < r->n; i++) {
-        const struct state_entry *e = state_find(s, request_key(r, i));
+        uint8_t room[LIMIT_KEY_BYTES];
+        const struct state_entry *e = state_find(s, update_written_key(r, i, room));
         if (e != NULL && state_entry_aside(e) != NULL && state_entry_aside(e)->first_dirty <= index) {
             return true;
         }
@@ -141,7 +153,8 @@ void flush_waiters_fail_key(struct flush_waiters *w, struct bytes key)
     list_for_each (it, next, &w->requests) {
         struct group_request *r = list_entry(it, struct group_request, link);
         for (uint32_t i = 0; r->op == GROUP_UPDATE && i < r->n; i++) {
-            if (bytes_equal(request_key(r, i), key)) {
+            uint8_t room[LIMIT_KEY_BYTES];
+            if (bytes_equal(update_written_key(r, i, room), key)) {
                 request_finish(r, STATUS_QUARANTINED,
                     "the database refused the row, and an operator dropped it from the quarantine");
                 break;

@@ -1,8 +1,11 @@
 #include "node/group/requests/native.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/integer.h"
 #include "proto/fields.h"
 
 /* The size of a result in an answer, without its value. */
@@ -92,6 +95,12 @@ static bool write_effect(struct transaction *t, const struct operation *op, stru
     }
     struct bytes *names = NULL;
     struct transaction_change change = describe_change(op, &names);
+    char increment[INTEGER_CHARS_MAX + 1];
+    if (op->map != NULL &&
+        (op->kind == OPERATION_INCR || (op->kind == OPERATION_HASH && op->hash == HASH_INCR))) {
+        snprintf(increment, sizeof increment, "%" PRId64, op->delta);
+        change.increment = bytes_from_text(increment);
+    }
     bool accepted =
         transaction_update(t, op->key, effect->type, effect->value, effect->expires_at_ms, &change);
     free(names);
@@ -101,11 +110,45 @@ static bool write_effect(struct transaction *t, const struct operation *op, stru
     return accepted;
 }
 
+/* Execute @op, an OPERATION_ADD or an OPERATION_APPEND_ROW. */
+static enum status execute_addition(
+    const struct operation *op, struct transaction *t, struct operation_result *result)
+{
+    struct bytes *pairs = xmalloc(2 * (size_t)fields_count(op->value) * sizeof *pairs);
+    size_t n = 0, at = 0;
+    for (struct field field; fields_next(op->value, &at, &field); n++) {
+        pairs[2 * n] = field.name;
+        pairs[2 * n + 1] = field.value;
+    }
+    transaction_add_work(t, op->value.len);
+    char id[MAP_EVENT_ID_BYTES];
+    bool accepted = op->kind == OPERATION_ADD ? transaction_add(t, op->key, pairs, n)
+                                              : transaction_append_row(t, op->key, pairs, n, id);
+    free(pairs);
+    if (!accepted) {
+        return STATUS_INVALID;
+    }
+    uint8_t room[LIMIT_KEY_BYTES];
+    struct bytes key = op->key;
+    if (op->kind == OPERATION_APPEND_ROW) {
+        result->value = value_create(bytes_from_text(id));
+        key = map_join_event_key(op->key, bytes_from_text(id), room);
+    }
+    result->found = transaction_has_value(t, key);
+    if (result->found) {
+        report_future_version(t, key, result);
+    }
+    return STATUS_OK;
+}
+
 /* Execute the @i'th operation of @r. */
 static enum status execute_operation(struct group_request *r, uint32_t i, struct transaction *t)
 {
     struct operation op = r->update.operations[i];
     struct operation_result *result = &r->results[i];
+    if (op.kind == OPERATION_ADD || op.kind == OPERATION_APPEND_ROW) {
+        return execute_addition(&op, t, result);
+    }
     op.map = transaction_map(t, op.key);
     struct transaction_value now;
     transaction_get(t, op.key, &now);

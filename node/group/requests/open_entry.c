@@ -36,6 +36,9 @@ static Wblog__Write **encode_writes(const struct log_changes *changes, struct pr
         }
         writes[n].has_changed_columns = w->changed_columns != 0;
         writes[n].changed_columns = w->changed_columns;
+        writes[n].has_sums = w->sums.len > 0 && w->value != NULL;
+        writes[n].sums = pb_borrow(w->sums);
+        writes[n].has_blind = writes[n].blind = w->blind;
         list[n] = &writes[n];
     }
     return list;

@@ -34,6 +34,9 @@ bool operation_replaces_value(const struct operation *op)
 
 bool operation_needs_current(const struct operation *op)
 {
+    if (op->kind == OPERATION_ADD || op->kind == OPERATION_APPEND_ROW) {
+        return false;
+    }
     return !operation_replaces_value(op) || op->condition != CONDITION_NONE || op->return_old ||
            op->keep_expiry;
 }
@@ -217,8 +220,9 @@ static enum status evaluate_incr(const struct evaluation *e)
     if (now->value != NULL && now->type != VALUE_STRING) {
         return refuse_operation(e, STATUS_WRONG_TYPE);
     }
-    if (now->value != NULL &&
-        !map_parse_integer(e->op->map, (struct bytes){0}, value_bytes(now->value), &number)) {
+    struct bytes text = now->value != NULL ? value_bytes(now->value) : bytes_of(NULL, 0);
+    bool has_text = now->value != NULL || map_initial_string(e->op->map, &text);
+    if (has_text && !map_parse_integer(e->op->map, (struct bytes){0}, text, &number)) {
         return refuse_operation(e, STATUS_NOT_A_NUMBER);
     }
     if (__builtin_add_overflow(number, e->op->delta, &number)) {
@@ -329,6 +333,9 @@ enum status operation_evaluate(const struct operation *op, const struct transact
         return evaluate_expire(&e);
     case OPERATION_HASH:
         return evaluate_hash(&e);
+    case OPERATION_ADD:
+    case OPERATION_APPEND_ROW:
+        break;
     }
     CHECK(!"a kind of operation");
     return STATUS_INTERNAL;

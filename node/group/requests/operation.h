@@ -18,6 +18,10 @@ enum operation_kind {
     OPERATION_APPEND,
     OPERATION_EXPIRE,
     OPERATION_HASH,
+    /* `value` lists the fields (proto/fields.h) for transaction_add and transaction_append_row. The result of
+     * the latter has the event's id as its value. These two kinds are not for operation_evaluate. */
+    OPERATION_ADD,
+    OPERATION_APPEND_ROW,
 };
 
 /* What an OPERATION_HASH does with the fields that its `value` lists (proto/fields.h; a name may occur
@@ -126,8 +130,13 @@ enum status operation_evaluate(const struct operation *op, const struct transact
 
 /* ---- operation_hash.c ---- */
 
-/* Is the value of @op, an OPERATION_HASH, a well-formed list of fields: one for HASH_INCR, else at least one?
- * All other functions rely on that. */
+/* Does the value of @op list fields? */
+static inline bool operation_has_fields(const struct operation *op)
+{
+    return op->kind == OPERATION_HASH || op->kind == OPERATION_ADD || op->kind == OPERATION_APPEND_ROW;
+}
+/* Is the value of such an @op a well-formed list of fields: one for HASH_INCR, else at least one? All other
+ * functions rely on that. */
 bool operation_hash_valid(const struct operation *op);
 /* Get the next *@name that @op lists, whether or not that field changes; borrowed from @op. Begin with *@at
  * 0. False: there is none. A name may come twice. */

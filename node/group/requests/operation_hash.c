@@ -14,7 +14,7 @@
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name)
 {
     struct field field;
-    if (op->kind != OPERATION_HASH || !fields_next(op->value, at, &field)) {
+    if (!operation_has_fields(op) || !fields_next(op->value, at, &field)) {
         return false;
     }
     *name = field.name;

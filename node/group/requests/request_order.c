@@ -72,11 +72,44 @@ void request_order_postpone(
 
 /* ---- Which loads a request waits for ---- */
 
+/* Does @r do nothing with its @i'th key, a row of @map, but add to it? A transaction can write a hash without
+ * reading it in no other way. A blind write of a string may be a SET, so its rules apply, unless those of an
+ * addition are stricter. */
+static bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map)
+{
+    if (map == NULL || map->counter_bits == 0) {
+        return false;
+    }
+    if (r->op == GROUP_UPDATE) {
+        return r->update.operations[i].kind == OPERATION_ADD;
+    }
+    return r->op == GROUP_TRANSACTION && r->transaction.blind != NULL && r->transaction.blind[i] &&
+           (!map->def->is_string || map->def->sql_expires != NULL);
+}
+
+/* Must the row of @map be loaded before a request adds to it? Yes if the row may have expired. Also if no row
+ * may be inserted, and @k has a delete that an addition would undo. */
+static bool addition_needs_row(const struct map *map, const struct key_lookup *k)
+{
+    bool deleted = k->pending == NULL && k->entry != NULL && !k->entry->has_value;
+    return map->def->sql_expires != NULL || (!map->def->creates && deleted);
+}
+
+/* Should an addition wait for the load that a reader of its blind copy waits for? Without `creates`, a load
+ * that finds no row is believed only if the key was not written meanwhile, so the reader could starve. */
+static bool addition_yields_to_reader(
+    const struct group_context *g, const struct map *map, struct bytes key, const struct key_lookup *k)
+{
+    bool blind = k->pending != NULL ? k->pending->blind : state_entry_blind(k->entry);
+    const struct load *load = blind && !map->def->creates ? loads_find(&g->loads, key) : NULL;
+    return load != NULL && !list_empty(&load->waits);
+}
+
 /* Must the @i'th key of @r be known to evaluate @r? A blind write, such as a plain SET, needs no load. */
-static bool request_needs_key(const struct group_context *g, const struct group_request *r, uint32_t i)
+static bool request_needs_key(
+    const struct group_context *g, const struct group_request *r, uint32_t i, const struct map *map)
 {
     struct bytes key = request_key(r, i);
-    const struct map *map = maps_find(g->state.maps, key);
     if ((map != NULL && !map->def->creates) || key_is_misleading(g->state.maps, map, key, NULL)) {
         return true; /* such a key may be written only if it exists */
     }
@@ -86,12 +119,12 @@ static bool request_needs_key(const struct group_context *g, const struct group_
     return r->op == GROUP_READ || r->transaction.blind == NULL || !r->transaction.blind[i];
 }
 
-/* Should a blind write try to load @key first? Yes, once, if an SQL sequence generates the table's keys: a
- * write that creates the row gets CHANGED_NEW, and so cannot overwrite a row that another program inserts
- * with the same key. The write goes on if that load fails. */
-static bool request_wants_key(const struct group_context *g, const struct group_request *r, struct bytes key)
+/* Should a blind write try to load its row of @map first? Yes, once, if an SQL sequence generates the table's
+ * keys: a write that creates the row gets CHANGED_NEW, and so cannot overwrite a row that another program
+ * inserts with the same key. The write goes on if that load fails. */
+static bool request_wants_key(
+    const struct group_context *g, const struct group_request *r, const struct map *map)
 {
-    const struct map *map = maps_find(g->state.maps, key);
     return map != NULL && map->def->key_has_sequence && !r->progress.loaded && !group_table_is_away(g, map);
 }
 
@@ -123,10 +156,12 @@ static enum load_need find_load_need(
         return key_must_load(k) ? LOAD_REQUIRED : LOAD_NOT_NEEDED;
     }
     if (key_must_load(k)) {
-        if (request_needs_key(g, r, i)) {
+        const struct map *map = maps_find(g->state.maps, key);
+        bool adds = request_only_adds(r, i, map) && !key_is_misleading(g->state.maps, map, key, NULL);
+        if (adds ? addition_needs_row(map, k) : request_needs_key(g, r, i, map)) {
             return LOAD_REQUIRED;
         }
-        if (request_wants_key(g, r, key)) {
+        if (adds ? addition_yields_to_reader(g, map, key, k) : request_wants_key(g, r, map)) {
             return LOAD_OPTIONAL;
         }
     } else if (g->loads.written_n == 0 && g->state.maps == NULL) {
@@ -169,8 +204,15 @@ static bool wait_for_loads(
             key_lookup(g, request_key(r, i), r->stale ? VIEW_STALE : VIEW_NEWEST, stamp_ms, &k);
         }
         enum load_need need = find_load_need(g, r, i, only != NULL ? only : &k);
+        bool only_checks_maps = need == LOAD_NOT_NEEDED && r->progress.checks_maps && !r->progress.loaded;
+        if (only_checks_maps) {
+            need = LOAD_OPTIONAL;
+        }
         if (need != LOAD_NOT_NEEDED && !wait_for_load(&g->loads, r, request_key(r, i))) {
             return true;
+        }
+        if (only_checks_maps) {
+            loads_key_written(&g->loads, request_key(r, i)); /* the key may be dirty: do not keep its row */
         }
         strongest = need > strongest ? need : strongest;
     }
@@ -190,9 +232,30 @@ static bool wait_for_loads(
     return true;
 }
 
+/* Does the stale request @r read a blind copy? Only the leader can complete one. */
+static bool request_reads_blind_copy(const struct group_context *g, const struct group_request *r)
+{
+    for (uint32_t i = 0; g->state.maps != NULL && i < r->n; i++) {
+        if (state_entry_blind(state_find(&g->state, request_key(r, i)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
 {
+    if (r->stale && request_reads_blind_copy(o->context, r)) {
+        r->stale = false;
+        if (o->context->leader_ready) {
+            request_order_postpone(o, r, REQUEST_READY, &o->queue->ready.requests);
+            group_wake_at(o->context, o->context->now_ms);
+        } else {
+            request_finish(r, STATUS_NOT_LEADER, NULL); /* now: a node that stops has no further turn */
+        }
+        return true;
+    }
     if (r->stale) {
         /* A stale read need not see the writes of its connection. It waits only behind a stale script. */
         struct group_request *script = find_blocker(o, r);

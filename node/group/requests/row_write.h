@@ -5,7 +5,7 @@
 
 #include "node/group/requests/operation.h"
 #include "proto/limits.h"
-#include "proto/maps.h"
+#include "proto/sums.h"
 
 struct row_write {
     const struct map *map;
@@ -18,10 +18,15 @@ struct row_write {
     bool sets_expiry;         /* the write gives the key an expiry, instead of keeping one */
     struct value *value;      /* in and out: a reference, or NULL for a delete */
     uint64_t changed_columns; /* out: CHANGED_* and field bits (proto/maps.h) */
+    struct sums *sums;        /* out: gets what the write adds to counters */
     char refusal[LIMIT_REFUSAL_BYTES + 1];
 };
 
 /* False: the write is refused; `value` is released, and `refusal` says why. */
 bool row_write_check(struct row_write *w);
+/* These two make `value` from @n names in @pairs, each followed by its text, and return like row_write_check.
+ * The first adds to the counters of `old`, and sets its other fields. The second makes an event. */
+bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n);
+bool row_write_event(struct row_write *w, const struct bytes *pairs, size_t n);
 
 #endif

@@ -5,6 +5,7 @@
 #include "node/group/requests/row_write.h"
 #include "node/group/requests/transaction_internal.h"
 #include "proto/base/check.h"
+#include "proto/slot.h"
 
 void transaction_begin(struct transaction *t, struct group_request *r)
 {
@@ -129,7 +130,8 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     enum { COPIES_PER_WALK = 4 };
     const struct transaction_write *own = write_set_find(&t->writes, key);
     if (own != NULL) {
-        *out = value_of_write(own);
+        /* A key that is read was loaded. So a blind write of it adds to a row that the load has not found. */
+        *out = own->blind ? (struct transaction_value){0} : value_of_write(own);
         out->own = true;
     } else if (t->reads != NULL) {
         read_in_draft(t, key, out);
@@ -191,7 +193,10 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     } else {
         transaction_note_read(t, k.pending);
     }
-    row->old = own != NULL ? own->value : k.now.value;
+    row->old = k.now.value;
+    if (own != NULL) {
+        row->old = own->blind ? NULL : own->value;
+    }
     if (own == NULL && k.state != KEY_NOT_LOADED) {
         row->absent = row->old == NULL && t->context->state.level >= LEVEL_SHARED_TABLES;
         row->null_row = k.pending == NULL && k.entry->absent && k.entry->null_row;
@@ -203,26 +208,46 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     return true;
 }
 
+static void write_join_changes(
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums)
+{
+    w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
+    if (sums->counters != 0) {
+        uint8_t room[SUMS_BYTES_MAX];
+        sums_join(&w->sums, sums_encode(sums, room), &t->writes.arena);
+    }
+}
+
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {
     CHECK(!request_is_read_only(t->request));
-    CHECK(value == NULL || value->len <= LIMIT_VALUE_BYTES);
+    if (value != NULL && value->len > LIMIT_VALUE_BYTES) { /* only a former event can be that large */
+        value_unref(value);
+        transaction_refuse(t, "the value is larger than 1 MiB");
+        return false;
+    }
     const struct map *map = transaction_map(t, key);
     bool put = value != NULL, absent = false;
     uint64_t changed_columns = 0;
     if (put) {
         t->work += value->len;
     }
+    struct sums sums;
+    sums.counters = 0;
     if (map != NULL) {
         struct row_write row = {.map = map,
             .key = key,
             .change = change,
             .type = type,
             .sets_expiry = expires_at_ms != 0 && (change == NULL || change->expiry),
-            .value = value};
+            .value = value,
+            .sums = &sums};
         if (!transaction_check_row(t, &row)) {
             return false;
+        }
+        if (change != NULL && change->increment.data != NULL) {
+            t->context->incremented_fields[map->index] |= row.changed_columns & map->field_bits;
         }
         value = row.value;
         changed_columns = row.changed_columns;
@@ -245,8 +270,15 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     w->put = w->put || put;
     w->partial = transaction_change_is_partial(change);
     w->made = w->made || (absent && (changed_columns & CHANGED_MADE) != 0);
-    w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
+    w->blind = false;
+    write_join_changes(t, w, changed_columns, &sums);
     return true;
+}
+
+bool transaction_has_value(const struct transaction *t, struct bytes key)
+{
+    const struct transaction_write *w = write_set_find(&t->writes, key);
+    return w != NULL && w->value != NULL;
 }
 
 void transaction_expect_absent(struct transaction *t, struct bytes key)
@@ -267,6 +299,137 @@ void transaction_put(
 void transaction_delete(struct transaction *t, struct bytes key)
 {
     transaction_update(t, key, VALUE_STRING, NULL, 0, NULL);
+}
+
+/* ---- Additions ---- */
+
+/* Refuse an addition to @key, which lacks the mapping for it. But wb.map may have been called a moment ago.
+ * So the request first waits for one load, which notices new mappings in the database, and then runs
+ * again. */
+static void transaction_refuse_unmapped(struct transaction *t, struct bytes key, const char *why)
+{
+    char spelling[LIMIT_REFUSAL_BYTES + 1];
+    bool misspelled =
+        transaction_map(t, key) == NULL && key_is_misleading(t->context->state.maps, NULL, key, spelling);
+    transaction_refuse(t, misspelled ? spelling : why);
+    if (t->reads == NULL && !t->request->progress.loaded) {
+        t->request->progress.checks_maps = t->lacks_keys = true;
+    }
+}
+
+/* Is the key of @k absent because a client has deleted it, and not because a load has found no row? */
+static bool lookup_shows_delete(const struct transaction *t, const struct key_lookup *k)
+{
+    const struct state_row *row = k->entry != NULL ? state_entry_row(k->entry) : NULL;
+    uint64_t changed_columns = overlay_changed_columns(&t->context->overlay, k->pending);
+    if (row != NULL) {
+        changed_columns |= row->changed | row->batched | row->kept;
+    }
+    return (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
+}
+
+/* Set the copy that an addition to the key of @row builds on. Returns whether the row is known, and sets
+ * *@expires_at_ms. */
+static bool transaction_find_base(struct transaction *t, struct row_write *row, uint64_t *expires_at_ms)
+{
+    const struct transaction_write *own = write_set_find(&t->writes, row->key);
+    struct key_lookup k = *transaction_lookup(t, row->key);
+    bool known = own != NULL ? !own->blind : t->reads != NULL || k.state != KEY_NOT_LOADED;
+    if (own != NULL) {
+        k.now = value_of_write(own);
+    } else if (known) {
+        transaction_get(t, row->key, &k.now);
+    } else if (k.pending != NULL) {
+        k.now = (struct transaction_value){.value = k.pending->value, .type = k.pending->type};
+    } else if (k.entry != NULL && state_entry_row(k.entry) != NULL) {
+        /* An outdated copy still has the fields that the flush, or a rewind, must write. */
+        k.now = (struct transaction_value){.value = state_entry_value(k.entry), .type = k.entry->type};
+    }
+    row->old = k.now.value;
+    row->type = k.now.value != NULL ? k.now.type : map_value_type(row->map);
+    row->null_row = own == NULL && k.state == KEY_ABSENT && k.pending == NULL && k.entry->null_row;
+    *expires_at_ms = k.now.expires_at_ms;
+    if (!known || row->old != NULL || row->null_row || row->map->def->creates) {
+        return known;
+    }
+    /* No row is inserted. Unless a client has deleted the row, another program may have made it by now. */
+    return own != NULL || t->reads != NULL || lookup_shows_delete(t, &k);
+}
+
+bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n)
+{
+    CHECK(!request_is_read_only(t->request));
+    struct sums sums;
+    sums.counters = 0;
+    struct row_write row = {.map = transaction_map(t, key), .key = key, .sums = &sums};
+    if (row.map == NULL || row.map->counter_bits == 0) {
+        transaction_refuse_unmapped(
+            t, key, "the key is not a row with counters: wb.map needs adds => '{column}'");
+        return false;
+    }
+    if (t->reads != NULL) {
+        transaction_use_key(t, &row.key, false); /* a draft is checked by what it has read */
+    }
+    uint64_t expires_at_ms;
+    bool known = transaction_find_base(t, &row, &expires_at_ms);
+    if (!row_write_add(&row, pairs, n)) {
+        transaction_refuse(t, row.refusal);
+        return false;
+    }
+    t->work += row.value->len;
+    if (known && row.old == NULL && !row.null_row && !row.map->def->creates) {
+        value_unref(row.value);
+        return true;
+    }
+    struct transaction_write *w = write_set_put(&t->writes, row.key, row.value, row.type, expires_at_ms);
+    w->put = w->partial = true;
+    w->blind = !known;
+    write_join_changes(t, w, row.changed_columns, &sums);
+    return true;
+}
+
+/* Will @event, a key made for an event of @stream, be taken for that by every node? */
+static bool event_key_is_sound(const struct map *map, struct bytes stream, struct bytes event)
+{
+    struct bytes found;
+    uint64_t stamp_ms;
+    return event.data != NULL && maps_find(map->owner, event) == map &&
+           map_split_event_key(map, event, &found, &stamp_ms) && bytes_equal(found, stream) &&
+           bytes_equal(slot_hashed_part(event), slot_hashed_part(stream));
+}
+
+bool transaction_append_row(
+    struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n, char id[MAP_EVENT_ID_BYTES])
+{
+    CHECK(!request_is_read_only(t->request));
+    struct row_write row = {.map = transaction_map(t, key), .key = key};
+    if (!map_appends(row.map)) {
+        transaction_refuse_unmapped(
+            t, key, "the key is not a stream of a table: wb.map needs appends => '{column}'");
+        return false;
+    }
+    uint8_t room[LIMIT_KEY_BYTES];
+    group_next_event_id(t->context, id);
+    struct bytes event = map_join_event_key(key, bytes_from_text(id), room);
+    if (key.len > MAP_STREAM_BYTES_MAX) {
+        transaction_refuse(t, "the key of a stream can have at most 980 bytes");
+        return false;
+    }
+    if (!event_key_is_sound(row.map, key, event)) {
+        transaction_refuse(t, "the stream's events can get no keys: its key has stray braces or is that of "
+                              "an event, or another pattern covers {stream}:id");
+        return false;
+    }
+    if (!row_write_event(&row, pairs, n)) {
+        transaction_refuse(t, row.refusal);
+        return false;
+    }
+    t->work += row.value->len;
+    struct transaction_write *w =
+        write_set_put(&t->writes, write_set_copy_key(&t->writes, event), row.value, VALUE_HASH, 0);
+    w->put = true;
+    w->changed_columns = row.changed_columns;
+    return true;
 }
 
 /* ---- Keys that the function finds ---- */

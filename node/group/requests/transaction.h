@@ -10,9 +10,9 @@
 
 #include "node/state/value_hash.h"
 #include "proto/base/status.h"
+#include "proto/maps.h"
 
 struct group_request;
-struct map;
 struct transaction;
 
 /* The present state of a key. */
@@ -53,6 +53,9 @@ struct transaction_change {
     /* The names of hash fields: fields[0], fields[step], fields[2 * step], ... */
     const struct bytes *fields;
     size_t n_fields, step;
+    /* For an increment of the string or of the one field: the number that was added. The flush adds it to a
+     * counter, instead of writing the counter's new text. data is NULL for other commands. */
+    struct bytes increment;
 };
 static inline bool transaction_change_is_partial(const struct transaction_change *change)
 {
@@ -63,6 +66,16 @@ static inline bool transaction_change_is_partial(const struct transaction_change
  * INVALID. */
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change);
+/* Add to the counters of the mapped row @key, and set its other fields. @pairs are @n names, each followed by
+ * its text. The key may be declared as `blind`; the function must then not read it. Returns false like
+ * transaction_update. */
+bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n);
+/* Append an event with the @n fields in @pairs to the stream @key, and set @id. Returns false like
+ * transaction_update. */
+bool transaction_append_row(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n,
+    char id[MAP_EVENT_ID_BYTES]);
+/* Has @t written a value for @key? */
+bool transaction_has_value(const struct transaction *t, struct bytes key);
 /* Call this after a conditional write of @key, such as SET NX. If the write has created a mapped row, the
  * flush will not overwrite a row that another program inserts meanwhile. */
 void transaction_expect_absent(struct transaction *t, struct bytes key);

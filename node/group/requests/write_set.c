@@ -81,6 +81,11 @@ static void write_set_grow(struct write_set *s)
     }
 }
 
+struct bytes write_set_copy_key(struct write_set *s, struct bytes key)
+{
+    return bytes_of(memcpy(arena_alloc(&s->arena, key.len), key.data, key.len), key.len);
+}
+
 struct transaction_write *write_set_put(
     struct write_set *s, struct bytes key, struct value *value, uint8_t type, uint64_t expires_at_ms)
 {

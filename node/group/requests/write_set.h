@@ -9,13 +9,15 @@
 enum { WRITE_SET_FEW = 8 }; /* up to this many writes need no allocation and no hash table */
 
 struct transaction_write {
-    struct bytes key;    /* borrowed from the request */
+    struct bytes key;    /* borrowed from the request; an event's key is in write_set.arena */
     struct value *value; /* a reference; NULL: deleted */
     uint8_t type;
-    bool partial; /* its last command changed a part of the value */
-    bool put;     /* a command gave the key a value, even if a later one deleted it */
-    bool made;    /* its first command made a mapped row of a key that was known not to exist */
-    bool pinned;  /* a client gets its version, so a later write of the key must not replace it */
+    bool partial;      /* its last command changed a part of the value */
+    bool put;          /* a command gave the key a value, even if a later one deleted it */
+    bool made;         /* its first command made a mapped row of a key that was known not to exist */
+    bool pinned;       /* a client gets its version, so a later write of the key must not replace it */
+    bool blind;        /* see state_row.blind */
+    struct bytes sums; /* what it adds to counters (proto/sums.h); in write_set.arena */
     uint64_t expires_at_ms;
     uint64_t changed_columns; /* of a mapped row: CHANGED_* and field bits (proto/maps.h) */
     uint32_t next;            /* in its bucket: index + 1; 0: none */
@@ -42,6 +44,8 @@ void write_set_remove_if(
     struct write_set *s, bool (*unwanted)(void *data, const struct transaction_write *w), void *data);
 /* The newest write of @key, or NULL. */
 struct transaction_write *write_set_find(const struct write_set *s, struct bytes key);
+/* A copy of @key that lasts as long as the writes. */
+struct bytes write_set_copy_key(struct write_set *s, struct bytes key);
 /* Takes over the reference to @value. The result is valid until the next call. */
 struct transaction_write *write_set_put(
     struct write_set *s, struct bytes key, struct value *value, uint8_t type, uint64_t expires_at_ms);

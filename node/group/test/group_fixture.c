@@ -80,16 +80,24 @@ static void take(void *data, const struct flush_identity *id, uint64_t term)
 static void print_table_row(FILE *out, const struct flush_table_row *r)
 {
     struct bytes texts[MAP_FIELDS_MAX];
+    struct sums sums = {0};
+    assert_true(sums_add_encoded(&sums, r->sums));
     map_split_value(r->map, r->row.key, r->row.value, texts);
     fwrite(r->row.key.data, 1, r->row.key.len, out);
-    fprintf(out, "%s%s%s%s", r->changed_columns & CHANGED_MADE ? " made" : "",
+    fprintf(out, "%s%s%s%s%s", r->changed_columns & CHANGED_MADE ? " made" : "",
+        r->changed_columns & CHANGED_BARE ? " bare" : "",
         r->changed_columns & CHANGED_EXPIRY ? " expiry" : "",
         r->changed_columns & CHANGED_DELETED ? " deleted" : "",
         r->changed_columns & CHANGED_EXPIRED ? " expired" : "");
     for (uint32_t i = 0; i < r->map->n_fields; i++) {
         struct bytes text = texts[i].data != NULL ? texts[i] : bytes_from_text("NULL");
+        const struct sum *sum = sums_find(&sums, r->map->fields[i].bit);
+        char room[SUM_TEXT_BYTES];
+        if (sum != NULL) {
+            text = sum_print(*sum, room);
+        }
         if ((r->changed_columns & r->map->fields[i].bit) != 0) {
-            fprintf(out, " %s=", r->map->fields[i].def->name);
+            fprintf(out, " %s%s", r->map->fields[i].def->name, sum != NULL ? "+=" : "=");
             fwrite(text.data, 1, text.len, out);
         }
     }

@@ -43,7 +43,7 @@ struct fixture {
     struct flush_batch sent[8]; /* batches sent and not freed */
     unsigned sent_n;
     struct maps *db_maps; /* borrowed */
-    char sent_rows[256];  /* the table rows of the newest batch, like "user:1 made city=Oslo;" */
+    char sent_rows[256];  /* the table rows of the newest batch, like "user:1 made city=Oslo n+=1;" */
     unsigned finishes, notes, releases; /* numbers of calls */
     bool noting;                        /* a heartbeat waits for its event */
     struct flush_heartbeat said;        /* of the newest finish or heartbeat */

@@ -42,6 +42,42 @@ TEST(retention_ends_only_when_the_database_answers)
     fixture_deinit(&f);
 }
 
+static uint64_t covered_ms(const struct fixture *f)
+{
+    struct group_info info;
+    group_info(f->group, f->now_ms, &info);
+    return info.retention_covers_ms;
+}
+
+/* This takes 200 ms. The retention has room for ten such values. */
+static void set_large(struct fixture *f, const char *key)
+{
+    static char value[100 * 1000];
+    memset(value, 'v', sizeof value - 1);
+    set_flushed(f, key, value);
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+}
+
+TEST(the_status_tells_how_much_time_the_bytes_of_the_retention_cover)
+{
+    struct fixture f;
+    init_with_retained_key(&f, LEVEL_TABLES);
+    uint64_t whole_ms = group_state(f.group)->retention_ms;
+    for (int i = 0; i < 30; i++) {
+        set_large(&f, "busy");
+    }
+    assert_int_equal(covered_ms(&f), whole_ms);
+    for (char key[] = "a"; key[0] <= 'z'; key[0]++) {
+        set_large(&f, key);
+    }
+    assert_in_range(covered_ms(&f), 1800, 2200);
+    retained_after(&f, 5000, true);
+    assert_in_range(covered_ms(&f), 6800, 7200);
+    retained_after(&f, BEYOND_RETENTION_MS, true);
+    assert_int_equal(covered_ms(&f), whole_ms);
+    fixture_deinit(&f);
+}
+
 TEST(an_answer_just_before_a_failure_ends_no_retention)
 {
     struct fixture f;

@@ -1,11 +1,13 @@
 /* When refused rows of a mapped table are tried again, and dropping one field of such a row. Two groups of
- * one node write the table n(id, parent REFERENCES n, note) of a database that the test plays. */
+ * one node write the table n(id, parent REFERENCES n, note) of a database that the test plays. In some
+ * tests the table also has a counter. */
 #include "node/group/group_host.h"
 #include "node/group/test/group_admin_test_help.h"
 #include "node/state/state_check.h"
 #include "node/state/state_rows.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
+#include "proto/sums.h"
 #include "proto/test/maps_test_draft.h"
 
 enum { ROWS_MAX = 4096, BATCH_ROWS = 500, KEY_BYTES = 16, STEP_MS = 5, SECOND = 1000, HOUR = 3600 * SECOND };
@@ -163,22 +165,22 @@ static void apply(struct fixture *f, Wblog__Entry *entry)
     fixture_apply(f, entry);
 }
 
-static void insert(struct bench *b, unsigned id, unsigned parent, const char *note)
+/* Apply @write with the key @id and these fields. The copy of a counter says 1. */
+static void write_row(struct bench *b, Wblog__Write write, unsigned id, unsigned parent, const char *note)
 {
     char key[KEY_BYTES], parent_key[KEY_BYTES];
-    const struct map *map = &b->maps->all[0];
     key_of(id, key);
     key_of(parent, parent_key);
     struct bytes texts[] = {bytes_from_text(key + 2),
-        parent == 0 ? bytes_of(NULL, 0) : bytes_from_text(parent_key + 2), bytes_from_text(note)};
+        parent == 0 ? bytes_of(NULL, 0) : bytes_from_text(parent_key + 2), bytes_from_text(note),
+        bytes_from_text("1")};
     struct buf value = {0};
-    map_join_value(map, texts, &value);
-    Wblog__Write write = WBLOG__WRITE__INIT, *list = &write;
+    map_join_value(&b->maps->all[0], texts, &value);
+    Wblog__Write *list = &write;
     write.key = pb_borrow(bytes_from_text(key));
     write.has_value = write.has_type = write.has_changed_columns = 1;
     write.value = pb_borrow(buf_bytes(&value));
     write.type = VALUE_HASH;
-    write.changed_columns = CHANGED_MADE | map->field_bits;
     Wblog__Writes writes = WBLOG__WRITES__INIT;
     writes.n_writes = 1;
     writes.writes = &list;
@@ -188,6 +190,26 @@ static void insert(struct bench *b, unsigned id, unsigned parent, const char *no
     apply(group_of(b, id), &entry);
     buf_deinit(&value);
     b->parent[id] = parent;
+}
+
+static void insert(struct bench *b, unsigned id, unsigned parent, const char *note)
+{
+    Wblog__Write write = WBLOG__WRITE__INIT;
+    write.changed_columns = CHANGED_MADE | b->maps->all[0].field_bits;
+    write_row(b, write, id, parent, note);
+}
+
+/* Add 1 to the counter without knowing the row, as WB.ADD does. */
+static void add_blindly(struct bench *b, unsigned id)
+{
+    struct sums sums = {0};
+    uint8_t room[SUMS_BYTES_MAX];
+    sums_add(&sums, b->maps->all[0].counter_bits, (struct sum){.whole = 1});
+    Wblog__Write write = WBLOG__WRITE__INIT;
+    write.changed_columns = CHANGED_BARE;
+    write.has_sums = write.has_blind = write.blind = 1;
+    write.sums = pb_borrow(sums_encode(&sums, room));
+    write_row(b, write, id, 0, "");
 }
 
 static void raise_level(struct fixture *f, uint32_t to)
@@ -221,12 +243,13 @@ static bool drop_field(struct bench *b, unsigned id, const char *field, enum sta
     return dropped;
 }
 
-static struct maps *describe_table(void)
+static struct maps *describe_table(bool counts)
 {
     static struct draft d;
     static uint32_t parent_field = 1;
     static Wbmap__Reference reference = WBMAP__REFERENCE__INIT, *list = &reference;
-    draft_init(&d, 1, 2, 0);
+    draft_init(&d, 1, counts ? 3 : 2, 0);
+    d.fields[3].has_adds = d.fields[3].adds = counts;
     d.map.has_writes = d.map.writes = d.map.has_creates = d.map.creates = true;
     reference.parent = d.map.id = 7;
     reference.n_fields = d.map.n_references = 1;
@@ -235,11 +258,11 @@ static struct maps *describe_table(void)
     return maps_create(&d.message);
 }
 
-static int setup(void **state)
+static int set_up_bench(void **state, bool counts)
 {
     struct bench *b = *state = test_calloc(1, sizeof *b);
     b->partitions_end = ROWS_MAX;
-    b->maps = describe_table();
+    b->maps = describe_table(counts);
     fixture_init(&b->groups[0], 0, false, true);
     fixture_init(&b->groups[1], 1, false, false);
     b->groups[1].group0_known = group_identity(b->groups[0].group, &b->groups[1].group0);
@@ -255,7 +278,7 @@ static int setup(void **state)
         entry.command_case = WBLOG__ENTRY__COMMAND_FLUSH_CONTROL;
         entry.flush_control = &control;
         apply(f, &entry);
-        raise_level(f, LEVEL_TABLES);
+        raise_level(f, counts ? LEVEL_SHARED_TABLES : LEVEL_TABLES);
         retain(f, HOUR, 1 << 20);
         group_host_add(&b->host, f->group);
         f->db_maps = b->maps;
@@ -263,6 +286,16 @@ static int setup(void **state)
     }
     pass(b, 100);
     return 0;
+}
+
+static int setup(void **state)
+{
+    return set_up_bench(state, false);
+}
+
+static int setup_counters(void **state)
+{
+    return set_up_bench(state, true);
 }
 
 static int teardown(void **state)
@@ -457,4 +490,45 @@ TEST_WITH(a_rewind_does_not_write_a_dropped_field, setup, teardown)
     assert_null(strstr(f->sent_rows, "f2"));
     assert_int_equal(group_state(f->group)->rewinds, 1);
     assert_int_equal(group_state(f->group)->lost, 1);
+}
+
+/* ---- Counters ---- */
+
+TEST_WITH(a_parent_that_an_addition_inserts_wakes_its_child, setup_counters, teardown)
+{
+    struct bench *b = *state;
+    insert(b, 2, 1, "");
+    pass(b, 40 * SECOND);
+    add_blindly(b, 1);
+    assert_stored_within(b, 2, SECOND);
+}
+
+TEST_WITH(a_busy_parent_does_not_keep_waking_its_refused_child, setup_counters, teardown)
+{
+    struct bench *b = *state;
+    insert(b, 2, 1, "");
+    for (int i = 0; i < 200; i++) {
+        add_blindly(b, 1);
+        b->parent[2] = 3; /* as if a second foreign key were violated */
+        pass(b, 100);
+    }
+    assert_in_range(state_entry_quarantine(entry_of(b, 2))->attempts, 2, 16);
+}
+
+TEST_WITH(busy_counters_without_a_partition_are_tried_in_samples_until_the_repair, setup_counters, teardown)
+{
+    enum { ROWS = 1000 };
+    struct bench *b = *state;
+    b->partitions_end = 100;
+    for (int round = 0; round < 4; round++) {
+        for (unsigned id = 100; id < 100 + ROWS; id++) {
+            add_blindly(b, id);
+        }
+        if (round < 3) {
+            pass(b, 500);
+        }
+    }
+    assert_int_equal(b->retry_rows_max, 32);
+    b->partitions_end = ROWS_MAX;
+    assert_stored_within(b, ROWS, SECOND / 2);
 }

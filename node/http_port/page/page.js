@@ -173,6 +173,7 @@ function groupRow(view, g) {
     el('td.number', duration(g.oldest_dirty_ms)), el('td.number', number(g.dirty_entries)),
     el('td.number.wide', number(g.set_aside)),
     el('td.wide.budget', el('div', bar(used >= 0.8 ? 'bad' : 'behind', used), el('small', percent(used)))),
+    el('td.number.wide', duration(g.retention_covers_ms)),
     el('td.number.wide', number(g.entries)), el('td.number.wide', g.term));
 }
 

@@ -1,7 +1,7 @@
 # The Redis commands, pure. Keyed commands are tested on a fake transaction (test/transaction_fake.c).
 wb_core(redis_core
-  client.c cluster_view.c command_rows.c command_table.c database.c errors.c expiry.c glob.c number.c
-  rights.c stats.c hashes.c hashes_number.c hashes_scan.c
+  additions.c client.c cluster_view.c command_rows.c command_table.c database.c errors.c expiry.c glob.c
+  number.c rights.c stats.c hashes.c hashes_number.c hashes_scan.c
   keys.c keys_expire.c keys_object.c
   local_client.c local_cluster.c local_command.c local_connection.c local_docs.c local_info.c local_keyspace.c
   local_absent.c local_acl.c local_latency.c local_server.c local_util.c local_script.c script_store.c
@@ -23,6 +23,7 @@ wb_test(redis_script_store_test SOURCES test/script_store_test.c LIBS redis_core
 wb_test(redis_command_table_test SOURCES test/command_table_test.c LIBS redis_core)
 wb_test(redis_local_test SOURCES test/local_test.c LIBS redis_core)
 wb_test(redis_cluster_view_test SOURCES test/cluster_view_test.c LIBS redis_core)
+wb_fuzz(test/additions_fuzz.c CORES redis_core)
 
 if(BUILD_TESTING)
   # Checks that docs/redis.md has the table made from the rows.

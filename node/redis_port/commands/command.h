@@ -93,7 +93,8 @@ struct redis_command {
      * need not be loaded from the database. If NULL, the command always reads its keys. */
     bool (*blind)(const struct bytes *args, uint32_t n);
     const char *since; /* the version of Redis that introduced the command; of wbcache for WB.* */
-    /* One of string, hash, generic, transactions, scripting, connection, server, cluster and wbcache. */
+    /* One of string, hash, stream, generic, transactions, scripting, connection, server, cluster and
+     * wbcache. */
     const char *group;
     const char *summary; /* one sentence, for COMMAND DOCS and docs/redis.md */
     const char *acl;     /* its ACL categories as in Redis, separated by spaces: "@read @string @fast" */
@@ -193,6 +194,8 @@ redis_keyed_function redis_del, redis_exists, redis_type, redis_expire, redis_pe
 redis_keyed_function redis_hset, redis_hmset, redis_hsetnx, redis_hget, redis_hmget, redis_hgetall,
     redis_hdel, redis_hexists, redis_hlen, redis_hkeys, redis_hvals, redis_hstrlen, redis_hincrby,
     redis_hincrbyfloat, redis_hscan, redis_hrandfield;
+/* additions.c */
+redis_keyed_function redis_wb_add, redis_xadd;
 /* local.h has the local commands. */
 
 #endif

@@ -853,6 +853,11 @@ const struct redis_command redis_command_rows[] = {
      .summary = "Make the next transaction fail if one of these keys is written before it",
      .acl = "@fast @transaction", .note = "watched keys must be in the slot of the transaction",
      .syntax = "key...", .key_flags = "RO"},
+    {.name = "wb.add", .arity = -4, .flags = REDIS_WRITE | REDIS_DENYOOM | REDIS_FAST, .rights = RIGHT_WRITE,
+     .first_key = 1, .last_key = 1, .key_step = 1, .run = redis_wb_add, .blind = redis_always_blind,
+     .since = "0.1.0", .group = "wbcache", .acl = "@write @fast", .note = "not in Redis",
+     .summary = "Add to the counters of a mapped row and set its other fields, without reading the row",
+     .syntax = "key (field value)...", .key_flags = "RW update"},
     {.name = "wb.flushed", .arity = 2, .flags = REDIS_FAST, .first_key = 1, .last_key = 1, .key_step = 1,
      .since = "0.1.0", .group = "wbcache", .rights = RIGHT_READ,
      .summary = "Return whether PostgreSQL has the newest value of a key", .acl = "@fast",
@@ -870,6 +875,12 @@ const struct redis_command redis_command_rows[] = {
      .summary = "Wait until PostgreSQL has all acknowledged writes of a key: returns 1, or 0 after the "
          "timeout in milliseconds", .acl = "@slow", .note = "not in Redis", .syntax = "key timeout",
      .key_flags = "RO"},
+    {.name = "xadd", .arity = -5, .flags = REDIS_WRITE | REDIS_DENYOOM | REDIS_FAST, .rights = RIGHT_WRITE,
+     .first_key = 1, .last_key = 1, .key_step = 1, .run = redis_xadd, .blind = redis_always_blind,
+     .since = "5.0.0", .group = "stream", .summary = "Insert a row into a table that is mapped with appends",
+     .acl = "@write @stream @fast", .tips = "nondeterministic_output", .key_flags = "RW update",
+     .note = "the id must be *; NOMKSTREAM, MAXLEN and MINID are accepted, and have no effect",
+     .syntax = "key [NOMKSTREAM] [(MAXLEN|MINID) [=|~] threshold [LIMIT count]] * (field value)..."},
 };
 /* clang-format on */
 

@@ -189,9 +189,8 @@ static const struct refused refused[] = {
      "zrank zrem zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore "
      "zrevrank zscan zscore zunion zunionstore",
         "values are strings or hashes, not sorted sets"},
-    {"xack xadd xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid "
-     "xtrim",
-        "values are strings or hashes, not streams"},
+    {"xack xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim",
+        "the events of XADD are rows of a table; use SQL to read or delete them"},
     {"geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch "
      "geosearchstore",
         "values are strings or hashes, not geospatial indexes"},

@@ -26,7 +26,8 @@ bool hash_read(struct redis_call *c, struct hash *out)
 
 /* Write @value and take over its reference; NULL deletes the key. Returns false after replying with an error
  * if the value is too large. The changed fields are named by args[2], args[2 + @step], and so on. */
-static bool hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step)
+static bool hash_write(struct redis_call *c, const struct hash *before, struct value *value, uint32_t step,
+    struct bytes increment)
 {
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) {
         resp_error_of(c->out, "ERR hash exceeds maximum allowed size (%d bytes with all of its fields)",
@@ -35,16 +36,17 @@ static bool hash_write(struct redis_call *c, const struct hash *before, struct v
         return false;
     }
     const struct transaction_change change = {
-        .fields = c->args + 2, .n_fields = (c->n - 2) / step, .step = step};
+        .fields = c->args + 2, .n_fields = (c->n - 2) / step, .step = step, .increment = increment};
     transaction_update(c->t, c->args[1], VALUE_HASH, value, before->expires_at_ms, &change);
     return true;
 }
 
-bool hash_write_field(struct redis_call *c, const struct hash *before, struct bytes text)
+bool hash_write_field(
+    struct redis_call *c, const struct hash *before, struct bytes text, struct bytes increment)
 {
     const struct field field = {.name = c->args[2], .value = text};
     uint32_t added;
-    return hash_write(c, before, value_hash_set(before->value, &field, 1, &added), 2);
+    return hash_write(c, before, value_hash_set(before->value, &field, 1, &added), 2, increment);
 }
 
 void hash_reply_too_long(struct redis_call *c)
@@ -73,7 +75,7 @@ static bool set_fields(struct redis_call *c, uint32_t *added)
     }
     struct value *value = value_hash_set(hash.value, changes, n, added);
     free(changes);
-    return hash_write(c, &hash, value, 2);
+    return hash_write(c, &hash, value, 2, bytes_of(NULL, 0));
 }
 
 void redis_hset(struct redis_call *c)
@@ -103,7 +105,7 @@ void redis_hsetnx(struct redis_call *c)
         resp_integer(c->out, 0);
         return;
     }
-    if (hash_write_field(c, &hash, c->args[3])) {
+    if (hash_write_field(c, &hash, c->args[3], bytes_of(NULL, 0))) {
         transaction_expect_absent(c->t, c->args[1]);
         resp_integer(c->out, 1);
     }
@@ -121,7 +123,7 @@ void redis_hdel(struct redis_call *c)
      * have fields that the cached copy lacks. */
     if (removed == 0 && (hash.fields.len == 0 || transaction_map(c->t, c->args[1]) == NULL)) {
         value_unref(value);
-    } else if (!hash_write(c, &hash, value, 1)) {
+    } else if (!hash_write(c, &hash, value, 1, bytes_of(NULL, 0))) {
         return; /* a delete fails only if the hash was already too large */
     }
     resp_integer(c->out, removed);

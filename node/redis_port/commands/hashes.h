@@ -15,9 +15,10 @@ struct hash {
 /* Read the hash at the command's key. Returns false after replying with an error if the key has another
  * type. */
 bool hash_read(struct redis_call *c, struct hash *out);
-/* Set the field that the command names to @text. Returns false after replying with an error if the hash
- * becomes too large; then nothing is written. */
-bool hash_write_field(struct redis_call *c, const struct hash *before, struct bytes text);
+/* Set the field that the command names to @text. @increment is that of transaction_change. Returns false
+ * after replying with an error if the hash becomes too large; then nothing is written. */
+bool hash_write_field(
+    struct redis_call *c, const struct hash *before, struct bytes text, struct bytes increment);
 
 /* The approximate limit for the reply of one command, which may ask for the same large field many times.
  * Above the limit, reply with hash_reply_too_long. */

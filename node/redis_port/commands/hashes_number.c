@@ -39,7 +39,7 @@ void redis_hincrby(struct redis_call *c)
     }
     char text[24];
     int len = snprintf(text, sizeof text, "%lld", (long long)number + by);
-    if (hash_write_field(c, &hash, bytes_of(text, (size_t)len))) {
+    if (hash_write_field(c, &hash, bytes_of(text, (size_t)len), c->args[3])) {
         resp_integer(c->out, number + by);
     }
 }
@@ -48,7 +48,7 @@ void redis_hincrbyfloat(struct redis_call *c)
 {
     long double number = 0, by;
     struct hash hash;
-    struct bytes before;
+    struct bytes before = {0};
     if (!redis_parse_float(c->args[3], &by)) {
         resp_error(c->out, redis_error_float);
         return;
@@ -70,7 +70,8 @@ void redis_hincrbyfloat(struct redis_call *c)
         resp_error(c->out, "ERR increment would produce NaN or Infinity");
         return;
     }
-    if (hash_write_field(c, &hash, bytes_of(text, len))) {
+    redis_format_counter(transaction_map(c->t, c->args[1]), c->args[2], before, c->args[3], text, &len);
+    if (hash_write_field(c, &hash, bytes_of(text, len), c->args[3])) {
         resp_bulk(c->out, bytes_of(text, len));
     }
 }

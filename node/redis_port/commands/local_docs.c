@@ -5,7 +5,7 @@
  *     single    = TOKEN | TOKEN " " name | name | "[" choice "]" | "(" choice ")"        [ ]: optional
  *     choice    = items { "|" items }
  *
- * A TOKEN in capitals stands for itself; a name in lower case is a value. */
+ * A TOKEN, in capitals or signs, stands for itself; a name in lower case is a value. */
 #include <string.h>
 
 #include "node/redis_port/commands/local.h"
@@ -24,7 +24,7 @@ struct argument {
 
 static bool is_token_char(char c)
 {
-    return (c >= 'A' && c <= 'Z') || c == '-' || (c >= '0' && c <= '9');
+    return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '*' || c == '=' || c == '~';
 }
 
 static bool is_name_char(char c)

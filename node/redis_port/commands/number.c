@@ -14,6 +14,7 @@
 
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
+#include "proto/sums.h"
 
 bool redis_parse_integer(struct bytes text, int64_t *out)
 {
@@ -80,6 +81,26 @@ size_t redis_format_float(long double number, char *out)
     }
     out[len] = '\0';
     return len;
+}
+
+void redis_format_counter(const struct map *map, struct bytes name, struct bytes before,
+    struct bytes increment, char *out, size_t *len)
+{
+    if (map == NULL || map->counter_bits == 0) {
+        return;
+    }
+    const struct map_field *field =
+        map->def->is_string ? &map->fields[map->n_keys] : map_find_field(map, name);
+    struct sum sum;
+    if (field == NULL || !field->def->adds || !sum_parse(increment, SUM_DECIMALS, &sum)) {
+        return;
+    }
+    char room[SUM_TEXT_BYTES];
+    struct bytes text = sum_add_to_text(field->def, before, sum, room);
+    if (text.data != before.data) {
+        memcpy(out, text.data, text.len);
+        *len = text.len;
+    }
 }
 
 uint64_t redis_random_next(uint64_t *state)

@@ -20,6 +20,7 @@ static const struct {
 } groups[] = {
     {"string", "Strings"},
     {"hash", "Hashes"},
+    {"stream", "Streams"},
     {"generic", "Keys"},
     {"transactions", "Transactions"},
     {"scripting", "Scripts"},

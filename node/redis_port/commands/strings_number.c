@@ -1,4 +1,5 @@
-/* INCR, INCRBYFLOAT and their variants. A missing key counts as 0; the expiry is kept. */
+/* INCR, INCRBYFLOAT and their variants. A missing key counts as 0, or as the default of a counter's column.
+ * The expiry is kept. */
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -7,22 +8,36 @@
 #include "node/redis_port/commands/strings_internal.h"
 #include "proto/maps.h"
 
-static void put_number_text(
-    struct redis_call *c, const char *text, size_t len, const struct transaction_value *before)
+/* Get the text to which the increment is added; its data is NULL if there is none. */
+static struct bytes find_number_text(const struct map *map, const struct transaction_value *now)
 {
-    transaction_update(c->t, c->args[1], VALUE_STRING, value_create(bytes_of(text, len)),
-        before->value != NULL ? before->expires_at_ms : 0, &(struct transaction_change){.string = true});
+    struct bytes text = {0};
+    if (now->value != NULL) {
+        return value_bytes(now->value);
+    }
+    map_initial_string(map, &text);
+    return text;
 }
 
-static void add_to_integer(struct redis_call *c, int64_t delta)
+static void put_number_text(
+    struct redis_call *c, struct bytes text, const struct transaction_value *before, struct bytes increment)
+{
+    transaction_update(c->t, c->args[1], VALUE_STRING, value_create(text),
+        before->value != NULL ? before->expires_at_ms : 0,
+        &(struct transaction_change){.string = true, .increment = increment});
+}
+
+/* @increment is the text of @delta. */
+static void add_to_integer(struct redis_call *c, int64_t delta, struct bytes increment)
 {
     struct transaction_value now;
     int64_t number = 0;
     if (!redis_get_string(c, c->args[1], &now)) {
         return;
     }
-    if (now.value != NULL && !map_parse_integer(transaction_map(c->t, c->args[1]), (struct bytes){0},
-                                 value_bytes(now.value), &number)) {
+    const struct map *map = transaction_map(c->t, c->args[1]);
+    struct bytes before = find_number_text(map, &now);
+    if (before.data != NULL && !map_parse_integer(map, (struct bytes){0}, before, &number)) {
         resp_error(c->out, redis_error_integer);
         return;
     }
@@ -33,7 +48,7 @@ static void add_to_integer(struct redis_call *c, int64_t delta)
     number += delta;
     char text[32];
     int len = snprintf(text, sizeof text, "%" PRId64, number);
-    put_number_text(c, text, (size_t)len, &now);
+    put_number_text(c, bytes_of(text, (size_t)len), &now, increment);
     resp_integer(c->out, number);
 }
 
@@ -49,19 +64,19 @@ static bool parse_delta(struct redis_call *c, int64_t *delta)
 
 void redis_incr(struct redis_call *c)
 {
-    add_to_integer(c, 1);
+    add_to_integer(c, 1, bytes_from_text("1"));
 }
 
 void redis_decr(struct redis_call *c)
 {
-    add_to_integer(c, -1);
+    add_to_integer(c, -1, bytes_from_text("-1"));
 }
 
 void redis_incrby(struct redis_call *c)
 {
     int64_t delta;
     if (parse_delta(c, &delta)) {
-        add_to_integer(c, delta);
+        add_to_integer(c, delta, c->args[2]);
     }
 }
 
@@ -75,7 +90,9 @@ void redis_decrby(struct redis_call *c)
         resp_error(c->out, "ERR decrement would overflow");
         return;
     }
-    add_to_integer(c, -delta);
+    char increment[32];
+    snprintf(increment, sizeof increment, "%" PRId64, -delta);
+    add_to_integer(c, -delta, bytes_from_text(increment));
 }
 
 void redis_incrbyfloat(struct redis_call *c)
@@ -85,7 +102,9 @@ void redis_incrbyfloat(struct redis_call *c)
     if (!redis_get_string(c, c->args[1], &now)) {
         return;
     }
-    if ((now.value != NULL && !redis_parse_float(value_bytes(now.value), &number)) ||
+    const struct map *map = transaction_map(c->t, c->args[1]);
+    struct bytes before = find_number_text(map, &now);
+    if ((before.data != NULL && !redis_parse_float(before, &number)) ||
         !redis_parse_float(c->args[2], &delta)) {
         resp_error(c->out, redis_error_float);
         return;
@@ -96,6 +115,7 @@ void redis_incrbyfloat(struct redis_call *c)
         resp_error(c->out, "ERR increment would produce NaN or Infinity");
         return;
     }
-    put_number_text(c, text, len, &now);
+    redis_format_counter(map, (struct bytes){0}, before, c->args[2], text, &len);
+    put_number_text(c, bytes_of(text, len), &now, c->args[2]);
     resp_bulk(c->out, bytes_of(text, len));
 }

@@ -9,6 +9,11 @@ void *relay_cluster_connect(struct relay_cluster *c, unsigned node)
 
 void relay_cluster_init(struct relay_cluster *c)
 {
+    relay_cluster_init_prepared(c, NULL);
+}
+
+void relay_cluster_init_prepared(struct relay_cluster *c, void (*prepare)(struct redis_bench *b))
+{
     *c = (struct relay_cluster){.term = 1};
     for (unsigned i = 0; i < RELAY_NODES; i++) {
         /* Each fixture begins with the same entries. Later leaders never take the fence, so nothing is
@@ -17,6 +22,9 @@ void relay_cluster_init(struct relay_cluster *c)
         redis_bench_init_node(b, 1, i);
         b->port->context.config.allow_flushdb = true;
         b->port->context.config.multi_bytes_max = 4 * 1024 * 1024;
+        if (prepare != NULL) {
+            prepare(b);
+        }
         fixture_depose(&b->f);
         redis_bench_disconnect(b, b->conn);
         b->conn = relay_cluster_connect(c, i);

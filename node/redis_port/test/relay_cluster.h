@@ -19,6 +19,8 @@ struct relay_cluster {
 
 /* Node 0 leads, all nodes know it, and all relay connections are open. */
 void relay_cluster_init(struct relay_cluster *c);
+/* The same, after @prepare has been called for each node while that node leads alone. */
+void relay_cluster_init_prepared(struct relay_cluster *c, void (*prepare)(struct redis_bench *b));
 void relay_cluster_deinit(struct relay_cluster *c);
 void *relay_cluster_connect(struct relay_cluster *c, unsigned node);
 

@@ -9,6 +9,7 @@
 #include "node/rescue/rescue_log.h"
 #include "proto/log_entry.h"
 #include "proto/pb.h"
+#include "proto/test/maps_test_draft.h"
 #include "proto/test/test.h"
 #include "raft/libraft/test/test_segment.h"
 
@@ -226,6 +227,31 @@ TEST(a_key_that_is_written_during_its_retry_is_counted_once)
     assert_true(s->quarantined == 1 && s->queued_entries == 1);
     assert_int_equal(rescue_file_add_dirty_keys(NULL, s, NULL), 1);
     rescue_log_destroy(log);
+}
+
+/* The mark says that entries are missing, so the batch that seems to be 6 may have been any later one. */
+TEST(behind_a_gap_no_batch_with_counters_is_believed)
+{
+    static struct draft d;
+    draft_init(&d, 1, 1, 0);
+    d.map.has_writes = d.map.writes = d.fields[1].has_adds = d.fields[1].adds = true;
+    struct maps *maps = maps_create(&d.message);
+    begin_log();
+    Wblog__Level level = WBLOG__LEVEL__INIT;
+    level.level = LEVEL_SHARED_TABLES;
+    APPEND(level, LEVEL, &level);
+    Wblog__Entry entry = WBLOG__ENTRY__INIT;
+    entry.command_case = WBLOG__ENTRY__COMMAND_MAPS;
+    entry.maps = pb_borrow(maps->encoded);
+    append(entry);
+    append_write("dirty", "1");
+    append_begin();
+    end_log(6);
+    assert_int_equal(verdict_with_fence(TERM, 6), RESCUE_FITS);
+    write_mark(9);
+    assert_int_equal(verdict_with_fence(TERM, 6), RESCUE_BEHIND);
+    assert_int_equal(verdict_with_fence(TERM, 0), RESCUE_FITS);
+    maps_unref(maps);
 }
 
 int main(void)

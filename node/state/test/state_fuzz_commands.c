@@ -4,10 +4,9 @@
 
 #include "node/state/state_order.h"
 #include "node/state/state_rows.h"
-#include "node/state/value_change.h"
 #include "proto/base/check.h"
-#include "proto/fields.h"
 #include "proto/pb.h"
+#include "proto/sums.h"
 
 /* ---- Choices ---- */
 
@@ -17,10 +16,10 @@ struct maker {
     struct arena *arena;
 };
 
-/* Few keys, so that commands meet. make_maps can map the prefixes p: (parents), c: (children) and s:
- * (strings). All keys but the last are in one slot. */
-static const char *const keys[] = {
-    "c:{a}0", "p:{a}0", "k:{a}0", "c:{a}1", "p:{a}1", "k:{a}1", "s:{a}0", "c:{b}0"};
+/* Few keys, so that commands meet. make_maps can map the prefixes p: (parents), c: (children), s:
+ * (strings) and e: (a stream and its events). All keys but the last are in one slot. */
+static const char *const keys[] = {"c:{a}0", "p:{a}0", "k:{a}0", "c:{a}1", "p:{a}1", "k:{a}1", "s:{a}0",
+    "e:{a}0:1-1", "e:{a}0:1-2", "e:{a}0", "c:{b}0"};
 enum { KEYS = sizeof keys / sizeof keys[0], LIST_MAX = 4 };
 
 static uint8_t choose(struct maker *m)
@@ -139,16 +138,6 @@ static ProtobufCBinaryData choose_row(struct maker *m, const struct map *map, st
     return take_buf(m, &row);
 }
 
-/* The value from which every replica can apply a change of @key: see value_change.h. */
-static struct value_base base_of_change(const struct state *s, struct bytes key)
-{
-    const struct state_entry *e = state_find(s, key);
-    if (e == NULL || state_entry_evictable(e)) {
-        return (struct value_base){0};
-    }
-    return (struct value_base){.value = state_entry_value(e), .version = e->version};
-}
-
 /* ---- Writes and sessions ---- */
 
 enum write_kind { WRITE_SET, WRITE_DELETE, WRITE_EXPIRE, WRITE_SPECIAL, WRITE_KINDS };
@@ -176,6 +165,25 @@ static void make_plain_write(struct maker *m, Wblog__Write *w, enum write_kind k
     w->has_expires_at_ms = w->expires_at_ms != 0;
 }
 
+/* Turn @w into a write that adds to some counters of @map, perhaps without knowing the row. */
+static void make_addition(struct maker *m, Wblog__Write *w, const struct map *map)
+{
+    uint8_t options = choose(m);
+    struct sums sums = {0};
+    for (uint64_t rest = map->counter_bits & ~(options % 4 * CHANGED_FIRST_FIELD); rest != 0;
+         rest &= rest - 1) {
+        sums_add(&sums, rest & -rest, (struct sum){.whole = options - 100, .fraction = options / 128});
+    }
+    w->sums = pb_borrow(sums_encode(&sums, arena_alloc(m->arena, SUMS_BYTES_MAX)));
+    w->has_sums = w->sums.len > 0;
+    w->changed_columns &= ~map->counter_bits;
+    if (has_bit(options, 2)) {
+        w->has_blind = w->blind = has_bit(options, 3);
+        w->changed_columns = (w->changed_columns & map->field_bits) | (map->def->creates ? CHANGED_BARE : 0);
+    }
+    w->has_changed_columns = w->changed_columns != 0;
+}
+
 /* WRITE_SPECIAL changes no column: the leader merges what others did to the row, or their delete. */
 static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kind, const struct map *map)
 {
@@ -199,6 +207,9 @@ static void make_row_write(struct maker *m, Wblog__Write *w, enum write_kind kin
         w->changed_columns |= CHANGED_EXPIRY;
         w->has_expires_at_ms = true;
         w->expires_at_ms = options;
+    }
+    if (map->counter_bits != 0 && kind == WRITE_SET && !has_bit(options, 5)) {
+        make_addition(m, w, map);
     }
 }
 
@@ -384,10 +395,10 @@ static void make_field(Wbmap__Field *field, const char *name, Wbmap__Field__Role
     field->number = column;
 }
 
-/* Each bit of the two choices is one way in which a mapping can differ from the one before. */
+/* Each bit of the three choices is one way in which a mapping can differ from the one before. */
 static void make_map(struct maker *m, Wbmap__Map *map, const char *prefix)
 {
-    uint8_t shape = choose(m), rights = choose(m);
+    uint8_t shape = choose(m), rights = choose(m), adds = choose(m);
     map->id = (uint64_t)prefix[0] + (shape & 1);
     map->pattern = map->prefix = (char *)prefix;
     map->sql_table = (char *)(has_bit(shape, 1) ? "other" : prefix);
@@ -407,11 +418,22 @@ static void make_map(struct maker *m, Wbmap__Map *map, const char *prefix)
     map->sql_deleted = has_bit(rights, 4) ? (char *)"deleted" : NULL;
     map->has_cascades = map->cascades = (prefix[0] == 'c') != has_bit(rights, 5);
     map->has_deletes_cascade = map->deletes_cascade = (prefix[0] == 'p') != has_bit(rights, 6);
+    if (m->state->level < LEVEL_SHARED_TABLES) {
+        return;
+    }
+    map->has_appends = map->appends = map->creates && !map->is_string && (prefix[0] == 'e') != (adds >= 224);
+    for (unsigned i = 1; i < 3 && !map->appends; i++) {
+        map->fields[i]->has_adds = map->fields[i]->adds = (prefix[0] == 'p') == has_bit(adds, i);
+    }
+    if (map->appends) {
+        map->has_deletes = map->deletes = false;
+        map->sql_expires = NULL;
+    }
 }
 
 static void make_maps(struct maker *m, Wblog__Entry *entry)
 {
-    static const char *const prefixes[] = {"p:", "c:", "s:"};
+    static const char *const prefixes[] = {"p:", "c:", "s:", "e:"};
     enum { TABLES = sizeof prefixes / sizeof prefixes[0] };
     uint8_t left_out = choose(m);
     if (left_out == UINT8_MAX) {
@@ -560,186 +582,4 @@ void fuzz_command_make(
         memcpy((char *)entry + field->offset, &message, sizeof message);
     }
     fuzz_commands[command].make(&m, entry);
-}
-
-/* ---- What a leader proposes ---- */
-
-/* Version bases up to this one leave room for all versions of a cluster's lifetime. */
-#define VERSION_BASE_MAX (UINT64_C(1) << 62)
-
-static bool is_row_of(const struct map *map, struct bytes key, struct bytes value, uint64_t expires_at_ms)
-{
-    struct bytes texts[MAP_FIELDS_MAX];
-    if (value.len > LIMIT_VALUE_BYTES || (expires_at_ms != 0 && map->def->sql_expires == NULL)) {
-        return false;
-    }
-    return map->def->is_string ||
-           (fields_valid(value) && map_split_value(map, key, value, texts).data == NULL);
-}
-
-static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, const struct state *s)
-{
-    const struct state_entry *e = state_find(s, pb_bytes(w->key));
-    if (w->has_change) {
-        return false;
-    }
-    if (w->has_value && (w->type != map_value_type(map) ||
-                            !is_row_of(map, pb_bytes(w->key), pb_bytes(w->value), w->expires_at_ms))) {
-        return false;
-    }
-    if (!w->has_changed_columns) { /* only a copy that is there can be refreshed */
-        return e != NULL && state_entry_row(e) != NULL;
-    }
-    if (!w->has_value) {
-        return w->changed_columns == CHANGED_EXPIRED ||
-               (w->changed_columns == CHANGED_DELETED && map->def->deletes);
-    }
-    uint64_t allowed = map->field_bits | CHANGED_EXPIRY;
-    if (map->def->creates) {
-        allowed |= CHANGED_MADE;
-    }
-    if ((w->changed_columns & CHANGED_MADE) != 0 && !state_entry_present(e) &&
-        s->level >= LEVEL_SHARED_TABLES) {
-        allowed |= CHANGED_NEW;
-    }
-    return map->def->writes && (w->changed_columns & ~allowed) == 0;
-}
-
-static bool write_is_valid(const Wblog__Write *w, const struct state *s)
-{
-    struct bytes key = pb_bytes(w->key);
-    if (key.len > LIMIT_KEY_BYTES || w->value.len > LIMIT_VALUE_BYTES) {
-        return false;
-    }
-    const struct map *map = maps_find(s->maps, key);
-    if (map != NULL) {
-        return row_write_is_valid(w, map, s);
-    }
-    if (w->has_changed_columns) {
-        return false;
-    }
-    if (w->has_change) {
-        struct value_change change;
-        return s->level >= LEVEL_TABLES && !w->has_value && w->type == VALUE_STRING &&
-               value_change_decode(base_of_change(s, key), pb_bytes(w->change), &change);
-    }
-    return !w->has_value || w->type == VALUE_STRING ||
-           (w->type == VALUE_HASH && fields_valid(pb_bytes(w->value)));
-}
-
-/* write_is_valid judges a change and a new row by the state before the entry. That is right only if no
- * earlier write of the entry has the same key. */
-static bool builds_on_earlier_write(const Wblog__Writes *writes, size_t i)
-{
-    const Wblog__Write *w = writes->writes[i];
-    for (size_t k = 0; k < i; k++) {
-        if (bytes_equal(pb_bytes(writes->writes[k]->key), pb_bytes(w->key))) {
-            return w->has_change || (w->changed_columns & CHANGED_NEW) != 0;
-        }
-    }
-    return false;
-}
-
-/* A leader checks before it proposes: no sequence is recorded twice. */
-static bool outcomes_are_new(const Wblog__Writes *writes, const struct state *s)
-{
-    for (size_t i = 0; i < writes->n_outcomes; i++) {
-        const Wblog__Outcome *o = writes->outcomes[i];
-        const struct session_result *known;
-        if (sessions_look(&s->sessions, o->session, o->sequence, &known) == SESSION_DONE) {
-            return false;
-        }
-        for (size_t k = 0; k < i; k++) {
-            if (writes->outcomes[k]->session == o->session && writes->outcomes[k]->sequence == o->sequence) {
-                return false;
-            }
-        }
-    }
-    return true;
-}
-
-static bool writes_are_valid(const Wblog__Writes *writes, const struct state *s)
-{
-    for (size_t i = 0; i < writes->n_writes; i++) {
-        if (!write_is_valid(writes->writes[i], s) || builds_on_earlier_write(writes, i)) {
-            return false;
-        }
-    }
-    return s->born && writes->sessions_opened <= LIMIT_ENTRY_WRITES && outcomes_are_new(writes, s);
-}
-
-static bool genesis_is_valid(const Wblog__Genesis *genesis)
-{
-    return genesis->cluster_id.len == CLUSTER_ID_BYTES && genesis->group_count >= 1 &&
-           genesis->group_count <= LIMIT_GROUPS && genesis->version_base < VERSION_BASE_MAX &&
-           genesis->level <= level_max();
-}
-
-static bool maps_are_valid(struct bytes encoded)
-{
-    struct maps *maps = maps_decode(encoded);
-    bool valid = maps != NULL || encoded.len == 0;
-    maps_unref(maps);
-    return valid;
-}
-
-static bool reload_is_valid(const Wblog__Reload *reload, const struct state *s)
-{
-    for (size_t i = 0; i < reload->n_rows; i++) {
-        const Wblog__ReloadedRow *row = reload->rows[i];
-        const struct map *map = maps_find(s->maps, pb_bytes(row->key));
-        if (map == NULL || row->version == 0 ||
-            (row->has_value &&
-                !is_row_of(map, pb_bytes(row->key), pb_bytes(row->value), row->expires_at_ms))) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* The switch has no default, so that a new command does not compile until it is listed. */
-bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
-{
-    struct members members;
-    switch (entry->command_case) {
-    case WBLOG__ENTRY__COMMAND_WRITES:
-        return writes_are_valid(entry->writes, s);
-    case WBLOG__ENTRY__COMMAND_GENESIS:
-        return genesis_is_valid(entry->genesis);
-    case WBLOG__ENTRY__COMMAND_CLAIMED:
-    case WBLOG__ENTRY__COMMAND_LEVEL_HOLD:
-        return s->born;
-    case WBLOG__ENTRY__COMMAND_LEVEL:
-        return s->born && entry->level->level <= level_max();
-    case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
-    case WBLOG__ENTRY__COMMAND_FLUSHED:
-    case WBLOG__ENTRY__COMMAND_FLUSH_ABORT:
-    case WBLOG__ENTRY__COMMAND_LIMITS:
-    case WBLOG__ENTRY__COMMAND_QUARANTINE:
-    case WBLOG__ENTRY__COMMAND_REWIND:
-    case WBLOG__ENTRY__COMMAND_FLUSH_CONTROL:
-    case WBLOG__ENTRY__COMMAND_LOSS_ACKNOWLEDGED:
-    case WBLOG__ENTRY__COMMAND_FORGET:
-        return true;
-    case WBLOG__ENTRY__COMMAND_QUARANTINE_DROP:
-        return !entry->quarantine_drop->has_field || s->level >= LEVEL_SHARED_TABLES;
-    case WBLOG__ENTRY__COMMAND_STATE_CHECK:
-    case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
-        return s->level >= LEVEL_STATE_CHECKS;
-    case WBLOG__ENTRY__COMMAND_MAPS:
-        return s->level >= LEVEL_TABLES && s->batch_count == 0 && maps_are_valid(pb_bytes(entry->maps));
-    case WBLOG__ENTRY__COMMAND_RELOAD:
-        return reload_is_valid(entry->reload, s) && s->level >= LEVEL_TABLES;
-    case WBLOG__ENTRY__COMMAND_TRIM:
-        return s->level >= LEVEL_TABLES;
-    case WBLOG__ENTRY__COMMAND_MEMBERS:
-        return s->level >= LEVEL_MEMBERS && members_decode(pb_bytes(entry->members), &members);
-    case WBLOG__ENTRY__COMMAND_SET_ASIDE:
-    case WBLOG__ENTRY__COMMAND_RESUME:
-        return s->level >= LEVEL_SHARED_TABLES;
-    case WBLOG__ENTRY__COMMAND__NOT_SET:
-    case _WBLOG__ENTRY__COMMAND__CASE_IS_INT_SIZE:
-        break;
-    }
-    return false;
 }

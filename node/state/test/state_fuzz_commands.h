@@ -4,6 +4,7 @@
 #define WB_NODE_STATE_TEST_STATE_FUZZ_COMMANDS_H
 
 #include "node/state/state.h"
+#include "node/state/value_change.h"
 #include "proto/log_entry.h"
 
 /* The commands that can be made; some kinds have several. */
@@ -17,5 +18,7 @@ void fuzz_command_make(
 
 /* Could a leader's @entry follow the state @s? Any other entry may abort a replica on purpose. */
 bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s);
+/* The value from which every replica can apply a change of @key: see value_change.h. */
+struct value_base base_of_change(const struct state *s, struct bytes key);
 
 #endif

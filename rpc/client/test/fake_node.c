@@ -136,7 +136,8 @@ static void fill_results(struct fake_cluster *cluster, const Wbrpc__Request *req
                               : request->op_case == WBRPC__REQUEST__OP_INSPECT ? request->inspect
                                                                                : NULL;
     bool single =
-        request->op_case == WBRPC__REQUEST__OP_INCR || request->op_case == WBRPC__REQUEST__OP_APPEND;
+        request->op_case == WBRPC__REQUEST__OP_INCR || request->op_case == WBRPC__REQUEST__OP_APPEND ||
+        request->op_case == WBRPC__REQUEST__OP_ADD || request->op_case == WBRPC__REQUEST__OP_APPEND_ROW;
     size_t n = keys != NULL                                    ? keys->n_keys
                : single                                        ? 1
                : request->op_case == WBRPC__REQUEST__OP_SET    ? request->set->n_entries

@@ -3,11 +3,14 @@
  *
  * The first byte chooses the sizes of the pieces in which the others arrive. Whatever they are, the same
  * frames must come out, memory must stay within the promises of conn_input.h and request_codec.h, and a
- * request that decodes must encode and decode to the same operation. */
+ * request that decodes must encode and decode to the same operation. The bytes are also tried as the message
+ * of the operation that the first byte chooses, so that a short run reaches every operation. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/base/check.h"
+#include "proto/base/varint.h"
+#include "proto/fields.h"
 #include "proto/frame.h"
 #include "proto/limits.h"
 #include "proto/pb.h"
@@ -17,6 +20,17 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 enum { FUZZ_FRAME_MAX = 256 * 1024 };
+
+/* The client port walks a list of fields before it knows that the list is valid. */
+static void check_row_write(const Wbrpc__RowWrite *sent, const Wbrpc__RowWrite *back)
+{
+    struct bytes list = pb_bytes(sent->fields);
+    CHECK(bytes_equal(pb_bytes(back->key), pb_bytes(sent->key)) && bytes_equal(pb_bytes(back->fields), list));
+    size_t at = 0;
+    for (struct field field; fields_next(list, &at, &field);) {
+        CHECK(at <= list.len && field.value.data + field.value.len == list.data + at);
+    }
+}
 
 static void check_request(struct bytes payload)
 {
@@ -43,10 +57,27 @@ static void check_request(struct bytes payload)
                                            back->once->sequence == request->once->sequence &&
                                            back->once->first_awaited == request->once->first_awaited &&
                                            back->once->retry == request->once->retry));
+        if (request->op_case == WBRPC__REQUEST__OP_ADD || request->op_case == WBRPC__REQUEST__OP_APPEND_ROW) {
+            check_row_write(request->add, back->add); /* add and append_row share a union */
+        }
         buf_deinit(&packed);
     }
     arena_deinit(&arena);
     arena_deinit(&again);
+}
+
+/* Check a request whose field number @choice, in the order of the schema, has the content @message. */
+static void check_operation(uint8_t choice, struct bytes message)
+{
+    const ProtobufCMessageDescriptor *schema = &wbrpc__request__descriptor;
+    uint8_t head[2 + 2 * VARINT_BYTES_MAX] = {0x08, 0x01}; /* the id 1 */
+    uint8_t *end = varint_write(head + 2, schema->fields[choice % schema->n_fields].id << 3 | 2);
+    end = varint_write(end, message.len);
+    struct buf payload = {0};
+    buf_append(&payload, head, (size_t)(end - head));
+    buf_append(&payload, message.data, message.len);
+    check_request(buf_bytes(&payload));
+    buf_deinit(&payload);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -57,6 +88,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     size_t piece = 1 + data[0];
     struct bytes rest = bytes_of(data + 1, size - 1); /* what frame_parse sees, all at once */
     struct bytes stream = rest;
+    check_operation(data[0], rest);
     struct conn_input in;
     conn_input_init(&in, FUZZ_FRAME_MAX);
     while (stream.len > 0) {

@@ -12,13 +12,15 @@
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/maps.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/transfer/record.h"
 
-/* A copy of a refused row, which owns its key and message. */
+/* A copy of a refused row, which owns its key, message and sums. */
 struct refused {
     uint8_t *key;
     size_t key_len;
     char sqlstate[8];
     char *message;
+    struct buf sums;
     unsigned group;
     uint32_t attempts;
     uint64_t since_ms, refused_ms, retry_in_ms, version, refused_version;
@@ -33,7 +35,30 @@ struct refused_list {
 
 /* ---- Printing ---- */
 
-void quarantine_print(const struct wbcache_quarantined *row)
+struct bytes quarantine_sums(const struct wbcache *cache, const struct wbcache_quarantined *row)
+{
+    struct bytes sums;
+    sums.data = wbcache_quarantined_sums(cache, row, &sums.len);
+    return sums;
+}
+
+/* Print @sums, unless there are none, as "visits +3, cost -0.25" between @before and @after. */
+static void print_sums(const char *before, struct bytes sums, const char *after)
+{
+    struct field sum;
+    const char *separator = before;
+    for (size_t at = 0; fields_next(sums, &at, &sum); separator = ", ") {
+        fputs(separator, stdout);
+        output_for_terminal(sum.name);
+        fputs(bytes_begin_with(sum.value, bytes_from_text("-")) ? " " : " +", stdout);
+        output_for_terminal(sum.value);
+    }
+    if (sums.len > 0) {
+        fputs(after, stdout);
+    }
+}
+
+void quarantine_print(const struct wbcache_quarantined *row, struct bytes sums)
 {
     output_labeled("  refused       ", row->message);
     putchar('\n');
@@ -47,9 +72,10 @@ void quarantine_print(const struct wbcache_quarantined *row)
     if (row->refused_version != row->version) {
         printf("  was refused   version %" PRIu64 "; the key was written since\n", row->refused_version);
     }
+    print_sums("  to be added   ", sums, "\n");
 }
 
-json_t *quarantine_json(const struct wbcache_quarantined *row)
+json_t *quarantine_json(const struct wbcache_quarantined *row, struct bytes sums)
 {
     json_t *o = json_pack("{s:s, s:b}", "sqlstate", row->sqlstate, "deleted", row->deleted);
     output_set_bytes(o, "key", bytes_of(row->key, row->key_len));
@@ -67,12 +93,15 @@ json_t *quarantine_json(const struct wbcache_quarantined *row)
     if (row->value != NULL) {
         output_set_bytes(o, "value", bytes_of(row->value, row->value_len));
     }
+    if (sums.len > 0) {
+        json_object_set_new(o, "sums", record_hash_json(sums, record_hash_needs_hex(sums, RECORD_JSON)));
+    }
     return o;
 }
 
 /* ---- Loading the list ---- */
 
-static struct refused refused_copy(const struct wbcache_quarantined *row)
+static struct refused refused_copy(const struct wbcache_quarantined *row, struct bytes sums)
 {
     struct refused r = {.key = xmalloc(row->key_len + 1),
         .key_len = row->key_len,
@@ -88,14 +117,21 @@ static struct refused refused_copy(const struct wbcache_quarantined *row)
         .length = row->length};
     memcpy(r.key, row->key, row->key_len);
     snprintf(r.sqlstate, sizeof r.sqlstate, "%s", row->sqlstate);
+    buf_append(&r.sums, sums.data, sums.len);
     return r;
+}
+
+static void refused_deinit(struct refused *r)
+{
+    free(r->key);
+    free(r->message);
+    buf_deinit(&r->sums);
 }
 
 static void refused_list_free(struct refused_list *list)
 {
     for (size_t i = 0; i < list->n; i++) {
-        free(list->rows[i].key);
-        free(list->rows[i].message);
+        refused_deinit(&list->rows[i]);
     }
     free(list->rows);
     *list = (struct refused_list){0};
@@ -139,7 +175,7 @@ static int refused_list_load(struct session *s, struct refused_list *out)
                 cap = cap == 0 ? 64 : 2 * cap;
                 out->rows = xrealloc(out->rows, cap * sizeof *out->rows);
             }
-            out->rows[out->n++] = refused_copy(&list.rows[i]);
+            out->rows[out->n++] = refused_copy(&list.rows[i], quarantine_sums(s->cache, &list.rows[i]));
         }
     }
     if (out->n > 1) {
@@ -148,8 +184,7 @@ static int refused_list_load(struct session *s, struct refused_list *out)
     size_t kept = out->n > 0 ? 1 : 0;
     for (size_t i = 1; i < out->n; i++) {
         if (compare_refused_by_key(&out->rows[i], &out->rows[kept - 1]) == 0) {
-            free(out->rows[i].key);
-            free(out->rows[i].message);
+            refused_deinit(&out->rows[i]);
         } else {
             out->rows[kept++] = out->rows[i];
         }
@@ -175,7 +210,7 @@ static json_t *refused_json(const struct refused *r)
         .retry_in_ms = r->retry_in_ms,
         .deleted = r->deleted,
         .length = r->length};
-    return quarantine_json(&row);
+    return quarantine_json(&row, buf_bytes(&r->sums));
 }
 
 static int quarantine_list(struct session *s)
@@ -203,7 +238,9 @@ static int quarantine_list(struct session *s)
             printf(
                 "%5u %9s %5" PRIu32 " %-8s  ", r->group, human_age(r->since_ms).s, r->attempts, r->sqlstate);
             output_quoted(bytes_of(r->key, r->key_len));
-            output_labeled(r->deleted ? ": (a delete) " : ": ", r->message);
+            fputs(": ", stdout);
+            print_sums("(", buf_bytes(&r->sums), ") ");
+            output_labeled(r->deleted ? "(a delete) " : "", r->message);
             putchar('\n');
         }
     }
@@ -218,13 +255,13 @@ static int quarantine_show(struct session *s, struct bytes key)
     if (code != WBCACHE_OK) {
         return output_failure(s, code);
     }
-    struct bytes value = bytes_of(row.value, row.value_len);
+    struct bytes value = bytes_of(row.value, row.value_len), sums = quarantine_sums(s->cache, &row);
     /* The answer does not tell the value's type, and the user may lack the right to ask for the type. So
      * guess: a string that happens to be a valid encoded hash is shown as a hash. --json also has the raw
      * bytes. */
     bool hash = !row.deleted && fields_valid(value);
     if (s->json) {
-        json_t *o = quarantine_json(&row);
+        json_t *o = quarantine_json(&row, sums);
         if (hash) {
             output_set_fields(o, value);
         }
@@ -234,7 +271,7 @@ static int quarantine_show(struct session *s, struct bytes key)
     output_quoted(key);
     printf(" is in quarantine, in group %u, for %s\n", row.group, human_age(row.since_ms).s);
     printf("  version       %" PRIu64 "\n", row.version);
-    quarantine_print(&row);
+    quarantine_print(&row, sums);
     if (row.deleted) {
         puts("  value         none: what is refused is a delete");
     } else if (hash) {

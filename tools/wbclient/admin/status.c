@@ -164,26 +164,39 @@ static void print_groups(const struct wbcache_status *status, bool all)
     }
 }
 
+/* End a line with the time that the retention covers. */
+static void print_retention(const struct wbcache_group_details *g)
+{
+    if (g->retention_ms == 0) { /* also of a node that is too old to tell */
+        puts("  -");
+    } else if (g->retention_covers_ms < g->retention_ms) {
+        printf("  %s of %s\n", human_ms(g->retention_covers_ms).s, human_ms(g->retention_ms).s);
+    } else {
+        printf("  %s\n", human_ms(g->retention_ms).s);
+    }
+}
+
 /* Print up to which time PostgreSQL has each group's writes. That time comes from PostgreSQL's clock, and
  * "ago" compares it with this machine's clock. */
 static void print_freshness(const struct wbcache_status *status)
 {
     uint64_t now_ms = session_wall_ms();
-    printf("\n%-5s %-27s %9s %9s %11s %8s %10s %10s %8s\n", "group", "PostgreSQL is fresh as of", "ago",
-        "set aside", "quarantined", "lost", "retained", "bytes", "batches");
+    printf("\n%-5s %-27s %9s %9s %11s %8s %10s %10s %8s  %s\n", "group", "PostgreSQL is fresh as of", "ago",
+        "set aside", "quarantined", "lost", "retained", "bytes", "batches", "covers");
     for (uint32_t group = 0; group < status_group_count(status); group++) {
-        const struct wbcache_group_status *g = status_leader(status, group).group;
+        struct view leader = status_leader(status, group);
+        const struct wbcache_group_status *g = leader.group;
         if (g == NULL) {
             continue;
         }
         bool known = g->fresh_as_of_ms != 0 && !g->recovering;
         const char *unknown = g->recovering ? "not before it has recovered" : "not known yet";
         uint64_t age_ms = now_ms > g->fresh_as_of_ms ? now_ms - g->fresh_as_of_ms : 0;
-        printf("%-5" PRIu32 " %-27s %9s %9" PRIu64 " %11" PRIu64 " %8" PRIu64 " %10" PRIu64 " %10s %8" PRIu64
-               "\n",
+        printf("%-5" PRIu32 " %-27s %9s %9" PRIu64 " %11" PRIu64 " %8" PRIu64 " %10" PRIu64 " %10s %8" PRIu64,
             group, known ? human_time(g->fresh_as_of_ms).s : unknown, known ? human_age(age_ms).s : "-",
             status_set_aside(status, group), g->quarantined, g->lost, g->retained,
             human_bytes(g->retained_bytes).s, g->retained_batches);
+        print_retention(status_replica(status, (size_t)(leader.node - status->nodes), group));
     }
 }
 

@@ -281,7 +281,8 @@ static void print_skipped(const struct verification *v, const struct wbcache_ver
 {
     if (sums->looked > sums->compared + sums->dirty) {
         session_say(v->s,
-            "note: %s keys were skipped: %sthey have left memory, or the next read loads them again",
+            "note: %s keys were skipped: %sthey have left memory, are events, "
+            "or the next read loads them again",
             human_count(sums->looked - sums->compared - sums->dirty).s,
             v->words.prefix.len > 0 || v->words.sample > 0 ? "--prefix or --sample leaves them out, " : "");
     }

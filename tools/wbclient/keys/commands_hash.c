@@ -1,10 +1,12 @@
-/* Commands on the fields of a hash. As in commands_key.c, plan_* parses the words and show_* prints. */
+/* Commands with fields: on hashes, counters and events. As in commands_key.c, plan_* parses the words and
+ * show_* prints. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "proto/base/integer.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
+#include "tools/wbclient/output.h"
 
 /* ---- Reading ---- */
 
@@ -111,4 +113,54 @@ bool plan_hincr(struct plan *p, const struct bytes *args, size_t n)
     p->call.n_words = 1;
     return plan_hash_condition(p, "hincr", args + end, n - end) &&
            plan_call(p, WBCACHE_OP_HINCR, args[0], show_hash_write);
+}
+
+/* ---- Counters and events ---- */
+
+static int show_row_write(struct session *s, const struct key_call *call)
+{
+    struct bytes id = bytes_of(call->result.value, call->result.value_len);
+    if (s->json) {
+        json_t *o = key_call_write_json(&call->result);
+        if (id.data != NULL) {
+            output_set_bytes(o, "id", id);
+        }
+        session_print_json(o);
+    } else if (id.data != NULL) {
+        printf("%.*s\n", (int)id.len, (const char *)id.data);
+    } else {
+        puts("OK");
+    }
+    return EXIT_DONE;
+}
+
+/* Parse names with their values. As in plan_fields, only the first name may begin like an option. */
+static bool plan_row_fields(struct plan *p, const char *command, const struct bytes *words, size_t n)
+{
+    for (size_t i = 2; i < n; i += 2) {
+        if (bytes_begin_with(words[i], bytes_from_text("--"))) {
+            return plan_refuse(p, "%s: \"%.40s\" is neither an option nor the first field; see help %s",
+                command, (const char *)words[i].data, command);
+        }
+    }
+    if (n % 2 != 0) {
+        return plan_refuse(
+            p, "%s: the field \"%.40s\" has no value", command, (const char *)words[n - 1].data);
+    }
+    p->call.words = words;
+    p->call.n_words = n;
+    return true;
+}
+
+bool plan_add(struct plan *p, const struct bytes *args, size_t n)
+{
+    return plan_row_fields(p, "add", args + 1, n - 1) &&
+           plan_call(p, WBCACHE_OP_ADD, args[0], show_row_write);
+}
+
+bool plan_xadd(struct plan *p, const struct bytes *args, size_t n)
+{
+    size_t first = args_is(args[1], "*") ? 2 : 1;
+    return plan_row_fields(p, "xadd", args + first, n - first) &&
+           plan_call(p, WBCACHE_OP_APPEND_ROW, args[0], show_row_write);
 }

@@ -108,10 +108,20 @@ int key_call_show(struct session *s, const struct key_call *call)
             json_object_set_new(o, "index", json_integer((json_int_t)r->index));
         }
         if (r->value != NULL) {
-            output_set_bytes(o, "value", bytes_of(r->value, r->value_len));
+            const char *name = call->op.kind == WBCACHE_OP_APPEND_ROW ? "id" : "value";
+            output_set_bytes(o, name, bytes_of(r->value, r->value_len));
         }
         session_report_json(s, o);
         return session_exit_code(r->code);
+    }
+    /* The usual advice for these two is to read the key, but a stream cannot be read. */
+    if (call->op.kind == WBCACHE_OP_APPEND_ROW && r->code == WBCACHE_QUARANTINED) {
+        return session_report_with_advice(s, r->code, call->message,
+            "Nothing is lost: do not send the event again. `wbclient quarantine list` shows its key.");
+    }
+    if (call->op.kind == WBCACHE_OP_APPEND_ROW && r->code == WBCACHE_UNKNOWN) {
+        return session_report_with_advice(s, r->code, call->message,
+            "Look for the row after `wbclient flush`. An event that is sent again may count twice.");
     }
     if (r->code != WBCACHE_CONDITION_FAILED) {
         return session_report(s, r->code, call->message);

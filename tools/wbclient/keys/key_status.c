@@ -27,7 +27,7 @@ static const char *key_state_word(const struct wbcache_key_state *key)
     return key->present ? "clean" : "absent";
 }
 
-static json_t *key_status_json(struct bytes name, const struct wbcache_key_state *key)
+static json_t *key_status_json(struct bytes name, const struct wbcache_key_state *key, struct bytes sums)
 {
     json_t *o = json_pack("{s:s, s:i, s:b}", "state", key_state_word(key), "group", (int)key->group,
         "in_memory", key->in_memory);
@@ -50,12 +50,12 @@ static json_t *key_status_json(struct bytes name, const struct wbcache_key_state
 #undef BOOLEAN
 #undef NUMBER
     if (key->quarantined != NULL) {
-        json_object_set_new(o, "quarantined", quarantine_json(key->quarantined));
+        json_object_set_new(o, "quarantined", quarantine_json(key->quarantined, sums));
     }
     return o;
 }
 
-static void print_key_progress(const struct wbcache_key_state *key)
+static void print_key_progress(const struct wbcache_key_state *key, struct bytes sums)
 {
     if (key->dirty_index != 0) {
         printf("  dirty since   %s (log index %" PRIu64 "): PostgreSQL does not have it\n",
@@ -73,11 +73,11 @@ static void print_key_progress(const struct wbcache_key_state *key)
             key->flushed_in);
     }
     if (key->quarantined != NULL) {
-        quarantine_print(key->quarantined);
+        quarantine_print(key->quarantined, sums);
     }
 }
 
-static void print_key_status(const struct wbcache_key_state *key)
+static void print_key_status(const struct wbcache_key_state *key, struct bytes sums)
 {
     printf("%s\n  group         %u\n", key_state_word(key), key->group);
     if (!key->in_memory) {
@@ -94,7 +94,7 @@ static void print_key_status(const struct wbcache_key_state *key)
     if (key->expires_at_ms != 0) {
         printf("  expires       %s\n", human_time(key->expires_at_ms).s);
     }
-    print_key_progress(key);
+    print_key_progress(key, sums);
     printf("  evictable     %s\n", key->evictable ? "yes: it may leave memory" : "no: it stays in memory");
 }
 
@@ -151,11 +151,13 @@ int command_key_status(struct session *s, const struct bytes *args, size_t n)
     if (code != WBCACHE_OK) {
         return output_failure(s, code);
     }
+    struct bytes sums =
+        key.quarantined != NULL ? quarantine_sums(s->cache, key.quarantined) : bytes_of(NULL, 0);
     json_t *o = NULL;
     if (s->json) {
-        o = key_status_json(args[0], &key);
+        o = key_status_json(args[0], &key, sums);
     } else {
-        print_key_status(&key);
+        print_key_status(&key, sums);
     }
     /* wbcache_status frees the memory that `key` points to, so only its plain fields are used below. */
     bool waits = key.in_memory && key.dirty_index != 0;

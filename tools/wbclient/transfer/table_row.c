@@ -334,6 +334,11 @@ enum record_result table_row_fit(struct table_row *t, struct record *record)
     if (!row_fit_key(t, record)) {
         return RECORD_REFUSED;
     }
+    if (map_appends(t->map)) { /* an import may be repeated, which would insert each event twice */
+        row_refuse(t, "%s takes events, which import does not write: use \\copy in psql, or XADD",
+            t->map->def->sql_table);
+        return record->is_row ? RECORD_FATAL : RECORD_REFUSED;
+    }
     if (t->map != NULL && record->is_row && !row_check_columns(t, record)) {
         return RECORD_FATAL;
     }

@@ -1,7 +1,10 @@
 #include "flush/pg/flush/test/write_probe.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "proto/sums.h"
 
 enum { ROWS_MAX = 5000 };
 
@@ -11,6 +14,7 @@ static struct flush_table_row rows[ROWS_MAX];
 static uint32_t n_rows;
 static struct arena arena; /* their keys and values */
 static uint64_t last_batch;
+static bool contended;
 static const struct flush_heartbeat heartbeat;
 
 int write_setup(void **state)
@@ -29,6 +33,7 @@ int write_setup(void **state)
 static void write_forget_rows(void)
 {
     n_rows = 0;
+    contended = false;
     arena_deinit(&arena);
     arena_init(&arena);
 }
@@ -146,6 +151,41 @@ struct flush_table_row *write_delete(const char *key)
     return write_add(bytes_from_text(key), bytes_of(NULL, 0), CHANGED_DELETED);
 }
 
+struct flush_table_row *write_sums(struct flush_table_row *row, const char *sums)
+{
+    const struct map *map = maps_find(maps, row->row.key);
+    struct sums all = {.counters = 0};
+    for (const char *at = sums; *at != '\0'; at += *at == '|') {
+        size_t name = strcspn(at, "="), len = strcspn(at, "|");
+        const struct map_field *field = map_find_field(map, bytes_of(at, name));
+        struct sum sum;
+        assert_non_null(field);
+        assert_true(sum_parse(bytes_of(at + name + 1, len - name - 1), SUM_DECIMALS, &sum));
+        sums_add(&all, field->bit, sum);
+        at += len;
+    }
+    uint8_t room[SUMS_BYTES_MAX];
+    row->sums = write_copy(sums_encode(&all, room));
+    row->changed_columns |= all.counters;
+    return row;
+}
+
+struct flush_table_row *write_bare(const char *key, const char *fields, const char *sums)
+{
+    struct flush_table_row *row = write_sums(write_make(key, fields), sums);
+    row->changed_columns |= CHANGED_BARE;
+    return row;
+}
+
+void write_event(const char *stream, uint64_t version, const char *fields)
+{
+    char key[128];
+    snprintf(key, sizeof key, "{%s}:" WRITE_STAMP_MS "-%" PRIu64, stream, version);
+    struct flush_table_row *row = write_update(key, fields);
+    row->changed_columns = CHANGED_MADE;
+    row->row.version = version;
+}
+
 void write_send(bool isolate)
 {
     static struct flush_row entries[ROWS_MAX];
@@ -168,6 +208,7 @@ void write_send(bool isolate)
     flush_batch_build(&batch, last_batch + 1, last_batch, entries, n_entries);
     last_batch++;
     batch.isolate = isolate;
+    batch.yields = batch.contended = contended;
     batch.table_rows = mapped;
     batch.n_table_rows = n;
     writer.events = writer.seen = 0;
@@ -216,6 +257,30 @@ void write_isolate(const char *faults)
     if (faults != NULL && strcmp(found, faults) != 0) {
         fail_msg("\"%s\", not \"%s\": %s", found, faults, writer.faults[0].message);
     }
+}
+
+void write_contend(const char *faults)
+{
+    contended = true;
+    write_isolate(faults);
+}
+
+void write_again(const char *faults)
+{
+    uint32_t kept = 0;
+    assert_true(writer.n_faults <= PROBE_FAULTS_MAX);
+    for (uint32_t i = 0; i < n_rows; i++) {
+        bool reported = false;
+        for (uint32_t k = 0; k < writer.n_faults; k++) {
+            reported = reported || bytes_equal(rows[i].row.key, bytes_from_text(writer.faults[k].key));
+        }
+        if (!reported) {
+            rows[kept++] = rows[i];
+        }
+    }
+    n_rows = kept;
+    last_batch--;
+    write_isolate(faults);
 }
 
 void write_finish(void)

@@ -25,6 +25,13 @@ struct flush_table_row *write_add(struct bytes key, struct bytes value, uint64_t
 struct flush_table_row *write_update(const char *key, const char *fields);
 struct flush_table_row *write_make(const char *key, const char *fields);
 struct flush_table_row *write_delete(const char *key);
+/* Give @row the @sums, as in "a=1|b=-0.5". Returns @row. */
+struct flush_table_row *write_sums(struct flush_table_row *row, const char *sums);
+/* A row with CHANGED_BARE, whose copy has @fields. */
+struct flush_table_row *write_bare(const char *key, const char *fields, const char *sums);
+/* An event of @stream, at WRITE_STAMP_MS; its version is @version. */
+void write_event(const char *stream, uint64_t version, const char *fields);
+#define WRITE_STAMP_MS "1782864000123" /* 2026-07-01 00:00:00.123 UTC */
 
 /* Send the rows, and keep them. */
 void write_send(bool isolate);
@@ -34,6 +41,10 @@ void write_commit(const char *exact);
 void write_fail(enum flush_error_class class, const char *sqlstate);
 /* Send them as an isolating batch. @faults is as in "KEY SQLSTATE,KEY SQLSTATE"; NULL: any. */
 void write_isolate(const char *faults);
+/* The same as a contended batch. */
+void write_contend(const char *faults);
+/* Send that batch again in its transaction, without the rows that were reported. */
+void write_again(const char *faults);
 void write_finish(void);
 /* All three: fail for a row, isolate, finish. */
 void write_refuse(const char *faults);

@@ -439,6 +439,7 @@ TEST_WITH(an_invalid_schema_name_is_refused, reset_table, NULL)
 TEST_WITH(mapped_tables_are_watched_with_and_without_table_entry, reset_table, NULL)
 {
     execute_schema(SCHEMA_CREATE_STATE, "wb");
+    execute_schema(SCHEMA_CREATE_QUARANTINE, "wb");
     execute_schema(SCHEMA_CREATE_META, "wb");
     execute("INSERT INTO wb.meta VALUES (4)");
     char *sql = schema_migration_sql(4, "wb");

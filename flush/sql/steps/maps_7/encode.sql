@@ -23,7 +23,8 @@ DECLARE
 BEGIN
     IF m.fields[i] IS NULL THEN
         RETURN wb.map_put(CASE m.roles[i] WHEN 'expires' THEN 11 WHEN 'version' THEN 12 WHEN 'deletes' THEN 13
-                WHEN 'created' THEN 38 ELSE CASE WHEN c.sql_type ^@ 'timestamp' THEN 15 ELSE 14 END END,
+                WHEN 'created' THEN 38 WHEN 'stamps' THEN 42
+                ELSE CASE WHEN c.sql_type ^@ 'timestamp' THEN 15 ELSE 14 END END,
                 quote_ident(m.columns[i]))
             || wb.map_put(39, CASE WHEN wb.map_is_zeroed(c) THEN quote_ident(c.name) END);
     END IF;
@@ -34,7 +35,7 @@ BEGIN
                '{text, int2, int4, int8, uuid, date, bpchar, enum, timestamptz, timestamp, inet, '
                'bytea, citext}',
                wb.map_key_type(m, c, i)) - 1)
-        || wb.map_put(5, m.literals[i + 1]);
+        || wb.map_put(5, m.literals[i + 1]) || wb.map_put(23, m.columns[i] = ANY (m.adds));
     IF NOT p_broken THEN
         field := field || wb.map_put(6, CASE WHEN c.role = 'fields' THEN wb.map_initial(c) END)
             || wb.map_put(7, quote_ident(c.name)) || wb.map_put(8, c.sql_type)
@@ -56,11 +57,12 @@ END
 $$;
 
 -- Would nodes that know only version 6 mishandle the mapping? They lock whole tables, which rights on columns
--- do not allow, and they do not look at policies.
+-- do not allow, and they do not look at policies. They would overwrite counters, and update events.
 CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_column_rights IS TRUE
     OR 'created' = ANY (m.roles) OR (m.time_zone <> 'UTC') IS TRUE OR m.row_security
+    OR m.adds <> '{}' OR m.appends
     OR EXISTS (SELECT FROM unnest(t.columns) WHERE role = 'expires' AND type = 'int8'::regtype)
 $$;
 
@@ -79,6 +81,7 @@ BEGIN
     RETURN encoded || wb.map_put(33, t.key_has_sequence) || wb.map_put(34, t.deletes_cascade)
         || wb.map_put(36, CASE WHEN wb.map_needs_version_7(m, t) THEN 5 END)
         || wb.map_put(37, (t.columns[array_position(m.roles, 'expires')]).type::bigint)
-        || wb.map_put(40, nullif(m.time_zone, 'UTC'));
+        || wb.map_put(40, nullif(m.time_zone, 'UTC')) || wb.map_put(41, m.appends)
+        || wb.map_put(43, (t.columns[array_position(m.roles, 'stamps')]).type::bigint);
 END
 $$;

@@ -5,6 +5,7 @@ ALTER TYPE wb.map_table
     ADD ATTRIBUTE deletes_cascade boolean,
     ADD ATTRIBUTE only_column_rights boolean,
     ADD ATTRIBUTE lacking_policy text,
+    ADD ATTRIBUTE has_foreign_part boolean,
     ADD ATTRIBUTE parents text[];
 
 -- The foreign keys whose columns are fields, and which reference the key of a mapping. Each is the text of a
@@ -24,7 +25,7 @@ BEGIN
                               SELECT attnum FROM pg_attribute
                                WHERE attrelid = c.oid AND attname = parent.columns[i]))])::bigint - 1
                      FROM generate_subscripts(parent.key_types, 1) AS i ORDER BY i)) AS found (fields)
-         WHERE k.conrelid = t.oid AND k.contype = 'f' AND k.conkey <@ attnums
+         WHERE k.conrelid = t.oid AND k.contype = 'f' AND k.conkey <@ attnums AND NOT parent.appends
            AND cardinality(k.conkey) = cardinality(parent.key_types)
            AND array_position(found.fields, NULL) IS NULL
          ORDER BY 1);
@@ -55,12 +56,17 @@ BEGIN
                ELSE tgenabled <> 'D' AND tgname <> 'wbcache_changed' END);
     t.only_column_rights := m.writes AND t.lacking_right IS NULL
         AND NOT has_table_privilege(p_role, t.oid, 'UPDATE, DELETE, TRUNCATE');
-    IF t.hides_rows THEN
+    IF t.hides_rows AND m.appends THEN
+        t.lacking_policy := wb.map_lacking_policy(t.oid, p_role, 'a');
+    ELSIF t.hides_rows THEN
         t.lacking_policy := wb.map_lacking_policy(t.oid, p_role, concat('r', CASE WHEN m.writes THEN 'w' END,
             CASE WHEN m.creates THEN 'a' END,
             CASE WHEN m.deletes AND 'deletes' <> ALL (m.roles) THEN 'd' END));
     END IF;
     t.parents := wb.map_parents(t);
+    IF m.appends THEN
+        t := wb.map_event_facts(t, family);
+    END IF;
     RETURN t;
 END
 $$;

@@ -23,6 +23,11 @@ DECLARE
     types text[];
     declared text[];
 BEGIN
+    IF m.appends AND NOT pg_has_role((SELECT relowner FROM pg_class WHERE oid = wb.map_table_oid(m)), 'USAGE')
+    THEN
+        RAISE insufficient_privilege USING MESSAGE = format(
+            'only the owner of %s may map it: that lets clients of the cache insert', wb.map_table_name(m));
+    END IF;
     m := wb.map_fit_6(m);
     columns := wb.map_column_facts(m, m.numbers_of, (wb.map_home()).nodes);
     types := m.key_types;
@@ -88,7 +93,7 @@ DECLARE
     suffix bytea;
     ascii text;
     moment text := '^[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}:[0-9]{2}(?:[.][0-9]+)?';
-    parts bytea[];
+    parts bytea[] := '{}';
 BEGIN
     FOR i IN 1 .. cardinality(m.key_types) LOOP
         rest := substr(p_key, length(joined) + 1);

@@ -1,27 +1,9 @@
 -- wb.map (maps/map.sql) with more arguments. It has no search_path of its own: see maps_7/move.sql.
 
-COMMENT ON COLUMN wb.mapping.roles IS 'For each column: key, or the argument that named it '
-    '(fields, reads, expires, version, deletes, bumps, created).';
-
 CREATE FUNCTION wb.map_keep_older_nodes_out(m wb.mapping) RETURNS void
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
 UPDATE wb.meta SET readable_from = greatest(readable_from, 7)
  WHERE wb.map_needs_version_7(m, wb.map_facts(m, (wb.map_home()).nodes))
-$$;
-
--- Add the arguments that map_from_arguments lacks. It has taken p_created as the last column of bumps.
-CREATE FUNCTION wb.map_add_arguments(m wb.mapping, p_watch boolean, p_created text) RETURNS wb.mapping
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
-BEGIN
-    IF p_watch IS NULL THEN
-        PERFORM wb.map_refuse('watch must not be NULL');
-    END IF;
-    m.watch := p_watch;
-    IF p_created IS NOT NULL THEN
-        m.roles := trim_array(m.roles, 1) || 'created'::text;
-    END IF;
-    RETURN m;
-END
 $$;
 
 -- The cache would write milliseconds where the application reads seconds. A few rows show that.
@@ -50,26 +32,26 @@ CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NUL
     deletes anycompatible DEFAULT true, expires text DEFAULT NULL, version text DEFAULT NULL,
     bumps text[] DEFAULT NULL, replaces boolean DEFAULT false, moves boolean DEFAULT false,
     listed boolean DEFAULT false, watch boolean DEFAULT true, created text DEFAULT NULL,
-    time_zone text DEFAULT NULL) RETURNS text
+    time_zone text DEFAULT NULL, adds text[] DEFAULT NULL, appends text[] DEFAULT NULL,
+    stamps text DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
 BEGIN
     PERFORM wb.map_begin_change();
-    IF created IS NOT NULL THEN
-        IF NOT (writes AND creates) THEN
-            PERFORM wb.map_refuse('created needs writes and creates: only an insert sets that column');
-        END IF;
-        bumps := pg_catalog.array_append(bumps, created);
-    END IF;
-    m := wb.map_from_arguments(pattern, "table", fields, reads, value, writes, creates,
-        deletes::pg_catalog.text, expires, version, bumps, listed);
-    m := wb.map_fit(wb.map_add_arguments(m, watch, created));
+    m := wb.map_fit(wb.map_from_arguments(pattern, "table",
+        pg_catalog.jsonb_build_object('fields', fields, 'reads', reads, 'value', value, 'adds', adds,
+            'appends', appends, 'expires', expires, 'version', version, 'bumps', bumps, 'created', created,
+            'stamps', stamps),
+        writes, creates, deletes::pg_catalog.text, listed, watch, moves));
     PERFORM wb.map_refuse_seconds(m);
     m.time_zone := wb.map_choose_zone(m, time_zone);
+    PERFORM wb.map_warn_of_dropped_adds(m) WHERE replaces;
     m := wb.map_store(m, replaces);
+    PERFORM wb.map_check_event_keys(m);
     PERFORM wb.map_next_generation();
     PERFORM wb.map_keep_older_nodes_out(m);
+    PERFORM wb.map_refuse_stored_streams(m);
     RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
 EXCEPTION WHEN lock_not_available THEN
     RAISE EXCEPTION 'a transaction has held % or the fence rows for 2 s: nothing was changed; try again',
@@ -85,4 +67,6 @@ COMMENT ON FUNCTION wb.map IS
     'this pattern, or else of this table. moves: the pattern''s keys out of table entry. '
     'listed: by SCAN and KEYS. watch: create the triggers that report what others change. '
     'created: a column that inserts set to now(). time_zone: in which the application stores times in '
-    'columns without a zone; by default that of the replaced mapping, or else of this session.';
+    'columns without a zone; by default that of the replaced mapping, or else of this session. '
+    'adds: numeric columns to which increments are added, beside those of others. appends: makes the keys '
+    'streams, whose events are inserted with these columns. stamps: a column for the time of an event.';

@@ -1,4 +1,4 @@
--- Columns that fit, although version 6 refused them (maps/problems.sql).
+-- Columns that fit, although version 6 refused them, and those of new arguments (maps/problems.sql).
 
 -- Has a unique index on the key an operator class of column c's own type? That of text would accept a citext.
 CREATE FUNCTION wb.map_has_index_of_type(m wb.mapping, c wb.map_column) RETURNS boolean
@@ -16,7 +16,23 @@ LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     types text[] := m.key_types;
 BEGIN
-    IF c.role IN ('expires', 'deletes') AND c.type = 'timestamp'::regtype THEN
+    IF m.appends AND (c.generated OR c.identity) THEN
+        RETURN 'is generated, so an event cannot set it: leave the column out';
+    ELSIF m.appends AND c.role = 'fields' AND c.cuts THEN
+        RETURN format('is %s, which cuts long values silently: make it text', c.declared_type);
+    ELSIF m.appends THEN -- a placeholder only fills its column, and need not find a row
+        c.not_null := true;
+        c.deterministic := true;
+    END IF;
+    IF c.name = ANY (m.adds) AND (c.generated OR c.identity) THEN
+        RETURN 'is generated, so nothing can be added to it: name it in reads';
+    ELSIF c.name = ANY (m.adds)
+          AND c.type <> ALL ('{int2, int4, int8, numeric, float4, float8}'::regtype[]) THEN
+        RETURN format('is %s: adds needs an integer, numeric or floating-point column', c.declared_type);
+    ELSIF c.role = 'stamps' AND c.type <> ALL ('{timestamptz, timestamp, int8}'::regtype[]) THEN
+        RETURN format('is %s: stamps needs a timestamptz or timestamp column, or a bigint for milliseconds '
+            'since 1970', c.declared_type);
+    ELSIF c.role IN ('expires', 'deletes') AND c.type = 'timestamp'::regtype THEN
         c.type := 'timestamptz'::regtype; -- the nodes convert between the two in the mapping's zone
     ELSIF c.role = 'expires' AND c.type = 'int8'::regtype THEN
         c.type := 'timestamptz'::regtype;
@@ -36,7 +52,7 @@ BEGIN
             RETURN 'is a timestamp, and a digit or dot follows it in the pattern: put a colon between them';
         ELSIF types[i] = 'citext' AND m.listed AND cardinality(types) > 1 THEN
             RETURN 'is a citext in a key of several columns, which cannot be listed: say listed => false';
-        ELSIF types[i] = 'citext' AND NOT wb.map_has_index_of_type(m, c) THEN
+        ELSIF types[i] = 'citext' AND NOT m.appends AND NOT wb.map_has_index_of_type(m, c) THEN
             RETURN 'is a citext, and no unique index of the key compares it as one: a key must mean one row';
         ELSIF NOT c.may_use_type THEN
             RETURN format('is part of the key: give the nodes USAGE on the schema of type %s', c.sql_type);

@@ -12,8 +12,8 @@ BEGIN
     IF lacking IS NULL OR lacking ^@ 'USAGE' THEN
         RETURN lacking;
     END IF;
-    FOREACH needed IN ARRAY array_remove(ARRAY['SELECT', CASE WHEN m.writes THEN 'UPDATE' END,
-        CASE WHEN m.creates THEN 'INSERT' END], NULL)
+    FOREACH needed IN ARRAY array_remove(ARRAY[CASE WHEN NOT m.appends THEN 'SELECT' END,
+        CASE WHEN m.writes AND NOT m.appends THEN 'UPDATE' END, CASE WHEN m.creates THEN 'INSERT' END], NULL)
     LOOP
         -- Locking a row needs UPDATE on some column, even if none is written.
         IF NOT has_any_column_privilege(p_role, p_table, needed) THEN
@@ -85,8 +85,9 @@ BEGIN
             RETURN format('limit the restrictive policy %I to other roles', p.polname);
         END IF;
     END LOOP;
-    RETURN CASE WHEN lacking <> '' THEN format('CREATE POLICY wbcache ON %s FOR %s TO %s USING (true)',
-        p_table, CASE p_commands WHEN 'r' THEN 'SELECT' ELSE 'ALL' END, p_role) END;
+    RETURN CASE WHEN lacking <> '' THEN format('CREATE POLICY wbcache ON %s FOR %s TO %s %s (true)',
+        p_table, CASE p_commands WHEN 'r' THEN 'SELECT' WHEN 'a' THEN 'INSERT' ELSE 'ALL' END, p_role,
+        CASE p_commands WHEN 'a' THEN 'WITH CHECK' ELSE 'USING' END) END;
 END
 $$;
 
@@ -95,13 +96,20 @@ CREATE FUNCTION wb.map_table_problem(m wb.mapping, t wb.map_table, p_role regrol
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     remedy text := concat_ws(' and ', t.lacking_policy,
-        CASE WHEN NOT m.row_security THEN 'map it again with replaces => true' END);
+        CASE WHEN NOT m.row_security AND NOT m.appends THEN 'map it again with replaces => true' END);
     problem text[];
 BEGIN
     t.hides_rows := t.hides_rows AND remedy <> '';
     problem := wb.map_table_problem_6(m, t, p_role);
     IF problem[1] = '42501' THEN
         problem[2] := problem[2] || ', or ' || remedy;
+    END IF;
+    IF problem IS NULL AND t.has_foreign_part THEN
+        problem := ARRAY['42809', wb.map_table_name(m) || ' has a foreign table as a partition or child: '
+            'that cannot commit with the fence row, so an event could be inserted twice'];
+    ELSIF problem IS NOT NULL AND m.appends THEN
+        problem[2] := replace(replace(problem[2], 'hidden rows would read as absent', 'it may not insert'),
+            ', or children by INHERITS: ON CONFLICT and uniqueness fail there', ': use a trigger instead');
     END IF;
     RETURN problem;
 END

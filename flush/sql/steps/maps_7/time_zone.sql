@@ -31,7 +31,7 @@ SELECT wb.map_table_name(m) || ' (' || string_agg(quote_ident(attname), ', ' ORD
   FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
  WHERE m.writes AND attrelid = t.oid
    AND (attnum IN (SELECT number FROM unnest(t.columns)
-                    WHERE role IN ('expires', 'deletes', 'bumps', 'created')
+                    WHERE role IN ('expires', 'deletes', 'bumps', 'created', 'stamps')
                       AND type = ANY ('{timestamp, date}'::regtype[]))
         OR m.creates AND atttypid = ANY ('{timestamp, date, time}'::regtype[])
            AND pg_get_expr(adbin, adrelid) ~* 'now[(]|_timestamp|current_(date|time)|localtime'

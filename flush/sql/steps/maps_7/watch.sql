@@ -39,10 +39,11 @@ LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE WHEN m.watch THEN wb.map_triggers_state_6(m) ELSE 0 END
 $$;
 
--- View maps calls the next two by their oids, so they are replaced whole.
+-- View maps calls this function by its oid, so it is replaced whole. Events need no watching.
 CREATE OR REPLACE FUNCTION wb.map_watch_status(m wb.mapping) RETURNS text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT CASE
+    WHEN m.appends THEN NULL
     WHEN NOT m.watch THEN 'UNWATCHED: it is mapped with watch => false'
     WHEN wb.map_triggers_state(m) IS NULL
         THEN 'UNWATCHED: a trigger is missing or disabled; map it again with replaces => true'
@@ -56,28 +57,4 @@ SELECT CASE
         THEN 'UNWATCHED: no node listens; set watch = true on all nodes'
     ELSE 'watched' END
   FROM to_regprocedure(wb.map_trigger_function(m)) AS f
-$$;
-
-CREATE OR REPLACE FUNCTION wb.map_call(m wb.mapping) RETURNS text
-LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
-BEGIN
-    RETURN format('SELECT %s.map(%s);', (wb.map_home()).schema, concat_ws(', ',
-        quote_literal(m.pattern), quote_literal(wb.map_table_name(m)),
-        CASE WHEN NOT m.roles && '{fields, reads}' THEN 'fields => ''{}''' END,
-        (SELECT string_agg(CASE WHEN role = 'fields' AND m.is_string THEN format('value => %L', name)
-                                WHEN role IN ('fields', 'reads', 'bumps') THEN format('%s => %L', role, items)
-                                ELSE format('%s => %L', role, name) END, ', ' ORDER BY place)
-           FROM (SELECT role, min(n) AS place, min(name) AS name,
-                        array_agg(concat(CASE WHEN field <> name OR name = '*' THEN field || '=' END, name)
-                                  ORDER BY n) AS items
-                   FROM unnest(m.columns, m.roles, m.fields) WITH ORDINALITY AS c (name, role, field, n)
-                  WHERE role <> 'key' GROUP BY role) AS arguments),
-        CASE WHEN NOT m.writes THEN 'writes => false' END,
-        CASE WHEN m.writes AND NOT m.creates THEN 'creates => false' END,
-        CASE WHEN m.writes AND NOT m.deletes THEN 'deletes => false' END,
-        CASE WHEN m.listed THEN 'listed => true' END,
-        CASE WHEN NOT m.watch THEN 'watch => false' END,
-        'time_zone => ' || quote_literal(m.time_zone),
-        'replaces => true'));
-END
 $$;

@@ -155,6 +155,8 @@ static struct answer model_step(struct model *m, const struct operation *op, cha
             a.found = a.wrote = a.has_length = true;
         }
         break;
+    case OPERATION_ADD:
+    case OPERATION_APPEND_ROW:
     case OPERATION_HASH: /* see operation_hash_test.c */
         break;
     case OPERATION_EXPIRE:

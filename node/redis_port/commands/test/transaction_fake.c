@@ -68,6 +68,18 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     return true;
 }
 
+/* No key has a mapping, so additions are refused. */
+bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n)
+{
+    return false;
+}
+
+bool transaction_append_row(
+    struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n, char id[MAP_EVENT_ID_BYTES])
+{
+    return false;
+}
+
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
 {
     return NULL;

@@ -80,6 +80,16 @@ static void check_examples(const struct example *examples, size_t n)
     }
 }
 
+TEST(events_are_not_imported)
+{
+    static const struct example examples[] = {
+        {"site,path\n3,/home", "!!views takes events", .pattern = "views:<site>"},
+        {"{\"key\":\"views:3\",\"fields\":{\"path\":\"/\"}}", "!views takes events", .pattern = NULL},
+        {"{\"key\":\"{views:3}:5-1\",\"fields\":{\"path\":\"/\"}}", "!views takes events", .pattern = NULL},
+    };
+    check_examples(examples, sizeof examples / sizeof *examples);
+}
+
 TEST(a_pattern_makes_a_hash_of_the_other_columns)
 {
     static const struct example examples[] = {

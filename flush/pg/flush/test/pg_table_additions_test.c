@@ -1,0 +1,346 @@
+/* Test against a real server that a batch adds each sum to its counter once, and inserts each event once. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/pg/flush/test/write_probe.h"
+#include "flush/tables/table_write_search.h"
+#include "proto/base/alloc.h"
+
+#define PAGE_TABLE                                                                                           \
+    "CREATE TABLE p (id int PRIMARY KEY, title text DEFAULT 'new', n int DEFAULT 100 CHECK (n >= 0),"        \
+    " cost numeric(6, 2), born int DEFAULT 1900, gone timestamptz);"                                         \
+    "INSERT INTO p VALUES (1, 'a', 10, NULL, 1), (2, 'b', 20, 1, 2);"
+#define PAGE_MAP      "SELECT wb.map('p:<id>', 'p', '{title}', adds => '{n, cost}', reads => '{born}'"
+#define PAGES         PAGE_TABLE PAGE_MAP ");"
+#define PAGE_ROWS     "SELECT id, title, n, cost, born FROM p"
+#define SKIP_FUNCTION "CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';"
+
+#define VIEW_MAP "SELECT wb.map('v:<site>', 'v', appends => '{usr, path}', stamps => 'at');"
+#define VIEWS                                                                                                \
+    "CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2);"                                    \
+    "CREATE TABLE v (id bigint GENERATED ALWAYS AS IDENTITY, site int2, usr int REFERENCES u,"               \
+    " path text DEFAULT '/', at timestamptz);" VIEW_MAP
+#define PATHS          "SELECT string_agg(path, '' ORDER BY id) FROM v"
+#define EVENT(version) "{v:1}:" WRITE_STAMP_MS "-" #version
+
+/* Begin a transaction of another program with @sql. */
+static PGconn *other_begin(const char *sql)
+{
+    PGconn *other = PQconnectdb(server.dsn);
+    PQclear(PQexec(other, "BEGIN"));
+    PQclear(PQexec(other, sql));
+    assert_string_equal(PQerrorMessage(other), "");
+    return other;
+}
+
+/* Write the rows while another program's transaction with @sql is open; it commits once the batch waits. */
+static void write_against(const char *sql)
+{
+    PGconn *other = other_begin(sql);
+    write_send(true);
+    probe_run_until_blocked(&writer, 1);
+    PQclear(PQexec(other, "COMMIT"));
+    PQfinish(other);
+    assert_int_equal(probe_next(&writer), PROBE_ISOLATED);
+    assert_int_equal(writer.n_faults, 0);
+    write_finish();
+}
+
+/* ---- Counters ---- */
+
+WRITE_TEST(a_counter_is_added_to_or_set_or_left_alone)
+{
+    write_open(PAGES);
+    write_sums(write_update("p:1", "~title=a|~n=15|~cost=0.25|~born=1"), "n=5|cost=0.25");
+    write_update("p:2", "~title=b|n=7|~cost=1.00|~born=2");
+    write_commit("11");
+    execute("UPDATE p SET n = n + 1000");
+    write_sums(write_update("p:1", "~title=a|~n=12|~cost=0.25|~born=1"), "n=-3");
+    write_update("p:2", "title=c|~n=99999999999|cost|~born=2");
+    write_commit("00");
+    assert_rows(PAGE_ROWS, "(1,a,1012,0.25,1) (2,c,1007,,2)");
+}
+
+WRITE_TEST(an_insert_takes_the_default_plus_the_sum_and_a_bare_one_nothing_unchanged)
+{
+    write_open(PAGES "DELETE FROM p");
+    write_sums(write_make("p:1", "~title=old|~n=99999999999|~cost=5|~born=1"), "n=1");
+    write_sums(write_make("p:2", "n=3|~cost=5"), "cost=0.5");
+    write_bare("p:3", "~title=old|~n=51|~cost=5|~born=1", "n=1");
+    write_bare("p:4", "title=ours|~n=101|~born=1900", "n=1");
+    write_bare("p:5", "~title=\xff|~n=101|~born=1900", "n=1");
+    write_sums(write_update("p:6", "~n=1"), "n=1");
+    write_commit("000100");
+    assert_rows(PAGE_ROWS,
+        "(1,old,101,,1) (2,new,3,0.50,1900) (3,new,101,,1900) (4,ours,101,,1900) (5,new,101,,1900)");
+}
+
+WRITE_TEST(a_bare_insert_takes_no_identity_and_no_expiry_from_the_copy)
+{
+    write_open("CREATE TABLE c (id int PRIMARY KEY, no int GENERATED ALWAYS AS IDENTITY, a int NOT NULL,"
+               " b int NOT NULL, e timestamptz NOT NULL);"
+               "SELECT wb.map('c:<id>', 'c', adds => '{a, b}', reads => '{no}', expires => 'e')");
+    write_bare("c:1", "~no=77|~b=9", "a=1")->row.expires_at_ms = 5000;
+    write_commit("0");
+    assert_rows("TABLE c", "(1,1,1,0,infinity)");
+}
+
+WRITE_TEST(a_bare_row_stays_bare_if_its_mapping_has_lost_its_counters)
+{
+    write_open(PAGE_TABLE "SELECT wb.map('p:<id>', 'p', fields => '{title, n}')");
+    write_bare("p:3", "~title=old|n=1", "");
+    write_commit("0");
+    assert_rows(PAGE_ROWS " WHERE id = 3", "(3,new,1,,1900)");
+}
+
+WRITE_TEST(a_revived_row_counts_from_the_default)
+{
+    write_open(PAGE_TABLE PAGE_MAP
+        ", deletes => 'gone'); INSERT INTO p VALUES (3, 'c', 30, 3, 3), (4, 'd', 40, 4, 4);"
+        "UPDATE p SET gone = now()");
+    write_sums(write_make("p:1", "~title=ours|~n=99999999999"), "cost=1");
+    write_bare("p:2", "~title=old|~n=21|~cost=1", "n=1");
+    write_make("p:3", "n=5");
+    write_sums(write_update("p:4", "~n=41"), "n=1");
+    write_commit("0000");
+    write_bare("p:2", "~title=old", "n=1");
+    write_commit("0");
+    assert_rows(PAGE_ROWS " WHERE gone IS NULL", "(1,ours,100,1.00,1) (2,new,102,,2) (3,,5,,3)");
+    assert_rows("SELECT n FROM p WHERE id = 4", "(40)");
+}
+
+WRITE_TEST(only_the_result_must_fit_the_column)
+{
+    write_open("CREATE DOMAIN small AS int2;"
+               "CREATE TABLE c (id int PRIMARY KEY, s small, b bigint, x numeric, r real, d float8);"
+               "INSERT INTO c SELECT g, -32000, -9e18, 1e30, 0.5, 0.1 FROM generate_series(1, 3) AS g;"
+               "SELECT wb.map('c:<id>', 'c', adds => '{s, b, x, r, d}')");
+    write_sums(write_update("c:1", ""), "s=64000|b=18000000000000000001|x=-1e-18|r=0.25|d=0.2");
+    write_sums(write_update("c:2", ""), "s=-769|b=1");
+    write_sums(write_update("c:3", ""), "s=1|b=-9e18");
+    write_bare("c:4", "", "s=0.5"); /* as after a change of the column's type */
+    write_refuse("c:2 22003,c:3 22003,c:4 22P02");
+    assert_rows("TABLE c ORDER BY id LIMIT 1",
+        "(1,32000,9000000000000000001,"
+        "999999999999999999999999999999.999999999999999999,0.75,0.30000000000000004)");
+    assert_rows("SELECT DISTINCT s, b FROM c WHERE id > 1", "(-32000,-9000000000000000000)");
+}
+
+WRITE_TEST(a_string_counts_on_every_execution_of_its_plan)
+{
+    write_open_as("node", NULL,
+        "CREATE TABLE s (k text PRIMARY KEY, v bigint); INSERT INTO s VALUES ('a', NULL);"
+        "GRANT SELECT, INSERT, UPDATE (v) ON s TO node;"
+        "SELECT wb.map('s:<k>', 's', value => 'v', adds => '{v}', deletes => false)");
+    for (char text[] = "1"; text[0] <= '8'; text[0]++) {
+        write_sums(write_make("s:a", text), "v=1");
+        write_sums(write_make("s:b", text), "v=1");
+        write_commit("11");
+    }
+    write_update("s:a", "3");
+    write_commit("1");
+    assert_rows("TABLE s", "(a,3) (b,8)");
+}
+
+WRITE_TEST(writes_the_widest_mapping_with_counters)
+{
+    write_open("DO $$ BEGIN EXECUTE (SELECT 'CREATE TABLE w (id int PRIMARY KEY, e timestamptz, v bigint'"
+               " || string_agg(', c' || g || ' int', '') || ')' FROM generate_series(1, 255) g); END $$;"
+               "SELECT wb.map('w:<id>', 'w', adds => ARRAY(SELECT 'c' || generate_series(1, 56)),"
+               " reads => ARRAY(SELECT 'c' || generate_series(57, 255)), expires => 'e', version => 'v')");
+    write_bare("w:1", "~c56=1", "c56=1");
+    write_commit("1");
+    write_bare("w:1", "~c1=2|~c56=4", "c1=2|c56=3");
+    write_commit("1");
+}
+
+WRITE_TEST(a_sum_joins_what_others_do_to_the_row_at_that_moment)
+{
+    /* The trigger skips nothing, but makes the statement ask why a row was not updated. */
+    write_open(PAGES SKIP_FUNCTION
+        "CREATE TRIGGER f BEFORE UPDATE ON p FOR EACH ROW WHEN (false) EXECUTE FUNCTION skip()");
+    write_bare("p:1", "", "n=1");
+    write_against("UPDATE p SET n = n + 1000 WHERE id = 1");
+    write_bare("p:1", "", "n=1");
+    write_bare("p:3", "", "n=1");
+    write_against("INSERT INTO p (id, n) VALUES (3, 30)");
+    write_bare("p:2", "~title=b|~n=20|~cost=1.00|~born=2", "n=1"); /* the copy equals the deleted row */
+    write_against("DELETE FROM p WHERE id = 2");
+    assert_rows("SELECT id, n FROM p", "(1,1012) (2,101) (3,31)");
+    write_sums(write_update("p:3", ""), "n=1");
+    write_against("DELETE FROM p WHERE id = 3");
+    assert_rows("SELECT id FROM p", "(1) (2)");
+}
+
+WRITE_TEST(a_trigger_that_skips_an_update_refuses_its_sums_unless_they_are_0)
+{
+    write_open(
+        PAGES SKIP_FUNCTION "CREATE TRIGGER f BEFORE UPDATE ON p FOR EACH ROW EXECUTE FUNCTION skip();"
+                            "CREATE TABLE q (id int PRIMARY KEY, n int) PARTITION BY RANGE (id);"
+                            "CREATE TABLE q1 PARTITION OF q DEFAULT; INSERT INTO q VALUES (1, 1);"
+                            "CREATE TRIGGER f BEFORE UPDATE ON q1 FOR EACH ROW EXECUTE FUNCTION skip();"
+                            "SELECT wb.map('q:<id>', 'q', adds => '{n}', creates => false)");
+    write_sums(write_make("p:1", "~title=a|~n=10|~born=1"), "n=1"); /* the copy equals the row */
+    write_sums(write_update("p:2", ""), "n=1");
+    write_bare("p:3", "", "n=1");
+    write_sums(write_update("q:1", ""), "n=1");
+    write_sums(write_update("q:2", ""), "n=1");
+    write_refuse("p:1 WB006,p:2 WB006,q:1 WB006");
+    write_bare("p:1", "~n=0", "n=0");
+    write_commit("0");
+    assert_rows("SELECT id, n FROM p", "(1,10) (2,20) (3,101)");
+}
+
+WRITE_TEST(two_spellings_of_a_key_do_not_both_reach_its_row)
+{
+    write_open("CREATE EXTENSION citext; CREATE TABLE s (k citext PRIMARY KEY, n int);"
+               "INSERT INTO s VALUES ('é', 0);"
+               "SELECT wb.map('s:<k>', 's', adds => '{n}')");
+    bool folds = number("SELECT (lower('É') = 'é')::int") == 1; /* depends on the server's locale */
+    write_bare("s:é", "", "n=1");
+    write_bare("s:É", "", "n=10");
+    write_isolate(folds ? "s:É 22023" : "");
+    write_finish();
+    assert_rows("SELECT sum(n) FROM s", folds ? "(1)" : "(11)");
+}
+
+WRITE_TEST(tries_that_are_merged_add_once_and_keep_the_order_of_events)
+{
+    enum { ROWS = 300, EVERY = 5 };
+    write_open(PAGES VIEWS "DELETE FROM p; INSERT INTO p (id) SELECT generate_series(2, 300, 2)");
+    for (int i = ROWS; i > 0; i--) {
+        char text[32];
+        snprintf(text, sizeof text, "p:%d", i);
+        write_bare(text, "", i % EVERY == 0 ? "n=-101" : "n=1");
+        snprintf(text, sizeof text, "usr=%d|path=%d", i % EVERY == 0 ? 9 : 1, i);
+        write_event("v:1", (uint64_t)i, text);
+    }
+    write_refuse(NULL);
+    assert_int_equal(writer.n_faults, 2 * ROWS / EVERY);
+    assert_rows("SELECT n, count(*) FROM p GROUP BY n", "(100,30) (101,240)");
+    assert_rows("SELECT count(*), array_agg(path ORDER BY id) = array_agg(path ORDER BY path::int) FROM v",
+        "(240,t)");
+}
+
+WRITE_TEST(a_batch_that_is_sent_again_adds_once)
+{
+    write_open(PAGES VIEWS);
+    PGconn *other =
+        other_begin("SELECT FROM p WHERE id = 2 FOR UPDATE; SELECT FROM u WHERE id = 2 FOR UPDATE");
+    write_bare("p:1", "", "n=1");
+    write_bare("p:2", "", "n=1");
+    write_bare("p:3", "", "n=1");
+    write_event("v:1", 1, "usr=1|path=a");
+    write_event("v:1", 2, "usr=2|path=b");
+    write_contend("p:2 55P03");     /* found by a probe */
+    write_again(EVENT(2) " 55P03"); /* found by tries, of which others have passed */
+    write_again("");
+    write_finish();
+    PQfinish(other);
+    assert_rows("SELECT id, n FROM p", "(1,11) (2,20) (3,101)");
+    assert_text(PATHS, "a");
+}
+
+/* ---- Events ---- */
+
+WRITE_TEST(events_need_only_insert_and_come_in_the_order_of_their_versions)
+{
+    write_open_as("node", NULL,
+        "CREATE TABLE v (id bigint GENERATED ALWAYS AS IDENTITY, site int2, usr int,"
+        " path text DEFAULT '/', at timestamptz); GRANT INSERT ON v TO node;" VIEW_MAP);
+    write_event("v:1", 10, "usr=3|path=");
+    write_event("v:-2", 9, "path=b");
+    write_event("v:1", 1, "usr=1");
+    write_commit(NULL);
+    assert_rows("SELECT id, site, usr, path FROM v", "(1,1,1,/) (2,-2,,b) (3,1,3,\"\")");
+    assert_text("SELECT DISTINCT at FROM v", "2026-07-01 00:00:00.123+00");
+    PGconn *other = other_begin("SELECT FROM v FOR UPDATE");
+    write_event("v:1", 11, "path=c");
+    write_contend("");
+    write_finish();
+    PQfinish(other);
+    assert_text(PATHS, "/bc");
+}
+
+WRITE_TEST(a_stamp_is_a_local_time_or_milliseconds_and_a_stream_needs_no_placeholder)
+{
+    write_open(
+        "CREATE TABLE a (at timestamp, seen timestamptz); CREATE TABLE b (at bigint, raw bytea);"
+        "CREATE TABLE c (n serial, x int);"
+        "SELECT wb.map('a', 'a', appends => '{seen}', stamps => 'at', time_zone => 'Europe/Oslo'),"
+        " wb.map('b', 'b', appends => '{raw}', stamps => 'at'), wb.map('c', 'c', appends => '{n, x}')");
+    write_event("a", 1, "seen=2026-01-01 08:00");
+    write_event("b", 2, "raw=\xff");
+    write_event("c", 3, "x=1");
+    write_event("c", 4, "x=2");
+    write_commit(NULL);
+    assert_rows("SELECT at::time, seen::time FROM a", "(02:00:00.123,08:00:00)");
+    assert_rows("SELECT at, encode(raw, 'hex') FROM b", "(" WRITE_STAMP_MS ",ff)");
+    assert_rows("TABLE c", "(1,1) (2,2)");
+}
+
+WRITE_TEST(a_refused_event_leaves_the_others_in_order_and_a_trigger_may_skip_one)
+{
+    write_open(VIEWS SKIP_FUNCTION
+        "SELECT wb.map('u:<id>', 'u', fields => '{}');"
+        "CREATE TRIGGER f BEFORE INSERT ON v FOR EACH ROW WHEN (NEW.path = 'bot') EXECUTE FUNCTION skip()");
+    write_event("v:1", 1, "path=a");
+    write_event("v:1", 2, "usr=9");
+    write_event("v:1", 3, "usr=3|path=b"); /* its parent is in the batch */
+    write_event("v:1", 4, "path=\xff");
+    write_event("v:1", 5, "path=bot");
+    write_event("v:1", 6, "path=c");
+    write_make("u:3", "");
+    write_refuse(EVENT(2) " 23503," EVENT(4) " 22021");
+    assert_text(PATHS, "abc");
+}
+
+WRITE_TEST(the_largest_event_arrives_whole)
+{
+    write_open(VIEWS);
+    char *fields = memset(xcalloc(1, LIMIT_VALUE_BYTES + 6), 'x', LIMIT_VALUE_BYTES + 5);
+    memcpy(fields, "path=", strlen("path="));
+    write_event("v:1", 1, fields);
+    free(fields);
+    write_commit(NULL);
+    assert_int_equal(number("SELECT length(path) FROM v"), LIMIT_VALUE_BYTES);
+}
+
+WRITE_TEST(events_without_a_partition_are_given_up_after_few_tries)
+{
+    enum { EVENTS = 4000 };
+    write_open(PAGES "CREATE TABLE v (site int, usr int, path text, at timestamptz) PARTITION BY LIST (site);"
+                     "CREATE TABLE v2 PARTITION OF v FOR VALUES IN (2); CREATE SEQUENCE tries;"
+                     "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql"
+                     " AS $$ BEGIN PERFORM nextval('tries'); RETURN NULL; END $$;"
+                     "CREATE TRIGGER f BEFORE INSERT ON v EXECUTE FUNCTION f();" VIEW_MAP);
+    write_event("v:2", 0, "path=a");
+    for (uint64_t i = 1; i <= EVENTS; i++) {
+        write_event("v:1", i, "path=b");
+    }
+    write_bare("p:1", "", "n=1");
+    write_refuse(NULL);
+    assert_int_equal(writer.n_faults, EVENTS);
+    assert_in_range(number("SELECT last_value FROM tries"), TABLE_SEARCH_STREAK, 3 * TABLE_SEARCH_STREAK);
+    assert_rows("SELECT path, n FROM v, p WHERE p.id = 1", "(a,11)");
+}
+
+WRITE_TEST(a_locked_table_sets_its_events_aside)
+{
+    write_open(PAGES VIEWS);
+    PGconn *other = other_begin("LOCK v IN SHARE MODE");
+    write_event("v:1", 1, "path=a");
+    write_event("v:1", 2, "path=b");
+    write_bare("p:1", "", "n=1");
+    write_contend(EVENT(1) " 55P03," EVENT(2) " 55P03");
+    write_again("");
+    write_finish();
+    PQfinish(other);
+    assert_rows("SELECT n, (SELECT count(*) FROM v) FROM p WHERE id = 1", "(11,0)");
+}
+
+int main(void)
+{
+    return test_run_all(write_setup, destroy_server);
+}

@@ -1,0 +1,519 @@
+/* Counters in a group: how increments are joined, what the flush gets, and what reads see. */
+#include "node/group/group_private.h"
+#include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_check.h"
+
+#define PAGES .prefix = "page:", .fields = "title2 +views3 $cost4 =slug5"
+#define HITS  .prefix = "hits:", .fields = "+n2", .is_string = true
+
+static const struct state_entry *page(const struct fixture *f)
+{
+    return state_find(group_state(f->group), bytes_from_text("page:7"));
+}
+
+static uint64_t last_batch(const struct fixture *f)
+{
+    return group_state(f->group)->last_batch;
+}
+
+/* Read page:7, which must be loaded. The database has its @fields, and the batch @batch. */
+static void assert_loads_as(struct fixture *f, const char *fields, uint64_t batch, const char *expected)
+{
+    struct call c;
+    unsigned loads = f->loads;
+    call_begin(f, &c, "get page:7");
+    assert_int_equal(f->loads, loads + 1);
+    loader_answer_row(f, fields, batch);
+    call_end(f, &c, STATUS_OK, expected);
+    state_check_invariants(group_state(f->group));
+}
+
+/* ---- Joining ---- */
+
+TABLES_TEST(an_increment_loads_its_row_and_the_flush_adds, {PAGES})
+{
+    struct call c;
+    call_init_update(&c, "incr page:7 views 2");
+    call_submit(f, &c);
+    loader_answer_row(f, "title a views 40", 0);
+    call_end(f, &c, STATUS_OK, "42");
+    update_now(f, "incr page:7 views -5; incr page:7 views 10", STATUS_OK, "47");
+    assert_sends(f, "page:7 views+=7;");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "48");
+    settle_batches(f);
+    assert_sends(f, "page:7 views+=1;");
+}
+
+TABLES_TEST(the_increments_of_one_entry_become_one_write, {PAGES})
+{
+    static struct call calls[100];
+    for (int i = 0; i < 100; i++) {
+        call_init_transaction(&calls[i], "add page:7 views 1 views 2; add page:7 cost 0.25");
+        group_submit(f->group, &calls[i].r);
+    }
+    call_end(f, &calls[99], STATUS_OK, NULL);
+    assert_int_equal(f->group->writes_applied, 1);
+    assert_true(state_entry_blind(page(f)));
+    assert_int_equal(f->group->context.overlay.bytes, 0);
+    assert_sends(f, "page:7 made bare views+=300 cost+=25;");
+}
+
+TABLES_TEST(an_entry_that_the_log_refuses_adds_nothing, {PAGES})
+{
+    f->propose_status = STATUS_NO_SPACE;
+    update_now(f, "add page:7 views 10", STATUS_NO_SPACE, NULL);
+    f->propose_status = STATUS_OK;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+}
+
+TABLES_TEST(a_set_wins_until_it_is_flushed, {PAGES})
+{
+    assert_loads_as(f, "views 40", 0, "id=7 views=40");
+    update_now(f, "incr page:7 views 5; set page:7 views 0; incr page:7 views 2", STATUS_OK, "2");
+    update_now(f, "add page:7 cost 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views=2 cost+=1;");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "3");
+    settle_batches(f);
+    assert_sends(f, "page:7 views+=1;");
+}
+
+TABLES_TEST(a_delete_sets_all_counters, {PAGES})
+{
+    struct call c;
+    assert_loads_as(f, "title a views 40 cost 1.00", 0, "id=7 title=a views=40 cost=1.00");
+    call_begin(f, &c, "add page:7 views 5; del page:7; add page:7 views 2; get page:7");
+    call_end(f, &c, STATUS_OK, "id=7 views=2");
+    assert_sends(f, "page:7 made bare title=NULL views=2 cost=NULL;");
+}
+
+TABLES_TEST(a_key_is_known_once_it_is_written_as_a_whole, {PAGES})
+{
+    struct call add, del;
+    call_init_transaction(&add, "add page:7 views 1");
+    call_init_transaction(&del, "add page:7 views 1; del page:7");
+    del.blind[0] = true;
+    group_submit(f->group, &add.r);
+    call_submit(f, &del);
+    call_end(f, &del, STATUS_OK, NULL);
+    assert_row(f, "page:7", "-");
+}
+
+TEST(the_pending_sums_of_a_key_begin_after_its_last_delete)
+{
+    struct overlay o;
+    struct sums sums = {0};
+    struct bytes key = bytes_from_text("k"), one = bytes_from_text("\7\2");
+    overlay_init(&o, 1);
+    overlay_join_sums(&o, overlay_add(&o, key, VALUE_STRING, value_create(key), 0, 1), one);
+    overlay_add(&o, key, VALUE_STRING, NULL, 0, 1);
+    overlay_join_sums(&o, overlay_add(&o, key, VALUE_STRING, value_create(key), 0, 1), one);
+    assert_false(overlay_add_pending_sums(&o, overlay_find(&o, key), &sums));
+    assert_true(sums_find(&sums, CHANGED_FIRST_FIELD)->whole == 1);
+    proposal_destroy(overlay_abandon(&o));
+    overlay_deinit(&o);
+}
+
+TABLES_TEST(a_draft_adds_once_and_to_the_loaded_row, {PAGES})
+{
+    struct call c;
+    call_begin_draft(f, &c, "add page:7 views 1; add page:7 views 2");
+    group_resume(&c.r);
+    fixture_turn(f);
+    loader_answer_row(f, "views 40", 0);
+    assert_false(c.done); /* the first draft has taken the row for absent */
+    group_resume(&c.r);
+    call_end(f, &c, STATUS_OK, NULL);
+    assert_row(f, "page:7", "id=7 views=43");
+    assert_sends(f, "page:7 made bare views+=3;");
+}
+
+/* ---- Additions to rows that are not known ---- */
+
+TABLES_TEST(an_addition_loads_nothing_before_or_after_its_flush, {PAGES})
+{
+    update_now(f, "add page:7 views 1 title b id 7", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=b views+=1;");
+    settle_batches(f);
+    update_now(f, "add page:7 views 2 title c", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=c views+=2;");
+    settle_batches(f);
+    fixture_pass(f, 100);
+    assert_int_equal(f->loads, 0);
+}
+
+TABLES_TEST(a_read_adds_the_pending_sums_to_the_row, {PAGES})
+{
+    struct call first, second, get;
+    call_begin(f, &first, "add page:7 views 1");
+    call_begin(f, &second, "add page:7 views 10");
+    call_begin(f, &get, "get page:7");
+    loader_answer_row(f, "title a views 100", 0);
+    call_end(f, &get, STATUS_OK, "id=7 title=a views=111");
+    assert_false(state_entry_blind(page(f)));
+    assert_sends(f, "page:7 made bare views+=11;");
+}
+
+TABLES_TEST(one_load_is_enough_if_a_pending_blind_copy_was_right, {PAGES})
+{
+    struct call add, get;
+    call_begin(f, &add, "add page:7 views 1");
+    call_begin(f, &get, "get page:7");
+    loader_answer_row(f, "views 0", 0);
+    call_end(f, &get, STATUS_OK, "id=7 views=1");
+}
+
+TABLES_TEST(a_read_adds_the_dirty_sums_and_keeps_the_set_fields, {PAGES, .initial = "5"})
+{
+    update_now(f, "add page:7 views 1 title b", STATUS_OK, NULL);
+    update_now(f, "add page:7 cost -0.5", STATUS_OK, NULL);
+    assert_loads_as(f, "title a views 100 slug s", 0, "id=7 title=b views=101 cost=-0.50 slug=s");
+}
+
+TABLES_TEST(a_read_of_a_missing_row_adds_to_the_defaults, {PAGES, .initial = "5"})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_loads_as(f, NULL, 0, "id=7 title=5 views=6 cost=5");
+}
+
+TABLES_TEST(a_read_adds_a_batch_in_flight_that_its_load_lacks, {PAGES})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    update_now(f, "add page:7 views 10", STATUS_OK, NULL);
+    assert_loads_as(f, "views 100", 0, "id=7 views=111");
+}
+
+TABLES_TEST(a_read_does_not_add_a_batch_in_flight_that_its_load_has, {PAGES})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    uint64_t batch = assert_sends(f, "page:7 made bare views+=1;");
+    update_now(f, "add page:7 views 10", STATUS_OK, NULL);
+    assert_loads_as(f, "views 101", batch, "id=7 views=111");
+}
+
+TABLES_TEST(a_read_replaces_a_retained_blind_copy, {PAGES})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    settle_batches(f);
+    assert_loads_as(f, "views 101", last_batch(f), "id=7 views=101");
+    assert_int_equal(group_state(f->group)->stored_additions, 1);
+}
+
+TABLES_TEST(a_load_is_repeated_if_the_row_was_flushed_meanwhile, {PAGES})
+{
+    struct call get;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    call_begin(f, &get, "get page:7");
+    update_now(f, "add page:8 views 1", STATUS_OK, NULL);
+    settle_batch(f);
+    loader_answer_row(f, "views 100", 0);
+    assert_false(get.done);
+    loader_answer_row(f, "views 101", last_batch(f));
+    call_end(f, &get, STATUS_OK, "id=7 views=101");
+}
+
+TABLES_TEST(a_load_that_names_an_unknown_batch_is_repeated, {PAGES})
+{
+    struct call get;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    call_begin(f, &get, "get page:7");
+    loader_answer_row(f, "views 500", 2);
+    fixture_pass(f, 20);
+    assert_int_equal(f->loads, 2);
+    loader_answer_row(f, "views 100", 0);
+    call_end(f, &get, STATUS_OK, "id=7 views=101");
+}
+
+static void rewind_group(struct fixture *f, uint64_t batch)
+{
+    db_failed(f, FLUSH_ERROR_OUTAGE, "connection refused");
+    fixture_pass(f, 10);
+    db_taken(f, batch);
+    fixture_commit(f, 1);
+    assert_int_equal(last_batch(f), batch);
+}
+
+TABLES_TEST(a_load_from_before_a_rewind_is_repeated, {PAGES})
+{
+    struct call get;
+    update_now(f, "add page:6 views 1; add page:7 views 1", STATUS_OK, NULL);
+    uint64_t undone = assert_sends(f, "page:6 made bare views+=1;page:7 made bare views+=1;");
+    settle_batches(f);
+    call_begin(f, &get, "get page:7");
+    f->group->context.config.flush.batch_rows = 1;
+    rewind_group(f, 0);
+    fixture_commit(f, UINT32_MAX);
+    settle_batch(f);
+    assert_true(last_batch(f) > undone && state_entry_dirty(page(f)));
+    loader_answer_row(f, "views 101", undone);
+    fixture_pass(f, 20);
+    loader_answer_row(f, "views 100", last_batch(f));
+    call_end(f, &get, STATUS_OK, "id=7 views=101");
+}
+
+TABLES_TEST(a_row_that_a_rewind_inserts_again_shows_only_its_sums, {PAGES})
+{
+    assert_loads_as(f, "title a views 40", 0, "id=7 title=a views=40");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "41");
+    assert_sends(f, "page:7 views+=1;");
+    settle_batches(f);
+    loader_fail(f, "connection refused");
+    rewind_group(f, 0);
+    fixture_pass(f, 1000);
+    loader_answer_row(f, NULL, 0);
+    fixture_commit(f, UINT32_MAX);
+    assert_row(f, "page:7", "id=7 title=a views=1");
+}
+
+TABLES_TEST(a_blind_addition_keeps_the_fields_that_a_rewind_must_write, {PAGES})
+{
+    update_now(f, "add page:7 views 1 title b", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=b views+=1;");
+    settle_batches(f);
+    struct call first, second;
+    call_begin(f, &first, "add page:7 views 10");
+    call_begin(f, &second, "add page:7 views 100");
+    call_end(f, &second, STATUS_OK, NULL);
+    rewind_group(f, 0);
+    assert_sends(f, "page:7 made title=b views+=111;");
+}
+
+TABLES_TEST(a_read_of_a_blind_copy_fails_while_the_database_is_away, {PAGES})
+{
+    struct call get;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    call_begin(f, &get, "get page:7");
+    loader_fail(f, "connection refused");
+    call_end(f, &get, STATUS_DATABASE_DOWN, NULL);
+    update_now(f, "add page:7 views 1; add page:8 views 1", STATUS_OK, NULL);
+}
+
+TABLES_TEST(only_the_leader_answers_a_stale_read_of_a_blind_copy, {PAGES})
+{
+    struct call get;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    fixture_depose(f);
+    call_init_transaction(&get, "get page:7");
+    get.r.stale = true;
+    call_submit(f, &get);
+    assert_true(get.done); /* in one turn, which may be the last of a node that stops */
+    call_end(f, &get, STATUS_NOT_LEADER, NULL);
+    assert_int_equal(f->loads, 0);
+    fixture_elect(f, 2, 0);
+    call_init_transaction(&get, "get page:7");
+    get.r.stale = true;
+    call_submit(f, &get);
+    fixture_turn(f);
+    loader_answer_row(f, "views 100", 0);
+    call_end(f, &get, STATUS_OK, "id=7 views=101");
+}
+
+/* ---- Rows that do not exist ---- */
+
+TABLES_TEST(without_creates_an_addition_to_a_missing_row_has_no_effect, {PAGES, .without_creates = true})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_loads_as(f, NULL, 0, "-");
+    update_now(f, "add page:7 views 2", STATUS_OK, NULL); /* another program may have inserted it since */
+    assert_sends(f, "page:7 views+=2;");
+}
+
+TABLES_TEST(without_creates_a_transaction_reads_no_row_that_it_only_adds_to, {PAGES, .without_creates = true})
+{
+    struct call c;
+    call_begin(f, &c, "add page:7 views 1; get page:7");
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_OK, "-");
+}
+
+TABLES_TEST(additions_to_a_missing_row_do_not_starve_its_reader, {PAGES, .without_creates = true})
+{
+    struct call get, add;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    call_begin(f, &get, "get page:7");
+    call_init_update(&add, "add page:7 views 1");
+    add.r.conn_id = 2;
+    call_submit(f, &add);
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &get, STATUS_OK, "-");
+    call_end(f, &add, STATUS_OK, NULL);
+}
+
+/* Or a rewind would write the title of long ago over what SQL has written since. */
+TABLES_TEST(a_busy_blind_copy_follows_the_fields_that_it_once_set, {PAGES})
+{
+    update_now(f, "add page:7 views 2 title x", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare title=x views+=2;");
+    settle_batches(f);
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    settle_batches(f);
+    fixture_pass(f, 20);
+    loader_answer_row(f, "title y views 3", last_batch(f));
+    assert_row(f, "page:7", "id=7 title=y views=3");
+}
+
+TABLES_TEST(without_creates_an_addition_does_not_trust_an_absence, {PAGES, .without_creates = true})
+{
+    assert_loads_as(f, NULL, 0, "-");
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_loads_as(f, "views 100", 0, "id=7 views=101");
+}
+
+TABLES_TEST(without_creates_an_addition_does_not_undo_a_delete, {PAGES, .without_creates = true})
+{
+    assert_loads_as(f, "views 100", 0, "id=7 views=100");
+    update_now(f, "del page:7", STATUS_OK, NULL);
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 deleted;");
+    settle_batches(f); /* the retained delete is to be checked against the table */
+    struct call add;
+    call_begin(f, &add, "add page:7 views 1");
+    loader_answer_row(f, NULL, last_batch(f));
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_false(state_entry_present(page(f)));
+}
+
+TABLES_TEST(an_addition_survives_an_older_load_that_found_no_row, {PAGES, .without_creates = true})
+{
+    struct call get, add;
+    call_begin(f, &get, "get page:7");
+    call_init_update(&add, "add page:7 views 1"); /* another program has just inserted the row */
+    add.r.conn_id = 2;
+    call_submit(f, &add);
+    call_end(f, &add, STATUS_OK, NULL);
+    loader_answer_row(f, NULL, 0);
+    loader_answer_row(f, "views 100", 0);
+    call_end(f, &get, STATUS_OK, "id=7 views=101");
+    assert_sends(f, "page:7 views+=1;");
+}
+
+TABLES_TEST(waiting_increments_go_with_a_row_that_others_delete, {PAGES})
+{
+    struct call add;
+    assert_loads_as(f, "title a views 40", 0, "id=7 title=a views=40");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "41");
+    assert_sends(f, "page:7 views+=1;");
+    update_now(f, "incr page:7 views 10", STATUS_OK, "51");
+    settle_batch(f); /* not stored as it was sent, so the row is loaded */
+    loader_answer_row(f, NULL, last_batch(f));
+    call_begin(f, &add, "add page:7 views 100; get page:7");
+    call_end(f, &add, STATUS_OK, "id=7 views=100");
+    assert_sends(f, "page:7 made bare views+=100;");
+}
+
+TABLES_TEST(a_busy_row_shows_the_counts_of_others, {PAGES})
+{
+    assert_loads_as(f, "views 0", 0, "id=7 views=0");
+    update_now(f, "incr page:7 views 1", STATUS_OK, "1");
+    assert_sends(f, "page:7 views+=1;");
+    update_now(f, "incr page:7 views 10", STATUS_OK, "11");
+    settle_batch(f);
+    loader_answer_row(f, "views 101", last_batch(f));
+    fixture_commit(f, UINT32_MAX);
+    assert_row(f, "page:7", "id=7 views=111");
+    assert_sends(f, "page:7 views+=10;");
+}
+
+TABLES_TEST(an_addition_loads_a_row_that_can_expire, {PAGES, .expires = true})
+{
+    struct call add;
+    call_begin(f, &add, "add page:7 views 1");
+    assert_int_equal(f->loads, 1);
+    loader_answer_row(f, "views 100", 0);
+    call_end(f, &add, STATUS_OK, NULL);
+    assert_row(f, "page:7", "id=7 views=101");
+}
+
+/* ---- Strings ---- */
+
+TABLES_TEST(a_new_string_counts_from_its_default, {HITS, .initial = "10"})
+{
+    struct call c;
+    call_init_update(&c, "incr hits:1 - 1");
+    call_submit(f, &c);
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_OK, "11");
+    assert_sends(f, "hits:1 made n+=1;");
+}
+
+TABLES_TEST(a_null_value_counts_as_0, {HITS, .initial = "10", .without_creates = true})
+{
+    struct call c;
+    call_init_update(&c, "incr hits:1 - 1");
+    call_submit(f, &c);
+    loader_answer_null(f);
+    call_end(f, &c, STATUS_OK, "1");
+    update_now(f, "add hits:2 n 2", STATUS_OK, NULL);
+    call_begin(f, &c, "get hits:2");
+    loader_answer_null(f);
+    call_end(f, &c, STATUS_OK, "2");
+    assert_sends(f, "hits:1 n+=1;hits:2 n+=2;");
+}
+
+TABLES_TEST(a_draft_adds_to_a_null_value, {HITS, .initial = "10", .without_creates = true})
+{
+    struct call c;
+    call_begin(f, &c, "get hits:1");
+    loader_answer_null(f);
+    call_end(f, &c, STATUS_OK, "-");
+    call_begin_draft(f, &c, "add hits:1 n 2; get hits:1");
+    group_resume(&c.r);
+    fixture_turn(f);
+    call_end(f, &c, STATUS_OK, "2");
+    assert_sends(f, "hits:1 n+=2;");
+}
+
+/* ---- Refusals ---- */
+
+TABLES_TEST(additions_that_do_not_fit_are_refused_as_a_whole, {PAGES})
+{
+    static const char *const rows[][2] = {{"add page:7 views 0.5", "must be a whole number"},
+        {"add page:7 cost 0.004", "at most 2 decimals"}, {"add page:7 views 1e20", "between -1e20 and 1e20"},
+        {"add page:7 views x", "must be a whole number"}, {"add page:7 Views 1", "did you mean \"views\""},
+        {"add page:7 slug s", "mapped in reads"}, {"add page:7 id 8", "part of the key"},
+        {"add page:7 title a title b", "given twice"},
+        {"add page:8 views 1; add page:7 views x", "must be a whole number"}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        update_now(f, rows[i][0], STATUS_INVALID, rows[i][1]);
+    }
+    struct call c;
+    call_begin(f, &c, "add page:\xff views 1");
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_INVALID, "the key looks like a row");
+    assert_int_equal(group_state(f->group)->entries, 0);
+}
+
+TABLES_TEST(an_addition_right_after_wb_map_waits_for_the_mapping, {HITS})
+{
+    struct call c;
+    set_now(f, "other", "1");
+    call_begin(f, &c, "add other views 1");
+    fixture_turn(f);
+    loader_fail(f, "connection refused");
+    call_end(f, &c, STATUS_INVALID, "wb.map needs adds");
+    assert_row(f, "other", "1");
+
+    tables_define(f, (struct test_table[]){{PAGES}, {0}});
+    call_begin(f, &c, "add page:7 views 1");
+    fixture_turn(f);
+    loader_answer_row(f, NULL, 0);
+    tables_adopt(f);
+    fixture_pass(f, 20);
+    loader_answer_row(f, NULL, 0);
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
+TABLES_TEST(a_new_addition_of_a_dirty_row_needs_room_in_the_dirty_budget, {PAGES})
+{
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    assert_sends(f, "page:7 made bare views+=1;");
+    f->group->context.config.dirty_bytes_max = group_state(f->group)->dirty_bytes + STATE_ADDITION_BYTES - 1;
+    update_now(f, "add page:7 views 1", STATUS_OVERLOADED, NULL);
+    f->group->context.config.dirty_bytes_max++;
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL);
+    update_now(f, "add page:7 views 1", STATUS_OK, NULL); /* the addition is open: this one needs no room */
+}
