@@ -34,13 +34,15 @@ class Counter:
             return
         expected = [self.value + 1, self.value + 2] if self.failed else [self.value + 1]
         if int(body) not in expected:
-            assert int(body) == self.value + 2, "%s follows %d" % (body, self.value)
+            # rack-attack takes a broken connection for a missing counter, and sets the counter to 1.
+            restarted = (self.application.name.split()[0], self.route, int(body)) == ("Rails", "limit", 1)
+            assert restarted or int(body) == self.value + 2, "%s follows %d" % (body, self.value)
             self.excuse("%s follows %d" % (body, self.value))
             self.repeats += 1
         self.value, self.cookie, self.failed = int(body), cookie or self.cookie, False
 
     def excuse(self, what):
-        """A stopped node excuses one request that fails or counts twice."""
+        """A stopped node excuses one request that fails or counts wrongly."""
         assert self.may_break, what
         self.may_break = False
 
