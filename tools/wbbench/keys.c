@@ -32,7 +32,7 @@ double keys_random(struct keys *k)
 
 uint64_t keys_next_rank(struct keys *k)
 {
-    if (k->distribution == KEYS_SEQUENTIAL) {
+    if (k->distribution == KEYS_SEQUENTIAL || k->distribution == KEYS_DISTINCT) {
         return k->next++ % k->count;
     }
     double u = keys_random(k);
@@ -49,10 +49,17 @@ uint64_t keys_next_rank(struct keys *k)
     return rank < k->count ? rank : k->count - 1;
 }
 
+/* The factor is a prime above every allowed count, so no two ranks get the same key. */
+uint64_t keys_scatter(uint64_t rank, uint64_t count)
+{
+    return rank % count * 2654435761ULL % count;
+}
+
 uint64_t keys_next(struct keys *k)
 {
     uint64_t rank = keys_next_rank(k);
-    /* Scatter the hot keys of KEYS_ZIPF over the whole range. The factor is a prime above every allowed
-     * count, so no two ranks get the same key. */
-    return k->distribution == KEYS_ZIPF ? rank * 2654435761ULL % k->count : rank;
+    if (k->distribution == KEYS_ZIPF || k->distribution == KEYS_DISTINCT) {
+        return keys_scatter(rank, k->count);
+    }
+    return rank;
 }

@@ -95,7 +95,7 @@ void load_start(struct load *l)
     l->started = true;
     l->stage = LOAD_WARMING;
     l->stage_ns = uv_hrtime();
-    if (!l->protocol->warms_up) {
+    if (l->warm_up_ms == 0) {
         load_begin_measuring(l);
     }
     for (unsigned i = 0; i < l->options->clients; i++) {

@@ -47,7 +47,6 @@ enum load_stage {
 
 struct load;
 struct load_protocol {
-    bool warms_up; /* false: the run skips LOAD_WARMING */
     /* In client_events, link->data is set by the protocol. In control_events, it is the struct load. */
     struct link_events client_events;
     struct link_events control_events;

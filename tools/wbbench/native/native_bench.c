@@ -60,6 +60,8 @@ static bool parse_distribution(const char *text, void *options)
         o->distribution = KEYS_UNIFORM;
     } else if (strcmp(text, "zipf") == 0) {
         o->distribution = KEYS_ZIPF;
+    } else if (strcmp(text, "distinct") == 0) {
+        o->distribution = KEYS_DISTINCT;
     } else {
         return false;
     }
@@ -85,8 +87,8 @@ static int native_parse_options(int argc, char **argv, struct native_options *o)
             .max = LIMIT_VALUE_BYTES, .wants = "bytes, from 0 to 1048576"},
         {"ratio", "R", "share of reads, 0 to 1 (default 0: writes only)", .parse = parse_ratio,
             .wants = "a number from 0 to 1"},
-        {"distribution", "uniform|zipf", "how keys are chosen (default uniform)", .parse = parse_distribution,
-            .wants = "uniform or zipf"},
+        {"distribution", "NAME", "uniform (default), zipf, or distinct: no key twice until all were used",
+            .parse = parse_distribution, .wants = "uniform, zipf or distinct"},
         {"theta", "T", "skew of zipf, above 0 and below 1 (default 0.99)", .parse = parse_theta,
             .wants = "a number between 0 and 1"},
         {"seconds", "S", "how long (default 10, unless --requests is given)", .number = &o->seconds, .min = 1,
@@ -95,6 +97,10 @@ static int native_parse_options(int argc, char **argv, struct native_options *o)
             .wants = "a number from 1"},
         {"deadline", "MS", "of each request (default 5000)", .number = &o->deadline_ms, .min = 1,
             .max = 3600000, .wants = "milliseconds, from 1 to 3600000"},
+        {"expire", "MS", "written keys expire after this time (default: never)", .number = &o->expire_ms,
+            .min = 1, .max = UINT32_MAX},
+        {"no-sessions", NULL, "unlike the library's default, do not write exactly once",
+            .flag = &o->no_sessions},
         {"seed", "N", "of the random choices (default 1)", .number64 = &c->seed, .max = UINT64_MAX,
             .wants = "a number"},
         {"fill", NULL, "first set every key once, unmeasured", .flag = &c->fill},
@@ -119,6 +125,9 @@ static int native_parse_options(int argc, char **argv, struct native_options *o)
 
 static const char *distribution_name(const struct native_options *o)
 {
+    if (o->distribution == KEYS_DISTINCT) {
+        return "distinct";
+    }
     return o->distribution == KEYS_ZIPF ? "zipf" : "uniform";
 }
 

@@ -38,8 +38,19 @@ struct slot {
     uint32_t key;
     uint64_t start_ns; /* of the first try */
     uint64_t due_ms;
-    struct list link; /* in native_load.waiting */
+    struct list link; /* in native_load.waiting, or in session.sent */
     struct client *client;
+    /* Of the last try: */
+    struct native_session *session; /* NULL for a read, and without sessions */
+    uint64_t session_id;            /* 0: the try opens the session, and the write follows */
+    uint64_t sequence;
+};
+
+/* A client's session with one group. */
+struct native_session {
+    uint64_t id;       /* 0: not open */
+    uint64_t sequence; /* of the latest write */
+    struct list sent;  /* the slots that wait for an answer, oldest first */
 };
 
 struct client {
@@ -47,6 +58,7 @@ struct client {
     struct link *links;                /* by node; owned by the load */
     uint64_t retry_at_ms[LIMIT_NODES]; /* no new connection to the node before this time */
     struct slot *slots;
+    struct native_session *sessions; /* by group */
 };
 
 struct native_load {
@@ -117,6 +129,7 @@ static void slot_wait(struct slot *s, enum slot_state state, uint64_t pause_ms)
     struct native_load *n = s->client->native;
     s->state = state;
     s->due_ms = now_ms(n) + pause_ms;
+    list_remove(&s->link);
     list_push_back(&n->waiting, &s->link);
 }
 
@@ -124,6 +137,7 @@ static void slot_wait(struct slot *s, enum slot_state state, uint64_t pause_ms)
 static void slot_next(struct slot *s)
 {
     s->state = SLOT_FREE;
+    list_remove(&s->link);
     s->client->native->load.busy--;
     slot_begin(s);
 }
@@ -163,11 +177,39 @@ static struct bytes native_format_key(struct native_load *n, uint32_t key)
     return bytes_of(n->key, n->key_len);
 }
 
+/* Send the slot's write in the client's session with @group. If that session is not open, the first slot
+ * opens it, and the others wait. A try is only repeated if it was not executed, so each try takes a new
+ * sequence. */
+static void slot_send_in_session(struct slot *s, uint32_t group, struct buf *out)
+{
+    struct native_load *n = s->client->native;
+    struct native_session *session = &s->client->sessions[group];
+    uint32_t id = WIRE_ID_FIRST + (uint32_t)(s - s->client->slots);
+    if (session->id == 0 && !list_empty(&session->sent)) {
+        slot_wait(s, SLOT_WAITING, 0);
+        return;
+    }
+    s->session = session;
+    s->session_id = session->id;
+    list_push_back(&session->sent, &s->link);
+    if (session->id == 0) {
+        wire_session_request(id, group, n->options->deadline_ms, out);
+        return;
+    }
+    s->sequence = ++session->sequence;
+    Wbrpc__Once once = WBRPC__ONCE__INIT;
+    once.session = session->id;
+    once.sequence = s->sequence;
+    once.first_awaited = list_entry(session->sent.next, struct slot, link)->sequence;
+    wire_request(&n->set, id, &once, n->key, out);
+}
+
 static void slot_send(struct slot *s)
 {
     struct client *c = s->client;
     struct native_load *n = c->native;
-    int node = n->route.leaders[route_group(&n->route, native_format_key(n, s->key))];
+    uint32_t group = route_group(&n->route, native_format_key(n, s->key));
+    int node = n->route.leaders[group];
     if (node == ROUTE_NONE) {
         slot_retry(s, STATUS_UNAVAILABLE, LOAD_TICK_MS);
         return;
@@ -186,8 +228,13 @@ static void slot_send(struct slot *s)
     }
     s->state = SLOT_SENT;
     s->node = node;
-    wire_request(
-        s->read ? &n->get : &n->set, WIRE_ID_FIRST + (uint32_t)(s - c->slots), n->key, link_output(l));
+    s->session = NULL;
+    if (s->read || n->options->no_sessions) {
+        uint32_t id = WIRE_ID_FIRST + (uint32_t)(s - c->slots);
+        wire_request(s->read ? &n->get : &n->set, id, NULL, n->key, link_output(l));
+    } else {
+        slot_send_in_session(s, group, link_output(l));
+    }
 }
 
 static void slot_begin(struct slot *s)
@@ -209,6 +256,12 @@ static void slot_begin(struct slot *s)
 static void slot_ok(struct slot *s, const struct wire_answer *a)
 {
     struct native_load *n = s->client->native;
+    if (s->session != NULL && s->session_id == 0) {
+        s->session->id = a->session;
+        list_remove(&s->link);
+        slot_send(s);
+        return;
+    }
     uint64_t now = uv_hrtime();
     histogram_add(s->read ? &n->result->reads : &n->result->writes, now - s->start_ns);
     if (s->read && !a->found) {
@@ -250,6 +303,12 @@ static void slot_answer(struct slot *s, const struct wire_answer *a)
     case STATUS_UNAVAILABLE:
     case STATUS_SHUTTING_DOWN:
         slot_retry(s, a->status, a->retry_after_ms != 0 ? a->retry_after_ms : LOAD_TICK_MS);
+        break;
+    case STATUS_SESSION_EXPIRED:
+        if (s->session != NULL && s->session->id == s->session_id) {
+            s->session->id = 0;
+        }
+        slot_retry(s, a->status, 0);
         break;
     case STATUS_UNKNOWN:
         n->result->unknown++;
@@ -485,6 +544,11 @@ static void native_on_tick(struct load *load)
 static void native_start_client(struct load *load, unsigned client)
 {
     struct client *c = &native_load_of(load)->clients[client];
+    uint32_t groups = c->native->route.group_count;
+    c->sessions = xcalloc(groups, sizeof *c->sessions);
+    for (uint32_t i = 0; i < groups; i++) {
+        list_init(&c->sessions[i].sent);
+    }
     for (unsigned i = 0; i < load->options->pipeline; i++) {
         slot_begin(&c->slots[i]);
     }
@@ -526,7 +590,8 @@ static void native_init_requests(struct native_load *n)
     CHECK(n->key_len <= sizeof n->key);
     memcpy(n->key, o->common.key_prefix, prefix_len);
     char *value = load_make_value(&o->common);
-    wire_template_set(&n->set, n->key_len, bytes_of(value, o->common.value_bytes), o->deadline_ms);
+    wire_template_set(
+        &n->set, n->key_len, bytes_of(value, o->common.value_bytes), o->expire_ms, o->deadline_ms);
     wire_template_get(&n->get, n->key_len, o->deadline_ms);
     free(value);
     keys_init(&n->keys, o->common.keys, o->distribution, o->theta, o->common.seed);
@@ -536,6 +601,7 @@ static void native_load_destroy(struct native_load *n)
 {
     for (unsigned i = 0; i < n->options->common.clients; i++) {
         free(n->clients[i].slots);
+        free(n->clients[i].sessions);
     }
     free(n->clients);
     wire_template_deinit(&n->set);

@@ -4,8 +4,9 @@
  * request goes to the leader of its key's group, and follows redirects. After NOT_LEADER, UNAVAILABLE or
  * SHUTTING_DOWN, the request is retried until its deadline; its latency counts from the first try.
  *
- * Unlike libwbcache, this client sends no sequence numbers, so it cannot safely repeat a write whose
- * connection broke. Such a write is counted as unknown. */
+ * Like a handle of libwbcache with its defaults, each client opens a session with each group, and numbers its
+ * writes, so the nodes do the work of "exactly once". Unlike libwbcache, a client does not repeat a write
+ * whose connection broke. Such a write is counted as unknown. */
 #ifndef WB_TOOLS_WBBENCH_NATIVE_LOAD_H
 #define WB_TOOLS_WBBENCH_NATIVE_LOAD_H
 
@@ -23,6 +24,8 @@ struct native_options {
     unsigned seconds;  /* stop after this time; 0: no limit */
     uint64_t requests; /* stop after this many requests; 0: no limit */
     unsigned deadline_ms;
+    unsigned expire_ms; /* of the keys that are written; 0: never */
+    bool no_sessions;
 };
 
 struct native_result {

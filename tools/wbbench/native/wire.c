@@ -5,7 +5,6 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/client.pb-c.h"
 #include "proto/frame.h"
 #include "proto/pb.h"
 
@@ -22,13 +21,17 @@ static void append_frame(const Wbrpc__Request *request, struct buf *out)
 static void template_init(struct wire_template *t, Wbrpc__Request *request, size_t key_len)
 {
     request->id = WIRE_ID_FIRST;
+    Wbrpc__Request head = *request;
+    head.op_case = WBRPC__REQUEST__OP__NOT_SET;
+    t->op_at = FRAME_HEADER_BYTES + wbrpc__request__get_packed_size(&head);
     buf_init(&t->frame);
     append_frame(request, &t->frame);
     t->id_at = FRAME_HEADER_BYTES + 1;
     t->key_len = key_len;
 }
 
-void wire_template_set(struct wire_template *t, size_t key_len, struct bytes value, uint32_t deadline_ms)
+void wire_template_set(
+    struct wire_template *t, size_t key_len, struct bytes value, uint32_t expire_ms, uint32_t deadline_ms)
 {
     uint8_t *key = xcalloc(1, key_len);
     Wbrpc__KeyValue entry = WBRPC__KEY_VALUE__INIT;
@@ -36,6 +39,9 @@ void wire_template_set(struct wire_template *t, size_t key_len, struct bytes val
     entry.value = pb_borrow(value);
     Wbrpc__KeyValue *entries[] = {&entry};
     Wbrpc__Set set = WBRPC__SET__INIT;
+    set.has_expire_after_ms = expire_ms != 0;
+    set.expire_after_ms = expire_ms;
+    size_t options_len = wbrpc__set__get_packed_size(&set);
     set.n_entries = 1;
     set.entries = entries;
     Wbrpc__Request request = WBRPC__REQUEST__INIT;
@@ -45,11 +51,11 @@ void wire_template_set(struct wire_template *t, size_t key_len, struct bytes val
     request.set = &set;
     template_init(t, &request, key_len);
     free(key);
-    /* Find the key from the frame's end: only the value's tag, length and bytes follow the key. */
+    /* Find the key from the frame's end: only the value and the options of the set follow the key. */
     Wbrpc__KeyValue empty = WBRPC__KEY_VALUE__INIT;
     empty.value = entry.value;
     size_t behind = wbrpc__key_value__get_packed_size(&empty) - 2; /* 2: the empty key's tag and length */
-    t->key_at = t->frame.len - behind - key_len;
+    t->key_at = t->frame.len - options_len - behind - key_len;
 }
 
 void wire_template_get(struct wire_template *t, size_t key_len, uint32_t deadline_ms)
@@ -74,17 +80,40 @@ void wire_template_deinit(struct wire_template *t)
     buf_deinit(&t->frame);
 }
 
-void wire_request(const struct wire_template *t, uint32_t id, const char *key, struct buf *out)
+void wire_request(
+    const struct wire_template *t, uint32_t id, const Wbrpc__Once *once, const char *key, struct buf *out)
 {
     CHECK(id >= WIRE_ID_FIRST && id < WIRE_ID_END);
-    uint8_t *at = buf_reserve(out, t->frame.len);
-    CHECK(at != NULL);
-    memcpy(at, t->frame.data, t->frame.len);
+    size_t start = out->len;
+    /* The field `once` goes before the operation: its tag, its length in one byte, and its message. */
+    size_t once_len = once != NULL ? 2 + wbrpc__once__get_packed_size(once) : 0;
+    frame_begin(out, t->frame.len - FRAME_HEADER_BYTES + once_len);
+    buf_append(out, t->frame.data + FRAME_HEADER_BYTES, t->op_at - FRAME_HEADER_BYTES);
+    if (once != NULL) {
+        const uint8_t tag_and_length[] = {3 << 3 | 2, (uint8_t)(once_len - 2)};
+        buf_append(out, tag_and_length, sizeof tag_and_length);
+        pb_pack(&once->base, out);
+    }
+    buf_append(out, t->frame.data + t->op_at, t->frame.len - t->op_at);
+    CHECK(!out->failed);
+    uint8_t *at = out->data + start;
     for (unsigned i = 0; i < 4; i++) {
         at[t->id_at + i] = (uint8_t)((id >> (7 * i) & 0x7f) | (i < 3 ? 0x80 : 0));
     }
-    memcpy(at + t->key_at, key, t->key_len);
-    out->len += t->frame.len;
+    memcpy(at + once_len + t->key_at, key, t->key_len);
+}
+
+void wire_session_request(uint32_t id, uint32_t group, uint32_t deadline_ms, struct buf *out)
+{
+    Wbrpc__OpenSession open = WBRPC__OPEN_SESSION__INIT;
+    open.group = group;
+    Wbrpc__Request request = WBRPC__REQUEST__INIT;
+    request.id = id;
+    request.has_deadline_ms = 1;
+    request.deadline_ms = deadline_ms;
+    request.op_case = WBRPC__REQUEST__OP_OPEN_SESSION;
+    request.open_session = &open;
+    append_frame(&request, out);
 }
 
 void wire_login_request(uint32_t id, const char *user, const char *password, struct buf *out)
@@ -221,6 +250,9 @@ bool wire_answer_parse(struct bytes payload, struct wire_answer *out)
             break;
         case 9:
             out->has_topology = true;
+            break;
+        case 12:
+            out->session = f.varint;
             break;
         default:
             break;

@@ -11,7 +11,7 @@
 #include "tools/wbbench/redis/redis_load.h"
 #include "tools/wbbench/report.h"
 
-enum { FILL_CLIENTS = 50, FILL_PIPELINE = 16 };
+enum { FILL_CLIENTS = 50, FILL_PIPELINE = 16, SEND_WORDS_MAX = 64 };
 
 /* ---- options ---- */
 
@@ -28,6 +28,7 @@ static const char explanation[] =
     "SETs; --wait-aof=after: one in a write of its own, when they are answered, which with pipeline 1 is "
     "what\n"
     "a plain client does.\n"
+    "With --send, every reply but an error is a success; null and an empty array also count as misses.\n"
     "Exit code: 0 done, 2 wrong usage, 4 there were errors, or no server.";
 
 static const char usage[] =
@@ -88,6 +89,21 @@ static bool parse_redis_command(const char *value, void *options)
     return true;
 }
 
+static bool parse_send(const char *value, void *options)
+{
+    struct redis_options *o = options;
+    o->command = REDIS_SEND;
+    o->send = value;
+    unsigned keys = 0;
+    unsigned n = 0;
+    for (struct bytes word; (word = redis_next_word(&value)).len > 0; n++) {
+        if (bytes_equal(word, bytes_from_text("<key>"))) {
+            keys++;
+        }
+    }
+    return keys == 1 && n <= SEND_WORDS_MAX;
+}
+
 /* Returns what is wrong with this combination of options, or NULL. */
 static const char *check_together(const struct redis_options *o)
 {
@@ -97,7 +113,7 @@ static const char *check_together(const struct redis_options *o)
     if (o->wait != REDIS_WAIT_NONE && (o->cluster || o->command == REDIS_GET)) {
         return "--wait-aof is for writes to one server, not for --cluster";
     }
-    if (o->seconds == 0 && !o->common.fill) {
+    if (o->seconds == 0 && o->requests == 0 && !o->common.fill) {
         return "--seconds 0 without --fill does nothing";
     }
     return NULL;
@@ -115,6 +131,8 @@ static int redis_parse_options(int argc, char **argv, struct redis_options *o)
         {"cluster", NULL, "ask for CLUSTER SLOTS, and load all masters", .flag = &o->cluster},
         {"command", "set|get|eval", "default set; eval: a rate limiter's script",
             .parse = parse_redis_command, .wants = "set, get or eval"},
+        {"send", "WORDS", "or any command, such as 'SET <key> <value> EX 60'", .parse = parse_send,
+            .wants = "at most 64 words, of which exactly one is <key>"},
         {"wait-aof", "[burst|after]", "WAITAOF 1 1 behind each SET; or once for a write's SETs, see below",
             .parse = parse_wait_aof, .wants = "nothing, =burst or =after"},
         {"clients", "N", "connections, each of which waits for its answers (default 50)",
@@ -123,6 +141,7 @@ static int redis_parse_options(int argc, char **argv, struct redis_options *o)
             .min = 1, .max = 10000},
         {"keys", "K", "different keys, chosen uniformly (default 100000)", .number = &c->keys, .min = 1,
             .max = 100000000},
+        {"distinct", NULL, "instead choose no key twice before all have been used", .flag = &o->distinct},
         {"key-prefix", "S", "what keys begin with, before 12 digits (default key:)", .text = &c->key_prefix,
             .max = LIMIT_KEY_BYTES - LOAD_KEY_DIGITS, .wants = "at most 1012 bytes"},
         {"value-bytes", "B", "size of values (default 100)", .number = &c->value_bytes,
@@ -131,6 +150,8 @@ static int redis_parse_options(int argc, char **argv, struct redis_options *o)
             .max = 86400, .wants = "seconds, from 0 to 86400"},
         {"seconds", "S", "how long (default 10); 0: only --fill", .number = &o->seconds, .max = 86400,
             .wants = "seconds, from 0 to 86400"},
+        {"requests", "N", "so many commands instead of these two times", .number64 = &o->requests, .min = 1,
+            .max = UINT64_MAX - 1, .wants = "a number from 1"},
         {"seed", "N", "of the random choices (default 1)", .number64 = &c->seed, .max = UINT64_MAX,
             .wants = "a number"},
         {"fill", NULL, "first write every key once, unmeasured and without WAITAOF", .flag = &c->fill},
@@ -160,6 +181,9 @@ static const char *operation_name(const struct redis_options *o)
     if (o->command == REDIS_SET) {
         return waits[o->wait];
     }
+    if (o->command == REDIS_SEND) {
+        return "sent";
+    }
     return o->command == REDIS_GET ? "GET" : "EVAL";
 }
 
@@ -186,9 +210,9 @@ static void redis_report_errors(const struct redis_result *r)
 
 static void redis_report_text(const struct redis_options *o, const struct redis_result *r)
 {
-    printf("%u clients, pipeline %u, %u keys (uniform), values of %u bytes, %u %s, %.1f s\n",
-        o->common.clients, o->common.pipeline, o->common.keys, o->common.value_bytes, r->masters,
-        r->masters == 1 ? "server" : "masters", (double)r->elapsed_ns / 1e9);
+    printf("%u clients, pipeline %u, %u keys (%s), values of %u bytes, %u %s, %.1f s\n", o->common.clients,
+        o->common.pipeline, o->common.keys, o->distinct ? "distinct" : "uniform", o->common.value_bytes,
+        r->masters, r->masters == 1 ? "server" : "masters", (double)r->elapsed_ns / 1e9);
     report_latencies(operation_name(o), &r->ok, r->elapsed_ns);
     printf("longest pause between two answers: %.1f ms\n", (double)r->longest_pause_ns / 1e6);
     report_count("reads that found no key", r->misses);
@@ -244,6 +268,7 @@ static bool redis_bench_fill(const struct redis_options *options, struct redis_r
     }
     all.wait = REDIS_WAIT_NONE;
     all.each_key_once = true;
+    all.requests = 0;
     all.common.clients = FILL_CLIENTS; /* at least one for each master */
     all.common.pipeline = FILL_PIPELINE;
     if (!redis_bench_measure(&all, result) || redis_result_failed(result)) {
@@ -263,7 +288,7 @@ static int redis_bench_run(const struct redis_options *options, struct redis_res
     if (options->common.fill && !redis_bench_fill(options, result)) {
         return EXIT_FAILED;
     }
-    if (options->seconds != 0 && !redis_bench_measure(options, result)) {
+    if ((options->seconds != 0 || options->requests != 0) && !redis_bench_measure(options, result)) {
         return EXIT_FAILED;
     }
     if (options->common.json) {

@@ -54,7 +54,8 @@ struct redis_load {
     bool map_wanted; /* a MOVED error has shown that the map is out of date */
     struct redis_keys keys;
     struct keys random;
-    uint32_t next_of[LIMIT_NODES]; /* with each_key_once: how many keys of each node have been sent */
+    uint32_t next_of[LIMIT_NODES]; /* with each_key_once or distinct: the keys drawn of each node */
+    uint64_t issued;               /* operations begun so far */
     struct buf request;            /* the bytes of one operation; only the key's digits change */
     size_t digits_at;
     struct redis_client *clients;
@@ -105,6 +106,14 @@ bool redis_result_failed(const struct redis_result *r)
 
 /* ---- requests ---- */
 
+struct bytes redis_next_word(const char **text)
+{
+    const char *word = *text + strspn(*text, " ");
+    size_t len = strcspn(word, " ");
+    *text = word + len;
+    return bytes_of(word, len);
+}
+
 static void append_bulk(struct buf *out, const char *data, size_t len)
 {
     char header[32];
@@ -114,25 +123,46 @@ static void append_bulk(struct buf *out, const char *data, size_t len)
     buf_append(out, "\r\n", 2);
 }
 
+static void redis_request_add_key(struct redis_load *l)
+{
+    const char *prefix = l->options->common.key_prefix;
+    buf_printf(
+        &l->request, "$%zu\r\n%s%0*d\r\n", strlen(prefix) + LOAD_KEY_DIGITS, prefix, LOAD_KEY_DIGITS, 0);
+    l->digits_at = l->request.len - 2 - LOAD_KEY_DIGITS;
+}
+
+/* Make the request of @words, which blanks separate. */
+static void redis_request_add_words(struct redis_load *l, const char *words)
+{
+    unsigned n = 0;
+    for (const char *rest = words; redis_next_word(&rest).len > 0;) {
+        n++;
+    }
+    buf_printf(&l->request, "*%u\r\n", n);
+    for (struct bytes word; (word = redis_next_word(&words)).len > 0;) {
+        if (bytes_equal(word, bytes_from_text("<key>"))) {
+            redis_request_add_key(l);
+        } else if (bytes_equal(word, bytes_from_text("<value>"))) {
+            char *value = load_make_value(&l->options->common);
+            append_bulk(&l->request, value, l->options->common.value_bytes);
+            free(value);
+        } else {
+            append_bulk(&l->request, (const char *)word.data, word.len);
+        }
+    }
+}
+
 static void redis_request_init(struct redis_load *l)
 {
     const struct redis_options *o = l->options;
     buf_init(&l->request);
     if (o->command == REDIS_EVAL) {
         buf_printf(&l->request, "*4\r\n$4\r\nEVAL\r\n$%zu\r\n%s\r\n$1\r\n1\r\n", strlen(limiter), limiter);
-    } else if (o->command == REDIS_SET) {
-        buf_printf(&l->request, "*3\r\n$3\r\nSET\r\n");
+        redis_request_add_key(l);
+    } else if (o->command == REDIS_SEND) {
+        redis_request_add_words(l, o->send);
     } else {
-        buf_printf(&l->request, "*2\r\n$3\r\nGET\r\n");
-    }
-    const char *prefix = o->common.key_prefix;
-    buf_printf(
-        &l->request, "$%zu\r\n%s%0*d\r\n", strlen(prefix) + LOAD_KEY_DIGITS, prefix, LOAD_KEY_DIGITS, 0);
-    l->digits_at = l->request.len - 2 - LOAD_KEY_DIGITS;
-    if (o->command == REDIS_SET) {
-        char *value = load_make_value(&o->common);
-        append_bulk(&l->request, value, o->common.value_bytes);
-        free(value);
+        redis_request_add_words(l, o->command == REDIS_SET ? "SET <key> <value>" : "GET <key>");
     }
     if (o->wait == REDIS_WAIT_EACH) {
         buf_append(&l->request, wait_request, sizeof wait_request - 1);
@@ -174,11 +204,15 @@ static uint32_t draw_key(struct redis_load *l, int node)
     if (l->options->each_key_once) {
         return redis_keys_at(&l->keys, node, l->next_of[node]++);
     }
+    if (l->options->distinct) {
+        uint64_t i = keys_scatter(l->next_of[node]++, redis_keys_of(&l->keys, node));
+        return redis_keys_at(&l->keys, node, (uint32_t)i);
+    }
     return redis_keys_at(&l->keys, node, (uint32_t)(keys_random(&l->random) * redis_keys_of(&l->keys, node)));
 }
 
-/* Send the client's next burst, unless the run is ending, or each_key_once has used up the keys of the
- * client's node. */
+/* Send the client's next burst, unless the run is ending, its requests are used up, or each_key_once has used
+ * up the keys of the client's node. */
 static void redis_client_begin(struct redis_client *c)
 {
     struct redis_load *l = c->redis;
@@ -187,9 +221,13 @@ static void redis_client_begin(struct redis_client *c)
         uint32_t rest = redis_keys_of(&l->keys, c->home) - l->next_of[c->home];
         n = rest < n ? rest : n;
     }
+    if (l->options->requests != 0 && l->options->requests - l->issued < n) {
+        n = (unsigned)(l->options->requests - l->issued);
+    }
     if (l->load.stage >= LOAD_ENDING || n == 0) {
         return;
     }
+    l->issued += n;
     l->load.busy++;
     c->left = n;
     c->moved = 0;
@@ -208,6 +246,9 @@ static void end_operations(struct redis_client *c, unsigned n)
     if (c->left == 0) {
         c->redis->load.busy--;
         redis_client_begin(c);
+    }
+    if (c->redis->load.busy == 0) {
+        load_end(&c->redis->load);
     }
 }
 
@@ -255,6 +296,12 @@ static enum verdict count_reply(struct redis_lane *lane, uint32_t key, const str
     struct redis_load *l = lane->client->redis;
     if (r->kind == REDIS_ERROR) {
         return take_error(lane, key, r->text);
+    }
+    if (l->options->command == REDIS_SEND) {
+        if (r->kind == REDIS_NULL || (r->kind == REDIS_ARRAY && r->number == 0)) {
+            l->result->misses++;
+        }
+        return DONE;
     }
     if (l->options->command != REDIS_GET) {
         if (r->kind == REDIS_STATUS && bytes_equal(r->text, bytes_of("OK", 2))) {
@@ -515,7 +562,6 @@ static void redis_start_client(struct load *load, unsigned client)
 }
 
 static const struct load_protocol redis_protocol = {
-    .warms_up = true,
     .client_events = {.input = on_input, .closed = redis_client_on_closed},
     .control_events = {.input = on_control_input, .closed = load_on_control_closed},
     .log_in = redis_load_log_in,
@@ -588,8 +634,12 @@ bool redis_load_run(
     redis_request_init(l);
     init_keys(l);
     load_init(&l->load, &redis_protocol, &options->common, &l->map.nodes);
-    l->load.warm_up_ms = options->each_key_once ? LOAD_FOREVER_MS : options->warm_up_seconds * UINT64_C(1000);
-    l->load.measured_ms = options->seconds * UINT64_C(1000);
+    if (options->each_key_once) {
+        l->load.warm_up_ms = LOAD_FOREVER_MS;
+    } else if (options->requests == 0) {
+        l->load.warm_up_ms = options->warm_up_seconds * UINT64_C(1000);
+    }
+    l->load.measured_ms = options->requests != 0 ? LOAD_FOREVER_MS : options->seconds * UINT64_C(1000);
     redis_load_init_clients(l);
     if (!options->cluster) {
         redis_map_give_all(&l->map, 0);

@@ -11,7 +11,7 @@
 #include "tools/wbbench/histogram.h"
 #include "tools/wbbench/load.h"
 
-enum redis_command { REDIS_SET, REDIS_GET, REDIS_EVAL };
+enum redis_command { REDIS_SET, REDIS_GET, REDIS_EVAL, REDIS_SEND };
 
 /* Whether and when to send WAITAOF 1 1. With WAITAOF, a SET counts as done when the WAITAOF is answered. */
 enum redis_wait {
@@ -34,8 +34,11 @@ struct redis_options {
     struct load_options common; /* without `cluster`, common.nodes must name exactly one server */
     bool cluster;
     enum redis_command command;
+    const char *send;     /* the words of REDIS_SEND; exactly one of them is <key> */
     enum redis_wait wait; /* only for writes, and not with `cluster` */
     bool each_key_once;   /* use each key once, instead of random keys for some time; nothing is timed */
+    bool distinct;        /* scatter the keys, and repeat none before all have been used */
+    uint64_t requests;    /* if not 0, this many operations instead of the next two times */
     unsigned warm_up_seconds;
     unsigned seconds;
     struct redis_kind kinds[REDIS_KINDS];
@@ -51,7 +54,7 @@ struct redis_result {
     unsigned masters; /* how many servers shared the load at the end */
     /* Of the whole run, including the warm-up: */
     uint64_t total;  /* successful operations */
-    uint64_t misses; /* GETs that found no key; they are part of the total */
+    uint64_t misses; /* replies that were null or an empty array; they are part of the total */
     uint64_t moved;
     /* Errors, counted by the first word of their text. Failures that wbbench detects itself have a name in
      * parentheses. An empty word ends the list. The last element, "(others)", counts all further words. */
@@ -69,6 +72,8 @@ struct redis_result {
 /* Run the load and overwrite @out. Blocks. Returns false, with @errmsg, if the clients were never started. */
 bool redis_load_run(
     const struct redis_options *options, struct redis_result *out, char *errmsg, size_t errmsg_len);
+/* Return the next word of *@text, and move *@text behind it. Blanks separate words. Empty at the end. */
+struct bytes redis_next_word(const char **text);
 /* Whether any error was counted. */
 bool redis_result_failed(const struct redis_result *r);
 

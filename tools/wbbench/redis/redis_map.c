@@ -118,7 +118,10 @@ bool redis_map_moved(struct redis_map *m, int asked, struct bytes error, int *no
 
 void redis_keys_init(struct redis_keys *k, uint32_t count, uint16_t *slots)
 {
-    *k = (struct redis_keys){.count = count, .slots = slots, .by_node = xcalloc(count, sizeof *k->by_node)};
+    *k = (struct redis_keys){.count = count, .slots = slots};
+    if (slots != NULL) {
+        k->by_node = xcalloc(count, sizeof *k->by_node);
+    }
 }
 
 void redis_keys_deinit(struct redis_keys *k)
@@ -137,7 +140,10 @@ static int owner(const struct redis_keys *k, const struct redis_map *map, uint32
 void redis_keys_sort(struct redis_keys *k, const struct redis_map *map)
 {
     uint32_t at[LIMIT_NODES] = {0};
-    for (uint32_t i = 0; i < k->count; i++) {
+    if (k->slots == NULL) {
+        at[owner(k, map, 0)] = k->count;
+    }
+    for (uint32_t i = 0; k->slots != NULL && i < k->count; i++) {
         at[owner(k, map, i)]++;
     }
     uint32_t sum = 0;
@@ -148,7 +154,7 @@ void redis_keys_sort(struct redis_keys *k, const struct redis_map *map)
         sum += many;
     }
     k->first[LIMIT_NODES] = sum;
-    for (uint32_t i = 0; i < k->count; i++) {
+    for (uint32_t i = 0; k->slots != NULL && i < k->count; i++) {
         k->by_node[at[owner(k, map, i)]++] = i;
     }
 }
@@ -160,5 +166,5 @@ uint32_t redis_keys_of(const struct redis_keys *k, int node)
 
 uint32_t redis_keys_at(const struct redis_keys *k, int node, uint32_t i)
 {
-    return k->by_node[k->first[node] + i];
+    return k->slots != NULL ? k->by_node[k->first[node] + i] : i;
 }

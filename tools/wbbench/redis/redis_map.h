@@ -26,8 +26,8 @@ bool redis_map_moved(struct redis_map *m, int asked, struct bytes error, int *no
 /* The key numbers 0 to count - 1, grouped by the node that owns their slots. */
 struct redis_keys {
     uint32_t count;
-    uint16_t *slots; /* the slot of each key; NULL: all keys are in slot 0 */
-    uint32_t *by_node;
+    uint16_t *slots;                 /* the slot of each key; NULL: all keys are in slot 0 */
+    uint32_t *by_node;               /* NULL if slots is NULL */
     uint32_t first[LIMIT_NODES + 1]; /* node n has by_node[first[n]] to by_node[first[n + 1] - 1] */
 };
 

@@ -1,3 +1,4 @@
+#include <stdbool.h>
 #include <stdlib.h>
 
 #include "proto/test/test.h"
@@ -88,4 +89,21 @@ TEST(zipf_scatters_each_rank_to_a_key_of_its_own)
         rank_of[key] = rank;
     }
     assert_true(moved > 10000);
+}
+
+TEST(distinct_keys_are_scattered_and_do_not_repeat)
+{
+    struct keys k;
+    bool seen[1000] = {false};
+    keys_init(&k, 1000, KEYS_DISTINCT, 0, 1);
+    int in_upper_half = 0;
+    for (int i = 0; i < 1000; i++) {
+        uint64_t key = keys_next(&k);
+        assert_false(seen[key]);
+        seen[key] = true;
+        if (i < 100 && key >= 500) {
+            in_upper_half++;
+        }
+    }
+    assert_in_range(in_upper_half, 40, 60);
 }

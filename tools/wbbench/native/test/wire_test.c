@@ -30,7 +30,7 @@ TEST(a_patched_set_decodes_to_what_was_meant)
     for (size_t v = 0; v < sizeof value_lens / sizeof *value_lens; v++) {
         for (size_t k = 0; k < sizeof key_lens / sizeof *key_lens; k++) {
             struct wire_template t;
-            wire_template_set(&t, key_lens[k], bytes_of(value, value_lens[v]), 5000);
+            wire_template_set(&t, key_lens[k], bytes_of(value, value_lens[v]), (uint32_t)v * 100, 5000);
             for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) {
                 char key[1024];
                 memset(key, 'a' + (int)i, sizeof key);
@@ -38,10 +38,16 @@ TEST(a_patched_set_decodes_to_what_was_meant)
                 struct arena arena;
                 buf_init(&out);
                 arena_init(&arena);
-                wire_request(&t, ids[i], key, &out);
+                Wbrpc__Once once = WBRPC__ONCE__INIT;
+                once.session = UINT64_MAX;
+                once.sequence = UINT64_C(1) << (30 * i);
+                once.first_awaited = 1;
+                wire_request(&t, ids[i], i > 0 ? &once : NULL, key, &out);
                 const Wbrpc__Request *r = decode(&out, &arena);
                 assert_int_equal(r->id, ids[i]);
                 assert_int_equal(r->deadline_ms, 5000);
+                assert_true(i > 0 ? r->once != NULL && r->once->sequence == once.sequence : r->once == NULL);
+                assert_int_equal(r->set->expire_after_ms, v * 100);
                 assert_int_equal(r->op_case, WBRPC__REQUEST__OP_SET);
                 assert_int_equal(r->set->n_entries, 1);
                 assert_int_equal(r->set->entries[0]->key.len, key_lens[k]);
@@ -64,7 +70,7 @@ TEST(a_patched_get_decodes_to_what_was_meant)
     wire_template_get(&t, 7, 100);
     buf_init(&out);
     arena_init(&arena);
-    wire_request(&t, WIRE_ID_FIRST + 1, "cart:17", &out);
+    wire_request(&t, WIRE_ID_FIRST + 1, NULL, "cart:17", &out);
     const Wbrpc__Request *r = decode(&out, &arena);
     assert_int_equal(r->id, WIRE_ID_FIRST + 1);
     assert_int_equal(r->op_case, WBRPC__REQUEST__OP_GET);
