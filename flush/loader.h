@@ -32,6 +32,7 @@ struct load_result {
     bool in_recovery; /* a standby answered: treat it like an outage, and ignore the rest */
     uint64_t last_batch;
     uint64_t maps_generation;
+    const uint64_t *last_batches; /* only for list_keys: of each group, if fence_found */
 };
 
 /* The first @rows_max keys from @first to @last, both included, in the order of bytes_compare. */
@@ -62,6 +63,10 @@ struct loader_ops {
      * rows are sorted, and have only key, type and expiry. Keys longer than LIMIT_KEY_BYTES are left out. */
     void (*list)(
         void *loader, uint64_t token, const struct flush_identity *id, const struct load_range *range);
+    /* Like list, but for the first @rows_max keys from @first on, and cheaper: the rows have only their keys.
+     * The fence rows of all groups are read. */
+    void (*list_keys)(
+        void *loader, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max);
 
     /* The next three calls are load, find_expired and list for the table of @map, which must not be broken.
      * The loader takes a reference to map->owner. Rows that are marked as deleted, or that have no key

@@ -78,6 +78,7 @@ enum schema_sql {
     SCHEMA_TRUST_POLICIES,
     SCHEMA_LOAD,
     SCHEMA_LIST,
+    SCHEMA_LIST_KEYS,
     SCHEMA_LIMIT_TIME,
     SCHEMA_FIND_EXPIRED,
     /* statements/locks.sql */

@@ -55,7 +55,8 @@
     OPTIONAL(fresh_as_of_ms, "group_fresh_timestamp_seconds", "fresh_as_of; 0 on a follower.")               \
     DETAIL(set_aside, "group_set_aside_keys", "Dirty keys that wait, mostly for locks of others.")           \
     DETAIL(retention_ms, "group_retention_seconds", "flush.retention_s, as it is in force.")                 \
-    DETAIL(retention_covers_ms, "group_retention_covers_seconds", "How much of it fits into its bytes now.")
+    DETAIL(retention_covers_ms, "group_retention_covers_seconds", "How much of it fits into its bytes now.") \
+    DETAIL(key_filter, "group_key_filter_ready", "1: this node knows new keys without asking PostgreSQL.")
 
 /* Pass this to GROUP_COUNTERS for a kind of row that is not wanted. */
 #define SKIP_COUNTER(field, metric, help)

@@ -14,7 +14,7 @@ add_library(sim_cluster STATIC
             sim_op.c sim_operator.c sim_outcome.c sim_request.c sim_roster.c sim_rows.c sim_scan.c
             sim_check_table.c sim_table.c sim_table_client.c sim_transaction.c sim_travel.c
             sim_check_members.c sim_members.c sim_script.c sim_check_shop.c sim_shop.c
-            sim_check_counters.c sim_counters.c sim_counters_client.c)
+            sim_check_counters.c sim_counters.c sim_counters_client.c sim_filter.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber)
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
@@ -41,22 +41,24 @@ wb_test(sim_test SOURCES test/sim_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_table_test SOURCES test/sim_table_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_shop_test SOURCES test/sim_shop_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_counters_test SOURCES test/sim_counters_test.c LIBS sim_cluster LABELS simulator)
+wb_test(sim_filter_test SOURCES test/sim_filter_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_members_test SOURCES test/sim_members_test.c LIBS sim_cluster LABELS simulator)
 wb_test(sim_script_test SOURCES test/sim_script_test.c LIBS sim_cluster LABELS simulator)
 if(BUILD_TESTING)
   # These search many seeds for planted defects: tools/check runs them in the release build, and the short
   # runs below with sanitizers.
-  set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test sim_counters_test
+  set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test sim_counters_test sim_filter_test
                APPEND PROPERTY LABELS defects)
   set_tests_properties(sim_test PROPERTIES COST 40)
   add_test(NAME wbsim_shop_seeds COMMAND wbsim --shop --forks --seeds 12..13)
   add_test(NAME wbsim_counter_seeds COMMAND wbsim --counters --seeds 1..3)
+  add_test(NAME wbsim_filter_seeds COMMAND wbsim --filter --seeds 1..2)
   add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
   add_test(NAME wbsim_seeds COMMAND wbsim --seeds 101..112)
   add_test(NAME wbsim_table_seeds COMMAND wbsim --tables --seeds 101..104)
   add_test(NAME wbsim_script_seeds COMMAND wbsim --scripts --seeds 83..86)
   set_tests_properties(wbsim_seeds wbsim_table_seeds wbsim_script_seeds wbsim_member_seeds
-                       wbsim_shop_seeds wbsim_counter_seeds PROPERTIES LABELS simulator)
+                       wbsim_shop_seeds wbsim_counter_seeds wbsim_filter_seeds PROPERTIES LABELS simulator)
   add_test(NAME wbsim_minutes_of_outages COMMAND wbsim --seed 1 --outages 10)
   set_tests_properties(wbsim_minutes_of_outages PROPERTIES LABELS cluster)
 endif()

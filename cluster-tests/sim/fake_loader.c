@@ -23,6 +23,9 @@ struct load {
     size_t value_bytes;
     struct bytes *later; /* borrowed from keys */
     uint32_t later_n;
+    uint32_t list_max; /* of list_keys, whose first key is `keys` */
+    bool lists;
+    uint64_t last_batches[SIM_GROUPS_MAX];
 };
 
 static void load_free(struct load *load)
@@ -60,6 +63,7 @@ static void load_answered(struct sim_event *event)
             .fence_found = load->fence_found,
             .in_recovery = load->in_recovery,
             .last_batch = load->last_batch,
+            .last_batches = load->last_batches,
             .maps_generation = load->maps_generation};
         l->events->loaded(l->events_data, load->token, &result);
     }
@@ -145,6 +149,33 @@ static void load_read_key(struct load *load, struct bytes key)
     }
 }
 
+static void load_list_keys(struct load *load)
+{
+    const struct fake_content *content = &load->loader->db->content;
+    while (load->n < load->list_max) {
+        struct bytes lowest = bytes_of(NULL, 0);
+        bool found = false;
+        for (size_t i = 0; i < content->n_rows; i++) {
+            struct bytes key = buf_bytes(&content->rows[i].key);
+            bool follows = load->n == 0 ? bytes_compare(key, buf_bytes(&load->keys)) >= 0
+                                        : bytes_compare(key, load->rows[load->n - 1].key) > 0;
+            if (follows && (!found || bytes_compare(key, lowest) < 0)) {
+                lowest = key;
+                found = true;
+            }
+        }
+        if (!found) {
+            break;
+        }
+        struct buf *copy = &load->copies[2 * (size_t)load->n];
+        buf_append(copy, lowest.data, lowest.len);
+        load->rows[load->n++].key = buf_bytes(copy);
+    }
+    for (uint32_t g = 0; g < load->identity.group_count; g++) {
+        load->last_batches[g] = content->fences[g].last_batch;
+    }
+}
+
 static void load_arrived(struct sim_event *event)
 {
     struct load *load = list_entry(event, struct load, event);
@@ -155,7 +186,10 @@ static void load_arrived(struct sim_event *event)
     load->broken = load->map != NULL && db->content.table.catalog.broken;
     load->maps_generation = db->content.table.catalog.generation;
     if (!load->failed) {
-        for (size_t at = 0; at < load->keys.len;) {
+        if (load->lists) {
+            load_list_keys(load);
+        }
+        for (size_t at = 0; !load->lists && at < load->keys.len;) {
             uint32_t len = load_le32(load->keys.data + at);
             load_read_key(load, bytes_of(load->keys.data + at + 4, len));
             at += 4 + (size_t)len;
@@ -172,14 +206,34 @@ static void load_arrived(struct sim_event *event)
     sim_schedule(db->clock, &load->event, l->process, delay_us, load_answered);
 }
 
-static void loader_load_table(void *loader, uint64_t token, const struct flush_identity *id,
-    const struct map *map, const struct bytes *keys, uint32_t n)
+static struct load *load_send(
+    struct fake_loader *l, uint64_t token, const struct flush_identity *id, uint32_t rows_max)
 {
-    struct fake_loader *l = loader;
     struct load *load = xcalloc(1, sizeof *load);
     load->loader = l;
     load->token = token;
     load->identity = *id;
+    load->rows = xcalloc(rows_max + 1, sizeof *load->rows);
+    load->copies = xcalloc(2 * (size_t)rows_max + 1, sizeof *load->copies);
+    load->later = xcalloc(rows_max + 1, sizeof *load->later);
+    list_push_back(&l->loads, &load->link);
+    sim_schedule(l->db->clock, &load->event, NULL, fake_db_latency(l->db), load_arrived);
+    return load;
+}
+
+static void loader_list_keys(
+    void *loader, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max)
+{
+    struct load *load = load_send(loader, token, id, rows_max);
+    load->lists = true;
+    load->list_max = rows_max;
+    buf_append(&load->keys, first.data, first.len);
+}
+
+static void loader_load_table(void *loader, uint64_t token, const struct flush_identity *id,
+    const struct map *map, const struct bytes *keys, uint32_t n)
+{
+    struct load *load = load_send(loader, token, id, n);
     load->map = map;
     if (map != NULL) {
         CHECK(map->def->broken == NULL);
@@ -192,11 +246,6 @@ static void loader_load_table(void *loader, uint64_t token, const struct flush_i
         buf_append(&load->keys, len, sizeof len);
         buf_append(&load->keys, keys[i].data, keys[i].len);
     }
-    load->rows = xcalloc(n, sizeof *load->rows);
-    load->copies = xcalloc(2 * (size_t)n, sizeof *load->copies);
-    load->later = xcalloc(n, sizeof *load->later);
-    list_push_back(&l->loads, &load->link);
-    sim_schedule(l->db->clock, &load->event, NULL, fake_db_latency(l->db), load_arrived);
 }
 
 static void loader_load(
@@ -321,6 +370,7 @@ static void loader_find_expired(void *loader, uint64_t token, uint64_t before_ms
 
 const struct loader_ops fake_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
+    .list_keys = loader_list_keys,
     .load_table = loader_load_table,
     .find_expired_in_table = loader_find_expired_in_table};
 

@@ -1,4 +1,5 @@
 #include "cluster-tests/sim/sim_counters.h"
+#include "cluster-tests/sim/sim_filter.h"
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
@@ -212,6 +213,7 @@ void sim_result_add(struct sim_result *sum, const struct sim_result *r)
     SIM_COUNTER_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
+    SIM_FILTER_COUNTS(X)
 #undef X
 }
 
@@ -302,6 +304,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     sim_table_start(sim);
     sim_shop_start(sim);
     sim_counters_start(sim);
+    sim_filter_start(sim);
     sim_members_start(sim);
     sim_defect_set(config->node_defect);
     sim_trace(sim, "seed %" PRIu64 ": %u nodes, %u groups, %u keys, %u clients", config->seed, sim->n_nodes,
@@ -334,6 +337,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
         }
     }
     fill_result(sim);
+    result->filter_answers = sim_defect_filter_answers();
     sim_tear_down(sim);
     if (config->history != NULL) {
         /* The caller checks the stream for errors. */

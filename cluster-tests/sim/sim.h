@@ -28,6 +28,7 @@ struct sim_config {
     bool counters;           /* instead, with counters and events: see sim_counters.h */
     bool members;            /* with member changes: see sim_members.h */
     bool scripts;            /* some transactions are Lua scripts: see sim_script.c */
+    bool filter;             /* the nodes have a key filter: see sim_filter.h */
     bool lean;               /* short, with few requests and no faults of the database */
     bool slow_connects;      /* a new leader takes the fence late, as its connection opens slowly */
     enum fake_db_defect defect;  /* a defect of the database that the checks must find */
@@ -168,6 +169,12 @@ struct sim_config {
     X(drafts_adopted, "drafts adopted")                                                                      \
     X(drafts_outdated, "drafts dropped because their keys had changed")
 
+/* The same for the key filter. */
+#define SIM_FILTER_COUNTS(X)                                                                                 \
+    X(key_scans, "scans for the key filter completed")                                                       \
+    X(filter_answers, "keys that the filter knew to be absent")                                              \
+    X(filtered_rows, "rows looked up in a filter")
+
 struct sim_result {
     bool failed;
     char failure[4096];
@@ -182,6 +189,7 @@ struct sim_result {
     SIM_COUNTER_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
+    SIM_FILTER_COUNTS(X)
 #undef X
 };
 

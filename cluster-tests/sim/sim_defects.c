@@ -7,6 +7,7 @@
 
 #include "flush/flush_error.h"
 #include "node/group/admin/upgrade.h"
+#include "node/group/database/key_scan.h"
 #include "node/group/requests/evaluator.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_internal.h"
@@ -22,6 +23,8 @@ static struct evaluation {
     unsigned writes; /* that it has added to the open entry */
 } evaluation;
 static bool base_was_missing;
+static bool applying; /* a log entry */
+static uint64_t filter_answers;
 
 const char *sim_defect_name(enum sim_defect defect)
 {
@@ -65,6 +68,10 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_SET_KEPT] = "set-kept",
         [SIM_LOAD_ADDS_AGAIN] = "load-adds-again",
         [SIM_IDS_REPEATED] = "ids-repeated",
+        [SIM_DROPS_UNFILTERED] = "drops-unfiltered",
+        [SIM_RESTORE_FILTERED] = "restore-filtered",
+        [SIM_REWIND_FILTERED] = "rewind-filtered",
+        [SIM_PAGES_UNCHECKED] = "pages-unchecked",
     };
     return names[defect];
 }
@@ -73,6 +80,7 @@ void sim_defect_set(enum sim_defect defect)
 {
     active = defect;
     base_was_missing = false;
+    filter_answers = 0;
 }
 
 bool sim_defect_base_was_missing(void)
@@ -408,4 +416,53 @@ void __wrap_group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BY
     }
     __real_group_next_event_id(g, id);
     g->term = term;
+}
+
+/* ---- The key filter ---- */
+
+uint64_t sim_defect_filter_answers(void)
+{
+    return filter_answers;
+}
+
+__typeof__(group_filter_lacks) __real_group_filter_lacks, __wrap_group_filter_lacks;
+bool __wrap_group_filter_lacks(const struct group_context *g, struct bytes key)
+{
+    bool lacks = __real_group_filter_lacks(g, key);
+    filter_answers += lacks;
+    return lacks;
+}
+
+__typeof__(state_evict) __real_state_evict, __wrap_state_evict;
+uint64_t __wrap_state_evict(struct state *s, uint64_t bytes)
+{
+    if (active == SIM_DROPS_UNFILTERED) {
+        s->drops.dropped = NULL;
+    }
+    return __real_state_evict(s, bytes);
+}
+
+__typeof__(group_filter_uncover) __real_group_filter_uncover, __wrap_group_filter_uncover;
+void __wrap_group_filter_uncover(struct group_context *g)
+{
+    if (active != (applying ? SIM_REWIND_FILTERED : SIM_RESTORE_FILTERED)) {
+        __real_group_filter_uncover(g);
+    }
+}
+
+__typeof__(group_on_apply) __real_group_on_apply, __wrap_group_on_apply;
+void __wrap_group_on_apply(struct group *group, uint64_t index, struct bytes entry, uint64_t now_ms)
+{
+    applying = true;
+    __real_group_on_apply(group, index, entry, now_ms);
+    applying = false;
+}
+
+__typeof__(key_scan_on_answer) __real_key_scan_on_answer, __wrap_key_scan_on_answer;
+void __wrap_key_scan_on_answer(struct key_scan *s, const struct load_result *result)
+{
+    if (active == SIM_PAGES_UNCHECKED) {
+        memset(s->page.batch_min, 0, sizeof s->page.batch_min);
+    }
+    __real_key_scan_on_answer(s, result);
 }

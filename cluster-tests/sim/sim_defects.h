@@ -6,6 +6,7 @@
 #define WB_SIM_DEFECTS_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 enum sim_defect {
     SIM_SOUND,
@@ -53,6 +54,11 @@ enum sim_defect {
     SIM_SET_KEPT,         /* any time travel repeats a set of a counter */
     SIM_LOAD_ADDS_AGAIN,  /* a load gets the sums of a batch in flight, although it has seen that batch */
     SIM_IDS_REPEATED,     /* a new leader may give an event the id of an earlier one */
+    /* only in runs with a key filter */
+    SIM_DROPS_UNFILTERED, /* the key of an entry that leaves the state is not added to the filter */
+    SIM_RESTORE_FILTERED, /* the filter goes on after a snapshot was restored */
+    SIM_REWIND_FILTERED,  /* the filter goes on after time travel */
+    SIM_PAGES_UNCHECKED,  /* the scan believes a database that is behind */
     SIM_DEFECTS
 };
 
@@ -62,5 +68,8 @@ const char *sim_defect_name(enum sim_defect defect);
 void sim_defect_set(enum sim_defect defect);
 /* Has a change lacked its base since then? The product would have aborted. */
 bool sim_defect_base_was_missing(void);
+
+/* How many keys a key filter has called absent since then. */
+uint64_t sim_defect_filter_answers(void);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster-tests/sim/sim_counters.h"
+#include "cluster-tests/sim/sim_filter.h"
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
@@ -365,6 +366,7 @@ static void on_turn(struct sim_event *event)
         check_not_halted(&n->replicas[g]);
         evict_entries(&n->replicas[g]);
     }
+    sim_filter_check(n);
     sim_cancel(&sim->clock, &n->wake);
     if (wake_ms != UINT64_MAX) {
         uint64_t delay_us = wake_ms > now_ms ? (wake_ms - now_ms) * 1000 : WAKE_MIN_US;
@@ -505,6 +507,8 @@ static void node_group_closed(struct replica *r)
         s->group = NULL;
         sim_io_deinit(&s->io);
     }
+    n->sim->result->key_scans += n->host.key_scan.scans;
+    group_host_deinit(&n->host);
     n->alive = false;
     n->crashing = false;
 }

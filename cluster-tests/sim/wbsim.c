@@ -11,7 +11,7 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop [--forks] | --counters] [--members] [--scripts] [--lean]\n"
+    "             [--tables | --shop [--forks] | --counters] [--members] [--scripts] [--filter] [--lean]\n"
     "             [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
@@ -23,6 +23,7 @@ static const char usage[] =
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
+    "  --filter       with the key filter of sole_writer\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
     "  --verbose      print the whole trace\n"
     "  --counts       print what the seeds reached together\n"
@@ -122,6 +123,7 @@ static const struct option options[] = {
     {"counters", no_argument, NULL, 'C'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
+    {"filter", no_argument, NULL, 'F'},
     {"lean", no_argument, NULL, 'l'},
     {"verbose", no_argument, NULL, 'v'},
     {"defect", required_argument, NULL, 'd'},
@@ -183,6 +185,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'm':
             a->config.members = true;
             break;
+        case 'F':
+            a->config.filter = true;
+            break;
         case 'l':
             a->config.lean = true;
             break;
@@ -224,6 +229,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.counters) {
         printf(" --counters");
+    }
+    if (a->config.filter) {
+        printf(" --filter");
     }
     if (a->config.steps != 0) {
         printf(" --steps %u", a->config.steps);
@@ -280,6 +288,7 @@ static void print_counts(const struct sim_result *sum)
     SIM_COUNTER_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
+    SIM_FILTER_COUNTS(X)
 #undef X
 }
 

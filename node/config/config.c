@@ -351,6 +351,7 @@ static cfg_t *create_config_parser(struct config_reader *reader)
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_few_nodes", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("allow_flushdb", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("watch", cfg_false, CFGF_NONE, parse_bool_option);
+    top[n++] = (cfg_opt_t)CFG_BOOL_CB("sole_writer", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_BOOL_CB("quorum_reads", cfg_false, CFGF_NONE, parse_bool_option);
     top[n++] = (cfg_opt_t)CFG_SEC("node", node, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES);
     cfg_opt_t user[OPTIONS_MAX];
@@ -497,6 +498,7 @@ static bool read_config(struct config_reader *reader, cfg_t *cfg, struct config 
     out->allow_few_nodes = cfg_getbool(cfg, "allow_few_nodes") == cfg_true;
     out->allow_flushdb = cfg_getbool(cfg, "allow_flushdb") == cfg_true;
     out->watch = cfg_getbool(cfg, "watch") == cfg_true;
+    out->sole_writer = cfg_getbool(cfg, "sole_writer") == cfg_true;
     out->quorum_reads = cfg_getbool(cfg, "quorum_reads") == cfg_true;
     if (!check_single_sections(reader, cfg) || !check_required_options(reader, cfg, out) ||
         !config_read_nodes(reader, cfg, out) || !config_check_numbers(reader, cfg, out) ||

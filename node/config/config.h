@@ -118,6 +118,7 @@ struct config {
     bool allow_flushdb;
     bool allow_few_nodes;
     bool quorum_reads;
+    bool sole_writer;                      /* no other program writes to wb.entry */
     bool watch;                            /* listen for rows that other programs change */
     struct config_node nodes[LIMIT_NODES]; /* in the order of the file; one of them is node_id's */
     unsigned n_nodes;                      /* may be 0, until config_set_nodes */

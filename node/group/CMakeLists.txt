@@ -1,6 +1,7 @@
 wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/upgrade.c
-  admin/verify.c database/aside.c database/database_reads.c database/expiry.c database/flush_driver.c
-  database/flush_due.c database/heartbeat.c database/invalidation.c database/loads.c
+  admin/verify.c database/aside.c database/bloom.c database/database_reads.c database/expiry.c
+  database/flush_driver.c database/flush_due.c database/heartbeat.c database/invalidation.c
+  database/key_scan.c database/loads.c
   database/quarantine_retry.c database/read_through.c database/reload.c database/sent_batch.c group.c
   group_apply.c group_context.c group_host.c key_lookup.c log_change.c overlay.c requests/added_keys.c
   requests/column_text.c requests/commit_delay.c requests/cursors.c requests/draft.c requests/evaluator.c
@@ -16,7 +17,7 @@ if(BUILD_TESTING)
               test/group_tables_test_help.c)
   target_link_libraries(group_test_help PUBLIC group_core state_test_tables PkgConfig::CMOCKA)
 endif()
-foreach(name overlay_test stamp_test upgrade_plan_test)
+foreach(name key_scan_test overlay_test stamp_test upgrade_plan_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_core)
 endforeach()
 foreach(name operation_expiry_test operation_model_test operation_test operation_hash_test outcome_test

@@ -239,7 +239,10 @@ enum status group_on_restore(struct group *group, struct bytes snapshot)
     struct group_context *g = &group->context;
     group_on_leader_ended(group);
     request_queue_cancel_loads(&group->queue);
+    struct state_drops drops = g->state.drops;
     enum status status = state_restore(&g->state, snapshot);
+    g->state.drops = drops;
+    group_filter_uncover(g);
     g->maps_changes++;
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     if (status == STATUS_OK) {
@@ -254,7 +257,9 @@ static void group_on_loaded(void *data, uint64_t token, const struct load_result
 {
     struct group *group = data;
     group_wake(&group->context);
-    if ((token & VERIFY_TOKEN) != 0) {
+    if (token == KEY_SCAN_TOKEN) {
+        key_scan_on_answer(&group->host->key_scan, result);
+    } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_loaded(&group->admin.verifier, token, result);
     } else if ((token & LISTING_TOKEN) != 0) {
         scans_on_page(&group->scans, token, result);
@@ -267,7 +272,9 @@ static void group_on_load_failed(void *data, uint64_t token, const struct flush_
 {
     struct group *group = data;
     group_wake(&group->context);
-    if ((token & VERIFY_TOKEN) != 0) {
+    if (token == KEY_SCAN_TOKEN) {
+        key_scan_on_answer(&group->host->key_scan, NULL);
+    } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_failed(&group->admin.verifier, token, error);
     } else if ((token & LISTING_TOKEN) != 0) {
         scans_on_page_failed(&group->scans, token, error);
@@ -424,6 +431,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .session_bytes = s->sessions.bytes,
         .clean_bytes = s->clean_bytes,
         .set_aside = s->aside_entries,
+        .key_filter = g->siblings != NULL && g->siblings->filter.covers[g->config.group],
         .incremented_fields = g->incremented_fields,
     };
     if (group_flush_error(g) != NULL) {

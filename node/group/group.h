@@ -71,6 +71,10 @@ struct group_config {
     unsigned expiry_sweep_ms; /* how often the database is searched for expired rows; 0: never */
     uint32_t genesis_level;   /* the feature level of a new cluster; 0: LEVEL_MIN */
     unsigned state_check_ms;  /* how often the replicas compare their states; 0: never */
+    /* The key filter of the node: see database/key_filter.h. */
+    bool sole_writer;                                    /* no other program writes to wb.entry */
+    uint64_t key_filter_bytes_min, key_filter_bytes_max; /* at least 1; both 0: there is no filter */
+    unsigned key_page_rows;                              /* 0: the default */
     uint64_t hash_seed;
     uint32_t random_seed; /* for the flush's jitter */
 };

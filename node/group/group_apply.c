@@ -220,6 +220,7 @@ static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
         if (forget->keys[i]->version == FORGET_ANY_VERSION && e != NULL && state_entry_evictable(e)) {
             state_forget(&g->state, e);
         }
+        group_filter_add(g, key);
         loads_key_written(&g->loads, key);
     }
     return effect;
@@ -255,6 +256,9 @@ static void apply_maps(struct group *group, struct bytes encoded)
     struct group_context *g = &group->context;
     struct maps *maps = maps_decode(encoded);
     CHECK(maps != NULL || encoded.len == 0);
+    if (maps_generation(maps) != maps_generation(g->state.maps)) {
+        group_filter_uncover(g);
+    }
     state_apply_maps(&g->state, maps);
     /* End the hold on requests, and reset the timers that belong to the old mappings. */
     g->maps_changes++;
@@ -357,6 +361,7 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         break;
     case WBLOG__ENTRY__COMMAND_REWIND:
         state_apply_rewind(&g->state, entry->rewind->last_batch);
+        group_filter_uncover(g);
         break;
     case WBLOG__ENTRY__COMMAND_TRIM:
         state_apply_trim(&g->state, entry->trim->last_batch, entry->trim->rows_max);

@@ -15,6 +15,11 @@ enum {
     TABLE_SHARE_DIVISOR = 4,
 };
 
+static void context_on_entry_dropped(void *data, struct bytes key)
+{
+    group_filter_add(data, key);
+}
+
 void group_context_init(
     struct group_context *g, const struct group_config *config, const struct group_env *env)
 {
@@ -32,6 +37,7 @@ void group_context_init(
         config->random_seed, env->flusher, env->flusher_data);
     log_changes_init(&g->changes, &g->state, &g->overlay, config->change_bytes_min);
     buf_init(&g->encode_buf);
+    g->state.drops = (struct state_drops){.dropped = context_on_entry_dropped, .data = g};
     g->absence = xcalloc(1, sizeof *g->absence);
     g->absence->absent = true;
 }
@@ -173,6 +179,26 @@ struct flush_settings group_flush_settings(const struct group_context *g)
 const char *group_flush_error(const struct group_context *g)
 {
     return g->flush.last_error.message[0] != '\0' ? g->flush.last_error.message : NULL;
+}
+
+bool group_filter_lacks(const struct group_context *g, struct bytes key)
+{
+    return g->siblings != NULL && key_filter_answers(&g->siblings->filter, g->config.group) &&
+           maps_find(g->state.maps, key) == NULL && !bloom_may_have(&g->siblings->filter.keys, key);
+}
+
+void group_filter_add(struct group_context *g, struct bytes key)
+{
+    if (g->siblings != NULL) {
+        key_filter_add(&g->siblings->filter, key);
+    }
+}
+
+void group_filter_uncover(struct group_context *g)
+{
+    if (g->siblings != NULL) {
+        key_filter_uncover(&g->siblings->filter, g->config.group);
+    }
 }
 
 bool group_table_is_away(const struct group_context *g, const struct map *map)

@@ -43,7 +43,7 @@ struct group_context {
     /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
      * not in `adds`. */
     uint64_t incremented_fields[MAPS_MAX];
-    struct state_entry *absence;     /* what key_lookup finds for streams and events */
+    struct state_entry *absence;     /* what key_lookup finds for a key that is absent without a load */
     uint64_t event_ms, events_in_ms; /* the time in the last event's id, and how many ids have that time */
 
     struct log_changes changes;
@@ -110,6 +110,12 @@ bool group_claimed_identity(const struct group_context *g, struct flush_identity
 struct flush_settings group_flush_settings(const struct group_context *g);
 /* The message of the flush's present error, or NULL. */
 const char *group_flush_error(const struct group_context *g);
+/* Does the key filter prove that the database has no row for @key, which has no entry in the state? */
+bool group_filter_lacks(const struct group_context *g, struct bytes key);
+/* Tell the key filter that wb.entry may have a row for @key. */
+void group_filter_add(struct group_context *g, struct bytes key);
+/* Do not use the key filter for this group until the next scan has ended. */
+void group_filter_uncover(struct group_context *g);
 /* Is a load from the table of @map expected to fail? Then a copy that needs a reload is used without one,
  * unless it may lack fields. */
 bool group_table_is_away(const struct group_context *g, const struct map *map);

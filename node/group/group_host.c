@@ -14,7 +14,13 @@ void group_host_init(
     struct group_host *host, void (*turned)(void *data, uint32_t group, uint64_t now_ms), void *data)
 {
     *host = (struct group_host){.turned = turned, .data = data, .expiry_search.groups = &host->siblings};
+    host->key_scan.groups = &host->siblings;
     list_init(&host->siblings.awake);
+}
+
+void group_host_deinit(struct group_host *host)
+{
+    key_scan_deinit(&host->key_scan);
 }
 
 void group_host_add(struct group_host *host, struct group *group)
@@ -79,7 +85,7 @@ uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall
     if (now_ms >= host->wake_ms) {
         wake_due_groups(host);
     }
-    uint64_t wake_ms = expiry_search_turn(&host->expiry_search);
+    uint64_t wake_ms = earlier(expiry_search_turn(&host->expiry_search), key_scan_turn(&host->key_scan));
     struct list due, *link;
     list_init(&due);
     list_splice_back(&due, &host->siblings.awake);

@@ -1,4 +1,5 @@
-/* The groups of one node, and what they share: the turn, and the search for expired rows. Pure.
+/* The groups of one node, and what they share: the turn, the search for expired rows, and the key filter.
+ * Pure.
  *
  * A turn visits only the groups that are awake. A group sleeps while it has no request, and its flush is off
  * (on a follower) or resting (idle, without a connection). It wakes with any call or event, and at the time
@@ -8,13 +9,15 @@
 #define WB_NODE_GROUP_HOST_H
 
 #include "node/group/database/expiry.h"
+#include "node/group/database/key_scan.h"
 #include "node/group/group.h"
 
-/* All is private but `memory`. */
+/* All is private but `memory` and `key_scan`. */
 struct group_host {
     struct group *groups[LIMIT_GROUPS];
     struct group_siblings siblings;
     struct expiry_search expiry_search;
+    struct key_scan key_scan;
     uint64_t memory; /* the sum of group_memory, as of each group's last turn */
     void (*turned)(void *data, uint32_t group, uint64_t now_ms);
     void *data;
@@ -24,6 +27,7 @@ struct group_host {
 /* @turned (may be NULL) is called after each turn of a group. */
 void group_host_init(
     struct group_host *host, void (*turned)(void *data, uint32_t group, uint64_t now_ms), void *data);
+void group_host_deinit(struct group_host *host);
 /* Add all groups, in their order, before the first turn. The host does not own them. After one group is
  * destroyed, the others must not be used, only destroyed. */
 void group_host_add(struct group_host *host, struct group *group);

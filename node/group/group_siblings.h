@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 
+#include "node/group/database/key_filter.h"
 #include "proto/base/list.h"
 #include "proto/limits.h"
 
@@ -14,6 +15,7 @@ struct group_siblings {
     bool woken;               /* a group has woken since the turn began its visits */
     uint64_t now_ms, wall_ms; /* of the last turn */
     uint64_t heartbeat_at_ms; /* when a connected group next sends the resting groups' heartbeats */
+    struct key_filter filter;
 };
 
 #endif

@@ -3,6 +3,9 @@
 /* Does @e show what the database has, or will have after the flush? */
 static bool entry_is_current(const struct group_context *g, const struct state_entry *e)
 {
+    if (e == g->absence) {
+        return true;
+    }
     if (e->maybe_changed) {
         return false; /* another program has written the row: see database/invalidation.h */
     }
@@ -81,6 +84,11 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
     }
     out->entry = state_find(&g->state, key);
     out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
+    /* A key that is being loaded stays unknown: else a request could overtake one that waits for the load. */
+    if (out->entry == NULL && out->pending == NULL && group_filter_lacks(g, key) &&
+        loads_find(&g->loads, key) == NULL) {
+        out->entry = g->absence;
+    }
     if (!lookup_knows_value(g, out, view)) {
         out->state = KEY_NOT_LOADED;
         out->now = (struct transaction_value){.version_known = true};

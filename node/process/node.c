@@ -287,6 +287,9 @@ static void node_part_closed(struct node *n)
         group_destroy(n->groups[i].group);
         maps_unref(n->groups[i].logged.maps);
     }
+    if (n->groups != NULL) {
+        group_host_deinit(&n->host);
+    }
     if (n->redis.port != NULL) {
         redis_port_destroy(n->redis.port);
     }

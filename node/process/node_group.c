@@ -105,6 +105,13 @@ static void node_group_list(
     pg_loader_ops.list(g->node->loader, loader_token(g, token), id, range);
 }
 
+static void node_group_list_keys(
+    void *data, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max)
+{
+    const struct node_group *g = data;
+    pg_loader_ops.list_keys(g->node->loader, loader_token(g, token), id, first, rows_max);
+}
+
 static void node_group_load_table(void *data, uint64_t token, const struct flush_identity *id,
     const struct map *map, const struct bytes *keys, uint32_t n)
 {
@@ -129,6 +136,7 @@ static void node_group_list_table(void *data, uint64_t token, const struct flush
 static const struct loader_ops node_group_loader_ops = {.load = node_group_load,
     .find_expired = node_group_find_expired,
     .list = node_group_list,
+    .list_keys = node_group_list_keys,
     .load_table = node_group_load_table,
     .find_expired_in_table = node_group_find_expired_in_table,
     .list_table = node_group_list_table};
@@ -356,12 +364,24 @@ int node_rescue(const struct config *config, char *const *folders, unsigned n_fo
         .connections = config->flush.connections});
 }
 
+/* A filter that is larger than its keys need makes fewer mistakes. While a filter is built, there are two. */
+static void configure_key_filter(const struct config *config, struct group_config *group)
+{
+    enum { SMALLEST_BYTES = 2000000, SMALLEST_DIVISOR = 64, LARGEST_DIVISOR = 8 };
+    uint64_t smallest = config->limits.memory_max / SMALLEST_DIVISOR;
+    uint64_t largest = config->limits.memory_max / LARGEST_DIVISOR;
+    group->sole_writer = config->sole_writer;
+    group->key_filter_bytes_min = smallest < SMALLEST_BYTES ? smallest : SMALLEST_BYTES;
+    group->key_filter_bytes_max = largest < BLOOM_BYTES_MAX ? largest : BLOOM_BYTES_MAX;
+}
+
 static void node_create_group(struct node *n, uint32_t i, bool adopt)
 {
     struct node_group *g = &n->groups[i];
     g->node = n;
     g->index = i;
     struct group_config group = node_group_config(n->config, i, adopt);
+    configure_key_filter(n->config, &group);
     struct pg_flusher_config flusher = node_flusher_config(n->config, i, &n->slots, n->logger);
     struct group_env env = {
         .data = g,

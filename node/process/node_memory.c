@@ -21,7 +21,7 @@ enum { SPARE_DIVISOR = 1024, SPARE_BYTES_MAX = 64 * 1024 };
 
 uint64_t node_memory(const struct node *n)
 {
-    return n->host.memory;
+    return n->host.memory + key_filter_bytes(&n->host.siblings.filter);
 }
 
 static uint64_t eviction_weight(const struct node_group *g)

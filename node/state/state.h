@@ -91,6 +91,12 @@ struct state_control {
 /* Tables are numbered by map.index. The table wb.entry, which has all unmapped keys, comes last. */
 enum { STATE_TABLE_ENTRY = MAPS_MAX, STATE_TABLES };
 
+/* Whom the state tells that it no longer has the entry of an unmapped key, whose row may exist. */
+struct state_drops {
+    void (*dropped)(void *data, struct bytes key); /* may be NULL; must not use the state */
+    void *data;
+};
+
 struct state {
     uint64_t applied_index; /* of the last command applied */
     uint64_t stamp_ms;      /* the log timestamp of that command; never decreases */
@@ -161,6 +167,7 @@ struct state {
     /* local: the entries that expire, as a binary heap with the earliest first */
     struct state_entry **expiring;
     uint32_t expiring_n, expiring_cap;
+    struct state_drops drops; /* local */
     struct evict *evict;
     uint64_t clean_bytes; /* part of `bytes`: what state_evict could free by evicting clean entries */
     /* the table */

@@ -254,7 +254,7 @@ static void entry_release(struct state_entry *e, struct value *value)
     value_unref(value);
 }
 
-void state_drop(struct state *s, struct state_entry *e)
+static void entry_drop(struct state *s, struct state_entry *e)
 {
     CHECK(state_entry_evictable(e));
     struct value *value = state_entry_value(e);
@@ -283,6 +283,14 @@ void state_drop(struct state *s, struct state_entry *e)
     entry_release(e, value);
 }
 
+void state_drop(struct state *s, struct state_entry *e)
+{
+    if (!e->absent && !e->mapped && s->drops.dropped != NULL) {
+        s->drops.dropped(s->drops.data, state_entry_key(e));
+    }
+    entry_drop(s, e);
+}
+
 static void entry_destroy(void *pins, struct state_entry *e)
 {
     if (e->pinned) {
@@ -309,7 +317,7 @@ void state_release_if_clean(struct state *s, struct state_entry *e)
     if (state_entry_clean(e)) {
         state_clean_enter(s, e);
     } else if (state_entry_evictable(e)) {
-        state_drop(s, e); /* the tombstone is flushed, and no longer needed */
+        entry_drop(s, e); /* the tombstone is flushed, and no longer needed */
     }
 }
 

@@ -532,6 +532,7 @@ struct wbcache_group_details {
     /* For how long flushed rows are to be retained, and how much of that time fits into the retention's bytes
      * at the present rate of writes. Older nodes report both as 0. */
     uint64_t retention_ms, retention_covers_ms;
+    uint64_t key_filter; /* 1: the node knows new keys of the group without asking PostgreSQL */
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the

@@ -16,6 +16,7 @@ x-node: &node
     WBNODE_NODES: wbcache-0,wbcache-1,wbcache-2
     WBNODE_NODE_ID: ordinal
     WBNODE_GROUPS: "1"
+    WBNODE_SOLE_WRITER: "true"
     WBNODE_REDIS_PLAIN_LISTEN: 0.0.0.0:6379
     WBNODE_HTTP_LISTEN: 0.0.0.0:7301
     WBNODE_DATABASE: host=postgres dbname=wbcache user=wbcache

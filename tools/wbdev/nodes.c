@@ -41,7 +41,7 @@ static bool write_node_config(const char *path, unsigned id, const struct settin
         "# Written by wbdev at each start.\n"
         "cluster = \"wbdev\"\nnode_id = %u\ndata_dir = \"${WBDEV_FOLDER}/node-%u\"\n"
         "database = \"${WBDEV_DATABASE}\"\nschema = \"%s\"\n"
-        "groups = 1\nallow_flushdb = true\nwatch = true\n"
+        "groups = 1\nallow_flushdb = true\nwatch = true\nsole_writer = true\n"
         "limits { disk_free_min_bytes = \"16MiB\" }\n",
         id, id, settings->schema);
     static const char section[] =

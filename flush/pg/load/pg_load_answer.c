@@ -30,6 +30,11 @@ enum { LIST_EXPIRES = LOAD_KEY + 1, LIST_IS_HASH };
 static const Oid list_types[] = {
     PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_BYTEA, PG_OID_TIMESTAMPTZ, PG_OID_BOOL};
 
+/* The columns of SCHEMA_LIST_KEYS, after the first three of SCHEMA_LOAD. */
+enum { KEYS_LAST_BATCHES = LOAD_MAPS + 1, KEYS_KEYS };
+static const Oid keys_types[] = {
+    PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_INT8_ARRAY, PG_OID_BYTEA_ARRAY};
+
 /* The columns of SCHEMA_FIND_EXPIRED. */
 enum { EXPIRED_IN_RECOVERY, EXPIRED_KEY };
 static const Oid expired_types[] = {PG_OID_BOOL, PG_OID_BYTEA};
@@ -108,36 +113,40 @@ static bool read_be32(struct bytes *from, uint32_t *out)
     return true;
 }
 
-/* Read a binary array of *@n names, each with its value (text[n][2], see array_send in PostgreSQL).
- * Returns the 2 * *@n texts, malloc'd for the caller and borrowing from @array, or NULL if this is not
- * such an array. */
-static struct bytes *read_text_array(struct bytes array, uint32_t *n)
+/* Read a binary array of @type without NULLs (see array_send in PostgreSQL). It has *@n elements if @width is
+ * 1, else *@n rows of @width. Returns all elements, malloc'd for the caller and borrowing from @array, or
+ * NULL if this is not such an array. */
+static struct bytes *read_array(struct bytes array, Oid type, uint32_t width, uint32_t *n)
 {
-    uint32_t dimensions, nulls, type, per_name, lower[2];
-    if (!read_be32(&array, &dimensions) || !read_be32(&array, &nulls) || !read_be32(&array, &type) ||
-        type != PG_OID_TEXT) {
+    uint32_t dimensions, nulls, its_type, its_width = 1, lower;
+    if (!read_be32(&array, &dimensions) || !read_be32(&array, &nulls) || !read_be32(&array, &its_type) ||
+        its_type != type) {
         return NULL;
     }
     *n = 0;
     if (dimensions == 0) {
         return xcalloc(1, sizeof(struct bytes));
     }
-    if (dimensions != 2 || !read_be32(&array, n) || !read_be32(&array, &lower[0]) ||
-        !read_be32(&array, &per_name) || !read_be32(&array, &lower[1]) || per_name != 2 ||
-        *n > array.len / 8) {
+    if (dimensions != (width == 1 ? 1 : 2) || !read_be32(&array, n) || !read_be32(&array, &lower)) {
         return NULL;
     }
-    struct bytes *texts = xcalloc(2 * (size_t)*n + 1, sizeof *texts);
-    for (size_t i = 0; i < 2 * (size_t)*n; i++) {
+    if (dimensions == 2 && (!read_be32(&array, &its_width) || !read_be32(&array, &lower))) {
+        return NULL;
+    }
+    if (its_width != width || *n > array.len / 4 / width) {
+        return NULL;
+    }
+    struct bytes *elements = xcalloc((size_t)width * *n + 1, sizeof *elements);
+    for (size_t i = 0; i < (size_t)width * *n; i++) {
         uint32_t len;
         if (!read_be32(&array, &len) || len > array.len) { /* NULL has the length UINT32_MAX */
-            free(texts);
+            free(elements);
             return NULL;
         }
-        texts[i] = bytes_of(array.data, len);
+        elements[i] = bytes_of(array.data, len);
         array = bytes_of(array.data + len, array.len - len);
     }
-    return texts;
+    return elements;
 }
 
 /* Read the fields of a hash, which were limited to @bytes_max: the server sends an empty array in place of
@@ -154,7 +163,7 @@ static bool read_hash_row(
     if (!pg_result_bytes(result, i, LOAD_FIELDS, &array)) {
         return false;
     }
-    struct bytes *texts = read_text_array(array, &n);
+    struct bytes *texts = read_array(array, PG_OID_TEXT, 2, &n);
     if (texts == NULL) {
         return false;
     }
@@ -282,6 +291,40 @@ bool pg_list_answer_read(struct pg_load_answer *a, const PGresult *result)
     return true;
 }
 
+static struct bytes *read_array_column(const PGresult *result, int column, Oid type, uint32_t *n)
+{
+    struct bytes array;
+    return pg_result_bytes(result, 0, column, &array) ? read_array(array, type, 1, n) : NULL;
+}
+
+bool pg_keys_answer_read(struct pg_load_answer *a, const PGresult *result, uint32_t group_count)
+{
+    *a = (struct pg_load_answer){0};
+    if (!has_types(result, keys_types, sizeof keys_types / sizeof keys_types[0]) ||
+        !pg_load_answer_read_fence(result, &a->result)) {
+        return false;
+    }
+    uint32_t n_batches = 0, n_keys = 0;
+    struct bytes *batches = read_array_column(result, KEYS_LAST_BATCHES, PG_OID_INT8, &n_batches);
+    struct bytes *keys = read_array_column(result, KEYS_KEYS, PG_OID_BYTEA, &n_keys);
+    bool good = batches != NULL && keys != NULL;
+    a->result.last_batches = a->last_batches = xcalloc(group_count, sizeof *a->last_batches);
+    a->result.fence_found = a->result.fence_found && n_batches == group_count;
+    for (uint32_t i = 0; good && a->result.fence_found && i < group_count; i++) {
+        good = batches[i].len == sizeof(uint64_t);
+        a->last_batches[i] = good ? load_be64(batches[i].data) : 0;
+    }
+    if (good) {
+        a->result.rows = a->rows = xcalloc((size_t)n_keys + 1, sizeof *a->rows);
+        for (; a->result.n < n_keys; a->result.n++) {
+            a->rows[a->result.n].key = keys[a->result.n];
+        }
+    }
+    free(batches);
+    free(keys);
+    return good;
+}
+
 void pg_load_answer_deinit(struct pg_load_answer *a)
 {
     for (uint32_t i = 0; i < a->n_built; i++) {
@@ -292,6 +335,7 @@ void pg_load_answer_deinit(struct pg_load_answer *a)
     free(a->null_rows);
     free(a->later);
     free(a->bad);
+    free(a->last_batches);
 }
 
 void pg_load_answer_add_later(struct pg_load_answer *a, struct bytes key)

@@ -19,6 +19,7 @@ struct pg_load_answer {
     struct load_row *rows, *null_rows;
     struct bytes *later;
     struct bytes *bad;
+    uint64_t *last_batches;
     struct buf *built; /* storage for values and keys that had to be assembled from the PGresult */
     uint32_t n_built;
 };
@@ -31,6 +32,8 @@ bool pg_load_answer_read(struct pg_load_answer *a, const PGresult *result, uint3
     uint32_t value_bytes_max, uint32_t fields_bytes_max, uint32_t later_more);
 /* Like pg_load_answer_read, for the answer to SCHEMA_LIST. */
 bool pg_list_answer_read(struct pg_load_answer *a, const PGresult *result);
+/* ... and for the answer to SCHEMA_LIST_KEYS, in a cluster of @group_count groups. */
+bool pg_keys_answer_read(struct pg_load_answer *a, const PGresult *result, uint32_t group_count);
 void pg_load_answer_deinit(struct pg_load_answer *a);
 /* Allocate the arrays for @n rows. */
 void pg_load_answer_reserve(struct pg_load_answer *a, size_t n, uint32_t later_more);

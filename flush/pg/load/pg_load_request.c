@@ -9,6 +9,7 @@
 
 #define STATEMENT_LOAD    "wb_load"
 #define STATEMENT_LIST    "wb_list"
+#define STATEMENT_KEYS    "wb_list_keys"
 #define STATEMENT_LIMIT   "wb_find_limit"
 #define STATEMENT_EXPIRED "wb_find_expired"
 #define STATEMENT_TABLE   "wb_begin_table_read"
@@ -105,9 +106,11 @@ void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)
     static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4};
     static const Oid list[] = {
         PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
+    static const Oid keys[] = {PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
     static const Oid limit[] = {PG_OID_TEXT}, table[] = {PG_OID_INT4};
     pg_connection_prepare(c, STATEMENT_LOAD, sql[SCHEMA_LOAD], load, 6);
     pg_connection_prepare(c, STATEMENT_LIST, sql[SCHEMA_LIST], list, 7);
+    pg_connection_prepare(c, STATEMENT_KEYS, sql[SCHEMA_LIST_KEYS], keys, 6);
     pg_connection_prepare(c, STATEMENT_LIMIT, sql[SCHEMA_LIMIT_TIME], limit, 1);
     pg_connection_prepare(c, STATEMENT_EXPIRED, sql[SCHEMA_FIND_EXPIRED], expired, 5);
     pg_connection_prepare(c, STATEMENT_TABLE, sql[SCHEMA_BEGIN_TABLE_READ], table, 1);
@@ -157,10 +160,12 @@ static void load_request_send_list(const struct pg_load_request *r, struct pg_co
     struct pg_params ps = {.n = 0};
     pg_load_request_add_identity(r, &ps);
     pg_params_bytes(&ps, PG_OID_BYTEA, bytes_of(r->keys.data, r->first_len));
-    pg_params_bytes(&ps, PG_OID_BYTEA, bytes_of(r->keys.data + r->first_len, r->keys.len - r->first_len));
+    if (r->kind == PG_LOAD_LIST) {
+        pg_params_bytes(&ps, PG_OID_BYTEA, bytes_of(r->keys.data + r->first_len, r->keys.len - r->first_len));
+    }
     pg_params_int4(&ps, LIMIT_KEY_BYTES);
     pg_params_int8(&ps, r->keys_max);
-    pg_connection_execute(c, STATEMENT_LIST, &ps);
+    pg_connection_execute(c, r->kind == PG_LOAD_LIST ? STATEMENT_LIST : STATEMENT_KEYS, &ps);
     pg_connection_sync(c);
 }
 
@@ -184,7 +189,7 @@ void pg_load_request_send(
 {
     if (r->kind == PG_LOAD_KEYS) {
         load_request_send_keys(r, c, keys_max);
-    } else if (r->kind == PG_LOAD_LIST) {
+    } else if (r->kind != PG_LOAD_EXPIRED) {
         load_request_send_list(r, c);
     } else {
         load_request_send_expired(r, c, limit);

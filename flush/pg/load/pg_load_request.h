@@ -13,7 +13,7 @@
  * encoding, so an answer can be somewhat longer.) */
 enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
-enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_EXPIRED };
+enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_LIST_KEYS, PG_LOAD_EXPIRED };
 
 struct pg_load_request {
     struct list link;         /* in one of the loader's lists */
@@ -29,7 +29,7 @@ struct pg_load_request {
     uint32_t value_bytes_max;  /* each key's share of PG_LOAD_ANSWER_BYTES */
     uint32_t fields_bytes_max; /* that share, for a hash */
     /* PG_LOAD_LIST, which also uses `id` and `keys_max`. `keys` holds the range's first key, of `first_len`
-     * bytes, followed by its last key. */
+     * bytes, followed by its last key. PG_LOAD_LIST_KEYS has no last key. */
     size_t first_len;
     /* PG_LOAD_EXPIRED. A search has two results; the first only confirms that the time limit is set. */
     uint64_t before_ms;
@@ -54,7 +54,7 @@ struct pg_load_request *pg_load_request_expired(uint64_t token, uint64_t before_
 struct pg_load_request *pg_load_request_for_table(struct pg_load_request *r, const struct map *map);
 void pg_load_request_free(struct pg_load_request *r);
 
-/* Queue the preparation of the statements that requests execute: five results. @sql is indexed by enum
+/* Queue the preparation of the statements that requests execute: one result each. @sql is indexed by enum
  * schema_sql. */
 void pg_load_request_prepare(struct pg_connection *c, const char *const *sql);
 /* Send a request for table entry. A load asks for at most @keys_max (not 0) of its keys; it may be sent

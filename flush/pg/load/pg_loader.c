@@ -228,10 +228,12 @@ bool loader_adapt_load_size(
 static void loader_on_load_answer(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
 {
     struct pg_load_answer answer;
-    bool list = r->kind == PG_LOAD_LIST;
+    bool list = r->kind != PG_LOAD_KEYS;
     bool good;
-    if (list) {
+    if (r->kind == PG_LOAD_LIST) {
         good = pg_list_answer_read(&answer, result);
+    } else if (r->kind == PG_LOAD_LIST_KEYS) {
+        good = pg_keys_answer_read(&answer, result, r->id.group_count);
     } else {
         good = pg_load_answer_read(
             &answer, result, r->asked, r->value_bytes_max, r->fields_bytes_max, r->n - r->asked);
@@ -416,6 +418,15 @@ static void loader_list(
     loader_add_request(loader, pg_load_request_list(token, id, range));
 }
 
+static void loader_list_keys(
+    void *loader, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max)
+{
+    struct pg_load_request *r =
+        pg_load_request_list(token, id, &(struct load_range){.first = first, .rows_max = rows_max});
+    r->kind = PG_LOAD_LIST_KEYS;
+    loader_add_request(loader, r);
+}
+
 static void loader_load_table(void *loader, uint64_t token, const struct flush_identity *id,
     const struct map *map, const struct bytes *keys, uint32_t n)
 {
@@ -449,6 +460,7 @@ static void loader_list_table(void *loader, uint64_t token, const struct flush_i
 const struct loader_ops pg_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
     .list = loader_list,
+    .list_keys = loader_list_keys,
     .load_table = loader_load_table,
     .find_expired_in_table = loader_find_expired_in_table,
     .list_table = loader_list_table};

@@ -76,6 +76,8 @@ static void on_loaded(void *data, uint64_t token, const struct load_result *resu
     a->result.rows = NULL;
     a->result.later = NULL;
     a->result.bad = NULL;
+    a->result.last_batches = NULL;
+    a->third_last_batch = result->last_batches != NULL ? result->last_batches[2] : 0;
     for (uint32_t i = 0; i < result->n; i++) {
         record_row(w, a, &result->rows[i]);
     }

@@ -12,6 +12,7 @@ struct loader_answer {
     bool failed;
     struct flush_error error;
     struct load_result result; /* without its arrays */
+    uint64_t third_last_batch; /* of a page of keys: that of group 2 */
     uint64_t version_sum;
     uint64_t value_bytes;   /* of all rows */
     uint64_t expires_at_ms; /* of the last row */

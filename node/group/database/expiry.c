@@ -166,6 +166,9 @@ void expiry_search_on_found(struct expiry_search *s, const struct bytes *keys, u
     for (uint32_t i = 0; i < n; i++) {
         struct group_context *g = s->groups->all[slot_group(slot_of(keys[i]), s->groups->n)];
         const struct map *map = maps_find(g->state.maps, keys[i]);
+        if (group_filter_lacks(g, keys[i]) && state_find(&g->state, keys[i]) == NULL) {
+            group_filter_add(g, keys[i]); /* else a row that was inserted unseen would be found for ever */
+        }
         struct key_lookup k;
         key_lookup(g, keys[i], VIEW_NEWEST, g->state.stamp_ms, &k);
         if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||

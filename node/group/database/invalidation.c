@@ -19,6 +19,11 @@ struct deferred_key {
     uint8_t data[];
 };
 
+static bool entry_table_is_watched(const struct group_context *g)
+{
+    return g->siblings != NULL && g->siblings->filter.watched;
+}
+
 static struct deferred_key *deferred_pop(struct invalidation *inv)
 {
     struct deferred_key *k = inv->first;
@@ -94,6 +99,9 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
 static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry *e)
 {
     struct group_context *g = inv->context;
+    if (g->config.sole_writer && !entry_table_is_watched(g) && !e->mapped && !e->absent) {
+        return; /* the sweep is for mapped tables */
+    }
     if (state_entry_batch(e) != NULL && state_entry_batch(e)->retry) {
         deferred_push(inv, e);
     } else {
@@ -117,6 +125,9 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
     struct group_context *g = inv->context;
     group_wake(g);
     loads_invalidate_key(&g->loads, key);
+    if (entry_table_is_watched(g)) {
+        group_filter_add(g, key);
+    }
     invalidate_key(inv, key);
 }
 

@@ -44,9 +44,12 @@ static void load_batch_finish(struct read_through *t, struct load_batch *batch)
     loads_batch_free(batch);
 }
 
-/* The reload of @key has failed. Can the leader answer its requests from the copy that it has? */
+/* The load of @key has failed. Can its requests be answered by the key filter, or from the leader's copy? */
 static bool copy_stands_in(struct group_context *g, struct bytes key)
 {
+    if (group_filter_lacks(g, key) && state_find(&g->state, key) == NULL) {
+        return true;
+    }
     if (!g->leader_ready) {
         return false;
     }

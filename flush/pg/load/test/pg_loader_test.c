@@ -31,6 +31,38 @@ static int fill(void **state)
     return 0;
 }
 
+static void append_key(void *keys, const struct load_row *row)
+{
+    buf_printf(keys, "(%.*s)", (int)row->key.len, (const char *)row->key.data);
+}
+
+static struct loader_answer *expect_keys(
+    struct loader_probe *w, const char *first, uint32_t rows_max, const char *expected)
+{
+    struct buf keys = {0};
+    w->on_row = append_key;
+    w->on_row_data = &keys;
+    pg_loader_ops.list_keys(w->loader, w->events, &w->id, bytes_from_text(first), rows_max);
+    loader_probe_run(w, w->events + 1);
+    assert_true(bytes_equal(buf_bytes(&keys), bytes_from_text(expected)));
+    assert_false(w->answers[w->events - 1].failed);
+    buf_deinit(&keys);
+    return &w->answers[w->events - 1];
+}
+
+TEST_WITH(a_page_of_keys_has_the_fence_rows_of_all_groups, fill, NULL)
+{
+    struct loader_probe w;
+    open_loader(&w);
+    execute("INSERT INTO wb.entry VALUES ('', '', 1), (repeat('c', 1025)::bytea, '', 1)");
+    assert_int_equal(expect_keys(&w, "", 3, "()(a)(b)")->third_last_batch, 44);
+    expect_keys(&w, "b", 3, "(b)(e)");
+    assert_true(expect_keys(&w, "", 0, "")->result.fence_found);
+    execute("DELETE FROM wb.flush_state WHERE group_id = 1");
+    assert_false(expect_keys(&w, "f", 3, "")->result.fence_found);
+    loader_probe_close(&w);
+}
+
 TEST_WITH(an_answer_contains_hits_misses_and_the_fence_row, fill, NULL)
 {
     struct loader_probe w;

@@ -1,0 +1,324 @@
+#include "node/group/database/key_scan.h"
+
+#include "node/group/database/database_reads.h"
+#include "proto/base/check.h"
+
+enum {
+    PAGE_ROWS = 1000,
+    /* Loads queue behind a page. So after a page the scan rests for twice the page's time, and a little. */
+    PAGE_REST_FACTOR = 2,
+    PAGE_REST_MS = 1,
+    RETRY_MS = 250,
+    SCAN_REST_MIN_MS = 100,
+    /* Bits for each key: of a new filter, and the range in which a filter is kept. */
+    BITS_NEW = 15,
+    BITS_MIN = 11,
+    BITS_MAX = 16,
+};
+
+static const struct group_config *scan_config(const struct key_scan *s)
+{
+    return &s->groups->all[0]->config;
+}
+
+static uint32_t scan_page_rows(const struct key_scan *s)
+{
+    return scan_config(s)->key_page_rows != 0 ? scan_config(s)->key_page_rows : PAGE_ROWS;
+}
+
+static bool scan_is_running(const struct key_scan *s)
+{
+    return s->groups->filter.next_keys.bits != NULL;
+}
+
+static uint32_t count_groups(const struct key_scan *s, const bool *flags)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        n += flags[i];
+    }
+    return n;
+}
+
+void key_scan_deinit(struct key_scan *s)
+{
+    bloom_deinit(&s->groups->filter.keys);
+    bloom_deinit(&s->groups->filter.next_keys);
+    buf_deinit(&s->first);
+    buf_deinit(&s->page.next_first);
+}
+
+/* ---- The size of the filter ---- */
+
+static uint64_t bytes_for_keys(const struct key_scan *s, uint64_t keys, unsigned bits)
+{
+    const struct group_config *c = scan_config(s);
+    uint64_t bytes = keys * bits / 8;
+    bytes = bytes < c->key_filter_bytes_min ? c->key_filter_bytes_min : bytes;
+    return bytes > c->key_filter_bytes_max ? c->key_filter_bytes_max : bytes;
+}
+
+/* How many keys the filter holds. A filter that is far too full has not counted all keys of its scan. */
+static uint64_t filter_keys(const struct key_scan *s)
+{
+    uint64_t counted = s->groups->filter.keys.keys;
+    return counted > s->rows_of_last ? counted : s->rows_of_last;
+}
+
+static bool filter_is_too_large(const struct key_scan *s)
+{
+    return s->groups->filter.keys.bytes > bytes_for_keys(s, s->rows_of_last, BITS_MAX);
+}
+
+/* A filter of the largest size is built again only to get rid of the keys of deleted rows. */
+static bool filter_is_too_full(const struct key_scan *s)
+{
+    uint64_t bytes = s->groups->filter.keys.bytes, keys = filter_keys(s);
+    if (keys * BITS_MIN <= bytes * 8) {
+        return false;
+    }
+    return bytes < scan_config(s)->key_filter_bytes_max || keys * BITS_MIN > s->rows_of_last * BITS_NEW;
+}
+
+/* ---- Beginning and ending ---- */
+
+static bool scan_is_needed(const struct key_scan *s)
+{
+    const struct key_filter *f = &s->groups->filter;
+    if (count_groups(s, f->covers) == s->groups->n && !filter_is_too_full(s) && !filter_is_too_large(s)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        if (!s->groups->all[i]->state.claimed) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void scan_begin(struct key_scan *s)
+{
+    struct key_filter *f = &s->groups->filter;
+    uint64_t keys = filter_is_too_large(s) ? s->rows_of_last : filter_keys(s);
+    bloom_init(&f->next_keys, bytes_for_keys(s, keys, BITS_NEW), scan_config(s)->hash_seed + s->scans);
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        f->next_covers[i] = true;
+    }
+    s->began_ms = s->groups->now_ms;
+    s->rows = 0;
+    buf_clear(&s->first);
+}
+
+/* Rest as long as the scan has taken, so that frequent causes do not keep the database busy. */
+static void scan_end(struct key_scan *s)
+{
+    uint64_t took_ms = s->groups->now_ms - s->began_ms;
+    bloom_deinit(&s->groups->filter.next_keys);
+    s->page.answered = false;
+    s->next_at_ms = s->groups->now_ms + (took_ms > SCAN_REST_MIN_MS ? took_ms : SCAN_REST_MIN_MS);
+}
+
+static void scan_complete(struct key_scan *s)
+{
+    struct key_filter *f = &s->groups->filter;
+    struct bloom old = f->keys;
+    bool first = s->scans == 0;
+    f->keys = f->next_keys;
+    f->next_keys = old;
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        f->covers[i] = f->next_covers[i];
+    }
+    s->rows_of_last = s->rows;
+    s->scans++;
+    scan_end(s);
+    if (first) {
+        s->next_at_ms = s->groups->now_ms; /* only now is the size of the table known */
+    }
+}
+
+/* ---- Pages ---- */
+
+static void scan_ask(struct key_scan *s, enum key_scan_question question)
+{
+    struct group_context *g = s->groups->all[0];
+    struct flush_identity id;
+    CHECK(group_claimed_identity(g, &id));
+    s->question = question;
+    s->asked_ms = s->groups->now_ms;
+    uint32_t rows_max = question == KEY_SCAN_ASKS_PAGE ? scan_page_rows(s) : 0;
+    g->env.loader->list_keys(g->env.loader_data, KEY_SCAN_TOKEN, &id, buf_bytes(&s->first), rows_max);
+}
+
+static void page_ask(struct key_scan *s)
+{
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        s->page.batch_min[i] = s->groups->all[i]->state.last_batch;
+    }
+    scan_ask(s, KEY_SCAN_ASKS_PAGE);
+}
+
+/* The keys are added at once: those of a page that turns out to be unusable do no harm. */
+static void page_take(struct key_scan *s, const struct load_result *result)
+{
+    struct key_page *p = &s->page;
+    for (uint32_t i = 0; i < result->n; i++) {
+        bloom_add(&s->groups->filter.next_keys, result->rows[i].key);
+    }
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        p->last_batches[i] = result->last_batches[i];
+    }
+    p->maps_generation = result->maps_generation;
+    p->n = result->n;
+    p->answered = true;
+    buf_clear(&p->next_first);
+    if (result->n > 0) {
+        struct bytes last = result->rows[result->n - 1].key;
+        buf_append(&p->next_first, last.data, last.len);
+        buf_append_u8(&p->next_first, 0);
+        CHECK(!p->next_first.failed);
+    }
+    s->next_at_ms = s->groups->now_ms + PAGE_REST_MS + PAGE_REST_FACTOR * (s->groups->now_ms - s->asked_ms);
+}
+
+enum page_verdict { PAGE_FITS, PAGE_IS_AHEAD, PAGE_UNUSABLE };
+
+static enum page_verdict page_check(const struct key_scan *s)
+{
+    const struct key_page *p = &s->page;
+    enum page_verdict verdict = PAGE_FITS;
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        const struct state *state = &s->groups->all[i]->state;
+        uint64_t batch = p->last_batches[i];
+        if (!s->groups->filter.next_covers[i]) {
+            continue;
+        }
+        if (batch < p->batch_min[i] || p->maps_generation != maps_generation(state->maps)) {
+            return PAGE_UNUSABLE;
+        }
+        if (batch > state->applied_index) {
+            verdict = PAGE_IS_AHEAD;
+        } else if (batch > state->last_batch && state_batch_find(state, batch) == NULL) {
+            return PAGE_UNUSABLE; /* a database that was abandoned in a rewind */
+        }
+    }
+    return verdict;
+}
+
+/* Move on behind the answered page, or ask for it again later. A page that is ahead stays: each applied entry
+ * causes a turn. */
+static void page_settle(struct key_scan *s)
+{
+    enum page_verdict verdict = page_check(s);
+    s->page.answered = verdict == PAGE_IS_AHEAD;
+    if (verdict == PAGE_UNUSABLE) {
+        s->next_at_ms = s->groups->now_ms + RETRY_MS;
+    } else if (verdict == PAGE_FITS) {
+        struct buf first = s->first;
+        s->first = s->page.next_first;
+        s->page.next_first = first;
+        s->rows += s->page.n;
+        if (s->page.n < scan_page_rows(s)) {
+            scan_complete(s);
+        }
+    }
+}
+
+/* ---- The mappings ---- */
+
+/* Without an answer the filter serves again: new keys must work while the database is away. */
+static void maps_compare(struct key_scan *s, const struct load_result *result)
+{
+    struct key_filter *f = &s->groups->filter;
+    if (result == NULL) {
+        s->maps_unchecked = true;
+        s->maps_check_at_ms = s->groups->now_ms + RETRY_MS;
+        f->suspended = false;
+        return;
+    }
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        if (result->maps_generation != maps_generation(s->groups->all[i]->state.maps)) {
+            key_filter_uncover(f, i);
+        }
+    }
+    f->suspended = s->maps_unchecked; /* a further notification has come since the question */
+}
+
+/* ---- Events ---- */
+
+void key_scan_on_answer(struct key_scan *s, const struct load_result *result)
+{
+    enum key_scan_question question = s->question;
+    s->question = KEY_SCAN_ASKS_NOTHING;
+    if (result != NULL && (result->in_recovery || !result->fence_found)) {
+        result = NULL;
+    }
+    if (question == KEY_SCAN_ASKS_MAPS) {
+        maps_compare(s, result);
+    } else if (result != NULL) {
+        page_take(s, result);
+    } else {
+        s->next_at_ms = s->groups->now_ms + RETRY_MS;
+        s->groups->filter.suspended = false;
+    }
+}
+
+static void uncover_all_groups(struct key_scan *s)
+{
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        key_filter_uncover(&s->groups->filter, i);
+    }
+}
+
+void key_scan_set_watched(struct key_scan *s, bool watched)
+{
+    s->groups->filter.watched = watched;
+    if (!watched && !scan_config(s)->sole_writer) {
+        uncover_all_groups(s);
+    }
+}
+
+void key_scan_on_all_changed(struct key_scan *s)
+{
+    struct key_filter *f = &s->groups->filter;
+    if (f->watched) {
+        uncover_all_groups(s);
+    } else if (f->keys.bits != NULL || scan_is_running(s)) {
+        s->maps_unchecked = f->suspended = true;
+        s->maps_check_at_ms = 0;
+    }
+}
+
+uint64_t key_scan_turn(struct key_scan *s)
+{
+    struct key_filter *f = &s->groups->filter;
+    uint64_t now_ms = s->groups->now_ms;
+    if (scan_config(s)->key_filter_bytes_max == 0 || s->question != KEY_SCAN_ASKS_NOTHING) {
+        return UINT64_MAX;
+    }
+    if (s->maps_unchecked) {
+        if (now_ms < s->maps_check_at_ms) {
+            return s->maps_check_at_ms;
+        }
+        s->maps_unchecked = false;
+        scan_ask(s, KEY_SCAN_ASKS_MAPS);
+        return UINT64_MAX;
+    }
+    if (scan_is_running(s) && count_groups(s, f->next_covers) == 0) {
+        scan_end(s);
+    }
+    if (s->page.answered) {
+        page_settle(s);
+    }
+    bool allowed = f->watched || scan_config(s)->sole_writer;
+    if (s->page.answered || !allowed || (!scan_is_running(s) && !scan_is_needed(s))) {
+        return UINT64_MAX;
+    }
+    if (now_ms < s->next_at_ms) {
+        return s->next_at_ms;
+    }
+    if (!scan_is_running(s)) {
+        scan_begin(s);
+    }
+    page_ask(s);
+    return UINT64_MAX;
+}

@@ -1,0 +1,53 @@
+/* Builds the node's key filter (key_filter.h) by reading all keys of wb.entry, a page at a time, with pauses.
+ * A scan begins when the filter does not cover a group, or has the wrong size; the old filter serves
+ * meanwhile. Pure.
+ *
+ * A page counts only if it comes from the database that each group's state describes. A follower may be
+ * behind that database, so the scan waits until the follower has applied the batch that the page names. */
+#ifndef WB_NODE_KEY_SCAN_H
+#define WB_NODE_KEY_SCAN_H
+
+#include "flush/loader.h"
+#include "node/group/group_siblings.h"
+#include "proto/base/buf.h"
+
+enum key_scan_question { KEY_SCAN_ASKS_NOTHING, KEY_SCAN_ASKS_PAGE, KEY_SCAN_ASKS_MAPS };
+
+/* The page that was asked for last. */
+struct key_page {
+    bool answered;                       /* and not yet checked */
+    uint64_t batch_min[LIMIT_GROUPS];    /* state.last_batch when the page was asked for */
+    uint64_t last_batches[LIMIT_GROUPS]; /* of the database */
+    uint64_t maps_generation;
+    uint32_t n;
+    struct buf next_first; /* where the following page begins */
+};
+
+struct key_scan {
+    struct group_siblings *groups;
+    enum key_scan_question question;
+    uint64_t asked_ms;
+    uint64_t next_at_ms; /* of the next page or scan */
+
+    uint64_t began_ms;
+    struct buf first; /* the lowest key of the next page */
+    uint64_t rows;    /* in the pages so far */
+    struct key_page page;
+    uint64_t rows_of_last, scans; /* of completed scans */
+
+    bool maps_unchecked; /* the mappings must be compared with the database's */
+    uint64_t maps_check_at_ms;
+};
+
+void key_scan_deinit(struct key_scan *s);
+/* Returns when the next turn is due. */
+uint64_t key_scan_turn(struct key_scan *s);
+/* The answer to loader_ops.list_keys; @result is NULL if it has failed. */
+void key_scan_on_answer(struct key_scan *s, const struct load_result *result);
+
+/* The node begins or ceases to hear of all changes by other programs. */
+void key_scan_set_watched(struct key_scan *s, bool watched);
+/* The database has said that anything may have changed, or the node may have missed such a notification. */
+void key_scan_on_all_changed(struct key_scan *s);
+
+#endif

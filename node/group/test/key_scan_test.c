@@ -1,0 +1,263 @@
+/* The scan for the key filter, on two groups and a table of numbered keys. */
+#include "node/group/database/key_scan.h"
+
+#include "node/group/database/database_reads.h"
+#include "node/group/key_lookup.h"
+#include "proto/test/test.h"
+
+enum { GROUPS = 2, PAGE_ROWS = 1000, BYTES_MIN = 1000, BYTES_MAX = 100000, OTHER_KEYS = 100000 };
+
+struct world {
+    struct group_siblings siblings;
+    struct group_context groups[GROUPS];
+    struct key_scan scan;
+    /* the database */
+    uint32_t rows; /* it has the keys 0 to rows - 1 */
+    uint64_t last_batches[GROUPS];
+    uint64_t maps_generation;
+    bool down;
+    /* the question that waits for its answer */
+    bool asked;
+    uint32_t first, rows_max;
+};
+
+struct key {
+    uint8_t data[4];
+};
+
+static struct bytes key_of(struct key *room, uint32_t number)
+{
+    store_be32(room->data, number);
+    return bytes_of(room->data, sizeof room->data);
+}
+
+static void list_keys(
+    void *data, uint64_t token, const struct flush_identity *id, struct bytes first, uint32_t rows_max)
+{
+    struct world *w = data;
+    assert_false(w->asked);
+    w->asked = true;
+    w->first = first.len == 0 ? 0 : load_be32(first.data) + (first.len > sizeof(struct key));
+    w->rows_max = rows_max;
+}
+
+static void answer(struct world *w)
+{
+    struct key keys[PAGE_ROWS];
+    struct load_row rows[PAGE_ROWS];
+    struct load_result result = {.rows = rows,
+        .fence_found = true,
+        .last_batches = w->last_batches,
+        .maps_generation = w->maps_generation};
+    for (; result.n < w->rows_max && w->first + result.n < w->rows; result.n++) {
+        rows[result.n].key = key_of(&keys[result.n], w->first + result.n);
+    }
+    assert_true(w->asked);
+    w->asked = false;
+    key_scan_on_answer(&w->scan, w->down ? NULL : &result);
+}
+
+/* Let @ms pass, with a database that answers at once. */
+static void pass(struct world *w, unsigned ms)
+{
+    for (unsigned i = 0; i < ms; i++) {
+        w->siblings.now_ms++;
+        key_scan_turn(&w->scan);
+        if (w->asked) {
+            answer(w);
+        }
+    }
+}
+
+static bool lacks(struct world *w, unsigned group, uint32_t number)
+{
+    struct key room;
+    struct key_lookup k;
+    key_lookup(&w->groups[group], key_of(&room, number), VIEW_NEWEST, 0, &k);
+    return k.state == KEY_ABSENT;
+}
+
+/* Check that no row is denied. Returns how many of OTHER_KEYS the filter claims. */
+static unsigned count_mistakes(struct world *w)
+{
+    unsigned mistakes = 0;
+    for (uint32_t i = 0; i < w->rows; i++) {
+        assert_false(lacks(w, 0, i));
+    }
+    for (uint32_t i = 0; i < OTHER_KEYS; i++) {
+        mistakes += !lacks(w, 0, UINT32_MAX - i);
+    }
+    return mistakes;
+}
+
+/* Let the cache create rows up to @rows, and evict them. */
+static void evict_new_rows(struct world *w, uint32_t rows)
+{
+    struct state *s = &w->groups[0].state;
+    for (struct key room; w->rows < rows; w->rows++) {
+        state_put_clean(s, key_of(&room, w->rows), VALUE_STRING, value_create(bytes_from_text("v")), 1, 0);
+        assert_int_equal(state_evict(s, UINT32_MAX), 1);
+    }
+}
+
+static int setup(void **state)
+{
+    static const struct loader_ops loader = {.list_keys = list_keys};
+    struct world *w = *state = test_calloc(1, sizeof *w);
+    for (uint32_t i = 0; i < GROUPS; i++) {
+        struct group_context *g = w->siblings.all[w->siblings.n++] = &w->groups[i];
+        group_context_init(g,
+            &(struct group_config){.group = i,
+                .group_count = GROUPS,
+                .flush = {.in_flight = 1,
+                    .batch_rows = 1,
+                    .batch_bytes = 1,
+                    .retry_min_ms = 1,
+                    .retry_max_ms = 1,
+                    .note_ms = 1},
+                .sole_writer = true,
+                .key_filter_bytes_min = BYTES_MIN,
+                .key_filter_bytes_max = BYTES_MAX},
+            &(struct group_env){.loader = &loader, .loader_data = w});
+        g->siblings = &w->siblings;
+        g->state.born = g->state.claimed = true;
+        g->state.applied_index = 20;
+        g->state.last_batch = w->last_batches[i] = 10;
+    }
+    w->scan.groups = &w->siblings;
+    w->rows = 10;
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    struct world *w = *state;
+    key_scan_deinit(&w->scan);
+    for (uint32_t i = 0; i < GROUPS; i++) {
+        group_context_deinit(&w->groups[i]);
+    }
+    test_free(w);
+    return 0;
+}
+
+TEST_WITH(the_filter_follows_the_size_of_the_table_with_at_most_two_bytes_a_key, setup, teardown)
+{
+    struct world *w = *state;
+    w->rows = 20000;
+    pass(w, 1000);
+    assert_int_equal(w->scan.scans, 2); /* the first one has only found the size */
+    assert_in_range(key_filter_bytes(&w->siblings.filter), 1, 2 * w->rows);
+    assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 1000);
+
+    evict_new_rows(w, 27000);
+    pass(w, 1000);
+    assert_int_equal(w->scan.scans, 2);
+    assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 150);
+
+    evict_new_rows(w, 28000);
+    pass(w, 5);
+    evict_new_rows(w, 28100); /* during the scan */
+    pass(w, 1000);
+    assert_int_equal(w->scan.scans, 3);
+    assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 1000);
+
+    evict_new_rows(w, 40000);
+    w->rows = 5000;
+    pass(w, 1000);
+    assert_in_range(key_filter_bytes(&w->siblings.filter), 1, 2 * w->rows);
+}
+
+TEST_WITH(a_table_beyond_the_largest_filter_is_not_scanned_again_and_again, setup, teardown)
+{
+    struct world *w = *state;
+    w->rows = 2 * BYTES_MAX;
+    pass(w, 10000);
+    assert_int_equal(w->scan.scans, 2);
+    assert_int_equal(key_filter_bytes(&w->siblings.filter), BYTES_MAX);
+    assert_in_range(count_mistakes(w), 1, OTHER_KEYS / 2);
+}
+
+TEST_WITH(a_page_counts_only_if_each_group_knows_its_batch, setup, teardown)
+{
+    struct world *w = *state;
+    static const uint64_t older = 9, abandoned = 15, not_applied = 25;
+    const uint64_t batches[] = {older, abandoned, not_applied};
+    for (int i = 0; i < 3; i++) {
+        w->last_batches[1] = batches[i];
+        pass(w, 1000);
+        assert_false(lacks(w, 0, 99));
+    }
+    w->groups[1].state.applied_index = w->groups[1].state.last_batch = not_applied;
+    pass(w, 1);
+    assert_true(lacks(w, 0, 99));
+}
+
+TEST_WITH(a_group_that_is_uncovered_during_a_scan_waits_for_the_next, setup, teardown)
+{
+    struct world *w = *state;
+    w->rows = 100;
+    key_scan_turn(&w->scan);
+    group_filter_uncover(&w->groups[1]);
+    answer(w);
+    key_scan_turn(&w->scan);
+    assert_true(lacks(w, 0, 999));
+    assert_false(lacks(w, 1, 999));
+    answer(w);
+    pass(w, 1);
+    assert_true(lacks(w, 1, 999));
+}
+
+TEST_WITH(a_notification_suspends_the_filter_until_the_mappings_are_compared, setup, teardown)
+{
+    struct world *w = *state;
+    pass(w, 1000);
+    key_scan_on_all_changed(&w->scan);
+    assert_false(lacks(w, 0, 99));
+    key_scan_turn(&w->scan);
+    key_scan_on_all_changed(&w->scan); /* the answer may be older than this one */
+    answer(w);
+    assert_false(lacks(w, 0, 99));
+    pass(w, 1);
+    assert_true(lacks(w, 0, 99));
+    assert_int_equal(w->scan.scans, 1);
+
+    w->down = true;
+    w->maps_generation = 7;
+    key_scan_on_all_changed(&w->scan);
+    pass(w, 1000);
+    assert_true(lacks(w, 0, 99));
+    w->down = false;
+    pass(w, 1000);
+    assert_false(lacks(w, 0, 99));
+}
+
+TEST_WITH(only_sole_writer_keeps_the_filter_through_a_gap_in_the_watch, setup, teardown)
+{
+    struct world *w = *state;
+    key_scan_set_watched(&w->scan, true);
+    pass(w, 1000);
+    key_scan_set_watched(&w->scan, false);
+    assert_true(lacks(w, 0, 10));
+    w->rows = 11;
+    key_scan_set_watched(&w->scan, true);
+    key_scan_on_all_changed(&w->scan);
+    pass(w, 1000);
+    assert_false(lacks(w, 0, 10));
+    assert_true(lacks(w, 0, 11));
+
+    w->groups[0].config.sole_writer = false;
+    key_scan_set_watched(&w->scan, false);
+    pass(w, 1000);
+    assert_false(lacks(w, 0, 11));
+}
+
+TEST_WITH(a_key_that_is_being_loaded_is_left_to_its_load, setup, teardown)
+{
+    struct world *w = *state;
+    struct key room;
+    loads_start(&w->groups[0].loads, key_of(&room, 99));
+    pass(w, 1000);
+    assert_false(lacks(w, 0, 99));
+    loads_cancel_all(&w->groups[0].loads);
+    assert_true(lacks(w, 0, 99));
+}
