@@ -1,4 +1,4 @@
-/* Which rows of the dirty queue are due. Pure.
+/* Which rows of the dirty queue are due, and how many of them a batch may lock. Pure.
  *
  * A row is due
  *   - once it has been dirty for the flush age,
@@ -46,5 +46,14 @@ bool flush_plan_row_due(const struct flush_settings *settings, const struct flus
  * flush age. So under a steady load a batch begins four times per flush age. (A shorter time would make
  * larger batches, but coalesce fewer writes to each row.) */
 uint64_t flush_plan_along_ms(const struct flush_settings *settings);
+
+/* Large batches cost PostgreSQL a third less for each row, mostly because their rows share pages. But the
+ * application waits for the rows that a batch has locked. So batches lock FLUSH_LOCKED_ROWS_MIN rows of
+ * mapped tables at first, and more while that takes less than FLUSH_LOCKED_MS. That time is below the lock
+ * timeout of a batch, because triggers can make one group's batch wait for another's. */
+enum { FLUSH_LOCKED_ROWS_MIN = 500, FLUSH_LOCKED_MS = 40 };
+
+/* How many rows of mapped tables the next batch may lock, after a batch has locked @rows for @held_us. */
+uint32_t flush_plan_locked_rows(uint32_t rows, int64_t held_us);
 
 #endif

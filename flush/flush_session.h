@@ -137,7 +137,7 @@ struct flush_pacing {
     uint32_t batches_before_retry; /* ordinary batches to begin before the next retry, if rows are due */
 };
 
-/* Restrictions on the next batches, which follow from recent failures. */
+/* Restrictions on the next batches, which follow from recent batches and failures. */
 struct flush_limits {
     bool isolate;            /* send batches isolating, until one has no fault */
     bool cut;                /* batches may split transactions, to find a row that only COMMIT refuses */
@@ -145,8 +145,10 @@ struct flush_limits {
     uint32_t retry_rows_max; /* like rows_max, for batches of quarantined keys */
     bool lock_met;           /* another application's lock was met since the last batch began */
     uint64_t contended_until_ms; /* see flush_batch.contended */
-    unsigned single_slow;        /* consecutive batches of a single row that timed out */
-    uint64_t condemned; /* a batch of one row that cannot be written, and will be quarantined; 0: none */
+    uint32_t locked_rows;        /* see flush_session_locked_rows; valid before locked_rows_until_ms */
+    uint64_t locked_rows_until_ms;
+    unsigned single_slow; /* consecutive batches of a single row that timed out */
+    uint64_t condemned;   /* a batch of one row that cannot be written, and will be quarantined; 0: none */
     struct flush_error condemned_by; /* the error of that batch; the reconnect may meet other errors */
 };
 
@@ -275,6 +277,9 @@ uint64_t flush_session_turn(struct flush_session *s, const struct flush_view *vi
 /* Return the next command to propose, or NULL. Call flush_session_pop once the command is proposed. */
 const struct flush_command *flush_session_command(const struct flush_session *s);
 void flush_session_pop(struct flush_session *s);
+
+/* How many rows of mapped tables a batch that begins at @now_ms may lock (flush_plan_locked_rows). */
+uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms);
 
 /* Call when this leader's BEGIN has applied. @begun tells whether it moved any rows into @batch. If the
  * result is true, build the batch with *@predecessor and pass it to flush_session_send. Otherwise do not send

@@ -14,6 +14,8 @@
 enum { FAULTS_ENTRY_BYTES = 128 * 1024, FAULT_FRAMING_BYTES = 32 };
 /* How often a batch of one row may time out before the row is quarantined, so that other rows can go on. */
 enum { SINGLE_SLOW_MAX = 3 };
+/* How long the time of a batch decides the size of the next. Later, the rows may be of a slower table. */
+enum { TIMING_VALID_MS = 1000 };
 
 /* ---- Isolation ---- */
 
@@ -142,6 +144,18 @@ void flush_session_finish(struct flush_session *s, const struct flush_heartbeat 
 static uint32_t *session_rows_max(struct flush_session *s)
 {
     return s->pacing.retry ? &s->limits.retry_rows_max : &s->limits.rows_max;
+}
+
+void session_on_timed(void *data, uint32_t rows, int64_t held_us)
+{
+    struct flush_session *s = data;
+    s->limits.locked_rows = flush_plan_locked_rows(rows, held_us);
+    s->limits.locked_rows_until_ms = s->now_ms + TIMING_VALID_MS;
+}
+
+uint32_t flush_session_locked_rows(const struct flush_session *s, uint64_t now_ms)
+{
+    return now_ms < s->limits.locked_rows_until_ms ? s->limits.locked_rows : FLUSH_LOCKED_ROWS_MIN;
 }
 
 bool session_meet_lock(struct flush_session *s, const struct flush_error *error)

@@ -1,9 +1,9 @@
 /* The database as the flush's core sees it: libpq in a node (flush/pg/flush/pg_flusher.h), a fake in the
  * simulator. One flusher serves one group, and has at most one connection.
  *
- * Each call except disconnect, release and wanted is answered by exactly one event (`stored` is an extra),
- * never from within the call. After disconnect, no event of an earlier call follows. After `failed` the
- * connection is closed, and every pending call has failed with it; only inspect, claim or acquire may
+ * Each call except disconnect, release and wanted is answered by exactly one event (`stored` and `timed` are
+ * extras), never from within the call. After disconnect, no event of an earlier call follows. After `failed`
+ * the connection is closed, and every pending call has failed with it; only inspect, claim or acquire may
  * follow. */
 #ifndef WB_FLUSH_FLUSHER_H
 #define WB_FLUSH_FLUSHER_H
@@ -18,6 +18,10 @@ struct flusher_events {
      * @exact is a bitmap, indexed by flush_table_row.place. A row's bit is set if a load would now return
      * exactly the value and expiry that were sent, or no row after a delete. The other rows need a reload. */
     void (*stored)(void *data, uint64_t batch, struct bytes exact);
+    /* Fires before `committed` for a batch that is not isolating, and has written @rows (not 0) of mapped
+     * tables, events aside. @held_us is the time from its fence check to its COMMIT, by the server's
+     * clock. */
+    void (*timed)(void *data, uint32_t rows, int64_t held_us);
     /* The server has answered the batch's COMMIT with the tag COMMIT. Fires in the order of the batches.
      * @clock_us is the server's clock_timestamp() during the transaction, since 1970. */
     void (*committed)(void *data, uint64_t batch, int64_t clock_us);

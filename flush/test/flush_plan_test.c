@@ -45,3 +45,13 @@ TEST(rows_near_the_flush_age_go_with_older_ones)
     assert_int_equal(flush_plan_along_ms(&at_once), 0);
     assert_int_equal(flush_plan_along_ms(&soon), 1);
 }
+TEST(a_batch_locks_as_many_rows_as_fit_into_its_time)
+{
+    assert_int_equal(flush_plan_locked_rows(2000, 20000), 4000);
+    assert_int_equal(flush_plan_locked_rows(2000, 80000), 1000);
+    assert_int_equal(flush_plan_locked_rows(2000, 1), 8000);
+    assert_int_equal(flush_plan_locked_rows(2000, INT64_MAX), 500);
+    assert_int_equal(flush_plan_locked_rows(2000, 0), 500);
+    assert_int_equal(flush_plan_locked_rows(2000, -1), 500);
+    assert_int_equal(flush_plan_locked_rows(1, 1000), 500);
+}

@@ -39,7 +39,7 @@ struct config_raft {
 struct config_flush {
     unsigned age_ms;
     unsigned batch_rows;
-    unsigned table_batch_rows;
+    unsigned table_batch_rows; /* 0: not set; batches size themselves */
     uint64_t batch_bytes;
     unsigned in_flight;
     unsigned retry_min_ms;

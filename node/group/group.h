@@ -54,7 +54,7 @@ struct group_config {
     bool flush_only;   /* for a rescue: the leader expires and loads nothing */
     bool quorum_reads; /* every read waits for a barrier: the lease is not trusted */
     struct flush_settings flush;
-    unsigned table_batch_rows; /* rows of mapped tables in one batch; 0: no limit of their own */
+    unsigned table_batch_rows; /* rows of mapped tables in one batch; 0: by the time of the last batch */
     uint64_t dirty_bytes_max;
     uint64_t dirty_entries_max;
     unsigned entry_target_bytes; /* target size of a log entry; 0: LIMIT_ENTRY_TARGET_BYTES */

@@ -21,7 +21,7 @@
 #include "proto/base/list.h"
 
 enum sent_kind {
-    SENT_BATCH,     /* BEGIN, advance, rows, COMMIT */
+    SENT_BATCH,     /* BEGIN, advance, rows, the clock (if locked_rows is not 0), COMMIT */
     SENT_ISOLATE,   /* BEGIN, advance, SET CONSTRAINTS, rows; the transaction stays open */
     SENT_FINISH,    /* advance (to the same batch), quarantine copy, COMMIT */
     SENT_HEARTBEAT, /* BEGIN, advance (to the same batch), mappings, quarantine, resting groups, COMMIT */
@@ -38,6 +38,8 @@ struct sent {
     int answered;
     bool locks_first; /* the statement before the advance locks the tables */
     int64_t clock_us;
+    uint32_t locked_rows; /* for flusher_events.timed, like held_us */
+    int64_t held_us;
     struct flush_shared *shared; /* of a heartbeat, or NULL */
     /* For a batch that is contended or has rows of mapped tables: sends the rows, and consumes their results.
      * Otherwise NULL. A batch that is sent again has no other statements. */
@@ -206,6 +208,10 @@ static bool sent_check_result(struct sent *sent, const PGresult *result, struct 
     if (sent->shared != NULL && sent->answered == sent->statements - 1) {
         pg_read_resting(result, sent->shared);
     }
+    if (sent->locked_rows > 0 && sent->answered == sent->statements - 1 &&
+        pg_result_int8(result, 0, 0, &clock)) {
+        sent->held_us = pg_time_to_unix_us(clock) - sent->clock_us;
+    }
     if (sent->answered - 1 == sent->advance) {
         if (!pg_result_int8(result, 0, 0, &clock)) {
             flush_error_set(error, FLUSH_ERROR_OUTAGE, NULL,
@@ -269,6 +275,9 @@ static void flusher_on_sent_done(struct pg_flusher *f, struct sent *sent, const 
     switch (sent->kind) {
     case SENT_BATCH:
     case SENT_FINISH:
+        if (sent->locked_rows > 0) {
+            f->events->timed(f->data, sent->locked_rows, sent->held_us);
+        }
         if (sent->tables != NULL && pg_table_batch_exact(sent->tables).len > 0 && f->events->stored != NULL) {
             f->events->stored(f->data, sent->id, pg_table_batch_exact(sent->tables));
         }
@@ -456,6 +465,21 @@ static struct sent *flusher_add_sent(struct pg_flusher *f, enum sent_kind kind, 
     return sent;
 }
 
+static void flusher_send_commit(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
+{
+    for (uint32_t i = 0; i < batch->n_table_rows; i++) {
+        if (!map_appends(batch->table_rows[i].map)) {
+            sent->locked_rows++;
+        }
+    }
+    if (sent->locked_rows > 0) {
+        pg_connection_query(f->client.conn, "SELECT pg_catalog.clock_timestamp()", NULL);
+        sent->statements++;
+    }
+    pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
+    sent->statements++;
+}
+
 static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const struct flush_batch *batch)
 {
     pg_connection_execute(f->client.conn, PG_STATEMENT_BEGIN, NULL);
@@ -483,8 +507,7 @@ static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const st
         sent->statements += pg_send_rows(f->client.conn, batch);
     }
     if (!batch->isolate) {
-        sent->statements++;
-        pg_connection_execute(f->client.conn, PG_STATEMENT_COMMIT, NULL);
+        flusher_send_commit(f, sent, batch);
     }
 }
 

@@ -60,6 +60,13 @@ static void on_stored(void *data, uint64_t batch, struct bytes exact)
     }
 }
 
+static void on_timed(void *data, uint32_t rows, int64_t held_us)
+{
+    struct probe *p = data;
+    p->locked_rows = rows;
+    p->held_us = held_us;
+}
+
 static void on_isolated(void *data, uint64_t batch, const struct flush_fault *faults, uint32_t n)
 {
     struct probe *p = data;
@@ -93,6 +100,7 @@ static const struct flusher_events events = {
     .claimed = on_claimed,
     .acquired = on_acquired,
     .stored = on_stored,
+    .timed = on_timed,
     .committed = on_committed,
     .isolated = on_isolated,
     .heartbeat_done = on_heartbeat,

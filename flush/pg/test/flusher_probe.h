@@ -34,10 +34,12 @@ struct probe {
     int64_t clock_us;                            /* of the newest COMMITTED or HEARTBEAT */
     struct probe_fault faults[PROBE_FAULTS_MAX]; /* of the newest ISOLATED */
     uint32_t n_faults;                           /* may be more than PROBE_FAULTS_MAX */
-    char exact[64];                              /* of the newest `stored`: its first bits, as 0 and 1 */
-    bool in_call;                                /* inside a call, where no event may fire */
-    bool disconnect_in_next;                     /* disconnect in the next event */
-    void (*in_next)(void *data);                 /* called in the next event, once; or NULL */
+    uint32_t locked_rows;                        /* of the newest `timed` */
+    int64_t held_us;
+    char exact[64];              /* of the newest `stored`: its first bits, as 0 and 1 */
+    bool in_call;                /* inside a call, where no event may fire */
+    bool disconnect_in_next;     /* disconnect in the next event */
+    void (*in_next)(void *data); /* called in the next event, once; or NULL */
     void *in_next_data;
     struct flush_inspected inspected;
     struct fence_row row;

@@ -65,7 +65,10 @@ static void count_queue_front(
     /* Once the first row is due by its age, somewhat younger rows go along with it. */
     struct flush_settings row_settings = *settings;
     uint64_t stamp = group_stamp(g), bytes = 0;
-    uint32_t table_rows = 0;
+    uint32_t table_rows = 0, table_rows_max = g->config.table_batch_rows;
+    if (table_rows_max == 0) {
+        table_rows_max = flush_session_locked_rows(&g->flush, g->now_ms);
+    }
     list_for_each (it, next, &g->state.queue) {
         const struct state_entry *e = state_queue_entry(it);
         const struct dirty_place *place = &state_entry_pin(e)->queued;
@@ -89,7 +92,7 @@ static void count_queue_front(
         view->rows_due++;
         bytes += (uint64_t)e->key_len + state_entry_value_len(e);
         bool locks_row = state_entry_row(e) != NULL && !state_entry_is_event(e);
-        bool table_rows_full = locks_row && ++table_rows == g->config.table_batch_rows;
+        bool table_rows_full = locks_row && ++table_rows == table_rows_max;
         if (view->rows_due >= rows_max || bytes >= settings->batch_bytes || table_rows_full) {
             view->due_full = true;
             return;

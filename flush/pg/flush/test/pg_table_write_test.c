@@ -56,6 +56,20 @@ WRITE_TEST(only_made_rows_are_inserted)
     assert_rows("TABLE u", "(3,C,Rome,5,d,1900) (4,D,Bern,1,d,1999)");
 }
 
+WRITE_TEST(a_batch_reports_how_long_it_has_locked_its_rows)
+{
+    create_function("PERFORM pg_sleep(0.02); RETURN NEW;");
+    write_open(USERS "CREATE TRIGGER f BEFORE UPDATE ON u FOR EACH ROW EXECUTE FUNCTION f();"
+                     "CREATE TABLE e (v int); SELECT wb.map('e', 'e', appends => '{v}')");
+    write_update("u:1", "name=A");
+    write_update("u:2", "name=B");
+    write_update("plain", "1");
+    write_event("e", 1, "v=1");
+    write_commit(NULL);
+    assert_int_equal(writer.locked_rows, 2);
+    assert_in_range(writer.held_us, 40 * 1000, 600 * 1000 * 1000);
+}
+
 WRITE_TEST(a_role_needs_only_the_privileges_that_its_mappings_use)
 {
     write_open_as("node", NULL,
