@@ -307,6 +307,9 @@ static void write_add_table(
     struct table_part *part = write_add_part(w, map, phase == PHASE_DELETES);
     uint32_t first = w->n_rows;
     part_set_types(part);
+    /* A new row may replace one that is marked as deleted, or whose string is NULL. Isolation needs the
+     * general statement, because that tells why an existing row is refused. */
+    part->all_new = map->def->creates && map->def->sql_deleted == NULL && !map->def->is_string && !b->isolate;
     for (uint32_t i = 0; i < b->n_table_rows; i++) {
         const struct flush_table_row *row = &b->table_rows[i];
         if (row->map->index != map->index || !row_is_in_phase(row, phase)) {
@@ -316,6 +319,12 @@ static void write_add_table(
             write_add_event(w, part, row, b->isolate);
         } else {
             write_add_table_row(w, part, row, b->isolate);
+        }
+        if (map->def->creates && (row->changed_columns & (CHANGED_MADE | CHANGED_NEW)) != 0) {
+            part->creates = true;
+        }
+        if ((~row->changed_columns & (CHANGED_MADE | CHANGED_NEW)) != 0) {
+            part->all_new = false;
         }
     }
     qsort(&w->rows[first], w->n_rows - first, sizeof *w->rows,

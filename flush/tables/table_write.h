@@ -15,7 +15,9 @@
 struct table_part {
     const struct map *map; /* NULL: table entry */
     bool deletes;
-    bool final; /* no later statement or trigger of the batch can change these rows */
+    bool creates; /* some row is to be inserted if it is missing */
+    bool all_new; /* no row may exist yet, and the batch is not isolating: a plain INSERT will do */
+    bool final;   /* no later statement or trigger of the batch can change these rows */
     uint32_t n_params;
     uint32_t *types; /* of each parameter's elements */
 };

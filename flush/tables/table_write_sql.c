@@ -630,46 +630,46 @@ static void put_refuse_skipped_sums(struct buf *out, const struct map *map, cons
         schema);
 }
 
-/* The statement updates the rows that exist (`done`), inserts the rest (`missing`, `made`), and returns the
- * places of the exact rows. It uses subqueries with ANY and a FULL JOIN because these cannot become nested
- * loops, however few rows the planner expects. */
-char *table_write_sql(const struct map *map, const char *schema)
+char *table_write_update_sql(const struct map *map, const char *schema)
 {
     struct buf sql = {0}, *out = &sql;
     put_rows(out, map, false);
     put_update(out, map, schema);
-    if (!map->def->creates) {
-        put_result_begin(out, map->def->time_zone, EXACT_ROWS);
-        put_refuse_skipped_sums(out, map, schema);
-        return put_result_end(out);
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    put_refuse_skipped_sums(out, map, schema);
+    return put_result_end(out);
+}
+
+/* Whether rows without a value for an identity column need a second INSERT, which omits the column, so that
+ * the server numbers them. Calling nextval instead would need a privilege on the sequence. */
+static bool has_identity_field(const struct map *map)
+{
+    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
+        if (map->fields[i].def->identity) {
+            return true;
+        }
     }
-    buf_printf(out,
-        ",\nmissing AS (SELECT * FROM r"
-        " WHERE " SOME_ROWS_NOT_DONE " AND CASE WHEN m & %" PRIu64
-        " = 0 OR n = ANY (SELECT n FROM done) THEN false",
-        CHANGED_MADE);
-    put_refuse_upper_case(out, map, schema);
-    put_keep_skipped(out, map, schema);
+    return false;
+}
+
+/* End the CASE of `missing`, and insert its rows. */
+static void put_insert_missing(struct buf *out, const struct map *map, const char *schema)
+{
     buf_printf(out, " WHEN m >= 0 THEN true ELSE ");
     put_refuse_incomplete(out, schema);
     buf_printf(out, " END)");
     put_insert(out, map, schema, true);
-    /* Rows without a value for an identity column get a second INSERT that omits the column, so that the
-     * server numbers them. Calling nextval instead would need a privilege on the sequence. */
-    bool identities = false;
-    for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
-        if (map->fields[i].def->identity) {
-            identities = true;
-        }
-    }
-    if (identities) {
+    if (has_identity_field(map)) {
         put_insert(out, map, schema, false);
     }
-    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
-    put_refuse_skipped_sums(out, map, schema);
-    put_refuse_taken(out, map, schema);
-    buf_printf(out, " UNION ALL SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
-        identities ? "(TABLE made UNION ALL TABLE numbered)" : "made");
+}
+
+/* Append a SELECT of the places of the inserted rows that are exact. A FULL JOIN cannot become a nested loop,
+ * however few rows the planner expects. */
+static void put_exact_inserts(struct buf *out, const struct map *map, const char *schema)
+{
+    buf_printf(out, "SELECT r.n FROM missing AS r FULL JOIN %s AS t ON true",
+        has_identity_field(map) ? "(TABLE made UNION ALL TABLE numbered)" : "made");
     for (uint32_t i = 0; i < map->n_keys; i++) {
         char name[16];
         snprintf(name, sizeof name, "c%u", i);
@@ -684,6 +684,40 @@ char *table_write_sql(const struct map *map, const char *schema)
         schema);
     put_exact(out, map, schema, true);
     buf_printf(out, " END");
+}
+
+char *table_write_insert_sql(const struct map *map, const char *schema)
+{
+    struct buf sql = {0}, *out = &sql;
+    put_rows(out, map, false);
+    buf_printf(out, ",\nmissing AS (SELECT * FROM r WHERE CASE");
+    put_refuse_upper_case(out, map, schema);
+    put_insert_missing(out, map, schema);
+    put_result_begin(out, map->def->time_zone, "");
+    put_exact_inserts(out, map, schema);
+    return put_result_end(out);
+}
+
+/* The statement updates the rows that exist (`done`), inserts the rest (`missing`, `made`), and returns the
+ * places of the exact rows. Its subqueries with ANY cannot become nested loops. */
+char *table_write_sql(const struct map *map, const char *schema)
+{
+    struct buf sql = {0}, *out = &sql;
+    put_rows(out, map, false);
+    put_update(out, map, schema);
+    buf_printf(out,
+        ",\nmissing AS (SELECT * FROM r"
+        " WHERE " SOME_ROWS_NOT_DONE " AND CASE WHEN m & %" PRIu64
+        " = 0 OR n = ANY (SELECT n FROM done) THEN false",
+        CHANGED_MADE);
+    put_refuse_upper_case(out, map, schema);
+    put_keep_skipped(out, map, schema);
+    put_insert_missing(out, map, schema);
+    put_result_begin(out, map->def->time_zone, EXACT_ROWS);
+    put_refuse_skipped_sums(out, map, schema);
+    put_refuse_taken(out, map, schema);
+    buf_printf(out, " UNION ALL ");
+    put_exact_inserts(out, map, schema);
     return put_result_end(out);
 }
 

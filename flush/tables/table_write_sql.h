@@ -33,6 +33,12 @@ uint32_t table_write_stamp_type(const struct map *map);
 
 /* The statements are malloc'd for the caller. @schema is the quoted name of the cache's own schema. */
 char *table_write_sql(const struct map *map, const char *schema);
+/* Like table_write_sql, but inserts nothing, and costs less: for rows without CHANGED_MADE, and for all rows
+ * of a mapping without `creates`. */
+char *table_write_update_sql(const struct map *map, const char *schema);
+/* Like table_write_sql, but only inserts, without looking for the rows first. If a row exists, the statement
+ * fails with 23505. */
+char *table_write_insert_sql(const struct map *map, const char *schema);
 char *table_write_delete_sql(const struct map *map);
 char *table_write_append_sql(const struct map *map, const char *schema);
 

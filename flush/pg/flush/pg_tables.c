@@ -213,8 +213,17 @@ static void batch_send_lock_timeout(struct pg_table_batch *b, unsigned ms)
 /* The number of the statement that writes the rows of @part, or that @locks them. */
 static uint32_t part_statement(const struct table_part *part, bool locks)
 {
-    return SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * part->map->index + (locks ? 2 : 0) +
-           (part->deletes ? 1 : 0);
+    uint32_t first = SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * part->map->index;
+    if (part->deletes) {
+        return first + (locks ? PG_TABLES_LOCK_TO_DELETE : PG_TABLES_DELETE);
+    }
+    if (locks) {
+        return first + PG_TABLES_LOCK_TO_WRITE;
+    }
+    if (part->all_new) {
+        return first + PG_TABLES_INSERT;
+    }
+    return first + (part->creates ? PG_TABLES_WRITE : PG_TABLES_UPDATE);
 }
 
 static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct table_part *part)
@@ -230,6 +239,12 @@ static char *tables_sql(const struct pg_tables *t, uint32_t number, const struct
     }
     if (map_appends(part->map)) {
         return table_write_append_sql(part->map, t->fence->schema);
+    }
+    if (part->all_new) {
+        return table_write_insert_sql(part->map, t->fence->schema);
+    }
+    if (!part->creates) {
+        return table_write_update_sql(part->map, t->fence->schema);
     }
     return table_write_sql(part->map, t->fence->schema);
 }

@@ -6,8 +6,16 @@
 
 #include "flush/pg/flush/pg_fence.h"
 
-/* Each mapping has four statements: write, delete, lock the rows to write, and lock the rows to delete. */
-enum { PG_TABLES_STATEMENTS = 4 };
+/* The statements of each mapping (table_write_sql.h). */
+enum pg_tables_statement {
+    PG_TABLES_WRITE, /* or append */
+    PG_TABLES_UPDATE,
+    PG_TABLES_INSERT,
+    PG_TABLES_DELETE,
+    PG_TABLES_LOCK_TO_WRITE,
+    PG_TABLES_LOCK_TO_DELETE,
+    PG_TABLES_STATEMENTS
+};
 
 /* What the batches of one connection share. */
 struct pg_tables {

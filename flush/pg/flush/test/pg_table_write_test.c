@@ -56,6 +56,57 @@ WRITE_TEST(only_made_rows_are_inserted)
     assert_rows("TABLE u", "(3,C,Rome,5,d,1900) (4,D,Bern,1,d,1999)");
 }
 
+/* Only the general statement has an INSERT, and so fires the trigger. */
+WRITE_TEST(batches_without_made_rows_get_a_simple_statement_that_writes_the_same)
+{
+    create_function("INSERT INTO general VALUES (1); RETURN NULL;");
+    write_open(
+        USERS "CREATE TABLE general (n int); CREATE TRIGGER f BEFORE INSERT ON u EXECUTE FUNCTION f()");
+    for (int round = 0; round < 4; round++) {
+        bool general = round % 2 == 1;
+        execute("UPDATE u SET name = 'Ann', city = 'Oslo', visits = 3; DELETE FROM general");
+        write_update("u:1", "~name=Ann|city|visits=007");
+        write_update("u:3", "name=Gone");
+        (general ? write_make : write_update)("u:2", "name=B|~city=Oslo|~visits=3");
+        write_commit("001");
+        assert_rows("TABLE u", "(1,Ann,,7,s,) (2,B,Oslo,3,s,)");
+        assert_rows("SELECT count(*) FROM general", general ? "(1)" : "(0)");
+    }
+}
+
+/* Only the general statement has an UPDATE, and so fires the trigger. */
+WRITE_TEST(batches_of_new_rows_get_a_simple_statement_that_writes_the_same)
+{
+    create_function("INSERT INTO general VALUES (1); RETURN NULL;");
+    write_open(
+        USERS "CREATE TABLE general (n int); CREATE TRIGGER f BEFORE UPDATE ON u EXECUTE FUNCTION f()");
+    for (int round = 0; round < 4; round++) {
+        bool general = round % 2 == 1;
+        execute("DELETE FROM u; DELETE FROM general");
+        write_make("u:4", "name=D|~city=Bern|~visits=1|~born=1999")->changed_columns |= CHANGED_NEW;
+        write_make("u:3", "name=C|city")->changed_columns |= general ? 0 : CHANGED_NEW;
+        write_commit("10");
+        assert_rows("TABLE u", "(3,C,Rome,5,d,1900) (4,D,Bern,1,d,1999)");
+        assert_rows("SELECT count(*) FROM general", general ? "(1)" : "(0)");
+    }
+    write_make("u:4", "name=X")->changed_columns |= CHANGED_NEW;
+    write_make("u:5", "name=E")->changed_columns |= CHANGED_NEW;
+    write_refuse("u:4 WB007");
+    assert_rows("SELECT name FROM u", "(C) (D) (E)");
+}
+
+WRITE_TEST(a_new_row_replaces_one_that_clients_do_not_see)
+{
+    write_open("CREATE TABLE s (id int PRIMARY KEY, v text); INSERT INTO s VALUES (1, NULL);"
+               "CREATE TABLE d (id int PRIMARY KEY, v text, gone timestamptz);"
+               "INSERT INTO d VALUES (1, 'old', now()); SELECT wb.map('s:<id>', 's', value => 'v'),"
+               " wb.map('d:<id>', 'd', fields => '{v}', deletes => 'gone')");
+    write_make("s:1", "a")->changed_columns |= CHANGED_NEW;
+    write_make("d:1", "v=b")->changed_columns |= CHANGED_NEW;
+    write_commit("11");
+    assert_rows("SELECT s.v, d.v AS w, gone FROM s, d", "(a,b,)");
+}
+
 WRITE_TEST(a_batch_reports_how_long_it_has_locked_its_rows)
 {
     create_function("PERFORM pg_sleep(0.02); RETURN NEW;");
