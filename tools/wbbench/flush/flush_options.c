@@ -51,7 +51,7 @@ int flush_options_parse(int argc, char **argv, struct flush_options *out)
             .max = ROWS_MAX},
         {"drain", "N", "also drain so many dirty keys that are new to the database, once (default: not)",
             .number = &out->drain, .max = ROWS_MAX},
-        {"table", "N", "also map a table of five columns; N is the nodes' flush.table_batch_rows",
+        {"table", "N", "also map a table of five columns; its batches have at most N rows",
             .number = &out->table_batch_rows, .min = 1, .max = 100000},
         {"value-bytes", "B", "size of values (default 100)", .number = &out->value_bytes,
             .min = FLUSH_MARK_BYTES, .max = 4096, .wants = "bytes, from 8 to 4096"},
