@@ -150,17 +150,17 @@ static struct session_result *allocate_session_result(struct sessions *s, size_t
         return xmalloc(sizeof(struct session_result) + len);
     }
     if (s->small_results == NULL) {
-        s->small_results = pool_create(sizeof(struct session_result) + POOLED_RESULT_BYTES);
+        s->small_results = pool_create(POOL_ALIGN + sizeof(struct session_result) + POOLED_RESULT_BYTES);
     }
-    return pool_alloc(s->small_results);
+    return (void *)((char *)pool_alloc(s->small_results) + POOL_ALIGN); /* behind the pool's mark */
 }
 
-static void free_session_result(struct sessions *s, struct session_result *r)
+static void free_session_result(struct session_result *r)
 {
     if (r->len > POOLED_RESULT_BYTES) {
         free(r);
     } else {
-        pool_free(s->small_results, r);
+        pool_free((char *)r - POOL_ALIGN);
     }
 }
 
@@ -193,7 +193,7 @@ static void session_forget_result(struct sessions *s, struct session_result *r)
     list_remove(&r->of_session);
     s->result_count--;
     s->bytes -= result_bytes(r->len);
-    free_session_result(s, r);
+    free_session_result(r);
 }
 
 static struct session_result *session_oldest_result(const struct session *session)
@@ -247,11 +247,9 @@ void sessions_init(struct sessions *s)
 void sessions_deinit(struct sessions *s)
 {
     list_for_each (link, tmp, &s->results) {
-        free_session_result(s, list_entry(link, struct session_result, by_age));
+        free_session_result(list_entry(link, struct session_result, by_age));
     }
-    if (s->small_results != NULL) {
-        pool_destroy(s->small_results);
-    }
+    pool_release(s->small_results);
     list_for_each (link, tmp, &s->by_use) {
         free(list_entry(link, struct session, by_use));
     }

@@ -50,7 +50,10 @@ void state_deinit(struct state *s)
     evict_destroy(s->evict);
     free(s->expiring);
     state_entries_free_all(s);
-    pool_destroy(s->pins);
+    pool_release(s->pins);
+    for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
+        pool_release(s->entry_pools[i]);
+    }
     state_table_destroy(s->table);
     list_for_each (link, tmp, &s->batches) {
         free(list_entry(link, struct state_batch, link));
@@ -131,6 +134,7 @@ void state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms)
     if (stamp_ms > s->stamp_ms) {
         s->stamp_ms = stamp_ms;
     }
+    state_entries_compact(s);
 }
 
 bool state_apply_genesis(
@@ -354,6 +358,7 @@ uint64_t state_evict(struct state *s, uint64_t bytes)
         state_drop(s, e);
         evicted++;
     }
+    state_entries_compact(s);
     return evicted;
 }
 

@@ -159,11 +159,11 @@ struct state {
     struct sessions sessions;
     /* mapped tables: see state_rows.h */
     struct maps *maps;
-    uint32_t quarantined_rows[MAPS_MAX]; /* quarantined keys of each mapping */
-    uint16_t maps_epoch;                 /* local: changes when clean copies become outdated */
-    struct list reloads;                 /* local: of state_row.reload; rows that a leader should load */
-    struct list rewrites, remakes;       /* of state_row.undone, in no order: see state_order.h */
-    uint64_t database_clock_us;          /* the database's clock in the Flushed entry that is being applied */
+    uint32_t quarantined_rows[MAPS_MAX];   /* quarantined keys of each mapping */
+    unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: changes when clean copies become outdated */
+    struct list reloads;                   /* local: of state_row.reload; rows that a leader should load */
+    struct list rewrites, remakes;         /* of state_row.undone, in no order: see state_order.h */
+    uint64_t database_clock_us; /* the database's clock in the Flushed entry that is being applied */
     /* local: the entries that expire, as a binary heap with the earliest first */
     struct state_entry **expiring;
     uint32_t expiring_n, expiring_cap;
@@ -179,10 +179,12 @@ struct state {
     /* local: state_listed_keys and expiring_n, for each key_database */
     uint64_t listed_in[KEY_DATABASES], expiring_in[KEY_DATABASES];
     /* Estimate of all memory in use: entries, values, pins, buckets, batches, the heap of expiries,
-     * the eviction policy. Without the sessions, which count their own. */
+     * the eviction policy. Without the sessions, which count their own, and without the room in entry_pools,
+     * which state_entries_compact bounds. */
     uint64_t bytes;
     struct state_table *table;
     struct pool *pins;
+    struct pool *entry_pools[STATE_ENTRY_SIZES]; /* by size in units of POOL_ALIGN; NULL: none yet */
 };
 
 /* The version of the write at position @ordinal in the log entry @index. Versions are unique and rise with
@@ -216,7 +218,8 @@ uint64_t state_memory_of_key(size_t key_len, bool has_value, size_t value_len);
 
 /* ---- Applying the log. @index and @stamp_ms are those of the log entry. ---- */
 
-/* Call this first for each log entry, whatever its command is. state.stamp_ms never decreases. */
+/* Call this first for each log entry, whatever its command is. state.stamp_ms never decreases. Any key
+ * entry may move. */
 void state_apply_begin(struct state *s, uint64_t index, uint64_t stamp_ms);
 /* Add the encoded log entry to log_hash. */
 void state_apply_hash(struct state *s, struct bytes entry);
@@ -305,7 +308,7 @@ void state_put_absent(struct state *s, struct bytes key);
 /* Forget @e, a clean entry or an absence. @e must not be retained. */
 void state_forget(struct state *s, struct state_entry *e);
 /* Evict clean entries, in the order of evict.h, then absences, until @bytes of memory are free or nothing is
- * left to evict. Returns the number of evicted entries. */
+ * left to evict. Returns the number of evicted entries. Any other entry may move. */
 uint64_t state_evict(struct state *s, uint64_t bytes);
 /* Tell the eviction policy that @e was read. Writes need no call: state_apply_write counts them. */
 void state_touch(struct state_entry *e);

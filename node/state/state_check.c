@@ -201,6 +201,7 @@ static void sum_entry(void *data, struct state_entry *e)
     const struct state *s = totals->s;
     CHECK(e->hash == state_table_hash(s->table, state_entry_key(e)) && "an entry's hash is that of its key");
     CHECK(state_find(s, state_entry_key(e)) == e && "a key is found, and has one entry");
+    CHECK(pool_record_bytes(e) == state_entry_size(e) && "an entry is in the pool of its size");
     totals->bytes += state_entry_bytes(e);
     if (e->absent) {
         totals->absences++;

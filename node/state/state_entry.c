@@ -12,9 +12,9 @@
  * block itself. */
 enum { UNIT_BYTES = 16, MALLOC_OWN_BYTES = 8 };
 
-static size_t units_for(size_t bytes)
+static size_t malloc_bytes(size_t bytes)
 {
-    return (bytes + MALLOC_OWN_BYTES + UNIT_BYTES - 1) / UNIT_BYTES;
+    return (bytes + MALLOC_OWN_BYTES + UNIT_BYTES - 1) / UNIT_BYTES * UNIT_BYTES;
 }
 
 static bool value_fits_inside(size_t key_len, size_t value_len)
@@ -22,44 +22,53 @@ static bool value_fits_inside(size_t key_len, size_t value_len)
     return key_len <= STATE_INSIDE_BYTES_MAX && value_len <= STATE_INSIDE_BYTES_MAX;
 }
 
-static size_t entry_units(size_t key_len, bool has_value, size_t value_len, bool expires)
+static size_t entry_size(size_t key_len, bool has_value, size_t value_len, bool expires)
 {
-    if (!has_value) {
-        return units_for(entry_value_offset(key_len, false));
+    size_t size = entry_value_offset(key_len, has_value && expires);
+    if (has_value && value_fits_inside(key_len, value_len)) {
+        size += sizeof(struct value) + value_len;
+    } else if (has_value) {
+        size += sizeof(struct entry_outside);
     }
-    bool inside = value_fits_inside(key_len, value_len);
-    return units_for(entry_value_offset(key_len, expires) +
-                     (inside ? sizeof(struct value) + value_len : sizeof(struct entry_outside)));
+    return (size + POOL_ALIGN - 1) / POOL_ALIGN * POOL_ALIGN;
 }
 
-static uint8_t entry_units_with(size_t key_len, const struct value *value, uint64_t expires_at_ms)
+static size_t entry_size_with(size_t key_len, const struct value *value, uint64_t expires_at_ms)
 {
-    size_t units = entry_units(key_len, value != NULL, value != NULL ? value->len : 0, expires_at_ms != 0);
-    CHECK(units <= UINT8_MAX);
-    return (uint8_t)units;
+    return entry_size(key_len, value != NULL, value != NULL ? value->len : 0, expires_at_ms != 0);
 }
 
-static struct state_entry *entry_alloc(size_t units)
+size_t state_entry_size(const struct state_entry *e)
 {
-    return xmalloc(units * UNIT_BYTES - MALLOC_OWN_BYTES);
+    return entry_size(e->key_len, e->has_value, state_entry_value_len(e), e->expires);
+}
+
+static struct state_entry *entry_alloc(struct state *s, size_t size)
+{
+    CHECK(size <= STATE_ENTRY_BYTES_MAX);
+    struct pool **pool = &s->entry_pools[size / POOL_ALIGN];
+    if (*pool == NULL) {
+        *pool = pool_create(size);
+    }
+    return pool_alloc(*pool);
 }
 
 uint64_t state_memory_of_key(size_t key_len, bool has_value, size_t value_len)
 {
-    size_t units = entry_units(key_len, has_value, value_len, false);
+    size_t bytes = entry_size(key_len, has_value, value_len, false);
     if (has_value && !value_fits_inside(key_len, value_len)) {
-        units += units_for(value_alloc_bytes(value_len));
+        bytes += malloc_bytes(value_alloc_bytes(value_len));
     }
-    return units * UNIT_BYTES;
+    return bytes;
 }
 
 uint64_t state_entry_bytes(const struct state_entry *e)
 {
-    size_t units = e->units;
+    size_t bytes = state_entry_size(e);
     if (e->has_value && !e->value_inside) {
-        units += units_for(value_alloc_bytes(state_entry_value_len(e)));
+        bytes += malloc_bytes(value_alloc_bytes(state_entry_value_len(e)));
     }
-    return units * UNIT_BYTES;
+    return bytes;
 }
 
 /* ---- Expiry ----
@@ -185,7 +194,7 @@ void state_pin(struct state *s, struct state_entry *e)
     s->bytes -= pool_bytes(s->pins);
     struct state_pin *pin = pool_alloc(s->pins);
     s->bytes += pool_bytes(s->pins);
-    *pin = (struct state_pin){.entry = e};
+    *pin = (struct state_pin){.mark = pin->mark, .entry = e};
     list_init(&pin->queued.link);
     list_init(&pin->batched.link);
     list_init(&pin->retained);
@@ -205,7 +214,7 @@ void state_unpin(struct state *s, struct state_entry *e)
         }
     }
     s->bytes -= pool_bytes(s->pins);
-    pool_free(s->pins, e->pin);
+    pool_free(e->pin);
     s->bytes += pool_bytes(s->pins);
     e->pinned = false;
     list_init(&e->link);
@@ -213,11 +222,12 @@ void state_unpin(struct state *s, struct state_entry *e)
 
 /* ---- Adding and removing ---- */
 
-static struct state_entry *entry_create(struct state *s, struct bytes key, uint8_t units)
+static struct state_entry *entry_create(struct state *s, struct bytes key, size_t size)
 {
-    struct state_entry *e = entry_alloc(units);
+    CHECK(key.len <= LIMIT_KEY_BYTES);
+    struct state_entry *e = entry_alloc(s, size);
     *e = (struct state_entry){
-        .key_len = (uint16_t)key.len, .units = units, .hash = state_table_hash(s->table, key)};
+        .mark = e->mark, .key_len = (unsigned)key.len, .hash = state_table_hash(s->table, key)};
     if (key.len > 0) {
         memcpy(e->key, key.data, key.len);
     }
@@ -233,12 +243,12 @@ struct state_entry *state_add(
     struct state *s, struct bytes key, const struct value *value, uint64_t expires_at_ms)
 {
     s->entries++;
-    return entry_create(s, key, entry_units_with(key.len, value, expires_at_ms));
+    return entry_create(s, key, entry_size_with(key.len, value, expires_at_ms));
 }
 
 void state_add_absence(struct state *s, struct bytes key)
 {
-    struct state_entry *e = entry_create(s, key, entry_units_with(key.len, NULL, 0));
+    struct state_entry *e = entry_create(s, key, entry_size_with(key.len, NULL, 0));
     e->absent = true;
     list_push_back(&s->absent, &e->link);
     s->absences++;
@@ -249,7 +259,7 @@ void state_add_absence(struct state *s, struct bytes key)
 static void entry_release(struct state_entry *e, struct value *value)
 {
     if (!e->value_inside) {
-        free(e);
+        pool_free(e);
     }
     value_unref(value);
 }
@@ -291,7 +301,7 @@ void state_drop(struct state *s, struct state_entry *e)
     entry_drop(s, e);
 }
 
-static void entry_destroy(void *pins, struct state_entry *e)
+static void entry_destroy(void *unused, struct state_entry *e)
 {
     if (e->pinned) {
         free(e->pin->quarantine);
@@ -302,14 +312,14 @@ static void entry_destroy(void *pins, struct state_entry *e)
             }
         }
         free(e->pin->row);
-        pool_free(pins, e->pin);
+        pool_free(e->pin);
     }
     entry_release(e, state_entry_value(e));
 }
 
 void state_entries_free_all(struct state *s)
 {
-    state_table_each(s->table, entry_destroy, s->pins);
+    state_table_each(s->table, entry_destroy, NULL);
 }
 
 void state_release_if_clean(struct state *s, struct state_entry *e)
@@ -323,20 +333,21 @@ void state_release_if_clean(struct state *s, struct state_entry *e)
 
 /* ---- New content ---- */
 
-/* Copy @old, without its value, to a new allocation of @units, and redirect all pointers from @old to the
+/* Copy @old, without its value, to a new record of @size bytes, and redirect all pointers from @old to the
  * copy. */
-static struct state_entry *entry_move(struct state *s, const struct state_entry *old, uint8_t units)
+static struct state_entry *entry_move(struct state *s, struct state_entry *old, size_t size)
 {
-    struct state_entry *e = entry_alloc(units);
+    struct state_entry *e = entry_alloc(s, size);
+    struct pool_mark mark = e->mark;
     memcpy(e, old, entry_value_offset(old->key_len, old->expires));
-    e->units = units;
+    e->mark = mark;
     state_table_replace(s->table, old, e);
     if (e->expires) {
         s->expiring[entry_expiry_part(e)->place] = e;
     }
     if (!e->pinned) {
-        CHECK(list_empty(&old->link));
-        list_init(&e->link);
+        list_insert_before(&e->link, &old->link);
+        list_remove(&old->link);
         return e;
     }
     e->pin->entry = e;
@@ -353,13 +364,14 @@ static struct state_entry *entry_set_content(
     struct state *s, struct state_entry *e, struct value *value, uint64_t expires_at_ms)
 {
     struct value *old = state_entry_value(e);
+    size_t old_size = old != NULL ? state_entry_size(e) : pool_record_bytes(e); /* see state_add */
     if (expires_at_ms == 0) {
         entry_clear_expiry(s, e);
     }
-    uint8_t units = entry_units_with(e->key_len, value, expires_at_ms);
+    size_t size = entry_size_with(e->key_len, value, expires_at_ms);
     /* Move the entry if its size changes, or if others still refer to the old value inside it. */
-    if (units != e->units || (old != NULL && e->value_inside && old->refs > 1)) {
-        struct state_entry *moved = entry_move(s, e, units);
+    if (size != old_size || (old != NULL && e->value_inside && old->refs > 1)) {
+        struct state_entry *moved = entry_move(s, e, size);
         entry_release(e, old);
         e = moved;
     } else if (!e->value_inside) {
@@ -420,4 +432,38 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
     e = entry_set_content(s, e, value, value != NULL ? expires_at_ms : 0); /* a tombstone does not expire */
     s->bytes += state_entry_bytes(e);
     return e;
+}
+
+/* ---- Compaction ---- */
+
+static void entry_relocate(void *data, void *record)
+{
+    struct state *s = data;
+    struct state_entry *old = record;
+    if (!state_table_has(s->table, old)) {
+        return; /* only references to the value inside keep this record */
+    }
+    struct value *value = state_entry_value(old);
+    struct state_entry *e = entry_move(s, old, state_entry_size(old));
+    if (old->value_inside) {
+        value_embed(e, entry_value_offset(e->key_len, e->expires), value_bytes(value));
+        value_unref(value);
+        return;
+    }
+    if (value != NULL) {
+        *(struct entry_outside *)entry_value_part(e) = (struct entry_outside){value, value->len};
+    }
+    pool_free(old);
+}
+
+void state_entries_compact(struct state *s)
+{
+    enum { MOVES_ENOUGH = 2048 };
+    uint32_t moves = 0;
+    for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
+        struct pool *pool = s->entry_pools[i];
+        while (pool != NULL && moves < MOVES_ENOUGH && pool_is_sparse(pool)) {
+            moves += pool_empty_block(pool, entry_relocate, s);
+        }
+    }
 }

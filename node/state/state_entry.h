@@ -2,19 +2,21 @@
  *
  *     struct state_entry | key | entry_expiry, if it expires | a small value, or entry_outside
  *
- * The layout is tight: a 16-byte key with a 100-byte value fills a 176-byte block of malloc exactly. A dirty
+ * The layout is tight: a 16-byte key with a 100-byte value has 168 bytes, in the pool for that size. A dirty
  * or retained key also has a state_pin, which is allocated separately.
  *
- * An entry may move whenever its key gets another value or expiry: keep no pointer to it, or to its key,
+ * An entry moves when its size changes, or its pool is compacted: keep no pointer to it, or to its key,
  * across a change of the state. A reference to its value stays valid. */
 #ifndef WB_NODE_STATE_ENTRY_H
 #define WB_NODE_STATE_ENTRY_H
 
 #include <stddef.h>
 
+#include "node/state/pool.h"
 #include "node/state/value.h"
 #include "proto/base/list.h"
 #include "proto/key_database.h"
+#include "proto/limits.h"
 
 /* A value is stored in its entry's allocation if neither the value nor the key is longer than this. */
 enum { STATE_INSIDE_BYTES_MAX = 256 };
@@ -31,6 +33,7 @@ struct dirty_place {
 /* The extra fields of a dirty or retained entry. Only such entries have a pin, and they cannot be evicted.
  * Unlike entries, pins never move in memory. */
 struct state_pin {
+    struct pool_mark mark;
     struct state_entry *entry;
     struct dirty_place queued;
     struct state_quarantine *quarantine; /* owned; NULL: not in quarantine */
@@ -45,18 +48,11 @@ struct state_pin {
     struct list retained; /* in flushed->places */
 };
 
+enum { KEY_LEN_BITS = 11, MAPS_EPOCH_BITS = 13 };
+_Static_assert(LIMIT_KEY_BYTES < 1 << KEY_LEN_BITS, "key_len holds every length");
+
 struct state_entry {
-    union {
-        struct state_pin *pin; /* if `pinned`; owned */
-        struct list link;      /* unless `pinned`: in a queue of evict.c, or in state.absent */
-    };
-    uint64_t version;                   /* 0 when absent */
-    struct state_entry *next_in_bucket; /* private to state_table.c */
-    uint32_t hash;
-    uint16_t key_len;
-    uint16_t maps_epoch; /* local: state.maps_epoch when `mapped` and `unlisted` were set */
-    uint8_t type;        /* enum value_type */
-    uint8_t units;       /* private to state_entry.c: the size of the allocation */
+    struct pool_mark mark;
     bool pinned : 1;
     bool expires : 1;
     bool has_value : 1; /* false: a tombstone, or absent */
@@ -73,6 +69,16 @@ struct state_entry {
     bool unlisted : 1;        /* its mapping leaves its keys out of listings */
     unsigned evict_hits : 2;  /* private to evict.c */
     unsigned evict_queue : 2; /* private to evict.c */
+    uint32_t hash;
+    union {
+        struct state_pin *pin; /* if `pinned`; owned */
+        struct list link;      /* unless `pinned`: in a queue of evict.c, or in state.absent */
+    };
+    uint64_t version;                   /* 0 when absent */
+    struct state_entry *next_in_bucket; /* private to state_table.c */
+    unsigned key_len : KEY_LEN_BITS;
+    unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: state.maps_epoch when `mapped` and `unlisted` were set */
+    uint8_t type;                          /* enum value_type */
     uint8_t key[];
 };
 
@@ -88,6 +94,13 @@ struct __attribute__((packed, may_alias)) entry_outside {
     /* A copy of value->len. Walks need the length of every entry, and reading it from the value would cost a
      * cache miss. Also, state_assign needs the old length after value_splice has changed a value in place. */
     uint32_t len;
+};
+
+/* No entry is larger than one with the longest key, an expiry and a value outside. */
+enum {
+    STATE_ENTRY_BYTES_MAX = sizeof(struct state_entry) + LIMIT_KEY_BYTES + sizeof(struct entry_expiry) +
+                            sizeof(struct entry_outside),
+    STATE_ENTRY_SIZES = STATE_ENTRY_BYTES_MAX / POOL_ALIGN + 1,
 };
 
 static inline size_t entry_expiry_offset(size_t key_len)

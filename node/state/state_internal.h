@@ -35,6 +35,11 @@ struct state_entry *state_add(
     struct state *s, struct bytes key, const struct value *value, uint64_t expires_at_ms);
 void state_add_absence(struct state *s, struct bytes key);
 void state_entries_free_all(struct state *s);
+/* Move a few thousand entries at most, to free blocks of sparse pools. Entries of other sizes can then use
+ * that memory. */
+void state_entries_compact(struct state *s);
+/* The size of the record of @e in its pool. */
+size_t state_entry_size(const struct state_entry *e);
 /* Give a pin to @e, which is in no list. Call this before @e becomes dirty or retained. */
 void state_pin(struct state *s, struct state_entry *e);
 /* Free the pin of @e, if it has one. */

@@ -142,6 +142,11 @@ static struct state_entry **buckets_link_to(const struct state_buckets *b, const
     return *at != NULL ? at : NULL;
 }
 
+bool state_table_has(const struct state_table *t, const struct state_entry *e)
+{
+    return buckets_link_to(&t->main, e) != NULL || buckets_link_to(&t->old, e) != NULL;
+}
+
 void state_table_replace(struct state_table *t, const struct state_entry *e, struct state_entry *copy)
 {
     struct state_entry **at = buckets_link_to(&t->main, e);

@@ -47,6 +47,8 @@ struct state_entry *state_table_head(const struct state_table *t, uint32_t hash)
 void state_table_insert(struct state_table *t, struct state_entry *e);
 /* Unlink @e, which must be in the table. */
 void state_table_remove(struct state_table *t, struct state_entry *e);
+/* Is @e, of which only the hash is read, in the table? */
+bool state_table_has(const struct state_table *t, const struct state_entry *e);
 /* Link @copy, which has the hash and next_in_bucket of @e, in the place of @e. */
 void state_table_replace(struct state_table *t, const struct state_entry *e, struct state_entry *copy);
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/pool.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"
@@ -56,10 +57,10 @@ struct value *value_create(struct bytes content)
     return value_create_joined(content, bytes_of(NULL, 0));
 }
 
-void value_embed(void *block, size_t offset, struct bytes content)
+void value_embed(void *record, size_t offset, struct bytes content)
 {
     CHECK(offset % VALUE_ALIGN == 0 && offset / VALUE_ALIGN <= UINT8_MAX && content.len < VALUE_LARGE_BYTES);
-    struct value *v = (void *)((uint8_t *)block + offset);
+    struct value *v = (void *)((uint8_t *)record + offset);
     *v = (struct value){.refs = 1, .offset = (uint8_t)(offset / VALUE_ALIGN), .len = (uint32_t)content.len};
     if (content.len > 0) {
         memcpy(v->data, content.data, content.len);
@@ -82,12 +83,17 @@ void value_unref(struct value *v)
         return;
     }
     CHECK(v->refs > 0);
-    if (--v->refs == 0) {
-        if (value_is_large(v)) {
-            free(value_trailer(v)->index);
-        }
-        free((uint8_t *)v - (size_t)v->offset * VALUE_ALIGN);
+    if (--v->refs > 0) {
+        return;
     }
+    if (v->offset != 0) {
+        pool_free((uint8_t *)v - (size_t)v->offset * VALUE_ALIGN);
+        return;
+    }
+    if (value_is_large(v)) {
+        free(value_trailer(v)->index);
+    }
+    free(v);
 }
 
 static size_t spliced_len(size_t len, const struct splice *splices, size_t n)

@@ -11,7 +11,7 @@
 /* Keep this header small: it adds to the memory of every key (see state_entry.h). */
 struct value {
     uint32_t refs : 24;
-    uint32_t offset : 8; /* from the start of its allocation, in units of VALUE_ALIGN */
+    uint32_t offset : 8; /* from the start of its record, in units of VALUE_ALIGN; 0: it is from malloc */
     uint32_t len;
     uint8_t data[];
 };
@@ -21,9 +21,9 @@ enum { VALUE_ALIGN = _Alignof(struct value), VALUE_REFS_MAX = (1 << 24) - 1 };
  * reference. */
 struct value *value_create(struct bytes content);
 struct value *value_create_joined(struct bytes head, struct bytes tail);
-/* Create a value @offset bytes into @block, which is from malloc and has room for the value. The block is
- * freed with the value. @offset is a multiple of VALUE_ALIGN, below 1,024. */
-void value_embed(void *block, size_t offset, struct bytes content);
+/* Create a value @offset bytes into @record, which is from a pool and has room for the value. The record is
+ * freed with the value. @offset is a positive multiple of VALUE_ALIGN, below 1,024. */
+void value_embed(void *record, size_t offset, struct bytes content);
 /* Add or remove a reference; removing the last one frees the value. Use the result of value_ref: it is a copy
  * if @v already has VALUE_REFS_MAX references. */
 struct value *value_ref(struct value *v);

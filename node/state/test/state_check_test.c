@@ -199,8 +199,7 @@ static void batched_is_evictable(struct state *s)
 }
 static void grown_while_clean(struct state *s)
 {
-    find(s, "clean")->units++;
-    s->bytes += 16;
+    state_entry_value(find(s, "clean"))->len += POOL_ALIGN;
 }
 static void length_not_the_values(struct state *s)
 {
@@ -310,7 +309,7 @@ TEST(every_violated_invariant_aborts_with_its_text)
         {clean_among_absences, "the list of absences has absences only"},
         {clean_links_cut, "a clean entry's links are consistent"},
         {batched_is_evictable, "a place without first_dirty is in no list"},
-        {grown_while_clean, "clean_bytes counts the clean entries"},
+        {grown_while_clean, "an entry is in the pool of its size"},
         {length_not_the_values, "an entry knows its value's length"},
         {wrong_clean_bytes, "clean_bytes counts the clean entries"},
         {absence_not_in_list, "absences counts the list of absences"},
