@@ -119,7 +119,9 @@ void state_batch_push(struct state *s, struct state_batch *b, struct state_entry
 void state_batch_leave(struct state *s, struct state_entry *e)
 {
     place_leave(&e->pin->batched);
-    e->tied_batched = false;
+    if (e->tied_batched) { /* a store to the flags would delay their next load until all earlier stores end */
+        e->tied_batched = false;
+    }
     if (state_entry_row(e) != NULL) {
         e->pin->row->changed = changed_columns_join(e->pin->row->batched, e->pin->row->changed);
         e->pin->row->batched = 0;

@@ -65,7 +65,7 @@ static struct state_entry *buckets_find(const struct state_buckets *b, struct by
 struct state_entry *state_table_find(const struct state_table *t, struct bytes key, uint32_t hash)
 {
     struct state_entry *found = buckets_find(&t->main, key, hash);
-    if (found == NULL && t->old.heads != NULL) {
+    if (found == NULL && t->old.heads != NULL && (hash & (t->old.count - 1)) >= t->old_next) {
         found = buckets_find(&t->old, key, hash);
     }
     return found;
@@ -91,6 +91,20 @@ static void resize_move_chain(struct state_table *t, struct state_entry **head)
     }
 }
 
+/* Prefetch the first entry of a bucket that is moved later, and the second entry of a nearer bucket. */
+static void resize_fetch_ahead(const struct state_table *t)
+{
+    enum { FIRST_AHEAD = 32, SECOND_AHEAD = 16 };
+    if (t->old_next + FIRST_AHEAD >= t->old.count) {
+        return;
+    }
+    struct state_entry *const *heads = &t->old.heads[t->old_next];
+    state_prefetch((uintptr_t)heads[FIRST_AHEAD], offsetof(struct state_entry, key));
+    if (heads[SECOND_AHEAD] != NULL) {
+        state_prefetch((uintptr_t)heads[SECOND_AHEAD]->next_in_bucket, offsetof(struct state_entry, key));
+    }
+}
+
 /* Do the next bounded part of a resize, if one is under way. */
 static void resize_step(struct state_table *t)
 {
@@ -100,6 +114,7 @@ static void resize_step(struct state_table *t)
     size_t chains = 0;
     size_t empty = 0;
     while (t->old.used > 0 && chains < STATE_TABLE_STEP_CHAINS && empty < STATE_TABLE_STEP_EMPTY) {
+        resize_fetch_ahead(t);
         struct state_entry **head = &t->old.heads[t->old_next++];
         if (*head == NULL) {
             empty++;
