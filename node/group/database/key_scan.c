@@ -31,7 +31,7 @@ static bool scan_is_running(const struct key_scan *s)
     return s->groups->filter.next_keys.bits != NULL;
 }
 
-static uint32_t count_groups(const struct key_scan *s, const bool *flags)
+static uint32_t scan_count_groups(const struct key_scan *s, const bool *flags)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->groups->n; i++) {
@@ -85,7 +85,8 @@ static bool filter_is_too_full(const struct key_scan *s)
 static bool scan_is_needed(const struct key_scan *s)
 {
     const struct key_filter *f = &s->groups->filter;
-    if (count_groups(s, f->covers) == s->groups->n && !filter_is_too_full(s) && !filter_is_too_large(s)) {
+    if (scan_count_groups(s, f->covers) == s->groups->n && !filter_is_too_full(s) &&
+        !filter_is_too_large(s)) {
         return false;
     }
     for (uint32_t i = 0; i < s->groups->n; i++) {
@@ -303,7 +304,7 @@ uint64_t key_scan_turn(struct key_scan *s)
         scan_ask(s, KEY_SCAN_ASKS_MAPS);
         return UINT64_MAX;
     }
-    if (scan_is_running(s) && count_groups(s, f->next_covers) == 0) {
+    if (scan_is_running(s) && scan_count_groups(s, f->next_covers) == 0) {
         scan_end(s);
     }
     if (s->page.answered) {
