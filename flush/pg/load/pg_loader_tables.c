@@ -18,7 +18,6 @@
 #include "flush/pg/pg_result.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
-#include "proto/level.h"
 
 enum {
     TABLE_SENT_MAX = 16, /* requests in the pipeline for one table; bounds the delay that a new lock causes */
@@ -120,12 +119,12 @@ static void loader_fail_table_request(
     loader_fail_request(l, r, error);
 }
 
-/* Begin the transaction of @r. For a mapping of LEVEL_SHARED_TABLES or higher, also accept row-level policies
- * that hide no row. A schema with only older mappings may lack the function that checks this. */
+/* Begin the transaction of @r. A row-level policy makes the read fail, unless the mapping was made under
+ * policies, and these still hide no row. That check costs as much as the load of several keys. */
 static void loader_begin_table_read(struct pg_loader *l, struct pg_load_request *r, unsigned timeout_ms)
 {
     pg_load_request_begin_table(l->client.conn, timeout_ms);
-    if (r->map->def->level >= LEVEL_SHARED_TABLES) {
+    if (r->map->def->row_security) {
         struct pg_params ps = {.n = 0};
         pg_params_bytes(&ps, PG_OID_TEXT, bytes_from_text(r->map->def->sql_table));
         pg_connection_query(l->client.conn, l->sql[SCHEMA_TRUST_POLICIES], &ps);

@@ -154,7 +154,7 @@ WRITE_TEST(no_batch_is_written_once_rows_are_hidden)
     assert_next_batch_notices("ALTER ROLE node NOBYPASSRLS");
 }
 
-/* This test makes schema wb anew, so it is the last one. */
+/* The tests from here on make schema wb anew, so they are the last ones. */
 TEST(reads_fail_once_rows_are_hidden)
 {
     struct table_load_probe t;
@@ -174,6 +174,20 @@ TEST(reads_fail_once_rows_are_hidden)
     PGconn *other = PQconnectdb(server.dsn);
     assert_says(other, "SET LOCAL lock_timeout = 1; DROP POLICY p ON t", "lock timeout");
     PQfinish(other);
+    table_load_close(&t);
+}
+
+TEST(a_mapping_made_without_policies_is_read_without_a_check_and_accepts_none)
+{
+    struct table_load_probe t;
+    table_load_open(&t, "postgres", "user=node");
+    table_load_map(
+        &t, NODE_OWNS_WB TABLE "ALTER TABLE t DISABLE ROW LEVEL SECURITY;" MAP(", created => 'e'"));
+    assert_int_equal(t.maps->all[0].def->level, 5);
+    table_load_sql(&t, "DROP FUNCTION wb.map_policies_show_all");
+    assert_string_equal(table_load(&t, "t:1"), "t:1=a");
+    table_load_sql(&t, "ALTER TABLE t ENABLE ROW LEVEL SECURITY");
+    assert_string_equal(table_load(&t, "t:1"), "halt 42501");
     table_load_close(&t);
 }
 

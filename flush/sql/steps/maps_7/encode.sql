@@ -82,6 +82,7 @@ BEGIN
         || wb.map_put(36, CASE WHEN wb.map_needs_version_7(m, t) THEN 5 END)
         || wb.map_put(37, (t.columns[array_position(m.roles, 'expires')]).type::bigint)
         || wb.map_put(40, nullif(m.time_zone, 'UTC')) || wb.map_put(41, m.appends)
-        || wb.map_put(43, (t.columns[array_position(m.roles, 'stamps')]).type::bigint);
+        || wb.map_put(43, (t.columns[array_position(m.roles, 'stamps')]).type::bigint)
+        || wb.map_put(44, m.row_security);
 END
 $$;
