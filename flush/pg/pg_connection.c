@@ -55,6 +55,7 @@ struct pg_connection {
     PGconn *conn;
     /* NULL if the socket is not polled; on the heap, as each descriptor needs a new handle. */
     uv_poll_t *poll;
+    int poll_events; /* what `poll` waits for */
     /* The deadline for the next answer. Also started with a delay of 0, to fire `lost` or to call
      * connection_process() from the loop. */
     uv_timer_t timer;
@@ -198,6 +199,9 @@ void pg_connection_close_then(struct pg_connection *c, void (*cb)(void *data), v
 static void connection_poll(struct pg_connection *c, int events)
 {
     int fd = PQsocket(c->conn);
+    if (c->poll != NULL && events == c->poll_events) {
+        return; /* uv_poll_start would make two system calls, even for the same events */
+    }
     if (c->poll == NULL) {
         uv_poll_t *poll = xmalloc(sizeof *poll);
         int rc = uv_poll_init(c->config.loop, poll, fd);
@@ -213,6 +217,7 @@ static void connection_poll(struct pg_connection *c, int events)
         c->poll = poll;
         c->handles++;
     }
+    c->poll_events = events;
     uv_poll_start(c->poll, events, connection_on_socket);
 }
 
