@@ -152,6 +152,11 @@ struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct 
     return batch;
 }
 
+bool loads_last_batch_is_pending(const struct loads *l)
+{
+    return !list_empty(&l->sent) && list_entry(l->sent.prev, struct load_batch, link)->token == l->last_token;
+}
+
 struct load_batch *loads_remove_batch(struct loads *l, uint64_t token)
 {
     list_for_each (it, next, &l->sent) {

@@ -1,5 +1,5 @@
 /* Loads under way: one for each missing key, however many requests wait for it, combined into one SELECT for
- * each turn. Pure.
+ * each table. Pure.
  *
  * A load is dead when its key was written meanwhile: the row may be older than that write, so it is ignored,
  * and the requests are evaluated again. All loads are cancelled when leadership ends.
@@ -88,6 +88,8 @@ void loads_invalidate_key(struct loads *l, struct bytes key);
 void loads_invalidate_all(struct loads *l);
 /* Move up to @max fresh loads of one table to a new batch, to send it; NULL: there are none. */
 struct load_batch *loads_next_batch(struct loads *l, uint32_t max, const struct maps *maps);
+/* Whether the batch that was made last still waits for its answer. */
+bool loads_last_batch_is_pending(const struct loads *l);
 /* Take the answered batch of @token out of `sent`: the "removed batch" below. NULL: it was cancelled. */
 struct load_batch *loads_remove_batch(struct loads *l, uint64_t token);
 /* Finish a load of a removed batch, or a held one. Requests that wait for nothing else are moved to

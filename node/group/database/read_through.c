@@ -6,6 +6,7 @@
 
 enum {
     LOAD_KEYS_MAX = 1000, /* in one SELECT */
+    GATHER_MS = 2,        /* see loads_may_gather */
     /* A load that finds other mappings in the database is repeated until the log has them, at most 150 times,
      * 20 ms apart. */
     POSTPONE_MS = 20,
@@ -115,7 +116,18 @@ static void load_batch_send(struct read_through *t, struct load_batch *batch)
         keys[n++] = list_entry(it, struct load, link)->key;
     }
     t->selects++;
+    t->gather_until_ms = g->now_ms + GATHER_MS;
     database_load_keys(g, batch->token, batch->map, keys, n);
+}
+
+/* Whether the fresh loads should wait for more. A SELECT costs the database as much as ten keys, and would
+ * only queue behind the previous SELECT. The wait is short, because the previous SELECT may be for a locked
+ * table, or the database may be far away. */
+static bool loads_may_gather(const struct read_through *t)
+{
+    const struct loads *l = &t->context->loads;
+    return l->fresh_n > 0 && l->fresh_n < LOAD_KEYS_MAX && loads_last_batch_is_pending(l) &&
+           t->context->now_ms < t->gather_until_ms;
 }
 
 void read_through_turn(struct read_through *t)
@@ -127,6 +139,10 @@ void read_through_turn(struct read_through *t)
         loads_resume(&g->loads);
     } else {
         group_wake_at(g, t->resume_at_ms);
+    }
+    if (loads_may_gather(t)) {
+        group_wake_at(g, t->gather_until_ms);
+        return;
     }
     while (g->state.claimed && (batch = loads_next_batch(&g->loads, LOAD_KEYS_MAX, g->state.maps)) != NULL) {
         load_batch_send(t, batch);

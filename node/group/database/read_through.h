@@ -1,5 +1,5 @@
-/* Read-through: sends the misses of one turn as one SELECT for each table, and puts the answer into memory. A
- * row becomes a clean entry; a missing row is remembered as an absence. Pure. */
+/* Read-through: sends the misses that have gathered as one SELECT for each table, and puts the answer into
+ * memory. A row becomes a clean entry; a missing row is remembered as an absence. Pure. */
 #ifndef WB_NODE_READ_THROUGH_H
 #define WB_NODE_READ_THROUGH_H
 
@@ -9,7 +9,8 @@ struct read_through {
     struct group_context *context;
     struct request_queue *queue;
     struct open_entry *entry;
-    uint64_t resume_at_ms; /* when the postponed loads are sent again */
+    uint64_t resume_at_ms;    /* when the postponed loads are sent again */
+    uint64_t gather_until_ms; /* how long new loads may wait for the answer to the last SELECT */
     uint64_t selects;
 };
 

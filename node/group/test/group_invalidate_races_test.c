@@ -128,7 +128,7 @@ GROUP_TEST(many_changed_copies_are_forgotten_together)
     assert_int_equal(f->proposals, proposals + 3);
     uint64_t token = f->load_token + 1;
     fixture_commit(f, UINT32_MAX);
-    fixture_turn(f);
+    fixture_pass(f, 2); /* misses gather this long */
     for (uint64_t last = f->load_token; token <= last; token++) {
         f->load_token = token;
         answer(f, NULL, NULL, 0);

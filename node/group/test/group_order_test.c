@@ -44,7 +44,7 @@ GROUP_TEST(loads_that_end_in_any_order_keep_the_order_of_requests)
     many.r.n = 2;
     many.r.update.operations = both;
     many.r.results = results;
-    fixture_turn(f);
+    fixture_pass(f, 2); /* misses gather this long */
     uint64_t load_of_l = f->load_token;
     assert_true(load_of_k != load_of_l);
     f->load_token = load_of_k;

@@ -156,6 +156,48 @@ GROUP_TEST(misses_of_one_turn_are_one_select)
     assert_int_equal(f->loads, 1);
 }
 
+GROUP_TEST(misses_gather_until_the_previous_load_is_answered)
+{
+    struct ask a, b, c;
+    ask_get(f, &a, "a", 1);
+    fixture_turn(f);
+    assert_int_equal(f->loads, 1);
+    ask_get(f, &b, "b", 2);
+    fixture_turn(f);
+    ask_get(f, &c, "c", 3);
+    fixture_turn(f);
+    assert_int_equal(f->loads, 1);
+    loader_answer(f, "a", "row", 0);
+    assert_int_equal(f->loads, 2);
+    assert_int_equal(f->load_keys, 2);
+    loader_answer(f, "b", "row", 0);
+    assert_got(&a, "row");
+    assert_got(&b, "row");
+    assert_got(&c, NULL);
+}
+
+GROUP_TEST(a_load_without_an_answer_delays_other_misses_only_once_and_briefly)
+{
+    struct ask stuck, b, c;
+    ask_get(f, &stuck, "stuck", 1);
+    fixture_turn(f);
+    uint64_t stuck_token = f->load_token;
+    ask_get(f, &b, "b", 2);
+    assert_int_equal(group_turn(f->group, f->now_ms, f->now_ms), f->now_ms + 2);
+    fixture_pass(f, 2);
+    assert_int_equal(f->loads, 2);
+    loader_answer(f, "b", "row", 0);
+    ask_get(f, &c, "c", 2);
+    fixture_turn(f);
+    assert_int_equal(f->loads, 3);
+    loader_answer(f, "c", "row", 0);
+    f->load_token = stuck_token;
+    loader_answer(f, "stuck", "row", 0);
+    assert_got(&stuck, "row");
+    assert_got(&b, "row");
+    assert_got(&c, "row");
+}
+
 GROUP_TEST(a_row_loaded_before_a_write_never_replaces_it)
 {
     struct ask get, set;
