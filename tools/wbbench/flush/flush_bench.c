@@ -267,7 +267,7 @@ static bool run_table(struct bench *b, const struct flush_part entry[2], struct 
 {
     for (int i = 0; i < 2; i++) {
         part_init(b, &table[i], i == 0 ? "mapped updates" : "mapped inserts", b->options.keys);
-        table[i].entry = &entry[i];
+        table[i].entry = b->options.only_table ? NULL : &entry[i];
         if (b->options.table_batch_rows < b->cache.batch_rows) {
             table[i].cache.batch_rows = b->options.table_batch_rows;
         }
@@ -321,9 +321,10 @@ int flush_bench_main(int argc, char **argv)
     b->value = xmalloc(b->options.value_bytes);
     random_bytes(&b->mark, sizeof b->mark); /* so that rows of an earlier benchmark are not counted */
     struct flush_part *parts = xcalloc(PARTS + TABLE_PARTS, sizeof *parts);
-    size_t n_parts = b->options.drain > 0 ? PARTS : DRAIN;
+    size_t n_parts = 0;
     bool ok = flush_bench_open(b);
-    if (ok) {
+    if (ok && !b->options.only_table) {
+        n_parts = b->options.drain > 0 ? PARTS : DRAIN;
         part_init(b, &parts[UPDATES], "updates", b->options.keys);
         part_init(b, &parts[INSERTS], "fresh inserts", b->options.keys);
         part_init(b, &parts[DRAIN], "drain", b->options.drain);

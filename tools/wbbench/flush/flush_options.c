@@ -53,6 +53,7 @@ int flush_options_parse(int argc, char **argv, struct flush_options *out)
             .number = &out->drain, .max = ROWS_MAX},
         {"table", "N", "also map a table of five columns; its batches have at most N rows",
             .number = &out->table_batch_rows, .min = 1, .max = 100000},
+        {"only-table", NULL, "measure only the table of --table", .flag = &out->only_table},
         {"value-bytes", "B", "size of values (default 100)", .number = &out->value_bytes,
             .min = FLUSH_MARK_BYTES, .max = 4096, .wants = "bytes, from 8 to 4096"},
         {"runs", "N", "each figure is the median of so many runs, in turns (default 3)", .number = &out->runs,
@@ -64,6 +65,10 @@ int flush_options_parse(int argc, char **argv, struct flush_options *out)
     int code = option_table_parse(&table, argc, argv);
     if (code >= 0) {
         return code;
+    }
+    if (out->only_table && (out->table_batch_rows == 0 || out->drain > 0)) {
+        fputs("wbbench: --only-table wants --table, and no --drain\n", stderr);
+        return EXIT_USAGE;
     }
     if (empty(out->cluster) || empty(out->database)) {
         fputs("wbbench: flush needs the cluster and its database: use --cluster HOST:PORT,... and --database "

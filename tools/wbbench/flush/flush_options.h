@@ -13,6 +13,7 @@ struct flush_options {
     unsigned table_batch_rows; /* the nodes' flush.table_batch_rows; 0: no mapped table is measured */
     unsigned value_bytes;
     unsigned runs;
+    bool only_table; /* leave out the table `entry` */
     bool json;
 };
 
