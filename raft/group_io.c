@@ -33,7 +33,7 @@ static void put_filled_snapshot(struct group_io *g)
     uv_sem_wait(&f->done);
     g->fill = NULL;
     f->io = NULL;
-    f->replica->ops->snapshot_filled(f->replica->data);
+    f->replica->ops->snapshot_release(f->replica->data);
     int rv = g->uv.snapshot_put(&g->io, f->trailing, f->put, f->snapshot, f->put->cb);
     if (rv != 0) {
         f->put->cb(f->put, rv);

@@ -17,6 +17,9 @@
 enum {
     /* After a start, one turn applies this much log of all groups: a few milliseconds of work. */
     REPLAY_TURN_BYTES = 1024 * 1024,
+    /* A step of a snapshot takes about 0.2 ms, but ten times as long if it touches many new pages. */
+    SNAPSHOT_STEP_WORK = 256 * 1024,
+    SNAPSHOT_TURN_MS = 2,
     /* The free space that a truncation of the log needs: two segments. One is the shortened copy of a
      * segment, the other is the next segment, which libraft prepares in advance. */
     TRUNCATE_ROOM_BYTES = 16 * 1024 * 1024,
@@ -38,7 +41,8 @@ static void host_on_message(void *data, uint32_t group, struct raft_message *mes
 
 static bool host_group_installs(void *data, uint32_t group)
 {
-    return libraft_installs_snapshot(&raft_host_replica(data, group)->raft);
+    const struct replica *r = raft_host_replica(data, group);
+    return libraft_installs_snapshot(&r->raft) || replica_restoring(r);
 }
 
 static raft_term host_group_term(void *data, uint32_t group)
@@ -46,8 +50,8 @@ static raft_term host_group_term(void *data, uint32_t group)
     return raft_current_term(&raft_host_replica(data, group)->raft);
 }
 
-/* Restoring a large snapshot stalls the peer's loop, so a group that the peer led at that moment would lose
- * its leader. Leader balancing therefore gives the peer no group for a while. */
+/* A peer cannot lead a group whose snapshot it restores, and serves its other groups more slowly. Leader
+ * balancing therefore gives the peer no group for a while. */
 static void host_on_peer_restores(void *data, uint64_t node_id)
 {
     spread_set_unstable(&((struct raft_host *)data)->spread, node_id);
@@ -329,6 +333,8 @@ static enum status init_group(struct host_group *g, char *errmsg, size_t len)
         .snapshot_log_bytes = c->snapshot_log_bytes,
         .snapshot_trailing = c->snapshot_trailing,
         .replay_slice_bytes = REPLAY_TURN_BYTES / c->group_count,
+        .snapshot_step_work = SNAPSHOT_STEP_WORK,
+        .snapshot_turn_ms = SNAPSHOT_TURN_MS,
         .first_election_delay_ms = defers ? 4 * c->election_timeout_ms : 0,
         .seed = seed,
         .start_delay_ms = c->election_timeout_ms,

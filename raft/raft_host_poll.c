@@ -220,9 +220,22 @@ void raft_host_hand_over(struct raft_host *host, unsigned timeout_ms, void (*cb)
 
 /* ---- The poll ---- */
 
+/* Go on with the snapshot of only one group, so that a turn stays short with any number of groups. The groups
+ * alternate. False: no group takes or restores a snapshot. */
+static bool step_one_snapshot(struct raft_host *host)
+{
+    for (uint32_t i = 0; i < host->config.group_count; i++) {
+        host->stepped_group = (host->stepped_group + 1) % host->config.group_count;
+        if (replica_step_snapshot(&host->groups[host->stepped_group].replica)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void poll_replicas(struct raft_host *host, uint64_t now_ms)
 {
-    bool replays = false, announces = false;
+    bool replays = step_one_snapshot(host), announces = false;
     for (uint32_t g = 0; g < host->config.group_count; g++) {
         struct host_group *group = &host->groups[g];
         if (!host->ticked && !group->announces && !replica_needs_poll(&group->replica)) {

@@ -38,6 +38,7 @@ struct raft_host {
     struct roster roster;
     struct host_group *groups;
     uint32_t poll_due_ms;
+    uint32_t stepped_group; /* the last one that did a step of a snapshot */
     bool started;
     bool closing;
     unsigned open; /* while closing: the replicas that are still open; after them, the timers */

@@ -119,6 +119,7 @@ static void draw_configuration(struct sim *sim)
         .snapshot_trailing = (unsigned)sim_between(c, 8, 50),
         .max_inflight = 4,
         .replay_slice_bytes = sim_chance(c, 600) ? sim_between(c, 1, 500) : 0,
+        .snapshot_step_work = sim->config->seed % 4 == 3 ? 1 : 0, /* one element in a turn, or all at once */
         .start_delay_ms = 300,
     };
 }

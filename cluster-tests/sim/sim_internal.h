@@ -8,6 +8,7 @@
 #include "cluster-tests/sim/sim_io.h"
 #include "node/group/group_host.h"
 #include "node/group/requests/transaction.h"
+#include "node/state/snapshot_writer.h"
 #include "raft/members/roster.h"
 
 enum { SIM_CLIENTS_MAX = 6, SIM_OP_KEYS_MAX = 4, SIM_BURST_MAX = 6, SIM_COPIES = 8, SIM_DONE_MAX = 128 };
@@ -24,6 +25,8 @@ struct sim_replica {
     struct group *group;
     struct fake_flusher flusher;
     struct fake_loader loader;
+    struct snapshot_writer snapshot;
+    uint64_t snapshot_hash; /* of the state when that snapshot began */
     bool closed;
     bool starting;
     uint64_t ready_term;              /* the term in which it is a ready leader; 0: it is none */

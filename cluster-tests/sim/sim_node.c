@@ -8,6 +8,7 @@
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
+#include "node/state/snapshot_format.h"
 #include "node/state/state_check.h"
 #include "proto/base/arena.h"
 #include "proto/base/check.h"
@@ -234,7 +235,42 @@ static void on_snapshot(void *data, struct buf *out)
             "node %u group %u: a snapshot of index %llu is taken of the state at %llu", s->node->index,
             s->index, (unsigned long long)commit, (unsigned long long)applied);
     }
-    state_snapshot(group_state(s->group), out);
+    if (s->replica.ops->snapshot_step == NULL) {
+        state_snapshot(group_state(s->group), out);
+        return;
+    }
+    s->snapshot_hash = state_hash(group_state(s->group));
+    group_begin_snapshot(s->group, &s->snapshot, out);
+}
+
+static void on_snapshot_release(void *data)
+{
+    snapshot_writer_deinit(&((struct sim_replica *)data)->snapshot);
+}
+
+static bool on_snapshot_step(void *data, uint64_t work)
+{
+    struct sim_replica *s = data;
+    if (!snapshot_writer_step(&s->snapshot, work)) {
+        return false;
+    }
+    snapshot_writer_fill(&s->snapshot);
+    if (load_le64(s->snapshot.out->data + HASH_AT) != s->snapshot_hash) {
+        sim_history_fail(&s->node->sim->history, "node %u group %u: a snapshot differs from its state",
+            s->node->index, s->index);
+    }
+    on_snapshot_release(s);
+    return true;
+}
+
+static bool on_may_apply(void *data, struct bytes entry)
+{
+    return group_may_apply(((struct sim_replica *)data)->group, entry);
+}
+
+static bool on_restore_step(void *data, struct bytes snapshot, uint64_t work)
+{
+    return group_prepare_restore(((struct sim_replica *)data)->group, snapshot, work);
 }
 
 static enum status on_restore(void *data, struct bytes snapshot)
@@ -296,6 +332,19 @@ static const struct replica_ops node_group_ops = {
     .barrier_done = on_barrier_done,
 };
 
+static const struct replica_ops node_group_ops_in_steps = {
+    .apply = on_apply,
+    .snapshot = on_snapshot,
+    .snapshot_step = on_snapshot_step,
+    .may_apply = on_may_apply,
+    .snapshot_release = on_snapshot_release,
+    .restore_step = on_restore_step,
+    .restore = on_restore,
+    .leader_ready = on_leader_ready,
+    .leader_ended = on_leader_ended,
+    .barrier_done = on_barrier_done,
+};
+
 /* ---- The loop ---- */
 
 static void on_wake(struct sim_event *event)
@@ -351,6 +400,9 @@ static void on_turn(struct sim_event *event)
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];
         bool led = s->ready_term != 0;
+        if (replica_step_snapshot(&s->replica)) {
+            wake_ms = now_ms;
+        }
         replica_poll(&s->replica);
         wake_ms = replica_replaying(&s->replica) ? now_ms : wake_ms;
         s->led_us = led || s->ready_term != 0 ? sim->clock.now_us : s->led_us;
@@ -438,7 +490,9 @@ static void node_group_init_replica(struct sim_replica *s)
     config.seed = (unsigned)sim_random(&sim->clock, UINT32_MAX);
     config.now_ms = node_group_now_ms;
     config.now_data = n;
-    CHECK(replica_init(&s->replica, &config, &s->io.io, &node_group_ops, s) == STATUS_OK);
+    const struct replica_ops *ops =
+        config.snapshot_step_work != 0 ? &node_group_ops_in_steps : &node_group_ops;
+    CHECK(replica_init(&s->replica, &config, &s->io.io, ops, s) == STATUS_OK);
 }
 
 static void node_group_start(struct sim_replica *s, const struct replica_peer *peers)

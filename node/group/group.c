@@ -6,6 +6,8 @@
 #include "flush/flush_error.h"
 #include "node/group/database/database_reads.h"
 #include "node/group/group_private.h"
+#include "node/state/snapshot_writer.h"
+#include "node/state/state_restore.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
@@ -50,6 +52,8 @@ void group_destroy(struct group *group)
     invalidation_deinit(&group->invalidation);
     group_context_deinit(&group->context);
     arena_deinit(&group->apply_arena);
+    state_restore_destroy(group->restoring);
+    state_restore_destroy(group->restored);
     free(group);
 }
 
@@ -155,6 +159,15 @@ static void propose_limits(struct group *group)
         group_propose(g, LOG_COMMAND(LIMITS, limits, &limits), LOG_ESSENTIAL, NULL) == STATUS_OK;
 }
 
+/* Free a slice of the state that the last restore has replaced. */
+static void free_replaced_state(struct group *group)
+{
+    if (group->restored != NULL && state_restore_release(group->restored)) {
+        state_restore_destroy(group->restored);
+        group->restored = NULL;
+    }
+}
+
 uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
 {
     struct group_context *g = &group->context;
@@ -186,6 +199,10 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     }
     replica_compare_turn(&group->compare);
     request_queue_end_turn(queue);
+    free_replaced_state(group);
+    if (group->restored != NULL) {
+        group_wake_at(g, now_ms);
+    }
     return g->wake_ms;
 }
 
@@ -234,13 +251,34 @@ void group_on_barrier(struct group *group, uint64_t token)
     request_queue_on_barrier(&group->queue, token);
 }
 
+void group_begin_snapshot(struct group *group, struct snapshot_writer *writer, struct buf *out)
+{
+    snapshot_writer_begin(writer, &group->context.state, out);
+}
+
+bool group_prepare_restore(struct group *group, struct bytes snapshot, uint64_t work)
+{
+    if (group->restored != NULL) { /* never hold three states */
+        free_replaced_state(group);
+        return false;
+    }
+    if (group->restoring == NULL) {
+        group->restoring = state_restore_begin(&group->context.state, snapshot);
+    }
+    return state_restore_step(group->restoring, work);
+}
+
 enum status group_on_restore(struct group *group, struct bytes snapshot)
 {
     struct group_context *g = &group->context;
     group_on_leader_ended(group);
     request_queue_cancel_loads(&group->queue);
+    while (!group_prepare_restore(group, snapshot, UINT64_MAX)) {
+    }
     struct state_drops drops = g->state.drops;
-    enum status status = state_restore(&g->state, snapshot);
+    enum status status = state_restore_finish(group->restoring, &g->state);
+    group->restored = group->restoring;
+    group->restoring = NULL;
     g->state.drops = drops;
     group_filter_uncover(g);
     g->maps_changes++;

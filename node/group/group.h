@@ -130,6 +130,10 @@ void group_retry_all(struct group *group);
 /* Called by the replica; see struct replica_ops in raft/replica/replica.h. @now_ms as in group_turn; 0 while
  * the log is replayed from disk. */
 void group_on_apply(struct group *group, uint64_t index, struct bytes entry, uint64_t now_ms);
+bool group_may_apply(struct group *group, struct bytes entry);
+struct snapshot_writer; /* node/state/snapshot_writer.h has the steps that follow */
+void group_begin_snapshot(struct group *group, struct snapshot_writer *writer, struct buf *out);
+bool group_prepare_restore(struct group *group, struct bytes snapshot, uint64_t work);
 enum status group_on_restore(struct group *group, struct bytes snapshot);
 void group_on_leader_ready(struct group *group, uint64_t term, uint64_t now_ms);
 void group_on_leader_ended(struct group *group);

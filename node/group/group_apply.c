@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/group/group_private.h"
+#include "node/state/snapshot_writer.h"
 #include "node/state/state_order.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
@@ -58,6 +59,9 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
             prefetch_written(&g->state, entry->writes, i, ours);
         }
         const Wblog__Write *w = entry->writes->writes[i];
+        if (g->state.writer != NULL) {
+            snapshot_writer_save(g->state.writer, state_find(&g->state, pb_bytes(w->key)));
+        }
         struct value *value = NULL;
         if (w->has_value) {
             value = ours != NULL ? value_ref(ours->value) : value_create(pb_bytes(w->value));
@@ -386,6 +390,36 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         effect = apply_cluster_command(group, entry, now_ms);
     }
     return effect;
+}
+
+bool group_may_apply(struct group *group, struct bytes raw)
+{
+    const struct snapshot_writer *writer = group->context.state.writer;
+    if (writer == NULL) {
+        return true;
+    }
+    Wblog__Entry *entry;
+    arena_reset(&group->apply_arena);
+    if (snapshot_writer_holds_all(writer) ||
+        log_entry_decode(raw, &group->apply_arena, &entry) != STATUS_OK) {
+        return false;
+    }
+    /* The frequent commands keep the rules of snapshot_writer.h. Any other waits until the queue is
+     * encoded. */
+    switch (entry->command_case) {
+    case WBLOG__ENTRY__COMMAND_WRITES:
+    case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
+    case WBLOG__ENTRY__COMMAND_FLUSHED:
+    case WBLOG__ENTRY__COMMAND_TRIM:
+    case WBLOG__ENTRY__COMMAND_RESUME:
+    case WBLOG__ENTRY__COMMAND_RELOAD:
+    case WBLOG__ENTRY__COMMAND_FORGET:
+    case WBLOG__ENTRY__COMMAND_STATE_CHECK:
+    case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
+        return true;
+    default:
+        return false;
+    }
 }
 
 void group_on_apply(struct group *group, uint64_t index, struct bytes raw, uint64_t now_ms)

@@ -33,6 +33,9 @@ struct group {
     struct cluster_commands cluster;
     struct replica_compare compare;
 
+    struct state_restore *restoring; /* reads a snapshot; NULL: none does */
+    struct state_restore *restored;  /* holds a replaced state until it is freed; NULL: none does */
+
     struct group_host *host;  /* NULL: the group has none, as in unit tests */
     uint64_t memory_counted;  /* its part of host->memory */
     struct arena apply_arena; /* the decoded entry that applies */

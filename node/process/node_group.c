@@ -224,20 +224,35 @@ static void node_group_on_apply(void *data, uint64_t index, struct bytes entry)
     roster_reach_level(raft_host_roster(g->node->raft), group_state(g->group)->level);
 }
 
+static bool node_group_may_apply(void *data, struct bytes entry)
+{
+    return group_may_apply(((struct node_group *)data)->group, entry);
+}
+
 static void node_group_on_snapshot(void *data, struct buf *out)
 {
     struct node_group *g = data;
-    state_snapshot_begin(group_state(g->group), out, &g->snapshot);
+    group_begin_snapshot(g->group, &g->snapshot, out);
+}
+
+static bool node_group_step_snapshot(void *data, uint64_t work)
+{
+    return snapshot_writer_step(&((struct node_group *)data)->snapshot, work);
 }
 
 static void node_group_fill_snapshot(void *data)
 {
-    snapshot_draft_complete(&((struct node_group *)data)->snapshot);
+    snapshot_writer_fill(&((struct node_group *)data)->snapshot);
 }
 
-static void node_group_on_snapshot_filled(void *data)
+static void node_group_release_snapshot(void *data)
 {
-    snapshot_draft_deinit(&((struct node_group *)data)->snapshot);
+    snapshot_writer_deinit(&((struct node_group *)data)->snapshot);
+}
+
+static bool node_group_step_restore(void *data, struct bytes snapshot, uint64_t work)
+{
+    return group_prepare_restore(((struct node_group *)data)->group, snapshot, work);
 }
 
 static enum status node_group_on_restore(void *data, struct bytes snapshot)
@@ -272,8 +287,11 @@ static void node_group_on_barrier_done(void *data, uint64_t token)
 const struct replica_ops node_group_replica_ops = {
     .apply = node_group_on_apply,
     .snapshot = node_group_on_snapshot,
+    .snapshot_step = node_group_step_snapshot,
+    .may_apply = node_group_may_apply,
     .snapshot_fill = node_group_fill_snapshot,
-    .snapshot_filled = node_group_on_snapshot_filled,
+    .snapshot_release = node_group_release_snapshot,
+    .restore_step = node_group_step_restore,
     .restore = node_group_on_restore,
     .leader_ready = node_group_on_leader_ready,
     .leader_ended = node_group_on_leader_ended,

@@ -11,7 +11,7 @@
 #include "node/client_port/client_port.h"
 #include "node/redis_port/redis_port.h"
 #include "node/group/group_host.h"
-#include "node/state/snapshot_draft.h"
+#include "node/state/snapshot_writer.h"
 #include "node/process/node.h"
 #include "raft/peer/relays.h"
 #include "raft/raft_host.h"
@@ -41,7 +41,7 @@ struct node_group {
     /* Entries up to this index were already on disk when the node started, so the time of their writes is
      * unknown. */
     uint64_t replay_until;
-    struct snapshot_draft snapshot; /* in use while a snapshot is being made */
+    struct snapshot_writer snapshot; /* in use while a snapshot is being made */
 };
 
 /* The two ports for Redis clients, and what they report about the cluster. */

@@ -1,10 +1,9 @@
-/* The part of a snapshot that can run off the event loop: copying the large values, and the checksum. */
+/* The large values of a snapshot, by reference: see snapshot_draft.h. */
 #include "node/state/snapshot_draft.h"
 
 #include <string.h>
 #include <xxhash.h>
 
-#include "node/state/snapshot_format.h"
 #include "proto/base/check.h"
 
 struct draft_value {
@@ -22,12 +21,6 @@ static struct draft_value draft_value_at(const struct snapshot_draft *draft, siz
     struct draft_value v;
     memcpy(&v, draft->values.data + i * sizeof v, sizeof v);
     return v;
-}
-
-void snapshot_draft_init(struct snapshot_draft *draft, struct buf *out)
-{
-    *draft = (struct snapshot_draft){.out = out, .start = out->len};
-    buf_init(&draft->values);
 }
 
 void snapshot_draft_deinit(struct snapshot_draft *draft)
@@ -51,7 +44,7 @@ uint64_t snapshot_draft_hash(const struct snapshot_draft *draft)
     XXH3_state_t *hasher = XXH3_createState();
     CHECK(hasher != NULL);
     XXH3_64bits_reset(hasher);
-    size_t done = draft->start;
+    size_t done = 0;
     for (size_t i = 0; i < draft_value_count(draft); i++) {
         struct draft_value v = draft_value_at(draft, i);
         XXH3_64bits_update(hasher, draft->out->data + done, v.offset - done);
@@ -64,21 +57,18 @@ uint64_t snapshot_draft_hash(const struct snapshot_draft *draft)
     return hash;
 }
 
-/* The values are inserted from the last to the first, so that no second buffer is needed. */
-void snapshot_draft_complete(const struct snapshot_draft *draft)
+void snapshot_draft_copy(const struct snapshot_draft *draft, uint8_t *to)
 {
-    uint8_t *data = draft->out->data;
-    size_t shift = draft->value_bytes;
-    size_t end = draft->out->len - shift;
-    for (size_t i = draft_value_count(draft); i-- > 0;) {
+    size_t done = 0;
+    for (size_t i = 0; i < draft_value_count(draft); i++) {
         struct draft_value v = draft_value_at(draft, i);
-        memmove(data + v.offset + shift, data + v.offset, end - v.offset);
-        shift -= v.value->len;
-        memcpy(data + v.offset + shift, v.value->data, v.value->len);
-        end = v.offset;
+        memcpy(to, draft->out->data + done, v.offset - done);
+        to += v.offset - done;
+        memcpy(to, v.value->data, v.value->len);
+        to += v.value->len;
+        done = v.offset;
     }
-    uint8_t *header = data + draft->start - HEADER_BYTES;
-    size_t len = draft->out->len - draft->start;
-    store_le64(header + LENGTH_AT, len);
-    store_le64(header + HASH_AT, XXH3_64bits(data + draft->start, len));
+    if (done < draft->out->len) {
+        memcpy(to, draft->out->data + done, draft->out->len - done);
+    }
 }

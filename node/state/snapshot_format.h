@@ -6,7 +6,7 @@
  *
  * The bytes are the same as if protobuf-c had packed the whole message, but without a second copy of
  * everything in memory. Equal states give equal bytes, so a restore can verify its result: the new state must
- * have the hash that the header names. */
+ * encode to the same bytes. */
 #ifndef WB_NODE_SNAPSHOT_FORMAT_H
 #define WB_NODE_SNAPSHOT_FORMAT_H
 

@@ -185,6 +185,7 @@ struct state {
     struct state_table *table;
     struct pool *pins;
     struct pool *entry_pools[STATE_ENTRY_SIZES]; /* by size in units of POOL_ALIGN; NULL: none yet */
+    struct snapshot_writer *writer;              /* local: of the snapshot that is being taken; NULL: none */
 };
 
 /* The version of the write at position @ordinal in the log entry @index. Versions are unique and rise with

@@ -31,11 +31,12 @@ static uint64_t *addition_budget(struct state *s, const struct state_addition *a
     return a->stored_in != 0 ? &s->retained_bytes : &s->dirty_bytes;
 }
 
-/* Insert an open addition with the encoded @sums before @position, in the list of a row. */
-static struct state_addition *addition_create(struct state *s, struct list *position, struct bytes sums)
+/* Insert an open addition with the encoded @sums before @position, in the list of @row. */
+static struct state_addition *addition_create(
+    struct state *s, struct state_row *row, struct list *position, struct bytes sums)
 {
     struct state_addition *a = xmalloc(sizeof *a + sums.len);
-    *a = (struct state_addition){.len = (uint32_t)sums.len};
+    *a = (struct state_addition){.row = row, .len = (uint32_t)sums.len};
     if (sums.len > 0) {
         memcpy(a->sums, sums.data, sums.len);
     }
@@ -80,7 +81,7 @@ static void addition_replace_sums(struct state *s, struct state_addition *a, con
         memcpy(a->sums, encoded.data, encoded.len);
         return;
     }
-    struct state_addition *moved = addition_create(s, &a->link, encoded);
+    struct state_addition *moved = addition_create(s, a->row, &a->link, encoded);
     moved->first_sent = a->first_sent;
     moved->set = a->set;
     addition_set_stored(s, moved, a->stored_in);
@@ -98,7 +99,7 @@ static void addition_add(struct state *s, struct state_addition *a, struct bytes
 struct state_addition *state_addition_append(
     struct state *s, struct state_row *row, struct bytes sums, uint64_t first_sent, uint64_t stored_in)
 {
-    struct state_addition *a = addition_create(s, &row->additions, sums);
+    struct state_addition *a = addition_create(s, row, &row->additions, sums);
     a->first_sent = first_sent;
     addition_set_stored(s, a, stored_in);
     return a;
@@ -213,7 +214,7 @@ void state_additions_note_set(struct state *s, struct state_row *row, uint64_t c
     struct list *position = first_due_link(row);
     struct state_addition *a = addition_at(row, position->prev);
     if (position->prev == &row->additions || a->stored_in != batch) {
-        a = addition_create(s, position, bytes_of(NULL, 0));
+        a = addition_create(s, row, position, bytes_of(NULL, 0));
         a->first_sent = batch;
         addition_set_stored(s, a, batch);
     }
@@ -259,7 +260,9 @@ uint64_t state_additions_trim_batch(struct state *s)
 {
     uint64_t batch = state_additions_oldest_batch(s), n = 0;
     for (; !list_empty(&s->additions) && state_additions_oldest_batch(s) == batch; n++) {
-        addition_free(s, list_entry(s->additions.next, struct state_addition, stored));
+        struct state_addition *a = list_entry(s->additions.next, struct state_addition, stored);
+        state_before_change(s, a->row->entry);
+        addition_free(s, a);
     }
     return n;
 }

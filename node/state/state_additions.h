@@ -26,8 +26,9 @@ enum { STATE_ADDITION_BYTES = 80 };
 enum { STATE_UNSTORED_MAX = 256 };
 
 struct state_addition {
-    struct list link;    /* in state_row.additions: the oldest first, so the stored ones come first */
-    struct list stored;  /* in state.additions, by stored_in; empty unless it is stored */
+    struct list link;   /* in state_row.additions: the oldest first, so the stored ones come first */
+    struct list stored; /* in state.additions, by stored_in; empty unless it is stored */
+    struct state_row *row;
     uint64_t first_sent; /* the first batch that carried it; 0: it is open */
     uint64_t stored_in;  /* 0: it is not stored */
     uint64_t set;        /* the counters that the batch stored_in has set */

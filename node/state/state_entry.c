@@ -322,6 +322,19 @@ void state_entries_free_all(struct state *s)
     state_table_each(s->table, entry_destroy, NULL);
 }
 
+bool state_entries_free_some(struct state *s, uint32_t n)
+{
+    /* Begin with the newest keys of the queue, which lie at the end of the heap. If they were freed last,
+     * malloc would return the memory of all keys to the system in one call. */
+    for (; n > 0 && !list_empty(&s->queue); n--) {
+        struct state_entry *e = state_queue_entry(s->queue.prev);
+        list_remove(s->queue.prev);
+        state_table_remove(s->table, e);
+        entry_destroy(NULL, e);
+    }
+    return state_table_drain(s->table, n, entry_destroy, NULL);
+}
+
 void state_release_if_clean(struct state *s, struct state_entry *e)
 {
     if (state_entry_clean(e)) {

@@ -155,6 +155,7 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
             f->trimmed++;
         }
         if (state_entry_row(e) != NULL) {
+            state_before_change(s, e);
             e->pin->row->kept = 0;
             state_additions_release_stored(s, e->pin->row);
             state_order_trimmed(e->pin->row);

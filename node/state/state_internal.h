@@ -4,6 +4,7 @@
 
 #include "node/state/evict.h"
 #include "node/state/pool.h"
+#include "node/state/snapshot_writer.h"
 #include "node/state/state_additions.h"
 #include "node/state/state_aside.h"
 #include "node/state/state_order.h"
@@ -40,6 +41,9 @@ void state_entries_free_all(struct state *s);
 void state_entries_compact(struct state *s);
 /* The size of the record of @e in its pool. */
 size_t state_entry_size(const struct state_entry *e);
+/* Free about @n entries of @s, which is then only good for more such calls and for state_deinit. True: none
+ * is left. */
+bool state_entries_free_some(struct state *s, uint32_t n);
 /* Give a pin to @e, which is in no list. Call this before @e becomes dirty or retained. */
 void state_pin(struct state *s, struct state_entry *e);
 /* Free the pin of @e, if it has one. */

@@ -72,6 +72,9 @@ void state_tie(struct state *s, struct state_entry *e)
 
 void state_unqueue(struct state *s, struct state_entry *e)
 {
+    if (s->writer != NULL) {
+        snapshot_writer_pass(s->writer, e);
+    }
     place_leave(&e->pin->queued);
     s->queued_entries--;
     if (e->tied) {
@@ -271,6 +274,7 @@ bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predece
         struct state_entry *e = state_batch_entry(link);
         state_entry_fetch_ahead(e);
         if (state_entry_row(e) != NULL) {
+            state_before_change(s, e);
             bool is_exact = place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0;
             state_row_flushed(s, state_entry_row(e), is_exact);
         }

@@ -1,7 +1,8 @@
 /* Writes and hashes the replicated part of a state: see snapshot_format.h. */
+#include "node/state/state_snapshot.h"
+
 #include <string.h>
 
-#include "node/state/snapshot_draft.h"
 #include "node/state/snapshot_format.h"
 #include "node/state/state_internal.h"
 #include "proto/base/check.h"
@@ -9,9 +10,9 @@
 #include "proto/pb.h"
 #include "proto/snapshot.pb-c.h"
 
-/* A snapshot can have a million dirty keys and as many session results, and is begun on the event loop,
- * between two heartbeats. To be fast enough, these elements are encoded by hand, straight into the output. A
- * test compares the result with protobuf-c's encoding.
+/* A snapshot can have millions of dirty keys and session results, and is encoded on the event loop. To be
+ * fast enough, these elements are encoded by hand, straight into the output. A test compares the result with
+ * protobuf-c's encoding.
  *
  * Each size_* function must agree with its put_* function. In their sums, 1 is a field's tag, 2 is a boolean
  * with its tag, and 9 is a fixed64 with its tag. */
@@ -161,7 +162,7 @@ static uint8_t *put_entry(
     struct snapshot_draft *draft, uint8_t *at, const struct state_entry *e, const struct dirty_place *place)
 {
     at = put_field_bytes(at, 1, state_entry_key(e));
-    if (state_entry_value_len(e) > STATE_INSIDE_BYTES_MAX) {
+    if (state_entry_value_len(e) > STATE_INSIDE_BYTES_MAX && !draft->has_values) {
         at = varint_write(put_tag(at, 2, 2), state_entry_value_len(e));
         snapshot_draft_add_value(draft, at, state_entry_value(e));
     } else if (e->has_value) {
@@ -275,7 +276,7 @@ static void snapshot_commit(struct buf *out, const uint8_t *end)
     out->len = (size_t)(end - out->data);
 }
 
-static void put_scalars(const struct state *s, struct buf *out)
+void snapshot_put_scalars(const struct state *s, struct buf *out)
 {
     Wbsnap__Snapshot m = WBSNAP__SNAPSHOT__INIT;
     m.applied_index = s->applied_index;
@@ -321,7 +322,8 @@ static void put_scalars(const struct state *s, struct buf *out)
     pb_pack(&m.base, out);
 }
 
-/* These two scalars are not in put_scalars: protobuf-c orders fields by number, and theirs are 12 and 13. */
+/* These two scalars are not in snapshot_put_scalars: protobuf-c orders fields by number, and theirs are 12
+ * and 13. */
 static void put_session_limits(const struct sessions *s, struct buf *out)
 {
     if (s->limits_set) {
@@ -331,7 +333,7 @@ static void put_session_limits(const struct sessions *s, struct buf *out)
     }
 }
 
-static void put_queued(const struct state_entry *e, struct snapshot_draft *draft)
+void snapshot_put_queued(const struct state_entry *e, struct snapshot_draft *draft)
 {
     CHECK(e->pin != NULL);
     size_t size = size_entry(e, &e->pin->queued);
@@ -340,20 +342,14 @@ static void put_queued(const struct state_entry *e, struct snapshot_draft *draft
     snapshot_commit(draft->out, put_entry(draft, at, e, &e->pin->queued));
 }
 
-static void put_queue(const struct state *s, struct snapshot_draft *draft)
+void snapshot_fetch_queued(const struct state *s, struct list *link)
 {
-    struct list *ahead = s->queue.next;
-    for (int i = 0; i < VALUES_AHEAD && ahead != &s->queue; i++) {
-        ahead = ahead->next;
+    state_entry_fetch_ahead(state_queue_entry(link));
+    for (int i = 0; i < VALUES_AHEAD && link != &s->queue; i++) {
+        link = link->next;
     }
-    list_for_each (link, tmp, &s->queue) {
-        const struct state_entry *e = state_queue_entry(link);
-        state_entry_fetch_ahead(e);
-        if (ahead != &s->queue) {
-            fetch_value(state_queue_entry(ahead));
-            ahead = ahead->next;
-        }
-        put_queued(e, draft);
+    if (link != &s->queue) {
+        fetch_value(state_queue_entry(link));
     }
 }
 
@@ -478,19 +474,6 @@ static void put_outcome(const struct session_result *r, struct buf *out)
     snapshot_commit(out, at);
 }
 
-static void put_sessions(const struct sessions *s, struct buf *out)
-{
-    list_for_each (link, tmp, &s->by_use) {
-        __builtin_prefetch(tmp);
-        put_session(list_entry(link, struct session, by_use), out);
-    }
-    list_for_each (link, tmp, &s->results) {
-        __builtin_prefetch(tmp);
-        put_outcome(list_entry(link, struct session_result, by_age), out);
-    }
-    put_session_limits(s, out);
-}
-
 static void put_level(const struct state *s, struct buf *out)
 {
     uint8_t *at = snapshot_reserve(out, 3 * (2 + VARINT_BYTES_MAX));
@@ -514,21 +497,8 @@ static void put_members(const struct members *members, struct buf *out)
     buf_deinit(&encoded);
 }
 
-static void put_message(const struct state *s, struct buf *out, struct snapshot_draft *draft)
+static void put_settings(const struct state *s, struct buf *out)
 {
-    snapshot_draft_init(draft, out);
-    put_scalars(s, out);
-    put_queue(s, draft);
-    list_for_each (link, tmp, &s->batches) {
-        put_batch(list_entry(link, struct state_batch, link), draft);
-    }
-    put_sessions(&s->sessions, out);
-    list_for_each (link, tmp, &s->quarantine) {
-        put_quarantine(list_entry(link, struct state_quarantine, link), draft);
-    }
-    list_for_each (link, tmp, &s->flushed) {
-        put_flushed(list_entry(link, struct retained_batch, link), draft);
-    }
     put_level(s, out);
     if (s->maps != NULL) {
         uint8_t *at = snapshot_reserve(out, 1 + s->maps->encoded.len);
@@ -537,45 +507,123 @@ static void put_message(const struct state *s, struct buf *out, struct snapshot_
     if (s->members != NULL) {
         put_members(s->members, out);
     }
-    list_for_each (link, tmp, &s->aside) {
-        put_aside(list_entry(link, struct state_aside, link), draft);
-    }
-    list_for_each (link, tmp, &s->waiting) {
-        struct bytes key = state_entry_key(list_entry(link, struct state_aside, waiting)->pin->entry);
-        snapshot_commit(out, put_field_bytes(snapshot_reserve(out, 1 + key.len), 22, key));
-    }
-    CHECK(!out->failed);
 }
 
-void state_snapshot_begin(const struct state *s, struct buf *out, struct snapshot_draft *draft)
+static void put_waiting(const struct state_aside *a, struct buf *out)
 {
-    uint8_t header[HEADER_BYTES];
+    struct bytes key = state_entry_key(a->pin->entry);
+    snapshot_commit(out, put_field_bytes(snapshot_reserve(out, 1 + key.len), 22, key));
+}
+
+/* Encode the element @link of the list of @part, or the whole @part if it has no list. */
+static void put_element(
+    const struct state *s, enum snapshot_part part, struct list *link, struct snapshot_draft *draft)
+{
+    switch (part) {
+    case PART_SCALARS:
+        snapshot_put_scalars(s, draft->out);
+        break;
+    case PART_QUEUE:
+        snapshot_fetch_queued(s, link);
+        snapshot_put_queued(state_queue_entry(link), draft);
+        break;
+    case PART_BATCHES:
+        put_batch(list_entry(link, struct state_batch, link), draft);
+        break;
+    case PART_SESSIONS:
+        put_session(list_entry(link, struct session, by_use), draft->out);
+        break;
+    case PART_RESULTS:
+        put_outcome(list_entry(link, struct session_result, by_age), draft->out);
+        break;
+    case PART_SESSION_LIMITS:
+        put_session_limits(&s->sessions, draft->out);
+        break;
+    case PART_QUARANTINE:
+        put_quarantine(list_entry(link, struct state_quarantine, link), draft);
+        break;
+    case PART_FLUSHED:
+        put_flushed(list_entry(link, struct retained_batch, link), draft);
+        break;
+    case PART_SETTINGS:
+        put_settings(s, draft->out);
+        break;
+    case PART_ASIDE:
+        put_aside(list_entry(link, struct state_aside, link), draft);
+        break;
+    case PART_WAITING:
+        put_waiting(list_entry(link, struct state_aside, waiting), draft->out);
+        break;
+    case SNAPSHOT_PARTS:
+        break;
+    }
+}
+
+bool snapshot_walk_step(
+    struct snapshot_walk *walk, const struct state *s, struct snapshot_draft *draft, uint64_t work)
+{
+    const struct list *const lists[SNAPSHOT_PARTS] = {[PART_QUEUE] = &s->queue,
+        [PART_BATCHES] = &s->batches,
+        [PART_SESSIONS] = &s->sessions.by_use,
+        [PART_RESULTS] = &s->sessions.results,
+        [PART_QUARANTINE] = &s->quarantine,
+        [PART_FLUSHED] = &s->flushed,
+        [PART_ASIDE] = &s->aside,
+        [PART_WAITING] = &s->waiting};
+    for (uint64_t done = 0; walk->part < SNAPSHOT_PARTS && done < work;) {
+        const struct list *list = lists[walk->part];
+        if (list == NULL) {
+            put_element(s, walk->part++, NULL, draft);
+            continue;
+        }
+        struct list *link = walk->next != NULL ? walk->next : list->next;
+        if (link == list) {
+            *walk = (struct snapshot_walk){.part = walk->part + 1};
+            continue;
+        }
+        walk->next = link->next;
+        __builtin_prefetch(walk->next);
+        size_t before = draft->out->len;
+        put_element(s, walk->part, link, draft);
+        done += snapshot_encoding_work(draft->out->len - before);
+    }
+    CHECK(!draft->out->failed);
+    return walk->part == SNAPSHOT_PARTS;
+}
+
+void snapshot_put_header(const struct state *s, struct buf *out)
+{
+    uint8_t header[HEADER_BYTES] = {0};
     memcpy(header, snapshot_magic, sizeof snapshot_magic);
     header[FORMAT_AT] = (uint8_t)(s->level + FORMAT_ABOVE_LEVEL);
-    buf_append(out, header, sizeof header); /* length and hash are filled in at the end */
-    /* Reserve about the whole size at once. sessions.bytes is more than the sessions take in a snapshot. */
+    buf_append(out, header, sizeof header);
+    /* sessions.bytes is more than the sessions take in a snapshot. */
     buf_reserve(out, s->dirty_bytes + s->retained_bytes +
                          (s->queued_entries + s->batched_entries + s->flushed_count) * ENTRY_FRAMING_BYTES +
                          s->sessions.bytes);
-    put_message(s, out, draft);
-    CHECK(buf_reserve(out, draft->value_bytes) != NULL);
-    out->len += draft->value_bytes;
+}
+
+void snapshot_seal(uint8_t *data, size_t len)
+{
+    store_le64(data + LENGTH_AT, len - HEADER_BYTES);
+    store_le64(data + HASH_AT, bytes_hash(bytes_of(data + HEADER_BYTES, len - HEADER_BYTES), 0));
 }
 
 void state_snapshot(const struct state *s, struct buf *out)
 {
-    struct snapshot_draft draft;
-    state_snapshot_begin(s, out, &draft);
-    snapshot_draft_complete(&draft);
-    snapshot_draft_deinit(&draft);
+    size_t start = out->len;
+    snapshot_put_header(s, out);
+    struct snapshot_draft draft = {.out = out, .has_values = true};
+    snapshot_walk_step(&(struct snapshot_walk){0}, s, &draft, UINT64_MAX);
+    snapshot_seal(out->data + start, out->len - start);
 }
 
 uint64_t state_hash(const struct state *s)
 {
     struct buf message;
     buf_init(&message);
-    struct snapshot_draft draft;
-    put_message(s, &message, &draft);
+    struct snapshot_draft draft = {.out = &message};
+    snapshot_walk_step(&(struct snapshot_walk){0}, s, &draft, UINT64_MAX);
     uint64_t hash = snapshot_draft_hash(&draft);
     snapshot_draft_deinit(&draft);
     buf_deinit(&message);
@@ -605,7 +653,7 @@ uint64_t state_digest(const struct state *s)
         s->flushed_count, s->retained, s->retained_bytes, s->sessions.count, s->sessions.bytes};
     struct buf summary;
     buf_init(&summary);
-    put_scalars(s, &summary);
+    snapshot_put_scalars(s, &summary);
     put_level(s, &summary);
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         buf_append_be64(&summary, sizes[i]);

@@ -226,6 +226,17 @@ void state_table_each(
     buckets_each(&t->old, visit, data);
 }
 
+bool state_table_drain(
+    struct state_table *t, size_t n, void (*visit)(void *data, struct state_entry *e), void *data)
+{
+    struct state_buckets *b = t->old.count > 0 ? &t->old : &t->main;
+    struct state_buckets last = {.count = n < b->count ? n : b->count};
+    b->count -= last.count;
+    last.heads = b->heads + b->count;
+    buckets_each(&last, visit, data);
+    return t->main.count == 0;
+}
+
 /* ---- Scanning in parts, while the table is resized between them ----
  *
  * Entries are visited in the order of their ranks: an entry's rank is its hash, extended to 64 bits, with the

@@ -59,6 +59,10 @@ size_t state_table_bytes(const struct state_table *t);
 /* Visit every entry, in no particular order. @visit may free the entry if the table is destroyed next. */
 void state_table_each(
     const struct state_table *t, void (*visit)(void *data, struct state_entry *e), void *data);
+/* Take the entries out of the last @n buckets, and visit them; @visit may free them. The table is then only
+ * good for more such calls, and to be visited and destroyed. True: the table is empty. */
+bool state_table_drain(
+    struct state_table *t, size_t n, void (*visit)(void *data, struct state_entry *e), void *data);
 /* Visit a part of the entries, from @cursor on: 0 at first, then what the previous call returned. Returns 0
  * after the last part. Each call examines at least one bucket, and stops after about @steps entries (an empty
  * bucket counts as one). The number of calls is bounded as long as the table does not grow. An entry that is

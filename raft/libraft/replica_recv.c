@@ -109,14 +109,21 @@ static bool follows_a_leader(const struct replica *r)
     return r->raft.state == RAFT_FOLLOWER && r->raft.follower_state.current_leader.address != NULL;
 }
 
+/* A replica that restores a snapshot could not serve as the leader for a long time. It votes, though. */
+static bool may_campaign(const struct replica *r)
+{
+    return r->p->vote == REPLICA_VOTE_FULL && !replica_restoring(r);
+}
+
 /* May libraft get @message? Otherwise the message is dropped. */
 static bool replica_accepts(const struct replica *r, const struct raft_message *message)
 {
     enum replica_vote vote = r->p->vote;
     switch (message->type) {
     case RAFT_APPEND_ENTRIES:
-    case RAFT_INSTALL_SNAPSHOT:
         return vote == REPLICA_VOTE_FULL || follows_sender(r, message);
+    case RAFT_INSTALL_SNAPSHOT: /* the leader sends a dropped snapshot again */
+        return r->p->job.kind == JOB_NONE && (vote == REPLICA_VOTE_FULL || follows_sender(r, message));
     case RAFT_REQUEST_VOTE:
         return vote != REPLICA_VOTE_NONE;
     case RAFT_REQUEST_VOTE_RESULT:
@@ -124,7 +131,7 @@ static bool replica_accepts(const struct replica *r, const struct raft_message *
     case RAFT_APPEND_ENTRIES_RESULT:
         return vote == REPLICA_VOTE_FULL && replica_takes_result_of(r, message->server_id);
     default:
-        return vote == REPLICA_VOTE_FULL;
+        return may_campaign(r);
     }
 }
 
@@ -307,16 +314,15 @@ static void replica_on_tick(struct raft_io *io)
     if (r->raft.state == RAFT_CANDIDATE) {
         r->raft.candidate_state.disrupt_leader = false;
     }
-    if (r->p->vote != REPLICA_VOTE_FULL || replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
+    if (!may_campaign(r) || replica_role_of(r, r->raft.id) != MEMBER_VOTER) {
         forget_silent_leader(r);
     }
-    if (r->p->vote == REPLICA_VOTE_FULL) {
+    if (may_campaign(r)) {
         r->p->changes.due = true;
         r->p->tick(io);
         return;
     }
-    /* Without the full vote, withhold the tick from libraft: on a follower it could only start an
-     * election. */
+    /* Withhold the tick from libraft: on a follower it could only start an election. */
     r->raft.election_timer_start = io->time(io);
     check_caught_up(r);
 }

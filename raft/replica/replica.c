@@ -140,11 +140,15 @@ static void inflight_applied(struct replica *r, struct inflight *item)
     }
 }
 
-/* Remove the applied entries from `inflight`. Call this only while leadership is unbroken. */
+/* Remove the applied entries from `inflight`. Call this only while leadership is unbroken.
+ *
+ * A ready leader counts entries that wait for a snapshot as applied, so that barriers, and the reads behind
+ * them, do not wait too. Such entries are its own, and no client has been answered for them. */
 static void finish_applied(struct replica *r)
 {
     struct replica_private *p = r->p;
-    uint64_t applied = replica_applied_index(r);
+    uint64_t applied =
+        p->leadership == LEADERSHIP_READY ? raft_last_applied(&r->raft) : replica_applied_index(r);
     while (!list_empty(&p->inflight)) {
         struct inflight *item = list_entry(p->inflight.next, struct inflight, link);
         if (item->index > applied) {
@@ -202,7 +206,7 @@ static void transfer_poll(struct replica *r)
     case TRANSFER_DRAINING:
         if (!leadership_unbroken(r)) {
             p->transfer = TRANSFER_NONE;
-        } else if (list_empty(&p->inflight) && target_caught_up(r)) {
+        } else if (list_empty(&p->inflight) && !replica_replaying(r) && target_caught_up(r)) {
             transfer_send(r);
         } else if (replica_now_ms(r) >= p->drain_until_ms) {
             log_warn(r->config.logger, "transfer-given-up",
@@ -296,7 +300,8 @@ uint64_t replica_contact_age_ms(struct replica *r)
 {
     update_own_contact(r);
     raft_time now_ms = libraft_now_ms(&r->raft);
-    raft_time since_ms = r->p->contact_ms != 0 && !replica_replaying(r) ? r->p->contact_ms : r->p->start_ms;
+    raft_time contact_ms = replica_replaying(r) ? r->p->replay.contact_ms : r->p->contact_ms;
+    raft_time since_ms = contact_ms != 0 ? contact_ms : r->p->start_ms;
     return now_ms > since_ms ? now_ms - since_ms : 0;
 }
 
@@ -319,7 +324,8 @@ void replica_poll(struct replica *r)
     }
     p->stepped = false;
     /* Apply the bytes queued since the last poll plus one slice, so that the queue shrinks under any load. */
-    replica_replay(r, r->config.replay_slice_bytes + p->replay.new_bytes);
+    uint64_t slice_bytes = r->config.replay_slice_bytes;
+    replica_replay(r, slice_bytes != 0 ? slice_bytes + p->replay.new_bytes : UINT64_MAX);
     log_role(r);
     update_own_contact(r);
     replica_snapshot_check_due(r);

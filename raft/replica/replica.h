@@ -4,6 +4,7 @@
  * Threading: the loop's thread. No upcall happens inside the call that caused it, except that
  * replica_start() may restore the snapshot from the disk. The upcalls come from these places:
  *   apply, snapshot, restore      the raft_io's callbacks; apply also replica_poll()
+ *   the steps of snapshots        replica_step_snapshot(), and then restore too
  *   leader_ready, barrier_done    replica_poll()
  *   leader_ended                  replica_poll(); or just before the first entry or snapshot of another
  *                                 leader is applied; at the latest just before the callback of
@@ -29,11 +30,18 @@ struct replica_ops {
     /* Append the whole replicated state to @out. It must be at least one byte, and must not begin with LZ4's
      * magic (04 22 4d 18), because libraft would then try to decompress it. */
     void (*snapshot)(void *data, struct buf *out);
-    /* Optional: set both of these or neither, and only under a raft_host. snapshot() then sets only the
-     * length and the first bytes of @out, and snapshot_fill writes the rest on another thread.
-     * snapshot_filled is called afterwards, on the loop's thread. */
+    /* Optional: snapshot() only begins, and each step does about @work of the rest, until one returns true.
+     * In between, may_apply says whether @entry can be applied, or must wait with all later entries. */
+    bool (*snapshot_step)(void *data, uint64_t work);
+    bool (*may_apply)(void *data, struct bytes entry);
+    /* Optional, and only under a raft_host: snapshot() and its steps set only the length and the first bytes
+     * of @out, and snapshot_fill writes the rest on another thread. */
     void (*snapshot_fill)(void *data);
-    void (*snapshot_filled)(void *data);
+    /* Called on the loop's thread after snapshot_fill, or when the replica closes before the last step. */
+    void (*snapshot_release)(void *data);
+    /* Optional: prepare the restore of a leader's @snapshot by about @work, and leave the state as it is.
+     * When a step returns true, restore follows with the same bytes. No entry is applied in between. */
+    bool (*restore_step)(void *data, struct bytes snapshot, uint64_t work);
     /* Replace the whole state by @snapshot (borrowed). Any result but OK makes replica_start fail, or, after
      * the start, ends the process. */
     enum status (*restore)(void *data, struct bytes snapshot);
@@ -68,6 +76,10 @@ struct replica_config {
     unsigned max_inflight;
     /* After a start, each poll applies about this many bytes of the log that was on disk; 0: all at once. */
     uint64_t replay_slice_bytes;
+    /* The work of one step of a snapshot or a restore; not 0 if the ops have such steps. */
+    uint64_t snapshot_step_work;
+    /* replica_step_snapshot does one such step, and more until this time has passed. */
+    unsigned snapshot_turn_ms;
     /* In a new cluster, this replica delays its first election by this time, so that another replica wins. */
     unsigned first_election_delay_ms;
     unsigned seed;               /* random on a node, from the schedule in the simulator */
@@ -116,8 +128,13 @@ void replica_found(struct replica *r, const struct replica_peer *peers, unsigned
 void replica_poll(struct replica *r);
 /* False: replica_poll can wait for the next tick. */
 bool replica_needs_poll(const struct replica *r);
-/* Do committed entries wait for the next poll? Then the loop should not block. */
+/* Do committed entries or a snapshot wait to be applied? Then the loop should not block. */
 bool replica_replaying(const struct replica *r);
+/* Is a snapshot from the leader stored, but not yet restored? */
+bool replica_restoring(const struct replica *r);
+/* Go on with a snapshot that is being taken or restored. False: there is none. Call this in each turn of the
+ * loop, before replica_poll, and do not let the loop block after true. */
+bool replica_step_snapshot(struct replica *r);
 
 /* Propose @entry, an encoded log entry (log_entry.h), which is copied. *@index_out (may be NULL) gets its
  * index.
@@ -208,7 +225,7 @@ uint64_t replica_kept_index(struct replica *r);
 uint64_t replica_match_index(struct replica *r, uint64_t node_id);
 /* Milliseconds since this replica last heard from a leader, which is how stale its state can be. 0 while it
  * leads under a valid lease. The time counts from the replica's start if it has never heard from a leader, or
- * is still applying its stored log. */
+ * is still applying its stored log or a snapshot. */
 uint64_t replica_contact_age_ms(struct replica *r);
 /* Has this replica heard from a leader within an election timeout, and does its log reach the highest commit
  * index that a leader has sent? */

@@ -141,6 +141,7 @@ enum status replica_start(struct replica *r, const struct replica_peer *peers, u
     }
     libraft_clear_errmsg(&r->raft);
     replica_intercept_io(r);
+    replica_fsm_start(r);
     r->p->start_ms = libraft_now_ms(&r->raft);
     lease_init(&r->lease, r->config.election_timeout_ms, replica_now_ms(r) + r->config.start_delay_ms);
     int rv = raft_start(&r->raft);
@@ -174,4 +175,5 @@ void replica_close(struct replica *r, void (*cb)(struct replica *r))
     r->p->closing = true;
     r->p->close_cb = cb;
     raft_close(&r->raft, closed_cb);
+    replica_fsm_close(r);
 }

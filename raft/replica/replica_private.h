@@ -46,10 +46,27 @@ struct catch_up {
 
 /* Entries that libraft counts as applied, although the state has not seen them yet: see replica_fsm.c. */
 struct replay {
-    uint64_t last_index; /* the last index of the log at the start */
-    struct buf queue;    /* of struct replay_entry */
-    size_t next;         /* the offset in `queue` of the first entry that still waits */
-    uint64_t new_bytes;  /* the bytes of entries above last_index that were queued since the last poll */
+    uint64_t last_index;  /* the last index of the log at the start */
+    struct buf queue;     /* of struct replay_entry */
+    size_t next;          /* the offset in `queue` of the first entry that still waits */
+    uint64_t new_bytes;   /* the bytes of entries above last_index that were queued since the last poll */
+    raft_time contact_ms; /* the last contact with a leader before the first entry had to wait; 0: unknown */
+};
+
+/* A snapshot that is being taken or restored in steps. The times are for the log. */
+struct snapshot_job {
+    enum { JOB_NONE, JOB_TAKING, JOB_RESTORING } kind;
+    uint64_t began_ms;
+    uint64_t stall_ms;       /* the longest time for which the job has held the loop */
+    uint64_t waited_ms;      /* the longest time for which entries could not be applied */
+    uint64_t waits_since_ms; /* 0: no entry waits for the job */
+    /* taking: libraft's request to store the snapshot, which is passed on after the last step */
+    struct raft_io_snapshot_put *put;
+    const struct raft_snapshot *snapshot;
+    unsigned trailing;
+    /* restoring */
+    struct raft_buffer received; /* owned */
+    uint64_t old_index;          /* the index of the state that will be replaced */
 };
 
 /* What a leader needs to change the configuration (replica_members.c). Times are by the raft_io's clock. */
@@ -91,6 +108,9 @@ struct replica_private {
     bool compacting;         /* the next snapshot keeps as few entries as it may */
     struct buf snapshot_buf; /* threads of the pool use it until libraft calls snapshot_finalize */
     struct raft_buffer snapshot_view;
+    struct snapshot_job job;
+    int (*io_snapshot_put)(struct raft_io *io, unsigned trailing, struct raft_io_snapshot_put *req,
+        const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb);
 
     /* The role, term and leader in the last log line "role". */
     int seen_state;
@@ -149,6 +169,10 @@ bool replica_takes_result_of(const struct replica *r, uint64_t node_id);
 
 /* Fill @fsm with the functions of replica_fsm.c. */
 void replica_fsm_init(struct replica *r, struct raft_fsm *fsm);
+/* Put replica_fsm.c in front of the raft_io's snapshot_put. Call this before raft_start. */
+void replica_fsm_start(struct replica *r);
+/* Give up a snapshot that is being taken or restored. Call this right after raft_close. */
+void replica_fsm_close(struct replica *r);
 /* Apply about @bytes of the entries that wait in struct replay. */
 void replica_replay(struct replica *r, uint64_t bytes);
 /* The index up to which the state has seen the log. */

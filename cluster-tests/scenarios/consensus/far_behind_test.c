@@ -1,5 +1,6 @@
 /* A follower that missed more than the log keeps gets a snapshot, and writes continue meanwhile.
- * With --snapshot-mb N it measures instead what a snapshot of that size costs the clients. */
+ * With --snapshot-mb N it measures instead what a snapshot of that size, in large values, costs the clients.
+ * With --snapshot-keys N the snapshot has that many small keys. */
 #include "cluster-tests/harness/scenario.h"
 
 #include <inttypes.h>
@@ -80,7 +81,8 @@ static uint64_t leave_behind(struct scenario *s, unsigned node)
     return gap_ms;
 }
 
-static unsigned long snapshot_mb; /* --snapshot-mb: only measure, with a snapshot of this size */
+static unsigned long snapshot_mb;   /* not 0: only measure, with a snapshot after so much log */
+static unsigned long snapshot_keys; /* not 0: of so many small keys */
 
 SCENARIO(a_follower_far_behind_catches_up_by_snapshot)
 {
@@ -114,12 +116,15 @@ SCENARIO(a_follower_far_behind_catches_up_by_snapshot)
 
 enum { SNAPSHOT_MB_MAX = 2000, QUIET_MS = 5000, WINDOW_MS = 3000 };
 
-static struct filler *start_writing_to_group_0(struct cluster *c, const char *prefix, unsigned pipeline)
+enum { SMALL_VALUE_BYTES = 40, SMALL_KEYS_PER_LOG_MB = 10000 };
+
+static struct filler *start_writing_to_group_0(
+    struct cluster *c, const char *prefix, unsigned pipeline, bool small)
 {
     struct filler_config config = {.cluster = c->addresses,
         .prefix = prefix,
-        .keys = (uint32_t)(snapshot_mb * 1000000 / VALUE_BYTES),
-        .value_bytes = VALUE_BYTES,
+        .keys = (uint32_t)(small ? snapshot_keys : snapshot_mb * 1000000 / VALUE_BYTES),
+        .value_bytes = small ? SMALL_VALUE_BYTES : VALUE_BYTES,
         .threads = 1,
         .pipeline = pipeline,
         .deadline_ms = AWAIT_MS};
@@ -130,7 +135,8 @@ static struct filler *start_writing_to_group_0(struct cluster *c, const char *pr
 
 static void fill_group_0(struct cluster *c)
 {
-    struct filler *filler = start_writing_to_group_0(c, "{b}", 128);
+    struct filler *filler =
+        start_writing_to_group_0(c, "{b}", snapshot_keys != 0 ? 1024 : 128, snapshot_keys != 0);
     struct filler_numbers numbers = filler_join(filler);
     filler_destroy(filler);
     if (numbers.outcomes[FILLER_OVERLOADED] + numbers.outcomes[FILLER_REFUSED] > 0) {
@@ -150,7 +156,7 @@ static void say_latencies(struct steady *steady, const char *when)
 /* Node 1 leads group 0. Its snapshot is due an eighth of the log later, and that of node 2 another eighth. */
 static void measure_while_snapshots_are_made(struct cluster *c, struct steady *steady)
 {
-    struct filler *filler = start_writing_to_group_0(c, "{b}more", 1);
+    struct filler *filler = start_writing_to_group_0(c, "{b}more", 1, false);
     pass_ms(WINDOW_MS);
     say_latencies(steady, "beside one writer of large values");
     for (unsigned node = 1; node <= 2; node++) {
@@ -177,8 +183,9 @@ SCENARIO(measure_what_a_snapshot_costs_the_clients)
     struct cluster *c = &s->cluster;
     char log_bytes[64];
     snprintf(log_bytes, sizeof log_bytes, "raft.snapshot_log_bytes=%lu", snapshot_mb * 1000000);
-    cluster_start(c, &(struct cluster_options){.settings = {log_bytes, "limits.memory_max=200000000000",
-                                                   "limits.dirty_bytes=10000000000"}});
+    cluster_start(c,
+        &(struct cluster_options){.settings = {log_bytes, "limits.memory_max=200000000000",
+                                      "limits.dirty_bytes=10000000000", "limits.dirty_entries=100000000"}});
     say("node 3 and PostgreSQL stop; %lu MB are written to group 0, and stay dirty", snapshot_mb);
     cluster_kill(c, 3);
     cluster_pg_stop(c, false);
@@ -207,12 +214,17 @@ SCENARIO(measure_what_a_snapshot_costs_the_clients)
 int main(int argc, char **argv)
 {
     const char *mb = scenario_take_option(&argc, argv, "--snapshot-mb");
-    if (mb != NULL) {
+    const char *keys = scenario_take_option(&argc, argv, "--snapshot-keys");
+    if (keys != NULL) {
+        snapshot_keys = strtoul(keys, NULL, 10);
+        snapshot_mb = snapshot_keys / SMALL_KEYS_PER_LOG_MB;
+    } else if (mb != NULL) {
         snapshot_mb = strtoul(mb, NULL, 10);
-        if (snapshot_mb < 10 || snapshot_mb > SNAPSHOT_MB_MAX) {
-            fprintf(stderr, "--snapshot-mb takes 10 to %d\n", SNAPSHOT_MB_MAX);
-            return 2;
-        }
+    }
+    if ((mb != NULL || keys != NULL) && (snapshot_mb < 10 || snapshot_mb > SNAPSHOT_MB_MAX)) {
+        fprintf(stderr, "--snapshot-mb takes 10 to %d, and --snapshot-keys %d to %d\n", SNAPSHOT_MB_MAX,
+            10 * SMALL_KEYS_PER_LOG_MB, SNAPSHOT_MB_MAX * SMALL_KEYS_PER_LOG_MB);
+        return 2;
     }
     return scenario_main(argc, argv);
 }

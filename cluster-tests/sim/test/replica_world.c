@@ -23,6 +23,31 @@ static void on_snapshot(void *data, struct buf *out)
     buf_append_be64(out, ((struct server *)data)->applied);
 }
 
+static bool on_snapshot_step(void *data, uint64_t work)
+{
+    return !((struct server *)data)->slow;
+}
+
+static bool on_may_apply(void *data, struct bytes entry)
+{
+    return false;
+}
+
+static void on_snapshot_release(void *data)
+{
+    ((struct server *)data)->snapshots_given_up++;
+}
+
+static bool on_restore_step(void *data, struct bytes snapshot, uint64_t work)
+{
+    return !((struct server *)data)->slow;
+}
+
+static void on_barrier_done(void *data, uint64_t token)
+{
+    ((struct server *)data)->barriers_done++;
+}
+
 static enum status on_restore(void *data, struct bytes snapshot)
 {
     struct server *s = data;
@@ -50,7 +75,12 @@ static void start_server(struct world *w, unsigned id, unsigned n_founders)
 {
     static const struct replica_ops ops = {.apply = on_apply,
         .snapshot = on_snapshot,
+        .snapshot_step = on_snapshot_step,
+        .may_apply = on_may_apply,
+        .snapshot_release = on_snapshot_release,
+        .restore_step = on_restore_step,
         .restore = on_restore,
+        .barrier_done = on_barrier_done,
         .leader_ready = on_leader_ready,
         .leader_ended = on_leader_ended};
     const struct replica_config config = {.node_id = id,
@@ -60,6 +90,7 @@ static void start_server(struct world *w, unsigned id, unsigned n_founders)
         .heartbeat_ms = 30,
         .snapshot_log_bytes = w->snapshot_log_bytes != 0 ? w->snapshot_log_bytes : UINT32_MAX,
         .snapshot_trailing = 8,
+        .snapshot_step_work = 1,
         .max_inflight = 4,
         .now_ms = world_now_ms,
         .now_data = w};
@@ -134,8 +165,9 @@ void world_step(struct world *w)
         if (!s->runs) {
             continue;
         }
+        replica_step_snapshot(&s->replica);
         replica_poll(&s->replica);
-        assert_true(!replica_lease_valid(&s->replica) || s->applied == w->n_writes);
+        assert_true(!replica_lease_valid(&s->replica) || s->slow || s->applied == w->n_writes);
         if (writes && s->leads) {
             uint64_t value = sim_random(&w->clock, UINT64_MAX);
             (void)replica_propose(&s->replica, bytes_of(&value, sizeof value), NULL); /* not in a transfer */

@@ -17,6 +17,8 @@ struct server {
     struct replica replica;
     uint64_t applied; /* its state: the number of writes */
     bool runs, leads, restored, closed;
+    bool slow; /* set at any time: no snapshot or restore ends, and entries wait for it */
+    uint64_t barriers_done, snapshots_given_up;
 };
 
 struct world {

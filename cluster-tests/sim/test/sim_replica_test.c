@@ -35,6 +35,122 @@ TEST(a_lost_snapshot_is_sent_again_also_if_the_leader_has_a_newer_one)
     world_end(&w);
 }
 
+/* Let the leader begin a snapshot that does not end, with a committed write that waits for it. */
+static struct server *begin_slow_snapshot(struct world *w)
+{
+    world_begin(w, 3, 3);
+    world_run_for(w, 2000);
+    struct server *leader = &w->servers[world_leader(w)];
+    leader->slow = true;
+    replica_compact(&leader->replica);
+    world_run_for(w, 100);
+    assert_int_equal(replica_propose(&leader->replica, bytes_from_text("an entry"), NULL), STATUS_OK);
+    world_run_for(w, 1000);
+    assert_int_equal(w->n_writes, 1);
+    assert_int_equal(leader->applied, 0);
+    return leader;
+}
+
+TEST(a_leader_renews_its_lease_while_writes_wait_for_its_snapshot)
+{
+    struct world w = {0};
+    struct server *leader = begin_slow_snapshot(&w);
+
+    assert_int_equal(replica_barrier(&leader->replica, 1), STATUS_OK);
+    world_run_for(&w, 100);
+
+    assert_int_equal(leader->barriers_done, 1);
+    assert_true(replica_lease_valid(&leader->replica));
+    assert_int_equal(leader->disk.snapshot_index, 0);
+    leader->slow = false;
+    world_run_for(&w, 100);
+    assert_int_equal(leader->applied, 1);
+    assert_int_not_equal(leader->disk.snapshot_index, 0);
+    world_end(&w);
+}
+
+TEST(a_close_gives_up_an_unfinished_snapshot)
+{
+    struct world w = {0};
+    struct server *leader = begin_slow_snapshot(&w);
+
+    world_kill(&w, world_leader(&w));
+
+    assert_int_equal(leader->snapshots_given_up, 1);
+    assert_int_equal(leader->disk.snapshot_index, 0);
+    world_end(&w);
+}
+
+/* Let node 3 receive a snapshot, whose restore does not end. Returns the leader. */
+static unsigned begin_slow_restore(struct world *w)
+{
+    world_begin(w, 3, 3);
+    world_cut_off(w, 3);
+    world_run_for(w, 2000);
+    write_past_snapshots(w, &w->servers[world_leader(w)]);
+    w->servers[3].slow = true;
+    sim_net_heal(&w->net);
+    while (!replica_restoring(&w->servers[3].replica)) {
+        world_step(w);
+    }
+    return world_leader(w);
+}
+
+TEST(a_follower_that_restores_stores_entries_and_votes_but_does_not_campaign)
+{
+    struct world w = {.snapshot_log_bytes = 100};
+    unsigned old_leader = begin_slow_restore(&w), other = 3 - old_leader;
+    struct server *restorer = &w.servers[3];
+    world_run_for(&w, 1000);
+    assert_int_equal(replica_transfer(&w.servers[old_leader].replica, 3), STATUS_OK);
+    world_run_for(&w, 1000);
+    assert_int_equal(world_leader(&w), old_leader);
+
+    world_kill(&w, old_leader);
+    while (world_leader(&w) != other) {
+        assert_int_equal(raft_state(&restorer->replica.raft), RAFT_FOLLOWER);
+        world_step(&w);
+    }
+    write_past_snapshots(&w, &w.servers[other]);
+
+    assert_int_equal(restorer->applied, 0);
+    restorer->slow = false;
+    world_run_for(&w, 100);
+    assert_int_equal(restorer->applied, w.n_writes);
+    world_end(&w);
+}
+
+TEST(a_second_snapshot_waits_until_the_first_is_restored)
+{
+    struct world w = {.snapshot_log_bytes = 100};
+    struct server *leader = &w.servers[begin_slow_restore(&w)], *restorer = &w.servers[3];
+    uint64_t first = restorer->disk.snapshot_index;
+    world_cut_off(&w, 3);
+    write_past_snapshots(&w, leader);
+    sim_net_heal(&w.net);
+    world_run_for(&w, 1000);
+    assert_int_equal(restorer->disk.snapshot_index, first);
+
+    restorer->slow = false;
+    world_run_for(&w, 4000);
+
+    assert_int_equal(restorer->applied, w.n_writes);
+    world_end(&w);
+}
+
+TEST(a_snapshot_whose_restore_was_interrupted_is_restored_at_the_next_start)
+{
+    struct world w = {.snapshot_log_bytes = 100};
+    begin_slow_restore(&w);
+
+    world_kill(&w, 3);
+    assert_false(w.servers[3].restored);
+    world_start(&w, 3);
+
+    assert_true(w.servers[3].restored);
+    world_end(&w);
+}
+
 /* Move the leader's address to where the pointer's low bytes are zero: libraft reads one as in_pre_vote. */
 static void align_leader_address(struct raft *raft)
 {

@@ -1,6 +1,6 @@
 #include "node/state/test/state_snapshot_test_help.h"
 
-#include "node/state/snapshot_draft.h"
+#include "node/state/snapshot_writer.h"
 #include "proto/pb.h"
 #include "proto/snapshot.pb-c.h"
 
@@ -338,15 +338,16 @@ TEST(a_draft_has_the_values_of_its_beginning)
     put(&s, 6, keys[2], texts[2]);
     put(&s, 7, keys[3], texts[3]);
     struct buf raw;
-    struct snapshot_draft draft;
+    struct snapshot_writer writer;
     buf_init(&raw);
-    state_snapshot_begin(&s, &raw, &draft);
+    snapshot_writer_begin(&writer, &s, &raw);
+    assert_true(snapshot_writer_step(&writer, UINT64_MAX));
 
     const struct splice change = {.at = 5, .removed = 1, .inserted = bytes_from_text("!")};
     value_unref(value_splice(state_entry_value(find(&s, "queued")), &change, 1));
     state_deinit(&s);
-    snapshot_draft_complete(&draft);
-    snapshot_draft_deinit(&draft);
+    snapshot_writer_fill(&writer);
+    snapshot_writer_deinit(&writer);
 
     state_init(&other, 2);
     assert_int_equal(state_restore(&other, buf_bytes(&raw)), STATUS_OK);
