@@ -384,7 +384,7 @@ static long long usage(struct transaction *t, const char *key)
 TEST_WITH(memory_usage_grows_with_key_and_value, begin, end)
 {
     struct transaction *t = *state;
-    /* in the allocator's steps of 16 bytes */
+    /* sizes rise in steps of 8 bytes */
     assert_says(t, "MSET k 0123456789abcdef k0123456789abcdef \"\" e \"\"", "+OK");
     assert_true(usage(t, "e") > 1);
     assert_int_equal(usage(t, "k") - usage(t, "e"), 16);
