@@ -8,6 +8,42 @@
 #include "raft/libraft/internals.h"
 #include "raft/replica/replica.h"
 
+void group_io_write(struct group_io *g)
+{
+    struct waiting_append a = g->append;
+    if (a.req == NULL) {
+        return;
+    }
+    g->append.req = NULL;
+    raft_io_append_cb cb = a.req->cb;
+    int rv = g->uv.append(&g->io, a.req, a.entries, a.n, cb);
+    if (rv != 0) {
+        cb(a.req, rv);
+    }
+}
+
+/* Like every call that changes the log, this one first passes on the append that waits: the disk must get
+ * libraft's calls in their order. */
+static int group_io_append(struct raft_io *io, struct raft_io_append *req, const struct raft_entry entries[],
+    unsigned n, raft_io_append_cb cb)
+{
+    struct group_io *g = (struct group_io *)io;
+    group_io_write(g);
+    if (raft_state(io->data) != RAFT_LEADER) {
+        return g->uv.append(io, req, entries, n, cb);
+    }
+    req->cb = cb;
+    g->append = (struct waiting_append){.req = req, .entries = entries, .n = n};
+    return 0;
+}
+
+static int group_io_truncate(struct raft_io *io, raft_index index)
+{
+    struct group_io *g = (struct group_io *)io;
+    group_io_write(g);
+    return g->uv.truncate(io, index);
+}
+
 /* A call of snapshot_put that waits while a thread of the pool writes the snapshot's bytes into memory. */
 struct snapshot_fill {
     uv_work_t work; /* the first member */
@@ -55,6 +91,7 @@ static int group_io_snapshot_put(struct raft_io *io, unsigned trailing, struct r
 {
     struct group_io *g = (struct group_io *)io;
     struct replica *r = libraft_user_data_of_io(io);
+    group_io_write(g);
     if (!replica_owns_snapshot(r, snapshot) || r->ops->snapshot_fill == NULL) {
         return g->uv.snapshot_put(io, trailing, req, snapshot, cb);
     }
@@ -73,6 +110,7 @@ static int group_io_snapshot_put(struct raft_io *io, unsigned trailing, struct r
 static void group_io_close(struct raft_io *io, raft_io_close_cb cb)
 {
     struct group_io *g = (struct group_io *)io;
+    group_io_write(g);
     if (g->fill != NULL) {
         put_filled_snapshot(g);
     }
@@ -110,7 +148,10 @@ int group_io_init(struct group_io *g, const struct guarded_io_config *config, uv
     g->loop = loop;
     g->links = links;
     g->fill = NULL;
+    g->append.req = NULL;
     g->uv = g->io;
+    g->io.append = group_io_append;
+    g->io.truncate = group_io_truncate;
     g->io.send = group_io_send;
     g->io.start = group_io_start;
     g->io.snapshot_put = group_io_snapshot_put;

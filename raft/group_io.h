@@ -8,6 +8,9 @@
  * The host has one tick timer for all groups. A snapshot that the replica takes itself is filled on the
  * thread pool before it is written (see snapshot_fill in struct replica_ops).
  *
+ * A leader's append waits until the entry has been sent, later in the same turn of the loop. The way through
+ * a follower is longer than that to the leader's own disk, so it begins first.
+ *
  * Threading: the loop's thread. */
 #ifndef WB_RAFT_GROUP_IO_H
 #define WB_RAFT_GROUP_IO_H
@@ -15,6 +18,13 @@
 #include "raft/libraft/disk_io.h"
 #include "raft/libraft/snapshot_sender.h"
 #include "raft/peer/links.h"
+
+/* The arguments of a call of append. */
+struct waiting_append {
+    struct raft_io_append *req; /* NULL: there is none */
+    const struct raft_entry *entries;
+    unsigned n;
+};
 
 struct group_io {
     union { /* three views of one object: `sender` begins with `guard`, which begins with `io` */
@@ -32,10 +42,13 @@ struct group_io {
     struct raft_uv_transport transport;
     struct raft_io uv;          /* raft_uv's original functions (disk_io.h), which the wrappers call */
     struct snapshot_fill *fill; /* NULL: no snapshot is being filled */
+    struct waiting_append append;
 };
 
 /* Returns libraft's status, with a text in @g->io.errmsg. After success, raft_uv_close must follow. */
 int group_io_init(struct group_io *g, const struct guarded_io_config *config, uv_loop_t *loop,
     const char *folder, struct links *links);
+/* Pass the append that waits, if there is one, to the disk. Call this whenever the links were flushed. */
+void group_io_write(struct group_io *g);
 
 #endif

@@ -67,6 +67,14 @@ static void host_on_accepted(void *data, const struct handshake_hello *hello, st
     links_on_accepted(((struct raft_host *)data)->links, hello, socket);
 }
 
+static void host_on_flushed(void *data)
+{
+    struct raft_host *host = data;
+    for (uint32_t g = 0; g < host->config.group_count; g++) {
+        group_io_write(&host->groups[g].io);
+    }
+}
+
 static void host_on_link(void *data, uint64_t node_id)
 {
     relays_on_link(((struct raft_host *)data)->relays, node_id);
@@ -493,6 +501,7 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
         .term = host_group_term,
         .peer_restores = host_on_peer_restores,
         .connected = host_on_link,
+        .flushed = host_on_flushed,
         .data = host,
     });
     host->relays = relays_create(&(struct relays_config){

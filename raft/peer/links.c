@@ -204,6 +204,7 @@ void links_flush(struct links *links)
             link_stream_flush(links->peers[i]->stream);
         }
     }
+    links->config.flushed(links->config.data);
 }
 
 static void links_turn_end_cb(uv_prepare_t *prepare)

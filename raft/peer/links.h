@@ -35,6 +35,8 @@ struct links_config {
     void (*peer_restores)(void *data, uint64_t node_id);
     /* The peer @node_id has a new link. */
     void (*connected)(void *data, uint64_t node_id);
+    /* Called at the end of links_flush, which runs at least once before the loop sleeps. */
+    void (*flushed)(void *data);
     void *data;
 };
 

@@ -43,6 +43,20 @@ TEST(elects_a_leader_per_group_and_applies_the_same_everywhere)
     test_cluster_close(&c);
 }
 
+TEST(a_leader_stores_its_last_entry_although_its_followers_are_a_quorum)
+{
+    struct test_cluster c;
+    test_cluster_open(&c, 1);
+    test_cluster_open_nodes(&c);
+    struct test_node *leader = wait_leader(&c, 0);
+    test_propose(&c, 0, 1, 128);
+    uint64_t index = info_of(leader, 0).last_index;
+    TEST_WAIT(&c, info_of(leader, 0).stored_index >= index);
+    test_propose(&c, 0, 1, 128); /* this append still waits when its node closes */
+    test_node_close(test_leader(&c, 0));
+    test_cluster_close(&c);
+}
+
 TEST(a_follower_proposes_nothing_and_names_the_leader)
 {
     struct test_cluster c;
