@@ -6,6 +6,7 @@
 #include "node/redis_port/redis_port_envelope.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/prefetch.h"
 
 enum {
     SPARE_REQUESTS_MAX = 1024,
@@ -99,10 +100,22 @@ static void drop_idle_clients(struct redis_back *back)
 
 /* ---- Requests ---- */
 
+/* Prefetch the memory of the first request in @requests, and the struct of the second. */
+static void prefetch_back_requests(const struct list *requests)
+{
+    if (!list_empty(requests)) {
+        const struct back_request *b = list_entry(requests->next, struct back_request, link);
+        arena_prefetch(&b->envelope.request.arena);
+        prefetch_bytes(b->envelope.request.reply.data, 1);
+        prefetch_bytes(list_entry(b->link.next, struct back_request, link), offsetof(struct back_request, r));
+    }
+}
+
 static void queue_back_answer(struct resp_request *request)
 {
     struct back_request *b = list_entry(request, struct back_request, envelope.request);
     list_remove(&b->link);
+    prefetch_back_requests(&b->back->running);
     list_push_back(b->envelope.wrote ? &b->back->written : &b->back->answered, &b->link);
 }
 
@@ -113,6 +126,7 @@ static struct back_request *create_back_request(
     if (back->spare_n > 0) {
         back->spare_n--;
         b = list_entry(list_pop_front(&back->spare), struct back_request, link);
+        prefetch_back_requests(&back->spare);
     } else {
         b = xcalloc(1, sizeof *b);
     }

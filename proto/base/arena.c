@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
+#include "proto/base/prefetch.h"
 
 enum { ARENA_BLOCK_BYTES = 1024 };
 
@@ -73,4 +74,9 @@ void *arena_alloc(struct arena *a, size_t size)
     void *ptr = block->data + block->used;
     block->used += size;
     return ptr;
+}
+
+void arena_prefetch(const struct arena *a)
+{
+    prefetch_bytes(a->blocks, ARENA_BLOCK_BYTES);
 }

@@ -17,5 +17,7 @@ void arena_deinit(struct arena *a);
 void arena_reset(struct arena *a);
 /* Memory aligned for any type, until reset or deinit. Never NULL (aborts when out of memory). */
 void *arena_alloc(struct arena *a, size_t size);
+/* Prefetch the beginning of the block that a reset has kept. */
+void arena_prefetch(const struct arena *a);
 
 #endif

@@ -14,6 +14,7 @@
 #include "proto/address.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/prefetch.h"
 #include "proto/base/clock.h"
 #include "rpc/codec/resp_parser.h"
 #include "rpc/codec/resp_writer.h"
@@ -135,12 +136,28 @@ static void resp_limit_reply(struct resp_conn *conn, struct owned_request *owned
     }
 }
 
+/* Replies mostly come in the order of the commands. Prefetch the memory of the command after @request, and
+ * the struct of the command after that. */
+static void resp_prefetch_next(const struct resp_request *request)
+{
+    const struct owned_request *owned = (const struct owned_request *)(const void *)request;
+    const struct list *end = &resp_conn_of(owned->base.conn)->order;
+    if (owned->order.next == end) {
+        return;
+    }
+    const struct owned_request *next = list_entry(owned->order.next, struct owned_request, order);
+    arena_prefetch(&next->r.arena);
+    prefetch_bytes(next->r.reply.data, 1);
+    prefetch_bytes(list_entry(next->order.next, struct owned_request, order), sizeof *next);
+}
+
 void resp_reply(struct resp_request *request)
 {
     struct owned_request *owned = (struct owned_request *)(void *)request;
     struct resp_conn *conn = resp_conn_of(owned->base.conn);
     struct server *server = owned->base.server;
     CHECK(!owned->answered);
+    resp_prefetch_next(request);
     if (server->in_handler == &owned->base) {
         server->in_handler = NULL;
     }
@@ -189,9 +206,21 @@ static void resp_keep_command(
     }
 }
 
+/* Prefetch the memory of the next free request, and the struct of the request after that. */
+static void resp_prefetch_free_requests(struct server *server)
+{
+    if (server->n_free_requests >= 2) {
+        struct owned_request *next = list_entry(server->free_requests.next, struct owned_request, base.link);
+        arena_prefetch(&next->r.arena);
+        prefetch_bytes(next->r.reply.data, 1);
+        prefetch_bytes(list_entry(next->base.link.next, struct owned_request, base.link), sizeof *next);
+    }
+}
+
 static struct owned_request *resp_request_new(struct resp_conn *conn, uint64_t boot_ms)
 {
     struct owned_request *owned = owned_request_of(server_request_new(&conn->base));
+    resp_prefetch_free_requests(conn->base.server);
     owned->r.received_ms = boot_ms;
     owned->r.received_us = conn->base.server->received_us;
     owned->r.conn = conn;

@@ -1,6 +1,7 @@
 #include "node/group/requests/open_entry.h"
 
 #include "proto/pb.h"
+#include "proto/base/prefetch.h"
 
 enum { SESSION_ROOM_BYTES = 1024 }; /* the room that a new session asks for */
 
@@ -202,16 +203,6 @@ static void resolve_versions(struct group_request *r, uint64_t first_version)
     }
 }
 
-/* Prefetch the next request while one is answered: a request spans several cache lines. */
-static void prefetch_request(const struct list *link)
-{
-    enum { CACHE_LINE_BYTES = 64 };
-    const char *at = (const char *)list_entry((uintptr_t)link, struct group_request, link);
-    for (size_t i = 0; i < sizeof(struct group_request); i += CACHE_LINE_BYTES) {
-        __builtin_prefetch(at + i, 1);
-    }
-}
-
 void open_entry_on_applied(struct open_entry *e, struct proposal *p, uint64_t index)
 {
     struct group_context *g = e->context;
@@ -222,7 +213,7 @@ void open_entry_on_applied(struct open_entry *e, struct proposal *p, uint64_t in
     struct list *link;
     while ((link = list_pop_front(&p->writers)) != NULL) {
         struct group_request *r = list_entry(link, struct group_request, link);
-        prefetch_request(p->writers.next);
+        prefetch_bytes(list_entry(p->writers.next, struct group_request, link), sizeof *r);
         if (r->op == GROUP_OPEN_SESSION) {
             r->index = state_session_id(&g->state, (uint32_t)r->index);
             request_finish(r, STATUS_OK, NULL);
