@@ -166,7 +166,40 @@ static bool row_check_size(struct row_write *w)
            row_refuse(w, "a row of %s can have at most %d bytes", w->map->def->sql_table, LIMIT_VALUE_BYTES);
 }
 
-/* Give the hash the form that a load would: the mapping's order, the key's fields, constant defaults. */
+/* Check that the column of @field can hold @text. Anything passes if the mapping is broken: its types are not
+ * known. */
+static bool row_check_text(struct row_write *w, const struct map_field *field, struct bytes text)
+{
+    char needs[COLUMN_NEEDS_BYTES];
+    if (w->map->def->broken != NULL || column_may_hold(field->def, text, needs)) {
+        return true;
+    }
+    return row_refuse(w, "the %s \"%s\" of %s takes %s%s", field->bit == 0 ? "key's column" : "field",
+        field->def->name, w->map->def->sql_table, needs,
+        text.len == 0 && w->type == VALUE_HASH ? "; for NULL, delete the field" : "");
+}
+
+/* Check the @texts of the changed columns and, for a new row, those of the key. */
+static bool row_check_texts(struct row_write *w, const struct bytes *texts)
+{
+    const struct map *map = w->map;
+    char refusal[LIMIT_REFUSAL_BYTES + 1];
+    bool makes_row = w->old == NULL && !w->null_row;
+    if (makes_row && key_is_misleading(map->owner, map, w->key, refusal)) {
+        return row_refuse(w, "%s", refusal);
+    }
+    for (uint32_t i = 0; i < map->n_fields; i++) {
+        const struct map_field *field = &map->fields[i];
+        bool checked = i < map->n_keys ? makes_row : (w->changed_columns & field->bit) != 0;
+        if (checked && texts[i].data != NULL && !row_check_text(w, field, texts[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Give the hash the form that a load would: the mapping's order, the key's fields, constant defaults. Then
+ * check the result. */
 static bool row_complete_hash(struct row_write *w)
 {
     const struct map *map = w->map;
@@ -188,46 +221,15 @@ static bool row_complete_hash(struct row_write *w)
     }
     struct buf hash = {0};
     map_join_value(map, texts, &hash);
+    struct value *given = value_ref(w->value); /* `texts` point into it */
     if (!bytes_equal(buf_bytes(&hash), value_bytes(w->value))) {
         value_unref(w->value);
         w->value = value_create(buf_bytes(&hash));
     }
     buf_deinit(&hash);
-    return row_check_size(w);
-}
-
-/* Check that the column of @field can hold @text. Anything passes if the mapping is broken: its types are not
- * known. */
-static bool row_check_text(struct row_write *w, const struct map_field *field, struct bytes text)
-{
-    char needs[COLUMN_NEEDS_BYTES];
-    if (w->map->def->broken != NULL || column_may_hold(field->def, text, needs)) {
-        return true;
-    }
-    return row_refuse(w, "the %s \"%s\" of %s takes %s%s", field->bit == 0 ? "key's column" : "field",
-        field->def->name, w->map->def->sql_table, needs,
-        text.len == 0 && w->type == VALUE_HASH ? "; for NULL, delete the field" : "");
-}
-
-/* Check the texts of the changed columns and, for a new row, those of the key. */
-static bool row_check_texts(struct row_write *w)
-{
-    const struct map *map = w->map;
-    struct bytes texts[MAP_FIELDS_MAX];
-    char refusal[LIMIT_REFUSAL_BYTES + 1];
-    bool makes_row = w->old == NULL && !w->null_row;
-    if (makes_row && key_is_misleading(map->owner, map, w->key, refusal)) {
-        return row_refuse(w, "%s", refusal);
-    }
-    map_split_value(map, w->key, value_bytes(w->value), texts);
-    for (uint32_t i = 0; i < map->n_fields; i++) {
-        const struct map_field *field = &map->fields[i];
-        bool checked = i < map->n_keys ? makes_row : (w->changed_columns & field->bit) != 0;
-        if (checked && texts[i].data != NULL && !row_check_text(w, field, texts[i])) {
-            return false;
-        }
-    }
-    return true;
+    bool accepted = row_check_size(w) && row_check_texts(w, texts);
+    value_unref(given);
+    return accepted;
 }
 
 bool row_write_check(struct row_write *w)
@@ -256,7 +258,12 @@ bool row_write_check(struct row_write *w)
     if (w->absent && w->map->def->creates && w->map->def->key_has_sequence) {
         w->changed_columns |= CHANGED_NEW;
     }
-    return (w->type != VALUE_HASH || row_complete_hash(w)) && row_check_texts(w);
+    if (w->type == VALUE_HASH) {
+        return row_complete_hash(w);
+    }
+    struct bytes texts[MAP_FIELDS_MAX];
+    map_split_value(w->map, w->key, value_bytes(w->value), texts);
+    return row_check_texts(w, texts);
 }
 
 /* ---- Writes that are made from a list of fields ---- */
@@ -328,7 +335,7 @@ bool row_write_add(struct row_write *w, const struct bytes *pairs, size_t n)
         w->changed_columns |= CHANGED_BARE;
     }
     row_make_value(w, texts);
-    return row_check_size(w) && row_check_texts(w);
+    return row_check_size(w) && row_check_texts(w, texts);
 }
 
 bool row_write_event(struct row_write *w, const struct bytes *pairs, size_t n)
@@ -352,5 +359,5 @@ bool row_write_event(struct row_write *w, const struct bytes *pairs, size_t n)
             LIMIT_VALUE_BYTES, LIMIT_EVENT_BYTES);
     }
     w->changed_columns |= CHANGED_MADE;
-    return row_check_texts(w);
+    return row_check_texts(w, texts);
 }
