@@ -4,7 +4,7 @@
 #include "cluster-tests/sim/sim.h"
 #include "proto/test/test.h"
 
-enum { DEFECT_SEEDS_MAX = 1000, REACH_SEEDS = 4 };
+enum { DEFECT_SEEDS_MAX = 1000, REACH_SEEDS = 8 };
 
 static void run(uint64_t seed, enum sim_defect defect, struct sim_result *r)
 {
