@@ -33,6 +33,13 @@ void snapshot_writer_begin(struct snapshot_writer *w, struct state *s, struct bu
     arena_init(&w->saved_memory);
     snapshot_put_header(s, out);
     snapshot_put_scalars(s, out);
+    /* Reserve enough at once: realloc may copy. The counts of the state include more than the framing. */
+    size_t rest_bytes = s->retained_bytes + s->sessions.bytes;
+    list_for_each (link, tmp, &s->batches) {
+        const struct state_batch *b = list_entry(link, struct state_batch, link);
+        rest_bytes += b->bytes + (size_t)b->rows * STATE_RETAINED_BYTES;
+    }
+    buf_reserve(&w->rest, rest_bytes);
     s->writer = w;
 }
 
