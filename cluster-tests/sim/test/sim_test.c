@@ -128,7 +128,7 @@ TEST(unreported_bad_rows_are_caught)
 
 TEST(a_rewind_that_forgets_what_is_in_flight_is_caught)
 {
-    assert_caught_from(11, (struct sim_config){.node_defect = SIM_REWIND_FORGETS});
+    assert_caught((struct sim_config){.node_defect = SIM_REWIND_FORGETS});
 }
 
 TEST(a_retention_that_runs_during_an_outage_is_caught)
