@@ -83,6 +83,7 @@ static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view 
         .leader_id = info.leader_id,
         .ours = info.leader_ready && !replica_transferring(&g->replica),
         .last_index = info.last_index,
+        .tried_id = g->hand_over_target,
     };
     if (info.leader_ready) {
         spread_led(&host->spread, g->group, info.term, now_ms);
@@ -201,6 +202,7 @@ static void hand_over_step(struct raft_host *host, uint64_t now_ms)
             uint64_t target = spread_best_follower(&host->spread, &host->views[g], now_ms);
             if (target != 0 && replica_transfer(&group->replica, target) == STATUS_OK) {
                 group->hand_over_tries++; /* a refused transfer does not count as a try */
+                group->hand_over_target = target;
             }
         }
     }

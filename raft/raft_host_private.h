@@ -20,6 +20,7 @@ struct host_group {
     bool announces;     /* followers are about to be told of a commit: see guarded_io_announce_commit */
     uint64_t move_to;   /* the target of the transfer that leader balancing has begun; 0: none */
     unsigned hand_over_tries;
+    uint64_t hand_over_target; /* of the last try */
 };
 
 struct raft_host {

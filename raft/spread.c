@@ -151,10 +151,11 @@ uint64_t spread_best_follower(const struct spread *s, const struct spread_view *
             continue;
         }
         enum fitness fitness = fitness_of(&s->peers[i]);
-        if (best == 0 || fitness > best_fitness || (fitness == best_fitness && view->match[i] > best_match)) {
+        uint64_t match = s->peers[i].id == view->tried_id ? 0 : view->match[i];
+        if (best == 0 || fitness > best_fitness || (fitness == best_fitness && match > best_match)) {
             best_fitness = fitness;
             best = s->peers[i].id;
-            best_match = view->match[i];
+            best_match = match;
         }
     }
     return best;

@@ -74,6 +74,7 @@ struct spread_view {
     uint64_t match[LIMIT_NODES];
     /* For each node: it is no voter in the group's configuration. Set only if `ours`. */
     bool standby[LIMIT_NODES];
+    uint64_t tried_id; /* the target of a hand-over that has failed; 0: none */
 };
 
 struct spread_move {
@@ -107,7 +108,8 @@ bool spread_answers(const struct spread *s, uint64_t id, uint64_t now_ms);
 
 /* The target for a hand-over before a stop: among the voters that answer, the one that has most of the log of
  * @view; 0 if none answers. A peer without the database is chosen only if there is no healthy peer, and a
- * peer that is low on disk space only if there is no other at all. */
+ * peer that is low on disk space only if there is no other at all. Of equally healthy peers, view->tried_id
+ * comes last: a peer that restores a snapshot has the log, but cannot lead. */
 uint64_t spread_best_follower(const struct spread *s, const struct spread_view *view, uint64_t now_ms);
 
 /* Set @out to the transfer that should be tried now; false if there is none. @views has group_count elements.

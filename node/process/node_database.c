@@ -6,8 +6,7 @@
  * its flushes or loads fail, and while the roster asks for probes. A healthy cluster makes no further probes.
  *
  * The watcher (option `watch`) is notified when another program changes rows. The clean copies of these rows
- * are then dropped from memory. With `sole_writer` alone it serves the key filter, which must hear of new
- * mappings. */
+ * are then dropped from memory. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -153,28 +152,22 @@ void node_cancel_probe(struct node *n)
 static void on_key_changed(void *data, struct bytes key)
 {
     const struct node *n = data;
-    if (n->config->watch && key.len <= LIMIT_KEY_BYTES) { /* the cache cannot hold a longer key */
+    if (key.len <= LIMIT_KEY_BYTES) { /* the cache cannot hold a longer key */
         group_invalidate_key(n->groups[slot_group(slot_of(key), n->config->groups)].group, key);
     }
 }
 
 static void on_all_changed(void *data)
 {
-    struct node *n = data;
-    key_scan_on_all_changed(&n->host.key_scan);
-    for (uint32_t i = 0; n->config->watch && i < n->config->groups; i++) {
+    const struct node *n = data;
+    for (uint32_t i = 0; i < n->config->groups; i++) {
         group_invalidate_all(n->groups[i].group);
     }
 }
 
 static void on_watch_state(void *data, bool listening, bool installed)
 {
-    struct node *n = data;
-    n->watched = n->config->watch && installed;
-    key_scan_set_watched(&n->host.key_scan, n->watched);
-    if (listening) {
-        key_scan_on_all_changed(&n->host.key_scan); /* a new mapping may have gone unheard */
-    }
+    ((struct node *)data)->watched = installed;
 }
 
 static const struct pg_watcher_events watcher_events = {
@@ -183,7 +176,7 @@ static const struct pg_watcher_events watcher_events = {
 void node_database_watch(struct node *n)
 {
     const struct config *config = n->config;
-    if (!config->watch && !config->sole_writer) {
+    if (!config->watch) {
         return;
     }
     const struct pg_watcher_config watcher = {
@@ -192,8 +185,6 @@ void node_database_watch(struct node *n)
         .node_id = config->node_id,
         .group_count = config->groups,
         .limits = node_database_limits(config),
-        .entry_trigger_optional = config->sole_writer,
-        .ignores_tables = !config->watch,
         .backoff_min_ms = config->flush.retry_min_ms,
         .backoff_max_ms = config->flush.retry_max_ms,
         .logger = n->logger,

@@ -515,6 +515,9 @@ TEST(handing_over_prefers_the_follower_with_most_of_the_log)
     pass(&w, 100, 2, 3);
     w.views[0].match[1] = 10;
     assert_int_equal(spread_best_follower(&w.s, &w.views[0], w.now_ms), 3);
+    w.views[0].tried_id = 3;
+    assert_int_equal(spread_best_follower(&w.s, &w.views[0], w.now_ms), 2);
+    w.views[0].tried_id = 2;
     pass(&w, (uint64_t)2 * BREAK_MS, 2, 0);
     assert_int_equal(spread_best_follower(&w.s, &w.views[0], w.now_ms), 2);
 }

@@ -28,7 +28,6 @@ struct pg_watcher {
     char *table;  /* quoted */
     char *schema; /* as configured */
     unsigned ask_ms;
-    bool entry_trigger_optional, ignores_tables;
     uv_timer_t query_timer; /* runs until the next query; only while connected */
 
     bool listen_answered;      /* the connection has answered LISTEN */
@@ -155,9 +154,7 @@ static void watcher_on_installed(struct pg_watcher *w, bool installed)
     } else {
         uv_timer_start(&w->query_timer, watcher_on_query_timer, w->ask_ms, 0);
     }
-    if (!w->entry_trigger_optional) {
-        watcher_log_installed(w, w->entry_watched);
-    }
+    watcher_log_installed(w, w->entry_watched);
     watcher_set_state(w, true, installed);
     if (missed) {
         watcher_report_all(w);
@@ -175,7 +172,6 @@ static bool watcher_on_entry_result(struct pg_watcher *w, const PGresult *result
         w->missed = true;
     }
     w->entry_watched = watched;
-    w->asking_for_maps = w->asking_for_maps && !w->ignores_tables;
     if (w->asking_for_maps) {
         pg_connection_query(w->client.conn, w->watched_maps_sql, NULL);
         pg_connection_sync(w->client.conn);
@@ -335,8 +331,6 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
     w->schema = xstrdup(schema);
     w->events = events;
     w->data = data;
-    w->entry_trigger_optional = config->entry_trigger_optional;
-    w->ignores_tables = config->ignores_tables;
     w->ask_ms = config->ask_ms == 0 ? 5000 : config->ask_ms;
     pg_client_set_backoff(&w->client, config->backoff_min_ms, config->backoff_max_ms);
     pg_client_init_timer(&w->client, &w->query_timer);

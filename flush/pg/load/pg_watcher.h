@@ -34,8 +34,6 @@ struct pg_watcher_config {
     struct pg_limits limits;
     /* The time between two queries for `installed`, which also detect a dead connection. 0: 5,000. */
     unsigned ask_ms;
-    bool entry_trigger_optional; /* do not warn if table entry lacks its trigger */
-    bool ignores_tables;         /* do not look at the triggers of mapped tables */
     unsigned backoff_min_ms;     /* the first delay before reconnecting; then doubled. 0: 50 */
     unsigned backoff_max_ms;     /* the longest delay. 0: 5,000 */
     const struct logger *logger; /* may be NULL; borrowed */
