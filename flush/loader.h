@@ -32,7 +32,9 @@ struct load_result {
     bool in_recovery; /* a standby answered: treat it like an outage, and ignore the rest */
     uint64_t last_batch;
     uint64_t maps_generation;
-    const uint64_t *last_batches; /* only for list_keys: of each group, if fence_found */
+    /* Only for list_keys. */
+    const uint64_t *last_batches; /* of each group, if fence_found */
+    bool maps_unlocked;           /* no wb.map is under way, and the next one will wait for leases */
 };
 
 /* The first @rows_max keys from @first to @last, both included, in the order of bytes_compare. */

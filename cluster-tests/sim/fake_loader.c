@@ -64,6 +64,7 @@ static void load_answered(struct sim_event *event)
             .in_recovery = load->in_recovery,
             .last_batch = load->last_batch,
             .last_batches = load->last_batches,
+            .maps_unlocked = true,
             .maps_generation = load->maps_generation};
         l->events->loaded(l->events_data, load->token, &result);
     }

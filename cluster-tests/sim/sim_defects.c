@@ -7,7 +7,6 @@
 
 #include "flush/flush_error.h"
 #include "node/group/admin/upgrade.h"
-#include "node/group/database/key_scan.h"
 #include "node/group/requests/evaluator.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_internal.h"
@@ -71,7 +70,6 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_DROPS_UNFILTERED] = "drops-unfiltered",
         [SIM_RESTORE_FILTERED] = "restore-filtered",
         [SIM_REWIND_FILTERED] = "rewind-filtered",
-        [SIM_PAGES_UNCHECKED] = "pages-unchecked",
     };
     return names[defect];
 }
@@ -456,13 +454,4 @@ void __wrap_group_on_apply(struct group *group, uint64_t index, struct bytes ent
     applying = true;
     __real_group_on_apply(group, index, entry, now_ms);
     applying = false;
-}
-
-__typeof__(key_scan_on_answer) __real_key_scan_on_answer, __wrap_key_scan_on_answer;
-void __wrap_key_scan_on_answer(struct key_scan *s, const struct load_result *result)
-{
-    if (active == SIM_PAGES_UNCHECKED) {
-        memset(s->page.batch_min, 0, sizeof s->page.batch_min);
-    }
-    __real_key_scan_on_answer(s, result);
 }

@@ -58,7 +58,6 @@ enum sim_defect {
     SIM_DROPS_UNFILTERED, /* the key of an entry that leaves the state is not added to the filter */
     SIM_RESTORE_FILTERED, /* the filter goes on after a snapshot was restored */
     SIM_REWIND_FILTERED,  /* the filter goes on after time travel */
-    SIM_PAGES_UNCHECKED,  /* the scan believes a database that is behind */
     SIM_DEFECTS
 };
 

@@ -183,8 +183,23 @@ const char *group_flush_error(const struct group_context *g)
 
 bool group_filter_lacks(const struct group_context *g, struct bytes key)
 {
-    return g->siblings != NULL && key_filter_answers(&g->siblings->filter, g->config.group) &&
-           maps_find(g->state.maps, key) == NULL && !bloom_may_have(&g->siblings->filter.keys, key);
+    if (g->siblings == NULL) {
+        return false;
+    }
+    struct key_filter *f = &g->siblings->filter;
+    if (!f->covers[g->config.group] || maps_find(g->state.maps, key) != NULL ||
+        bloom_may_have(&f->keys, key)) {
+        return false;
+    }
+    f->wanted = true;
+    return f->database_away || g->now_ms < f->lease_until_ms;
+}
+
+void group_filter_note_outage(struct group_context *g)
+{
+    if (g->siblings != NULL) {
+        g->siblings->filter.database_away = true;
+    }
 }
 
 void group_filter_add(struct group_context *g, struct bytes key)

@@ -112,6 +112,8 @@ struct flush_settings group_flush_settings(const struct group_context *g);
 const char *group_flush_error(const struct group_context *g);
 /* Does the key filter prove that the database has no row for @key, which has no entry in the state? */
 bool group_filter_lacks(const struct group_context *g, struct bytes key);
+/* Let the key filter answer without a lease, until the database answers again. */
+void group_filter_note_outage(struct group_context *g);
 /* Tell the key filter that wb.entry may have a row for @key. */
 void group_filter_add(struct group_context *g, struct bytes key);
 /* Do not use the key filter for this group until the next scan has ended. */

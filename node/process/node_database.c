@@ -159,7 +159,8 @@ static void on_key_changed(void *data, struct bytes key)
 
 static void on_all_changed(void *data)
 {
-    const struct node *n = data;
+    struct node *n = data;
+    key_scan_on_all_changed(&n->host.key_scan);
     for (uint32_t i = 0; i < n->config->groups; i++) {
         group_invalidate_all(n->groups[i].group);
     }
@@ -167,7 +168,9 @@ static void on_all_changed(void *data)
 
 static void on_watch_state(void *data, bool listening, bool installed)
 {
-    ((struct node *)data)->watched = installed;
+    struct node *n = data;
+    n->watched = installed;
+    key_scan_set_watched(&n->host.key_scan, pg_watcher_hears_entry(n->watcher));
 }
 
 static const struct pg_watcher_events watcher_events = {
@@ -185,6 +188,7 @@ void node_database_watch(struct node *n)
         .node_id = config->node_id,
         .group_count = config->groups,
         .limits = node_database_limits(config),
+        .entry_trigger_optional = config->sole_writer,
         .backoff_min_ms = config->flush.retry_min_ms,
         .backoff_max_ms = config->flush.retry_max_ms,
         .logger = n->logger,

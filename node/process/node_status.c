@@ -133,7 +133,7 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
     out->schema = n->config->schema;
     out->has_watch = out->has_tables_watched = 1;
     out->watch = n->config->watch;
-    out->tables_watched = n->config->watch && n->watcher != NULL && pg_watcher_hears_tables(n->watcher);
+    out->tables_watched = n->watcher != NULL && pg_watcher_hears_tables(n->watcher);
     for (uint32_t i = 0; i < n->config->groups; i++) {
         const struct maps *maps = group_state(n->groups[i].group)->maps;
         if (maps != NULL &&

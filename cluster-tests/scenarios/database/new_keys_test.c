@@ -10,7 +10,7 @@
 #include "cluster-tests/harness/sql.h"
 #include "proto/base/clock.h"
 
-enum { AWAIT_MS = 30000, OLD_ROWS = 2500, VISITORS_MIN = 50 };
+enum { AWAIT_MS = 30000, OLD_ROWS = 2500, VISITORS_MIN = 50, MAPPINGS = 2 };
 
 SCENARIO_DEFAULTS(.seconds = 1);
 
@@ -150,6 +150,15 @@ static bool key_exists(struct cluster *c, void *data)
     return code == WBCACHE_OK;
 }
 
+/* Is a new key answered without a SELECT? */
+static bool filter_answers(struct cluster *c, void *ask)
+{
+    static unsigned tries;
+    uint64_t selects = count_selects(c);
+    expect_for(ask, tries++, "unused", WORDS("GET"), "$-1");
+    return count_selects(c) == selects;
+}
+
 /* No heartbeat or flush may tell the nodes of the mapping first. */
 SCENARIO(the_rows_of_a_new_mapping_are_not_taken_for_new_keys)
 {
@@ -161,16 +170,21 @@ SCENARIO(the_rows_of_a_new_mapping_are_not_taken_for_new_keys)
     wait_for_filters(c, 1);
     PGconn *sql = sql_connect_or_fail(c->database);
     redis_ask_init(&a, c);
-    sql_run_or_fail(sql,
-        "CREATE TABLE pages (id int PRIMARY KEY, views int); INSERT INTO pages VALUES (1, 41);"
-        "SELECT wb.map('page:<id>', 'pages', value => 'views')");
-    cluster_wait(c, "the row is found", AWAIT_MS, key_exists, (char[]){"page:1"});
-    redis_ask_expect(&a, WORDS("INCR", "page:1"), ":42");
-    wait_for_filters(c, 1);
+    for (unsigned i = 0; i < MAPPINGS; i++) {
+        char key[32];
+        snprintf(key, sizeof key, "page%u:1", i);
+        sql_run_or_fail(sql,
+            "CREATE TABLE pages%u (id int PRIMARY KEY, views int);"
+            "INSERT INTO pages%u VALUES (1, 41)",
+            i, i);
+        cluster_wait(c, "a new key costs no SELECT", AWAIT_MS, filter_answers, &a);
+        sql_run_or_fail(sql, "SELECT wb.map('page%u:<id>', 'pages%u', value => 'views')", i, i);
+        redis_ask_expect(&a, WORDS("INCR", key), ":42");
+    }
+    cluster_wait(c, "a new key costs no SELECT", AWAIT_MS, filter_answers, &a);
 
     say("a row of wb.entry that is inserted despite the promise is found after `forget`");
     sql_run_or_fail(sql, "INSERT INTO wb.entry (key, value, version) VALUES ('repaired', '41', 1)");
-    redis_ask_expect(&a, WORDS("GET", "repaired"), "$-1");
     struct wbcache *cache = cluster_open_cache(c, 0);
     assert_int_equal(wbcache_forget_key(cache, "repaired", strlen("repaired"), NULL), WBCACHE_OK);
     wbcache_close(cache);
@@ -185,7 +199,6 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     struct redis_ask a;
-    unsigned visitors = 0;
     cluster_start(c, &(struct cluster_options){.groups = "1", .settings = {"watch=true"}});
     PGconn *sql = sql_connect_or_fail(c->database);
     redis_ask_init(&a, c);
@@ -194,10 +207,11 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     assert_int_equal(count_selects(c), 1);
 
     say("with the trigger it is not, and a row that another program inserts is found");
+    sql_run_or_fail(sql,
+        "CREATE TABLE unheard (id int PRIMARY KEY, v text);"
+        "SELECT wb.map('unheard:<id>', 'unheard', value => 'v'); ALTER TABLE unheard DISABLE TRIGGER USER");
     sql_run_or_fail(sql, "SELECT wb.watch(true)");
-    wait_for_filters(c, 1);
-    receive_visitors(&a, &visitors, 0);
-    assert_int_equal(count_selects(c), 1);
+    cluster_wait(c, "a new key costs no SELECT", AWAIT_MS, filter_answers, &a);
     sql_run_or_fail(sql, "INSERT INTO wb.entry (key, value, version) VALUES ('heard', '1', 1)");
     cluster_wait(c, "the row is found", AWAIT_MS, key_exists, (char[]){"heard"});
 

@@ -43,20 +43,15 @@ static void assert_caught(uint64_t first, enum sim_defect defect)
 
 TEST(an_evicted_key_that_the_filter_lacks_is_caught)
 {
-    assert_caught(8, SIM_DROPS_UNFILTERED);
+    assert_caught(5, SIM_DROPS_UNFILTERED);
 }
 
 TEST(a_filter_that_outlives_a_restored_snapshot_is_caught)
 {
-    assert_caught(26, SIM_RESTORE_FILTERED);
+    assert_caught(51, SIM_RESTORE_FILTERED);
 }
 
 TEST(a_filter_that_outlives_a_rewind_is_caught)
 {
     assert_caught(20, SIM_REWIND_FILTERED);
-}
-
-TEST(a_scan_of_an_older_database_is_caught)
-{
-    assert_caught(23, SIM_PAGES_UNCHECKED);
 }

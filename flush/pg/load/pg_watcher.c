@@ -28,12 +28,14 @@ struct pg_watcher {
     char *table;  /* quoted */
     char *schema; /* as configured */
     unsigned ask_ms;
+    bool entry_trigger_optional;
     uv_timer_t query_timer; /* runs until the next query; only while connected */
 
     bool listen_answered;      /* the connection has answered LISTEN */
     unsigned queries_pending;  /* unanswered queries for `installed` */
     bool query_again;          /* a notification has come since the pending query was sent */
     bool listening, installed; /* as last reported */
+    bool hears_entry;          /* likewise */
     bool failure_logged;       /* log only the first failure after a success */
     bool missing_logged;       /* the missing trigger of table entry was logged */
     bool asking_for_maps;      /* the pending query is the second one, for mapped tables */
@@ -47,12 +49,19 @@ struct pg_watcher {
 
 static void watcher_set_state(struct pg_watcher *w, bool listening, bool installed)
 {
-    if (w->client.closing || (listening == w->listening && installed == w->installed)) {
+    bool same = listening == w->listening && installed == w->installed && w->entry_watched == w->hears_entry;
+    if (w->client.closing || same) {
         return;
     }
+    w->hears_entry = w->entry_watched;
     w->listening = listening;
     w->installed = installed;
     w->events->state(w->data, listening, installed);
+}
+
+bool pg_watcher_hears_entry(const struct pg_watcher *w)
+{
+    return w->hears_entry;
 }
 
 bool pg_watcher_hears_tables(const struct pg_watcher *w)
@@ -154,7 +163,9 @@ static void watcher_on_installed(struct pg_watcher *w, bool installed)
     } else {
         uv_timer_start(&w->query_timer, watcher_on_query_timer, w->ask_ms, 0);
     }
-    watcher_log_installed(w, w->entry_watched);
+    if (!w->entry_trigger_optional) {
+        watcher_log_installed(w, w->entry_watched);
+    }
     watcher_set_state(w, true, installed);
     if (missed) {
         watcher_report_all(w);
@@ -331,6 +342,7 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
     w->schema = xstrdup(schema);
     w->events = events;
     w->data = data;
+    w->entry_trigger_optional = config->entry_trigger_optional;
     w->ask_ms = config->ask_ms == 0 ? 5000 : config->ask_ms;
     pg_client_set_backoff(&w->client, config->backoff_min_ms, config->backoff_max_ms);
     pg_client_init_timer(&w->client, &w->query_timer);

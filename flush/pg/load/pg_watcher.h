@@ -21,8 +21,9 @@ struct pg_watcher_events {
     /* Any row may have changed: after TRUNCATE, an invalid notification, or changes that may have been
      * missed. */
     void (*all)(void *data);
-    /* Fires when either flag changes; both are false at first. @listening: the watcher is connected.
-     * @installed: the watcher is connected, and table entry and all mapped tables have their triggers. */
+    /* Fires when either flag or pg_watcher_hears_entry changes; both are false at first. @listening: the
+     * watcher is connected. @installed: the watcher is connected, and table entry and all mapped tables have
+     * their triggers. */
     void (*state)(void *data, bool listening, bool installed);
 };
 
@@ -34,6 +35,7 @@ struct pg_watcher_config {
     struct pg_limits limits;
     /* The time between two queries for `installed`, which also detect a dead connection. 0: 5,000. */
     unsigned ask_ms;
+    bool entry_trigger_optional; /* do not warn if table entry lacks its trigger */
     unsigned backoff_min_ms;     /* the first delay before reconnecting; then doubled. 0: 50 */
     unsigned backoff_max_ms;     /* the longest delay. 0: 5,000 */
     const struct logger *logger; /* may be NULL; borrowed */
@@ -47,6 +49,8 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
 /* Disconnect, and free @w. No event follows. @cb fires once, when all handles are closed. */
 void pg_watcher_close(struct pg_watcher *w, void (*cb)(void *data), void *data);
 
+/* Whether the watcher is connected and table entry has its trigger. */
+bool pg_watcher_hears_entry(const struct pg_watcher *w);
 /* Whether the watcher is connected and all mapped tables have their triggers. Table entry is not
  * considered. */
 bool pg_watcher_hears_tables(const struct pg_watcher *w);

@@ -22,9 +22,11 @@ struct key_filter {
     struct bloom next_keys;         /* of the scan under way */
     bool covers[LIMIT_GROUPS];      /* the rule holds for `keys` */
     bool next_covers[LIMIT_GROUPS]; /* the rule holds for `next_keys`, as far as the scan has come */
-    bool watched;                   /* the node hears of all changes by other programs */
-    /* The mappings may just have changed. A key of a new mapping is not in wb.entry, and yet may exist. */
-    bool suspended;
+    bool watched;                   /* the node hears what other programs change in wb.entry */
+    /* The lease: see key_scan.h. */
+    uint64_t lease_until_ms;
+    bool wanted;        /* the filter lacked a key since the last turn, so the lease should be renewed */
+    bool database_away; /* no lease can be had, and none is needed */
 };
 
 static inline void key_filter_add(struct key_filter *f, struct bytes key)
@@ -36,11 +38,6 @@ static inline void key_filter_add(struct key_filter *f, struct bytes key)
 static inline void key_filter_uncover(struct key_filter *f, uint32_t group)
 {
     f->covers[group] = f->next_covers[group] = false;
-}
-
-static inline bool key_filter_answers(const struct key_filter *f, uint32_t group)
-{
-    return f->covers[group] && !f->suspended;
 }
 
 static inline uint64_t key_filter_bytes(const struct key_filter *f)

@@ -10,6 +10,10 @@ enum {
     PAGE_REST_MS = 1,
     RETRY_MS = 250,
     SCAN_REST_MIN_MS = 100,
+    /* A lease needs two answers, so this is less than half of it. */
+    RENEW_MS = 80,
+    RENEW_UNUSED_MS = 10000,
+    SILENCE_MS = 1000, /* a database that does not answer for so long is away */
     /* Bits for each key: of a new filter, and the range in which a filter is kept. */
     BITS_NEW = 15,
     BITS_MIN = 11,
@@ -168,7 +172,6 @@ static void page_take(struct key_scan *s, const struct load_result *result)
     for (uint32_t i = 0; i < s->groups->n; i++) {
         p->last_batches[i] = result->last_batches[i];
     }
-    p->maps_generation = result->maps_generation;
     p->n = result->n;
     p->answered = true;
     buf_clear(&p->next_first);
@@ -193,7 +196,7 @@ static enum page_verdict page_check(const struct key_scan *s)
         if (!s->groups->filter.next_covers[i]) {
             continue;
         }
-        if (batch < p->batch_min[i] || p->maps_generation != maps_generation(state->maps)) {
+        if (batch < p->batch_min[i]) {
             return PAGE_UNUSABLE;
         }
         if (batch > state->applied_index) {
@@ -224,42 +227,57 @@ static void page_settle(struct key_scan *s)
     }
 }
 
-/* ---- The mappings ---- */
+/* ---- The lease ---- */
 
-/* Without an answer the filter serves again: new keys must work while the database is away. */
-static void maps_compare(struct key_scan *s, const struct load_result *result)
+/* Every answer, also a page, tells of the mappings. @result is NULL if the database is away. The lock is
+ * tried after the statement has taken its snapshot, so only the next answer can show that no mapping came
+ * before. */
+static void lease_take_answer(struct key_scan *s, const struct load_result *result)
 {
     struct key_filter *f = &s->groups->filter;
-    if (result == NULL) {
-        s->maps_unchecked = true;
-        s->maps_check_at_ms = s->groups->now_ms + RETRY_MS;
-        f->suspended = false;
-        return;
-    }
-    for (uint32_t i = 0; i < s->groups->n; i++) {
+    bool unlocked = result != NULL && result->maps_unlocked;
+    f->database_away = result == NULL;
+    s->renew_at_ms = s->asked_ms + RENEW_MS;
+    for (uint32_t i = 0; result != NULL && i < s->groups->n; i++) {
         if (result->maps_generation != maps_generation(s->groups->all[i]->state.maps)) {
             key_filter_uncover(f, i);
         }
     }
-    f->suspended = s->maps_unchecked; /* a further notification has come since the question */
+    if (result != NULL && s->unlocked_ms != 0) {
+        f->lease_until_ms = s->unlocked_ms + KEY_LEASE_MS;
+    }
+    if (unlocked && f->lease_until_ms <= s->renew_at_ms) {
+        s->renew_at_ms = 0;
+    }
+    s->unlocked_ms = unlocked ? s->asked_ms : 0;
+}
+
+/* Returns when the lease is to be renewed. */
+static uint64_t lease_due_ms(struct key_scan *s)
+{
+    struct key_filter *f = &s->groups->filter;
+    if (f->wanted) {
+        f->wanted = false;
+        s->renew_until_ms = s->groups->now_ms + RENEW_UNUSED_MS;
+    }
+    bool needed = f->database_away || s->groups->now_ms < s->renew_until_ms;
+    return needed && f->keys.bits != NULL ? s->renew_at_ms : UINT64_MAX;
 }
 
 /* ---- Events ---- */
 
 void key_scan_on_answer(struct key_scan *s, const struct load_result *result)
 {
-    enum key_scan_question question = s->question;
+    bool is_page = s->question == KEY_SCAN_ASKS_PAGE;
     s->question = KEY_SCAN_ASKS_NOTHING;
-    if (result != NULL && (result->in_recovery || !result->fence_found)) {
+    if (result != NULL && result->in_recovery) {
         result = NULL;
     }
-    if (question == KEY_SCAN_ASKS_MAPS) {
-        maps_compare(s, result);
-    } else if (result != NULL) {
+    lease_take_answer(s, result);
+    if (is_page && result != NULL && result->fence_found) {
         page_take(s, result);
-    } else {
+    } else if (is_page) {
         s->next_at_ms = s->groups->now_ms + RETRY_MS;
-        s->groups->filter.suspended = false;
     }
 }
 
@@ -280,30 +298,15 @@ void key_scan_set_watched(struct key_scan *s, bool watched)
 
 void key_scan_on_all_changed(struct key_scan *s)
 {
-    struct key_filter *f = &s->groups->filter;
-    if (f->watched) {
+    if (s->groups->filter.watched) {
         uncover_all_groups(s);
-    } else if (f->keys.bits != NULL || scan_is_running(s)) {
-        s->maps_unchecked = f->suspended = true;
-        s->maps_check_at_ms = 0;
     }
 }
 
-uint64_t key_scan_turn(struct key_scan *s)
+/* Returns when the next page is due. */
+static uint64_t scan_advance(struct key_scan *s)
 {
     struct key_filter *f = &s->groups->filter;
-    uint64_t now_ms = s->groups->now_ms;
-    if (scan_config(s)->key_filter_bytes_max == 0 || s->question != KEY_SCAN_ASKS_NOTHING) {
-        return UINT64_MAX;
-    }
-    if (s->maps_unchecked) {
-        if (now_ms < s->maps_check_at_ms) {
-            return s->maps_check_at_ms;
-        }
-        s->maps_unchecked = false;
-        scan_ask(s, KEY_SCAN_ASKS_MAPS);
-        return UINT64_MAX;
-    }
     if (scan_is_running(s) && scan_count_groups(s, f->next_covers) == 0) {
         scan_end(s);
     }
@@ -314,12 +317,31 @@ uint64_t key_scan_turn(struct key_scan *s)
     if (s->page.answered || !allowed || (!scan_is_running(s) && !scan_is_needed(s))) {
         return UINT64_MAX;
     }
-    if (now_ms < s->next_at_ms) {
-        return s->next_at_ms;
+    return s->next_at_ms;
+}
+
+uint64_t key_scan_turn(struct key_scan *s)
+{
+    uint64_t now_ms = s->groups->now_ms;
+    if (scan_config(s)->key_filter_bytes_max == 0) {
+        return UINT64_MAX;
     }
-    if (!scan_is_running(s)) {
-        scan_begin(s);
+    if (s->question != KEY_SCAN_ASKS_NOTHING) {
+        if (now_ms >= s->asked_ms + SILENCE_MS) {
+            s->groups->filter.database_away = true;
+        }
+        return UINT64_MAX;
     }
-    page_ask(s);
+    uint64_t page_ms = scan_advance(s), lease_ms = lease_due_ms(s);
+    if (now_ms >= page_ms) {
+        if (!scan_is_running(s)) {
+            scan_begin(s);
+        }
+        page_ask(s);
+    } else if (now_ms >= lease_ms) {
+        scan_ask(s, KEY_SCAN_ASKS_LEASE);
+    } else {
+        return page_ms < lease_ms ? page_ms : lease_ms;
+    }
     return UINT64_MAX;
 }

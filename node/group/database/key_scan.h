@@ -3,7 +3,12 @@
  * meanwhile. Pure.
  *
  * A page counts only if it comes from the database that each group's state describes. A follower may be
- * behind that database, so the scan waits until the follower has applied the batch that the page names. */
+ * behind that database, so the scan waits until the follower has applied the batch that the page names.
+ *
+ * A key that wb.entry lacks may be a row of a mapping that the node does not know yet. So the filter answers
+ * only under a lease. wb.map takes an advisory lock, and then waits for KEY_LEASE_MS. The lease runs from a
+ * question that has found this lock free, and is granted when the next answer shows the same mappings; it is
+ * renewed while new keys come. If the database is away, the filter answers without a lease. */
 #ifndef WB_NODE_KEY_SCAN_H
 #define WB_NODE_KEY_SCAN_H
 
@@ -11,14 +16,15 @@
 #include "node/group/group_siblings.h"
 #include "proto/base/buf.h"
 
-enum key_scan_question { KEY_SCAN_ASKS_NOTHING, KEY_SCAN_ASKS_PAGE, KEY_SCAN_ASKS_MAPS };
+enum { KEY_LEASE_MS = 250 }; /* less than wb.map_await_leases waits */
+
+enum key_scan_question { KEY_SCAN_ASKS_NOTHING, KEY_SCAN_ASKS_PAGE, KEY_SCAN_ASKS_LEASE };
 
 /* The page that was asked for last. */
 struct key_page {
     bool answered;                       /* and not yet checked */
     uint64_t batch_min[LIMIT_GROUPS];    /* state.last_batch when the page was asked for */
     uint64_t last_batches[LIMIT_GROUPS]; /* of the database */
-    uint64_t maps_generation;
     uint32_t n;
     struct buf next_first; /* where the following page begins */
 };
@@ -35,8 +41,9 @@ struct key_scan {
     struct key_page page;
     uint64_t rows_of_last, scans; /* of completed scans */
 
-    bool maps_unchecked; /* the mappings must be compared with the database's */
-    uint64_t maps_check_at_ms;
+    uint64_t unlocked_ms;    /* when the last question was sent, if it has found the lock free; else 0 */
+    uint64_t renew_at_ms;    /* of the lease */
+    uint64_t renew_until_ms; /* some time after the last new key */
 };
 
 void key_scan_deinit(struct key_scan *s);
@@ -47,7 +54,7 @@ void key_scan_on_answer(struct key_scan *s, const struct load_result *result);
 
 /* The node begins or ceases to hear of all changes by other programs. */
 void key_scan_set_watched(struct key_scan *s, bool watched);
-/* The database has said that anything may have changed, or the node may have missed such a notification. */
+/* The watch says that any row may have changed. */
 void key_scan_on_all_changed(struct key_scan *s);
 
 #endif

@@ -263,6 +263,9 @@ void read_through_on_loaded(struct read_through *t, uint64_t token, const struct
     if (batch == NULL) {
         return; /* cancelled when its term ended */
     }
+    if (result->in_recovery) {
+        group_filter_note_outage(g);
+    }
     const char *unusable = database_check_result(g, result, batch->last_batch);
     if (unusable != NULL) {
         load_batch_fail(t, batch, STATUS_DATABASE_DOWN, unusable);
@@ -303,6 +306,9 @@ void read_through_on_failed(struct read_through *t, uint64_t token, const struct
         flush_session_check_maps(&g->flush);
         load_batch_postpone(t, batch, error->message);
     } else if (batch != NULL) {
+        if (batch->map == NULL && error->class != FLUSH_ERROR_ROW) {
+            group_filter_note_outage(g);
+        }
         load_batch_fail(t, batch, STATUS_DATABASE_DOWN, error->message);
     }
 }

@@ -15,10 +15,11 @@ struct world {
     uint32_t rows; /* it has the keys 0 to rows - 1 */
     uint64_t last_batches[GROUPS];
     uint64_t maps_generation;
-    bool down;
+    bool down, mapping; /* mapping: wb.map is under way */
     /* the question that waits for its answer */
     bool asked;
     uint32_t first, rows_max;
+    unsigned questions;
 };
 
 struct key {
@@ -37,6 +38,7 @@ static void list_keys(
     struct world *w = data;
     assert_false(w->asked);
     w->asked = true;
+    w->questions++;
     w->first = first.len == 0 ? 0 : load_be32(first.data) + (first.len > sizeof(struct key));
     w->rows_max = rows_max;
 }
@@ -48,6 +50,7 @@ static void answer(struct world *w)
     struct load_result result = {.rows = rows,
         .fence_found = true,
         .last_batches = w->last_batches,
+        .maps_unlocked = !w->mapping,
         .maps_generation = w->maps_generation};
     for (; result.n < w->rows_max && w->first + result.n < w->rows; result.n++) {
         rows[result.n].key = key_of(&keys[result.n], w->first + result.n);
@@ -57,12 +60,18 @@ static void answer(struct world *w)
     key_scan_on_answer(&w->scan, w->down ? NULL : &result);
 }
 
-/* Let @ms pass, with a database that answers at once. */
+static void take_turn(struct world *w, unsigned after_ms)
+{
+    w->groups[0].now_ms = w->groups[1].now_ms = w->siblings.now_ms += after_ms;
+    key_scan_turn(&w->scan);
+}
+
+/* Let @ms pass, with new keys, and a database that answers at once. */
 static void pass(struct world *w, unsigned ms)
 {
     for (unsigned i = 0; i < ms; i++) {
-        w->siblings.now_ms++;
-        key_scan_turn(&w->scan);
+        w->siblings.filter.wanted = true;
+        take_turn(w, 1);
         if (w->asked) {
             answer(w);
         }
@@ -188,47 +197,75 @@ TEST_WITH(a_page_counts_only_if_each_group_knows_its_batch, setup, teardown)
         assert_false(lacks(w, 0, 99));
     }
     w->groups[1].state.applied_index = w->groups[1].state.last_batch = not_applied;
-    pass(w, 1);
+    pass(w, 5);
     assert_true(lacks(w, 0, 99));
 }
 
 TEST_WITH(a_group_that_is_uncovered_during_a_scan_waits_for_the_next, setup, teardown)
 {
     struct world *w = *state;
-    w->rows = 100;
-    key_scan_turn(&w->scan);
+    take_turn(w, 1);
     group_filter_uncover(&w->groups[1]);
     answer(w);
-    key_scan_turn(&w->scan);
-    assert_true(lacks(w, 0, 999));
-    assert_false(lacks(w, 1, 999));
+    take_turn(w, 1);
+    assert_true(w->siblings.filter.covers[0]);
+    assert_false(w->siblings.filter.covers[1]);
     answer(w);
     pass(w, 1);
     assert_true(lacks(w, 1, 999));
 }
 
-TEST_WITH(a_notification_suspends_the_filter_until_the_mappings_are_compared, setup, teardown)
+TEST_WITH(the_lease_lasts_while_keys_come_and_ends_before_a_new_mapping, setup, teardown)
+{
+    struct world *w = *state;
+    pass(w, 10);
+    for (int i = 0; i < 1000; i++) {
+        pass(w, 1);
+        assert_true(lacks(w, 0, 99));
+    }
+    assert_in_range(w->questions, 10, 20);
+    w->mapping = true;
+    pass(w, KEY_LEASE_MS);
+    assert_false(lacks(w, 0, 99));
+
+    w->mapping = false; /* it has committed between a statement's snapshot and its try of the lock */
+    take_turn(w, KEY_LEASE_MS);
+    answer(w);
+    assert_false(lacks(w, 0, 99));
+    w->maps_generation = 7;
+    pass(w, 1000);
+    assert_false(lacks(w, 0, 99));
+}
+
+TEST_WITH(an_unused_filter_asks_nothing, setup, teardown)
 {
     struct world *w = *state;
     pass(w, 1000);
-    key_scan_on_all_changed(&w->scan);
+    take_turn(w, 60000);
+    assert_false(w->asked);
     assert_false(lacks(w, 0, 99));
-    key_scan_turn(&w->scan);
-    key_scan_on_all_changed(&w->scan); /* the answer may be older than this one */
+    take_turn(w, 1);
     answer(w);
-    assert_false(lacks(w, 0, 99));
     pass(w, 1);
     assert_true(lacks(w, 0, 99));
-    assert_int_equal(w->scan.scans, 1);
+}
 
+TEST_WITH(a_database_that_is_down_or_silent_needs_no_lease, setup, teardown)
+{
+    struct world *w = *state;
+    pass(w, 1000);
     w->down = true;
-    w->maps_generation = 7;
-    key_scan_on_all_changed(&w->scan);
     pass(w, 1000);
     assert_true(lacks(w, 0, 99));
     w->down = false;
+    w->mapping = true;
     pass(w, 1000);
     assert_false(lacks(w, 0, 99));
+    take_turn(w, 100);
+    take_turn(w, 900);
+    assert_false(lacks(w, 0, 99));
+    take_turn(w, 100);
+    assert_true(lacks(w, 0, 99));
 }
 
 TEST_WITH(only_sole_writer_keeps_the_filter_through_a_gap_in_the_watch, setup, teardown)

@@ -25,6 +25,24 @@ BEGIN
 END
 $$;
 
+-- A node with a key filter takes the keys of a mapping that it does not know yet for new keys. So wait until
+-- the leases of all filters have ended (node/group/database/key_scan.h). A node marks its session with the
+-- first advisory lock, and gets no lease while a transaction has the second.
+CREATE FUNCTION wb.map_await_leases() RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    meta oid := (SELECT tableoid FROM wb.meta);
+    waited boolean := EXISTS (SELECT FROM pg_locks
+        WHERE locktype = 'advisory' AND (classid, objid, pid) = (2002939698, meta, pg_backend_pid()));
+BEGIN
+    PERFORM pg_advisory_xact_lock(2002939698, meta::int4);
+    IF NOT waited AND EXISTS (SELECT FROM pg_locks
+        WHERE locktype = 'advisory' AND (classid, objid) = (2002939697, meta)) THEN
+        PERFORM pg_sleep(0.3);
+    END IF;
+END
+$$;
+
 DROP FUNCTION wb.map;
 CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NULL,
     reads text[] DEFAULT NULL, value text DEFAULT NULL, writes boolean DEFAULT true,
@@ -39,6 +57,7 @@ DECLARE
     m wb.mapping;
 BEGIN
     PERFORM wb.map_begin_change();
+    PERFORM wb.map_await_leases();
     m := wb.map_fit(wb.map_from_arguments(pattern, "table",
         pg_catalog.jsonb_build_object('fields', fields, 'reads', reads, 'value', value, 'adds', adds,
             'appends', appends, 'expires', expires, 'version', version, 'bumps', bumps, 'created', created,
