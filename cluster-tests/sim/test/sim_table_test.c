@@ -83,10 +83,10 @@ TEST(a_rewind_that_forgets_columns_is_caught)
 
 TEST(merging_an_old_row_is_caught)
 {
-    assert_caught(2, SIM_MERGES_OLD_ROW, "user:");
+    assert_caught(62, SIM_MERGES_OLD_ROW, "user:");
 }
 
 TEST(naming_columns_of_a_deleted_row_is_caught)
 {
-    assert_caught(83, SIM_GONE_STAYS_NAMED, "no command has named");
+    assert_caught(130, SIM_GONE_STAYS_NAMED, "no command has named");
 }
