@@ -11,6 +11,7 @@ from cluster import ROOT
 from failover import pause
 from load import Counters
 from plain import PASSWORD, PATIENCE_S, Client, is_error, refused, same
+from proxy import DOWN
 
 SECRET = 'secret = "%s"' % ("0123456789" * 4)
 VERDICT, ACCEPTED, PROOF = slice(10, 12), b"\0\0", b"\0\x0d"  # in an ack: see raft/peer/handshake.h
@@ -41,7 +42,9 @@ def a_stranger_cannot_open_a_relay_connection(site):
     site.relay(front).break_off()
     pipe = site.relay(front)
     site.client(front).call("GET", "private")
+    pipe.hold(DOWN)  # else the front hears that it was replaced, connects again, and replaces the stranger
     same(replay(site, pipe), (ACCEPTED, True), "without a secret")
+    pipe.release()
     site.reload("peers { %s accept = {secret, none} }" % SECRET)
     site.reload("peers { %s }" % SECRET)
     same(replay(site, pipe), (PROOF, False), "with a secret")
