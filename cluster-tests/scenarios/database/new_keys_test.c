@@ -1,5 +1,5 @@
 /* The key filter: a new key costs no SELECT, and works while PostgreSQL is away; a key that exists is never
- * taken for new. */
+ * taken for new. With --rows N, only the filter of a table of that size is measured. */
 #include "cluster-tests/harness/scenario.h"
 
 #include <stdio.h>
@@ -10,9 +10,19 @@
 #include "cluster-tests/harness/sql.h"
 #include "proto/base/clock.h"
 
-enum { AWAIT_MS = 30000, OLD_ROWS = 2500, VISITORS_MIN = 50, MAPPINGS = 2 };
+enum { AWAIT_MS = 120000, ROWS_DEFAULT = 2500, VISITORS_MIN = 50, MAPPINGS = 2 };
 
 SCENARIO_DEFAULTS(.seconds = 1);
+
+static unsigned old_rows = ROWS_DEFAULT;
+
+static void run_only_if(struct scenario *s, bool wanted)
+{
+    if (!wanted) {
+        s->passed = true;
+        skip();
+    }
+}
 
 static bool filters_are(struct cluster *c, void *data)
 {
@@ -86,8 +96,57 @@ static void insert_old_rows(PGconn *sql)
 {
     sql_run_or_fail(sql,
         "INSERT INTO wb.entry (key, value, version) SELECT ('old:' || n)::bytea, '41', 1"
-        " FROM generate_series(1, %d) AS n",
-        OLD_ROWS);
+        " FROM generate_series(1, %u) AS n",
+        old_rows);
+}
+
+static void start_with_old_rows(struct cluster *c)
+{
+    cluster_start(c, &(struct cluster_options){.settings = {"sole_writer=true"}});
+    PGconn *sql = sql_connect_or_fail(c->database);
+    insert_old_rows(sql);
+    sql_run_or_fail(sql, "VACUUM wb.entry");
+    PQfinish(sql);
+    for (unsigned node = 1; node <= c->nodes; node++) {
+        cluster_kill(c, node);
+    }
+    say("the nodes start again, and the table has %u rows", old_rows);
+    cluster_start_again(c, NULL);
+    wait_for_filters(c, 1);
+}
+
+/* Ask for @n keys that do not exist, and return how many of them were looked up. */
+static uint64_t count_lookups(struct cluster *c, struct redis_ask *a, unsigned n)
+{
+    static unsigned asked;
+    uint64_t selects = count_selects(c);
+    for (unsigned i = 0; i < n; i++) {
+        expect_for(a, asked++, "{unused}", WORDS("GET"), "$-1");
+    }
+    return count_selects(c) - selects;
+}
+
+static bool filter_answers(struct cluster *c, void *ask)
+{
+    return count_lookups(c, ask, 100) == 0;
+}
+
+SCENARIO(few_new_keys_are_looked_up_in_a_large_table)
+{
+    enum { KEYS = 50000 };
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    struct redis_ask a;
+    run_only_if(s, old_rows != ROWS_DEFAULT);
+    start_with_old_rows(c);
+    redis_ask_init(&a, c);
+    cluster_wait(c, "new keys cost no SELECT", AWAIT_MS, filter_answers, &a);
+    say("the filter is built");
+    uint64_t lookups = count_lookups(c, &a, KEYS);
+    say("%u of %d new keys were looked up", (unsigned)lookups, KEYS);
+    assert_in_range(lookups, 0, KEYS / 100);
+    redis_ask_deinit(&a);
+    s->passed = true;
 }
 
 SCENARIO(new_keys_work_without_the_database_also_after_a_failover)
@@ -96,16 +155,8 @@ SCENARIO(new_keys_work_without_the_database_also_after_a_failover)
     struct cluster *c = &s->cluster;
     struct redis_ask a;
     unsigned visitors = 0;
-    cluster_start(c, &(struct cluster_options){.settings = {"sole_writer=true"}});
-    say("the table has %d rows when the nodes start", OLD_ROWS);
-    PGconn *sql = sql_connect_or_fail(c->database);
-    insert_old_rows(sql);
-    PQfinish(sql);
-    for (unsigned node = 1; node <= c->nodes; node++) {
-        cluster_kill(c, node);
-    }
-    cluster_start_again(c, NULL);
-    wait_for_filters(c, 1);
+    run_only_if(s, old_rows == ROWS_DEFAULT);
+    start_with_old_rows(c);
     redis_ask_init(&a, c);
     redis_ask_expect(&a, WORDS("INCR", "old:999"), ":42");
 
@@ -126,14 +177,14 @@ SCENARIO(new_keys_work_without_the_database_also_after_a_failover)
     say("PostgreSQL is started again, after %u visitors", visitors);
     cluster_pg_start(c);
     cluster_wait_clean(c, AWAIT_MS);
-    sql = sql_connect_or_fail(c->database);
+    PGconn *sql = sql_connect_or_fail(c->database);
     assert_int_equal(4 * visitors,
         sql_number_or_fail(sql,
             "SELECT count(*) FROM wb.entry WHERE CASE split_part(encode(key, 'escape'), ':', 1)"
             " WHEN 'session' THEN value = 's' AND expires_at > now() WHEN 'lock' THEN value = 'mine'"
             " WHEN 'cart' THEN fields = '{\"apples\": \"2\"}' WHEN 'count' THEN value = '2' END"));
     assert_int_equal(
-        sql_number_or_fail(sql, "SELECT count(*) FROM wb.entry WHERE value = '41'"), OLD_ROWS - 1);
+        sql_number_or_fail(sql, "SELECT count(*) FROM wb.entry WHERE value = '41'"), old_rows - 1);
     PQfinish(sql);
     redis_ask_deinit(&a);
     s->passed = true;
@@ -150,21 +201,13 @@ static bool key_exists(struct cluster *c, void *data)
     return code == WBCACHE_OK;
 }
 
-/* Is a new key answered without a SELECT? */
-static bool filter_answers(struct cluster *c, void *ask)
-{
-    static unsigned tries;
-    uint64_t selects = count_selects(c);
-    expect_for(ask, tries++, "unused", WORDS("GET"), "$-1");
-    return count_selects(c) == selects;
-}
-
 /* No heartbeat or flush may tell the nodes of the mapping first. */
 SCENARIO(the_rows_of_a_new_mapping_are_not_taken_for_new_keys)
 {
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     struct redis_ask a;
+    run_only_if(s, old_rows == ROWS_DEFAULT);
     cluster_start(
         c, &(struct cluster_options){.groups = "1", .settings = {"sole_writer=true", "flush.note_ms=60000"}});
     wait_for_filters(c, 1);
@@ -199,6 +242,7 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     struct scenario *s = *state;
     struct cluster *c = &s->cluster;
     struct redis_ask a;
+    run_only_if(s, old_rows == ROWS_DEFAULT);
     cluster_start(c, &(struct cluster_options){.groups = "1", .settings = {"watch=true"}});
     PGconn *sql = sql_connect_or_fail(c->database);
     redis_ask_init(&a, c);
@@ -230,4 +274,13 @@ SCENARIO(with_the_watch_alone_the_filter_holds_until_a_gap)
     expect_refused(&a, "unknown");
     redis_ask_deinit(&a);
     s->passed = true;
+}
+
+int main(int argc, char **argv)
+{
+    const char *rows = scenario_take_option(&argc, argv, "--rows");
+    if (rows != NULL) {
+        old_rows = (unsigned)strtoul(rows, NULL, 10);
+    }
+    return scenario_main(argc, argv);
 }
