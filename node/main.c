@@ -14,7 +14,6 @@
 #include "node/config/config_values.h"
 #include "node/process/hash_password.h"
 #include "node/process/join.h"
-#include "node/process/large_heap.h"
 #include "node/process/listen.h"
 #include "node/process/node.h"
 #include "node/process/out_of_memory.h"
@@ -286,7 +285,6 @@ enum { SIGNALS = sizeof handled_signals / sizeof handled_signals[0] };
 struct daemon {
     uv_loop_t loop;
     uv_signal_t signals[SIGNALS];
-    struct large_heap heap;
     struct node *node; /* NULL during the start, which runs the loop while it waits */
     bool reload_due;   /* SIGHUP arrived during the start */
     bool stopping;
@@ -399,13 +397,11 @@ static int run_node(struct config *config, struct node_flags flags)
     setenv("UV_THREADPOOL_SIZE", "16", 0);
     uv_loop_init(&d.loop);
     watch_signals(&d); /* first, so that a signal during the start is handled as soon as the loop runs */
-    large_heap_start(&d.heap, &d.loop);
     bool ok = start_node(&d, config, &folder, flags);
     if (d.node != NULL) {
         uv_run(&d.loop, UV_RUN_DEFAULT);
     }
     close_signals(&d);
-    large_heap_close(&d.heap);
     uv_run(&d.loop, UV_RUN_DEFAULT);
     if (ok) {
         log_info(&logger, "stopped", "clean=yes");

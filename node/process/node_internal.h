@@ -86,6 +86,7 @@ struct node_probe {
 
 /* The state of node_release_memory, which checks once a second whether the node is idle. */
 struct node_quiet {
+    uintptr_t large_heap_end; /* see keep_large_heap */
     uint64_t check_ms;        /* when to check next */
     uint64_t seconds;         /* checks in a row without a write, a dirty key or a retained key */
     uint64_t writes;          /* the count of applied writes at the last check */

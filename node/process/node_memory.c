@@ -5,6 +5,7 @@
  * When the node has become idle, it also releases the memory that only writes need, such as the Raft logs. */
 #include <inttypes.h>
 #include <malloc.h>
+#include <unistd.h>
 
 #include "node/process/node_internal.h"
 
@@ -56,6 +57,23 @@ bool node_evict(struct node *n)
     return over > bytes;
 }
 
+/* A busy node frees its Raft log after each snapshot, and soon needs that memory again. So from some size on,
+ * let malloc keep the free end of the heap, and take the buffers of batches from the heap. */
+static void keep_large_heap(struct node_quiet *q)
+{
+    enum { MIB = 1 << 20, LARGE_BYTES = 64 * MIB, GROWTH_BYTES = 4 * MIB };
+    enum { BLOCK_BYTES_MAX = 16 * MIB, KEPT_BYTES_MAX = 256 * MIB };
+    uintptr_t end = (uintptr_t)sbrk(0);
+    if (q->large_heap_end == 0) {
+        q->large_heap_end = end + LARGE_BYTES;
+    } else if (end >= q->large_heap_end) {
+        q->large_heap_end = UINTPTR_MAX;
+        mallopt(M_TOP_PAD, GROWTH_BYTES);
+        mallopt(M_MMAP_THRESHOLD, BLOCK_BYTES_MAX);
+        mallopt(M_TRIM_THRESHOLD, KEPT_BYTES_MAX);
+    }
+}
+
 void node_release_memory(struct node *n, uint64_t now_ms)
 {
     struct node_quiet *q = &n->quiet;
@@ -63,6 +81,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
         return;
     }
     q->check_ms = now_ms + 1000;
+    keep_large_heap(q);
     uint64_t writes = 0, pinned = 0;
     for (uint32_t i = 0; i < n->config->groups; i++) {
         const struct state *s = group_state(n->groups[i].group);
