@@ -3,6 +3,7 @@
 #define WB_FLUSH_LOADER_H
 
 #include "flush/flush.h"
+#include "proto/fields.h"
 
 struct load_row {
     struct bytes key;       /* borrowed until the event returns */
@@ -10,6 +11,16 @@ struct load_row {
     uint8_t type;           /* enum value_type */
     uint64_t version;       /* 0 for a row of a mapped table that has no version */
     uint64_t expires_at_ms; /* 0: never */
+};
+
+/* Rows of one mapped collection, in the order of the table's index. */
+struct load_page {
+    /* The name of each member, spelled as in a key, and the text of its score or value. The text is empty in
+     * a set. Rows whose value is NULL are left out. */
+    const struct field *members;
+    uint32_t n;
+    struct bytes after; /* where the next page begins; data is NULL if there is none */
+    bool too_large;     /* only for a hash: its values exceed LIMIT_VALUE_BYTES, and were left out */
 };
 
 /* The result of one load: the rows that exist, in any order, and the fence row from the same SQL snapshot.
@@ -35,6 +46,8 @@ struct load_result {
     /* Only for list_keys. */
     const uint64_t *last_batches; /* of each group, if fence_found */
     bool maps_unlocked;           /* no wb.map is under way, and the next one will wait for leases */
+    /* Only for load_members: one for each key, in their order. */
+    const struct load_page *pages;
 };
 
 /* The first @rows_max keys from @first to @last, both included, in the order of bytes_compare. */
@@ -82,6 +95,10 @@ struct loader_ops {
      * table. */
     void (*list_table)(void *loader, uint64_t token, const struct flush_identity *id, const struct map *map,
         struct bytes after, uint32_t rows_max);
+    /* Load up to @rows_max rows of each of the @n different collections @keys, which are of @map. If
+     * @after.data is not NULL, @n is 1, and @after is from the previous page. The result has `pages`. */
+    void (*load_members)(void *loader, uint64_t token, const struct flush_identity *id, const struct map *map,
+        const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max);
 };
 
 #endif

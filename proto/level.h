@@ -18,7 +18,8 @@ enum {
     LEVEL_MEMBERS = 4,
     /* A batch sets aside rows that other programs have locked. Creating a row never overwrites one that the
      * application has inserted. After a database restore, deletes are repeated in their order. Keys can have
-     * more column types. Mappings can have counters, or append events. */
+     * more column types. Mappings can have counters, append events, or have collections. Values can be sets,
+     * sorted sets and lists. */
     LEVEL_SHARED_TABLES = 5,
     /* The level at which a new cluster begins. Every release that speaks this peer protocol can run it. */
     LEVEL_OF_GENESIS = 2,

@@ -356,20 +356,28 @@ static bool key_split_by_pattern(
 /* The last millisecond of the year 9999. */
 #define EVENT_STAMP_MAX_MS UINT64_C(253402300799999)
 
-struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES])
+/* Write "{@outer}:@inner", or without @braces "@outer:@inner". Its data is NULL if it would be too long. */
+static struct bytes key_nest(
+    struct bytes outer, bool braces, struct bytes inner, uint8_t room[LIMIT_KEY_BYTES])
 {
-    bool braces = slot_hashed_part(stream).len == stream.len;
     const struct bytes pieces[] = {
-        bytes_from_text(braces ? "{" : ""), stream, bytes_from_text(braces ? "}:" : ":"), id};
+        bytes_from_text(braces ? "{" : ""), outer, bytes_from_text(braces ? "}:" : ":"), inner};
     size_t len = 0;
     for (size_t i = 0; i < sizeof pieces / sizeof pieces[0]; i++) {
         if (pieces[i].len > LIMIT_KEY_BYTES - len) {
             return bytes_of(NULL, 0);
         }
-        memcpy(room + len, pieces[i].data, pieces[i].len);
+        if (pieces[i].len > 0) {
+            memcpy(room + len, pieces[i].data, pieces[i].len);
+        }
         len += pieces[i].len;
     }
     return bytes_of(room, len);
+}
+
+struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t room[LIMIT_KEY_BYTES])
+{
+    return key_nest(stream, slot_hashed_part(stream).len == stream.len, id, room);
 }
 
 /* Remove @separator and the digits after it from the end of *@key. Returns the digits; none on a mismatch. */
@@ -411,13 +419,74 @@ bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *
     return key_split_event(map, stream, stamp_ms, parts);
 }
 
+/* ---- Collections ---- */
+
+bool map_collection_is_sound(const struct map *map, struct bytes collection)
+{
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    uint8_t room[LIMIT_KEY_BYTES];
+    struct bytes key = key_nest(collection, map->def->braced, bytes_of(NULL, 0), room);
+    if (key.data == NULL || !bytes_equal(slot_hashed_part(key), slot_hashed_part(collection)) ||
+        !key_split_by_pattern(map->collections, collection, parts)) {
+        return false;
+    }
+    if (map->n_keys == 1) {
+        return true;
+    }
+    /* In the key of a row, the last placeholder ends where its suffix first occurs. */
+    uint32_t last = map->n_keys - 2;
+    size_t at = (size_t)(parts[last].data - collection.data) + (map->def->braced ? 1 : 0), len;
+    return map->fields[last].def->key_type == WBMAP__FIELD__KEY_TYPE__INET ||
+           (key_read_part(bytes_of(key.data + at, key.len - at), &map->fields[last], false, &len) &&
+               len == parts[last].len);
+}
+
+struct bytes map_join_member_key(
+    const struct map *map, struct bytes collection, struct bytes member, uint8_t room[LIMIT_KEY_BYTES])
+{
+    struct bytes key = key_nest(collection, map->def->braced, member, room), parts[MAP_KEY_FIELDS_MAX];
+    bool splits_again =
+        key.data != NULL && key_split_by_pattern(map, key, parts) && parts[map->n_keys - 1].len == member.len;
+    return splits_again ? key : bytes_of(NULL, 0);
+}
+
+bool map_split_member_key(
+    const struct map *map, struct bytes key, struct bytes *collection, struct bytes *member)
+{
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    if (map == NULL || map->collections == NULL || !key_split_by_pattern(map, key, parts)) {
+        return false;
+    }
+    size_t brace = map->def->braced ? 1 : 0;
+    *member = parts[map->n_keys - 1];
+    *collection = bytes_of(key.data + brace, key.len - member->len - 1 - 2 * brace);
+    return true;
+}
+
+static bool key_split_collection(const struct map *map, struct bytes key, struct bytes *parts)
+{
+    if (map->collections == NULL || !key_split_by_pattern(map->collections, key, parts)) {
+        return false;
+    }
+    parts[map->n_keys - 1] = bytes_of(key.data + key.len, 0);
+    return true;
+}
+
+const struct map *maps_find_collection(const struct maps *maps, struct bytes key)
+{
+    const struct map *map = maps != NULL && maps->any_collections ? maps_find(maps, key) : NULL;
+    struct bytes parts[MAP_KEY_FIELDS_MAX];
+    return map != NULL && map->collections != NULL && !key_split_by_pattern(map, key, parts) ? map : NULL;
+}
+
 /* ---- Any key ---- */
 
 bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
 {
     struct bytes stream = key;
     uint64_t stamp_ms;
-    return key_split_event(map, &stream, &stamp_ms, parts) || key_split_by_pattern(map, key, parts);
+    return key_split_event(map, &stream, &stamp_ms, parts) || key_split_by_pattern(map, key, parts) ||
+           key_split_collection(map, key, parts);
 }
 
 bool map_join_key(const struct map *map, const struct bytes *parts, struct buf *out)
@@ -442,7 +511,8 @@ const struct map *maps_find(const struct maps *maps, struct bytes key)
     struct bytes parts[MAP_KEY_FIELDS_MAX];
     for (uint32_t i = 0; i < maps_count(maps) && key.len > 0; i++) {
         const struct map *map = &maps->all[i];
-        bool possible = key.data[0] == map->prefix.data[0] || (key.data[0] == '{' && map_appends(map));
+        bool possible = key.data[0] == map->prefix.data[0] || (key.data[0] == '{' && map_appends(map)) ||
+                        (map->collections != NULL && key.data[0] == map->collections->prefix.data[0]);
         if (possible && map_split_key(map, key, parts)) {
             return map;
         }

@@ -56,6 +56,35 @@ static bool map_read_fields(struct map *map, struct arena *arena)
            (!map->def->is_string || map->n_fields == map->n_keys + 1);
 }
 
+/* Derive the pattern of the collections of @map from that of its rows. Returns false if the definition is
+ * invalid. */
+static bool map_read_collections(struct map *map, struct arena *arena)
+{
+    const Wbmap__Map *def = map->def;
+    if (def->collection > VALUE_ZSET || def->appends || def->is_string ||
+        map->n_fields != map->n_keys + (def->collection == VALUE_SET ? 0 : 1) ||
+        map->fields[map->n_keys - 1].suffix.len > 0) {
+        return false;
+    }
+    struct map *outer = arena_alloc(arena, sizeof *outer);
+    struct map_field *fields = arena_alloc(arena, map->n_keys * sizeof *fields);
+    memcpy(fields, map->fields, map->n_keys * sizeof *fields);
+    *outer = *map;
+    outer->fields = fields;
+    outer->n_fields = outer->n_keys = map->n_keys - 1;
+    map->collections = outer;
+    if (def->braced) {
+        outer->prefix = bytes_of(map->prefix.data + 1, map->prefix.len - 1);
+    }
+    struct bytes *last = outer->n_keys > 0 ? &fields[outer->n_keys - 1].suffix : &outer->prefix;
+    struct bytes joint = bytes_from_text(def->braced ? "}:" : ":");
+    if (last->len < joint.len || (def->braced && map->prefix.data[0] != '{')) {
+        return false;
+    }
+    last->len -= joint.len;
+    return outer->prefix.len > 0 && bytes_equal(bytes_of(last->data + last->len, joint.len), joint);
+}
+
 static uint64_t map_hash_definition(const Wbmap__Map *def)
 {
     struct buf encoded = {0};
@@ -85,8 +114,12 @@ static bool maps_read(struct maps *maps)
             .prefix = bytes_from_text(def->prefix),
             .hash = map_hash_definition(def)};
         if (all[i].prefix.len == 0 || def->n_fields > MAP_FIELDS_MAX ||
-            !map_read_fields(&all[i], &maps->arena)) {
+            !map_read_fields(&all[i], &maps->arena) ||
+            (def->collection != 0 && !map_read_collections(&all[i], &maps->arena))) {
             return false;
+        }
+        if (def->collection != 0) {
+            maps->any_collections = true;
         }
         if (def->appends) {
             maps->any_appends = true;

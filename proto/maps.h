@@ -8,7 +8,11 @@
  *
  * A mapping that appends has streams and events instead. A stream is a key of the pattern, and never has a
  * value. Each of its events is a row to insert, under the key "{stream}:id", or "stream:id" if the stream has
- * a hash tag, so that both have one slot. The id is the time in milliseconds, "-", and a number. */
+ * a hash tag, so that both have one slot. The id is the time in milliseconds, "-", and a number.
+ *
+ * In a mapping of collections, a key of the pattern is a hash, a set or a sorted set, and is never written to
+ * the log. Each of its members is an ordinary row, under the key "{collection}:member", or
+ * "collection:member" if the pattern has a hash tag. */
 #ifndef WB_PROTO_MAPS_H
 #define WB_PROTO_MAPS_H
 
@@ -71,6 +75,8 @@ struct map {
     uint64_t counter_bits; /* the bits of the fields in `adds` */
     size_t added_bytes;    /* the most that key columns and initial values add to a new hash */
     uint64_t hash;         /* of `def` */
+    /* Only in a mapping of collections: the pattern of their keys. It has no fields but those of the key. */
+    const struct map *collections;
 };
 
 struct maps {
@@ -78,7 +84,7 @@ struct maps {
     uint64_t generation;
     const struct map *all;
     uint32_t n;
-    bool any_appends;
+    bool any_appends, any_collections;
     struct bytes encoded; /* a wbmap.Maps */
     struct arena arena;
 };
@@ -108,7 +114,7 @@ static inline bool map_appends(const struct map *map)
 }
 
 /* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map.
- * The columns of an event are those of its stream. */
+ * The columns of an event are those of its stream. Those of a collection have an empty member. */
 bool map_split_key(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX]);
 /* Replace the content of @out by the key of the row whose key columns are @parts. Returns false if the row
  * has no key: the key would be too long, or would split differently, as "x:y" and "z" do under "{a}:{b}". */
@@ -119,6 +125,18 @@ struct bytes map_join_event_key(struct bytes stream, struct bytes id, uint8_t ro
 const struct map *maps_find_stream(const struct maps *maps, struct bytes key);
 /* Get the stream and the time of the event @key. Returns false if @key is not an event of @map. */
 bool map_split_event_key(const struct map *map, struct bytes key, struct bytes *stream, uint64_t *stamp_ms);
+
+/* The mapping of @key if the key is a collection, or else NULL. */
+const struct map *maps_find_collection(const struct maps *maps, struct bytes key);
+/* Can the rows of the @collection of @map have keys? Not if it has braces in a placeholder, for example. */
+bool map_collection_is_sound(const struct map *map, struct bytes collection);
+/* Write the key of the row of @member into @room. Its data is NULL if no row can have that member. */
+struct bytes map_join_member_key(
+    const struct map *map, struct bytes collection, struct bytes member, uint8_t room[LIMIT_KEY_BYTES]);
+/* The reverse; both results borrow from @key. False: @key is not a row of a collection of @map (may be
+ * NULL). */
+bool map_split_member_key(
+    const struct map *map, struct bytes key, struct bytes *collection, struct bytes *member);
 
 /* Whether @text can stand for the key's column @i. */
 typedef bool map_key_fits(const struct map *map, uint32_t i, struct bytes text);
@@ -134,6 +152,7 @@ bool map_spell_inet(struct bytes text, char out[MAP_INET_BYTES]);
 /* @month is from 1 to 12. */
 int map_days_of_month(int year, int month);
 
+/* The type of the rows of @map. */
 static inline uint8_t map_value_type(const struct map *map)
 {
     return map->def->is_string ? VALUE_STRING : VALUE_HASH;

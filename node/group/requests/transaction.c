@@ -139,7 +139,7 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
         read_from_group(t, key, out);
     }
     if (out->value != NULL) {
-        t->work += out->type == VALUE_HASH ? out->value->len : out->value->len / COPIES_PER_WALK;
+        t->work += out->type != VALUE_STRING ? out->value->len : out->value->len / COPIES_PER_WALK;
     }
 }
 
@@ -225,6 +225,11 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) { /* only a former event can be that large */
         value_unref(value);
         transaction_refuse(t, "the value is larger than 1 MiB");
+        return false;
+    }
+    if (value != NULL && type > VALUE_HASH && t->context->state.level < LEVEL_SHARED_TABLES) {
+        value_unref(value);
+        transaction_refuse(t, "sets, sorted sets and lists need feature level 5: see `wbclient status`");
         return false;
     }
     const struct map *map = transaction_map(t, key);

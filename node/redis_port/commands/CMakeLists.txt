@@ -1,6 +1,7 @@
 # The Redis commands, pure. Keyed commands are tested on a fake transaction (test/transaction_fake.c).
 wb_core(redis_core
-  additions.c client.c cluster_view.c command_rows.c command_table.c database.c errors.c expiry.c glob.c
+  additions.c client.c cluster_view.c collection.c
+  command_rows.c command_table.c database.c errors.c expiry.c glob.c
   number.c rights.c stats.c hashes.c hashes_number.c hashes_scan.c
   keys.c keys_expire.c keys_object.c
   local_client.c local_cluster.c local_command.c local_connection.c local_docs.c local_info.c local_keyspace.c

@@ -2,7 +2,6 @@
 #include "node/redis_port/commands/command.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/number.h"
-#include "proto/base/check.h"
 
 static bool is_there(struct redis_call *c, struct bytes key)
 {
@@ -42,23 +41,11 @@ void redis_touch(struct redis_call *c)
     redis_exists(c);
 }
 
-static const char *type_name(uint8_t type)
-{
-    switch ((enum value_type)type) {
-    case VALUE_STRING:
-        return "string";
-    case VALUE_HASH:
-        return "hash";
-    }
-    CHECK(!"a type of values");
-    return "none";
-}
-
 void redis_type(struct redis_call *c)
 {
     struct transaction_value now;
     transaction_get(c->t, c->args[1], &now);
-    resp_simple(c->out, now.value != NULL ? type_name(now.type) : "none");
+    resp_simple(c->out, now.value != NULL ? value_type_name(now.type) : "none");
 }
 
 /* Write the value, type and expiry of @from to @to. */

@@ -1,0 +1,75 @@
+#include "node/redis_port/commands/collection.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+
+bool collection_read(struct redis_call *c, struct bytes key, uint8_t type, struct collection *out)
+{
+    struct transaction_value found;
+    transaction_get(c->t, key, &found);
+    if (found.value != NULL && found.type != type) {
+        resp_error(c->out, redis_error_wrongtype);
+        return false;
+    }
+    *out = (struct collection){
+        .key = key, .type = type, .value = found.value, .expires_at_ms = found.expires_at_ms};
+    return true;
+}
+
+/* Release @value, and reply with an error, if it is too large for wb.entry. */
+static bool collection_check_size(struct redis_call *c, struct bytes key, uint8_t type, struct value *value)
+{
+    if (value == NULL || value->len <= LIMIT_VALUE_BYTES || transaction_map(c->t, key) != NULL) {
+        return true;
+    }
+    resp_error_of(c->out, "ERR %s exceeds maximum allowed size (%d bytes): %s", value_type_name(type),
+        (int)LIMIT_VALUE_BYTES,
+        type == VALUE_LIST ? "shorten it with LTRIM"
+                           : "keep a larger one in a table, with wb.map and members");
+    value_unref(value);
+    return false;
+}
+
+static bool collection_update(struct redis_call *c, const struct collection *before, struct value *value,
+    const struct transaction_change *change)
+{
+    if (!collection_check_size(c, before->key, before->type, value)) {
+        return false;
+    }
+    transaction_update(c->t, before->key, before->type, value, before->expires_at_ms, change);
+    return true;
+}
+
+bool collection_write(struct redis_call *c, const struct collection *before, struct value *value)
+{
+    return collection_update(c, before, value, &(struct transaction_change){0});
+}
+
+bool collection_change(struct redis_call *c, const struct collection *before,
+    const struct set_member *changes, uint32_t n, struct bytes increment)
+{
+    if (n == 0) {
+        return true;
+    }
+    struct bytes one, *names = n == 1 ? &one : xmalloc(n * sizeof *names);
+    for (uint32_t i = 0; i < n; i++) {
+        names[i] = changes[i].name;
+    }
+    const struct transaction_change change = {
+        .fields = names, .n_fields = n, .step = 1, .increment = increment};
+    bool written = collection_update(c, before, set_change(before->value, before->type, changes, n), &change);
+    if (names != &one) {
+        free(names);
+    }
+    return written;
+}
+
+bool collection_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value)
+{
+    if (!collection_check_size(c, key, type, value)) {
+        return false;
+    }
+    transaction_update(c->t, key, type, value, 0, NULL);
+    return true;
+}

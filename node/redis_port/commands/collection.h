@@ -1,0 +1,30 @@
+/* What the commands on sets, sorted sets and lists share. Pure. */
+#ifndef WB_NODE_REDIS_COLLECTION_H
+#define WB_NODE_REDIS_COLLECTION_H
+
+#include "node/redis_port/commands/command.h"
+#include "node/state/value_set.h"
+
+/* A key as a command has read it. */
+struct collection {
+    struct bytes key;
+    uint8_t type;        /* enum value_type */
+    struct value *value; /* borrowed until the key is written; NULL: the key does not exist */
+    uint64_t expires_at_ms;
+};
+
+/* Read @key. Returns false after replying with WRONGTYPE if it exists with another type than @type. */
+bool collection_read(struct redis_call *c, struct bytes key, uint8_t type, struct collection *out);
+/* Write @value, a changed form of what @before has, and take over its reference; NULL deletes the key. The
+ * expiry stays. Returns false after replying with an error if the value is too large. */
+bool collection_write(struct redis_call *c, const struct collection *before, struct value *value);
+/* Apply the @n @changes (see set_change) to the set or sorted set @before, and write it like
+ * collection_write. Pass only changes that make a difference: with none, nothing is written. @increment is
+ * the number that the one change has added to the score; its data is NULL for other commands. */
+bool collection_change(struct redis_call *c, const struct collection *before,
+    const struct set_member *changes, uint32_t n, struct bytes increment);
+/* Replace @key, whatever it has, by @value without an expiry, as the STORE commands do. @value and the result
+ * are as in collection_write. */
+bool collection_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value);
+
+#endif
