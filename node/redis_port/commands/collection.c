@@ -4,6 +4,19 @@
 
 #include "proto/base/alloc.h"
 
+enum { MEMBER_WORK_BYTES = 64 }; /* the work of handling one member: see transaction_work */
+
+bool collection_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice)
+{
+    if (members > COLLECTION_MEMBERS_MAX || bytes > COLLECTION_BYTES_MAX) {
+        resp_error_of(c->out, "TOOBIG one command can read at most %d members and %d bytes: %s",
+            (int)COLLECTION_MEMBERS_MAX, (int)COLLECTION_BYTES_MAX, advice);
+        return false;
+    }
+    transaction_add_work(c->t, members * MEMBER_WORK_BYTES + bytes);
+    return true;
+}
+
 bool collection_read(struct redis_call *c, struct bytes key, uint8_t type, struct collection *out)
 {
     struct transaction_value found;

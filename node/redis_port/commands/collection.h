@@ -5,6 +5,15 @@
 #include "node/redis_port/commands/command.h"
 #include "node/state/value_set.h"
 
+/* The most members that one command may read from its keys, or return, and the most bytes that their names
+ * may have. Beyond them, the command would hold up other clients for too long. */
+enum { COLLECTION_MEMBERS_MAX = 200000, COLLECTION_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
+
+/* Call this before reading or returning @members members in all. @bytes is the size of their names, or 0
+ * while that is not known; then call it again when it is, with @members 0. Counts the work. Returns false
+ * after replying with an error if a limit is exceeded. The error ends with @advice, such as "use SSCAN". */
+bool collection_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice);
+
 /* A key as a command has read it. */
 struct collection {
     struct bytes key;

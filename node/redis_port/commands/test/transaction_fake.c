@@ -126,6 +126,11 @@ uint64_t transaction_entry_bytes(struct bytes key, const struct value *value)
     return state_memory_of_key(key.len, true, value->len);
 }
 
+void transaction_add_work(struct transaction *t, uint64_t bytes)
+{
+    t->work += bytes;
+}
+
 uint64_t transaction_now_ms(const struct transaction *t)
 {
     return t->now_ms;

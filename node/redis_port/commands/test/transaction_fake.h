@@ -16,6 +16,7 @@ struct transaction {
     uint32_t n, cap;
     uint64_t now_ms;
     uint64_t writes; /* puts and deletes so far */
+    uint64_t work;   /* the sum of transaction_add_work */
     bool blind;      /* the current command said that it reads no key */
 };
 
