@@ -142,6 +142,9 @@ def every_redis_command_is_guarded(site):
         words = (name.split("|") + [OWN] * 9)[:abs(number["arity"]) + (2 if last < 0 else 0)]
         if name.startswith("eval"):
             words[2] = "2"
+        elif "REDIS_MOVABLEKEYS" in row:
+            last = number["first_key"]
+            words[last - 1] = "1"
         has(ask(site.redis(), words)[0], NOAUTH)
         for right in ("read", "write", "admin"):
             if "@" + right in row or (right == "read" and " access" in row and name != "set"):

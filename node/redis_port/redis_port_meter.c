@@ -96,7 +96,7 @@ static void log_slow_command(struct redis_meter *meter, const struct redis_answe
     struct slow_request slow = {.port = "redis",
         .command = a->command->name,
         .result = is_error(reply) ? code : "OK",
-        .key = has_key ? &request->args[a->command->first_key] : a->key,
+        .key = has_key ? &request->args[redis_command_key_at(a->command, 0)] : a->key,
         .received_us = request->received_us,
         .duration_us = duration_us,
         .waits = a->waits != NULL ? *a->waits : (struct latency_waits){0}};

@@ -84,8 +84,9 @@ struct redis_command {
     unsigned rights; /* enum right; if 0, nobody may run the command */
     /* The positions of the keys among the arguments, as in Redis. first_key 0 means no keys, and a negative
      * last_key counts from the end. With REDIS_MOVABLEKEYS, the argument before first_key gives the number of
-     * keys. */
+     * keys, and last_key is ignored. */
     int first_key, last_key, key_step;
+    bool has_destination; /* with REDIS_MOVABLEKEYS: argument 1 is a key, too, as in ZUNIONSTORE */
     enum redis_script_use script;
     redis_keyed_function *run;
     redis_local_function *local;
@@ -101,8 +102,8 @@ struct redis_command {
     const char *note;    /* how it differs from Redis, or why it is not supported; may be NULL */
     const char *syntax;  /* its arguments in the grammar of local_docs.c; NULL: none */
     const char *tips;    /* its tips in COMMAND INFO, separated by spaces; may be NULL */
-    /* The flags of its key specification, such as "RO access". If the second key has other flags, they follow
-     * a ';'. */
+    /* The flags of its key specification, such as "RO access". If the keys after the first have other flags,
+     * those follow a ';'. */
     const char *key_flags;
 };
 
@@ -120,9 +121,15 @@ const struct redis_command *redis_command_sub(
 /* Return whether the command accepts @n arguments, its name included. */
 bool redis_command_arity_fits(const struct redis_command *command, uint32_t n);
 /* Find the keys of a command whose arity fits. Returns their number; the indexes of the first @max go to
- * @out. */
+ * @out. A keyed command whose number of keys is wrong counts as having one key, so that it reaches a group,
+ * where its function replies with the error. */
 uint32_t redis_command_keys(
     const struct redis_command *command, const struct bytes *args, uint32_t n, uint32_t *out, uint32_t max);
+/* Return the index among the arguments of key @i, counted from 0. */
+uint32_t redis_command_key_at(const struct redis_command *command, uint32_t i);
+/* For REDIS_MOVABLEKEYS: return the number of keys that @args state, or 0 if that is no number, is negative,
+ * or exceeds the arguments that follow it. */
+uint32_t redis_command_stated_keys(const struct redis_command *command, const struct bytes *args, uint32_t n);
 bool redis_command_may_write(const struct redis_command *command);
 /* Run a keyed command. Returns false, without running it, if the reply would grow too large. */
 bool redis_command_run(struct redis_call *call);

@@ -82,29 +82,53 @@ bool redis_command_arity_fits(const struct redis_command *command, uint32_t n)
     return command->arity >= 0 ? n == (uint32_t)command->arity : n >= (uint32_t)-command->arity;
 }
 
-uint32_t redis_command_keys(
-    const struct redis_command *command, const struct bytes *args, uint32_t n, uint32_t *out, uint32_t max)
+uint32_t redis_command_stated_keys(const struct redis_command *command, const struct bytes *args, uint32_t n)
+{
+    int64_t count;
+    if (n < (uint32_t)command->first_key || !redis_parse_integer(args[command->first_key - 1], &count) ||
+        count < 0 || count > n - (uint32_t)command->first_key) {
+        return 0;
+    }
+    return (uint32_t)count;
+}
+
+static uint32_t count_command_keys(const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     if (command->first_key <= 0) {
         return 0;
     }
-    int64_t last = command->last_key >= 0 ? command->last_key : (int64_t)n + command->last_key;
     if ((command->flags & REDIS_MOVABLEKEYS) != 0) {
-        int64_t count;
-        if (n < (uint32_t)command->first_key || !redis_parse_integer(args[command->first_key - 1], &count) ||
-            count < 0 || count > n - (uint32_t)command->first_key) {
-            return 0;
+        uint32_t stated = redis_command_stated_keys(command, args, n);
+        if (command->has_destination) {
+            return 1 + stated;
         }
-        last = command->first_key + count - 1;
+        return stated == 0 && command->run != NULL ? 1 : stated;
     }
-    uint32_t found = 0;
-    for (int64_t i = command->first_key; i <= last && i < (int64_t)n; i += command->key_step) {
-        if (found < max) {
-            out[found] = (uint32_t)i;
-        }
-        found++;
+    int64_t last = command->last_key >= 0 ? command->last_key : (int64_t)n + command->last_key;
+    if (last >= n) {
+        last = (int64_t)n - 1;
     }
-    return found;
+    return last < command->first_key
+               ? 0
+               : (uint32_t)(last - command->first_key) / (uint32_t)command->key_step + 1;
+}
+
+uint32_t redis_command_key_at(const struct redis_command *command, uint32_t i)
+{
+    if (command->has_destination) {
+        return i == 0 ? 1 : (uint32_t)command->first_key + i - 1;
+    }
+    return (uint32_t)command->first_key + i * (uint32_t)command->key_step;
+}
+
+uint32_t redis_command_keys(
+    const struct redis_command *command, const struct bytes *args, uint32_t n, uint32_t *out, uint32_t max)
+{
+    uint32_t count = count_command_keys(command, args, n);
+    for (uint32_t i = 0; i < count && i < max; i++) {
+        out[i] = redis_command_key_at(command, i);
+    }
+    return count;
 }
 
 bool redis_command_may_write(const struct redis_command *command)

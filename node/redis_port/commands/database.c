@@ -86,7 +86,7 @@ const char *redis_database_store_keys(unsigned database, const struct redis_comm
         if (command->run == redis_copy && i == 1) {
             database = take_copy_database(database, args, n);
         }
-        struct bytes *key = &args[(uint32_t)command->first_key + i * (uint32_t)command->key_step];
+        struct bytes *key = &args[redis_command_key_at(command, i)];
         const char *error = database_store_key(database, key, arena);
         if (error != NULL) {
             return error;

@@ -92,7 +92,7 @@ static void reply_flags(struct resp_writer *out, uint32_t flags)
     }
 }
 
-/* Return the flags of the second key if it has its own, else NULL. */
+/* Return the flags of the keys after the first if they have their own, else NULL. */
 static const char *second_key_flags(const struct redis_command *command)
 {
     const char *at = strchr(command->key_flags, ';');
@@ -121,9 +121,10 @@ static void begin_key_spec(struct resp_writer *out, const char *flags, int index
     resp_text(out, "spec");
 }
 
-static void reply_counted_key_spec(struct resp_writer *out, const struct redis_command *command)
+static void reply_counted_key_spec(
+    struct resp_writer *out, const char *flags, const struct redis_command *command)
 {
-    begin_key_spec(out, command->key_flags, command->first_key - 1, "keynum");
+    begin_key_spec(out, flags, command->first_key - 1, "keynum");
     resp_map(out, 3);
     resp_text(out, "keynumidx");
     resp_integer(out, 0);
@@ -151,16 +152,22 @@ static void reply_key_specs(struct resp_writer *out, const struct redis_command 
         resp_set(out, 0);
         return;
     }
-    if ((command->flags & REDIS_MOVABLEKEYS) != 0) {
-        resp_set(out, 1);
-        reply_counted_key_spec(out, command);
+    const char *second = second_key_flags(command);
+    if (command->has_destination) {
+        resp_set(out, 2);
+        reply_key_spec(out, command->key_flags, 1, 0, 1);
+        reply_counted_key_spec(out, second, command);
         return;
     }
-    const char *second = second_key_flags(command);
+    if ((command->flags & REDIS_MOVABLEKEYS) != 0) {
+        resp_set(out, 1);
+        reply_counted_key_spec(out, command->key_flags, command);
+        return;
+    }
     if (second != NULL) {
         resp_set(out, 2);
         reply_key_spec(out, command->key_flags, command->first_key, 0, 1);
-        reply_key_spec(out, second, command->last_key, 0, 1);
+        reply_key_spec(out, second, command->first_key + 1, command->last_key < 0 ? command->last_key : 0, 1);
         return;
     }
     int last = command->last_key < 0 ? command->last_key : command->last_key - command->first_key;
@@ -202,9 +209,10 @@ static void reply_info_alone(struct resp_writer *out, const struct redis_command
     resp_integer(out, command->arity);
     reply_flags(out, command->flags);
     bool fixed = (command->flags & REDIS_MOVABLEKEYS) == 0;
-    resp_integer(out, fixed ? command->first_key : 0);
-    resp_integer(out, fixed ? command->last_key : 0);
-    resp_integer(out, fixed ? command->key_step : 0);
+    int destination = command->has_destination ? 1 : 0; /* the only fixed one among movable keys */
+    resp_integer(out, fixed ? command->first_key : destination);
+    resp_integer(out, fixed ? command->last_key : destination);
+    resp_integer(out, fixed ? command->key_step : destination);
     reply_words(out, command->acl);
     reply_tips(out, command->tips);
     reply_key_specs(out, command);
@@ -393,6 +401,9 @@ static const struct redis_command *parse_call(struct redis_local_call *c)
         resp_error(c->out, "ERR The command has no key arguments");
     } else if (!redis_command_arity_fits(command, n)) {
         resp_error(c->out, "ERR Invalid number of arguments specified for command");
+    } else if (command->run != NULL && (command->flags & REDIS_MOVABLEKEYS) != 0 &&
+               redis_command_stated_keys(command, args, n) == 0) {
+        resp_error(c->out, "ERR Invalid arguments specified for command");
     } else {
         return command;
     }
@@ -408,7 +419,7 @@ void redis_local_command_getkeys(struct redis_local_call *c)
     uint32_t n = redis_command_keys(command, c->args + 2, c->n - 2, NULL, 0);
     resp_array(c->out, n);
     for (uint32_t i = 0; i < n; i++) {
-        resp_bulk(c->out, c->args[2 + command->first_key + (int)i * command->key_step]);
+        resp_bulk(c->out, c->args[2 + redis_command_key_at(command, i)]);
     }
 }
 
@@ -437,7 +448,7 @@ void redis_local_command_getkeysandflags(struct redis_local_call *c)
     resp_array(c->out, n);
     for (uint32_t i = 0; i < n; i++) {
         resp_array(c->out, 2);
-        resp_bulk(c->out, c->args[2 + command->first_key + (int)i * command->key_step]);
+        resp_bulk(c->out, c->args[2 + redis_command_key_at(command, i)]);
         reply_words(c->out, i > 0 && second != NULL ? second : flags_of_call(command, c->args + 2, c->n - 2));
     }
 }

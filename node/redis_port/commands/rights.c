@@ -23,7 +23,7 @@ const struct bytes *redis_forbidden_key(
 {
     uint32_t keys = redis_command_keys(command, args, n, NULL, 0);
     for (uint32_t i = 0; i < keys; i++) {
-        const struct bytes *key = &args[(uint32_t)command->first_key + i * (uint32_t)command->key_step];
+        const struct bytes *key = &args[redis_command_key_at(command, i)];
         if (!user_has_key(user, *key)) {
             return key;
         }

@@ -80,7 +80,7 @@ static const char *use_command_keys(
     bool blind = command->blind != NULL && command->blind(args, n);
     uint32_t keys = redis_command_keys(command, args, n, NULL, 0);
     for (uint32_t i = 0; i < keys; i++) {
-        struct bytes *key = &args[(uint32_t)command->first_key + i * (uint32_t)command->key_step];
+        struct bytes *key = &args[redis_command_key_at(command, i)];
         if (key->len > LIMIT_KEY_BYTES) {
             return redis_error_long_key;
         }

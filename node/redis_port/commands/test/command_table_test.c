@@ -79,7 +79,7 @@ TEST(every_row_is_consistent)
         assert_true(row->first_key == 0 || row->key_step > 0);
         assert_true(row->blind == NULL || (row->flags & REDIS_WRITE) != 0);
         /* The smallest call has its first key. */
-        bool counted = (row->flags & REDIS_MOVABLEKEYS) != 0;
+        bool counted = (row->flags & REDIS_MOVABLEKEYS) != 0 && row->run == NULL;
         assert_true(row->first_key - counted < (row->arity < 0 ? -row->arity : row->arity));
         if (redis_command_is_refused(row)) {
             assert_true(redis_command_is_sub(row));
