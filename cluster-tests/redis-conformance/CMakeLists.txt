@@ -1,7 +1,9 @@
 # Compares the Redis port with a real redis-server.
 
 # Parsing and comparing replies, and random sequences. They judge the product, so they have their own tests.
-wb_core(cluster_redis_core compare.c generator.c generator_lua.c generator_words.c reply.c step.c)
+wb_core(cluster_redis_core compare.c generator.c generator_lua.c generator_words.c reply.c step.c
+  generator_sets.c
+)
 target_link_libraries(cluster_redis_core PUBLIC proto_core)
 add_library(cluster_redis_script STATIC script.c)
 target_link_libraries(cluster_redis_script PUBLIC cluster_redis_core)

@@ -344,8 +344,8 @@ static void add_found(struct gathered *g, const struct reply *list, unsigned eac
  * replied. */
 static bool scan_all(struct wire *w, const struct step *step, struct buf *out)
 {
-    const bool hash = step_is(step, "HSCAN");
-    const uint32_t cursor_at = hash ? 2 : 1;
+    const bool pairs = step_is(step, "HSCAN") || step_is(step, "ZSCAN");
+    const uint32_t cursor_at = step_is(step, "SCAN") ? 1 : 2;
     struct bytes args[SCAN_ARGS_MAX];
     char cursor[CURSOR_CHARS];
     struct step next = *step;
@@ -366,7 +366,7 @@ static bool scan_all(struct wire *w, const struct step *step, struct buf *out)
         }
         struct bytes inside = r.inside;
         struct reply at = reply_next(&inside), list = reply_next(&inside);
-        add_found(&all, &list, hash ? 2 : 1);
+        add_found(&all, &list, pairs ? 2 : 1);
         more = !bytes_equal(at.text, bytes_from_text("0"));
         ok = at.text.len < sizeof cursor;
         if (ok) {

@@ -10,24 +10,19 @@
 
 #include <string.h>
 
+#include "cluster-tests/redis-conformance/generator_family.h"
 #include "cluster-tests/redis-conformance/generator_lua.h"
 #include "proto/base/check.h"
 
 enum { COMMANDS_MIN = 8, COMMANDS_MAX = 26, TAIL = 5 };
 
-enum form_flag {
-    ODD_ENCODING = 1, /* afterwards OBJECT ENCODING depends on the key's history */
-    DRAWN = 2,        /* preceded by HGETALL of the same key, whose reply it is compared with */
-    NOT_IN_MULTI = 4,
-    NOT_IN_PLAIN_MULTI = 8,
+/* NULL stands for sequences with only the forms below. */
+static const struct family *const families[] = {
+    NULL,
+    NULL,
 };
 
-static const struct form {
-    unsigned weight;
-    const char *words;
-    enum compare_kind compare, compare_wide; /* compare_wide: in wide sequences */
-    unsigned flags;
-} forms[] = {
+static const struct form forms[] = {
     {14, "GET <string>", 0, 0, 0},
     {14, "SET <string> <value>", 0, 0, 0},
     {14, "SET <string> <value> <set-options>", 0, 0, 0},
@@ -69,9 +64,9 @@ static const struct form {
     {8, "HINCRBYFLOAT <hash> <field> <float>", 0, 0, 0},
     {6, "HSCAN <hash> 0 <scan-options>", 0, COMPARE_SCANNED_PAIRS, 0},
     {1, "HSCAN <hash> <integer> <scan-options>", COMPARE_EXACT, COMPARE_KIND, 0},
-    {3, "HRANDFIELD <hash>", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
-    {4, "HRANDFIELD <hash> <count>", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
-    {4, "HRANDFIELD <hash> <count> WITHVALUES", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
+    {3, "HRANDFIELD <same>", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
+    {4, "HRANDFIELD <same> <count>", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
+    {4, "HRANDFIELD <same> <count> WITHVALUES", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
 
     {8, "DEL <keys>", 0, 0, 0},
     {3, "UNLINK <keys>", 0, 0, 0},
@@ -106,7 +101,9 @@ static const struct form {
     {1, "READWRITE", 0, 0, 0},
     {1, "ASKING", 0, 0, 0},
     {1, "WOMBAT <value> <key>", 0, 0, 0},
+    {0},
 };
+static const struct form hash_dump = {0, "HGETALL <same>", 0, COMPARE_PAIRS, 0};
 
 /* ---- Wrong arguments ---- */
 
@@ -188,52 +185,58 @@ static void add_line(struct generator *g, const char *line)
     add_words(g, new_step(g), line);
 }
 
-static const struct form *draw_form(struct generator *g)
+static struct step *add_form(struct generator *g, const struct form *form)
 {
-    static const size_t n = sizeof forms / sizeof forms[0];
-    uint64_t all = 0;
-    for (size_t i = 0; i < n; i++) {
-        all += forms[i].weight;
-    }
-    uint64_t at = generator_draw(g, all);
-    size_t i = 0;
-    while (at >= forms[i].weight) {
-        at -= forms[i++].weight;
-    }
-    return &forms[i];
-}
-
-/* Returns whether its arguments are as its form has them. */
-static bool add_plain_command(struct generator *g)
-{
-    const struct form *form = draw_form(g);
-    const unsigned not_in_multi = g->plain ? NOT_IN_MULTI | NOT_IN_PLAIN_MULTI : NOT_IN_MULTI;
-    while (g->in_multi && (form->flags & not_in_multi) != 0) {
-        form = draw_form(g);
-    }
-    g->odd_encoding = g->odd_encoding || (form->flags & ODD_ENCODING) != 0;
-    uint32_t before = g->out->n;
-    if ((form->flags & DRAWN) != 0) {
-        struct step *all = new_step(g);
-        step_arg_text(g->out, all, "HGETALL");
-        all->compare = g->wide ? COMPARE_PAIRS : COMPARE_EXACT;
-    }
     struct step *step = new_step(g);
     add_words(g, step, form->words);
     step->compare = g->wide ? form->compare_wide : form->compare;
+    return step;
+}
+
+/* Draw one of the forms in @list that has none of the flags @without. */
+static const struct form *draw_form(struct generator *g, const struct form *list, unsigned without)
+{
+    uint64_t all = 0;
+    for (const struct form *form = list; form->weight > 0; form++) {
+        all += form->weight;
+    }
+    const struct form *form;
+    do {
+        uint64_t at = generator_draw(g, all);
+        for (form = list; at >= form->weight; form++) {
+            at -= form->weight;
+        }
+    } while ((form->flags & without) != 0);
+    return form;
+}
+
+/* Returns whether its arguments are as its form has them, and it is the last step. */
+static bool add_plain_command(struct generator *g)
+{
+    const bool of_family = g->family != NULL && generator_chance(g, 85);
+    const unsigned not_in_multi = g->plain ? NOT_IN_MULTI | NOT_IN_PLAIN_MULTI : NOT_IN_MULTI;
+    const struct form *form =
+        draw_form(g, of_family ? g->family->forms : forms, g->in_multi ? not_in_multi : 0);
+    g->odd_encoding = g->odd_encoding || (form->flags & ODD_ENCODING) != 0;
+    if ((form->flags & DRAWN) != 0) {
+        g->same = generator_key(g, !of_family);
+        add_form(g, of_family ? &g->family->dump : &hash_dump);
+    }
+    struct step *step = add_form(g, form);
     if (step_is(step, "OBJECT") && g->odd_encoding) {
         step->compare = COMPARE_KIND;
     }
-    if ((form->flags & DRAWN) != 0) {
-        generator_add(g, &g->out->list[before], step->args[1]);
-    }
-    bool wrong = generator_chance(g, 6);
+    bool wrong = (form->flags & VERBATIM) == 0 && generator_chance(g, 6);
     if (wrong) {
         corrupt(g, step);
     }
-    if (step->compare == COMPARE_SCANNED_PAIRS && step->n > 2 &&
+    if ((step->compare == COMPARE_SCANNED || step->compare == COMPARE_SCANNED_PAIRS) && step->n > 2 &&
         !bytes_equal(step->args[2], bytes_from_text("0"))) {
         step->compare = COMPARE_KIND; /* what a made-up cursor gives is not specified */
+    }
+    if ((form->flags & DIVERGES) != 0) {
+        add_line(g, "DEL <same>");
+        return false;
     }
     return !wrong;
 }
@@ -336,6 +339,8 @@ void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool pl
     struct generator g = {
         .random = generator_mix(seed ^ generator_mix(number + 1)), .out = out, .plain = plain};
     g.wide = generator_chance(&g, 12);
+    g.family = PICK(&g, families);
+    g.odd_encoding = g.family != NULL;
     g.relative = (unsigned)generator_draw(&g, 10007);
     make_keys(&g, tag);
     if (plain) { /* the connections are still in the databases of an earlier sequence */
@@ -345,7 +350,10 @@ void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool pl
         g.connection = 0;
         add_line(&g, select);
     }
-    const uint32_t n = COMMANDS_MIN + (uint32_t)generator_draw(&g, COMMANDS_MAX - COMMANDS_MIN + 1);
+    for (unsigned i = 0; g.family != NULL && i < 3; i++) {
+        add_form(&g, &g.family->forms[0]);
+    }
+    const uint32_t n = out->n + COMMANDS_MIN + (uint32_t)generator_draw(&g, COMMANDS_MAX - COMMANDS_MIN + 1);
     while (out->n < n) {
         if (generator_chance(&g, 6)) {
             add_transaction(&g);
@@ -356,6 +364,10 @@ void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool pl
         } else {
             add_command(&g);
         }
+    }
+    for (unsigned i = 0; g.family != NULL && i < GENERATOR_KEYS / 2; i++) {
+        g.same = g.keys[i];
+        add_form(&g, &g.family->dump);
     }
     end_sequence(&g);
 }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cluster-tests/redis-conformance/generator_family.h"
 #include "proto/base/check.h"
 
 enum {
@@ -142,10 +143,15 @@ static void add_float(struct generator *g, struct step *step)
     generator_add_text(g, step, generator_chance(g, 85) ? PICK(g, floats) : PICK(g, not_floats));
 }
 
-static void add_key(struct generator *g, struct step *step, bool hash)
+struct bytes generator_key(struct generator *g, bool hash)
 {
     size_t half = generator_chance(g, 88) == hash ? GENERATOR_KEYS / 2 : 0;
-    generator_add(g, step, g->keys[half + generator_draw(g, GENERATOR_KEYS / 2)]);
+    return g->keys[half + generator_draw(g, GENERATOR_KEYS / 2)];
+}
+
+static void add_key(struct generator *g, struct step *step, bool hash)
+{
+    generator_add(g, step, generator_key(g, hash));
 }
 
 /* Add an offset into a value. It is small, because SETRANGE fills the gap with zeros, and stays small if the
@@ -239,6 +245,10 @@ static void word_hash(struct generator *g, struct step *step)
 {
     add_key(g, step, true);
 }
+static void word_same(struct generator *g, struct step *step)
+{
+    generator_add(g, step, g->same);
+}
 static void word_keys(struct generator *g, struct step *step)
 {
     for (uint64_t n = 1 + generator_draw(g, 4); n > 0; n--) {
@@ -309,10 +319,12 @@ static void word_scan_options(struct generator *g, struct step *step)
     generator_add_text(g, step, generator_chance(g, 95) ? "100000" : PICK(g, not_integers));
 }
 
-static const struct {
-    const char *name;
-    void (*add)(struct generator *g, struct step *step);
-} words[] = {
+static const struct placeholder words[] = {
+    {"<own>", word_string},
+    {"<target>", word_string},
+    {"<same>", word_same},
+    {"<member>", add_field},
+    {"<members>", word_fields},
     {"<key>", word_key},
     {"<string>", word_string},
     {"<hash>", word_hash},
@@ -336,7 +348,18 @@ static const struct {
     {"<ms>", word_ms},
     {"<at-s>", word_at_s},
     {"<at-ms>", word_at_ms},
+    {NULL, NULL},
 };
+
+static const struct placeholder *find_placeholder(const struct placeholder *list, const char *name)
+{
+    for (; list != NULL && list->name != NULL; list++) {
+        if (strcmp(list->name, name) == 0) {
+            return list;
+        }
+    }
+    return NULL;
+}
 
 void generator_add_word(struct generator *g, struct step *step, const char *word)
 {
@@ -344,13 +367,12 @@ void generator_add_word(struct generator *g, struct step *step, const char *word
         generator_add_text(g, step, word);
         return;
     }
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (strcmp(word, words[i].name) == 0) {
-            words[i].add(g, step);
-            return;
-        }
+    const struct placeholder *found = find_placeholder(words, word);
+    if (found == NULL && g->family != NULL) {
+        found = find_placeholder(g->family->placeholders, word);
     }
-    CHECK(!"a word of the table is not known");
+    CHECK(found != NULL);
+    found->add(g, step);
 }
 
 bool generator_is_own_key(const struct generator *g, struct bytes arg)

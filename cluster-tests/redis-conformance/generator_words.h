@@ -9,10 +9,13 @@ enum { GENERATOR_KEYS = 6, GENERATOR_ARGS_MAX = 48, GENERATOR_WORD_CHARS = 32 };
 struct generator {
     uint64_t random;
     struct steps *out;
-    struct bytes keys[GENERATOR_KEYS]; /* the first half mostly strings, the second mostly hashes */
-    bool wide;                         /* hashes have no specified order */
-    bool odd_encoding;                 /* from now on OBJECT ENCODING depends on a key's history */
-    bool plain;                        /* for the plain port */
+    const struct family *family; /* may be NULL */
+    /* The first half has mostly strings, or the family's type, and the second mostly hashes. */
+    struct bytes keys[GENERATOR_KEYS];
+    struct bytes same; /* the key for <same> */
+    bool wide;         /* hashes have no specified order */
+    bool odd_encoding; /* from now on OBJECT ENCODING depends on a key's history */
+    bool plain;        /* for the plain port */
     bool in_multi;
     unsigned relative; /* the last relative expiry, roughly in days */
     unsigned connection;
@@ -25,6 +28,8 @@ bool generator_chance(struct generator *g, unsigned percent);
 /* Pick one element of an array. */
 #define PICK(g, list) ((list)[generator_draw(g, sizeof(list) / sizeof(list)[0])])
 
+/* Pick a key, mostly of the first half, or with @hash of the second. */
+struct bytes generator_key(struct generator *g, bool hash);
 bool generator_is_own_key(const struct generator *g, struct bytes arg);
 /* Add a copy of an argument, unless the step has GENERATOR_ARGS_MAX already. */
 void generator_add(struct generator *g, struct step *step, struct bytes arg);
