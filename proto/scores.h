@@ -2,6 +2,7 @@
 #ifndef WB_PROTO_SCORES_H
 #define WB_PROTO_SCORES_H
 
+#include <math.h>
 #include <string.h>
 
 #include "proto/base/buf.h"
@@ -36,6 +37,12 @@ static inline double score_load(const uint8_t in[SCORE_BYTES])
     double score;
     memcpy(&score, &bits, sizeof score);
     return score;
+}
+
+/* Unlike ==, this tells 0 from -0, which are printed differently. */
+static inline bool score_is_same(double a, double b)
+{
+    return a == b && !signbit(a) == !signbit(b);
 }
 
 /* Print @score for PostgreSQL, with few digits that are read back as the same double: 10, 0.1, 1e+30 or

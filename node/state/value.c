@@ -155,5 +155,5 @@ struct value *value_splice(struct value *old, const struct splice *splices, size
 
 bool value_same(uint8_t type, struct bytes a, struct bytes b)
 {
-    return bytes_equal(a, b) || (type == VALUE_HASH && fields_equal(a, b));
+    return bytes_equal(a, b) || ((type == VALUE_HASH || type == VALUE_SET) && fields_equal(a, b));
 }

@@ -28,7 +28,7 @@ void value_embed(void *record, size_t offset, struct bytes content);
  * if @v already has VALUE_REFS_MAX references. */
 struct value *value_ref(struct value *v);
 void value_unref(struct value *v); /* NULL is allowed */
-/* Are two values of @type equal? The fields of a hash may be in any order. */
+/* Are two values of @type equal? The fields of a hash and the members of a set may be in any order. */
 bool value_same(uint8_t type, struct bytes a, struct bytes b);
 /* The bytes of @v, valid as long as a reference exists. */
 static inline struct bytes value_bytes(const struct value *v)
