@@ -7,6 +7,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/limits.h"
+#include "proto/scores.h"
 
 static const char digits[] = "0123456789abcdef";
 
@@ -90,18 +91,25 @@ static void json_append_string(struct bytes b, struct buf *out)
     buf_append_u8(out, '"');
 }
 
-void fields_json_append(struct bytes encoded, struct buf *out)
+void fields_json_append(uint8_t type, struct bytes encoded, struct buf *out)
 {
     struct field field;
-    uint8_t before = '{';
+    char room[SCORE_TEXT_BYTES];
+    uint8_t before = type == VALUE_LIST ? '[' : '{';
     for (size_t at = 0; fields_next(encoded, &at, &field); before = ',') {
         buf_append_u8(out, before);
         json_append_string(field.name, out);
-        buf_append_u8(out, ':');
-        json_append_string(field.value, out);
+        if (type == VALUE_ZSET) {
+            CHECK(field.value.len == SCORE_BYTES);
+            field.value = score_print(score_load(field.value.data), room);
+        }
+        if (type != VALUE_LIST) {
+            buf_append_u8(out, ':');
+            json_append_string(field.value, out);
+        }
     }
-    CHECK(before == ','); /* a hash has at least one field */
-    buf_append_u8(out, '}');
+    CHECK(before == ','); /* a value has at least one field */
+    buf_append_u8(out, type == VALUE_LIST ? ']' : '}');
 }
 
 /* ---- From texts ---- */
@@ -138,27 +146,45 @@ static struct bytes json_decode_text(struct bytes text, uint8_t *room)
     return bytes_of(room, text.len / 2 - 1);
 }
 
-bool fields_json_read(const struct bytes *texts, uint32_t n, struct buf *out)
+/* Add the field @name of a value of @type. @room is as in json_decode_text. False: @text is no score. */
+static bool json_add_field(uint8_t type, struct bytes name, struct bytes text, uint8_t *room, struct buf *out)
+{
+    if (type != VALUE_ZSET) {
+        fields_add(out, name, type == VALUE_HASH ? json_decode_text(text, room) : bytes_of(NULL, 0));
+        return true;
+    }
+    double score;
+    if (!score_parse(text, &score)) {
+        return false;
+    }
+    uint8_t encoded[SCORE_BYTES];
+    score_store(encoded, score);
+    fields_add(out, name, bytes_of(encoded, sizeof encoded));
+    return true;
+}
+
+bool fields_json_read(uint8_t type, const struct bytes *texts, uint32_t n, struct buf *out)
 {
     size_t longest = 0;
     for (size_t i = 0; i < 2 * (size_t)n; i++) {
         longest = texts[i].len > longest ? texts[i].len : longest;
     }
     uint8_t *rooms[2] = {xmalloc(longest / 2 + 1), xmalloc(longest / 2 + 1)};
-    bool decoded = false; /* a name was hexadecimal, so it may duplicate another name */
+    bool may_repeat = type == VALUE_SET; /* the names of a set may come from an array */
+    bool good = n > 0;
     fields_begin(out);
-    for (size_t i = 0; i < n && out->len <= LIMIT_VALUE_BYTES; i++) {
+    for (size_t i = 0; i < n && good; i++) {
         struct bytes name = json_decode_text(texts[2 * i], rooms[0]);
         if (name.data == rooms[0]) {
-            decoded = true;
+            may_repeat = true;
         }
-        fields_add(out, name, json_decode_text(texts[2 * i + 1], rooms[1]));
+        good = json_add_field(type, name, texts[2 * i + 1], rooms[1], out) && out->len <= LIMIT_VALUE_BYTES;
     }
     fields_end(out, n);
     free(rooms[0]);
     free(rooms[1]);
-    if (out->failed || n == 0 || out->len > LIMIT_VALUE_BYTES) {
-        return false;
+    if (good && !out->failed && type == VALUE_ZSET) {
+        fields_sort_by_score(out);
     }
-    return !decoded || fields_valid(buf_bytes(out));
+    return good && !out->failed && (!may_repeat || fields_valid_as(type, buf_bytes(out)));
 }

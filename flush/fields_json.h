@@ -4,26 +4,30 @@
  *   any other name or value                                \x and two lower-case hexadecimal digits for
  *                                                          each byte, which SQL reads by ::bytea
  *
- * So each JSON string decodes in only one way, and two different field names never collide. */
+ * So each JSON string decodes in only one way, and two different field names never collide.
+ *
+ * A set is such an object with empty values, and a sorted set one with the texts of its scores. A list is an
+ * array of strings. */
 #ifndef WB_FLUSH_FIELDS_JSON_H
 #define WB_FLUSH_FIELDS_JSON_H
 
 #include "proto/fields.h"
+#include "proto/value_type.h"
 
 /* JSON text is at most this many times as long as the encoded hash: a control character becomes \u00xx. */
 enum { FIELDS_JSON_GROWTH_MAX = 6 };
 
-/* Append the hash @encoded as JSON text in UTF-8, with its fields in their order. Sets @out->failed if
- * there is no memory. */
-void fields_json_append(struct bytes encoded, struct buf *out);
+/* Append @encoded, a value of @type, as JSON text in UTF-8, with its fields in their order. Sets
+ * @out->failed if there is no memory. */
+void fields_json_append(uint8_t type, struct bytes encoded, struct buf *out);
 
-/* Encode a hash from the @n fields of a JSON object, and append the hash to the empty @out. @texts has 2 * @n
- * elements: name, value, name, value, and so on. A text that begins with \x but does not continue with pairs
- * of hexadecimal digits (of either case) is used unchanged.
+/* Encode a value of @type from @n fields, and append it to the empty @out. @texts has 2 * @n elements: name,
+ * value, name, value, and so on; the values of a set or a list are ignored. A text that begins with \x but
+ * does not continue with pairs of hexadecimal digits (of either case) is used unchanged.
  *
- * Returns false, and leaves @out undefined, if this cache cannot have written the object: the object has no
- * field, has one name twice (such as "a" and "\x61"), or is longer than LIMIT_VALUE_BYTES. Sets @out->failed
- * if there is no memory. */
-bool fields_json_read(const struct bytes *texts, uint32_t n, struct buf *out);
+ * Returns false, and leaves @out undefined, if this cache cannot have written the value: it has no field, has
+ * one name twice (such as "a" and "\x61") and is no list, has a score that is no number, or is longer than
+ * LIMIT_VALUE_BYTES when encoded. Sets @out->failed if there is no memory. */
+bool fields_json_read(uint8_t type, const struct bytes *texts, uint32_t n, struct buf *out);
 
 #endif

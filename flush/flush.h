@@ -14,7 +14,7 @@
 /* One key's newest value, to be upserted or deleted. Borrows from the cache state. */
 struct flush_row {
     struct bytes key;
-    struct bytes value; /* of a hash: its encoded fields (proto/fields.h) */
+    struct bytes value; /* unless it is a string: its encoded fields (proto/fields.h) */
     uint8_t type;       /* enum value_type */
     bool deleted;
     uint64_t version;
@@ -88,10 +88,11 @@ struct flush_batch {
     bool retry; /* the rows come from the quarantine: try each, even if many rows of its table fail */
     struct flush_heartbeat heartbeat;
     uint32_t upserts;
-    uint32_t hashes; /* how many of the upserts are hashes */
+    uint32_t hashes; /* how many of the upserts have fields: all that are no strings */
+    bool has_types;  /* some upsert is a set, a sorted set or a list */
     uint32_t deletes;
-    struct buf keys;     /* bytea[] */
-    struct buf values;   /* bytea[], NULL for a hash */
+    struct buf keys;   /* bytea[] */
+    struct buf values; /* bytea[]; NULL for a hash; for a set, a sorted set or a list, the name of its type */
     struct buf versions; /* int8[] */
     struct buf expires;  /* timestamptz[], NULL for never */
     struct buf fields;   /* bytea[], JSON text (fields_json.h), NULL for a string; empty without hashes */

@@ -18,13 +18,18 @@ static void batch_append_expiry(struct buf *b, uint64_t expires_at_ms)
     }
 }
 
-/* Append a hash to the fields, and a string to the values. */
+/* Append a string to the values, and any other type to the fields. */
 static void batch_append_value(struct flush_batch *b, const struct flush_row *row)
 {
-    if (row->type == VALUE_HASH) {
+    if (row->type != VALUE_STRING) {
+        if (row->type == VALUE_HASH) {
+            pg_array_null(&b->values);
+        } else {
+            pg_array_bytes(&b->values, bytes_from_text(value_type_name(row->type)));
+            b->has_types = true;
+        }
         size_t at = pg_array_begin_element(&b->fields);
-        pg_array_null(&b->values);
-        fields_json_append(row->value, &b->fields);
+        fields_json_append(row->type, row->value, &b->fields);
         pg_array_end_element(&b->fields, at);
         return;
     }
@@ -122,7 +127,7 @@ static void batch_reserve(struct flush_batch *b, const struct flush_row *rows, u
         if (rows[i].deleted) {
             deleted += 4 + rows[i].key.len;
         } else {
-            bool hash = rows[i].type == VALUE_HASH;
+            bool hash = rows[i].type != VALUE_STRING;
             keys += 4 + rows[i].key.len;
             values += 4 + (hash ? 0 : rows[i].value.len);
             fields += 4 + (hash ? rows[i].value.len : 0);
@@ -161,7 +166,7 @@ void flush_batch_build(
             b->deletes++;
         } else {
             b->upserts++;
-            if (row->type == VALUE_HASH) {
+            if (row->type != VALUE_STRING) {
                 b->hashes++;
             }
             if (row->expires_at_ms == 0) {

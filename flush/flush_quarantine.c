@@ -32,11 +32,11 @@ enum copied { COPIED_NOTHING, COPIED_VALUE, COPIED_FIELDS };
 /* Return the length that the row's value would have in the copy. @room is scratch space. */
 static size_t quarantine_value_bytes(const struct flush_quarantined *row, struct buf *room)
 {
-    if (row->type != VALUE_HASH) {
+    if (row->type == VALUE_STRING) {
         return row->value.len;
     }
     buf_clear(room);
-    fields_json_append(row->value, room);
+    fields_json_append(row->type, row->value, room);
     return room->len;
 }
 
@@ -52,7 +52,7 @@ static void quarantine_append_row(
     }
     if (copied == COPIED_FIELDS) {
         size_t at = pg_array_begin_element(&a->fields);
-        fields_json_append(row->value, &a->fields);
+        fields_json_append(row->type, row->value, &a->fields);
         pg_array_end_element(&a->fields, at);
     } else {
         pg_array_null(&a->fields);
@@ -79,7 +79,7 @@ static void quarantine_init_sums(struct buf *array, const struct flush_quarantin
     for (uint32_t i = 0; i < n; i++) {
         buf_clear(&json);
         if (rows[i].sums.len > 0) {
-            fields_json_append(rows[i].sums, &json);
+            fields_json_append(VALUE_HASH, rows[i].sums, &json);
         }
         if (json.len > 0 && json.len <= left) {
             pg_array_bytes(array, buf_bytes(&json));
@@ -90,6 +90,20 @@ static void quarantine_init_sums(struct buf *array, const struct flush_quarantin
     }
     CHECK(!json.failed && !array->failed);
     buf_deinit(&json);
+}
+
+static void quarantine_init_types(struct buf *array, const struct flush_quarantined *rows, uint32_t n)
+{
+    buf_init(array);
+    pg_array_begin(array, PG_OID_TEXT, n, true);
+    for (uint32_t i = 0; i < n; i++) {
+        if (!rows[i].deleted && rows[i].type > VALUE_HASH) {
+            pg_array_bytes(array, bytes_from_text(value_type_name(rows[i].type)));
+        } else {
+            pg_array_null(array);
+        }
+    }
+    CHECK(!array->failed);
 }
 
 void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush_quarantine *copy)
@@ -120,7 +134,7 @@ void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush
         const struct flush_quarantined *row = &copy->rows[i];
         size_t bytes = row->deleted ? 0 : quarantine_value_bytes(row, &room);
         if (!row->deleted && bytes <= left) {
-            copied[i] = row->type == VALUE_HASH ? COPIED_FIELDS : COPIED_VALUE;
+            copied[i] = row->type == VALUE_STRING ? COPIED_VALUE : COPIED_FIELDS;
             left -= bytes;
         }
         if (copied[i] != COPIED_VALUE) {
@@ -147,6 +161,7 @@ void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush
     }
     free(copied);
     quarantine_init_sums(&a->sums, copy->rows, n);
+    quarantine_init_types(&a->types, copy->rows, n);
     for (size_t i = 0; i < sizeof arrays / sizeof arrays[0]; i++) {
         CHECK(!arrays[i].array->failed);
     }
@@ -155,7 +170,8 @@ void flush_quarantine_init(struct flush_quarantine_arrays *a, const struct flush
 void flush_quarantine_deinit(struct flush_quarantine_arrays *a)
 {
     struct buf *const arrays[] = {&a->keys, &a->deleted, &a->values, &a->value_bytes, &a->versions,
-        &a->sqlstates, &a->messages, &a->attempts, &a->since, &a->refused_at, &a->fields, &a->sums};
+        &a->sqlstates, &a->messages, &a->attempts, &a->since, &a->refused_at, &a->fields, &a->sums,
+        &a->types};
     for (size_t i = 0; i < sizeof arrays / sizeof arrays[0]; i++) {
         buf_deinit(arrays[i]);
     }

@@ -8,7 +8,7 @@
 struct flush_quarantine_arrays {
     struct buf keys;        /* bytea[] */
     struct buf deleted;     /* bool[] */
-    struct buf values;      /* bytea[]; NULL if deleted, a hash, or too long */
+    struct buf values;      /* bytea[]; NULL if deleted, no string, or too long */
     struct buf value_bytes; /* int4[]; NULL if deleted */
     struct buf versions;    /* int8[] */
     struct buf sqlstates;   /* text[] */
@@ -18,6 +18,7 @@ struct flush_quarantine_arrays {
     struct buf refused_at;  /* timestamptz[] */
     struct buf fields;      /* bytea[], JSON text (fields_json.h); NULL if deleted, a string, or too long */
     struct buf sums;        /* bytea[], JSON text; NULL if there are none, or they are too long */
+    struct buf types;       /* text[]; NULL if deleted, a string or a hash */
 };
 
 /* The limit for all values and fields of one copy together. A value that would exceed it is left out. The

@@ -12,7 +12,7 @@
 /* This code creates schemas of SCHEMA_VERSION. It works with every schema from SCHEMA_VERSION_BASE upward
  * whose meta.readable_from is at most SCHEMA_VERSION. */
 enum { SCHEMA_VERSION_BASE = 4, SCHEMA_VERSION = 7 };
-/* The first version with the column quarantine.sums. */
+/* The first version with the columns quarantine.sums, quarantine.type and entry.type. */
 enum { SCHEMA_VERSION_SUMS = 7 };
 
 /* How long a migration step waits for a lock. It is short because other sessions queue behind the waiting
@@ -65,6 +65,7 @@ enum schema_sql {
     SCHEMA_CONFIRM_RESTING,
     SCHEMA_UPSERT,
     SCHEMA_UPSERT_HASHES,
+    SCHEMA_UPSERT_TYPED,
     SCHEMA_DELETE,
     SCHEMA_CONSTRAINTS_IMMEDIATE,
     SCHEMA_ISOLATE,

@@ -13,11 +13,14 @@
  * buffer is marked `failed`. */
 #include "proto/fields.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/varint.h"
+#include "proto/scores.h"
+#include "proto/value_type.h"
 
 enum {
     FIELD_BYTES_MIN = 2,      /* the lengths of an empty name and an empty value */
@@ -261,6 +264,52 @@ bool fields_valid(struct bytes encoded)
     return valid;
 }
 
+static bool fields_have_no_values(struct bytes encoded)
+{
+    struct field field;
+    size_t at = 0;
+    uint32_t n = 0;
+    for (; fields_next(encoded, &at, &field); n++) {
+        if (field.value.len > 0) {
+            return false;
+        }
+    }
+    return n > 0 && n == fields_count(encoded) && at == encoded.len;
+}
+
+static bool fields_have_ordered_scores(struct bytes encoded)
+{
+    struct field field;
+    struct set_member before = {.score = -INFINITY};
+    for (size_t at = 0; fields_next(encoded, &at, &field);) {
+        if (field.value.len != SCORE_BYTES) {
+            return false;
+        }
+        struct set_member member = {.name = field.name, .score = score_load(field.value.data)};
+        if (isnan(member.score) || set_member_compare(before, member) > 0) {
+            return false;
+        }
+        before = member;
+    }
+    return true;
+}
+
+bool fields_valid_as(uint8_t type, struct bytes encoded)
+{
+    switch (type) {
+    case VALUE_HASH:
+        return fields_valid(encoded);
+    case VALUE_SET:
+        return fields_have_no_values(encoded) && fields_valid(encoded);
+    case VALUE_ZSET:
+        return fields_have_ordered_scores(encoded) && fields_valid(encoded);
+    case VALUE_LIST:
+        return fields_have_no_values(encoded);
+    default:
+        return false;
+    }
+}
+
 bool fields_find(struct bytes encoded, struct bytes name, struct bytes *value)
 {
     struct field field;
@@ -360,6 +409,34 @@ static void fields_copy_range(struct buf *out, struct bytes old, size_t from, si
     if (to > from) {
         buf_append(out, old.data + from, to - from);
     }
+}
+
+static int fields_compare_members(const void *a, const void *b)
+{
+    return set_member_compare(*(const struct set_member *)a, *(const struct set_member *)b);
+}
+
+void fields_sort_by_score(struct buf *encoded)
+{
+    struct set_member *members = xmalloc((fields_count(buf_bytes(encoded)) + (size_t)1) * sizeof *members);
+    struct field field;
+    uint32_t n = 0;
+    for (size_t at = 0; fields_next(buf_bytes(encoded), &at, &field);) {
+        members[n++] = (struct set_member){.name = field.name, .score = score_load(field.value.data)};
+    }
+    qsort(members, n, sizeof *members, fields_compare_members);
+    struct buf sorted = {0};
+    buf_reserve(&sorted, encoded->len);
+    fields_begin(&sorted);
+    for (uint32_t i = 0; i < n; i++) {
+        uint8_t score[SCORE_BYTES];
+        score_store(score, members[i].score);
+        fields_add(&sorted, members[i].name, bytes_of(score, sizeof score));
+    }
+    fields_end(&sorted, n);
+    free(members);
+    buf_deinit(encoded);
+    *encoded = sorted;
 }
 
 /* What fields_set does with one name, which may occur in several of the changes. */

@@ -20,6 +20,8 @@ struct field {
 /* Is @encoded a complete hash with at least one field, and no name twice? Check input from outside with
  * this; the other functions expect a valid hash. O(n). */
 bool fields_valid(struct bytes encoded);
+/* Like fields_valid, for a value of the enum value_type @type. False for a string or an unknown type. */
+bool fields_valid_as(uint8_t type, struct bytes encoded);
 uint32_t fields_count(struct bytes encoded);
 
 /* Get the next field, which is borrowed from @encoded. Begin with *@at 0. False: there is none. */
@@ -46,5 +48,7 @@ uint32_t fields_remove(struct bytes old, const struct bytes *names, uint32_t n, 
 void fields_begin(struct buf *out);
 void fields_add(struct buf *out, struct bytes name, struct bytes value);
 void fields_end(struct buf *out, uint32_t count); /* @out must contain nothing else */
+/* Put @encoded, whose values are all scores (scores.h), into the order of a sorted set. */
+void fields_sort_by_score(struct buf *encoded);
 
 #endif

@@ -30,7 +30,7 @@ void fake_fields_read(struct bytes json, struct buf *out)
         pairs[n++][1] = bytes_of(json_string_value(value), json_string_length(value));
     }
     qsort(pairs, n, sizeof *pairs, compare_pairs);
-    CHECK(fields_json_read(pairs[0], n, out));
+    CHECK(fields_json_read(VALUE_HASH, pairs[0], n, out));
     free(pairs);
     json_decref(object);
 }

@@ -16,7 +16,7 @@ static void round_trip(struct bytes hash)
     struct buf json, back;
     buf_init(&json);
     buf_init(&back);
-    fields_json_append(hash, &json);
+    fields_json_append(VALUE_HASH, hash, &json);
     CHECK(!json.failed && json.len <= FIELDS_JSON_GROWTH_MAX * hash.len);
     json_t *object = json_loadb((const char *)json.data, json.len, JSON_REJECT_DUPLICATES, NULL);
     CHECK(object != NULL && json_object_size(object) == fields_count(hash));
@@ -29,7 +29,7 @@ static void round_trip(struct bytes hash)
         texts[2 * n + 1] = bytes_of(json_string_value(value), json_string_length(value));
         n++;
     }
-    CHECK(fields_json_read(texts, n, &back) && fields_equal(hash, buf_bytes(&back)));
+    CHECK(fields_json_read(VALUE_HASH, texts, n, &back) && fields_equal(hash, buf_bytes(&back)));
     free(texts);
     json_decref(object);
     buf_deinit(&back);
@@ -55,7 +55,7 @@ static void read_texts(struct bytes in)
             distinct = !bytes_equal(texts[i], texts[k]);
         }
     }
-    if (distinct && fields_json_read(texts, n / 2, &hash)) {
+    if (distinct && fields_json_read(VALUE_HASH, texts, n / 2, &hash)) {
         CHECK(fields_valid(buf_bytes(&hash)) && hash.len <= LIMIT_VALUE_BYTES);
         CHECK(fields_count(buf_bytes(&hash)) == n / 2);
         round_trip(buf_bytes(&hash));

@@ -24,7 +24,7 @@ static void assert_json(struct bytes encoded, const char *expected)
 {
     struct buf json;
     buf_init(&json);
-    fields_json_append(encoded, &json);
+    fields_json_append(VALUE_HASH, encoded, &json);
     buf_append_u8(&json, '\0');
     assert_string_equal((const char *)json.data, expected);
     buf_deinit(&json);
@@ -92,7 +92,7 @@ static void assert_read(const char *text, const void *expected, size_t len)
     struct buf hash;
     struct bytes value;
     buf_init(&hash);
-    assert_true(fields_json_read(texts, 1, &hash));
+    assert_true(fields_json_read(VALUE_HASH, texts, 1, &hash));
     assert_true(fields_valid(buf_bytes(&hash)));
     assert_true(fields_find(buf_bytes(&hash), bytes_from_text("f"), &value));
     assert_true(bytes_equal(value, bytes_of(expected, len)));
@@ -121,20 +121,20 @@ TEST(objects_that_the_cache_cannot_have_written_are_refused)
 {
     struct buf hash;
     buf_init(&hash);
-    assert_false(fields_json_read(NULL, 0, &hash));
+    assert_false(fields_json_read(VALUE_HASH, NULL, 0, &hash));
     buf_clear(&hash);
     /* One name, spelled in two ways. */
     const struct bytes twice[] = {
         bytes_from_text("a"), bytes_from_text("1"), bytes_from_text("\\x61"), bytes_from_text("2")};
-    assert_false(fields_json_read(twice, 2, &hash));
+    assert_false(fields_json_read(VALUE_HASH, twice, 2, &hash));
     buf_clear(&hash);
     const struct bytes cases[] = {
         bytes_from_text("\\xff"), bytes_from_text("1"), bytes_from_text("\\xFF"), bytes_from_text("2")};
-    assert_false(fields_json_read(cases, 2, &hash));
+    assert_false(fields_json_read(VALUE_HASH, cases, 2, &hash));
     buf_clear(&hash);
     const struct bytes apart[] = {
         bytes_from_text("\\x62"), bytes_from_text("1"), bytes_from_text("a"), bytes_from_text("2")};
-    assert_true(fields_json_read(apart, 2, &hash));
+    assert_true(fields_json_read(VALUE_HASH, apart, 2, &hash));
     buf_deinit(&hash);
 }
 
@@ -150,11 +150,11 @@ TEST(a_hash_of_the_maximum_length_is_read_and_a_longer_one_refused)
     buf_init(&hash);
     for (int in_digits = 0; in_digits < 2; in_digits++) {
         buf_clear(&hash);
-        assert_true(fields_json_read(texts, 1, &hash));
+        assert_true(fields_json_read(VALUE_HASH, texts, 1, &hash));
         assert_int_equal(hash.len, LIMIT_VALUE_BYTES);
         texts[1].len += in_digits ? 2 : 1;
         buf_clear(&hash);
-        assert_false(fields_json_read(texts, 1, &hash));
+        assert_false(fields_json_read(VALUE_HASH, texts, 1, &hash));
         memcpy(text, "\\x", 2);
         texts[1].len = 2 + 2 * (size_t)LONGEST_VALUE;
     }
@@ -221,7 +221,7 @@ static void read_with_jansson(const struct buf *json, struct buf *out)
         n++;
     }
     buf_init(out);
-    assert_true(fields_json_read(texts, n, out));
+    assert_true(fields_json_read(VALUE_HASH, texts, n, out));
     json_decref(object);
 }
 
@@ -233,7 +233,7 @@ TEST(random_hashes_go_to_json_and_back)
         struct buf hash, json, back;
         random_hash(&hash);
         buf_init(&json);
-        fields_json_append(buf_bytes(&hash), &json);
+        fields_json_append(VALUE_HASH, buf_bytes(&hash), &json);
         assert_true(json.len <= FIELDS_JSON_GROWTH_MAX * hash.len);
         read_with_jansson(&json, &back);
         if (!fields_equal(buf_bytes(&hash), buf_bytes(&back))) {

@@ -7,6 +7,7 @@
 #include "node/state/state_internal.h"
 #include "node/state/state_table.h"
 #include "proto/base/check.h"
+#include "proto/fields.h"
 
 /* Sums of a pass over the table, to compare with the state's own. */
 struct totals {
@@ -227,6 +228,9 @@ static void sum_entry(void *data, struct state_entry *e)
     CHECK((!e->has_value || state_entry_value(e)->refs > 0) && "a value that is held has references");
     CHECK(state_entry_value_len(e) == (e->has_value ? state_entry_value(e)->len : 0) &&
           "an entry knows its value's length");
+    CHECK((!e->has_value || e->type <= VALUE_HASH ||
+              fields_valid_as(e->type, value_bytes(state_entry_value(e)))) &&
+          "a set, a sorted set or a list has the encoding of its type");
     CHECK(!(e->absent && (e->has_value || e->version != 0)) && "an absence has no value and no version");
     CHECK(!(!e->has_value && e->expires) && "an entry without a value does not expire");
     sum_expiry(totals, e);

@@ -1,6 +1,6 @@
 /* Reads a snapshot (snapshot_format.h) into a new state, which replaces the old one only if all is well. A
- * checksum guards against damage. Lengths, indexes and the order of the lists are checked as well; the masks
- * of mapped rows are taken as they are. */
+ * checksum guards against damage. Lengths, indexes, the order of the lists, and the encoding of sets, sorted
+ * sets and lists are checked as well; the masks of mapped rows are taken as they are. */
 #include "node/state/state_restore.h"
 
 #include <stdlib.h>
@@ -13,6 +13,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/varint.h"
+#include "proto/fields.h"
 #include "proto/pb.h"
 #include "proto/snapshot.pb-c.h"
 
@@ -182,6 +183,9 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
         return NULL;
     }
     if ((m->has_value && m->value.len > LIMIT_EVENT_BYTES) || (!m->has_value && m->has_expires_at_ms)) {
+        return NULL;
+    }
+    if (m->has_value && m->type > VALUE_HASH && !fields_valid_as((uint8_t)m->type, pb_bytes(m->value))) {
         return NULL;
     }
     struct value *value = m->has_value ? value_create(pb_bytes(m->value)) : NULL;

@@ -331,6 +331,12 @@ static void flusher_on_sent_result(struct pg_flusher *f, PGresult *result)
     PQclear(result);
 }
 
+static void flusher_use_version_7(struct pg_flusher *f)
+{
+    f->holder.sums_sql = f->fence.sql[SCHEMA_UPDATE_QUARANTINE_SUMS];
+    f->holder.typed_sql = f->fence.sql[SCHEMA_UPSERT_TYPED];
+}
+
 static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
 {
     if (step == PG_FENCE_CONTINUE) {
@@ -359,12 +365,14 @@ static void flusher_on_fence_step(struct pg_flusher *f, enum pg_fence_step step)
     case PG_FENCE_ACQUIRE:
         f->holds_fence = true;
         f->end_holders = false;
-        f->tables =
-            (struct pg_tables){.conn = f->client.conn, .fence = &f->fence, .maps = maps_ref(ended.row.maps)};
+        f->tables = (struct pg_tables){.conn = f->client.conn,
+            .fence = &f->fence,
+            .holder = &f->holder,
+            .maps = maps_ref(ended.row.maps)};
         f->holder = (struct pg_holder){
             .id = ended.id, .epoch = ended.row.epoch, .lock = pg_fence_lock(f->fence.schema, &ended.id)};
         if (ended.row.schema_version >= SCHEMA_VERSION_SUMS) {
-            f->holder.sums_sql = f->fence.sql[SCHEMA_UPDATE_QUARANTINE_SUMS];
+            flusher_use_version_7(f);
         }
         log_info(f->client.config.logger, "fence-taken",
             "group=%" PRIu32 " term=%" PRIu64 " epoch=%" PRIu64 " last_batch=%" PRIu64 " backend=%d",
@@ -504,7 +512,7 @@ static void flusher_send_first(struct pg_flusher *f, struct sent *sent, const st
         sent->statements +=
             pg_send_isolating(f->client.conn, batch, f->fence.sql[SCHEMA_CONSTRAINTS_IMMEDIATE], f->refusals);
     } else {
-        sent->statements += pg_send_rows(f->client.conn, batch);
+        sent->statements += pg_send_rows(f->client.conn, &f->holder, batch);
     }
     if (!batch->isolate) {
         flusher_send_commit(f, sent, batch);
@@ -530,6 +538,9 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
     CHECK(!batch->isolate || list_empty(&f->sent));
     struct sent *sent = flusher_add_sent(f, batch->isolate ? SENT_ISOLATE : SENT_BATCH, batch->id);
     f->impatient = batch->yields;
+    if (batch->has_types) { /* the schema may have been migrated since the fence was acquired */
+        flusher_use_version_7(f);
+    }
     if (f->isolated != 0) {
         flusher_send_again(f, sent, batch);
     } else {

@@ -34,18 +34,27 @@ static void add_upserts(struct pg_params *ps, const struct flush_batch *b)
     pg_params_bytes(ps, PG_OID_TIMESTAMPTZ_ARRAY, buf_bytes(&b->expires));
 }
 
-int pg_send_rows(struct pg_connection *c, const struct flush_batch *b)
+void pg_send_upsert(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps)
+{
+    if (ps->n == 4) { /* only strings: a simpler statement, which costs less */
+        pg_connection_execute(c, PG_STATEMENT_UPSERT, ps);
+    } else if (holder->typed_sql == NULL) {
+        pg_connection_execute(c, PG_STATEMENT_UPSERT_HASHES, ps);
+    } else { /* not prepared, because an acquire prepares before it knows the schema's version */
+        pg_connection_query(c, holder->typed_sql, ps);
+    }
+}
+
+int pg_send_rows(struct pg_connection *c, const struct pg_holder *holder, const struct flush_batch *b)
 {
     int n = 0;
     if (b->upserts > 0) {
         struct pg_params ps = {.n = 0};
         add_upserts(&ps, b);
-        if (b->hashes == 0) { /* a simpler statement, which costs less */
-            pg_connection_execute(c, PG_STATEMENT_UPSERT, &ps);
-        } else {
+        if (b->hashes > 0) {
             pg_params_bytes(&ps, PG_OID_BYTEA_ARRAY, buf_bytes(&b->fields));
-            pg_connection_execute(c, PG_STATEMENT_UPSERT_HASHES, &ps);
         }
+        pg_send_upsert(c, holder, &ps);
         n++;
     }
     if (b->deletes > 0) {
@@ -98,6 +107,7 @@ int pg_send_quarantine(
         struct pg_params sums = {.n = 0};
         pg_params_bytes(&sums, PG_OID_BYTEA_ARRAY, buf_bytes(&a.keys));
         pg_params_bytes(&sums, PG_OID_BYTEA_ARRAY, buf_bytes(&a.sums));
+        pg_params_bytes(&sums, PG_OID_TEXT_ARRAY, buf_bytes(&a.types));
         pg_connection_query(c, holder->sums_sql, &sums);
         n++;
     }

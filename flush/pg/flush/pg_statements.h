@@ -10,8 +10,9 @@
 struct pg_holder {
     struct flush_identity id;
     uint64_t epoch;
-    uint64_t lock;        /* pg_fence_lock() */
-    const char *sums_sql; /* SCHEMA_UPDATE_QUARANTINE_SUMS, borrowed; NULL if the schema is too old for it */
+    uint64_t lock;         /* pg_fence_lock() */
+    const char *sums_sql;  /* SCHEMA_UPDATE_QUARANTINE_SUMS, borrowed; NULL if the schema is too old for it */
+    const char *typed_sql; /* SCHEMA_UPSERT_TYPED, likewise */
 };
 
 /* Check that @holder holds the fence and that the last batch is @predecessor; then store @batch and
@@ -19,8 +20,11 @@ struct pg_holder {
  * is the server's clock. */
 void pg_send_advance(struct pg_connection *c, const struct pg_holder *holder, uint64_t predecessor,
     uint64_t batch, const struct flush_heartbeat *heartbeat);
+/* Upsert the rows in @ps, which has the parameters of SCHEMA_UPSERT or of SCHEMA_UPSERT_TYPED. Sends one
+ * statement. */
+void pg_send_upsert(struct pg_connection *c, const struct pg_holder *holder, const struct pg_params *ps);
 /* Upsert and delete the rows of @b. Returns the number of statements. */
-int pg_send_rows(struct pg_connection *c, const struct flush_batch *b);
+int pg_send_rows(struct pg_connection *c, const struct pg_holder *holder, const struct flush_batch *b);
 /* Like pg_send_rows, but the server skips the rows that it refuses with a SQLSTATE matching @refusals
  * (flush_error_row_pattern()), and returns these rows as the last statement's result. @immediate is the text
  * of SCHEMA_CONSTRAINTS_IMMEDIATE. Returns the number of statements. */

@@ -297,8 +297,11 @@ static void batch_send_part(struct pg_table_batch *b, const uint32_t *rows, uint
         pg_params_bytes(&ps, InvalidOid, buf_bytes(&arrays[i])); /* a prepared statement has its types */
     }
     if (part->map == NULL) {
-        const char *upsert = part->n_params == 4 ? PG_STATEMENT_UPSERT : PG_STATEMENT_UPSERT_HASHES;
-        pg_connection_execute(b->tables->conn, part->deletes ? PG_STATEMENT_DELETE : upsert, &ps);
+        if (part->deletes) {
+            pg_connection_execute(b->tables->conn, PG_STATEMENT_DELETE, &ps);
+        } else {
+            pg_send_upsert(b->tables->conn, b->tables->holder, &ps);
+        }
         batch_expect(b, step);
     } else {
         batch_execute_on_table(b, step, &ps);

@@ -4,7 +4,7 @@
 #ifndef WB_FLUSH_PG_TABLES_H
 #define WB_FLUSH_PG_TABLES_H
 
-#include "flush/pg/flush/pg_fence.h"
+#include "flush/pg/flush/pg_statements.h"
 
 /* The statements of each mapping (table_write_sql.h). */
 enum pg_tables_statement {
@@ -21,7 +21,8 @@ enum pg_tables_statement {
 struct pg_tables {
     struct pg_connection *conn;
     const struct pg_fence *fence; /* for its SQL */
-    struct maps *maps;            /* the mappings read with the fence; may be NULL */
+    const struct pg_holder *holder;
+    struct maps *maps; /* the mappings read with the fence; may be NULL */
     bool prepared[SCHEMA_SQL_COUNT + PG_TABLES_STATEMENTS * MAPS_MAX];
 };
 

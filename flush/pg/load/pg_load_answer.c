@@ -19,16 +19,16 @@ enum {
     LOAD_VALUE,
     LOAD_VERSION,
     LOAD_EXPIRES,
-    LOAD_IS_HASH,
+    LOAD_TYPE,
     LOAD_FIELDS
 };
 static const Oid load_types[] = {PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_BYTEA, PG_OID_INT4,
-    PG_OID_BYTEA, PG_OID_INT8, PG_OID_TIMESTAMPTZ, PG_OID_BOOL, PG_OID_TEXT_ARRAY};
+    PG_OID_BYTEA, PG_OID_INT8, PG_OID_TIMESTAMPTZ, PG_OID_INT4, PG_OID_TEXT_ARRAY};
 
 /* The columns of SCHEMA_LIST, after the first four of SCHEMA_LOAD. */
-enum { LIST_EXPIRES = LOAD_KEY + 1, LIST_IS_HASH };
+enum { LIST_EXPIRES = LOAD_KEY + 1, LIST_TYPE };
 static const Oid list_types[] = {
-    PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_BYTEA, PG_OID_TIMESTAMPTZ, PG_OID_BOOL};
+    PG_OID_BOOL, PG_OID_INT8, PG_OID_INT8, PG_OID_BYTEA, PG_OID_TIMESTAMPTZ, PG_OID_INT4};
 
 /* The columns of SCHEMA_LIST_KEYS, after the first three of SCHEMA_LOAD. */
 enum { KEYS_LAST_BATCHES = LOAD_MAPS + 1, KEYS_KEYS, KEYS_MAPS_UNLOCKED };
@@ -66,6 +66,16 @@ static bool read_expiry(const PGresult *result, int row, int column, uint64_t *e
     return true;
 }
 
+static bool read_type(const PGresult *result, int row, int column, uint8_t *type)
+{
+    int32_t number;
+    if (!pg_result_int4(result, row, column, &number) || number < VALUE_STRING || number > VALUE_LIST) {
+        return false;
+    }
+    *type = (uint8_t)number;
+    return true;
+}
+
 /* Add the key of a row whose value was too long for this answer. */
 static void add_left_out(struct pg_load_answer *a, struct bytes key)
 {
@@ -98,7 +108,6 @@ static bool read_string_row(
     if (!pg_result_bytes(result, i, LOAD_VALUE, &row->value) || row->value.len != (size_t)bytes) {
         return false;
     }
-    row->type = VALUE_STRING;
     a->rows[a->result.n++] = *row;
     return true;
 }
@@ -149,9 +158,9 @@ static struct bytes *read_array(struct bytes array, Oid type, uint32_t width, ui
     return elements;
 }
 
-/* Read the fields of a hash, which were limited to @bytes_max: the server sends an empty array in place of
+/* Read the fields of @row, which were limited to @bytes_max: the server sends an empty array in place of
  * longer fields. Returns false if a correct server cannot have sent this row. */
-static bool read_hash_row(
+static bool read_fields_row(
     struct pg_load_answer *a, const PGresult *result, int i, uint32_t bytes_max, struct load_row *row)
 {
     struct bytes array;
@@ -170,12 +179,11 @@ static bool read_hash_row(
     struct buf *hash = &a->built[a->n_built++];
     if (n == 0 && bytes_max < PG_LOAD_FIELDS_BYTES_MAX) {
         add_left_out(a, row->key);
-    } else if (!fields_json_read(texts, n, hash)) {
+    } else if (!fields_json_read(row->type, texts, n, hash)) {
         CHECK(!hash->failed);
         buf_deinit(hash);
         add_bad_row(a, row->key);
     } else {
-        row->type = VALUE_HASH;
         row->value = buf_bytes(hash);
         a->rows[a->result.n++] = *row;
     }
@@ -190,19 +198,18 @@ static bool read_load_row(struct pg_load_answer *a, const PGresult *result, int 
 {
     struct load_row row = {0};
     int64_t version;
-    bool is_hash;
     if (!pg_result_bytes(result, i, LOAD_KEY, &row.key) ||
-        !read_expiry(result, i, LOAD_EXPIRES, &row.expires_at_ms) ||
-        !pg_result_bool(result, i, LOAD_IS_HASH, &is_hash)) {
+        !read_expiry(result, i, LOAD_EXPIRES, &row.expires_at_ms)) {
         return false;
     }
-    if (!pg_result_int8(result, i, LOAD_VERSION, &version) || version < 1) {
+    if (!pg_result_int8(result, i, LOAD_VERSION, &version) || version < 1 ||
+        !read_type(result, i, LOAD_TYPE, &row.type)) {
         add_bad_row(a, row.key);
         return true;
     }
     row.version = (uint64_t)version;
-    if (is_hash) {
-        return read_hash_row(a, result, i, fields_bytes_max, &row);
+    if (row.type != VALUE_STRING) {
+        return read_fields_row(a, result, i, fields_bytes_max, &row);
     }
     return read_string_row(a, result, i, value_bytes_max, &row);
 }
@@ -277,13 +284,11 @@ bool pg_list_answer_read(struct pg_load_answer *a, const PGresult *result)
     a->rows = xcalloc((size_t)n + 1, sizeof *a->rows);
     for (int i = 0; i < n; i++) {
         struct load_row *row = &a->rows[i];
-        bool is_hash;
         if (!pg_result_bytes(result, i, LOAD_KEY, &row->key) || row->key.len > LIMIT_KEY_BYTES ||
             !read_expiry(result, i, LIST_EXPIRES, &row->expires_at_ms) ||
-            !pg_result_bool(result, i, LIST_IS_HASH, &is_hash)) {
+            !read_type(result, i, LIST_TYPE, &row->type)) {
             return false;
         }
-        row->type = is_hash ? VALUE_HASH : VALUE_STRING;
     }
     qsort(a->rows, (size_t)n, sizeof *a->rows, compare_row_keys); /* SQL promises no order after a join */
     a->result.rows = a->rows;

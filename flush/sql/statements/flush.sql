@@ -44,9 +44,9 @@ ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.versi
     expires_at = excluded.expires_at, fields = NULL;
 
 -- SCHEMA_UPSERT_HASHES
--- Write strings and hashes. The JSON becomes jsonb here and not as a parameter: so a character that the
--- database's encoding lacks is an error of the statement, not of its call, and flush_isolate can accept the
--- same parameter.
+-- Write strings and hashes, before version 7. The JSON becomes jsonb here and not as a parameter: so a
+-- character that the database's encoding lacks is an error of the statement, not of its call, and
+-- flush_isolate can accept the same parameter.
 -- $1 to $4: as in SCHEMA_UPSERT, with NULL as a hash's value
 -- $5 bytea[]: fields, a hash's JSON text in UTF-8, NULL for a string
 INSERT INTO wb.entry AS e (key, value, version, expires_at, fields)
@@ -54,6 +54,19 @@ SELECT u.k, u.v, u.n, u.e, pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.json
   FROM UNNEST($1, $2, $3, $4, $5) AS u (k, v, n, e, f)
 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
     expires_at = excluded.expires_at, fields = excluded.fields;
+
+-- SCHEMA_UPSERT_TYPED
+-- Write values of any type, from version 7 on. The subquery runs once, and only if a row has a type.
+-- $1 to $5: as in SCHEMA_UPSERT_HASHES. A set, a sorted set or a list has fields, and the name of its type
+-- in $2; a statement that knows no types therefore fails on entry_has_value_or_fields.
+INSERT INTO wb.entry AS e (key, value, version, expires_at, fields, type)
+SELECT u.k, CASE WHEN u.f IS NULL THEN u.v END, u.n, u.e,
+       pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb,
+       CASE WHEN u.f IS NULL OR u.v IS NULL THEN NULL
+            WHEN (SELECT wb.flush_uses_types()) THEN pg_catalog.convert_from(u.v, 'UTF8') END
+  FROM UNNEST($1::bytea[], $2::bytea[], $3::int8[], $4::timestamptz[], $5::bytea[]) AS u (k, v, n, e, f)
+ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
+    expires_at = excluded.expires_at, fields = excluded.fields, type = excluded.type;
 
 -- SCHEMA_DELETE
 -- $1 bytea[]: keys
@@ -64,7 +77,7 @@ DELETE FROM wb.entry WHERE key = ANY ($1);
 SET CONSTRAINTS ALL IMMEDIATE;
 
 -- SCHEMA_ISOLATE
--- $1 to $5: as in SCHEMA_UPSERT_HASHES ($5 may be empty), $6 bytea[]: keys to delete,
+-- $1 to $5: as in SCHEMA_UPSERT_TYPED ($5 may be empty), $6 bytea[]: keys to delete,
 -- $7 text: flush_error_row_pattern()
 -- -> tries int4, key bytea, sqlstate text, message text: the refused rows; one row with key NULL if none is
 SELECT i.tries, b.key, b.state, b.message
@@ -103,10 +116,12 @@ ON CONFLICT (key) DO UPDATE SET group_id = excluded.group_id, deleted = excluded
 
 -- SCHEMA_UPDATE_QUARANTINE_SUMS
 -- Follows SCHEMA_UPSERT_QUARANTINE, from version 7 on.
--- $1 bytea[]: keys, $2 bytea[]: sums, as JSON text in UTF-8
-UPDATE wb.quarantine AS q SET sums = u.sums
-  FROM (SELECT k, CASE WHEN pg_catalog.getdatabaseencoding() = ANY ('{UTF8, SQL_ASCII}')
+-- $1 bytea[]: keys, $2 bytea[]: sums, as JSON text in UTF-8, $3 text[]: types
+UPDATE wb.quarantine AS q SET sums = u.sums, type = u.t
+  FROM (SELECT k, t,
+                  CASE WHEN pg_catalog.getdatabaseencoding() = ANY ('{UTF8, SQL_ASCII}')
                             OR pg_catalog.length(s, 'UTF8') = pg_catalog.octet_length(s)
                        THEN pg_catalog.convert_from(s, 'UTF8')::pg_catalog.jsonb END AS sums
-          FROM UNNEST($1::bytea[], $2::bytea[]) AS sent (k, s)) AS u
- WHERE q.key = u.k AND coalesce(q.sums, 'null') <> coalesce(u.sums, 'null');
+          FROM UNNEST($1::bytea[], $2::bytea[], $3::text[]) AS sent (k, s, t)) AS u
+ WHERE q.key = u.k
+   AND (coalesce(q.sums, 'null') <> coalesce(u.sums, 'null') OR coalesce(q.type, '') <> coalesce(u.t, ''));

@@ -52,47 +52,60 @@ SELECT pg_catalog.set_config('row_security', wb.map_policies_show_all($1::regcla
 -- SCHEMA_LOAD
 -- One statement is one snapshot, so the fence row belongs to the same moment as the entries. The length of a
 -- long value is known without fetching it; that of fields is not, but their stored size is usually no larger.
+-- Before version 7, entry has no column type, and the name means the outer one, as in SCHEMA_LOAD_FENCE.
 -- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea[]: keys, $5 int4: value_bytes_max,
 -- $6 int4: fields_bytes_max
 -- -> the columns of SCHEMA_LOAD_FENCE
 --    key bytea             NULL, in the only row, if none of the keys is there
 --    value_bytes int4
 --    value bytea           NULL if longer than $5
---    version int8, expires_at timestamptz, is_hash bool
---    fields text[][]       names, each with its value; NULL if there are none or fields is no object; empty
---                          if they, and 4 bytes for each text, are longer than $6
+--    version int8, expires_at timestamptz
+--    type int4             an enum value_type; NULL if it is unknown
+--    fields text[][]       names, each with its value, which is empty for the elements of an array; NULL if
+--                          there are none, or the JSON is not of this type; empty if they, and 4 bytes for
+--                          each text, are longer than $6
 SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
        (SELECT (SELECT maps FROM wb.meta LIMIT 1) FROM (SELECT 0::pg_catalog.int8 AS maps) AS unmigrated),
        e.key, pg_catalog.octet_length(e.value),
        CASE WHEN pg_catalog.octet_length(e.value) <= $5 THEN e.value END,
-       e.version, e.expires_at, e.fields IS NOT NULL,
+       e.version, e.expires_at,
+       CASE WHEN e.fields IS NULL THEN 0 WHEN e.type IS NULL THEN 1
+            ELSE pg_catalog.array_position('{hash, set, zset, list}'::pg_catalog.text[], e.type) END,
        CASE WHEN e.fields IS NULL THEN NULL
             WHEN pg_catalog.pg_column_size(e.fields) > $6 THEN '{}'
-            WHEN pg_catalog.jsonb_typeof(e.fields) = 'object' THEN
+            WHEN pg_catalog.jsonb_typeof(e.fields) = 'array' AND e.type = ANY ('{set, list}') THEN
+                (SELECT CASE WHEN pg_catalog.sum(pg_catalog.octet_length(item) + 8) > $6 THEN '{}'
+                             ELSE pg_catalog.array_agg(ARRAY[item, '']) END
+                   FROM pg_catalog.jsonb_array_elements_text(e.fields) AS item WHERE item IS NOT NULL)
+            WHEN pg_catalog.jsonb_typeof(e.fields) = 'object' AND coalesce(e.type, '') <> 'list' THEN
                 (SELECT CASE WHEN pg_catalog.count(*) = 0 THEN NULL
                              WHEN pg_catalog.sum(pg_catalog.octet_length(t.key)
                                   + pg_catalog.octet_length(t.value) + 8) > $6 THEN '{}'
                              ELSE pg_catalog.array_agg(ARRAY[t.key, t.value]) END
                    FROM pg_catalog.jsonb_each_text(e.fields) AS t WHERE t.value IS NOT NULL) END
-  FROM (SELECT) AS one
+  FROM (SELECT NULL::pg_catalog.text AS type) AS untyped
   LEFT JOIN wb.flush_state AS f ON f.group_id = $1 AND f.cluster_id = $2 AND f.group_count = $3
-  LEFT JOIN wb.entry AS e ON e.key = ANY ($4);
+  LEFT JOIN LATERAL (SELECT key, value, version, expires_at, fields, type FROM wb.entry) AS e
+       ON e.key = ANY ($4);
 
 -- SCHEMA_LIST
 -- One page of keys, with the fence row of the same moment. Expired rows are included: memory may have a later
 -- expiry, and skipping them here would make the cost of a page unbounded.
 -- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea: first, $5 bytea: last,
 -- $6 int4: key_bytes_max, $7 int8: rows_max
--- -> the first four columns of SCHEMA_LOAD, expires_at timestamptz, is_hash bool
+-- -> the first four columns of SCHEMA_LOAD, expires_at timestamptz, type int4
 SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
        (SELECT (SELECT maps FROM wb.meta LIMIT 1) FROM (SELECT 0::pg_catalog.int8 AS maps) AS unmigrated),
-       e.key, e.expires_at, e.is_hash
-  FROM (SELECT) AS one
+       e.key, e.expires_at,
+       CASE WHEN e.is_string THEN 0
+            ELSE coalesce(pg_catalog.array_position('{hash, set, zset, list}'::pg_catalog.text[], e.type), 1)
+            END
+  FROM (SELECT NULL::pg_catalog.text AS type) AS untyped
   LEFT JOIN wb.flush_state AS f ON f.group_id = $1 AND f.cluster_id = $2 AND f.group_count = $3
-  LEFT JOIN (SELECT key, expires_at, fields IS NOT NULL AS is_hash
-               FROM wb.entry
-              WHERE key >= $4 AND key <= $5 AND pg_catalog.octet_length(key) <= $6
-              ORDER BY key LIMIT $7) AS e ON true;
+  LEFT JOIN LATERAL (SELECT key, expires_at, fields IS NULL AS is_string, type
+                       FROM wb.entry
+                      WHERE key >= $4 AND key <= $5 AND pg_catalog.octet_length(key) <= $6
+                      ORDER BY key LIMIT $7) AS e ON true;
 
 -- SCHEMA_LIST_KEYS
 -- One page of keys in one row, which the index alone can give, with the fence rows of all groups. For the
@@ -126,10 +139,14 @@ SELECT pg_catalog.set_config('statement_timeout', $1, true);
 -- $5 int4: fields_bytes_max
 -- -> in_recovery bool, key bytea
 SELECT pg_catalog.pg_is_in_recovery(), e.key
-  FROM wb.entry AS e
+  FROM (SELECT NULL::pg_catalog.text AS type) AS untyped,
+       LATERAL (SELECT key, value, version, expires_at, fields, type FROM wb.entry) AS e
  WHERE e.expires_at < $1 AND pg_catalog.octet_length(e.key) <= $3 AND e.version > 0
    AND CASE WHEN e.fields IS NULL THEN pg_catalog.octet_length(e.value) <= $4
-            WHEN e.value IS NOT NULL OR pg_catalog.jsonb_typeof(e.fields) <> 'object' THEN false
+            WHEN e.value IS NOT NULL OR e.type <> ALL ('{hash, set, zset, list}') THEN false
+            WHEN pg_catalog.jsonb_typeof(e.fields) = 'array' AND e.type = ANY ('{set, list}')
+            THEN pg_catalog.pg_column_size(e.fields) <= $5 AND e.fields <> '[]'
+            WHEN pg_catalog.jsonb_typeof(e.fields) <> 'object' OR e.type = 'list' THEN false
             WHEN pg_catalog.pg_column_size(e.fields) > 8192 THEN pg_catalog.pg_column_size(e.fields) <= $5
             ELSE (SELECT pg_catalog.sum(pg_catalog.octet_length(t.key)
                          + pg_catalog.octet_length(t.value) + 8) <= $5

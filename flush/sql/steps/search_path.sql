@@ -1,5 +1,6 @@
 -- The function of schema/flush_isolate.sql, which explains it, with a search_path of its own. Only its writes
--- run with the session's path, which users' triggers need; all their names are qualified.
+-- run with the session's path, which users' triggers need; all their names are qualified. It takes
+-- types as SCHEMA_UPSERT_TYPED does.
 CREATE OR REPLACE FUNCTION wb.flush_isolate(p_keys bytea[], p_values bytea[], p_versions bigint[],
     p_expires timestamptz[], p_fields bytea[], p_deleted bytea[], p_refusals text, p_bad boolean,
     p_handful int, OUT tries int, OUT bad_keys bytea[], OUT bad_states text[], OUT bad_messages text[])
@@ -28,11 +29,14 @@ BEGIN
         BEGIN
             SET LOCAL search_path TO DEFAULT;
             IF upserts THEN
-                INSERT INTO wb.entry AS e (key, value, version, expires_at, fields)
-                SELECT u.k, u.v, u.n, u.e, pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb
+                INSERT INTO wb.entry AS e (key, value, version, expires_at, fields, type)
+                SELECT u.k, CASE WHEN u.f IS NULL THEN u.v END, u.n, u.e,
+                       pg_catalog.convert_from(u.f, 'UTF8')::pg_catalog.jsonb,
+                       CASE WHEN u.f IS NULL OR u.v IS NULL THEN NULL
+                            WHEN (SELECT wb.flush_uses_types()) THEN pg_catalog.convert_from(u.v, 'UTF8') END
                   FROM unnest(p_keys, p_values, p_versions, p_expires, p_fields) AS u (k, v, n, e, f)
                 ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
-                    expires_at = excluded.expires_at, fields = excluded.fields;
+                    expires_at = excluded.expires_at, fields = excluded.fields, type = excluded.type;
             END IF;
             IF deletes THEN
                 DELETE FROM wb.entry AS e WHERE e.key OPERATOR(pg_catalog.=) ANY (p_deleted);
@@ -53,11 +57,13 @@ BEGIN
             BEGIN
                 SET LOCAL search_path TO DEFAULT;
                 IF upserts THEN
-                    INSERT INTO wb.entry AS e (key, value, version, expires_at, fields)
-                    VALUES (row_key, p_values[i], p_versions[i], p_expires[i],
-                        pg_catalog.convert_from(p_fields[i], 'UTF8')::pg_catalog.jsonb)
+                    INSERT INTO wb.entry AS e (key, value, version, expires_at, fields, type)
+                    VALUES (row_key, CASE WHEN p_fields[i] IS NULL THEN p_values[i] END, p_versions[i],
+                        p_expires[i], pg_catalog.convert_from(p_fields[i], 'UTF8')::pg_catalog.jsonb,
+                        CASE WHEN p_fields[i] IS NULL OR p_values[i] IS NULL THEN NULL
+                             WHEN wb.flush_uses_types() THEN pg_catalog.convert_from(p_values[i], 'UTF8') END)
                     ON CONFLICT (key) DO UPDATE SET value = excluded.value, version = excluded.version,
-                        expires_at = excluded.expires_at, fields = excluded.fields;
+                        expires_at = excluded.expires_at, fields = excluded.fields, type = excluded.type;
                 ELSE
                     DELETE FROM wb.entry AS e WHERE e.key OPERATOR(pg_catalog.=) row_key;
                 END IF;

@@ -1,4 +1,4 @@
--- Version 7: mapped tables beside an application that uses them, too; counters and events.
+-- Version 7: mapped tables beside an application that uses them, too; counters and events; more types.
 --
 -- Where a function of version 6 only needs an addition, it gets the suffix _6, and its successor calls it.
 ALTER TABLE wb.mapping ADD COLUMN adds text[] NOT NULL DEFAULT '{}',
@@ -22,6 +22,7 @@ COMMENT ON COLUMN wb.mapping.appends IS 'The nodes only insert into the table, a
 \ir maps_7/status.sql
 
 -- Late, because it locks readers out.
+\ir types.sql
 ALTER TABLE wb.quarantine ADD COLUMN sums jsonb;
 COMMENT ON COLUMN wb.quarantine.sums IS
     'What waits to be added to each counter of the row, as an object of texts. NULL if nothing does, or '

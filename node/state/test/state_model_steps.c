@@ -33,7 +33,7 @@ static bool choose_key(struct run *r, uint32_t *key)
 static void write_key(struct run *r, uint32_t ordinal, uint32_t key)
 {
     struct model_value v = {
-        .index = r->m.applied_index, .type = (uint8_t)random_below(r, 3), .present = random_below(r, 4) != 0};
+        .index = r->m.applied_index, .type = (uint8_t)random_below(r, 2), .present = random_below(r, 4) != 0};
     v.version = r->m.version_base + (r->m.applied_index << 16 | ordinal);
     if (v.present) {
         v.len = (uint32_t)random_below(r, VALUE_MAX + 1);

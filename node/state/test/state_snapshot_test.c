@@ -265,11 +265,11 @@ TEST(only_replicated_data_changes_the_hash)
     seen[n++] = hash;
     at(&s, 11);
     seen[n++] = state_hash(&s);
-    state_apply_write(&s, 0, bytes_from_text("d"), 2, text_value("x"), 77);
+    state_apply_write(&s, 0, bytes_from_text("d"), VALUE_HASH, text_value("x"), 77);
     seen[n++] = state_hash(&s);
-    state_apply_write(&s, 0, bytes_from_text("d"), 2, text_value("x"), 78);
+    state_apply_write(&s, 0, bytes_from_text("d"), VALUE_HASH, text_value("x"), 78);
     seen[n++] = state_hash(&s);
-    state_apply_write(&s, 0, bytes_from_text("d"), 3, text_value("x"), 78);
+    state_apply_write(&s, 0, bytes_from_text("d"), VALUE_STRING, text_value("x"), 78);
     seen[n++] = state_hash(&s);
     state_apply_flush_abort(&s, 6);
     seen[n++] = state_hash(&s);
@@ -316,6 +316,52 @@ TEST(the_largest_key_and_value_can_be_restored)
     buf_deinit(&raw);
     state_deinit(&s);
     state_deinit(&other);
+}
+
+#define ONE        "\1\0\0\0"
+#define TWO        "\2\0\0\0"
+#define SCORE(top) "\10\0\0\0\0\0\0" top
+#define ROW(type, encoded, valid)                                                                            \
+    {                                                                                                        \
+        type, {(const uint8_t *)(encoded), sizeof(encoded) - 1}, valid                                       \
+    }
+
+TEST(a_value_is_restored_only_if_it_has_the_encoding_of_its_type)
+{
+    const struct {
+        uint8_t type;
+        struct bytes value;
+        bool valid;
+    } rows[] = {
+        ROW(VALUE_LIST, TWO "\1x\0\1x\0", true),
+        ROW(VALUE_LIST, TWO "\1x\0", false),
+        ROW(VALUE_LIST, ONE "\1x\1y", false),
+        ROW(VALUE_LIST, "\0\0\0\0", false),
+        ROW(VALUE_SET, TWO "\1y\0\1x\0", true),
+        ROW(VALUE_SET, TWO "\1x\0\1x\0", false),
+        ROW(VALUE_SET, ONE "\1x\1y", false),
+        ROW(VALUE_ZSET, TWO "\0" SCORE("\xf0\xff") "\1x" SCORE("\xf0\x7f"), true), /* the infinities */
+        ROW(VALUE_ZSET, TWO "\1x" SCORE("\0\0") "\1y" SCORE("\0\x80"), true),      /* 0 and -0 are equal */
+        ROW(VALUE_ZSET, TWO "\1y" SCORE("\0\0") "\1x" SCORE("\0\0"), false),
+        ROW(VALUE_ZSET, TWO "\1x" SCORE("\0\x40") "\1y" SCORE("\0\0"), false),
+        ROW(VALUE_ZSET, TWO "\1x" SCORE("\0\0") "\1x" SCORE("\0\x40"), false),
+        ROW(VALUE_ZSET, ONE "\1x" SCORE("\xf8\x7f"), false), /* NaN */
+        ROW(VALUE_ZSET, ONE "\1x\1y", false),
+        ROW(VALUE_LIST + 1, ONE "\1x\0", false),
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct state s, other;
+        state_init(&s, 1);
+        state_init(&other, 2);
+        at(&s, 1);
+        state_apply_write(&s, 0, bytes_from_text("k"), rows[i].type, value_create(rows[i].value), 0);
+        struct buf raw = snapshot_of(&s);
+        assert_int_equal(state_restore(&other, buf_bytes(&raw)) == STATUS_OK, rows[i].valid);
+        assert_int_equal(state_hash(&other) == state_hash(&s), rows[i].valid);
+        buf_deinit(&raw);
+        state_deinit(&s);
+        state_deinit(&other);
+    }
 }
 
 TEST(a_draft_has_the_values_of_its_beginning)

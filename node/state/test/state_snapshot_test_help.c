@@ -35,7 +35,7 @@ void build_snapshot_state(struct state *s)
     begin(s, 6);
     put(s, 7, "a", "newer");
     at(s, 8);
-    state_apply_write(s, 0, bytes_from_text("d"), 2, text_value(""), 77);
+    state_apply_write(s, 0, bytes_from_text("d"), VALUE_HASH, text_value(""), 77);
     at(s, 9);
     state_apply_write(s, 3, bytes_from_text("e"), 1, NULL, 0);
     at(s, 10);

@@ -13,7 +13,7 @@ BEGIN
         SELECT pg_catalog.format('ALTER FUNCTION %s OWNER TO %s', oid::pg_catalog.regprocedure, home.nodes)
           FROM pg_catalog.pg_proc
          WHERE pronamespace = home.schema AND pg_catalog.age(xmin) <= 0
-           AND proname ~ '^(map|map_.*|unmap|forget|check_maps|check_unchanged)$'
+           AND proname ~ '^(map|map_.*|unmap|forget|check_maps|check_unchanged|flush_uses_types)$'
         UNION ALL
         SELECT pg_catalog.format('GRANT SELECT ON %s.mapping, %1$s.maps TO %s', home.schema,
                    CASE WHEN a.grantee = 0 THEN 'PUBLIC' ELSE a.grantee::pg_catalog.regrole::text END)

@@ -60,6 +60,8 @@ LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     target text := wb.map_table_name(m);
 BEGIN
+    PERFORM wb.map_refuse('it is a %s', e.type) FROM wb.entry AS e
+      WHERE e.key = p_key AND e.fields IS NOT NULL AND e.type <> 'hash';
     IF 'citext' = ANY (m.key_types) THEN
         PERFORM wb.map_refuse('a citext in a key must be in lower case: rename or delete the key')
            FROM unnest(m.key_types, wb.map_split_key(m, p_key)) AS k (type, bytes),
