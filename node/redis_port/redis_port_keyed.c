@@ -98,8 +98,13 @@ uint32_t redis_merge_keys(struct redis_key_use *uses, uint32_t n)
 enum status redis_run_keyed(struct redis_pending *p, const struct redis_command *command,
     const struct bytes *args, uint32_t n, struct transaction *t, struct resp_writer *w)
 {
-    struct redis_call call = {
-        .command = command, .args = args, .n = n, .t = t, .out = w, .random = p->random};
+    struct redis_call call = {.command = command,
+        .args = args,
+        .n = n,
+        .t = t,
+        .out = w,
+        .random = p->random,
+        .plain = p->d.conn->client->plain};
     return redis_command_run(&call) ? STATUS_OK : STATUS_TOO_BIG;
 }
 

@@ -121,6 +121,17 @@ void resp_number_text(struct resp_writer *w, int64_t number)
     resp_bulk(w, bytes_of(begin, (size_t)(end - begin)));
 }
 
+void resp_double(struct resp_writer *w, struct bytes text)
+{
+    if (w->protocol < 3) {
+        resp_bulk(w, text);
+        return;
+    }
+    buf_append_u8(w->out, ',');
+    buf_append(w->out, text.data, text.len);
+    buf_append(w->out, "\r\n", 2);
+}
+
 void resp_null(struct resp_writer *w)
 {
     resp_put_raw(w, w->protocol >= 3 ? "_\r\n" : "$-1\r\n");

@@ -24,6 +24,8 @@ void resp_bulk(struct resp_writer *w, struct bytes bytes);
 void resp_text(struct resp_writer *w, const char *text); /* a bulk string */
 /* A bulk string with a decimal number. */
 void resp_number_text(struct resp_writer *w, int64_t number);
+/* A double, already printed. Version 2: a bulk string. */
+void resp_double(struct resp_writer *w, struct bytes text);
 void resp_null(struct resp_writer *w);       /* version 2: a null bulk string */
 void resp_null_array(struct resp_writer *w); /* version 2: a null array; version 3: the same null */
 /* Begin an array, a map or a set. The next @n replies are its elements; a map takes the next 2 * @n. */

@@ -4,7 +4,8 @@
 
 #include "proto/base/alloc.h"
 
-enum { MEMBER_WORK_BYTES = 64 }; /* the work of handling one member: see transaction_work */
+/* The work for one member: see transaction_work. */
+enum { MEMBER_WORK_BYTES = 64, CHANGE_WORK_BYTES = 256 };
 
 bool collection_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice)
 {
@@ -14,6 +15,17 @@ bool collection_afford(struct redis_call *c, uint64_t members, uint64_t bytes, c
         return false;
     }
     transaction_add_work(c->t, members * MEMBER_WORK_BYTES + bytes);
+    return true;
+}
+
+bool collection_afford_changes(struct redis_call *c, uint64_t members, const char *advice)
+{
+    if (members > COLLECTION_CHANGES_MAX) {
+        resp_error_of(c->out, "TOOBIG one command can look up, combine or change at most %d members: %s",
+            (int)COLLECTION_CHANGES_MAX, advice);
+        return false;
+    }
+    transaction_add_work(c->t, members * CHANGE_WORK_BYTES);
     return true;
 }
 
@@ -82,6 +94,13 @@ bool collection_store(struct redis_call *c, struct bytes key, uint8_t type, stru
 {
     if (!collection_check_size(c, key, type, value)) {
         return false;
+    }
+    if (value == NULL) {
+        struct transaction_value found;
+        transaction_get(c->t, key, &found);
+        if (found.value == NULL) {
+            return true;
+        }
     }
     transaction_update(c->t, key, type, value, 0, NULL);
     return true;

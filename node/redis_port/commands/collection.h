@@ -8,11 +8,16 @@
 /* The most members that one command may read from its keys, or return, and the most bytes that their names
  * may have. Beyond them, the command would hold up other clients for too long. */
 enum { COLLECTION_MEMBERS_MAX = 200000, COLLECTION_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
+/* The most members that one command may look up, sort or change: each takes several times longer than to be
+ * returned. */
+enum { COLLECTION_CHANGES_MAX = 25000 };
 
 /* Call this before reading or returning @members members in all. @bytes is the size of their names, or 0
  * while that is not known; then call it again when it is, with @members 0. Counts the work. Returns false
  * after replying with an error if a limit is exceeded. The error ends with @advice, such as "use SSCAN". */
 bool collection_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice);
+/* The same, with COLLECTION_CHANGES_MAX, before looking up, sorting or changing @members members. */
+bool collection_afford_changes(struct redis_call *c, uint64_t members, const char *advice);
 
 /* A key as a command has read it. */
 struct collection {
@@ -35,5 +40,17 @@ bool collection_change(struct redis_call *c, const struct collection *before,
 /* Replace @key, whatever it has, by @value without an expiry, as the STORE commands do. @value and the result
  * are as in collection_write. */
 bool collection_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value);
+
+/* ---- collection_reply.c ---- */
+
+/* Print @score as Redis does, into @room. */
+struct bytes collection_score_text(double score, char room[SCORE_TEXT_BYTES]);
+/* Reply with a double, or with nil for SET_ABSENT. */
+void collection_reply_score(struct resp_writer *out, double score);
+/* Reply with an array of the names. In RESP3, a name and its score are an array of their own. */
+void collection_reply_members(
+    struct redis_call *c, const struct set_member *members, uint32_t n, bool with_scores);
+/* Reply with the name that the client has for @key, which is one of the arguments. */
+void collection_reply_key(struct redis_call *c, struct bytes key);
 
 #endif

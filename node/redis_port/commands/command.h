@@ -32,6 +32,7 @@ struct redis_call {
     struct transaction *t;
     struct resp_writer *out;
     uint64_t random; /* a seed that differs for each request */
+    bool plain;      /* from the plain port: the keys in `args` have their database's prefix */
 };
 
 /* One call of a local command, which may change its client's settings. */
@@ -201,6 +202,15 @@ redis_keyed_function redis_del, redis_exists, redis_type, redis_expire, redis_pe
 redis_keyed_function redis_hset, redis_hmset, redis_hsetnx, redis_hget, redis_hmget, redis_hgetall,
     redis_hdel, redis_hexists, redis_hlen, redis_hkeys, redis_hvals, redis_hstrlen, redis_hincrby,
     redis_hincrbyfloat, redis_hscan, redis_hrandfield;
+/* zsets.c, zsets_range.c, zsets_combine.c */
+redis_keyed_function redis_zadd, redis_zcard, redis_zcount, redis_zdiff, redis_zdiffstore, redis_zincrby,
+    redis_zinter, redis_zintercard, redis_zinterstore, redis_zlexcount, redis_zmpop, redis_zmscore,
+    redis_zpopmax, redis_zpopmin, redis_zrange, redis_zrangebylex, redis_zrangebyscore, redis_zrangestore,
+    redis_zrank, redis_zrem, redis_zremrangebylex, redis_zremrangebyrank, redis_zremrangebyscore,
+    redis_zrevrange, redis_zrevrangebylex, redis_zrevrangebyscore, redis_zrevrank, redis_zscore, redis_zunion,
+    redis_zunionstore;
+/* Has this ZADD the option INCR, with which it returns a score? */
+bool redis_zadd_increments(const struct bytes *args, uint32_t n);
 /* additions.c */
 redis_keyed_function redis_wb_add, redis_xadd;
 /* local.h has the local commands. */

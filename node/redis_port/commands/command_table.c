@@ -208,11 +208,7 @@ static const struct refused refused[] = {
     {"sadd scard sdiff sdiffstore sinter sintercard sinterstore sismember smembers smismember smove spop "
      "srandmember srem sscan sunion sunionstore",
         "values are strings or hashes, not sets"},
-    {"bzmpop bzpopmax bzpopmin zadd zcard zcount zdiff zdiffstore zincrby zinter zintercard zinterstore "
-     "zlexcount zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore "
-     "zrank zrem zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore "
-     "zrevrank zscan zscore zunion zunionstore",
-        "values are strings or hashes, not sorted sets"},
+    {"bzmpop bzpopmax bzpopmin", "commands do not block; use ZPOPMIN or ZMPOP"},
     {"xack xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim",
         "the events of XADD are rows of a table; use SQL to read or delete them"},
     {"geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch "

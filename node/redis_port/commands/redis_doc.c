@@ -20,6 +20,7 @@ static const struct {
 } groups[] = {
     {"string", "Strings"},
     {"hash", "Hashes"},
+    {"sorted-set", "Sorted sets"},
     {"stream", "Streams"},
     {"generic", "Keys"},
     {"transactions", "Transactions"},

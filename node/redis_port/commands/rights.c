@@ -15,6 +15,9 @@ bool redis_may_run(
             rights |= RIGHT_READ;
         }
     }
+    if (command->run == redis_zadd && redis_zadd_increments(args, n)) {
+        rights |= RIGHT_READ;
+    }
     return user_may(user, rights);
 }
 

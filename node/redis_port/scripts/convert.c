@@ -71,6 +71,9 @@ static const char *push_reply_at(lua_State *L, const char *at)
         wrap_in_table(L, type == '+' ? "ok" : "err");
     } else if (type == ':') {
         lua_pushnumber(L, (double)number);
+    } else if (type == ',') {
+        lua_pushnumber(L, strtod(at, NULL));
+        wrap_in_table(L, "double");
     } else if (type == '_') {
         lua_pushnil(L);
     } else if (number < 0) {

@@ -150,7 +150,8 @@ void script_dispatch(struct script_engine *e, struct bytes *args, uint32_t n)
                                     .n = n,
                                     .t = call->t,
                                     .out = &w,
-                                    .random = redis_random_next(&e->command_random)});
+                                    .random = redis_random_next(&e->command_random),
+                                    .plain = call->plain});
     } else {
         run_local_for_script(
             e, &(struct redis_local_call){.command = command, .args = args, .n = n, .out = &w});
