@@ -121,7 +121,8 @@ void redis_hdel(struct redis_call *c)
     struct value *value = value_hash_remove(hash.value, c->args + 2, c->n - 2, &removed);
     /* For a mapped row, the delete is written even if no field was removed here: the row in the database may
      * have fields that the cached copy lacks. */
-    if (removed == 0 && (hash.fields.len == 0 || transaction_map(c->t, c->args[1]) == NULL)) {
+    const struct map *map = transaction_map(c->t, c->args[1]);
+    if (removed == 0 && (hash.fields.len == 0 || map == NULL || map->collections != NULL)) {
         value_unref(value);
     } else if (!hash_write(c, &hash, value, 1, bytes_of(NULL, 0))) {
         return; /* a delete fails only if the hash was already too large */

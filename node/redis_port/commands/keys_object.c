@@ -1,14 +1,16 @@
 /* OBJECT and MEMORY USAGE. Values are not stored as in Redis, but clients and people judge the size of a key
  * by its encoding. So the reply names the encoding that Redis would choose if the value were written in one
  * piece. */
-#include "node/redis_port/commands/command.h"
+#include "node/redis_port/commands/collection.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/fields.h"
 
 enum {
     EMBEDDED_BYTES_MAX = 44,
     LISTPACK_FIELDS_MAX = 512,
+    LISTPACK_SCORES_MAX = 128,
     LISTPACK_BYTES_MAX = 64,
+    INTSET_MEMBERS_MAX = 512,
     SHARED_INTEGERS = 10000,     /* Redis shares one object for each integer below this */
     SHARED_REFCOUNT = INT32_MAX, /* what Redis reports as the references to a shared object */
 };
@@ -48,12 +50,58 @@ static const char *hash_encoding(struct bytes fields)
     return "listpack";
 }
 
+static const char *set_encoding(struct value *set)
+{
+    struct set_member members[INTSET_MEMBERS_MAX];
+    if (set_count(set) > INTSET_MEMBERS_MAX) {
+        return "hashtable";
+    }
+    set_range(set, 0, set_count(set), members);
+    for (uint32_t i = 0; i < set_count(set); i++) {
+        int64_t number;
+        if (!redis_parse_integer(members[i].name, &number)) {
+            return "hashtable";
+        }
+    }
+    return "intset";
+}
+
+static const char *zset_encoding(struct value *set)
+{
+    struct set_member members[LISTPACK_SCORES_MAX];
+    if (set_count(set) > LISTPACK_SCORES_MAX) {
+        return "skiplist";
+    }
+    set_range(set, 0, set_count(set), members);
+    for (uint32_t i = 0; i < set_count(set); i++) {
+        if (members[i].name.len > LISTPACK_BYTES_MAX) {
+            return "skiplist";
+        }
+    }
+    return "listpack";
+}
+
+static const char *object_encoding(uint8_t type, struct value *value)
+{
+    switch (type) {
+    case VALUE_HASH:
+        return hash_encoding(value_bytes(value));
+    case VALUE_SET:
+        return set_encoding(value);
+    case VALUE_ZSET:
+        return zset_encoding(value);
+    case VALUE_LIST:
+        return "quicklist";
+    default:
+        return string_encoding(value_bytes(value));
+    }
+}
+
 void redis_object_encoding(struct redis_call *c)
 {
     struct transaction_value now;
     if (get_object(c, &now)) {
-        struct bytes content = value_bytes(now.value);
-        resp_text(c->out, now.type == VALUE_HASH ? hash_encoding(content) : string_encoding(content));
+        resp_text(c->out, object_encoding(now.type, now.value));
     }
 }
 
@@ -87,7 +135,7 @@ void redis_object_freq(struct redis_call *c)
     }
 }
 
-/* Check SAMPLES, which has no effect here, because a value is one block of bytes. Returns false after
+/* Check SAMPLES, which has no effect here, because the size of a value is known. Returns false after
  * replying with an error. */
 static bool check_samples(struct redis_call *c)
 {
@@ -114,6 +162,8 @@ void redis_memory_usage(struct redis_call *c)
 {
     struct transaction_value now;
     if (check_samples(c) && get_object(c, &now)) {
-        resp_integer(c->out, (int64_t)transaction_entry_bytes(c->args[2], now.value));
+        uint64_t bytes = value_is_tree(now.value) ? c->args[2].len + value_memory(now.value)
+                                                  : transaction_entry_bytes(c->args[2], now.value);
+        resp_integer(c->out, (int64_t)bytes);
     }
 }

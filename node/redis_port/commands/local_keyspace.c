@@ -99,11 +99,10 @@ static bool walk_all(struct redis_local_call *c, struct walk *walk, bool all_gro
 
 static uint32_t type_bit_of_word(struct bytes word)
 {
-    if (redis_word_is(word, "string")) {
-        return 1U << VALUE_STRING;
-    }
-    if (redis_word_is(word, "hash")) {
-        return 1U << VALUE_HASH;
+    for (unsigned type = VALUE_STRING; type <= VALUE_LIST; type++) {
+        if (redis_word_is(word, value_type_name((uint8_t)type))) {
+            return 1U << type;
+        }
     }
     return 0;
 }

@@ -107,6 +107,7 @@ static const struct parameter parameters[] = {
     {"replica-serve-stale-data", "yes", NULL, NULL},
     {"requirepass", "", NULL, NULL},
     {"save", "", NULL, NULL},
+    {"set-max-intset-entries", "512", NULL, NULL},
     {"slave-read-only", "yes", NULL, NULL},
     {"slave-serve-stale-data", "yes", NULL, NULL},
     {"slowlog-log-slower-than", NULL, slow_us, NULL},
@@ -114,6 +115,8 @@ static const struct parameter parameters[] = {
     {"timeout", NULL, timeout_s, NULL},
     {"tls-port", "0", NULL, NULL},
     {"unixsocket", "", NULL, NULL},
+    {"zset-max-listpack-entries", "128", NULL, NULL},
+    {"zset-max-listpack-value", "64", NULL, NULL},
 };
 
 enum { PARAMETERS_N = sizeof(parameters) / sizeof(parameters[0]) };
