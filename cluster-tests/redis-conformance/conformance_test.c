@@ -20,6 +20,7 @@ static const char *const script_names[] = {
     "strings.resp",
     "numbers.resp",
     "hashes.resp",
+    "sets.resp",
     "streams.resp",
     "keys.resp",
     "expiry.resp",

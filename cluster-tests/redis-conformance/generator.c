@@ -19,6 +19,7 @@ enum { COMMANDS_MIN = 8, COMMANDS_MAX = 26, TAIL = 5 };
 /* NULL stands for sequences with only the forms below. */
 static const struct family *const families[] = {
     NULL,
+    &family_sets,
     NULL,
 };
 

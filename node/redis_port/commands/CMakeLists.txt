@@ -6,6 +6,7 @@ wb_core(redis_core
   keys.c keys_expire.c keys_object.c
   local_client.c local_cluster.c local_command.c local_connection.c local_docs.c local_info.c local_keyspace.c
   local_absent.c local_acl.c local_latency.c local_server.c local_util.c local_script.c script_store.c
+  members.c sets.c sets_combine.c sets_random.c sets_scan.c
   strings.c strings_number.c strings_range.c strings_set.c
   zsets.c zsets_combine.c zsets_range.c)
 target_link_libraries(redis_core PUBLIC access_core group_core rpc_core PkgConfig::SSL)
@@ -19,6 +20,7 @@ wb_test(redis_strings_test SOURCES test/strings_test.c LIBS redis_transaction_fa
 wb_test(redis_keys_test SOURCES test/keys_test.c LIBS redis_transaction_fake)
 wb_test(redis_hashes_test SOURCES test/hashes_test.c LIBS redis_transaction_fake)
 wb_test(redis_hashes_scan_test SOURCES test/hashes_scan_test.c LIBS redis_transaction_fake)
+wb_test(redis_sets_test SOURCES test/sets_test.c LIBS redis_transaction_fake)
 wb_test(redis_zsets_test SOURCES test/zsets_test.c LIBS redis_transaction_fake)
 wb_test(redis_select_test SOURCES test/database_test.c LIBS redis_core)
 wb_test(redis_glob_test SOURCES test/glob_test.c LIBS redis_core)

@@ -202,6 +202,11 @@ redis_keyed_function redis_del, redis_exists, redis_type, redis_expire, redis_pe
 redis_keyed_function redis_hset, redis_hmset, redis_hsetnx, redis_hget, redis_hmget, redis_hgetall,
     redis_hdel, redis_hexists, redis_hlen, redis_hkeys, redis_hvals, redis_hstrlen, redis_hincrby,
     redis_hincrbyfloat, redis_hscan, redis_hrandfield;
+/* sets.c, sets_combine.c, sets_random.c, sets_scan.c */
+redis_keyed_function redis_sadd, redis_srem, redis_smove, redis_scard, redis_sismember, redis_smismember,
+    redis_smembers, redis_sinter, redis_sunion, redis_sdiff, redis_sinterstore, redis_sunionstore,
+    redis_sdiffstore, redis_sintercard, redis_srandmember, redis_zrandmember, redis_spop, redis_sscan,
+    redis_zscan;
 /* zsets.c, zsets_range.c, zsets_combine.c */
 redis_keyed_function redis_zadd, redis_zcard, redis_zcount, redis_zdiff, redis_zdiffstore, redis_zincrby,
     redis_zinter, redis_zintercard, redis_zinterstore, redis_zlexcount, redis_zmpop, redis_zmscore,

@@ -20,6 +20,7 @@ static const struct {
 } groups[] = {
     {"string", "Strings"},
     {"hash", "Hashes"},
+    {"set", "Sets"},
     {"sorted-set", "Sorted sets"},
     {"stream", "Streams"},
     {"generic", "Keys"},

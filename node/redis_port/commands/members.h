@@ -1,0 +1,38 @@
+/* What the commands share that scan the members of a hash, set or sorted set, or draw them at random.
+ * Pure. */
+#ifndef WB_NODE_REDIS_MEMBERS_H
+#define WB_NODE_REDIS_MEMBERS_H
+
+#include "node/redis_port/commands/command.h"
+
+/* One step of HSCAN, SSCAN or ZSCAN. */
+struct member_scan {
+    uint64_t cursor;
+    int64_t count;
+    struct bytes pattern;
+    bool all; /* no pattern, or "*" */
+    uint64_t glob_steps;
+    struct buf found; /* the matches are collected first, because the reply begins with their number */
+    size_t n_found;
+};
+
+/* Initialise @scan with the command's cursor. Returns false after replying with an error. */
+bool member_scan_begin(struct redis_call *c, struct member_scan *scan);
+/* Parse the options behind the cursor, which Redis ignores if the key does not exist. Returns false after
+ * replying with an error. */
+bool member_scan_parse(struct redis_call *c, struct member_scan *scan);
+bool member_scan_matches(struct member_scan *scan, struct bytes name);
+/* Add an element to the reply. */
+void member_scan_add(struct member_scan *scan, struct bytes text);
+/* Reply with the cursor @next and the elements, and release them. */
+void member_scan_end(struct redis_call *c, struct member_scan *scan, uint64_t next);
+
+/* Parse the count of HRANDFIELD or its kin, and the optional last word @with, such as "withvalues". Returns
+ * false after replying with an error. */
+bool member_draw_parse(struct redis_call *c, const char *with, int64_t *count, bool *has_with);
+/* Return the random state for a command. */
+uint64_t member_draw_begin(const struct redis_call *c);
+/* Return a uniform random number below @n. */
+uint64_t member_draw_below(uint64_t *state, uint64_t n);
+
+#endif
