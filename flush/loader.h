@@ -16,7 +16,8 @@ struct load_row {
 /* Rows of one mapped collection, in the order of the table's index. */
 struct load_page {
     /* The name of each member, spelled as in a key, and the text of its score or value. The text is empty in
-     * a set. Rows whose value is NULL are left out. */
+     * a set. Rows that have no key, whose value is NULL, or that are marked as deleted are left out. So a
+     * page may be empty although another follows; also if its values did not fit beside those of others. */
     const struct field *members;
     uint32_t n;
     struct bytes after; /* where the next page begins; data is NULL if there is none */

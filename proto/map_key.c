@@ -328,8 +328,7 @@ static bool key_fits_beside_inet(const struct map *map, uint32_t i, struct bytes
            len == text.len;
 }
 
-static bool key_split_by_pattern(
-    const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
+static bool key_read_parts(const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
 {
     if (!key_has_at(key, 0, map->prefix)) {
         return false;
@@ -349,6 +348,18 @@ static bool key_split_by_pattern(
         at += len + field->suffix.len;
     }
     return at == key.len;
+}
+
+/* In the key of a braced member, no placeholder has a "}". Else the member "x:following}:y" of
+ * "user:a:followers" would also be a row of the pattern "user:<name>:following". */
+static bool key_split_by_pattern(
+    const struct map *map, struct bytes key, struct bytes parts[MAP_KEY_FIELDS_MAX])
+{
+    if (!key_read_parts(map, key, parts)) {
+        return false;
+    }
+    return !map->def->braced || map->collections == NULL ||
+           memchr(key.data, '}', key.len - parts[map->n_keys - 1].len - strlen("}:")) == NULL;
 }
 
 /* ---- Events ---- */

@@ -1,9 +1,9 @@
 # The shell: libpq on libuv.
 wb_shell(flush_shell flush/pg_fence.c flush/pg_fence_acquire.c flush/pg_fence_survey.c
   flush/pg_flusher.c flush/pg_migrator.c flush/pg_statements.c flush/pg_tables.c
-  load/pg_load_answer.c load/pg_load_request.c load/pg_load_table.c load/pg_loader.c load/pg_loader_tables.c
-  load/pg_watcher.c pg_client.c pg_connect_error.c pg_connection.c pg_dial.c pg_dsn.c pg_pooler_check.c
-  pg_result.c pg_server_check.c)
+  load/pg_load_answer.c load/pg_load_members.c load/pg_load_request.c load/pg_load_table.c load/pg_loader.c
+  load/pg_loader_tables.c load/pg_watcher.c pg_client.c pg_connect_error.c pg_connection.c pg_dial.c pg_dsn.c
+  pg_pooler_check.c pg_result.c pg_server_check.c)
 target_link_libraries(flush_shell PUBLIC flush_core proto_shell PkgConfig::UV PkgConfig::PQ PkgConfig::SSL
                       proto_name_lookup)
 
@@ -54,7 +54,7 @@ foreach(name pg_connection_test pg_pooler_check_test pg_server_check_test)
   wb_test(${name} SOURCES test/${name}.c LIBS connection_probe LABELS database)
 endforeach()
 wb_test(pg_watcher_test SOURCES load/test/pg_watcher_test.c LIBS connection_probe LABELS database)
-foreach(name pg_load_table_test pg_loader_tables_test)
+foreach(name pg_load_members_test pg_load_table_test pg_loader_tables_test)
   wb_test(${name} SOURCES load/test/${name}.c load/test/table_load_probe.c LIBS flusher_probe LABELS database)
 endforeach()
 foreach(name search_path_test map_rights_test)
@@ -69,6 +69,6 @@ wb_test(pg_migrator_test
 target_link_options(pg_migrator_test PRIVATE LINKER:--wrap=schema_step_sql)
 add_library(catalog_probe STATIC test/catalog_probe.c)
 target_link_libraries(catalog_probe PUBLIC flusher_probe)
-foreach(name map_additions_test map_call_test map_fence_test map_pattern_test)
+foreach(name map_additions_test map_call_test map_fence_test map_members_test map_pattern_test)
   wb_test(${name} SOURCES test/${name}.c LIBS catalog_probe LABELS database)
 endforeach()

@@ -6,12 +6,16 @@
 #include "flush/tables/table_sql.h"
 #include "proto/base/check.h"
 #include "proto/limits.h"
+#include "proto/map_types.h"
 
 enum {
     OID_VARCHAR = 1043,
     /* A row with a larger stored size counts as above LIMIT_VALUE_BYTES, without converting it to text. */
     STORED_BYTES_MAX = 16 * LIMIT_VALUE_BYTES,
     FIELD_LENGTHS_BYTES = 5, /* the most bytes that a hash needs for the lengths of a name and its value */
+    /* A numeric can have 147,455 digits. Cutting its text here changes neither the double that it stands
+     * for, nor that it is too large for one. */
+    SCORE_DIGITS_MAX = 700,
 };
 
 /* Matches valid UTF-8 (RFC 3629, section 4) in a SQL_ASCII database, where each character is one byte. */
@@ -176,6 +180,43 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
     buf_printf(sql, " <= $4");
 }
 
+/* Append the FROM clause as far as the keys k, whose @n columns are the arrays from parameter @param on. The
+ * caller joins to k, and closes the parenthesis. */
+static void sql_add_fence_and_keys(struct buf *sql, const char *fence, uint32_t param, uint32_t n)
+{
+    buf_printf(sql, " FROM (%s) AS f LEFT JOIN (ROWS FROM (", fence);
+    for (uint32_t i = 0; i < n; i++) {
+        buf_printf(sql, "%spg_catalog.unnest($%u::pg_catalog.text[])", i == 0 ? "" : ", ", param + i);
+    }
+    buf_printf(sql, ") WITH ORDINALITY AS k (");
+    for (uint32_t i = 0; i < n; i++) {
+        buf_printf(sql, "c%u, ", i);
+    }
+    buf_printf(sql, "n)");
+}
+
+/* The key field that is the first column of the index. */
+static uint32_t first_in_index(const struct map *map)
+{
+    uint32_t first = 0;
+    while (first + 1 < map->n_keys && map->fields[first].def->index_position != 0) {
+        first++;
+    }
+    return first;
+}
+
+/* Append a WHERE clause: the first @n key columns of row t are those of key k. */
+static void sql_add_where_key(struct buf *sql, const struct map *map, uint32_t n)
+{
+    buf_printf(sql, " WHERE true");
+    for (uint32_t i = 0; i < n; i++) {
+        char text[16];
+        snprintf(text, sizeof text, "k.c%u", i);
+        buf_printf(sql, " AND ");
+        table_sql_key_matches(sql, map->fields[i].def, text, i == first_in_index(map));
+    }
+}
+
 /* Append the clauses that find the row for key k, written so that the planner must use the key's index:
  *   - LIMIT 1 forces one look-up for each key.
  *   - ORDER BY the index's first column rules out other indexes, because sorting is turned off. Otherwise the
@@ -183,17 +224,8 @@ static void sql_add_bounded_texts(struct buf *sql, const struct map *map)
  *   - That column is compared with = ANY, since with a plain = the planner would drop the ORDER BY. */
 static void sql_add_look_up(struct buf *sql, const struct map *map)
 {
-    uint32_t first = 0;
-    while (first + 1 < map->n_keys && map->fields[first].def->index_position != 0) {
-        first++;
-    }
-    for (uint32_t i = 0; i < map->n_keys; i++) {
-        char text[16];
-        snprintf(text, sizeof text, "k.c%u", i);
-        buf_printf(sql, "%s", i == 0 ? " WHERE " : " AND ");
-        table_sql_key_matches(sql, map->fields[i].def, text, i == first);
-    }
-    buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first));
+    sql_add_where_key(sql, map, map->n_keys);
+    buf_printf(sql, " ORDER BY t.%s LIMIT 1", column_name(map, first_in_index(map)));
 }
 
 /* The test for deleted rows is outside the look-up, so that the planner is not tempted by a partial index on
@@ -205,15 +237,8 @@ char *table_read_load_sql(const struct map *map, const char *fence)
     for (uint32_t i = map->n_keys; i < map->n_fields; i++) {
         buf_printf(&sql, ", r.c%u", i);
     }
-    buf_printf(&sql, " FROM (%s) AS f LEFT JOIN (ROWS FROM (", fence);
-    for (uint32_t i = 0; i < map->n_keys; i++) {
-        buf_printf(&sql, "%spg_catalog.unnest($%u::pg_catalog.text[])", i == 0 ? "" : ", ", 5 + i);
-    }
-    buf_printf(&sql, ") WITH ORDINALITY AS k (");
-    for (uint32_t i = 0; i < map->n_keys; i++) {
-        buf_printf(&sql, "c%u, ", i);
-    }
-    buf_printf(&sql, "n) JOIN LATERAL (SELECT v.*, ");
+    sql_add_fence_and_keys(&sql, fence, 5, map->n_keys);
+    buf_printf(&sql, " JOIN LATERAL (SELECT v.*, ");
     sql_add_version_and_expiry(&sql, map);
     buf_printf(&sql, ", ");
     sql_add_exists(&sql, map, !map->def->creates);
@@ -289,5 +314,106 @@ char *table_read_expired_sql(const struct map *map)
     buf_printf(&sql, " AND ");
     sql_add_value_fits(&sql, map);
     buf_printf(&sql, " ORDER BY t.%s LIMIT $2", map->def->sql_expires);
+    return (char *)sql.data;
+}
+
+/* ---- Members of collections ---- */
+
+/* Append the clauses from FROM on, for a page of the collection k. As in sql_add_look_up, "= ANY" and the
+ * order leave the planner only the key's index: not one on the member alone, which would read all
+ * collections. */
+static void sql_add_page(struct buf *sql, const struct map *map, bool after)
+{
+    uint32_t member = map->n_keys - 1;
+    const Wbmap__Field *def = map->fields[member].def;
+    buf_printf(sql, " FROM %s AS t", map->def->sql_table);
+    sql_add_where_key(sql, map, member);
+    if (after) {
+        char text[16];
+        snprintf(text, sizeof text, "$%u", 6 + table_read_members_arrays(map));
+        buf_printf(sql, " AND ");
+        table_sql_key_column(sql, def, def->sql_column);
+        table_sql_key_operator(sql, def, ">");
+        table_sql_key_value(sql, def, text);
+    }
+    if (def->key_type == WBMAP__FIELD__KEY_TYPE__TEXT || def->key_type == WBMAP__FIELD__KEY_TYPE__CHAR ||
+        def->key_type == WBMAP__FIELD__KEY_TYPE__BYTEA || def->key_type == WBMAP__FIELD__KEY_TYPE__CITEXT) {
+        buf_printf(sql, " AND pg_catalog.octet_length(");
+        sql_add_text(sql, map, member);
+        buf_printf(sql, ") <= %d", LIMIT_KEY_BYTES);
+    }
+    buf_printf(sql, " ORDER BY ");
+    if (member > 0) {
+        uint32_t first = first_in_index(map);
+        table_sql_key_column(sql, map->fields[first].def, column_name(map, first));
+        buf_printf(sql, ", ");
+    }
+    table_sql_key_column(sql, def, def->sql_column);
+    buf_printf(sql, " LIMIT $4");
+}
+
+/* Append the text of the score or value of row t, or NULL if the row is marked as deleted. */
+static void sql_add_member_text(struct buf *sql, const struct map *map)
+{
+    buf_printf(sql, "CASE WHEN ");
+    sql_add_exists(sql, map, false);
+    buf_printf(sql, " THEN ");
+    if (map->def->collection == VALUE_SET) {
+        buf_printf(sql, "''::pg_catalog.text");
+    } else if (map->def->collection == VALUE_ZSET &&
+               map->fields[map->n_keys].def->type_oid == MAP_TYPE_NUMERIC) {
+        buf_printf(sql, "pg_catalog.left(");
+        sql_add_text(sql, map, map->n_keys);
+        buf_printf(sql, ", %d)", SCORE_DIGITS_MAX);
+    } else {
+        sql_add_text(sql, map, map->n_keys);
+    }
+    buf_printf(sql, " END");
+}
+
+/* Append the condition that the values in the page of a hash have at most $5 bytes. The length of a text is
+ * known without fetching it. Other types must be converted, so their stored size is tested first. */
+static void sql_add_page_fits(struct buf *sql, const struct map *map, bool after)
+{
+    uint32_t type = map->fields[map->n_keys].def->type_oid;
+    buf_printf(sql, "CASE");
+    if (type != PG_OID_TEXT && type != OID_VARCHAR && type != PG_OID_BYTEA && type != PG_OID_INT4 &&
+        type != PG_OID_INT8) {
+        buf_printf(sql, " WHEN (SELECT pg_catalog.sum(n) FROM (SELECT CASE WHEN ");
+        sql_add_exists(sql, map, false);
+        buf_printf(sql, " THEN pg_catalog.pg_column_size(t.%s) END AS n", column_name(map, map->n_keys));
+        sql_add_page(sql, map, after);
+        buf_printf(sql, ") AS p) > ($5 * %d) THEN false", STORED_BYTES_MAX / LIMIT_VALUE_BYTES);
+    }
+    buf_printf(sql, " WHEN (SELECT pg_catalog.sum(n) FROM (SELECT pg_catalog.octet_length(");
+    sql_add_member_text(sql, map);
+    buf_printf(sql, ") AS n");
+    sql_add_page(sql, map, after);
+    buf_printf(sql, ") AS p) > $5 THEN false ELSE true END");
+}
+
+/* An element of an array costs both sides less than a row of the result would. */
+char *table_read_members_sql(const struct map *map, const char *fence, bool after)
+{
+    struct buf sql = {0};
+    bool texts = map->def->collection != VALUE_SET || map->def->sql_deleted != NULL;
+    CHECK(map->collections != NULL);
+    buf_printf(&sql, "SELECT f.*, k.n, s.fits, r.*");
+    sql_add_fence_and_keys(&sql, fence, 6, table_read_members_arrays(map));
+    buf_printf(&sql, " CROSS JOIN LATERAL (SELECT ");
+    if (map->def->collection == VALUE_HASH) {
+        sql_add_page_fits(&sql, map, after);
+    } else {
+        buf_printf(&sql, "true");
+    }
+    buf_printf(&sql, " AS fits OFFSET 0) AS s CROSS JOIN LATERAL (SELECT pg_catalog.array_agg(p.name), %s",
+        texts ? "pg_catalog.array_agg(p.text)" : "NULL::pg_catalog.text[]");
+    buf_printf(&sql, " FROM (SELECT ");
+    sql_add_text(&sql, map, map->n_keys - 1);
+    buf_printf(&sql, " AS name, ");
+    sql_add_member_text(&sql, map);
+    buf_printf(&sql, " AS text");
+    sql_add_page(&sql, map, after);
+    buf_printf(&sql, ") AS p WHERE s.fits) AS r) ON true");
     return (char *)sql.data;
 }

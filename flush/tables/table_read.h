@@ -29,6 +29,25 @@ char *table_read_load_sql(const struct map *map, const char *fence);
  * if it is the whole key. */
 char *table_read_list_sql(const struct map *map, const char *fence, bool after);
 
+/* The columns of a load of members, after TABLE_READ_NUMBER. It has one row for each collection. */
+enum {
+    TABLE_MEMBERS_FIT = TABLE_READ_NUMBER + 1, /* bool; false: the values are too long, and were not read */
+    TABLE_MEMBERS_NAMES,                       /* text[]; NULL if there are no rows */
+    /* text[] or bytea[], with NULL for a row that is no member. NULL itself if all texts would be empty. */
+    TABLE_MEMBERS_TEXTS
+};
+
+/* Load a page of rows of each of several collections, in the order of the index. $4 int4: rows_max, $5 int4:
+ * the most bytes of the values in one page of a hash; then a text[] for each placeholder, or without one a
+ * text[] with any text for the one collection; then, if @after, a text: the member to continue after. Members
+ * that are longer than LIMIT_KEY_BYTES are skipped; all other rows count towards rows_max. */
+char *table_read_members_sql(const struct map *map, const char *fence, bool after);
+/* The number of those arrays. */
+static inline uint32_t table_read_members_arrays(const struct map *map)
+{
+    return map->n_keys > 1 ? map->n_keys - 1 : 1;
+}
+
 /* Find expired rows; the mapping must have an expiry column.
  * $1 timestamptz: expired before, $2 int8: rows_max
  * -> in_recovery bool, a text for each column of the key */

@@ -93,6 +93,19 @@ void table_sql_is_lower_case(struct buf *out, const char *text)
     buf_printf(out, "lower(%s) = %s", text, text);
 }
 
+/* ---- Scores ---- */
+
+void table_sql_same_score(struct buf *out, const Wbmap__Field *score, const char *column, const char *text)
+{
+    if (score->type_oid == MAP_TYPE_NUMERIC || score->type_oid == MAP_TYPE_FLOAT8) {
+        buf_printf(out, "t.%s::%s = %s::%s", column, score->sql_type, text, score->sql_type);
+    } else if (score->type_oid == MAP_TYPE_FLOAT4) { /* a load reads 0.1 by its text, not as 0.10000000149 */
+        buf_printf(out, "t.%s::text::float8 = %s::float8", column, text);
+    } else { /* an integer has only one text */
+        buf_printf(out, "t.%s::text COLLATE \"C\" = %s", column, text);
+    }
+}
+
 /* ---- Expiry ---- */
 
 static bool expiry_is_local(const Wbmap__Map *def)

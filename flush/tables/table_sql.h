@@ -25,6 +25,10 @@ void table_sql_key_matches(struct buf *out, const Wbmap__Field *key, const char 
  * themselves: the other letters depend on the database's locale. */
 void table_sql_is_lower_case(struct buf *out, const char *text);
 
+/* Append the condition that @column has the score that @text spells. Clients never see the text of a score,
+ * so 10.00 is 10. */
+void table_sql_same_score(struct buf *out, const Wbmap__Field *score, const char *column, const char *text);
+
 /* Append the expiry in @column as a timestamptz. If the column holds milliseconds outside the valid range,
  * such as 0, the result is NULL: no expiry. */
 void table_sql_expiry(struct buf *out, const Wbmap__Map *def, const char *column);

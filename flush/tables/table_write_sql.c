@@ -206,6 +206,7 @@ static const char *field_default(const Wbmap__Map *def, const Wbmap__Field *fiel
         return "now()";
     }
     if (is_among(field->sql_column, def->sql_zeroed, def->n_sql_zeroed) ||
+        (field->adds && def->collection != 0) || /* a new member counts from 0, as in Redis */
         (field->adds && field->not_null && field->sql_default == NULL)) {
         return "0";
     }
@@ -345,6 +346,11 @@ static void put_exact(struct buf *out, const struct map *map, const char *schema
         snprintf(name, sizeof name, "c%u", i);
         const char *column = renamed ? name : map->fields[i].def->sql_column;
         buf_printf(out, " AND coalesce(");
+        if (map->def->collection == VALUE_ZSET && i == map->n_keys) {
+            table_sql_same_score(out, map->fields[i].def, column, sent_field(i).text);
+            buf_printf(out, ", false)");
+            continue;
+        }
         put_as_sent(out, map, schema, i, column);
         buf_printf(out, " = r.%s, ", name);
         put_as_sent(out, map, schema, i, column);

@@ -133,13 +133,21 @@ static void node_group_list_table(void *data, uint64_t token, const struct flush
     pg_loader_ops.list_table(g->node->loader, loader_token(g, token), id, map, after, rows_max);
 }
 
+static void node_group_load_members(void *data, uint64_t token, const struct flush_identity *id,
+    const struct map *map, const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max)
+{
+    const struct node_group *g = data;
+    pg_loader_ops.load_members(g->node->loader, loader_token(g, token), id, map, keys, n, after, rows_max);
+}
+
 static const struct loader_ops node_group_loader_ops = {.load = node_group_load,
     .find_expired = node_group_find_expired,
     .list = node_group_list,
     .list_keys = node_group_list_keys,
     .load_table = node_group_load_table,
     .find_expired_in_table = node_group_find_expired_in_table,
-    .list_table = node_group_list_table};
+    .list_table = node_group_list_table,
+    .load_members = node_group_load_members};
 
 static uint64_t group_token(uint64_t token)
 {

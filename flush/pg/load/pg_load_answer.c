@@ -343,6 +343,8 @@ void pg_load_answer_deinit(struct pg_load_answer *a)
     free(a->later);
     free(a->bad);
     free(a->last_batches);
+    free(a->pages);
+    free(a->members);
 }
 
 void pg_load_answer_add_later(struct pg_load_answer *a, struct bytes key)

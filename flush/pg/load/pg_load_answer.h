@@ -20,7 +20,9 @@ struct pg_load_answer {
     struct bytes *later;
     struct bytes *bad;
     uint64_t *last_batches;
-    struct buf *built; /* storage for values and keys that had to be assembled from the PGresult */
+    struct load_page *pages;
+    struct field *members; /* of all pages */
+    struct buf *built;     /* storage for values and keys that had to be assembled from the PGresult */
     uint32_t n_built;
 };
 

@@ -96,7 +96,19 @@ void pg_load_request_free(struct pg_load_request *r)
         maps_unref(r->map->owner);
     }
     buf_deinit(&r->keys);
+    buf_deinit(&r->after);
     free(r);
+}
+
+struct bytes *pg_load_request_first_keys(const struct pg_load_request *r, uint32_t n)
+{
+    struct bytes *keys = xcalloc((size_t)n + 1, sizeof *keys);
+    size_t at = ARRAY_KEYS;
+    for (uint32_t i = 0; i < n; i++) {
+        keys[i] = bytes_of(r->keys.data + at + 4, load_be32(r->keys.data + at));
+        at += 4 + keys[i].len;
+    }
+    return keys;
 }
 
 void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)

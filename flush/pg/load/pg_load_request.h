@@ -1,4 +1,5 @@
-/* The requests that a loader sends: a load of keys, a page of a listing, or a search for expired rows. */
+/* The requests that a loader sends: a load of keys, a page of a listing, pages of members, or a search
+ * for expired rows. */
 #ifndef WB_FLUSH_PG_LOAD_REQUEST_H
 #define WB_FLUSH_PG_LOAD_REQUEST_H
 
@@ -13,7 +14,7 @@
  * encoding, so an answer can be somewhat longer.) */
 enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
-enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_LIST_KEYS, PG_LOAD_EXPIRED };
+enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_LIST_KEYS, PG_LOAD_EXPIRED, PG_LOAD_MEMBERS };
 
 struct pg_load_request {
     struct list link;         /* in one of the loader's lists */
@@ -36,6 +37,9 @@ struct pg_load_request {
     uint32_t keys_max;
     bool limited; /* the first result has arrived; set by the loader */
     bool refused; /* a result was an error; set by the loader */
+    /* PG_LOAD_MEMBERS, which has the fields of PG_LOAD_KEYS, and the rows of a page in `rows_max`. */
+    struct buf after; /* a load_page.after, or empty */
+    uint32_t rows_max;
     /* For a mapped table. In a listing, `keys` holds only the key to continue after. In a load, `keys_max`
      * limits how many keys are sent; 0 means no limit. */
     const struct map *map;      /* NULL: table entry */
@@ -53,6 +57,8 @@ struct pg_load_request *pg_load_request_expired(uint64_t token, uint64_t before_
 /* Make @r a request for the table of @map, and take a reference to map->owner. Returns @r. */
 struct pg_load_request *pg_load_request_for_table(struct pg_load_request *r, const struct map *map);
 void pg_load_request_free(struct pg_load_request *r);
+/* The first @n keys of a load, borrowed from @r. The array is malloc'd for the caller. */
+struct bytes *pg_load_request_first_keys(const struct pg_load_request *r, uint32_t n);
 
 /* Queue the preparation of the statements that requests execute: one result each. @sql is indexed by enum
  * schema_sql. */

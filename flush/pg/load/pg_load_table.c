@@ -9,18 +9,6 @@
 
 _Static_assert(4 + MAP_KEY_FIELDS_MAX <= PG_PARAMS_MAX, "each column of a key is a parameter");
 
-/* The first @n keys of a load; the array is malloc'd for the caller. */
-static struct bytes *request_keys(const struct pg_load_request *r, uint32_t n)
-{
-    struct bytes *keys = xcalloc((size_t)n + 1, sizeof *keys);
-    size_t at = PG_ARRAY_HEADER_BYTES;
-    for (uint32_t i = 0; i < n; i++) {
-        keys[i] = bytes_of(r->keys.data + at + 4, load_be32(r->keys.data + at));
-        at += 4 + keys[i].len;
-    }
-    return keys;
-}
-
 /* ---- Parameters ---- */
 
 void pg_load_table_prepare(
@@ -36,34 +24,39 @@ void pg_load_table_prepare(
     free(sql);
 }
 
+void pg_load_table_add_keys(
+    const struct pg_load_request *r, uint32_t n, struct buf *arrays, uint32_t n_arrays, struct pg_params *ps)
+{
+    struct bytes *keys = pg_load_request_first_keys(r, n), parts[MAP_KEY_FIELDS_MAX];
+    for (uint32_t k = 0; k < n_arrays; k++) {
+        pg_array_begin(&arrays[k], PG_OID_TEXT, n, false);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        CHECK(map_split_key(r->map, keys[i], parts));
+        for (uint32_t k = 0; k < n_arrays; k++) {
+            pg_array_bytes(&arrays[k], parts[k]);
+        }
+    }
+    for (uint32_t k = 0; k < n_arrays; k++) {
+        CHECK(!arrays[k].failed);
+        pg_params_bytes(ps, PG_OID_TEXT_ARRAY, buf_bytes(&arrays[k]));
+    }
+    free(keys);
+}
+
 void pg_load_table_send_keys(
     struct pg_load_request *r, struct pg_connection *c, const char *name, uint32_t keys_max)
 {
     pg_load_request_ask_for(r, r->unreadable ? 1 : keys_max);
-    uint32_t n = r->unreadable ? 0 : r->asked, n_columns = r->map->n_keys;
-    struct bytes *keys = request_keys(r, n), parts[MAP_KEY_FIELDS_MAX];
     struct buf columns[MAP_KEY_FIELDS_MAX] = {0};
-    for (uint32_t k = 0; k < n_columns; k++) {
-        pg_array_begin(&columns[k], PG_OID_TEXT, n, false);
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        CHECK(map_split_key(r->map, keys[i], parts));
-        for (uint32_t k = 0; k < n_columns; k++) {
-            pg_array_bytes(&columns[k], parts[k]);
-        }
-    }
     struct pg_params ps = {.n = 0};
     pg_load_request_add_identity(r, &ps);
     pg_params_int4(&ps, r->value_bytes_max);
-    for (uint32_t k = 0; k < n_columns; k++) {
-        CHECK(!columns[k].failed);
-        pg_params_bytes(&ps, PG_OID_TEXT_ARRAY, buf_bytes(&columns[k]));
-    }
+    pg_load_table_add_keys(r, r->unreadable ? 0 : r->asked, columns, r->map->n_keys, &ps);
     pg_connection_execute(c, name, &ps);
-    for (uint32_t k = 0; k < n_columns; k++) {
+    for (uint32_t k = 0; k < r->map->n_keys; k++) {
         buf_deinit(&columns[k]);
     }
-    free(keys);
 }
 
 void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connection *c, const char *fence)
@@ -166,7 +159,7 @@ static void table_answer_add_loaded(struct pg_load_answer *a, const struct pg_lo
 static bool table_answer_read_load(
     struct pg_load_answer *a, const struct pg_load_request *r, const PGresult *result, int n)
 {
-    struct bytes *keys = request_keys(r, r->asked);
+    struct bytes *keys = pg_load_request_first_keys(r, r->asked);
     size_t room = PG_LOAD_ANSWER_BYTES;
     uint32_t reported = r->unreadable ? (uint32_t)n + 1 : (uint32_t)n;
     bool good = reported <= r->asked;

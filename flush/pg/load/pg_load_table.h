@@ -4,6 +4,11 @@
 
 #include "flush/pg/load/pg_load_request.h"
 
+/* Add a text[] to @ps for each of the first @n_arrays columns of the first @n keys of @r. The parameters
+ * borrow from the empty @arrays, which the caller releases. */
+void pg_load_table_add_keys(
+    const struct pg_load_request *r, uint32_t n, struct buf *arrays, uint32_t n_arrays, struct pg_params *ps);
+
 /* Each of the next four functions queues one statement for a request that has a mapping. @fence is the text
  * of SCHEMA_LOAD_FENCE, and @name is the name of the prepared load. */
 void pg_load_table_prepare(

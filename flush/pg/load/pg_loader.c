@@ -457,13 +457,26 @@ static void loader_list_table(void *loader, uint64_t token, const struct flush_i
     loader_fail_request(loader, r, &error);
 }
 
+static void loader_load_members(void *loader, uint64_t token, const struct flush_identity *id,
+    const struct map *map, const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max)
+{
+    CHECK(n > 0 && rows_max > 0 && (after.data == NULL || n == 1));
+    struct pg_load_request *r = pg_load_request_for_table(pg_load_request_keys(token, id, keys, n), map);
+    r->kind = PG_LOAD_MEMBERS;
+    r->rows_max = rows_max;
+    buf_append(&r->after, after.data, after.len);
+    CHECK(!r->after.failed);
+    loader_add_request(loader, r);
+}
+
 const struct loader_ops pg_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
     .list = loader_list,
     .list_keys = loader_list_keys,
     .load_table = loader_load_table,
     .find_expired_in_table = loader_find_expired_in_table,
-    .list_table = loader_list_table};
+    .list_table = loader_list_table,
+    .load_members = loader_load_members};
 
 struct pg_loader *pg_loader_create(
     uv_loop_t *loop, const struct pg_loader_config *config, const struct loader_events *events, void *data)

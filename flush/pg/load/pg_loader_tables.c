@@ -13,6 +13,7 @@
 
 #include "flush/flush_error.h"
 #include "flush/pg/pg_connection_internal.h"
+#include "flush/pg/load/pg_load_members.h"
 #include "flush/pg/load/pg_load_table.h"
 #include "flush/pg/load/pg_loader_internal.h"
 #include "flush/pg/pg_result.h"
@@ -26,12 +27,15 @@ enum {
     TABLE_LOG_MS = 10000,   /* the shortest time between two warnings about one table */
 };
 
+/* The statements that are prepared for a table, each before its first use. */
+enum table_statement { TABLE_LOAD, TABLE_FIRST_PAGES, TABLE_NEXT_PAGE, TABLE_STATEMENTS };
+
 /* This connection's state for one mapping. A changed mapping has another hash, and gets a new struct. */
 struct loader_table {
     struct list link; /* in pg_loader.tables */
     uint64_t hash;
-    char statement[32]; /* the name of the prepared load */
-    bool prepared;
+    char statements[TABLE_STATEMENTS][40]; /* their names */
+    bool prepared[TABLE_STATEMENTS];
     bool searching;    /* a search for expired rows is in the pipeline */
     uint32_t requests; /* held or sent */
     uint32_t sent;
@@ -72,10 +76,12 @@ static void loader_evict_tables(struct pg_loader *l)
         if (l->n_tables < PG_LOADER_TABLES_MAX || t->requests > 0) {
             continue;
         }
-        if (t->prepared) {
-            char sql[64];
-            snprintf(sql, sizeof sql, "DEALLOCATE %s", t->statement);
-            pg_connection_ask(l->client.conn, sql, NULL, loader_on_deallocated, NULL);
+        for (int i = 0; i < TABLE_STATEMENTS; i++) {
+            if (t->prepared[i]) {
+                char sql[64];
+                snprintf(sql, sizeof sql, "DEALLOCATE %s", t->statements[i]);
+                pg_connection_ask(l->client.conn, sql, NULL, loader_on_deallocated, NULL);
+            }
         }
         loader_free_table(l, t);
     }
@@ -94,7 +100,10 @@ static struct loader_table *loader_use_table(struct pg_loader *l, const struct m
     loader_evict_tables(l);
     struct loader_table *t = xmalloc(sizeof *t);
     *t = (struct loader_table){.hash = map->hash, .keys_per_load = LIMIT_REQUEST_KEYS};
-    snprintf(t->statement, sizeof t->statement, "wb_table_%" PRIu64, ++l->tables_made);
+    l->tables_made++;
+    for (int i = 0; i < TABLE_STATEMENTS; i++) {
+        snprintf(t->statements[i], sizeof t->statements[i], "wb_table_%" PRIu64 "_%d", l->tables_made, i);
+    }
     list_push_back(&l->tables, &t->link);
     l->n_tables++;
     return t;
@@ -111,6 +120,21 @@ static bool table_may_log(struct loader_table *t)
 }
 
 /* ---- Sending ---- */
+
+/* The statement of @r, which is a load of keys or of members. */
+static enum table_statement table_statement_of(const struct pg_load_request *r)
+{
+    if (r->kind == PG_LOAD_KEYS) {
+        return TABLE_LOAD;
+    }
+    return pg_load_members_continues(r) ? TABLE_NEXT_PAGE : TABLE_FIRST_PAGES;
+}
+
+static bool table_must_prepare(const struct pg_load_request *r)
+{
+    return (r->kind == PG_LOAD_KEYS || r->kind == PG_LOAD_MEMBERS) &&
+           !r->table->prepared[table_statement_of(r)];
+}
 
 static void loader_fail_table_request(
     struct pg_loader *l, struct pg_load_request *r, const struct flush_error *error)
@@ -148,15 +172,23 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
     } else if (r->kind == PG_LOAD_LIST) {
         loader_begin_table_read(l, r, PG_LOADER_FIND_TIMEOUT_MS);
         pg_load_table_send_list(r, l->client.conn, fence);
+    } else if (r->kind == PG_LOAD_MEMBERS) {
+        const char *name = t->statements[table_statement_of(r)];
+        loader_begin_table_read(l, r, 0);
+        if (table_must_prepare(r)) {
+            r->results_due++;
+            pg_load_members_prepare(r, l->client.conn, name, fence);
+        }
+        pg_load_members_send(r, l->client.conn, name);
     } else {
         loader_begin_table_read(l, r, 0);
-        if (!t->prepared) {
+        if (table_must_prepare(r)) {
             r->results_due++;
-            pg_load_table_prepare(r, l->client.conn, t->statement, fence);
+            pg_load_table_prepare(r, l->client.conn, t->statements[TABLE_LOAD], fence);
         }
         uint32_t keys_max =
             r->keys_max == 0 || r->keys_max > t->keys_per_load ? t->keys_per_load : r->keys_max;
-        pg_load_table_send_keys(r, l->client.conn, t->statement, keys_max);
+        pg_load_table_send_keys(r, l->client.conn, t->statements[TABLE_LOAD], keys_max);
     }
     pg_connection_sync(l->client.conn);
 }
@@ -170,7 +202,7 @@ static void loader_send_if_due(struct pg_loader *l, struct pg_load_request *r, u
 {
     const struct loader_table *t = r->table;
     bool search = r->kind == PG_LOAD_EXPIRED, locked = t->locked_since_ms != 0;
-    bool alone = locked || (r->kind == PG_LOAD_KEYS && !t->prepared);
+    bool alone = locked || table_must_prepare(r);
     if (search && now_ms < t->next_search_ms) {
         loader_fail_table_request(l, r, &r->error);
     } else if (locked && now_ms < t->next_try_ms) {
@@ -252,10 +284,10 @@ static void loader_on_table_locked(struct pg_loader *l, struct pg_load_request *
 
 /* A key or a row cannot be converted between UTF-8 and the database's encoding. Halve the keys until the bad
  * key fails alone. Then send the load once more without keys, because the answer that reports the key as bad
- * must include the fence row. */
+ * must include the fence row. Several collections are not halved: the caller loads each one alone. */
 static void loader_on_table_row_error(struct pg_loader *l, struct pg_load_request *r)
 {
-    r->unreadable = r->asked == 1;
+    r->unreadable = r->asked == 1 || r->kind == PG_LOAD_MEMBERS;
     r->keys_max = r->asked / 2;
     loader_hold(l, r);
 }
@@ -275,7 +307,8 @@ static void loader_on_table_error(struct pg_loader *l, struct pg_load_request *r
         return;
     }
     r->table->locked_since_ms = 0;
-    if (r->error.class == FLUSH_ERROR_ROW && r->asked > 0 && !r->unreadable) {
+    uint32_t keys_min = r->kind == PG_LOAD_MEMBERS ? 2 : 1;
+    if (r->error.class == FLUSH_ERROR_ROW && r->asked >= keys_min && !r->unreadable) {
         loader_on_table_row_error(l, r);
         return;
     }
@@ -332,7 +365,9 @@ static void loader_on_table_answer(struct pg_loader *l, struct pg_load_request *
 {
     struct pg_load_answer answer;
     r->table->locked_since_ms = 0;
-    if (!pg_load_table_read(&answer, r, result)) {
+    bool good = r->kind == PG_LOAD_MEMBERS ? pg_load_members_read(&answer, r, result)
+                                           : pg_load_table_read(&answer, r, result);
+    if (!good) {
         flush_error_set(&r->error, FLUSH_ERROR_MAPS, NULL,
             "%s: the rows do not fit the mapping, or the fence row is invalid", r->map->def->sql_table);
         loader_on_table_error(l, r);
@@ -355,7 +390,8 @@ static bool error_ends_session(const PGresult *result, const struct flush_error 
 void loader_on_table_result(struct pg_loader *l, struct pg_load_request *r, const PGresult *result)
 {
     if (PQresultStatus(result) == PGRES_COMMAND_OK) {
-        r->table->prepared = true; /* only the prepare has this status: all other statements return rows */
+        /* Only the prepare has this status: all other statements return rows. */
+        r->table->prepared[table_statement_of(r)] = true;
     } else if (!pg_result_ok(result) && !r->refused) {
         struct flush_error error;
         pg_result_error(result, "load", &error);

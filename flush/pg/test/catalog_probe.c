@@ -109,6 +109,17 @@ void catalog_check_calls(const struct map_call *calls, size_t n, const char *lev
     }
 }
 
+void catalog_check_shown_calls(void)
+{
+    const char *sql = "SELECT string_agg(m::text, ' ' ORDER BY id) FROM wb.mapping AS m";
+    char *before = query(sql), *calls = query("SELECT string_agg(call, ' ') FROM wb.maps");
+    catalog_run("SELECT wb.unmap(pattern) FROM wb.mapping");
+    catalog_run(calls);
+    assert_text(sql, before);
+    free(before);
+    free(calls);
+}
+
 const char *catalog_notified(void)
 {
     catalog_run("SELECT");

@@ -29,6 +29,8 @@ struct map_call {
 /* Check each call, and roll it back. @level: "ERROR", "WARNING", or NULL for neither. wb.check_maps must
  * repeat a warning. */
 void catalog_check_calls(const struct map_call *calls, size_t n, const char *level);
+/* Check that the calls which wb.maps shows make the same mappings again. */
+void catalog_check_shown_calls(void);
 /* SQL that runs @sql for the numbers 1 to @n, which replace its %s. */
 #define REPEAT(n, sql)                                                                                       \
     "DO $$ BEGIN FOR i IN 1 .. " #n " LOOP EXECUTE format($f$" sql "$f$, i); END LOOP; END $$"

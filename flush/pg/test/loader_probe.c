@@ -77,9 +77,13 @@ static void on_loaded(void *data, uint64_t token, const struct load_result *resu
     a->result.later = NULL;
     a->result.bad = NULL;
     a->result.last_batches = NULL;
+    a->result.pages = NULL;
     a->third_last_batch = result->last_batches != NULL ? result->last_batches[2] : 0;
     for (uint32_t i = 0; i < result->n; i++) {
         record_row(w, a, &result->rows[i]);
+    }
+    if (result->pages != NULL) {
+        w->on_pages(w->on_row_data, result->pages);
     }
     record_keys(w, a, "later:", result->later, result->later_n);
     record_keys(w, a, "bad:", result->bad, result->bad_n);

@@ -34,6 +34,7 @@ struct loader_probe {
     void (*on_row)(void *data, const struct load_row *row); /* called for each row; or NULL */
     /* Likewise for each key without a row; @label is "later:", "bad:", or "" in a search. */
     void (*on_key)(void *data, const char *label, struct bytes key);
+    void (*on_pages)(void *data, const struct load_page *pages); /* likewise, for a load of members */
     void *on_row_data;
     uint8_t *seen; /* counts how often each version below seen_n was loaded; or NULL */
     uint64_t seen_n;

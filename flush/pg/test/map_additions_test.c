@@ -33,18 +33,6 @@ static int reset_with_events(void **state)
     return 0;
 }
 
-/* Check that the call which wb.maps shows makes the same mappings again. */
-static void assert_calls_repeat_the_mappings(void)
-{
-    const char *sql = "SELECT string_agg(m::text, ' ' ORDER BY id) FROM wb.mapping AS m";
-    char *before = query(sql), *calls = query("SELECT string_agg(call, ' ') FROM wb.maps");
-    catalog_run("SELECT wb.unmap(pattern) FROM wb.mapping");
-    catalog_run(calls);
-    assert_text(sql, before);
-    free(before);
-    free(calls);
-}
-
 /* ---- Counters ---- */
 
 TEST_WITH(counters_that_cannot_work_are_refused, reset_with_events, NULL)
@@ -105,7 +93,7 @@ TEST_WITH(nodes_read_which_fields_are_counters, reset_with_events, NULL)
     assert_int_equal(map->def->level, 5);
     assert_int_equal(map->counter_bits, map->fields[1].bit | map->fields[3].bit | map->fields[4].bit);
     catalog_run(ALTER_EV "ADD UNIQUE (id);" MAP("'s:<id>', 'ev', value => 'usr', adds => '{usr}'"));
-    assert_calls_repeat_the_mappings();
+    catalog_check_shown_calls();
 }
 
 TEST_WITH(a_counter_may_be_widened_but_must_stay_a_number, reset_with_events, NULL)
@@ -264,7 +252,7 @@ TEST_WITH(nodes_read_a_mapping_of_events, reset_with_events, NULL)
     assert_int_equal(def->references[0]->parent, maps->all[0].def->id);
     assert_int_equal(def->references[0]->fields[0], 1);
     assert_ptr_equal(maps_find(maps, bytes_from_text("{audit}:1-2")), map);
-    assert_calls_repeat_the_mappings();
+    catalog_check_shown_calls();
 
     catalog_run(ALTER_EV "DROP at");
     def = catalog_acquire()->all[1].def;

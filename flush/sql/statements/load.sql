@@ -14,6 +14,7 @@
 SELECT pg_catalog.set_config('plan_cache_mode', 'force_generic_plan', false),
        pg_catalog.set_config('enable_seqscan', 'off', false),
        pg_catalog.set_config('enable_sort', 'off', false),
+       pg_catalog.set_config('enable_incremental_sort', 'off', false),
        pg_catalog.set_config('jit', 'off', false),
        pg_catalog.set_config('max_parallel_workers_per_gather', '0', false),
        pg_catalog.set_config('default_transaction_isolation', 'read committed', false),

@@ -6,6 +6,7 @@ ALTER TABLE wb.mapping ADD COLUMN adds text[] NOT NULL DEFAULT '{}',
 COMMENT ON COLUMN wb.mapping.adds IS 'The columns that are counters: the nodes add increments to them.';
 COMMENT ON COLUMN wb.mapping.appends IS 'The nodes only insert into the table, a row for each event.';
 
+\ir maps_7/collections.sql
 \ir maps_7/facts.sql
 \ir maps_7/rights.sql
 \ir maps_7/keys.sql

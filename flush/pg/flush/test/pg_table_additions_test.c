@@ -242,6 +242,72 @@ WRITE_TEST(a_batch_that_is_sent_again_adds_once)
     assert_text(PATHS, "a");
 }
 
+/* ---- Members of collections ---- */
+
+#define BOARD(type, more)                                                                                    \
+    "CREATE TABLE b (g int, p text, s " type " NOT NULL DEFAULT 100, PRIMARY KEY (g, p));"                   \
+    "SELECT wb.map('b:<g>', 'b', members => 'p', score => 's'" more ");"
+
+WRITE_TEST(a_new_member_gets_its_sum_and_not_the_default)
+{
+    write_open(BOARD("int", ", adds => '{s}'") "INSERT INTO b VALUES (1, 'old', 10)");
+    write_sums(write_make("{b:1}:new", "~s=5"), "s=5");
+    write_sums(write_make("{b:1}:old", "~s=5"), "s=5");
+    write_bare("{b:1}:bare", "~s=7", "s=7");
+    write_commit("101");
+    assert_rows("TABLE b", "(1,bare,7) (1,new,5) (1,old,15)");
+}
+
+/* Insert a score that the column holds under another text, and one that it rounds; then update both. */
+static void write_scores(const char *sql, const char *held, const char *rounded)
+{
+    write_open(sql);
+    write_make("{b:1}:a", held);
+    write_make("{b:1}:b", rounded);
+    write_commit("10");
+    write_update("{b:1}:a", rounded);
+    write_update("{b:1}:b", held);
+    write_commit("01");
+}
+
+WRITE_TEST(a_numeric_score_is_exact_unless_it_is_rounded)
+{
+    write_scores(BOARD("numeric(10, 2)", ""), "s=10", "s=1.005");
+}
+
+WRITE_TEST(a_float4_score_is_exact_if_its_text_is_the_same_number)
+{
+    write_scores(BOARD("float4", ""), "s=1000000.5", "s=16777217");
+    write_update("{b:1}:a", "s=0.1");
+    write_update("{b:1}:b", "s=1000000");
+    write_commit("11");
+}
+
+WRITE_TEST(a_float8_score_is_exact_in_any_spelling)
+{
+    write_open(BOARD("float8", ""));
+    write_make("{b:1}:a", "s=1000000000000000");
+    write_make("{b:1}:b", "s=-Infinity");
+    write_make("{b:1}:c", "s=0.00001");
+    write_commit("111");
+}
+
+WRITE_TEST(the_rows_of_a_set_have_only_their_key)
+{
+    write_open("CREATE TABLE a (g int, p text, PRIMARY KEY (g, p)); INSERT INTO a VALUES (1, 'x'), (1, 'y');"
+               "CREATE TABLE b (p int PRIMARY KEY, n int NOT NULL, born date); INSERT INTO b VALUES (1, 5);"
+               "SELECT wb.map('a:<g>', 'a', members => 'p'),"
+               " wb.map('b', 'b', members => 'p', bumps => '{n}', created => 'born')");
+    write_make("{a:1}:x", "~p=x");
+    write_delete("{a:1}:y");
+    write_make("{a:1}:z", "~p=z");
+    write_make("{b}:1", "~p=1");
+    write_make("{b}:2", "~p=2");
+    write_commit("11111");
+    assert_rows("TABLE a", "(1,x) (1,z)");
+    assert_rows("SELECT p, n, born IS NULL FROM b", "(1,6,t) (2,0,f)");
+}
+
 /* ---- Events ---- */
 
 WRITE_TEST(events_need_only_insert_and_come_in_the_order_of_their_versions)

@@ -271,14 +271,6 @@ TEST_WITH(a_database_without_an_encoding_is_read_as_it_is, set_up, tear_down)
     assert_string_equal(table_load_expired(&t, 1), "s:ä");
 }
 
-/* A backend reports its counters when it ends, before it leaves pg_stat_activity. */
-static void end_other_backends(void)
-{
-    while (number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
-                  " WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()") > 0) {
-    }
-}
-
 TEST_WITH(only_indexes_are_used_whatever_the_statistics_say, set_up, tear_down)
 {
     table_load_map(&t,
@@ -287,7 +279,7 @@ TEST_WITH(only_indexes_are_used_whatever_the_statistics_say, set_up, tear_down)
         " CREATE INDEX ON g (e); CREATE INDEX ON g (a); CREATE INDEX ON g (v, b);"
         " INSERT INTO g VALUES ('x', 0, 'v', '2001-01-01'); ANALYZE g;"
         " SELECT wb.map('g:<a>:<b>', 'g', value => 'v', expires => 'e', deletes => 'd')");
-    end_other_backends();
+    table_load_end_backends();
     execute("SELECT pg_stat_reset()");
     assert_string_equal(table_load(&t, "g:x:0"), "g:x:0=v");
     execute("INSERT INTO g SELECT 'x', n, 'v', '2010-01-01' FROM generate_series(20000, 1, -1) n");
@@ -295,7 +287,7 @@ TEST_WITH(only_indexes_are_used_whatever_the_statistics_say, set_up, tear_down)
     assert_string_equal(table_load_list(&t, "", 1), "g:x:0 later:g:x:0");
     assert_string_equal(table_load_list(&t, "g:x:9998", 2), "g:x:9999 g:x:10000 later:g:x:10000");
     assert_string_equal(table_load_expired(&t, 1), "g:x:0");
-    end_other_backends();
+    table_load_end_backends();
     assert_int_equal(number("SELECT seq_scan FROM pg_stat_user_tables WHERE relname = 'g'"), 0);
     assert_in_range(
         number("SELECT sum(idx_tup_read) FROM pg_stat_user_indexes WHERE relname = 'g'"), 100, 200);
@@ -310,10 +302,10 @@ TEST_WITH(a_load_reads_only_the_partition_of_its_key, set_up, tear_down)
         " CREATE TABLE p0 PARTITION OF p FOR VALUES WITH (MODULUS 2, REMAINDER 0);"
         " CREATE TABLE p1 PARTITION OF p FOR VALUES WITH (MODULUS 2, REMAINDER 1);"
         " INSERT INTO p SELECT generate_series(1, 50), 'v'; SELECT wb.map('p:<id>', 'p', value => 'v')");
-    end_other_backends();
+    table_load_end_backends();
     execute("SELECT pg_stat_reset()");
     load_all("p:", 100, 50, 0);
-    end_other_backends();
+    table_load_end_backends();
     assert_text("SELECT (sum(seq_scan), sum(idx_scan), sum(idx_tup_fetch)) FROM pg_stat_user_tables"
                 " WHERE schemaname = 'public'",
         "(0,100,50)");

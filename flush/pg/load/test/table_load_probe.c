@@ -129,3 +129,10 @@ const char *table_load_expired(struct table_load_probe *t, uint32_t keys_max)
     pg_loader_ops.find_expired_in_table(t->w.loader, 0, t->maps->all, UINT64_C(1577836800000), keys_max);
     return table_load_answer(t);
 }
+
+void table_load_end_backends(void)
+{
+    while (number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
+                  " WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()") > 0) {
+    }
+}

@@ -30,4 +30,7 @@ const char *table_load(struct table_load_probe *t, const char *keys);
 const char *table_load_list(struct table_load_probe *t, const char *after, uint32_t rows_max);
 const char *table_load_expired(struct table_load_probe *t, uint32_t keys_max);
 
+/* End all sessions. A backend reports its counters when it ends, before it leaves pg_stat_activity. */
+void table_load_end_backends(void);
+
 #endif

@@ -1,7 +1,8 @@
 -- From the arguments of wb.map to a row of table mapping, and back (maps/arguments.sql).
 
 COMMENT ON COLUMN wb.mapping.roles IS 'For each column: key, or the argument that named it (fields, reads, '
-    'expires, version, deletes, bumps, created, stamps). Those of value, adds and appends are fields.';
+    'expires, version, deletes, bumps, created, stamps). Those of value, score, adds and appends are fields, '
+    'and that of members is key.';
 
 -- Items of adds and appends are written as those of fields are.
 ALTER FUNCTION wb.map_items RENAME TO map_items_6;
@@ -47,6 +48,8 @@ BEGIN
         PERFORM wb.map_refuse('appends needs at least one column that events fill');
     ELSIF m.is_string AND 'adds' = ANY (m.roles) THEN
         PERFORM wb.map_refuse('with value, adds can only name that column: say fields for a hash');
+    ELSIF m.collection IS NOT NULL AND 'adds' = ANY (m.roles) THEN
+        PERFORM wb.map_refuse('with members, adds can only name the column of score or value');
     ELSIF cardinality(array_positions(m.roles, 'appends')) > 56 THEN
         PERFORM wb.map_refuse('appends has at most 56 columns: leave some out, or gather them in a jsonb');
     ELSIF m.adds <> '{}'
@@ -73,12 +76,19 @@ DECLARE
 BEGIN
     SELECT nspname, relname INTO m.table_schema, m.table_name
       FROM pg_class AS c JOIN pg_namespace AS n ON n.oid = relnamespace WHERE c.oid = p_table;
-    m.is_string := named ? 'value';
+    m.collection := CASE WHEN NOT named ? 'members' THEN NULL
+                         WHEN named ? 'score' THEN 'zset' WHEN named ? 'value' THEN 'hash' ELSE 'set' END;
+    m.is_string := named ? 'value' AND m.collection IS NULL;
     m.appends := named ? 'appends';
+    m.braced := false;
     IF num_nulls(p_pattern, m.table_name, p_writes, p_creates, p_deletes, p_listed) > 0 THEN
         PERFORM wb.map_refuse('pattern, table, writes, creates, deletes and listed must not be NULL');
     ELSIF p_watch IS NULL THEN
         PERFORM wb.map_refuse('watch must not be NULL');
+    ELSIF m.collection IS NOT NULL THEN
+        PERFORM wb.map_check_members(named, p_listed, p_moves);
+    ELSIF named ? 'score' THEN
+        PERFORM wb.map_refuse('score needs members: name the column that has the members of the sorted set');
     ELSIF m.appends THEN
         PERFORM wb.map_check_appends(named, p_writes AND p_creates, p_listed, p_moves);
     ELSIF named ? 'stamps' THEN
@@ -86,14 +96,19 @@ BEGIN
     ELSIF (CASE WHEN m.is_string THEN named ?| '{fields, reads}'
                 ELSE NOT named ?| '{fields, reads, adds}' END) THEN
         PERFORM wb.map_refuse('name the columns that clients may see: either fields and reads for a hash, '
-            'or value for a string; or appends for a table of events');
-    ELSIF named ? 'created' AND NOT (p_writes AND p_creates) THEN
+            'or value for a string; or appends for a table of events; or members for a collection');
+    END IF;
+    IF named ? 'created' AND NOT (p_writes AND p_creates) THEN
         PERFORM wb.map_refuse('created needs writes and creates: only an insert sets that column');
     ELSIF named -> 'adds' <> '[]' AND NOT p_writes THEN
         PERFORM wb.map_refuse('adds needs writes: to only show a counter, name it in reads');
     END IF;
     IF m.appends THEN
-        SELECT * INTO m.literals, keys FROM wb.map_parse_stream(p_pattern);
+        SELECT * INTO m.literals, keys FROM wb.map_parse_outer(p_pattern, 'an event', 'stream');
+    ELSIF m.collection IS NOT NULL THEN
+        SELECT * INTO m.literals, keys, m.braced FROM wb.map_parse_members(p_pattern, named ->> 'members');
+        named := named - '{members, score}'::text[]
+            || jsonb_strip_nulls(jsonb_build_object('value', named -> 'score'));
     ELSE
         SELECT * INTO m.literals, keys FROM wb.map_parse(p_pattern);
     END IF;
@@ -115,8 +130,12 @@ LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     RETURN format('SELECT %s.map(%s);', (wb.map_home()).schema, concat_ws(', ',
         quote_literal(m.pattern), quote_literal(wb.map_table_name(m)),
-        CASE WHEN NOT m.roles && '{fields, reads}' THEN 'fields => ''{}''' END,
-        (SELECT string_agg(CASE WHEN role = 'fields' AND m.is_string THEN format('value => %L', name)
+        CASE WHEN m.collection IS NOT NULL THEN format('members => %L', m.columns[cardinality(m.key_types)])
+             WHEN NOT m.roles && '{fields, reads}' THEN 'fields => ''{}''' END,
+        (SELECT string_agg(CASE WHEN role = 'fields' AND (m.is_string OR m.collection = 'hash')
+                                    THEN format('value => %L', name)
+                                WHEN role = 'fields' AND m.collection = 'zset'
+                                    THEN format('score => %L', name)
                                 WHEN role = 'fields' AND m.appends THEN format('appends => %L', items)
                                 WHEN role IN ('fields', 'reads', 'bumps') THEN format('%s => %L', role, items)
                                 ELSE format('%s => %L', role, name) END, ', ' ORDER BY place)

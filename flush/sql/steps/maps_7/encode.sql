@@ -37,7 +37,8 @@ BEGIN
                wb.map_key_type(m, c, i)) - 1)
         || wb.map_put(5, m.literals[i + 1]) || wb.map_put(23, m.columns[i] = ANY (m.adds));
     IF NOT p_broken THEN
-        field := field || wb.map_put(6, CASE WHEN c.role = 'fields' THEN wb.map_initial(c) END)
+        field := field
+            || wb.map_put(6, CASE WHEN c.role = 'fields' AND m.collection IS NULL THEN wb.map_initial(c) END)
             || wb.map_put(7, quote_ident(c.name)) || wb.map_put(8, c.sql_type)
             || wb.map_put(9, c.type::bigint) || wb.map_put(10, c.sql_default) || wb.map_put(11, c.not_null)
             || wb.map_put(12, c.generated) || wb.map_put(13, c.identity)
@@ -62,7 +63,7 @@ CREATE FUNCTION wb.map_needs_version_7(m wb.mapping, t wb.map_table) RETURNS boo
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT NOT m.key_types <@ '{text, int2, int4, int8, uuid, date}' OR t.only_column_rights IS TRUE
     OR 'created' = ANY (m.roles) OR (m.time_zone <> 'UTC') IS TRUE OR m.row_security
-    OR m.adds <> '{}' OR m.appends
+    OR m.adds <> '{}' OR m.appends OR m.collection IS NOT NULL
     OR EXISTS (SELECT FROM unnest(t.columns) WHERE role = 'expires' AND type = 'int8'::regtype)
 $$;
 
@@ -83,6 +84,7 @@ BEGIN
         || wb.map_put(37, (t.columns[array_position(m.roles, 'expires')]).type::bigint)
         || wb.map_put(40, nullif(m.time_zone, 'UTC')) || wb.map_put(41, m.appends)
         || wb.map_put(43, (t.columns[array_position(m.roles, 'stamps')]).type::bigint)
-        || wb.map_put(44, m.row_security);
+        || wb.map_put(44, m.row_security)
+        || wb.map_put(45, array_position('{hash, set, zset}', m.collection)) || wb.map_put(46, m.braced);
 END
 $$;

@@ -19,24 +19,26 @@ BEGIN
 END
 $$;
 
--- wb.map_parse for the pattern of streams, which needs no placeholder.
-CREATE FUNCTION wb.map_parse_stream(p_pattern text, OUT literals text[], OUT columns text[])
+-- wb.map_parse for the pattern of streams or collections, which needs no placeholder. p_inner and p_outer are
+-- words for errors, such as 'an event' and 'stream'.
+CREATE FUNCTION wb.map_parse_outer(p_pattern text, p_inner text, p_outer text,
+    OUT literals text[], OUT columns text[])
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    stream text;
+    sample text;
 BEGIN
     IF p_pattern = '' THEN
-        PERFORM wb.map_refuse('the pattern is empty: name the stream, as in audit or views:<site>');
+        PERFORM wb.map_refuse('the pattern is empty: name the %s, as in audit or views:<site>', p_outer);
     ELSIF p_pattern !~ '[<>]' AND octet_length(convert_to(p_pattern, 'UTF8')) <= 256 THEN
         literals := ARRAY[p_pattern];
         columns := '{}';
     ELSE
         SELECT * INTO literals, columns FROM wb.map_parse(p_pattern);
     END IF;
-    stream := array_to_string(literals, 'x');
-    IF stream ~ '[{}]' AND wb.map_hash_tag(stream) = stream THEN
-        PERFORM wb.map_refuse('pattern %L has braces that are no hash tag, so an event would not have the '
-            'slot of its stream: leave them out', p_pattern);
+    sample := array_to_string(literals, 'x');
+    IF sample ~ '[{}]' AND wb.map_hash_tag(sample) = sample THEN
+        PERFORM wb.map_refuse('pattern %L has braces that are no hash tag, so %s would not have the '
+            'slot of its %s: leave them out', p_pattern, p_inner, p_outer);
     END IF;
 END
 $$;
@@ -62,9 +64,10 @@ BEGIN
 END
 $$;
 
--- The forms of m's keys, each with its automaton (wb.map_steps). No placeholder of an event has a brace.
+-- The forms of m's keys, each with its automaton (wb.map_steps). The first is that of m.literals. No
+-- placeholder of an event has a brace.
 CREATE FUNCTION wb.map_key_forms(m wb.mapping)
-RETURNS TABLE (of_events boolean, name text, prefix text, steps text[])
+RETURNS TABLE (is_second boolean, name text, prefix text, steps text[])
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
 SELECT false, m.pattern, m.literals[1], wb.map_steps(m)
 UNION ALL
@@ -72,30 +75,35 @@ SELECT true, format('the events of %s, which are kept as %s,', m.pattern, e.patt
        ARRAY(SELECT CASE WHEN step ^@ '!' THEN step || '{}' ELSE step END
                FROM unnest(wb.map_steps(e)) AS step)
   FROM wb.map_events(m) AS e WHERE m.appends
+UNION ALL
+SELECT true, m.pattern, c.literals[1], wb.map_steps(c)
+  FROM wb.map_as_written(m) AS c WHERE m.collection IS NOT NULL
 $$;
 
--- For a mapping that has just been stored. wb.map_make_room has compared the patterns themselves.
-CREATE FUNCTION wb.map_check_event_keys(m wb.mapping) RETURNS void
+-- For a mapping that has just been stored. wb.map_make_room has compared the first forms.
+CREATE FUNCTION wb.map_check_key_forms(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     PERFORM wb.map_refuse('a key could fit both %s and %s: choose another prefix',
                 ours.name, rtrim(theirs.name, ','))
        FROM wb.mapping AS o, wb.map_key_forms(m) AS ours, wb.map_key_forms(o) AS theirs
-      WHERE o.id <> m.id AND (m.appends OR o.appends)
-        AND CASE WHEN (ours.of_events OR theirs.of_events)
+      WHERE o.id <> m.id AND (m.appends OR o.appends OR coalesce(m.collection, o.collection) IS NOT NULL)
+        AND CASE WHEN (ours.is_second OR theirs.is_second)
                       AND (ours.prefix ^@ theirs.prefix OR theirs.prefix ^@ ours.prefix)
                  THEN wb.map_overlap(ours.steps, theirs.steps) END;
 END
 $$;
 
--- Nobody would find such keys any more. Expired ones do not count.
-CREATE FUNCTION wb.map_refuse_stored_streams(m wb.mapping) RETURNS void
+-- Streams and collections cannot be moved, and nobody would find such keys any more. Expired ones do not
+-- count.
+CREATE FUNCTION wb.map_refuse_stored_keys(m wb.mapping) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     PERFORM wb.map_refuse('keys of %s are in %s.entry, such as %s: delete them', form.pattern,
                 (wb.map_home()).schema::text, encode(e.key, 'escape'))
-       FROM unnest(ARRAY[m, wb.map_events(m)]) AS form, wb.map_entries(form, 20001) AS e
-      WHERE m.appends AND NOT e.expired;
+       FROM unnest(ARRAY[m, CASE WHEN m.appends THEN wb.map_events(m) ELSE wb.map_as_written(m) END]) AS form,
+            wb.map_entries(form, 20001) AS e
+      WHERE (m.appends OR m.collection IS NOT NULL) AND NOT e.expired;
 END
 $$;
 

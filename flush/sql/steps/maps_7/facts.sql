@@ -66,6 +66,8 @@ BEGIN
     t.parents := wb.map_parents(t);
     IF m.appends THEN
         t := wb.map_event_facts(t, family);
+    ELSIF m.collection IS NOT NULL THEN
+        t := wb.map_member_facts(t);
     END IF;
     RETURN t;
 END

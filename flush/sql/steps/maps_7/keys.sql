@@ -133,8 +133,10 @@ LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     digit text := '=0123456789';
     steps text[];
+    other text;
 BEGIN
     FOR i IN 1 .. cardinality(m.literals) LOOP
+        other := CASE WHEN m.braced AND i < cardinality(m.key_types) THEN '!}' ELSE '!' END;
         steps := steps || ARRAY(SELECT '=' || unnest(string_to_array(m.literals[i], NULL))) || CASE
             WHEN m.key_types[i] LIKE 'int_' THEN ARRAY[digit || '-', '*0123456789']
             WHEN m.key_types[i] = 'uuid' THEN ARRAY(
@@ -146,8 +148,8 @@ BEGIN
             WHEN m.key_types[i] = 'inet' THEN ARRAY[digit || 'abcdef:', '*0123456789abcdef:./']
             WHEN m.key_types[i] = 'bytea' THEN ARRAY['*0123456789abcdef']
             WHEN i < cardinality(m.key_types) AND length(m.literals[i + 1]) = 1
-                THEN ARRAY['!' || m.literals[i + 1]]
-            WHEN m.key_types[i] IS NOT NULL THEN ARRAY['!'] END;
+                THEN ARRAY[other || m.literals[i + 1]]
+            WHEN m.key_types[i] IS NOT NULL THEN ARRAY[other] END;
     END LOOP;
     RETURN steps;
 END

@@ -51,7 +51,7 @@ CREATE FUNCTION wb.map(pattern text, "table" regclass, fields text[] DEFAULT NUL
     bumps text[] DEFAULT NULL, replaces boolean DEFAULT false, moves boolean DEFAULT false,
     listed boolean DEFAULT false, watch boolean DEFAULT true, created text DEFAULT NULL,
     time_zone text DEFAULT NULL, adds text[] DEFAULT NULL, appends text[] DEFAULT NULL,
-    stamps text DEFAULT NULL) RETURNS text
+    stamps text DEFAULT NULL, members text DEFAULT NULL, score text DEFAULT NULL) RETURNS text
 LANGUAGE plpgsql SET lock_timeout = '2s' SET jit = off AS $$
 DECLARE
     m wb.mapping;
@@ -61,16 +61,19 @@ BEGIN
     m := wb.map_fit(wb.map_from_arguments(pattern, "table",
         pg_catalog.jsonb_build_object('fields', fields, 'reads', reads, 'value', value, 'adds', adds,
             'appends', appends, 'expires', expires, 'version', version, 'bumps', bumps, 'created', created,
-            'stamps', stamps),
+            'stamps', stamps, 'members', members, 'score', score),
         writes, creates, deletes::pg_catalog.text, listed, watch, moves));
     PERFORM wb.map_refuse_seconds(m);
     m.time_zone := wb.map_choose_zone(m, time_zone);
     PERFORM wb.map_warn_of_dropped_adds(m) WHERE replaces;
     m := wb.map_store(m, replaces);
-    PERFORM wb.map_check_event_keys(m);
+    PERFORM wb.map_check_key_forms(m);
     PERFORM wb.map_next_generation();
     PERFORM wb.map_keep_older_nodes_out(m);
-    PERFORM wb.map_refuse_stored_streams(m);
+    PERFORM wb.map_refuse_stored_keys(m);
+    -- Only expired collections are left, which this deletes.
+    PERFORM wb.map_move_entries(wb.map_as_written(m), false, pg_catalog.current_setting('search_path'))
+      WHERE members IS NOT NULL;
     RETURN wb.map_summary(m, wb.map_move_entries(m, moves, pg_catalog.current_setting('search_path')));
 EXCEPTION WHEN lock_not_available THEN
     RAISE EXCEPTION 'a transaction has held % or the fence rows for 2 s: nothing was changed; try again',
@@ -88,4 +91,6 @@ COMMENT ON FUNCTION wb.map IS
     'created: a column that inserts set to now(). time_zone: in which the application stores times in '
     'columns without a zone; by default that of the replaced mapping, or else of this session. '
     'adds: numeric columns to which increments are added, beside those of others. appends: makes the keys '
-    'streams, whose events are inserted with these columns. stamps: a column for the time of an event.';
+    'streams, whose events are inserted with these columns. stamps: a column for the time of an event. '
+    'members: makes the keys sets, with a row for each member in this column; with score, sorted sets; with '
+    'value, hashes.';

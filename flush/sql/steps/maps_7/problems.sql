@@ -15,8 +15,13 @@ CREATE FUNCTION wb.map_column_problem(m wb.mapping, c wb.map_column, i int) RETU
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     types text[] := m.key_types;
+    words text := CASE WHEN m.collection IS NOT NULL THEN wb.map_member_problem(m, c, i) END;
 BEGIN
-    IF m.appends AND (c.generated OR c.identity) THEN
+    IF words IS NOT NULL THEN
+        RETURN words;
+    ELSIF m.collection IS NOT NULL AND c.role = 'fields' AND m.writes AND (c.generated OR c.identity) THEN
+        RETURN 'is generated: say writes => false';
+    ELSIF m.appends AND (c.generated OR c.identity) THEN
         RETURN 'is generated, so an event cannot set it: leave the column out';
     ELSIF m.appends AND c.role = 'fields' AND c.cuts THEN
         RETURN format('is %s, which cuts long values silently: make it text', c.declared_type);

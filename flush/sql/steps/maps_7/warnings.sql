@@ -4,13 +4,13 @@
 ALTER FUNCTION wb.map_slot_warnings RENAME TO map_slot_warnings_6;
 CREATE FUNCTION wb.map_slot_warnings(child wb.mapping, parent wb.mapping) RETURNS SETOF text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT wb.map_slot_warnings_6(child, parent) WHERE NOT parent.appends
+SELECT wb.map_slot_warnings_6(wb.map_as_written(child), parent) WHERE NOT parent.appends
 $$;
 
 ALTER FUNCTION wb.map_warnings RENAME TO map_warnings_6;
 CREATE FUNCTION wb.map_warnings(m wb.mapping, t wb.map_table) RETURNS SETOF text
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-SELECT replace(wb.map_warnings_6(m, t), 'give it a default, or say',
+SELECT replace(wb.map_warnings_6(wb.map_as_written(m), t), 'give it a default, or say',
            'give it a default, name it in created if it is the time of the insert, or say')
  WHERE NOT m.appends
 UNION ALL
