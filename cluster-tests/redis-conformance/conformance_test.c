@@ -19,6 +19,8 @@ enum { SEQUENCES = 8000, LANES = 128, SHOWN = 10, OUTPUT_BYTES = 16384, ADDRESSE
 static const char *const script_names[] = {
     "strings.resp",
     "numbers.resp",
+    "bits.resp",
+    "lists.resp",
     "hashes.resp",
     "sets.resp",
     "streams.resp",

@@ -18,6 +18,8 @@ enum { COMMANDS_MIN = 8, COMMANDS_MAX = 26, TAIL = 5 };
 
 /* NULL stands for sequences with only the forms below. */
 static const struct family *const families[] = {
+    &family_bits,
+    &family_lists,
     NULL,
     &family_sets,
     NULL,

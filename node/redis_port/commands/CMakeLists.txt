@@ -3,6 +3,7 @@ wb_core(redis_core
   additions.c client.c cluster_view.c collection.c collection_reply.c
   command_rows.c command_table.c database.c errors.c expiry.c glob.c
   number.c rights.c stats.c hashes.c hashes_number.c hashes_scan.c
+  bits.c bits_field.c lists.c lists_index.c lists_items.c lists_search.c
   keys.c keys_expire.c keys_object.c
   local_client.c local_cluster.c local_command.c local_connection.c local_docs.c local_info.c local_keyspace.c
   local_absent.c local_acl.c local_latency.c local_server.c local_util.c local_script.c script_store.c
@@ -22,6 +23,8 @@ wb_test(redis_hashes_test SOURCES test/hashes_test.c LIBS redis_transaction_fake
 wb_test(redis_hashes_scan_test SOURCES test/hashes_scan_test.c LIBS redis_transaction_fake)
 wb_test(redis_sets_test SOURCES test/sets_test.c LIBS redis_transaction_fake)
 wb_test(redis_zsets_test SOURCES test/zsets_test.c LIBS redis_transaction_fake)
+wb_test(redis_lists_test SOURCES test/lists_test.c LIBS redis_transaction_fake)
+wb_test(redis_bits_test SOURCES test/bits_test.c LIBS redis_transaction_fake)
 wb_test(redis_select_test SOURCES test/database_test.c LIBS redis_core)
 wb_test(redis_glob_test SOURCES test/glob_test.c LIBS redis_core)
 wb_test(redis_script_store_test SOURCES test/script_store_test.c LIBS redis_core)

@@ -162,6 +162,11 @@ void redis_error_unknown(struct resp_writer *w, const struct bytes *args, uint32
 void redis_error_unknown_sub(struct resp_writer *w, const struct bytes *args, uint32_t n);
 /* "ERR Unsupported option x" */
 void redis_error_option(struct resp_writer *w, struct bytes option);
+/* Parse an integer argument. Returns false after replying with redis_error_integer. */
+bool redis_parse_argument(struct resp_writer *w, struct bytes text, int64_t *out);
+/* Parse an integer argument of at least @min. Returns false after replying with @error. */
+bool redis_parse_at_least(
+    struct resp_writer *w, struct bytes text, int64_t min, const char *error, int64_t *out);
 /* Parse a timeout in milliseconds. Returns false after replying with an error. */
 bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *timeout_ms);
 /* "ERR syntax error" */
@@ -216,6 +221,12 @@ redis_keyed_function redis_zadd, redis_zcard, redis_zcount, redis_zdiff, redis_z
     redis_zunionstore;
 /* Has this ZADD the option INCR, with which it returns a score? */
 bool redis_zadd_increments(const struct bytes *args, uint32_t n);
+/* lists.c, lists_index.c, lists_search.c */
+redis_keyed_function redis_lpush, redis_rpush, redis_lpushx, redis_rpushx, redis_lpop, redis_rpop,
+    redis_lmpop, redis_lmove, redis_rpoplpush, redis_llen, redis_lindex, redis_lset, redis_lrange,
+    redis_ltrim, redis_linsert, redis_lrem, redis_lpos;
+/* bits.c, bits_field.c */
+redis_keyed_function redis_bitcount, redis_bitpos, redis_bitop, redis_getbit, redis_setbit, redis_bitfield;
 /* additions.c */
 redis_keyed_function redis_wb_add, redis_xadd;
 /* local.h has the local commands. */

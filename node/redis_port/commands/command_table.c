@@ -202,12 +202,9 @@ struct refused {
 };
 
 static const struct refused refused[] = {
-    {"blmove blmpop blpop brpop brpoplpush lindex linsert llen lmove lmpop lpop lpos lpush lpushx lrange "
-     "lrem lset ltrim rpop rpoplpush rpush rpushx",
-        "values are strings or hashes, not lists"},
-    {"bzmpop bzpopmax bzpopmin",
-        "commands do not block; poll with ZPOPMIN or ZMPOP, or keep a queue in a table and use FOR UPDATE "
-        "SKIP LOCKED"},
+    {"blmove blmpop blpop brpop brpoplpush bzmpop bzpopmax bzpopmin",
+        "commands do not block; poll with LPOP, LMOVE or ZPOPMIN, or keep a queue in a table and use FOR "
+        "UPDATE SKIP LOCKED"},
     {"xack xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim",
         "there are no streams to read; XADD inserts into a table that is mapped by wb.map with appends, so use SQL"},
     {"geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch "
@@ -215,8 +212,7 @@ static const struct refused refused[] = {
         "there are no geospatial indexes; use PostGIS or earthdistance on a mapped table"},
     {"pfadd pfcount pfdebug pfmerge pfselftest",
         "SQL could not read a HyperLogLog; a set counts exactly, with SADD and SCARD"},
-    {"bitcount bitfield bitfield_ro bitop bitpos getbit setbit lcs",
-        "commands on bits and on several strings are not supported"},
+    {"lcs", "compare the strings in the client"},
     {"hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime hpttl hsetex "
      "httl",
         "only keys can expire, not fields of hashes"},

@@ -85,6 +85,21 @@ void redis_error_option(struct resp_writer *w, struct bytes option)
     reply_text(w, &text);
 }
 
+bool redis_parse_at_least(
+    struct resp_writer *w, struct bytes text, int64_t min, const char *error, int64_t *out)
+{
+    if (!redis_parse_integer(text, out) || *out < min) {
+        resp_error(w, error);
+        return false;
+    }
+    return true;
+}
+
+bool redis_parse_argument(struct resp_writer *w, struct bytes text, int64_t *out)
+{
+    return redis_parse_at_least(w, text, INT64_MIN, redis_error_integer, out);
+}
+
 bool redis_parse_timeout(struct resp_writer *w, struct bytes text, int64_t *timeout_ms)
 {
     if (!redis_parse_integer(text, timeout_ms)) {

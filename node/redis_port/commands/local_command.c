@@ -423,11 +423,25 @@ void redis_local_command_getkeys(struct redis_local_call *c)
     }
 }
 
-/* Return the key flags of one call. Only SET has variable flags: it reads the value only with GET. */
+/* Return whether the arguments of a BITFIELD are complete, and only read. */
+static bool bitfield_only_reads(const struct bytes *args, uint32_t n)
+{
+    uint32_t at = 2;
+    while (at < n && (redis_word_is(args[at], "get") || redis_word_is(args[at], "overflow"))) {
+        at += redis_word_is(args[at], "get") ? 3 : 2;
+    }
+    return at == n;
+}
+
+/* Return the key flags of one call. They vary for BITFIELD, and for SET, which reads the value only with
+ * GET. */
 static const char *flags_of_call(const struct redis_command *command, const struct bytes *args, uint32_t n)
 {
     if (strstr(command->key_flags, "variable_flags") == NULL) {
         return command->key_flags;
+    }
+    if (command->run == redis_bitfield) {
+        return bitfield_only_reads(args, n) ? "RO access" : "RW access update";
     }
     for (uint32_t i = 3; i < n; i++) {
         if (redis_word_is(args[i], "get")) {

@@ -19,7 +19,9 @@ static const struct {
     const char *group, *title;
 } groups[] = {
     {"string", "Strings"},
+    {"bitmap", "Bits of strings"},
     {"hash", "Hashes"},
+    {"list", "Lists"},
     {"set", "Sets"},
     {"sorted-set", "Sorted sets"},
     {"stream", "Streams"},

@@ -1,20 +1,9 @@
 /* Parts of strings: APPEND, GETRANGE, SETRANGE, and SUBSTR, the old name of GETRANGE. */
 #include <stdlib.h>
 
-#include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/strings_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
-
-/* Parse an offset. Returns false after replying with an error. */
-static bool parse_index(struct redis_call *c, struct bytes text, int64_t *out)
-{
-    if (!redis_parse_integer(text, out)) {
-        resp_error(c->out, redis_error_integer);
-        return false;
-    }
-    return true;
-}
 
 void redis_append(struct redis_call *c)
 {
@@ -55,8 +44,8 @@ void redis_getrange(struct redis_call *c)
 {
     int64_t first, last;
     struct transaction_value now;
-    if (!parse_index(c, c->args[2], &first) || !parse_index(c, c->args[3], &last) ||
-        !redis_get_string(c, c->args[1], &now)) {
+    if (!redis_parse_argument(c->out, c->args[2], &first) ||
+        !redis_parse_argument(c->out, c->args[3], &last) || !redis_get_string(c, c->args[1], &now)) {
         return;
     }
     if (now.value == NULL || !clip_range(now.value->len, &first, &last)) {
@@ -90,7 +79,7 @@ void redis_setrange(struct redis_call *c)
 {
     int64_t offset;
     struct transaction_value now;
-    if (!parse_index(c, c->args[2], &offset)) {
+    if (!redis_parse_argument(c->out, c->args[2], &offset)) {
         return;
     }
     if (offset < 0) {

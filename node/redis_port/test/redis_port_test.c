@@ -71,8 +71,8 @@ TEST(unsupported_command_gets_the_reason)
 {
     struct redis_bench b;
     redis_bench_init(&b, 1);
-    const char *reply = redis_bench_ask(&b, b.conn, "LPUSH list x");
-    assert_begins(reply, "-ERR unknown command 'LPUSH': ");
+    const char *reply = redis_bench_ask(&b, b.conn, "BLPOP list 0");
+    assert_begins(reply, "-ERR unknown command 'BLPOP': ");
     assert_int_equal(b.f.proposals, b.f.last_index - b.f.barriers);
     redis_bench_deinit(&b);
 }

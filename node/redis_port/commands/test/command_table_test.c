@@ -30,7 +30,7 @@ TEST(every_row_is_found_by_its_name_in_any_case)
 
 TEST(unknown_names_are_not_found)
 {
-    static const char *const names[] = {"", "ge", "gett", "lpush", "client|id", "get ", "\xff",
+    static const char *const names[] = {"", "ge", "gett", "blpop", "client|id", "get ", "\xff",
         "a-name-that-is-longer-than-any-command-that-there-ever-was-in-redis"};
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         assert_null(redis_command_find(b(names[i])));
@@ -155,12 +155,12 @@ TEST(keys_are_found_as_described_by_the_rows)
 
 TEST(unsupported_commands_have_a_reason)
 {
-    assert_string_equal(redis_refusal(b("LPUSH")), "values are strings or hashes, not lists");
+    assert_string_equal(redis_refusal(b("FCALL")), "there are no functions; use EVAL");
     assert_non_null(redis_refusal(b("shutdown")));
     assert_null(redis_refusal(b("get")));
-    assert_null(redis_refusal(b("lpus")));
-    assert_null(redis_refusal(b("push")));
-    assert_null(redis_refusal(b("lpush lpushx")));
+    assert_null(redis_refusal(b("blpo")));
+    assert_null(redis_refusal(b("pop")));
+    assert_null(redis_refusal(b("blpop brpop")));
     assert_null(redis_refusal(b("")));
     assert_null(redis_refusal(b("nosuch")));
 }
