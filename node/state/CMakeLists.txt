@@ -2,7 +2,7 @@ wb_core(state_core
   evict.c pool.c row_lives.c sessions.c snapshot_draft.c snapshot_writer.c state.c state_additions.c
   state_aside.c state_check.c
   state_entry.c state_flushed.c state_maps.c state_order.c state_quarantine.c state_queue.c state_restore.c
-  state_rows.c state_snapshot.c state_table.c value.c value_change.c value_hash.c value_set.c
+  state_rows.c state_snapshot.c state_table.c tree.c value.c value_change.c value_hash.c value_set.c
   value_set_flat.c)
 target_link_libraries(state_core PUBLIC proto_core)
 
@@ -25,6 +25,7 @@ wb_test(state_level_test SOURCES test/state_level_test.c LIBS state_core)
 wb_test(snapshot_slices_test LIBS group_core
         SOURCES test/snapshot_slices_test.c test/state_fuzz_commands.c test/state_fuzz_leader.c)
 wb_test(value_change_test SOURCES test/value_change_test.c LIBS state_core)
+wb_test(value_set_test SOURCES test/value_set_test.c LIBS state_core)
 wb_fuzz(test/value_change_fuzz.c CORES state_core proto_core)
 wb_fuzz(test/state_fuzz.c CORES state_core proto_core)
 if(WB_FUZZ)

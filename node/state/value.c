@@ -57,6 +57,17 @@ struct value *value_create(struct bytes content)
     return value_create_joined(content, bytes_of(NULL, 0));
 }
 
+struct value *value_create_tree(const struct value_trees *trees)
+{
+    _Static_assert(sizeof(struct value) % _Alignof(struct value_trees) == 0, "the trees must be aligned");
+    struct value *v = xmalloc(sizeof *v + sizeof *trees);
+    *v = (struct value){.refs = 1, .is_tree = true};
+    *value_trees(v) = (struct value_trees){.by_hash = tree_share(&trees->by_hash),
+        .by_score = tree_share(&trees->by_score),
+        .flat_bytes = trees->flat_bytes};
+    return v;
+}
+
 void value_embed(void *record, size_t offset, struct bytes content)
 {
     CHECK(offset % VALUE_ALIGN == 0 && offset / VALUE_ALIGN <= UINT8_MAX && content.len < VALUE_LARGE_BYTES);
@@ -71,7 +82,7 @@ struct value *value_ref(struct value *v)
 {
     CHECK(v->refs > 0);
     if (v->refs == VALUE_REFS_MAX) {
-        return value_create(value_bytes(v));
+        return v->is_tree ? value_create_tree(value_trees(v)) : value_create(value_bytes(v));
     }
     v->refs++;
     return v;
@@ -90,7 +101,10 @@ void value_unref(struct value *v)
         pool_free((uint8_t *)v - (size_t)v->offset * VALUE_ALIGN);
         return;
     }
-    if (value_is_large(v)) {
+    if (v->is_tree) {
+        tree_release(&value_trees(v)->by_hash, SIZE_MAX);
+        tree_release(&value_trees(v)->by_score, SIZE_MAX);
+    } else if (value_is_large(v)) {
         free(value_trailer(v)->index);
     }
     free(v);

@@ -5,17 +5,20 @@
 
 #include <stdint.h>
 
+#include "node/state/tree.h"
 #include "proto/base/bytes.h"
+#include "proto/base/check.h"
 #include "proto/value_type.h"
 
 /* Keep this header small: it adds to the memory of every key (see state_entry.h). */
 struct value {
-    uint32_t refs : 24;
-    uint32_t offset : 8; /* from the start of its record, in units of VALUE_ALIGN; 0: it is from malloc */
+    uint32_t refs : 23;
+    uint32_t is_tree : 1; /* `data` is a struct value_trees, and `len` is 0 */
+    uint32_t offset : 8;  /* from the start of its record, in units of VALUE_ALIGN; 0: it is from malloc */
     uint32_t len;
     uint8_t data[];
 };
-enum { VALUE_ALIGN = _Alignof(struct value), VALUE_REFS_MAX = (1 << 24) - 1 };
+enum { VALUE_ALIGN = _Alignof(struct value), VALUE_REFS_MAX = (1 << 23) - 1 };
 
 /* Create a value with a copy of @content, or of @head followed by @tail. The caller owns its one
  * reference. */
@@ -30,10 +33,24 @@ struct value *value_ref(struct value *v);
 void value_unref(struct value *v); /* NULL is allowed */
 /* Are two values of @type equal? The fields of a hash and the members of a set may be in any order. */
 bool value_same(uint8_t type, struct bytes a, struct bytes b);
-/* The bytes of @v, valid as long as a reference exists. */
+/* The bytes of @v, which is no tree. They are valid as long as a reference exists. */
 static inline struct bytes value_bytes(const struct value *v)
 {
+    CHECK(!v->is_tree);
     return bytes_of(v->data, v->len);
+}
+
+/* What a set in the form of a tree has instead of bytes; see value_set.c. */
+struct value_trees {
+    struct tree by_hash, by_score;
+    uint64_t flat_bytes; /* the length of the flat form */
+};
+/* Create a value that shares the nodes of @trees. */
+struct value *value_create_tree(const struct value_trees *trees);
+static inline struct value_trees *value_trees(const struct value *v)
+{
+    CHECK(v->is_tree);
+    return (struct value_trees *)(uintptr_t)v->data;
 }
 
 /* A splice replaces `removed` bytes from the offset `at` on by `inserted`. The splices of a list are ordered

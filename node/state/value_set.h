@@ -39,13 +39,14 @@ uint64_t set_scan(struct value *set, uint64_t cursor, uint32_t steps,
  * of one name the last counts. Returns a reference to the result, which has the form of @set (flat for NULL)
  * and may exceed LIMIT_VALUE_BYTES; NULL if no member is left. @set keeps its content. */
 struct value *set_change(struct value *set, uint8_t type, const struct set_member *changes, uint32_t n);
-/* Like set_change, but takes over the reference to @set, and so can change a tree in place. */
+/* Like set_change, but takes over the reference to @set, and so can change a tree in place. The names of
+ * @changes must not be borrowed from @set. */
 struct value *set_change_owned(struct value *set, uint8_t type, const struct set_member *changes, uint32_t n);
 
 /* ---- The two forms ---- */
 
 bool value_is_tree(const struct value *v); /* @v may be NULL, or of any type */
-/* Return a reference to the same members as a tree. @set is not NULL. Names have at most LIMIT_KEY_BYTES. */
+/* Return a reference to the same members as a tree. @set is not NULL. */
 struct value *set_to_tree(struct value *set, uint8_t type);
 /* Return a reference to the same members in the flat form; NULL if that would exceed LIMIT_VALUE_BYTES, which
  * is found out in O(1). @set is not NULL. */

@@ -24,7 +24,7 @@ static double flat_score(struct bytes value)
     return value.len == SCORE_BYTES ? score_load(value.data) : 0;
 }
 
-static struct set_member flat_member(struct field field)
+struct set_member flat_set_member(struct field field)
 {
     return (struct set_member){.name = field.name, .score = flat_score(field.value)};
 }
@@ -93,7 +93,7 @@ void flat_set_range(struct value *set, uint32_t first, uint32_t n, struct set_me
     size_t at = value_hash_seek(set, FIELD_PLACE_FIRST, is_before_rank, &first).at;
     struct field field;
     for (uint32_t i = 0; i < n && fields_next(value_bytes(set), &at, &field); i++) {
-        out[i] = flat_member(field);
+        out[i] = flat_set_member(field);
     }
 }
 
@@ -108,7 +108,7 @@ uint64_t flat_set_scan(struct value *set, uint32_t cursor, uint32_t steps,
     for (size_t at = 0; fields_next(value_bytes(set), &at, &field);) {
         uint32_t hash = whole ? cursor : set_name_hash(field.name);
         if (hash >= cursor && hash < end) {
-            visit(data, flat_member(field));
+            visit(data, flat_set_member(field));
         }
     }
     return end < hashes ? end : 0;

@@ -1,8 +1,9 @@
-/* The flat form of sets and sorted sets, for value_set.c. The functions are those of value_set.h. Pure. */
+/* The flat form of sets and sorted sets, behind the functions of the same names in value_set.h. Pure. */
 #ifndef WB_NODE_VALUE_SET_FLAT_H
 #define WB_NODE_VALUE_SET_FLAT_H
 
 #include "node/state/value.h"
+#include "proto/fields.h"
 #include "proto/scores.h"
 
 /* Scans of both forms go by this hash of the names, and a cursor is the lowest hash that was not visited. The
@@ -20,6 +21,7 @@ uint64_t flat_set_scan(struct value *set, uint32_t cursor, uint32_t steps,
     void (*visit)(void *data, struct set_member m), void *data);
 struct value *flat_set_change(struct value *set, uint8_t type, const struct set_member *changes, uint32_t n);
 
+struct set_member flat_set_member(struct field field);
 /* Append the field for @m to @out. */
 void flat_set_add(struct buf *out, uint8_t type, struct set_member m);
 /* The size of that field. */
