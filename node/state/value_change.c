@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/state/value_hash.h"
+#include "node/state/value_set_flat.h"
 #include "proto/base/varint.h"
 #include "proto/limits.h"
 
@@ -43,6 +44,7 @@ struct comparison {
     struct value_change *change;
     size_t bytes; /* an upper bound of the size of the encoded change */
     bool too_large;
+    int64_t steps_left; /* for the search in lists */
 };
 
 static size_t comparison_left(const struct comparison *c)
@@ -50,18 +52,34 @@ static size_t comparison_left(const struct comparison *c)
     return smaller(c->old.len - c->old_at, c->new.len - c->new_at);
 }
 
-/* Count how many of the next bytes are equal. memcmp is fast but does not say where two ranges differ, so
- * compare ever smaller pieces. */
-static size_t comparison_count_equal(const struct comparison *c)
+/* Count how many bytes from @a and @b on are equal, up to @max. memcmp is fast but does not say where two
+ * ranges differ, so compare ever smaller pieces. */
+static size_t count_equal_from(const uint8_t *a, const uint8_t *b, size_t max)
 {
-    const uint8_t *old = c->old.data + c->old_at, *new = c->new.data + c->new_at;
-    size_t equal = 0, left = comparison_left(c);
+    size_t equal = 0;
     for (size_t step = 4096; step > 0; step /= 8) {
-        while (step <= left - equal && memcmp(old + equal, new + equal, step) == 0) {
+        while (step <= max - equal && memcmp(a + equal, b + equal, step) == 0) {
             equal += step;
         }
     }
     return equal;
+}
+
+/* The same for the bytes before @a and @b. */
+static size_t count_equal_before(const uint8_t *a, const uint8_t *b, size_t max)
+{
+    size_t equal = 0;
+    for (size_t step = 4096; step > 0; step /= 8) {
+        while (step <= max - equal && memcmp(a - equal - step, b - equal - step, step) == 0) {
+            equal += step;
+        }
+    }
+    return equal;
+}
+
+static size_t comparison_count_equal(const struct comparison *c)
+{
+    return count_equal_from(c->old.data + c->old_at, c->new.data + c->new_at, comparison_left(c));
 }
 
 static void comparison_keep(struct comparison *c, size_t len)
@@ -109,9 +127,10 @@ static void compare_strings(struct comparison *c)
     }
 }
 
-/* The fields of a hash keep their order, and new ones are appended. So where the old and the new name differ,
- * the old field was removed. */
-static void compare_hashes(struct comparison *c, struct value *base)
+/* The fields of a hash or a set keep their order, and new ones are appended. So where the old and the new
+ * name differ, the old field was removed. In a sorted set, the field that comes first in the order is missing
+ * from the other value. */
+static void compare_fields(struct comparison *c, struct value *base, bool sorted)
 {
     comparison_replace(c, FIELDS_HEADER_BYTES, FIELDS_HEADER_BYTES);
     while (!c->too_large) {
@@ -122,8 +141,127 @@ static void compare_hashes(struct comparison *c, struct value *base)
         if (!fields_next(c->old, &old_end, &old) || !fields_next(c->new, &new_end, &new)) {
             return;
         }
-        comparison_replace(c, old_end - c->old_at, bytes_equal(old.name, new.name) ? new_end - c->new_at : 0);
+        if (bytes_equal(old.name, new.name)) {
+            comparison_replace(c, old_end - c->old_at, new_end - c->new_at);
+        } else if (sorted && set_member_compare(flat_set_member(old), flat_set_member(new)) > 0) {
+            comparison_replace(c, 0, new_end - c->new_at);
+        } else {
+            comparison_replace(c, old_end - c->old_at, 0);
+        }
     }
+}
+
+/* ---- Comparing lists ----
+ *
+ * Items are inserted and removed anywhere, and may repeat, so the first difference does not tell what
+ * happened. Instead, take a few bytes from the middle of the new list, the probe, and look for them in the
+ * old list. Keep the longest run of equal bytes around a match, and compare what is before and behind that
+ * run in the same way. The bounds of items do not matter.
+ *
+ * The result need not be the smallest change. Where long stretches of a list repeat, and several items are
+ * inserted or removed in the middle at once, the longest run may be at a wrong place. */
+
+enum {
+    PROBE_BYTES = 16,
+    SEARCH_BYTES = 4096, /* how far a search goes on behind its first match */
+    STEPS_PER_BYTE = 4,  /* limits the time for two lists; what is left then counts as different */
+    COMPARED_BYTES_A_STEP = 32,
+    COMPARISON_STEPS = 32, /* the fixed cost of measuring a run */
+};
+
+/* Parts of the old and the new list, and the best run that was found in them. */
+struct run_search {
+    struct bytes old, new;
+    size_t probe;         /* its offset in `new` */
+    size_t match;         /* its offset in `old`, for the run */
+    size_t before, after; /* the run's bytes before the probe, and from the probe on */
+    size_t gain;          /* 0: there is no run */
+};
+
+/* If the probe is also at the offset @match of s->old, can the run around it be longer than the best? */
+static bool run_may_be_longer(const struct run_search *s, size_t match)
+{
+    const uint8_t *old = s->old.data + match, *new = s->new.data + s->probe;
+    return s->gain == 0 ||
+           (s->before < smaller(match, s->probe) && *(old - s->before - 1) == *(new - s->before - 1)) ||
+           (s->after < smaller(s->old.len - match, s->new.len - s->probe) && old[s->after] == new[s->after]);
+}
+
+static void run_measure(struct comparison *c, struct run_search *s, size_t match)
+{
+    const uint8_t *old = s->old.data + match, *new = s->new.data + s->probe;
+    size_t old_rest = s->old.len - match, new_rest = s->new.len - s->probe;
+    size_t before = count_equal_before(old, new, smaller(match, s->probe));
+    size_t after = count_equal_from(old, new, smaller(old_rest, new_rest));
+    c->steps_left -= (int64_t)(COMPARISON_STEPS + (before + after) / COMPARED_BYTES_A_STEP);
+    /* Keeping a distant run loses bytes: on one side of it, the old part is too short for the new one. */
+    size_t lost = smaller(s->old.len, s->new.len) - smaller(match, s->probe) - smaller(old_rest, new_rest);
+    if (before + after > lost / 4 + s->gain) {
+        s->match = match;
+        s->before = before;
+        s->after = after;
+        s->gain = before + after - lost / 4;
+    }
+}
+
+static inline void run_try(struct comparison *c, struct run_search *s, size_t match)
+{
+    if (match <= s->old.len - PROBE_BYTES &&
+        memcmp(s->old.data + match, s->new.data + s->probe, PROBE_BYTES) == 0 &&
+        run_may_be_longer(s, match)) {
+        run_measure(c, s, match);
+    }
+}
+
+/* Look for the probe, nearest first, around the two offsets that it has if nothing before it changed, or
+ * nothing behind it. Offsets that wrap around are out of range, and so are not tried. */
+static void run_find(struct comparison *c, struct run_search *s)
+{
+    size_t from_start = s->probe, from_end = s->probe + s->old.len - s->new.len;
+    size_t end = s->old.len > s->new.len ? s->old.len : s->new.len;
+    for (size_t distance = 0; distance < end && s->gain < s->new.len / 2 && c->steps_left-- > 0; distance++) {
+        run_try(c, s, from_start + distance);
+        run_try(c, s, from_start - distance);
+        if (from_end != from_start) {
+            run_try(c, s, from_end + distance);
+            run_try(c, s, from_end - distance);
+        }
+        if (s->gain > 0) {
+            end = smaller(end, distance + SEARCH_BYTES);
+        }
+    }
+}
+
+/* Compare the next @old_len and @new_len bytes of two lists. */
+static void compare_list_parts(struct comparison *c, size_t old_len, size_t new_len)
+{
+    static const uint8_t probe_eighths[] = {4, 2, 6, 1, 7}; /* a probe may hit bytes that are new */
+    const uint8_t *old = c->old.data + c->old_at, *new = c->new.data + c->new_at;
+    size_t shorter = smaller(old_len, new_len), head = count_equal_from(old, new, shorter);
+    size_t tail = count_equal_before(old + old_len, new + new_len, shorter - head);
+    struct run_search s = {.old = bytes_of(old + head, old_len - head - tail),
+        .new = bytes_of(new + head, new_len - head - tail)};
+    bool searchable = shorter - head - tail >= PROBE_BYTES && !c->too_large;
+    for (size_t i = 0; searchable && s.gain == 0 && i < sizeof probe_eighths; i++) {
+        s.probe = (s.new.len - PROBE_BYTES) * probe_eighths[i] / 8;
+        run_find(c, &s);
+    }
+    comparison_keep(c, head);
+    if (s.gain == 0) {
+        comparison_replace(c, s.old.len, s.new.len);
+    } else {
+        compare_list_parts(c, s.match - s.before, s.probe - s.before);
+        comparison_keep(c, s.before + s.after);
+        compare_list_parts(c, s.old.len - s.match - s.after, s.new.len - s.probe - s.after);
+    }
+    comparison_keep(c, tail);
+}
+
+static void compare_lists(struct comparison *c)
+{
+    comparison_replace(c, FIELDS_HEADER_BYTES, FIELDS_HEADER_BYTES);
+    c->steps_left = (int64_t)(STEPS_PER_BYTE * (c->old.len + c->new.len));
+    compare_list_parts(c, c->old.len - c->old_at, c->new.len - c->new_at);
 }
 
 /* ---- The encoding ---- */
@@ -156,10 +294,12 @@ bool value_change_encode(
         .bytes = CHANGE_HEADER_BYTES};
     if (value == base.value) {
         comparison_keep(&c, value->len); /* only the expiry is new */
-    } else if (type == VALUE_HASH && comparison_left(&c) >= FIELDS_HEADER_BYTES) {
-        compare_hashes(&c, base.value);
-    } else {
+    } else if (type == VALUE_STRING || comparison_left(&c) < FIELDS_HEADER_BYTES) {
         compare_strings(&c);
+    } else if (type == VALUE_LIST) {
+        compare_lists(&c);
+    } else {
+        compare_fields(&c, base.value, type == VALUE_ZSET);
     }
     comparison_replace(&c, c.old.len - c.old_at, c.new.len - c.new_at);
     if (c.too_large) {

@@ -23,7 +23,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (value_change_decode(base, second, &change)) {
         value_unref(value_create_spliced(value_bytes(base.value), change.splices, change.n));
     }
-    if (value_change_encode(base, value, data[0] % 2 ? VALUE_HASH : VALUE_STRING, &arena, &encoded)) {
+    if (value_change_encode(base, value, data[0] % (VALUE_LIST + 1), &arena, &encoded)) {
         CHECK(value_change_decode(base, encoded, &change));
         struct value *made = value_splice(base.value, change.splices, change.n);
         CHECK(bytes_equal(value_bytes(made), second));

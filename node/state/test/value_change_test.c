@@ -5,7 +5,9 @@
 
 #include "node/state/value_change.h"
 #include "node/state/value_hash.h"
+#include "node/state/value_set.h"
 #include "proto/limits.h"
+#include "proto/test/seed.h"
 #include "proto/test/test.h"
 
 enum { NAMES = 600, NAMES_AT_ONCE_MAX = 40, TEXT_BYTES_MAX = 150, STEPS = 2000 };
@@ -119,6 +121,163 @@ TEST(a_hash_follows_its_model_and_its_changes_are_small)
     assert_true(p.in_place > STEPS / 20 && p.copied > STEPS / 20);
     replicate(&p, NULL, VALUE_HASH);
 }
+
+static void assert_member_changes_are_small(uint8_t type)
+{
+    enum { MEMBERS = 10000 };
+    static char names[MEMBERS][16];
+    static struct set_member members[MEMBERS];
+    struct pair p = {.seed = (unsigned)test_seed()};
+    for (unsigned i = 0; i < MEMBERS; i++) {
+        snprintf(names[i], sizeof names[i], "player:%u", i);
+        members[i] = (struct set_member){bytes_from_text(names[i]), draw(&p, 1000)};
+    }
+    replicate(&p, set_change(NULL, type, members, MEMBERS), type);
+    for (unsigned step = 0; step < 100; step++) {
+        struct value *set = value_ref(p.leader);
+        uint32_t n = step % 10 == 0 ? 20 : 1;
+        for (uint32_t i = 0; i < n; i++) {
+            struct set_member m = members[draw(&p, MEMBERS)];
+            m.score = draw(&p, 4) == 0 ? SET_ABSENT : draw(&p, 1000);
+            set = set_change_owned(set, type, &m, 1);
+        }
+        assert_in_range(replicate(&p, set, type), 0, 32 + 40 * n);
+    }
+    replicate(&p, NULL, type);
+}
+
+TEST(the_changes_of_sets_are_small_however_far_a_member_moves)
+{
+    assert_member_changes_are_small(VALUE_SET);
+    assert_member_changes_are_small(VALUE_ZSET);
+}
+
+/* ---- Lists ---- */
+
+enum { ITEMS = 5000, ITEM_BYTES_MAX = 48 };
+enum item_kind { UNIQUE, SIMILAR, TWO_VALUES, MOSTLY_SAME, ALL_SAME, PERIODIC, ITEM_KINDS };
+enum list_command { LPUSH_LTRIM, RPUSH_LPOP, ROTATE, LSET, LINSERT, LREM, ANY_COMMAND, LIST_COMMANDS };
+
+struct model_list {
+    enum item_kind kind;
+    uint32_t made, n, items[2 * ITEMS];
+};
+
+static uint32_t make_item(struct pair *p, struct model_list *l)
+{
+    l->made++;
+    switch (l->kind) {
+    case TWO_VALUES:
+        return draw(p, 2);
+    case MOSTLY_SAME:
+        return draw(p, 100) == 0;
+    case ALL_SAME:
+        return 0;
+    case PERIODIC:
+        return l->made % 7;
+    default:
+        return l->made;
+    }
+}
+
+static void insert_item(struct model_list *l, uint32_t at, uint32_t item)
+{
+    memmove(&l->items[at + 1], &l->items[at], (l->n++ - at) * sizeof *l->items);
+    l->items[at] = item;
+}
+
+static uint32_t remove_item(struct model_list *l, uint32_t at)
+{
+    uint32_t item = l->items[at];
+    memmove(&l->items[at], &l->items[at + 1], (--l->n - at) * sizeof *l->items);
+    return item;
+}
+
+static void run_list_command(struct pair *p, struct model_list *l, enum list_command command)
+{
+    switch (command == ANY_COMMAND ? (enum list_command)draw(p, ANY_COMMAND) : command) {
+    case LPUSH_LTRIM:
+        insert_item(l, 0, make_item(p, l));
+        l->n--;
+        break;
+    case RPUSH_LPOP:
+        insert_item(l, l->n, make_item(p, l));
+        remove_item(l, 0);
+        break;
+    case LSET:
+        l->items[draw(p, l->n)] = ++l->made;
+        break;
+    case LINSERT:
+        insert_item(l, draw(p, l->n), make_item(p, l));
+        break;
+    case LREM:
+        remove_item(l, draw(p, l->n));
+        break;
+    default:
+        insert_item(l, 0, remove_item(l, l->n - 1));
+    }
+}
+
+static struct value *encode_list(const struct model_list *l)
+{
+    struct buf out = {0};
+    fields_begin(&out);
+    for (uint32_t i = 0; i < l->n; i++) {
+        char similar[ITEM_BYTES_MAX] = "{\"event\": \"page view\", \"id\": ....}";
+        store_le32((uint8_t *)similar + 29, l->items[i]);
+        fields_add(
+            &out, l->kind == SIMILAR ? bytes_of(similar, 34) : bytes_of(similar + 27, 6), bytes_of(NULL, 0));
+    }
+    fields_end(&out, l->n);
+    struct value *list = value_create(buf_bytes(&out));
+    buf_deinit(&out);
+    return list;
+}
+
+TEST(the_changes_of_a_list_are_small_also_if_items_repeat)
+{
+    static const uint32_t coalesced[] = {1, 5, 50};
+    static struct model_list l;
+    struct pair p = {.seed = (unsigned)test_seed()};
+    for (enum item_kind kind = 0; kind < ITEM_KINDS; kind++) {
+        for (enum list_command command = 0; command < LIST_COMMANDS; command++) {
+            for (l = (struct model_list){.kind = kind}; l.n < ITEMS;) {
+                insert_item(&l, l.n, make_item(&p, &l));
+            }
+            replicate(&p, encode_list(&l), VALUE_LIST);
+            for (size_t i = 0; i < sizeof coalesced / sizeof *coalesced; i++) {
+                for (uint32_t n = 0; n < coalesced[i]; n++) {
+                    run_list_command(&p, &l, command);
+                }
+                size_t sent = replicate(&p, encode_list(&l), VALUE_LIST);
+                bool ambiguous = kind >= MOSTLY_SAME && command >= LINSERT && coalesced[i] > 1;
+                if (!ambiguous && sent > 64 + coalesced[i] * 2 * ITEM_BYTES_MAX) {
+                    fail_msg("kind %u, %u of command %u: %zu bytes", kind, coalesced[i], command, sent);
+                }
+            }
+            replicate(&p, NULL, VALUE_LIST);
+        }
+    }
+}
+
+TEST(a_list_that_loses_its_first_half_and_gains_an_item_has_a_small_change)
+{
+    static struct model_list l;
+    struct pair p = {.seed = (unsigned)test_seed()};
+    for (enum item_kind kind = 0; kind < ITEM_KINDS; kind++) {
+        for (l = (struct model_list){.kind = kind}; l.n < ITEMS;) {
+            insert_item(&l, l.n, make_item(&p, &l));
+        }
+        replicate(&p, encode_list(&l), VALUE_LIST);
+        l.n = ITEMS / 2;
+        memcpy(l.items, l.items + l.n, l.n * sizeof *l.items);
+        insert_item(&l, l.n, ++l.made);
+        assert_in_range(replicate(&p, encode_list(&l), VALUE_LIST), 0, 64 + 2 * ITEM_BYTES_MAX);
+        replicate(&p, NULL, VALUE_LIST);
+    }
+}
+
+/* ---- Strings, and limits ---- */
 
 TEST(the_changes_of_a_string_are_small)
 {
