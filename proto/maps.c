@@ -198,9 +198,16 @@ const struct map_field *map_find_field(const struct map *map, struct bytes name)
     return map_find_field_from(map, name, 0);
 }
 
+const struct map_field *map_find_column(const struct map *map, struct bytes name)
+{
+    bool one_column = map->def->is_string || map->collections != NULL;
+    return one_column ? &map->fields[map->n_fields - 1] : map_find_field(map, name);
+}
+
 bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text)
 {
-    const struct map_field *field = map == NULL ? NULL : map_find_field(map, name);
+    const struct map_field *field =
+        map == NULL || map->collections != NULL ? NULL : map_find_field(map, name);
     *text = field == NULL ? bytes_of(NULL, 0) : field->initial;
     return text->data != NULL;
 }
@@ -217,8 +224,7 @@ bool map_parse_integer(const struct map *map, struct bytes name, struct bytes te
     if (plain || map == NULL) {
         return plain;
     }
-    const struct map_field *field =
-        map->def->is_string ? &map->fields[map->n_keys] : map_find_field(map, name);
+    const struct map_field *field = map_find_column(map, name);
     struct decimal number;
     switch (field == NULL ? 0 : field->def->type_oid) {
     case MAP_TYPE_INT2:

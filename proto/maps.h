@@ -168,6 +168,9 @@ static inline int map_numeric_scale(const Wbmap__Field *field)
 }
 /* The field @name, or NULL. */
 const struct map_field *map_find_field(const struct map *map, struct bytes name);
+/* The field whose column gets what a command writes under @name: the field @name of a row, but the only value
+ * of a string mapping, or of the member @name of a collection. NULL: there is none. */
+const struct map_field *map_find_column(const struct map *map, struct bytes name);
 /* Get the value that the field @name has in a new hash of @map. Returns false if there is none, or @map is
  * NULL. */
 bool map_initial_text(const struct map *map, struct bytes name, struct bytes *text);

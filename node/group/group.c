@@ -27,7 +27,10 @@ struct group *group_create(const struct group_config *config, const struct group
     group->scans = (struct scans){.context = g, .queue = queue};
 
     flush_driver_init(&group->flush, g);
-    group->read_through = (struct read_through){.context = g, .queue = queue, .entry = &group->entry};
+    copy_loads_init(&group->copy_loads, queue);
+    group->corrections = (struct corrections){.context = g, .invalidation = &group->invalidation};
+    group->read_through = (struct read_through){
+        .context = g, .queue = queue, .entry = &group->entry, .copy_loads = &group->copy_loads};
     group->reloads = (struct reloads){.context = g};
     group->invalidation = (struct invalidation){.context = g};
     group->expiry = (struct expiry){.entry = &group->entry};
@@ -49,6 +52,7 @@ void group_destroy(struct group *group)
     request_queue_deinit(&group->queue);
     evaluator_deinit(&group->evaluator);
     flush_driver_deinit(&group->flush);
+    copy_loads_deinit(&group->copy_loads);
     invalidation_deinit(&group->invalidation);
     group_context_deinit(&group->context);
     arena_deinit(&group->apply_arena);
@@ -190,6 +194,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     open_entry_propose_when_due(&group->entry);
     request_queue_propose_barrier(queue);
     invalidation_turn(&group->invalidation);
+    corrections_turn(&group->corrections);
     read_through_turn(&group->read_through);
 
     flush_waiters_answer(&group->flush_waiters);
@@ -238,6 +243,7 @@ void group_on_leader_ended(struct group *group)
         }
     }
     request_queue_on_leader_ended(&group->queue);
+    copies_drop_all(&g->copies);
     struct proposal *p;
     while ((p = overlay_abandon(&g->overlay)) != NULL) {
         proposal_destroy(p);
@@ -273,6 +279,7 @@ enum status group_on_restore(struct group *group, struct bytes snapshot)
     struct group_context *g = &group->context;
     group_on_leader_ended(group);
     request_queue_cancel_loads(&group->queue);
+    copies_drop_all(&g->copies);
     while (!group_prepare_restore(group, snapshot, UINT64_MAX)) {
     }
     struct state_drops drops = g->state.drops;
@@ -299,6 +306,8 @@ static void group_on_loaded(void *data, uint64_t token, const struct load_result
         key_scan_on_answer(&group->host->key_scan, result);
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_loaded(&group->admin.verifier, token, result);
+    } else if ((token & COLLECTION_TOKEN) != 0) {
+        copy_loads_on_loaded(&group->copy_loads, token, result);
     } else if ((token & LISTING_TOKEN) != 0) {
         scans_on_page(&group->scans, token, result);
     } else {
@@ -314,6 +323,8 @@ static void group_on_load_failed(void *data, uint64_t token, const struct flush_
         key_scan_on_answer(&group->host->key_scan, NULL);
     } else if ((token & VERIFY_TOKEN) != 0) {
         verifier_on_failed(&group->admin.verifier, token, error);
+    } else if ((token & COLLECTION_TOKEN) != 0) {
+        copy_loads_on_failed(&group->copy_loads, token, error);
     } else if ((token & LISTING_TOKEN) != 0) {
         scans_on_page_failed(&group->scans, token, error);
     } else {
@@ -353,6 +364,18 @@ void group_invalidate_key(struct group *group, struct bytes key)
 
 void group_invalidate_all(struct group *group)
 {
+    copies_drop_all(&group->context.copies);
+    invalidation_add_all(&group->invalidation);
+}
+
+void group_invalidate_table(struct group *group, uint64_t map_id)
+{
+    list_for_each (it, next, &group->context.copies.all) {
+        struct copy *c = list_entry(it, struct copy, all);
+        if (c->map->def->id == map_id) {
+            copy_drop(&group->context.copies, c);
+        }
+    }
     invalidation_add_all(&group->invalidation);
 }
 
@@ -383,7 +406,8 @@ uint64_t group_memory(const struct group *group)
 {
     enum { LOAD_BYTES = 256 };
     const struct group_context *g = &group->context;
-    return g->state.bytes + g->state.sessions.bytes + g->overlay.bytes + (uint64_t)g->loads.n * LOAD_BYTES;
+    return g->state.bytes + g->state.sessions.bytes + g->overlay.bytes + (uint64_t)g->loads.n * LOAD_BYTES +
+           g->copies.bytes + g->stale_rows.bytes;
 }
 
 void group_count_memory(struct group *group)
@@ -395,10 +419,44 @@ void group_count_memory(struct group *group)
     }
 }
 
+/* Evict collections that were not used for @idle_ms, until they take at most @keep_bytes or @bytes are free.
+ * Returns what is left of @bytes. */
+static uint64_t evict_idle_copies(struct group *group, uint64_t bytes, uint64_t idle_ms, uint64_t keep_bytes)
+{
+    struct group_context *g = &group->context;
+    uint64_t freed;
+    while (bytes > 0 && g->now_ms >= idle_ms && g->copies.ready_bytes > keep_bytes &&
+           (freed = copies_evict_one(&g->copies, g->now_ms - idle_ms)) > 0) {
+        bytes -= freed < bytes ? freed : bytes;
+        group->evicted++;
+        group_wake(g); /* to free it */
+    }
+    return bytes;
+}
+
 void group_evict(struct group *group, uint64_t bytes)
 {
-    group->evicted += state_evict(&group->context.state, bytes);
+    enum { UNUSED_MS = 60000, IDLE_MS = 1000 };
+    struct state *s = &group->context.state;
+    bytes = evict_idle_copies(group, bytes, UNUSED_MS, 0);
+    bytes = evict_idle_copies(group, bytes, IDLE_MS, s->clean_bytes);
+    group->evicted += state_evict(s, bytes);
     group_count_memory(group);
+}
+
+void group_evict_collections(struct group *group, uint64_t bytes)
+{
+    /* Spare a collection that has just been loaded, until its requests have had their turn. */
+    evict_idle_copies(group, bytes, ready_queue_is_empty(&group->queue.ready) ? 0 : 1, 0);
+    group_count_memory(group);
+}
+
+void group_preload_collection(struct group *group, struct bytes key)
+{
+    group_wake(&group->context);
+    if (!group->context.leader_ready && group->context.state.claimed) {
+        copy_loads_begin(&group->copy_loads, key);
+    }
 }
 
 /* ---- Queries ---- */
@@ -433,7 +491,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .oldest_dirty_ms = oldest == 0 || stamp < oldest ? 0 : stamp - oldest,
         .batches_in_flight = s->batch_count,
         .entries = s->entries,
-        .bytes = s->bytes,
+        .bytes = s->bytes + g->copies.bytes,
         .flush_state = flush_session_state_name(g->flush.state),
         .flush_error = error->message,
         .flush_error_class = "",
@@ -455,7 +513,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .rows_flushed = group->flush.rows_flushed,
         .batches_flushed = group->flush.batches_flushed,
         .writes_applied = group->writes_applied,
-        .loads = group->read_through.selects,
+        .loads = group->read_through.selects + group->copy_loads.selects,
         .hits = group->evaluator.hits,
         .misses = group->order.misses,
         .flush_failures = g->flush.failures,
@@ -468,6 +526,7 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         .session_results = s->sessions.result_count,
         .session_bytes = s->sessions.bytes,
         .clean_bytes = s->clean_bytes,
+        .collection_bytes = g->copies.ready_bytes,
         .set_aside = s->aside_entries,
         .key_filter = g->siblings != NULL && g->siblings->filter.covers[g->config.group],
         .incremented_fields = g->incremented_fields,

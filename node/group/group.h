@@ -75,6 +75,9 @@ struct group_config {
     bool sole_writer;                                    /* no other program writes to wb.entry */
     uint64_t key_filter_bytes_min, key_filter_bytes_max; /* at least 1; both 0: there is no filter */
     unsigned key_page_rows;                              /* 0: the default */
+    /* Mapped collections: see collections/copies.h. 0: the defaults. */
+    uint64_t collection_bytes_max;
+    uint32_t collection_flat_bytes, collection_page_rows;
     uint64_t hash_seed;
     uint32_t random_seed; /* for the flush's jitter */
 };
@@ -116,13 +119,20 @@ const struct group_comparison *group_comparison(const struct group *group);
 
 /* Memory that counts against memory_max. */
 uint64_t group_memory(const struct group *group);
-/* Evict up to @bytes of clean entries. Do not call this inside a turn. */
+/* Evict about @bytes of clean entries, and of mapped collections that are not in use. The second function
+ * evicts collections even if they are in use. Do not call these inside a turn. */
 void group_evict(struct group *group, uint64_t bytes);
+void group_evict_collections(struct group *group, uint64_t bytes);
+/* As follower, load the mapped collection @key and keep it current, in case this node becomes leader soon. */
+void group_preload_collection(struct group *group, struct bytes key);
 
 /* Invalidate this replica's clean copies of @key, or of all keys: another program may have changed the rows.
  * Do not call these inside a turn. */
 void group_invalidate_key(struct group *group, struct bytes key);
 void group_invalidate_all(struct group *group);
+/* Like group_invalidate_all, but of the mapped collections drop only those of the mapping @map_id (0:
+ * none). */
+void group_invalidate_table(struct group *group, uint64_t map_id);
 
 /* Make all keys of the quarantine due for a retry now. */
 void group_retry_all(struct group *group);
@@ -163,7 +173,8 @@ struct group_info {
     uint32_t rows_per_second;
     bool paused, recovering;
     int64_t fresh_as_of_us; /* what this leader published last; 0: nothing yet */
-    uint64_t clean_bytes;
+    uint64_t clean_bytes;   /* of entries; see also collection_bytes */
+    uint64_t collection_bytes;
     const uint64_t *incremented_fields; /* see group_context.incremented_fields */
 };
 void group_info(const struct group *group, uint64_t now_ms, struct group_info *out);

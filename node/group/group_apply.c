@@ -75,6 +75,7 @@ static void apply_writes(struct group *group, uint64_t index, const Wblog__Entry
              * deleted the row. */
             state_apply_row_gone(&g->state, key);
         }
+        copies_on_row_applied(&g->copies, g->state.maps, key, value, (uint8_t)w->type, p != NULL);
         state_apply_write(
             &g->state, i, key, (uint8_t)w->type, value, w->has_expires_at_ms ? w->expires_at_ms : 0);
         if (w->has_tied && w->tied) {
@@ -145,6 +146,18 @@ static void note_flushed_rows(struct group *group, const struct state_batch *bat
     }
 }
 
+/* The rows of @batch that the database has not stored @exact-ly as they were sent may differ from their
+ * members in the copies of collections. */
+static void note_inexact_rows(struct group_context *g, const struct state_batch *batch, struct bytes exact)
+{
+    size_t place = 0;
+    list_for_each (it, next, &batch->places) {
+        if (!state_row_is_exact(exact, place++)) {
+            stale_rows_add(&g->stale_rows, g->state.maps, state_entry_key(state_batch_entry(it)));
+        }
+    }
+}
+
 static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
 {
     struct group_context *g = &group->context;
@@ -152,6 +165,9 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
     uint32_t rows = batch == NULL ? 0 : batch->rows;
     if (batch != NULL && maps_count(g->state.maps) > 0) {
         note_flushed_rows(group, batch);
+    }
+    if (batch != NULL && !list_empty(&g->copies.all)) {
+        note_inexact_rows(g, batch, pb_bytes(flushed->exact));
     }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed_exact(
@@ -225,6 +241,8 @@ static bool apply_forget(struct group_context *g, const Wblog__Forget *forget)
             state_forget(&g->state, e);
         }
         group_filter_add(g, key);
+        group_drop_copy(g, key);
+        stale_rows_add(&g->stale_rows, g->state.maps, key);
         loads_key_written(&g->loads, key);
     }
     return effect;
@@ -250,6 +268,7 @@ static bool apply_quarantine_drop(struct group *group, const Wblog__QuarantineDr
     }
     loads_key_written(&g->loads, key);
     if (effect) {
+        stale_rows_add(&g->stale_rows, g->state.maps, key);
         flush_waiters_fail_key(&group->flush_waiters, key);
     }
     return effect;
@@ -263,6 +282,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     if (maps_generation(maps) != maps_generation(g->state.maps)) {
         group_filter_uncover(g);
     }
+    copies_drop_all(&g->copies);
     state_apply_maps(&g->state, maps);
     /* End the hold on requests, and reset the timers that belong to the old mappings. */
     g->maps_changes++;
@@ -281,6 +301,7 @@ static void apply_reload(struct group_context *g, const Wblog__Reload *reload)
         state_apply_reload(&g->state, pb_bytes(row->key), row->old_version,
             row->has_value ? value_create(pb_bytes(row->value)) : NULL, row->version, row->expires_at_ms);
         loads_key_written(&g->loads, pb_bytes(row->key));
+        stale_rows_add(&g->stale_rows, g->state.maps, pb_bytes(row->key));
     }
 }
 
@@ -365,6 +386,7 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         break;
     case WBLOG__ENTRY__COMMAND_REWIND:
         state_apply_rewind(&g->state, entry->rewind->last_batch);
+        copies_drop_all(&g->copies);
         group_filter_uncover(g);
         break;
     case WBLOG__ENTRY__COMMAND_TRIM:

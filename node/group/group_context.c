@@ -33,6 +33,9 @@ void group_context_init(
     state_init(&g->state, config->hash_seed);
     overlay_init(&g->overlay, config->hash_seed);
     loads_init(&g->loads, config->hash_seed);
+    copies_init(&g->copies, &g->loads, config->hash_seed, config->collection_bytes_max,
+        config->collection_flat_bytes);
+    stale_rows_init(&g->stale_rows, &g->copies);
     flush_session_init(&g->flush, &config->flush, config->group, config->group_count, config->adopt,
         config->random_seed, env->flusher, env->flusher_data);
     log_changes_init(&g->changes, &g->state, &g->overlay, config->change_bytes_min);
@@ -46,6 +49,8 @@ void group_context_deinit(struct group_context *g)
 {
     flush_session_stop(&g->flush);
     flush_session_deinit(&g->flush);
+    stale_rows_deinit(&g->stale_rows);
+    copies_deinit(&g->copies);
     loads_deinit(&g->loads);
     overlay_deinit(&g->overlay);
     state_deinit(&g->state);
@@ -213,6 +218,14 @@ void group_filter_uncover(struct group_context *g)
 {
     if (g->siblings != NULL) {
         key_filter_uncover(&g->siblings->filter, g->config.group);
+    }
+}
+
+void group_drop_copy(struct group_context *g, struct bytes key)
+{
+    struct copy *c = list_empty(&g->copies.all) ? NULL : copies_find(&g->copies, key);
+    if (c != NULL) {
+        copy_drop(&g->copies, c);
     }
 }
 

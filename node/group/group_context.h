@@ -4,6 +4,7 @@
 #ifndef WB_NODE_GROUP_CONTEXT_H
 #define WB_NODE_GROUP_CONTEXT_H
 
+#include "node/group/collections/stale_rows.h"
 #include "node/group/database/loads.h"
 #include "node/group/group.h"
 #include "node/group/group_siblings.h"
@@ -29,6 +30,8 @@ struct group_context {
     struct overlay overlay;     /* writes that this leader has evaluated, and that have not applied */
     struct loads loads;         /* keys that are being read from the database */
     struct flush_session flush; /* the leader's connection to the database */
+    struct copies copies;       /* of mapped collections */
+    struct stale_rows stale_rows;
 
     bool leader_ready;
     uint64_t term; /* of the leader that is ready */
@@ -118,6 +121,8 @@ void group_filter_note_outage(struct group_context *g);
 void group_filter_add(struct group_context *g, struct bytes key);
 /* Do not use the key filter for this group until the next scan has ended. */
 void group_filter_uncover(struct group_context *g);
+/* Drop the copy of @key, if it is a mapped collection. */
+void group_drop_copy(struct group_context *g, struct bytes key);
 /* Is a load from the table of @map expected to fail? Then a copy that needs a reload is used without one,
  * unless it may lack fields. */
 bool group_table_is_away(const struct group_context *g, const struct map *map);

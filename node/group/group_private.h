@@ -5,6 +5,7 @@
 
 #include "node/group/admin/admin.h"
 #include "node/group/admin/replica_compare.h"
+#include "node/group/collections/corrections.h"
 #include "node/group/database/flush_driver.h"
 #include "node/group/database/invalidation.h"
 #include "node/group/database/read_through.h"
@@ -28,6 +29,8 @@ struct group {
     struct reloads reloads;
     struct invalidation invalidation;
     struct expiry expiry;
+    struct copy_loads copy_loads;
+    struct corrections corrections;
 
     struct admin admin;
     struct cluster_commands cluster;

@@ -74,6 +74,22 @@ static bool lookup_knows_value(const struct group_context *g, const struct key_l
     return view == VIEW_STALE ? !state_entry_blind(k->entry) : entry_is_current(g, k->entry);
 }
 
+static void lookup_collection(
+    const struct group_context *g, struct bytes key, enum key_view view, struct key_lookup *out)
+{
+    enum { TERM_SHIFT = 42 };
+    struct copy *c = view == VIEW_NEWEST ? copies_find(&g->copies, key) : NULL;
+    *out = (struct key_lookup){.state = KEY_NOT_LOADED, .now.version_known = true, .entry = g->absence};
+    if (c != NULL && c->state == COPY_READY) {
+        out->state = c->value != NULL ? KEY_PRESENT : KEY_ABSENT;
+        out->copy = c;
+        out->now.value = c->value;
+        out->now.type = (uint8_t)c->map->def->collection;
+        /* A client can WATCH under one leader, and EXEC under the next. */
+        out->now.version = UINT64_C(1) << 62 | ((g->term << TERM_SHIFT) + c->version) % (UINT64_C(1) << 62);
+    }
+}
+
 void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
     struct key_lookup *out)
 {
@@ -82,6 +98,11 @@ void key_lookup(const struct group_context *g, struct bytes key, enum key_view v
         *out = (struct key_lookup){.state = KEY_ABSENT, .now.version_known = true, .entry = g->absence};
         return;
     }
+    if (maps != NULL && maps->any_collections && maps_find_collection(maps, key) != NULL) {
+        lookup_collection(g, key, view, out);
+        return;
+    }
+    out->copy = NULL;
     out->entry = state_find(&g->state, key);
     out->pending = view == VIEW_NEWEST ? overlay_find(&g->overlay, key) : NULL;
     /* A key that is being loaded stays unknown: else a request could overtake one that waits for the load. */

@@ -29,11 +29,12 @@ struct key_lookup {
     struct transaction_value now;  /* `value` is set only for KEY_PRESENT */
     struct pending_write *pending; /* the newest pending write; NULL: `now` is from `entry` */
     struct state_entry *entry;     /* the applied entry, or NULL; set in every state */
+    struct copy *copy;             /* for a mapped collection that is loaded; else NULL */
 };
 
 /* Look up @key at the time @stamp_ms. The pointers in *@out are borrowed until the state or the overlay
  * changes. Streams and their events (proto/maps.h) are always absent, and so is a key that neither memory
- * nor the key filter has. */
+ * nor the key filter has. A mapped collection has only the leader's view. */
 void key_lookup(const struct group_context *g, struct bytes key, enum key_view view, uint64_t stamp_ms,
     struct key_lookup *out);
 

@@ -68,6 +68,19 @@ bool overlay_add_pending_sums(const struct overlay *o, const struct pending_writ
     return w == NULL;
 }
 
+struct proposal *overlay_newest_upto(const struct overlay *o, uint64_t seq)
+{
+    if (overlay_has_open_entry(o) && o->open->seq <= seq) {
+        return o->open;
+    }
+    for (struct list *it = o->in_flight.prev; it != &o->in_flight; it = it->prev) {
+        if (list_entry(it, struct proposal, link)->seq <= seq) {
+            return list_entry(it, struct proposal, link);
+        }
+    }
+    return NULL;
+}
+
 struct proposal *overlay_open(struct overlay *o)
 {
     if (o->open == NULL) {

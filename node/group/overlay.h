@@ -93,6 +93,8 @@ uint64_t overlay_changed_columns(const struct overlay *o, const struct pending_w
 /* Add to @sums what @w (may be NULL) and the older pending writes of its key add, back to the last delete.
  * False: there is such a delete, so what was applied before no longer counts. */
 bool overlay_add_pending_sums(const struct overlay *o, const struct pending_write *w, struct sums *sums);
+/* The newest proposal up to @seq that has writes or outcomes, and has not applied; or NULL. */
+struct proposal *overlay_newest_upto(const struct overlay *o, uint64_t seq);
 /* The open proposal; created if there is none. */
 struct proposal *overlay_open(struct overlay *o);
 /* The number of writes, outcomes and new sessions in @p. */

@@ -11,6 +11,8 @@
 #include "proto/base/clock.h"
 
 enum { LOAD_TOKEN_BITS = 48 };
+/* One mapped collection may take this part of memory_max. */
+enum { COLLECTION_DIVISOR = 8 };
 
 /* ---- Calls of a group ---- */
 
@@ -277,8 +279,9 @@ static void node_group_on_leader_ready(void *data, uint64_t term)
     group_on_leader_ready(g->group, term, clock_boot_ms());
     if (g->node->watched || (g->node->config->watch && maps_count(group_state(g->group)->maps) > 0)) {
         /* Drop all clean copies. As a follower, this node may have been notified of a changed row first, and
-         * applied an older write of that key afterwards, which left an outdated copy. */
-        group_invalidate_all(g->group);
+         * applied an older write of that key afterwards, which left an outdated copy. A preloaded
+         * collection knows its changed rows, and stays. */
+        group_invalidate_table(g->group, 0);
     }
 }
 
@@ -349,6 +352,7 @@ static struct group_config node_group_config(const struct config *config, uint32
         .flush = config_flush_settings(config),
         .table_batch_rows = config->flush.table_batch_rows,
         .dirty_bytes_max = config->limits.dirty_bytes,
+        .collection_bytes_max = config->limits.memory_max / COLLECTION_DIVISOR,
         .dirty_entries_max = config->limits.dirty_entries,
         .retention_ms = (uint64_t)config->flush.retention_s * 1000,
         .retention_bytes = config->flush.retention_s == 0 ? 0 : config->flush.retention_bytes,

@@ -1,6 +1,6 @@
 /* Keeps the memory that all groups hold for keys below memory_max. Each group evicts in proportion to the
  * bytes of its clean keys. The bytes of a group that another node leads count four times, because clients
- * rarely read them here.
+ * rarely read them here. A mapped collection that is in use goes last, because it must be loaded again whole.
  *
  * When the node has become idle, it also releases the memory that only writes need, such as the Raft logs. */
 #include <inttypes.h>
@@ -25,11 +25,42 @@ uint64_t node_memory(const struct node *n)
     return n->host.memory + key_filter_bytes(&n->host.siblings.filter);
 }
 
-static uint64_t eviction_weight(const struct node_group *g)
+/* Free @bytes, of which each group gets a share by the size of its clean entries and collections. Returns the
+ * size of all clean entries before. */
+static uint64_t evict_in_shares(struct node *n, uint64_t bytes)
 {
-    struct group_info info;
-    group_info(g->group, 0, &info);
-    return info.clean_bytes * (info.leader_ready ? 1 : FOLLOWED_WEIGHT);
+    uint64_t weights[LIMIT_GROUPS], sum = 0, clean_bytes = 0;
+    for (uint32_t i = 0; i < n->config->groups; i++) {
+        struct group_info info;
+        group_info(n->groups[i].group, 0, &info);
+        weights[i] = (info.clean_bytes + info.collection_bytes) * (info.leader_ready ? 1 : FOLLOWED_WEIGHT);
+        sum += weights[i];
+        clean_bytes += info.clean_bytes;
+    }
+    for (uint32_t i = 0; i < n->config->groups; i++) {
+        if (weights[i] > 0) {
+            group_evict(n->groups[i].group, (uint64_t)((double)bytes * (double)weights[i] / (double)sum) + 1);
+        }
+    }
+    return clean_bytes;
+}
+
+/* Free @bytes of collections that are in use, in the group that has the most. */
+static void evict_used_collections(struct node *n, uint64_t bytes)
+{
+    struct group *largest = NULL;
+    uint64_t largest_bytes = 0;
+    for (uint32_t i = 0; i < n->config->groups; i++) {
+        struct group_info info;
+        group_info(n->groups[i].group, 0, &info);
+        if (info.collection_bytes > largest_bytes) {
+            largest = n->groups[i].group;
+            largest_bytes = info.collection_bytes;
+        }
+    }
+    if (largest != NULL) {
+        group_evict_collections(largest, bytes);
+    }
 }
 
 bool node_evict(struct node *n)
@@ -41,20 +72,11 @@ bool node_evict(struct node *n)
     uint64_t spare = max / SPARE_DIVISOR < SPARE_BYTES_MAX ? max / SPARE_DIVISOR : SPARE_BYTES_MAX;
     uint64_t over = held - max + spare;
     uint64_t bytes = over < EVICT_BYTES_MAX ? over : EVICT_BYTES_MAX;
-    uint64_t weights = 0;
-    for (uint32_t i = 0; i < n->config->groups; i++) {
-        weights += eviction_weight(&n->groups[i]);
+    if (evict_in_shares(n, bytes) < bytes && node_memory(n) > max) {
+        evict_used_collections(n, bytes);
     }
-    if (weights == 0) {
-        return false; /* no key is clean; dirty keys have a limit of their own */
-    }
-    for (uint32_t i = 0; i < n->config->groups; i++) {
-        uint64_t weight = eviction_weight(&n->groups[i]);
-        if (weight > 0) {
-            group_evict(n->groups[i].group, (uint64_t)((double)bytes * (double)weight / (double)weights) + 1);
-        }
-    }
-    return over > bytes;
+    /* If nothing was freed, no key is clean; dirty keys have a limit of their own. */
+    return over > bytes && node_memory(n) < held;
 }
 
 /* A busy node frees its Raft log after each snapshot, and soon needs that memory again. So from some size on,

@@ -166,10 +166,24 @@ void redis_dispatch_lag(struct redis_pendings *pendings, struct redis_dispatch *
 
 /* ---- WB.WAITFLUSH key timeout-ms ---- */
 
-/* Find why @key, or the oldest refused event of the stream @key, is in quarantine. NULL: none is. */
+/* Is @row an event of the stream @key of @map, or a member of that collection? */
+static bool row_belongs_to(const struct map *map, struct bytes row, struct bytes key)
+{
+    struct bytes outer, member;
+    uint64_t stamp_ms;
+    return (map_split_event_key(map, row, &outer, &stamp_ms) ||
+               map_split_member_key(map, row, &outer, &member)) &&
+           bytes_equal(outer, key);
+}
+
+/* Find why @key, or the oldest refused row of the stream or collection @key, is in quarantine. NULL: none
+ * is. */
 static const struct state_quarantine *find_key_refusal(const struct state *s, struct bytes key)
 {
     const struct map *map = maps_find_stream(s->maps, key);
+    if (map == NULL) {
+        map = maps_find_collection(s->maps, key);
+    }
     if (map == NULL) {
         const struct state_entry *e = state_find(s, key);
         return e != NULL ? state_entry_quarantine(e) : NULL;
@@ -179,10 +193,7 @@ static const struct state_quarantine *find_key_refusal(const struct state *s, st
     }
     for (const struct list *it = s->quarantine.next; it != &s->quarantine; it = it->next) {
         const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
-        struct bytes stream;
-        uint64_t stamp_ms;
-        if (map_split_event_key(map, state_entry_key(q->entry), &stream, &stamp_ms) &&
-            bytes_equal(stream, key)) {
+        if (row_belongs_to(map, state_entry_key(q->entry), key)) {
             return q;
         }
     }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/state_collections.h"
 #include "node/state/state_internal.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
@@ -17,7 +18,8 @@
 static const size_t list_offsets[] = {offsetof(struct state, queue), offsetof(struct state, batches),
     offsetof(struct state, absent), offsetof(struct state, quarantine), offsetof(struct state, aside),
     offsetof(struct state, waiting), offsetof(struct state, flushed), offsetof(struct state, reloads),
-    offsetof(struct state, rewrites), offsetof(struct state, remakes), offsetof(struct state, additions)};
+    offsetof(struct state, rewrites), offsetof(struct state, remakes), offsetof(struct state, additions),
+    offsetof(struct state, sibling_rows)};
 enum { STATE_LISTS = sizeof list_offsets / sizeof list_offsets[0] };
 
 static struct list *state_list(struct state *s, size_t i)
@@ -50,6 +52,7 @@ void state_deinit(struct state *s)
     evict_destroy(s->evict);
     free(s->expiring);
     state_entries_free_all(s);
+    state_collections_free_all(s);
     pool_release(s->pins);
     for (size_t i = 0; i < STATE_ENTRY_SIZES; i++) {
         pool_release(s->entry_pools[i]);

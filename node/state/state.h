@@ -24,6 +24,7 @@
 #include "node/state/sessions.h"
 #include "node/state/state_entry.h"
 #include "proto/base/buf.h"
+#include "proto/base/hash_table.h"
 #include "proto/base/list.h"
 #include "proto/base/status.h"
 #include "proto/level.h"
@@ -163,6 +164,8 @@ struct state {
     unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: changes when clean copies become outdated */
     struct list reloads;                   /* local: of state_row.reload; rows that a leader should load */
     struct list rewrites, remakes;         /* of state_row.undone, in no order: see state_order.h */
+    struct hash_table collections;         /* local: private to state_collections.c, like the next */
+    struct list sibling_rows;
     uint64_t database_clock_us; /* the database's clock in the Flushed entry that is being applied */
     /* local: the entries that expire, as a binary heap with the earliest first */
     struct state_entry **expiring;

@@ -14,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/state_collections.h"
 #include "node/state/state_internal.h"
 #include "node/state/state_table.h"
 #include "proto/base/check.h"
@@ -134,6 +135,8 @@ static void row_convert(struct state *s, struct state_entry *e, const struct map
     bool incomplete = old.incomplete;
     uint64_t new_bits[SUMS_BITS] = {0};
     row->map = to;
+    state_collection_remove_row(s, row);
+    state_collection_add_row(s, row);
     row->changed &= CHANGED_FLAGS; /* keep the flags; the bits of fields are translated below */
     row->kept &= CHANGED_FLAGS;
     for (uint32_t i = to->n_keys; i < to->n_fields; i++) {
@@ -223,6 +226,9 @@ static void row_adopt(struct state *s, struct state_entry *e, bool refused)
     state_row_attach(s, e);
     struct state_row *row = e->pin->row;
     struct bytes texts[MAP_FIELDS_MAX];
+    if (maps_find_collection(s->maps, state_entry_key(e)) != NULL) {
+        refused = true; /* only its members can be rows */
+    }
     if (e->has_value && map_appends(row->map)) {
         struct bytes stream;
         uint64_t stamp_ms;
@@ -278,7 +284,7 @@ static void entry_remap(struct state *s, struct state_entry *e)
         e->pin->quarantine->refused_version = 0; /* as if the key was written since: it is retried soon */
     }
     bool shared = from != NULL && to != NULL && maps_share_rows(from, to);
-    if (shared && state_row_misfit(e) == NULL) {
+    if (shared && state_row_misfit(e) == NULL && maps_find_collection(s->maps, state_entry_key(e)) == NULL) {
         row_convert(s, e, to);
     } else if (!state_apply_forget(s, state_entry_key(e), e->version)) {
         if (state_entry_flushed(e) != NULL) {

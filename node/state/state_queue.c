@@ -275,8 +275,7 @@ bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predece
         state_entry_fetch_ahead(e);
         if (state_entry_row(e) != NULL) {
             state_before_change(s, e);
-            bool is_exact = place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0;
-            state_row_flushed(s, state_entry_row(e), is_exact);
+            state_row_flushed(s, state_entry_row(e), state_row_is_exact(exact, place));
         }
         place++;
         state_aside_leave(s, e);

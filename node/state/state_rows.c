@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/state/state_collections.h"
 #include "node/state/state_internal.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -20,6 +21,8 @@ void state_row_attach(struct state *s, struct state_entry *e)
     list_init(&e->pin->row->additions);
     list_init(&e->pin->row->reload);
     list_init(&e->pin->row->undone);
+    list_init(&e->pin->row->siblings);
+    state_collection_add_row(s, e->pin->row);
     s->bytes += STATE_ROW_BYTES;
 }
 
@@ -29,6 +32,7 @@ void state_row_detach(struct state *s, struct state_entry *e)
         state_additions_give_up(s, e->pin->row);
         list_remove(&e->pin->row->reload);
         list_remove(&e->pin->row->undone);
+        state_collection_remove_row(s, e->pin->row);
         free(e->pin->row);
         e->pin->row = NULL;
         s->bytes -= STATE_ROW_BYTES;
@@ -37,7 +41,8 @@ void state_row_detach(struct state *s, struct state_entry *e)
 
 static void row_want_reload(struct state *s, struct state_row *row)
 {
-    if (list_empty(&row->reload)) {
+    /* The key of a collection has an entry only if it was written before the mapping. It has no row. */
+    if (list_empty(&row->reload) && maps_find_collection(s->maps, state_entry_key(row->entry)) == NULL) {
         list_push_back(&s->reloads, &row->reload);
     }
 }

@@ -48,6 +48,7 @@ struct state_row {
     struct list additions; /* of state_addition.link */
     struct list reload;    /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
+    struct list siblings; /* local: see state_collections.h; empty unless it is a member of a collection */
     struct row_past past;
 };
 
@@ -83,6 +84,11 @@ void state_apply_row_gone(struct state *s, struct bytes key);
  * stored exactly as it was sent (see log.proto). The leader will load the other rows. Until then their copies
  * are not used, unless the key was written since. */
 bool state_apply_flushed_exact(struct state *s, uint64_t batch, uint64_t predecessor, struct bytes exact);
+/* The bit of @exact for the row at @place in its batch. */
+static inline bool state_row_is_exact(struct bytes exact, size_t place)
+{
+    return place / 8 < exact.len && (exact.data[place / 8] >> place % 8 & 1) != 0;
+}
 /* Replace the retained copy of @key by the row that the leader has loaded, unless the key is dirty or its
  * version is not @old_version. A copy that is not retained is dropped instead. The reference to @value passes
  * to the state; NULL: there is no row. */

@@ -123,6 +123,12 @@ static void eval_key_status(struct admin *ad, struct group_request *r)
             request_finish(r, STATUS_INVALID, "the key is a stream: ask for one of its events, {stream}:id");
             return;
         }
+        if (maps_find_collection(g->state.maps, a->keys[i]) != NULL &&
+            state_find(&g->state, a->keys[i]) == NULL) {
+            request_finish(r, STATUS_INVALID,
+                "the key is a mapped collection: ask for the row of a member, {key}:member");
+            return;
+        }
         struct admin_key *out = &a->results[a->n_results++];
         describe_key(ad, state_find(&g->state, a->keys[i]), stamp_ms, a->keys[i], out);
         bytes += STATE_FRAMING_BYTES;

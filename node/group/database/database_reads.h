@@ -6,9 +6,10 @@
 
 /* These bits of a loader's token say which part gets the answer; with none, the read-through gets it. The
  * higher bits are left to the node, whose groups share a loader. */
-#define KEY_SCAN_TOKEN (UINT64_C(1) << 45)
-#define LISTING_TOKEN  (UINT64_C(1) << 46)
-#define VERIFY_TOKEN   (UINT64_C(1) << 47)
+#define COLLECTION_TOKEN (UINT64_C(1) << 44)
+#define KEY_SCAN_TOKEN   (UINT64_C(1) << 45)
+#define LISTING_TOKEN    (UINT64_C(1) << 46)
+#define VERIFY_TOKEN     (UINT64_C(1) << 47)
 
 /* Ask the loader for @keys, which are rows of @map, or of wb.entry if @map is NULL. */
 void database_load_keys(

@@ -45,6 +45,10 @@ static void deferred_clear(struct invalidation *inv)
 static void sweep_after_flush(struct invalidation *inv)
 {
     struct group_context *g = inv->context;
+    for (const struct deferred_key *k = inv->first; k != NULL; k = k->next) {
+        stale_rows_add(
+            &g->stale_rows, g->state.maps, bytes_of(k->data, k->len)); /* a sweep does not do this */
+    }
     deferred_clear(inv); /* the sweep includes the deferred keys */
     inv->sweep_later = true;
     inv->later_index = g->state.applied_index;
@@ -87,6 +91,7 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
 {
     struct group_context *g = inv->context;
     struct state_entry *e = state_find(&g->state, key);
+    stale_rows_add(&g->stale_rows, g->state.maps, key);
     if (e != NULL && state_entry_batch(e) != NULL) {
         deferred_push(inv, e);
     } else if (e != NULL) {
@@ -128,6 +133,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
     if (entry_table_is_watched(g)) {
         group_filter_add(g, key);
     }
+    group_drop_copy(g, key);
     invalidate_key(inv, key);
 }
 

@@ -14,6 +14,7 @@ void loads_init(struct loads *l, uint64_t hash_seed)
     list_init(&l->sent);
     list_init(&l->held);
     list_init(&l->postponed);
+    list_init(&l->collecting);
     list_init(&l->invalidated);
 }
 
@@ -204,6 +205,14 @@ void loads_hold(struct loads *l, struct load *load)
     list_push_back(&l->held, &load->link);
 }
 
+void loads_collect(struct loads *l, struct load *load)
+{
+    list_remove(&load->link);
+    list_push_back(&l->collecting, &load->link);
+    l->fresh_n--;
+    load->collects = true;
+}
+
 struct load *loads_next_invalidated(struct loads *l)
 {
     struct list *node = list_pop_front(&l->invalidated);
@@ -214,6 +223,7 @@ void loads_restart(struct loads *l, struct load *load)
 {
     list_remove(&load->link);
     load->invalidated = false; /* it is read again */
+    load->collects = false;
     list_push_back(&l->fresh, &load->link);
     l->fresh_n++;
 }
@@ -255,6 +265,7 @@ void loads_cancel_all(struct loads *l)
     l->fresh_n = 0;
     loads_cancel_list(l, &l->held);
     loads_cancel_list(l, &l->postponed);
+    loads_cancel_list(l, &l->collecting);
     for (struct load *load; (load = loads_next_invalidated(l)) != NULL;) {
         free(load);
     }

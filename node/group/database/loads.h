@@ -26,6 +26,7 @@ struct load {
     bool invalidated;
     bool unusable;              /* dead, and its row cannot even be merged into a dirty copy */
     bool reloads;               /* held until a Reload with its row has applied */
+    bool collects;              /* in loads.collecting */
     uint8_t postponed;          /* how often it was postponed */
     const struct load_row *row; /* set only while the answer is handled; NULL: there is no row */
     bool null_row;              /* set like `row`: the row exists, but its mapped value is NULL */
@@ -64,6 +65,7 @@ struct loads {
     struct list sent;
     struct list held;
     struct list postponed;
+    struct list collecting;  /* of mapped collections: see collections/copy_loads.h */
     uint32_t written_n;      /* how many loads have `written` set */
     struct list invalidated; /* finished loads, no longer in by_key, whose copies must be invalidated */
     uint64_t last_token;
@@ -97,6 +99,8 @@ struct load_batch *loads_remove_batch(struct loads *l, uint64_t token);
 void loads_finish(struct loads *l, struct load *load, struct list *ready);
 /* Hold a load of a removed batch; loads_finish finishes it later. */
 void loads_hold(struct loads *l, struct load *load);
+/* Take a fresh load out of those that are sent by key; loads_finish or loads_restart ends that. */
+void loads_collect(struct loads *l, struct load *load);
 /* Remove an invalidated load that has finished, for the caller to free; NULL: there is none. */
 struct load *loads_next_invalidated(struct loads *l);
 /* Send a load of a removed batch again. */

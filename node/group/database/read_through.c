@@ -27,6 +27,7 @@ static void loads_finish_held(struct read_through *t)
         const struct state_entry *e = state_find(&g->state, load->key);
         if (e == NULL || !e->maybe_changed || e->version != load->old_version ||
             (load->reloads && load->written)) {
+            stale_rows_wake(&g->stale_rows, load->key);
             loads_finish(&g->loads, load, &ready);
         }
     }
@@ -39,6 +40,7 @@ static void load_batch_finish(struct read_through *t, struct load_batch *batch)
     struct list ready;
     list_init(&ready);
     list_for_each (it, next, &batch->loads) {
+        stale_rows_wake(&g->stale_rows, list_entry(it, struct load, link)->key);
         loads_finish(&g->loads, list_entry(it, struct load, link), &ready);
     }
     request_queue_end_loads(t->queue, &ready);
@@ -140,6 +142,7 @@ void read_through_turn(struct read_through *t)
     } else {
         group_wake_at(g, t->resume_at_ms);
     }
+    copy_loads_turn(t->copy_loads);
     if (loads_may_gather(t)) {
         group_wake_at(g, t->gather_until_ms);
         return;

@@ -35,6 +35,7 @@ void transaction_draft_destroy(struct transaction *draft)
 {
     if (draft != NULL) {
         write_set_deinit(&draft->writes);
+        write_set_deinit(&draft->copies);
         write_set_deinit(draft->reads);
         free(list_entry(draft, struct draft, t));
     }
@@ -48,8 +49,11 @@ static bool draft_read_holds(struct transaction *t, const struct transaction_wri
     if (now.value == NULL || read->value == NULL) {
         return now.value == read->value;
     }
-    return now.type == read->type && now.expires_at_ms == read->expires_at_ms &&
-           (now.value == read->value || bytes_equal(value_bytes(now.value), value_bytes(read->value)));
+    if (now.type != read->type || now.expires_at_ms != read->expires_at_ms) {
+        return false;
+    }
+    return now.value == read->value || (!value_is_tree(now.value) && !value_is_tree(read->value) &&
+                                           bytes_equal(value_bytes(now.value), value_bytes(read->value)));
 }
 
 bool transaction_adopt(struct transaction *t, const struct transaction *draft)
@@ -67,8 +71,9 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         const struct transaction_write *from = &draft->writes.all[i];
         struct value *value = from->value != NULL ? value_ref(from->value) : NULL;
         struct bytes key = from->key;
-        if (map_appends(transaction_map(t, key))) {
-            key = write_set_copy_key(&t->writes, key);
+        const struct map *map = transaction_map(t, key);
+        if (map != NULL && (map_appends(map) || map->collections != NULL)) {
+            key = write_set_copy_key(&t->writes, key); /* it is not one of the request's keys */
         }
         struct transaction_write *to = write_set_put(&t->writes, key, value, from->type, from->expires_at_ms);
         to->partial = from->partial;
@@ -76,6 +81,11 @@ bool transaction_adopt(struct transaction *t, const struct transaction *draft)
         to->changed_columns = from->changed_columns;
         sums_join(&to->sums, from->sums, &t->writes.arena);
     }
+    for (const struct transaction_write *w = draft->copies.all; w < draft->copies.all + draft->copies.n;
+         w++) {
+        write_set_put(&t->copies, w->key, w->value != NULL ? value_ref(w->value) : NULL, w->type, 0);
+    }
     t->refused = draft->refused;
+    t->too_big = draft->too_big;
     return true;
 }

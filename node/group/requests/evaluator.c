@@ -360,6 +360,16 @@ static void log_write(struct evaluator *e, struct transaction *t, struct transac
     }
 }
 
+/* Give the collections of @t their new values. Their rows are in the open entry. */
+static void update_copies(struct evaluator *e, struct transaction *t)
+{
+    struct group_context *g = e->context;
+    for (struct transaction_write *w = t->copies.all; w < t->copies.all + t->copies.n; w++) {
+        copy_on_written(&g->copies, copies_find(&g->copies, w->key), w->value, g->overlay.open->seq);
+        w->value = NULL;
+    }
+}
+
 /* Is @w a delete of a key that is known not to exist? A key that was put and deleted again is written all the
  * same, so that clients that WATCH it notice. */
 static bool write_changes_nothing(void *data, const struct transaction_write *w)
@@ -380,6 +390,7 @@ static bool write_changes_nothing(void *data, const struct transaction_write *w)
 static void discard_writes(struct transaction *t, enum status status)
 {
     write_set_clear(&t->writes);
+    write_set_clear(&t->copies);
     if (status == STATUS_INVALID || status == STATUS_TOO_BIG) {
         request_clear_results(t->request); /* they may describe the writes, or be too large for the log */
     }
@@ -398,6 +409,12 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     struct group_request *r = t->request;
     if (t->refused) {
         status = STATUS_INVALID;
+    } else if (t->too_big != NULL) {
+        status = STATUS_TOO_BIG;
+        r->message = t->too_big;
+    }
+    if (t->copies.n > 0) {
+        t->has_one_key = t->lookup_cached = false; /* from here on, the keys of rows are looked up */
     }
     if (status == STATUS_OK) {
         write_set_remove_if(&t->writes, write_changes_nothing, t);
@@ -412,6 +429,11 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     size_t kept_bytes = once != NULL ? add_need_of_once(once, &need) : 0;
     if (need.bytes > ENTRY_NEED_BYTES_MAX || need.items > LIMIT_ENTRY_WRITES) {
         status = STATUS_TOO_BIG;
+        if (t->copies.n > 0) {
+            r->message =
+                "the rows that one command or transaction writes can have at most 1 MiB: change fewer "
+                "members at a time";
+        }
         discard_writes(t, status);
         need = measure_need(t);
     }
@@ -428,6 +450,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
     for (uint32_t i = 0; i < t->writes.n; i++) {
         log_write(e, t, &t->writes.all[i]);
     }
+    update_copies(e, t);
     r->status = status;
     if (request_has_session(r)) {
         log_outcome(e, r);
@@ -464,7 +487,8 @@ static bool read_must_see_pending(const struct transaction *t)
         struct bytes key = request_key(t->request, i);
         const struct pending_write *w = overlay_find(&t->context->overlay, key);
         struct transaction_value applied;
-        if (w != NULL && !transaction_may_skip_pending(t, key, w, &applied)) {
+        if (maps_find_collection(t->context->state.maps, key) != NULL ||
+            (w != NULL && !transaction_may_skip_pending(t, key, w, &applied))) {
             return true;
         }
     }
@@ -495,9 +519,11 @@ static void count_use(struct evaluator *e, struct transaction *t)
 {
     const struct group_request *r = t->request;
     for (uint32_t i = 0; i < r->n && !r->progress.loaded; i++) {
-        struct state_entry *entry = transaction_lookup(t, request_key(r, i))->entry;
-        if (state_entry_present(entry)) {
-            state_touch(entry);
+        const struct key_lookup *k = transaction_lookup(t, request_key(r, i));
+        if (k->copy != NULL) {
+            copy_touch(&e->context->copies, k->copy, e->context->now_ms);
+        } else if (state_entry_present(k->entry)) {
+            state_touch(k->entry);
         }
     }
     if (request_is_read_only(r) && !r->progress.missed) {
@@ -520,6 +546,7 @@ static void transaction_end(struct evaluator *e, struct transaction *t)
 {
     e->order->queue->ready.turn_work += t->work;
     write_set_deinit(&t->writes);
+    write_set_deinit(&t->copies);
 }
 
 /* Let the request of @t wait if its function must run again. @status is what the function has returned. */

@@ -346,7 +346,7 @@ bool key_is_misleading(
         return ambiguous;
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
-        map = &maps->all[i];
+        map = maps->all[i].collections != NULL ? maps->all[i].collections : &maps->all[i];
         if (bytes_begin_with(key, map->prefix) && map_count_splits(map, key, key_part_is_meant, parts) > 0) {
             if (refusal != NULL) {
                 key_explain_spelling(map, parts, refusal);

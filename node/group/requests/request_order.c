@@ -77,7 +77,7 @@ void request_order_postpone(
  * addition are stricter. */
 static bool request_only_adds(const struct group_request *r, uint32_t i, const struct map *map)
 {
-    if (map == NULL || map->counter_bits == 0) {
+    if (map == NULL || map->counter_bits == 0 || map->collections != NULL) {
         return false;
     }
     if (r->op == GROUP_UPDATE) {
@@ -110,6 +110,9 @@ static bool request_needs_key(
     const struct group_context *g, const struct group_request *r, uint32_t i, const struct map *map)
 {
     struct bytes key = request_key(r, i);
+    if (maps_find_collection(g->state.maps, key) != NULL) {
+        return true;
+    }
     if ((map != NULL && !map->def->creates) || key_is_misleading(g->state.maps, map, key, NULL)) {
         return true; /* such a key may be written only if it exists */
     }
@@ -232,11 +235,13 @@ static bool wait_for_loads(
     return true;
 }
 
-/* Does the stale request @r read a blind copy? Only the leader can complete one. */
-static bool request_reads_blind_copy(const struct group_context *g, const struct group_request *r)
+/* Does the stale request @r read a blind copy or a mapped collection? Only the leader can complete those. */
+static bool request_needs_leader(const struct group_context *g, const struct group_request *r)
 {
     for (uint32_t i = 0; g->state.maps != NULL && i < r->n; i++) {
-        if (state_entry_blind(state_find(&g->state, request_key(r, i)))) {
+        struct bytes key = request_key(r, i);
+        if (state_entry_blind(state_find(&g->state, key)) ||
+            maps_find_collection(g->state.maps, key) != NULL) {
             return true;
         }
     }
@@ -246,7 +251,7 @@ static bool request_reads_blind_copy(const struct group_context *g, const struct
 bool request_order_wait_for_keys(
     struct request_order *o, struct group_request *r, uint64_t stamp_ms, const struct key_lookup *only)
 {
-    if (r->stale && request_reads_blind_copy(o->context, r)) {
+    if (r->stale && request_needs_leader(o->context, r)) {
         r->stale = false;
         if (o->context->leader_ready) {
             request_order_postpone(o, r, REQUEST_READY, &o->queue->ready.requests);

@@ -1,5 +1,8 @@
 /* What the function of a request can do: read keys, write keys, and add keys. Writes are only
  * collected here. evaluator.c runs the function, and puts its writes into the log. */
+#include <stdarg.h>
+#include <stdio.h>
+
 #include "node/group/requests/added_keys.h"
 #include "node/group/requests/key_spelling.h"
 #include "node/group/requests/row_write.h"
@@ -16,11 +19,13 @@ void transaction_begin(struct transaction *t, struct group_request *r)
     t->work = 0;
     t->sees_all_pending = !request_is_read_only(r) || request_has_open_keys(r);
     t->refused = t->lacks_keys = t->paused = false;
+    t->too_big = NULL;
     t->seen = NULL;
     t->has_one_key = r->n == 1 && !request_has_open_keys(r);
     t->lookup_cached = false;
     t->reads = NULL;
     write_set_init(&t->writes, t->context->config.hash_seed);
+    write_set_init(&t->copies, t->context->config.hash_seed);
 }
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
@@ -64,14 +69,18 @@ const struct key_lookup *transaction_lookup(struct transaction *t, struct bytes 
     return &t->lookup;
 }
 
+static void note_seen_proposal(struct transaction *t, struct proposal *p)
+{
+    if (p != NULL && (t->seen == NULL || p->seq > t->seen->seq)) {
+        t->seen = p;
+    }
+}
+
 void transaction_note_read(struct transaction *t, struct pending_write *w)
 {
-    if (w == NULL) {
-        return;
-    }
-    pending_write_show(w, t->request->conn_id);
-    if (t->seen == NULL || w->proposal->seq > t->seen->seq) {
-        t->seen = w->proposal;
+    if (w != NULL) {
+        pending_write_show(w, t->request->conn_id);
+        note_seen_proposal(t, w->proposal);
     }
 }
 
@@ -93,7 +102,14 @@ bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
 static void read_from_group(struct transaction *t, struct bytes key, struct transaction_value *out)
 {
     const struct key_lookup *k = transaction_lookup(t, key);
-    if (k->state == KEY_NOT_LOADED && k->entry != NULL) {
+    if (k->copy != NULL && t->request->op != GROUP_TRANSACTION && value_type_is_set(k->now.type)) {
+        transaction_refuse(t, "the key is a %s whose members are rows of %s: use Redis commands, or SQL",
+            value_type_name(k->now.type), k->copy->map->def->sql_table);
+        *out = (struct transaction_value){.version_known = true};
+    } else if (k->copy != NULL) {
+        note_seen_proposal(t, overlay_newest_upto(&t->context->overlay, k->copy->seq));
+        *out = k->now;
+    } else if (k->state == KEY_NOT_LOADED && k->entry != NULL) {
         /* Either the key is only written, or a script has just found it and will run again after the load.
          * Until then the outdated copy is the best guess. */
         struct key_lookup outdated;
@@ -129,6 +145,9 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
     /* To walk over a hash takes several times longer than to copy a string. */
     enum { COPIES_PER_WALK = 4 };
     const struct transaction_write *own = write_set_find(&t->writes, key);
+    if (own == NULL && t->copies.n > 0) {
+        own = write_set_find(&t->copies, key);
+    }
     if (own != NULL) {
         /* A key that is read was loaded. So a blind write of it adds to a row that the load has not found. */
         *out = own->blind ? (struct transaction_value){0} : value_of_write(own);
@@ -159,9 +178,14 @@ uint32_t transaction_pin_version(struct transaction *t, struct bytes key)
 
 /* ---- Writes ---- */
 
-static void transaction_refuse(struct transaction *t, const char *why)
+void transaction_refuse(struct transaction *t, const char *format, ...)
 {
     if (!t->refused) {
+        char why[LIMIT_REFUSAL_BYTES + 1];
+        va_list args;
+        va_start(args, format);
+        vsnprintf(why, sizeof why, format, args);
+        va_end(args);
         group_explain_refusal(t->request, "%s", why);
     }
     t->refused = true;
@@ -178,7 +202,7 @@ static bool transaction_check_unmapped(struct transaction *t, struct bytes key)
     struct transaction_value now;
     transaction_get(t, key, &now);
     if (now.value == NULL) {
-        transaction_refuse(t, refusal);
+        transaction_refuse(t, "%s", refusal);
     }
     return now.value != NULL;
 }
@@ -202,13 +226,13 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         row->null_row = k.pending == NULL && k.entry->absent && k.entry->null_row;
     }
     if (!row_write_check(row)) {
-        transaction_refuse(t, row->refusal);
+        transaction_refuse(t, "%s", row->refusal);
         return false;
     }
     return true;
 }
 
-static void write_join_changes(
+void transaction_join_changes(
     struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums)
 {
     w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
@@ -222,6 +246,23 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     uint64_t expires_at_ms, const struct transaction_change *change)
 {
     CHECK(!request_is_read_only(t->request));
+    const struct map *map = transaction_map(t, key);
+    if (map != NULL && map->collections != NULL) {
+        const struct transaction_value to = {.value = value, .type = type, .expires_at_ms = expires_at_ms};
+        struct transaction_value old;
+        transaction_get(t, key, &old);
+        return transaction_update_collection(t, map, key, old.value, &to, change);
+    }
+    if (value_is_tree(value)) { /* RENAME or COPY of a mapped collection */
+        struct value *tree = value;
+        value = set_to_flat(tree, type);
+        value_unref(tree);
+        if (value == NULL) {
+            t->too_big =
+                "a set or sorted set can have at most 1 MiB, unless its members are rows: see wb.map";
+            return false;
+        }
+    }
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) { /* only a former event can be that large */
         value_unref(value);
         transaction_refuse(t, "the value is larger than 1 MiB");
@@ -232,7 +273,6 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         transaction_refuse(t, "sets, sorted sets and lists need feature level 5: see `wbclient status`");
         return false;
     }
-    const struct map *map = transaction_map(t, key);
     bool put = value != NULL, absent = false;
     uint64_t changed_columns = 0;
     if (put) {
@@ -276,7 +316,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     w->partial = transaction_change_is_partial(change);
     w->made = w->made || (absent && (changed_columns & CHANGED_MADE) != 0);
     w->blind = false;
-    write_join_changes(t, w, changed_columns, &sums);
+    transaction_join_changes(t, w, changed_columns, &sums);
     return true;
 }
 
@@ -316,7 +356,7 @@ static void transaction_refuse_unmapped(struct transaction *t, struct bytes key,
     char spelling[LIMIT_REFUSAL_BYTES + 1];
     bool misspelled =
         transaction_map(t, key) == NULL && key_is_misleading(t->context->state.maps, NULL, key, spelling);
-    transaction_refuse(t, misspelled ? spelling : why);
+    transaction_refuse(t, "%s", misspelled ? spelling : why);
     if (t->reads == NULL && !t->request->progress.loaded) {
         t->request->progress.checks_maps = t->lacks_keys = true;
     }
@@ -372,13 +412,18 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
             t, key, "the key is not a row with counters: wb.map needs adds => '{column}'");
         return false;
     }
+    if (row.map->collections != NULL) {
+        transaction_refuse(
+            t, "the key belongs to a collection in %s: use ZINCRBY or HINCRBY", row.map->def->sql_table);
+        return false;
+    }
     if (t->reads != NULL) {
         transaction_use_key(t, &row.key, false); /* a draft is checked by what it has read */
     }
     uint64_t expires_at_ms;
     bool known = transaction_find_base(t, &row, &expires_at_ms);
     if (!row_write_add(&row, pairs, n)) {
-        transaction_refuse(t, row.refusal);
+        transaction_refuse(t, "%s", row.refusal);
         return false;
     }
     t->work += row.value->len;
@@ -389,7 +434,7 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct transaction_write *w = write_set_put(&t->writes, row.key, row.value, row.type, expires_at_ms);
     w->put = w->partial = true;
     w->blind = !known;
-    write_join_changes(t, w, row.changed_columns, &sums);
+    transaction_join_changes(t, w, row.changed_columns, &sums);
     return true;
 }
 
@@ -426,7 +471,7 @@ bool transaction_append_row(
         return false;
     }
     if (!row_write_event(&row, pairs, n)) {
-        transaction_refuse(t, row.refusal);
+        transaction_refuse(t, "%s", row.refusal);
         return false;
     }
     t->work += row.value->len;

@@ -12,6 +12,7 @@ struct transaction {
     uint64_t work;
     bool sees_all_pending; /* false: it may read the applied value of a key that others are writing */
     bool refused;          /* a mapping has forbidden one of its writes */
+    const char *too_big;   /* why one of its writes exceeds a limit, or NULL */
     bool lacks_keys;       /* see transaction_lacks_keys */
     bool paused;           /* see transaction_pause */
     struct proposal *seen; /* the newest unapplied log entry that it has read from, or NULL */
@@ -20,6 +21,7 @@ struct transaction {
     bool has_one_key, lookup_cached;
     struct write_set *reads; /* what a draft has read; NULL: this is no draft */
     struct write_set writes;
+    struct write_set copies; /* the new values of mapped collections, whose rows are in `writes` */
 };
 
 void transaction_begin(struct transaction *t, struct group_request *r);
@@ -31,5 +33,13 @@ void transaction_note_read(struct transaction *t, struct pending_write *w);
 /* May a read leave out the pending write of @key? Then *@applied is what it sees instead. */
 bool transaction_may_skip_pending(const struct transaction *t, struct bytes key,
     const struct pending_write *w, struct transaction_value *applied);
+/* Refuse all writes of @t. The first reason is told to the client. */
+void transaction_refuse(struct transaction *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Add the changes of one command to @w, a write of a mapped row. */
+void transaction_join_changes(
+    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums);
+/* transaction_update for the collection @key of @map. It is in member_write.c. */
+bool transaction_update_collection(struct transaction *t, const struct map *map, struct bytes key,
+    struct value *old, const struct transaction_value *to, const struct transaction_change *change);
 
 #endif

@@ -9,7 +9,7 @@
 enum { WRITE_SET_FEW = 8 }; /* up to this many writes need no allocation and no hash table */
 
 struct transaction_write {
-    struct bytes key;    /* borrowed from the request; an event's key is in write_set.arena */
+    struct bytes key;    /* borrowed from the request; that of an event or a member is in write_set.arena */
     struct value *value; /* a reference; NULL: deleted */
     uint8_t type;
     bool partial;      /* its last command changed a part of the value */

@@ -89,8 +89,7 @@ void redis_format_counter(const struct map *map, struct bytes name, struct bytes
     if (map == NULL || map->counter_bits == 0) {
         return;
     }
-    const struct map_field *field =
-        map->def->is_string ? &map->fields[map->n_keys] : map_find_field(map, name);
+    const struct map_field *field = map_find_column(map, name);
     struct sum sum;
     if (field == NULL || !field->def->adds || !sum_parse(increment, SUM_DECIMALS, &sum)) {
         return;

@@ -1,0 +1,271 @@
+#include "node/group/collections/copies.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+enum { DEFAULT_BYTES_MAX = 256 << 20, DEFAULT_FLAT_BYTES = 4096, FREED_IN_TURN_MAX = 1024 };
+
+void copies_init(
+    struct copies *cs, struct loads *loads, uint64_t hash_seed, uint64_t bytes_max, uint32_t flat_bytes)
+{
+    *cs = (struct copies){.loads = loads,
+        .hash_seed = hash_seed,
+        .bytes_max = bytes_max != 0 ? bytes_max : DEFAULT_BYTES_MAX,
+        .flat_bytes = flat_bytes != 0 ? flat_bytes : DEFAULT_FLAT_BYTES};
+    list_init(&cs->all);
+    list_init(&cs->ready);
+    list_init(&cs->changed);
+    list_init(&cs->dropped);
+}
+
+void copies_deinit(struct copies *cs)
+{
+    copies_drop_all(cs);
+    while (copies_free_dropped(cs)) {
+    }
+    hash_table_deinit(&cs->by_key);
+}
+
+bool copies_free_dropped(struct copies *cs)
+{
+    for (int i = 0; i < FREED_IN_TURN_MAX && !list_empty(&cs->dropped); i++) {
+        struct copy *c = list_entry(cs->dropped.next, struct copy, all);
+        bool is_tree = value_is_tree(c->value);
+        if (c->value != NULL && !value_unref_gradually(c->value)) {
+            break;
+        }
+        list_pop_front(&cs->dropped);
+        free(c);
+        if (is_tree) {
+            break;
+        }
+    }
+    return !list_empty(&cs->dropped);
+}
+
+/* ---- The table ---- */
+
+struct copy *copies_find(const struct copies *cs, struct bytes key)
+{
+    uint64_t hash = bytes_hash(key, cs->hash_seed);
+    for (struct hash_link *l = hash_table_first(&cs->by_key, hash); l != NULL; l = hash_table_next(l)) {
+        struct copy *c = list_entry(l, struct copy, in_table);
+        if (bytes_equal(c->key, key)) {
+            return c;
+        }
+    }
+    return NULL;
+}
+
+struct copy *copies_find_of_row(
+    const struct copies *cs, const struct maps *maps, struct bytes key, struct bytes *member)
+{
+    struct bytes collection;
+    if (list_empty(&cs->all) || !map_split_member_key(maps_find(maps, key), key, &collection, member)) {
+        return NULL;
+    }
+    return copies_find(cs, collection);
+}
+
+static void copy_count_bytes(struct copies *cs, struct copy *c, uint64_t bytes)
+{
+    cs->bytes += bytes - c->bytes;
+    if (c->load == NULL) {
+        cs->ready_bytes += bytes - c->bytes;
+    }
+    c->bytes = bytes;
+}
+
+/* Give @c its next @value, without releasing the old one. */
+static void copy_assign(struct copies *cs, struct copy *c, struct value *value)
+{
+    enum { OVERHEAD_BYTES = 48 }; /* of malloc and the hash table */
+    c->value = value;
+    c->version = ++cs->last_version;
+    copy_count_bytes(cs, c, sizeof *c + OVERHEAD_BYTES + c->key.len + value_memory(value));
+}
+
+struct copy *copies_add(struct copies *cs, const struct map *map, struct bytes key)
+{
+    struct copy *c = xmalloc(sizeof *c + key.len);
+    *c = (struct copy){.map = map, .state = COPY_PAGING, .load = xcalloc(1, sizeof *c->load)};
+    c->key = bytes_of(memcpy(c->key_data, key.data, key.len), key.len);
+    write_set_init(&c->load->patch, cs->hash_seed);
+    list_init(&c->link);
+    list_init(&c->changed);
+    list_push_back(&cs->all, &c->all);
+    hash_table_insert(&cs->by_key, &c->in_table, bytes_hash(key, cs->hash_seed));
+    copy_assign(cs, c, NULL);
+    return c;
+}
+
+static void copy_free_load(struct copies *cs, struct copy *c)
+{
+    if (c->load->slot != NULL) {
+        *c->load->slot = NULL;
+    }
+    write_set_deinit(&c->load->patch);
+    buf_deinit(&c->load->after);
+    free(c->load);
+    c->load = NULL;
+    cs->ready_bytes += c->bytes;
+}
+
+void copy_touch(struct copies *cs, struct copy *c, uint64_t now_ms)
+{
+    c->used_ms = now_ms;
+    list_remove(&c->link);
+    list_push_back(&cs->ready, &c->link);
+}
+
+void copy_end_load(struct copies *cs, struct copy *c, enum copy_state state, uint64_t now_ms)
+{
+    c->state = state;
+    copy_free_load(cs, c);
+    copy_touch(cs, c, now_ms);
+}
+
+static void copy_forget_before(struct copy *c)
+{
+    value_unref(c->before);
+    c->before = NULL;
+    c->before_known = false;
+}
+
+void copy_drop(struct copies *cs, struct copy *c)
+{
+    struct load *load = loads_find(cs->loads, c->key);
+    if (load != NULL && load->collects) {
+        loads_restart(cs->loads, load);
+    }
+    if (c->load != NULL) {
+        copy_free_load(cs, c);
+    }
+    copy_count_bytes(cs, c, 0);
+    copy_forget_before(c);
+    hash_table_remove(&cs->by_key, &c->in_table);
+    list_remove(&c->link);
+    list_remove(&c->changed);
+    list_remove(&c->all);
+    list_push_back(&cs->dropped, &c->all);
+}
+
+void copies_drop_all(struct copies *cs)
+{
+    list_for_each (it, next, &cs->all) {
+        copy_drop(cs, list_entry(it, struct copy, all));
+    }
+}
+
+uint64_t copies_evict_one(struct copies *cs, uint64_t used_ms)
+{
+    if (list_empty(&cs->ready)) {
+        return 0;
+    }
+    struct copy *c = list_entry(cs->ready.next, struct copy, link);
+    uint64_t bytes = c->used_ms <= used_ms ? c->bytes : 0;
+    if (bytes > 0) {
+        copy_drop(cs, c);
+    }
+    return bytes;
+}
+
+/* ---- Changes ---- */
+
+struct value *copies_shape(const struct copies *cs, const struct map *map, struct value *value)
+{
+    if (map->def->collection == VALUE_HASH || value == NULL || value_is_tree(value) ||
+        value->len <= cs->flat_bytes) {
+        return value;
+    }
+    struct value *tree = set_to_tree(value, (uint8_t)map->def->collection);
+    value_unref(value);
+    return tree;
+}
+
+bool copies_fit(const struct copies *cs, const struct map *map, const struct value *value)
+{
+    if (map->def->collection == VALUE_HASH) {
+        return value == NULL || value->len <= LIMIT_VALUE_BYTES;
+    }
+    /* Allow more than commands can make: the same members take more memory if they come in another order. */
+    return value_memory(value) <= cs->bytes_max + cs->bytes_max / 2;
+}
+
+bool copies_has_room(
+    const struct copies *cs, const struct map *map, const struct value *old, const struct value *value)
+{
+    if (map->def->collection == VALUE_HASH) {
+        return copies_fit(cs, map, value);
+    }
+    return set_count(value) <= set_count(old) || value_memory(value) <= cs->bytes_max;
+}
+
+const char *copies_limit_text(const struct map *map)
+{
+    return map->def->collection == VALUE_HASH
+               ? "a mapped hash can have at most 1 MiB: map its rows as keys of their own"
+               : "a mapped collection can take at most an eighth of limits.memory_max: raise that, or split it";
+}
+
+void copy_put(struct copies *cs, struct copy *c, const struct field *members, uint32_t n)
+{
+    copy_forget_before(c); /* it lacks this change */
+    copy_assign(cs, c, copies_shape(cs, c->map, members_put(c->map, c->value, members, n)));
+}
+
+void copies_on_row_applied(struct copies *cs, const struct maps *maps, struct bytes key, struct value *value,
+    uint8_t type, bool proposed_here)
+{
+    struct field member;
+    struct copy *c = copies_find_of_row(cs, maps, key, &member.name);
+    if (c == NULL) {
+        return;
+    }
+    if (c->load != NULL) {
+        struct write_set *patch = &c->load->patch;
+        struct bytes kept = write_set_find(patch, key) != NULL ? key : write_set_copy_key(patch, key);
+        write_set_put(patch, kept, value != NULL ? value_ref(value) : NULL, type, 0);
+    }
+    if (c->state == COPY_PATCHING || (c->state == COPY_READY && !proposed_here)) {
+        member.value = member_text_of_row(c->map, value, type);
+        copy_put(cs, c, &member, 1);
+    }
+}
+
+void copy_on_written(struct copies *cs, struct copy *c, struct value *value, uint64_t seq)
+{
+    CHECK(c->state == COPY_READY);
+    if (list_empty(&c->changed)) {
+        list_push_back(&cs->changed, &c->changed);
+        c->before = c->value;
+        c->before_known = true;
+    } else {
+        value_unref(c->value);
+    }
+    c->seq = seq;
+    copy_assign(cs, c, value);
+}
+
+void copies_on_proposed(struct copies *cs)
+{
+    for (struct list *link; (link = list_pop_front(&cs->changed)) != NULL;) {
+        copy_forget_before(list_entry(link, struct copy, changed));
+    }
+}
+
+void copies_on_refused(struct copies *cs)
+{
+    for (struct list *link; (link = list_pop_front(&cs->changed)) != NULL;) {
+        struct copy *c = list_entry(link, struct copy, changed);
+        if (!c->before_known) {
+            copy_drop(cs, c);
+            continue;
+        }
+        value_unref(c->value);
+        copy_assign(cs, c, c->before);
+        c->before = NULL;
+    }
+}

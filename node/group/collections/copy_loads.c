@@ -1,0 +1,366 @@
+#include "node/group/collections/copy_loads.h"
+
+#include <stdlib.h>
+
+#include "node/group/database/database_reads.h"
+#include "node/state/state_collections.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+
+enum {
+    QUERY_COPIES_MAX = 100,
+    SMALL_PAGES = 2, /* a collection counts as small for this many pages */
+    SMALL_QUERIES_MAX = 16,
+    LARGE_QUERIES_MAX = 2,
+    PATCH_ROWS_IN_TURN = 4096,
+    /* As in read_through.c: how long a load waits for the log to have the database's mappings. */
+    ATTEMPT_AFTER_MS = 20,
+    ATTEMPTS_MAX = 150,
+    TOO_LARGE_MS = 60000,
+    PRELOADED_MS = 60000, /* a follower keeps a copy this long */
+};
+
+/* A SELECT in flight. */
+struct page_query {
+    struct list link; /* in copy_loads.sent */
+    struct page_queue *queue;
+    uint64_t token, last_batch;
+    uint32_t maps_changes;
+    uint32_t n;
+    struct copy *copies[QUERY_COPIES_MAX]; /* NULL: dropped */
+};
+
+void copy_loads_init(struct copy_loads *l, struct request_queue *queue)
+{
+    *l = (struct copy_loads){.context = queue->context, .queue = queue};
+    list_init(&l->small.copies);
+    list_init(&l->large.copies);
+    list_init(&l->postponed);
+    list_init(&l->patching);
+    list_init(&l->sent);
+}
+
+void copy_loads_deinit(struct copy_loads *l)
+{
+    copies_drop_all(&l->context->copies);
+    list_for_each (it, next, &l->sent) {
+        free(list_entry(it, struct page_query, link));
+    }
+}
+
+/* ---- The requests that wait ---- */
+
+/* Let the requests that wait for @key go on, or fail them unless @status is OK. */
+static void release_waiters(struct copy_loads *l, struct bytes key, enum status status, const char *message)
+{
+    struct load *load = loads_find(&l->context->loads, key);
+    if (load == NULL || !load->collects) {
+        return;
+    }
+    if (status != STATUS_OK) {
+        request_queue_fail_load(l->queue, load, status, message);
+    }
+    struct list ready;
+    list_init(&ready);
+    load->invalidated = false; /* only rows are invalidated */
+    loads_finish(&l->context->loads, load, &ready);
+    request_queue_end_loads(l->queue, &ready);
+    group_wake_at(l->context, l->context->now_ms);
+}
+
+static void answer_waiters(struct copy_loads *l, const struct copy *c)
+{
+    if (c->state == COPY_READY) {
+        release_waiters(l, c->key, STATUS_OK, NULL);
+    } else if (c->state == COPY_TOO_LARGE) {
+        release_waiters(l, c->key, STATUS_TOO_BIG, copies_limit_text(c->map));
+    }
+}
+
+static void fail_copy(struct copy_loads *l, struct copy *c, const char *message)
+{
+    release_waiters(l, c->key, STATUS_DATABASE_DOWN, message);
+    copy_drop(&l->context->copies, c);
+}
+
+/* Free what was loaded of @c, and remember that it is too large. */
+static void refuse_copy(struct copy_loads *l, struct copy *c)
+{
+    struct group_context *g = l->context;
+    release_waiters(l, c->key, STATUS_TOO_BIG, copies_limit_text(c->map));
+    copy_drop(&g->copies, c);
+    copy_end_load(&g->copies, copies_add(&g->copies, c->map, c->key), COPY_TOO_LARGE, g->now_ms);
+}
+
+/* ---- The beginning ---- */
+
+static void patch_dirty_row(void *data, const struct state_entry *e)
+{
+    struct group_context *g = data;
+    struct bytes key = state_entry_key(e);
+    if (!state_entry_blind(e)) {
+        copies_on_row_applied(&g->copies, g->state.maps, key, state_entry_value(e), e->type, false);
+    }
+    /* A batch in flight may have committed, and others may have changed the row after that. */
+    if (state_entry_needs_reload(e) || state_entry_batch(e) != NULL) {
+        stale_rows_add(&g->stale_rows, g->state.maps, key);
+    }
+}
+
+void copy_loads_begin(struct copy_loads *l, struct bytes key)
+{
+    struct group_context *g = l->context;
+    const struct map *map = maps_find_collection(g->state.maps, key);
+    if (map == NULL || !map_collection_is_sound(map, key) || copies_find(&g->copies, key) != NULL) {
+        return;
+    }
+    struct copy *c = copies_add(&g->copies, map, key);
+    c->seq = g->overlay.last_seq;
+    list_push_back(&l->small.copies, &c->link);
+    state_collection_visit(&g->state, key, patch_dirty_row, g);
+}
+
+/* Serve @load, a new load of a collection of @map. */
+static void adopt_load(struct copy_loads *l, struct load *load, const struct map *map)
+{
+    struct group_context *g = l->context;
+    loads_collect(&g->loads, load);
+    if (!map_collection_is_sound(map, load->key)) {
+        release_waiters(l, load->key, STATUS_INVALID,
+            "the members of this collection can get no keys: its key is too long, or has a brace or a "
+            "separator in a placeholder");
+        return;
+    }
+    struct copy *c = copies_find(&g->copies, load->key);
+    if (c != NULL && c->state == COPY_TOO_LARGE && g->now_ms >= c->used_ms + TOO_LARGE_MS) {
+        copy_drop(&g->copies, c); /* makes the load new again */
+    } else if (c != NULL) {
+        answer_waiters(l, c);
+    } else {
+        copy_loads_begin(l, load->key);
+    }
+}
+
+static void adopt_new_loads(struct copy_loads *l)
+{
+    struct group_context *g = l->context;
+    struct list others, *link;
+    list_init(&others);
+    while ((link = list_pop_front(&g->loads.fresh)) != NULL) {
+        struct load *load = list_entry(link, struct load, link);
+        const struct map *map = maps_find_collection(g->state.maps, load->key);
+        list_push_back(&others, link);
+        if (map != NULL) {
+            adopt_load(l, load, map);
+        }
+    }
+    list_splice_back(&g->loads.fresh, &others);
+}
+
+/* ---- Pages ---- */
+
+static uint32_t page_rows(const struct group_context *g, uint32_t pages)
+{
+    static const uint32_t rows[SMALL_PAGES + 1] = {100, 1000, 5000};
+    if (g->config.collection_page_rows != 0) {
+        return g->config.collection_page_rows;
+    }
+    return rows[pages < SMALL_PAGES ? pages : SMALL_PAGES];
+}
+
+/* Ask for the next page of the first copy in @queue. A first page is shared with copies of the same table. */
+static void send_page_query(struct copy_loads *l, struct page_queue *queue)
+{
+    struct group_context *g = l->context;
+    struct copy *first = list_entry(queue->copies.next, struct copy, link);
+    if (first->map->def->broken != NULL) {
+        fail_copy(l, first, first->map->def->broken);
+        return;
+    }
+    struct page_query *q = xmalloc(sizeof *q);
+    *q = (struct page_query){.queue = queue,
+        .token = COLLECTION_TOKEN | ++l->last_token,
+        .last_batch = g->state.last_batch,
+        .maps_changes = g->maps_changes};
+    struct bytes keys[QUERY_COPIES_MAX], after = {0};
+    if (first->load->pages > 0) {
+        after = first->load->after.len > 0 ? buf_bytes(&first->load->after) : bytes_from_text("");
+    }
+    list_for_each (it, next, &queue->copies) {
+        struct copy *c = list_entry(it, struct copy, link);
+        if (c == first || (c->map == first->map && c->load->pages == 0)) {
+            list_remove(it);
+            c->load->slot = &q->copies[q->n];
+            q->copies[q->n] = c;
+            keys[q->n++] = c->key;
+        }
+        if (after.data != NULL || q->n == QUERY_COPIES_MAX) {
+            break;
+        }
+    }
+    list_push_back(&l->sent, &q->link);
+    queue->queries++;
+    l->selects++;
+    struct flush_identity id;
+    CHECK(group_claimed_identity(g, &id));
+    g->env.loader->load_members(
+        g->env.loader_data, q->token, &id, first->map, keys, q->n, after, page_rows(g, first->load->pages));
+}
+
+/* Put the rows of @page that have keys into @c. */
+static void put_page(struct group_context *g, struct copy *c, const struct load_page *page)
+{
+    struct field *members = xmalloc((page->n + 1) * sizeof *members);
+    uint32_t n = 0, place = c->map->n_keys - 1;
+    size_t name_max = LIMIT_KEY_BYTES - c->key.len - (c->map->def->braced ? 3 : 1);
+    for (uint32_t i = 0; i < page->n; i++) {
+        struct field member = page->members[i];
+        if (member.name.len <= name_max && map_is_key_text(c->map, place, member.name)) {
+            members[n] = member;
+            members[n++].value = member.value.len > 0 ? member.value : bytes_from_text("");
+        }
+    }
+    copy_put(&g->copies, c, members, n);
+    free(members);
+}
+
+static void take_page(struct copy_loads *l, struct copy *c, const struct load_page *page)
+{
+    struct group_context *g = l->context;
+    put_page(g, c, page);
+    if (page->too_large || !copies_fit(&g->copies, c->map, c->value)) {
+        refuse_copy(l, c);
+    } else if (page->after.data == NULL) {
+        c->state = COPY_PATCHING;
+        list_push_back(&l->patching, &c->link);
+    } else {
+        buf_clear(&c->load->after);
+        buf_append(&c->load->after, page->after.data, page->after.len);
+        CHECK(!c->load->after.failed);
+        /* Begun loads come first, so that few half-loaded copies take memory. */
+        list_push_front(++c->load->pages < SMALL_PAGES ? &l->small.copies : &l->large.copies, &c->link);
+    }
+}
+
+/* ---- The patch ---- */
+
+/* Lay up to @rows_max rows of the patch over @c. Returns their number. */
+static uint32_t patch_copy(struct group_context *g, struct copy *c, uint32_t rows_max)
+{
+    uint32_t left = c->load->patch.n - c->load->patched, n = left < rows_max ? left : rows_max;
+    struct field *members = xmalloc((n + 1) * sizeof *members);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct transaction_write *row = &c->load->patch.all[c->load->patched++];
+        struct bytes collection;
+        CHECK(map_split_member_key(c->map, row->key, &collection, &members[i].name));
+        members[i].value = member_text_of_row(c->map, row->value, row->type);
+    }
+    copy_put(&g->copies, c, members, n);
+    free(members);
+    return n;
+}
+
+static void patch_copies(struct copy_loads *l)
+{
+    struct group_context *g = l->context;
+    uint32_t rows_max = PATCH_ROWS_IN_TURN;
+    list_for_each (it, next, &l->patching) {
+        struct copy *c = list_entry(it, struct copy, link);
+        rows_max -= patch_copy(g, c, rows_max);
+        if (c->load->patched < c->load->patch.n) {
+            group_wake_at(g, g->now_ms);
+        } else if (overlay_newest_upto(&g->overlay, c->seq) != NULL) {
+            continue; /* an entry in flight may have rows that were written to an earlier copy */
+        } else if (copies_fit(&g->copies, c->map, c->value)) {
+            copy_end_load(&g->copies, c, COPY_READY, g->now_ms);
+            answer_waiters(l, c);
+        } else {
+            refuse_copy(l, c);
+        }
+    }
+}
+
+/* ---- The turn ---- */
+
+void copy_loads_turn(struct copy_loads *l)
+{
+    struct group_context *g = l->context;
+    if (!g->leader_ready && g->now_ms > PRELOADED_MS) {
+        copies_evict_one(&g->copies, g->now_ms - PRELOADED_MS);
+    }
+    if (g->state.maps != NULL && g->state.maps->any_collections) {
+        patch_copies(l);
+        adopt_new_loads(l);
+    }
+    if (g->now_ms >= l->resume_at_ms) {
+        list_splice_back(&l->small.copies, &l->postponed);
+    } else {
+        group_wake_at(g, l->resume_at_ms);
+    }
+    while (l->small.queries < SMALL_QUERIES_MAX && !list_empty(&l->small.copies)) {
+        send_page_query(l, &l->small);
+    }
+    while (l->large.queries < LARGE_QUERIES_MAX && !list_empty(&l->large.copies)) {
+        send_page_query(l, &l->large);
+    }
+    if (copies_free_dropped(&g->copies)) {
+        group_wake_at(g, g->now_ms + 1);
+    }
+}
+
+/* ---- Events of the loader ---- */
+
+/* End @q. Each of its copies gets its page of @result, or else fails with @message, unless it
+ * may be @postponed. */
+static void end_page_query(struct copy_loads *l, struct page_query *q, const struct load_result *result,
+    const char *message, bool postponed)
+{
+    for (uint32_t i = 0; i < q->n; i++) {
+        struct copy *c = q->copies[i];
+        if (c == NULL) {
+            continue;
+        }
+        c->load->slot = NULL;
+        if (message == NULL) {
+            take_page(l, c, &result->pages[i]);
+        } else if (postponed && c->load->attempts++ < ATTEMPTS_MAX) {
+            list_push_back(&l->postponed, &c->link);
+            l->resume_at_ms = l->context->now_ms + ATTEMPT_AFTER_MS;
+        } else {
+            fail_copy(l, c, message);
+        }
+    }
+    q->queue->queries--;
+    list_remove(&q->link);
+    free(q);
+}
+
+static struct page_query *find_page_query(const struct copy_loads *l, uint64_t token)
+{
+    for (struct list *it = l->sent.next;; it = it->next) {
+        CHECK(it != &l->sent && "each load has exactly one answer");
+        if (list_entry(it, struct page_query, link)->token == token) {
+            return list_entry(it, struct page_query, link);
+        }
+    }
+}
+
+void copy_loads_on_loaded(struct copy_loads *l, uint64_t token, const struct load_result *result)
+{
+    struct page_query *q = find_page_query(l, token);
+    const char *unusable = database_check_result(l->context, result, q->last_batch);
+    if (unusable == NULL && !database_check_maps(l->context, result, q->maps_changes)) {
+        end_page_query(
+            l, q, NULL, "the database has other mappings than the cluster: see `wbclient status`", true);
+    } else {
+        end_page_query(l, q, result, unusable, false);
+    }
+}
+
+void copy_loads_on_failed(struct copy_loads *l, uint64_t token, const struct flush_error *error)
+{
+    if (error->class == FLUSH_ERROR_MAPS) {
+        flush_session_check_maps(&l->context->flush);
+    }
+    end_page_query(l, find_page_query(l, token), NULL, error->message, error->class == FLUSH_ERROR_MAPS);
+}

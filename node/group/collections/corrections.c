@@ -1,0 +1,72 @@
+#include "node/group/collections/corrections.h"
+
+#include "node/group/key_lookup.h"
+
+enum {
+    ROWS_IN_TURN_MAX = 512,
+    RETRY_MS = 100,
+    CORRECTION_LOADS_MAX = 2000, /* no load starts while this many keys are loading: misses come first */
+};
+
+/* Bring the row @key into its copy. False: that is not possible yet. */
+static bool correct_member(struct group_context *g, struct bytes key)
+{
+    struct field member;
+    struct copy *c = copies_find_of_row(&g->copies, g->state.maps, key, &member.name);
+    if (c == NULL || c->state == COPY_TOO_LARGE) {
+        return true;
+    }
+    /* While the table is away, key_lookup accepts entries that are known to need a reload. */
+    if (c->state != COPY_READY || group_table_is_away(g, c->map)) {
+        return false;
+    }
+    struct key_lookup k;
+    key_lookup(g, key, VIEW_NEWEST, group_stamp(g), &k);
+    if (key_must_load(&k)) {
+        if (g->loads.n < CORRECTION_LOADS_MAX) {
+            loads_start(&g->loads, key);
+        }
+        return false;
+    }
+    member.value = member_text_of_row(c->map, k.now.value, k.now.type);
+    if (!member_is_current(c->map, c->value, member)) {
+        copy_put(&g->copies, c, &member, 1);
+        if (!copies_fit(&g->copies, c->map, c->value)) {
+            copy_drop(&g->copies, c);
+        }
+    }
+    return true;
+}
+
+void corrections_turn(struct corrections *c)
+{
+    struct group_context *g = c->context;
+    struct stale_rows *rows = &g->stale_rows;
+    if (rows->bytes == 0 || (!g->leader_ready && !list_empty(&g->copies.all))) {
+        return; /* a follower cannot refresh retained entries */
+    }
+    /* Until the sweeps have ended, an entry in memory may be older than its row. */
+    bool provisional = c->invalidation->sweeping || c->invalidation->sweep_later;
+    if (!provisional) {
+        list_splice_back(&rows->due, &rows->later);
+    }
+    if (g->now_ms >= c->retry_at_ms && list_empty(&rows->due)) {
+        list_splice_back(&rows->due, &rows->waiting);
+        c->retry_at_ms = g->now_ms + RETRY_MS;
+    }
+    for (int i = 0; i < ROWS_IN_TURN_MAX && !list_empty(&rows->due); i++) {
+        struct stale_row *row = list_entry(list_pop_front(&rows->due), struct stale_row, link);
+        if (!correct_member(g, row->key)) {
+            list_push_back(&rows->waiting, &row->link);
+        } else if (provisional) {
+            list_push_back(&rows->later, &row->link);
+        } else {
+            stale_rows_remove(rows, row);
+        }
+    }
+    if (!list_empty(&rows->due)) {
+        group_wake_at(g, g->now_ms + 1);
+    } else if (!list_empty(&rows->waiting)) {
+        group_wake_at(g, c->retry_at_ms);
+    }
+}

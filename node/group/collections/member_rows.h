@@ -1,0 +1,22 @@
+/* Converts between the members of a mapped collection and their rows. A member's text is its value in a hash,
+ * its printed score in a sorted set, and empty in a set. A text whose data is NULL stands for no member.
+ * Pure. */
+#ifndef WB_NODE_MEMBER_ROWS_H
+#define WB_NODE_MEMBER_ROWS_H
+
+#include "node/state/value_hash.h"
+#include "node/state/value_set.h"
+#include "proto/maps.h"
+
+/* The text of the member whose row has @value (may be NULL) of @type. It borrows from @value. */
+struct bytes member_text_of_row(const struct map *map, const struct value *value, uint8_t type);
+/* Create the value of the row @key, whose member has @text. */
+struct value *member_make_row(const struct map *map, struct bytes key, struct bytes text);
+/* Give the @n different @members their texts in @collection (may be NULL), whose reference is taken over.
+ * Returns the result; NULL if no member is left. */
+struct value *members_put(
+    const struct map *map, struct value *collection, const struct field *members, uint32_t n);
+/* Does @collection (may be NULL) have @member with just this text? */
+bool member_is_current(const struct map *map, struct value *collection, struct field member);
+
+#endif

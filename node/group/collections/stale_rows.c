@@ -1,0 +1,81 @@
+#include "node/group/collections/stale_rows.h"
+
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
+
+enum { STALE_BYTES_MAX = 32 << 20 };
+
+void stale_rows_init(struct stale_rows *rows, struct copies *copies)
+{
+    *rows = (struct stale_rows){.copies = copies};
+    list_init(&rows->due);
+    list_init(&rows->waiting);
+    list_init(&rows->later);
+}
+
+void stale_rows_remove(struct stale_rows *rows, struct stale_row *row)
+{
+    rows->bytes -= sizeof *row + row->key.len;
+    hash_table_remove(&rows->by_key, &row->in_table);
+    list_remove(&row->link);
+    free(row);
+}
+
+static void stale_rows_clear(struct stale_rows *rows)
+{
+    list_splice_back(&rows->due, &rows->waiting);
+    list_splice_back(&rows->due, &rows->later);
+    list_for_each (it, next, &rows->due) {
+        stale_rows_remove(rows, list_entry(it, struct stale_row, link));
+    }
+}
+
+void stale_rows_deinit(struct stale_rows *rows)
+{
+    stale_rows_clear(rows);
+    hash_table_deinit(&rows->by_key);
+}
+
+static struct stale_row *stale_rows_find(const struct stale_rows *rows, struct bytes key)
+{
+    uint64_t hash = bytes_hash(key, rows->copies->hash_seed);
+    for (struct hash_link *l = hash_table_first(&rows->by_key, hash); l != NULL; l = hash_table_next(l)) {
+        struct stale_row *row = list_entry(l, struct stale_row, in_table);
+        if (bytes_equal(row->key, key)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+void stale_rows_wake(struct stale_rows *rows, struct bytes key)
+{
+    struct stale_row *row = rows->bytes > 0 ? stale_rows_find(rows, key) : NULL;
+    if (row != NULL) {
+        list_remove(&row->link);
+        list_push_front(&rows->due, &row->link);
+    }
+}
+
+void stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct bytes key)
+{
+    struct bytes member;
+    if (copies_find_of_row(rows->copies, maps, key, &member) == NULL) {
+        return;
+    }
+    if (stale_rows_find(rows, key) != NULL) {
+        stale_rows_wake(rows, key);
+        return;
+    }
+    if (rows->bytes > STALE_BYTES_MAX) {
+        copies_drop_all(rows->copies);
+        stale_rows_clear(rows);
+        return;
+    }
+    struct stale_row *row = xmalloc(sizeof *row + key.len);
+    row->key = bytes_of(memcpy(row->key_data, key.data, key.len), key.len);
+    rows->bytes += sizeof *row + key.len;
+    hash_table_insert(&rows->by_key, &row->in_table, bytes_hash(key, rows->copies->hash_seed));
+    list_push_back(&rows->due, &row->link);
+}
