@@ -3,7 +3,7 @@
 # Parsing and comparing replies, and random sequences. They judge the product, so they have their own tests.
 wb_core(cluster_redis_core compare.c generator.c generator_lua.c generator_words.c reply.c step.c
   generator_bits.c generator_lists.c
-  generator_sets.c
+  generator_sets.c generator_zsets.c
 )
 target_link_libraries(cluster_redis_core PUBLIC proto_core)
 add_library(cluster_redis_script STATIC script.c)

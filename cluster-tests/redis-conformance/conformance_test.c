@@ -23,6 +23,7 @@ static const char *const script_names[] = {
     "lists.resp",
     "hashes.resp",
     "sets.resp",
+    "zsets.resp",
     "streams.resp",
     "keys.resp",
     "expiry.resp",

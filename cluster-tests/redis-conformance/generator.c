@@ -23,6 +23,7 @@ static const struct family *const families[] = {
     NULL,
     &family_sets,
     NULL,
+    &family_zsets,
 };
 
 static const struct form forms[] = {

@@ -44,5 +44,6 @@ struct family {
 
 extern const struct family family_bits, family_lists;
 extern const struct family family_sets;
+extern const struct family family_zsets;
 
 #endif
