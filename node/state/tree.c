@@ -440,7 +440,7 @@ static struct tree_node *leaf_change(struct tree *tree, struct tree_node *leaf, 
 }
 
 /* Make @change below @node. The result is not shared, and may have one entry too many or too few. */
-static struct tree_node *node_change(struct tree *tree, struct tree_node *node, struct tree_change *change)
+static struct tree_node *subtree_change(struct tree *tree, struct tree_node *node, struct tree_change *change)
 {
     node = node_unshare(tree, node);
     if (node->height == 0) {
@@ -448,7 +448,7 @@ static struct tree_node *node_change(struct tree *tree, struct tree_node *node, 
     }
     uint32_t i = node_search(tree, node, &change->bound), count_before = tree->count;
     struct slot *slot = &node_slots(node)[i];
-    slot->child = node_change(tree, slot->child, change);
+    slot->child = subtree_change(tree, slot->child, change);
     slot->count += tree->count - count_before; /* modulo 2^32 */
     slot->key = node_first_key(tree, slot->child);
     if (slot->child->n < ENTRIES_MIN) {
@@ -465,7 +465,7 @@ static bool tree_apply(struct tree *tree, struct tree_item item, bool remove, do
 {
     struct tree_change change = {.item = item, .bound = bound_behind(item), .remove = remove};
     struct tree_node *root = tree->root != NULL ? tree->root : tree_node_create(tree, 0, 0, 0);
-    root = node_change(tree, root, &change);
+    root = subtree_change(tree, root, &change);
     tree->root = root;
     if (root->n > ENTRIES_MAX) {
         struct tree_node *parent = tree_node_create(tree, root->height + 1, 1, sizeof(struct slot));

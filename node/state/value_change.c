@@ -163,8 +163,11 @@ static void compare_fields(struct comparison *c, struct value *base, bool sorted
 
 enum {
     PROBE_BYTES = 16,
+    NEAR_BYTES = 256,    /* before a search goes further, it makes sure that there is a match */
     SEARCH_BYTES = 4096, /* how far a search goes on behind its first match */
-    STEPS_PER_BYTE = 4,  /* limits the time for two lists; what is left then counts as different */
+    /* These limit the time for two lists to a few milliseconds. What is left then counts as different. */
+    STEPS_PER_BYTE = 4,
+    STEPS_MAX = 512 * 1024,
     COMPARED_BYTES_A_STEP = 32,
     COMPARISON_STEPS = 32, /* the fixed cost of measuring a run */
 };
@@ -213,6 +216,12 @@ static inline void run_try(struct comparison *c, struct run_search *s, size_t ma
     }
 }
 
+static bool probe_occurs(struct comparison *c, const struct run_search *s)
+{
+    c->steps_left -= (int64_t)(s->old.len / COMPARED_BYTES_A_STEP);
+    return memmem(s->old.data, s->old.len, s->new.data + s->probe, PROBE_BYTES) != NULL;
+}
+
 /* Look for the probe, nearest first, around the two offsets that it has if nothing before it changed, or
  * nothing behind it. Offsets that wrap around are out of range, and so are not tried. */
 static void run_find(struct comparison *c, struct run_search *s)
@@ -228,6 +237,8 @@ static void run_find(struct comparison *c, struct run_search *s)
         }
         if (s->gain > 0) {
             end = smaller(end, distance + SEARCH_BYTES);
+        } else if (distance == NEAR_BYTES && !probe_occurs(c, s)) {
+            return;
         }
     }
 }
@@ -260,7 +271,7 @@ static void compare_list_parts(struct comparison *c, size_t old_len, size_t new_
 static void compare_lists(struct comparison *c)
 {
     comparison_replace(c, FIELDS_HEADER_BYTES, FIELDS_HEADER_BYTES);
-    c->steps_left = (int64_t)(STEPS_PER_BYTE * (c->old.len + c->new.len));
+    c->steps_left = (int64_t)smaller(STEPS_PER_BYTE * (c->old.len + c->new.len), STEPS_MAX);
     compare_list_parts(c, c->old.len - c->old_at, c->new.len - c->new_at);
 }
 

@@ -221,7 +221,7 @@ TEST_WITH(a_scan_visits_lasting_members_once_while_the_set_changes_its_members_a
 {
     static struct version v;
     static struct scanned s;
-    for (uint8_t type = VALUE_SET; type <= VALUE_ZSET; type++) {
+    for (enum value_type type = VALUE_SET; type <= VALUE_ZSET; type++) {
         bool absent[NAMES] = {0};
         unsigned calls = 0;
         uint64_t cursor = 0;
