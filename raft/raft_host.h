@@ -87,6 +87,10 @@ void raft_host_flush(struct raft_host *host);
 /* After a poll: in how many milliseconds the next one is due, even without an event. UINT32_MAX: never. */
 uint32_t raft_host_poll_due_ms(const struct raft_host *host);
 
+/* Before a hand-over: let the next leaders prepare (replica_ops.prepare_transfer), while this node goes on
+ * leading. @cb fires when they have, or after 10 seconds; during the call if there is nothing to prepare. It
+ * does not fire after raft_host_hand_over or raft_host_close. */
+void raft_host_prepare_hand_over(struct raft_host *host, void (*cb)(void *data), void *data);
 /* Before a stop: transfer every group that this node leads to another node. Each group is tried at most
  * twice, because peers that are stopping too would keep handing it back. @cb fires when nothing is left to
  * try, after @timeout_ms, or in raft_host_close, whichever comes first. Only one hand-over may run at a time.

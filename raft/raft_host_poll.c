@@ -11,6 +11,11 @@ enum {
     MARK_MS = 100,
     /* Transfers for each group before a stop. Without a limit, stopping nodes would keep passing it round. */
     HAND_OVER_TRIES = 2,
+    /* How long a transfer waits for the next leader to prepare: for balance, and before a stop. */
+    PREPARE_MOVE_MS = 30000,
+    PREPARE_STOP_MS = 10000,
+    PREPARE_ASK_MS = 100,
+    PREPARED_FOR_MS = 45000, /* after this, a preparation begins anew */
 };
 
 /* ---- The disk ---- */
@@ -94,6 +99,42 @@ static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view 
     }
 }
 
+/* The node that was last told to prepare for leading @g, if that still holds; else 0. */
+static uint64_t preparing_node(struct host_group *g, uint64_t now_ms)
+{
+    bool holds = g->preparing.index != 0 && g->preparing.term == raft_current_term(&g->replica.raft) &&
+                 now_ms < g->preparing.since_ms + PREPARED_FOR_MS &&
+                 spread_answers(&g->host->spread, g->preparing.node_id, now_ms);
+    return holds ? g->preparing.node_id : 0;
+}
+
+/* Have @node_id prepare for leading @g. Returns whether it has done so, or has had its time. */
+static bool prepare_next_leader(struct host_group *g, uint64_t node_id, uint64_t now_ms)
+{
+    struct raft_host *host = g->host;
+    const struct roster_peer *peer = roster_find_peer(&host->roster, node_id);
+    if (peer == NULL || host->config.ops->prepare_transfer == NULL) {
+        return true;
+    }
+    if (preparing_node(g, now_ms) != node_id) {
+        g->preparing.node_id = node_id;
+        g->preparing.term = raft_current_term(&g->replica.raft);
+        g->preparing.since_ms = now_ms;
+        g->preparing.index = host->config.ops->prepare_transfer(g->replica.data, node_id);
+        if (g->preparing.index != 0) {
+            log_info(host->config.logger, "preload", "group=%" PRIu32 " node=%" PRIu64, g->group, node_id);
+        }
+    }
+    if (g->preparing.index == 0 || peer->prepared[g->group] == (uint32_t)g->preparing.index ||
+        now_ms >= g->preparing.since_ms + PREPARE_MOVE_MS) {
+        return true;
+    }
+    if (clock_boot_ms() >= peer->greet_ms + PREPARE_ASK_MS) {
+        roster_greet_soon(&host->roster, node_id);
+    }
+    return false;
+}
+
 /* Report the end of a transfer that leader balancing began. It succeeded if the target is now the leader. */
 static void follow_move(struct host_group *g, uint64_t now_ms)
 {
@@ -114,6 +155,10 @@ static void spread_leaders(struct raft_host *host, uint64_t now_ms)
     }
     struct spread_move move;
     if (!spread_plan(&host->spread, host->views, now_ms, &move)) {
+        return;
+    }
+    bool retreats = host->roster.disk_low || host->roster.database.lost_ms != 0;
+    if (!retreats && !prepare_next_leader(&host->groups[move.group], move.target_id, now_ms)) {
         return;
     }
     spread_tried(&host->spread, now_ms);
@@ -172,6 +217,40 @@ static void tell_spread_about_nodes(struct raft_host *host, uint64_t boot_ms)
 
 /* ---- Handing over ---- */
 
+/* The node that should get @g, whose view is filled, before a stop; 0: none. */
+static uint64_t choose_heir(struct host_group *g, uint64_t now_ms)
+{
+    uint64_t prepared = g->hand_over_tries == 0 ? preparing_node(g, now_ms) : 0;
+    return prepared != 0 ? prepared
+                         : spread_best_follower(&g->host->spread, &g->host->views[g->group], now_ms);
+}
+
+static void prepare_hand_over_step(struct raft_host *host, uint64_t now_ms)
+{
+    bool prepared = true;
+    for (uint32_t g = 0; g < host->config.group_count; g++) {
+        fill_view(&host->groups[g], now_ms, &host->views[g]);
+        uint64_t heir = host->views[g].ours ? choose_heir(&host->groups[g], now_ms) : 0;
+        if (heir != 0 && !prepare_next_leader(&host->groups[g], heir, now_ms)) {
+            prepared = false;
+        }
+    }
+    if (prepared || now_ms >= host->prepare_until_ms) {
+        void (*cb)(void *) = host->prepared_cb;
+        host->prepared_cb = NULL;
+        cb(host->prepared_data);
+    }
+}
+
+void raft_host_prepare_hand_over(struct raft_host *host, void (*cb)(void *data), void *data)
+{
+    uint64_t now_ms = raft_host_now_ms(NULL);
+    host->prepared_cb = cb;
+    host->prepared_data = data;
+    host->prepare_until_ms = now_ms + PREPARE_STOP_MS;
+    prepare_hand_over_step(host, now_ms);
+}
+
 void raft_host_end_hand_over(struct raft_host *host)
 {
     void (*cb)(void *) = host->hand_over_cb;
@@ -199,7 +278,7 @@ static void hand_over_step(struct raft_host *host, uint64_t now_ms)
         leads = leads || (info.leader && may_try) || replica_transferring(&group->replica);
         fill_view(group, now_ms, &host->views[g]);
         if (host->views[g].ours && may_try) {
-            uint64_t target = spread_best_follower(&host->spread, &host->views[g], now_ms);
+            uint64_t target = choose_heir(group, now_ms);
             if (target != 0 && replica_transfer(&group->replica, target) == STATUS_OK) {
                 group->hand_over_tries++; /* a refused transfer does not count as a try */
                 group->hand_over_target = target;
@@ -215,6 +294,7 @@ void raft_host_hand_over(struct raft_host *host, unsigned timeout_ms, void (*cb)
 {
     CHECK(host->hand_over_cb == NULL && !host->closing);
     host->handing_over = true;
+    host->prepared_cb = NULL;
     host->hand_over_cb = cb;
     host->hand_over_data = data;
     CHECK(uv_timer_start(&host->hand_over_timer, hand_over_timeout_cb, timeout_ms, 0) == 0);
@@ -280,7 +360,9 @@ void raft_host_poll(struct raft_host *host)
     tell_spread_about_nodes(host, boot_ms);
     /* A node that has lost the database gives its groups away even if leader balancing is switched off. */
     bool plans = host->config.spread_stable_ms != 0 || host->roster.database.lost_ms != 0;
-    if (host->handing_over) {
+    if (host->prepared_cb != NULL) {
+        prepare_hand_over_step(host, now_ms);
+    } else if (host->handing_over) {
         if (host->hand_over_cb != NULL) {
             hand_over_step(host, now_ms);
         }

@@ -21,6 +21,10 @@ struct host_group {
     uint64_t move_to;   /* the target of the transfer that leader balancing has begun; 0: none */
     unsigned hand_over_tries;
     uint64_t hand_over_target; /* of the last try */
+    /* The last call of replica_ops.prepare_transfer. */
+    struct {
+        uint64_t node_id, term, index, since_ms;
+    } preparing;
 };
 
 struct raft_host {
@@ -50,6 +54,10 @@ struct raft_host {
     uint64_t disk_checked_ms; /* when the free space was last checked; 0: never */
     /* When the marks of the logs were last written: see log_folder_mark. */
     uint64_t marked_ms;
+
+    uint64_t prepare_until_ms;
+    void (*prepared_cb)(void *data); /* of raft_host_prepare_hand_over */
+    void *prepared_data;
 
     uv_timer_t hand_over_timer;
     bool handing_over; /* stays true after the hand-over, because the host is about to close */

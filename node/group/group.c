@@ -28,6 +28,7 @@ struct group *group_create(const struct group_config *config, const struct group
 
     flush_driver_init(&group->flush, g);
     copy_loads_init(&group->copy_loads, queue);
+    group->preload = (struct preload){.loads = &group->copy_loads};
     group->corrections = (struct corrections){.context = g, .invalidation = &group->invalidation};
     group->read_through = (struct read_through){
         .context = g, .queue = queue, .entry = &group->entry, .copy_loads = &group->copy_loads};
@@ -194,6 +195,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     open_entry_propose_when_due(&group->entry);
     request_queue_propose_barrier(queue);
     invalidation_turn(&group->invalidation);
+    preload_turn(&group->preload);
     corrections_turn(&group->corrections);
     read_through_turn(&group->read_through);
 
@@ -449,6 +451,17 @@ void group_evict_collections(struct group *group, uint64_t bytes)
     /* Spare a collection that has just been loaded, until its requests have had their turn. */
     evict_idle_copies(group, bytes, ready_queue_is_empty(&group->queue.ready) ? 0 : 1, 0);
     group_count_memory(group);
+}
+
+uint64_t group_prepare_transfer(struct group *group, uint64_t node_id)
+{
+    group_wake(&group->context);
+    return preload_propose(&group->preload, node_id);
+}
+
+uint64_t group_prepared_index(const struct group *group)
+{
+    return preload_done_index(&group->preload);
 }
 
 void group_preload_collection(struct group *group, struct bytes key)

@@ -123,6 +123,10 @@ uint64_t group_memory(const struct group *group);
  * evicts collections even if they are in use. Do not call these inside a turn. */
 void group_evict(struct group *group, uint64_t bytes);
 void group_evict_collections(struct group *group, uint64_t bytes);
+/* As leader, have @node_id load the large mapped collections that are in use. Returns a log index, which that
+ * node's group_prepared_index returns when it has done so; 0: there is nothing to wait for. */
+uint64_t group_prepare_transfer(struct group *group, uint64_t node_id);
+uint64_t group_prepared_index(const struct group *group);
 /* As follower, load the mapped collection @key and keep it current, in case this node becomes leader soon. */
 void group_preload_collection(struct group *group, struct bytes key);
 

@@ -333,6 +333,9 @@ static bool apply_cluster_command(struct group *group, const Wblog__Entry *entry
     case WBLOG__ENTRY__COMMAND_LEVEL_HOLD:
         state_apply_level_hold(&g->state, entry->level_hold->held);
         break;
+    case WBLOG__ENTRY__COMMAND_PRELOAD:
+        preload_on_applied(&group->preload, entry);
+        break;
     case WBLOG__ENTRY__COMMAND_STATE_CHECK:
         replica_compare_on_check(&group->compare, entry_is_ours(g, entry), now_ms);
         break;
@@ -434,6 +437,7 @@ bool group_may_apply(struct group *group, struct bytes raw)
     case WBLOG__ENTRY__COMMAND_FLUSHED:
     case WBLOG__ENTRY__COMMAND_TRIM:
     case WBLOG__ENTRY__COMMAND_RESUME:
+    case WBLOG__ENTRY__COMMAND_PRELOAD:
     case WBLOG__ENTRY__COMMAND_RELOAD:
     case WBLOG__ENTRY__COMMAND_FORGET:
     case WBLOG__ENTRY__COMMAND_STATE_CHECK:

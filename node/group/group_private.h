@@ -6,6 +6,7 @@
 #include "node/group/admin/admin.h"
 #include "node/group/admin/replica_compare.h"
 #include "node/group/collections/corrections.h"
+#include "node/group/collections/preload.h"
 #include "node/group/database/flush_driver.h"
 #include "node/group/database/invalidation.h"
 #include "node/group/database/read_through.h"
@@ -31,6 +32,7 @@ struct group {
     struct expiry expiry;
     struct copy_loads copy_loads;
     struct corrections corrections;
+    struct preload preload;
 
     struct admin admin;
     struct cluster_commands cluster;

@@ -18,6 +18,7 @@ void log_changes_note_proposed(struct log_changes *c, const Wblog__Entry *entry,
     case WBLOG__ENTRY__COMMAND_FLUSH_BEGIN:
     case WBLOG__ENTRY__COMMAND_SET_ASIDE:
     case WBLOG__ENTRY__COMMAND_RESUME:
+    case WBLOG__ENTRY__COMMAND_PRELOAD:
     case WBLOG__ENTRY__COMMAND_STATE_CHECK:
     case WBLOG__ENTRY__COMMAND_STATE_DIGEST:
         break;

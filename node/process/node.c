@@ -378,14 +378,23 @@ static void node_close_servers(void *data)
     rpc_server_close(n->server, grace_ms, node_on_server_closed, n);
 }
 
-void node_stop(struct node *n)
+static void node_hand_over(void *data)
 {
-    if (n->stopping) {
-        n->hurried = true;
-        return;
-    }
-    n->stopping = true;
+    struct node *n = data;
     n->client_port.closing = true;
     redis_port_stop(n->redis.port);
     raft_host_hand_over(n->raft, HAND_OVER_MS, node_close_servers, n);
+}
+
+void node_stop(struct node *n)
+{
+    if (!n->stopping) {
+        n->stopping = true;
+        raft_host_prepare_hand_over(n->raft, node_hand_over, n);
+        return;
+    }
+    n->hurried = true;
+    if (!n->client_port.closing) {
+        node_hand_over(n); /* without waiting any longer for the next leaders to prepare */
+    }
 }

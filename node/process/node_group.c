@@ -295,7 +295,19 @@ static void node_group_on_barrier_done(void *data, uint64_t token)
     group_on_barrier(((const struct node_group *)data)->group, token);
 }
 
+static uint64_t node_group_on_prepare_transfer(void *data, uint64_t node_id)
+{
+    return group_prepare_transfer(((const struct node_group *)data)->group, node_id);
+}
+
+static uint64_t node_group_prepared_index(void *data)
+{
+    return group_prepared_index(((const struct node_group *)data)->group);
+}
+
 const struct replica_ops node_group_replica_ops = {
+    .prepare_transfer = node_group_on_prepare_transfer,
+    .prepared_index = node_group_prepared_index,
     .apply = node_group_on_apply,
     .snapshot = node_group_on_snapshot,
     .snapshot_step = node_group_step_snapshot,

@@ -245,6 +245,9 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
             out->terms[g] = replica_ignored_term(replica, node_id);
         }
         out->leaders[g] = leader_in_contact(r, replica);
+        if (replica->ops != NULL && replica->ops->prepared_index != NULL) {
+            out->prepared[g] = (uint32_t)replica->ops->prepared_index(replica->data);
+        }
     }
 }
 
@@ -304,6 +307,7 @@ static enum handshake_verdict receive_greeting(
     peer->database_lost = greeting->database_lost;
     peer->leads = false;
     for (uint32_t g = 0; g < r->config.group_count; g++) {
+        peer->prepared[g] = greeting->prepared[g];
         if (greeting->leaders[g] == node_id) {
             peer->leads = true;
         }

@@ -82,6 +82,7 @@ struct roster_peer {
     bool database_lost;
     bool leads; /* the peer leads at least one group */
     bool group_emptied;
+    uint32_t prepared[LIMIT_GROUPS];
     /* Since when the peer has answered without a break and with this level_max; 0: our last greeting to it
      * failed. */
     uint64_t answers_since_ms;

@@ -38,6 +38,10 @@ void greeting_encode(const struct greeting *greeting, struct buf *out)
     m.n_terms = count_without_last_zeros(greeting->terms);
     m.leaders = (uint64_t *)(uintptr_t)greeting->leaders;
     m.n_leaders = count_without_last_zeros(greeting->leaders);
+    m.prepared = (uint32_t *)(uintptr_t)greeting->prepared;
+    for (size_t g = 0; g < LIMIT_GROUPS; g++) {
+        m.n_prepared = greeting->prepared[g] != 0 ? g + 1 : m.n_prepared;
+    }
     m.has_database_lost = m.database_lost = greeting->database_lost;
     m.has_database_age_ms = greeting->database_age_ms != 0;
     m.database_age_ms = greeting->database_age_ms;
@@ -69,7 +73,7 @@ bool greeting_parse(struct bytes input, struct greeting *out)
         (const Wbpeer__Greeting *)pb_unpack(&wbpeer__greeting__descriptor, input, &arena);
     bool valid = m != NULL && m->folder_id > FOLDER_ID_OF_FORMAT_1 && m->standing <= STANDING_VOTER &&
                  m->level_min >= LEVEL_MIN && m->level >= m->level_min && m->level_max >= m->level &&
-                 m->n_terms <= LIMIT_GROUPS && m->n_leaders <= LIMIT_GROUPS;
+                 m->n_terms <= LIMIT_GROUPS && m->n_leaders <= LIMIT_GROUPS && m->n_prepared <= LIMIT_GROUPS;
     if (valid) {
         *out = (struct greeting){
             .wall_ms = m->wall_ms,
@@ -101,6 +105,9 @@ bool greeting_parse(struct bytes input, struct greeting *out)
         }
         for (size_t g = 0; g < m->n_leaders; g++) {
             out->leaders[g] = m->leaders[g];
+        }
+        for (size_t g = 0; g < m->n_prepared; g++) {
+            out->prepared[g] = m->prepared[g];
         }
         for (size_t g = 0; g < m->n_terms; g++) {
             out->terms[g] = m->terms[g];

@@ -7,7 +7,7 @@
 #include "raft/disk/folder_history.h"
 #include "raft/disk/identity.h"
 
-/* Room for the list of members, plus 8 KiB for the other fields, which need up to 5.3 KiB with 256 groups. */
+/* Room for the list of members, plus 8 KiB for the other fields, which need up to 6.6 KiB with 256 groups. */
 enum { GREETING_BYTES_MAX = 8192 + MEMBERS_ENCODED_BYTES_MAX };
 
 /* The fields describe the sender, unless their comments name the receiver. */
@@ -34,7 +34,8 @@ struct greeting {
     uint64_t terms[LIMIT_GROUPS];
     /* Each group's leader, if that is the sender or the sender hears from it; else 0. */
     uint64_t leaders[LIMIT_GROUPS];
-    bool database_lost;       /* the last probe of the database has failed */
+    uint32_t prepared[LIMIT_GROUPS]; /* the lower half of each group's replica_ops.prepared_index */
+    bool database_lost;              /* the last probe of the database has failed */
     uint64_t database_age_ms; /* in an ack: the time since the last probe began, if it succeeded; else 0 */
     struct folder_position position; /* of the sender's folder */
     uint64_t seen_folder_id;         /* the receiver's folder when the sender last saw it; 0: never */

@@ -54,6 +54,10 @@ struct replica_ops {
     /* A barrier of replica_barrier() has been applied. Barriers that are pending at leader_ended get no
      * call. */
     void (*barrier_done)(void *data, uint64_t token);
+    /* Optional: a transfer to @node_id is planned. Returns a log index, and the host puts off the transfer
+     * until prepared_index returns that index on that node; 0: it need not wait. */
+    uint64_t (*prepare_transfer)(void *data, uint64_t node_id);
+    uint64_t (*prepared_index)(void *data);
 };
 
 struct replica;

@@ -58,10 +58,10 @@ struct copies {
     uint64_t last_version;
     struct hash_table by_key;
     struct list all;
-    struct list ready;   /* the least recently used first */
-    struct list changed; /* by the open log entry */
-    struct list dropped; /* their values are being freed */
-    uint64_t bytes, ready_bytes;
+    struct list ready;           /* the least recently used first */
+    struct list changed;         /* by the open log entry */
+    struct list dropped;         /* their values are being freed */
+    uint64_t bytes, ready_bytes; /* of all copies; of those that are not being loaded */
 };
 
 /* @bytes_max and @flat_bytes: 0 for the default. */

@@ -17,7 +17,6 @@ enum {
     ATTEMPT_AFTER_MS = 20,
     ATTEMPTS_MAX = 150,
     TOO_LARGE_MS = 60000,
-    PRELOADED_MS = 60000, /* a follower keeps a copy this long */
 };
 
 /* A SELECT in flight. */
@@ -159,7 +158,7 @@ static void adopt_new_loads(struct copy_loads *l)
 
 /* ---- Pages ---- */
 
-static uint32_t page_rows(const struct group_context *g, uint32_t pages)
+static uint32_t rows_of_page(const struct group_context *g, uint32_t pages)
 {
     static const uint32_t rows[SMALL_PAGES + 1] = {100, 1000, 5000};
     if (g->config.collection_page_rows != 0) {
@@ -204,30 +203,13 @@ static void send_page_query(struct copy_loads *l, struct page_queue *queue)
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
     g->env.loader->load_members(
-        g->env.loader_data, q->token, &id, first->map, keys, q->n, after, page_rows(g, first->load->pages));
-}
-
-/* Put the rows of @page that have keys into @c. */
-static void put_page(struct group_context *g, struct copy *c, const struct load_page *page)
-{
-    struct field *members = xmalloc((page->n + 1) * sizeof *members);
-    uint32_t n = 0, place = c->map->n_keys - 1;
-    size_t name_max = LIMIT_KEY_BYTES - c->key.len - (c->map->def->braced ? 3 : 1);
-    for (uint32_t i = 0; i < page->n; i++) {
-        struct field member = page->members[i];
-        if (member.name.len <= name_max && map_is_key_text(c->map, place, member.name)) {
-            members[n] = member;
-            members[n++].value = member.value.len > 0 ? member.value : bytes_from_text("");
-        }
-    }
-    copy_put(&g->copies, c, members, n);
-    free(members);
+        g->env.loader_data, q->token, &id, first->map, keys, q->n, after, rows_of_page(g, first->load->pages));
 }
 
 static void take_page(struct copy_loads *l, struct copy *c, const struct load_page *page)
 {
     struct group_context *g = l->context;
-    put_page(g, c, page);
+    copy_put(&g->copies, c, page->members, page->n);
     if (page->too_large || !copies_fit(&g->copies, c->map, c->value)) {
         refuse_copy(l, c);
     } else if (page->after.data == NULL) {
@@ -285,9 +267,6 @@ static void patch_copies(struct copy_loads *l)
 void copy_loads_turn(struct copy_loads *l)
 {
     struct group_context *g = l->context;
-    if (!g->leader_ready && g->now_ms > PRELOADED_MS) {
-        copies_evict_one(&g->copies, g->now_ms - PRELOADED_MS);
-    }
     if (g->state.maps != NULL && g->state.maps->any_collections) {
         patch_copies(l);
         adopt_new_loads(l);

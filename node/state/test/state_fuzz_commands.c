@@ -335,6 +335,11 @@ static void make_set_aside(struct maker *m, Wblog__Entry *entry)
     entry->set_aside->batch = choose_batch(m);
 }
 
+static void make_preload(struct maker *m, Wblog__Entry *entry)
+{
+    entry->preload->n_keys = choose_keys(m, &entry->preload->keys);
+}
+
 static void make_resume(struct maker *m, Wblog__Entry *entry)
 {
     entry->resume->n_keys = choose_keys(m, &entry->resume->keys);
@@ -553,6 +558,7 @@ static const struct {
     {WBLOG__ENTRY__COMMAND_MEMBERS, make_members},
     {WBLOG__ENTRY__COMMAND_SET_ASIDE, make_set_aside},
     {WBLOG__ENTRY__COMMAND_RESUME, make_resume},
+    {WBLOG__ENTRY__COMMAND_PRELOAD, make_preload},
 };
 
 size_t fuzz_command_count(void)

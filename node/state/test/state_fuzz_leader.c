@@ -210,6 +210,7 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
         return s->level >= LEVEL_MEMBERS && members_decode(pb_bytes(entry->members), &members);
     case WBLOG__ENTRY__COMMAND_SET_ASIDE:
     case WBLOG__ENTRY__COMMAND_RESUME:
+    case WBLOG__ENTRY__COMMAND_PRELOAD:
         return s->level >= LEVEL_SHARED_TABLES;
     case WBLOG__ENTRY__COMMAND__NOT_SET:
     case _WBLOG__ENTRY__COMMAND__CASE_IS_INT_SIZE:
