@@ -9,6 +9,7 @@
 #define WB_NODE_TRANSACTION_H
 
 #include "node/state/value_hash.h"
+#include "node/state/value_set.h"
 #include "proto/base/status.h"
 #include "proto/maps.h"
 

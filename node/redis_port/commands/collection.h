@@ -3,7 +3,6 @@
 #define WB_NODE_REDIS_COLLECTION_H
 
 #include "node/redis_port/commands/command.h"
-#include "node/state/value_set.h"
 
 /* The most members that one command may read from its keys, or return, and the most bytes that their names
  * may have. Beyond them, the command would hold up other clients for too long. */
