@@ -93,19 +93,27 @@ void resp_integer(struct resp_writer *w, int64_t number)
     resp_put_header(w, ':', number);
 }
 
-static void resp_put_string(struct resp_writer *w, char type, const char *mark, struct bytes bytes)
-{
-    size_t mark_len = strlen(mark);
-    buf_reserve(w->out, NUMBER_BYTES + 3 + mark_len + bytes.len + 2); /* allocate once, not for each append */
-    resp_put_header(w, type, (int64_t)(mark_len + bytes.len));
-    buf_append(w->out, mark, mark_len);
-    buf_append(w->out, bytes.data, bytes.len);
-    buf_append(w->out, "\r\n", 2);
-}
-
+/* Large replies consist of these, so the pieces are written in place and not appended one by one. */
 void resp_bulk(struct resp_writer *w, struct bytes bytes)
 {
-    resp_put_string(w, '$', "", bytes);
+    char digits[NUMBER_BYTES], *end = digits + sizeof digits;
+    uint8_t *at = buf_reserve(w->out, NUMBER_BYTES + 3 + bytes.len + 2);
+    if (at == NULL) {
+        return;
+    }
+    *at++ = '$';
+    for (const char *digit = resp_digits_before(end, (int64_t)bytes.len); digit < end; digit++) {
+        *at++ = (uint8_t)*digit;
+    }
+    *at++ = '\r';
+    *at++ = '\n';
+    if (bytes.len > 0) {
+        memcpy(at, bytes.data, bytes.len);
+        at += bytes.len;
+    }
+    *at++ = '\r';
+    *at++ = '\n';
+    w->out->len = (size_t)(at - w->out->data);
 }
 
 void resp_text(struct resp_writer *w, const char *text)
@@ -173,7 +181,10 @@ void resp_bool(struct resp_writer *w, bool value)
 void resp_verbatim(struct resp_writer *w, struct bytes text)
 {
     if (w->protocol >= 3) {
-        resp_put_string(w, '=', "txt:", text);
+        resp_put_header(w, '=', (int64_t)(strlen("txt:") + text.len));
+        resp_put_raw(w, "txt:");
+        buf_append(w->out, text.data, text.len);
+        resp_put_raw(w, "\r\n");
     } else {
         resp_bulk(w, text);
     }
