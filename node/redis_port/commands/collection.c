@@ -10,7 +10,7 @@ enum { MEMBER_WORK_BYTES = 64, CHANGE_WORK_BYTES = 256 };
 bool collection_afford(struct redis_call *c, uint64_t members, uint64_t bytes, const char *advice)
 {
     if (members > COLLECTION_MEMBERS_MAX || bytes > COLLECTION_BYTES_MAX) {
-        resp_error_of(c->out, "TOOBIG one command can read at most %d members and %d bytes: %s",
+        resp_error_of(c->out, "TOOBIG one command can read at most %d members or scores, and %d bytes: %s",
             (int)COLLECTION_MEMBERS_MAX, (int)COLLECTION_BYTES_MAX, advice);
         return false;
     }

@@ -5,7 +5,8 @@
 #include "node/redis_port/commands/command.h"
 
 /* The most members that one command may read from its keys, or return, and the most bytes that their names
- * may have. Beyond them, the command would hold up other clients for too long. */
+ * may have. A score in a reply counts as a member. Beyond these, the command would hold up other clients for
+ * more than 20 ms. */
 enum { COLLECTION_MEMBERS_MAX = 200000, COLLECTION_BYTES_MAX = 4 * LIMIT_VALUE_BYTES };
 /* The most members that one command may look up, sort or change: each takes several times longer than to be
  * returned. */

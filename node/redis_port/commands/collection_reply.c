@@ -1,6 +1,7 @@
 /* Scores and members in replies. Redis prints a score with "%.17g". The C library needs half a microsecond
  * for that, which is too long for a large reply, so all but tiny and huge scores are printed here. */
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "node/redis_port/commands/collection.h"
 #include "node/redis_port/commands/database.h"
@@ -13,14 +14,14 @@ static uint64_t scale_score(double size, int power)
 {
     int twos;
     unsigned __int128 number = (uint64_t)(frexp(size, &twos) * 0x1p53), divisor = 1;
-    twos -= 53;
+    twos += power - 53; /* each 10 is a 2 and a 5 */
     number <<= twos > 0 ? twos : 0;
     divisor <<= twos < 0 ? -twos : 0;
     for (; power > 0; power--) {
-        number *= 10;
+        number *= 5;
     }
     for (; power < 0; power++) {
-        divisor *= 10;
+        divisor *= 5;
     }
     uint64_t whole = (uint64_t)(number / divisor);
     unsigned __int128 twice_rest = 2 * (number - whole * divisor);
@@ -43,22 +44,23 @@ static char *print_decimals_before(char *end, uint64_t digits, int decimals)
     return end;
 }
 
-/* Like print_decimals_before, for a @size from 0.001 to 10^36. Beyond those, scale_score would overflow. */
+/* Like print_decimals_before, for a @size from 10^-14 to 10^40. Beyond those, scale_score would overflow. */
 static char *print_rounded_before(char *end, double size)
 {
     int twos;
     frexp(size, &twos);
-    int exponent = (int)((twos - 1) * 0.30102999566 + 10) - 10; /* floor(log10(size)), or one less */
+    int exponent = (int)((twos - 1) * 0.30102999566 + 20) - 20; /* floor(log10(size)), or one less */
     uint64_t digits = scale_score(size, SCORE_DIGITS - 1 - exponent);
     if (digits >= SCORE_DIGITS_END) {
         exponent++;
         digits = scale_score(size, SCORE_DIGITS - 1 - exponent);
     }
-    if (exponent < SCORE_DIGITS) {
+    if (exponent >= -4 && exponent < SCORE_DIGITS) {
         return print_decimals_before(end, digits, SCORE_DIGITS - 1 - exponent);
     }
-    end = print_decimals_before(end, (uint64_t)exponent, 0);
-    *--end = '+';
+    *--end = (char)('0' + abs(exponent) % 10);
+    *--end = (char)('0' + abs(exponent) / 10);
+    *--end = exponent < 0 ? '-' : '+';
     *--end = 'e';
     return print_decimals_before(end, digits, SCORE_DIGITS - 1);
 }
@@ -69,7 +71,7 @@ struct bytes collection_score_text(double score, char room[SCORE_TEXT_BYTES])
     char *end = room + SCORE_TEXT_BYTES, *begin;
     if (size < (double)SCORE_DIGITS_END && size == (double)(int64_t)size) {
         begin = print_decimals_before(end, (uint64_t)size, 0);
-    } else if (size >= 0.001 && size <= 1e36) {
+    } else if (size >= 1e-14 && size <= 1e40) {
         begin = print_rounded_before(end, size);
     } else {
         return bytes_of(room, (size_t)snprintf(room, SCORE_TEXT_BYTES, "%.17g", score));

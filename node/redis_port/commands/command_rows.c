@@ -11,6 +11,7 @@
 #define NAMED_LIMIT   "at most 25,000 members"
 #define RANGE_LIMIT   "at most 200,000 members"
 #define REMOVAL_LIMIT "of a mapped key, at most 16,000 members"
+#define SCORES_LIMIT  RANGE_LIMIT ", or 100,000 with scores"
 #define UNION_LIMIT   "at most 25,000 members in all keys"
 #define INTER_LIMIT   "the smallest key's members times the number of keys: at most 25,000"
 #define DIFF_LIMIT    "the first key's members times the number of keys: at most 25,000"
@@ -1146,7 +1147,8 @@ const struct redis_command redis_command_rows[] = {
     {.name = "zrange", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrange, .since = "1.2.0", .group = "sorted-set",
      .summary = "Return the members in a range of ranks, scores or names", .acl = "@read @sortedset @slow",
-     .note = RANGE_LIMIT, .syntax = "key start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]",
+     .note = SCORES_LIMIT,
+     .syntax = "key start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]",
      .key_flags = "RO access"},
     {.name = "zrangebylex", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrangebylex, .since = "2.8.9", .group = "sorted-set",
@@ -1156,7 +1158,7 @@ const struct redis_command redis_command_rows[] = {
     {.name = "zrangebyscore", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrangebyscore, .since = "1.0.5", .group = "sorted-set",
      .summary = "Return the members in a range of scores", .acl = "@read @sortedset @slow",
-     .note = RANGE_LIMIT, .syntax = "key min max [WITHSCORES] [LIMIT offset count]",
+     .note = SCORES_LIMIT, .syntax = "key min max [WITHSCORES] [LIMIT offset count]",
      .key_flags = "RO access"},
     {.name = "zrangestore", .arity = -5, .flags = REDIS_WRITE | REDIS_DENYOOM,
      .rights = RIGHT_READ | RIGHT_WRITE, .first_key = 1, .last_key = 2, .key_step = 1,
@@ -1187,7 +1189,7 @@ const struct redis_command redis_command_rows[] = {
     {.name = "zrevrange", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrevrange, .since = "1.2.0", .group = "sorted-set",
      .summary = "Return the members in a range of ranks, from the highest score",
-     .acl = "@read @sortedset @slow", .note = RANGE_LIMIT, .syntax = "key start stop [WITHSCORES]",
+     .acl = "@read @sortedset @slow", .note = SCORES_LIMIT, .syntax = "key start stop [WITHSCORES]",
      .key_flags = "RO access"},
     {.name = "zrevrangebylex", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrevrangebylex, .since = "2.8.9", .group = "sorted-set",
@@ -1197,7 +1199,7 @@ const struct redis_command redis_command_rows[] = {
     {.name = "zrevrangebyscore", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrevrangebyscore, .since = "2.2.0", .group = "sorted-set",
      .summary = "Return the members in a range of scores, from the highest", .acl = "@read @sortedset @slow",
-     .note = RANGE_LIMIT, .syntax = "key max min [WITHSCORES] [LIMIT offset count]",
+     .note = SCORES_LIMIT, .syntax = "key max min [WITHSCORES] [LIMIT offset count]",
      .key_flags = "RO access"},
     {.name = "zrevrank", .arity = 3, .flags = REDIS_READONLY | REDIS_FAST, .rights = RIGHT_READ,
      .first_key = 1, .last_key = 1, .key_step = 1, .run = redis_zrevrank, .since = "2.0.0",

@@ -5,6 +5,7 @@
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/zsets.h"
 #include "proto/base/alloc.h"
+#include "proto/fields.h"
 
 enum range_kind { RANGE_BY_RANK, RANGE_BY_SCORE, RANGE_BY_NAME };
 
@@ -140,11 +141,12 @@ static bool find_range(
 }
 
 /* Return the members of @range in its direction, or NULL after replying with an error that ends with @advice.
- * The caller frees the result. */
-static struct set_member *read_range(struct redis_call *c, const struct range *range, const char *advice)
+ * @with_scores: the reply will have their scores. The caller frees the result. */
+static struct set_member *read_range(
+    struct redis_call *c, const struct range *range, bool with_scores, const char *advice)
 {
     uint32_t n = range->n;
-    if (!collection_afford(c, n, 0, advice)) {
+    if (!collection_afford(c, with_scores ? 2 * (uint64_t)n : n, 0, advice)) {
         return NULL;
     }
     struct set_member *members = xmalloc((n + (size_t)1) * sizeof *members);
@@ -239,7 +241,8 @@ static void reply_range(struct redis_call *c, enum range_kind kind, bool reverse
     if (!find_range_with_options(c, 1, &q, &range)) {
         return;
     }
-    struct set_member *members = read_range(c, &range, "ask for a smaller range, or use LIMIT, ZSCAN or SQL");
+    struct set_member *members =
+        read_range(c, &range, q.with_scores, "ask for a smaller range, or use LIMIT, ZSCAN or SQL");
     if (members != NULL) {
         collection_reply_members(c, members, range.n, q.with_scores);
     }
@@ -284,7 +287,7 @@ void redis_zrangestore(struct redis_call *c)
     if (!find_range_with_options(c, 2, &q, &range) || !collection_afford_changes(c, range.n, advice)) {
         return;
     }
-    struct set_member *members = read_range(c, &range, advice);
+    struct set_member *members = read_range(c, &range, false, advice);
     if (members != NULL) {
         zset_store(c, members, range.n);
     }
@@ -296,27 +299,56 @@ void redis_zrangestore(struct redis_call *c)
 typedef void range_reply_function(
     struct redis_call *c, const struct range *range, const struct set_member *removed);
 
-static void remove_range(struct redis_call *c, const struct range *range, range_reply_function *reply)
+/* Return a copy of a flat value without @range, or NULL if no member is left. No name is looked up. */
+static struct value *flat_without_range(const struct range *range)
 {
-    static const char advice[] = "remove the members in steps, or use SQL";
-    /* A flat value has a limit of its own, so it can always be trimmed. */
-    if (value_is_tree(range->set.value) && !collection_afford_changes(c, range->n, advice)) {
-        return;
+    struct bytes old = value_bytes(range->set.value);
+    size_t from = FIELDS_HEADER_BYTES, to = FIELDS_HEADER_BYTES;
+    struct field field;
+    for (uint32_t i = 0; i < range->first + range->n && fields_next(old, &to, &field); i++) {
+        if (i < range->first) {
+            from = to;
+        }
     }
-    struct set_member *members = read_range(c, range, advice);
-    if (members == NULL) {
-        return;
-    }
+    uint32_t left = fields_count(old) - range->n;
+    uint8_t header[FIELDS_HEADER_BYTES];
+    store_le32(header, left);
+    const struct splice splices[] = {{.removed = sizeof header, .inserted = bytes_of(header, sizeof header)},
+        {.at = from, .removed = to - from}};
+    return left > 0 ? value_create_spliced(old, splices, 2) : NULL;
+}
+
+static bool remove_named_members(
+    struct redis_call *c, const struct range *range, const struct set_member *members)
+{
     struct set_member *changes = xmalloc((range->n + (size_t)1) * sizeof *changes);
     for (uint32_t i = 0; i < range->n; i++) {
         changes[i] = (struct set_member){.name = members[i].name, .score = SET_ABSENT};
     }
+    bool written = collection_change(c, &range->set, changes, range->n, (struct bytes){0});
+    free(changes);
+    return written;
+}
+
+static void remove_range(struct redis_call *c, const struct range *range, range_reply_function *reply)
+{
+    static const char advice[] = "remove the members in steps, or use SQL";
+    /* A key in wb.entry can always be trimmed. Only a mapping needs the names of the removed members. */
+    bool at_once = range->n > COLLECTION_CHANGES_MAX && !value_is_tree(range->set.value) &&
+                   transaction_map(c->t, range->set.key) == NULL;
+    if (!at_once && !collection_afford_changes(c, range->n, advice)) {
+        return;
+    }
+    struct set_member *members = read_range(c, range, false, advice);
+    if (members == NULL) {
+        return;
+    }
     struct value *names_owner = range->n > 0 ? value_ref(range->set.value) : NULL;
-    if (collection_change(c, &range->set, changes, range->n, (struct bytes){0})) {
+    if (at_once ? collection_write(c, &range->set, flat_without_range(range))
+                : remove_named_members(c, range, members)) {
         reply(c, range, members);
     }
     value_unref(names_owner);
-    free(changes);
     free(members);
 }
 

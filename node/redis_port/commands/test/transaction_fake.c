@@ -1,5 +1,6 @@
 #include "node/redis_port/commands/test/transaction_fake.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -60,6 +61,10 @@ void transaction_get(struct transaction *t, struct bytes key, struct transaction
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
     uint64_t expires_at_ms, const struct transaction_change *change)
 {
+    const struct transaction_change parts = change != NULL ? *change : (struct transaction_change){0};
+    t->changed_fields = parts.n_fields;
+    snprintf(t->increment, sizeof t->increment, "%.*s", (int)parts.increment.len,
+        parts.increment.data != NULL ? (const char *)parts.increment.data : "");
     if (value == NULL) {
         transaction_delete(t, key);
     } else {
@@ -68,7 +73,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
     return true;
 }
 
-/* No key has a mapping, so additions are refused. */
+/* Additions are refused. */
 bool transaction_add(struct transaction *t, struct bytes key, const struct bytes *pairs, size_t n)
 {
     return false;
@@ -82,7 +87,7 @@ bool transaction_append_row(
 
 const struct map *transaction_map(const struct transaction *t, struct bytes key)
 {
-    return NULL;
+    return t->map;
 }
 
 void transaction_expect_absent(struct transaction *t, struct bytes key)

@@ -15,9 +15,13 @@ struct transaction {
     } * keys;
     uint32_t n, cap;
     uint64_t now_ms;
-    uint64_t writes; /* puts and deletes so far */
-    uint64_t work;   /* the sum of transaction_add_work */
-    bool blind;      /* the current command said that it reads no key */
+    uint64_t writes;       /* puts and deletes so far */
+    uint64_t work;         /* the sum of transaction_add_work */
+    const struct map *map; /* the mapping of all keys; NULL: none. It forbids nothing */
+    /* Of the last transaction_update: how many fields it named, and its increment. */
+    size_t changed_fields;
+    char increment[32];
+    bool blind; /* the current command said that it reads no key */
 };
 
 void fake_transaction_init(struct transaction *t, uint64_t now_ms);
