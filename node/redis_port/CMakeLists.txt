@@ -16,6 +16,7 @@ target_link_libraries(redis_port PUBLIC access_shell fiber relay_core script_cor
   proto_shell)
 
 foreach(name redis_port_test redis_port_keys_test redis_port_bounds_test redis_port_multi_test
+             redis_port_log_test
              redis_port_stats_test redis_port_tables_test redis_port_script_test redis_port_database_test)
   wb_test(${name} SOURCES test/${name}.c test/redis_port_test_help.c LIBS redis_port group_test_help)
 endforeach()
