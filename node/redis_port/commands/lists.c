@@ -45,7 +45,7 @@ static void push_items(struct redis_call *c, enum side side, bool creates)
     for (uint32_t i = 0; i < n; i++) { /* on the left, the last argument becomes the first item */
         items[i] = c->args[side == SIDE_LEFT ? c->n - 1 - i : 2 + i];
     }
-    items_charge_walk(c, n);
+    items_charge_walk(c, 4 * n); /* to add an item takes four times as long as to pass one */
     struct value *longer = items_replace(list.value, find_at_side(c, list.value, side, 0), items, n);
     free(items);
     const uint32_t count = items_count(longer);
@@ -200,7 +200,7 @@ void redis_lmpop(struct redis_call *c)
         resp_null_array(c->out);
     } else if (limit_pop(c, &list, wanted, &n)) {
         resp_array(c->out, 2);
-        resp_bulk(c->out, list.key);
+        collection_reply_key(c, list.key);
         resp_array(c->out, n);
         pop_items(c, &list, side, n);
     }

@@ -39,7 +39,7 @@ static bool item_search_next(struct item_search *s)
         found = bytes_equal(items_next(s->list, &s->at), s->wanted);
         s->index++;
     }
-    items_charge_walk(s->call, s->index - first);
+    items_charge_walk(s->call, s->index - first + 2); /* a match costs more than another item */
     return found;
 }
 
