@@ -46,10 +46,30 @@ static const char *map_type_word(const Wbmap__Map *def, bool plural)
     if (def->appends) {
         return plural ? "streams" : "stream";
     }
+    if (def->collection == VALUE_SET) {
+        return plural ? "sets" : "set";
+    }
+    if (def->collection == VALUE_ZSET) {
+        return plural ? "sorted sets" : "zset";
+    }
     if (def->is_string) {
         return plural ? "strings" : "string";
     }
     return plural ? "hashes" : "hash";
+}
+
+/* The argument of wb.map that names field @i of a collection: members, score or value. NULL for a
+ * placeholder, and in other mappings. */
+static const char *member_role_word(const Wbmap__Map *def, size_t i)
+{
+    if (def->collection == 0 ||
+        (i + 1 < def->n_fields && def->fields[i + 1]->role == WBMAP__FIELD__ROLE__KEY)) {
+        return NULL;
+    }
+    if (def->fields[i]->role == WBMAP__FIELD__ROLE__KEY) {
+        return "members";
+    }
+    return def->collection == VALUE_ZSET ? "score" : "value";
 }
 
 /* The mapping's options as JSON, named like the arguments of the SQL function wb.map. */
@@ -71,15 +91,18 @@ static json_t *map_options_json(const Wbmap__Map *def)
 
 static json_t *map_json(const Wbmap__Map *def)
 {
-    json_t *fields = json_array();
+    json_t *fields = json_array(), *options = map_options_json(def);
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
         json_array_append_new(fields, json_pack("{s:s, s:s, s:s?, s:s?}", "name", f->name, "role",
                                           field_role_word(f), "column", f->sql_column, "type", f->sql_type));
+        if (member_role_word(def, i) != NULL) {
+            json_object_set_new(options, member_role_word(def, i), json_string(f->name));
+        }
     }
     return json_pack("{s:s, s:s, s:s, s:o, s:o, s:s?, s:s?, s:s?}", "pattern", def->pattern, "table",
-        def->sql_table, "type", map_type_word(def, false), "fields", fields, "options", map_options_json(def),
-        "broken", def->broken, "sqlstate", def->broken_sqlstate, "sql", def->sql_call);
+        def->sql_table, "type", map_type_word(def, false), "fields", fields, "options", options, "broken",
+        def->broken, "sqlstate", def->broken_sqlstate, "sql", def->sql_call);
 }
 
 static void map_print_column(const char *label, const char *column)
@@ -98,7 +121,9 @@ static void map_print(const Wbmap__Map *def)
     for (size_t i = 0; i < def->n_fields; i++) {
         const Wbmap__Field *f = def->fields[i];
         const char *role = field_role_word(f);
-        if (f->adds) {
+        if (member_role_word(def, i) != NULL) {
+            role = member_role_word(def, i);
+        } else if (f->adds) {
             role = "adds";
         } else if (def->appends && f->role == WBMAP__FIELD__ROLE__WRITTEN) {
             role = "appends";
@@ -109,6 +134,9 @@ static void map_print(const Wbmap__Map *def)
             output_labeled(" = ", f->sql_column);
         }
         map_print_column(": ", f->sql_type);
+        if (f->adds && def->collection != 0) {
+            output_labeled("\n  adds     ", f->name);
+        }
     }
     if (!def->appends) {
         printf("\n  options  %swrites, %screates, %sdeletes, %slisted", def->writes ? "" : "no ",
@@ -171,7 +199,7 @@ static void maps_print_sql(struct session *s, const struct maps *maps, const cha
         const Wbmap__Map *def = maps->all[i].def;
         int open_len = (int)(strrchr(def->sql_call, ')') - def->sql_call);
         printf("%.*s%s);\n", open_len, def->sql_call,
-            moves && def->writes && !def->appends ? ", moves => true" : "");
+            moves && def->writes && !def->appends && def->collection == 0 ? ", moves => true" : "");
         if (def->broken != NULL) {
             session_say(s, "note: the call for %s may need a correction: %s", def->pattern, def->broken);
         }
@@ -270,9 +298,10 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
         const struct map *map = &maps->all[i];
-        size_t common = prefix.len < map->prefix.len ? prefix.len : map->prefix.len;
+        struct bytes mapped = map->collections != NULL ? map->collections->prefix : map->prefix;
+        size_t common = prefix.len < mapped.len ? prefix.len : mapped.len;
         if (map->def->listed || map_appends(map) ||
-            (common > 0 && memcmp(prefix.data, map->prefix.data, common) != 0)) {
+            (common > 0 && memcmp(prefix.data, mapped.data, common) != 0)) {
             continue;
         }
         if (s->json) {
@@ -281,8 +310,8 @@ json_t *maps_note_unlisted(struct session *s, struct bytes prefix)
             }
             json_array_append_new(tables, json_string(map->def->sql_table));
         } else {
-            session_say(s, "note: the keys %s are left out: %s is mapped without listed => true",
-                map->def->pattern, map->def->sql_table);
+            session_say(s, "note: the keys %s are left out: %s is mapped %s", map->def->pattern,
+                map->def->sql_table, map->collections != NULL ? "with members" : "without listed => true");
         }
     }
     maps_unref(maps);

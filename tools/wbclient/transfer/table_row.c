@@ -119,6 +119,11 @@ static bool row_fit_similar_key(struct table_row *t, struct record *record)
     struct bytes key = record->key, parts[MAP_KEY_FIELDS_MAX];
     for (uint32_t i = 0; i < maps_count(t->maps); i++) {
         const struct map *map = &t->maps->all[i];
+        if (map->collections != NULL && record->is_row &&
+            map_count_splits(map->collections, key, key_part_has_shape, parts) > 0) {
+            t->map = map; /* the record is refused like the keys that are spelled correctly */
+            return true;
+        }
         if ((!record->is_row && !map_has_all_fields(map, record)) ||
             map_count_splits(map, key, key_part_has_shape, parts) == 0) {
             continue;
@@ -336,6 +341,12 @@ enum record_result table_row_fit(struct table_row *t, struct record *record)
     }
     if (map_appends(t->map)) { /* an import may be repeated, which would insert each event twice */
         row_refuse(t, "%s takes events, which import does not write: use \\copy in psql, or XADD",
+            t->map->def->sql_table);
+        return record->is_row ? RECORD_FATAL : RECORD_REFUSED;
+    }
+    if (t->map != NULL && t->map->collections != NULL) {
+        row_refuse(t,
+            "the rows of %s are members of collections, which import does not write: use \\copy in psql",
             t->map->def->sql_table);
         return record->is_row ? RECORD_FATAL : RECORD_REFUSED;
     }
