@@ -157,6 +157,15 @@ static void on_key_changed(void *data, struct bytes key)
     }
 }
 
+static void on_table_changed(void *data, uint64_t map_id)
+{
+    struct node *n = data;
+    key_scan_on_all_changed(&n->host.key_scan);
+    for (uint32_t i = 0; i < n->config->groups; i++) {
+        group_invalidate_table(n->groups[i].group, map_id);
+    }
+}
+
 static void on_all_changed(void *data)
 {
     struct node *n = data;
@@ -174,7 +183,7 @@ static void on_watch_state(void *data, bool listening, bool installed)
 }
 
 static const struct pg_watcher_events watcher_events = {
-    .changed = on_key_changed, .all = on_all_changed, .state = on_watch_state};
+    .changed = on_key_changed, .table = on_table_changed, .all = on_all_changed, .state = on_watch_state};
 
 void node_database_watch(struct node *n)
 {

@@ -15,6 +15,7 @@
 #include "flush/pg/pg_result.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
+#include "proto/base/integer.h"
 
 /* PostgreSQL's payloads have at most 7,999 bytes (NOTIFY_PAYLOAD_MAX_LENGTH), two for each byte of a key. */
 enum { KEY_BYTES_MAX = 4000 };
@@ -286,6 +287,11 @@ static void watcher_on_notified(void *data, const char *channel, const char *pay
     }
     if (parse_key(payload, key, &len)) {
         w->events->changed(w->data, bytes_of(key, len));
+        return;
+    }
+    int64_t map_id;
+    if (payload[0] == '*' && integer_parse(bytes_from_text(payload + 1), &map_id) && map_id >= 0) {
+        w->events->table(w->data, (uint64_t)map_id);
         return;
     }
     if (w->queries_pending == 0) {

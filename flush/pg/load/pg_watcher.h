@@ -4,8 +4,8 @@
  * watcher connects by itself, and reconnects with back-off and jitter. A shell. Threading: the loop's
  * thread.
  *
- * If a table has its triggers, each committed change is reported promptly, by `changed` or `all`. If the
- * connection breaks first, `all` fires once the next connection is ready. */
+ * If a table has its triggers, each committed change is reported promptly, by `changed`, `table` or `all`.
+ * If the connection breaks first, `all` fires once the next connection is ready. */
 #ifndef WB_FLUSH_PG_WATCHER_H
 #define WB_FLUSH_PG_WATCHER_H
 
@@ -18,8 +18,10 @@ struct pg_watcher;
 struct pg_watcher_events {
     /* The row of @key may have changed. The key is borrowed, and may be longer than LIMIT_KEY_BYTES. */
     void (*changed)(void *data, struct bytes key);
-    /* Any row may have changed: after TRUNCATE, an invalid notification, or changes that may have been
-     * missed. */
+    /* Any row of one table may have changed, as after TRUNCATE. @map_id is 0 for table entry. */
+    void (*table)(void *data, uint64_t map_id);
+    /* Any row of any table may have changed: after a notification that names neither key nor table, or
+     * changes that may have been missed. */
     void (*all)(void *data);
     /* Fires when either flag or pg_watcher_hears_entry changes; both are false at first. @listening: the
      * watcher is connected. @installed: the watcher is connected, and table entry and all mapped tables have

@@ -124,10 +124,14 @@ const char *catalog_notified(void)
 {
     catalog_run("SELECT");
     for (PGnotify *note; (note = PQnotifies(catalog_session)) != NULL; PQfreemem(note)) {
+        if (note->extra[0] == '*') { /* the id of a mapping may follow */
+            append("* ");
+            continue;
+        }
         for (const char *at = note->extra; at[0] != '\0' && at[1] != '\0'; at += 2) {
             append((char[]){(char)strtol((char[]){at[0], at[1], '\0'}, NULL, 16), '\0'});
         }
-        append(note->extra[0] == '*' ? "* " : " ");
+        append(" ");
     }
     return transcript;
 }

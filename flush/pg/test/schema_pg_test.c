@@ -223,7 +223,7 @@ TEST(only_changes_of_others_are_notified)
     execute("BEGIN; DELETE FROM wb.entry; ROLLBACK");
     assert_notified(listener, "");
     execute("TRUNCATE wb.entry");
-    assert_notified(listener, "* ");
+    assert_notified(listener, "*0 ");
     /* Logical replication applies changes in this mode. */
     execute("SET session_replication_role = replica; INSERT INTO wb.entry VALUES ('r', '', 1)");
     assert_notified(listener, "72 ");

@@ -1,5 +1,7 @@
 /* Test a watcher against a real server. The expected events are written as a transcript: a key for
- * `changed`, "*" for `all`, and "[on]" (installed), "[listening]" or "[off]" for `state`. */
+ * `changed`, "*ID" for `table`, "*" for `all`, and "[on]" (installed), "[listening]" or "[off]" for
+ * `state`. */
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -69,6 +71,12 @@ static void on_changed(void *data, struct bytes key)
     record_event(data, (const char *)key.data, key.len);
 }
 
+static void on_table(void *data, uint64_t map_id)
+{
+    char text[32];
+    record_event(data, text, (size_t)snprintf(text, sizeof text, "*%" PRIu64, map_id));
+}
+
 static void on_all(void *data)
 {
     record_event(data, "*", 1);
@@ -80,7 +88,8 @@ static void on_state(void *data, bool listening, bool installed)
     record_event(data, text, strlen(text));
 }
 
-static const struct pg_watcher_events events = {.changed = on_changed, .all = on_all, .state = on_state};
+static const struct pg_watcher_events events = {
+    .changed = on_changed, .table = on_table, .all = on_all, .state = on_state};
 
 static void on_watchdog(uv_timer_t *timer)
 {
@@ -162,7 +171,9 @@ TEST_WITH(the_keys_of_changed_rows_are_reported, reset_table, NULL)
     execute("DELETE FROM wb.entry WHERE key = 'c'");
     expect_events(&e, "c ");
     execute("TRUNCATE wb.entry");
-    expect_events(&e, "* ");
+    expect_events(&e, "* "); /* the schema is of version 4 */
+    execute("SELECT pg_notify('wbcache_wb', '*0')");
+    expect_events(&e, "*0 ");
     listener_close(&e);
 }
 
@@ -205,7 +216,7 @@ TEST_WITH(changes_rolled_back_or_flushed_are_not_reported, reset_table, NULL)
 
 TEST_WITH(an_invalid_notification_means_any_key, reset_table, NULL)
 {
-    const char *const payloads[] = {"*", "xyz", "616", "6G", "6 ", "\xc3\xa4\xc3\xb6"};
+    const char *const payloads[] = {"*", "*-1", "*1x", "xyz", "616", "6G", "6 ", "\xc3\xa4\xc3\xb6"};
     struct listener e;
     char *channel = schema_channel("wb");
     execute("SELECT wb.watch(true)");
@@ -460,6 +471,10 @@ TEST_WITH(mapped_tables_are_watched_with_and_without_table_entry, reset_table, N
     expect_events(&e, "[listening] ");
     execute("DELETE FROM wb.t");
     expect_events(&e, "t:1 ");
+    execute("TRUNCATE wb.t");
+    char *truncated = query("SELECT '*' || id || ' ' FROM wb.mapping");
+    expect_events(&e, truncated);
+    free(truncated);
     terminate_watcher();
     expect_events(&e, "[off] [listening] * ");
     listener_close(&e);
