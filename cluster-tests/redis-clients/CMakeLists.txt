@@ -11,6 +11,8 @@ add_test(NAME redis_additions_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/additions.py ${CMAKE_BINARY_DIR})
 add_test(NAME redis_script_libraries_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/libraries.py ${CMAKE_BINARY_DIR})
+add_test(NAME redis_collection_libraries_test
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/collection_libraries.py ${CMAKE_BINARY_DIR})
 add_test(NAME tls_clients_test
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/tls.py ${CMAKE_BINARY_DIR})
 add_test(NAME access_test
@@ -19,7 +21,7 @@ add_test(NAME member_ports_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOUR
          ${CMAKE_BINARY_DIR} $<TARGET_FILE:wbnode_next>)
 set_tests_properties(redis_clients_test redis_all_clients_test redis_listing_test redis_script_libraries_test
                      redis_additions_test access_test member_ports_test tls_clients_test
-                     PROPERTIES LABELS cluster)
+                     redis_collection_libraries_test PROPERTIES LABELS cluster)
 wb_long(redis_all_clients_test redis_script_libraries_test)
 set_tests_properties(redis_clients_test redis_all_clients_test PROPERTIES COST 75)
 set_tests_properties(member_ports_test redis_script_libraries_test PROPERTIES COST 30)

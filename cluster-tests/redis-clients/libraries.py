@@ -22,7 +22,7 @@ TAG = "{k}"  # in all keys, so that one kill hits all libraries
 LIMIT = 3
 ROUNDS = 20  # good ones of each library: before the kill, after it, and when the node is back
 PATIENCE_S = 60
-PROGRAMS = {".js": ["node"], ".py": ["/usr/bin/python3", "-B"], ".php": ["php"]}
+PROGRAMS = {".js": ["node"], ".py": ["/usr/bin/python3", "-B"], ".php": ["php"], ".rb": ["ruby"]}
 
 
 class Worker:
