@@ -20,8 +20,14 @@ static inline bool value_type_is_set(uint8_t type)
     return type == VALUE_SET || type == VALUE_ZSET;
 }
 
+/* Is @type a set, a sorted set or a list? */
+static inline bool value_type_has_members(uint32_t type)
+{
+    return type >= VALUE_SET && type <= VALUE_LIST;
+}
+
 /* The name of @type, as the Redis command TYPE and the column wb.entry.type have it. */
-static inline const char *value_type_name(uint8_t type)
+static inline const char *value_type_name(uint32_t type)
 {
     static const char *const names[] = {"string", "hash", "set", "zset", "list"};
     return type <= VALUE_LIST ? names[type] : "unknown";

@@ -15,6 +15,7 @@
 enum request_kind {
     REQUEST_GET,
     REQUEST_HGET,
+    REQUEST_MEMBERS,
     REQUEST_EXISTS,
     REQUEST_INSPECT,
     REQUEST_UPDATE,
@@ -65,12 +66,16 @@ static void fill_result(
         to->has_length = 1;
         to->length = from->length;
     }
+    if (p->kind == REQUEST_MEMBERS && from->found) {
+        to->has_type = 1;
+        to->type = from->type;
+    }
     if (p->kind == REQUEST_HGET && p->rpc->msg->hget->has_field && from->value != NULL) {
         struct bytes value = {0};
         to->found = to->has_value = value_hash_find(from->value, pb_bytes(p->rpc->msg->hget->field), &value);
         to->value = pb_borrow(value);
     }
-    bool with_ttl = p->kind == REQUEST_INSPECT || p->kind == REQUEST_HGET;
+    bool with_ttl = p->kind == REQUEST_INSPECT || p->kind == REQUEST_HGET || p->kind == REQUEST_MEMBERS;
     if (from->expires_at_ms != 0 && (with_ttl || p->kind == REQUEST_EXPIRE)) {
         to->has_expires_at_ms = 1;
         to->expires_at_ms = from->expires_at_ms;
@@ -243,6 +248,7 @@ static void handle_read(
     p->r.stale = rpc->msg->stale;
     p->r.read.inspect = kind == REQUEST_EXISTS || kind == REQUEST_INSPECT;
     p->r.read.type = kind == REQUEST_HGET ? VALUE_HASH : VALUE_STRING;
+    p->r.read.members = kind == REQUEST_MEMBERS;
     p->r.keys = keys;
     submit_client_request(p, group);
 }
@@ -479,6 +485,7 @@ static void handle_hash_write(
     }
     struct operation op = {.kind = OPERATION_HASH,
         .hash = hash,
+        .members_type = msg->type,
         .key = pb_bytes(msg->key),
         .value = pb_bytes(msg->fields),
         .delta = msg->delta,
@@ -489,6 +496,10 @@ static void handle_hash_write(
     if (!operation_hash_valid(&op)) {
         client_port_answer(
             rpc, STATUS_INVALID, "`fields` must list at least one field; for hincr exactly one");
+    } else if (hash == HASH_REPLACE_MEMBERS && !operation_members_valid(&op)) {
+        client_port_answer(rpc, STATUS_INVALID,
+            "`type` is a set or a list, whose fields have no values, or a sorted set, whose scores have 8 "
+            "bytes and are not NaN");
     } else if (hash == HASH_DEL && op.expires) {
         client_port_answer(rpc, STATUS_INVALID, "hdel takes no expiry: use expire");
     } else {
@@ -578,6 +589,12 @@ static void handle_client_request(
         return;
     case WBRPC__REQUEST__OP_HINCR:
         handle_hash_write(port, rpc, HASH_INCR, msg->hincr);
+        return;
+    case WBRPC__REQUEST__OP_MEMBERS:
+        handle_read(port, rpc, REQUEST_MEMBERS, &(Wbrpc__Keys){.n_keys = 1, .keys = &msg->members->key});
+        return;
+    case WBRPC__REQUEST__OP_REPLACE_MEMBERS:
+        handle_hash_write(port, rpc, HASH_REPLACE_MEMBERS, msg->replace_members);
         return;
     case WBRPC__REQUEST__OP_ADD:
         handle_row_write(port, rpc, OPERATION_ADD, msg->add);

@@ -40,6 +40,8 @@ static void fill_quarantined(const struct admin_key *from, Wbrpc__QuarantinedKey
     to->retry_in_ms = from->retry_in_ms;
     to->length = from->length;
     to->has_deleted = to->deleted = from->deleted;
+    to->has_type = !from->deleted;
+    to->type = from->type;
     to->has_sums = from->sums.len > 0;
     to->sums = pb_borrow(buf_bytes(&from->sums));
     if (from->value != NULL) {

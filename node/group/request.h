@@ -66,6 +66,7 @@ enum request_state {
 struct group_read {
     bool inspect; /* return type, length and expiry, but no value */
     uint8_t type; /* without `inspect`: a value of another enum value_type is WRONG_TYPE */
+    bool members; /* in place of `type`: a set, a sorted set or a list */
 };
 
 struct group_update {

@@ -70,7 +70,7 @@ enum wbcache_result_code {
     WBCACHE_CONDITION_FAILED = 21, /* the condition does not hold; nothing was done */
     WBCACHE_NOT_A_NUMBER = 22,     /* incr: the value is not a 64-bit integer; nothing was done */
     WBCACHE_OUT_OF_RANGE = 23,     /* incr: the sum does not fit into 64 bits; nothing was done */
-    WBCACHE_WRONG_TYPE = 24,       /* a string operation on a hash, or the reverse; nothing was done */
+    WBCACHE_WRONG_TYPE = 24,       /* the operation is for another type of value; nothing was done */
     WBCACHE_SESSION_EXPIRED = 25,  /* handled by the library, which retries the write or returns UNKNOWN */
     WBCACHE_QUARANTINED = 26,      /* level FLUSHED: done and replicated, but PostgreSQL refuses the row */
     WBCACHE_NO_AUTH = 27,          /* the node wants a user and a password; nothing was done */
@@ -218,6 +218,11 @@ enum wbcache_op_kind {
     /* On counters and events of mapped tables: see wbcache_do_fields. */
     WBCACHE_OP_ADD,
     WBCACHE_OP_APPEND_ROW,
+    /* On whole sets, sorted sets and lists: see there. */
+    WBCACHE_OP_MEMBERS,
+    WBCACHE_OP_SREPLACE,
+    WBCACHE_OP_ZREPLACE,
+    WBCACHE_OP_LREPLACE,
 };
 /* A write with a condition happens only if the condition holds; otherwise the result is CONDITION_FAILED. */
 enum wbcache_condition {
@@ -273,7 +278,7 @@ struct wbcache_result {
     uint64_t index; /* writes: the log index, for wbcache_wait; 0 when nothing was written */
     unsigned group;
     int64_t number;         /* incr: the sum */
-    const char *type;       /* inspect: "string" or "hash" */
+    const char *type;       /* inspect, members: "string", "hash", "set", "zset" or "list" */
     size_t length;          /* inspect, append: the length of the value */
     uint64_t expires_at_ms; /* inspect, expire: since 1970; 0: never */
     uint64_t ttl_ms;        /* inspect: the time until the expiry */
@@ -287,7 +292,7 @@ WBCACHE_API int wbcache_do(struct wbcache *cache, const struct wbcache_op *op, s
  *
  * A hash has one version and one expiry. Its names and values, with their encoded lengths, have at most 1 MiB
  * together. Setting the first field creates the key, and deleting the last field deletes the key. These calls
- * return WRONG_TYPE if the key holds a string, and INVALID if the node is too old to know hashes. @added,
+ * return WRONG_TYPE if the key has another type, and INVALID if the node is too old to know hashes. @added,
  * @removed, @sum and @version may be NULL. */
 
 struct wbcache_field {
@@ -333,6 +338,27 @@ WBCACHE_API int wbcache_do_fields(struct wbcache *cache, const struct wbcache_op
  * set to 0. Returns false after the last field. */
 WBCACHE_API bool wbcache_next_field(
     const struct wbcache_result *result, size_t *at, struct wbcache_field *field);
+
+/* ---- Sets, sorted sets and lists ----
+ *
+ * The library reads and replaces them as a whole, with wbcache_do_fields; the Redis port has the commands on
+ * members. Each member is the name of a field. The field's value is the score in a sorted set, and is
+ * otherwise ignored. The size is limited as for a hash.
+ *
+ *   kind       fields   result
+ *   MEMBERS    none     like HGETALL, and the type. Sorted sets and lists come in their order
+ *   SREPLACE   some     like HREPLACE, for a set. A member that is given twice counts once
+ *   ZREPLACE   some     ... for a sorted set, in any order. A member's last score counts; NaN is INVALID
+ *   LREPLACE   some     ... for a list
+ *
+ * They return INVALID if the node is too old, or for a mapped collection; the writes also below feature
+ * level 5. */
+
+enum { WBCACHE_SCORE_BYTES = 8 };
+/* Write @score into @value, which becomes the value of a field for ZREPLACE. */
+WBCACHE_API void wbcache_encode_score(double score, unsigned char value[WBCACHE_SCORE_BYTES]);
+/* The score of a @member that MEMBERS has returned; 0 in a set or a list. */
+WBCACHE_API double wbcache_field_score(const struct wbcache_field *member);
 
 /* ---- Counters and events of mapped tables (docs/counters.md, docs/events.md) ----
  *
@@ -635,6 +661,9 @@ WBCACHE_API int wbcache_quarantine_get(
  * make it the value of a wbcache_result for wbcache_next_field. It is valid as long as @row. */
 WBCACHE_API const void *wbcache_quarantined_sums(
     const struct wbcache *cache, const struct wbcache_quarantined *row, size_t *len);
+/* The type of the value of such a @row, as in wbcache_result. NULL for a delete, or from an older node. */
+WBCACHE_API const char *wbcache_quarantined_type(
+    const struct wbcache *cache, const struct wbcache_quarantined *row);
 /* Write these keys to PostgreSQL again at the next opportunity; with @n 0, all keys in quarantine. Does not
  * wait for the result. *@count (may be NULL) gets how many of the keys are in quarantine. Without this call
  * the rows are retried too, but with growing pauses. */

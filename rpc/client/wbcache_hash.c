@@ -1,25 +1,27 @@
-/* libwbcache: operations on hashes, counters and events, built on wbcache_op.c. Fields are sent in the
- * encoding of proto/fields.h. */
+/* libwbcache: operations on hashes, sets, sorted sets, lists, counters and events, built on wbcache_op.c.
+ * Fields are sent in the encoding of proto/fields.h. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "proto/fields.h"
 #include "proto/pb.h"
+#include "proto/scores.h"
+#include "proto/value_type.h"
 #include "rpc/client/client.h"
 
 /* ---- Requests ---- */
 
 static struct bytes field_value_sent(const struct wbcache_op *op, const struct wbcache_field *field)
 {
-    bool sets =
-        op->kind == WBCACHE_OP_HSET || op->kind == WBCACHE_OP_HREPLACE || client_op_is_row_write(op->kind);
+    bool sets = op->kind == WBCACHE_OP_HSET || op->kind == WBCACHE_OP_HREPLACE ||
+                op->kind == WBCACHE_OP_ZREPLACE || client_op_is_row_write(op->kind);
     return sets ? bytes_of(field->value, field->value_len) : bytes_of(NULL, 0);
 }
 
 int client_check_fields(struct wbcache *cache, const char *what, const struct wbcache_op *op,
     const struct wbcache_field *fields, size_t n)
 {
-    if (!client_op_is_on_hash(op->kind) || op->kind == WBCACHE_OP_HGETALL) {
+    if (!client_op_is_on_hash(op->kind) || op->kind == WBCACHE_OP_HGETALL || op->kind == WBCACHE_OP_MEMBERS) {
         if (n > 0) {
             return client_fail(cache, WBCACHE_INVALID, "%s: it takes no fields", what);
         }
@@ -52,7 +54,7 @@ int client_check_fields(struct wbcache *cache, const char *what, const struct wb
             }
             if (parts[k].len >= bytes_max - bytes) {
                 return client_fail(cache, WBCACHE_TOO_BIG, "%s: %s have at most 1 MiB", what,
-                    event ? "the values of an event" : "the fields of a hash");
+                    event ? "the values of an event" : "the fields or members of a key");
             }
             bytes += parts[k].len + 1;
         }
@@ -67,10 +69,18 @@ static void hash_pack_write(struct buf *body, const struct wbcache_op *op, struc
         [WBCACHE_OP_HREPLACE] = WBRPC__REQUEST__OP_HREPLACE,
         [WBCACHE_OP_HDEL] = WBRPC__REQUEST__OP_HDEL,
         [WBCACHE_OP_HINCR] = WBRPC__REQUEST__OP_HINCR,
+        [WBCACHE_OP_SREPLACE] = WBRPC__REQUEST__OP_REPLACE_MEMBERS,
+        [WBCACHE_OP_ZREPLACE] = WBRPC__REQUEST__OP_REPLACE_MEMBERS,
+        [WBCACHE_OP_LREPLACE] = WBRPC__REQUEST__OP_REPLACE_MEMBERS,
     };
+    static const uint8_t types[] = {[WBCACHE_OP_SREPLACE] = VALUE_SET,
+        [WBCACHE_OP_ZREPLACE] = VALUE_ZSET,
+        [WBCACHE_OP_LREPLACE] = VALUE_LIST};
     Wbrpc__HashWrite msg = WBRPC__HASH_WRITE__INIT;
     msg.key = pb_borrow(bytes_of(op->key, op->key_len));
     msg.fields = pb_borrow(list);
+    msg.type = types[op->kind];
+    msg.has_type = msg.type != 0;
     msg.has_delta = op->kind == WBCACHE_OP_HINCR;
     msg.delta = op->delta;
     msg.has_condition = op->condition != WBCACHE_IF_ANY;
@@ -105,6 +115,12 @@ void client_pack_hash_op(
             msg.field = pb_borrow(bytes_of(fields->name, fields->name_len));
         }
         request_body(body, WBRPC__REQUEST__OP_HGET, &msg.base);
+        return;
+    }
+    if (op->kind == WBCACHE_OP_MEMBERS) {
+        Wbrpc__MembersRead msg = WBRPC__MEMBERS_READ__INIT;
+        msg.key = pb_borrow(bytes_of(op->key, op->key_len));
+        request_body(body, WBRPC__REQUEST__OP_MEMBERS, &msg.base);
         return;
     }
     struct buf list = {0};
@@ -231,6 +247,18 @@ int wbcache_hincr(struct wbcache *cache, const void *key, size_t key_len, const 
         }
     }
     return result.code;
+}
+
+/* ---- Scores ---- */
+
+void wbcache_encode_score(double score, unsigned char value[WBCACHE_SCORE_BYTES])
+{
+    score_store(value, score);
+}
+
+double wbcache_field_score(const struct wbcache_field *member)
+{
+    return member->value_len == SCORE_BYTES ? score_load(member->value) : 0;
 }
 
 /* ---- Counters and events ---- */

@@ -25,12 +25,17 @@ static const char *const names[] = {
     [WBCACHE_OP_HINCR] = "hincr",
     [WBCACHE_OP_ADD] = "add",
     [WBCACHE_OP_APPEND_ROW] = "append_row",
+    [WBCACHE_OP_MEMBERS] = "members",
+    [WBCACHE_OP_SREPLACE] = "sreplace",
+    [WBCACHE_OP_ZREPLACE] = "zreplace",
+    [WBCACHE_OP_LREPLACE] = "lreplace",
 };
 enum { OPS = sizeof names / sizeof names[0] };
 
 static bool op_gets_value(enum wbcache_op_kind kind)
 {
-    return kind == WBCACHE_OP_GET || kind == WBCACHE_OP_HGET || kind == WBCACHE_OP_HGETALL;
+    return kind == WBCACHE_OP_GET || kind == WBCACHE_OP_HGET || kind == WBCACHE_OP_HGETALL ||
+           kind == WBCACHE_OP_MEMBERS;
 }
 
 static bool op_is_read(enum wbcache_op_kind kind)
@@ -207,14 +212,6 @@ static int op_begin(struct wbcache *cache, const struct wbcache_op *op, const st
 
 /* ---- Results ---- */
 
-static const char *result_type_name(uint32_t type)
-{
-    if (type == VALUE_STRING) {
-        return "string";
-    }
-    return type == VALUE_HASH ? "hash" : "unknown";
-}
-
 static void result_set_value(const struct call *call, const Wbrpc__Result *from, struct wbcache_result *to)
 {
     if (from->has_value || (op_gets_value(call->op) && from->found)) {
@@ -245,7 +242,7 @@ static void result_from_call(struct wbcache *cache, const struct call *call, str
     to->expires_at_ms = from->expires_at_ms;
     to->ttl_ms = from->ttl_ms;
     if (from->has_type) {
-        to->type = result_type_name(from->type);
+        to->type = value_type_name(from->type);
     }
     result_set_value(call, from, to);
     if (op_gets_value(call->op) && to->code == WBCACHE_OK && !from->found) {

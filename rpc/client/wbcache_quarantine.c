@@ -3,6 +3,7 @@
 
 #include "proto/pb.h"
 #include "proto/slot.h"
+#include "proto/value_type.h"
 #include "rpc/client/client.h"
 
 enum {
@@ -108,10 +109,15 @@ int wbcache_quarantine_get(
     return WBCACHE_OK;
 }
 
-/* Find @row in @response, the answer to a request for the quarantine or for a key's status. May be NULL. */
+/* Find @row in the last answer, which is to a request for the quarantine or for a key's status. May be
+ * NULL. */
 static const Wbrpc__QuarantinedKey *quarantine_find_row(
-    const Wbrpc__Response *response, const struct wbcache_quarantined *row)
+    const struct wbcache *cache, const struct wbcache_quarantined *row)
 {
+    const Wbrpc__Response *response = cache->shown != NULL ? cache->shown->response : NULL;
+    if (response == NULL) {
+        return NULL;
+    }
     if (response->n_key_states == 1) {
         return response->key_states[0]->quarantined;
     }
@@ -126,10 +132,15 @@ static const Wbrpc__QuarantinedKey *quarantine_find_row(
 const void *wbcache_quarantined_sums(
     const struct wbcache *cache, const struct wbcache_quarantined *row, size_t *len)
 {
-    const Wbrpc__Response *response = cache->shown != NULL ? cache->shown->response : NULL;
-    const Wbrpc__QuarantinedKey *from = response != NULL ? quarantine_find_row(response, row) : NULL;
+    const Wbrpc__QuarantinedKey *from = quarantine_find_row(cache, row);
     *len = from != NULL ? from->sums.len : 0;
     return from != NULL ? from->sums.data : NULL;
+}
+
+const char *wbcache_quarantined_type(const struct wbcache *cache, const struct wbcache_quarantined *row)
+{
+    const Wbrpc__QuarantinedKey *from = quarantine_find_row(cache, row);
+    return from != NULL && from->has_type ? value_type_name(from->type) : NULL;
 }
 
 /* ---- Retry and drop ---- */

@@ -210,6 +210,28 @@ static void hashes(void)
 #endif
 }
 
+static void sorted_set(void)
+{
+#ifndef WITHOUT_wbcache_field_score
+    unsigned char ten[WBCACHE_SCORE_BYTES], half[WBCACHE_SCORE_BYTES];
+    wbcache_encode_score(10, ten);
+    wbcache_encode_score(0.5, half);
+    const struct wbcache_field members[] = {
+        {KEY("ann"), ten, sizeof ten}, {KEY("bob"), half, sizeof half}, {KEY("cy"), KEY("7")}};
+    struct wbcache_op op = {.kind = WBCACHE_OP_ZREPLACE, .key = "api:z", .key_len = 5};
+    struct wbcache_result result;
+    struct wbcache_field first;
+    size_t at = 0;
+    EXPECT_CODE(wbcache_do_fields(cache, &op, members, 3, NULL), WBCACHE_INVALID);
+    EXPECT_CODE(wbcache_do_fields(cache, &op, members, 2, NULL), WBCACHE_OK);
+    op.kind = WBCACHE_OP_MEMBERS;
+    EXPECT_CODE(wbcache_do(cache, &op, &result), WBCACHE_OK);
+    EXPECT(strcmp(result.type, "zset") == 0 && wbcache_next_field(&result, &at, &first));
+    EXPECT(memcmp(first.name, "bob", 3) == 0 && wbcache_field_score(&first) == 0.5);
+    EXPECT_CODE(wbcache_del(cache, KEY("api:z"), NULL), WBCACHE_OK);
+#endif
+}
+
 /* These keys have no mappings. tools/test/wbclient_additions_test has calls that succeed. */
 static void counters_and_events(void)
 {
@@ -303,6 +325,9 @@ static void quarantined(void)
     size_t sums_len = 1;
     wbcache_quarantined_sums(cache, &row, &sums_len);
     EXPECT(sums_len == 0);
+#endif
+#ifndef WITHOUT_wbcache_quarantined_type
+    EXPECT(strcmp(wbcache_quarantined_type(cache, &row), "string") == 0);
 #endif
     const struct wbcache_key keys[] = {{.key = "q:bad", .key_len = 5}, {.key = "api:cart", .key_len = 8}};
     uint64_t count = 0;
@@ -410,6 +435,7 @@ int main(int argc, char **argv)
     many_keys();
     pipelined();
     hashes();
+    sorted_set();
     counters_and_events();
     flushed();
     many_keys_flushed();

@@ -1,4 +1,4 @@
-/* The client port with a real group: the requests add and append_row. */
+/* The client port with a real group: the requests add, append_row, members and replace_members. */
 #include "node/client_port/test/client_port_test_help.h"
 
 #include <string.h>
@@ -164,4 +164,52 @@ CLIENT_PORT_TEST(malformed_lists_and_unknown_fields_are_refused)
         assert_int_equal(state_unflushed_entries(group_state(b.f.group)), 0);
         bench_deinit(&b);
     }
+}
+
+#define SCORE(top) "\10\0\0\0\0\0\0" top
+
+CLIENT_PORT_TEST(replace_members_stores_only_valid_values_of_its_type)
+{
+    const struct {
+        uint32_t type;
+        struct bytes sent, stored; /* nothing is stored if the request is INVALID */
+    } rows[] = {
+        {VALUE_LIST, LIST("\2\0\0\0\1a\0\1a\0"), LIST("\2\0\0\0\1a\0\1a\0")},
+        {VALUE_SET, LIST("\2\0\0\0\1a\0\1a\0"), LIST("\1\0\0\0\1a\0")},
+        {VALUE_ZSET, LIST("\3\0\0\0\1a" SCORE("\0\0") "\1b" SCORE("\0\0") "\1a" SCORE("\0\x40")),
+            LIST("\2\0\0\0\1b" SCORE("\0\0") "\1a" SCORE("\0\x40"))},
+        {VALUE_ZSET, LIST("\1\0\0\0\1a" SCORE("\xf8\x7f")), {0}}, /* NaN */
+        {VALUE_ZSET, F1_IS_5, {0}},
+        {VALUE_SET, F1_IS_5, {0}},
+        {VALUE_LIST, LIST("\0\0\0\0"), {0}},
+        {VALUE_LIST, LIST("\2\0\0\0\1a\0"), {0}},
+        {VALUE_HASH, LIST("\1\0\0\0\1a\0"), {0}},
+        {256 + VALUE_SET, LIST("\1\0\0\0\1a\0"), {0}},
+    };
+    struct bench b;
+    bench_init_mapped(&b, false);
+    Wbrpc__Request msg = WBRPC__REQUEST__INIT;
+    Wbrpc__HashWrite write = WBRPC__HASH_WRITE__INIT;
+    Wbrpc__MembersRead read = WBRPC__MEMBERS_READ__INIT;
+    write.key = read.key = text("unmapped");
+    write.has_type = 1;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        write.type = rows[i].type;
+        write.fields = pb_borrow(rows[i].sent);
+        msg.op_case = WBRPC__REQUEST__OP_REPLACE_MEMBERS;
+        msg.replace_members = &write;
+        assert_int_equal(bench_ask(&b, &msg)->status, rows[i].stored.len > 0 ? STATUS_OK : STATUS_INVALID);
+        if (rows[i].stored.len > 0) {
+            msg.op_case = WBRPC__REQUEST__OP_MEMBERS;
+            msg.members = &read;
+            const Wbrpc__Result *result = only_result(bench_ask(&b, &msg), STATUS_OK);
+            assert_true(result->type == rows[i].type && bytes_equal(pb_bytes(result->value), rows[i].stored));
+        }
+    }
+    write.key = text("k:1"); /* a row of a table */
+    write.type = VALUE_SET;
+    msg.op_case = WBRPC__REQUEST__OP_REPLACE_MEMBERS;
+    msg.replace_members = &write;
+    assert_int_equal(bench_ask(&b, &msg)->status, STATUS_INVALID);
+    bench_deinit(&b);
 }

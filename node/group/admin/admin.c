@@ -54,6 +54,7 @@ static void describe_quarantined(
 {
     out->quarantined = true;
     out->deleted = !q->entry->has_value;
+    out->type = q->entry->type;
     out->refused_version = q->refused_version;
     out->since_ms = ms_between(q->dirty_stamp_ms, stamp_ms);
     out->refused_ms = ms_between(q->refused_stamp_ms, stamp_ms);

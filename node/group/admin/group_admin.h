@@ -45,6 +45,7 @@ enum {
 struct admin_key {
     struct bytes key; /* KEY_STATUS: the request's own; LIST: in group_admin.names */
     bool deleted;     /* quarantined: the refused write is a delete */
+    uint8_t type;     /* quarantined: the enum value_type of the value */
     bool in_memory, present, queued, evictable, quarantined;
     uint64_t version;
     uint32_t length;

@@ -25,11 +25,11 @@ static void fill_read_result(
     struct operation_result *result, const struct transaction_value *now, bool inspect)
 {
     result->found = true;
+    result->type = now->type;
     result->version = now->version;
     result->expires_at_ms = now->expires_at_ms;
     if (inspect) {
         result->has_length = true;
-        result->type = now->type;
         result->length = now->value->len;
     } else {
         result->value = value_ref(now->value);
@@ -43,7 +43,7 @@ enum status native_read(struct group_request *r, struct transaction *t)
         struct transaction_value now;
         transaction_get(t, r->keys[i], &now);
         if (now.value != NULL && !r->read.inspect) {
-            if (now.type != r->read.type) {
+            if (r->read.members ? !value_type_has_members(now.type) : now.type != r->read.type) {
                 return STATUS_WRONG_TYPE;
             }
             answer_bytes += now.value->len;

@@ -29,7 +29,8 @@ void operation_result_clear(struct operation_result *result)
 
 bool operation_replaces_value(const struct operation *op)
 {
-    return op->kind == OPERATION_SET || (op->kind == OPERATION_HASH && op->hash == HASH_REPLACE);
+    return op->kind == OPERATION_SET ||
+           (op->kind == OPERATION_HASH && (op->hash == HASH_REPLACE || op->hash == HASH_REPLACE_MEMBERS));
 }
 
 bool operation_needs_current(const struct operation *op)
@@ -306,7 +307,8 @@ static enum status evaluate_hash(const struct evaluation *e)
     } else if (hash == NULL || expiry_is_due(expires_at_ms, e->stamp_ms)) {
         set_effect_delete(e);
     } else {
-        set_effect_write(e, value_ref(hash), VALUE_HASH, expires_at_ms);
+        uint8_t type = e->op->hash == HASH_REPLACE_MEMBERS ? (uint8_t)e->op->members_type : VALUE_HASH;
+        set_effect_write(e, value_ref(hash), type, expires_at_ms);
     }
     value_unref(hash);
     return status;

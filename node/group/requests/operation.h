@@ -27,10 +27,11 @@ enum operation_kind {
 /* What an OPERATION_HASH does with the fields that its `value` lists (proto/fields.h; a name may occur
  * twice). Conditions and expiries work as for OPERATION_SET. "Number" below is operation_result.number. */
 enum operation_hash {
-    HASH_SET,     /* the result's number: how many fields are new */
-    HASH_REPLACE, /* they become the key's whole value, whatever its type was; number: how many */
-    HASH_DEL,     /* number: how many existed. The key is deleted with its last field */
-    HASH_INCR,    /* add `delta` to the one field; number: the sum */
+    HASH_SET,             /* the result's number: how many fields are new */
+    HASH_REPLACE,         /* they become the key's whole value, whatever its type was; number: how many */
+    HASH_DEL,             /* number: how many existed. The key is deleted with its last field */
+    HASH_INCR,            /* add `delta` to the one field; number: the sum */
+    HASH_REPLACE_MEMBERS, /* like HASH_REPLACE, but the value is of `members_type` */
 };
 
 enum operation_condition {
@@ -51,6 +52,7 @@ enum operation_expire_if {
 struct operation {
     enum operation_kind kind;
     enum operation_hash hash;
+    uint32_t members_type; /* HASH_REPLACE_MEMBERS: an enum value_type */
     struct bytes key;
     struct bytes value;                 /* set, append, hash; at most LIMIT_VALUE_BYTES */
     int64_t delta;                      /* incr */
@@ -81,8 +83,8 @@ struct operation_result {
      * the ordinal of another request's write. */
     bool written;
     bool has_number; /* incr */
-    bool has_length; /* append, and reads that inspect: `length` and `type` are set */
-    uint8_t type;
+    bool has_length; /* append, and reads that inspect: `length` is set */
+    uint8_t type;    /* append, reads */
     uint32_t length;
     int64_t number;
     /* If `written`: the version of this write. Until the log entry has applied, this holds the write's
@@ -138,6 +140,9 @@ static inline bool operation_has_fields(const struct operation *op)
 /* Is the value of such an @op a well-formed list of fields: one for HASH_INCR, else at least one? All other
  * functions rely on that. */
 bool operation_hash_valid(const struct operation *op);
+/* The further check of a HASH_REPLACE_MEMBERS: is the type a set, a sorted set or a list, and do the values
+ * of the fields fit it? */
+bool operation_members_valid(const struct operation *op);
 /* Get the next *@name that @op lists, whether or not that field changes; borrowed from @op. Begin with *@at
  * 0. False: there is none. A name may come twice. */
 bool operation_next_field(const struct operation *op, size_t *at, struct bytes *name);

@@ -5,6 +5,7 @@
 
 #include "node/group/requests/operation.h"
 #include "node/state/value_hash.h"
+#include "node/state/value_set.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/integer.h"
@@ -28,6 +29,35 @@ bool operation_hash_valid(const struct operation *op)
         n++;
     }
     return at == op->value.len && n == fields_count(op->value) && (op->hash == HASH_INCR ? n == 1 : n > 0);
+}
+
+bool operation_members_valid(const struct operation *op)
+{
+    size_t value_bytes = op->members_type == VALUE_ZSET ? SCORE_BYTES : 0;
+    struct field field;
+    for (size_t at = 0; fields_next(op->value, &at, &field);) {
+        if (field.value.len != value_bytes || (value_bytes > 0 && isnan(score_load(field.value.data)))) {
+            return false;
+        }
+    }
+    return value_type_has_members(op->members_type);
+}
+
+static struct value *value_of_listed_members(const struct operation *op)
+{
+    if (op->members_type == VALUE_LIST) {
+        return value_create(op->value);
+    }
+    struct set_member *members = xmalloc(fields_count(op->value) * sizeof *members);
+    struct field field;
+    uint32_t n = 0;
+    for (size_t at = 0; fields_next(op->value, &at, &field);) {
+        members[n++] = (struct set_member){
+            .name = field.name, .score = op->members_type == VALUE_ZSET ? score_load(field.value.data) : 0};
+    }
+    struct value *set = set_change(NULL, (uint8_t)op->members_type, members, n);
+    free(members);
+    return set;
 }
 
 static uint32_t set_listed_fields(const struct operation *op, struct value *old, struct value **out)
@@ -92,6 +122,10 @@ enum status operation_hash_apply(
         break;
     case HASH_REPLACE:
         *number = set_listed_fields(op, NULL, &hash);
+        break;
+    case HASH_REPLACE_MEMBERS:
+        hash = value_of_listed_members(op);
+        *number = fields_count(value_bytes(hash));
         break;
     case HASH_DEL:
         *number = remove_listed_fields(op, old, &hash);
