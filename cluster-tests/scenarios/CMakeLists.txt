@@ -71,6 +71,10 @@ target_compile_definitions(operator_additions_test PRIVATE WBNODE="$<TARGET_FILE
 wb_scenario(database resting)
 wb_scenario(database time_travel cluster_operator)
 wb_scenario(database time_travel_loss cluster_operator)
+wb_scenario(database value_types cluster_tables)
+target_compile_definitions(value_types_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>"
+                           WBCLIENT="$<TARGET_FILE:wbclient>")
+wb_long(value_types_test)
 wb_scenario(database watch)
 
 wb_scenario(clients bounded cluster_filler cluster_callers)

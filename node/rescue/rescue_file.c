@@ -11,6 +11,7 @@
 #include "node/state/state_aside.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/scores.h"
 
 /* Make a JSON string of @b, in hexadecimal if @hex. NULL: @hex is false, and @b is not text. */
 static json_t *file_string(struct bytes b, bool hex)
@@ -43,6 +44,28 @@ static json_t *file_hash(struct bytes hash, bool hex)
         json_decref(name);
     }
     return object;
+}
+
+/* Like file_hash, for a set, a sorted set or a list: an array of the members, each in a pair with its score
+ * if it has one. */
+static json_t *file_members(struct bytes encoded, bool hex)
+{
+    json_t *array = json_array();
+    struct field field;
+    char room[SCORE_TEXT_BYTES];
+    for (size_t at = 0; fields_next(encoded, &at, &field);) {
+        json_t *member = file_string(field.name, hex);
+        if (member == NULL) {
+            json_decref(array);
+            return NULL;
+        }
+        if (field.value.len == SCORE_BYTES) {
+            member = json_pack(
+                "[oo]", member, file_string(score_print(score_load(field.value.data), room), false));
+        }
+        json_array_append_new(array, member);
+    }
+    return array;
 }
 
 /* Add @b to @record as the member @name, or as NAME_hex if @b is not text. */
@@ -107,6 +130,9 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         json_object_set_new(record, "error", json_string("the key was deleted, or has expired"));
     } else if (entry_needs_a_person(e)) {
         file_set_changes(record, e);
+    } else if (value_type_has_members(e->type)) {
+        json_object_set_new(record, "type", json_string(value_type_name(e->type)));
+        file_set_member(record, "fields", file_members, value_bytes(state_entry_value(e)));
     } else if (e->type == VALUE_HASH) {
         file_set_member(record, "fields", file_hash, value_bytes(state_entry_value(e)));
     } else {

@@ -15,6 +15,7 @@ install(TARGETS wbclient RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT c
 
 wb_test(wbclient_words_test SOURCES test/words_test.c LIBS wbclient_core)
 wb_test(wbclient_args_test SOURCES test/args_test.c LIBS wbclient_core)
+wb_test(wbclient_record_test SOURCES transfer/test/record_test.c LIBS wbclient_core)
 wb_test(wbclient_table_row_test SOURCES transfer/test/table_row_test.c LIBS wbclient_core)
 foreach(part quarantine upgrade)
   wb_test(wbclient_${part}_test SOURCES admin/test/${part}_test.c ../../rpc/client/test/fake_node.c

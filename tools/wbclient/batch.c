@@ -6,6 +6,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/bytes.h"
 #include "proto/base/check.h"
+#include "proto/value_type.h"
 
 enum {
     BATCH_BYTES = 2 * 1024 * 1024,
@@ -18,7 +19,8 @@ struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n)
 {
     enum wbcache_op_kind kind = call->op.kind;
     bool has_values = kind == WBCACHE_OP_HSET || kind == WBCACHE_OP_HREPLACE || kind == WBCACHE_OP_ADD ||
-                      kind == WBCACHE_OP_APPEND_ROW;
+                      kind == WBCACHE_OP_APPEND_ROW || kind == WBCACHE_OP_SREPLACE ||
+                      kind == WBCACHE_OP_ZREPLACE || kind == WBCACHE_OP_LREPLACE;
     size_t step = has_values ? 2 : 1;
     *n = call->n_words / step;
     struct wbcache_field *fields = *n > 0 ? xcalloc(*n, sizeof *fields) : NULL;
@@ -28,6 +30,29 @@ struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n)
         fields[i] = (struct wbcache_field){name.data, name.len, value.data, value.len};
     }
     return fields;
+}
+
+enum wbcache_op_kind key_call_replace_kind(uint8_t type)
+{
+    static const enum wbcache_op_kind kinds[] = {[VALUE_HASH] = WBCACHE_OP_HREPLACE,
+        [VALUE_SET] = WBCACHE_OP_SREPLACE,
+        [VALUE_ZSET] = WBCACHE_OP_ZREPLACE,
+        [VALUE_LIST] = WBCACHE_OP_LREPLACE};
+    CHECK(type >= VALUE_HASH && type <= VALUE_LIST);
+    return kinds[type];
+}
+
+int key_call_read_fields(struct wbcache *cache, struct bytes key, struct wbcache_result *r)
+{
+    struct wbcache_op op = {.kind = WBCACHE_OP_HGETALL, .key = key.data, .key_len = key.len};
+    if (wbcache_do(cache, &op, r) != WBCACHE_WRONG_TYPE) {
+        return r->code;
+    }
+    op.kind = WBCACHE_OP_MEMBERS;
+    if (wbcache_do(cache, &op, r) == WBCACHE_INVALID) { /* an older node, so the key is a string */
+        r->code = WBCACHE_WRONG_TYPE;
+    }
+    return r->code;
 }
 
 static void *batch_copy(const void *data, size_t len)
@@ -73,7 +98,7 @@ void batch_add(struct batch *b, const struct key_call *call)
     hash_table_insert(&b->keys, &b->links[b->n++], batch_hash(op));
     b->bytes += op->key_len + op->value_len;
     if (op->kind == WBCACHE_OP_GET || op->kind == WBCACHE_OP_HGET || op->kind == WBCACHE_OP_HGETALL ||
-        op->return_old) {
+        op->kind == WBCACHE_OP_MEMBERS || op->return_old) {
         b->bytes += BATCH_BYTES / BATCH_VALUES_READ;
     }
 }

@@ -27,6 +27,11 @@ struct key_call {
 /* Return the words of @call as *@n fields, which borrow their bytes. The caller frees the array. */
 struct wbcache_field *key_call_fields(const struct key_call *call, size_t *n);
 
+/* The operation that replaces a key by a value of @type, which is no string. */
+enum wbcache_op_kind key_call_replace_kind(uint8_t type);
+/* Read all fields of @key into *@r, whatever type other than a string it has. Returns the result's code. */
+int key_call_read_fields(struct wbcache *cache, struct bytes key, struct wbcache_result *r);
+
 /* A zeroed batch is empty. A batch owns all bytes that its calls point to. */
 struct batch {
     struct key_call calls[BATCH_CALLS];

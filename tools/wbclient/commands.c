@@ -136,6 +136,10 @@ static const struct command commands[] = {
         "Prints the sum, as incr does. N may be negative. if-version N may follow, see help hset.",
         2, 5, .plan = plan_hincr},
     {"hincrby", "KEY FIELD N", "hincr, under its name in Redis", NULL, 3, 3, .plan = plan_hincr},
+    {"members", "KEY [--stale]", "print a set, a sorted set or a list",
+        "One line per member, quoted as by hgetall; in a sorted set its score follows. Exit code 1 when\n"
+        "there is no such key. The Redis port has the commands that change members.",
+        1, 2, .plan = plan_members},
     {"add", "KEY FIELD VALUE...", "add to the counters of a mapped row, without reading it",
         "A field of `adds` in wb.map is added to: its VALUE is a number, such as 1 or -0.25. Other fields\n"
         "are set. A missing row is inserted, unless it is mapped with creates => false. Prints OK.\n"
@@ -192,8 +196,9 @@ static const struct command commands[] = {
         "Without FILE from standard input. With --pattern, or with a column key and no value, the file is a\n"
         "table: each row sets fields of a hash, and an empty cell removes one. Other files have the fields\n"
         "of an export: key or key_hex; value or value_hex, or for a hash a JSON object in fields or\n"
-        "fields_hex; at most one of expires_at, expires_at_ms, ttl (seconds), ttl_ms. Such a record\n"
-        "replaces its key as a whole. For rows of mapped tables, import waits for PostgreSQL.\n"
+        "fields_hex, or there an array with the type set, zset or list; at most one of expires_at,\n"
+        "expires_at_ms, ttl (seconds), ttl_ms. Such a record replaces its key as a whole.\n"
+        "For rows of mapped tables, import waits for PostgreSQL.\n"
         "A bad record is named by its line and left out: exit code 4; 7 for rows in quarantine. Options:\n"
         "  --pattern PATTERN          make each row's key of its columns, such as 'user:<id>'\n"
         "  --merge, --replace         keep, or empty, the fields that a record does not name\n"

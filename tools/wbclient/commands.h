@@ -89,6 +89,7 @@ json_t *key_call_write_json(const struct wbcache_result *r);
 /* commands_hash.c: on the fields of one key */
 bool plan_hget(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hgetall(struct plan *p, const struct bytes *args, size_t n);
+bool plan_members(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hset(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hdel(struct plan *p, const struct bytes *args, size_t n);
 bool plan_hincr(struct plan *p, const struct bytes *args, size_t n);

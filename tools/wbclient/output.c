@@ -6,6 +6,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/buf.h"
 #include "proto/fields.h"
+#include "proto/scores.h"
 #include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
 
@@ -24,19 +25,28 @@ void output_set_bytes(json_t *object, const char *name, struct bytes b)
     free(hex);
 }
 
-void output_set_fields(json_t *object, struct bytes hash)
+void output_set_fields(json_t *object, uint8_t type, struct bytes fields)
 {
-    bool hex = record_hash_needs_hex(hash, RECORD_JSON);
-    json_object_set_new(object, hex ? "fields_hex" : "fields", record_hash_json(hash, hex));
+    bool hex = record_fields_need_hex(type, fields, RECORD_JSON);
+    if (type != VALUE_HASH) {
+        json_object_set_new(object, "type", json_string(value_type_name(type)));
+    }
+    json_object_set_new(object, hex ? "fields_hex" : "fields", record_fields_json(type, fields, hex));
 }
 
-void output_fields(struct bytes hash)
+void output_fields(uint8_t type, struct bytes fields)
 {
     struct field field;
-    for (size_t at = 0; fields_next(hash, &at, &field);) {
+    char room[SCORE_TEXT_BYTES];
+    for (size_t at = 0; fields_next(fields, &at, &field);) {
         output_quoted(field.name);
-        putchar(' ');
-        output_quoted(field.value);
+        if (type == VALUE_HASH) {
+            putchar(' ');
+            output_quoted(field.value);
+        } else if (field.value.len == SCORE_BYTES) {
+            struct bytes score = score_print(score_load(field.value.data), room);
+            printf(" %.*s", (int)score.len, (const char *)score.data);
+        }
         putchar('\n');
     }
 }

@@ -8,10 +8,10 @@
 /* Set the field @name to @b if @b is valid UTF-8. Otherwise set the field "<name>_hex" to @b in
  * hexadecimal. */
 void output_set_bytes(json_t *object, const char *name, struct bytes b);
-/* Add the encoded @hash (proto/fields.h) to @object as "fields", or as "fields_hex" if it is not text. */
-void output_set_fields(json_t *object, struct bytes hash);
-/* Print a line for each field of @hash: its name and its value, both quoted. */
-void output_fields(struct bytes hash);
+/* Add the @fields of a value of @type (proto/value_type.h) to @object, as an export does. */
+void output_set_fields(json_t *object, uint8_t type, struct bytes fields);
+/* Print a line for each of the @fields: its name, quoted; then its value, quoted, or its score. */
+void output_fields(uint8_t type, struct bytes fields);
 /* Print @b in double quotes, with \xNN for what cannot be printed. */
 void output_quoted(struct bytes b);
 /* Print @b on a terminal; quoted if it contains control characters or is not valid UTF-8. */

@@ -38,7 +38,8 @@ static const char *code_advice(int code)
     case WBCACHE_NOT_A_NUMBER:
         return "`wbclient get` or `hget` shows the value; `set` or `hset` replaces it.";
     case WBCACHE_WRONG_TYPE:
-        return "`wbclient type KEY` shows the type: `get` reads a string, `hgetall` a hash.";
+        return "`wbclient type KEY` shows the type: `get` reads a string, `hgetall` a hash, "
+               "`members` the others.";
     case WBCACHE_WRONG_PASSWORD:
         return "Check user and password. If they are new, see whether each node's log says `reloaded`.";
     case WBCACHE_NO_AUTH:

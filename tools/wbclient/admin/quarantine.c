@@ -94,7 +94,8 @@ json_t *quarantine_json(const struct wbcache_quarantined *row, struct bytes sums
         output_set_bytes(o, "value", bytes_of(row->value, row->value_len));
     }
     if (sums.len > 0) {
-        json_object_set_new(o, "sums", record_hash_json(sums, record_hash_needs_hex(sums, RECORD_JSON)));
+        json_object_set_new(o, "sums",
+            record_fields_json(VALUE_HASH, sums, record_fields_need_hex(VALUE_HASH, sums, RECORD_JSON)));
     }
     return o;
 }
@@ -256,14 +257,15 @@ static int quarantine_show(struct session *s, struct bytes key)
         return output_failure(s, code);
     }
     struct bytes value = bytes_of(row.value, row.value_len), sums = quarantine_sums(s->cache, &row);
-    /* The answer does not tell the value's type, and the user may lack the right to ask for the type. So
-     * guess: a string that happens to be a valid encoded hash is shown as a hash. --json also has the raw
-     * bytes. */
-    bool hash = !row.deleted && fields_valid(value);
+    /* An older node does not tell the type. Then guess: a string that happens to be a valid encoded hash is
+     * shown as a hash. --json also has the raw bytes. */
+    const char *type_name = wbcache_quarantined_type(s->cache, &row);
+    uint8_t type = record_fields_type(type_name);
+    bool has_fields = (type_name == NULL || strcmp(type_name, "string") != 0) && fields_valid_as(type, value);
     if (s->json) {
         json_t *o = quarantine_json(&row, sums);
-        if (hash) {
-            output_set_fields(o, value);
+        if (has_fields) {
+            output_set_fields(o, type, value);
         }
         session_print_json(o);
         return EXIT_DONE;
@@ -274,9 +276,9 @@ static int quarantine_show(struct session *s, struct bytes key)
     quarantine_print(&row, sums);
     if (row.deleted) {
         puts("  value         none: what is refused is a delete");
-    } else if (hash) {
-        puts("  value         a hash:");
-        output_fields(value);
+    } else if (has_fields) {
+        printf("  value         a %s:\n", value_type_name(type));
+        output_fields(type, value);
     } else {
         printf("  value         %zu bytes:\n", row.length);
         output_quoted(value);

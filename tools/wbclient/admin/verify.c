@@ -5,11 +5,13 @@
 #include <unistd.h>
 
 #include "proto/base/alloc.h"
+#include "proto/fields.h"
 #include "proto/limits.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
 #include "tools/wbclient/admin/status_view.h"
+#include "tools/wbclient/transfer/record.h"
 
 enum repair { REPAIR_NONE, REPAIR_WRITE, REPAIR_DROP };
 
@@ -70,6 +72,24 @@ static void show_progress(const struct verification *v)
 
 /* ---- Repair ---- */
 
+/* Execute @op with the value or the fields that @read has. */
+static int repair_send_value(struct wbcache *cache, struct wbcache_op op, const struct wbcache_result *read)
+{
+    struct wbcache_result copy = *read; /* the library's bytes are valid only until its next call */
+    void *value = memcpy(xmalloc(read->value_len + 1), read->value, read->value_len);
+    op.value = copy.value = value;
+    op.value_len = copy.value_len;
+    size_t count = op.kind == WBCACHE_OP_SET ? 0 : fields_count(bytes_of(value, copy.value_len)), n = 0;
+    struct wbcache_field *fields = xcalloc(count + 1, sizeof *fields);
+    for (size_t at = 0; n < count && wbcache_next_field(&copy, &at, &fields[n]);) {
+        n++;
+    }
+    int code = wbcache_do_fields(cache, &op, fields, n, NULL);
+    free(fields);
+    free(value);
+    return code;
+}
+
 /* Write the cached value again, so that it is flushed under a new version. Does nothing if the key has
  * changed since it was compared. */
 static enum repaired repair_write_value(struct verification *v, const struct wbcache_difference *d)
@@ -81,25 +101,16 @@ static enum repaired repair_write_value(struct verification *v, const struct wbc
         .condition = WBCACHE_IF_VERSION,
         .if_version = d->version,
         .keep_expiry = true};
-    void *value = NULL;
-    struct wbcache_field *fields = NULL;
-    size_t n = 0;
-    uint64_t version;
-    int code = wbcache_get(cache, d->key, d->key_len, &value, &op.value_len, &version);
-    op.value = value;
+    struct wbcache_op get = {.kind = WBCACHE_OP_GET, .key = d->key, .key_len = d->key_len};
+    struct wbcache_result r;
+    int code = wbcache_do(cache, &get, &r);
     if (code == WBCACHE_WRONG_TYPE) {
-        op.kind = WBCACHE_OP_HREPLACE;
-        code = wbcache_hgetall(cache, d->key, d->key_len, &fields, &n, &version);
+        code = key_call_read_fields(cache, bytes_of(d->key, d->key_len), &r);
+        op.kind = key_call_replace_kind(record_fields_type(r.type));
     }
     if (code == WBCACHE_OK) {
-        if (version == d->version) {
-            code = wbcache_do_fields(cache, &op, fields, n, NULL);
-        } else {
-            code = WBCACHE_CONDITION_FAILED;
-        }
+        code = r.version == d->version ? repair_send_value(cache, op, &r) : WBCACHE_CONDITION_FAILED;
     }
-    free(value);
-    free(fields);
     if (code == WBCACHE_NOT_FOUND || code == WBCACHE_WRONG_TYPE || code == WBCACHE_CONDITION_FAILED) {
         return REPAIRED_MOOT;
     }

@@ -1,5 +1,5 @@
-/* Commands with fields: on hashes, counters and events. As in commands_key.c, plan_* parses the words and
- * show_* prints. */
+/* Commands with fields: on hashes, sets, sorted sets, lists, counters and events. As in commands_key.c,
+ * plan_* parses the words and show_* prints. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -28,6 +28,15 @@ bool plan_hgetall(struct plan *p, const struct bytes *args, size_t n)
     }
     p->call.op.stale = n == 2;
     return plan_call(p, WBCACHE_OP_HGETALL, args[0], key_call_show_value);
+}
+
+bool plan_members(struct plan *p, const struct bytes *args, size_t n)
+{
+    if (n == 2 && !args_is(args[1], "--stale")) {
+        return plan_refuse(p, "usage: members KEY [--stale]");
+    }
+    p->call.op.stale = n == 2;
+    return plan_call(p, WBCACHE_OP_MEMBERS, args[0], key_call_show_value);
 }
 
 /* ---- Writing ---- */

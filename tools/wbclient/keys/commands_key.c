@@ -12,6 +12,7 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/transfer/record.h"
 
 /* @word must be followed by a 0 byte, for strtoll. */
 static bool parse_int64(struct bytes word, int64_t *out)
@@ -41,7 +42,8 @@ static bool parse_positive(struct bytes word, uint64_t scale, uint64_t *out)
 bool plan_call(struct plan *p, enum wbcache_op_kind kind, struct bytes key,
     int (*show)(struct session *s, const struct key_call *call))
 {
-    bool writes = kind >= WBCACHE_OP_SET && kind != WBCACHE_OP_HGET && kind != WBCACHE_OP_HGETALL;
+    bool writes = kind >= WBCACHE_OP_SET && kind != WBCACHE_OP_HGET && kind != WBCACHE_OP_HGETALL &&
+                  kind != WBCACHE_OP_MEMBERS;
     p->call.op.kind = kind;
     p->call.op.key = key.data;
     p->call.op.key_len = key.len;
@@ -138,6 +140,7 @@ int key_call_show_value(struct session *s, const struct key_call *call)
 {
     const struct wbcache_result *r = &call->result;
     struct bytes value = bytes_of(r->value, r->value_len);
+    bool has_fields = call->op.kind == WBCACHE_OP_HGETALL || call->op.kind == WBCACHE_OP_MEMBERS;
     bool only_field_missing = call->op.kind == WBCACHE_OP_HGET && !r->found && r->version != 0;
     if (s->json) {
         json_t *o = json_pack("{s:b}", "found", r->found);
@@ -148,8 +151,8 @@ int key_call_show_value(struct session *s, const struct key_call *call)
         if (call->op.kind == WBCACHE_OP_HGET) {
             output_set_bytes(o, "field", call->words[0]);
         }
-        if (r->found && call->op.kind == WBCACHE_OP_HGETALL) {
-            output_set_fields(o, value);
+        if (r->found && has_fields) {
+            output_set_fields(o, record_fields_type(r->type), value);
         } else if (r->found) {
             output_set_bytes(o, "value", value);
         }
@@ -162,8 +165,8 @@ int key_call_show_value(struct session *s, const struct key_call *call)
     if (!r->found) {
         return session_report(s, WBCACHE_NOT_FOUND, only_field_missing ? "no such field" : NULL);
     }
-    if (call->op.kind == WBCACHE_OP_HGETALL) {
-        output_fields(value);
+    if (has_fields) {
+        output_fields(record_fields_type(r->type), value);
     } else {
         output_value(s, value);
     }

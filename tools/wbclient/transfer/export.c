@@ -28,7 +28,7 @@ struct walk {
     const char *path; /* NULL: standard output */
     enum record_format format;
     struct whole_file file;
-    struct batch hashes; /* the HGETALL calls for the hashes in `batch` */
+    struct batch collections; /* the reads of the keys in `batch` that are no strings */
     struct wbcache_item items[BATCH_CALLS];
 };
 
@@ -56,11 +56,11 @@ static int export_write(struct walk *w, const struct record *record)
     return EXIT_DONE;
 }
 
-static int export_hash(struct walk *w, struct bytes key, const struct wbcache_result *r)
+static int export_fields(struct walk *w, struct bytes key, const struct wbcache_result *r)
 {
     return export_write(w, &(struct record){.key = key,
                                .value = bytes_of(r->value, r->value_len),
-                               .is_hash = true,
+                               .type = record_fields_type(r->type),
                                .expires_at_ms = r->expires_at_ms});
 }
 
@@ -81,10 +81,9 @@ static int export_changed_key(struct walk *w, struct bytes key, uint64_t expires
         value = NULL;
         code = wbcache_get(w->s->cache, key.data, key.len, &value, &len, &version);
         for (int k = 0; k < TYPE_CHANGES_MAX && code == WBCACHE_WRONG_TYPE; k++) {
-            struct wbcache_op all = {.kind = WBCACHE_OP_HGETALL, .key = key.data, .key_len = key.len};
-            code = wbcache_do(w->s->cache, &all, &r);
+            code = key_call_read_fields(w->s->cache, key, &r);
             if (code == WBCACHE_OK) {
-                return export_hash(w, key, &r);
+                return export_fields(w, key, &r);
             }
             if (code == WBCACHE_WRONG_TYPE) {
                 code = wbcache_get(w->s->cache, key.data, key.len, &value, &len, &version);
@@ -132,20 +131,20 @@ static int export_strings(struct walk *w, const struct key_call *const *calls, s
     return result;
 }
 
-static int export_hashes(struct walk *w)
+static int export_collections(struct walk *w)
 {
     int result = EXIT_DONE;
-    batch_run_patiently(&w->hashes, w->s);
-    for (size_t i = 0; i < w->hashes.n && result == EXIT_DONE; i++) {
-        const struct key_call *call = &w->hashes.calls[i];
+    batch_run_patiently(&w->collections, w->s);
+    for (size_t i = 0; i < w->collections.n && result == EXIT_DONE; i++) {
+        const struct key_call *call = &w->collections.calls[i];
         struct bytes key = bytes_of(call->op.key, call->op.key_len);
         if (call->result.code == WBCACHE_OK) {
-            result = export_hash(w, key, &call->result);
+            result = export_fields(w, key, &call->result);
         } else {
             result = export_changed_key(w, key, 0);
         }
     }
-    batch_clear(&w->hashes);
+    batch_clear(&w->collections);
     return result;
 }
 
@@ -168,8 +167,8 @@ static int walk_run_batch(struct walk *w)
             w->keys++; /* `warm`: the inspection has loaded the key */
         } else if (r->type != NULL && strcmp(r->type, "string") != 0) {
             struct key_call all = {.op = call->op};
-            all.op.kind = WBCACHE_OP_HGETALL;
-            batch_add(&w->hashes, &all);
+            all.op.kind = record_fields_type(r->type) == VALUE_HASH ? WBCACHE_OP_HGETALL : WBCACHE_OP_MEMBERS;
+            batch_add(&w->collections, &all);
             bytes += r->length;
         } else {
             strings[n++] = call;
@@ -180,13 +179,13 @@ static int walk_run_batch(struct walk *w)
                 result = export_strings(w, strings, n);
             }
             if (result == EXIT_DONE) {
-                result = export_hashes(w);
+                result = export_collections(w);
             }
             n = bytes = 0;
         }
     }
     batch_clear(&w->batch);
-    batch_clear(&w->hashes);
+    batch_clear(&w->collections);
     return result;
 }
 

@@ -190,6 +190,11 @@ static void import_record(struct import *im, uint64_t line, struct record record
         im->expired++;
         return;
     }
+    if (im->merge && value_type_has_members(record.type)) {
+        import_writer_refuse(
+            w, line, "a set, a sorted set or a list can only be replaced: leave --merge out");
+        return;
+    }
     enum record_result result = table_row_fit(&im->row, &record);
     if (result == RECORD_FATAL) {
         import_writer_run(w);
@@ -201,7 +206,7 @@ static void import_record(struct import *im, uint64_t line, struct record record
         if (im->read_only == NULL) {
             im->read_only = im->row.read_only;
         }
-        if (record.is_hash && !record.is_row && !im->merge && !im->replace) {
+        if (record.type == VALUE_HASH && !record.is_row && !im->merge && !im->replace) {
             im->replaced_unasked = true;
         }
         import_writer_add(w, line, &record, &im->row, im->merge || (record.is_row && !im->replace));

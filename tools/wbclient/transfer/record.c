@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "proto/base/check.h"
 #include "proto/fields.h"
 #include "proto/limits.h"
 #include "tools/wbclient/args.h"
@@ -91,16 +92,48 @@ enum record_field record_field_of(struct record_reader *r, struct bytes name)
     return field;
 }
 
+/* The type of fields that come with the type @name: a hash, unless @name says otherwise. */
+static uint8_t fields_type_of(struct bytes name)
+{
+    for (uint8_t type = VALUE_SET; type <= VALUE_LIST; type++) {
+        if (name_is_spelling_of(name, value_type_name(type))) {
+            return type;
+        }
+    }
+    return VALUE_HASH;
+}
+
+uint8_t record_fields_type(const char *name)
+{
+    return name != NULL ? fields_type_of(bytes_from_text(name)) : VALUE_HASH;
+}
+
+void record_note_type(struct record_reader *r, struct bytes name, struct bytes text)
+{
+    if (name_is_spelling_of(name, "type")) {
+        buf_append(&r->type, text.data, text.len);
+        CHECK(!r->type.failed);
+    }
+}
+
+static void record_note_ignored_name(struct record_reader *r, struct bytes name)
+{
+    char quoted[WORDS_SHOWN_BYTES + 4];
+    size_t used = strlen(r->ignored);
+    snprintf(quoted, sizeof quoted, " \"%.*s\"", words_shown(name), (const char *)name.data);
+    if (strstr(r->ignored, quoted) == NULL && used + strlen(quoted) < sizeof r->ignored) {
+        memcpy(r->ignored + used, quoted, strlen(quoted) + 1);
+    }
+}
+
 void record_note_ignored(struct record_reader *r, struct bytes hash)
 {
+    bool has_fields = r->given[FIELD_HASH] || r->given[FIELD_HASH_HEX];
     struct field f;
     for (size_t at = 0; fields_next(hash, &at, &f);) {
-        char quoted[WORDS_SHOWN_BYTES + 4];
-        size_t used = strlen(r->ignored);
-        snprintf(quoted, sizeof quoted, " \"%.*s\"", words_shown(f.name), (const char *)f.name.data);
-        if (f.name.len > 0 && field_of_name(r, f.name) == FIELD_NONE && strstr(r->ignored, quoted) == NULL &&
-            used + strlen(quoted) < sizeof r->ignored) {
-            memcpy(r->ignored + used, quoted, strlen(quoted) + 1);
+        if (f.name.len > 0 && field_of_name(r, f.name) == FIELD_NONE &&
+            !(has_fields && name_is_spelling_of(f.name, "type"))) {
+            record_note_ignored_name(r, f.name);
         }
     }
 }
@@ -123,6 +156,7 @@ void record_begin(struct record_reader *r)
     r->names_value = false;
     buf_clear(&r->hash);
     buf_clear(&r->nulls);
+    buf_clear(&r->type);
     r->record = (struct record){0};
     r->problem[0] = '\0';
     r->first_line = r->lines;
@@ -187,19 +221,27 @@ static bool text_is_null(struct bytes text)
 
 static void record_read_value(struct record_reader *r)
 {
+    struct bytes type_name = words_trim(buf_bytes(&r->type));
     for (enum record_field field = FIELD_HASH; field <= FIELD_HASH_HEX; field++) {
         struct bytes text = words_trim(buf_bytes(&r->fields[field]));
         if (text_is_null(text)) {
             continue;
         }
-        if (r->record.is_hash || !text_is_null(buf_bytes(&r->fields[FIELD_VALUE])) ||
+        if (r->record.type != VALUE_STRING || !text_is_null(buf_bytes(&r->fields[FIELD_VALUE])) ||
             !text_is_null(buf_bytes(&r->fields[FIELD_VALUE_HEX]))) {
             record_refuse(r, "give only one of value, value_hex, fields and fields_hex");
         }
-        record_read_hash(r, text, field == FIELD_HASH_HEX);
-        r->record.is_hash = true;
+        r->record.type = fields_type_of(type_name);
+        if (r->record.type != VALUE_HASH) {
+            record_read_members(r, text, field == FIELD_HASH_HEX);
+        } else {
+            record_read_hash(r, text, field == FIELD_HASH_HEX);
+        }
     }
-    if (r->record.is_hash) {
+    if (!text_is_null(type_name) && !name_is_spelling_of(type_name, value_type_name(r->record.type))) {
+        record_note_ignored_name(r, bytes_from_text("type"));
+    }
+    if (r->record.type != VALUE_STRING) {
         r->record.value = buf_bytes(&r->hash);
     } else {
         r->record.value = record_bytes(r, FIELD_VALUE, FIELD_VALUE_HEX, LIMIT_VALUE_BYTES);
@@ -316,7 +358,7 @@ enum record_result record_finish(struct record_reader *r, bool is_row)
     if (!is_row) {
         record_read_value(r);
     }
-    r->record.nulls = r->record.is_hash ? buf_bytes(&r->nulls) : bytes_of(NULL, 0);
+    r->record.nulls = r->record.type == VALUE_HASH ? buf_bytes(&r->nulls) : bytes_of(NULL, 0);
     record_read_expiry(r);
     return r->problem[0] == '\0' ? RECORD_READ : RECORD_REFUSED;
 }
@@ -356,6 +398,7 @@ void record_reader_deinit(struct record_reader *r)
     }
     buf_deinit(&r->hash);
     buf_deinit(&r->nulls);
+    buf_deinit(&r->type);
     buf_deinit(&r->key_cells);
     buf_deinit(&r->csv.names);
     buf_deinit(&r->csv.header);

@@ -1,7 +1,7 @@
 /* A key with its value and expiry, in the files of import and export (docs/import-export.md). Pure.
  *
  *   record.c        the fields and their meaning, which both formats share
- *   record_json.c   JSON lines, and the JSON object that is a hash in both formats
+ *   record_json.c   JSON lines, and the JSON in `fields` of both formats
  *   record_csv.c    CSV
  *   record_row.c    rows of a table, whose cells are the fields of a hash */
 #ifndef WB_TOOLS_WBCLIENT_RECORD_H
@@ -13,13 +13,14 @@
 #include <jansson.h>
 
 #include "proto/base/buf.h"
+#include "proto/value_type.h"
 
 enum record_format { RECORD_DETECT, RECORD_JSON, RECORD_CSV };
 enum { RECORD_COLUMNS_MAX = 1024, RECORD_BYTES_MAX = 8 * 1024 * 1024 };
 
 struct record {
     struct bytes key, value;
-    bool is_hash;                   /* `value` is a hash, encoded as in proto/fields.h */
+    uint8_t type;                   /* enum value_type; a sorted set that was read may be in any order */
     uint64_t expires_at_ms, ttl_ms; /* 0: not given */
     const char *error; /* for writing only: marks a failed export; import refuses such a record */
     /* For reading only: */
@@ -45,10 +46,15 @@ void record_hash_add(struct buf *hash, struct bytes name, struct bytes text);
 void record_write_json(FILE *out, const struct record *record);
 void record_write_csv_header(FILE *out);
 void record_write_csv(FILE *out, const struct record *record);
-/* Whether @hash has a name or a value that cannot be written as text in @format. */
-bool record_hash_needs_hex(struct bytes hash, enum record_format format);
-/* @hash as a new object; with @hex, all its names and values are hexadecimal. */
-json_t *record_hash_json(struct bytes hash, bool hex);
+/* Whether the @fields of a value of @type have a name or a value that cannot be written as text in
+ * @format. */
+bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_format format);
+/* The @fields of a hash as a new object; those of other types as an array of members, or of pairs of member
+ * and score. Older versions refuse an array, where they would take an object for a hash. With @hex, all but
+ * the scores is hexadecimal. */
+json_t *record_fields_json(uint8_t type, struct bytes fields, bool hex);
+/* The type of the fields that the library has returned with the type @name, which is NULL after HGETALL. */
+uint8_t record_fields_type(const char *name);
 
 /* ---- Reading ---- */
 
@@ -99,6 +105,7 @@ struct record_reader {
     bool names_value;  /* the record has a member or column for its value, even if that is null */
     bool names_expiry; /* the JSON object has expires_at or `expires_name`, even if that is null */
     struct buf hash, nulls, key_cells;
+    struct buf type; /* the text of a member or column `type`, which counts only beside fields */
     struct {
         struct csv_parser parser;
         bool ready;        /* the header has been found, and the parser is initialised */
@@ -128,6 +135,8 @@ enum record_result record_read_csv(struct record_reader *r, struct bytes line);
 /* Clear the state of the previous record. The next record begins on the current line. */
 void record_begin(struct record_reader *r);
 enum record_field record_field_of(struct record_reader *r, struct bytes name);
+/* Keep @text if @name, which is no known field, is `type`. A table's row may have a cell of that name. */
+void record_note_type(struct record_reader *r, struct bytes name, struct bytes text);
 /* Add each name in @hash that is no known field (FIELD_NONE) to r->ignored. */
 void record_note_ignored(struct record_reader *r, struct bytes hash);
 /* Whether the names seen so far make the record a row of a table. @has_cells: at least one name is no known
@@ -147,6 +156,8 @@ enum record_result record_refuse(struct record_reader *r, const char *format, ..
     __attribute__((format(printf, 2, 3)));
 /* Parse the JSON @object into r->hash and r->nulls. May refuse the record. */
 void record_read_hash(struct record_reader *r, struct bytes object, bool hex);
+/* Parse the array or object @json into r->hash, as members of r->record.type. May refuse the record. */
+void record_read_members(struct record_reader *r, struct bytes json, bool hex);
 /* Decode the hexadecimal digits in @b in place. Invalid digits refuse the record, with @field in the
  * message. */
 struct bytes record_decode_hex(struct record_reader *r, enum record_field field, struct buf *b);

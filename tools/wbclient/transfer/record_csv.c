@@ -15,7 +15,7 @@ enum { TITLES_MAX = 20, CELL_GROWTH_BYTES = 64 * 1024 };
 
 void record_write_csv_header(FILE *out)
 {
-    fputs("key,value,expires_at,key_hex,value_hex,escaped,error,fields,fields_hex\n", out);
+    fputs("key,value,expires_at,key_hex,value_hex,escaped,error,fields,fields_hex,type\n", out);
 }
 
 /* Whether @cell must be protected by a leading apostrophe: a spreadsheet would run it as a formula, or it
@@ -49,10 +49,10 @@ static bool cell_write_text(FILE *out, struct bytes cell)
 }
 
 /* Write the cells fields and fields_hex. */
-static void cells_write_hash(FILE *out, struct bytes hash)
+static void cells_write_fields(FILE *out, const struct record *record)
 {
-    bool hex = record_hash_needs_hex(hash, RECORD_CSV);
-    json_t *object = record_hash_json(hash, hex);
+    bool hex = record_fields_need_hex(record->type, record->value, RECORD_CSV);
+    json_t *object = record_fields_json(record->type, record->value, hex);
     char *text = json_dumps(object, JSON_COMPACT);
     CHECK(text != NULL);
     if (hex) {
@@ -68,7 +68,8 @@ static void cells_write_hash(FILE *out, struct bytes hash)
 
 void record_write_csv(FILE *out, const struct record *record)
 {
-    const struct bytes cells[] = {record->key, record->is_hash ? bytes_from_text("") : record->value};
+    const struct bytes cells[] = {
+        record->key, record->type == VALUE_STRING ? record->value : bytes_from_text("")};
     bool hex[] = {record->key.len == 0, false}, escaped = false;
     for (size_t i = 0; i < 2; i++) {
         if (!words_is_utf8(cells[i]) || !words_harmless(cells[i])) {
@@ -91,10 +92,12 @@ void record_write_csv(FILE *out, const struct record *record)
         }
     }
     fprintf(out, ",%s,%s,", escaped ? "apostrophe" : "", record->error != NULL ? record->error : "");
-    if (record->is_hash) {
-        cells_write_hash(out, record->value);
+    if (record->type == VALUE_STRING) {
+        putc(',', out);
+    } else {
+        cells_write_fields(out, record);
     }
-    fputs(record->is_hash ? "\n" : ",\n", out);
+    fprintf(out, ",%s\n", value_type_has_members(record->type) ? value_type_name(record->type) : "");
 }
 
 /* ---- The header ---- */
@@ -287,6 +290,8 @@ static void row_on_cell(void *text, size_t len, void *data)
     CHECK(fields_next(buf_bytes(&r->csv.names), &r->csv.names_at, &named));
     if (r->csv.columns[column] == FIELD_NONE && r->csv.has_rows) {
         row_add_cell(r, named.name, bytes_of(text, len));
+    } else if (r->csv.columns[column] == FIELD_NONE) {
+        record_note_type(r, named.name, bytes_of(text, len));
     } else if (r->csv.columns[column] < FIELD_NONE) {
         r->given[r->csv.columns[column]] = true;
         buf_append(&r->fields[r->csv.columns[column]], text, len);

@@ -8,6 +8,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/fields.h"
+#include "proto/scores.h"
 #include "tools/wbclient/transfer/record.h"
 #include "tools/wbclient/words.h"
 
@@ -25,10 +26,13 @@ static void write_member(FILE *out, const char *name, struct bytes b)
     }
 }
 
-bool record_hash_needs_hex(struct bytes hash, enum record_format format)
+bool record_fields_need_hex(uint8_t type, struct bytes fields, enum record_format format)
 {
     struct field f;
-    for (size_t at = 0; fields_next(hash, &at, &f);) {
+    for (size_t at = 0; fields_next(fields, &at, &f);) {
+        if (type == VALUE_ZSET) {
+            f.value.len = 0;
+        }
         /* Many JSON parsers, including ours, refuse a NUL byte in a name. */
         if (!words_is_utf8(f.name) || !words_is_utf8(f.value) || memchr(f.name.data, 0, f.name.len) != NULL ||
             (format == RECORD_CSV && !(words_harmless(f.name) && words_harmless(f.value)))) {
@@ -50,7 +54,7 @@ static json_t *hash_part_json(struct bytes b, bool hex)
     return text;
 }
 
-json_t *record_hash_json(struct bytes hash, bool hex)
+static json_t *hash_json(struct bytes hash, bool hex)
 {
     json_t *object = json_object();
     struct field f;
@@ -62,6 +66,27 @@ json_t *record_hash_json(struct bytes hash, bool hex)
     return object;
 }
 
+static json_t *members_json(struct bytes members, bool hex)
+{
+    json_t *array = json_array();
+    struct field f;
+    char room[SCORE_TEXT_BYTES];
+    for (size_t at = 0; fields_next(members, &at, &f);) {
+        json_t *member = hash_part_json(f.name, hex);
+        if (f.value.len == SCORE_BYTES) {
+            member =
+                json_pack("[oo]", member, hash_part_json(score_print(score_load(f.value.data), room), false));
+        }
+        CHECK(json_array_append_new(array, member) == 0);
+    }
+    return array;
+}
+
+json_t *record_fields_json(uint8_t type, struct bytes fields, bool hex)
+{
+    return type == VALUE_HASH ? hash_json(fields, hex) : members_json(fields, hex);
+}
+
 void record_write_json(FILE *out, const struct record *record)
 {
     putc('{', out);
@@ -69,9 +94,12 @@ void record_write_json(FILE *out, const struct record *record)
     putc(',', out);
     if (record->error != NULL) {
         write_member(out, "error", bytes_from_text(record->error));
-    } else if (record->is_hash) {
-        bool hex = record_hash_needs_hex(record->value, RECORD_JSON);
-        json_t *object = record_hash_json(record->value, hex);
+    } else if (record->type != VALUE_STRING) {
+        bool hex = record_fields_need_hex(record->type, record->value, RECORD_JSON);
+        json_t *object = record_fields_json(record->type, record->value, hex);
+        if (record->type != VALUE_HASH) {
+            fprintf(out, "\"type\":\"%s\",", value_type_name(record->type));
+        }
         fputs(hex ? "\"fields_hex\":" : "\"fields\":", out);
         (void)json_dumpf(object, out, JSON_COMPACT);
         json_decref(object);
@@ -163,6 +191,8 @@ void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
     bool good = read_object(r, object, hex ? hash_on_hex_member : record_add_cell);
     if (r->hash.failed || r->nulls.failed) {
         record_refuse(r, "out of memory");
+    } else if (object.len > 0 && object.data[0] == '[') {
+        record_refuse(r, "an array in fields needs a type: set, zset or list");
     } else if (!good || r->hash.len == 0) {
         record_refuse(r, "fields must be a JSON object with at least one value, such as {\"city\":\"Oslo\"}");
     } else if (r->hash.len > LIMIT_VALUE_BYTES) {
@@ -172,11 +202,90 @@ void record_read_hash(struct record_reader *r, struct bytes object, bool hex)
     }
 }
 
+/* ---- Sets, sorted sets and lists ---- */
+
+/* Add the member @name, unless @text is null. In a sorted set, @text is the score. */
+static void members_on_plain(struct record_reader *r, struct bytes name, struct bytes text)
+{
+    uint8_t encoded[SCORE_BYTES];
+    double score = 0;
+    if (text.data == NULL) {
+        return;
+    }
+    if (r->record.type == VALUE_ZSET && !score_parse(words_trim(text), &score)) {
+        record_refuse(r, "the score \"%.*s\" is no number such as 1.5, -2e30 or Infinity", words_shown(text),
+            (const char *)text.data);
+    }
+    score_store(encoded, score);
+    record_hash_add(&r->hash, name, bytes_of(encoded, r->record.type == VALUE_ZSET ? SCORE_BYTES : 0));
+}
+
+static void members_on_hex(struct record_reader *r, struct bytes name, struct bytes text)
+{
+    struct buf own = {0};
+    buf_append(&own, name.data, name.len);
+    CHECK(!own.failed);
+    members_on_plain(r, record_decode_hex(r, FIELD_HASH_HEX, &own), text);
+    buf_deinit(&own);
+}
+
+/* Take one element of an array from *@rest: a member, or for a sorted set a pair of member and score. */
+static bool members_take_element(struct record_reader *r, struct bytes *rest, on_member *use)
+{
+    bool pair = r->record.type == VALUE_ZSET;
+    if (pair && !take_sign(rest, '[')) {
+        return false;
+    }
+    struct bytes name_text = {0}, score_text = bytes_from_text("");
+    json_t *name = take_value(r, rest, &name_text), *score = NULL;
+    if (name != NULL && pair && take_sign(rest, ',')) {
+        score = take_value(r, rest, &score_text);
+    }
+    bool good = name != NULL && (!pair || (score != NULL && take_sign(rest, ']')));
+    if (good && !json_is_null(name) && !json_is_null(score)) {
+        use(r, name_text, score_text);
+    }
+    json_decref(name);
+    json_decref(score);
+    return good;
+}
+
+void record_read_members(struct record_reader *r, struct bytes json, bool hex)
+{
+    uint8_t type = r->record.type;
+    on_member *use = hex ? members_on_hex : members_on_plain;
+    bool good;
+    buf_clear(&r->hash);
+    if (take_sign(&json, '[')) {
+        good = !take_sign(&json, ']') && members_take_element(r, &json, use);
+        while (good && take_sign(&json, ',')) {
+            good = members_take_element(r, &json, use);
+        }
+        good = good && take_sign(&json, ']') && json.len == 0;
+    } else {
+        good = type != VALUE_LIST && read_object(r, json, use);
+    }
+    if (r->hash.failed) {
+        record_refuse(r, "out of memory");
+    } else if (!good || r->hash.len == 0) {
+        record_refuse(r, "the fields of a %s must be a JSON array with at least one member, such as %s",
+            value_type_name(type), type == VALUE_ZSET ? "[[\"ann\",10]]" : "[\"red\"]");
+    } else if (r->hash.len > LIMIT_VALUE_BYTES) {
+        record_refuse(r, "the %s has %zu bytes; the limit is %d", value_type_name(type), r->hash.len,
+            LIMIT_VALUE_BYTES);
+    } else if (type != VALUE_LIST && !fields_valid(buf_bytes(&r->hash))) {
+        record_refuse(r, "a member of the %s is given twice", value_type_name(type));
+    }
+}
+
+/* ---- A line ---- */
+
 static void record_on_member(struct record_reader *r, struct bytes name, struct bytes text)
 {
     enum record_field field = record_field_of(r, name);
     r->names_expiry = r->names_expiry || field == FIELD_EXPIRES_AT;
     if (field == FIELD_NONE) {
+        record_note_type(r, words_trim(name), text);
         record_add_cell(r, words_trim(name), text);
     } else if (field != FIELD_LEFT_OUT && text.data != NULL) {
         if (r->given[field]) {

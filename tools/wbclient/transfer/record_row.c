@@ -157,6 +157,7 @@ void record_finish_row(struct record_reader *r)
     if (r->hash.len > LIMIT_VALUE_BYTES) {
         record_refuse(r, "the hash has %zu bytes; the limit is %d", r->hash.len, LIMIT_VALUE_BYTES);
     }
-    r->record.is_hash = r->record.is_row = true;
+    r->record.type = VALUE_HASH;
+    r->record.is_row = true;
     r->record.value = buf_bytes(&r->hash);
 }

@@ -90,12 +90,12 @@ static bool key_respell(
 static bool map_has_all_fields(const struct map *map, const struct record *record)
 {
     struct field field;
-    for (size_t at = 0; record->is_hash && fields_next(record->value, &at, &field);) {
+    for (size_t at = 0; record->type == VALUE_HASH && fields_next(record->value, &at, &field);) {
         if (map_find_field(map, field.name) == NULL) {
             return false;
         }
     }
-    return record->is_hash && !map->def->is_string;
+    return record->type == VALUE_HASH && !map->def->is_string;
 }
 
 /* Whether every part is either valid for @map or ends in ".0". */
@@ -290,7 +290,7 @@ static bool row_fit_hash(struct table_row *t, struct record *record)
     }
     if (map->def->is_string) {
         const struct map_field *field = &map->fields[map->n_keys];
-        record->is_hash = false;
+        record->type = VALUE_STRING;
         record->nulls = bytes_of(NULL, 0);
         if (!fields_find(buf_bytes(&t->value), field->name, &record->value)) {
             return row_refuse(t, "%s is empty or missing, and is the value of the key", field->def->name);
@@ -316,10 +316,10 @@ static bool row_fit_value(struct table_row *t, struct record *record)
         }
         return true;
     }
-    if (record->is_row || (record->is_hash && !t->map->def->is_string)) {
+    if (record->is_row || (record->type == VALUE_HASH && !t->map->def->is_string)) {
         return row_fit_hash(t, record);
     }
-    if (!record->is_hash && t->map->def->is_string) {
+    if (record->type == VALUE_STRING && t->map->def->is_string) {
         if (!row_convert_cell(t, &t->map->fields[t->map->n_keys], record->value)) {
             return false;
         }

@@ -1,9 +1,11 @@
 /* The files of import and export: any bytes can be read and fitted to mapped tables, and any key and value
  * come back as written. */
+#include <math.h>
 #include <stdlib.h>
 
 #include "proto/base/check.h"
 #include "proto/fields.h"
+#include "proto/scores.h"
 #include "tools/test/sample_maps.h"
 #include "tools/wbclient/transfer/table_row.h"
 
@@ -16,7 +18,7 @@ static void check_fitted(struct table_row *row, struct record record)
         CHECK(row->problem[0] != '\0');
         return;
     }
-    CHECK(!record.is_hash || fields_valid(record.value));
+    CHECK(record.type == VALUE_STRING || record.type == VALUE_LIST || fields_valid(record.value));
     CHECK(row->map == NULL || maps_find(row->maps, record.key) == row->map);
 }
 
@@ -68,7 +70,7 @@ static void check_round_trip(const struct record *record, enum record_format for
     struct record_reader r = {0};
     CHECK(read_file(&r, NULL, bytes_of(text, len)) == RECORD_READ);
     CHECK(bytes_equal(r.record.key, record->key) && bytes_equal(r.record.value, record->value));
-    CHECK(r.record.expires_at_ms == record->expires_at_ms && r.record.is_hash == record->is_hash);
+    CHECK(r.record.expires_at_ms == record->expires_at_ms && r.record.type == record->type);
     record_reader_deinit(&r);
     free(text);
 }
@@ -76,7 +78,7 @@ static void check_round_trip(const struct record *record, enum record_format for
 static void read_in_all_ways(struct bytes file)
 {
     static const char *const ways[][2] = {{NULL, NULL}, {"key,value,expires_at,ttl,value_hex", NULL},
-        {"key\tfields\tfields_hex", NULL}, {"key,name", NULL}, {NULL, "user:<a>"},
+        {"key\tfields\tfields_hex", NULL}, {"key,name", NULL}, {"key|type|fields", NULL}, {NULL, "user:<a>"},
         {"id;sum;born;city;photo", "user:<id>"}, {"day,tag", "day:<day>:<tag>"}, {"id|price", "price:<id>"}};
     struct maps *maps = sample_maps();
     struct cell_style style = {.decimal = ".,"[file.len % 3],
@@ -93,6 +95,30 @@ static void read_in_all_ways(struct bytes file)
     maps_unref(maps);
 }
 
+/* Write and read a value of @type whose members and scores come from @input, and read @input as its JSON. */
+static void check_members(struct bytes key, uint8_t type, struct bytes input)
+{
+    uint8_t score[SCORE_BYTES];
+    double number = input.len >= SCORE_BYTES ? score_load(input.data) : INFINITY;
+    score_store(score, isnan(number) ? -0.0 : number);
+    struct bytes value = bytes_of(score, type == VALUE_ZSET ? SCORE_BYTES : 0);
+    struct buf members = {0};
+    fields_set(bytes_of(NULL, 0), (const struct field[]){{key, value}, {input, value}}, 2, &members);
+    struct record record = {.key = key, .type = type, .value = buf_bytes(&members)};
+    check_round_trip(&record, RECORD_JSON);
+    check_round_trip(&record, RECORD_CSV);
+    buf_deinit(&members);
+    for (int hex = 0; hex < 2; hex++) {
+        struct record_reader r = {.record.type = type};
+        record_read_members(&r, input, hex);
+        if (r.problem[0] == '\0' && type == VALUE_ZSET) {
+            fields_sort_by_score(&r.hash);
+        }
+        CHECK(r.problem[0] != '\0' || fields_valid_as(type, buf_bytes(&r.hash)));
+        record_reader_deinit(&r);
+    }
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     read_in_all_ways(bytes_of(data, size));
@@ -107,10 +133,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct buf hash = {0};
     fields_set(bytes_of(NULL, 0), fields, 2, &hash);
     record.value = buf_bytes(&hash);
-    record.is_hash = true;
+    record.type = VALUE_HASH;
     check_round_trip(&record, RECORD_JSON);
     check_round_trip(&record, RECORD_CSV);
     buf_deinit(&hash);
+    for (uint8_t type = VALUE_SET; type <= VALUE_LIST; type++) {
+        check_members(record.key, type, bytes_of(data, size));
+    }
     for (int hex = 0; hex < 2; hex++) {
         struct record_reader r = {0};
         record_read_hash(&r, bytes_of(data, size), hex);

@@ -20,10 +20,10 @@ static void describe(const struct record *record, const struct table_row *row, s
 {
     struct field f;
     buf_printf(out, "%.*s", (int)record->key.len, (const char *)record->key.data);
-    if (!record->is_hash) {
+    if (record->type == VALUE_STRING) {
         buf_printf(out, " is %.*s", (int)record->value.len, (const char *)record->value.data);
     }
-    for (size_t at = 0; record->is_hash && fields_next(record->value, &at, &f);) {
+    for (size_t at = 0; record->type == VALUE_HASH && fields_next(record->value, &at, &f);) {
         buf_printf(out, " %.*s=%.*s", (int)f.name.len, (const char *)f.name.data, (int)f.value.len,
             (const char *)f.value.data);
     }
