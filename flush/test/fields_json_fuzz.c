@@ -1,6 +1,6 @@
-/* Fuzz the conversion of hashes to JSON and back. The input is used twice: as an encoded hash, if it is a
- * valid one (another library must read its JSON, to the same hash), and as texts that others wrote into
- * the table (they must give a valid hash, or none). */
+/* Fuzz the conversion of values with fields to JSON and back. For each type, the input is used twice: as an
+ * encoded value, if it is a valid one (another library must read its JSON, to the same value), and as texts
+ * that others wrote into the table (they must give a valid value, or none). */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,17 +11,20 @@
 #include "proto/base/check.h"
 #include "proto/limits.h"
 
-static void round_trip(struct bytes hash)
+static void round_trip(uint8_t type, struct bytes hash)
 {
     struct buf json, back;
     buf_init(&json);
     buf_init(&back);
-    fields_json_append(VALUE_HASH, hash, &json);
+    fields_json_append(type, hash, &json);
     CHECK(!json.failed && json.len <= FIELDS_JSON_GROWTH_MAX * hash.len);
     json_t *object = json_loadb((const char *)json.data, json.len, JSON_REJECT_DUPLICATES, NULL);
-    CHECK(object != NULL && json_object_size(object) == fields_count(hash));
-    struct bytes *texts = xcalloc(2 * json_object_size(object), sizeof *texts);
+    CHECK(object != NULL && json_object_size(object) + json_array_size(object) == fields_count(hash));
+    struct bytes *texts = xcalloc(2 * (size_t)fields_count(hash), sizeof *texts);
     uint32_t n = 0;
+    for (; n < json_array_size(object); n++) {
+        texts[2 * n] = bytes_from_text(json_string_value(json_array_get(object, n)));
+    }
     for (void *it = json_object_iter(object); it != NULL; it = json_object_iter_next(object, it)) {
         const json_t *value = json_object_iter_value(it);
         CHECK(json_is_string(value));
@@ -29,7 +32,7 @@ static void round_trip(struct bytes hash)
         texts[2 * n + 1] = bytes_of(json_string_value(value), json_string_length(value));
         n++;
     }
-    CHECK(fields_json_read(VALUE_HASH, texts, n, &back) && fields_equal(hash, buf_bytes(&back)));
+    CHECK(fields_json_read(type, texts, n, &back) && bytes_equal(hash, buf_bytes(&back)));
     free(texts);
     json_decref(object);
     buf_deinit(&back);
@@ -37,7 +40,7 @@ static void round_trip(struct bytes hash)
 }
 
 /* Each text ends with a newline. */
-static void read_texts(struct bytes in)
+static void read_texts(uint8_t type, struct bytes in)
 {
     struct bytes *texts = xcalloc(in.len + 1, sizeof *texts);
     struct buf hash;
@@ -55,10 +58,11 @@ static void read_texts(struct bytes in)
             distinct = !bytes_equal(texts[i], texts[k]);
         }
     }
-    if (distinct && fields_json_read(VALUE_HASH, texts, n / 2, &hash)) {
-        CHECK(fields_valid(buf_bytes(&hash)) && hash.len <= LIMIT_VALUE_BYTES);
+    if ((distinct || type == VALUE_SET || type == VALUE_LIST) &&
+        fields_json_read(type, texts, n / 2, &hash)) {
+        CHECK(fields_valid_as(type, buf_bytes(&hash)) && hash.len <= LIMIT_VALUE_BYTES);
         CHECK(fields_count(buf_bytes(&hash)) == n / 2);
-        round_trip(buf_bytes(&hash));
+        round_trip(type, buf_bytes(&hash));
     }
     buf_deinit(&hash);
     free(texts);
@@ -69,9 +73,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size); /* libFuzzer calls
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct bytes in = bytes_of(data, size);
-    if (fields_valid(in)) {
-        round_trip(in);
+    for (uint8_t type = VALUE_HASH; type <= VALUE_LIST; type++) {
+        if (fields_valid_as(type, in)) {
+            round_trip(type, in);
+        }
+        read_texts(type, in);
     }
-    read_texts(in);
     return 0;
 }
