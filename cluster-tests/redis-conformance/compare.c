@@ -25,6 +25,7 @@ static const char *const names[COMPARE_KINDS] = {
     [COMPARE_GIVES] = "gives",
     [COMPARE_REFUSED] = "refused",
     [COMPARE_ERROR_OF] = "error",
+    [COMPARE_ACCEPTED] = "accepted",
 };
 
 const char *compare_name(enum compare_kind kind)
@@ -226,6 +227,9 @@ bool compare_replies(enum compare_kind kind, const struct reply *reference, cons
     const struct reply *a = reference, *b = ours;
     if (kind == COMPARE_REFUSED || kind == COMPARE_ERROR_OF) {
         return reply_is_error(b) && (kind == COMPARE_REFUSED || begins_with(b->text, word));
+    }
+    if (kind == COMPARE_ACCEPTED) {
+        return !reply_is_error(b);
     }
     if (kind == COMPARE_GIVES) {
         return b->whole.len == word.len + 2 && begins_with(b->whole, word);

@@ -24,6 +24,7 @@ enum compare_kind {
     COMPARE_GIVES,    /* ours is the given line; the reference is ignored */
     COMPARE_REFUSED,  /* ours is an error; the reference is not asked */
     COMPARE_ERROR_OF, /* ours is an error that begins with the given word; the reference is not asked */
+    COMPARE_ACCEPTED, /* ours is no error; the reference is not asked */
     COMPARE_KINDS
 };
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/redis-conformance/mapped_tables.h"
 #include "cluster-tests/redis-conformance/random_part.h"
 #include "cluster-tests/redis-conformance/reference.h"
 #include "cluster-tests/redis-conformance/script_part.h"
@@ -14,7 +15,14 @@
 #include "proto/base/clock.h"
 #include "proto/test/seed.h"
 
-enum { SEQUENCES = 8000, LANES = 128, SHOWN = 10, OUTPUT_BYTES = 16384, ADDRESSES_BYTES = 512 };
+enum {
+    SEQUENCES = 8000,
+    MAPPED = 1000,
+    LANES = 128,
+    SHOWN = 10,
+    OUTPUT_BYTES = 16384,
+    ADDRESSES_BYTES = 512
+};
 
 static const char *const script_names[] = {
     "strings.resp",
@@ -40,7 +48,7 @@ static const char *const script_names[] = {
 enum { SCRIPTS = sizeof script_names / sizeof script_names[0] };
 
 struct options {
-    uint64_t seed, sequences, sequence;
+    uint64_t seed, sequences, mapped, sequence;
     uint32_t run_id;   /* part of the tags of all keys */
     bool one_sequence; /* only the sequence with this number */
     unsigned lanes, shown;
@@ -57,6 +65,7 @@ static struct conformance {
     struct options options;
     struct reference redis, valkey;
     struct cluster cluster;
+    struct mapped_tables tables; /* its conn is NULL until they exist */
     char ours[ADDRESSES_BYTES];
     bool is_wbcache;
     struct script scripts[SCRIPTS];
@@ -153,6 +162,9 @@ TEST(wbcache_and_the_reference_start)
 
 static void stop_all(struct conformance *c, bool failed)
 {
+    if (c->tables.conn != NULL) {
+        mapped_tables_deinit(&c->tables);
+    }
     cluster_end(&c->cluster, c->options.keep || failed);
     reference_stop(&c->redis);
     reference_stop(&c->valkey);
@@ -196,25 +208,27 @@ TEST(every_listed_command_is_in_a_script)
     }
 }
 
-TEST(replies_to_random_sequences_equal_the_reference)
+/* Run @count random sequences; with @tables, on their keys. */
+static void run_random_part(struct conformance *c, uint64_t count, struct mapped_tables *tables)
 {
-    struct conformance *c = &conformance;
     const struct options *o = &c->options;
-    assert_true(c->started);
+    char replay[128];
+    snprintf(replay, sizeof replay, "redis_conformance_test%s --script none %s 0", o->plain ? " --plain" : "",
+        tables != NULL ? "--sequences" : "--mapped");
     const struct random_part part = {
         .reference = c->redis.address,
         .ours = c->ours,
         .is_wbcache = c->is_wbcache,
         .plain = o->plain,
-        .run_id = o->run_id,
+        .tables = tables,
+        .run_id = tables != NULL ? ~o->run_id : o->run_id,
         .seed = o->seed,
         .first = o->one_sequence ? o->sequence : 0,
-        .count = o->one_sequence ? 1 : o->sequences,
+        .count = o->one_sequence ? 1 : count,
         .lanes = o->one_sequence ? 1 : o->lanes,
         .lockstep = o->lockstep,
         .shown_max = o->shown,
-        .replay = o->plain ? "redis_conformance_test --plain --script none"
-                           : "redis_conformance_test --script none",
+        .replay = replay,
     };
     uint64_t begun_ms = clock_boot_ms();
     struct random_result r = random_part_run(&part);
@@ -227,6 +241,32 @@ TEST(replies_to_random_sequences_equal_the_reference)
     assert_true(r.restarts == 0 || !o->plain); /* the plain port hides a change of the leader */
 }
 
+TEST(replies_to_random_sequences_equal_the_reference)
+{
+    struct conformance *c = &conformance;
+    assert_true(c->started);
+    if (c->options.sequences > 0) {
+        run_random_part(c, c->options.sequences, NULL);
+    }
+}
+
+TEST(mapped_collections_and_their_tables_equal_the_reference)
+{
+    enum { ENOUGH = 20 }; /* so many sequences have collections of both sizes */
+    struct conformance *c = &conformance;
+    assert_true(c->started);
+    if (c->options.mapped == 0 || !c->cluster.started) {
+        skip();
+    }
+    mapped_tables_init(&c->tables, &c->cluster, c->options.plain);
+    run_random_part(c, c->options.mapped, &c->tables);
+    show("tables: compared %" PRIu64 " collections up to 4 KiB, and %" PRIu64 " larger ones", c->tables.small,
+        c->tables.large);
+    if (c->options.mapped >= ENOUGH && !c->options.one_sequence) {
+        assert_true(c->tables.small > 0 && c->tables.large > 0);
+    }
+}
+
 /* ---- Options ---- */
 
 static void usage(const char *program)
@@ -234,6 +274,7 @@ static void usage(const char *program)
     fprintf(stderr,
         "Usage: %s [OPTIONS]\n"
         "  --sequences N     random sequences (default %d); also WBCACHE_TEST_ROUNDS\n"
+        "  --mapped N        random sequences on mapped collections (default %d)\n"
         "  --seed S          their seed (default 1); also WBCACHE_TEST_SEED\n"
         "  --sequence N      only this one\n"
         "  --lanes N         run this many at the same time (default %d)\n"
@@ -245,7 +286,7 @@ static void usage(const char *program)
         "  --plain           test a follower's plain port, with a reference without cluster mode\n"
         "  --valkey          use Valkey as the reference\n"
         "  --keep            keep the cluster's folder\n",
-        program, SEQUENCES, LANES, SHOWN);
+        program, SEQUENCES, MAPPED, LANES, SHOWN);
     exit(2);
 }
 
@@ -259,6 +300,7 @@ static void read_options(struct options *o, int argc, char **argv)
 {
     static const struct option known[] = {
         {"sequences", required_argument, NULL, 'n'},
+        {"mapped", required_argument, NULL, 'm'},
         {"seed", required_argument, NULL, 's'},
         {"sequence", required_argument, NULL, '1'},
         {"lanes", required_argument, NULL, 'l'},
@@ -274,6 +316,7 @@ static void read_options(struct options *o, int argc, char **argv)
     };
     o->seed = test_seed();
     o->sequences = number_from_environment("WBCACHE_TEST_ROUNDS", SEQUENCES);
+    o->mapped = MAPPED;
     o->lanes = LANES;
     o->shown = SHOWN;
     int option;
@@ -281,6 +324,9 @@ static void read_options(struct options *o, int argc, char **argv)
         switch (option) {
         case 'n':
             o->sequences = strtoull(optarg, NULL, 10);
+            break;
+        case 'm':
+            o->mapped = strtoull(optarg, NULL, 10);
             break;
         case 's':
             o->seed = strtoull(optarg, NULL, 10);

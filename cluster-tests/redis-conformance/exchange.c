@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "cluster-tests/redis-conformance/mapped_tables.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
@@ -200,7 +201,8 @@ static bool same_replies(struct exchange_end *end, const struct step *step, cons
 /* Return whether only our server gets the step. The reference would do something else, or shut down. */
 static bool is_for_ours_only(const struct step *step)
 {
-    return step->compare == COMPARE_REFUSED || step->compare == COMPARE_ERROR_OF;
+    return step->compare == COMPARE_REFUSED || step->compare == COMPARE_ERROR_OF ||
+           step->compare == COMPARE_ACCEPTED;
 }
 
 static bool is_left_out(const struct exchange *e, const struct step *step)
@@ -407,6 +409,31 @@ static enum exchange_result run_gather(
     return result;
 }
 
+/* ---- Tables ---- */
+
+static enum exchange_result run_table(
+    struct exchange *e, const struct step *step, struct exchange_difference *out)
+{
+    struct wire *wires = e->ends[step->connection].wires;
+    struct bytes args[] = {bytes_from_text("WB.WAITFLUSH"), step->args[1], bytes_from_text("25000")};
+    struct reply all, flushed;
+    if (!run_command(&wires[REFERENCE], step, &all)) {
+        return set_broken(out, REFERENCE, wires[REFERENCE].error);
+    }
+    if (!run_command(&wires[OURS], &(struct step){.args = args, .n = 3}, &flushed)) {
+        return set_broken(out, OURS, wires[OURS].error);
+    }
+    if (!bytes_equal(flushed.whole, bytes_from_text(":1\r\n"))) {
+        set_difference(out, bytes_from_text("1 from WB.WAITFLUSH"), flushed.whole);
+        return is_unsettled(&flushed, &all) ? EXCHANGE_UNSETTLED : EXCHANGE_DIFFERS;
+    }
+    buf_clear(&out->expected);
+    buf_clear(&out->got);
+    mapped_tables_expect(step->args[1], &all, &out->expected);
+    mapped_tables_read(e->tables, step->args[1], &out->got);
+    return bytes_equal(buf_bytes(&out->expected), buf_bytes(&out->got)) ? EXCHANGE_SAME : EXCHANGE_DIFFERS;
+}
+
 static enum exchange_result run_single(
     struct exchange *e, const struct step *step, struct exchange_difference *out)
 {
@@ -415,6 +442,8 @@ static enum exchange_result run_single(
     switch (step->kind) {
     case STEP_CLOSES:
         return run_closes(end, step, out);
+    case STEP_TABLE:
+        return run_table(e, step, out);
     case STEP_AWAIT:
         return run_await(end, step, out);
     default:
@@ -424,7 +453,8 @@ static enum exchange_result run_single(
 
 static bool runs_alone(const struct step *step)
 {
-    return step->kind == STEP_CLOSES || step->kind == STEP_AWAIT || step->kind == STEP_GATHER;
+    return step->kind == STEP_CLOSES || step->kind == STEP_AWAIT || step->kind == STEP_GATHER ||
+           step->kind == STEP_TABLE;
 }
 
 enum exchange_result exchange_run(

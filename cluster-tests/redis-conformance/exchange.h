@@ -29,7 +29,8 @@ struct exchange {
     unsigned protocol;                     /* 2 or 3, chosen with HELLO on each new connection */
     /* Ours is wbcache, so steps with REFUSED, ERROR_OF and GIVES are run. Otherwise they are left out. */
     bool is_wbcache;
-    uint64_t replies; /* compared so far */
+    struct mapped_tables *tables; /* borrowed; set it after exchange_init if there is a STEP_TABLE */
+    uint64_t replies;             /* compared so far */
     struct exchange_end {
         struct wire wires[2];        /* to the reference and to ours */
         struct exchange_queue queue; /* since MULTI */

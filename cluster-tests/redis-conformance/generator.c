@@ -14,7 +14,7 @@
 #include "cluster-tests/redis-conformance/generator_lua.h"
 #include "proto/base/check.h"
 
-enum { COMMANDS_MIN = 8, COMMANDS_MAX = 26, TAIL = 5 };
+enum { COMMANDS_MIN = 8, COMMANDS_MAX = 26, MAPPED_COMMANDS = 120, TAIL = 5 };
 
 /* NULL stands for sequences with only the forms below. */
 static const struct family *const families[] = {
@@ -52,26 +52,6 @@ static const struct form forms[] = {
     {3, "SUBSTR <string> <offset> <offset>", 0, 0, 0},
     {8, "SETRANGE <string> <offset> <value>", 0, 0, ODD_ENCODING},
 
-    {18, "HSET <hash> <field-values>", 0, 0, 0},
-    {4, "HMSET <hash> <field-values>", 0, 0, 0},
-    {5, "HSETNX <hash> <field> <hash-value>", 0, 0, 0},
-    {8, "HGET <hash> <field>", 0, 0, 0},
-    {6, "HMGET <hash> <fields>", 0, 0, 0},
-    {10, "HGETALL <hash>", 0, COMPARE_PAIRS, 0},
-    {8, "HDEL <hash> <fields>", 0, 0, 0},
-    {4, "HEXISTS <hash> <field>", 0, 0, 0},
-    {5, "HLEN <hash>", 0, 0, 0},
-    {6, "HKEYS <hash>", 0, COMPARE_ANY_ORDER, 0},
-    {6, "HVALS <hash>", 0, COMPARE_ANY_ORDER, 0},
-    {4, "HSTRLEN <hash> <field>", 0, 0, 0},
-    {8, "HINCRBY <hash> <field> <integer>", 0, 0, 0},
-    {8, "HINCRBYFLOAT <hash> <field> <float>", 0, 0, 0},
-    {6, "HSCAN <hash> 0 <scan-options>", 0, COMPARE_SCANNED_PAIRS, 0},
-    {1, "HSCAN <hash> <integer> <scan-options>", COMPARE_EXACT, COMPARE_KIND, 0},
-    {3, "HRANDFIELD <same>", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
-    {4, "HRANDFIELD <same> <count>", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
-    {4, "HRANDFIELD <same> <count> WITHVALUES", COMPARE_DRAWN, COMPARE_DRAWN, DRAWN | NOT_IN_MULTI},
-
     {8, "DEL <keys>", 0, 0, 0},
     {3, "UNLINK <keys>", 0, 0, 0},
     {5, "EXISTS <keys>", 0, 0, 0},
@@ -107,7 +87,24 @@ static const struct form forms[] = {
     {1, "WOMBAT <value> <key>", 0, 0, 0},
     {0},
 };
-static const struct form hash_dump = {0, "HGETALL <same>", 0, COMPARE_PAIRS, 0};
+
+/* A sequence on mapped keys has these forms instead of those above. Its keys begin with the table's name. */
+static const struct form mapped_forms[] = {
+    {12, "WB.FORGET <own>", COMPARE_ACCEPTED, COMPARE_ACCEPTED, NOT_IN_MULTI | VERBATIM},
+    {2, "DEL <own>", 0, 0, 0},
+    {2, "EXISTS <own> <own>", 0, 0, 0},
+    {2, "TYPE <own>", 0, 0, 0},
+    {1, "TTL <own>", 0, 0, 0},
+    {2, "COPY <own> <target> REPLACE", 0, 0, 0},
+    {0},
+};
+static const struct mapped_family {
+    const char *table;
+    const struct family *family;
+} mapped_families[] = {
+    {"sets", &family_sets},
+    {"hashes", &family_hashes},
+};
 
 /* ---- Wrong arguments ---- */
 
@@ -214,23 +211,36 @@ static const struct form *draw_form(struct generator *g, const struct form *list
     return form;
 }
 
+/* Return the family of the next command; NULL: none. */
+static const struct family *draw_family(struct generator *g)
+{
+    if (g->family != NULL && generator_chance(g, 85)) {
+        return g->family;
+    }
+    return !g->mapped && generator_chance(g, 30) ? &family_hashes : NULL;
+}
+
 /* Returns whether its arguments are as its form has them, and it is the last step. */
 static bool add_plain_command(struct generator *g)
 {
-    const bool of_family = g->family != NULL && generator_chance(g, 85);
-    const unsigned not_in_multi = g->plain ? NOT_IN_MULTI | NOT_IN_PLAIN_MULTI : NOT_IN_MULTI;
-    const struct form *form =
-        draw_form(g, of_family ? g->family->forms : forms, g->in_multi ? not_in_multi : 0);
+    const struct family *family = draw_family(g);
+    const struct form *others = g->mapped ? mapped_forms : forms;
+    unsigned without = g->mapped ? NOT_MAPPED : 0;
+    if (g->in_multi) {
+        without |= g->plain ? NOT_IN_MULTI | NOT_IN_PLAIN_MULTI : NOT_IN_MULTI;
+    }
+    const struct form *form = draw_form(g, family != NULL ? family->forms : others, without);
     g->odd_encoding = g->odd_encoding || (form->flags & ODD_ENCODING) != 0;
-    if ((form->flags & DRAWN) != 0) {
-        g->same = generator_key(g, !of_family);
-        add_form(g, of_family ? &g->family->dump : &hash_dump);
+    if (family != NULL && (form->flags & DRAWN) != 0) {
+        g->same = generator_key(g, family == &family_hashes);
+        add_form(g, &family->dump);
     }
     struct step *step = add_form(g, form);
     if (step_is(step, "OBJECT") && g->odd_encoding) {
         step->compare = COMPARE_KIND;
     }
-    bool wrong = (form->flags & VERBATIM) == 0 && generator_chance(g, 6);
+    /* A wrong word may be a member that no row can have. */
+    bool wrong = !g->mapped && (form->flags & VERBATIM) == 0 && generator_chance(g, 6);
     if (wrong) {
         corrupt(g, step);
     }
@@ -249,11 +259,11 @@ static const char *const selects[] = {"SELECT 0", "SELECT 1", "SELECT 15"};
 
 static void add_command(struct generator *g)
 {
-    if (g->plain && generator_chance(g, 3)) {
+    if (g->plain && !g->mapped && generator_chance(g, 3)) {
         add_line(g, PICK(g, selects));
         return;
     }
-    if (generator_chance(g, 3)) {
+    if (!g->mapped && generator_chance(g, 3)) {
         generator_add_expression(g, new_step(g));
         return;
     }
@@ -266,7 +276,7 @@ static void add_command(struct generator *g)
 /* Add MULTI, some commands and EXEC. Sometimes keys are watched, and written by the other connection. */
 static void add_transaction(struct generator *g)
 {
-    if (generator_chance(g, 50)) {
+    if (!g->mapped && generator_chance(g, 50)) { /* dropping the copy of a mapped key ends its watch */
         add_line(g, generator_chance(g, 70) ? "WATCH <key>" : "WATCH <keys>");
         if (generator_chance(g, 50)) {
             add_command(g);
@@ -311,6 +321,32 @@ static void make_keys(struct generator *g, const char *tag)
     }
 }
 
+/* Choose the family, and make the first half of the keys mapped ones. */
+static void map_keys(struct generator *g, const char *tag)
+{
+    static const unsigned lengths[] = {60, 200, 500};
+    const struct mapped_family *mapped = &PICK(g, mapped_families);
+    g->family = mapped->family;
+    g->wide = true;
+    g->member_bytes = PICK(g, lengths);
+    for (unsigned i = 0; i < GENERATOR_KEYS / 2; i++) {
+        struct buf key = {0};
+        buf_printf(&key, "%s:%s:%u", mapped->table, tag, i);
+        g->keys[i] = bytes_copy(g->out->arena, buf_bytes(&key));
+        buf_deinit(&key);
+    }
+}
+
+/* Add steps that compare all of @key, and with @table its rows. */
+static void add_dump(struct generator *g, struct bytes key, bool table)
+{
+    g->same = key;
+    add_form(g, &g->family->dump);
+    if (table) {
+        add_form(g, &g->family->dump)->kind = STEP_TABLE;
+    }
+}
+
 /* Add the last steps, TAIL of them, which end transactions and delete the keys. */
 static void end_sequence(struct generator *g)
 {
@@ -338,28 +374,36 @@ uint32_t generator_tail(void)
     return TAIL;
 }
 
-void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool plain, struct steps *out)
+void generator_sequence(uint64_t seed, uint64_t number, const char *tag, unsigned options, struct steps *out)
 {
-    struct generator g = {
-        .random = generator_mix(seed ^ generator_mix(number + 1)), .out = out, .plain = plain};
+    struct generator g = {.random = generator_mix(seed ^ generator_mix(number + 1)),
+        .out = out,
+        .plain = (options & GENERATOR_PLAIN) != 0,
+        .mapped = (options & GENERATOR_MAPPED) != 0};
     g.wide = generator_chance(&g, 12);
     g.family = PICK(&g, families);
     g.odd_encoding = g.family != NULL;
     g.relative = (unsigned)generator_draw(&g, 10007);
     make_keys(&g, tag);
-    if (plain) { /* the connections are still in the databases of an earlier sequence */
+    if (g.mapped) {
+        map_keys(&g, tag);
+    }
+    if (g.plain && !g.mapped) { /* the connections are still in the databases of an earlier sequence */
         const char *select = PICK(&g, selects);
         g.connection = 1;
         add_line(&g, select);
         g.connection = 0;
         add_line(&g, select);
     }
-    for (unsigned i = 0; g.family != NULL && i < 3; i++) {
+    for (unsigned i = 0; g.family != NULL && i < (g.mapped ? 12 : 3); i++) {
         add_form(&g, &g.family->forms[0]);
     }
-    const uint32_t n = out->n + COMMANDS_MIN + (uint32_t)generator_draw(&g, COMMANDS_MAX - COMMANDS_MIN + 1);
+    const uint64_t more = generator_draw(&g, g.mapped ? MAPPED_COMMANDS : COMMANDS_MAX - COMMANDS_MIN + 1);
+    const uint32_t n = out->n + COMMANDS_MIN + (uint32_t)more;
     while (out->n < n) {
-        if (generator_chance(&g, 6)) {
+        if (g.mapped && generator_chance(&g, 2)) {
+            add_dump(&g, generator_key(&g, false), true);
+        } else if (generator_chance(&g, 6)) {
             add_transaction(&g);
         } else if (generator_chance(&g, 5)) {
             g.connection = 1;
@@ -370,8 +414,7 @@ void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool pl
         }
     }
     for (unsigned i = 0; g.family != NULL && i < GENERATOR_KEYS / 2; i++) {
-        g.same = g.keys[i];
-        add_form(&g, &g.family->dump);
+        add_dump(&g, g.keys[i], g.mapped);
     }
     end_sequence(&g);
 }

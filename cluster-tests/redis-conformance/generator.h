@@ -5,11 +5,16 @@
 
 #include "cluster-tests/redis-conformance/step.h"
 
+enum generator_option {
+    GENERATOR_PLAIN = 1,  /* for the plain port, with changes of the database */
+    GENERATOR_MAPPED = 2, /* on the collections of mapped_tables.h, whose keys contain the tag */
+};
+
 /* Return the protocol version of sequence @number. */
 unsigned generator_protocol(uint64_t number);
 /* Add the steps of a sequence to @out. Each key begins with @tag. The last generator_tail() steps end
- * transactions and delete the keys. @plain: for the plain port, with changes of the database. */
-void generator_sequence(uint64_t seed, uint64_t number, const char *tag, bool plain, struct steps *out);
+ * transactions and delete the keys. @options are enum generator_option. */
+void generator_sequence(uint64_t seed, uint64_t number, const char *tag, unsigned options, struct steps *out);
 uint32_t generator_tail(void);
 
 #endif

@@ -42,6 +42,7 @@ struct family {
     struct form dump;                       /* returns all of the key <same> */
 };
 
+extern const struct family family_hashes; /* is part of all sequences on keys that are not mapped */
 extern const struct family family_bits, family_lists;
 extern const struct family family_sets;
 extern const struct family family_zsets;

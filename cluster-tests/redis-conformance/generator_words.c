@@ -112,9 +112,23 @@ static void add_value(struct generator *g, struct step *step)
     }
 }
 
+/* Add a member for a row. A collection that has half of the possible members takes about 4 KiB, where it
+ * changes its form. */
+static void add_mapped_member(struct generator *g, struct step *step)
+{
+    static const char *const starts[] = {"f", "g:", "H {x}", "'\"\\", "\xc3\xa4,", "1"};
+    uint64_t which = generator_draw(g, 8192 / g->member_bytes);
+    struct buf name = {0};
+    buf_printf(&name, "%s%0*u", starts[which % 6], (int)g->member_bytes, (unsigned)which);
+    generator_add(g, step, buf_bytes(&name));
+    buf_deinit(&name);
+}
+
 static void add_hash_value(struct generator *g, struct step *step)
 {
-    if (g->wide && generator_chance(g, 30)) {
+    if (g->mapped) { /* a column holds no binary data */
+        generator_add_text(g, step, generator_chance(g, 50) ? PICK(g, integers) : PICK(g, texts));
+    } else if (g->wide && generator_chance(g, 30)) {
         add_bytes(g, step, COMPACT_BYTES + 1 + generator_draw(g, 200), generator_chance(g, 50));
     } else {
         add_compact(g, step);
@@ -124,7 +138,9 @@ static void add_hash_value(struct generator *g, struct step *step)
 static void add_field(struct generator *g, struct step *step)
 {
     static const char *const few[] = {"f", "g", "h", "field", "F", "1", "2", "", "-1", "f\r\n"};
-    if (g->wide && generator_chance(g, 10)) {
+    if (g->mapped) {
+        add_mapped_member(g, step);
+    } else if (g->wide && generator_chance(g, 10)) {
         add_hash_value(g, step);
     } else if (generator_chance(g, 85)) {
         generator_add_text(g, step, PICK(g, few));
@@ -145,7 +161,7 @@ static void add_float(struct generator *g, struct step *step)
 
 struct bytes generator_key(struct generator *g, bool hash)
 {
-    size_t half = generator_chance(g, 88) == hash ? GENERATOR_KEYS / 2 : 0;
+    size_t half = !g->mapped && generator_chance(g, 88) == hash ? GENERATOR_KEYS / 2 : 0;
     return g->keys[half + generator_draw(g, GENERATOR_KEYS / 2)];
 }
 
@@ -245,6 +261,14 @@ static void word_hash(struct generator *g, struct step *step)
 {
     add_key(g, step, true);
 }
+static void word_target(struct generator *g, struct step *step)
+{
+    if (g->mapped) {
+        generator_add(g, step, g->keys[GENERATOR_KEYS / 2 + generator_draw(g, GENERATOR_KEYS / 2)]);
+    } else {
+        word_string(g, step);
+    }
+}
 static void word_same(struct generator *g, struct step *step)
 {
     generator_add(g, step, g->same);
@@ -264,7 +288,7 @@ static void word_pairs(struct generator *g, struct step *step)
 }
 static void word_fields(struct generator *g, struct step *step)
 {
-    for (uint64_t n = 1 + generator_draw(g, 4); n > 0; n--) {
+    for (uint64_t n = 1 + generator_draw(g, g->mapped && generator_chance(g, 30) ? 40 : 4); n > 0; n--) {
         add_field(g, step);
     }
 }
@@ -321,7 +345,7 @@ static void word_scan_options(struct generator *g, struct step *step)
 
 static const struct placeholder words[] = {
     {"<own>", word_string},
-    {"<target>", word_string},
+    {"<target>", word_target},
     {"<same>", word_same},
     {"<member>", add_field},
     {"<members>", word_fields},

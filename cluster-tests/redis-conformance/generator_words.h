@@ -16,6 +16,9 @@ struct generator {
     bool wide;         /* hashes have no specified order */
     bool odd_encoding; /* from now on OBJECT ENCODING depends on a key's history */
     bool plain;        /* for the plain port */
+    /* The first half of the keys are mapped collections, and their members have about member_bytes. */
+    bool mapped;
+    unsigned member_bytes;
     bool in_multi;
     unsigned relative; /* the last relative expiry, roughly in days */
     unsigned connection;

@@ -68,6 +68,7 @@ static bool lane_open(struct lane *lane, char *error, size_t error_len)
     for (unsigned i = 0; i < lane->router.n; i++) {
         exchange_init(&lane->exchanges[i], part->reference, lane->router.addresses[i], lane->protocol,
             part->is_wbcache);
+        lane->exchanges[i].tables = part->tables;
     }
     lane->opened = lane->router.n;
     return true;
@@ -80,6 +81,11 @@ static uint64_t lane_replies(const struct lane *lane)
         replies += lane->exchanges[i].replies;
     }
     return replies;
+}
+
+static unsigned sequence_options(const struct random_part *part)
+{
+    return (part->plain ? GENERATOR_PLAIN : 0) | (part->tables != NULL ? GENERATOR_MAPPED : 0);
 }
 
 /* Run one sequence, and again with other keys as long as its group has no stable leader. @kept tells for each
@@ -95,7 +101,7 @@ static enum exchange_result run_sequence(struct lane *lane, uint64_t number, uns
         snprintf(tag, sizeof tag, "%c%08" PRIx32 ".%" PRIu64 ".%u%c", brackets[0], run->part->run_id, number,
             (*attempt)++, brackets[1]);
         *steps = (struct steps){.arena = steps->arena};
-        generator_sequence(run->part->seed, number, tag, run->part->plain, steps);
+        generator_sequence(run->part->seed, number, tag, sequence_options(run->part), steps);
         uint32_t n = 0;
         for (uint32_t j = 0; j < steps->n; j++) {
             steps->list[j].wait = steps->list[j].wait || run->part->lockstep;
@@ -264,7 +270,7 @@ static void show_difference(struct run *run, const struct found *f)
     struct arena arena;
     arena_init(&arena);
     struct steps all = {.arena = &arena}, steps = {.arena = &arena};
-    generator_sequence(run->part->seed, f->number, "{t}", run->part->plain, &all);
+    generator_sequence(run->part->seed, f->number, "{t}", sequence_options(run->part), &all);
     bool kept[256];
     CHECK(all.n <= sizeof kept);
     memset(kept, true, sizeof kept);

@@ -8,11 +8,12 @@
 enum { RANDOM_SHOWN_MAX = 100 };
 
 struct random_part {
-    const char *reference; /* its address */
-    const char *ours;      /* addresses, separated by commas */
-    bool is_wbcache;       /* as in struct exchange */
-    bool plain;            /* the servers have no cluster mode, and the keys no hash tags */
-    uint32_t run_id;       /* so that runs on the same cluster have different tags */
+    const char *reference;        /* its address */
+    const char *ours;             /* addresses, separated by commas */
+    bool is_wbcache;              /* as in struct exchange */
+    bool plain;                   /* the servers have no cluster mode, and the keys no hash tags */
+    struct mapped_tables *tables; /* if not NULL, the sequences are on their keys */
+    uint32_t run_id;              /* so that runs on the same cluster have different tags */
     uint64_t seed;
     uint64_t first, count; /* numbers of the sequences */
     unsigned lanes;        /* threads, each running one sequence at a time */

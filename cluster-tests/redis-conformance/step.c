@@ -105,6 +105,7 @@ void step_print(FILE *out, const struct step *step)
         [STEP_SILENT] = "<silent> ",
         [STEP_AWAIT] = "<await> ",
         [STEP_GATHER] = "<gather> ",
+        [STEP_TABLE] = "<table> ",
         [STEP_RAW] = "<raw> ",
         [STEP_CLOSES] = "<closes> ",
     };

@@ -13,6 +13,7 @@ enum step_kind {
     STEP_SILENT, /* a command without a reply */
     STEP_AWAIT,  /* a command that is repeated until its reply is nil, 0 or -2 */
     STEP_GATHER, /* SCAN or its kin to the end; compared in any order, without repetitions */
+    STEP_TABLE,  /* returns all of a mapped key; the reference's reply is compared with the flushed rows */
     STEP_RAW,    /* the raw bytes of args[0], which have one reply */
     STEP_CLOSES, /* a command or a line after which the server closes; all that it sends before is compared */
 };

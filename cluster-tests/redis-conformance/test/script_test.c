@@ -84,9 +84,9 @@ TEST(sequence_depends_only_on_its_seed_and_number)
         struct arena arena;
         arena_init(&arena);
         struct steps first = {.arena = &arena}, again = {.arena = &arena}, other = {.arena = &arena};
-        generator_sequence(7, number, "{a}", false, &first);
-        generator_sequence(7, number, "{a}", false, &again);
-        generator_sequence(8, number, "{a}", false, &other);
+        generator_sequence(7, number, "{a}", 0, &first);
+        generator_sequence(7, number, "{a}", 0, &again);
+        generator_sequence(8, number, "{a}", 0, &other);
         struct buf a, b, c;
         buf_init(&a);
         buf_init(&b);
