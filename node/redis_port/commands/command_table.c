@@ -206,7 +206,8 @@ static const struct refused refused[] = {
         "commands do not block; poll with LPOP, LMOVE or ZPOPMIN, or keep a queue in a table and use FOR "
         "UPDATE SKIP LOCKED"},
     {"xack xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim",
-        "there are no streams to read; XADD inserts into a table that is mapped by wb.map with appends, so use SQL"},
+        "there are no streams to read; XADD inserts into a table that is mapped by wb.map with "
+        "appends, so use SQL"},
     {"geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch "
      "geosearchstore",
         "there are no geospatial indexes; use PostGIS or earthdistance on a mapped table"},

@@ -1,5 +1,5 @@
 /* Commands for keys of any type. RENAME and COPY keep the type and the expiry. */
-#include "node/redis_port/commands/collection.h"
+#include "node/redis_port/commands/command.h"
 #include "node/redis_port/commands/database.h"
 #include "node/redis_port/commands/number.h"
 
@@ -48,23 +48,15 @@ void redis_type(struct redis_call *c)
     resp_simple(c->out, now.value != NULL ? value_type_name(now.type) : "none");
 }
 
-/* Write the value, type and expiry of @from to @to. Returns false after replying with an error. */
-static bool put_as(struct redis_call *c, struct bytes to, const struct transaction_value *from)
+/* Write the value, type and expiry of @from to @to. */
+static void put_as(struct redis_call *c, struct bytes to, const struct transaction_value *from)
 {
-    struct value *value =
-        value_is_tree(from->value) ? set_to_flat(from->value, from->type) : value_ref(from->value);
-    if (value == NULL) {
-        resp_error_of(c->out,
-            "TOOBIG a mapped collection above %d bytes cannot be copied or renamed: use SQL",
-            (int)LIMIT_VALUE_BYTES);
-        return false;
-    }
-    transaction_put(c->t, to, from->type, value, from->expires_at_ms);
-    return true;
+    transaction_put(c->t, to, from->type, value_ref(from->value), from->expires_at_ms);
 }
 
 /* Rename args[1] to args[2]; with @only_absent, only if args[2] does not exist. Returns 1 if the key was
- * renamed, 0 if @only_absent forbids it or both names are equal, and -1 after replying with an error. */
+ * renamed, 0 if @only_absent forbids it or both names are equal, and -1 after replying that there is no such
+ * key. */
 static int rename_key(struct redis_call *c, bool only_absent)
 {
     struct bytes from = c->args[1], to = c->args[2];
@@ -77,9 +69,7 @@ static int rename_key(struct redis_call *c, bool only_absent)
     if (bytes_equal(from, to) || (only_absent && is_there(c, to))) {
         return 0;
     }
-    if (!put_as(c, to, &now)) {
-        return -1;
-    }
+    put_as(c, to, &now);
     transaction_delete(c->t, from);
     if (only_absent) {
         transaction_expect_absent(c->t, to);
@@ -135,9 +125,7 @@ void redis_copy(struct redis_call *c)
         resp_integer(c->out, 0);
         return;
     }
-    if (!put_as(c, to, &now)) {
-        return;
-    }
+    put_as(c, to, &now);
     if (!replace) {
         transaction_expect_absent(c->t, to);
     }

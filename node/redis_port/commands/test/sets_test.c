@@ -153,3 +153,31 @@ TEST(a_scan_returns_each_member)
         fake_transaction_deinit(&t);
     }
 }
+
+TEST(a_huge_tree_serves_small_commands_and_refuses_large_ones)
+{
+    struct transaction t;
+    fake_transaction_init(&t, 1000);
+    put_numbers(&t, "huge", VALUE_SET, 0, COLLECTION_MEMBERS_MAX + 1, true);
+    assert_says(&t, "SADD small 7 x", ":2");
+    t.work = 0;
+    assert_says(&t, "SINTER huge small", "*1 $1 7");
+    assert_says(&t, "SDIFF small huge", "*1 $1 x");
+    assert_says(&t, "SADD huge 7 y", ":1");
+    assert_says(&t, "SMISMEMBER huge x y", "*2 :0 :1");
+    assert_memory_equal(fake_run(&t, 2, "SRANDMEMBER", "huge", "3", NULL), "*3\r\n", 4);
+    assert_memory_equal(fake_run(&t, 2, "SSCAN", "huge", "0", NULL), "*2\r\n", 4);
+    assert_int_equal(fake_run(&t, 2, "SPOP", "huge", NULL)[0], '$');
+    assert_true(t.work < 20000);
+    assert_says(&t, "OBJECT ENCODING huge", "$9 hashtable");
+    assert_true(
+        strtol(fake_run(&t, 2, "MEMORY", "USAGE", "huge", NULL) + 1, NULL, 10) > COLLECTION_MEMBERS_MAX);
+
+    assert_too_big(fake_run(&t, 2, "SMEMBERS", "huge", NULL));
+    assert_too_big(fake_run(&t, 2, "SUNION", "small", "huge", NULL));
+    assert_too_big(fake_run(&t, 2, "SINTERCARD", "2", "huge", "huge", NULL));
+    assert_too_big(fake_run(&t, 2, "SDIFFSTORE", "small", "huge", "small", NULL));
+    assert_too_big(fake_run(&t, 2, "SPOP", "huge", "9999999", NULL));
+    assert_too_big(fake_run(&t, 2, "SRANDMEMBER", "small", "-9223372036854775807", NULL));
+    fake_transaction_deinit(&t);
+}
