@@ -103,6 +103,7 @@ static const struct mapped_family {
     const struct family *family;
 } mapped_families[] = {
     {"sets", &family_sets},
+    {"zsets", &family_zsets},
     {"hashes", &family_hashes},
 };
 
