@@ -9,6 +9,7 @@
 
 /* The limits of collection.h, for sets and sorted sets. */
 #define NAMED_LIMIT   "at most 25,000 members"
+#define DRAW_LIMIT    "at most 25,000 members; of a mapped key above 4 KiB, 10,000"
 #define RANGE_LIMIT   "at most 200,000 members"
 #define REMOVAL_LIMIT "of a mapped key, at most 16,000 members"
 #define SCORES_LIMIT  RANGE_LIMIT ", or 100,000 with scores"
@@ -888,7 +889,9 @@ const struct redis_command redis_command_rows[] = {
     {.name = "sdiff", .arity = -2, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = -1, .key_step = 1, .run = redis_sdiff, .since = "1.0.0", .group = "set",
      .summary = "Return the members of the first set that are in no other", .acl = "@read @set @slow",
-     .syntax = "key...", .key_flags = "RO access", .tips = "nondeterministic_output_order", .note = DIFF_LIMIT},
+     .syntax = "key...", .key_flags = "RO access", .tips = "nondeterministic_output_order",
+     .note = "the limits of SINTER, with the first set instead of the smallest. Several smaller sets cost "
+         "as much as one key, plus their members"},
     {.name = "sdiffstore", .arity = -3, .flags = REDIS_WRITE | REDIS_DENYOOM,
      .rights = RIGHT_READ | RIGHT_WRITE, .first_key = 1, .last_key = -1, .key_step = 1,
      .run = redis_sdiffstore, .since = "1.0.0", .group = "set", .summary = "Store the result of SDIFF",
@@ -924,7 +927,9 @@ const struct redis_command redis_command_rows[] = {
      .last_key = -1, .key_step = 1, .run = redis_sinter, .since = "1.0.0", .group = "set",
      .summary = "Return the members that are in all of the sets", .acl = "@read @set @slow",
      .syntax = "key...", .key_flags = "RO access", .tips = "nondeterministic_output_order",
-     .note = INTER_LIMIT},
+     .note = "at most 50,000 lookups. Each other key costs one for each member of the smallest set; four if "
+         "it is mapped and above 4 KiB, and otherwise at least an eighth of its own members. The latter keys "
+         "have at most 4 MiB together"},
     {.name = "sintercard", .arity = -3, .flags = REDIS_READONLY | REDIS_MOVABLEKEYS, .rights = RIGHT_READ,
      .first_key = 2, .key_step = 1, .run = redis_sintercard, .since = "7.0.0", .group = "set",
      .summary = "Count the members that are in all of the sets", .acl = "@read @set @slow",
@@ -973,11 +978,11 @@ const struct redis_command redis_command_rows[] = {
      .first_key = 1, .last_key = 1, .key_step = 1, .run = redis_spop, .since = "1.0.0", .group = "set",
      .summary = "Remove random members of a set and return them", .acl = "@write @set @fast",
      .syntax = "key [count]", .key_flags = "RW access delete", .tips = "nondeterministic_output",
-     .note = NAMED_LIMIT},
+     .note = DRAW_LIMIT},
     {.name = "srandmember", .arity = -2, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_srandmember, .since = "1.0.0", .group = "set",
      .summary = "Return random members of a set", .acl = "@read @set @slow", .syntax = "key [count]",
-     .key_flags = "RO access", .tips = "nondeterministic_output", .note = NAMED_LIMIT},
+     .key_flags = "RO access", .tips = "nondeterministic_output", .note = DRAW_LIMIT},
     {.name = "srem", .arity = -3, .flags = REDIS_WRITE | REDIS_FAST, .rights = RIGHT_WRITE, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_srem, .since = "1.0.0", .group = "set",
      .summary = "Remove members of a set", .acl = "@write @set @fast", .syntax = "key member...",
@@ -999,7 +1004,7 @@ const struct redis_command redis_command_rows[] = {
      .last_key = -1, .key_step = 1, .run = redis_sunion, .since = "1.0.0", .group = "set",
      .summary = "Return the members that are in any of the sets", .acl = "@read @set @slow",
      .syntax = "key...", .key_flags = "RO access", .tips = "nondeterministic_output_order",
-     .note = "at most 200,000 members in all keys"},
+     .note = "at most 50,000 members in all keys"},
     {.name = "sunionstore", .arity = -3, .flags = REDIS_WRITE | REDIS_DENYOOM,
      .rights = RIGHT_READ | RIGHT_WRITE, .first_key = 1, .last_key = -1, .key_step = 1,
      .run = redis_sunionstore, .since = "1.0.0", .group = "set", .summary = "Store the result of SUNION",
@@ -1142,7 +1147,7 @@ const struct redis_command redis_command_rows[] = {
      .key_flags = "RW access delete"},
     {.name = "zrandmember", .arity = -2, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrandmember, .since = "6.2.0", .group = "sorted-set",
-     .summary = "Return random members of a sorted set", .acl = "@read @sortedset @slow", .note = NAMED_LIMIT,
+     .summary = "Return random members of a sorted set", .acl = "@read @sortedset @slow", .note = DRAW_LIMIT,
      .tips = "nondeterministic_output", .syntax = "key [count [WITHSCORES]]", .key_flags = "RO access"},
     {.name = "zrange", .arity = -4, .flags = REDIS_READONLY, .rights = RIGHT_READ, .first_key = 1,
      .last_key = 1, .key_step = 1, .run = redis_zrange, .since = "1.2.0", .group = "sorted-set",

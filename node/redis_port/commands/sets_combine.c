@@ -10,7 +10,13 @@
 
 static const char combine_advice[] = "combine fewer or smaller sets, or use SQL";
 
+/* The most members that one command may unite, or look up as candidates, so that it takes less than 20 ms. */
+enum { COMBINED_MAX = 50000 };
+/* Compared with a lookup in a flat set, one in a tree has more cache misses, and a step of a walk has fewer. */
+enum { TREE_LOOKUP_COST = 4, WALKED_FOR_A_LOOKUP = 8 };
+
 struct combination {
+    uint64_t handled;    /* members so far, for COMBINED_MAX */
     struct value **sets; /* borrowed; NULL for a key that does not exist */
     uint32_t n_sets;
     struct set_member *members; /* the result; the names are borrowed from the sets, or from `united` */
@@ -21,6 +27,21 @@ struct combination {
 /* Computes the result. Returns false after replying with an error. */
 typedef bool combine_function(struct redis_call *c, struct combination *all);
 
+/* Like collection_afford, with COMBINED_MAX for the whole command. */
+static bool afford_combination(
+    struct redis_call *c, struct combination *all, uint64_t members, uint64_t bytes)
+{
+    enum { HASHING_WORK_BYTES = 192 };
+    all->handled += members;
+    if (all->handled > COMBINED_MAX) {
+        resp_error_of(c->out, "TOOBIG one command can combine at most %d members of sets: %s",
+            (int)COMBINED_MAX, combine_advice);
+        return false;
+    }
+    transaction_add_work(c->t, members * HASHING_WORK_BYTES);
+    return collection_afford(c, members, bytes, combine_advice);
+}
+
 /* Put the union of the @n @sets into all->united. Returns false after replying with an error. */
 static bool unite_sets(struct redis_call *c, struct combination *all, struct value **sets, uint32_t n)
 {
@@ -28,7 +49,7 @@ static bool unite_sets(struct redis_call *c, struct combination *all, struct val
     for (uint32_t i = 0; i < n; i++) {
         total += set_count(sets[i]);
     }
-    if (!collection_afford(c, total, 0, combine_advice)) {
+    if (!afford_combination(c, all, total, 0)) {
         return false;
     }
     struct set_member *members = xmalloc((total + 1) * sizeof *members);
@@ -71,17 +92,17 @@ static void filter_candidates(struct combination *all, struct value *set, bool k
 static bool filter_first_set(struct redis_call *c, struct combination *all, uint32_t end, bool keep_members)
 {
     const uint64_t n = set_count(all->sets[0]);
-    uint64_t lookups = 0, walked_bytes = 0, read = n;
+    uint64_t lookups = 0, walked_bytes = 0;
     for (uint32_t i = 1; n > 0 && i < end; i++) {
         if (value_is_tree(all->sets[i])) {
-            lookups += n;
+            lookups += n * TREE_LOOKUP_COST;
         } else {
-            read += n;
+            uint64_t walk = set_count(all->sets[i]) / WALKED_FOR_A_LOOKUP;
+            lookups += n > walk ? n : walk;
             walked_bytes += all->sets[i]->len;
         }
     }
-    if (!collection_afford(c, read, walked_bytes, combine_advice) ||
-        !collection_afford_changes(c, lookups, combine_advice)) {
+    if (!afford_combination(c, all, lookups > n ? lookups : n, walked_bytes)) {
         return false;
     }
     all->members = sets_all(all->sets[0]);
@@ -122,7 +143,7 @@ static bool combine_union(struct redis_call *c, struct combination *all)
     return true;
 }
 
-/* The sets that are smaller than the first are united, so that each does not cost a pass over the
+/* Several sets that are smaller than the first are united, so that each does not cost a pass over the
  * candidates. */
 static bool combine_difference(struct redis_call *c, struct combination *all)
 {
@@ -132,6 +153,9 @@ static bool combine_difference(struct redis_call *c, struct combination *all)
     qsort(all->sets + 1, all->n_sets - 1, sizeof(struct value *), by_set_count_falling);
     uint32_t small = 1;
     while (small < all->n_sets && set_count(all->sets[small]) >= set_count(all->sets[0])) {
+        small++;
+    }
+    if (small + 1 == all->n_sets && all->sets[small] != NULL) {
         small++;
     }
     if (!unite_sets(c, all, all->sets + small, all->n_sets - small)) {

@@ -6,6 +6,7 @@
 #include "node/redis_port/commands/sets.h"
 #include "proto/base/alloc.h"
 
+enum { TREE_DRAWS_MAX = 10000 }; /* each has cache misses */
 static const char draw_advice[] = "ask for fewer at a time";
 
 /* Add @rank to a hash table with @mask + 1 slots, in which 0 is an empty slot. False: it was there. */
@@ -54,6 +55,11 @@ static bool listing_is_cheaper(const struct value *set, uint64_t n)
  * that the caller frees, or NULL after replying with an error. */
 static struct set_member *draw_members(struct redis_call *c, struct value *set, uint64_t n, bool distinct)
 {
+    if (value_is_tree(set) && n > TREE_DRAWS_MAX) {
+        resp_error_of(c->out, "TOOBIG one command can draw at most %d members of a mapped key: %s",
+            (int)TREE_DRAWS_MAX, draw_advice);
+        return NULL;
+    }
     const bool listed = listing_is_cheaper(set, n);
     if (!collection_afford_changes(c, n, draw_advice) ||
         (listed && !collection_afford(c, set_count(set), 0, draw_advice))) {

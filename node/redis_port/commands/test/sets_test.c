@@ -154,6 +154,22 @@ TEST(a_scan_returns_each_member)
     }
 }
 
+TEST(sets_are_combined_up_to_the_stated_limit)
+{
+    struct transaction t;
+    fake_transaction_init(&t, 1000);
+    put_numbers(&t, "a", VALUE_SET, 0, 50000, false);
+    assert_says(&t, "SADD b 7", ":1");
+    assert_says(&t, "SUNIONSTORE c a", ":50000");
+    assert_says(&t, "SINTERCARD 2 a c", ":50000");
+    assert_says(&t, "SDIFFSTORE d a b", ":49999");
+    assert_says(&t, "SINTER a c d b", "*0");
+    assert_too_big(fake_run(&t, 2, "SUNION", "a", "b", NULL));
+    assert_too_big(fake_run(&t, 2, "SINTER", "a", "c", "d", NULL));
+    assert_too_big(fake_run(&t, 2, "SDIFF", "a", "b", "b", NULL));
+    fake_transaction_deinit(&t);
+}
+
 TEST(a_huge_tree_serves_small_commands_and_refuses_large_ones)
 {
     struct transaction t;
@@ -177,7 +193,7 @@ TEST(a_huge_tree_serves_small_commands_and_refuses_large_ones)
     assert_too_big(fake_run(&t, 2, "SUNION", "small", "huge", NULL));
     assert_too_big(fake_run(&t, 2, "SINTERCARD", "2", "huge", "huge", NULL));
     assert_too_big(fake_run(&t, 2, "SDIFFSTORE", "small", "huge", "small", NULL));
-    assert_too_big(fake_run(&t, 2, "SPOP", "huge", "9999999", NULL));
+    assert_too_big(fake_run(&t, 2, "SPOP", "huge", "10001", NULL));
     assert_too_big(fake_run(&t, 2, "SRANDMEMBER", "small", "-9223372036854775807", NULL));
     fake_transaction_deinit(&t);
 }
