@@ -17,11 +17,11 @@ add_library(cluster_redis STATIC
 target_link_libraries(cluster_redis PUBLIC cluster_redis_script cluster_harness)
 
 wb_test(redis_conformance_test SOURCES conformance_test.c LIBS cluster_redis LABELS cluster
-        ARGS --sequences 1500 --mapped 100)
+        ARGS --sequences 1500 --mapped 60)
 target_compile_definitions(redis_conformance_test PRIVATE
                            WB_REDIS_SCRIPTS="${CMAKE_CURRENT_SOURCE_DIR}/scripts")
 add_test(NAME redis_conformance_long_test COMMAND redis_conformance_test)
-add_test(NAME redis_conformance_plain_test COMMAND redis_conformance_test --plain --sequences 500 --mapped 30)
+add_test(NAME redis_conformance_plain_test COMMAND redis_conformance_test --plain --sequences 500 --mapped 20)
 add_test(NAME redis_conformance_plain_long_test COMMAND redis_conformance_test --plain)
 set_tests_properties(redis_conformance_test redis_conformance_long_test redis_conformance_plain_test
                      redis_conformance_plain_long_test PROPERTIES LABELS cluster

@@ -927,7 +927,7 @@ const struct redis_command redis_command_rows[] = {
      .last_key = -1, .key_step = 1, .run = redis_sinter, .since = "1.0.0", .group = "set",
      .summary = "Return the members that are in all of the sets", .acl = "@read @set @slow",
      .syntax = "key...", .key_flags = "RO access", .tips = "nondeterministic_output_order",
-     .note = "at most 50,000 lookups. Each other key costs one for each member of the smallest set; four if "
+     .note = "at most 40,000 lookups. Each other key costs one for each member of the smallest set; four if "
          "it is mapped and above 4 KiB, and otherwise at least an eighth of its own members. The latter keys "
          "have at most 4 MiB together"},
     {.name = "sintercard", .arity = -3, .flags = REDIS_READONLY | REDIS_MOVABLEKEYS, .rights = RIGHT_READ,
@@ -1004,7 +1004,7 @@ const struct redis_command redis_command_rows[] = {
      .last_key = -1, .key_step = 1, .run = redis_sunion, .since = "1.0.0", .group = "set",
      .summary = "Return the members that are in any of the sets", .acl = "@read @set @slow",
      .syntax = "key...", .key_flags = "RO access", .tips = "nondeterministic_output_order",
-     .note = "at most 50,000 members in all keys"},
+     .note = "at most 40,000 members in all keys"},
     {.name = "sunionstore", .arity = -3, .flags = REDIS_WRITE | REDIS_DENYOOM,
      .rights = RIGHT_READ | RIGHT_WRITE, .first_key = 1, .last_key = -1, .key_step = 1,
      .run = redis_sunionstore, .since = "1.0.0", .group = "set", .summary = "Store the result of SUNION",

@@ -4,8 +4,8 @@
 
 #include "node/redis_port/commands/collection.h"
 
-/* Call this before copying the names of @n @members. Returns false after replying with an error that ends with
- * @advice if they are too long. */
+/* Call this before copying the names of @n @members. Returns false after replying with an error that ends
+ * with @advice if they are too long. */
 bool sets_afford_names(
     struct redis_call *c, const struct set_member *members, uint32_t n, const char *advice);
 /* Return all members of @set, which may be NULL, in an array that the caller frees. */

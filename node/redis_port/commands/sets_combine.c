@@ -1,7 +1,7 @@
 /* Intersections, unions and differences of sets.
  *
- * An intersection begins with the members of its smallest set, and a difference with those of its first. These
- * candidates are looked up in the larger sets, so the size of a tree among them does not matter. */
+ * An intersection begins with the members of its smallest set, and a difference with those of its first.
+ * These candidates are looked up in the larger sets, so the size of a tree among them does not matter. */
 #include <stdlib.h>
 
 #include "node/redis_port/commands/number.h"
@@ -11,8 +11,9 @@
 static const char combine_advice[] = "combine fewer or smaller sets, or use SQL";
 
 /* The most members that one command may unite, or look up as candidates, so that it takes less than 20 ms. */
-enum { COMBINED_MAX = 50000 };
-/* Compared with a lookup in a flat set, one in a tree has more cache misses, and a step of a walk has fewer. */
+enum { COMBINED_MAX = 40000 };
+/* Compared with a lookup in a flat set, one in a tree has more cache misses, and a step of a walk has
+ * fewer. */
 enum { TREE_LOOKUP_COST = 4, WALKED_FOR_A_LOOKUP = 8 };
 
 struct combination {

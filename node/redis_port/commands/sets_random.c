@@ -22,8 +22,8 @@ static bool add_drawn_rank(uint32_t *slots, uint32_t mask, uint32_t rank)
     return true;
 }
 
-/* Draw @n different ranks below @count, each set of them equally likely, in O(n). (Floyd's algorithm; Bentley,
- * Programming Pearls: A Sample of Brilliance, 1987.) */
+/* Draw @n different ranks below @count, each set of them equally likely, in O(n). (Floyd's algorithm;
+ * Bentley, Programming Pearls: A Sample of Brilliance, 1987.) */
 static void draw_distinct_ranks(uint64_t *state, uint32_t count, uint32_t n, uint32_t *ranks)
 {
     uint32_t size = 2;
@@ -51,8 +51,8 @@ static bool listing_is_cheaper(const struct value *set, uint64_t n)
     return set_count(set) <= COLLECTION_MEMBERS_MAX && set_count(set) / LOOKUP_MEMBERS < n;
 }
 
-/* Draw @n members of @set, which is not NULL. If they are @distinct, @n is at most its count. Returns an array
- * that the caller frees, or NULL after replying with an error. */
+/* Draw @n members of @set, which is not NULL. If they are @distinct, @n is at most its count. Returns an
+ * array that the caller frees, or NULL after replying with an error. */
 static struct set_member *draw_members(struct redis_call *c, struct value *set, uint64_t n, bool distinct)
 {
     if (value_is_tree(set) && n > TREE_DRAWS_MAX) {

@@ -158,11 +158,11 @@ TEST(sets_are_combined_up_to_the_stated_limit)
 {
     struct transaction t;
     fake_transaction_init(&t, 1000);
-    put_numbers(&t, "a", VALUE_SET, 0, 50000, false);
+    put_numbers(&t, "a", VALUE_SET, 0, 40000, false);
     assert_says(&t, "SADD b 7", ":1");
-    assert_says(&t, "SUNIONSTORE c a", ":50000");
-    assert_says(&t, "SINTERCARD 2 a c", ":50000");
-    assert_says(&t, "SDIFFSTORE d a b", ":49999");
+    assert_says(&t, "SUNIONSTORE c a", ":40000");
+    assert_says(&t, "SINTERCARD 2 a c", ":40000");
+    assert_says(&t, "SDIFFSTORE d a b", ":39999");
     assert_says(&t, "SINTER a c d b", "*0");
     assert_too_big(fake_run(&t, 2, "SUNION", "a", "b", NULL));
     assert_too_big(fake_run(&t, 2, "SINTER", "a", "c", "d", NULL));
