@@ -69,14 +69,15 @@ static void word_resp3_script(struct generator *g, struct step *step)
     generator_add_text(g, step, "redis.setresp(3) return redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))");
 }
 
-/* Add a script that scans a sorted set. It prints the scores anew: the texts that ZSCAN has in Redis for whole
- * numbers from 10^17 on depend on the key's format. */
+/* Add a script that scans a sorted set. It prints the scores anew: the texts that ZSCAN has in Redis for
+ * whole numbers from 10^17 on depend on the key's format. */
 static void word_scan_script(struct generator *g, struct step *step)
 {
     generator_add_text(g, step,
         "local cursor, scores, all = '0', {}, redis.call('ZRANGE', KEYS[1], 0, -1) "
         "repeat local r = redis.call('ZSCAN', KEYS[1], cursor, 'COUNT', 3) cursor = r[1] "
-        "for i = 1, #r[2], 2 do scores[r[2][i]] = string.format('%.17g', r[2][i + 1]) end until cursor == '0' "
+        "for i = 1, #r[2], 2 do scores[r[2][i]] = string.format('%.17g', r[2][i + 1]) end "
+        "until cursor == '0' "
         "for i, m in ipairs(all) do all[i] = scores[m] or 'missed' end return all");
 }
 

@@ -137,8 +137,8 @@ static bool zadd_allows(const struct zadd *z, double old, double score)
     return !z->nx && !(z->gt && score <= old) && !(z->lt && score >= old);
 }
 
-/* Return @old plus @by, whose text is @increment. If the score is a counter of @map (may be NULL), that is the
- * sum that the column gets: 0.1 + 0.2 is 0.3 in a numeric. */
+/* Return @old plus @by, whose text is @increment. If the score is a counter of @map (may be NULL), that is
+ * the sum that the column gets: 0.1 + 0.2 is 0.3 in a numeric. */
 static double add_to_score(const struct map *map, double old, double by, struct bytes increment)
 {
     double score = old + by;

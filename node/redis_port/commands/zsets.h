@@ -8,7 +8,8 @@
 bool zset_parse_score(struct bytes text, double *out);
 /* Return the total size of the names of the @n @members. */
 uint64_t zset_name_bytes(const struct set_member *members, uint32_t n);
-/* For each of the @n @members, return the index of the first with the same name. The caller frees the result. */
+/* For each of the @n @members, return the index of the first with the same name. The caller frees the
+ * result. */
 uint32_t *zset_first_of_names(const struct redis_call *c, const struct set_member *members, uint32_t n);
 /* Return the scores that the @n @members have in @set (see set_find). The caller frees the result. */
 double *zset_find_scores(struct value *set, const struct set_member *members, uint32_t n);

@@ -143,7 +143,8 @@ static int compare_input_sizes(const void *left, const void *right)
 }
 
 /* Put all members of the first @n_listed inputs into k->members, with their weighted scores. The caller may
- * look up each of them in each other input. Returns false after replying with an error if that is too much. */
+ * look up each of them in each other input. Returns false after replying with an error if that is too
+ * much. */
 static bool list_combine_inputs(struct redis_call *c, struct combination *k, uint32_t n_listed)
 {
     uint64_t listed = 0, bytes = 0;

@@ -1,5 +1,5 @@
-/* Commands on sorted sets: what the comparison with Redis (cluster-tests/redis-conformance) cannot see. That is
- * what a command writes, its limits, large mapped collections, and the printing of all kinds of scores. */
+/* Commands on sorted sets: what the comparison with Redis (cluster-tests/redis-conformance) cannot see. That
+ * is what a command writes, its limits, large mapped collections, and the printing of all kinds of scores. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -120,7 +120,8 @@ TEST(zadd_with_incr_needs_the_right_to_read)
 
 /* ---- Large values ---- */
 
-/* Create a flat sorted set of @n members. Member i has the score i, and that number with @digits as its name. */
+/* Create a flat sorted set of @n members. Member i has the score i, and that number with @digits as its
+ * name. */
 static struct value *numbered_zset(uint32_t n, int digits)
 {
     struct set_member *members = xmalloc(n * sizeof *members);
