@@ -92,7 +92,8 @@ wb_scenario(redis redis_hostile cluster_redis_callers cluster_attackers)
 wb_scenario(redis redis_promises cluster_redis_callers)
 wb_scenario(redis redis_transactions cluster_redis_callers)
 
-foreach(name columns constraints first_start members options restore shared under_fire unwatched)
+foreach(name columns constraints first_start large_members members options restore shared under_fire
+             unwatched)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
 wb_long(table_members_test)

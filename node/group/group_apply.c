@@ -282,7 +282,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     if (maps_generation(maps) != maps_generation(g->state.maps)) {
         group_filter_uncover(g);
     }
-    copies_drop_all(&g->copies);
+    copies_remap(&g->copies, maps);
     state_apply_maps(&g->state, maps);
     /* End the hold on requests, and reset the timers that belong to the old mappings. */
     g->maps_changes++;

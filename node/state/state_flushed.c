@@ -145,7 +145,9 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
         struct state_entry *e = state_retained_entry(f->places.next);
         state_entry_fetch_ahead(e);
         bool dirty = state_entry_dirty(e);
-        bool stale = e->maybe_changed || state_entry_needs_reload(e) || state_entry_is_event(e);
+        /* The copy may differ from the row; or no command reads it, as with events and members. */
+        bool useless = e->maybe_changed || state_entry_needs_reload(e) || state_entry_is_event(e) ||
+                       (state_entry_row(e) != NULL && state_entry_row(e)->map->collections != NULL);
         bool refused = state_entry_quarantine(e) != NULL;
         state_unretain(s, e);
         /* Count the row as one that a rewind would lose, unless the key is dirty and will be written whole
@@ -161,9 +163,9 @@ static void record_trim(struct state *s, struct retained_batch *f, uint64_t reta
             state_order_trimmed(e->pin->row);
         }
         if (!dirty) {
-            if (stale && e->has_value) {
+            if (useless && e->has_value) {
                 state_clean_enter(s, e);
-                state_drop(s, e); /* the copy may differ from the row, so it must not answer reads */
+                state_drop(s, e);
             } else {
                 state_release_if_clean(s, e);
             }

@@ -66,6 +66,7 @@ APP_TEST(commands_insert_update_and_delete_rows)
 APP_TEST(only_changed_members_are_written_and_only_changed_rows_are_read)
 {
     struct app *a = *state;
+    app_map_users(a);
     app_change(a, SCORES("bigint") CROWD MAP_BOARD("") "SELECT wb.watch(true)");
     cache(a, "ZCARD board:9", "12000");
     redis_bulk(a->cluster, "ZINCRBY board:9 20000 p#", 0, 1000);
@@ -85,6 +86,7 @@ APP_TEST(only_changed_members_are_written_and_only_changed_rows_are_read)
     cache_soon(a, "GET {board:9}other", "there");
     sql(a, "TRUNCATE wb.entry", "");
     cache_soon(a, "GET {board:9}other", "nil");
+    app_change(a, "TRUNCATE users");
     cache(a, "ZSCORE board:9 p11999", "11999");
 }
 

@@ -159,6 +159,29 @@ void copies_drop_all(struct copies *cs)
     }
 }
 
+/* The mapping among @maps that has the definition of @old, or NULL. A new generation may replace a mapping by
+ * an equal one, to repair its triggers. */
+static const struct map *find_unchanged_map(const struct maps *maps, const struct map *old)
+{
+    for (uint32_t i = 0; i < maps_count(maps) && maps->generation == old->owner->generation; i++) {
+        if (maps->all[i].hash == old->hash) {
+            return &maps->all[i];
+        }
+    }
+    return NULL;
+}
+
+void copies_remap(struct copies *cs, const struct maps *maps)
+{
+    list_for_each (it, next, &cs->all) {
+        struct copy *c = list_entry(it, struct copy, all);
+        c->map = find_unchanged_map(maps, c->map);
+        if (c->map == NULL || c->state != COPY_READY) {
+            copy_drop(cs, c);
+        }
+    }
+}
+
 uint64_t copies_evict_one(struct copies *cs, uint64_t used_ms)
 {
     if (list_empty(&cs->ready)) {

@@ -4,7 +4,7 @@
  *
  * - Every command on a collection needs its copy, and only a leader answers from one.
  * - A leader's copy has the newest proposed members. A reader waits until their log entry has applied.
- * - Copies end with leadership, a rewind, new mappings, and when any row may have changed.
+ * - Copies end with leadership, a rewind, a change of their mapping, and when any row of their table may have changed.
  * - A follower has a copy only if it is about to become leader. That copy follows the applied log. */
 #ifndef WB_NODE_COPIES_H
 #define WB_NODE_COPIES_H
@@ -83,6 +83,8 @@ void copy_touch(struct copies *cs, struct copy *c, uint64_t now_ms);
 /* Drop @c, or all copies. If requests wait for one, it is loaded again. */
 void copy_drop(struct copies *cs, struct copy *c);
 void copies_drop_all(struct copies *cs);
+/* The mappings are about to become @maps. Only ready copies whose mapping stays as it is are kept. */
+void copies_remap(struct copies *cs, const struct maps *maps);
 /* Drop the least recently used copy, if it was not used after @used_ms. Returns the freed bytes. */
 uint64_t copies_evict_one(struct copies *cs, uint64_t used_ms);
 

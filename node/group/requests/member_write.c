@@ -21,12 +21,16 @@ struct member_write {
 
 static bool refuse_member_name(struct member_write *w, struct bytes name)
 {
-    const struct map_field *field = &w->map->fields[w->map->n_keys - 1];
-    transaction_refuse(w->t,
-        "a member must be a value of the column \"%s\" of %s (%s), spelled as PostgreSQL prints it, and have at "
-        "most %zu bytes; this one has %zu",
-        field->def->name, w->map->def->sql_table, field->def->sql_type != NULL ? field->def->sql_type : "?",
-        LIMIT_KEY_BYTES - w->key.len - (w->map->def->braced ? 3 : 1), name.len);
+    const Wbmap__Field *column = w->map->fields[w->map->n_keys - 1].def;
+    size_t len_max = LIMIT_KEY_BYTES - w->key.len - strlen(w->map->def->braced ? "{}:" : ":");
+    if (name.len > len_max) {
+        transaction_refuse(w->t, "a member of this mapped collection can have at most %zu bytes", len_max);
+    } else {
+        transaction_refuse(w->t,
+            "a member must be a value of the column \"%s\" of %s (%s), spelled as PostgreSQL prints it",
+            column->name, w->map->def->sql_table,
+            column->sql_type != NULL ? column->sql_type : "a key's type");
+    }
     return false;
 }
 
@@ -43,6 +47,11 @@ static bool write_member_row(struct member_write *w, struct bytes name, struct b
         .n_fields = map->n_fields - map->n_keys,
         .step = 1,
         .increment = w->increment};
+    if (text.data == NULL ? !map->def->deletes : !existed && !map->def->creates) {
+        transaction_refuse(w->t, "the members are rows of %s, which is mapped with %s => false",
+            map->def->sql_table, text.data == NULL ? "deletes" : "creates");
+        return false;
+    }
     struct sums sums;
     sums.counters = 0;
     struct row_write row = {.map = map,
@@ -173,25 +182,41 @@ static bool write_members(struct member_write *w, const struct transaction_chang
     return accepted;
 }
 
-static bool check_collection_change(
-    struct member_write *w, uint8_t type, uint64_t expires_at_ms, const struct transaction_change *change)
+/* Why the mapping forbids to turn the collection into @to, whatever the members are; or NULL. */
+static const char *collection_refusal(
+    const struct member_write *w, const struct transaction_value *to, const struct transaction_change *change)
 {
     const Wbmap__Map *def = w->map->def;
-    const char *name = value_type_name((uint8_t)def->collection);
+    if (!def->writes) {
+        return "it is mapped with writes => false";
+    }
+    if (w->t->request->op != GROUP_TRANSACTION) {
+        return "write it with Redis commands";
+    }
+    if (to->expires_at_ms != 0) {
+        return "it cannot expire";
+    }
+    if (to->value != NULL && to->type != def->collection) {
+        return "it cannot get another type";
+    }
+    return to->value != NULL && change == NULL ? "it cannot be replaced, only changed member by member"
+                                               : NULL;
+}
+
+static bool check_collection_change(
+    struct member_write *w, const struct transaction_value *to, const struct transaction_change *change)
+{
+    const Wbmap__Map *def = w->map->def;
+    const char *type =
+        def->collection == VALUE_ZSET ? "sorted set" : value_type_name((uint8_t)def->collection);
+    const char *refusal = collection_refusal(w, to, change);
     struct bytes collection, member;
     if (map_split_member_key(w->map, w->key, &collection, &member)) {
         transaction_refuse(w->t, "the key is a member's row in %s, and is written only through its %s",
-            def->sql_table, name);
-    } else if (w->t->request->op != GROUP_TRANSACTION) {
-        transaction_refuse(w->t, "the key is a %s whose members are rows of %s: write it with Redis commands",
-            name, def->sql_table);
-    } else if (expires_at_ms != 0) {
+            def->sql_table, type);
+    } else if (refusal != NULL) {
         transaction_refuse(
-            w->t, "the key is a %s whose members are rows of %s, and cannot expire", name, def->sql_table);
-    } else if (w->new != NULL && (type != def->collection || !transaction_change_is_partial(change))) {
-        transaction_refuse(w->t,
-            "the key is a %s whose members are rows of %s: it cannot be replaced, only changed member by member",
-            name, def->sql_table);
+            w->t, "the key is a %s whose members are rows of %s: %s", type, def->sql_table, refusal);
     }
     return !w->t->refused;
 }
@@ -205,7 +230,7 @@ bool transaction_update_collection(struct transaction *t, const struct map *map,
     } else {
         w.increment = change->increment;
     }
-    if (!check_collection_change(&w, to->type, to->expires_at_ms, change) || !write_members(&w, change)) {
+    if (!check_collection_change(&w, to, change) || !write_members(&w, change)) {
         value_unref(w.new);
         return false;
     }

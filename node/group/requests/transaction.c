@@ -253,16 +253,7 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         transaction_get(t, key, &old);
         return transaction_update_collection(t, map, key, old.value, &to, change);
     }
-    if (value_is_tree(value)) { /* RENAME or COPY of a mapped collection */
-        struct value *tree = value;
-        value = set_to_flat(tree, type);
-        value_unref(tree);
-        if (value == NULL) {
-            t->too_big =
-                "a set or sorted set can have at most 1 MiB, unless its members are rows: see wb.map";
-            return false;
-        }
-    }
+    CHECK(!value_is_tree(value));
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) { /* only a former event can be that large */
         value_unref(value);
         transaction_refuse(t, "the value is larger than 1 MiB");
@@ -407,14 +398,14 @@ bool transaction_add(struct transaction *t, struct bytes key, const struct bytes
     struct sums sums;
     sums.counters = 0;
     struct row_write row = {.map = transaction_map(t, key), .key = key, .sums = &sums};
+    if (row.map != NULL && row.map->collections != NULL) {
+        transaction_refuse(
+            t, "the key belongs to a collection in %s: use ZINCRBY or HINCRBY", row.map->def->sql_table);
+        return false;
+    }
     if (row.map == NULL || row.map->counter_bits == 0) {
         transaction_refuse_unmapped(
             t, key, "the key is not a row with counters: wb.map needs adds => '{column}'");
-        return false;
-    }
-    if (row.map->collections != NULL) {
-        transaction_refuse(
-            t, "the key belongs to a collection in %s: use ZINCRBY or HINCRBY", row.map->def->sql_table);
         return false;
     }
     if (t->reads != NULL) {
