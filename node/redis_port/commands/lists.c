@@ -8,8 +8,6 @@
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
 
-enum side { SIDE_LEFT, SIDE_RIGHT };
-
 /* Returns false after replying with an error. */
 static bool parse_list_side(struct redis_call *c, struct bytes word, enum side *out)
 {
@@ -40,14 +38,8 @@ static void push_items(struct redis_call *c, enum side side, bool creates)
         resp_integer(c->out, 0);
         return;
     }
-    const uint32_t n = c->n - 2;
-    struct bytes *items = xmalloc(n * sizeof *items);
-    for (uint32_t i = 0; i < n; i++) { /* on the left, the last argument becomes the first item */
-        items[i] = c->args[side == SIDE_LEFT ? c->n - 1 - i : 2 + i];
-    }
-    items_charge_walk(c, 4 * n); /* to add an item takes four times as long as to pass one */
-    struct value *longer = items_replace(list.value, find_at_side(c, list.value, side, 0), items, n);
-    free(items);
+    items_charge_handling(c, c->n - 2);
+    struct value *longer = items_push(list.value, side, c->args + 2, c->n - 2);
     const uint32_t count = items_count(longer);
     if (collection_write(c, &list, longer)) {
         resp_integer(c->out, count);
@@ -76,12 +68,10 @@ void redis_rpushx(struct redis_call *c)
 
 /* ---- Pop ---- */
 
-/* Set *@n to the number of items that a pop of @wanted items takes from @list. Returns false after replying
- * with an error if they are too many. */
-static bool limit_pop(struct redis_call *c, const struct collection *list, int64_t wanted, uint32_t *n)
+/* Return the number of items that a pop of @wanted items takes from @list. */
+static uint32_t popped_count(const struct value *list, int64_t wanted)
 {
-    *n = wanted < items_count(list->value) ? (uint32_t)wanted : items_count(list->value);
-    return collection_afford(c, *n, 0, "use a smaller count");
+    return wanted < items_count(list) ? (uint32_t)wanted : items_count(list);
 }
 
 /* Remove @n items, at least one, from one @side of @list, and reply with each, the outermost first. */
@@ -97,6 +87,7 @@ static void pop_items(struct redis_call *c, const struct collection *list, enum 
         resp_bulk(c->out, items[i]);
     }
     free(items);
+    items_charge_handling(c, n);
     collection_write(c, list, items_replace(list->value, span, NULL, 0));
 }
 
@@ -116,17 +107,17 @@ static void pop_one_item(struct redis_call *c, enum side side)
 static void pop_counted_items(struct redis_call *c, enum side side)
 {
     int64_t wanted;
-    uint32_t n;
     struct collection list;
     if (!redis_parse_at_least(
             c->out, c->args[2], 0, "ERR value is out of range, must be positive", &wanted) ||
-        !collection_read(c, c->args[1], VALUE_LIST, &list) || !limit_pop(c, &list, wanted, &n)) {
+        !collection_read(c, c->args[1], VALUE_LIST, &list)) {
         return;
     }
     if (list.value == NULL) {
         resp_null_array(c->out);
         return;
     }
+    const uint32_t n = popped_count(list.value, wanted);
     resp_array(c->out, n);
     if (n > 0) {
         pop_items(c, &list, side, n);
@@ -195,15 +186,15 @@ void redis_lmpop(struct redis_call *c)
             return;
         }
     }
-    uint32_t n;
     if (list.value == NULL) {
         resp_null_array(c->out);
-    } else if (limit_pop(c, &list, wanted, &n)) {
-        resp_array(c->out, 2);
-        collection_reply_key(c, list.key);
-        resp_array(c->out, n);
-        pop_items(c, &list, side, n);
+        return;
     }
+    const uint32_t n = popped_count(list.value, wanted);
+    resp_array(c->out, 2);
+    collection_reply_key(c, list.key);
+    resp_array(c->out, n);
+    pop_items(c, &list, side, n);
 }
 
 /* ---- Move ---- */
@@ -227,13 +218,12 @@ static void move_item(struct redis_call *c, enum side from, enum side to)
     struct value *rest = items_replace(source.value, span, NULL, 0);
     if (bytes_equal(source.key, target.key)) {
         resp_bulk(c->out, item);
-        collection_write(c, &source, items_replace(rest, find_at_side(c, rest, to, 0), &item, 1));
+        collection_write(c, &source, items_push(rest, to, &item, 1));
         value_unref(rest);
         return;
     }
     /* The target comes first: if it has no room, nothing may be written. */
-    if (!collection_write(
-            c, &target, items_replace(target.value, find_at_side(c, target.value, to, 0), &item, 1))) {
+    if (!collection_write(c, &target, items_push(target.value, to, &item, 1))) {
         value_unref(rest);
         return;
     }

@@ -96,9 +96,10 @@ void redis_lrange(struct redis_call *c)
 {
     struct collection list;
     struct item_span span;
-    if (!read_item_range(c, &list, &span) || !collection_afford(c, span.n, 0, "use a smaller range")) {
+    if (!read_item_range(c, &list, &span)) {
         return;
     }
+    items_charge_handling(c, span.n);
     resp_array(c->out, span.n);
     for (size_t at = span.from; at < span.to;) {
         resp_bulk(c->out, items_next(list.value, &at));

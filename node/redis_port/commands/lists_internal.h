@@ -33,13 +33,18 @@ struct item_span {
     size_t from, to; /* offsets in the value */
 };
 
-/* Count the work of walking over @n items. */
+enum side { SIDE_LEFT, SIDE_RIGHT };
+
+/* Count the work of adding or returning @n items, or of only walking over them. */
+void items_charge_handling(struct redis_call *c, uint32_t n);
 void items_charge_walk(struct redis_call *c, uint32_t n);
 /* Find the @n items of @list from the index @first on. They must exist. */
 struct item_span items_find(struct redis_call *c, const struct value *list, uint32_t first, uint32_t n);
 /* Create a copy of @list that has the @n @items in place of @span. Returns NULL if no item is left. */
 struct value *items_replace(
     const struct value *list, struct item_span span, const struct bytes *items, uint32_t n);
+/* Create a copy of @list to whose @side the @n @items were added, one after the other. */
+struct value *items_push(const struct value *list, enum side side, const struct bytes *items, uint32_t n);
 /* Create a list of the @n items whose encoding is @encoded. Returns NULL if @n is 0. */
 struct value *items_create(struct bytes encoded, uint32_t n);
 

@@ -5,6 +5,12 @@
 #include "node/redis_port/commands/lists_internal.h"
 #include "proto/base/alloc.h"
 
+void items_charge_handling(struct redis_call *c, uint32_t n)
+{
+    enum { ITEM_WORK_BYTES = 64 };
+    transaction_add_work(c->t, (uint64_t)n * ITEM_WORK_BYTES);
+}
+
 void items_charge_walk(struct redis_call *c, uint32_t n)
 {
     enum { STEP_WORK_BYTES = 16 }; /* see transaction_work */
@@ -32,7 +38,7 @@ struct item_span items_find(struct redis_call *c, const struct value *list, uint
 }
 
 /* Encode the @n @items into new memory, which the caller frees, and set *@len. */
-static uint8_t *encode_items(const struct bytes *items, uint32_t n, size_t *len)
+static uint8_t *encode_items(const struct bytes *items, uint32_t n, bool reversed, size_t *len)
 {
     *len = 0;
     for (uint32_t i = 0; i < n; i++) {
@@ -40,18 +46,19 @@ static uint8_t *encode_items(const struct bytes *items, uint32_t n, size_t *len)
     }
     uint8_t *encoded = xmalloc(*len + 1), *at = encoded;
     for (uint32_t i = 0; i < n; i++) {
-        at = varint_write(at, items[i].len);
-        if (items[i].len > 0) {
-            memcpy(at, items[i].data, items[i].len);
+        const struct bytes item = items[reversed ? n - 1 - i : i];
+        at = varint_write(at, item.len);
+        if (item.len > 0) {
+            memcpy(at, item.data, item.len);
         }
-        at += items[i].len;
+        at += item.len;
         *at++ = 0;
     }
     return encoded;
 }
 
-struct value *items_replace(
-    const struct value *list, struct item_span span, const struct bytes *items, uint32_t n)
+static struct value *splice_items(
+    const struct value *list, struct item_span span, const struct bytes *items, uint32_t n, bool reversed)
 {
     const uint32_t count = items_count(list) - span.n + n;
     if (count == 0) {
@@ -60,7 +67,7 @@ struct value *items_replace(
     uint8_t header[FIELDS_HEADER_BYTES];
     store_le32(header, count);
     size_t len;
-    uint8_t *encoded = encode_items(items, n, &len);
+    uint8_t *encoded = encode_items(items, n, reversed, &len);
     const struct splice splices[] = {
         {.at = 0, .removed = sizeof header, .inserted = bytes_of(header, sizeof header)},
         {.at = span.from, .removed = span.to - span.from, .inserted = bytes_of(encoded, len)},
@@ -69,6 +76,18 @@ struct value *items_replace(
     struct value *changed = value_create_spliced(old, splices, 2);
     free(encoded);
     return changed;
+}
+
+struct value *items_replace(
+    const struct value *list, struct item_span span, const struct bytes *items, uint32_t n)
+{
+    return splice_items(list, span, items, n, false);
+}
+
+struct value *items_push(const struct value *list, enum side side, const struct bytes *items, uint32_t n)
+{
+    const size_t at = side == SIDE_RIGHT && list != NULL ? list->len : FIELDS_HEADER_BYTES;
+    return splice_items(list, (struct item_span){.from = at, .to = at}, items, n, side == SIDE_LEFT);
 }
 
 struct value *items_create(struct bytes encoded, uint32_t n)

@@ -29,28 +29,25 @@ static struct item_search item_search_begin(
         .at = items_find(c, list, first, 0).from};
 }
 
+/* Move behind the next @n matches, or to the end. Returns how many there were. */
+static inline uint32_t item_search_skip(struct item_search *s, uint64_t n)
+{
+    const uint32_t first = s->index;
+    uint32_t skipped = 0;
+    for (; skipped < n && s->index < s->end; s->index++) {
+        s->match_at = s->at;
+        if (bytes_equal(items_next(s->list, &s->at), s->wanted)) {
+            skipped++;
+        }
+    }
+    items_charge_walk(s->call, s->index - first + skipped); /* a match takes longer than another item */
+    return skipped;
+}
+
 /* Move behind the next match. Returns false if there is none. */
 static bool item_search_next(struct item_search *s)
 {
-    const uint32_t first = s->index;
-    bool found = false;
-    while (!found && s->index < s->end) {
-        s->match_at = s->at;
-        found = bytes_equal(items_next(s->list, &s->at), s->wanted);
-        s->index++;
-    }
-    items_charge_walk(s->call, s->index - first + 2); /* a match costs more than another item */
-    return found;
-}
-
-/* Move behind the next @n matches, or to the end. Returns how many there were. */
-static uint32_t item_search_skip(struct item_search *s, uint64_t n)
-{
-    uint32_t skipped = 0;
-    while (skipped < n && item_search_next(s)) {
-        skipped++;
-    }
-    return skipped;
+    return item_search_skip(s, 1) == 1;
 }
 
 /* Move @s so that the next matches are the @n ones, or fewer, that a search from the end finds after it has

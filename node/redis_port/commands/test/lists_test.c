@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/redis_port/commands/collection.h"
 #include "node/redis_port/commands/test/transaction_fake.h"
 #include "proto/base/alloc.h"
 #include "proto/fields.h"
+#include "proto/limits.h"
 #include "proto/test/test.h"
 
 #define NOW_MS    UINT64_C(1700000000000)
@@ -93,20 +93,16 @@ TEST_WITH(a_full_list_takes_nothing_more, begin, end)
     assert_says(t, "LPOS l \"\"", ":1");
 }
 
-TEST_WITH(a_reply_has_a_limited_number_of_items, begin, end)
+TEST_WITH(the_longest_list_can_be_read_and_popped_at_once, begin, end)
 {
     struct transaction *t = *state;
     push_many(t, EMPTY_ITEMS_MAX, 0);
-    assert_says(t, "LLEN l", ":524286");
-    assert_begins(t, "-TOOBIG", "LRANGE", "l", "0", "200000");
-    assert_begins(t, "*200000\r\n", "LRANGE", "l", "0", "199999");
-    assert_begins(t, "-TOOBIG", "LPOS", "l", "", "COUNT", "0");
-    assert_begins(t, "-TOOBIG", "LPOP", "l", "200001");
-    assert_begins(t, "*200000\r\n", "RPOP", "l", "200000");
-    assert_says(t, "LMPOP 1 l LEFT COUNT 200001",
-        "-TOOBIG one command can read at most 200000 members and 4194304 bytes: use a smaller count");
-    assert_says(t, "LREM l -324285 \"\"", ":324285");
-    assert_says(t, "LPOP l 200001", "*1 $0 ");
+    assert_says(t, "LPUSH l \"\"", TOO_LARGE);
+    assert_begins(t, "*524286\r\n$0\r\n", "LRANGE", "l", "0", "-1");
+    assert_begins(t, "*200000\r\n", "LPOS", "l", "", "COUNT", "200000");
+    assert_begins(t, "-TOOBIG", "LPOS", "l", "", "COUNT", "200001");
+    assert_says(t, "LPOS l \"\" RANK -524286", ":0");
+    assert_begins(t, "*524286\r\n$0\r\n", "RPOP", "l", "600000");
     assert_says(t, "EXISTS l", ":0");
 }
 
