@@ -37,13 +37,9 @@ wb_test(sim_check_database_test SOURCES test/sim_check_database_test.c LIBS sim_
 wb_test(sim_history_test SOURCES test/sim_history_test.c LIBS sim_cluster)
 wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cluster)
 wb_test(sim_check_transaction_test SOURCES test/sim_check_transaction_test.c LIBS sim_cluster)
-wb_test(sim_test SOURCES test/sim_test.c LIBS sim_cluster LABELS simulator)
-wb_test(sim_table_test SOURCES test/sim_table_test.c LIBS sim_cluster LABELS simulator)
-wb_test(sim_shop_test SOURCES test/sim_shop_test.c LIBS sim_cluster LABELS simulator)
-wb_test(sim_counters_test SOURCES test/sim_counters_test.c LIBS sim_cluster LABELS simulator)
-wb_test(sim_filter_test SOURCES test/sim_filter_test.c LIBS sim_cluster LABELS simulator)
-wb_test(sim_members_test SOURCES test/sim_members_test.c LIBS sim_cluster LABELS simulator)
-wb_test(sim_script_test SOURCES test/sim_script_test.c LIBS sim_cluster LABELS simulator)
+foreach(name sim sim_table sim_shop sim_counters sim_filter sim_members sim_script)
+  wb_test(${name}_test SOURCES test/${name}_test.c test/seeds.c LIBS sim_cluster LABELS simulator)
+endforeach()
 if(BUILD_TESTING)
   # These search many seeds for planted defects: tools/check runs them in the release build, and the short
   # runs below with sanitizers.

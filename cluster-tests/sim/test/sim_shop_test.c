@@ -1,59 +1,29 @@
 /* Runs with tables that the application uses, too: they pass, reach what they are meant to, and find the
  * planted defects. */
-#include <stdlib.h>
-#include <string.h>
-
-#include "cluster-tests/sim/sim.h"
-#include "proto/base/alloc.h"
-#include "proto/test/test.h"
-
-enum { DEFECT_SEEDS_MAX = 300, REACH_FIRST = 12, REACH_SEEDS = 4 };
-
-static struct sim_result *run(uint64_t seed, struct sim_config config)
-{
-    struct sim_result *r = xmalloc(sizeof *r);
-    config.seed = seed;
-    config.shop = true;
-    sim_run(&config, r);
-    if (r->failed && config.defect == FAKE_DB_SOUND && config.node_defect == SIM_SOUND) {
-        fail_msg("wbsim --shop --seed %llu: %s", (unsigned long long)seed, r->failure);
-    }
-    return r;
-}
+#include "cluster-tests/sim/test/seeds.h"
 
 TEST(the_seeds_pass_and_reach_every_count)
 {
-    struct sim_result sum = {0};
-    for (uint64_t seed = REACH_FIRST; seed < REACH_FIRST + REACH_SEEDS; seed++) {
-        struct sim_result *r = run(seed, (struct sim_config){.forks = seed % 2 == 0});
-        sim_result_add(&sum, r);
-        free(r);
+    struct sim_result r, sum = {0};
+    for (uint64_t seed = 12; seed <= 15; seed++) {
+        assert_seeds_pass((struct sim_config){.shop = true, .forks = seed % 2 == 0}, seed, seed, &r);
+        sim_result_add(&sum, &r);
     }
-#define X(name, text) assert_true(sum.name > 0);
-    SIM_SHOP_COUNTS(X)
-#undef X
+    SIM_SHOP_COUNTS(ASSERT_REACHED)
 }
 
 /* A second rewind reaches further back; a row with nothing to send is in a batch that fails at COMMIT. */
 TEST(seeds_of_rare_situations_pass)
 {
-    free(run(1582, (struct sim_config){0}));
-    free(run(3587, (struct sim_config){0}));
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.shop = true}, 1582, 1582, &r);
+    assert_seeds_pass((struct sim_config){.shop = true}, 3587, 3587, &r);
 }
 
-/* Check that a seed from @first on fails with @words, and passes without the defect. */
 static void assert_caught(uint64_t first, struct sim_config defect, const char *words)
 {
-    for (uint64_t seed = first; seed < first + DEFECT_SEEDS_MAX; seed++) {
-        struct sim_result *r = run(seed, defect);
-        bool caught = r->failed && strstr(r->failure, words) != NULL;
-        free(r);
-        if (caught) {
-            free(run(seed, (struct sim_config){0}));
-            return;
-        }
-    }
-    fail_msg("none of %d seeds found it", DEFECT_SEEDS_MAX);
+    defect.shop = true;
+    assert_defect_caught(defect, first, words);
 }
 
 TEST(overwriting_an_insert_of_the_application_is_caught)

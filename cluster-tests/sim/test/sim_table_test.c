@@ -1,59 +1,17 @@
 /* Runs with a mapped table: they pass, reach what they are meant to, and find the planted defects. */
-#include <stdlib.h>
-#include <string.h>
+#include "cluster-tests/sim/test/seeds.h"
 
-#include "cluster-tests/sim/sim.h"
-#include "proto/base/alloc.h"
-#include "proto/test/test.h"
-
-enum { DEFECT_SEEDS_MAX = 200, REACH_SEEDS = 6 };
-
-static struct sim_result *run(uint64_t seed, enum sim_defect defect)
+TEST(the_seeds_pass_reach_every_count_and_repeat)
 {
-    struct sim_result *r = xmalloc(sizeof *r);
-    sim_run(&(struct sim_config){.seed = seed, .tables = true, .node_defect = defect}, r);
-    if (r->failed && defect == SIM_SOUND) {
-        fail_msg("wbsim --tables --seed %llu: %s", (unsigned long long)seed, r->failure);
-    }
-    return r;
+    struct sim_result sum;
+    assert_seeds_pass((struct sim_config){.tables = true}, 1, 6, &sum);
+    SIM_TABLE_COUNTS(ASSERT_REACHED)
+    assert_seed_repeats((struct sim_config){.tables = true}, 1);
 }
 
-TEST(the_same_seed_gives_the_same_run)
-{
-    struct sim_result *one = run(1, SIM_SOUND), *two = run(1, SIM_SOUND);
-    assert_int_equal(one->trace_hash, two->trace_hash);
-    free(one);
-    free(two);
-}
-
-TEST(the_seeds_pass_and_reach_every_count)
-{
-    struct sim_result sum = {0};
-    for (uint64_t seed = 1; seed <= REACH_SEEDS; seed++) {
-        struct sim_result *r = run(seed, SIM_SOUND);
-        sim_result_add(&sum, r);
-        free(r);
-    }
-#define X(name, text) assert_true(sum.name > 0);
-    SIM_TABLE_COUNTS(X)
-#undef X
-}
-
-/* Check that a seed from @first on fails with @words, and passes without the defect. */
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
-    for (uint64_t seed = first; seed < first + DEFECT_SEEDS_MAX; seed++) {
-        struct sim_result *r = run(seed, defect);
-        bool caught = r->failed && strstr(r->failure, words) != NULL;
-        free(r);
-        if (caught && seed > REACH_SEEDS) {
-            free(run(seed, SIM_SOUND));
-        }
-        if (caught) {
-            return;
-        }
-    }
-    fail_msg("none of %d seeds found it", DEFECT_SEEDS_MAX);
+    assert_defect_caught((struct sim_config){.tables = true, .node_defect = defect}, first, words);
 }
 
 TEST(writing_all_columns_is_caught)

@@ -1,41 +1,24 @@
 /* The simulator itself: the same seed gives the same run, the runs reach every kind of fault, and all
  * planted defects are found. (The test wbsim_seeds runs seeds without defects.) */
-#include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/sim.h"
-#include "proto/base/alloc.h"
-#include "proto/test/test.h"
+#include "cluster-tests/sim/test/seeds.h"
 
-enum { DEFECT_SEEDS_MAX = 500, REACH_SEEDS = 30 };
-
-static struct sim_result *run(struct sim_config config)
-{
-    struct sim_result *r = xmalloc(sizeof *r);
-    sim_run(&config, r);
-    return r;
-}
+enum { REACH_SEEDS = 30 };
 
 TEST(the_same_seed_gives_the_same_run)
 {
     for (uint64_t seed = 1; seed <= 5; seed++) {
-        struct sim_result *one = run((struct sim_config){.seed = seed});
-        struct sim_result *two = run((struct sim_config){.seed = seed});
-        assert_int_equal(one->trace_hash, two->trace_hash);
-        assert_int_equal(one->virtual_ms, two->virtual_ms);
-        assert_int_equal(one->reads, two->reads);
-        free(one);
-        free(two);
+        assert_seed_repeats((struct sim_config){0}, seed);
     }
 }
 
 TEST(different_seeds_give_different_runs)
 {
-    struct sim_result *one = run((struct sim_config){.seed = 1});
-    struct sim_result *two = run((struct sim_config){.seed = 2});
-    assert_int_not_equal(one->trace_hash, two->trace_hash);
-    free(one);
-    free(two);
+    struct sim_result one, two;
+    sim_run(&(struct sim_config){.seed = 1}, &one);
+    sim_run(&(struct sim_config){.seed = 2}, &two);
+    assert_int_not_equal(one.trace_hash, two.trace_hash);
 }
 
 static void assert_reached(const char *what, uint64_t count)
@@ -49,16 +32,8 @@ static void assert_reached(const char *what, uint64_t count)
 /* Check that the faults happen: a simulator without them proves nothing. */
 TEST(the_seeds_reach_every_kind_of_fault)
 {
-    struct sim_result sum = {0};
-    for (uint64_t seed = 1; seed <= REACH_SEEDS; seed++) {
-        struct sim_result *r = run((struct sim_config){.seed = seed});
-        if (r->failed) {
-            print_error("seed %llu: %s\n", (unsigned long long)seed, r->failure);
-        }
-        assert_false(r->failed);
-        sim_result_add(&sum, r);
-        free(r);
-    }
+    struct sim_result sum;
+    assert_seeds_pass((struct sim_config){0}, 1, REACH_SEEDS, &sum);
 #define X(name, text) assert_reached(#name, sum.name);
     SIM_COUNTS(X)
 #undef X
@@ -69,26 +44,9 @@ TEST(the_seeds_reach_every_kind_of_fault)
     assert_true(sum.checked > 5 * sum.too_hard); /* about one key in ten is too hard */
 }
 
-/* Check that a seed from @seed on finds the defect, and passes without the defect. Some defects show in only
- * one run of hundreds, so a test starts at a seed that is known to find its defect. When a change shifts the
- * runs and a test gets slow, take the seed that it prints. */
 static void assert_caught_from(uint64_t seed, struct sim_config config)
 {
-    for (config.seed = seed; config.seed < seed + DEFECT_SEEDS_MAX; config.seed++) {
-        struct sim_result *r = run(config);
-        if (r->failed) {
-            print_message("seed %llu: %s\n", (unsigned long long)config.seed, r->failure);
-            free(r);
-            config.defect = FAKE_DB_SOUND;
-            config.node_defect = SIM_SOUND;
-            r = run(config);
-            assert_false(r->failed);
-            free(r);
-            return;
-        }
-        free(r);
-    }
-    fail_msg("none of %d seeds found it", DEFECT_SEEDS_MAX);
+    assert_defect_caught(config, seed, "");
 }
 
 static void assert_caught(struct sim_config config)
@@ -146,14 +104,10 @@ TEST(an_unproved_fresh_as_of_is_caught)
 /* Run some minutes of virtual time with frequent outages of the database. */
 TEST(minutes_of_outages_pass)
 {
-    struct sim_result *r = run((struct sim_config){.seed = 2, .outage_minutes = 3});
-    if (r->failed) {
-        print_error("%s\n", r->failure);
-    }
-    assert_false(r->failed);
-    assert_true(r->virtual_ms >= 3 * 60 * 1000);
-    assert_true(r->fault_free_periods > 0);
-    free(r);
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.outage_minutes = 3}, 2, 2, &r);
+    assert_true(r.virtual_ms >= 3 * 60 * 1000);
+    assert_true(r.fault_free_periods > 0);
 }
 
 TEST(reads_without_a_lease_are_caught)
