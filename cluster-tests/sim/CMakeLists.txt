@@ -5,7 +5,7 @@ target_link_libraries(sim_io PUBLIC raft_core wb_raft)
 
 add_library(fake_db STATIC
             fake_backend.c fake_client.c fake_content.c fake_counters.c fake_db.c fake_fields.c
-            fake_loader.c fake_shop.c fake_table.c fake_transaction.c)
+            fake_collections.c fake_loader.c fake_shop.c fake_table.c fake_transaction.c)
 target_link_libraries(fake_db PUBLIC sim_io flush_core PRIVATE PkgConfig::JANSSON)
 
 add_library(sim_cluster STATIC
@@ -14,7 +14,8 @@ add_library(sim_cluster STATIC
             sim_op.c sim_operator.c sim_outcome.c sim_request.c sim_roster.c sim_rows.c sim_scan.c
             sim_check_table.c sim_table.c sim_table_client.c sim_transaction.c sim_travel.c
             sim_check_members.c sim_members.c sim_script.c sim_check_shop.c sim_shop.c
-            sim_check_counters.c sim_counters.c sim_counters_client.c sim_filter.c)
+            sim_check_counters.c sim_counters.c sim_counters_client.c sim_filter.c
+            sim_check_collections.c sim_collections.c sim_collections_client.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber)
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.
@@ -37,24 +38,26 @@ wb_test(sim_check_database_test SOURCES test/sim_check_database_test.c LIBS sim_
 wb_test(sim_history_test SOURCES test/sim_history_test.c LIBS sim_cluster)
 wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cluster)
 wb_test(sim_check_transaction_test SOURCES test/sim_check_transaction_test.c LIBS sim_cluster)
-foreach(name sim sim_table sim_shop sim_counters sim_filter sim_members sim_script)
+foreach(name sim sim_table sim_shop sim_counters sim_collections sim_filter sim_members sim_script)
   wb_test(${name}_test SOURCES test/${name}_test.c test/seeds.c LIBS sim_cluster LABELS simulator)
 endforeach()
 if(BUILD_TESTING)
   # These search many seeds for planted defects: tools/check runs them in the release build, and the short
   # runs below with sanitizers.
   set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test sim_counters_test sim_filter_test
-               APPEND PROPERTY LABELS defects)
+               sim_collections_test APPEND PROPERTY LABELS defects)
   set_tests_properties(sim_test PROPERTIES COST 40)
   add_test(NAME wbsim_shop_seeds COMMAND wbsim --shop --forks --seeds 12..13)
   add_test(NAME wbsim_counter_seeds COMMAND wbsim --counters --seeds 1..3)
+  add_test(NAME wbsim_collection_seeds COMMAND wbsim --collections --seeds 1..2)
   add_test(NAME wbsim_filter_seeds COMMAND wbsim --filter --seeds 1..2)
   add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
   add_test(NAME wbsim_seeds COMMAND wbsim --seeds 101..112)
   add_test(NAME wbsim_table_seeds COMMAND wbsim --tables --seeds 101..104)
   add_test(NAME wbsim_script_seeds COMMAND wbsim --scripts --seeds 83..86)
   set_tests_properties(wbsim_seeds wbsim_table_seeds wbsim_script_seeds wbsim_member_seeds
-                       wbsim_shop_seeds wbsim_counter_seeds wbsim_filter_seeds PROPERTIES LABELS simulator)
+                       wbsim_shop_seeds wbsim_counter_seeds wbsim_filter_seeds wbsim_collection_seeds
+                       PROPERTIES LABELS simulator)
   add_test(NAME wbsim_minutes_of_outages COMMAND wbsim --seed 1 --outages 10)
   set_tests_properties(wbsim_minutes_of_outages PROPERTIES LABELS cluster)
 endif()

@@ -131,6 +131,9 @@ static struct maps *maps_of_catalog(const struct fake_db *db, const struct fake_
     if (catalog->is_shop) {
         return fake_shop_maps(catalog, db->defect == FAKE_DB_CASCADES_UNORDERED);
     }
+    if (catalog->has_collections) {
+        return fake_collections_maps(catalog);
+    }
     return catalog->has_counters ? fake_counters_maps(catalog) : fake_catalog_maps(catalog);
 }
 
@@ -270,6 +273,8 @@ static void flusher_send(void *flusher, struct flush_batch *batch)
         CHECK(map->owner->generation == f->catalog.generation && map->def->facts == f->catalog.facts);
         if (f->catalog.is_shop) {
             st->shop_writes[st->n_shop_writes++] = decode_shop_write(f->db, &batch->table_rows[i]);
+        } else if (f->catalog.has_collections) {
+            st->counter_writes[st->n_counter_writes++] = member_write_of(&batch->table_rows[i]);
         } else if (f->catalog.has_counters) {
             st->counter_writes[st->n_counter_writes++] = counter_write_of(&batch->table_rows[i]);
         } else {

@@ -2,7 +2,7 @@
 #ifndef WB_SIM_FAKE_CONTENT_H
 #define WB_SIM_FAKE_CONTENT_H
 
-#include "cluster-tests/sim/fake_counters.h"
+#include "cluster-tests/sim/fake_collections.h"
 #include "cluster-tests/sim/fake_shop.h"
 #include "cluster-tests/sim/sim_net.h"
 #include "flush/flush.h"
@@ -46,6 +46,7 @@ struct fake_content {
     struct fake_table table;
     struct fake_shop shop;
     struct fake_counters counters;
+    struct fake_collection collections[COLLECTIONS];
     uint64_t version_ceiling; /* above every version ever written */
 };
 

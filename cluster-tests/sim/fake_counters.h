@@ -31,7 +31,8 @@ struct fake_counters {
     bool has[COUNTER_COMMANDS_MAX];
 };
 
-/* A flush_table_row that borrows nothing. */
+/* A flush_table_row that borrows nothing. The members of fake_collections.h use it, too: their score or
+ * value is `visits`. */
 struct counter_write {
     char key[COUNTER_KEY_BYTES];
     unsigned id;           /* of the page, or of the event's stream */

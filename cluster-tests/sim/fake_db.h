@@ -119,7 +119,7 @@ struct fake_db {
     bool hid_refusal[SIM_GROUPS_MAX]; /* a row was refused that isolation could not find */
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
-    uint64_t yields, rows_yielded, sent_again, rows_taken;
+    uint64_t yields, rows_yielded, sent_again, rows_taken, member_pages;
     uint64_t counter_loads[COUNTER_KEYS]; /* how often each page or stream was loaded */
 };
 

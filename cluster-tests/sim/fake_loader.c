@@ -26,6 +26,12 @@ struct load {
     uint32_t list_max; /* of list_keys, whose first key is `keys` */
     bool lists;
     uint64_t last_batches[SIM_GROUPS_MAX];
+    /* of load_members */
+    struct load_page pages[COLLECTIONS];
+    uint32_t n_pages, page_rows_max; /* page_rows_max is 0 for other loads */
+    unsigned first_member;
+    struct field members[COLLECTIONS][COLLECTION_MEMBERS];
+    struct fake_text member_texts[COLLECTIONS][COLLECTION_MEMBERS];
 };
 
 static void load_free(struct load *load)
@@ -64,6 +70,7 @@ static void load_answered(struct sim_event *event)
             .in_recovery = load->in_recovery,
             .last_batch = load->last_batch,
             .last_batches = load->last_batches,
+            .pages = load->page_rows_max > 0 ? load->pages : NULL,
             .maps_unlocked = true,
             .maps_generation = load->maps_generation};
         l->events->loaded(l->events_data, load->token, &result);
@@ -137,10 +144,50 @@ static void load_read_page(struct load *load, struct bytes key)
     }
 }
 
+static void load_read_member(struct load *load, struct bytes key)
+{
+    const struct fake_collection *all = load->loader->db->content.collections;
+    int row = member_row_id(key);
+    CHECK(row >= 0);
+    if (fake_collection_has(&all[row / COLLECTION_MEMBERS], (unsigned)row % COLLECTION_MEMBERS)) {
+        struct buf *value = &load->copies[2 * (size_t)load->n + 1];
+        fake_member_load(all, load->map, (unsigned)row, value);
+        load->rows[load->n++] = (struct load_row){.key = key, .value = buf_bytes(value), .type = VALUE_HASH};
+    }
+}
+
+static void load_read_members(struct load *load, struct bytes key)
+{
+    int id = collection_id(key);
+    CHECK(id >= 0 && load->n_pages < COLLECTIONS);
+    const struct fake_collection *table = &load->loader->db->content.collections[id];
+    struct load_page *page = &load->pages[load->n_pages++];
+    page->members = load->members[id];
+    for (unsigned m = load->first_member; m < COLLECTION_MEMBERS && page->after.data == NULL; m++) {
+        if (!fake_collection_has(table, m)) {
+            continue;
+        }
+        struct fake_text *text = &load->member_texts[id][m];
+        if (collection_kind_of((unsigned)id) != KIND_SET) {
+            *text = fake_text_of((uint64_t)table->values[m]);
+        }
+        load->members[id][page->n++] =
+            (struct field){.name = member_name(m), .value = bytes_from_text(text->chars)};
+        if (page->n == load->page_rows_max) {
+            page->after = member_name(m);
+        }
+    }
+    load->loader->db->member_pages++;
+}
+
 static void load_read_key(struct load *load, struct bytes key)
 {
     if (load->map == NULL) {
         load_read_row(load, key);
+    } else if (load->page_rows_max > 0) {
+        load_read_members(load, key);
+    } else if (load->loader->db->content.table.catalog.has_collections) {
+        load_read_member(load, key);
     } else if (load->loader->db->content.table.catalog.is_shop) {
         load_read_shop_row(load, key);
     } else if (load->loader->db->content.table.catalog.has_counters) {
@@ -231,10 +278,8 @@ static void loader_list_keys(
     buf_append(&load->keys, first.data, first.len);
 }
 
-static void loader_load_table(void *loader, uint64_t token, const struct flush_identity *id,
-    const struct map *map, const struct bytes *keys, uint32_t n)
+static void load_set_keys(struct load *load, const struct map *map, const struct bytes *keys, uint32_t n)
 {
-    struct load *load = load_send(loader, token, id, n);
     load->map = map;
     if (map != NULL) {
         CHECK(map->def->broken == NULL);
@@ -247,6 +292,22 @@ static void loader_load_table(void *loader, uint64_t token, const struct flush_i
         buf_append(&load->keys, len, sizeof len);
         buf_append(&load->keys, keys[i].data, keys[i].len);
     }
+}
+
+static void loader_load_table(void *loader, uint64_t token, const struct flush_identity *id,
+    const struct map *map, const struct bytes *keys, uint32_t n)
+{
+    load_set_keys(load_send(loader, token, id, n), map, keys, n);
+}
+
+static void loader_load_members(void *loader, uint64_t token, const struct flush_identity *id,
+    const struct map *map, const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max)
+{
+    CHECK(rows_max > 0 && (after.data == NULL || (n == 1 && member_id(after) >= 0)));
+    struct load *load = load_send(loader, token, id, 0);
+    load_set_keys(load, map, keys, n);
+    load->page_rows_max = rows_max;
+    load->first_member = after.data != NULL ? (unsigned)member_id(after) + 1 : 0;
 }
 
 static void loader_load(
@@ -373,6 +434,7 @@ const struct loader_ops fake_loader_ops = {.load = loader_load,
     .find_expired = loader_find_expired,
     .list_keys = loader_list_keys,
     .load_table = loader_load_table,
+    .load_members = loader_load_members,
     .find_expired_in_table = loader_find_expired_in_table};
 
 void fake_loader_init(struct fake_loader *l, struct fake_db *db, struct sim_process *process,

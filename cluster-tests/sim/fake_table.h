@@ -34,9 +34,10 @@ struct fake_catalog {
     unsigned first_column; /* the fields are in the columns' order, from this one on */
     unsigned renamed;      /* a bit for each column whose field has its second name */
     bool maps_extra;
-    bool is_shop;      /* the tables of fake_shop.h are mapped instead */
-    bool has_sequence; /* it numbers their orders */
-    bool has_counters; /* the tables of fake_counters.h are mapped instead */
+    bool is_shop;         /* the tables of fake_shop.h are mapped instead */
+    bool has_sequence;    /* it numbers their orders */
+    bool has_counters;    /* the tables of fake_counters.h are mapped instead */
+    bool has_collections; /* those of fake_collections.h, in the order from first_column on */
 };
 
 struct fake_table {

@@ -139,7 +139,7 @@ static bool shop_write_meets_lock(const struct fake_db *db, const struct shop_wr
     return db->rows_locked;
 }
 
-/* The key of the page or event @i of @st, for its locks and refusals. */
+/* The key of the page, event or member @i of @st, for its locks and refusals. */
 static struct fake_write counter_write_at(const struct statement *st, size_t i)
 {
     return (struct fake_write){.key = bytes_from_text(st->counter_writes[i].key)};
@@ -356,7 +356,9 @@ static void write_rows(struct backend *b)
     }
     for (size_t i = 0; i < st->n_counter_writes; i++) {
         const struct counter_write *w = &st->counter_writes[i];
-        if (!counter_is_stream(w->id)) {
+        if (st->catalog.has_collections) {
+            fake_member_apply(db->content.collections, w);
+        } else if (!counter_is_stream(w->id)) {
             fake_page_apply(&db->content.counters.pages[w->id], w);
         }
     }
@@ -386,7 +388,12 @@ static void send_committed(struct backend *b)
     }
     for (size_t i = 0; i < b->current->n_counter_writes; i++) {
         const struct counter_write *w = &b->current->counter_writes[i];
-        if (!counter_is_stream(w->id) && w->place < 8 * sizeof committed.exact) {
+        if (w->place >= 8 * sizeof committed.exact) {
+            continue;
+        }
+        if (b->current->catalog.has_collections) {
+            note_exact(&committed, w->place, fake_member_is_exact(b->db->content.collections, w));
+        } else if (!counter_is_stream(w->id)) {
             note_exact(&committed, w->place, fake_pages_equal(b->db->content.counters.pages[w->id], w->sent));
         }
     }

@@ -1,3 +1,4 @@
+#include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_filter.h"
 #include "cluster-tests/sim/sim_members.h"
@@ -193,6 +194,7 @@ static void sim_tear_down(struct sim *sim)
     sim_table_deinit(sim);
     sim_shop_deinit(sim);
     sim_counters_deinit(sim);
+    sim_collections_deinit(sim);
     sim_greetings_deinit(sim);
     sim_ops_deinit(sim);
     sim_scripts_deinit(sim);
@@ -214,6 +216,7 @@ void sim_result_add(struct sim_result *sum, const struct sim_result *r)
     SIM_TABLE_COUNTS(X)
     SIM_SHOP_COUNTS(X)
     SIM_COUNTER_COUNTS(X)
+    SIM_COLLECTION_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
     SIM_FILTER_COUNTS(X)
@@ -244,6 +247,7 @@ static void fill_result(struct sim *sim)
     r->rows_yielded = sim->db.rows_yielded;
     r->sent_again = sim->db.sent_again;
     r->rows_taken = sim->db.rows_taken;
+    r->member_pages = sim->db.member_pages;
     r->terminated = sim->db.terminated;
     r->slot_waits = sim->db.slot_waits;
     for (uint32_t g = 0; g < sim->n_groups; g++) {
@@ -307,6 +311,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     sim_table_start(sim);
     sim_shop_start(sim);
     sim_counters_start(sim);
+    sim_collections_start(sim);
     sim_filter_start(sim);
     sim_members_start(sim);
     sim_defect_set(config->node_defect);
@@ -319,7 +324,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    bool is_short = config->lean || config->shop || config->counters;
+    bool is_short = config->lean || config->shop || config->counters || config->collections;
     sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);

@@ -20,12 +20,13 @@ enum { SIM_TRACE_LINES = 60, SIM_TRACE_BYTES = 200 };
 
 struct sim_config {
     uint64_t seed;
-    unsigned steps;          /* number of faults; 0: 60, or 25 with lean, shop or counters */
+    unsigned steps;          /* number of faults; 0: 60, or 25 with lean, shop, counters or collections */
     unsigned outage_minutes; /* if not 0: run for this virtual time instead, mostly with database faults */
     bool tables;             /* with a mapped table: see sim_table.h */
     bool shop;               /* instead, with tables that the application uses, too: see sim_shop.h */
     bool forks;              /* with a shop: a database that was abandoned may return, as in all other runs */
     bool counters;           /* instead, with counters and events: see sim_counters.h */
+    bool collections;        /* instead, with mapped collections: see sim_collections.h */
     bool members;            /* with member changes: see sim_members.h */
     bool scripts;            /* some transactions are Lua scripts: see sim_script.c */
     bool filter;             /* the nodes have a key filter: see sim_filter.h */
@@ -147,6 +148,18 @@ struct sim_config {
     X(additions_lost, "pages and events that were lost, and counted")                                        \
     X(exact_after_rewinds, "groups with several rewinds and no loss")
 
+/* The same for mapped collections. */
+#define SIM_COLLECTION_COUNTS(X)                                                                             \
+    X(collection_writes, "transactions on collections in the log")                                           \
+    X(collection_reads, "reads of collections with predictable members")                                     \
+    X(collections_compared, "copies of collections compared with their tables")                              \
+    X(trees_read, "values that were trees")                                                                  \
+    X(member_pages, "pages of members loaded")                                                               \
+    X(foreign_members, "members written by other programs")                                                  \
+    X(members_dropped, "members dropped from quarantine")                                                    \
+    X(entries_refused, "entries that the log refused")                                                       \
+    X(preloads, "collections preloaded on followers")
+
 /* The same for member changes. */
 #define SIM_MEMBER_COUNTS(X)                                                                                 \
     X(joins, "nodes joined")                                                                                 \
@@ -187,6 +200,7 @@ struct sim_result {
     SIM_TABLE_COUNTS(X)
     SIM_SHOP_COUNTS(X)
     SIM_COUNTER_COUNTS(X)
+    SIM_COLLECTION_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
     SIM_FILTER_COUNTS(X)

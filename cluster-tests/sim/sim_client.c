@@ -4,6 +4,7 @@
 
 #include "cluster-tests/sim/sim_internal.h"
 
+#define YEAR_MS (UINT64_C(365) * 24 * 3600 * 1000)
 enum {
     THINK_MAX_US = 20 * 1000,
     READER_THINK_MAX_US = 4 * 1000,
@@ -77,4 +78,22 @@ void sim_client_init(struct sim *sim, unsigned index)
 void sim_client_deinit(struct sim_client *c)
 {
     free(c->scan);
+}
+
+/* The first leader of a group stamps from 1970 on until it knows a peer's clock. The jump to the true time
+ * then ends the retention of all that was flushed. */
+static bool group_is_set_up(const struct state *state)
+{
+    return state->maps != NULL && state->stamp_ms > YEAR_MS;
+}
+
+struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, bool any)
+{
+    struct sim_replica *s = sim_ready_leader(sim, group);
+    if (any || sim_chance(&sim->clock, 50)) {
+        s = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)].replicas[group];
+    }
+    bool usable = s != NULL && sim_node_runs(s->node) && !s->node->process.paused &&
+                  group_is_set_up(group_state(s->group));
+    return usable ? s : NULL;
 }

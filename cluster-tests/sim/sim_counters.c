@@ -110,7 +110,7 @@ void sim_counters_leader_ready(struct sim_replica *s)
     if (c == NULL) {
         return;
     }
-    group_invalidate_all(s->group); /* as node/process/node_group.c does */
+    group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
     if (c->logs[c->last_stream].group == s->index) {
         counter_client_append(&c->clients[0], c->last_stream);
     }

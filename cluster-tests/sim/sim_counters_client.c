@@ -9,7 +9,6 @@
 #include "proto/base/check.h"
 #include "proto/fields.h"
 
-#define YEAR_MS    (UINT64_C(365) * 24 * 3600 * 1000)
 #define AMOUNT_MAX (FOREIGN_VISITS / COUNTER_COMMANDS_MAX)
 enum { RETRIES_MAX = 8, FIRST_COUNTER_CONNECTION = 300, COUNTER_CONNECTIONS = 4 };
 
@@ -164,23 +163,12 @@ static void prepare_request(struct counter_client *client, uint64_t session)
     }
 }
 
-/* The first leader of a group stamps from 1970 on until it knows a peer's clock. The jump to the true time
- * then ends the retention of all that was flushed. */
-static bool group_is_set_up(const struct state *state)
-{
-    return state->maps != NULL && state->stamp_ms > YEAR_MS;
-}
-
 static void send_counter_request(struct counter_client *client)
 {
     struct sim *sim = client->counters->sim;
     uint32_t group = client->counters->logs[client->id].group;
-    struct sim_replica *s = sim_ready_leader(sim, group);
-    if (client->stale || sim_chance(&sim->clock, 50)) {
-        s = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)].replicas[group];
-    }
-    if (s == NULL || !sim_node_runs(s->node) || s->node->process.paused ||
-        !group_is_set_up(group_state(s->group))) {
+    struct sim_replica *s = sim_client_draw_replica(sim, group, client->stale);
+    if (s == NULL) {
         return;
     }
     prepare_request(client, client->sessions[group]);

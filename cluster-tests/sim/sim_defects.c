@@ -9,6 +9,7 @@
 #include "node/group/admin/upgrade.h"
 #include "node/group/requests/evaluator.h"
 #include "node/group/requests/transaction_internal.h"
+#include "node/state/state_collections.h"
 #include "node/state/state_internal.h"
 #include "proto/base/check.h"
 #include "raft/replica/replica_private.h"
@@ -22,7 +23,8 @@ static struct evaluation {
     unsigned writes; /* that it has added to the open entry */
 } evaluation;
 static bool base_was_missing;
-static bool applying; /* a log entry */
+static bool applying;  /* a log entry */
+static bool rewinding; /* ... which is a Rewind */
 static uint64_t filter_answers;
 
 const char *sim_defect_name(enum sim_defect defect)
@@ -67,6 +69,10 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_SET_KEPT] = "set-kept",
         [SIM_LOAD_ADDS_AGAIN] = "load-adds-again",
         [SIM_IDS_REPEATED] = "ids-repeated",
+        [SIM_DIRTY_NOT_PATCHED] = "dirty-not-patched",
+        [SIM_STALE_IGNORED] = "stale-ignored",
+        [SIM_COPIES_REWOUND] = "copies-rewound",
+        [SIM_COPIES_UNSWEPT] = "copies-unswept",
         [SIM_DROPS_UNFILTERED] = "drops-unfiltered",
         [SIM_RESTORE_FILTERED] = "restore-filtered",
         [SIM_REWIND_FILTERED] = "rewind-filtered",
@@ -154,6 +160,7 @@ bool __wrap_state_apply_rewind(struct state *s, uint64_t last_batch)
             forget_batch(s, list_entry(link, struct state_batch, link));
         }
     }
+    rewinding = applying;
     return __real_state_apply_rewind(s, last_batch);
 }
 
@@ -416,6 +423,39 @@ void __wrap_group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BY
     g->term = term;
 }
 
+/* ---- Collections ---- */
+
+__typeof__(state_collection_visit) __real_state_collection_visit, __wrap_state_collection_visit;
+void __wrap_state_collection_visit(const struct state *s, struct bytes key,
+    void (*visit)(void *data, const struct state_entry *e), void *data)
+{
+    if (active != SIM_DIRTY_NOT_PATCHED) {
+        __real_state_collection_visit(s, key, visit, data);
+    }
+}
+
+__typeof__(stale_rows_add) __real_stale_rows_add, __wrap_stale_rows_add;
+void __wrap_stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct bytes key)
+{
+    if (active != SIM_STALE_IGNORED) {
+        __real_stale_rows_add(rows, maps, key);
+    }
+}
+
+__typeof__(copies_drop_all) __real_copies_drop_all, __wrap_copies_drop_all;
+void __wrap_copies_drop_all(struct copies *cs)
+{
+    if (active != SIM_COPIES_REWOUND || !rewinding) {
+        __real_copies_drop_all(cs);
+    }
+}
+
+__typeof__(group_invalidate_table) __real_group_invalidate_table, __wrap_group_invalidate_table;
+void __wrap_group_invalidate_table(struct group *group, uint64_t map_id)
+{
+    __real_group_invalidate_table(group, active == SIM_COPIES_UNSWEPT ? 0 : map_id);
+}
+
 /* ---- The key filter ---- */
 
 uint64_t sim_defect_filter_answers(void)
@@ -453,5 +493,5 @@ void __wrap_group_on_apply(struct group *group, uint64_t index, struct bytes ent
 {
     applying = true;
     __real_group_on_apply(group, index, entry, now_ms);
-    applying = false;
+    applying = rewinding = false;
 }

@@ -54,6 +54,11 @@ enum sim_defect {
     SIM_SET_KEPT,         /* any time travel repeats a set of a counter */
     SIM_LOAD_ADDS_AGAIN,  /* a load gets the sums of a batch in flight, although it has seen that batch */
     SIM_IDS_REPEATED,     /* a new leader may give an event the id of an earlier one */
+    /* only in runs with collections */
+    SIM_DIRTY_NOT_PATCHED, /* the rows that are dirty when a load begins are not laid over its pages */
+    SIM_STALE_IGNORED,     /* rows that change without a command are not brought into the copies */
+    SIM_COPIES_REWOUND,    /* copies survive a rewind */
+    SIM_COPIES_UNSWEPT,    /* copies survive the notification that all rows may have changed */
     /* only in runs with a key filter */
     SIM_DROPS_UNFILTERED, /* the key of an entry that leaves the state is not added to the filter */
     SIM_RESTORE_FILTERED, /* the filter goes on after a snapshot was restored */

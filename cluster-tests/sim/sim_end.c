@@ -6,10 +6,12 @@
 
 #include "cluster-tests/history/counter_sum.h"
 #include "cluster-tests/history/linear.h"
+#include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_members.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
+#include "node/group/group_private.h"
 #include "node/state/state_check.h"
 #include "proto/base/check.h"
 
@@ -32,6 +34,19 @@ struct sim_replica *sim_ready_leader(struct sim *sim, uint32_t group)
         }
     }
     return found;
+}
+
+bool sim_leader_is_informed(const struct sim_replica *s)
+{
+    const struct sim *sim = s->node->sim;
+    const struct group_context *g = &s->group->context;
+    const struct invalidation *invalidation = &s->group->invalidation;
+    const struct fake_content *content = &sim->db.content;
+    return g->state.applied_index == sim->history.groups[s->index].newest && g->state.maps != NULL &&
+           g->state.maps->generation == content->table.catalog.generation &&
+           g->state.last_batch == content->fences[s->index].last_batch && g->loads.n == 0 &&
+           list_empty(&g->loads.invalidated) && invalidation->n == 0 && !invalidation->sweeping &&
+           !invalidation->sweep_later && g->stale_rows.bytes == 0;
 }
 
 /* Find a key of @group that has expired, or will soon, and is not deleted. NULL: none. */
@@ -119,7 +134,7 @@ static bool is_settled(struct sim *sim)
     }
     return list_empty(&sim->ops) && sim_roster_find_without_vote(sim) == NULL && sim_table_settled(sim) &&
            sim_members_find_unsettled(sim) == NULL && sim_shop_find_unsettled(sim) == NULL &&
-           sim_counters_find_unsettled(sim) == NULL;
+           sim_counters_find_unsettled(sim) == NULL && sim_collections_find_unsettled(sim) == NULL;
 }
 
 static void fail_unsettled(struct sim *sim)
@@ -154,6 +169,9 @@ static void fail_unsettled(struct sim *sim)
     }
     if (sim_counters_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s long after the last fault", sim_counters_find_unsettled(sim));
+    }
+    if (sim_collections_find_unsettled(sim) != NULL) {
+        sim_history_fail(&sim->history, "%s long after the last fault", sim_collections_find_unsettled(sim));
     }
     if (!sim_table_settled(sim)) {
         sim_history_fail(&sim->history, "the mapped table does not settle");
@@ -323,6 +341,7 @@ void sim_compare(struct sim *sim)
     sim_table_compare(sim);
     sim_shop_compare(sim);
     sim_counters_compare(sim);
+    sim_collections_compare(sim);
     check_counters(sim);
     check_client_history(sim);
     for (unsigned i = 0; i < sim->n_nodes; i++) {

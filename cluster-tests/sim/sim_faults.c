@@ -2,6 +2,7 @@
  * disturb_database, and undo it in on_heal or sim_faults_heal. */
 #include <string.h>
 
+#include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_members.h"
@@ -261,6 +262,9 @@ static struct fake_text draw_key_to_lock(struct sim *sim)
     if (sim->shop != NULL && sim_chance(c, 600)) {
         return shop_key(sim_shop_draw_busy_row(sim->shop));
     }
+    if (sim->collections != NULL) {
+        return member_row_key(sim_collections_draw_row(sim->collections));
+    }
     if (sim->counters != NULL) {
         return counter_key(
             sim_chance(c, 400) ? sim->counters->hot_page : (unsigned)sim_random(c, COUNTER_PAGES));
@@ -417,7 +421,7 @@ static void on_fault(struct sim_event *event);
 static void schedule_fault(struct sim *sim)
 {
     uint64_t most_us = sim->config->outage_minutes != 0 ? OUTAGE_EVERY_MAX_US : EVERY_MAX_US;
-    most_us *= sim->shop != NULL || sim->counters != NULL ? SHOP_SLOWER : 1;
+    most_us *= sim->shop != NULL || sim->counters != NULL || sim->collections != NULL ? SHOP_SLOWER : 1;
     sim_schedule(&sim->clock, &sim->fault, NULL, sim_between(&sim->clock, EVERY_MIN_US, most_us), on_fault);
 }
 
@@ -438,7 +442,8 @@ static void on_fault(struct sim_event *event)
         sim_fault_free_begin(sim); /* the next fault is drawn at its end */
         return;
     }
-    if ((sim->shop != NULL && die < 10) || (sim->counters != NULL && die < 14)) {
+    if (((sim->shop != NULL || sim->collections != NULL) && die < 10) ||
+        (sim->counters != NULL && die < 14)) {
         travel_in_time(sim);
     } else if (die < (outage ? 80 : 30)) {
         disturb_database(sim);

@@ -234,10 +234,11 @@ struct sim {
     struct replica_config replica_config;
     struct sim_node nodes[SIM_NODES_MAX];
     struct sim_client clients[SIM_CLIENTS_MAX];
-    struct sim_table *table;       /* NULL: the run has none */
-    struct sim_shop *shop;         /* likewise */
-    struct sim_counters *counters; /* likewise */
-    struct sim_members *members;   /* NULL: they never change */
+    struct sim_table *table;             /* NULL: the run has none */
+    struct sim_shop *shop;               /* likewise */
+    struct sim_counters *counters;       /* likewise */
+    struct sim_collections *collections; /* likewise */
+    struct sim_members *members;         /* NULL: they never change */
     struct list ops;
     struct list greetings;
     uint32_t levels[SIM_GROUPS_MAX]; /* in force, by the log */
@@ -330,6 +331,9 @@ void sim_level_check_replica(struct sim_replica *s);
 
 void sim_client_init(struct sim *sim, unsigned index);
 void sim_client_deinit(struct sim_client *c);
+/* For the clients of mapped keys: draw a replica of @group, which is mostly its leader unless @any is set.
+ * NULL: it cannot take a request now. */
+struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, bool any);
 
 /* ---- sim_request.c: what clients send ---- */
 
@@ -418,6 +422,8 @@ void sim_travel_deinit(struct sim *sim);
 void sim_operators_start(struct sim *sim);
 /* Is the flush running, with the settings of the configuration? */
 bool sim_operators_settings_are_default(const struct state *state);
+/* Ask the leader @s to drop @key from its quarantine. @key must live as long as the nodes. */
+void sim_operator_drop(struct sim_replica *s, struct bytes key);
 void sim_operators_deinit(struct sim *sim);
 
 /* ---- sim_faults.c: what fails, and when ---- */
@@ -445,6 +451,9 @@ void sim_fault_free_begin(struct sim *sim);
 
 /* The replica that is the ready leader of @group, or NULL. */
 struct sim_replica *sim_ready_leader(struct sim *sim, uint32_t group);
+/* Does the leader @s know the database's mappings and last batch, and has it acted on all notifications that it
+ * has got? */
+bool sim_leader_is_informed(const struct sim_replica *s);
 /* Run until everything is flushed and all replicas agree. False: it does not settle. */
 bool sim_settle(struct sim *sim);
 /* Compare the replicas, the database, and the clients' results. */

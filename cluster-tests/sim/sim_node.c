@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_filter.h"
 #include "cluster-tests/sim/sim_members.h"
@@ -60,11 +61,15 @@ static uint64_t node_group_now_ms(void *data)
 static enum status env_propose(void *data, struct bytes entry, bool essential, uint64_t *index)
 {
     struct sim_replica *s = data;
+    if (!essential && sim_collections_log_is_full(s->node->sim)) {
+        return STATUS_NO_SPACE;
+    }
     enum status status = essential ? replica_propose_essential(&s->replica, entry, index)
                                    : replica_propose(&s->replica, entry, index);
     if (status == STATUS_OK) {
         sim_table_proposed(s, *index);
         sim_counters_proposed(s, *index);
+        sim_collections_proposed(s, *index);
     }
     return status;
 }
@@ -195,6 +200,7 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     sim_level_check_entry(s, index, entry);
     sim_table_applied(s, index, entry);
     sim_counters_applied(s, index, entry);
+    sim_collections_applied(s, entry);
     sim_members_applied(s);
     arena_deinit(&arena);
 }
@@ -205,6 +211,9 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
     struct sim *sim = s->node->sim;
     if (s->node->exited) {
         return;
+    }
+    if (index > sim->history.groups[s->index].newest) {
+        sim_collections_applying(s, index, entry);
     }
     group_on_apply(s->group, index, entry, s->starting ? 0 : sim_node_now_ms(s->node));
     if (sim_defect_base_was_missing()) {
@@ -307,6 +316,7 @@ static void on_leader_ready(void *data, uint64_t term)
     sim_table_leader_ready(s);
     sim_shop_leader_ready(s);
     sim_counters_leader_ready(s);
+    sim_collections_leader_ready(s);
 }
 
 static void on_leader_ended(void *data)

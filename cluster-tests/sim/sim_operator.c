@@ -35,7 +35,7 @@ static void check_differences(const struct sim_command *c)
         const struct admin_difference *d = &c->admin.differences[i];
         struct bytes name = bytes_of(c->admin.names.data + d->key_at, d->key_len);
         const struct sim_key *key = sim_history_key(&sim->history, name);
-        if (key == NULL ? fake_user_id(name) < 0 : !key->lost) {
+        if (key == NULL ? !fake_db_key_is_mapped(name) : !key->lost) {
             sim_history_fail(&sim->history,
                 "a verification of group %u reports %s as different (kind %d, version %llu, of the row "
                 "%llu), but "
@@ -111,6 +111,13 @@ static void command_submit(struct sim_command *c, struct sim_node *n)
     c->request.deadline_ms = sim_node_now_ms(n) + DEADLINE_MS;
     group_submit(n->replicas[c->group].group, &c->request);
     sim_node_schedule_turn(n);
+}
+
+void sim_operator_drop(struct sim_replica *s, struct bytes key)
+{
+    struct sim_command *c = command_create(s->node->sim, s->index, ADMIN_QUARANTINE_DROP);
+    c->keys[c->admin.n++] = key;
+    command_submit(c, s->node);
 }
 
 static void draw_settings(struct sim_command *c)

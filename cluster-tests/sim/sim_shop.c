@@ -258,7 +258,7 @@ static void deliver_notifications(struct sim_shop *shop, struct sim_node *n)
 void sim_shop_leader_ready(const struct sim_replica *s)
 {
     if (s->node->sim->shop != NULL) {
-        group_invalidate_all(s->group); /* as node/process/node_group.c does */
+        group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
     }
 }
 

@@ -55,7 +55,7 @@ void sim_table_leader_ready(const struct sim_replica *s)
 {
     const struct sim_table *t = s->node->sim->table;
     if (t != NULL && t->watched) {
-        group_invalidate_all(s->group); /* as node/process/node_group.c does */
+        group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
     }
 }
 
@@ -248,24 +248,12 @@ static bool copy_may_differ(const struct sim_table *t, unsigned id)
     return !t->watched && t->rows[id].changed_by_others;
 }
 
-/* Does the leader @s know of everything that has happened to the database, and has it acted on that? */
-static bool leader_is_informed(const struct sim_table *t, const struct sim_replica *s)
-{
-    const struct group_context *g = &s->group->context;
-    const struct invalidation *invalidation = &s->group->invalidation;
-    const struct fake_content *content = &t->sim->db.content;
-    return g->state.applied_index == t->sim->history.groups[s->index].newest && g->state.maps != NULL &&
-           g->state.maps->generation == content->table.catalog.generation &&
-           g->state.last_batch == content->fences[s->index].last_batch && list_empty(&t->notifications) &&
-           g->loads.n == 0 && list_empty(&g->loads.invalidated) && invalidation->n == 0 &&
-           !invalidation->sweeping && !invalidation->sweep_later;
-}
-
 void sim_table_check_copies(struct sim_table *t)
 {
     for (unsigned id = 0; id < FAKE_USERS; id++) {
         const struct sim_replica *s = sim_ready_leader(t->sim, t->rows[id].group);
-        if (s == NULL || copy_may_differ(t, id) || !leader_is_informed(t, s)) {
+        if (s == NULL || copy_may_differ(t, id) || !list_empty(&t->notifications) ||
+            !sim_leader_is_informed(s)) {
             continue;
         }
         struct key_lookup k;

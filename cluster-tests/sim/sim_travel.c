@@ -1,4 +1,5 @@
 /* Time travel: the database is replaced by an older copy, and perhaps by the newer one again later. */
+#include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
@@ -19,6 +20,9 @@ static bool may_fork(const struct sim *sim)
     if (sim->counters != NULL) {
         return sim->counters->forks;
     }
+    if (sim->collections != NULL) {
+        return sim->collections->forks;
+    }
     return sim->shop == NULL || sim->config->forks;
 }
 
@@ -29,6 +33,7 @@ static void replace_database(struct sim *sim, const struct sim_copy *copy)
     sim_history_database_replaced(&sim->history, copy->versions);
     sim_table_database_replaced(sim);
     sim_shop_database_replaced(sim);
+    sim_collections_database_replaced(sim);
     sim->result->travels++;
     for (unsigned i = 0; i < SIM_COPIES && !may_fork(sim); i++) {
         sim->copies[i].made = sim->copies[i].made && sim->copies[i].made_us <= copy->made_us;

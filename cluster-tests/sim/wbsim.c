@@ -11,16 +11,17 @@
 
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
-    "             [--tables | --shop [--forks] | --counters] [--members] [--scripts] [--filter] [--lean]\n"
-    "             [--verbose] [--counts] [--history F] [--defect NAME]\n"
+    "             [--tables | --shop [--forks] | --counters | --collections] [--members] [--scripts]\n"
+    "             [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
-    "  --steps N      faults per seed (default 60; 25 with --lean, --shop or --counters)\n"
+    "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters or --collections)\n"
     "  --outages M    run for M minutes of virtual time instead, mostly with faults of the database\n"
     "  --tables       with a mapped table, which other programs write and alter\n"
     "  --shop         with mapped tables that cascade, and into which the application inserts\n"
     "  --forks        with --shop: a database that was abandoned may return\n"
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
+    "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
     "  --filter       with the key filter of sole_writer\n"
@@ -121,6 +122,7 @@ static const struct option options[] = {
     {"shop", no_argument, NULL, 'p'},
     {"forks", no_argument, NULL, 'f'},
     {"counters", no_argument, NULL, 'C'},
+    {"collections", no_argument, NULL, 'S'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
     {"filter", no_argument, NULL, 'F'},
@@ -182,6 +184,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'C':
             a->config.counters = true;
             break;
+        case 'S':
+            a->config.collections = true;
+            break;
         case 'm':
             a->config.members = true;
             break;
@@ -209,7 +214,8 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             return false;
         }
     }
-    return seeded && optind == argc && a->config.tables + a->config.shop + a->config.counters <= 1;
+    return seeded && optind == argc &&
+           a->config.tables + a->config.shop + a->config.counters + a->config.collections <= 1;
 }
 
 static void print_failure(uint64_t seed, const struct arguments *a, const struct sim_result *r)
@@ -229,6 +235,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.counters) {
         printf(" --counters");
+    }
+    if (a->config.collections) {
+        printf(" --collections");
     }
     if (a->config.filter) {
         printf(" --filter");
@@ -286,6 +295,7 @@ static void print_counts(const struct sim_result *sum)
     SIM_TABLE_COUNTS(X)
     SIM_SHOP_COUNTS(X)
     SIM_COUNTER_COUNTS(X)
+    SIM_COLLECTION_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
     SIM_FILTER_COUNTS(X)
