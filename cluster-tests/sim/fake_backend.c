@@ -196,7 +196,7 @@ void backend_die(struct backend *b)
 static void backend_refuse(
     struct backend *b, enum flush_error_class class, const char *sqlstate, const char *message)
 {
-    transaction_refuse(b, class, sqlstate, message);
+    transaction_fail(b, class, sqlstate, message);
     backend_release_current(b);
     backend_next(b);
 }

@@ -81,7 +81,7 @@ bool transaction_permitted(struct backend *b);
 /* Does the current batch need a lock that a client outside the cluster holds? */
 bool transaction_meets_lock(const struct backend *b);
 /* Answer the current transaction with an error. */
-void transaction_refuse(
+void transaction_fail(
     struct backend *b, enum flush_error_class class, const char *sqlstate, const char *message);
 /* End the current transaction. An isolating batch stays open: b->current->isolated is true after it. */
 void transaction_end(struct backend *b);

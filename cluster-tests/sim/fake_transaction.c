@@ -161,7 +161,7 @@ static void send_answer(struct backend *b, const struct answer *content)
     }
 }
 
-void transaction_refuse(
+void transaction_fail(
     struct backend *b, enum flush_error_class class, const char *sqlstate, const char *message)
 {
     struct answer failed = {.kind = ANSWER_FAILED,
@@ -186,11 +186,11 @@ static bool acquire_permitted(struct backend *b)
     const struct statement *st = b->current;
     const struct fake_fence *fence = current_fence(b);
     if (!fence->present) {
-        transaction_refuse(b, FLUSH_ERROR_HALT, "WB003", "the fence row is missing");
+        transaction_fail(b, FLUSH_ERROR_HALT, "WB003", "the fence row is missing");
     } else if (!fence_is_ours(fence, &st->identity)) {
-        transaction_refuse(b, FLUSH_ERROR_HALT, "WB003", "another cluster's fence row");
+        transaction_fail(b, FLUSH_ERROR_HALT, "WB003", "another cluster's fence row");
     } else if (fence->term > st->term) {
-        transaction_refuse(b, FLUSH_ERROR_FENCED, "WB001", "a later term holds the fence row");
+        transaction_fail(b, FLUSH_ERROR_FENCED, "WB001", "a later term holds the fence row");
     } else {
         return true;
     }
@@ -202,9 +202,9 @@ static bool fence_permits(struct backend *b, uint64_t last_batch)
     const struct statement *st = b->current;
     const struct fake_fence *fence = current_fence(b);
     if (!fence_is_ours(fence, &st->identity) || fence->epoch != st->epoch) {
-        transaction_refuse(b, FLUSH_ERROR_FENCED, "WB001", "another epoch holds the fence row");
+        transaction_fail(b, FLUSH_ERROR_FENCED, "WB001", "another epoch holds the fence row");
     } else if (fence->last_batch != last_batch) {
-        transaction_refuse(b, FLUSH_ERROR_PREDECESSOR, "WB002", "the batch before this one is not there");
+        transaction_fail(b, FLUSH_ERROR_PREDECESSOR, "WB002", "the batch before this one is not there");
     } else {
         return true;
     }
@@ -225,7 +225,7 @@ bool transaction_permitted(struct backend *b)
     struct statement *st = b->current;
     st->clock_us = fake_db_clock_us(b->db);
     if (b->db->standby) {
-        transaction_refuse(b, FLUSH_ERROR_OUTAGE, "25006", "the database is a standby");
+        transaction_fail(b, FLUSH_ERROR_OUTAGE, "25006", "the database is a standby");
         return false;
     }
     switch (st->kind) {
@@ -518,14 +518,14 @@ static void commit_batch(struct backend *b)
     struct fake_refusal why;
     if (b->current->batch.yields && transaction_meets_lock(b)) {
         b->db->yields++;
-        transaction_refuse(b, FLUSH_ERROR_TRANSIENT, row_is_locked.sqlstate, row_is_locked.message);
+        transaction_fail(b, FLUSH_ERROR_TRANSIENT, row_is_locked.sqlstate, row_is_locked.message);
         return;
     }
     if (b->db->defect == FAKE_DB_SKIPS_BAD_ROWS) {
         remove_refused_rows(b, true);
     } else if (find_refused_row(b, &why)) {
         b->db->commit_refusals += why.when != FAKE_AT_STATEMENT;
-        transaction_refuse(b, FLUSH_ERROR_ROW, why.sqlstate, why.message);
+        transaction_fail(b, FLUSH_ERROR_ROW, why.sqlstate, why.message);
         return;
     }
     write_rows(b);
@@ -568,7 +568,7 @@ static void commit_isolated(struct backend *b)
     st->isolated = false;
     if (shop_refusal(b, &at) != NULL) {
         /* Another group has changed a row that this batch has locked. Its rows are applied only now. */
-        transaction_refuse(b, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock detected");
+        transaction_fail(b, FLUSH_ERROR_TRANSIENT, "40P01", "deadlock detected");
         return;
     }
     if (!st->committed) {
@@ -576,7 +576,7 @@ static void commit_isolated(struct backend *b)
             if (is_refused(b->db, &st->writes[i], &why) && why.when == FAKE_COMMIT_ONLY) {
                 b->db->commit_refusals++;
                 b->db->hid_refusal[st->identity.group] = true;
-                transaction_refuse(b, FLUSH_ERROR_ROW, why.sqlstate, why.message);
+                transaction_fail(b, FLUSH_ERROR_ROW, why.sqlstate, why.message);
                 return;
             }
         }
@@ -644,7 +644,7 @@ static void commit_claim(struct backend *b)
     const struct flush_inspected *expected = &b->current->expected;
     struct flush_inspected now = inspect_fences(b->db, id->cluster_id);
     if (now.found != expected->found && now.found != FLUSH_DB_OURS) {
-        transaction_refuse(
+        transaction_fail(
             b, FLUSH_ERROR_TRANSIENT, "40001", "the fence rows changed since they were looked at");
         return;
     }
@@ -671,7 +671,7 @@ void transaction_end(struct backend *b)
 {
     struct statement *st = b->current;
     if (mapping_has_changed(b)) {
-        transaction_refuse(b, FLUSH_ERROR_MAPS, "WB004", "the mappings or their tables have changed");
+        transaction_fail(b, FLUSH_ERROR_MAPS, "WB004", "the mappings or their tables have changed");
         return;
     }
     switch (st->kind) {
