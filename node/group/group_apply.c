@@ -146,15 +146,18 @@ static void note_flushed_rows(struct group *group, const struct state_batch *bat
     }
 }
 
-/* The rows of @batch that the database has not stored @exact-ly as they were sent may differ from their
- * members in the copies of collections. */
-static void note_inexact_rows(struct group_context *g, const struct state_batch *batch, struct bytes exact)
+/* A row of @batch may differ from its member in the copy of a collection: if the database has not stored the row
+ * @exact-ly as it was sent, or had the batch before a follower loaded the copy. */
+static void note_stale_rows(struct group_context *g, const struct state_batch *batch, struct bytes exact)
 {
     size_t place = 0;
     list_for_each (it, next, &batch->places) {
-        if (!state_row_is_exact(exact, place++)) {
-            stale_rows_add(&g->stale_rows, g->state.maps, state_entry_key(state_batch_entry(it)));
+        struct bytes key = state_entry_key(state_batch_entry(it)), member;
+        const struct copy *c = copies_find_of_row(&g->copies, g->state.maps, key, &member);
+        if (c != NULL && (!state_row_is_exact(exact, place) || batch->id <= c->ahead_batch)) {
+            stale_rows_add(&g->stale_rows, g->state.maps, key);
         }
+        place++;
     }
 }
 
@@ -167,7 +170,7 @@ static void apply_flushed(struct group *group, const Wblog__Flushed *flushed)
         note_flushed_rows(group, batch);
     }
     if (batch != NULL && !list_empty(&g->copies.all)) {
-        note_inexact_rows(g, batch, pb_bytes(flushed->exact));
+        note_stale_rows(g, batch, pb_bytes(flushed->exact));
     }
     g->state.database_clock_us = flushed->clock_us;
     if (state_apply_flushed_exact(

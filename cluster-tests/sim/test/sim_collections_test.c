@@ -10,6 +10,13 @@ TEST(the_seeds_pass_reach_every_count_and_repeat)
     assert_seed_repeats((struct sim_config){.collections = true}, 1);
 }
 
+/* A follower loads a copy, and then applies a write that was flushed, and overwritten by others, before. */
+TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush)
+{
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.collections = true}, 27, 27, &r);
+}
+
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     assert_defect_caught((struct sim_config){.collections = true, .node_defect = defect}, first, words);
@@ -27,10 +34,10 @@ TEST(a_copy_that_ignores_stale_members_is_caught)
 
 TEST(a_copy_that_outlives_a_rewind_is_caught)
 {
-    assert_caught(1, SIM_COPIES_REWOUND, "differs from its table");
+    assert_caught(5, SIM_COPIES_REWOUND, "differs from its table");
 }
 
 TEST(a_copy_that_outlives_a_change_of_all_rows_is_caught)
 {
-    assert_caught(1, SIM_COPIES_UNSWEPT, "differs from its table");
+    assert_caught(8, SIM_COPIES_UNSWEPT, "differs from its table");
 }

@@ -39,6 +39,9 @@ struct copy {
     struct value *value; /* a reference; NULL: no members */
     uint64_t version;    /* rises with each change of any copy */
     uint64_t seq;        /* proposals up to this one may have rows of the collection */
+    /* If a follower has begun the load: the database's last batch at the first page, and UINT64_MAX until then.
+     * The follower may apply the writes of such a batch only later, over what others have made of its rows. */
+    uint64_t ahead_batch;
     uint64_t used_ms;
     uint64_t bytes;
     struct copy_load *load; /* owned; NULL once it is ready */

@@ -115,6 +115,7 @@ void copy_loads_begin(struct copy_loads *l, struct bytes key)
     }
     struct copy *c = copies_add(&g->copies, map, key);
     c->seq = g->overlay.last_seq;
+    c->ahead_batch = g->leader_ready ? 0 : UINT64_MAX;
     list_push_back(&l->small.copies, &c->link);
     state_collection_visit(&g->state, key, patch_dirty_row, g);
 }
@@ -202,8 +203,8 @@ static void send_page_query(struct copy_loads *l, struct page_queue *queue)
     l->selects++;
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
-    g->env.loader->load_members(
-        g->env.loader_data, q->token, &id, first->map, keys, q->n, after, rows_of_page(g, first->load->pages));
+    g->env.loader->load_members(g->env.loader_data, q->token, &id, first->map, keys, q->n, after,
+        rows_of_page(g, first->load->pages));
 }
 
 static void take_page(struct copy_loads *l, struct copy *c, const struct load_page *page)
@@ -301,6 +302,7 @@ static void end_page_query(struct copy_loads *l, struct page_query *q, const str
         }
         c->load->slot = NULL;
         if (message == NULL) {
+            c->ahead_batch = c->ahead_batch == UINT64_MAX ? result->last_batch : c->ahead_batch;
             take_page(l, c, &result->pages[i]);
         } else if (postponed && c->load->attempts++ < ATTEMPTS_MAX) {
             list_push_back(&l->postponed, &c->link);
