@@ -451,8 +451,8 @@ void sim_fault_free_begin(struct sim *sim);
 
 /* The replica that is the ready leader of @group, or NULL. */
 struct sim_replica *sim_ready_leader(struct sim *sim, uint32_t group);
-/* Does the leader @s know the database's mappings and last batch, and has it acted on all notifications that it
- * has got? */
+/* Does the leader @s know the database's mappings and last batch, and has it acted on all notifications that
+ * it has got? */
 bool sim_leader_is_informed(const struct sim_replica *s);
 /* Run until everything is flushed and all replicas agree. False: it does not settle. */
 bool sim_settle(struct sim *sim);

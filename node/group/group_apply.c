@@ -146,8 +146,8 @@ static void note_flushed_rows(struct group *group, const struct state_batch *bat
     }
 }
 
-/* A row of @batch may differ from its member in the copy of a collection: if the database has not stored the row
- * @exact-ly as it was sent, or had the batch before a follower loaded the copy. */
+/* A row of @batch may differ from its member in the copy of a collection: if the database has not stored the
+ * row @exact-ly as it was sent, or had the batch before a follower loaded the copy. */
 static void note_stale_rows(struct group_context *g, const struct state_batch *batch, struct bytes exact)
 {
     size_t place = 0;

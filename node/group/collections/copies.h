@@ -4,7 +4,8 @@
  *
  * - Every command on a collection needs its copy, and only a leader answers from one.
  * - A leader's copy has the newest proposed members. A reader waits until their log entry has applied.
- * - Copies end with leadership, a rewind, a change of their mapping, and when any row of their table may have changed.
+ * - Copies end with leadership, a rewind, a change of their mapping, and when any row of their table may have
+ *   changed.
  * - A follower has a copy only if it is about to become leader. That copy follows the applied log. */
 #ifndef WB_NODE_COPIES_H
 #define WB_NODE_COPIES_H
@@ -39,8 +40,9 @@ struct copy {
     struct value *value; /* a reference; NULL: no members */
     uint64_t version;    /* rises with each change of any copy */
     uint64_t seq;        /* proposals up to this one may have rows of the collection */
-    /* If a follower has begun the load: the database's last batch at the first page, and UINT64_MAX until then.
-     * The follower may apply the writes of such a batch only later, over what others have made of its rows. */
+    /* If a follower has begun the load: the database's last batch at the first page, and UINT64_MAX until
+     * then. The follower may apply the writes of such a batch only later, over what others have made of its
+     * rows. */
     uint64_t ahead_batch;
     uint64_t used_ms;
     uint64_t bytes;
