@@ -35,12 +35,12 @@ static void expect_client(struct app *a, const char *const *words, int status, c
 APP_TEST(commands_insert_update_and_delete_rows)
 {
     struct app *a = *state;
+    sql(a, SCORES("bigint") MAP_BOARD(""), "board:<game> is a sorted set *");
     app_change(a,
-        SCORES("bigint") MAP_BOARD(
-            "") "CREATE TABLE likes (post int, user_id bigint, at timestamptz NOT NULL, PRIMARY KEY (post, user_id));"
-                "CREATE TABLE items (sku text PRIMARY KEY, quantity int); INSERT INTO items VALUES ('none', NULL);"
-                "SELECT wb.map('likes:{<post>}', 'likes', members => 'user_id', created => 'at'),"
-                " wb.map('stock', 'items', members => 'sku', value => 'quantity')");
+        "CREATE TABLE likes (post int, user_id bigint, at timestamptz NOT NULL, PRIMARY KEY (post, user_id));"
+        "CREATE TABLE items (sku text PRIMARY KEY, quantity int); INSERT INTO items VALUES ('none', NULL);"
+        "SELECT wb.map('likes:{<post>}', 'likes', members => 'user_id', created => 'at'),"
+        " wb.map('stock', 'items', members => 'sku', value => 'quantity')");
     cache(a, "ZINCRBY board:7 15 ann", "25");
     cache(a, "ZADD board:7 5 cy", "1");
     cache(a, "ZREM board:7 bo", "1");

@@ -219,6 +219,37 @@ WRITE_TEST(tables_with_rare_keys_and_times_are_moved_written_and_read)
     table_load_close(&t);
 }
 
+static void count_members(void *data, const struct load_page *pages)
+{
+    buf_printf(data, " %u", pages[0].n);
+}
+
+WRITE_TEST(collections_are_written_and_read)
+{
+    const char *tables = "CREATE TABLE z (g text, p bytea, s numeric NOT NULL, PRIMARY KEY (g, p));"
+                         "CREATE TABLE h (p text PRIMARY KEY, v jsonb, gone timestamptz);"
+                         "INSERT INTO z VALUES ('a', 'a', 1); INSERT INTO h VALUES ('a', '1')";
+    const char *maps = "SELECT wb.map('z:<g>', 'z', members => 'p', score => 's'),"
+                       " wb.map('h', 'h', members => 'p', value => 'v', deletes => 'gone')";
+    execute(tables);
+    assert_string_equal(try_as_node(maps), "");
+    write_open_as("node", NULL, "SELECT");
+    write_make("{z:a}:ff", "s=1");
+    write_commit("1");
+    struct table_load_probe t;
+    table_load_open(&t, "postgres", "user=node");
+    table_load_sql(&t, tables);
+    table_load_map(&t, maps);
+    t.w.on_pages = count_members;
+    const struct bytes keys[] = {bytes_from_text("z:a"), bytes_from_text("h")};
+    for (int i = 0; i < 2; i++) {
+        pg_loader_ops.load_members(
+            t.w.loader, 0, &t.w.id, maps_find(t.maps, keys[i]), &keys[i], 1, bytes_of(NULL, 0), 9);
+        assert_string_equal(table_load_answer(&t), "1");
+    }
+    table_load_close(&t);
+}
+
 WRITE_TEST(the_schema_is_created_and_migrated)
 {
     struct probe p;

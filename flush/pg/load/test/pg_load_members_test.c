@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "flush/pg/load/test/table_load_probe.h"
+#include "proto/base/clock.h"
 #include "proto/test/test.h"
 
 static struct table_load_probe t;
@@ -175,8 +176,8 @@ TEST_WITH(what_cannot_be_converted_harms_only_its_collection, set_up, tear_down)
     assert_string_equal(next_page("s:ж", 9), "row 22P05");
 }
 
-/* Fill the table g, which was made by @create, with 10,000 rows after its mapping has been used, and after
- * @analyze. Three pages of 10 must not read much more than their rows. */
+/* Fill the table g, which was made by @create, with 10,000 rows: before @analyze, or if that is NULL, after
+ * the first load. Three pages must not read much more than their rows. */
 static void check_pages_follow_the_index(const char *create, const char *analyze)
 {
     table_load_sql(&t, create);
@@ -200,10 +201,14 @@ static void check_pages_follow_the_index(const char *create, const char *analyze
     next_page("g:x:1", 10);
     assert_int_equal(n_members, 2020);
     table_load_end_backends();
+    /* The page of a hash is read twice. The planner may look at the ends of an index. Before PostgreSQL 15,
+     * the counters arrive late. */
+    const char *tuples = "SELECT sum(idx_tup_read) FROM pg_stat_user_indexes WHERE schemaname = 'public'";
+    for (uint64_t until_ms = clock_boot_ms() + 20000; number(tuples) < 4040;) {
+        assert_true(clock_boot_ms() < until_ms);
+    }
+    assert_in_range(number(tuples), 4040, 4100);
     assert_int_equal(number("SELECT sum(seq_scan) FROM pg_stat_user_tables WHERE schemaname = 'public'"), 0);
-    /* The page of a hash is read twice. The planner may look at the ends of an index. */
-    assert_in_range(
-        number("SELECT sum(idx_tup_read) FROM pg_stat_user_indexes WHERE schemaname = 'public'"), 4040, 4100);
 }
 
 #define TABLE_G "CREATE TABLE g (a varchar, b int, p varchar COLLATE \"POSIX\", s int, PRIMARY KEY (b, a, p))"
