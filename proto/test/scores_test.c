@@ -22,7 +22,8 @@ TEST(scores_are_printed_with_few_digits)
     } rows[] = {{0, "0"}, {-0.0, "-0"}, {10, "10"}, {-0.1, "-0.1"},
         {0.30000000000000004, "0.30000000000000004"}, {1e15, "1000000000000000"},
         {0x1p53, "9007199254740992"}, {1e30, "1e+30"}, {-DBL_MAX, "-1.7976931348623157e+308"},
-        {INFINITY, "Infinity"}, {-INFINITY, "-Infinity"}};
+        {0.0001, "0.0001"}, {1e-5, "1e-05"}, {-1.005, "-1.005"}, {1798236000.123456, "1798236000.123456"},
+        {0x1p52 + 1, "4503599627370497"}, {INFINITY, "Infinity"}, {-INFINITY, "-Infinity"}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char room[SCORE_TEXT_BYTES];
         assert_true(bytes_equal(score_print(rows[i].score, room), bytes_from_text(rows[i].text)));
@@ -39,6 +40,8 @@ TEST(any_score_is_read_back_from_its_text_and_its_bytes)
         for (size_t i = 0; i < SCORE_BYTES; i++) {
             bytes[i] = (uint8_t)rand_r(&seed);
         }
+        assert_read_back(rand_r(&seed) / (double)(round + 1));
+        assert_read_back(rand_r(&seed) / -1e7);
         if (!isnan(score_load(bytes))) {
             assert_read_back(score_load(bytes));
             score_store(stored, score_load(bytes));
