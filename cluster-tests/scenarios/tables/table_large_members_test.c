@@ -65,7 +65,10 @@ APP_TEST(the_next_leader_loads_a_board_before_it_takes_over)
 {
     struct app *a = *state;
     map_boards(a, 1, BOARD_MEMBERS);
-    unsigned group = app_group_of(a, "board:1"), home = cluster_leader(a->cluster, group);
+    unsigned group = app_group_of(a, "board:1"), home = group + 1;
+    for (unsigned leader = cluster_leader(a->cluster, group); leader != home;) {
+        leader = cluster_other_leader(a->cluster, group, leader);
+    }
     app_pause_flush(a, true);
     cache(a, "ZADD board:1 5 ann", "1");
 
@@ -85,6 +88,6 @@ APP_TEST(the_next_leader_loads_a_board_before_it_takes_over)
 
 int main(int argc, char **argv)
 {
-    struct app a = {.unwatched = true, .settings = {"limits.memory_max=16MiB"}};
+    struct app a = {.unwatched = true, .settings = {"limits.memory_max=16MiB", "raft.spread_stable_ms=500"}};
     return app_main(&a, argc, argv);
 }
