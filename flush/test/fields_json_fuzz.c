@@ -73,7 +73,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size); /* libFuzzer calls
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct bytes in = bytes_of(data, size);
-    for (uint8_t type = VALUE_HASH; type <= VALUE_LIST; type++) {
+    for (uint8_t type = VALUE_HASH; type <= (uint8_t)VALUE_LIST; type++) {
         if (fields_valid_as(type, in)) {
             round_trip(type, in);
         }

@@ -323,7 +323,7 @@ SCENARIO(a_rolling_upgrade_loses_and_refuses_nothing)
         .next = {"next", WBNODE_NEXT, level_max() + 1, SCHEMA_VERSION + 1},
     };
     start_old_release(&u);
-    write_set(c, WBCACHE_INVALID, "does not know the request");
+    write_set(c, WBCACHE_INVALID, "INVALID");
     map_table(c);
     struct ledger *early = ledger_create("early", KEYS); /* never overwritten */
     write_each(c, early, AWAIT_MS);

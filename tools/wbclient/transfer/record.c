@@ -95,9 +95,9 @@ enum record_field record_field_of(struct record_reader *r, struct bytes name)
 /* The type of fields that come with the type @name: a hash, unless @name says otherwise. */
 static uint8_t fields_type_of(struct bytes name)
 {
-    for (uint8_t type = VALUE_SET; type <= VALUE_LIST; type++) {
+    for (unsigned type = VALUE_SET; type <= VALUE_LIST; type++) {
         if (name_is_spelling_of(name, value_type_name(type))) {
-            return type;
+            return (uint8_t)type;
         }
     }
     return VALUE_HASH;

@@ -137,7 +137,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     check_round_trip(&record, RECORD_JSON);
     check_round_trip(&record, RECORD_CSV);
     buf_deinit(&hash);
-    for (uint8_t type = VALUE_SET; type <= VALUE_LIST; type++) {
+    for (uint8_t type = VALUE_SET; type <= (uint8_t)VALUE_LIST; type++) {
         check_members(record.key, type, bytes_of(data, size));
     }
     for (int hex = 0; hex < 2; hex++) {
