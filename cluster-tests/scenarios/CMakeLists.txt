@@ -85,6 +85,9 @@ wb_scenario(clients hostile cluster_attackers)
 wb_scenario(clients memory)
 wb_scenario(clients misses cluster_filler cluster_old_leader)
 wb_scenario(clients promises cluster_callers)
+add_test(NAME promises_long_test COMMAND promises_test --seed 16 --rounds 45) # the rounds after the usual 15
+set_tests_properties(promises_long_test PROPERTIES
+                     LABELS "cluster;long" ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
 wb_scenario(clients retries cluster_callers)
 
 wb_scenario(redis redis_database cluster_redis_callers cluster_operator)
