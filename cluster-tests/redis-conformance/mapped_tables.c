@@ -66,6 +66,9 @@ static int by_line_text(const void *a, const void *b)
 /* Append the @n @lines to @out in order, and release them. */
 static void append_sorted_lines(struct buf *lines, size_t n, struct buf *out)
 {
+    if (lines->data == NULL) {
+        return;
+    }
     const char **list = xcalloc(n + 1, sizeof *list), *at = (const char *)lines->data;
     for (size_t i = 0; i < n; i++, at += strlen(at) + 1) {
         list[i] = at;
