@@ -5,6 +5,7 @@
 #include "node/redis_port/commands/bits_internal.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
+#include "proto/base/check.h"
 #include "proto/limits.h"
 
 enum {
@@ -206,6 +207,7 @@ static bool parse_bitfield_plan(struct redis_call *c, struct bitfield_plan *plan
 /* Return the number that the lowest bits of @bits are in the type of @o. */
 static int64_t bitfield_wrap(const struct bitfield_operation *o, uint64_t bits)
 {
+    CHECK(o->width >= 1 && o->width <= 64);
     const uint64_t mask = UINT64_MAX >> (64 - o->width), sign = (uint64_t)1 << (o->width - 1);
     return (int64_t)(o->is_signed && (bits & sign) != 0 ? bits | ~mask : bits & mask);
 }

@@ -1,5 +1,5 @@
-/* Commands on the bits of strings: their limits, and when they write. cluster-tests/redis-conformance compares
- * their replies with those of Redis. */
+/* Commands on the bits of strings: their limits, and when they write. cluster-tests/redis-conformance
+ * compares their replies with those of Redis. */
 #include <stdlib.h>
 
 #include "node/redis_port/commands/test/transaction_fake.h"
@@ -24,8 +24,8 @@ static int end(void **state)
     return 0;
 }
 
-/* Run the words of @head, followed by @times repetitions of those of @tail. Both have up to four words, and end with NULL. Returns the
- * first byte of the reply. */
+/* Run the words of @head, followed by @times repetitions of those of @tail. Both have up to four words, and
+ * end with NULL. Returns the first byte of the reply. */
 static char run_repeated(
     struct transaction *t, const char *const *head, const char *const *tail, uint32_t times)
 {

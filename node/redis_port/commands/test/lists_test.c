@@ -1,5 +1,5 @@
-/* Commands on lists: their limits, and when they write. cluster-tests/redis-conformance compares their replies
- * with those of Redis. */
+/* Commands on lists: their limits, and when they write. cluster-tests/redis-conformance compares their
+ * replies with those of Redis. */
 #include <stdlib.h>
 #include <string.h>
 
