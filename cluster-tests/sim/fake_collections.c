@@ -156,6 +156,8 @@ struct maps *fake_collections_maps(const struct fake_catalog *catalog)
         def->fields = lists[place];
         def->has_writes = def->writes = def->has_creates = def->creates = true;
         def->has_deletes = def->deletes = def->has_level = def->has_collection = def->has_braced = true;
+        def->has_facts = true;
+        def->facts = catalog->facts;
         def->level = LEVEL_SHARED_TABLES;
         def->collection = table->type;
         def->braced = table_is_braced(table);

@@ -98,6 +98,7 @@ static void map_collections(struct sim_collections *c)
 {
     struct fake_catalog *catalog = &c->sim->db.content.table.catalog;
     catalog->generation = ++c->generation;
+    catalog->facts = c->generation / 2; /* every second time, the definitions change */
     catalog->first_column = (unsigned)sim_random(&c->sim->clock, COLLECTION_KINDS);
     c->sim->result->mappings++;
     sim_trace(c->sim, "tables: mapped in generation %llu", (unsigned long long)c->generation);
