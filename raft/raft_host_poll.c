@@ -15,7 +15,8 @@ enum {
     PREPARE_MOVE_MS = 30000,
     PREPARE_STOP_MS = 10000,
     PREPARE_ASK_MS = 100,
-    PREPARED_FOR_MS = 45000, /* after this, a preparation begins anew */
+    PREPARE_NOTHING_MS = 500, /* if there was nothing to prepare, the group is not asked again sooner */
+    PREPARED_FOR_MS = 45000,  /* after this, a preparation begins anew */
 };
 
 /* ---- The disk ---- */
@@ -116,7 +117,8 @@ static bool prepare_next_leader(struct host_group *g, uint64_t node_id, uint64_t
     if (peer == NULL || host->config.ops->prepare_transfer == NULL) {
         return true;
     }
-    if (preparing_node(g, now_ms) != node_id) {
+    bool found_nothing = g->preparing.index == 0 && now_ms < g->preparing.since_ms + PREPARE_NOTHING_MS;
+    if (!found_nothing && preparing_node(g, now_ms) != node_id) {
         g->preparing.node_id = node_id;
         g->preparing.term = raft_current_term(&g->replica.raft);
         g->preparing.since_ms = now_ms;

@@ -99,7 +99,6 @@ foreach(name columns constraints first_start large_members members options resto
              unwatched)
   wb_scenario(tables table_${name} cluster_tables)
 endforeach()
-wb_long(table_members_test)
 
 foreach(name additions_database additions_once additions_time_travel additions_upgrade events_memory)
   wb_scenario(additions ${name} cluster_tables)

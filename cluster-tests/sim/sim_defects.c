@@ -426,11 +426,11 @@ void __wrap_group_next_event_id(struct group_context *g, char id[MAP_EVENT_ID_BY
 /* ---- Collections ---- */
 
 __typeof__(state_collection_visit) __real_state_collection_visit, __wrap_state_collection_visit;
-void __wrap_state_collection_visit(const struct state *s, struct bytes key,
+void __wrap_state_collection_visit(struct state *s, struct bytes key, uint64_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data)
 {
     if (active != SIM_DIRTY_NOT_PATCHED) {
-        __real_state_collection_visit(s, key, visit, data);
+        __real_state_collection_visit(s, key, steps, visit, data);
     }
 }
 

@@ -9,7 +9,8 @@
 struct sibling_rows {
     struct hash_link in_table; /* of state.collections */
     struct list link;          /* in state.sibling_rows */
-    struct list rows;          /* of state_row.siblings */
+    struct list rows;          /* of state_row.siblings; a walk moves each row from the front to the back */
+    uint64_t n;
 };
 
 static struct sibling_rows *siblings_find(const struct state *s, uint64_t hash)
@@ -34,22 +35,22 @@ void state_collection_add_row(struct state *s, struct state_row *row)
     struct sibling_rows *siblings = siblings_find(s, hash);
     if (siblings == NULL) {
         siblings = xmalloc(sizeof *siblings);
+        siblings->n = 0;
         list_init(&siblings->rows);
         list_push_back(&s->sibling_rows, &siblings->link);
         hash_table_insert(&s->collections, &siblings->in_table, hash);
     }
     list_push_back(&siblings->rows, &row->siblings);
+    row->siblings_of = siblings;
+    siblings->n++;
 }
 
 void state_collection_remove_row(struct state *s, struct state_row *row)
 {
-    if (list_empty(&row->siblings)) {
-        return;
-    }
-    struct list *next = row->siblings.next;
+    struct sibling_rows *siblings = row->siblings_of;
     list_remove(&row->siblings);
-    if (list_empty(next)) { /* only the head is left */
-        struct sibling_rows *siblings = list_entry(next, struct sibling_rows, rows);
+    row->siblings_of = NULL;
+    if (siblings != NULL && --siblings->n == 0) {
         hash_table_remove(&s->collections, &siblings->in_table);
         list_remove(&siblings->link);
         free(siblings);
@@ -64,15 +65,19 @@ void state_collections_free_all(struct state *s)
     hash_table_deinit(&s->collections);
 }
 
-void state_collection_visit(const struct state *s, struct bytes key,
+uint64_t state_collection_steps(const struct state *s, struct bytes key)
+{
+    const struct sibling_rows *siblings = siblings_find(s, bytes_hash(key, s->table->seed));
+    return siblings != NULL ? siblings->n : 0;
+}
+
+void state_collection_visit(struct state *s, struct bytes key, uint64_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data)
 {
     struct sibling_rows *siblings = siblings_find(s, bytes_hash(key, s->table->seed));
-    if (siblings == NULL) {
-        return;
-    }
-    list_for_each (it, next, &siblings->rows) {
-        const struct state_row *row = list_entry(it, struct state_row, siblings);
+    for (uint64_t i = 0; siblings != NULL && i < steps && i < siblings->n; i++) {
+        struct state_row *row = list_entry(list_pop_front(&siblings->rows), struct state_row, siblings);
+        list_push_back(&siblings->rows, &row->siblings);
         struct bytes collection;
         if (state_entry_dirty(row->entry) && row_collection(row, &collection) &&
             bytes_equal(collection, key)) {

@@ -5,8 +5,11 @@
 
 #include "node/state/state_rows.h"
 
-/* Visit the dirty rows of the collection @key. @visit must not change the state. */
-void state_collection_visit(const struct state *s, struct bytes key,
+/* The number of steps that state_collection_visit needs for the present rows of the collection @key. */
+uint64_t state_collection_steps(const struct state *s, struct bytes key);
+/* Go on with a walk over the rows of @key for @steps, and visit the dirty ones. Rows may come and go between
+ * calls. Only one walk of a key may be under way. @visit must not change the state. */
+void state_collection_visit(struct state *s, struct bytes key, uint64_t steps,
     void (*visit)(void *data, const struct state_entry *e), void *data);
 
 /* ---- For node/state only ---- */

@@ -48,7 +48,9 @@ struct state_row {
     struct list additions; /* of state_addition.link */
     struct list reload;    /* local: in state.reloads, or empty */
     struct list undone; /* with PAST_AWAITED: in state.remakes if PAST_DELETE_AGAIN, else in state.rewrites */
-    struct list siblings; /* local: see state_collections.h; empty unless it is a member of a collection */
+    /* local, and only in a member of a collection: see state_collections.h */
+    struct list siblings;
+    struct sibling_rows *siblings_of;
     struct row_past past;
 };
 

@@ -211,6 +211,29 @@ APP_TEST(the_next_leader_lays_the_dirty_members_over_the_rows)
     sql(a, "SELECT count(*), min(points), max(points) FROM scores WHERE game = 9", "11999|-1|20001");
 }
 
+APP_TEST(a_large_board_is_copied_to_a_value)
+{
+    struct app *a = *state;
+    app_change(a, SCORES("bigint") CROWD MAP_BOARD(""));
+    cache(a, "COPY board:9 {board:9}copy", "1");
+    cache(a, "ZREVRANGE {board:9}copy 0 0 WITHSCORES", "p11999 11999");
+    sql(a, "INSERT INTO scores SELECT 10, rpad(n::text, 500, '.'), n FROM generate_series(1, 2200) AS n", "");
+    cache(a, "RENAME board:10 {board:10}old", "TOOBIG*cannot be copied or renamed*");
+    cache(a, "ZCARD board:10", "2200");
+    all_flushed(a);
+}
+
+APP_TEST(a_row_that_others_make_too_large_ends_its_hash)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE notes (name text PRIMARY KEY, body text); INSERT INTO notes VALUES ('a', 'old');"
+        "SELECT wb.map('notes', 'notes', members => 'name', value => 'body')");
+    cache(a, "HGET notes a", "old");
+    sql(a, "UPDATE notes SET body = repeat('x', 1100000)", "");
+    cache_soon(a, "HGET notes a", "TOOBIG*at most 1 MiB*");
+}
+
 APP_TEST(after_unmap_dirty_members_are_ordinary_keys)
 {
     struct app *a = *state;

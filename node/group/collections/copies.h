@@ -15,7 +15,7 @@
 #include "node/group/requests/write_set.h"
 
 enum copy_state {
-    COPY_PAGING,   /* pages of the table are being read */
+    COPY_PAGING,   /* the dirty rows are being gathered, and then the pages of the table are read */
     COPY_PATCHING, /* the unflushed rows are being laid over them */
     COPY_READY,
     COPY_TOO_LARGE, /* remembered for a while, so that not every command loads it again */
@@ -24,6 +24,7 @@ enum copy_state {
 /* What a copy has until it is ready. */
 struct copy_load {
     struct write_set patch; /* the rows that were dirty when the load began, or have applied since */
+    uint64_t steps_left;    /* of the walk that gathers the dirty rows */
     uint32_t patched;       /* how many of them are in the copy */
     struct buf after;       /* where the next page begins */
     uint32_t pages, attempts;

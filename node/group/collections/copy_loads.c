@@ -32,6 +32,7 @@ struct page_query {
 void copy_loads_init(struct copy_loads *l, struct request_queue *queue)
 {
     *l = (struct copy_loads){.context = queue->context, .queue = queue};
+    list_init(&l->gathering);
     list_init(&l->small.copies);
     list_init(&l->large.copies);
     list_init(&l->postponed);
@@ -116,8 +117,24 @@ void copy_loads_begin(struct copy_loads *l, struct bytes key)
     struct copy *c = copies_add(&g->copies, map, key);
     c->seq = g->overlay.last_seq;
     c->ahead_batch = g->leader_ready ? 0 : UINT64_MAX;
-    list_push_back(&l->small.copies, &c->link);
-    state_collection_visit(&g->state, key, patch_dirty_row, g);
+    c->load->steps_left = state_collection_steps(&g->state, key);
+    list_push_front(&l->gathering, &c->link);
+}
+
+static void gather_dirty_rows(struct copy_loads *l)
+{
+    struct group_context *g = l->context;
+    for (uint64_t steps_max = PATCH_ROWS_IN_TURN; steps_max > 0 && !list_empty(&l->gathering);) {
+        struct copy *c = list_entry(list_pop_front(&l->gathering), struct copy, link);
+        uint64_t steps = c->load->steps_left < steps_max ? c->load->steps_left : steps_max;
+        steps_max -= steps;
+        c->load->steps_left -= steps;
+        list_push_back(c->load->steps_left > 0 ? &l->gathering : &l->small.copies, &c->link);
+        state_collection_visit(&g->state, c->key, steps, patch_dirty_row, g); /* may drop all copies */
+    }
+    if (!list_empty(&l->gathering)) {
+        group_wake_at(g, g->now_ms);
+    }
 }
 
 /* Serve @load, a new load of a collection of @map. */
@@ -271,6 +288,7 @@ void copy_loads_turn(struct copy_loads *l)
     if (g->state.maps != NULL && g->state.maps->any_collections) {
         patch_copies(l);
         adopt_new_loads(l);
+        gather_dirty_rows(l);
     }
     if (g->now_ms >= l->resume_at_ms) {
         list_splice_back(&l->small.copies, &l->postponed);

@@ -2,7 +2,7 @@
  * collections share one SELECT. Pure.
  *
  * The pages need no common snapshot. A row that others change meanwhile becomes stale (stale_rows.h). A row
- * that this cluster writes is in the copy's patch: it was dirty when the load began, or has applied since. A
+ * that this cluster writes is in the copy's patch: it was dirty before the first page was read, or has applied since. A
  * look at the dirty rows at the end would not do, because a row can be flushed and leave memory after its
  * page was read. */
 #ifndef WB_NODE_COPY_LOADS_H
@@ -19,6 +19,7 @@ struct page_queue {
 struct copy_loads {
     struct group_context *context;
     struct request_queue *queue;
+    struct list gathering;          /* of copy.link: their dirty rows are put into their patches */
     struct page_queue small, large; /* so that a large collection does not hold up small ones */
     struct list postponed;          /* of copy.link: the database has other mappings */
     struct list patching;           /* of copy.link */

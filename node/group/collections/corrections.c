@@ -3,13 +3,15 @@
 #include "node/group/key_lookup.h"
 
 enum {
-    ROWS_IN_TURN_MAX = 512,
+    /* The work of a turn, in copied bytes. A flat value is copied whole for each member. */
+    TURN_BYTES = 4 << 20,
+    ROW_BYTES = 8 << 10,
     RETRY_MS = 100,
     CORRECTION_LOADS_MAX = 2000, /* no load starts while this many keys are loading: misses come first */
 };
 
-/* Bring the row @key into its copy. False: that is not possible yet. */
-static bool correct_member(struct group_context *g, struct bytes key)
+/* Bring the row @key into its copy, and add the work to *@bytes. False: that is not possible yet. */
+static bool correct_member(struct group_context *g, struct bytes key, size_t *bytes)
 {
     struct field member;
     struct copy *c = copies_find_of_row(&g->copies, g->state.maps, key, &member.name);
@@ -30,6 +32,7 @@ static bool correct_member(struct group_context *g, struct bytes key)
     }
     member.value = member_text_of_row(c->map, k.now.value, k.now.type);
     if (!member_is_current(c->map, c->value, member)) {
+        *bytes += c->value != NULL ? c->value->len : 0;
         copy_put(&g->copies, c, &member, 1);
         if (!copies_fit(&g->copies, c->map, c->value)) {
             copy_drop(&g->copies, c);
@@ -54,9 +57,9 @@ void corrections_turn(struct corrections *c)
         list_splice_back(&rows->due, &rows->waiting);
         c->retry_at_ms = g->now_ms + RETRY_MS;
     }
-    for (int i = 0; i < ROWS_IN_TURN_MAX && !list_empty(&rows->due); i++) {
+    for (size_t bytes = 0; bytes < TURN_BYTES && !list_empty(&rows->due); bytes += ROW_BYTES) {
         struct stale_row *row = list_entry(list_pop_front(&rows->due), struct stale_row, link);
-        if (!correct_member(g, row->key)) {
+        if (!correct_member(g, row->key, &bytes)) {
             list_push_back(&rows->waiting, &row->link);
         } else if (provisional) {
             list_push_back(&rows->later, &row->link);

@@ -173,6 +173,11 @@ static void handle_unusable_rows(struct read_through *t, const struct load_resul
                        : "the database holds a row for this key that the cache cannot have written");
             load->dead = load->unusable = true;
         }
+        struct bytes member;
+        struct copy *copy = copies_find_of_row(&g->copies, g->state.maps, result->bad[i], &member);
+        if (copy != NULL) {
+            copy_drop(&g->copies, copy); /* it cannot be corrected; its next load says why */
+        }
         const struct state_entry *e = state_find(&g->state, result->bad[i]);
         if (e != NULL && state_entry_row(e) != NULL) {
             list_remove(&state_entry_row(e)->reload);

@@ -253,7 +253,15 @@ bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, s
         transaction_get(t, key, &old);
         return transaction_update_collection(t, map, key, old.value, &to, change);
     }
-    CHECK(!value_is_tree(value));
+    if (value_is_tree(value)) { /* RENAME or COPY of a mapped collection */
+        struct value *tree = value;
+        value = set_to_flat(tree, type);
+        value_unref(tree);
+        if (value == NULL) {
+            t->too_big = "a mapped collection above 1 MiB cannot be copied or renamed: use SQL";
+            return false;
+        }
+    }
     if (value != NULL && value->len > LIMIT_VALUE_BYTES) { /* only a former event can be that large */
         value_unref(value);
         transaction_refuse(t, "the value is larger than 1 MiB");
