@@ -224,21 +224,32 @@ static void send_page_query(struct copy_loads *l, struct page_queue *queue)
         rows_of_page(g, first->load->pages));
 }
 
-static void take_page(struct copy_loads *l, struct copy *c, const struct load_page *page)
+/* Have the page of @c from @after on read. @from is the queue of its last page. */
+static void want_next_page(struct copy_loads *l, struct copy *c, struct page_queue *from, struct bytes after)
+{
+    buf_clear(&c->load->after);
+    buf_append(&c->load->after, after.data, after.len);
+    CHECK(!c->load->after.failed);
+    /* Begun loads come first, so that few half-loaded copies take memory. */
+    list_push_front(++c->load->pages < SMALL_PAGES ? &l->small.copies : &l->large.copies, &c->link);
+    if (from == &l->large) {
+        send_page_query(l, from); /* now, so that the database reads it while the last page is put in */
+    }
+}
+
+static void take_page(
+    struct copy_loads *l, struct copy *c, struct page_queue *from, const struct load_page *page)
 {
     struct group_context *g = l->context;
+    if (page->after.data != NULL) {
+        want_next_page(l, c, from, page->after);
+    } else {
+        c->state = COPY_PATCHING;
+        list_push_back(&l->patching, &c->link);
+    }
     copy_put(&g->copies, c, page->members, page->n);
     if (page->too_large || !copies_fit(&g->copies, c->map, c->value)) {
         refuse_copy(l, c);
-    } else if (page->after.data == NULL) {
-        c->state = COPY_PATCHING;
-        list_push_back(&l->patching, &c->link);
-    } else {
-        buf_clear(&c->load->after);
-        buf_append(&c->load->after, page->after.data, page->after.len);
-        CHECK(!c->load->after.failed);
-        /* Begun loads come first, so that few half-loaded copies take memory. */
-        list_push_front(++c->load->pages < SMALL_PAGES ? &l->small.copies : &l->large.copies, &c->link);
     }
 }
 
@@ -321,7 +332,7 @@ static void end_page_query(struct copy_loads *l, struct page_query *q, const str
         c->load->slot = NULL;
         if (message == NULL) {
             c->ahead_batch = c->ahead_batch == UINT64_MAX ? result->last_batch : c->ahead_batch;
-            take_page(l, c, &result->pages[i]);
+            take_page(l, c, q->queue, &result->pages[i]);
         } else if (postponed && c->load->attempts++ < ATTEMPTS_MAX) {
             list_push_back(&l->postponed, &c->link);
             l->resume_at_ms = l->context->now_ms + ATTEMPT_AFTER_MS;
