@@ -31,7 +31,9 @@ static bool correct_member(struct group_context *g, struct bytes key, size_t *by
         return false;
     }
     member.value = member_text_of_row(c->map, k.now.value, k.now.type);
-    if (!member_is_current(c->map, c->value, member)) {
+    /* If the log refuses a pending write of the row, the copy must not go back to the stale member. */
+    bool may_be_undone = k.pending != NULL && !list_empty(&c->changed);
+    if (may_be_undone || !member_is_current(c->map, c->value, member)) {
         *bytes += c->value != NULL ? c->value->len : 0;
         copy_put(&g->copies, c, &member, 1);
         if (!copies_fit(&g->copies, c->map, c->value)) {
