@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/redis_port/commands/bits_internal.h"
+#include "node/redis_port/commands/collection.h"
 #include "node/redis_port/commands/number.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
@@ -281,14 +282,12 @@ void redis_bitop(struct redis_call *c)
         free(sources);
         return;
     }
-    struct transaction_value old;
-    transaction_get(c->t, c->args[2], &old);
     if (len > 0) {
         transaction_put(
             c->t, c->args[2], VALUE_STRING, combine_bit_sources(operation, sources, c->n - 3, len), 0);
-    } else if (old.value != NULL) {
-        transaction_delete(c->t, c->args[2]);
     }
     free(sources);
-    resp_integer(c->out, (int64_t)len);
+    if (len > 0 || collection_store_nothing(c, c->args[2], VALUE_STRING)) {
+        resp_integer(c->out, (int64_t)len);
+    }
 }

@@ -96,12 +96,25 @@ bool collection_store(struct redis_call *c, struct bytes key, uint8_t type, stru
         return false;
     }
     if (value == NULL) {
-        struct transaction_value found;
-        transaction_get(c->t, key, &found);
-        if (found.value == NULL) {
-            return true;
-        }
+        return collection_store_nothing(c, key, type);
     }
-    transaction_update(c->t, key, type, value, 0, NULL);
+    transaction_put(c->t, key, type, value, 0);
+    return true;
+}
+
+bool collection_store_nothing(struct redis_call *c, struct bytes key, uint8_t type)
+{
+    struct transaction_value found;
+    transaction_get(c->t, key, &found);
+    if (found.value == NULL) {
+        return true;
+    }
+    const struct map *map = transaction_map(c->t, key);
+    if (map != NULL && !(type == VALUE_STRING && map->def->is_string)) {
+        resp_error(
+            c->out, "ERR the destination is mapped to a table, and cannot be replaced by this command");
+        return false;
+    }
+    transaction_delete(c->t, key);
     return true;
 }

@@ -40,6 +40,9 @@ bool collection_change(struct redis_call *c, const struct collection *before,
 /* Replace @key, whatever it has, by @value without an expiry, as the STORE commands do. @value and the result
  * are as in collection_write. */
 bool collection_store(struct redis_call *c, struct bytes key, uint8_t type, struct value *value);
+/* Delete @key, because a command's result of @type is empty. Returns false after replying with an error if a
+ * mapping would refuse any other result: the command must not delete rows that it cannot write. */
+bool collection_store_nothing(struct redis_call *c, struct bytes key, uint8_t type);
 
 /* ---- collection_reply.c ---- */
 

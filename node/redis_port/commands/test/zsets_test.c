@@ -107,6 +107,23 @@ TEST_WITH(a_counter_gets_the_sum_that_its_column_gets, begin, end)
     assert_says(t, "ZINCRBY z 1 c", "$8 16777216");
 }
 
+TEST_WITH(an_empty_result_deletes_no_rows, begin, end)
+{
+    struct transaction *t = *state;
+    Wbmap__Map def = {.collection = VALUE_ZSET};
+    assert_says(t, "ZADD z 1 a", ":1");
+    t->map = &(struct map){.def = &def};
+    const char *refusal = "-ERR the destination is mapped to a table, and cannot be replaced by this command";
+    assert_says(t, "ZUNIONSTORE z 1 none", refusal);
+    assert_says(t, "ZRANGESTORE z z 1 0", refusal);
+    assert_says(t, "SINTERSTORE z none", refusal);
+    assert_says(t, "BITOP OR z none", refusal);
+    def = (Wbmap__Map){.is_string = true}; /* BITOP may replace such a key, so also by nothing */
+    assert_says(t, "SINTERSTORE z none", refusal);
+    assert_says(t, "BITOP OR z none", ":0");
+    assert_says(t, "EXISTS z", ":0");
+}
+
 TEST(zadd_with_incr_needs_the_right_to_read)
 {
     const struct user writer = {.rights = RIGHT_LOGIN | RIGHT_WRITE};
