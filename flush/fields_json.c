@@ -101,7 +101,7 @@ void fields_json_append(uint8_t type, struct bytes encoded, struct buf *out)
         json_append_string(field.name, out);
         if (type == VALUE_ZSET) {
             CHECK(field.value.len == SCORE_BYTES);
-            field.value = score_print(score_load(field.value.data), room);
+            field.value = score_print_quickly(score_load(field.value.data), room);
         }
         if (type != VALUE_LIST) {
             buf_append_u8(out, ':');

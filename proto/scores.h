@@ -48,6 +48,10 @@ static inline bool score_is_same(double a, double b)
 /* Print @score for PostgreSQL, with few digits that are read back as the same double: 10, 0.1, 1e+30 or
  * Infinity. A whole number up to 2^53 has no exponent. */
 struct bytes score_print(double score, char room[SCORE_TEXT_BYTES]);
+/* The same for many scores, such as all of a value: one that needs an exponent has up to 17 digits. */
+struct bytes score_print_quickly(double score, char room[SCORE_TEXT_BYTES]);
+/* Print @score like "%.17g", as Redis does. */
+struct bytes score_print_17(double score, char room[SCORE_TEXT_BYTES]);
 /* Parse a number as PostgreSQL prints it. False: @text is no number, is NaN, or is too large for a double. */
 bool score_parse(struct bytes text, double *out);
 /* Is @score a whole number between -2^53 and 2^53? Beyond those, a double cannot hold each whole number. */

@@ -7,6 +7,7 @@
 #include "flush/fields_json.h"
 #include "proto/base/alloc.h"
 #include "proto/limits.h"
+#include "proto/scores.h"
 #include "proto/test/seed.h"
 #include "proto/test/test.h"
 
@@ -28,6 +29,27 @@ static void assert_json(struct bytes encoded, const char *expected)
     buf_append_u8(&json, '\0');
     assert_string_equal((const char *)json.data, expected);
     buf_deinit(&json);
+}
+
+/* A search for the fewest digits would take several times as long, for each member in each flush. */
+TEST(a_score_without_a_short_fixed_form_has_17_digits)
+{
+    static const struct {
+        double score;
+        const char *json;
+    } rows[] = {{0.1, "{\"a\":\"0.1\"}"}, {1e-5, "{\"a\":\"1.0000000000000001e-05\"}"},
+        {1798236000123457024.0, "{\"a\":\"1.798236000123457e+18\"}"}, {-INFINITY, "{\"a\":\"-Infinity\"}"}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        uint8_t score[SCORE_BYTES];
+        struct buf set, json = {0};
+        score_store(score, rows[i].score);
+        make_one(&set, bytes_from_text("a"), bytes_of(score, sizeof score));
+        fields_json_append(VALUE_ZSET, buf_bytes(&set), &json);
+        buf_append_u8(&json, '\0');
+        assert_string_equal((const char *)json.data, rows[i].json);
+        buf_deinit(&json);
+        buf_deinit(&set);
+    }
 }
 
 TEST(text_is_written_as_it_is_and_other_bytes_in_hex)

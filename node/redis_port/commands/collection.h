@@ -46,8 +46,6 @@ bool collection_store_nothing(struct redis_call *c, struct bytes key, uint8_t ty
 
 /* ---- collection_reply.c ---- */
 
-/* Print @score as Redis does, into @room. */
-struct bytes collection_score_text(double score, char room[SCORE_TEXT_BYTES]);
 /* Reply with a double, or with nil for SET_ABSENT. */
 void collection_reply_score(struct resp_writer *out, double score);
 /* Reply with an array of the names. In RESP3, a name and its score are an array of their own. */

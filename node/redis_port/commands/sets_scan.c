@@ -20,7 +20,7 @@ static void visit_scanned_member(void *data, struct set_member m)
     member_scan_add(&visit->scan, m.name);
     if (visit->with_scores) {
         char room[SCORE_TEXT_BYTES];
-        member_scan_add(&visit->scan, collection_score_text(m.score, room));
+        member_scan_add(&visit->scan, score_print_17(m.score, room));
     }
 }
 

@@ -31,7 +31,7 @@ static void assert_printed_like_printf(double score)
 {
     char want[SCORE_TEXT_BYTES], room[SCORE_TEXT_BYTES];
     snprintf(want, sizeof want, "%.17g", score);
-    struct bytes got = collection_score_text(score, room);
+    struct bytes got = score_print_17(score, room);
     if (!bytes_equal(got, bytes_from_text(want))) {
         fail_msg("%s was printed as %.*s", want, (int)got.len, (const char *)got.data);
     }
