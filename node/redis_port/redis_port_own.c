@@ -159,6 +159,7 @@ void redis_dispatch_lag(struct redis_pendings *pendings, struct redis_dispatch *
 {
     struct redis_pending *p = create_admin_request(pendings, d, ADMIN_KEY_STATUS);
     if (p != NULL) {
+        ((struct group_admin *)p->data)->n = 0; /* the key only chooses the group */
         p->end = end_lag;
         redis_pending_start(p);
     }

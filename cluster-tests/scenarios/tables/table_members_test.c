@@ -77,8 +77,8 @@ APP_TEST(only_changed_members_are_written_and_only_changed_rows_are_read)
     sql(a, UNNOTICED("UPDATE scores SET points = -1 WHERE player = 'p11999'"), "");
     sql(a, "UPDATE scores SET points = 30000 WHERE player = 'p5000'", "");
     cache_soon(a, "ZREVRANK board:9 p5000", "0");
-    sql(a, "UPDATE scores SET points = points + 40000 WHERE points BETWEEN 6000 AND 8999", "");
-    cache_soon(a, "ZCOUNT board:9 40000 +inf", "3000");
+    sql(a, "UPDATE scores SET points = points + 40000 WHERE points BETWEEN 6000 AND 7999", "");
+    cache_soon(a, "ZCOUNT board:9 40000 +inf", "2000");
     cache(a, "ZSCORE board:9 p11999", "11999");
 
     say("a TRUNCATE of another table leaves the board in memory");
@@ -209,6 +209,30 @@ APP_TEST(the_next_leader_lays_the_dirty_members_over_the_rows)
     app_pause_flush(a, false);
     all_flushed(a);
     sql(a, "SELECT count(*), min(points), max(points) FROM scores WHERE game = 9", "11999|-1|20001");
+}
+
+APP_TEST(odd_members_and_scores_reach_the_table)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE scores (game text, player text, points bigint NOT NULL, PRIMARY KEY (game, player));"
+        "INSERT INTO scores VALUES ('a', 'big', 9007199254740993);" MAP_BOARD(ADDS));
+    cache(a, "ZADD board:a 2 b}:m", "1");
+    cache(a, "ZINCRBY board:a 1 big", "9007199254740992");
+    cache(a, "WB.LAG board:a", "group *");
+    all_flushed(a);
+    sql(a, "SELECT * FROM scores ORDER BY 3", "a|b}:m|2 a|big|9007199254740994");
+}
+
+APP_TEST(a_board_that_others_change_in_bulk_is_loaded_again)
+{
+    struct app *a = *state;
+    app_change(a, SCORES("bigint") MAP_BOARD(""));
+    cache(a, "ZCARD board:7", "2");
+    sql(a, UNNOTICED("UPDATE scores SET points = 11 WHERE player = 'ann'"), "");
+    sql(a, "INSERT INTO scores SELECT 7, 'p' || n, n FROM generate_series(1, 20000) AS n", "");
+    cache_soon(a, "ZSCORE board:7 ann", "11");
+    cache(a, "ZCARD board:7", "20002");
 }
 
 APP_TEST(a_large_board_is_copied_to_a_value)

@@ -230,7 +230,7 @@ const char *copies_limit_text(const struct map *map)
 {
     return map->def->collection == VALUE_HASH
                ? "a mapped hash can have at most 1 MiB: map its rows as keys of their own"
-               : "a mapped collection can take at most an eighth of limits.memory_max: raise that, or split it";
+               : "a mapped collection can take at most an eighth of limits.memory_max";
 }
 
 void copy_put(struct copies *cs, struct copy *c, const struct field *members, uint32_t n)

@@ -45,6 +45,7 @@ struct copy {
      * then. The follower may apply the writes of such a batch only later, over what others have made of its
      * rows. */
     uint64_t ahead_batch;
+    uint32_t stale; /* about how many notified rows wait for their correction */
     uint64_t used_ms;
     uint64_t bytes;
     struct copy_load *load; /* owned; NULL once it is ready */

@@ -2,9 +2,9 @@
  * collections share one SELECT. Pure.
  *
  * The pages need no common snapshot. A row that others change meanwhile becomes stale (stale_rows.h). A row
- * that this cluster writes is in the copy's patch: it was dirty before the first page was read, or has applied since. A
- * look at the dirty rows at the end would not do, because a row can be flushed and leave memory after its
- * page was read. */
+ * that this cluster writes is in the copy's patch: it was dirty before the first page was read, or has
+ * applied since. A look at the dirty rows at the end would not do, because a row can be flushed and leave
+ * memory after its page was read. */
 #ifndef WB_NODE_COPY_LOADS_H
 #define WB_NODE_COPY_LOADS_H
 

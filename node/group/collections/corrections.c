@@ -30,6 +30,7 @@ static bool correct_member(struct group_context *g, struct bytes key, size_t *by
         }
         return false;
     }
+    c->stale -= c->stale > 0 ? 1 : 0;
     member.value = member_text_of_row(c->map, k.now.value, k.now.type);
     /* If the log refuses a pending write of the row, the copy must not go back to the stale member. */
     bool may_be_undone = k.pending != NULL && !list_empty(&c->changed);

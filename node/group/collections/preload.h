@@ -1,6 +1,6 @@
-/* Before a planned change of leader, the next leader loads the large collections that are in use, so that their
- * commands do not pause. The leader names them in a Preload entry. The next leader then reports that entry's
- * index in its greetings (raft/peer/greeting.h). Pure. */
+/* Before a planned change of leader, the next leader loads the large collections that are in use, so that
+ * their commands do not pause. The leader names them in a Preload entry. The next leader then reports that
+ * entry's index in its greetings (raft/peer/greeting.h). Pure. */
 #ifndef WB_NODE_PRELOAD_H
 #define WB_NODE_PRELOAD_H
 

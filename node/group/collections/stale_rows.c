@@ -4,7 +4,21 @@
 
 #include "proto/base/alloc.h"
 
-enum { STALE_BYTES_MAX = 32 << 20 };
+enum {
+    STALE_BYTES_MAX = 32 << 20,
+    /* A row that is loaded by key costs as much as this many in a page. So if more than this part of a copy
+     * is stale, and more than a few rows, the copy is loaded again. */
+    ROW_COST = 10,
+    STALE_ROWS_FEW = 1000,
+};
+
+static uint32_t copy_count_members(const struct copy *c)
+{
+    if (c->map->def->collection != VALUE_HASH || c->value == NULL) {
+        return set_count(c->value);
+    }
+    return fields_count(value_bytes(c->value));
+}
 
 void stale_rows_init(struct stale_rows *rows, struct copies *copies)
 {
@@ -58,10 +72,12 @@ void stale_rows_wake(struct stale_rows *rows, struct bytes key)
     }
 }
 
-void stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct bytes key)
+static void stale_rows_insert(
+    struct stale_rows *rows, const struct maps *maps, struct bytes key, bool by_others)
 {
     struct bytes member;
-    if (copies_find_of_row(rows->copies, maps, key, &member) == NULL) {
+    struct copy *c = copies_find_of_row(rows->copies, maps, key, &member);
+    if (c == NULL) {
         return;
     }
     if (stale_rows_find(rows, key) != NULL) {
@@ -73,9 +89,24 @@ void stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct byt
         stale_rows_clear(rows);
         return;
     }
+    if (by_others && c->state == COPY_READY &&
+        ++c->stale > STALE_ROWS_FEW + copy_count_members(c) / ROW_COST) {
+        copy_drop(rows->copies, c);
+        return;
+    }
     struct stale_row *row = xmalloc(sizeof *row + key.len);
     row->key = bytes_of(memcpy(row->key_data, key.data, key.len), key.len);
     rows->bytes += sizeof *row + key.len;
     hash_table_insert(&rows->by_key, &row->in_table, bytes_hash(key, rows->copies->hash_seed));
     list_push_back(&rows->due, &row->link);
+}
+
+void stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct bytes key)
+{
+    stale_rows_insert(rows, maps, key, false);
+}
+
+void stale_rows_add_notified(struct stale_rows *rows, const struct maps *maps, struct bytes key)
+{
+    stale_rows_insert(rows, maps, key, true);
 }

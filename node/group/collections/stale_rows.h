@@ -26,6 +26,8 @@ void stale_rows_deinit(struct stale_rows *rows);
 /* Make @key due, if it is a row of a collection that has a copy. If too many rows are stale, all copies are
  * dropped instead. */
 void stale_rows_add(struct stale_rows *rows, const struct maps *maps, struct bytes key);
+/* The same after a notification. If others have changed a large part of the copy, it is dropped instead. */
+void stale_rows_add_notified(struct stale_rows *rows, const struct maps *maps, struct bytes key);
 /* Make @key due, if it is stale. */
 void stale_rows_wake(struct stale_rows *rows, struct bytes key);
 void stale_rows_remove(struct stale_rows *rows, struct stale_row *row);

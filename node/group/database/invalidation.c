@@ -134,6 +134,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
         group_filter_add(g, key);
     }
     group_drop_copy(g, key);
+    stale_rows_add_notified(&g->stale_rows, g->state.maps, key);
     invalidate_key(inv, key);
 }
 

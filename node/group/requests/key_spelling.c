@@ -336,6 +336,11 @@ bool key_is_misleading(
 {
     struct bytes parts[MAP_KEY_FIELDS_MAX];
     if (map != NULL) {
+        struct bytes collection, member;
+        if (map_split_member_key(map, key, &collection, &member)) { /* a member may contain anything */
+            key = collection;
+            map = map->collections;
+        }
         bool ambiguous = map->n_keys > 1 && map_count_splits(map, key, map_is_key_text, parts) > 1;
         if (ambiguous && refusal != NULL) {
             snprintf(refusal, LIMIT_REFUSAL_BYTES + 1,

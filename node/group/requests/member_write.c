@@ -80,7 +80,7 @@ static bool write_member_row(struct member_write *w, struct bytes name, struct b
 
 static bool write_set_member(struct member_write *w, struct bytes name, double before, double score)
 {
-    if (before == score || (isnan(before) && isnan(score))) {
+    if ((before == score && w->increment.data == NULL) || (isnan(before) && isnan(score))) {
         return true;
     }
     char room[SCORE_TEXT_BYTES];

@@ -163,7 +163,7 @@ static void zadd_increment(
 {
     char room[SCORE_TEXT_BYTES];
     struct bytes increment = score_print(m.score, room);
-    double old = set_find(set->value, m.name);
+    double old = set_find(set->value, m.name), by = m.score;
     double score =
         isnan(old) ? m.score : add_to_score(transaction_map(c->t, set->key), old, m.score, increment);
     if (!zadd_allows(z, old, score)) {
@@ -175,7 +175,10 @@ static void zadd_increment(
         return;
     }
     m.score = stored_score(score);
-    if (score == old || collection_change(c, set, &m, 1, increment)) {
+    /* A counter's column may notice an increment that is too small for a double. */
+    const struct map *map = transaction_map(c->t, set->key);
+    bool changes = score != old || (by != 0 && map != NULL && map->counter_bits != 0);
+    if (!changes || collection_change(c, set, &m, 1, increment)) {
         collection_reply_score(c->out, score);
     }
 }
