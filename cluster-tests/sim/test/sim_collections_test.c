@@ -14,7 +14,13 @@ TEST(the_seeds_pass_reach_every_count_and_repeat)
 TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush)
 {
     struct sim_result r;
-    assert_seeds_pass((struct sim_config){.collections = true}, 27, 27, &r);
+    assert_seeds_pass((struct sim_config){.collections = true}, 73, 73, &r);
+}
+
+TEST(a_refused_entry_does_not_bring_back_a_stale_member)
+{
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.collections = true}, 400068, 400068, &r);
 }
 
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
@@ -34,7 +40,7 @@ TEST(a_copy_that_ignores_stale_members_is_caught)
 
 TEST(a_copy_that_outlives_a_rewind_is_caught)
 {
-    assert_caught(5, SIM_COPIES_REWOUND, "differs from its table");
+    assert_caught(9, SIM_COPIES_REWOUND, "differs from its table");
 }
 
 TEST(a_copy_that_outlives_a_change_of_all_rows_is_caught)
