@@ -72,7 +72,7 @@ static struct flush_row finish_row(const char *key, uint8_t type, struct buf *va
         .key = bytes_from_text(key), .value = buf_bytes(value), .type = type, .version = 1};
 }
 
-/* A row whose members are the characters of @names, with the @scores. It lives until the next row of @type. */
+/* A row whose members are the characters of @names, with the @scores. It lives until the next of @type. */
 static struct flush_row small_row(const char *key, uint8_t type, const char *names, const double *scores)
 {
     struct buf *value = &built[type - VALUE_HASH];
