@@ -153,6 +153,13 @@ APP_TEST(increments_add_to_those_of_others_and_the_column_rounds)
     all_flushed(a);
     sql(a, ROWS_7, "ann|115.00 bo|1.01 cy|3.00 di|44.00");
     cache_soon(a, BOARD_7, "bo 1.01 cy 3 di 44 ann 115");
+
+    say("verify compares scores, and not their texts");
+    cache(a, "ZADD board:7 5 ed", "1");
+    all_flushed(a);
+    expect_client(a, WORDS("verify"), 0, "*all equal*");
+    sql(a, "UPDATE scores SET points = 6 WHERE player = 'ed'", "");
+    expect_client(a, WORDS("verify"), 8, "*{board:7}:ed*1 difference*");
 }
 
 APP_TEST(the_options_refuse_commands_and_the_tools_know_collections)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/group/collections/member_rows.h"
 #include "node/group/database/database_reads.h"
 #include "node/state/state_table.h"
 #include "proto/base/alloc.h"
@@ -281,10 +282,22 @@ static bool expiry_has_passed(uint64_t expires_at_ms, uint64_t stamp_ms)
     return expires_at_ms != 0 && expires_at_ms <= stamp_ms;
 }
 
+/* Is @e a member of a mapped sorted set, with the score of @row? The texts may differ, as 10 and 10.00 do. */
+static bool row_has_same_score(const struct state *s, const struct state_entry *e, const struct load_row *row)
+{
+    const struct map *map = e->mapped ? maps_find(s->maps, state_entry_key(e)) : NULL;
+    struct bytes text;
+    double ours, theirs;
+    return map != NULL && map->def->collection == VALUE_ZSET &&
+           score_parse(member_text_of_row(map, state_entry_value(e), e->type), &ours) &&
+           fields_find(row->value, map->fields[map->n_keys].name, &text) && score_parse(text, &theirs) &&
+           ours == theirs;
+}
+
 /* How does the row (NULL: there is none; @bad: it is unreadable) differ from @e? An expired value counts as
  * missing. */
-static enum admin_difference_kind row_difference(
-    const struct state_entry *e, const struct load_row *row, bool bad, uint64_t stamp_ms)
+static enum admin_difference_kind row_difference(const struct state *s, const struct state_entry *e,
+    const struct load_row *row, bool bad, uint64_t stamp_ms)
 {
     bool ours = e->has_value && !expiry_has_passed(state_entry_expires_at_ms(e), stamp_ms);
     bool theirs = bad || (row != NULL && !expiry_has_passed(row->expires_at_ms, stamp_ms));
@@ -303,7 +316,8 @@ static enum admin_difference_kind row_difference(
     if (!e->mapped && row->version < e->version) {
         return DIFFERENCE_OLDER;
     }
-    return database_row_equals_entry(row, e) ? DIFFERENCE_NONE : DIFFERENCE_CHANGED;
+    bool same = database_row_equals_entry(row, e) || row_has_same_score(s, e, row);
+    return same ? DIFFERENCE_NONE : DIFFERENCE_CHANGED;
 }
 
 /* Did the flush write the row while it was being loaded? */
@@ -351,7 +365,7 @@ static bool compare_key(struct group_context *g, struct group_admin *a, struct i
     }
     const struct load_row *row = row_reply == NULL ? NULL : row_reply->row;
     enum admin_difference_kind kind =
-        row_difference(e, row, row_reply != NULL && row_reply->what == REPLY_BAD, stamp_ms);
+        row_difference(&g->state, e, row, row_reply != NULL && row_reply->what == REPLY_BAD, stamp_ms);
     if (kind != DIFFERENCE_NONE && row_written_during_load(g, a->verify, row)) {
         return false;
     }
