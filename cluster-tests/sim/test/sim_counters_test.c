@@ -16,27 +16,27 @@ static void assert_caught(uint64_t first, enum sim_defect defect, const char *wo
 
 TEST(an_increment_that_is_dropped_with_an_older_one_is_caught)
 {
-    assert_caught(14, SIM_ADDITIONS_JOINED, "certainly due");
+    assert_caught(61, SIM_ADDITIONS_JOINED, "certainly due");
 }
 
 TEST(repeating_all_batches_of_a_row_is_caught)
 {
-    assert_caught(1, SIM_BATCHES_MERGED, "twice");
+    assert_caught(2, SIM_BATCHES_MERGED, "twice");
 }
 
 TEST(repeating_the_last_batch_of_the_database_is_caught)
 {
-    assert_caught(1, SIM_REWIND_TOO_FAR, "twice");
+    assert_caught(2, SIM_REWIND_TOO_FAR, "twice");
 }
 
 TEST(adding_again_to_an_abandoned_database_is_caught)
 {
-    assert_caught(14, SIM_FORKS_IGNORED, "twice");
+    assert_caught(29, SIM_FORKS_IGNORED, "twice");
 }
 
 TEST(repeating_a_set_that_the_database_has_is_caught)
 {
-    assert_caught(6, SIM_SET_KEPT, "overwrites the counts of others");
+    assert_caught(10, SIM_SET_KEPT, "overwrites the counts of others");
 }
 
 TEST(a_load_that_counts_a_batch_twice_is_caught)

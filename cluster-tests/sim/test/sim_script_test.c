@@ -16,7 +16,7 @@ static void assert_caught(uint64_t first, enum sim_defect defect)
 
 TEST(a_key_that_is_used_without_its_load_is_caught)
 {
-    assert_caught(1, SIM_KEYS_UNLOADED);
+    assert_caught(8, SIM_KEYS_UNLOADED);
 }
 
 TEST(a_draft_that_forgets_its_reads_is_caught)

@@ -33,15 +33,15 @@ TEST(overwriting_an_insert_of_the_application_is_caught)
 
 TEST(a_delete_that_overtakes_a_move_is_caught)
 {
-    assert_caught(1, (struct sim_config){.defect = FAKE_DB_CASCADES_UNORDERED}, "with its unmapped columns");
+    assert_caught(2, (struct sim_config){.defect = FAKE_DB_CASCADES_UNORDERED}, "with its unmapped columns");
 }
 
 TEST(a_delete_that_is_not_done_again_is_caught)
 {
-    assert_caught(23, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
+    assert_caught(53, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
 }
 
 TEST(a_transaction_that_a_lock_splits_is_caught)
 {
-    assert_caught(12, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
+    assert_caught(24, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
 }

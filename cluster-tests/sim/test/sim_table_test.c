@@ -36,12 +36,12 @@ TEST(a_copy_that_is_not_restated_is_caught)
 
 TEST(a_rewind_that_forgets_columns_is_caught)
 {
-    assert_caught(3, SIM_KEPT_NOT_REWOUND, "user:");
+    assert_caught(10, SIM_KEPT_NOT_REWOUND, "user:");
 }
 
 TEST(merging_an_old_row_is_caught)
 {
-    assert_caught(62, SIM_MERGES_OLD_ROW, "user:");
+    assert_caught(65, SIM_MERGES_OLD_ROW, "user:");
 }
 
 TEST(naming_columns_of_a_deleted_row_is_caught)
