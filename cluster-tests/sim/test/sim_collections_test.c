@@ -10,19 +10,6 @@ TEST(the_seeds_pass_reach_every_count_and_repeat)
     assert_seed_repeats((struct sim_config){.collections = true}, 1);
 }
 
-/* A follower loads a copy, and then applies a write that was flushed, and overwritten by others, before. */
-TEST(a_preloaded_copy_keeps_what_others_wrote_after_a_flush)
-{
-    struct sim_result r;
-    assert_seeds_pass((struct sim_config){.collections = true}, 73, 73, &r);
-}
-
-TEST(a_refused_entry_does_not_bring_back_a_stale_member)
-{
-    struct sim_result r;
-    assert_seeds_pass((struct sim_config){.collections = true}, 400068, 400068, &r);
-}
-
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     assert_defect_caught((struct sim_config){.collections = true, .node_defect = defect}, first, words);

@@ -214,8 +214,19 @@ static void load_table(void *data, uint64_t token, const struct flush_identity *
     load(data, token, id, keys, n);
 }
 
-static const struct loader_ops loader_ops = {
-    .load = load, .find_expired = find_expired, .list = list, .load_table = load_table};
+static void load_members(void *data, uint64_t token, const struct flush_identity *id, const struct map *map,
+    const struct bytes *keys, uint32_t n, struct bytes after, uint32_t rows_max)
+{
+    struct fixture *f = data;
+    f->member_loads++;
+    f->members_token = token;
+}
+
+static const struct loader_ops loader_ops = {.load = load,
+    .find_expired = find_expired,
+    .list = list,
+    .load_table = load_table,
+    .load_members = load_members};
 
 static uint64_t contact_age(void *data)
 {

@@ -58,6 +58,9 @@ struct fixture {
     /* pages of listings that are not answered; load_asked has the first key of the newest */
     uint64_t page_tokens[16];
     unsigned pages, page_rows;
+    /* loads of collections: their number, and the token of the newest */
+    unsigned member_loads;
+    uint64_t members_token;
     unsigned expired_searches;
     uint64_t contact_age_ms;
 };

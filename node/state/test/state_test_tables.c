@@ -62,6 +62,12 @@ static void describe_test_table(struct table_message *m, const struct test_table
         describe_test_field(field, word, def->n_fields > 0 ? table->initial : NULL);
     }
     m->fields[0].role = WBMAP__FIELD__ROLE__KEY;
+    if (table->collection != 0) {
+        def->has_collection = true;
+        def->collection = table->collection;
+        m->fields[0].suffix = (char *)"}:";
+        m->fields[1].role = WBMAP__FIELD__ROLE__KEY;
+    }
 }
 
 struct maps *test_tables_create(uint64_t generation, const struct test_table *tables)

@@ -14,6 +14,9 @@ struct test_table {
     const char *initial; /* the default of all columns, or NULL */
     const char *table;   /* NULL: named like the prefix */
     bool appends, is_string, without_creates, expires;
+    /* The enum value_type of collections. Their keys are the prefix, "id" and "}", and the first of `fields` is
+     * the member. */
+    uint8_t collection;
 };
 
 struct maps *test_tables_create(uint64_t generation, const struct test_table *tables);
