@@ -14,8 +14,8 @@ struct test_table {
     const char *initial; /* the default of all columns, or NULL */
     const char *table;   /* NULL: named like the prefix */
     bool appends, is_string, without_creates, expires;
-    /* The enum value_type of collections. Their keys are the prefix, "id" and "}", and the first of `fields` is
-     * the member. */
+    /* The enum value_type of collections. Their keys are the prefix, "id" and "}", and the first of `fields`
+     * is the member. */
     uint8_t collection;
 };
 
