@@ -358,8 +358,11 @@ static bool key_split_by_pattern(
     if (!key_read_parts(map, key, parts)) {
         return false;
     }
-    return !map->def->braced || map->collections == NULL ||
-           memchr(key.data, '}', key.len - parts[map->n_keys - 1].len - strlen("}:")) == NULL;
+    if (!map->def->braced || map->collections == NULL) {
+        return true;
+    }
+    CHECK(map->n_keys > 0);
+    return memchr(key.data, '}', key.len - parts[map->n_keys - 1].len - strlen("}:")) == NULL;
 }
 
 /* ---- Events ---- */
@@ -455,6 +458,7 @@ bool map_collection_is_sound(const struct map *map, struct bytes collection)
 struct bytes map_join_member_key(
     const struct map *map, struct bytes collection, struct bytes member, uint8_t room[LIMIT_KEY_BYTES])
 {
+    CHECK(map->n_keys > 0);
     struct bytes key = key_nest(collection, map->def->braced, member, room), parts[MAP_KEY_FIELDS_MAX];
     bool splits_again =
         key.data != NULL && key_split_by_pattern(map, key, parts) && parts[map->n_keys - 1].len == member.len;

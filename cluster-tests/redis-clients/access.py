@@ -173,9 +173,10 @@ def scripts_have_the_rights_of_their_user(site):
 
 def every_native_operation_is_guarded(site):
     for_all = {"status", "flush", "wait"}
-    reads = {"get", "exists", "inspect", "hget", "scan", "scan_all", "key_status", "incr", "hincr"}
+    reads = {"get", "exists", "inspect", "hget", "scan", "scan_all", "key_status", "incr", "hincr",
+             "members"}
     writes = {"set", "del", "append", "expire", "hset", "hreplace", "hdel", "incr", "hincr", "forget_key",
-              "open_session", "add", "append_row"}
+              "open_session", "add", "append_row", "replace_members"}
     body = {"key": FOREIGN, "keys": [OWN, FOREIGN], "value": "1", "fields": "\1\0\0\0\1f\1v",
             "entries": [{"key": OWN, "value": "1"}, {"key": FOREIGN, "value": "1"}]}
     assert for_all | reads | writes < set(OPERATIONS)

@@ -17,7 +17,7 @@ enum { WAIT_MS = 30000, EXIT_SKIPPED = 77 };
 
 static struct reply ask_node_1(struct redis_ask *a, const char *command)
 {
-    struct reply reply;
+    struct reply reply = {0};
     assert_true(redis_client_connect(&a->client, 0) &&
                 redis_client_send(&a->client, 0, bytes_from_text(command)) &&
                 redis_client_receive(&a->client, 0, WAIT_MS, &reply));

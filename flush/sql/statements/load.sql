@@ -86,8 +86,8 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
                    FROM pg_catalog.jsonb_each_text(e.fields) AS t WHERE t.value IS NOT NULL) END
   FROM (SELECT NULL::pg_catalog.text AS type) AS untyped
   LEFT JOIN wb.flush_state AS f ON f.group_id = $1 AND f.cluster_id = $2 AND f.group_count = $3
-  LEFT JOIN LATERAL (SELECT key, value, version, expires_at, fields, type FROM wb.entry) AS e
-       ON e.key = ANY ($4);
+  LEFT JOIN LATERAL (SELECT key, value, version, expires_at, fields, type FROM wb.entry)
+       AS e ON e.key = ANY ($4);
 
 -- SCHEMA_LIST
 -- One page of keys, with the fence row of the same moment. Expired rows are included: memory may have a later

@@ -1,8 +1,5 @@
 /* What the function of a request can do: read keys, write keys, and add keys. Writes are only
  * collected here. evaluator.c runs the function, and puts its writes into the log. */
-#include <stdarg.h>
-#include <stdio.h>
-
 #include "node/group/requests/added_keys.h"
 #include "node/group/requests/key_spelling.h"
 #include "node/group/requests/row_write.h"
@@ -178,19 +175,6 @@ uint32_t transaction_pin_version(struct transaction *t, struct bytes key)
 
 /* ---- Writes ---- */
 
-void transaction_refuse(struct transaction *t, const char *format, ...)
-{
-    if (!t->refused) {
-        char why[LIMIT_REFUSAL_BYTES + 1];
-        va_list args;
-        va_start(args, format);
-        vsnprintf(why, sizeof why, format, args);
-        va_end(args);
-        group_explain_refusal(t->request, "%s", why);
-    }
-    t->refused = true;
-}
-
 /* May @key, which has no mapping, get a value? A key like user:007 must not be created beside the rows
  * user:7, but may be written if it exists. */
 static bool transaction_check_unmapped(struct transaction *t, struct bytes key)
@@ -230,16 +214,6 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
         return false;
     }
     return true;
-}
-
-void transaction_join_changes(
-    struct transaction *t, struct transaction_write *w, uint64_t changed_columns, const struct sums *sums)
-{
-    w->changed_columns = changed_columns_join(w->changed_columns, changed_columns);
-    if (sums->counters != 0) {
-        uint8_t room[SUMS_BYTES_MAX];
-        sums_join(&w->sums, sums_encode(sums, room), &t->writes.arena);
-    }
 }
 
 bool transaction_update(struct transaction *t, struct bytes key, uint8_t type, struct value *value,
