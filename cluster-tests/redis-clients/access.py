@@ -177,7 +177,7 @@ def every_native_operation_is_guarded(site):
              "members"}
     writes = {"set", "del", "append", "expire", "hset", "hreplace", "hdel", "incr", "hincr", "forget_key",
               "open_session", "add", "append_row", "replace_members"}
-    body = {"key": FOREIGN, "keys": [OWN, FOREIGN], "value": "1", "fields": "\1\0\0\0\1f\1v",
+    body = {"key": FOREIGN, "keys": [OWN, FOREIGN], "value": "1", "fields": "\1\0\0\0\1f\0", "type": 2,
             "entries": [{"key": OWN, "value": "1"}, {"key": FOREIGN, "value": "1"}]}
     assert for_all | reads | writes < set(OPERATIONS)
     for name in set(OPERATIONS) - {"auth", "topology"}:
