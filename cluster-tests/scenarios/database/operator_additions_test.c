@@ -122,13 +122,15 @@ static void add_to_each_group(struct app *a)
     }
 }
 
-/* Kill the nodes while the batches of all three groups wait in COMMIT. Then two batches commit. */
+/* Kill the nodes while the batches of all three groups wait in COMMIT. Then two batches commit. The gate
+ * switches off the check by which PostgreSQL would notice the killed nodes, and abort all three. */
 static void kill_nodes_with_batches_in_flight(struct app *a)
 {
     static const char waiting[] = "FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
     sql(a,
         "CREATE TABLE gate (); INSERT INTO gate DEFAULT VALUES; "
-        "CREATE FUNCTION wait_at_gate() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN "
+        "CREATE FUNCTION wait_at_gate() RETURNS trigger LANGUAGE plpgsql "
+        "SET client_connection_check_interval = 0 AS 'BEGIN "
         "WHILE EXISTS (SELECT FROM public.gate) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END'; "
         "CREATE CONSTRAINT TRIGGER gate AFTER UPDATE ON wb.flush_state INITIALLY DEFERRED FOR EACH ROW "
         "WHEN (NEW.last_batch <> OLD.last_batch) EXECUTE FUNCTION wait_at_gate()",
