@@ -7,7 +7,7 @@
 #include "proto/base/alloc.h"
 #include "proto/map_types.h"
 
-enum { CHANGED_MEMBERS_MAX = 16000, ROW_WORK_BYTES = 2048 /* see transaction_work */ };
+enum { CHANGED_MEMBERS_MAX = 4000, ROW_WORK_BYTES = 2048 /* see transaction_work */ };
 
 /* One command's change of a collection. */
 struct member_write {
@@ -168,7 +168,7 @@ static bool write_members(struct member_write *w, const struct transaction_chang
     }
     if (n + w->t->writes.n > CHANGED_MEMBERS_MAX) {
         return refuse_as_too_big(w->t,
-            "a command or a transaction can change at most 16,000 members of mapped "
+            "a command or a transaction can change at most 4,000 members of mapped "
             "collections: change them in steps, or with SQL");
     }
     if (n == 0) {

@@ -11,7 +11,7 @@
 #define NAMED_LIMIT   "at most 25,000 members"
 #define DRAW_LIMIT    "at most 25,000 members; of a mapped key above 4 KiB, 10,000"
 #define RANGE_LIMIT   "at most 200,000 members"
-#define REMOVAL_LIMIT "of a mapped key, at most 16,000 members"
+#define REMOVAL_LIMIT "of a mapped key, at most 4,000 members"
 #define SCORES_LIMIT  RANGE_LIMIT ", or 100,000 with scores"
 #define UNION_LIMIT   "at most 25,000 members in all keys"
 #define INTER_LIMIT   "the smallest key's members times the number of keys: at most 25,000"
