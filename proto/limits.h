@@ -22,7 +22,9 @@ enum {
     /* The longest message that says why a request is refused. Clients truncate longer ones. */
     LIMIT_REFUSAL_BYTES = 300,
     LIMIT_GROUPS = 256,
-    LIMIT_NODES = 9,
+    LIMIT_NODES = 128,
+    /* The servers of one group. Also the most nodes of a cluster in which each node holds every group. */
+    LIMIT_REPLICAS = 9,
     LIMIT_HOST_BYTES = 255,
     LIMIT_ADDRESS_BYTES = LIMIT_HOST_BYTES + sizeof ":65535" - 1,
     SLOT_COUNT = 16384,

@@ -88,6 +88,36 @@ unsigned members_target_voters(const struct members *m, uint64_t out[LIMIT_NODES
     return n;
 }
 
+bool placement_row_names(const struct placement_row *row, uint64_t id)
+{
+    for (unsigned i = 0; i < row->n_nodes; i++) {
+        if (row->nodes[i] == id) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool members_node_holds(const struct members *m, uint64_t id, uint32_t group)
+{
+    const struct placement *p = &m->placement;
+    return !members_are_placed(m) || (group < p->n_rows && placement_row_names(&p->rows[group], id));
+}
+
+struct bytes member_zone(const struct member *node)
+{
+    if (node->zone[0] != '\0') {
+        return bytes_from_text(node->zone);
+    }
+    const char *colon = strrchr(node->peer, ':');
+    return bytes_of(node->peer, colon != NULL ? (size_t)(colon - node->peer) : strlen(node->peer));
+}
+
+bool member_same_zone(const struct member *a, const struct member *b)
+{
+    return bytes_equal(member_zone(a), member_zone(b));
+}
+
 const char *member_state_name(enum member_state state)
 {
     static const char *const names[] = {"joining", "up", "drained", "leaving"};
@@ -112,8 +142,46 @@ bool member_address_is_valid(const char *text)
            strspn(address.host, ALPHANUMERIC ".-_") == host_len;
 }
 
+bool member_zone_is_valid(const char *text)
+{
+    size_t len = strlen(text);
+    return len > 0 && len < MEMBER_ZONE_BYTES && strspn(text, ALPHANUMERIC ".-_") == len;
+}
+
+/* The messages of a placement, while it is encoded. */
+struct placement_message {
+    Wbmembers__Placement placement;
+    Wbmembers__Row rows[LIMIT_GROUPS], *pointers[LIMIT_GROUPS];
+};
+
+static Wbmembers__Placement *fill_placement(const struct placement *p, struct placement_message *out)
+{
+    for (uint32_t g = 0; g < p->n_rows; g++) {
+        const struct placement_row *row = &p->rows[g];
+        Wbmembers__Row *to = out->pointers[g] = &out->rows[g];
+        wbmembers__row__init(to);
+        to->nodes = (uint32_t *)(uintptr_t)row->nodes;
+        to->n_nodes = row->n_nodes;
+        to->n_voters = row->n_voters;
+        to->moving = row->moving;
+        to->version = row->version;
+        to->floor_term = row->floor.term;
+        to->floor_index = row->floor.index;
+    }
+    wbmembers__placement__init(&out->placement);
+    out->placement.replicas = p->replicas;
+    out->placement.born = p->born;
+    out->placement.groups_wanted = p->groups_wanted;
+    out->placement.splitting = p->splitting;
+    out->placement.paused = p->paused;
+    out->placement.n_rows = p->n_rows;
+    out->placement.rows = out->pointers;
+    return &out->placement;
+}
+
 void members_encode(const struct members *m, struct buf *out)
 {
+    struct placement_message placement;
     Wbmembers__Member nodes[LIMIT_NODES], *pointers[LIMIT_NODES];
     for (unsigned i = 0; i < m->n_nodes; i++) {
         wbmembers__member__init(&nodes[i]);
@@ -123,6 +191,7 @@ void members_encode(const struct members *m, struct buf *out)
         nodes[i].peer = (char *)(uintptr_t)m->nodes[i].peer;
         nodes[i].client = (char *)(uintptr_t)m->nodes[i].client;
         nodes[i].redis = (char *)(uintptr_t)m->nodes[i].redis;
+        nodes[i].zone = m->nodes[i].zone[0] != '\0' ? (char *)(uintptr_t)m->nodes[i].zone : NULL;
         pointers[i] = &nodes[i];
     }
     Wbmembers__Members list = WBMEMBERS__MEMBERS__INIT;
@@ -132,6 +201,9 @@ void members_encode(const struct members *m, struct buf *out)
     list.n_gone = m->n_gone;
     list.gone = (uint32_t *)(uintptr_t)m->gone;
     list.gone_floor = m->gone_floor;
+    if (members_are_placed(m)) {
+        list.placement = fill_placement(&m->placement, &placement);
+    }
     pb_pack(&list.base, out);
 }
 
@@ -140,18 +212,60 @@ static bool read_member(const Wbmembers__Member *node, struct members *m)
     bool has_redis = node->redis[0] != '\0';
     if (node->id < members_next_id(m) || node->state > MEMBER_LEAVING ||
         (node->voter && node->state != MEMBER_UP) || !member_address_is_valid(node->peer) ||
-        !member_address_is_valid(node->client) || (has_redis && !member_address_is_valid(node->redis))) {
+        !member_address_is_valid(node->client) || (has_redis && !member_address_is_valid(node->redis)) ||
+        (node->zone != NULL && !member_zone_is_valid(node->zone))) {
         return false;
     }
     struct member *added = members_insert(m, node->id, node->peer, node->client, node->redis);
     added->state = (enum member_state)node->state;
     added->voter = node->voter;
+    snprintf(added->zone, sizeof added->zone, "%s", node->zone != NULL ? node->zone : "");
+    return true;
+}
+
+static bool read_placement_row(const Wbmembers__Row *from, struct placement_row *row)
+{
+    if (from->n_voters == 0 || from->n_voters > from->n_nodes || from->n_nodes > LIMIT_REPLICAS ||
+        (from->n_nodes > from->n_voters && !from->moving)) {
+        return false;
+    }
+    *row = (struct placement_row){.n_voters = from->n_voters,
+        .moving = from->moving,
+        .version = from->version,
+        .floor = {from->floor_term, from->floor_index}};
+    for (size_t i = 0; i < from->n_nodes; i++) {
+        if (from->nodes[i] == 0 || placement_row_names(row, from->nodes[i])) {
+            return false;
+        }
+        row->nodes[row->n_nodes++] = from->nodes[i];
+    }
+    return true;
+}
+
+static bool read_placement(const Wbmembers__Placement *from, struct placement *p)
+{
+    if ((from->replicas != 3 && from->replicas != 5) || from->born == 0 || from->n_rows < from->born ||
+        from->n_rows > LIMIT_GROUPS || from->groups_wanted > LIMIT_GROUPS ||
+        (from->splitting && from->n_rows == LIMIT_GROUPS)) {
+        return false;
+    }
+    p->replicas = from->replicas;
+    p->born = from->born;
+    p->groups_wanted = from->groups_wanted;
+    p->splitting = from->splitting;
+    p->paused = from->paused;
+    for (; p->n_rows < from->n_rows; p->n_rows++) {
+        if (!read_placement_row(from->rows[p->n_rows], &p->rows[p->n_rows])) {
+            return false;
+        }
+    }
     return true;
 }
 
 static bool read_members(const Wbmembers__Members *list, struct members *m)
 {
-    if (list->n_nodes == 0 || list->n_nodes > LIMIT_NODES || list->n_gone > MEMBERS_GONE_MAX) {
+    size_t nodes_max = list->placement != NULL ? LIMIT_NODES : LIMIT_REPLICAS;
+    if (list->n_nodes == 0 || list->n_nodes > nodes_max || list->n_gone > MEMBERS_GONE_MAX) {
         return false;
     }
     for (size_t i = 0; i < list->n_nodes; i++) {
@@ -168,7 +282,7 @@ static bool read_members(const Wbmembers__Members *list, struct members *m)
     }
     m->gone_floor = list->gone_floor;
     m->version = list->version;
-    return true;
+    return list->placement == NULL || read_placement(list->placement, &m->placement);
 }
 
 bool members_decode(struct bytes encoded, struct members *out)
@@ -179,11 +293,12 @@ bool members_decode(struct bytes encoded, struct members *out)
     /* pb_unpack is avoided because an arena aborts without memory, and the client library calls this
      * function. */
     Wbmembers__Members *list = wbmembers__members__unpack(NULL, encoded.len, encoded.data);
-    struct members m = {0};
-    bool valid = list != NULL && read_members(list, &m);
+    struct members *m = calloc(1, sizeof *m);
+    bool valid = list != NULL && m != NULL && read_members(list, m);
     wbmembers__members__free_unpacked(list, NULL);
     if (valid) {
-        *out = m;
+        *out = *m;
     }
+    free(m);
     return valid;
 }

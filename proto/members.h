@@ -8,6 +8,9 @@
  *              | remove                              v
  *              +------------> gone <--(votes nowhere)-- LEAVING      replace: a dead node is gone at once
  *
+ * At first each node holds every group. From the first `wbclient scale` on, the list also has a placement,
+ * which names the nodes of each group; `voter` then only says that a node is UP.
+ *
  * The list is replicated state of group 0. members_change.h has the rules for changes. A struct members owns
  * no memory, and can be copied by assignment. Pure. */
 #ifndef WB_PROTO_MEMBERS_H
@@ -21,7 +24,8 @@ enum member_state { MEMBER_JOINING, MEMBER_UP, MEMBER_DRAINED, MEMBER_LEAVING };
 enum {
     MEMBER_ADDRESS_BYTES = LIMIT_ADDRESS_BYTES + 1,
     MEMBERS_GONE_MAX = 64,
-    MEMBERS_ENCODED_BYTES_MAX = 8192,
+    MEMBER_ZONE_BYTES = 64,
+    MEMBERS_ENCODED_BYTES_MAX = 160 * 1024,
 };
 
 struct member {
@@ -31,8 +35,39 @@ struct member {
     char peer[MEMBER_ADDRESS_BYTES];
     char client[MEMBER_ADDRESS_BYTES];
     char redis[MEMBER_ADDRESS_BYTES]; /* "" if the cluster has no Redis ports */
+    char zone[MEMBER_ZONE_BYTES];     /* "": the host of `peer`; see member_same_zone */
 };
 
+/* A place in a group's log. Of two places the one with the higher term is later, then that with the higher
+ * index. */
+struct log_floor {
+    uint64_t term, index;
+};
+
+/* The nodes that hold one group. A node that the row does not name deletes its replica. */
+struct placement_row {
+    /* The first n_voters should vote, and nodes[0], the home, should lead. The others are leaving the group,
+     * and may still vote. A removed node stays here until the planner has replaced it. */
+    uint32_t nodes[LIMIT_REPLICAS];
+    unsigned n_voters, n_nodes;
+    bool moving;      /* the group's configuration may differ from the voters; always set if nodes leave */
+    uint64_t version; /* of the list that last changed the set of voters, or made the row */
+    /* A committed entry from the end of the last move; zero: no move has ended. Nodes that left the group
+     * have forgotten their votes and entries from before it, so only logs that reach it can be elected. */
+    struct log_floor floor;
+};
+
+struct placement {
+    unsigned replicas;      /* voters of each group: 3 or 5. 0: there is no placement, and all else is 0 */
+    uint32_t born;          /* the number of groups at the cluster's birth */
+    uint32_t n_rows;        /* the groups that the list has counted */
+    uint32_t groups_wanted; /* by the operator; n_rows can be higher */
+    bool splitting;         /* the group slot_parent(born, n_rows) should split now */
+    bool paused;            /* an operator has stopped splits, and moves for balance */
+    struct placement_row rows[LIMIT_GROUPS];
+};
+
+/* More than 100 KiB: keep it off small stacks. */
 struct members {
     uint64_t version;                 /* rises by 1 with each change; 0: from a configuration file */
     struct member nodes[LIMIT_NODES]; /* sorted by id */
@@ -42,6 +77,7 @@ struct members {
     uint32_t gone[MEMBERS_GONE_MAX];
     unsigned n_gone;
     uint32_t gone_floor;
+    struct placement placement;
 };
 
 /* Add a node as an UP voter, like the nodes of a configuration file. @m must be initialised (zero is an empty
@@ -61,6 +97,20 @@ uint64_t members_next_id(const struct members *m);
  * the list on there are 3 or 5, but fewer while fewer than 3 nodes are UP, as during the replacement of one
  * node of three. */
 unsigned members_target_voters(const struct members *m, uint64_t out[LIMIT_NODES]);
+static inline bool members_are_placed(const struct members *m)
+{
+    return m->placement.replicas != 0;
+}
+/* Does @row name @id, as a voter or as a node that is leaving? */
+bool placement_row_names(const struct placement_row *row, uint64_t id);
+/* Should node @id have a replica of @group? Without a placement, each node should. False for a group that the
+ * placement has not counted yet. */
+bool members_node_holds(const struct members *m, uint64_t id, uint32_t group);
+/* The name of @node's zone, borrowed from @node. Nodes of one zone may fail together. */
+struct bytes member_zone(const struct member *node);
+bool member_same_zone(const struct member *a, const struct member *b);
+/* Has @text 1 to MEMBER_ZONE_BYTES - 1 letters, digits and ".-_"? */
+bool member_zone_is_valid(const char *text);
 /* "joining", "up", "drained", "leaving" */
 const char *member_state_name(enum member_state state);
 /* Is @text a HOST:PORT or [IPV6]:PORT that the list may hold? Stricter than address_parse: the host must not

@@ -152,9 +152,9 @@ static enum members_verdict admit_node(const struct decision *d, uint64_t id, co
         return refuse(d, "node %" PRIu64 " was removed, and an id is never used again: take %" PRIu64, id,
             members_next_id(d->before));
     }
-    if (d->next->n_nodes == LIMIT_NODES) {
+    if (d->next->n_nodes == LIMIT_REPLICAS) {
         return refuse(
-            d, "a cluster has at most %d nodes: remove one first, or replace a dead one", LIMIT_NODES);
+            d, "a cluster has at most %d nodes: remove one first, or replace a dead one", LIMIT_REPLICAS);
     }
     struct member *node = members_insert(d->next, id, like->peer, like->client, like->redis);
     node->state = MEMBER_JOINING;

@@ -18,6 +18,13 @@ void member_ids_add(struct member_ids *set, uint64_t id);
 struct members_group {
     bool current; /* the configuration is committed, and the replica leads or keeps up with a leader */
     struct member_ids voters, standbys;
+    /* The rest is set only under a placement. The fields above are then from the leader's report too. */
+    uint64_t leader_id; /* 0: none is known */
+    /* Not zero: the move of this row may end, with this floor. All voters of the row have a list with the
+     * row, and the same configuration, which has exactly those voters, and which the leader has applied. */
+    struct log_floor settled;
+    bool flush_fails; /* the leader cannot write to the database */
+    bool may_split;   /* see group_report.split_obstacle */
 };
 
 struct members_view {
@@ -25,7 +32,9 @@ struct members_view {
     /* The answering nodes that may vote. A node that still catches up from an empty data folder may not. */
     struct member_ids able;
     const struct members_group *groups;
-    uint32_t group_count;
+    uint32_t group_count;  /* the length of `groups`: under a placement, n_rows */
+    uint32_t groups_known; /* the groups that exist; above n_rows after a split that is not counted yet */
+    struct member_ids disk_low;
 };
 
 /* The numbers are those of client.proto. */
@@ -35,7 +44,10 @@ enum members_action {
     MEMBERS_UNDRAIN,
     MEMBERS_REMOVE,
     MEMBERS_REPLACE,
-    MEMBERS_MOVE, /* to other addresses */
+    MEMBERS_MOVE,  /* to other addresses */
+    MEMBERS_SCALE, /* begin a placement, or change its numbers */
+    MEMBERS_PAUSE,
+    MEMBERS_RESUME,
 };
 
 struct members_change {
@@ -43,6 +55,8 @@ struct members_change {
     uint64_t id;
     uint64_t new_id;                   /* REPLACE */
     const char *peer, *client, *redis; /* ADD, REPLACE, MOVE; NULL: keep the address of node @id */
+    const char *zone;                  /* likewise */
+    uint32_t groups, replicas;         /* SCALE; 0: as it is. A new placement has 3 replicas by default */
 };
 
 enum members_verdict {

@@ -49,3 +49,33 @@ uint32_t slot_group(uint16_t slot, uint32_t group_count)
 {
     return (uint32_t)((uint64_t)slot * group_count / SLOT_COUNT);
 }
+
+uint32_t slot_map_group(struct slot_map map, uint16_t slot)
+{
+    uint32_t group = slot_group(slot, map.born);
+    for (uint32_t width = map.born; group + width < map.groups; width *= 2) {
+        if (slot_group(slot, 2 * width) % 2 == 1) {
+            group += width;
+        }
+    }
+    return group;
+}
+
+struct slot_range slot_map_range(struct slot_map map, uint32_t group)
+{
+    /* Follow the splits that lead to @group: its range is the part number `part` of `width` equal parts. */
+    uint32_t part = group % map.born, width = map.born;
+    for (; group % width + width < map.groups; width *= 2) {
+        part = 2 * part + group / width % 2;
+    }
+    return (struct slot_range){slot_first(part, width), slot_first(part + 1, width)};
+}
+
+uint32_t slot_parent(uint32_t born, uint32_t child)
+{
+    uint32_t width = born;
+    while (2 * width <= child) {
+        width *= 2;
+    }
+    return child - width;
+}

@@ -63,7 +63,7 @@ bool sim_members_prepare_start(struct sim_node *n)
     return true;
 }
 
-unsigned sim_members_draw_file(const struct sim_node *n, struct replica_peer out[LIMIT_NODES])
+unsigned sim_members_draw_file(const struct sim_node *n, struct replica_peer out[LIMIT_REPLICAS])
 {
     struct sim *sim = n->sim;
     bool edited = sim->members != NULL && sim_node_is_member(n) && sim_chance(&sim->clock, 500);
@@ -101,7 +101,7 @@ static void count_list_change(struct sim_result *r, const struct members *before
             r->undrains += old->state != MEMBER_JOINING && now->state == MEMBER_UP;
         }
     }
-    r->full_lists += after->n_nodes == LIMIT_NODES;
+    r->full_lists += after->n_nodes == LIMIT_REPLICAS;
 }
 
 void sim_members_applied(const struct sim_replica *s)
@@ -305,7 +305,7 @@ void sim_members_start(struct sim *sim)
     }
     struct sim_members *m = sim->members = xcalloc(1, sizeof *m);
     m->sim = sim;
-    m->size = sim_chance(&sim->clock, 50) ? LIMIT_NODES : (unsigned)sim_between(&sim->clock, 4, 6);
+    m->size = sim_chance(&sim->clock, 50) ? LIMIT_REPLICAS : (unsigned)sim_between(&sim->clock, 4, 6);
     m->strike_permille = (unsigned)sim_random(&sim->clock, 300);
     for (unsigned id = 1; id <= sim->n_founders; id++) {
         struct addresses addresses = addresses_of(id);

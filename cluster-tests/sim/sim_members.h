@@ -42,7 +42,7 @@ unsigned sim_draw_node(struct sim *sim);
 /* Let an empty folder fetch the list. False: @n does not start now. */
 bool sim_members_prepare_start(struct sim_node *n);
 /* The nodes in the configuration file of @n; returns their number. */
-unsigned sim_members_draw_file(const struct sim_node *n, struct replica_peer out[LIMIT_NODES]);
+unsigned sim_members_draw_file(const struct sim_node *n, struct replica_peer out[LIMIT_REPLICAS]);
 /* @s was the first to apply an entry. */
 void sim_members_applied(const struct sim_replica *s);
 void sim_members_turn(struct sim_node *n, uint64_t now_ms);

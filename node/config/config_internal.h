@@ -15,7 +15,7 @@
 
 /* The default of an option that config_derive_limits() computes. */
 enum { DERIVED = 0 };
-enum { ADDRESSES_MAX = 3 * LIMIT_NODES, GIVEN_MAX = 256 + 5 * USERS_MAX };
+enum { ADDRESSES_MAX = 3 * LIMIT_REPLICAS, GIVEN_MAX = 256 + 5 * USERS_MAX };
 
 /* An address from a node section, kept to find duplicates. */
 struct seen_address {

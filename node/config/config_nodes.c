@@ -37,7 +37,7 @@ int config_parse_address(cfg_t *cfg, cfg_opt_t *opt, const char *text, void *res
         return config_refuse(cfg, "%s \"%s\" is already in use, in line %d", opt->name, text, line);
     }
     if (reader->n_addresses == ADDRESSES_MAX) {
-        return config_refuse(cfg, "too many node sections: at most %d", LIMIT_NODES);
+        return config_refuse(cfg, "too many node sections: at most %d", LIMIT_REPLICAS);
     }
     reader->addresses[reader->n_addresses++] =
         (struct seen_address){.text = xstrdup(text), .line = cfg->line};
@@ -56,8 +56,8 @@ static bool read_node_sections(struct config_reader *reader, cfg_t *cfg, struct 
                 "a node's title must be its id, a whole number from 1 to %" PRIu32 ", not \"%s\"", UINT32_MAX,
                 config_shown(title));
         }
-        if (i == LIMIT_NODES) {
-            return config_error(reader, section->line, "too many node sections: at most %d", LIMIT_NODES);
+        if (i == LIMIT_REPLICAS) {
+            return config_error(reader, section->line, "too many node sections: at most %d", LIMIT_REPLICAS);
         }
         const char *peer = cfg_getstr(section, "peer");
         const char *client = cfg_getstr(section, "client");

@@ -14,6 +14,7 @@
 #include "node/state/state.h"
 #include "proto/base/status.h"
 #include "proto/group_counters.h"
+#include "proto/report.h"
 
 struct group;
 
@@ -21,6 +22,13 @@ struct group;
 struct group_log_progress {
     uint64_t now_us;                                 /* boot time */
     uint64_t last_index, stored_index, commit_index; /* stored: on this node's disk */
+};
+
+/* The group @child splits off, and begins with these voters. */
+struct group_split {
+    uint32_t child;
+    uint32_t voters[LIMIT_REPLICAS];
+    unsigned n_voters;
 };
 
 /* What a group needs from its node. None of these may call back into the group. */
@@ -40,6 +48,15 @@ struct group_env {
     bool (*keeps_up)(void *data);
     /* May be NULL: then group_request.waits is not measured. */
     struct group_log_progress (*log_progress)(void *data);
+    /* Called while @split applies: does this node need the child's first snapshot? NULL means no. If so, seed
+     * follows at once, and takes over @snapshot, the child's state at the log index @index. @leads: this node
+     * leads the parent. */
+    bool (*wants_seed)(void *data, const struct group_split *split);
+    void (*seed)(
+        void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads);
+    /* The newest report of the leader of @group, which this node does not hold; NULL: none is known. Borrowed
+     * until the end of the turn. The function may be NULL. */
+    const struct group_report *(*leader_report)(void *data, uint32_t group);
     const struct flusher_ops *flusher;
     void *flusher_data;
     const struct loader_ops *loader;
@@ -48,7 +65,7 @@ struct group_env {
 
 struct group_config {
     uint32_t group;
-    uint32_t group_count;
+    uint32_t group_count; /* at the cluster's birth */
     uint64_t node_id;
     bool adopt;        /* a new cluster may take over a database that another cluster has used */
     bool flush_only;   /* for a rescue: the leader expires and loads nothing */
@@ -86,8 +103,24 @@ struct group *group_create(const struct group_config *config, const struct group
 /* No request may be pending: call group_on_leader_ended before. */
 void group_destroy(struct group *group);
 
-/* Accept @request, to finish it later. Its keys must belong to this group, keys and values must be within the
- * limits: the caller has checked that. */
+/* Say whether this node has a replica of the group; after group_create it has. Without one, the state is that
+ * of a new group, and every request is answered NOT_LEADER, also a stale one. Do not call this inside a turn,
+ * or while the replica is open. */
+void group_set_held(struct group *group, bool held);
+bool group_is_held(const struct group *group);
+/* Replace the budgets of the configuration: dirty_*_max, retention_bytes, sessions_max, session_bytes_max. */
+void group_set_budgets(struct group *group, const struct group_config *budgets);
+/* As leader, work towards @split in the next turn; NULL: give that up. Call this before each turn while it
+ * is wanted. A split that has already applied is ignored. */
+void group_want_split(struct group *group, const struct group_split *split);
+/* How many groups this one knows to exist: its youngest child or itself, and all before. 0 before Genesis. */
+uint32_t group_groups_known(const struct group *group);
+/* Fill in the part of @out that does not come from Raft. */
+void group_report(const struct group *group, struct group_report *out);
+
+/* Accept @request, to finish it later. If its keys no longer belong to this group when it is evaluated, it is
+ * answered NOT_LEADER, and has not run. Its keys must have belonged to this group, keys and values must be
+ * within the limits: the caller has checked that. */
 void group_submit(struct group *group, struct group_request *request);
 
 /* Do everything that is due. Returns the time at which the next turn is due even without an event

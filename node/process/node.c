@@ -216,6 +216,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     n->loop = loop;
     n->config = config;
     n->logger = logger;
+    n->slot_map = (struct slot_map){config->groups, config->groups};
     n->started_ms = clock_boot_ms();
     n->access = access_create(loop, logger);
     n->client_port = (struct client_port){.ops = &node_client_port_ops,

@@ -107,7 +107,7 @@ static void look_at_flushes(struct node *n, uint64_t now_ms)
     struct node_probe *p = &n->probe;
     bool leads = false;
     int64_t fresh_us = 0;
-    for (uint32_t g = 0; g < n->config->groups; g++) {
+    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
         if (group_leads(n->groups[g].group)) {
             struct group_info info;
             group_info(n->groups[g].group, now_ms, &info);
@@ -153,7 +153,7 @@ static void on_key_changed(void *data, struct bytes key)
 {
     const struct node *n = data;
     if (key.len <= LIMIT_KEY_BYTES) { /* the cache cannot hold a longer key */
-        group_invalidate_key(n->groups[slot_group(slot_of(key), n->config->groups)].group, key);
+        group_invalidate_key(n->groups[slot_map_group(n->slot_map, slot_of(key))].group, key);
     }
 }
 
@@ -161,7 +161,7 @@ static void on_table_changed(void *data, uint64_t map_id)
 {
     struct node *n = data;
     key_scan_on_all_changed(&n->host.key_scan);
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         group_invalidate_table(n->groups[i].group, map_id);
     }
 }
@@ -170,7 +170,7 @@ static void on_all_changed(void *data)
 {
     struct node *n = data;
     key_scan_on_all_changed(&n->host.key_scan);
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         group_invalidate_all(n->groups[i].group);
     }
 }

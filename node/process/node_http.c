@@ -86,7 +86,7 @@ static void node_ask_peer(struct node *n, struct overview_node *node)
 
 static void node_note_any_leader(struct node *n)
 {
-    for (uint32_t g = 0; g < n->config->groups; g++) {
+    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
         struct replica_info info;
         replica_info(node_group_replica(&n->groups[g]), &info);
         if (info.leader_id != 0 && group_state(n->groups[g].group)->claimed) {

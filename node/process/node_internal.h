@@ -13,6 +13,7 @@
 #include "node/group/group_host.h"
 #include "node/state/snapshot_writer.h"
 #include "node/process/node.h"
+#include "proto/slot.h"
 #include "raft/peer/relays.h"
 #include "raft/raft_host.h"
 #include "rpc/server/port_tls.h"
@@ -104,7 +105,10 @@ struct node {
     uv_loop_t *loop;
     const struct config *config;
     const struct logger *logger;
-    struct node_group *groups;
+    /* The groups that this node knows to exist. Their number rises only in node_follow_members, which comes
+     * before the turns of ports and groups. */
+    struct slot_map slot_map;
+    struct node_group *groups; /* slot_map.groups of them, held or not; they never move */
     struct group_host host;
     uint32_t level; /* the feature level of group 0 after its last turn */
     struct raft_host *raft;
@@ -154,6 +158,7 @@ static inline bool node_ports_are_closing(const struct node *n)
 bool node_create_groups(struct node *n, bool adopt);
 /* Return the time limits of this node's sessions in the database. */
 struct pg_limits node_database_limits(const struct config *config);
+/* NULL: this node does not hold the group. */
 struct replica *node_group_replica(const struct node_group *g);
 /* Return the group with this index. Both ports use it as a callback: @node is their data, a struct node. */
 struct group *node_group_at(void *node, uint32_t group);

@@ -96,9 +96,9 @@ static void fill_configuration(struct replica *replica, struct arena *arena, Wbr
 {
     struct member_view view;
     struct member_step step = replica_members(replica, &view);
-    out->voters = arena_alloc(arena, LIMIT_NODES * sizeof *out->voters);
-    out->standbys = arena_alloc(arena, LIMIT_NODES * sizeof *out->standbys);
-    out->silent = arena_alloc(arena, LIMIT_NODES * sizeof *out->silent);
+    out->voters = arena_alloc(arena, LIMIT_REPLICAS * sizeof *out->voters);
+    out->standbys = arena_alloc(arena, LIMIT_REPLICAS * sizeof *out->standbys);
+    out->silent = arena_alloc(arena, LIMIT_REPLICAS * sizeof *out->silent);
     for (unsigned i = 0; i < view.n_servers; i++) {
         const struct member_server *server = &view.servers[i];
         if (server->role == MEMBER_VOTER) {

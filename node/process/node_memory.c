@@ -30,14 +30,14 @@ uint64_t node_memory(const struct node *n)
 static uint64_t evict_in_shares(struct node *n, uint64_t bytes)
 {
     uint64_t weights[LIMIT_GROUPS], sum = 0, clean_bytes = 0;
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         struct group_info info;
         group_info(n->groups[i].group, 0, &info);
         weights[i] = (info.clean_bytes + info.collection_bytes) * (info.leader_ready ? 1 : FOLLOWED_WEIGHT);
         sum += weights[i];
         clean_bytes += info.clean_bytes;
     }
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         if (weights[i] > 0) {
             group_evict(n->groups[i].group, (uint64_t)((double)bytes * (double)weights[i] / (double)sum) + 1);
         }
@@ -50,7 +50,7 @@ static void evict_used_collections(struct node *n, uint64_t bytes)
 {
     struct group *largest = NULL;
     uint64_t largest_bytes = 0;
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         struct group_info info;
         group_info(n->groups[i].group, 0, &info);
         if (info.collection_bytes > largest_bytes) {
@@ -105,7 +105,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
     q->check_ms = now_ms + 1000;
     keep_large_heap(q);
     uint64_t writes = 0, pinned = 0;
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct state *s = group_state(n->groups[i].group);
         struct group_info info;
         group_info(n->groups[i].group, 0, &info);
@@ -120,7 +120,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
     q->writes = writes;
     if (q->seconds == COMPACT_AFTER_S && writes - q->writes_released >= RELEASE_WRITES_MIN) {
         q->writes_released = writes;
-        for (uint32_t i = 0; i < n->config->groups; i++) {
+        for (uint32_t i = 0; i < n->slot_map.groups; i++) {
             replica_compact(node_group_replica(&n->groups[i]));
         }
     }

@@ -43,7 +43,7 @@ static int node_redis_leader(void *data, uint32_t group)
 
 void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 {
-    for (unsigned i = 0; i < n->redis.n_nodes && i < n->config->groups; i++) {
+    for (unsigned i = 0; i < n->redis.n_nodes && i < n->slot_map.groups; i++) {
         if (i != n->redis.self && node_redis_leader(n, i) == (int)i) {
             uint64_t age_ms = replica_contact_age_ms(node_group_replica(&n->groups[i]));
             n->redis.led_ms[i] = age_ms < now_ms ? now_ms - age_ms : 0;
@@ -113,7 +113,7 @@ static void update_nodes_behind(struct node *n)
     for (unsigned i = 0; i < n->redis.n_nodes; i++) {
         r->nodes[i].behind = 0;
     }
-    for (uint32_t g = 0; g < n->config->groups; g++) {
+    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
         struct replica *replica = node_group_replica(&n->groups[g]);
         struct replica_info info;
         replica_info(replica, &info);
@@ -131,7 +131,7 @@ static void update_nodes_behind(struct node *n)
 static unsigned least_voters(const struct node *n)
 {
     unsigned least = n->redis.n_homes;
-    for (uint32_t g = 0; n->members.version > 0 && g < n->config->groups; g++) {
+    for (uint32_t g = 0; n->members.version > 0 && g < n->slot_map.groups; g++) {
         unsigned voters = 0;
         for (unsigned i = 0; i < n->redis.n_nodes; i++) {
             if (replica_role_of(node_group_replica(&n->groups[g]), n->redis.ids[i]) == MEMBER_VOTER) {
@@ -204,7 +204,7 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .nodes = r->nodes,
         .n_nodes = n->redis.n_nodes,
         .self = r->self,
-        .group_count = n->config->groups,
+        .group_count = n->slot_map.groups,
         .leader = r->leader,
         .leader_known = r->leader_known,
         .epoch = update_known_leaders(n),
@@ -308,7 +308,7 @@ static void describe_nodes(struct node *n)
         snprintf(node->host, sizeof node->host, "%s", parse_member_address(address).host);
         r->led_ms[i] = 0;
     }
-    for (uint32_t g = 0; g < n->config->groups; g++) {
+    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
         /* Clients expect every slot to have a node, so assume the balanced placement until a leader is
          * known. */
         r->leader[g] = g % r->n_homes;
@@ -330,7 +330,7 @@ void node_redis_follow_members(struct node *n)
             r->led_ms[index] = before.led_ms[i];
         }
     }
-    for (uint32_t g = 0; g < n->config->groups; g++) {
+    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
         unsigned index = redis_node_index(n, before.ids[before.leader[g]]);
         if (index < r->n_nodes) {
             r->leader[g] = index;

@@ -211,7 +211,7 @@ struct reload {
 /* Is this node in contact with the cluster? It is if at least one of its replicas keeps up with a leader. */
 static bool works_with_peers(const struct node *n)
 {
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         if (replica_keeps_up(node_group_replica(&n->groups[i]))) {
             return true;
         }

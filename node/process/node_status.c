@@ -134,7 +134,7 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
     out->has_watch = out->has_tables_watched = 1;
     out->watch = n->config->watch;
     out->tables_watched = n->watcher != NULL && pg_watcher_hears_tables(n->watcher);
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct maps *maps = group_state(n->groups[i].group)->maps;
         if (maps != NULL &&
             (maps->generation > out->maps_generation ||
@@ -258,7 +258,7 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->connections = rpc_server_connections(n->server);
     out->memory_bytes = node_resident_bytes();
     out->requests = rpc_server_requests(n->server);
-    out->group_count = n->config->groups;
+    out->group_count = n->slot_map.groups;
     out->has_cache_bytes = 1;
     out->cache_bytes = node_memory(n);
     out->has_memory_max_bytes = 1;
@@ -280,9 +280,9 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
         bytes_to_hex(bytes_of(id.cluster_id, CLUSTER_ID_BYTES), hex);
         out->cluster_id = hex;
     }
-    out->n_groups = n->config->groups;
-    out->groups = arena_alloc(arena, n->config->groups * sizeof(Wbrpc__GroupStatus *));
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    out->n_groups = n->slot_map.groups;
+    out->groups = arena_alloc(arena, n->slot_map.groups * sizeof(Wbrpc__GroupStatus *));
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         out->groups[i] = pack_group_status(&n->groups[i], arena);
     }
     node_fill_members_status(n, arena, out);
@@ -336,7 +336,7 @@ static void node_fill_status(void *data, struct arena *arena, Wbrpc__StatusReply
 {
     const struct node *n = data;
     node_fill_cheap_status(n, arena, out);
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct state *state = group_state(n->groups[i].group);
         out->groups[i]->state_hash = state_hash_is_cheap(state) ? state_hash(state) : 0;
     }

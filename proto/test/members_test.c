@@ -190,7 +190,7 @@ TEST(the_largest_list_is_encoded_and_forgets_no_removed_id)
     for (unsigned i = 0; i < REMOVED; i++) {
         members_erase(&m, members_insert(&m, UINT32_MAX - 1 - i * 37 % REMOVED, "a:1", "a:2", NULL)->id);
     }
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+    for (unsigned i = 0; i < LIMIT_REPLICAS; i++) {
         members_insert(&m, INT32_MAX - i, address, address, address);
     }
     struct buf encoded = {0};

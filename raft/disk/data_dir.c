@@ -266,7 +266,7 @@ static enum status fail_damaged(const struct data_dir *d, const char *what, stru
 
 /* ---- Files of numbers: a hash, then a struct's uint64_t fields, all little endian ---- */
 
-enum { NUMBERS_BYTES_MAX = 512 };
+enum { NUMBERS_BYTES_MAX = 8192 };
 _Static_assert(8 + sizeof(struct folder_history) < NUMBERS_BYTES_MAX &&
                    8 + LIMIT_NODES * sizeof(struct folder_sighting) < NUMBERS_BYTES_MAX,
     "they fit");

@@ -21,7 +21,7 @@ enum {
     /* Stands for a peer's folder of format 1, which had no id. Random ids are above it. */
     FOLDER_ID_OF_FORMAT_1 = 1,
     IDENTITY_FOLDERS_MAX = 4,
-    IDENTITY_TEXT_BYTES_MAX = 1024,
+    IDENTITY_TEXT_BYTES_MAX = 16 * 1024,
 };
 
 struct identity_peer {

@@ -14,7 +14,7 @@ bool configuration_entry_is_valid(struct bytes entry)
         return false;
     }
     uint64_t count = load_le64(entry.data + 1);
-    if (count < 1 || count > LIMIT_NODES) {
+    if (count < 1 || count > LIMIT_REPLICAS) {
         return false;
     }
     size_t at = CONFIGURATION_HEAD_BYTES;

@@ -10,7 +10,7 @@
 
 #include "proto/base/bytes.h"
 
-/* Can libraft decode @entry without reading beyond its end, and does it have 1 to LIMIT_NODES servers? */
+/* Can libraft decode @entry without reading beyond its end, and does it have 1 to LIMIT_REPLICAS servers? */
 bool configuration_entry_is_valid(struct bytes entry);
 
 #endif

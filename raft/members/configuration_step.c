@@ -13,7 +13,7 @@ struct seat {
 
 /* The comparison of the configuration with the target. */
 struct census {
-    struct seat seats[LIMIT_NODES];
+    struct seat seats[LIMIT_REPLICAS];
     unsigned n_seats, voters, fit_voters, wanted_voters;
     uint64_t missing_id;         /* a node of the target that the configuration lacks */
     const struct seat *incoming; /* the next server to promote; a fit one is preferred */
@@ -146,7 +146,7 @@ static bool has_voter_to_spare(const struct census *c)
     if (c->outgoing == NULL || c->voters < MEMBER_VOTERS_MIN) {
         return false;
     }
-    if (c->missing_id != 0 && c->n_seats == LIMIT_NODES && c->outgoing->wanted == MEMBER_ABSENT &&
+    if (c->missing_id != 0 && c->n_seats == LIMIT_REPLICAS && c->outgoing->wanted == MEMBER_ABSENT &&
         c->incoming == NULL) {
         return true; /* the configuration is full, and the replacement needs the place */
     }
@@ -212,7 +212,7 @@ static struct member_step step_for_others(const struct census *c)
             return step_assign(seat->id, MEMBER_STANDBY);
         }
     }
-    if (c->missing_id != 0 && c->n_seats < LIMIT_NODES) {
+    if (c->missing_id != 0 && c->n_seats < LIMIT_REPLICAS) {
         return step_assign(c->missing_id, MEMBER_SPARE);
     }
     return step_wait(MEMBER_SETTLED, 0);

@@ -37,7 +37,7 @@ struct member_target {
         uint64_t id;
         bool voter;   /* false: a standby */
         bool no_vote; /* the node says that it takes no part in elections yet (roster.h) */
-    } nodes[LIMIT_NODES];
+    } nodes[LIMIT_REPLICAS];
 };
 
 /* A group as one replica sees it at one moment. */
@@ -55,7 +55,7 @@ struct member_view {
         enum member_role role;
         bool answers;   /* has answered within the last election timeout; only the leader knows this */
         uint64_t match; /* the last index that the server has stored; only the leader knows this */
-    } servers[LIMIT_NODES];
+    } servers[LIMIT_REPLICAS];
 };
 
 enum member_action { MEMBER_DO_NOTHING, MEMBER_DO_ASSIGN, MEMBER_DO_TRANSFER };

@@ -22,10 +22,15 @@
  * The peers are the nodes of the newest list that the log or a greeting has brought. Without a list, they are
  * the nodes of the configuration file.
  *
+ * Under a placement (members.h) the roster also decides which replicas the node has (roster_groups.c), and
+ * learns of the other groups from the peers' reports (roster_reports.c).
+ *
  * The roster does no I/O and reads no clock, so the simulator runs it too. Threading: the loop's thread. */
 #ifndef WB_RAFT_ROSTER_H
 #define WB_RAFT_ROSTER_H
 
+#include "proto/base/arena.h"
+#include "proto/slot.h"
 #include "raft/members/cluster_clock.h"
 #include "raft/peer/handshake.h"
 #include "raft/members/members_copy.h"
@@ -52,6 +57,15 @@ struct roster_ops {
     /* This node was removed from the cluster. It should end, and must not start again. */
     void (*removed)(void *data, const char *why);
     uint64_t (*wall_ms)(void *data);
+
+    /* The rest is called only under a placement, and only from roster_poll. */
+    /* Initialise and start the replica of @group, on its folder if one exists. NULL: an earlier replica of
+     * the group is still closing. */
+    struct replica *(*open_replica)(void *data, uint32_t group);
+    /* Close the replica of @group, and then delete its folder. The roster no longer uses the replica. */
+    void (*drop_replica)(void *data, uint32_t group);
+    /* Send @report on the link to @node_id, if there is one; it goes to that node's roster_on_report. */
+    void (*send_report)(void *data, uint64_t node_id, struct bytes report);
 };
 
 struct roster_config {
@@ -62,8 +76,10 @@ struct roster_config {
     unsigned n_nodes;
     /* Borrowed until roster_init returns; may be NULL. If it has a list, that list replaces `nodes`. */
     const struct members_copy *copy;
-    struct replica *replicas[LIMIT_GROUPS]; /* initialised, not started */
-    uint32_t group_count;
+    /* Initialised, not started: those for which roster_starts_with is true. The roster keeps the array up to
+     * date. NULL: this node does not hold the group. */
+    struct replica *replicas[LIMIT_GROUPS];
+    uint32_t group_count; /* at the cluster's birth */
     uint32_t level_max;
     unsigned election_timeout_ms;
     bool accept_loss; /* if a majority has lost its folders, vote for a node that has kept its own */
@@ -148,6 +164,11 @@ struct roster {
 /* All times are monotonic, and above 0. */
 void roster_init(
     struct roster *r, const struct roster_config *config, const struct identity *identity, uint64_t now_ms);
+void roster_deinit(struct roster *r);
+/* Must the node @node_id open a replica of @group before roster_init? @list and @identity are from its
+ * folder. */
+bool roster_starts_with(const struct members *list, const struct identity *identity, uint64_t node_id,
+    uint32_t group_count, uint32_t group);
 /* Call this when the replicas have started, and before any greeting. @history and @sightings are what was
  * saved last. @sightings has LIMIT_NODES elements. */
 void roster_start(
@@ -208,6 +229,35 @@ enum { ROSTER_SILENT_TIMEOUTS = 2 };
 /* The leader of @group according to a peer, for a replica that lacks a leader itself. 0: no peer has named
  * another node as the leader recently. */
 uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms);
+
+/* ---- Groups under a placement ---- */
+
+/* The groups that this node knows to exist. The list may not have counted the youngest yet. */
+struct slot_map roster_slot_map(const struct roster *r);
+/* The state of a replica knows of @groups groups. Call this after each apply and restore. */
+void roster_note_groups(struct roster *r, uint32_t groups);
+/* The row of @group whose voters should split it now, with the number of the child in *@child. NULL: the list
+ * does not ask for that, this node does not lead the group, or its configuration is not the row. */
+const struct placement_row *roster_split_is_due(struct roster *r, uint32_t group, uint32_t *child);
+/* A split applies on this node: does the replica of @child, which begins with @voters, need its seed? */
+bool roster_wants_seed(const struct roster *r, uint32_t child, const uint32_t *voters, unsigned n_voters);
+/* Take over @seed, whose term is ignored, for the replica of @child. May be called inside libraft. */
+void roster_seed(struct roster *r, uint32_t child, const struct replica_seed *seed);
+
+/* A report has arrived on the link to @node_id. False: it is malformed. */
+bool roster_on_report(struct roster *r, uint64_t node_id, struct bytes report, uint64_t now_ms);
+/* The link to @node_id has begun or ended. What the peer has reported is forgotten. */
+void roster_on_link(struct roster *r, uint64_t node_id);
+/* Does @peer report? Unlike roster_peer_answers, this is reliable at all times, but only under a
+ * placement. */
+bool roster_peer_reports(const struct roster_peer *peer, uint64_t now_ms);
+/* What the peer @node_id has last reported of @group; NULL: nothing. Valid until its next report. */
+const struct group_report *roster_peer_report(const struct roster *r, uint64_t node_id, uint32_t group);
+/* Likewise for the leader of @group, if that is a peer. */
+const struct group_report *roster_leader_report(const struct roster *r, uint32_t group);
+/* The highest term of @group that this node's replica has, or that a peer has reported. It never goes
+ * back. */
+uint64_t roster_group_term(const struct roster *r, uint32_t group);
 
 /* Greet the peer @node_id at the next poll, or when a greeting that is under way has ended. */
 void roster_greet_soon(struct roster *r, uint64_t node_id);

@@ -156,7 +156,7 @@ static bool group_is_emptied(const struct roster *r, struct replica *replica, ui
     if (raft_state(&replica->raft) != RAFT_CANDIDATE) {
         return false;
     }
-    uint64_t ids[LIMIT_NODES];
+    uint64_t ids[LIMIT_REPLICAS];
     unsigned voters = replica_voters(replica, ids);
     unsigned emptied = 0;
     for (unsigned i = 0; i < voters; i++) {

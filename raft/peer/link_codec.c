@@ -219,8 +219,8 @@ static void decode_log_entries(struct link_reader *r, struct raft_append_entries
 static void decode_snapshot_head(struct link_reader *r, uint64_t bytes_max, struct raft_install_snapshot *s)
 {
     s->data.len = link_read_number(r, 8, 1, bytes_max);
-    s->conf.n = (unsigned)link_read_number(r, 1, 1, LIMIT_NODES);
-    s->conf.servers = xcalloc(LIMIT_NODES, sizeof *s->conf.servers);
+    s->conf.n = (unsigned)link_read_number(r, 1, 1, LIMIT_REPLICAS);
+    s->conf.servers = xcalloc(LIMIT_REPLICAS, sizeof *s->conf.servers);
     for (unsigned i = 0; i < s->conf.n; i++) {
         struct raft_server *server = &s->conf.servers[i];
         server->id = link_read_number(r, 8, 1, UINT64_MAX);

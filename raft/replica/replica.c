@@ -230,7 +230,7 @@ static uint64_t choose_transfer_target(struct replica *r, uint64_t node_id)
 {
     uint64_t best = 0;
     uint64_t best_match = 0;
-    uint64_t voters[LIMIT_NODES];
+    uint64_t voters[LIMIT_REPLICAS];
     unsigned n_voters = replica_voters(r, voters);
     for (unsigned i = 0; i < n_voters; i++) {
         if (voters[i] == r->config.node_id || (node_id != 0 && voters[i] != node_id)) {

@@ -19,6 +19,7 @@
 #include "proto/base/buf.h"
 #include "proto/base/log.h"
 #include "proto/base/status.h"
+#include "proto/report.h"
 #include "raft/replica/lease.h"
 #include "raft/members/configuration_step.h"
 
@@ -58,6 +59,8 @@ struct replica_ops {
      * until prepared_index returns that index on that node; 0: it need not wait. */
     uint64_t (*prepare_transfer)(void *data, uint64_t node_id);
     uint64_t (*prepared_index)(void *data);
+    /* Optional: fill in the part of @out that does not come from Raft. */
+    void (*report)(void *data, struct group_report *out);
 };
 
 struct replica;
@@ -178,7 +181,31 @@ struct member_step replica_members(struct replica *r, struct member_view *view);
 /* The role of @node_id in the newest configuration of this replica's log. */
 enum member_role replica_role_of(const struct replica *r, uint64_t node_id);
 /* Write the ids of the voters in that configuration to @ids, and return their number. */
-unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_NODES]);
+unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_REPLICAS]);
+
+/* ---- Groups that move and split: see roster_groups.c ---- */
+
+/* From now on, take no part in the election of a log that ends before @floor, and follow no leader of an
+ * earlier term. */
+void replica_set_floor(struct replica *r, struct log_floor floor);
+
+/* A snapshot that a node makes for its own replica. */
+struct replica_seed {
+    struct log_floor at;
+    uint32_t voters[LIMIT_REPLICAS];
+    unsigned n_voters;
+    struct buf snapshot;
+    bool campaigns; /* the replica starts an election as soon as it can */
+};
+/* Install @seed as if a leader had sent it, and take over its snapshot. The term and the vote stay, unless
+ * the seed's term is higher. False: the replica is busy with a snapshot, and nothing has happened. Do not
+ * call this from inside a callback of libraft. */
+bool replica_seed(struct replica *r, struct replica_seed *seed);
+/* While @hold is true, the replica begins no snapshot. May be called inside libraft. */
+void replica_hold_snapshots(struct replica *r, bool hold);
+/* As the ready leader, propose a barrier unless an entry is in flight. No upcall follows. */
+void replica_renew_lease(struct replica *r);
+void replica_report(struct replica *r, struct group_report *out);
 
 /* ---- A replica that may have forgotten votes and entries: see roster.h ---- */
 

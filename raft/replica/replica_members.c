@@ -46,10 +46,10 @@ enum member_role replica_role_of(const struct replica *r, uint64_t node_id)
     return MEMBER_ABSENT;
 }
 
-unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_NODES])
+unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_REPLICAS])
 {
     const struct raft_configuration *configuration = libraft_configuration(&r->raft);
-    CHECK(configuration->n <= LIMIT_NODES);
+    CHECK(configuration->n <= LIMIT_REPLICAS);
     unsigned n = 0;
     for (unsigned i = 0; i < configuration->n; i++) {
         if (configuration->servers[i].role == RAFT_VOTER) {
@@ -61,7 +61,7 @@ unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_NODES])
 
 void replica_set_target(struct replica *r, const struct member_target *target)
 {
-    CHECK(target->n_nodes <= LIMIT_NODES);
+    CHECK(target->n_nodes <= LIMIT_REPLICAS);
     r->p->changes.target = *target;
 }
 
@@ -69,7 +69,7 @@ void replica_set_target(struct replica *r, const struct member_target *target)
 static struct server_answer *find_answer(struct changes *c, uint64_t node_id)
 {
     struct server_answer *oldest = c->answers;
-    for (struct server_answer *answer = c->answers; answer < c->answers + LIMIT_NODES; answer++) {
+    for (struct server_answer *answer = c->answers; answer < c->answers + LIMIT_REPLICAS; answer++) {
         if (answer->node_id == node_id) {
             return answer;
         }
@@ -103,7 +103,7 @@ struct member_step replica_members(struct replica *r, struct member_view *view)
         .last_index = info.last_index,
         .n_servers = configuration->n,
     };
-    CHECK(view->n_servers <= LIMIT_NODES);
+    CHECK(view->n_servers <= LIMIT_REPLICAS);
     for (unsigned i = 0; i < view->n_servers; i++) {
         const struct raft_server *server = &configuration->servers[i];
         const struct server_answer *answer = find_answer(c, server->id);

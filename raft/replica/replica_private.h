@@ -76,7 +76,7 @@ struct changes {
     struct server_answer {
         uint64_t node_id;
         raft_time until_ms; /* the server counts as silent from this time on */
-    } answers[LIMIT_NODES];
+    } answers[LIMIT_REPLICAS];
     raft_time elected_ms;
     raft_time next_transfer_ms;
     /* True: the next poll plans a change of the configuration. Each tick sets this. It stays set while a

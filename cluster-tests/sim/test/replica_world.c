@@ -94,7 +94,7 @@ static void start_server(struct world *w, unsigned id, unsigned n_founders)
         .max_inflight = 4,
         .now_ms = world_now_ms,
         .now_data = w};
-    struct replica_peer peers[LIMIT_NODES];
+    struct replica_peer peers[LIMIT_REPLICAS];
     for (unsigned i = 0; i < n_founders; i++) {
         peers[i] = (struct replica_peer){.id = i + 1, .address = sim_io_address(i)};
     }

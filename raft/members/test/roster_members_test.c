@@ -257,7 +257,7 @@ TEST(nodes_that_come_and_go_leave_nothing_behind)
 {
     struct roster *r = open_alone();
     answer(r, 2, STANDING_VOTER);
-    for (uint64_t id = 4; id < 4 + 2 * LIMIT_NODES; id++) {
+    for (uint64_t id = 4; id < 4 + 2 * LIMIT_REPLICAS; id++) {
         add_joining(id, c.nodes[1].address);
         apply_list(&c.nodes[0]);
         answer(r, id, STANDING_VOTER); /* and a greeting is under way */

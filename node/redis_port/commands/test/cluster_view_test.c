@@ -11,7 +11,7 @@
 #include "proto/test/test.h"
 
 struct fixture {
-    struct redis_view_node nodes[LIMIT_NODES];
+    struct redis_view_node nodes[LIMIT_REPLICAS];
     unsigned leader[LIMIT_GROUPS];
     bool known[LIMIT_GROUPS];
     struct redis_node_view view;
@@ -56,10 +56,10 @@ TEST(node_ids_are_forty_hex_digits_and_stable)
 TEST(node_ids_differ_between_nodes_and_clusters)
 {
     static const char *const names[] = {"", "a", "b", "ab", "cache"};
-    enum { N = 5 * LIMIT_NODES };
+    enum { N = 5 * LIMIT_REPLICAS };
     char ids[N][REDIS_NODE_ID_CHARS + 1];
     for (unsigned i = 0; i < N; i++) {
-        cluster_view_node_id(names[i / LIMIT_NODES], i % LIMIT_NODES + 1, ids[i]);
+        cluster_view_node_id(names[i / LIMIT_REPLICAS], i % LIMIT_REPLICAS + 1, ids[i]);
         for (unsigned k = 0; k < i; k++) {
             assert_string_not_equal(ids[i], ids[k]);
             /* They differ in many digits. */
@@ -143,9 +143,9 @@ TEST(node_knows_whether_it_reaches_a_majority)
 
 /* What one of the commands says about the cluster. Ports identify the nodes. */
 struct picture {
-    unsigned master_of_slot[SLOT_COUNT];  /* port */
-    unsigned master_of_node[LIMIT_NODES]; /* port; by the node's number */
-    bool is_there[LIMIT_NODES];
+    unsigned master_of_slot[SLOT_COUNT];     /* port */
+    unsigned master_of_node[LIMIT_REPLICAS]; /* port; by the node's number */
+    bool is_there[LIMIT_REPLICAS];
 };
 
 static struct buf ask(struct fixture *f, const char *sub, const char *arg)
@@ -189,7 +189,7 @@ static char *text_at(char **at)
 
 static unsigned node_of_port(long port)
 {
-    assert_in_range(port, 7000, 7000 + LIMIT_NODES - 1);
+    assert_in_range(port, 7000, 7000 + LIMIT_REPLICAS - 1);
     return (unsigned)port - 7000;
 }
 
@@ -322,7 +322,7 @@ static void read_nodes(struct fixture *f, struct picture *p)
 {
     struct buf reply = ask(f, "nodes", NULL);
     char *at = (char *)reply.data, *text = text_at(&at);
-    unsigned myself = LIMIT_NODES, lines = 0;
+    unsigned myself = LIMIT_REPLICAS, lines = 0;
     assert_int_equal(*at, 0);
     for (char *line = strtok(text, "\n"); line != NULL; line = strtok(NULL, "\n")) {
         read_node_line(f, line, p, &myself);
@@ -342,7 +342,7 @@ TEST(slots_shards_and_nodes_agree_for_all_leaders)
     for (unsigned round = 0; round < 200; round++) {
         struct fixture f;
         make_view(
-            &f, 1 + (unsigned)rand() % LIMIT_NODES, 1 + (unsigned)rand() % (round % 2 ? 6 : LIMIT_GROUPS));
+            &f, 1 + (unsigned)rand() % LIMIT_REPLICAS, 1 + (unsigned)rand() % (round % 2 ? 6 : LIMIT_GROUPS));
         f.view.self = (unsigned)rand() % f.view.n_nodes;
         for (uint32_t g = 0; g < f.view.group_count; g++) {
             f.leader[g] = (unsigned)rand() % f.view.n_nodes;
