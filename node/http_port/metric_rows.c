@@ -33,6 +33,9 @@ const struct metric_row metric_rows[] = {
     {NODE(level_max), "feature_level_max", "The highest feature level that this node can run."},
     {NODE(maps_generation), "mappings_generation", "Rises with each change of the mappings."},
     {NODE(doubt), NULL, "a sentence; wbcache_problem has writes-in-doubt"},
+    {NODE(old_clients), NULL, "for wbclient scale"},
+    {NODE(cross_slot_clients), NULL, "for wbclient scale"},
+    {NODE(database_max_connections), NULL, "for wbclient scale"},
     {NODE(peers), NULL, "counted in the row nodes_connected"},
     {NODE(disk_low), NULL, "the EXTRA row"},
     {NODE(dirty_bytes_max), NULL, "the EXTRA row"},
@@ -100,6 +103,7 @@ const struct metric_row metric_rows[] = {
     {GROUP(silent), NULL, "for wbclient node and ready"},
     {GROUP(change_waits_for), NULL, "for wbclient node and ready"},
     {GROUP(change_node), NULL, "for wbclient node and ready"},
+    {GROUP(split_waits_for), NULL, "a sentence; wbcache_problem has split-waits"},
     {GROUP(incremented), NULL, "names of fields; see the problem not-in-adds"},
     {GROUP(flush_settings), NULL, "the SETTINGS rows"},
 

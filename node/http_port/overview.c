@@ -46,20 +46,34 @@ bool overview_hears(const struct overview_node *node, uint64_t now_ms)
            now_ms - node->heard_ms < OVERVIEW_SILENCE_MS;
 }
 
+static bool replica_knows_more(const Wbrpc__GroupStatus *replica, const Wbrpc__GroupStatus *other)
+{
+    return replica->term >= other->term &&
+           (strcmp(replica->role, "leader") == 0 || (other->leader_id == 0 && replica->leader_id != 0));
+}
+
 const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms)
 {
-    const Wbrpc__GroupStatus *best = o->nodes[o->self].status->groups[group];
+    const Wbrpc__GroupStatus *best = status_replica(o->nodes[o->self].status, group);
     for (unsigned i = 0; i < o->n_nodes; i++) {
-        if (overview_hears(&o->nodes[i], now_ms)) {
-            const Wbrpc__GroupStatus *replica = o->nodes[i].status->groups[group];
-            bool knows_more =
-                strcmp(replica->role, "leader") == 0 || (best->leader_id == 0 && replica->leader_id != 0);
-            if (knows_more && replica->term >= best->term) {
-                best = replica;
-            }
+        const Wbrpc__GroupStatus *replica =
+            overview_hears(&o->nodes[i], now_ms) ? status_replica(o->nodes[i].status, group) : NULL;
+        if (replica != NULL && (best == NULL || replica_knows_more(replica, best))) {
+            best = replica;
         }
     }
     return best;
+}
+
+const struct maps *overview_maps(const struct overview *o)
+{
+    const struct maps *newest = NULL;
+    for (uint32_t g = 0; g < o->group_count; g++) {
+        if (newest == NULL || maps_generation(o->states[g]->maps) > maps_generation(newest)) {
+            newest = o->states[g]->maps;
+        }
+    }
+    return newest;
 }
 
 void overview_traffic(const struct overview *o, uint64_t now_ms, struct traffic *out)
@@ -78,7 +92,7 @@ void overview_problems(const struct overview *o, uint64_t now_ms, struct problem
     struct problems_input in = {.n_nodes = o->n_nodes,
         .asker_id = o->nodes[o->self].id,
         .members = o->list,
-        .maps = o->states[0]->maps};
+        .maps = overview_maps(o)};
     for (unsigned i = 0; i < o->n_nodes; i++) {
         const struct overview_node *node = &o->nodes[i];
         in.nodes[i] = (struct problems_node){.id = node->id, .address = node->address};
@@ -131,10 +145,12 @@ static void overview_update_sample(struct overview *o, uint64_t now_ms)
     sample->refused = traffic.refused;
     sample->p50_us = traffic_latency_us(&traffic, 0.5);
     sample->p99_us = traffic_latency_us(&traffic, 0.99);
-    for (uint32_t g = 0; g < o->group_count && o->nodes[o->self].status != NULL; g++) {
+    for (uint32_t g = 0; g < o->group_count; g++) {
         const Wbrpc__GroupStatus *group = overview_group(o, g, now_ms);
-        uint64_t behind_ms = group->ready || o->ticks > STARTING_TICKS ? group->oldest_dirty_ms : 0;
-        sample->behind_ms = behind_ms > sample->behind_ms ? behind_ms : sample->behind_ms;
+        if (group != NULL && (group->ready || o->ticks > STARTING_TICKS) &&
+            group->oldest_dirty_ms > sample->behind_ms) {
+            sample->behind_ms = group->oldest_dirty_ms;
+        }
     }
 }
 
@@ -151,7 +167,10 @@ static struct overview_rates rates_between(const Wbrpc__StatusReply *before, con
     }
     double seconds = (double)(now->uptime_ms - before->uptime_ms) / 1000;
     for (size_t g = 0; g < now->n_groups; g++) {
-        const Wbrpc__GroupStatus *a = before->groups[g], *b = now->groups[g];
+        const Wbrpc__GroupStatus *b = now->groups[g], *a = status_replica(before, b->group);
+        if (a == NULL) {
+            continue;
+        }
         /* Every replica applies each write, so only the leader's count is used. The node must have led at the
          * earlier status already, or the writes that it applied while catching up would count. */
         if (a->ready) {
@@ -176,7 +195,7 @@ void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packe
     arena_init(&arena);
     const Wbrpc__StatusReply *status =
         (const Wbrpc__StatusReply *)pb_unpack(&wbrpc__status_reply__descriptor, packed, &arena);
-    if (node == NULL || status == NULL || status->n_groups != o->group_count) {
+    if (node == NULL || status == NULL || status->n_groups > LIMIT_GROUPS) {
         arena_deinit(&arena);
         return;
     }

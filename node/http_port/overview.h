@@ -69,15 +69,17 @@ void overview_set_nodes(struct overview *o, const struct members *list, uint64_t
 
 /* Begin a new sample of the history. overview_on_status fills it in as statuses arrive. */
 void overview_tick(struct overview *o, uint64_t now_ms);
-/* Store a packed StatusReply of @node_id, which may be this node. A status from an unknown node, or with
- * another number of groups, is ignored. */
+/* Store a packed StatusReply of @node_id, which may be this node. A status from an unknown node is
+ * ignored. */
 void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packed, uint64_t now_ms);
 
 /* Is @node connected, and is its last status recent? */
 bool overview_hears(const struct overview_node *node, uint64_t now_ms);
 /* Return the best known status of @group: that of its newest leader; failing that, of a node that knows a
- * leader; failing that, of this node. This node's status must have been stored. */
+ * leader; failing that, of this node or any other. NULL: no node that holds the group is heard. */
 const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms);
+/* The newest mappings of this node's replicas, or NULL. */
+const struct maps *overview_maps(const struct overview *o);
 
 /* Add up the traffic of all nodes that are heard. */
 void overview_traffic(const struct overview *o, uint64_t now_ms, struct traffic *out);

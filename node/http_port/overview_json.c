@@ -193,7 +193,10 @@ void overview_write_json(
         json_array_append_new(nodes, shown_node(&o->nodes[i], now_ms));
     }
     for (uint32_t g = 0; g < o->group_count; g++) {
-        json_array_append_new(groups, shown_group(overview_group(o, g, now_ms)));
+        Wbrpc__GroupStatus unheard = WBRPC__GROUP_STATUS__INIT;
+        unheard.group = g;
+        const Wbrpc__GroupStatus *status = overview_group(o, g, now_ms);
+        json_array_append_new(groups, shown_group(status != NULL ? status : &unheard));
     }
     json_t *all = json_pack("{so so so so so so}", "nodes", nodes, "groups", groups, "history",
         shown_history(o, now_ms), "quarantine", shown_quarantine(o, viewer), "problems",

@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/problems/problems.h"
+
 enum { VOTERS_MIN = 3 }; /* with fewer voters, restarting one loses the quorum */
 
 static bool has_id(const uint64_t *ids, size_t n, uint64_t id)
@@ -26,8 +28,7 @@ static const Wbrpc__GroupStatus *heard_leader(const struct settled_view *view, u
 {
     const Wbrpc__GroupStatus *leader = NULL;
     for (unsigned i = 0; i < view->list->n_nodes; i++) {
-        const Wbrpc__StatusReply *status = fresh_status(view, i);
-        const Wbrpc__GroupStatus *replica = status != NULL ? status->groups[group] : NULL;
+        const Wbrpc__GroupStatus *replica = status_replica(fresh_status(view, i), group);
         if (replica != NULL && replica->ready && (leader == NULL || replica->term > leader->term)) {
             leader = replica;
         }
@@ -80,11 +81,11 @@ static bool check_replica(
     const struct settled *s, const struct settled_view *view, unsigned node, uint32_t group, struct buf *why)
 {
     uint64_t id = view->list->nodes[node].id;
-    const Wbrpc__GroupStatus *replica = view->nodes[node].status->groups[group];
+    const Wbrpc__GroupStatus *replica = status_replica(view->nodes[node].status, group);
     const Wbrpc__GroupStatus *leader = heard_leader(view, group);
     bool answered_newest = view->nodes[node].heard_ms >= s->newest.noted_ms;
     uint64_t goal = answered_newest ? s->newest.indexes[group] : s->previous.indexes[group];
-    if (replica->term != leader->term || replica->leader_id == 0 ||
+    if (replica == NULL || replica->term != leader->term || replica->leader_id == 0 ||
         has_id(leader->silent, leader->n_silent, id)) {
         buf_printf(why, "node %" PRIu64 " has no contact with the leader of group %" PRIu32, id, group);
     } else if (goal == 0) {
@@ -108,7 +109,7 @@ static bool check_node(
         return false;
     }
     for (uint32_t group = 0; group < view->group_count; group++) {
-        if (!check_replica(s, view, node, group, why)) {
+        if (members_node_holds(view->list, member->id, group) && !check_replica(s, view, node, group, why)) {
             return false;
         }
     }

@@ -84,15 +84,31 @@ static void node_ask_peer(struct node *n, struct overview_node *node)
     }
 }
 
+static bool knows_leader_of(const struct node_group *g)
+{
+    struct replica *replica = node_group_replica(g);
+    if (replica == NULL) {
+        return raft_host_leader(g->node->raft, g->index) != 0;
+    }
+    struct replica_info info;
+    replica_info(replica, &info);
+    return info.leader_id != 0 && group_state(g->group)->claimed;
+}
+
 static void node_note_any_leader(struct node *n)
 {
     for (uint32_t g = 0; g < n->slot_map.groups; g++) {
-        struct replica_info info;
-        replica_info(node_group_replica(&n->groups[g]), &info);
-        if (info.leader_id != 0 && group_state(n->groups[g].group)->claimed) {
+        if (knows_leader_of(&n->groups[g])) {
             n->http->led_ms = clock_boot_ms();
             return;
         }
+    }
+}
+
+static void node_show_groups(const struct node *n, struct overview *o)
+{
+    for (; o->group_count < n->slot_map.groups; o->group_count++) {
+        o->states[o->group_count] = group_state(n->groups[o->group_count].group);
     }
 }
 
@@ -100,6 +116,7 @@ static void node_on_http_tick(uv_timer_t *timer)
 {
     struct node *n = timer->data;
     struct overview *o = &n->http->overview;
+    node_show_groups(n, o);
     const struct settled_view view = node_settled_view(n);
     settled_tick(&n->http->settled, &view);
     overview_tick(o, clock_boot_ms());
@@ -144,7 +161,7 @@ static bool node_is_settled(void *data, struct buf *why)
 static struct metric_extras node_metric_extras(struct node *n)
 {
     const struct overview *o = &n->http->overview;
-    const struct maps *maps = o->states[0]->maps;
+    const struct maps *maps = overview_maps(o);
     struct metric_extras extras = {
         .ready = node_is_ready(n),
         .reload_failed = n->reload_error[0] != '\0',
@@ -201,13 +218,9 @@ static void node_init_overview(const struct node *n, struct overview *o)
 {
     const struct config *config = n->config;
     o->cluster = config->cluster;
-    o->group_count = config->groups;
     o->dirty_bytes_max = config->limits.dirty_bytes;
     o->dirty_entries_max = config->limits.dirty_entries;
     overview_set_nodes(o, &n->members, config->node_id);
-    for (uint32_t g = 0; g < config->groups; g++) {
-        o->states[g] = group_state(n->groups[g].group);
-    }
 }
 
 enum status node_start_http(struct node *n, char *errmsg, size_t len)

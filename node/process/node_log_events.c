@@ -140,6 +140,11 @@ static void log_mappings(const struct node *n, struct node_group *g, struct maps
 
 void node_log_events(struct node_group *g, uint64_t now_ms)
 {
+    if (node_group_replica(g) == NULL) {
+        maps_unref(g->logged.maps);
+        g->logged = (struct logged_events){0};
+        return;
+    }
     const struct node *n = g->node;
     const struct state *now = group_state(g->group);
     bool leads = group_leads(g->group);

@@ -208,11 +208,13 @@ struct reload {
     char error[1024];
 };
 
-/* Is this node in contact with the cluster? It is if at least one of its replicas keeps up with a leader. */
+/* Is this node in contact with the cluster? It is if at least one of its replicas keeps up with a leader, or
+ * if it is told of the leader of a group that it does not hold. */
 static bool works_with_peers(const struct node *n)
 {
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        if (replica_keeps_up(node_group_replica(&n->groups[i]))) {
+        struct replica *replica = node_group_replica(&n->groups[i]);
+        if (replica != NULL ? replica_keeps_up(replica) : raft_host_leader(n->raft, i) != 0) {
             return true;
         }
     }

@@ -109,6 +109,22 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     return out;
 }
 
+static void fill_held_groups(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    out->groups = arena_alloc(arena, n->slot_map.groups * sizeof(Wbrpc__GroupStatus *));
+    for (const struct node_group *g = n->groups; g < n->groups + n->slot_map.groups; g++) {
+        if (node_group_replica(g) == NULL) {
+            continue;
+        }
+        out->groups[out->n_groups++] = pack_group_status(g, arena);
+        struct flush_identity id;
+        if (out->cluster_id == NULL && group_identity(g->group, &id)) {
+            out->cluster_id = arena_alloc(arena, 2 * CLUSTER_ID_BYTES + 1);
+            bytes_to_hex(bytes_of(id.cluster_id, CLUSTER_ID_BYTES), out->cluster_id);
+        }
+    }
+}
+
 static void fill_roster_status(const struct roster *roster, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->has_disk_low = out->has_database_unreachable = 1;
@@ -150,7 +166,7 @@ static void fill_peers_status(const struct node *n, struct arena *arena, Wbrpc__
 {
     const struct roster *roster = raft_host_roster(n->raft);
     out->n_peers = roster->n_peers;
-    out->peers = arena_alloc(arena, LIMIT_NODES * sizeof(Wbrpc__PeerStatus *));
+    out->peers = arena_alloc(arena, (roster->n_peers + 1) * sizeof(Wbrpc__PeerStatus *));
     for (unsigned i = 0; i < roster->n_peers; i++) {
         Wbrpc__PeerStatus *peer = out->peers[i] = arena_alloc(arena, sizeof *peer);
         wbrpc__peer_status__init(peer);
@@ -274,17 +290,7 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     fill_outcomes_status(n, arena, out);
     fill_maps_status(n, out);
     out->upgrade = node_pack_upgrade_status(n, arena);
-    struct flush_identity id;
-    if (group_identity(n->groups[0].group, &id)) {
-        char *hex = arena_alloc(arena, 2 * CLUSTER_ID_BYTES + 1);
-        bytes_to_hex(bytes_of(id.cluster_id, CLUSTER_ID_BYTES), hex);
-        out->cluster_id = hex;
-    }
-    out->n_groups = n->slot_map.groups;
-    out->groups = arena_alloc(arena, n->slot_map.groups * sizeof(Wbrpc__GroupStatus *));
-    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        out->groups[i] = pack_group_status(&n->groups[i], arena);
-    }
+    fill_held_groups(n, arena, out);
     node_fill_members_status(n, arena, out);
     fill_peers_status(n, arena, out);
     fill_recent_refusals(n, arena, out);
@@ -336,8 +342,8 @@ static void node_fill_status(void *data, struct arena *arena, Wbrpc__StatusReply
 {
     const struct node *n = data;
     node_fill_cheap_status(n, arena, out);
-    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        const struct state *state = group_state(n->groups[i].group);
+    for (size_t i = 0; i < out->n_groups; i++) {
+        const struct state *state = group_state(n->groups[out->groups[i]->group].group);
         out->groups[i]->state_hash = state_hash_is_cheap(state) ? state_hash(state) : 0;
     }
 }

@@ -8,10 +8,21 @@ enum {
     BEHIND_ENTRIES = 10000 /* a smaller lag may only mean that the nodes answered at different times */
 };
 
+const Wbrpc__GroupStatus *status_replica(const Wbrpc__StatusReply *status, uint32_t group)
+{
+    /* Groups are listed in ascending order, so none comes later than at its own number. */
+    size_t n = status != NULL ? status->n_groups : 0;
+    for (size_t i = group < n ? group + 1 : n; i > 0 && status->groups[i - 1]->group >= group; i--) {
+        if (status->groups[i - 1]->group == group) {
+            return status->groups[i - 1];
+        }
+    }
+    return NULL;
+}
+
 const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uint32_t group)
 {
-    const Wbrpc__StatusReply *status = s->in->nodes[i].status;
-    return status != NULL && group < status->n_groups ? status->groups[group] : NULL;
+    return status_replica(s->in->nodes[i].status, group);
 }
 
 const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j)
@@ -149,7 +160,10 @@ static void survey_replicas(struct survey *s, uint32_t group)
 {
     struct survey_group *g = &s->groups[group];
     find_newest_leader(s, group, g);
-    CHECK(g->status != NULL); /* group_count is the most groups that any node has reported */
+    if (g->status == NULL) {
+        static const Wbrpc__GroupStatus unheard = WBRPC__GROUP_STATUS__INIT;
+        g->status = &unheard;
+    }
     g->voters = survey_nodes(s, g->status->voters, g->status->n_voters);
     g->n_voters = (unsigned)g->status->n_voters;
     /* An older release or an empty log reports no voters: assume that all nodes vote. */

@@ -45,11 +45,16 @@ static void start(struct cluster *c, unsigned nodes, unsigned voters)
     for (unsigned i = 0; i < nodes; i++) {
         c->ids[i] = i + 1;
         members_insert(&c->list, i + 1, "a:1", "a:2", NULL)->voter = i < voters;
-        c->statuses[i] = (Wbrpc__StatusReply){.standing = TEXT("voter"), .groups = c->pointers[i]};
+        c->statuses[i] =
+            (Wbrpc__StatusReply){.standing = TEXT("voter"), .groups = c->pointers[i], .n_groups = GROUPS};
         for (unsigned g = 0; g < GROUPS; g++) {
             c->pointers[i][g] = &c->replicas[i][g];
-            c->replicas[i][g] = (Wbrpc__GroupStatus){
-                .ready = i == LEADER, .leader_id = 2, .term = 5, .voters = c->ids, .n_voters = voters};
+            c->replicas[i][g] = (Wbrpc__GroupStatus){.group = g,
+                .ready = i == LEADER,
+                .leader_id = 2,
+                .term = 5,
+                .voters = c->ids,
+                .n_voters = voters};
         }
     }
 }
