@@ -17,7 +17,8 @@
 #include "proto/client.pb-c.h"
 #include "proto/members.h"
 
-enum { CLUSTER_MAP_NODES_MAX = 32, CLUSTER_MAP_NO_NODE = -1 };
+/* Beside the members, the map has room for seeds that are aliases, and for nodes that have just left. */
+enum { CLUSTER_MAP_NODES_MAX = LIMIT_NODES + 64, CLUSTER_MAP_NO_NODE = -1 };
 
 struct cluster_node {
     char address[ADDRESS_TEXT_BYTES];      /* HOST:PORT, as it was given; "": this element is unused */

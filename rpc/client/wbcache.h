@@ -442,7 +442,7 @@ WBCACHE_API size_t wbcache_pending(const struct wbcache *cache);
 /* Find the slot and the group of a key. */
 WBCACHE_API int wbcache_locate(
     struct wbcache *cache, const void *key, size_t key_len, unsigned *slot, unsigned *group);
-/* How many groups the cluster has: they are numbered from 0. */
+/* How many groups the cluster has: they are numbered from 0. The number rises when groups split. */
 WBCACHE_API int wbcache_group_count(struct wbcache *cache, unsigned *count);
 
 /* How a group flushes. A field has a meaning only if its has_... flag is true. */
@@ -496,6 +496,8 @@ struct wbcache_node_status {
     uint64_t uptime_ms, connections, memory_bytes, requests, cache_bytes, memory_max_bytes;
     const char *cluster_id; /* hex, "" when not known yet */
     uint32_t group_count;
+    /* The groups that the node holds, by ascending `group`. After `wbclient scale` these are not all groups,
+     * and an index is not a group's number. Elements from n_groups to group_count are "unavailable". */
     const struct wbcache_group_status *groups;
     size_t n_groups;
     uint32_t database_connections; /* the most connections that the node uses for flushing; 0: not reported */
@@ -520,6 +522,10 @@ struct wbcache_upgrade_status {
     uint32_t schema_version;  /* of the database; 0: not known */
     const char *schema_error; /* why the last migration failed; "" when none */
 };
+struct wbcache_texts {
+    const char *const *texts;
+    size_t n;
+};
 struct wbcache_node_details {
     uint32_t level_min, level_max;                /* the feature levels that the node can run */
     const struct wbcache_upgrade_status *upgrade; /* from the leader of group 0; else NULL */
@@ -536,6 +542,10 @@ struct wbcache_node_details {
     uint64_t members_version;                       /* the version of the node's list of nodes */
     const void *encoded;                            /* the whole answer: a StatusReply of client.proto */
     size_t encoded_len;
+    /* Clients of the last ten minutes that scaling would break: those with an old copy of this library, and
+     * those that ran a transaction over several slots. */
+    struct wbcache_texts old_clients, cross_slot_clients;
+    uint32_t database_max_connections; /* how many connections PostgreSQL allows; 0: not known */
 };
 struct wbcache_node_ids {
     const uint64_t *ids;
@@ -558,7 +568,8 @@ struct wbcache_group_details {
     /* For how long flushed rows are to be retained, and how much of that time fits into the retention's bytes
      * at the present rate of writes. Older nodes report both as 0. */
     uint64_t retention_ms, retention_covers_ms;
-    uint64_t key_filter; /* 1: the node knows new keys of the group without asking PostgreSQL */
+    uint64_t key_filter;         /* 1: the node knows new keys of the group without asking PostgreSQL */
+    const char *split_waits_for; /* from the leader: a sentence that says why it cannot split; else "" */
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the
@@ -572,8 +583,9 @@ WBCACHE_API const struct wbcache_group_details *wbcache_group_details(
 struct wbcache_member {
     uint64_t id;
     const char *state;                                         /* joining, up, drained or leaving */
-    bool voter;                                                /* the node should vote in every group */
+    bool voter;                                                /* it should vote in the groups it holds */
     const char *peer_address, *client_address, *redis_address; /* the last may be "" */
+    const char *zone; /* as it was given, or the host of peer_address */
 };
 /* Get member number @i, in the order of ids, from the newest list of nodes in @status. @status owns the
  * result. Returns NULL after the last member; older nodes report no members. */
@@ -581,6 +593,26 @@ WBCACHE_API const struct wbcache_member *wbcache_member(const struct wbcache_sta
 /* The version of that list. 0 means that the nodes have never been changed, and are those of the
  * configuration file. */
 WBCACHE_API uint64_t wbcache_members_version(const struct wbcache_status *status);
+/* That list as the protobuf message wbmembers.Members (proto/members.proto); *@len is 0 if there is none. */
+WBCACHE_API const void *wbcache_members_encoded(const struct wbcache_status *status, size_t *len);
+
+/* Which nodes hold which groups (docs/scaling.md). Later versions may add fields at the ends. */
+struct wbcache_placement {
+    uint32_t replicas;                               /* the voters of each group */
+    uint32_t groups_at_birth, groups, groups_wanted; /* `groups` lags behind a split for a moment */
+    bool splitting;                                  /* the next split has been asked for */
+    bool paused;                                     /* see wbcache_scale_pause */
+};
+struct wbcache_group_nodes {
+    struct wbcache_node_ids voters; /* the nodes that should vote; the first should lead */
+    struct wbcache_node_ids leaving;
+    bool moving; /* the group's configuration may still differ from `voters` */
+};
+/* The placement in the newest list of nodes in @status, which owns the results. Both return NULL if the
+ * cluster was never scaled, so that each node holds every group; the second also for an unknown @group. */
+WBCACHE_API const struct wbcache_placement *wbcache_placement(const struct wbcache_status *status);
+WBCACHE_API const struct wbcache_group_nodes *wbcache_group_nodes(
+    const struct wbcache_status *status, unsigned group);
 
 /* The mappings of keys to tables (docs/tables.md). Later versions may add fields at the end. */
 struct wbcache_maps {
@@ -723,6 +755,15 @@ struct wbcache_node_change {
  * call. */
 WBCACHE_API int wbcache_change_node(
     struct wbcache *cache, const struct wbcache_node_change *change, uint64_t *version);
+/* Like wbcache_change_node, and give the node a @zone, for ADD, REPLACE and MOVE. NULL: as without a zone. */
+WBCACHE_API int wbcache_change_node_in_zone(
+    struct wbcache *cache, const struct wbcache_node_change *change, const char *zone, uint64_t *version);
+/* Ask for @groups groups on @replicas nodes each; 0 leaves a number as it is. This cannot be undone: read
+ * docs/scaling.md. Unlike `wbclient scale`, it does not look for clients that it breaks. Does not wait;
+ * results are as for wbcache_change_node. */
+WBCACHE_API int wbcache_scale(struct wbcache *cache, unsigned groups, unsigned replicas, uint64_t *version);
+/* Stop splits, and moves that only balance the nodes, or let them go on. */
+WBCACHE_API int wbcache_scale_pause(struct wbcache *cache, bool paused, uint64_t *version);
 
 enum wbcache_difference_kind {
     WBCACHE_MISSING = 1,    /* there is no row */

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "proto/members_change.h"
 #include "proto/pb.h"
 #include "proto/slot.h"
 #include "rpc/client/client.h"
@@ -379,15 +380,34 @@ int wbcache_upgrade_control(struct wbcache *cache, bool hold)
 
 /* ---- Nodes ---- */
 
-int wbcache_change_node(struct wbcache *cache, const struct wbcache_node_change *change, uint64_t *version)
+static int client_change_members(
+    struct wbcache *cache, const char *what, const Wbrpc__NodeChange *message, uint64_t *version)
+{
+    int code = client_need_topology_now(cache);
+    if (code != WBCACHE_OK) {
+        return code;
+    }
+    const Wbrpc__Response *response;
+    code = client_ask_group(
+        cache, what, CALL_ADMIN, 0, WBRPC__REQUEST__OP_NODE_CHANGE, &message->base, &response);
+    if (code == WBCACHE_INVALID && cache->shown->response != NULL) {
+        return client_fail(cache, code, "%s: INVALID: %s", what,
+            cache->shown->response->has_group
+                ? cache->shown->message
+                : "the leader of group 0 runs a version that cannot change nodes; upgrade all nodes first");
+    }
+    if (code == WBCACHE_OK && version != NULL) {
+        *version = response->members_version;
+    }
+    return code;
+}
+
+int wbcache_change_node_in_zone(
+    struct wbcache *cache, const struct wbcache_node_change *change, const char *zone, uint64_t *version)
 {
     client_enter(cache);
     if (change == NULL) {
         return client_fail(cache, WBCACHE_INVALID, "node: no change is given");
-    }
-    int code = client_need_topology_now(cache);
-    if (code != WBCACHE_OK) {
-        return code;
     }
     Wbrpc__NodeChange message = WBRPC__NODE_CHANGE__INIT;
     message.action = change->action;
@@ -397,19 +417,33 @@ int wbcache_change_node(struct wbcache *cache, const struct wbcache_node_change 
     message.peer_address = (char *)(uintptr_t)change->peer_address;
     message.client_address = (char *)(uintptr_t)change->client_address;
     message.redis_address = (char *)(uintptr_t)change->redis_address;
-    const Wbrpc__Response *response;
-    code = client_ask_group(
-        cache, "node", CALL_ADMIN, 0, WBRPC__REQUEST__OP_NODE_CHANGE, &message.base, &response);
-    if (code == WBCACHE_INVALID && cache->shown->response != NULL) {
-        return client_fail(cache, code, "node: INVALID: %s",
-            cache->shown->response->has_group
-                ? cache->shown->message
-                : "the leader of group 0 runs a version that cannot change nodes; upgrade all nodes first");
-    }
-    if (code == WBCACHE_OK && version != NULL) {
-        *version = response->members_version;
-    }
-    return code;
+    message.zone = (char *)(uintptr_t)zone;
+    return client_change_members(cache, "node", &message, version);
+}
+
+int wbcache_change_node(struct wbcache *cache, const struct wbcache_node_change *change, uint64_t *version)
+{
+    return wbcache_change_node_in_zone(cache, change, NULL, version);
+}
+
+int wbcache_scale(struct wbcache *cache, unsigned groups, unsigned replicas, uint64_t *version)
+{
+    client_enter(cache);
+    Wbrpc__NodeChange message = WBRPC__NODE_CHANGE__INIT;
+    message.action = MEMBERS_SCALE;
+    message.has_groups = groups != 0;
+    message.groups = groups;
+    message.has_replicas = replicas != 0;
+    message.replicas = replicas;
+    return client_change_members(cache, "scale", &message, version);
+}
+
+int wbcache_scale_pause(struct wbcache *cache, bool paused, uint64_t *version)
+{
+    client_enter(cache);
+    Wbrpc__NodeChange message = WBRPC__NODE_CHANGE__INIT;
+    message.action = paused ? MEMBERS_PAUSE : MEMBERS_RESUME;
+    return client_change_members(cache, "scale", &message, version);
 }
 
 /* ---- Forgetting ---- */

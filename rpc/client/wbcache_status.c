@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "proto/group_counters.h"
+#include "proto/members.pb-c.h"
 #include "proto/pb.h"
 #include "rpc/client/client.h"
 
@@ -21,9 +22,22 @@ struct status_details {
 struct status_head {
     struct wbcache_status status;
     struct wbcache_maps maps;
-    struct members list;
-    struct wbcache_member members[LIMIT_NODES];                  /* their strings point into `list` */
+    uint64_t members_version;
+    struct bytes members_encoded;
+    const struct wbcache_member *members;
+    size_t n_members;
+    struct wbcache_placement placement;
+    const struct wbcache_group_nodes *rows;                      /* placement.groups of them */
     const struct status_details *details[CLUSTER_MAP_NODES_MAX]; /* NULL: the node did not answer */
+};
+
+/* The answers of the nodes, by their indexes in the map. Too large for the application's stack. */
+struct status_answers {
+    struct call *calls[CLUSTER_MAP_NODES_MAX];
+    bool asked[CLUSTER_MAP_NODES_MAX];
+    uint64_t versions[CLUSTER_MAP_NODES_MAX]; /* of each node's list of members */
+    struct members list;                      /* the newest; it has no nodes if no answer has a list */
+    struct bytes encoded_list;                /* borrowed from an answer */
 };
 
 /* The memory of a status. status_fill runs twice: first without memory, to count the bytes, and then with
@@ -41,17 +55,32 @@ static void *piece_reserve(struct piece *p, size_t size, size_t align)
     return at;
 }
 
-static const char *piece_copy_text(struct piece *p, const char *text)
+/* The copy ends with a 0 byte. */
+static const char *piece_copy_bytes(struct piece *p, struct bytes bytes)
 {
-    if (text == NULL) {
-        text = "";
-    }
-    size_t size = strlen(text) + 1;
-    char *at = piece_reserve(p, size, 1);
-    if (at == NULL) {
+    char *at = piece_reserve(p, bytes.len + 1, 1);
+    if (at == NULL || bytes.len == 0) {
         return "";
     }
-    return memcpy(at, text, size);
+    at[bytes.len] = '\0';
+    return memcpy(at, bytes.data, bytes.len);
+}
+
+static const char *piece_copy_text(struct piece *p, const char *text)
+{
+    return piece_copy_bytes(p, bytes_from_text(text != NULL ? text : ""));
+}
+
+static struct wbcache_texts piece_copy_texts(struct piece *p, char *const *texts, size_t n)
+{
+    const char **at = piece_reserve(p, n * sizeof *at, _Alignof(const char *));
+    for (size_t i = 0; i < n; i++) {
+        const char *text = piece_copy_text(p, texts[i]);
+        if (at != NULL) {
+            at[i] = text;
+        }
+    }
+    return (struct wbcache_texts){at, n};
 }
 
 static void status_fill_group(
@@ -103,12 +132,13 @@ static struct wbcache_group_details status_group_details(struct piece *p, const 
     details.standbys = piece_copy_ids(p, g->standbys, g->n_standbys);
     details.silent = piece_copy_ids(p, g->silent, g->n_silent);
     details.change_waits_for = piece_copy_text(p, g->change_waits_for);
+    details.split_waits_for = piece_copy_text(p, g->split_waits_for);
     return details;
 }
 
-static const struct status_details *status_fill_details(struct piece *p, const Wbrpc__StatusReply *from)
+static const struct status_details *status_fill_details(
+    struct piece *p, const Wbrpc__StatusReply *from, uint64_t members_version)
 {
-    struct members list;
     struct wbcache_node_details node = {
         .level_min = from->has_level_min ? from->level_min : 1,
         .level_max = from->has_level_max ? from->level_max : 1,
@@ -125,8 +155,11 @@ static const struct status_details *status_fill_details(struct piece *p, const W
         .certificate_expires_soon = from->certificate_expires_soon,
         .tls_connections = from->tls_connections,
         .plain_connections = from->plain_connections,
-        .members_version = members_decode(pb_bytes(from->members), &list) ? list.version : 0,
+        .members_version = members_version,
         .encoded_len = wbrpc__status_reply__get_packed_size(from),
+        .old_clients = piece_copy_texts(p, from->old_clients, from->n_old_clients),
+        .cross_slot_clients = piece_copy_texts(p, from->cross_slot_clients, from->n_cross_slot_clients),
+        .database_max_connections = from->database_max_connections,
     };
     uint8_t *encoded = piece_reserve(p, node.encoded_len, 1);
     if (encoded != NULL) {
@@ -158,8 +191,27 @@ static const struct status_details *status_fill_details(struct piece *p, const W
     return to;
 }
 
+/* A program from before placements may expect group_count elements. It then finds groups that are
+ * unavailable, and not foreign memory. */
+static const struct wbcache_group_status *status_fill_groups(struct piece *p, const Wbrpc__StatusReply *from)
+{
+    Wbrpc__GroupStatus absent = WBRPC__GROUP_STATUS__INIT;
+    absent.role = (char *)(uintptr_t) "unavailable";
+    absent.flush_state = (char *)(uintptr_t) "off";
+    size_t n = from->group_count > from->n_groups && from->group_count <= LIMIT_GROUPS ? from->group_count
+                                                                                       : from->n_groups;
+    struct wbcache_group_status *groups =
+        piece_reserve(p, n * sizeof *groups, _Alignof(struct wbcache_group_status));
+    for (size_t i = 0; i < n; i++) {
+        absent.group = (uint32_t)i;
+        status_fill_group(
+            p, i < from->n_groups ? from->groups[i] : &absent, groups == NULL ? NULL : &groups[i]);
+    }
+    return groups;
+}
+
 static void status_fill_node(struct piece *p, const struct cluster_node *known, const struct call *call,
-    struct wbcache_node_status *to, const struct status_details **details)
+    uint64_t members_version, struct wbcache_node_status *to, const struct status_details **details)
 {
     struct wbcache_node_status n = {
         .node_id = known->id,
@@ -187,13 +239,8 @@ static void status_fill_node(struct piece *p, const struct cluster_node *known, 
         n.database_connections = from->database_connections;
         n.database_connections_used = from->database_connections_used;
         n.n_groups = from->n_groups;
-        struct wbcache_group_status *groups =
-            piece_reserve(p, from->n_groups * sizeof *groups, _Alignof(struct wbcache_group_status));
-        for (size_t i = 0; i < from->n_groups; i++) {
-            status_fill_group(p, from->groups[i], groups == NULL ? NULL : &groups[i]);
-        }
-        n.groups = groups;
-        *details = status_fill_details(p, from);
+        n.groups = status_fill_groups(p, from);
+        *details = status_fill_details(p, from, members_version);
     }
     if (to != NULL) {
         *to = n;
@@ -235,52 +282,102 @@ static struct wbcache_maps status_fill_maps(struct piece *p, struct call *const 
         .encoded_len = best->maps.len};
 }
 
-/* Find the newest list of members in the answers. *@newest has no nodes if no answer has a list. */
-static void status_find_list(struct call *const *calls, struct members *newest)
+static uint64_t status_list_version(struct bytes encoded)
 {
-    *newest = (struct members){0};
-    for (unsigned i = 0; i < CLUSTER_MAP_NODES_MAX; i++) {
-        struct members list;
-        if (calls[i] != NULL && calls[i]->code == WBCACHE_OK && calls[i]->response->node != NULL &&
-            members_decode(pb_bytes(calls[i]->response->node->members), &list) &&
-            list.version >= newest->version) {
-            *newest = list;
+    Wbmembers__Members *list = wbmembers__members__unpack(NULL, encoded.len, encoded.data);
+    uint64_t version = list != NULL ? list->version : 0;
+    wbmembers__members__free_unpacked(list, NULL);
+    return version;
+}
+
+/* Find the newest list of members in the answers. */
+static void status_find_list(struct status_answers *a, unsigned n)
+{
+    a->list.version = a->list.n_nodes = 0;
+    a->encoded_list = (struct bytes){0};
+    for (unsigned i = 0; i < n; i++) {
+        const struct call *call = a->calls[i];
+        if (call == NULL || call->code != WBCACHE_OK || call->response->node == NULL) {
+            continue;
+        }
+        struct bytes encoded = pb_bytes(call->response->node->members);
+        a->versions[i] = status_list_version(encoded);
+        if ((a->list.n_nodes == 0 || a->versions[i] > a->list.version) && members_decode(encoded, &a->list)) {
+            a->encoded_list = encoded;
         }
     }
 }
 
+static void status_fill_members(struct piece *p, const struct members *list, struct status_head *head)
+{
+    struct wbcache_member *members =
+        piece_reserve(p, list->n_nodes * sizeof *members, _Alignof(struct wbcache_member));
+    for (unsigned i = 0; i < list->n_nodes; i++) {
+        const struct member *m = &list->nodes[i];
+        struct wbcache_member member = {m->id, member_state_name(m->state), m->voter,
+            piece_copy_text(p, m->peer), piece_copy_text(p, m->client), piece_copy_text(p, m->redis),
+            piece_copy_bytes(p, member_zone(m))};
+        if (members != NULL) {
+            members[i] = member;
+        }
+    }
+    head->members = members;
+    head->n_members = list->n_nodes;
+    head->members_version = list->version;
+}
+
+static void status_fill_placement(struct piece *p, const struct placement *from, struct status_head *head)
+{
+    struct wbcache_group_nodes *rows =
+        piece_reserve(p, from->n_rows * sizeof *rows, _Alignof(struct wbcache_group_nodes));
+    for (uint32_t g = 0; g < from->n_rows; g++) {
+        const struct placement_row *row = &from->rows[g];
+        uint64_t ids[LIMIT_REPLICAS];
+        for (unsigned i = 0; i < row->n_nodes; i++) {
+            ids[i] = row->nodes[i];
+        }
+        struct wbcache_group_nodes nodes = {piece_copy_ids(p, ids, row->n_voters),
+            piece_copy_ids(p, ids + row->n_voters, row->n_nodes - row->n_voters), row->moving};
+        if (rows != NULL) {
+            rows[g] = nodes;
+        }
+    }
+    head->rows = rows;
+    head->placement = (struct wbcache_placement){
+        from->replicas, from->born, from->n_rows, from->groups_wanted, from->splitting, from->paused};
+}
+
 static struct wbcache_status *status_fill(
-    struct piece *p, const struct wbcache *cache, struct call *const *calls, const bool *asked)
+    struct piece *p, const struct wbcache *cache, const struct status_answers *a)
 {
     struct status_head *to = piece_reserve(p, sizeof *to, _Alignof(struct status_head));
     size_t n = 0;
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
-        if (asked[i]) {
+        if (a->asked[i]) {
             n++;
         }
     }
     struct wbcache_node_status *nodes =
         piece_reserve(p, n * sizeof *nodes, _Alignof(struct wbcache_node_status));
     struct status_head head = {.status = {.nodes = nodes, .n_nodes = n}};
-    head.maps = status_fill_maps(p, calls, cache->map.n_nodes);
+    head.maps = status_fill_maps(p, a->calls, cache->map.n_nodes);
     size_t at = 0;
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
-        if (asked[i]) {
-            status_fill_node(
-                p, &cache->map.nodes[i], calls[i], nodes == NULL ? NULL : &nodes[at], &head.details[at]);
+        if (a->asked[i]) {
+            status_fill_node(p, &cache->map.nodes[i], a->calls[i], a->versions[i],
+                nodes == NULL ? NULL : &nodes[at], &head.details[at]);
             at++;
         }
+    }
+    if (a->list.n_nodes > 0) {
+        head.members_encoded = bytes_of(piece_copy_bytes(p, a->encoded_list), a->encoded_list.len);
+        status_fill_members(p, &a->list, &head);
+        status_fill_placement(p, &a->list.placement, &head);
     }
     if (to == NULL) {
         return NULL;
     }
     *to = head;
-    status_find_list(calls, &to->list);
-    for (unsigned i = 0; i < to->list.n_nodes; i++) {
-        const struct member *m = &to->list.nodes[i];
-        to->members[i] = (struct wbcache_member){
-            m->id, member_state_name(m->state), m->voter, m->peer, m->client, m->redis};
-    }
     return &to->status;
 }
 
@@ -304,24 +401,24 @@ static struct call *status_begin_call(struct wbcache *cache, int node, uint64_t 
 
 /* Ask all members of the cluster or, while they are unknown, the addresses that the application gave. If the
  * answers contain a newer list of members, ask again with that list. */
-static void status_ask_nodes(struct wbcache *cache, struct call **calls, bool *asked)
+static void status_ask_nodes(struct wbcache *cache, struct status_answers *a)
 {
+    struct call **calls = a->calls;
     for (unsigned round = 0; round < STATUS_ROUNDS_MAX; round++) {
         uint64_t version = cache->map.members_version;
         for (unsigned i = 0; i < cache->map.n_nodes; i++) {
             if (calls[i] != NULL) {
                 client_call_free(cache, calls[i]);
             }
-            asked[i] = cache->map.group_count == 0 || cache->map.nodes[i].member;
+            a->asked[i] = cache->map.group_count == 0 || cache->map.nodes[i].member;
             calls[i] = NULL;
-            if (asked[i]) {
+            if (a->asked[i]) {
                 calls[i] = status_begin_call(cache, (int)i, client_now_ms());
             }
         }
         client_run_blocking(cache);
-        struct members list;
-        status_find_list(calls, &list);
-        cluster_map_learn_members(&cache->map, &list);
+        status_find_list(a, cache->map.n_nodes);
+        cluster_map_learn_members(&cache->map, &a->list);
         client_sync_conns(cache);
         if (cache->map.members_version == version) {
             return;
@@ -336,16 +433,19 @@ int wbcache_status(struct wbcache *cache, struct wbcache_status **out)
         return client_fail(cache, WBCACHE_INVALID, "status: no place for the answer is given");
     }
     *out = NULL;
-    struct call *calls[CLUSTER_MAP_NODES_MAX] = {0};
-    bool asked[CLUSTER_MAP_NODES_MAX] = {0};
-    status_ask_nodes(cache, calls, asked);
+    struct status_answers *a = calloc(1, sizeof *a);
+    if (a == NULL) {
+        return client_no_memory(cache, "status");
+    }
+    struct call **calls = a->calls;
+    status_ask_nodes(cache, a);
 
     struct piece counted = {0};
-    status_fill(&counted, cache, calls, asked);
+    status_fill(&counted, cache, a);
     struct piece filled = {.base = malloc(counted.used)};
     int code = WBCACHE_NOMEM;
     if (filled.base != NULL) {
-        *out = status_fill(&filled, cache, calls, asked);
+        *out = status_fill(&filled, cache, a);
         code = WBCACHE_UNAVAILABLE;
     }
     for (unsigned i = 0; i < cache->map.n_nodes; i++) {
@@ -357,6 +457,7 @@ int wbcache_status(struct wbcache *cache, struct wbcache_status **out)
             client_call_free(cache, calls[i]);
         }
     }
+    free(a);
     if (code == WBCACHE_NOMEM) {
         return client_fail(cache, code, "status: out of memory");
     }
@@ -394,12 +495,31 @@ const struct wbcache_maps *wbcache_maps(const struct wbcache_status *status)
 const struct wbcache_member *wbcache_member(const struct wbcache_status *status, size_t i)
 {
     const struct status_head *head = (const struct status_head *)status;
-    return i < head->list.n_nodes ? &head->members[i] : NULL;
+    return i < head->n_members ? &head->members[i] : NULL;
 }
 
 uint64_t wbcache_members_version(const struct wbcache_status *status)
 {
-    return ((const struct status_head *)status)->list.version;
+    return ((const struct status_head *)status)->members_version;
+}
+
+const void *wbcache_members_encoded(const struct wbcache_status *status, size_t *len)
+{
+    const struct status_head *head = (const struct status_head *)status;
+    *len = head->members_encoded.len;
+    return head->members_encoded.data;
+}
+
+const struct wbcache_placement *wbcache_placement(const struct wbcache_status *status)
+{
+    const struct status_head *head = (const struct status_head *)status;
+    return head->placement.replicas != 0 ? &head->placement : NULL;
+}
+
+const struct wbcache_group_nodes *wbcache_group_nodes(const struct wbcache_status *status, unsigned group)
+{
+    const struct status_head *head = (const struct status_head *)status;
+    return group < head->placement.groups ? &head->rows[group] : NULL;
 }
 
 void wbcache_status_free(struct wbcache_status *status)
