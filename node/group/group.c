@@ -7,6 +7,7 @@
 #include "node/group/database/database_reads.h"
 #include "node/group/group_private.h"
 #include "node/state/snapshot_writer.h"
+#include "node/state/state_order.h"
 #include "node/state/state_restore.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -109,7 +110,7 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
     }
     list_remove(&r->blocking); /* it becomes a blocker again if it must wait again */
     bool needs_leader = !r->stale || !(request_is_read_only(r) || r->op == GROUP_SCAN);
-    if (needs_leader && !group_serves(g)) {
+    if (!g->held || (needs_leader && !group_serves(g))) {
         refuse_unserved(g, r);
         return EVALUATED;
     }
@@ -276,26 +277,61 @@ bool group_prepare_restore(struct group *group, struct bytes snapshot, uint64_t 
     return state_restore_step(group->restoring, work);
 }
 
-enum status group_on_restore(struct group *group, struct bytes snapshot)
+/* Put the state of @successor in the place of the present one, which later turns free. */
+static enum status replace_state(struct group *group, struct state_restore *successor)
 {
     struct group_context *g = &group->context;
-    group_on_leader_ended(group);
     request_queue_cancel_loads(&group->queue);
     copies_drop_all(&g->copies);
-    while (!group_prepare_restore(group, snapshot, UINT64_MAX)) {
-    }
     struct state_drops drops = g->state.drops;
-    enum status status = state_restore_finish(group->restoring, &g->state);
-    group->restored = group->restoring;
+    enum status status = state_restore_finish(successor, &g->state);
+    group->restored = successor;
     group->restoring = NULL;
     g->state.drops = drops;
     group_filter_uncover(g);
     g->maps_changes++;
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
+    return status;
+}
+
+enum status group_on_restore(struct group *group, struct bytes snapshot)
+{
+    struct group_context *g = &group->context;
+    group_on_leader_ended(group);
+    while (!group_prepare_restore(group, snapshot, UINT64_MAX)) {
+    }
+    enum status status = replace_state(group, group->restoring);
     if (status == STATUS_OK) {
         stamp_observe(&g->stamps, g->state.stamp_ms, 0, true);
     }
     return status;
+}
+
+void group_set_held(struct group *group, bool held)
+{
+    struct group_context *g = &group->context;
+    if (held == g->held) {
+        return;
+    }
+    g->held = held;
+    group_on_leader_ended(group);
+    group_filter_uncover(g);
+    if (held) {
+        return;
+    }
+    flush_session_stop(&g->flush);
+    state_restore_destroy(group->restoring);
+    state_restore_destroy(group->restored);
+    (void)replace_state(group, state_restore_begin_empty(&g->state));
+    invalidation_deinit(&group->invalidation);
+    group->invalidation = (struct invalidation){.context = g};
+    group->compare = (struct replica_compare){.context = g};
+    group->preload.index = 0;
+    g->stamps = (struct stamp_clock){0};
+    g->flush.last_error = (struct flush_error){0};
+    buf_deinit(&g->encode_buf);
+    arena_deinit(&group->apply_arena);
+    arena_init(&group->apply_arena);
 }
 
 /* ---- Events of the database ---- */
@@ -382,6 +418,24 @@ void group_invalidate_table(struct group *group, uint64_t map_id)
 }
 
 /* ---- Calls of the node ---- */
+
+void group_set_budgets(struct group *group, const struct group_config *budgets)
+{
+    struct group_config *c = &group->context.config;
+    c->dirty_bytes_max = budgets->dirty_bytes_max;
+    c->dirty_entries_max = budgets->dirty_entries_max;
+    c->retention_bytes = budgets->retention_bytes;
+    c->sessions_max = budgets->sessions_max;
+    c->session_bytes_max = budgets->session_bytes_max;
+    group->limits_proposed = false;
+    if (group->context.leader_ready) {
+        group_wake(&group->context);
+    }
+}
+
+void group_want_split(struct group *group, const struct group_split *split)
+{
+}
 
 void group_raise_level(struct group *group, uint32_t level)
 {
@@ -550,6 +604,30 @@ void group_info(const struct group *group, uint64_t now_ms, struct group_info *o
         out->flush_error_ms = now_ms > g->flush.error_since_ms ? now_ms - g->flush.error_since_ms : 0;
     }
     out->fresh_as_of_ms = out->fresh_as_of_us > 0 ? (uint64_t)out->fresh_as_of_us / 1000 : 0;
+}
+
+void group_report(const struct group *group, struct group_report *out)
+{
+    const struct group_context *g = &group->context;
+    struct state_order order = {UINT64_MAX, UINT64_MAX};
+    state_order_add(&g->state, true, &order);
+    out->groups_known = group_groups_known(group);
+    out->split_obstacle = SPLIT_POSSIBLE;
+    out->fresh_as_of_ms =
+        g->leader_ready && g->flush.published_us > 0 ? (uint64_t)g->flush.published_us / 1000 : 0;
+    out->last_batch = aside_expected_batch(&g->state);
+    out->rewrites_us = order.rewrites_us;
+    out->remakes_us = order.remakes_us;
+}
+
+uint32_t group_groups_known(const struct group *group)
+{
+    return state_groups_known(&group->context.state);
+}
+
+bool group_is_held(const struct group *group)
+{
+    return group->context.held;
 }
 
 bool group_identity(const struct group *group, struct flush_identity *out)

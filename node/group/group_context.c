@@ -23,7 +23,7 @@ static void context_on_entry_dropped(void *data, struct bytes key)
 void group_context_init(
     struct group_context *g, const struct group_config *config, const struct group_env *env)
 {
-    *g = (struct group_context){.config = *config, .env = *env};
+    *g = (struct group_context){.config = *config, .env = *env, .held = true};
     if (config->entry_target_bytes == 0) {
         g->config.entry_target_bytes = LIMIT_ENTRY_TARGET_BYTES;
     }

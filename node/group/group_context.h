@@ -33,6 +33,7 @@ struct group_context {
     struct copies copies;       /* of mapped collections */
     struct stale_rows stale_rows;
 
+    bool held; /* see group_set_held */
     bool leader_ready;
     uint64_t term; /* of the leader that is ready */
 

@@ -37,7 +37,9 @@ void group_host_add(struct group_host *host, struct group *group)
 void group_host_wake_all(struct group_host *host)
 {
     for (uint32_t i = 0; i < host->siblings.n; i++) {
-        group_wake(host->siblings.all[i]);
+        if (host->siblings.all[i]->held) {
+            group_wake(host->siblings.all[i]);
+        }
     }
 }
 
@@ -73,7 +75,9 @@ static void visit_group(struct group_host *host, struct group *group)
     if (group_may_sleep(group)) {
         list_remove(&g->awake_link);
         /* Wake at the next full second at the latest, so that all sleeping groups share one wake-up. */
-        group_wake_at(g, (host->siblings.now_ms / SLEEP_MAX_MS + 1) * SLEEP_MAX_MS);
+        if (g->held) {
+            group_wake_at(g, (host->siblings.now_ms / SLEEP_MAX_MS + 1) * SLEEP_MAX_MS);
+        }
         host->wake_ms = earlier(host->wake_ms, g->wake_ms);
     }
 }

@@ -10,7 +10,7 @@
 
 struct group_siblings {
     struct group_context *all[LIMIT_GROUPS]; /* by the number of the group */
-    uint32_t n;
+    uint32_t n;               /* the present number of groups, also those that the node does not hold */
     struct list awake;        /* of group_context.awake_link: the groups that the next turn visits */
     bool woken;               /* a group has woken since the turn began its visits */
     uint64_t now_ms, wall_ms; /* of the last turn */

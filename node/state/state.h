@@ -31,6 +31,7 @@
 #include "proto/limits.h"
 #include "proto/maps.h"
 #include "proto/members.h"
+#include "proto/slot.h"
 
 /* A batch in flight: rows that are on their way to PostgreSQL, in one database transaction. Its id is the log
  * index of its FlushBegin. */
@@ -98,6 +99,13 @@ struct state_drops {
     void *data;
 };
 
+/* The slots of a group that has split, or is a child. All zero for any other group. See state_split.h. */
+struct state_slots {
+    uint32_t group;
+    uint32_t groups;         /* the number of groups after the last split that this group took part in */
+    struct slot_range range; /* follows from these two numbers */
+};
+
 struct state {
     uint64_t applied_index; /* of the last command applied */
     uint64_t stamp_ms;      /* the log timestamp of that command; never decreases */
@@ -110,8 +118,9 @@ struct state {
     bool born;    /* the Genesis entry has applied */
     bool claimed; /* the Claimed entry has applied: the database has this cluster's fence rows */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
-    uint32_t group_count;
+    uint32_t group_count; /* at the cluster's birth */
     uint64_t version_base;
+    struct state_slots slots;
     /* the flush */
     uint64_t last_batch;   /* the newest batch known to be in the database; 0 at first */
     uint64_t newest_batch; /* the newest batch ever begun */
@@ -196,6 +205,12 @@ struct state {
 static inline uint64_t state_version(const struct state *s, uint64_t index, uint32_t ordinal)
 {
     return s->version_base + (index << 16 | ordinal);
+}
+
+/* How many groups this one knows to exist. 0 before Genesis. */
+static inline uint32_t state_groups_known(const struct state *s)
+{
+    return s->slots.groups != 0 ? s->slots.groups : s->group_count;
 }
 
 /* The overhead of a retained entry, as retained_bytes counts it. It is a fixed number and not a sizeof,

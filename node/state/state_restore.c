@@ -581,11 +581,19 @@ uint32_t state_snapshot_level(struct bytes snapshot)
     return format > FORMAT_ABOVE_LEVEL ? format - FORMAT_ABOVE_LEVEL : 0;
 }
 
-struct state_restore *state_restore_begin(const struct state *s, struct bytes snapshot)
+struct state_restore *state_restore_begin_empty(const struct state *s)
 {
     struct state_restore *r = xcalloc(1, sizeof *r);
     state_init(&r->state, s->table->seed);
     arena_init(&r->arena);
+    r->phase = RESTORE_ENDED;
+    return r;
+}
+
+struct state_restore *state_restore_begin(const struct state *s, struct bytes snapshot)
+{
+    struct state_restore *r = state_restore_begin_empty(s);
+    r->phase = RESTORE_INDEXING;
     r->snapshot = snapshot;
     r->hasher = XXH3_createState();
     CHECK(r->hasher != NULL);

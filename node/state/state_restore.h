@@ -9,6 +9,8 @@ struct state_restore;
 
 /* Begin to read @snapshot, which is borrowed until the last step, into a successor of @s. Never NULL. */
 struct state_restore *state_restore_begin(const struct state *s, struct bytes snapshot);
+/* Like state_restore_begin, but the successor is the state of a new group. */
+struct state_restore *state_restore_begin_empty(const struct state *s);
 /* Do about @work, in the unit of snapshot_encoding_work. True: nothing is left to do. */
 bool state_restore_step(struct state_restore *r, uint64_t work);
 /* Do the remaining steps, and replace @s. The results are those of state_restore. */

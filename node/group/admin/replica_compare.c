@@ -10,7 +10,8 @@ void replica_compare_turn(struct replica_compare *c)
     struct group_context *g = c->context;
     uint64_t interval_ms = g->config.state_check_ms;
     if (c->due_ms == 0) { /* spread the checks of a node's groups over half of the interval */
-        c->due_ms = g->now_ms + interval_ms - interval_ms / 2 * g->config.group / g->config.group_count;
+        uint32_t n = g->config.group_count;
+        c->due_ms = g->now_ms + interval_ms - interval_ms / 2 * (g->config.group % n) / n;
     }
     if (!g->leader_ready || interval_ms == 0 || g->state.level < LEVEL_STATE_CHECKS) {
         return;

@@ -27,9 +27,37 @@ static uint32_t count_groups(const struct group_context *g)
     return g->siblings != NULL ? g->siblings->n : 1;
 }
 
-static const struct group_context *group_at(const struct group_context *g, uint32_t i)
+/* This node's replica of group @i; NULL: it has none. */
+static const struct group_context *replica_of(const struct group_context *g, uint32_t i)
 {
-    return g->siblings != NULL ? g->siblings->all[i] : g;
+    const struct group_context *other = g->siblings != NULL ? g->siblings->all[i] : g;
+    return other->held ? other : NULL;
+}
+
+/* What the leader of group @i has reported; NULL: nothing. */
+static const struct group_report *report_of(const struct group_context *g, uint32_t i)
+{
+    return g->env.leader_report != NULL ? g->env.leader_report(g->env.data, i) : NULL;
+}
+
+uint64_t aside_expected_batch(const struct state *s)
+{
+    /* While a group writes rows again after a rewind, expect its batches in flight in the database, too. Such
+     * a batch may have committed just before a second rewind, and would still count as flushed. */
+    bool rewrites = !list_empty(&s->rewrites) || !list_empty(&s->remakes);
+    return rewrites ? s->newest_batch : s->last_batch;
+}
+
+/* The aside_expected_batch of group @i; UINT64_MAX: it is not known here. */
+static uint64_t expected_batch_of(const struct group_context *g, uint32_t i)
+{
+    const struct group_context *other = replica_of(g, i);
+    if (other == NULL) {
+        const struct group_report *report = report_of(g, i);
+        return report != NULL ? report->last_batch : UINT64_MAX;
+    }
+    bool current = other->leader_ready || other->env.keeps_up == NULL || other->env.keeps_up(other->env.data);
+    return current ? aside_expected_batch(&other->state) : UINT64_MAX;
 }
 
 void aside_note_acquisition(struct aside *a)
@@ -40,16 +68,10 @@ void aside_note_acquisition(struct aside *a)
     }
     a->acquisitions = g->flush.acquisitions;
     a->refresh_at_ms = g->now_ms + REFRESH_MS;
-    a->last_batches = xrealloc(a->last_batches, g->siblings->n * sizeof *a->last_batches);
-    for (uint32_t i = 0; i < g->siblings->n; i++) {
-        const struct group_context *other = g->siblings->all[i];
-        bool current =
-            other->leader_ready || other->env.keeps_up == NULL || other->env.keeps_up(other->env.data);
-        /* While a group writes rows again after a rewind, expect its batches in flight in the database, too.
-         * Such a batch may have committed just before a second rewind, and would still count as flushed. */
-        bool rewrites = !list_empty(&other->state.rewrites) || !list_empty(&other->state.remakes);
-        uint64_t known = rewrites ? other->state.newest_batch : other->state.last_batch;
-        a->last_batches[i] = current ? known : UINT64_MAX;
+    a->n_last_batches = g->siblings->n;
+    a->last_batches = xrealloc(a->last_batches, a->n_last_batches * sizeof *a->last_batches);
+    for (uint32_t i = 0; i < a->n_last_batches; i++) {
+        a->last_batches[i] = expected_batch_of(g, i);
     }
 }
 
@@ -61,7 +83,7 @@ static bool others_may_be_unaware(const struct aside *a)
 {
     struct group_context *g = a->context;
     const uint64_t *stored = g->flush.last_batches, *known = a->last_batches;
-    for (uint32_t i = 0; stored != NULL && known != NULL && i < count_groups(g); i++) {
+    for (uint32_t i = 0; stored != NULL && known != NULL && i < a->n_last_batches; i++) {
         if (i != g->config.group && stored[i] < known[i]) {
             return true;
         }
@@ -83,7 +105,17 @@ static struct state_order find_rewrite_order(const struct aside *a)
     }
     bool exact = !list_empty(&g->state.remakes);
     for (uint32_t i = 0; i < count_groups(g); i++) {
-        state_order_add(&group_at(g, i)->state, exact, &order);
+        const struct group_context *other = replica_of(g, i);
+        if (other != NULL) {
+            state_order_add(&other->state, exact, &order);
+            continue;
+        }
+        const struct group_report *report = report_of(g, i);
+        if (report == NULL) {
+            return (struct state_order){0};
+        }
+        order.rewrites_us = report->rewrites_us < order.rewrites_us ? report->rewrites_us : order.rewrites_us;
+        order.remakes_us = report->remakes_us < order.remakes_us ? report->remakes_us : order.remakes_us;
     }
     return order;
 }

@@ -24,6 +24,7 @@ struct aside {
     /* For each group, the last batch that this node knew when this group last began to acquire its fence.
      * UINT64_MAX: not known. Owned. */
     uint64_t *last_batches;
+    uint32_t n_last_batches;
     uint64_t acquisitions;  /* flush_session.acquisitions at that time */
     uint64_t refresh_at_ms; /* when to acquire the fence again, to reread the other groups' fence rows */
 };
@@ -33,6 +34,8 @@ void aside_deinit(struct aside *a);
 void aside_turn(struct aside *a, const struct flush_view *view);
 /* The log index of this leader's last Resume, or 0. Writes up to that index are flushed without delay. */
 uint64_t aside_resumed_index(const struct aside *a);
+/* The newest batch of the group with the state @s that the database must have, unless it went back in time. */
+uint64_t aside_expected_batch(const struct state *s);
 /* Call this after each turn of the flush session. */
 void aside_note_acquisition(struct aside *a);
 /* Add to @begin which rows must wait for other groups, and propose it. */
