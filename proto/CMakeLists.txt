@@ -3,7 +3,8 @@ wb_protobuf(PB_SOURCES client.proto log.proto maps.proto members.proto peer.prot
 wb_core(proto_core
   base/alloc.c base/arena.c base/buf.c base/bytes.c base/check.c base/decimal.c base/hash_table.c
   base/integer.c base/status.c address.c frame.c level.c login.c log_entry.c log_writes.c fields.c map_key.c
-  maps.c scores.c slot.c sums.c pb.c members.c members_change.c report.c traffic.c
+  maps.c scores.c slot.c sums.c pb.c members.c members_change.c placement.c placement_forecast.c
+  report.c traffic.c
   problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c problems/odd_node.c
   ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)

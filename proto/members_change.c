@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "proto/placement.h"
+
 enum { VOTERS_FEW = 3, VOTERS_MANY = 5, PORTS = 3 };
 
 /* The arguments of members_change, for its helpers. */
@@ -61,10 +63,13 @@ static unsigned count_up(const struct members *m)
 }
 
 /* Choose 3 or 5 of the UP nodes as voters. Prefer nodes that are able to vote now, then the present voters,
- * then low ids. */
+ * then low ids. Under a placement all UP nodes are chosen, and the rows say where they vote. */
 static void choose_voters(struct members *m, const struct members_view *view)
 {
-    unsigned wanted = count_up(m) >= VOTERS_MANY ? VOTERS_MANY : VOTERS_FEW;
+    unsigned wanted = count_up(m);
+    if (!members_are_placed(m)) {
+        wanted = wanted >= VOTERS_MANY ? VOTERS_MANY : VOTERS_FEW;
+    }
     int ranks[LIMIT_NODES] = {0};
     for (unsigned i = 0; i < m->n_nodes; i++) {
         ranks[i] = 2 * member_ids_has(&view->able, m->nodes[i].id) + m->nodes[i].voter;
@@ -89,6 +94,11 @@ static bool has_addresses(const struct member *node, const struct members_change
            (c->redis == NULL || strcmp(c->redis, node->redis) == 0);
 }
 
+static bool has_addresses_and_zone(const struct member *node, const struct members_change *c)
+{
+    return has_addresses(node, c) && (c->zone == NULL || strcmp(c->zone, node->zone) == 0);
+}
+
 /* Return the id of a node that also uses @address, or 0. @address is one of the address fields in @m; that
  * field itself is skipped. */
 static uint64_t other_user_of(const struct members *m, const char *address)
@@ -102,6 +112,20 @@ static uint64_t other_user_of(const struct members *m, const char *address)
         }
     }
     return 0;
+}
+
+static enum members_verdict set_zone(const struct decision *d, struct member *node)
+{
+    const char *zone = d->change->zone;
+    if (zone == NULL) {
+        return MEMBERS_CHANGED;
+    }
+    if (zone[0] != '\0' && !member_zone_is_valid(zone)) {
+        return refuse(d, "the name of a zone has 1 to %d letters, digits, dots, hyphens and underscores",
+            MEMBER_ZONE_BYTES - 1);
+    }
+    snprintf(node->zone, sizeof node->zone, "%s", zone);
+    return MEMBERS_CHANGED;
 }
 
 static enum members_verdict set_addresses(const struct decision *d, struct member *node)
@@ -133,12 +157,12 @@ static enum members_verdict set_addresses(const struct decision *d, struct membe
                 fields[port], user == node->id ? "" : ", or take it over with `wbclient node replace`");
         }
     }
-    return MEMBERS_CHANGED;
+    return set_zone(d, node);
 }
 
 /* ---- Changes by operators ---- */
 
-/* Add the node @id as JOINING. Addresses that the change does not give are copied from @like. */
+/* Add the node @id as JOINING. Addresses and zone that the change does not give are copied from @like. */
 static enum members_verdict admit_node(const struct decision *d, uint64_t id, const struct member *like)
 {
     if (id == 0 || id > UINT32_MAX) {
@@ -152,11 +176,18 @@ static enum members_verdict admit_node(const struct decision *d, uint64_t id, co
         return refuse(d, "node %" PRIu64 " was removed, and an id is never used again: take %" PRIu64, id,
             members_next_id(d->before));
     }
-    if (d->next->n_nodes == LIMIT_REPLICAS) {
+    if (d->next->n_nodes == LIMIT_REPLICAS && !members_are_placed(d->next)) {
+        return refuse(d,
+            "a cluster in which each node holds every group has at most %d nodes: run `wbclient scale` first, "
+            "or remove or replace a node",
+            LIMIT_REPLICAS);
+    }
+    if (d->next->n_nodes == LIMIT_NODES) {
         return refuse(
-            d, "a cluster has at most %d nodes: remove one first, or replace a dead one", LIMIT_REPLICAS);
+            d, "a cluster has at most %d nodes: remove one first, or replace a dead one", LIMIT_NODES);
     }
     struct member *node = members_insert(d->next, id, like->peer, like->client, like->redis);
+    memcpy(node->zone, like->zone, sizeof node->zone);
     node->state = MEMBER_JOINING;
     node->voter = false;
     return set_addresses(d, node);
@@ -167,11 +198,15 @@ static enum members_verdict admit_node(const struct decision *d, uint64_t id, co
 static enum members_verdict check_remaining_voters(const struct decision *d, const struct member *node)
 {
     unsigned left = count_up(d->next);
-    if (left < VOTERS_FEW) {
+    unsigned needed = members_are_placed(d->next) ? d->next->placement.replicas : VOTERS_FEW;
+    if (left < needed) {
         return refuse(d,
-            "%d replicas need %d nodes, %u would be left: add a node first, or use `wbclient node replace` "
+            "%u replicas need %u nodes, %u would be left: add a node first, or use `wbclient node replace` "
             "if node %" PRIu64 " is dead",
-            VOTERS_FEW, VOTERS_FEW, left, node->id);
+            needed, needed, left, node->id);
+    }
+    if (members_are_placed(d->next)) {
+        return MEMBERS_CHANGED; /* the node keeps each vote until the planner finds a working node for it */
     }
     choose_voters(d->next, d->view);
     bool loses_a_vote = node->voter && member_ids_has(&d->view->able, node->id);
@@ -237,6 +272,9 @@ static enum members_verdict check_quorums_without(const struct decision *d, uint
 {
     for (uint32_t g = 0; g < d->view->group_count; g++) {
         const struct members_group *group = &d->view->groups[g];
+        if (!members_node_holds(d->before, id, g)) {
+            continue;
+        }
         unsigned votes = 0;
         for (unsigned i = 0; i < group->voters.n; i++) {
             uint64_t voter = group->voters.ids[i];
@@ -287,8 +325,11 @@ static enum members_verdict replace_node(const struct decision *d, const struct 
 
 static enum members_verdict move_node(const struct decision *d, const struct member *node)
 {
-    if (has_addresses(node, d->change)) {
+    if (has_addresses_and_zone(node, d->change)) {
         return MEMBERS_UNCHANGED;
+    }
+    if (has_addresses(node, d->change)) {
+        return set_zone(d, edit_member(d->next, node->id)); /* the node may go on running */
     }
     if (member_ids_has(&d->view->answering, node->id)) {
         return refuse(d, "node %" PRIu64 " is running at its present addresses: stop it first", node->id);
@@ -306,11 +347,54 @@ static enum members_verdict decide_on_unlisted(const struct decision *d)
     }
     const struct member *successor = members_find(d->before, c->new_id);
     if (c->action == MEMBERS_REMOVE ||
-        (c->action == MEMBERS_REPLACE && successor != NULL && has_addresses(successor, c))) {
+        (c->action == MEMBERS_REPLACE && successor != NULL && has_addresses_and_zone(successor, c))) {
         return MEMBERS_UNCHANGED;
     }
     return refuse(d, "node %" PRIu64 " was removed: add a new one with `wbclient node add %" PRIu64 "`",
         c->id, members_next_id(d->before));
+}
+
+static enum members_verdict scale_cluster(const struct decision *d)
+{
+    const struct members_change *c = d->change;
+    const struct placement *before = &d->before->placement;
+    bool placed = members_are_placed(d->before);
+    uint32_t present = placed ? before->n_rows : d->view->group_count;
+    unsigned replicas = placed ? before->replicas : VOTERS_FEW;
+    if (c->replicas != 0) {
+        replicas = c->replicas;
+    }
+    if (replicas != VOTERS_FEW && replicas != VOTERS_MANY) {
+        return refuse(d, "a group has %d or %d replicas", VOTERS_FEW, VOTERS_MANY);
+    }
+    if (c->groups != 0 && (c->groups < present || c->groups > LIMIT_GROUPS)) {
+        return refuse(
+            d, "groups split, but never merge: ask for %" PRIu32 " to %d groups", present, LIMIT_GROUPS);
+    }
+    if (replicas == before->replicas && (c->groups == 0 || c->groups == before->groups_wanted)) {
+        return MEMBERS_UNCHANGED;
+    }
+    if (replicas > before->replicas && count_up(d->before) < replicas) {
+        return refuse(d, "%u replicas need %u nodes, and %u are up: add nodes first", replicas, replicas,
+            count_up(d->before));
+    }
+    if (!placed) {
+        placement_begin(d->next, d->view, replicas, d->before->version + 1);
+    }
+    d->next->placement.replicas = replicas;
+    if (c->groups != 0) {
+        d->next->placement.groups_wanted = c->groups;
+    }
+    return MEMBERS_CHANGED;
+}
+
+static enum members_verdict pause_scaling(const struct decision *d, bool paused)
+{
+    if (!members_are_placed(d->before)) {
+        return refuse(d, "this cluster has not begun to scale: see `wbclient scale`");
+    }
+    d->next->placement.paused = paused;
+    return paused == d->before->placement.paused ? MEMBERS_UNCHANGED : MEMBERS_CHANGED;
 }
 
 /* The first list is made from one node's configuration file, which may have been edited since the cluster was
@@ -334,8 +418,14 @@ static enum members_verdict decide_change(const struct decision *d)
             "the file of the leader of group 0 names other nodes than the cluster has: restore its "
             "node sections, and restart it");
     }
+    if (c->action == MEMBERS_SCALE || c->action == MEMBERS_PAUSE || c->action == MEMBERS_RESUME) {
+        if (c->id != 0) {
+            return refuse(d, "scaling concerns the whole cluster: the id must be 0");
+        }
+        return c->action == MEMBERS_SCALE ? scale_cluster(d) : pause_scaling(d, c->action == MEMBERS_PAUSE);
+    }
     if (c->action == MEMBERS_ADD) {
-        bool repeated = node != NULL && node->state <= MEMBER_UP && has_addresses(node, c);
+        bool repeated = node != NULL && node->state <= MEMBER_UP && has_addresses_and_zone(node, c);
         if (repeated) {
             return MEMBERS_UNCHANGED;
         }

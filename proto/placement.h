@@ -12,13 +12,18 @@ struct placement_pace {
 
 /* False: placement_advance has nothing to do, whatever the view. The exception is a split that took place
  * after the list had withdrawn its request: also call placement_advance if more groups exist than @m has
- * rows. Without a placement, this is members_in_transition. */
+ * rows. Without a placement, this is members_in_transition. With one it takes microseconds for a dozen nodes,
+ * but up to milliseconds at the limits: keep the result until the list changes. */
 bool placement_in_transition(const struct members *m);
 /* Make the next change that needs no operator. Returns true, with the new list in *@next, if one is due;
  * otherwise *@next is undefined. @next must not be @m. @now_ms is monotonic. Without a placement, this is
  * members_advance. */
 bool placement_advance(const struct members *m, const struct members_view *view, struct placement_pace *pace,
     uint64_t now_ms, struct members *next);
+
+/* For members_change: give @m, which has no placement and at least @replicas UP nodes, a row of @version for
+ * each group of @view. */
+void placement_begin(struct members *m, const struct members_view *view, unsigned replicas, uint64_t version);
 
 /* Write what @m still has to do, such as "6 of 12 groups; group 0 is splitting". Returns false, and writes
  * "", if there is nothing. */

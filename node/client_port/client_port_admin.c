@@ -436,7 +436,10 @@ static void handle_node_change(
         .new_id = msg->new_id,
         .peer = msg->peer_address,
         .client = msg->client_address,
-        .redis = msg->redis_address};
+        .redis = msg->redis_address,
+        .zone = msg->zone,
+        .groups = msg->groups,
+        .replicas = msg->replicas};
     struct members *next = arena_alloc(&rpc->arena, sizeof *next);
     char why[LIMIT_REFUSAL_BYTES];
     enum members_verdict verdict = port->ops->change_members(port->data, &change, next, why);

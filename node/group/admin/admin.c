@@ -403,6 +403,17 @@ static void eval_upgrade(struct admin *ad, struct group_request *r)
     admin_wait_for_entries(ad, r);
 }
 
+/* Has @m a placement or a zone? A release of level 4 would drop both from the list. */
+static bool uses_scaling(const struct members *m)
+{
+    for (unsigned i = 0; i < m->n_nodes; i++) {
+        if (m->nodes[i].zone[0] != '\0') {
+            return true;
+        }
+    }
+    return members_are_placed(m);
+}
+
 static void eval_members(struct admin *ad, struct group_request *r)
 {
     const struct state *s = &ad->context->state;
@@ -410,6 +421,12 @@ static void eval_members(struct admin *ad, struct group_request *r)
         bool rises_soon = cluster_commands_upgrade_is_urgent(ad->cluster) && !s->level_held;
         request_finish(r, rises_soon ? STATUS_UNAVAILABLE : STATUS_INVALID,
             "nodes can be changed from feature level 4 on: see `wbclient upgrade status`");
+        return;
+    }
+    if (r->admin->members != NULL && s->level < LEVEL_SHARED_TABLES && uses_scaling(r->admin->members)) {
+        bool rises_soon = cluster_commands_upgrade_is_urgent(ad->cluster) && !s->level_held;
+        request_finish(r, rises_soon ? STATUS_UNAVAILABLE : STATUS_INVALID,
+            "scaling and zones need feature level 5: `wbclient upgrade status` names the nodes that lack it");
         return;
     }
     if (r->admin->members != NULL) {
