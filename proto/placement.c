@@ -476,12 +476,6 @@ static bool find_chain(const struct plan *p, enum duty duty, struct chain *out)
     return false;
 }
 
-static bool find_moves(const struct plan *p, struct chain *out)
-{
-    out->n = 1;
-    return find_move(p, &out->links[0]) || (!p->busy && find_chain(p, DUTY_HOLD, out));
-}
-
 /* ---- Bookkeeping ---- */
 
 /* The child begins on the nodes of its parent. Any node that the parent's row names may have applied the
@@ -593,8 +587,9 @@ static bool pace_allows(uint64_t *last_ms, uint64_t interval_ms, uint64_t now_ms
 static bool balance_or_split(
     const struct plan *p, bool may_split, struct placement_pace *pace, uint64_t now_ms, struct members *next)
 {
-    struct chain chain;
-    if (find_moves(p, &chain)) {
+    /* A chain of moves is the last resort: after the next split, a single move may do as well. */
+    struct chain chain = {.n = 1};
+    if (find_move(p, &chain.links[0]) || (!p->busy && !may_split && find_chain(p, DUTY_HOLD, &chain))) {
         for (unsigned i = 0; i < chain.n; i++) {
             hand_replica_over(p, chain.links[i], next);
         }
