@@ -7,6 +7,7 @@
 #include "proto/base/buf.h"
 #include "proto/limits.h"
 #include "proto/maps.h"
+#include "proto/slot.h"
 #include "proto/value_type.h"
 
 /* ---- Rows and batches ---- */
@@ -139,10 +140,24 @@ enum { FLUSH_QUARANTINE_ROWS_MAX = 10000 }; /* further rows are not copied */
 /* The cluster and the group, as the fence row names them. */
 struct flush_identity {
     uint8_t cluster_id[CLUSTER_ID_BYTES];
-    uint32_t group_count;
+    uint32_t group_count; /* at the cluster's birth */
     uint32_t group;
     uint64_t version_base;
+    /* Only for an acquire: how many groups this group knows to exist. The acquire first gives each of them
+     * that has no fence row a copy of its parent's row. */
+    uint32_t groups_known;
 };
+
+/* A group that has split off may lack a fence row: just after the split, or if the database went back to
+ * before it. The row of its nearest ancestor then describes its keys, too. Return the group whose row
+ * describes @group, if the first @rows groups have rows. @rows is at least @born. */
+static inline uint32_t flush_describing_group(uint32_t born, uint32_t rows, uint32_t group)
+{
+    while (group >= rows) {
+        group = slot_parent(born, group);
+    }
+    return group;
+}
 
 /* The fence row at the moment when it was acquired. */
 struct fence_row {
@@ -154,6 +169,7 @@ struct fence_row {
     /* The last_batch of every group, indexed by group; UINT64_MAX for a group without a fence row. Borrowed;
      * may be NULL. */
     const uint64_t *last_batches;
+    uint32_t n_last_batches; /* at least the number of groups at birth */
 };
 
 /* What a new cluster finds in the database before it claims it. */

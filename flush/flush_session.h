@@ -240,7 +240,8 @@ struct flush_session {
     uint64_t fence_batch;                     /* last_batch of the fence row */
     uint64_t sent_batch;                      /* the newest batch sent in this epoch, or else fence_batch */
     int64_t acquired_us;                      /* the server's clock when the fence was acquired */
-    uint64_t *last_batches;                   /* a copy of fence_row.last_batches; owned; NULL: not known */
+    uint64_t *last_batches;                   /* by fence_row, for LIMIT_GROUPS; owned; NULL: not known */
+    uint32_t n_last_batches;                  /* of the fence rows; later groups have their ancestor's */
     uint64_t acquisitions;                    /* how often the session began to acquire the fence */
     bool calling;                             /* the flusher has not answered inspect, claim or acquire */
     int64_t published_us;                     /* the newest fresh_as_of that was published; 0: none */

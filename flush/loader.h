@@ -40,12 +40,15 @@ struct load_result {
      * not exist, but a write to them is allowed, because it needs no insert. */
     const struct load_row *null_rows;
     uint32_t null_rows_n;
-    bool fence_found; /* the database has a fence row for this group, cluster and group count */
+    /* The database has a fence row of this cluster and group count that describes this group
+     * (flush_describing_group). */
+    bool fence_found;
     bool in_recovery; /* a standby answered: treat it like an outage, and ignore the rest */
     uint64_t last_batch;
     uint64_t maps_generation;
     /* Only for list_keys. */
-    const uint64_t *last_batches; /* of each group, if fence_found */
+    const uint64_t *last_batches; /* of each fence row, if fence_found */
+    uint32_t n_last_batches;      /* at least the number of groups at birth */
     bool maps_unlocked;           /* no wb.map is under way, and the next one will wait for leases */
     /* Only for load_members: one for each key, in their order. */
     const struct load_page *pages;

@@ -53,6 +53,7 @@ enum schema_sql {
     /* statements/fence.sql */
     SCHEMA_END_HOLDERS,
     SCHEMA_MARK_BACKEND,
+    SCHEMA_ADD_FENCES,
     SCHEMA_ACQUIRE_FENCE,
     SCHEMA_SELECT_FENCE,
     SCHEMA_SURVEY_FENCES,

@@ -70,6 +70,7 @@ static void load_answered(struct sim_event *event)
             .in_recovery = load->in_recovery,
             .last_batch = load->last_batch,
             .last_batches = load->last_batches,
+            .n_last_batches = load->identity.group_count,
             .pages = load->page_rows_max > 0 ? load->pages : NULL,
             .maps_unlocked = true,
             .maps_generation = load->maps_generation};

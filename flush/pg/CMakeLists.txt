@@ -41,7 +41,7 @@ add_library(flusher_probe STATIC test/flusher_probe.c test/loader_probe.c)
 target_link_libraries(flusher_probe PUBLIC flush_shell pg_test_server pg_proxy PkgConfig::CMOCKA)
 foreach(source test/flush_error_pg test/schema_pg flush/test/pg_cut flush/test/pg_fence flush/test/pg_flusher
                flush/test/pg_hash flush/test/pg_isolate flush/test/pg_heartbeat flush/test/pg_fence_lock
-               flush/test/pg_types load/test/pg_loader_rows load/test/pg_loader)
+               flush/test/pg_fence_split flush/test/pg_types load/test/pg_loader_rows load/test/pg_loader)
   get_filename_component(name ${source}_test NAME)
   wb_test(${name} SOURCES ${source}_test.c LIBS flusher_probe LABELS database)
 endforeach()

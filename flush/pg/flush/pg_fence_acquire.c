@@ -1,5 +1,5 @@
 /* Acquire the fence: write our term and a new epoch into the group's fence row. One pipeline: BEGIN; check
- * the server; lock the group's advisory lock; UPDATE the row; SELECT the row, to explain an UPDATE that
+ * the server; lock the group's advisory lock; INSERT the missing rows of groups that have split off; UPDATE the row; SELECT the row, to explain an UPDATE that
  * matched nothing; read the mappings; prepare the batches' statements; COMMIT. If the last attempt found the
  * row locked, an extra pipeline first terminates the backends that hold the lock. */
 #include <inttypes.h>
@@ -11,7 +11,7 @@
 #include "proto/base/check.h"
 
 /* Indexes of the pipeline's results. */
-enum { RESULT_BEGIN, RESULT_SERVER, RESULT_MARK, RESULT_UPDATE, RESULT_LOOK, RESULT_OPEN, RESULT_MAPS };
+enum { RESULT_BEGIN, RESULT_SERVER, RESULT_MARK, RESULT_ADD, RESULT_UPDATE, RESULT_LOOK, RESULT_OPEN, RESULT_MAPS };
 
 uint64_t pg_fence_lock(const char *schema, const struct flush_identity *id)
 {
@@ -85,6 +85,21 @@ static void acquire_prepare_statements(struct pg_fence *f, struct pg_connection 
     }
 }
 
+/* Only a cluster that has split needs the right to insert. The others send a statement that does nothing, so
+ * that the results keep their places. */
+static void acquire_add_fences(struct pg_fence *f, struct pg_connection *c)
+{
+    if (f->id.groups_known <= f->id.group_count) {
+        pg_connection_query(c, "SELECT", NULL);
+        return;
+    }
+    struct pg_params ps = {.n = 0};
+    pg_params_uuid(&ps, f->id.cluster_id);
+    pg_params_int4(&ps, f->id.group_count);
+    pg_params_int4(&ps, f->id.groups_known);
+    pg_fence_send(f, c, SCHEMA_ADD_FENCES, &ps);
+}
+
 static void acquire_send(struct pg_fence *f, struct pg_connection *c)
 {
     struct pg_params mark = {.n = 0}, update = {.n = 0}, look = {.n = 0};
@@ -100,6 +115,7 @@ static void acquire_send(struct pg_fence *f, struct pg_connection *c)
     pg_fence_send(f, c, SCHEMA_BEGIN, NULL);
     pg_fence_send_text(f, c, SCHEMA_SELECT_SERVER, f->state_table);
     pg_fence_send(f, c, SCHEMA_MARK_BACKEND, &mark);
+    acquire_add_fences(f, c);
     pg_fence_send(f, c, SCHEMA_ACQUIRE_FENCE, &update);
     pg_fence_send(f, c, SCHEMA_SELECT_FENCE, &look);
     pg_fence_send(f, c, SCHEMA_OPEN_MAPS, NULL);
@@ -152,15 +168,17 @@ static enum pg_fence_step acquire_fail_refused(struct pg_fence *f, const PGresul
 
 /* Read the int8[] with the last batch of every group. Each element is a length of 4 bytes and a value of
  * 8. */
-static bool acquire_read_last_batches(struct pg_fence *f, const PGresult *updated)
+static bool acquire_read_last_batches(struct pg_fence *f, const PGresult *updated, uint32_t *n)
 {
     enum { ELEMENT_BYTES = 4 + 8 };
     struct bytes array;
     if (!pg_result_bytes(updated, 0, 3, &array) ||
-        array.len != PG_ARRAY_HEADER_BYTES + (size_t)f->id.group_count * ELEMENT_BYTES) {
+        array.len < PG_ARRAY_HEADER_BYTES + (size_t)f->id.group_count * ELEMENT_BYTES ||
+        array.len > PG_ARRAY_HEADER_BYTES + (size_t)LIMIT_GROUPS * ELEMENT_BYTES) {
         return false;
     }
-    for (size_t i = 0; i < f->id.group_count; i++) {
+    *n = (uint32_t)((array.len - PG_ARRAY_HEADER_BYTES) / ELEMENT_BYTES);
+    for (size_t i = 0; i < *n; i++) {
         const uint8_t *at = array.data + PG_ARRAY_HEADER_BYTES + i * ELEMENT_BYTES + 4;
         f->last_batches[i] = (uint64_t)load_be32(at) << 32 | load_be32(at + 4);
     }
@@ -190,12 +208,13 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
     }
     const PGresult *updated = f->results[RESULT_UPDATE];
     int64_t epoch, last_batch, clock;
+    uint32_t n_last_batches;
     if (PQntuples(updated) == 0) {
         return acquire_fail_refused(f, f->results[RESULT_LOOK]);
     }
     if (PQntuples(updated) != 1 || !pg_result_int8(updated, 0, 0, &epoch) ||
         !pg_result_int8(updated, 0, 1, &last_batch) || !pg_result_int8(updated, 0, 2, &clock) || epoch < 0 ||
-        last_batch < 0 || !acquire_read_last_batches(f, updated)) {
+        last_batch < 0 || !acquire_read_last_batches(f, updated, &n_last_batches)) {
         return pg_fence_fail_damaged(f, "table flush_state");
     }
     int32_t version;
@@ -216,7 +235,7 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         .clock_us = pg_time_to_unix_us(clock),
         .schema_version = version,
         .maps = maps,
-        .last_batches = f->last_batches};
+        .last_batches = f->last_batches, .n_last_batches = n_last_batches};
     return PG_FENCE_DONE;
 }
 

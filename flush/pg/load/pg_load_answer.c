@@ -315,9 +315,10 @@ bool pg_keys_answer_read(struct pg_load_answer *a, const PGresult *result, uint3
     struct bytes *batches = read_array_column(result, KEYS_LAST_BATCHES, PG_OID_INT8, &n_batches);
     struct bytes *keys = read_array_column(result, KEYS_KEYS, PG_OID_BYTEA, &n_keys);
     bool good = batches != NULL && keys != NULL;
-    a->result.last_batches = a->last_batches = xcalloc(group_count, sizeof *a->last_batches);
-    a->result.fence_found = a->result.fence_found && n_batches == group_count;
-    for (uint32_t i = 0; good && a->result.fence_found && i < group_count; i++) {
+    a->result.last_batches = a->last_batches = xcalloc((size_t)n_batches + 1, sizeof *a->last_batches);
+    a->result.n_last_batches = n_batches;
+    a->result.fence_found = a->result.fence_found && n_batches >= group_count;
+    for (uint32_t i = 0; good && a->result.fence_found && i < n_batches; i++) {
         good = batches[i].len == sizeof(uint64_t);
         a->last_batches[i] = good ? load_be64(batches[i].data) : 0;
     }

@@ -34,7 +34,7 @@ bool pg_load_answer_read(struct pg_load_answer *a, const PGresult *result, uint3
     uint32_t value_bytes_max, uint32_t fields_bytes_max, uint32_t later_more);
 /* Like pg_load_answer_read, for the answer to SCHEMA_LIST. */
 bool pg_list_answer_read(struct pg_load_answer *a, const PGresult *result);
-/* ... and for the answer to SCHEMA_LIST_KEYS, in a cluster of @group_count groups. */
+/* ... and for the answer to SCHEMA_LIST_KEYS, in a cluster that was born with @group_count groups. */
 bool pg_keys_answer_read(struct pg_load_answer *a, const PGresult *result, uint32_t group_count);
 void pg_load_answer_deinit(struct pg_load_answer *a);
 /* Allocate the arrays for @n rows. */

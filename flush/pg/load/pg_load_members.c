@@ -22,7 +22,7 @@ bool pg_load_members_continues(const struct pg_load_request *r)
 void pg_load_members_prepare(
     const struct pg_load_request *r, struct pg_connection *c, const char *name, const char *fence)
 {
-    Oid types[PG_PARAMS_MAX] = {PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4};
+    Oid types[PG_PARAMS_MAX] = {PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4};
     int n = 5;
     for (uint32_t i = 0; i < table_read_members_arrays(r->map); i++) {
         types[n++] = PG_OID_TEXT_ARRAY;

@@ -50,12 +50,27 @@ static struct pg_load_request *load_request_create(enum pg_load_kind kind, uint6
     return r;
 }
 
+static void load_request_set_identity(struct pg_load_request *r, const struct flush_identity *id)
+{
+    r->id = *id;
+    uint32_t n = 1, group;
+    for (group = id->group; group >= id->group_count; group = slot_parent(id->group_count, group)) {
+        n++;
+    }
+    pg_array_begin(&r->lineage, PG_OID_INT4, n, false);
+    for (group = id->group; group >= id->group_count; group = slot_parent(id->group_count, group)) {
+        pg_array_int4(&r->lineage, group);
+    }
+    pg_array_int4(&r->lineage, group);
+    CHECK(!r->lineage.failed);
+}
+
 struct pg_load_request *pg_load_request_keys(
     uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n)
 {
     CHECK(n <= LIMIT_REQUEST_KEYS);
     struct pg_load_request *r = load_request_create(PG_LOAD_KEYS, token);
-    r->id = *id;
+    load_request_set_identity(r, id);
     r->n = n;
     append_key_array(&r->keys, keys, n);
     return r;
@@ -65,7 +80,7 @@ struct pg_load_request *pg_load_request_list(
     uint64_t token, const struct flush_identity *id, const struct load_range *range)
 {
     struct pg_load_request *r = load_request_create(PG_LOAD_LIST, token);
-    r->id = *id;
+    load_request_set_identity(r, id);
     r->keys_max = range->rows_max;
     r->first_len = range->first.len;
     buf_append(&r->keys, range->first.data, range->first.len);
@@ -95,6 +110,7 @@ void pg_load_request_free(struct pg_load_request *r)
     if (r->map != NULL) {
         maps_unref(r->map->owner);
     }
+    buf_deinit(&r->lineage);
     buf_deinit(&r->keys);
     buf_deinit(&r->after);
     free(r);
@@ -114,11 +130,11 @@ struct bytes *pg_load_request_first_keys(const struct pg_load_request *r, uint32
 void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)
 {
     static const Oid load[] = {
-        PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA_ARRAY, PG_OID_INT4, PG_OID_INT4};
+        PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA_ARRAY, PG_OID_INT4, PG_OID_INT4};
     static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4};
     static const Oid list[] = {
-        PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
-    static const Oid keys[] = {PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
+        PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
+    static const Oid keys[] = {PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
     static const Oid limit[] = {PG_OID_TEXT}, table[] = {PG_OID_INT4};
     pg_connection_prepare(c, STATEMENT_LOAD, sql[SCHEMA_LOAD], load, 6);
     pg_connection_prepare(c, STATEMENT_LIST, sql[SCHEMA_LIST], list, 7);
@@ -145,7 +161,7 @@ void pg_load_request_ask_for(struct pg_load_request *r, uint32_t keys_max)
 
 void pg_load_request_add_identity(const struct pg_load_request *r, struct pg_params *ps)
 {
-    pg_params_int4(ps, r->id.group);
+    pg_params_bytes(ps, PG_OID_INT4_ARRAY, buf_bytes(&r->lineage));
     pg_params_uuid(ps, r->id.cluster_id);
     pg_params_int4(ps, r->id.group_count);
 }

@@ -23,6 +23,7 @@ struct pg_load_request {
     uint64_t token;
     /* PG_LOAD_KEYS */
     struct flush_identity id;
+    struct buf lineage; /* int4[]: the group and its ancestors */
     struct buf keys; /* bytea[] */
     uint32_t n;      /* the number of keys */
     /* PG_LOAD_KEYS, as it was last sent */

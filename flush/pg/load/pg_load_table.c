@@ -14,7 +14,7 @@ _Static_assert(4 + MAP_KEY_FIELDS_MAX <= PG_PARAMS_MAX, "each column of a key is
 void pg_load_table_prepare(
     const struct pg_load_request *r, struct pg_connection *c, const char *name, const char *fence)
 {
-    Oid types[PG_PARAMS_MAX] = {PG_OID_INT4, PG_OID_UUID, PG_OID_INT4, PG_OID_INT4};
+    Oid types[PG_PARAMS_MAX] = {PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_INT4};
     int n = 4;
     for (uint32_t i = 0; i < r->map->n_keys; i++) {
         types[n++] = PG_OID_TEXT_ARRAY;

@@ -26,6 +26,27 @@ SELECT a.pid, pg_catalog.pg_terminate_backend(a.pid)
 SELECT pg_catalog.set_config('wbcache.flushing', 'on', false),
        pg_catalog.pg_try_advisory_xact_lock_shared($1);
 
+-- SCHEMA_ADD_FENCES
+-- Give each group that has split off, and has no row, a copy of the row of its nearest ancestor. That row
+-- describes the child's keys, too: after a split the parent changes its row only behind this statement. The
+-- ancestors of group g are g modulo $2, 2 * $2, 4 * $2 and so on. Lost rows stay the parent's.
+--
+-- Concurrent inserts wait for each other in one order. The lock on the ancestor does not delay its batches;
+-- it makes another cluster that adopts the database wait for the new row, and so delete it.
+-- $1 uuid: cluster_id, $2 int4: group_count, $3 int4: the number of groups that are known
+INSERT INTO wb.flush_state (group_id, cluster_id, group_count, version_base, term, epoch, last_batch,
+    fresh_as_of, quarantined, recovering)
+SELECT g, a.cluster_id, a.group_count, a.version_base, 0, a.epoch, a.last_batch, a.fresh_as_of, a.quarantined,
+       a.recovering
+  FROM (SELECT g FROM generate_series($2::int4, $3::int4 - 1) AS g
+         WHERE NOT EXISTS (SELECT FROM wb.flush_state WHERE group_id = g)) AS missing,
+       LATERAL (SELECT * FROM wb.flush_state
+                 WHERE group_id = ANY (ARRAY(SELECT g % ($2 << k) FROM generate_series(0, 7) AS k))
+                   AND cluster_id = $1 AND group_count = $2
+                 ORDER BY group_id DESC LIMIT 1 FOR KEY SHARE) AS a
+ ORDER BY g
+ON CONFLICT (group_id) DO NOTHING;
+
 -- SCHEMA_ACQUIRE_FENCE
 -- Updates no row if the cluster, the group count, the term or the schema's version does not match.
 -- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count, $4 int8: term,
@@ -38,7 +59,8 @@ UPDATE wb.flush_state AS f SET term = $4, epoch = f.epoch + 1
 RETURNING f.epoch, f.last_batch, pg_catalog.clock_timestamp(),
           ARRAY(SELECT coalesce((SELECT max(o.last_batch) FROM wb.flush_state AS o WHERE o.group_id = g),
                                 '-1'::int8)
-                  FROM generate_series(0, $3 - 1) AS g ORDER BY g);
+                  FROM generate_series(0, greatest($3, (SELECT count(*) FROM wb.flush_state)::int) - 1) AS g
+                 ORDER BY g);
 
 -- SCHEMA_SELECT_FENCE
 -- Says which version the schema has, whose it is, and why SCHEMA_ACQUIRE_FENCE updated no row.

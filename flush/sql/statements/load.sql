@@ -1,4 +1,7 @@
 -- Read entries that are not in memory, list keys, and find expired ones.
+--
+-- A group's lineage is its number and those of its ancestors. Until a group that has split off has a fence
+-- row, the row of its nearest ancestor stands in: see SCHEMA_ADD_FENCES.
 
 -- SCHEMA_LOAD_SETUP
 -- Once in each session that loads. Entries must be found by the index of the primary key, and expired ones,
@@ -30,12 +33,13 @@ SELECT pg_catalog.set_config('plan_cache_mode', 'force_generic_plan', false),
 -- SCHEMA_LOAD_FENCE
 -- A part of the statements for mapped tables. Before version 6, meta has no column maps, and the name means
 -- the outer one. PostgreSQL resolves the names of a prepared statement again when a table has changed.
--- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count
+-- $1 int4[]: lineage, $2 uuid: cluster_id, $3 int4: group_count
 -- -> in_recovery bool
 --    last_batch int8       NULL without a fence row of this cluster
 --    maps int8             the generation of the mappings
 SELECT pg_catalog.pg_is_in_recovery(),
-       (SELECT last_batch FROM wb.flush_state WHERE group_id = $1 AND cluster_id = $2 AND group_count = $3),
+       (SELECT last_batch FROM wb.flush_state WHERE group_id = ANY ($1) AND cluster_id = $2
+           AND group_count = $3 ORDER BY group_id DESC LIMIT 1),
        (SELECT (SELECT maps FROM wb.meta LIMIT 1) FROM (SELECT 0::pg_catalog.int8 AS maps) AS unmigrated);
 
 -- SCHEMA_BEGIN_TABLE_READ
@@ -54,7 +58,7 @@ SELECT pg_catalog.set_config('row_security', wb.map_policies_show_all($1::regcla
 -- One statement is one snapshot, so the fence row belongs to the same moment as the entries. The length of a
 -- long value is known without fetching it; that of fields is not, but their stored size is usually no larger.
 -- Before version 7, entry has no column type, and the name means the outer one, as in SCHEMA_LOAD_FENCE.
--- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea[]: keys, $5 int4: value_bytes_max,
+-- $1 int4[]: lineage, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea[]: keys, $5 int4: value_bytes_max,
 -- $6 int4: fields_bytes_max
 -- -> the columns of SCHEMA_LOAD_FENCE
 --    key bytea             NULL, in the only row, if none of the keys is there
@@ -85,14 +89,15 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
                              ELSE pg_catalog.array_agg(ARRAY[t.key, t.value]) END
                    FROM pg_catalog.jsonb_each_text(e.fields) AS t WHERE t.value IS NOT NULL) END
   FROM (SELECT NULL::pg_catalog.text AS type) AS untyped
-  LEFT JOIN wb.flush_state AS f ON f.group_id = $1 AND f.cluster_id = $2 AND f.group_count = $3
+  LEFT JOIN (SELECT last_batch FROM wb.flush_state WHERE group_id = ANY ($1) AND cluster_id = $2
+                AND group_count = $3 ORDER BY group_id DESC LIMIT 1) AS f ON true
   LEFT JOIN LATERAL (SELECT key, value, version, expires_at, fields, type FROM wb.entry)
        AS e ON e.key = ANY ($4);
 
 -- SCHEMA_LIST
 -- One page of keys, with the fence row of the same moment. Expired rows are included: memory may have a later
 -- expiry, and skipping them here would make the cost of a page unbounded.
--- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea: first, $5 bytea: last,
+-- $1 int4[]: lineage, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea: first, $5 bytea: last,
 -- $6 int4: key_bytes_max, $7 int8: rows_max
 -- -> the first four columns of SCHEMA_LOAD, expires_at timestamptz, type int4
 SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
@@ -102,7 +107,8 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
             ELSE coalesce(pg_catalog.array_position('{hash, set, zset, list}'::pg_catalog.text[], e.type), 1)
             END
   FROM (SELECT NULL::pg_catalog.text AS type) AS untyped
-  LEFT JOIN wb.flush_state AS f ON f.group_id = $1 AND f.cluster_id = $2 AND f.group_count = $3
+  LEFT JOIN (SELECT last_batch FROM wb.flush_state WHERE group_id = ANY ($1) AND cluster_id = $2
+                AND group_count = $3 ORDER BY group_id DESC LIMIT 1) AS f ON true
   LEFT JOIN LATERAL (SELECT key, expires_at, fields IS NULL AS is_string, type
                        FROM wb.entry
                       WHERE key >= $4 AND key <= $5 AND pg_catalog.octet_length(key) <= $6
@@ -111,12 +117,13 @@ SELECT pg_catalog.pg_is_in_recovery(), f.last_batch,
 -- SCHEMA_LIST_KEYS
 -- One page of keys in one row, which the index alone can give, with the fence rows of all groups. For the
 -- advisory locks, see wb.map_await_leases.
--- $1 int4: group_id, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea: first, $5 int4: key_bytes_max,
+-- $1 int4[]: lineage, $2 uuid: cluster_id, $3 int4: group_count, $4 bytea: first, $5 int4: key_bytes_max,
 -- $6 int8: rows_max
 -- -> the columns of SCHEMA_LOAD_FENCE, last_batches int8[] in the order of the groups, keys bytea[],
 --    maps_unlocked bool
 SELECT pg_catalog.pg_is_in_recovery(),
-       (SELECT last_batch FROM wb.flush_state WHERE group_id = $1 AND cluster_id = $2 AND group_count = $3),
+       (SELECT last_batch FROM wb.flush_state WHERE group_id = ANY ($1) AND cluster_id = $2
+           AND group_count = $3 ORDER BY group_id DESC LIMIT 1),
        (SELECT (SELECT maps FROM wb.meta LIMIT 1) FROM (SELECT 0::pg_catalog.int8 AS maps) AS unmigrated),
        ARRAY(SELECT last_batch FROM wb.flush_state WHERE cluster_id = $2 AND group_count = $3
               ORDER BY group_id),

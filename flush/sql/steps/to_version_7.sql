@@ -22,7 +22,8 @@ COMMENT ON COLUMN wb.mapping.appends IS 'The nodes only insert into the table, a
 \ir maps_7/watch.sql
 \ir maps_7/status.sql
 
--- Late, because it locks readers out.
+-- Late, because they lock readers out.
+\ir splits.sql
 \ir types.sql
 ALTER TABLE wb.quarantine ADD COLUMN sums jsonb;
 COMMENT ON COLUMN wb.quarantine.sums IS

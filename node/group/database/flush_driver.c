@@ -194,6 +194,7 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
         memcpy(view->identity.cluster_id, s->cluster_id, CLUSTER_ID_BYTES);
         view->identity.group = g->config.group;
         view->identity.group_count = s->group_count;
+        view->identity.groups_known = state_groups_known(s);
         view->identity.version_base = s->version_base;
     }
     list_for_each (it, next, &s->batches) {

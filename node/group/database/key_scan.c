@@ -170,7 +170,8 @@ static void page_take(struct key_scan *s, const struct load_result *result)
         bloom_add(&s->groups->filter.next_keys, result->rows[i].key);
     }
     for (uint32_t i = 0; i < s->groups->n; i++) {
-        p->last_batches[i] = result->last_batches[i];
+        uint32_t row = flush_describing_group(scan_config(s)->group_count, result->n_last_batches, i);
+        p->last_batches[i] = result->last_batches[row];
     }
     p->n = result->n;
     p->answered = true;

@@ -50,6 +50,7 @@ static void answer(struct world *w)
     struct load_result result = {.rows = rows,
         .fence_found = true,
         .last_batches = w->last_batches,
+        .n_last_batches = GROUPS,
         .maps_unlocked = !w->mapping,
         .maps_generation = w->maps_generation};
     for (; result.n < w->rows_max && w->first + result.n < w->rows; result.n++) {

@@ -224,10 +224,6 @@ TEST_WITH(an_invalid_fence_row_fails_loads, fill, NULL)
     assert_non_null(strstr(w.answers[0].error.message, "flush_state"));
     execute("UPDATE wb.flush_state SET last_batch = 42");
     assert_int_equal(loader_probe_one_until_up(&w, "a")->version_sum, 11);
-    execute("ALTER TABLE wb.flush_state DROP CONSTRAINT flush_state_pkey;"
-            "INSERT INTO wb.flush_state TABLE wb.flush_state"); /* two rows of one group */
-    assert_true(loader_probe_one(&w, "nobody")->failed);
-    assert_int_equal(w.answers[0].error.class, FLUSH_ERROR_HALT);
     loader_probe_close(&w);
 }
 
