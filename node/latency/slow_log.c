@@ -26,7 +26,7 @@ static void write_slow_request(const struct slow_log *log, const struct slow_req
     char key[SLOW_LOG_KEY_TEXT_BYTES] = "", group[16] = "-";
     if (r->key != NULL) {
         slow_log_encode_key(*r->key, key);
-        snprintf(group, sizeof group, "%" PRIu32, slot_group(slot_of(*r->key), log->group_count));
+        snprintf(group, sizeof group, "%" PRIu32, slot_map_group(log->map, slot_of(*r->key)));
     }
     const struct latency_waits *w = &r->waits;
     uint64_t waited_us = w->disk_us + w->quorum_us + w->database_us;

@@ -6,6 +6,7 @@
 #include "node/latency/latency.h"
 #include "proto/base/bytes.h"
 #include "proto/base/log.h"
+#include "proto/slot.h"
 
 enum { SLOW_LOG_PERIOD_MS = 10 * 1000, SLOW_LOG_LINES_PER_PERIOD = 10, SLOW_LOG_KEY_BYTES = 128 };
 
@@ -25,7 +26,7 @@ struct slow_request {
 /* To initialise the struct, zero it and set the first three fields. */
 struct slow_log {
     const struct logger *logger;
-    uint32_t group_count;
+    struct slot_map map;
     uint64_t threshold_us; /* UINT64_MAX: nothing is logged */
     /* Private: the current period, which begins with its first line. */
     uint64_t period_end_ms;

@@ -226,7 +226,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
         .group_count = config->groups};
     random_bytes(&n->client_port.scan_tag, sizeof n->client_port.scan_tag);
     random_bytes(&n->client_port.cursor_serial, sizeof n->client_port.cursor_serial);
-    n->slow_log = (struct slow_log){.logger = logger, .group_count = config->groups};
+    n->slow_log = (struct slow_log){.logger = logger, .map = n->slot_map};
     uv_prepare_init(loop, &n->prepare);
     uv_timer_init(loop, &n->timer);
     n->prepare.data = n;

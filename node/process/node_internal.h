@@ -54,7 +54,8 @@ struct node_redis {
     struct redis_view_node nodes[LIMIT_NODES];    /* in the order of raft_host_node_order */
     uint64_t ids[LIMIT_NODES];                    /* of these nodes */
     unsigned n_nodes;
-    unsigned n_homes;              /* leader balancing gives group g to nodes[g % n_homes] */
+    uint32_t n_groups;             /* the groups that `nodes` and `leader` describe */
+    unsigned n_homes;              /* without a placement, balancing gives group g to nodes[g % n_homes] */
     unsigned self;                 /* index into nodes */
     unsigned leader[LIMIT_GROUPS]; /* the last known leader of each group, as an index into nodes */
     bool leader_known[LIMIT_GROUPS];
@@ -270,7 +271,7 @@ struct node_redis_totals node_redis_totals(const struct node *n);
 enum config_port node_redis_config_port(enum redis_listener listener);
 /* Call it when node.members has changed. */
 void node_redis_follow_members(struct node *n);
-/* Update node_redis.led_ms. Call it in each turn. */
+/* Follow node.slot_map, and update node_redis.led_ms. Call it in each turn, before redis_port_turn. */
 void node_redis_note_leaders(struct node *n, uint64_t now_ms);
 
 #endif

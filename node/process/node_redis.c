@@ -19,8 +19,11 @@ enum { RESIDENT_MS = 100 };
 
 static uint64_t node_redis_term(void *data, uint32_t group)
 {
-    struct replica_info info;
-    replica_info(node_group_replica(&((struct node *)data)->groups[group]), &info);
+    struct replica *replica = node_group_replica(&((struct node *)data)->groups[group]);
+    struct replica_info info = {0};
+    if (replica != NULL) {
+        replica_info(replica, &info);
+    }
     return info.term;
 }
 
@@ -41,8 +44,53 @@ static int node_redis_leader(void *data, uint32_t group)
     return leader < n->redis.n_nodes ? (int)leader : -1;
 }
 
+/* Return the row of @group; for a group that the list has not counted yet, that of its nearest ancestor. */
+static const struct placement_row *redis_row_of(const struct node *n, uint32_t group)
+{
+    const struct placement *p = &n->members.placement;
+    while (group >= p->n_rows) {
+        group = slot_parent(p->born, group);
+    }
+    return &p->rows[group];
+}
+
+/* Enter @group in `holds` of its voters, and choose the node that is shown until its leader is known: clients
+ * expect every slot to have a node. */
+static void describe_group(struct node *n, uint32_t group)
+{
+    struct node_redis *r = &n->redis;
+    if (!members_are_placed(&n->members)) {
+        r->leader[group] = group % r->n_homes;
+        return;
+    }
+    const struct placement_row *row = redis_row_of(n, group);
+    r->leader[group] = r->self;
+    for (unsigned i = row->n_voters; i-- > 0;) {
+        unsigned node = redis_node_index(n, row->nodes[i]);
+        if (node < r->n_nodes) {
+            group_set_add(&r->nodes[node].holds, group);
+            r->leader[group] = node;
+        }
+    }
+}
+
+static void follow_splits(struct node *n)
+{
+    struct node_redis *r = &n->redis;
+    for (; r->n_groups < n->slot_map.groups; r->n_groups++) {
+        describe_group(n, r->n_groups);
+        r->leader[r->n_groups] = r->leader[slot_parent(n->slot_map.born, r->n_groups)];
+    }
+    n->slow_log.map = n->slot_map;
+    redis_port_set_size(r->port, r->n_groups, r->n_nodes);
+}
+
 void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 {
+    follow_splits(n);
+    if (members_are_placed(&n->members)) {
+        return;
+    }
     for (unsigned i = 0; i < n->redis.n_nodes && i < n->slot_map.groups; i++) {
         if (i != n->redis.self && node_redis_leader(n, i) == (int)i) {
             uint64_t age_ms = replica_contact_age_ms(node_group_replica(&n->groups[i]));
@@ -57,7 +105,8 @@ void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 static bool node_is_returning(const struct node *n, unsigned node)
 {
     enum { RECONNECT_MS = 1000 };
-    if (n->config->raft.spread_stable_ms == 0 || node >= n->redis.n_homes) {
+    if (members_are_placed(&n->members) || n->config->raft.spread_stable_ms == 0 ||
+        node >= n->redis.n_homes) {
         return false;
     }
     const struct roster *roster = raft_host_roster(n->raft);
@@ -79,20 +128,22 @@ static uint64_t update_known_leaders(struct node *n)
     const struct config *config = n->config;
     uint64_t terms = 0;
     bool leads = false, heard[LIMIT_NODES] = {false};
-    for (uint32_t i = 0; i < config->groups; i++) {
-        struct replica_info info;
-        replica_info(node_group_replica(&n->groups[i]), &info);
+    for (uint32_t i = 0; i < r->n_groups; i++) {
+        struct replica *replica = node_group_replica(&n->groups[i]);
+        struct replica_info info = {0};
+        if (replica != NULL) {
+            replica_info(replica, &info);
+        }
         unsigned leader = redis_node_index(n, raft_host_leader(n->raft, i));
         r->leader_known[i] = leader < n->redis.n_nodes;
         if (r->leader_known[i]) {
             r->leader[i] = leader;
             bool heard_by_peer = info.leader_id == 0;
-            uint64_t contact_age_ms = replica_contact_age_ms(node_group_replica(&n->groups[i]));
-            if (heard_by_peer || contact_age_ms <= config->raft.election_timeout_ms) {
+            if (heard_by_peer || replica_contact_age_ms(replica) <= config->raft.election_timeout_ms) {
                 heard[leader] = true;
             }
         }
-        terms += info.term;
+        terms += node_redis_term(n, i);
         if (info.leader) {
             leads = true;
         }
@@ -115,9 +166,14 @@ static void update_nodes_behind(struct node *n)
     }
     for (uint32_t g = 0; g < n->slot_map.groups; g++) {
         struct replica *replica = node_group_replica(&n->groups[g]);
-        struct replica_info info;
-        replica_info(replica, &info);
+        struct replica_info info = {0};
+        if (replica != NULL) {
+            replica_info(replica, &info);
+        }
         for (unsigned i = 0; info.leader && i < n->redis.n_nodes; i++) {
+            if (members_are_placed(&n->members) && !group_set_has(&r->nodes[i].holds, g)) {
+                continue;
+            }
             uint64_t match = replica_match_index(replica, r->ids[i]);
             if (i != r->self && match < info.applied_index) {
                 r->nodes[i].behind += info.applied_index - match;
@@ -130,6 +186,14 @@ static void update_nodes_behind(struct node *n)
  * members, which the groups carry out one by one. */
 static unsigned least_voters(const struct node *n)
 {
+    if (members_are_placed(&n->members)) {
+        unsigned least = n->members.placement.replicas;
+        for (uint32_t g = 0; g < n->members.placement.n_rows; g++) {
+            unsigned voters = n->members.placement.rows[g].n_voters;
+            least = voters < least ? voters : least;
+        }
+        return least;
+    }
     unsigned least = n->redis.n_homes;
     for (uint32_t g = 0; n->members.version > 0 && g < n->slot_map.groups; g++) {
         unsigned voters = 0;
@@ -204,7 +268,8 @@ static void node_fill_redis_view(void *data, struct redis_node_view *out)
         .nodes = r->nodes,
         .n_nodes = n->redis.n_nodes,
         .self = r->self,
-        .group_count = n->slot_map.groups,
+        .map = {n->slot_map.born, r->n_groups},
+        .placed = members_are_placed(&n->members),
         .leader = r->leader,
         .leader_known = r->leader_known,
         .epoch = update_known_leaders(n),
@@ -293,7 +358,8 @@ static void describe_nodes(struct node *n)
     struct node_redis *r = &n->redis;
     r->n_nodes = n->members.n_nodes;
     r->n_homes = raft_host_node_order(n->raft, r->ids);
-    CHECK(r->n_homes > 0);
+    CHECK(r->n_homes > 0 || members_are_placed(&n->members));
+    r->n_groups = n->slot_map.groups;
     r->self = redis_node_index(n, n->config->node_id);
     for (unsigned i = 0; i < r->n_nodes; i++) {
         const struct member *member = members_find(&n->members, r->ids[i]);
@@ -309,9 +375,7 @@ static void describe_nodes(struct node *n)
         r->led_ms[i] = 0;
     }
     for (uint32_t g = 0; g < n->slot_map.groups; g++) {
-        /* Clients expect every slot to have a node, so assume the balanced placement until a leader is
-         * known. */
-        r->leader[g] = g % r->n_homes;
+        describe_group(n, g);
     }
 }
 
@@ -320,23 +384,21 @@ void node_redis_follow_members(struct node *n)
     struct node_redis *r = &n->redis;
     const struct node_redis before = *r;
     describe_nodes(n);
-    /* The new list may order the nodes differently. Carry over what is stored by index: new_bits[old index]
-     * has the bit of the new index, or is 0 for a node that has left. */
-    uint32_t new_bits[LIMIT_NODES] = {0};
-    for (unsigned i = 0; i < before.n_nodes; i++) {
-        unsigned index = redis_node_index(n, before.ids[i]);
+    /* The new list may order the nodes differently. Carry over what is stored by index. */
+    unsigned new_index[LIMIT_NODES];
+    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+        unsigned index = i < before.n_nodes ? redis_node_index(n, before.ids[i]) : r->n_nodes;
+        new_index[i] = index < r->n_nodes ? index : LIMIT_NODES;
         if (index < r->n_nodes) {
-            new_bits[i] = 1U << index;
             r->led_ms[index] = before.led_ms[i];
         }
     }
-    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
-        unsigned index = redis_node_index(n, before.ids[before.leader[g]]);
-        if (index < r->n_nodes) {
-            r->leader[g] = index;
+    for (uint32_t g = 0; g < before.n_groups; g++) {
+        if (new_index[before.leader[g]] < LIMIT_NODES) {
+            r->leader[g] = new_index[before.leader[g]];
         }
     }
-    redis_port_renumber_nodes(r->port, new_bits);
+    redis_port_renumber_nodes(r->port, new_index);
 }
 
 static void choose_run_id(struct node_redis *r)
@@ -409,6 +471,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
     };
     random_bytes(&port.random_seed, sizeof port.random_seed);
     r->port = redis_port_create(&port);
+    follow_splits(n);
     enum status status = STATUS_OK;
     for (enum redis_listener i = 0; status == STATUS_OK && i < REDIS_LISTENERS; i++) {
         status = start_redis_listener(n, i, errmsg, len);

@@ -85,6 +85,7 @@ struct redis_port *redis_port_create(const struct redis_port_config *config)
     struct redis_context *context = &port->context;
     *context =
         (struct redis_context){.config = *config, .now_ms = clock_boot_ms(), .random = config->random_seed};
+    context->map = (struct slot_map){config->group_count, config->group_count};
     script_store_init(&context->scripts, redis_next_random(context));
     redis_meter_init(&port->meter, context);
     port->view = (struct redis_view){.context = context,
@@ -135,10 +136,10 @@ void redis_port_set_server(
     port->conns.servers[listener] = server;
 }
 
-void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES])
+void redis_port_renumber_nodes(struct redis_port *port, unsigned new_index[LIMIT_NODES])
 {
     redis_view_invalidate(&port->view);
-    redis_conns_renumber_nodes(&port->conns, new_bits);
+    redis_conns_renumber_nodes(&port->conns, new_index);
 }
 
 void redis_port_stop(struct redis_port *port)
@@ -206,6 +207,16 @@ void redis_port_on_close(void *data, void *client)
 }
 
 /* ---- The turn ---- */
+
+void redis_port_set_size(struct redis_port *port, uint32_t groups, unsigned nodes)
+{
+    port->context.n_nodes = nodes;
+    while (port->context.map.groups < groups) {
+        port->context.map.groups++;
+        redis_view_invalidate(&port->view);
+        redis_pendings_on_split(&port->pendings);
+    }
+}
 
 void redis_port_turn(struct redis_port *port, uint64_t now_ms)
 {

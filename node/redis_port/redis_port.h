@@ -21,7 +21,7 @@ struct redis_port_ops {
     /* Return the current leader of @group as an index into the view's nodes, or -1 if it is unknown. This
      * must be cheap, because a client with an outdated slot map causes a call for each command. */
     int (*leader)(void *data, uint32_t group);
-    /* Return the term of this node's replica of @group. */
+    /* Return the highest term of @group that this node knows. */
     uint64_t (*term)(void *data, uint32_t group);
     /* Return the current time, on the same clock as resp_request.received_us. */
     uint64_t (*now_us)(void *data);
@@ -45,7 +45,7 @@ struct redis_port_config {
     void *data;
     struct access *access; /* NULL: no users are configured */
     uint64_t node_id;
-    uint32_t group_count;
+    uint32_t group_count;        /* at the cluster's birth */
     unsigned request_timeout_ms; /* a command without a result by then is answered with an error */
     /* how long a command waits while its group has no leader, before the reply CLUSTERDOWN */
     unsigned leader_wait_ms;
@@ -86,6 +86,8 @@ void redis_port_set_server(
 void redis_port_stop(struct redis_port *port);
 /* Call this when the servers begin to close. Relayed commands that still wait at @end_ms get an error. */
 void redis_port_end_relays(struct redis_port *port, uint64_t end_ms);
+/* Say how many groups and nodes the cluster has now. Call this before redis_port_turn. @groups never falls. */
+void redis_port_set_size(struct redis_port *port, uint32_t groups, unsigned nodes);
 /* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
  * wait for a leader, walks and long scripts. */
 void redis_port_turn(struct redis_port *port, uint64_t now_ms);
@@ -102,8 +104,8 @@ void redis_port_visit_latencies(const struct redis_port *port, latency_visit *vi
 /* Return the counters for the metrics, which CONFIG RESETSTAT does not reset. Valid as long as the port. */
 const struct outcomes *redis_port_outcomes(const struct redis_port *port);
 
-/* Call this when the list of nodes in the view has changed. @new_bits[i] is 1 << j if the node at index i has
- * moved to index j, and 0 if that node has left. */
-void redis_port_renumber_nodes(struct redis_port *port, uint32_t new_bits[LIMIT_NODES]);
+/* Call this when the list of nodes in the view has changed. @new_index[i] is the new index of the node
+ * that had the index i, or LIMIT_NODES if that node has left. */
+void redis_port_renumber_nodes(struct redis_port *port, unsigned new_index[LIMIT_NODES]);
 
 #endif

@@ -368,7 +368,7 @@ bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct 
         }
         return true;
     }
-    if (m->group >= back_context(back)->config.group_count || m->timeout_ms > TIMEOUT_MS_MAX) {
+    if (m->group >= back_context(back)->map.groups || m->timeout_ms > TIMEOUT_MS_MAX) {
         return false;
     }
     struct back_request *b = create_back_request(back, node_id, m);

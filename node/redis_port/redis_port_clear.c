@@ -21,8 +21,8 @@ struct clearing {
     struct bytes keys[DELETE_KEYS_MAX];
     bool blind[DELETE_KEYS_MAX];
     struct group_set cleared;
-    uint32_t moved_to;    /* a bit for each other node that leads one of the walk's groups */
-    uint32_t moved_group; /* one of those groups */
+    struct node_set moved_to; /* the other nodes that lead one of the walk's groups */
+    uint32_t moved_group;     /* one of those groups */
 };
 
 static enum status evaluate_deletes(struct group_request *r, struct transaction *t)
@@ -79,12 +79,20 @@ static void clear_delete_batch(struct clearing *c)
 static void clear_reply(struct clearing *c, const struct redis_node_view *view)
 {
     struct resp_writer out = redis_writer(&c->walk.d);
-    uint16_t slot = (uint16_t)slot_first(c->moved_group, view->group_count);
-    c->walk.d.conn->client->map.masters |= c->moved_to;
-    c->walk.d.conn->client->map.here = c->cleared;
-    if (c->moved_to == 0) {
+    struct client_map *map = &c->walk.d.conn->client->map;
+    uint16_t slot = (uint16_t)slot_map_range(view->map, c->moved_group).first;
+    unsigned others = 0;
+    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+        if (node_set_has(&c->moved_to, i)) {
+            node_set_add(&map->masters, i);
+            others++;
+        }
+    }
+    map->here = c->cleared;
+    map->groups = view->map.groups;
+    if (others == 0) {
         resp_simple(&out, "OK");
-    } else if (__builtin_popcount(c->moved_to) > 1 || !redis_view_redirect(c->walk.d.view, slot, &out)) {
+    } else if (others > 1 || !redis_view_redirect(c->walk.d.view, slot, &out)) {
         resp_error(&out,
             "ERR not all keys were deleted, because leaders have changed: read CLUSTER SLOTS again, "
             "and repeat the command on all masters");
@@ -110,7 +118,7 @@ static void clear_step(struct redis_walk *w)
         clear_next_group(c);
     }
     while (!w->plain && !redis_walk_is_done(w) && view->leader[w->at.group] != view->self) {
-        c->moved_to |= 1U << view->leader[w->at.group];
+        node_set_add(&c->moved_to, view->leader[w->at.group]);
         c->moved_group = w->at.group;
         clear_next_group(c);
     }

@@ -64,20 +64,20 @@ void redis_conn_release_multi_bytes(struct redis_conn *c)
 
 static void renumber_masters(void *data, const struct resp_conn_info *info)
 {
-    const uint32_t *new_bits = data;
+    const unsigned *new_index = data;
     struct client_map *map = &((const struct redis_conn *)info->client)->client->map;
-    uint32_t masters = 0;
+    struct node_set masters = {0};
     for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        if ((map->masters >> i & 1) != 0) {
-            masters |= new_bits[i];
+        if (node_set_has(&map->masters, i) && new_index[i] < LIMIT_NODES) {
+            node_set_add(&masters, new_index[i]);
         }
     }
     map->masters = masters;
 }
 
-void redis_conns_renumber_nodes(struct redis_conns *all, uint32_t new_bits[LIMIT_NODES])
+void redis_conns_renumber_nodes(struct redis_conns *all, unsigned new_index[LIMIT_NODES])
 {
     if (all->servers[REDIS_CLUSTER_LISTENER] != NULL) {
-        resp_server_each(all->servers[REDIS_CLUSTER_LISTENER], renumber_masters, new_bits);
+        resp_server_each(all->servers[REDIS_CLUSTER_LISTENER], renumber_masters, new_index);
     }
 }

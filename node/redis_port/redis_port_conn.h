@@ -34,6 +34,7 @@ struct redis_conn {
     /* At the front, instead of pending commands. */
     /* A list of redis_part.conn_link for each group, oldest first; owned; NULL until the first part. */
     struct list *parts;
+    uint32_t parts_groups;          /* the length of `parts` */
     unsigned relays;                /* the relayed commands without a reply, except WB.WAITFLUSH */
     unsigned database_before_multi; /* SELECT inside MULTI takes effect for good only if EXEC runs */
 
@@ -75,6 +76,6 @@ void redis_conn_update_multi_bytes(struct redis_conn *c);
 void redis_conn_release_multi_bytes(struct redis_conn *c);
 
 /* Renumber the nodes in each client's `map.masters`; see redis_port_renumber_nodes. */
-void redis_conns_renumber_nodes(struct redis_conns *all, uint32_t new_bits[LIMIT_NODES]);
+void redis_conns_renumber_nodes(struct redis_conns *all, unsigned new_index[LIMIT_NODES]);
 
 #endif

@@ -11,6 +11,8 @@
 
 struct redis_context {
     struct redis_port_config config;
+    struct slot_map map;
+    unsigned n_nodes;
     bool closing;    /* the node is stopping, so no further turn is certain to come */
     uint64_t now_ms; /* clock_boot_ms at the start of the current or last turn */
     uint64_t random;
@@ -47,13 +49,13 @@ static inline struct group *redis_group_at(const struct redis_context *context, 
 
 static inline struct group *redis_group_of_slot(const struct redis_context *context, uint16_t slot)
 {
-    return redis_group_at(context, slot_group(slot, context->config.group_count));
+    return redis_group_at(context, slot_map_group(context->map, slot));
 }
 
 /* May a transaction of @client use keys of different slots? */
 static inline bool redis_any_keys_fit(const struct redis_context *context, const struct redis_client *client)
 {
-    return client->plain && context->config.group_count == 1;
+    return client->plain && context->map.groups == 1;
 }
 
 /* Return the user that @client is logged in as, or NULL if the client is unauthenticated. Do not keep the

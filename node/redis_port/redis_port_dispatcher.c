@@ -235,7 +235,7 @@ static bool pass_to_front(
     struct redis_dispatcher *dispatcher, struct redis_dispatch *d, enum route_target target)
 {
     const struct resp_request *request = d->request;
-    uint32_t groups = d->context->config.group_count;
+    uint32_t groups = d->context->map.groups;
     switch (target) {
     case TO_SCRIPT:
         redis_share_script(dispatcher->share, d->command, request->args);
@@ -418,7 +418,7 @@ static const char *queue_refusal(const struct redis_dispatch *d, struct route ro
     if ((command->flags & REDIS_NO_AUTH) != 0 || strncmp(command->name, "client|", strlen("client|")) == 0) {
         return not_allowed;
     }
-    if (route.target != TO_LOCAL && d->context->config.group_count > 1) {
+    if (route.target != TO_LOCAL && d->context->map.groups > 1) {
         return "ERR Command not allowed inside a transaction, unless the cluster has groups = 1";
     }
     return NULL;

@@ -207,8 +207,8 @@ static void relay_by_keys(struct redis_front *front, struct redis_dispatch *d)
 {
     struct resp_request *request = d->request;
     struct relay_split split;
-    const char *error = relay_split_keys(
-        d->command, request->args, request->n, d->context->config.group_count, &request->arena, &split);
+    const char *error =
+        relay_split_keys(d->command, request->args, request->n, d->context->map, &request->arena, &split);
     if (error != NULL) {
         redis_reject_command(d, error);
     } else {
@@ -231,12 +231,12 @@ static struct redis_relay *create_keyed_relay(struct redis_front *front, struct 
     if (n == 0) {
         return NULL;
     }
-    return redis_relay_create(front, d, slot_group(slot, d->context->config.group_count), keys, n);
+    return redis_relay_create(front, d, slot_map_group(d->context->map, slot), keys, n);
 }
 
 void redis_relay_keyed(struct redis_front *front, struct redis_dispatch *d)
 {
-    bool may_split = d->context->config.group_count > 1 || d->command->run == redis_del;
+    bool may_split = d->context->map.groups > 1 || d->command->run == redis_del;
     if (d->request->n > 2 && may_split && relay_splits_keys(d->command)) {
         relay_by_keys(front, d);
         return;
@@ -279,7 +279,7 @@ void redis_relay_to_all(struct redis_front *front, struct redis_dispatch *d)
     struct resp_request *request = d->request;
     struct relay_split split;
     relay_split_groups(
-        d->command, request->args, request->n, d->context->config.group_count, &request->arena, &split);
+        d->command, request->args, request->n, d->context->map.groups, &request->arena, &split);
     struct split_relay *s = create_split_relay(front, d, &split);
     s->relay.runs_alone = true;
     if (split.writes) {

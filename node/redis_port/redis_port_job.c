@@ -399,7 +399,7 @@ static void conclude_keyless_job(struct redis_job *job)
         redis_pending_finish(p, job_result(job), NULL);
         return;
     }
-    if (p->d.conn->client->plain && p->d.context->config.group_count > 1) {
+    if (p->d.conn->client->plain && p->d.context->map.groups > 1) {
         p->error = "ERR the script uses a key, but names none in KEYS: name one of the same slot, or use a "
                    "cluster with groups = 1; nothing was done";
         redis_pending_finish(p, STATUS_TOO_BIG, NULL);
@@ -410,7 +410,7 @@ static void conclude_keyless_job(struct redis_job *job)
     redis_conn_resume(p->d.conn);
     redis_pending_set_keys(p, &(struct redis_key_use){.key = p->key, .blind = true}, 1);
     p->slot = slot_of(p->key);
-    p->group = slot_group(p->slot, p->d.context->config.group_count);
+    p->group = slot_map_group(p->d.context->map, p->slot);
     p->logged_key = &p->key;
     redis_pending_start(p);
 }

@@ -7,7 +7,7 @@
 const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16_t b)
 {
     const struct redis_client *client = d->conn->client;
-    uint32_t groups = d->context->config.group_count;
+    struct slot_map map = d->context->map;
     if (a == b || redis_any_keys_fit(d->context, client)) {
         return NULL;
     }
@@ -17,7 +17,7 @@ const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16
     /* A piece of a split command has keys of many slots. The front has refused all other such commands, even
      * if their slots share a group: that would be luck, which passes an application's tests and fails
      * later. */
-    if (client->relayed && slot_group(a, groups) == slot_group(b, groups)) {
+    if (client->relayed && slot_map_group(map, a) == slot_map_group(map, b)) {
         return NULL;
     }
     return "ERR the keys are in different slots, and this cluster has several groups: give them a common "

@@ -379,11 +379,17 @@ static void advance_lane(struct redis_lane *lane)
 static struct list *parts_of_client(const struct redis_part *p, uint32_t group_count)
 {
     struct redis_conn *c = p->conn;
-    if (c->parts == NULL) {
-        c->parts = xmalloc(group_count * sizeof *c->parts);
+    if (c->parts_groups < group_count) {
+        struct list *parts = xmalloc(group_count * sizeof *parts);
         for (uint32_t i = 0; i < group_count; i++) {
-            list_init(&c->parts[i]);
+            list_init(&parts[i]);
+            if (i < c->parts_groups) {
+                list_splice_back(&parts[i], &c->parts[i]);
+            }
         }
+        free(c->parts);
+        c->parts = parts;
+        c->parts_groups = group_count;
     }
     return &c->parts[p->group];
 }
@@ -404,7 +410,7 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
     p->added_ms = now_ms;
     list_init(&p->numbered);
     list_push_back(&lane->parts, &p->link);
-    list_push_back(parts_of_client(p, all->context->config.group_count), &p->conn_link);
+    list_push_back(parts_of_client(p, all->context->map.groups), &p->conn_link);
     lane->in_state[REDIS_PART_UNSENT]++;
     all->parts_n++;
     if (goes_at_once) {
@@ -453,7 +459,7 @@ void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const stru
         on_part_answer(&all->lanes[p->group], p, node_id, answer);
         return;
     }
-    for (uint32_t i = 0; answer->id != 0 && i < all->context->config.group_count; i++) {
+    for (uint32_t i = 0; answer->id != 0 && i < all->context->map.groups; i++) {
         if (all->lanes[i].opening_id == answer->id) {
             on_session_answer(&all->lanes[i], answer);
         }
@@ -462,7 +468,7 @@ void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const stru
 
 void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id)
 {
-    for (uint32_t i = 0; i < all->context->config.group_count; i++) {
+    for (uint32_t i = 0; i < all->context->map.groups; i++) {
         if (all->lanes[i].node_id == node_id) {
             all->lanes[i].route = RELAY_CLOSED;
             doubt_lane(&all->lanes[i]);
@@ -501,7 +507,7 @@ void redis_lanes_turn(struct redis_lanes *all)
     if (sweeps) {
         all->sweep_ms = all->context->now_ms + LANE_SWEEP_MS;
     }
-    uint32_t groups = all->context->config.group_count;
+    uint32_t groups = all->context->map.groups;
     all->first_lane = (all->first_lane + 1) % groups;
     for (uint32_t i = 0; all->parts_n > 0 && i < groups; i++) {
         struct redis_lane *lane = &all->lanes[(all->first_lane + i) % groups];
@@ -517,7 +523,7 @@ void redis_lanes_turn(struct redis_lanes *all)
 uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
 {
     uint64_t now_ms = all->context->now_ms, wake_ms = all->parts_n > 0 ? all->sweep_ms : UINT64_MAX;
-    for (uint32_t i = 0; all->parts_n > 0 && i < all->context->config.group_count; i++) {
+    for (uint32_t i = 0; all->parts_n > 0 && i < all->context->map.groups; i++) {
         const struct redis_lane *lane = &all->lanes[i];
         if (lane->in_state[REDIS_PART_UNSENT] + lane->in_state[REDIS_PART_DOUBTFUL] == 0) {
             continue;
@@ -533,10 +539,9 @@ uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
 
 void redis_lanes_init(struct redis_lanes *all, struct redis_context *context)
 {
-    *all = (struct redis_lanes){
-        .context = context, .lanes = xcalloc(context->config.group_count, sizeof *all->lanes)};
+    *all = (struct redis_lanes){.context = context, .lanes = xcalloc(LIMIT_GROUPS, sizeof *all->lanes)};
     all->last_id = redis_next_random(context) >> 24; /* so that no answer to an earlier process fits */
-    for (uint32_t i = 0; i < context->config.group_count; i++) {
+    for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
         all->lanes[i] = (struct redis_lane){.all = all, .group = i};
         list_init(&all->lanes[i].parts);
         list_init(&all->lanes[i].numbered);

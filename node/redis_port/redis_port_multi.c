@@ -424,9 +424,9 @@ void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *job
         redis_reply_error(d, error);
         return;
     }
-    uint32_t groups = d->context->config.group_count;
+    uint32_t groups = d->context->map.groups;
     if (redis_is_at_front(d) && (n > 0 || e->lists_keys || (e->has_script && groups == 1))) {
-        relay_exec(redis_relay_create(front, d, slot_group(slot, groups), uses, n), e);
+        relay_exec(redis_relay_create(front, d, slot_map_group(d->context->map, slot), uses, n), e);
         return;
     }
     struct redis_pending *p =
@@ -545,7 +545,7 @@ void redis_dispatch_watch(
     CHECK(!c->watching);
     c->watching = true;
     if (redis_is_at_front(d)) {
-        uint32_t group = slot_group(slot, d->context->config.group_count);
+        uint32_t group = slot_map_group(d->context->map, slot);
         struct redis_relay *relay = redis_relay_create(front, d, group, uses, watch->n);
         relay->data = watch;
         relay->end = end_relayed_watch;

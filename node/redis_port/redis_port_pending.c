@@ -136,7 +136,7 @@ static void finish_moved(struct redis_pending *p, const struct redis_view_node *
         return;
     }
     struct resp_writer w = redis_pending_writer(p);
-    p->d.conn->client->map.masters |= 1U << (to - p->d.view->node.nodes);
+    node_set_add(&p->d.conn->client->map.masters, (unsigned)(to - p->d.view->node.nodes));
     p->r.status = STATUS_NOT_LEADER;
     if (!release_pending(p, &w)) {
         redis_view_write_moved(p->d.view, p->slot, to, &w);
@@ -352,7 +352,7 @@ static struct redis_pending *create_pending(
     c->refs++;
     d->request->read_only = (d->command->flags & REDIS_READONLY) != 0;
     p->slot = slot;
-    p->group = slot_group(slot, context->config.group_count);
+    p->group = slot_map_group(context->map, slot);
     p->protocol = (uint8_t)c->client->protocol;
     p->database = (uint8_t)c->client->database;
     p->sequence = ++all->sequence;
@@ -492,7 +492,7 @@ static void process_waiting(struct redis_pendings *all, uint32_t group)
 
 void redis_pendings_turn(struct redis_pendings *all)
 {
-    for (uint32_t i = 0; all->waiting_n > 0 && i < all->context->config.group_count; i++) {
+    for (uint32_t i = 0; all->waiting_n > 0 && i < all->context->map.groups; i++) {
         process_waiting(all, i);
     }
 }
@@ -500,7 +500,7 @@ void redis_pendings_turn(struct redis_pendings *all)
 uint64_t redis_pendings_wake_ms(const struct redis_pendings *all)
 {
     uint64_t wake_ms = UINT64_MAX;
-    for (uint32_t i = 0; all->waiting_n > 0 && i < all->context->config.group_count; i++) {
+    for (uint32_t i = 0; all->waiting_n > 0 && i < all->context->map.groups; i++) {
         const struct redis_waiting *w = &all->waiting[i];
         if (!list_empty(&w->list) && w->wake_ms < wake_ms) {
             wake_ms = w->wake_ms;
@@ -509,9 +509,23 @@ uint64_t redis_pendings_wake_ms(const struct redis_pendings *all)
     return wake_ms;
 }
 
+void redis_pendings_on_split(struct redis_pendings *all)
+{
+    struct slot_map map = all->context->map;
+    uint32_t child = map.groups - 1;
+    list_for_each (it, next, &all->waiting[slot_parent(map.born, child)].list) {
+        struct redis_pending *p = list_entry(it, struct redis_pending, link);
+        if (!p->d.conn->client->relayed && slot_map_group(map, p->slot) == child) {
+            stop_waiting(p);
+            p->group = child;
+            wait_for_leader(p);
+        }
+    }
+}
+
 void redis_pendings_stop(struct redis_pendings *all)
 {
-    for (uint32_t i = 0; i < all->context->config.group_count; i++) {
+    for (uint32_t i = 0; i < all->context->map.groups; i++) {
         struct redis_waiting *w = &all->waiting[i];
         while (!list_empty(&w->list)) {
             struct redis_pending *p = list_entry(w->list.next, struct redis_pending, link);
@@ -532,8 +546,8 @@ void redis_pendings_cancel_flush_waits(struct redis_pendings *all, struct redis_
 void redis_pendings_init(struct redis_pendings *all, struct redis_context *context, struct redis_view *view)
 {
     *all = (struct redis_pendings){.context = context, .view = view};
-    all->waiting = xcalloc(context->config.group_count, sizeof *all->waiting);
-    for (uint32_t i = 0; i < context->config.group_count; i++) {
+    all->waiting = xcalloc(LIMIT_GROUPS, sizeof *all->waiting);
+    for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
         list_init(&all->waiting[i].list);
         all->waiting[i].wake_ms = UINT64_MAX;
     }

@@ -90,6 +90,8 @@ void redis_pendings_deinit(struct redis_pendings *all);
 void redis_pendings_turn(struct redis_pendings *all);
 /* Return when the next turn is due, or UINT64_MAX. */
 uint64_t redis_pendings_wake_ms(const struct redis_pendings *all);
+/* The slot map has got one more group: let the WAITING commands of its slots wait for that group. */
+void redis_pendings_on_split(struct redis_pendings *all);
 /* Fail all WAITING commands, because the node is stopping. */
 void redis_pendings_stop(struct redis_pendings *all);
 /* Let the WB.WAITFLUSH commands of @c time out, because the connection has closed. */

@@ -59,7 +59,7 @@ static uint64_t search_next_cursor(struct key_search *s)
 {
     struct redis_walk *w = &s->walk;
     if (redis_walk_is_done(w)) {
-        bool more = w->plain && s->group + 1 < w->d.context->config.group_count;
+        bool more = w->plain && s->group + 1 < w->d.context->map.groups;
         return more ? GROUP_START + s->group + 1 : 0;
     }
     uint64_t random = redis_next_random(w->d.context);
@@ -229,7 +229,7 @@ void redis_dispatch_scan(struct redis_walks *walks, struct redis_dispatch *d)
     struct scan_options options;
     const char *error = redis_parse_scan(d->request->args, d->request->n, &options);
     /* With several groups, the plain port has no SCAN inside MULTI. */
-    bool always_walks = d->conn->client->plain && d->context->config.group_count > 1;
+    bool always_walks = d->conn->client->plain && d->context->map.groups > 1;
     if (error != NULL) {
         redis_reply_error(d, error);
     } else if (options.cursor == 0 || cursors_in_range(options.cursor) || always_walks) {

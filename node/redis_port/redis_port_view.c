@@ -28,7 +28,7 @@ static void view_database(void *data, unsigned database, struct redis_view_datab
     const struct redis_view *view = data;
     double sum_ms = 0, weight = 0;
     *out = (struct redis_view_database){0};
-    for (uint32_t i = 0; i < view->context->config.group_count; i++) {
+    for (uint32_t i = 0; i < view->context->map.groups; i++) {
         const struct state *s = group_state(redis_group_at(view->context, i));
         uint64_t expiring = s->expiring_in[database];
         uint64_t mean_ms = expiring > 0 ? mean_expiry_ms(s, database) : 0;
@@ -189,10 +189,10 @@ static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,
     uint64_t tag = cursor & ((1 << GROUP_BITS) - 1);
     uint64_t group = tag == 0 ? 0 : tag - 1;
     uint64_t at = cursor >> GROUP_BITS << CUT_BITS;
-    for (; group < view->context->config.group_count && !is_shown(view, (uint32_t)group, all); group++) {
+    for (; group < view->context->map.groups && !is_shown(view, (uint32_t)group, all); group++) {
         at = 0;
     }
-    if (group >= view->context->config.group_count) {
+    if (group >= view->context->map.groups) {
         return 0;
     }
     const struct state *s = group_state(redis_group_at(view->context, (uint32_t)group));
@@ -202,8 +202,8 @@ static uint64_t scan_keys(void *data, uint64_t cursor, uint32_t looks, bool all,
     if (at == 0) {
         do {
             group++;
-        } while (group < view->context->config.group_count && !is_shown(view, (uint32_t)group, all));
-        if (group >= view->context->config.group_count) {
+        } while (group < view->context->map.groups && !is_shown(view, (uint32_t)group, all));
+        if (group >= view->context->map.groups) {
             return 0;
         }
     }
@@ -214,7 +214,7 @@ static uint64_t count_keys(void *data, bool all)
 {
     const struct redis_view *view = data;
     uint64_t n = 0;
-    for (uint32_t i = 0; i < view->context->config.group_count; i++) {
+    for (uint32_t i = 0; i < view->context->map.groups; i++) {
         if (is_shown(view, i, all)) {
             n += keys_in_database(group_state(redis_group_at(view->context, i)), shown_database(view, all));
         }
@@ -280,7 +280,7 @@ static enum redis_random_key random_key(void *data, struct bytes *out)
 {
     struct redis_view *view = data;
     struct key_pick pick = {.context = view->context, .database = shown_database(view, false)};
-    uint32_t groups = view->context->config.group_count;
+    uint32_t groups = view->context->map.groups;
     uint64_t total = count_keys(view, false), passed = 0;
     uint64_t chosen = total == 0 ? 0 : redis_next_random(view->context) % total;
     /* Start at a group chosen in proportion to its number of keys. If all its keys have expired, try the
@@ -381,7 +381,7 @@ void redis_view_write_moved(
 
 bool redis_view_redirect(struct redis_view *view, uint16_t slot, struct resp_writer *w)
 {
-    uint32_t group = slot_group(slot, view->context->config.group_count);
+    uint32_t group = slot_map_group(view->context->map, slot);
     if (group_leads(redis_group_at(view->context, group))) {
         return false;
     }

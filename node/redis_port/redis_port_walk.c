@@ -140,7 +140,7 @@ void redis_walk_list(struct redis_walk *w, struct group_scan scan)
 
 bool redis_walk_is_done(const struct redis_walk *w)
 {
-    return w->at.group == w->d.context->config.group_count;
+    return w->at.group == w->d.context->map.groups;
 }
 
 /* Move forward to the nearest chosen group, which may be the current one. */
@@ -162,7 +162,7 @@ void redis_walk_next_group(struct redis_walk *w)
 static void walk_choose_groups(struct redis_walk *w, const struct redis_node_view *view)
 {
     const struct redis_client *client = w->d.conn->client;
-    for (uint32_t g = 0; g < view->group_count; g++) {
+    for (uint32_t g = 0; g < view->map.groups; g++) {
         bool expected;
         if (w->ops->reports_moves) {
             expected = group_set_has(&client->map.here, g);
@@ -184,7 +184,7 @@ static bool walk_leaders_known(const struct redis_walk *w, const struct redis_no
     if (w->begun) {
         return view->leader_known[w->at.group];
     }
-    for (uint32_t g = 0; g < view->group_count; g++) {
+    for (uint32_t g = 0; g < view->map.groups; g++) {
         if (!view->leader_known[g]) {
             return false;
         }
@@ -248,7 +248,7 @@ void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struc
     w->plain = d->conn->client->plain;
     if (w->plain) {
         w->at.group = d->conn->client->group;
-        CHECK(w->at.group < all->context->config.group_count);
+        CHECK(w->at.group < all->context->map.groups);
         w->at.groups = (struct group_set){0};
         group_set_add(&w->at.groups, w->at.group);
         w->begun = true;

@@ -4,7 +4,6 @@
 
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/number.h"
-#include "proto/slot.h"
 
 enum { PIECE_KEY_BYTES_MAX = LIMIT_VALUE_BYTES / 2 }; /* of a DEL; with their framing they fit a log entry */
 
@@ -35,13 +34,13 @@ struct open_piece {
 
 /* Fill in @s->piece_of_key, and count the pieces. */
 static void assign_keys(struct relay_split *s, const struct redis_command *command, const struct bytes *args,
-    uint32_t group_count, struct arena *arena)
+    struct slot_map map, struct arena *arena)
 {
     struct open_piece *open =
-        memset(arena_alloc(arena, group_count * sizeof *open), 0, group_count * sizeof *open);
+        memset(arena_alloc(arena, map.groups * sizeof *open), 0, map.groups * sizeof *open);
     for (uint32_t i = 0; i < s->n_keys; i++) {
         struct bytes key = args[1 + i * (uint32_t)command->key_step];
-        struct open_piece *piece = &open[slot_group(slot_of(key), group_count)];
+        struct open_piece *piece = &open[slot_map_group(map, slot_of(key))];
         bool full = command->run == redis_del &&
                     (piece->keys == LIMIT_REQUEST_KEYS || piece->key_bytes >= PIECE_KEY_BYTES_MAX);
         if (full) {
@@ -57,7 +56,7 @@ static void assign_keys(struct relay_split *s, const struct redis_command *comma
 }
 
 static void fill_pieces(
-    struct relay_split *s, const struct bytes *args, uint32_t step, uint32_t group_count, struct arena *arena)
+    struct relay_split *s, const struct bytes *args, uint32_t step, struct slot_map map, struct arena *arena)
 {
     s->pieces = memset(arena_alloc(arena, s->n * sizeof *s->pieces), 0, s->n * sizeof *s->pieces);
     for (uint32_t i = 0; i < s->n_keys; i++) {
@@ -67,7 +66,7 @@ static void fill_pieces(
         struct relay_piece *piece = &s->pieces[s->piece_of_key[i]];
         const struct bytes *from = &args[1 + i * step];
         if (piece->args == NULL) {
-            piece->group = slot_group(slot_of(*from), group_count);
+            piece->group = slot_map_group(map, slot_of(*from));
             piece->args = arena_alloc(arena, (1 + piece->n) * sizeof *piece->args);
             piece->args[0] = args[0];
             piece->n = 1;
@@ -78,7 +77,7 @@ static void fill_pieces(
 }
 
 const char *relay_split_keys(const struct redis_command *command, const struct bytes *args, uint32_t n,
-    uint32_t group_count, struct arena *arena, struct relay_split *out)
+    struct slot_map map, struct arena *arena, struct relay_split *out)
 {
     uint32_t step = (uint32_t)command->key_step, n_keys = (n - 1) / step;
     if ((n - 1) % step != 0) {
@@ -96,11 +95,11 @@ const char *relay_split_keys(const struct redis_command *command, const struct b
         .writes = (command->flags & REDIS_WRITE) != 0,
         .piece_of_key = arena_alloc(arena, n_keys * sizeof *out->piece_of_key),
         .n_keys = n_keys};
-    assign_keys(out, command, args, group_count, arena);
+    assign_keys(out, command, args, map, arena);
     if (n_keys > LIMIT_REQUEST_KEYS) {
         out->in_turn = true;
     }
-    fill_pieces(out, args, step, group_count, arena);
+    fill_pieces(out, args, step, map, arena);
     return NULL;
 }
 

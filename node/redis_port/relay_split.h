@@ -4,6 +4,7 @@
 #define WB_NODE_RELAY_SPLIT_H
 
 #include "node/redis_port/commands/command.h"
+#include "proto/slot.h"
 
 /* How the replies of the pieces make the reply. If a piece has failed, the reply is an error. */
 enum relay_merge {
@@ -39,7 +40,7 @@ bool relay_splits_keys(const struct redis_command *command);
 /* Split such a command by the groups of its keys. A DEL is also split if it is too large for one request.
  * Returns NULL, or the error to reply with. *@out borrows from @args, and lives in @arena. */
 const char *relay_split_keys(const struct redis_command *command, const struct bytes *args, uint32_t n,
-    uint32_t group_count, struct arena *arena, struct relay_split *out);
+    struct slot_map map, struct arena *arena, struct relay_split *out);
 /* Make one piece for each group of KEYS, DBSIZE, RANDOMKEY, FLUSHDB, FLUSHALL or SCRIPT KILL. */
 void relay_split_groups(const struct redis_command *command, struct bytes *args, uint32_t n,
     uint32_t group_count, struct arena *arena, struct relay_split *out);

@@ -14,7 +14,7 @@ static int set_up(void **state)
 {
     struct bench *b = *state = calloc(1, sizeof *b);
     b->logger = (struct logger){.out = fmemopen(b->text, sizeof b->text, "w"), .level = LOG_INFO};
-    b->log = (struct slow_log){.logger = &b->logger, .group_count = 1, .threshold_us = 1000};
+    b->log = (struct slow_log){.logger = &b->logger, .map = {1, 1}, .threshold_us = 1000};
     return 0;
 }
 

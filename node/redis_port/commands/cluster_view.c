@@ -21,10 +21,10 @@ void cluster_view_node_id(const char *cluster_name, uint64_t node_id, char out[R
     bytes_to_hex(bytes_of(digest, REDIS_NODE_ID_CHARS / 2), out);
 }
 
-unsigned cluster_view_groups_led(const struct redis_node_view *view, unsigned node)
+static unsigned count_groups_led(const struct redis_node_view *view, unsigned node)
 {
     unsigned n = 0;
-    for (uint32_t g = 0; g < view->group_count; g++) {
+    for (uint32_t g = 0; g < view->map.groups; g++) {
         if (view->leader[g] == node) {
             n++;
         }
@@ -34,9 +34,9 @@ unsigned cluster_view_groups_led(const struct redis_node_view *view, unsigned no
 
 int cluster_view_advance_slot(const struct redis_node_view *view, unsigned node)
 {
-    uint32_t groups = view->group_count;
-    if (groups == 1 || node >= groups || !view->nodes[node].returning ||
-        cluster_view_groups_led(view, node) > 0) {
+    uint32_t groups = view->map.groups;
+    if (view->placed || groups == 1 || node >= groups || !view->nodes[node].returning ||
+        count_groups_led(view, node) > 0) {
         return -1;
     }
     /* Take a slot of the group that @node will get: leader balancing gives group i to the node at index i. */
@@ -61,37 +61,66 @@ static unsigned add_range(struct cluster_range *out, unsigned n, unsigned master
 unsigned cluster_view_ranges(const struct redis_node_view *view, struct cluster_range *out)
 {
     unsigned n = 0;
-    for (uint32_t g = 0; g < view->group_count; g++) {
-        int first = (int)slot_first(g, view->group_count);
+    for (struct slot_range range = {0}; range.end < SLOT_COUNT;) {
+        uint32_t g = slot_map_group(view->map, (uint16_t)range.end);
+        range = slot_map_range(view->map, g);
+        int first = (int)range.first;
         int advance = g < view->n_nodes ? cluster_view_advance_slot(view, g) : -1;
         if (advance >= 0) {
             n = add_range(out, n, view->leader[g], first, advance);
             n = add_range(out, n, g, advance, advance + 1);
             first = advance + 1;
         }
-        n = add_range(out, n, view->leader[g], first, (int)slot_first(g + 1, view->group_count));
+        n = add_range(out, n, view->leader[g], first, (int)range.end);
     }
     return n;
 }
 
-unsigned cluster_view_master(const struct redis_node_view *view, unsigned node)
+bool cluster_view_holds(const struct redis_node_view *view, unsigned node, uint32_t group)
 {
-    bool master[LIMIT_NODES] = {false};
-    for (uint32_t g = 0; g < view->group_count; g++) {
-        master[view->leader[g]] = true;
-    }
-    if (master[node] || cluster_view_advance_slot(view, node) >= 0) {
-        return node;
-    }
-    unsigned masters[LIMIT_NODES], n = 0, replicas_before = 0;
-    for (unsigned i = 0; i < view->n_nodes; i++) {
-        if (master[i]) {
-            masters[n++] = i;
-        } else if (i < node) {
-            replicas_before++;
+    return !view->placed || group_set_has(&view->nodes[node].holds, group);
+}
+
+/* Of the nodes that lead groups, and all of whose groups @node holds, return the one with the number @turn,
+ * counting in rotation. Returns @node if there is none. */
+static unsigned choose_master(
+    const struct redis_node_view *view, const struct cluster_roles *roles, unsigned node, unsigned turn)
+{
+    unsigned held[LIMIT_NODES] = {0}, masters[LIMIT_NODES], n = 0;
+    for (uint32_t g = 0; g < view->map.groups; g++) {
+        if (cluster_view_holds(view, node, g)) {
+            held[view->leader[g]]++;
         }
     }
-    return masters[replicas_before % n];
+    for (unsigned i = 0; i < view->n_nodes; i++) {
+        if (roles->led[i] > 0 && held[i] == roles->led[i]) {
+            masters[n++] = i;
+        }
+    }
+    return n > 0 ? masters[turn % n] : node;
+}
+
+void cluster_view_roles(const struct redis_node_view *view, struct cluster_roles *out)
+{
+    memset(out->led, 0, view->n_nodes * sizeof *out->led);
+    for (uint32_t g = 0; g < view->map.groups; g++) {
+        out->led[view->leader[g]]++;
+    }
+    unsigned turn = 0;
+    for (unsigned i = 0; i < view->n_nodes; i++) {
+        out->has_slots[i] = out->led[i] > 0 || cluster_view_advance_slot(view, i) >= 0;
+        out->master[i] = out->has_slots[i] ? i : choose_master(view, out, i, turn);
+        if (out->led[i] == 0) {
+            turn++;
+        }
+    }
+}
+
+unsigned cluster_view_master(const struct redis_node_view *view, unsigned node)
+{
+    struct cluster_roles roles;
+    cluster_view_roles(view, &roles);
+    return roles.master[node];
 }
 
 unsigned cluster_view_find(const struct redis_node_view *view, struct bytes id)
@@ -121,13 +150,15 @@ bool cluster_view_majority(const struct redis_node_view *view)
 
 struct client_map cluster_view_client_map(const struct redis_node_view *view)
 {
-    struct client_map map = {0};
+    struct client_map map = {.groups = view->map.groups};
+    struct cluster_roles roles;
+    cluster_view_roles(view, &roles);
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        if (cluster_view_master(view, i) == i) {
-            map.masters |= UINT32_C(1) << i;
+        if (roles.has_slots[i]) {
+            node_set_add(&map.masters, i);
         }
     }
-    for (uint32_t g = 0; g < view->group_count; g++) {
+    for (uint32_t g = 0; g < view->map.groups; g++) {
         if (view->leader_known[g] && view->leader[g] == view->self) {
             group_set_add(&map.here, g);
         }
@@ -137,8 +168,8 @@ struct client_map cluster_view_client_map(const struct redis_node_view *view)
 
 bool cluster_view_shows(const struct redis_node_view *view, uint32_t group, bool readonly)
 {
-    if (view->group_count == 1) {
-        return true;
+    if (view->map.groups == 1) {
+        return cluster_view_holds(view, view->self, group);
     }
     unsigned master = readonly ? cluster_view_master(view, view->self) : view->self;
     return view->leader[group] == master;
@@ -147,5 +178,5 @@ bool cluster_view_shows(const struct redis_node_view *view, uint32_t group, bool
 bool cluster_view_expected_here(
     const struct redis_node_view *view, const struct client_map *map, uint32_t group)
 {
-    return group_set_has(&map->here, group) && (map->masters >> view->leader[group] & 1) == 0;
+    return group_set_has(&map->here, group) && !node_set_has(&map->masters, view->leader[group]);
 }

@@ -3,12 +3,13 @@
  *
  * A node that leads groups is the master of their slots. Nodes that lead no group are shown as replicas,
  * assigned to the masters in rotation, although every node really follows all groups. During an election the
- * slots of a group stay with its last leader, so every slot always has a master.
+ * slots of a group stay with its last leader, so every slot always has a master. Under a placement a node is
+ * the replica only of a master whose groups it all holds; if there is none, it is a master without slots.
  *
  * Clients list keys by asking all masters that they know, and learn of a new master only through MOVED. So a
  * restarted node that is about to get its group back is shown as a master in advance. A master needs at least
  * one slot, so the node is shown with one slot of that group, the "advance slot", and redirects commands for
- * that slot to the real leader. Pure. */
+ * that slot to the real leader. There are no advance slots under a placement. Pure. */
 #ifndef WB_NODE_REDIS_CLUSTER_VIEW_H
 #define WB_NODE_REDIS_CLUSTER_VIEW_H
 
@@ -30,9 +31,15 @@ enum { CLUSTER_RANGES_MAX = LIMIT_GROUPS + 2 * LIMIT_NODES };
 int cluster_view_advance_slot(const struct redis_node_view *view, unsigned node);
 /* List all slots in order. @out has room for CLUSTER_RANGES_MAX ranges. Returns their number. */
 unsigned cluster_view_ranges(const struct redis_node_view *view, struct cluster_range *out);
-/* Return how many groups @node leads. */
-unsigned cluster_view_groups_led(const struct redis_node_view *view, unsigned node);
-/* Return the master of @node, or @node itself if it is a master. */
+/* By index into view->nodes. */
+struct cluster_roles {
+    unsigned master[LIMIT_NODES]; /* the node itself if it is a master */
+    unsigned led[LIMIT_NODES];    /* how many groups the node leads */
+    bool has_slots[LIMIT_NODES];
+};
+
+void cluster_view_roles(const struct redis_node_view *view, struct cluster_roles *out);
+/* Return the master of @node. This takes as long as cluster_view_roles. */
 unsigned cluster_view_master(const struct redis_node_view *view, unsigned node);
 /* Return the node with this id (in lower case), or n_nodes. */
 unsigned cluster_view_find(const struct redis_node_view *view, struct bytes id);
@@ -41,31 +48,34 @@ bool cluster_view_majority(const struct redis_node_view *view);
 
 /* ---- Whose keys a node lists ---- */
 
-struct group_set {
-    uint8_t bits[LIMIT_GROUPS / 8];
+/* Of indexes into redis_node_view.nodes. */
+struct node_set {
+    uint8_t bits[LIMIT_NODES / 8];
 };
 
-static inline void group_set_add(struct group_set *set, uint32_t group)
+static inline void node_set_add(struct node_set *set, unsigned node)
 {
-    set->bits[group / 8] |= (uint8_t)(1U << group % 8);
+    set->bits[node / 8] |= (uint8_t)(1U << node % 8);
 }
 
-static inline bool group_set_has(const struct group_set *set, uint32_t group)
+static inline bool node_set_has(const struct node_set *set, unsigned node)
 {
-    return (set->bits[group / 8] >> group % 8 & 1) != 0;
+    return (set->bits[node / 8] >> node % 8 & 1) != 0;
 }
 
 /* What a client is believed to know: the cluster as it was when the client connected or last asked for the
  * slot map, and the nodes that MOVED has sent it to since. */
 struct client_map {
-    uint32_t masters;      /* a bit for each node that the client knows as a master */
-    struct group_set here; /* the groups that the client believes this node to lead */
+    struct node_set masters; /* the nodes that the client knows as masters of slots */
+    struct group_set here;   /* the groups that the client believes this node to lead */
+    uint32_t groups;         /* how many groups there were when `here` was set */
 };
 
 struct client_map cluster_view_client_map(const struct redis_node_view *view);
+bool cluster_view_holds(const struct redis_node_view *view, unsigned node, uint32_t group);
 /* Return whether SCAN, KEYS, DBSIZE and RANDOMKEY on this node cover @group. A master covers the groups that
- * it leads, and after READONLY a replica covers those of its master. With only one group, every node covers
- * that group, because a client may still take a former leader for the master. */
+ * it leads, and after READONLY a replica covers those of its master. With only one group, every node that
+ * holds the group covers it, because a client may still take a former leader for the master. */
 bool cluster_view_shows(const struct redis_node_view *view, uint32_t group, bool readonly);
 /* Return whether the client with @map still expects the keys of @group from this node: the group was led
  * here, and has moved to a node that the client does not know as a master and so would not ask. */

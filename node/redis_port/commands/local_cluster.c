@@ -12,10 +12,11 @@
  * left out, whereas an unreachable master is listed, because its slots have no other node yet. The replicas
  * of a master that leads several groups are left out too: if one group moved to such a replica, redis-py
  * would take the MOVED for a failover of all slots, and stop asking the master. */
-static bool is_offered_replica(const struct redis_node_view *view, unsigned node, unsigned master)
+static bool is_offered_replica(
+    const struct redis_node_view *view, const struct cluster_roles *roles, unsigned node, unsigned master)
 {
-    return node != master && !view->nodes[node].in_transit && cluster_view_master(view, node) == master &&
-           cluster_view_groups_led(view, master) == 1 && (node == view->self || view->nodes[node].heard);
+    return node != master && !view->nodes[node].in_transit && roles->master[node] == master &&
+           roles->led[master] == 1 && (node == view->self || view->nodes[node].heard);
 }
 
 static void reply_slots_node(struct redis_local_call *c, const struct redis_view_node *node)
@@ -32,12 +33,14 @@ void redis_local_cluster_slots(struct redis_local_call *c)
     c->client->map = cluster_view_client_map(c->view);
     struct cluster_range ranges[CLUSTER_RANGES_MAX];
     const struct redis_node_view *view = c->view;
+    struct cluster_roles roles;
+    cluster_view_roles(view, &roles);
     unsigned n = cluster_view_ranges(view, ranges);
     resp_array(c->out, n);
     for (unsigned r = 0; r < n; r++) {
         unsigned master = ranges[r].master, replicas = 0;
         for (unsigned i = 0; i < view->n_nodes; i++) {
-            if (is_offered_replica(view, i, master)) {
+            if (is_offered_replica(view, &roles, i, master)) {
                 replicas++;
             }
         }
@@ -46,7 +49,7 @@ void redis_local_cluster_slots(struct redis_local_call *c)
         resp_integer(c->out, ranges[r].last);
         reply_slots_node(c, &view->nodes[master]);
         for (unsigned i = 0; i < view->n_nodes; i++) {
-            if (is_offered_replica(view, i, master)) {
+            if (is_offered_replica(view, &roles, i, master)) {
                 reply_slots_node(c, &view->nodes[i]);
             }
         }
@@ -77,8 +80,8 @@ static void reply_shard_node(struct redis_local_call *c, unsigned i, bool master
     resp_text(c->out, i == c->view->self || node->heard ? "online" : "fail");
 }
 
-static void reply_shard(
-    struct redis_local_call *c, unsigned master, const struct cluster_range *ranges, unsigned ranges_n)
+static void reply_shard(struct redis_local_call *c, const struct cluster_roles *roles, unsigned master,
+    const struct cluster_range *ranges, unsigned ranges_n)
 {
     unsigned own = 0, nodes = 0;
     for (unsigned r = 0; r < ranges_n; r++) {
@@ -87,7 +90,7 @@ static void reply_shard(
         }
     }
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        if (cluster_view_master(c->view, i) == master) {
+        if (roles->master[i] == master) {
             nodes++;
         }
     }
@@ -104,17 +107,19 @@ static void reply_shard(
     resp_array(c->out, nodes);
     reply_shard_node(c, master, true);
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        if (i != master && cluster_view_master(c->view, i) == master) {
+        if (i != master && roles->master[i] == master) {
             reply_shard_node(c, i, false);
         }
     }
 }
 
-static unsigned count_masters(const struct redis_node_view *view)
+static unsigned count_slot_masters(const struct redis_node_view *view)
 {
+    struct cluster_roles roles;
+    cluster_view_roles(view, &roles);
     unsigned n = 0;
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        if (cluster_view_master(view, i) == i) {
+        if (roles.has_slots[i]) {
             n++;
         }
     }
@@ -126,26 +131,33 @@ void redis_local_cluster_shards(struct redis_local_call *c)
     c->client->map = cluster_view_client_map(c->view);
     struct cluster_range ranges[CLUSTER_RANGES_MAX];
     unsigned ranges_n = cluster_view_ranges(c->view, ranges);
-    resp_array(c->out, count_masters(c->view));
+    struct cluster_roles roles;
+    cluster_view_roles(c->view, &roles);
+    unsigned masters = 0;
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        if (cluster_view_master(c->view, i) == i) {
-            reply_shard(c, i, ranges, ranges_n);
+        if (roles.master[i] == i) {
+            masters++;
+        }
+    }
+    resp_array(c->out, masters);
+    for (unsigned i = 0; i < c->view->n_nodes; i++) {
+        if (roles.master[i] == i) {
+            reply_shard(c, &roles, i, ranges, ranges_n);
         }
     }
 }
 
-/* Print one line of CLUSTER NODES or CLUSTER REPLICAS, without the newline. */
-static void print_node(struct buf *out, const struct redis_node_view *view, unsigned i)
+/* Print one line of CLUSTER NODES or CLUSTER REPLICAS, without the newline. @master is the master of the
+ * node @i, and the @n @ranges include those of that node. */
+static void print_node(struct buf *out, const struct redis_node_view *view, unsigned i, unsigned master,
+    const struct cluster_range *ranges, unsigned n)
 {
     const struct redis_view_node *node = &view->nodes[i];
-    unsigned master = cluster_view_master(view, i);
     bool self = i == view->self, heard = self || node->heard;
     buf_printf(out, "%s %s:%u@%u %s%s%s %s 0 %" PRIu64 " %" PRIu64 " %s", node->id, node->host, node->port,
         node->peer_port, self ? "myself," : "", master == i ? "master" : "slave", heard ? "" : ",fail?",
         master == i ? "-" : view->nodes[master].id, self || !heard ? 0 : view->now_us / 1000, view->epoch,
         heard ? "connected" : "disconnected");
-    struct cluster_range ranges[CLUSTER_RANGES_MAX];
-    unsigned n = cluster_view_ranges(view, ranges);
     for (unsigned r = 0; r < n; r++) {
         if (ranges[r].master != i) {
             continue;
@@ -161,10 +173,14 @@ static void print_node(struct buf *out, const struct redis_node_view *view, unsi
 void redis_local_cluster_nodes(struct redis_local_call *c)
 {
     c->client->map = cluster_view_client_map(c->view);
+    struct cluster_range ranges[CLUSTER_RANGES_MAX];
+    unsigned n = cluster_view_ranges(c->view, ranges);
+    struct cluster_roles roles;
+    cluster_view_roles(c->view, &roles);
     struct buf text;
     buf_init(&text);
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        print_node(&text, c->view, i);
+        print_node(&text, c->view, i, roles.master[i], ranges, n);
         buf_printf(&text, "\n");
     }
     resp_verbatim(c->out, buf_bytes(&text));
@@ -187,8 +203,8 @@ void redis_local_cluster_info(struct redis_local_call *c)
     buf_printf(
         &text, "cluster_slots_assigned:%d\r\ncluster_slots_ok:%u\r\n", SLOT_COUNT, SLOT_COUNT - slots_silent);
     buf_printf(&text, "cluster_slots_pfail:%u\r\ncluster_slots_fail:0\r\n", slots_silent);
-    buf_printf(
-        &text, "cluster_known_nodes:%u\r\ncluster_size:%u\r\n", c->view->n_nodes, count_masters(c->view));
+    buf_printf(&text, "cluster_known_nodes:%u\r\ncluster_size:%u\r\n", c->view->n_nodes,
+        count_slot_masters(c->view));
     buf_printf(&text, "cluster_current_epoch:%" PRIu64 "\r\ncluster_my_epoch:%" PRIu64 "\r\n", c->view->epoch,
         c->view->epoch);
     buf_printf(&text, "cluster_stats_messages_sent:0\r\ncluster_stats_messages_received:0\r\n");
@@ -240,21 +256,23 @@ void redis_local_cluster_replicas(struct redis_local_call *c)
     if (master == c->view->n_nodes) {
         return;
     }
-    if (cluster_view_master(c->view, master) != master) {
+    struct cluster_roles roles;
+    cluster_view_roles(c->view, &roles);
+    if (roles.master[master] != master) {
         resp_error(c->out, "ERR The specified node is not a master");
         return;
     }
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        if (i != master && cluster_view_master(c->view, i) == master) {
+        if (i != master && roles.master[i] == master) {
             n++;
         }
     }
     resp_array(c->out, n);
     for (unsigned i = 0; i < c->view->n_nodes; i++) {
-        if (i != master && cluster_view_master(c->view, i) == master) {
+        if (i != master && roles.master[i] == master) {
             struct buf line;
             buf_init(&line);
-            print_node(&line, c->view, i);
+            print_node(&line, c->view, i, master, NULL, 0);
             resp_bulk(c->out, buf_bytes(&line));
             buf_deinit(&line);
         }

@@ -34,8 +34,8 @@ static void sum_groups(const struct redis_local_call *c, struct sums *s)
 {
     const struct redis_node_view *view = c->view;
     uint64_t now_ms = view->now_us / 1000;
-    *s = (struct sums){.plain = c->client->plain, .groups = view->group_count};
-    for (uint32_t i = 0; i < view->group_count; i++) {
+    *s = (struct sums){.plain = c->client->plain, .groups = view->map.groups};
+    for (uint32_t i = 0; i < view->map.groups; i++) {
         struct redis_view_group g = {.flush_state = "", .flush_error = ""};
         view->group(view->data, i, &g);
         s->hits += g.hits;
@@ -179,7 +179,9 @@ static void print_stats(struct buf *out, const struct redis_node_view *view, con
 
 static void print_replication(struct buf *out, const struct redis_node_view *view, const struct sums *s)
 {
-    unsigned master = cluster_view_master(view, view->self), replicas = 0;
+    struct cluster_roles roles;
+    cluster_view_roles(view, &roles);
+    unsigned master = roles.master[view->self], replicas = 0;
     buf_printf(out, "# Replication\r\n");
     if (s->plain) {
         buf_printf(out, "role:master\r\nconnected_slaves:0\r\nmaster_repl_offset:%" PRId64 "\r\n",
@@ -195,13 +197,13 @@ static void print_replication(struct buf *out, const struct redis_node_view *vie
         buf_printf(out, "role:master\r\n");
     }
     for (unsigned i = 0; i < view->n_nodes; i++) {
-        if (i != view->self && cluster_view_master(view, i) == view->self) {
+        if (i != view->self && roles.master[i] == view->self) {
             replicas++;
         }
     }
     buf_printf(out, "connected_slaves:%u\r\n", replicas);
     for (unsigned i = 0, n = 0; i < view->n_nodes; i++) {
-        if (i != view->self && cluster_view_master(view, i) == view->self) {
+        if (i != view->self && roles.master[i] == view->self) {
             buf_printf(out, "slave%u:ip=%s,port=%u,state=%s,offset=%" PRId64 "\r\n", n++, view->nodes[i].host,
                 view->nodes[i].port, view->nodes[i].heard ? "online" : "wait_bgsave", local_offset(view, i));
         }
@@ -306,10 +308,12 @@ static void print_write_behind(struct buf *out, const struct redis_node_view *vi
     buf_printf(out, "writes:%" PRIu64 "\r\nloads:%" PRIu64 "\r\nfresh_as_of_us:%" PRId64 "\r\n", s->writes,
         s->loads, s->fresh_as_of_us);
     buf_printf(out, "flush_paused:%d\r\nrecovering:%d\r\n", s->paused, s->recovering);
-    for (uint32_t i = 0; i < view->group_count; i++) {
-        struct redis_view_group g = {.flush_state = "", .flush_error = ""};
-        view->group(view->data, i, &g);
-        print_group_line(out, i, &g);
+    for (uint32_t i = 0; i < view->map.groups; i++) {
+        if (cluster_view_holds(view, view->self, i)) {
+            struct redis_view_group g = {.flush_state = "", .flush_error = ""};
+            view->group(view->data, i, &g);
+            print_group_line(out, i, &g);
+        }
     }
 }
 
@@ -401,9 +405,11 @@ void redis_local_lastsave(struct redis_local_call *c)
 
 static void reply_master_role(struct resp_writer *w, const struct redis_node_view *view, bool with_replicas)
 {
+    struct cluster_roles roles;
+    cluster_view_roles(view, &roles);
     unsigned replicas[LIMIT_NODES], n = 0;
     for (unsigned i = 0; with_replicas && i < view->n_nodes; i++) {
-        if (i != view->self && cluster_view_master(view, i) == view->self && view->nodes[i].heard) {
+        if (i != view->self && roles.master[i] == view->self && view->nodes[i].heard) {
             replicas[n++] = i;
         }
     }

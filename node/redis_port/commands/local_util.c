@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/redis_port/commands/cluster_view.h"
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/commands/local_util.h"
 
@@ -44,10 +45,12 @@ bool local_words_fit(struct redis_local_call *c, uint32_t max)
 int64_t local_offset(const struct redis_node_view *view, unsigned node)
 {
     uint64_t applied = 0, behind = view->nodes[node].behind;
-    for (uint32_t i = 0; i < view->group_count; i++) {
-        struct redis_view_group g;
-        view->group(view->data, i, &g);
-        applied += g.applied_index;
+    for (uint32_t i = 0; i < view->map.groups; i++) {
+        if (cluster_view_holds(view, view->self, i)) {
+            struct redis_view_group g;
+            view->group(view->data, i, &g);
+            applied += g.applied_index;
+        }
     }
     return applied > behind ? (int64_t)(applied - behind) : 0;
 }

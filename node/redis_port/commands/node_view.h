@@ -10,12 +10,27 @@
 #include "node/access/user.h"
 #include "proto/base/bytes.h"
 #include "proto/limits.h"
+#include "proto/slot.h"
 
 struct redis_client;
 struct redis_stats;
 struct script_store;
 
 enum { REDIS_NODE_ID_CHARS = 40 };
+
+struct group_set {
+    uint8_t bits[LIMIT_GROUPS / 8];
+};
+
+static inline void group_set_add(struct group_set *set, uint32_t group)
+{
+    set->bits[group / 8] |= (uint8_t)(1U << group % 8);
+}
+
+static inline bool group_set_has(const struct group_set *set, uint32_t group)
+{
+    return (set->bits[group / 8] >> group % 8 & 1) != 0;
+}
 
 struct redis_view_node {
     char id[REDIS_NODE_ID_CHARS + 1]; /* in hex; all nodes compute the same id for a node */
@@ -27,6 +42,7 @@ struct redis_view_node {
     bool standby;       /* the node is not a voter */
     bool in_transit;    /* the node is joining, draining or leaving: clients should not read from it */
     uint64_t behind;    /* the log entries that it has not confirmed, in the groups that this node leads */
+    struct group_set holds; /* under a placement: the groups of which it is, or is becoming, a voter */
 };
 
 /* What CLIENT LIST shows of one connection. */
@@ -63,7 +79,8 @@ struct redis_node_view {
     /* the cluster */
     const struct redis_view_node *nodes;
     unsigned n_nodes, self; /* index into nodes */
-    uint32_t group_count;
+    struct slot_map map;
+    bool placed; /* each node holds only the groups in its `holds`; otherwise all */
     /* For each group, an index into nodes; during an election, the last leader. */
     const unsigned *leader;
     const bool *leader_known;       /* for each group, whether this node knows a current leader */

@@ -91,7 +91,7 @@ static void view(void *data, struct redis_node_view *out)
     *out = (struct redis_node_view){.nodes = b->nodes,
         .n_nodes = 3,
         .self = b->self,
-        .group_count = b->spread.groups > 0 ? b->spread.groups : 1,
+        .map = b->spread.groups > 0 ? (struct slot_map){b->spread.groups, b->spread.groups} : b->map,
         .leader = leaders,
         .leader_known = known,
         .cluster_name = "test",
@@ -120,13 +120,14 @@ void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 
 void redis_bench_init_node(struct redis_bench *b, uint32_t group_count, unsigned self)
 {
-    *b = (struct redis_bench){.self = self, .leader_known = true, .answer_loads = true};
+    *b = (struct redis_bench){.map = {1, 1}, .self = self, .leader_known = true, .answer_loads = true};
     for (unsigned i = 0; i < 3; i++) {
         b->nodes[i] = (struct redis_view_node){.port = 7001 + i, .heard = true};
         snprintf(b->nodes[i].host, sizeof b->nodes[i].host, "10.0.0.%u", i + 1);
     }
     list_init(&b->frames);
-    b->slow_log = (struct slow_log){.group_count = group_count, .threshold_us = SLOWLOG_MS * UINT64_C(1000)};
+    b->slow_log =
+        (struct slow_log){.map = {group_count, group_count}, .threshold_us = SLOWLOG_MS * UINT64_C(1000)};
     fixture_init(&b->f, 0, false, true);
     struct redis_port_config config = {.ops = &ops,
         .data = b,

@@ -46,7 +46,8 @@ struct redis_bench {
         unsigned leader[4];
         bool electing[4];
     } spread;
-    bool answer_loads; /* the database answers loads at once, without rows */
+    struct slot_map map; /* of the view otherwise */
+    bool answer_loads;   /* the database answers loads at once, without rows */
     struct redis_call_of_test *calls[CALLS_MAX];
     unsigned calls_n;
     unsigned age_ms;                  /* of commands, when they reach the port */

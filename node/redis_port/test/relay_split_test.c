@@ -24,7 +24,7 @@ static const char *split_words(struct splitting *s, const char *words)
     }
     const struct redis_command *command = redis_command_sub(redis_command_find(args[0]), args, n);
     if (relay_splits_keys(command)) {
-        return relay_split_keys(command, args, n, 3, &s->arena, &s->split);
+        return relay_split_keys(command, args, n, (struct slot_map){3, 3}, &s->arena, &s->split);
     }
     relay_split_groups(command, args, n, 3, &s->arena, &s->split);
     return NULL;
@@ -118,7 +118,8 @@ static const char *split_many(struct splitting *s, const char *name, uint32_t n,
     for (uint32_t i = 1; i <= n; i++) {
         args[i] = bytes_of(key, key_bytes);
     }
-    return relay_split_keys(redis_command_find(args[0]), args, 1 + n, 1, &s->arena, &s->split);
+    return relay_split_keys(
+        redis_command_find(args[0]), args, 1 + n, (struct slot_map){1, 1}, &s->arena, &s->split);
 }
 
 TEST(only_a_delete_may_be_larger_than_one_request)

@@ -35,7 +35,7 @@ static void make_view(struct fixture *f, unsigned nodes, uint32_t groups)
     }
     f->view = (struct redis_node_view){.nodes = f->nodes,
         .n_nodes = nodes,
-        .group_count = groups,
+        .map = {groups, groups},
         .leader = f->leader,
         .leader_known = f->known,
         .group = tell_group,
@@ -344,7 +344,7 @@ TEST(slots_shards_and_nodes_agree_for_all_leaders)
         make_view(
             &f, 1 + (unsigned)rand() % LIMIT_REPLICAS, 1 + (unsigned)rand() % (round % 2 ? 6 : LIMIT_GROUPS));
         f.view.self = (unsigned)rand() % f.view.n_nodes;
-        for (uint32_t g = 0; g < f.view.group_count; g++) {
+        for (uint32_t g = 0; g < f.view.map.groups; g++) {
             f.leader[g] = (unsigned)rand() % f.view.n_nodes;
         }
         for (unsigned i = 0; i < f.view.n_nodes; i++) {
@@ -357,7 +357,7 @@ TEST(slots_shards_and_nodes_agree_for_all_leaders)
         read_shards(&f, &shards);
         read_nodes(&f, &nodes);
         for (unsigned slot = 0; slot < SLOT_COUNT; slot++) {
-            unsigned leader = f.nodes[f.leader[slot_group((uint16_t)slot, f.view.group_count)]].port;
+            unsigned leader = f.nodes[f.leader[slot_map_group(f.view.map, (uint16_t)slot)]].port;
             assert_int_equal(slots.master_of_slot[slot], leader);
             assert_int_equal(shards.master_of_slot[slot], leader);
             assert_int_equal(nodes.master_of_slot[slot], leader);
@@ -366,7 +366,9 @@ TEST(slots_shards_and_nodes_agree_for_all_leaders)
             assert_int_equal(shards.master_of_node[i], nodes.master_of_node[i]);
             assert_int_equal(shards.is_there[i], nodes.is_there[i]);
             unsigned master = cluster_view_master(&f.view, i);
-            bool offered = master == i || cluster_view_groups_led(&f.view, master) == 1;
+            struct cluster_roles roles;
+            cluster_view_roles(&f.view, &roles);
+            bool offered = master == i || roles.led[master] == 1;
             assert_int_equal(slots.is_there[i], nodes.is_there[i] && offered);
             if (slots.is_there[i]) {
                 assert_int_equal(slots.master_of_node[i], nodes.master_of_node[i]);

@@ -105,7 +105,7 @@ static int set_up(void **state)
     f->view = (struct redis_node_view){.nodes = f->nodes,
         .user_at = user_at,
         .n_nodes = 3,
-        .group_count = 2,
+        .map = {2, 2},
         .leader = f->leader,
         .leader_known = f->known,
         .epoch = 7,
