@@ -54,10 +54,10 @@ static bool replica_knows_more(const Wbrpc__GroupStatus *replica, const Wbrpc__G
 
 const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms)
 {
-    const Wbrpc__GroupStatus *best = status_replica(o->nodes[o->self].status, group);
+    const Wbrpc__GroupStatus *best = status_reply_group(o->nodes[o->self].status, group);
     for (unsigned i = 0; i < o->n_nodes; i++) {
         const Wbrpc__GroupStatus *replica =
-            overview_hears(&o->nodes[i], now_ms) ? status_replica(o->nodes[i].status, group) : NULL;
+            overview_hears(&o->nodes[i], now_ms) ? status_reply_group(o->nodes[i].status, group) : NULL;
         if (replica != NULL && (best == NULL || replica_knows_more(replica, best))) {
             best = replica;
         }
@@ -167,7 +167,7 @@ static struct overview_rates rates_between(const Wbrpc__StatusReply *before, con
     }
     double seconds = (double)(now->uptime_ms - before->uptime_ms) / 1000;
     for (size_t g = 0; g < now->n_groups; g++) {
-        const Wbrpc__GroupStatus *b = now->groups[g], *a = status_replica(before, b->group);
+        const Wbrpc__GroupStatus *b = now->groups[g], *a = status_reply_group(before, b->group);
         if (a == NULL) {
             continue;
         }

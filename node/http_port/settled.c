@@ -28,7 +28,7 @@ static const Wbrpc__GroupStatus *heard_leader(const struct settled_view *view, u
 {
     const Wbrpc__GroupStatus *leader = NULL;
     for (unsigned i = 0; i < view->list->n_nodes; i++) {
-        const Wbrpc__GroupStatus *replica = status_replica(fresh_status(view, i), group);
+        const Wbrpc__GroupStatus *replica = status_reply_group(fresh_status(view, i), group);
         if (replica != NULL && replica->ready && (leader == NULL || replica->term > leader->term)) {
             leader = replica;
         }
@@ -81,7 +81,7 @@ static bool check_replica(
     const struct settled *s, const struct settled_view *view, unsigned node, uint32_t group, struct buf *why)
 {
     uint64_t id = view->list->nodes[node].id;
-    const Wbrpc__GroupStatus *replica = status_replica(view->nodes[node].status, group);
+    const Wbrpc__GroupStatus *replica = status_reply_group(view->nodes[node].status, group);
     const Wbrpc__GroupStatus *leader = heard_leader(view, group);
     bool answered_newest = view->nodes[node].heard_ms >= s->newest.noted_ms;
     uint64_t goal = answered_newest ? s->newest.indexes[group] : s->previous.indexes[group];

@@ -111,7 +111,7 @@ enum problem_severity problem_severity(enum problem_kind kind);
 const char *problem_severity_name(enum problem_kind kind);
 
 /* What @status, which may be NULL, says of its node's replica of @group. NULL: the node does not hold it. */
-const Wbrpc__GroupStatus *status_replica(const Wbrpc__StatusReply *status, uint32_t group);
+const Wbrpc__GroupStatus *status_reply_group(const Wbrpc__StatusReply *status, uint32_t group);
 
 /* Is any of @maps (may be NULL) read, so that changes by others matter? Events are never read. */
 bool problem_maps_need_watch(const struct maps *maps);

@@ -8,7 +8,7 @@ enum {
     BEHIND_ENTRIES = 10000 /* a smaller lag may only mean that the nodes answered at different times */
 };
 
-const Wbrpc__GroupStatus *status_replica(const Wbrpc__StatusReply *status, uint32_t group)
+const Wbrpc__GroupStatus *status_reply_group(const Wbrpc__StatusReply *status, uint32_t group)
 {
     /* Groups are listed in ascending order, so none comes later than at its own number. */
     size_t n = status != NULL ? status->n_groups : 0;
@@ -22,7 +22,7 @@ const Wbrpc__GroupStatus *status_replica(const Wbrpc__StatusReply *status, uint3
 
 const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uint32_t group)
 {
-    return status_replica(s->in->nodes[i].status, group);
+    return status_reply_group(s->in->nodes[i].status, group);
 }
 
 const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j)
