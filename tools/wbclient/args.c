@@ -50,6 +50,28 @@ bool args_number(struct bytes word, uint64_t max, uint64_t *out)
     return true;
 }
 
+bool args_ids(struct bytes word, struct member_ids *out)
+{
+    out->n = 0;
+    do {
+        uint64_t first, last;
+        if (!parse_digits(word, UINT32_MAX, &first, &word) || first == 0) {
+            return false;
+        }
+        last = first;
+        if (scan_one_of(&word, "-") && (!parse_digits(word, UINT32_MAX, &last, &word) || last < first)) {
+            return false;
+        }
+        for (uint64_t id = first; id <= last; id++) {
+            if (out->n == LIMIT_NODES || member_ids_has(out, id)) {
+                return false;
+            }
+            member_ids_add(out, id);
+        }
+    } while (scan_one_of(&word, ","));
+    return word.len == 0;
+}
+
 char *args_add_ports(const char *cluster)
 {
     struct buf out = {0};

@@ -1,9 +1,13 @@
 #include "tools/wbclient/admin/node_view.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/alloc.h"
+#include "proto/placement.h"
 #include "proto/problems/problems.h"
+#include "proto/slot.h"
 
 bool node_ids_have(struct wbcache_node_ids set, uint64_t id)
 {
@@ -13,6 +17,18 @@ bool node_ids_have(struct wbcache_node_ids set, uint64_t id)
         }
     }
     return false;
+}
+
+struct members *node_view_list(const struct wbcache_status *status)
+{
+    size_t len;
+    const void *encoded = wbcache_members_encoded(status, &len);
+    struct members *list = xmalloc(sizeof *list);
+    if (!members_decode(bytes_of(encoded, len), list)) {
+        free(list);
+        return NULL;
+    }
+    return list;
 }
 
 const struct wbcache_member *node_view_member(const struct wbcache_status *status, uint64_t id)
@@ -52,21 +68,43 @@ uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id)
     if (wbcache_members_version(status) == 0) {
         return count; /* nodes that are too old to have a member list all vote */
     }
-    for (uint32_t group = 0; group < count; group++) {
-        const struct wbcache_group_details *best = NULL;
-        uint64_t best_index = 0;
-        for (size_t i = 0; i < status->n_nodes; i++) {
-            if (group < status->nodes[i].n_groups &&
-                status->nodes[i].groups[group].commit_index >= best_index) {
-                best_index = status->nodes[i].groups[group].commit_index;
-                best = wbcache_group_details(status, i, group);
+    const struct wbcache_group_details *best[LIMIT_GROUPS] = {0};
+    uint64_t best_index[LIMIT_GROUPS] = {0};
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        for (size_t j = 0; j < status->nodes[i].n_groups; j++) {
+            const struct wbcache_group_status *g = &status->nodes[i].groups[j];
+            if (g->group < LIMIT_GROUPS && g->commit_index >= best_index[g->group]) {
+                best_index[g->group] = g->commit_index;
+                best[g->group] = wbcache_group_details(status, i, j);
             }
         }
-        if (best != NULL && node_ids_have(best->voters, id)) {
+    }
+    for (uint32_t group = 0; group < LIMIT_GROUPS; group++) {
+        if (best[group] != NULL && node_ids_have(best[group]->voters, id)) {
             votes++;
         }
     }
     return votes;
+}
+
+bool node_view_holds(const struct wbcache_status *status, uint64_t id, uint32_t group)
+{
+    if (wbcache_placement(status) == NULL) {
+        return true;
+    }
+    const struct wbcache_group_nodes *row = wbcache_group_nodes(status, group);
+    return row != NULL && (node_ids_have(row->voters, id) || node_ids_have(row->leaving, id));
+}
+
+uint32_t node_view_held_groups(const struct wbcache_status *status, uint64_t id)
+{
+    uint32_t count = status_group_count(status), held = 0;
+    for (uint32_t group = 0; group < count; group++) {
+        if (node_view_holds(status, id, group)) {
+            held++;
+        }
+    }
+    return held;
 }
 
 const char *node_view_role(const struct wbcache_status *status, uint64_t id)
@@ -75,8 +113,12 @@ const char *node_view_role(const struct wbcache_status *status, uint64_t id)
 }
 
 static bool group_follows_list(
-    const struct wbcache_status *status, const struct wbcache_group_details *leader)
+    const struct wbcache_status *status, uint32_t group, const struct wbcache_group_details *leader)
 {
+    if (wbcache_placement(status) != NULL) {
+        const struct wbcache_group_nodes *row = wbcache_group_nodes(status, group);
+        return row != NULL && !row->moving && !leader->changing;
+    }
     size_t voters = 0;
     const struct wbcache_member *m;
     for (size_t i = 0; (m = wbcache_member(status, i)) != NULL; i++) {
@@ -109,10 +151,47 @@ bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_T
             snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " has no ready leader", group);
             return false;
         }
-        if (wbcache_members_version(status) > 0 && !group_follows_list(status, leader)) {
+        if (wbcache_members_version(status) > 0 && !group_follows_list(status, group, leader)) {
             explain_change(leader, group, why);
             return false;
         }
     }
     return true;
+}
+
+/* Write what holds up a split or a move, or "". */
+static void explain_scaling_obstacle(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES])
+{
+    why[0] = '\0';
+    for (uint32_t group = 0; group < status_group_count(status) && why[0] == '\0'; group++) {
+        const struct wbcache_group_details *leader = node_view_leader(status, group);
+        if (leader == NULL) {
+            snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " has no ready leader", group);
+        } else if (problem_change_obstacle(leader->change_waits_for) != NULL) {
+            explain_change(leader, group, why);
+        }
+    }
+    const struct wbcache_placement *p = wbcache_placement(status);
+    if (why[0] == '\0' && p->groups < p->groups_wanted) {
+        uint32_t parent = slot_parent(p->groups_at_birth, p->groups);
+        const struct wbcache_group_details *leader = node_view_leader(status, parent);
+        if (leader != NULL && leader->split_waits_for[0] != '\0') {
+            snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " cannot split: %s", parent,
+                leader->split_waits_for);
+        }
+    }
+}
+
+bool node_view_scaled(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES])
+{
+    struct members *list = node_view_list(status);
+    char progress[LIMIT_REFUSAL_BYTES], obstacle[NODE_VIEW_TEXT_BYTES];
+    bool busy = list != NULL && members_are_placed(list) && placement_describe(list, progress);
+    free(list);
+    if (!busy) {
+        return node_view_settled(status, why);
+    }
+    explain_scaling_obstacle(status, obstacle);
+    snprintf(why, NODE_VIEW_TEXT_BYTES, "%s%s%.300s", progress, obstacle[0] != '\0' ? "; " : "", obstacle);
+    return false;
 }

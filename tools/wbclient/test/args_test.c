@@ -107,3 +107,18 @@ TEST(a_mistyped_option_gets_the_nearest_one)
         assert_true(bytes_equal(meant.best, bytes_from_text(rows[i][1])));
     }
 }
+
+TEST(ids_may_be_ranges_and_lists)
+{
+    struct member_ids ids;
+    assert_true(args_ids(bytes_from_text("9,2-4,4294967295"), &ids));
+    const uint64_t expected[] = {9, 2, 3, 4, UINT32_MAX};
+    assert_int_equal(ids.n, 5);
+    assert_memory_equal(ids.ids, expected, sizeof expected);
+    assert_true(args_ids(bytes_from_text("1-128"), &ids));
+    static const char *const wrong[] = {"", "0", "0-2", "4-3", "4-", "-4", "4,", ",4", "4-5-6", "4,3-5",
+        "1-129", "1-4294967295", "4294967296", "4 5"};
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        assert_false(args_ids(bytes_from_text(wrong[i]), &ids));
+    }
+}

@@ -1,0 +1,182 @@
+#include "tools/wbclient/admin/scale_check.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "proto/base/check.h"
+#include "proto/level.h"
+#include "tools/wbclient/admin/advice.h"
+#include "tools/wbclient/admin/node_view.h"
+
+enum { CLIENTS_NAMED_MAX = 8 };
+
+struct scale_connections scale_check_connections(
+    const struct wbcache_status *status, uint32_t groups, unsigned new_nodes)
+{
+    uint32_t nodes = new_nodes, for_each_node = 1, flushes_of_a_node = 1, allowed = 0;
+    for (size_t i = 0; wbcache_member(status, i) != NULL; i++) {
+        nodes++;
+    }
+    struct arena arena;
+    arena_init(&arena);
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const Wbrpc__StatusReply *reply = advice_reply(status, i, &arena);
+        if (reply == NULL) {
+            continue;
+        }
+        if (reply->watch) {
+            for_each_node = 2;
+        }
+        if (reply->database_connections > flushes_of_a_node) {
+            flushes_of_a_node = reply->database_connections;
+        }
+        if (reply->database_max_connections > allowed) {
+            allowed = reply->database_max_connections;
+        }
+    }
+    arena_deinit(&arena);
+    uint32_t flushes = groups < nodes * flushes_of_a_node ? groups : nodes * flushes_of_a_node;
+    return (struct scale_connections){flushes + nodes * for_each_node, allowed};
+}
+
+/* Add the sentence "@before@names@after" to @reasons, unless @names is empty. Frees @names. */
+static void add_reason(json_t *reasons, const char *before, struct buf *names, const char *after)
+{
+    CHECK(!names->failed);
+    if (names->len > 0) {
+        json_array_append_new(
+            reasons, json_sprintf("%s%.*s%s", before, (int)names->len, (const char *)names->data, after));
+    }
+    buf_deinit(names);
+}
+
+static void check_level(const struct wbcache_status *status, json_t *reasons)
+{
+    const struct wbcache_group_details *leader = node_view_leader(status, 0);
+    if (leader == NULL) {
+        json_array_append_new(reasons, json_string("group 0 has no ready leader: see `wbclient status`"));
+        return;
+    }
+    if (leader->level >= LEVEL_SHARED_TABLES) {
+        return;
+    }
+    struct buf old = {0};
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const struct wbcache_node_details *node = wbcache_node_details(status, i);
+        if (node != NULL && node->level_max < LEVEL_SHARED_TABLES) {
+            buf_printf(&old, "%s%" PRIu64, old.len > 0 ? ", " : "", status->nodes[i].node_id);
+        }
+    }
+    if (old.len == 0) {
+        json_array_append_new(
+            reasons, json_string("scaling needs feature level 5: run `wbclient upgrade go`"));
+    }
+    add_reason(
+        reasons, "scaling needs feature level 5, which these nodes cannot run: ", &old, ". Upgrade them");
+}
+
+/* A node that was added and not started yet has no clients, and is given no group. */
+static void check_answers(const struct wbcache_status *status, json_t *reasons)
+{
+    struct buf silent = {0};
+    const struct wbcache_member *m;
+    for (size_t i = 0; (m = wbcache_member(status, i)) != NULL; i++) {
+        if (node_view_answer(status, m->id) == NULL && !node_view_is_joining(status, m->id)) {
+            buf_printf(&silent, "%s%" PRIu64, silent.len > 0 ? ", " : "", m->id);
+        }
+    }
+    add_reason(reasons, "these nodes do not answer: ", &silent, ". Start or replace them, or give --force");
+}
+
+/* Clients choose their own names, so only printable ASCII is passed on to the terminal. */
+static void append_client_name(struct buf *out, const char *name)
+{
+    for (const char *c = name; *c != '\0'; c++) {
+        buf_append_u8(out, *c >= ' ' && *c <= '~' ? (uint8_t)*c : '?');
+    }
+}
+
+/* Join the old clients of all nodes, or with @cross_slot those with transactions over several slots. */
+static struct buf name_clients(const struct wbcache_status *status, bool cross_slot)
+{
+    struct buf names = {0};
+    const char *named[CLIENTS_NAMED_MAX];
+    unsigned n_named = 0;
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        const struct wbcache_node_details *node = wbcache_node_details(status, i);
+        if (node == NULL) {
+            continue;
+        }
+        struct wbcache_texts clients = cross_slot ? node->cross_slot_clients : node->old_clients;
+        for (size_t j = 0; j < clients.n; j++) {
+            bool is_new = true;
+            for (unsigned k = 0; k < n_named; k++) {
+                is_new = is_new && strcmp(named[k], clients.texts[j]) != 0;
+            }
+            if (!is_new) {
+                continue;
+            }
+            if (n_named == CLIENTS_NAMED_MAX) {
+                buf_printf(&names, ", and more");
+                return names;
+            }
+            buf_printf(&names, "%s", n_named > 0 ? ", " : "");
+            append_client_name(&names, clients.texts[j]);
+            named[n_named++] = clients.texts[j];
+        }
+    }
+    return names;
+}
+
+static void check_clients(const struct wbcache_status *status, uint32_t groups, json_t *reasons)
+{
+    const struct wbcache_placement *placement = wbcache_placement(status);
+    if (placement == NULL) {
+        struct buf names = name_clients(status, false);
+        add_reason(reasons,
+            "in the last ten minutes these clients used an old libwbcache, which will be refused: ", &names,
+            ". Upgrade their library, or give --force");
+    }
+    uint32_t now = status_group_count(status);
+    if (groups > now && (placement == NULL || now == placement->groups_at_birth)) {
+        struct buf names = name_clients(status, true);
+        add_reason(reasons,
+            "in the last ten minutes these clients ran transactions over several slots, which end with the first "
+            "split: ",
+            &names, ". Give the keys of each transaction a common {tag}, or give --force");
+    }
+}
+
+json_t *scale_check(const struct wbcache_status *status, uint32_t groups, unsigned new_nodes, bool force)
+{
+    json_t *reasons = json_array();
+    check_level(status, reasons);
+    if (force) {
+        return reasons;
+    }
+    check_answers(status, reasons);
+    check_clients(status, groups, reasons);
+    struct scale_connections c = scale_check_connections(status, groups, new_nodes);
+    if (c.allowed != 0 && c.needed > c.allowed) {
+        json_array_append_new(reasons,
+            json_sprintf("the cluster will need %" PRIu32 " connections, and PostgreSQL allows %" PRIu32
+                         ". Raise max_connections, or give --force",
+                c.needed, c.allowed));
+    }
+    return reasons;
+}
+
+int scale_check_report(struct session *s, const json_t *reasons)
+{
+    if (json_array_size(reasons) == 0) {
+        return EXIT_DONE;
+    }
+    struct buf text = {0};
+    for (size_t i = 0; i < json_array_size(reasons); i++) {
+        buf_printf(&text, "%s%s", i > 0 ? ". Also, " : "", json_string_value(json_array_get(reasons, i)));
+    }
+    CHECK(!text.failed);
+    int result = session_fail(s, WBCACHE_INVALID, "%.*s", (int)text.len, (const char *)text.data);
+    buf_deinit(&text);
+    return result;
+}
