@@ -235,14 +235,32 @@ static const char *apply_join_arguments(const struct arguments *arguments, struc
  * three nodes, each group keeps about 7 open, and briefly more while it writes a snapshot or its peers
  * reconnect. FILES_OF_A_NODE covers database connections, logs and pipes. */
 enum { FILES_OF_A_NODE = 256, FILES_OF_A_GROUP = 16, FILES_OF_A_PEER = 4, CONNECTIONS_MIN = 16 };
+/* The cluster may grow to its limits while the node runs. */
+enum {
+    FILES_OF_ALL_PEERS = 2 * FILES_OF_A_PEER * LIMIT_NODES,
+    FILES_FOR_GROWTH = FILES_OF_ALL_PEERS + LIMIT_GROUPS * FILES_OF_A_GROUP,
+};
+
+static rlim_t files_of_groups_and_peers(const struct config *config, const struct members *list)
+{
+    if (!members_are_placed(list)) {
+        return (rlim_t)config->groups * (FILES_OF_A_GROUP + FILES_OF_A_PEER * config->n_nodes);
+    }
+    rlim_t held = 1; /* one more may arrive before another leaves */
+    for (uint32_t group = 0; group < list->placement.n_rows; group++) {
+        if (members_node_holds(list, config->node_id, group)) {
+            held++;
+        }
+    }
+    return FILES_OF_ALL_PEERS + held * FILES_OF_A_GROUP;
+}
 
 /* Raise the limit of open files to what the configured connections need, or else lower the number of
  * connections: libraft crashes when it gets no file descriptor, so clients must leave enough for it. Returns
  * false, with a message printed, if not even a few clients fit. */
-static bool prepare_files(struct config *config, const struct logger *logger)
+static bool prepare_files(struct config *config, const struct members *list, const struct logger *logger)
 {
-    rlim_t own =
-        FILES_OF_A_NODE + (rlim_t)config->groups * (FILES_OF_A_GROUP + FILES_OF_A_PEER * config->n_nodes);
+    rlim_t own = FILES_OF_A_NODE + files_of_groups_and_peers(config, list);
     if (config->listen[CONFIG_HTTP] != NULL) {
         own += HTTP_CONNECTIONS_MAX;
     }
@@ -255,10 +273,10 @@ static bool prepare_files(struct config *config, const struct logger *logger)
     }
     rlim_t wanted = own + (rlim_t)config->limits.connections * ports;
     struct rlimit limit;
-    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted) {
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= wanted + FILES_FOR_GROWTH) {
         return true;
     }
-    limit.rlim_cur = wanted < limit.rlim_max ? wanted : limit.rlim_max;
+    limit.rlim_cur = wanted + FILES_FOR_GROWTH < limit.rlim_max ? wanted + FILES_FOR_GROWTH : limit.rlim_max;
     if (setrlimit(RLIMIT_NOFILE, &limit) != 0) {
         getrlimit(RLIMIT_NOFILE, &limit);
     }
@@ -355,7 +373,7 @@ static bool start_node(
     if (d->stopping) {
         return true;
     }
-    if (ok && !prepare_files(config, d->logger)) {
+    if (ok && !prepare_files(config, &folder->copy.members, d->logger)) {
         return false;
     }
     flags.copy = &folder->copy;
@@ -470,7 +488,7 @@ static int print_check(struct config *config)
             }
         }
     }
-    if (!prepare_files(config, NULL)) {
+    if (!prepare_files(config, &folder.copy.members, NULL)) {
         return EXIT_FAILURE;
     }
     if (config->n_nodes == 0) {

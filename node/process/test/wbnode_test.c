@@ -131,12 +131,12 @@ static int daemon_end(struct daemon *d)
     return WEXITSTATUS(status);
 }
 
-TEST(limit_of_open_files_is_raised_for_the_configured_connections)
+TEST(limit_of_open_files_is_raised_for_the_configured_connections_and_for_growth)
 {
     struct daemon d;
-    daemon_start(&d, 100, 3000, 1000);
+    daemon_start(&d, 100, 8000, 1000);
     assert_true(daemon_said(&d, " started "));
-    assert_int_equal(daemon_files_allowed(&d), OWN_FILES + 1000);
+    assert_int_equal(daemon_files_allowed(&d), OWN_FILES + 1000 + 8 * 128 + 16 * 256);
     assert_int_equal(kill(d.pid, SIGTERM), 0);
     assert_true(daemon_said(&d, " stopped clean=yes"));
     assert_int_equal(daemon_end(&d), 0);
