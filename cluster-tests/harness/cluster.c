@@ -73,7 +73,7 @@ void cluster_refresh(struct cluster *c)
 {
     char *output = xmalloc(OUTPUT_BYTES);
     int code = cluster_tool(c, (const char *const[]){"env", NULL}, output, OUTPUT_BYTES);
-    char pids[256] = "";
+    char pids[12 * CLUSTER_NODES_MAX] = "";
     char pg_pid[32] = "0";
     bool complete = code == 0 &&
                     find_assignment(output, "WBCACHE_CLUSTER", c->addresses, sizeof c->addresses) &&
@@ -100,7 +100,7 @@ void cluster_refresh(struct cluster *c)
 /* @node NULL: all. */
 static void start_with(struct cluster *c, const char *node, const struct cluster_options *options)
 {
-    const char *arguments[16 + 2 * CLUSTER_SETTINGS_MAX] = {"start", node};
+    const char *arguments[18 + 2 * CLUSTER_SETTINGS_MAX] = {"start", node};
     unsigned n = node == NULL ? 1 : 2;
     if (options != NULL) {
         if (options->database != NULL) {
@@ -110,6 +110,10 @@ static void start_with(struct cluster *c, const char *node, const struct cluster
         if (options->groups != NULL) {
             arguments[n++] = "--groups";
             arguments[n++] = options->groups;
+        }
+        if (options->zones != NULL) {
+            arguments[n++] = "--zones";
+            arguments[n++] = options->zones;
         }
         if (options->adopt) {
             arguments[n++] = "--adopt";
@@ -166,6 +170,20 @@ void cluster_start_node(struct cluster *c, unsigned node, const struct cluster_o
     char number[16];
     snprintf(number, sizeof number, "%u", node);
     start_with(c, number, options);
+}
+
+void cluster_grow(struct cluster *c, unsigned nodes)
+{
+    assert_in_range(nodes, c->nodes, CLUSTER_NODES_MAX);
+    tool_with_node(c, "grow", nodes);
+    c->nodes = nodes;
+    cluster_refresh(c);
+}
+
+void cluster_scale(struct cluster *c, unsigned groups)
+{
+    tool_with_node(c, "scale", groups);
+    c->groups = groups;
 }
 
 void cluster_end(struct cluster *c, bool keep)

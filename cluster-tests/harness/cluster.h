@@ -9,7 +9,7 @@
 #include "proto/base/bytes.h"
 #include "rpc/client/wbcache.h"
 
-enum { CLUSTER_NODES_MAX = 9, CLUSTER_SETTINGS_MAX = 16 };
+enum { CLUSTER_NODES_MAX = 48, CLUSTER_SETTINGS_MAX = 16 };
 
 /* A NULL-terminated list of strings, as an argument. */
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -17,6 +17,7 @@ enum { CLUSTER_NODES_MAX = 9, CLUSTER_SETTINGS_MAX = 16 };
 struct cluster_options {
     const char *database; /* NULL: a private PostgreSQL */
     const char *groups;   /* how many; NULL: three */
+    const char *zones;    /* how many; NULL: one. Node n is in zone (n - 1) % zones */
     bool adopt;
     bool accept_loss;
     bool no_wait;                               /* do not wait for ready leaders */
@@ -28,11 +29,11 @@ struct cluster_options {
 struct cluster {
     bool started;
     unsigned nodes;
-    unsigned groups;
+    unsigned groups; /* raised by cluster_scale */
     char dir[128];
-    char addresses[512]; /* of the nodes' client ports, as wbcache_open takes them */
-    char database[512];  /* libpq DSN */
-    char netns[32];      /* the namespace in which clients reach the nodes; "": the process's own */
+    char addresses[1024]; /* of the nodes' client ports, as wbcache_open takes them */
+    char database[512];   /* libpq DSN */
+    char netns[32];       /* the namespace in which clients reach the nodes; "": the process's own */
     /* By node number, from 1; 0: does not run. cluster_refresh() updates them. */
     pid_t pids[CLUSTER_NODES_MAX + 1];
     pid_t pg_pid;
@@ -49,6 +50,10 @@ void cluster_start(struct cluster *c, const struct cluster_options *options);
 void cluster_start_again(struct cluster *c, const struct cluster_options *options);
 /* The same for @node alone, which keeps options->wbnode. Returns when it answers. */
 void cluster_start_node(struct cluster *c, unsigned node, const struct cluster_options *options);
+/* Add and start nodes until the cluster has @nodes. Returns when they are ready. */
+void cluster_grow(struct cluster *c, unsigned nodes);
+/* Run `wbclient scale --groups @groups`. Returns when no split or move is left. */
+void cluster_scale(struct cluster *c, unsigned groups);
 /* Stop everything. @keep: keep the folder and print its path. Harmless when never started. */
 void cluster_end(struct cluster *c, bool keep);
 
@@ -80,7 +85,7 @@ struct wbcache *cluster_open_cache(const struct cluster *c, unsigned deadline_ms
 
 /* Return the status of all nodes, or NULL when none answers. Free it with wbcache_status_free. */
 struct wbcache_status *cluster_status(struct cluster *c);
-/* Find @group of @node in @status. NULL: the node did not answer. */
+/* Find @group of @node in @status. NULL: the node did not answer, or does not hold the group. */
 const struct wbcache_group_status *cluster_group(
     const struct wbcache_status *status, unsigned node, unsigned group);
 const struct wbcache_node_status *cluster_node(const struct wbcache_status *status, unsigned node);
@@ -95,7 +100,7 @@ unsigned cluster_leader(struct cluster *c, unsigned group);
 unsigned cluster_other_leader(struct cluster *c, unsigned group, unsigned not_node);
 /* Wait until every group has a ready leader. */
 void cluster_wait_ready(struct cluster *c);
-/* Wait until @node has applied, in every group, what the leader had applied when this was called. */
+/* Wait until @node has applied, in every group that it holds, what the leader had applied when this was called. */
 void cluster_wait_caught_up(struct cluster *c, unsigned node);
 /* Wait until @node reports @standing, such as "voter". */
 void cluster_wait_standing(struct cluster *c, unsigned node, const char *standing);

@@ -81,6 +81,16 @@ const struct wbcache_group_status *cluster_leader_of(
     return find_leader(status, group, true, node);
 }
 
+static bool node_holds_group(const struct wbcache_status *status, unsigned node, unsigned group)
+{
+    const struct wbcache_group_nodes *row = wbcache_group_nodes(status, group);
+    bool holds = wbcache_placement(status) == NULL;
+    for (size_t i = 0; row != NULL && i < row->voters.n; i++) {
+        holds = holds || row->voters.ids[i] == node;
+    }
+    return holds;
+}
+
 static void show_status(struct cluster *c)
 {
     struct wbcache_status *status = cluster_status(c);
@@ -92,7 +102,9 @@ static void show_status(struct cluster *c)
         for (unsigned group = 0; group < c->groups; group++) {
             const struct wbcache_group_status *g = cluster_group(status, node, group);
             if (g == NULL) {
-                say("  node %u group %u: no answer", node, group);
+                if (node_holds_group(status, node, group)) {
+                    say("  node %u group %u: no answer", node, group);
+                }
                 continue;
             }
             say("  node %u group %u: %s%s term %" PRIu64 " applied %" PRIu64 " commit %" PRIu64
@@ -207,7 +219,8 @@ static bool caught_up(struct cluster *c, void *data)
     bool all = status != NULL;
     for (unsigned group = 0; all && group < c->groups; group++) {
         const struct wbcache_group_status *g = cluster_group(status, wanted->node, group);
-        all = g != NULL && g->applied_index >= wanted->applied[group];
+        all = !node_holds_group(status, wanted->node, group) ||
+              (g != NULL && g->applied_index >= wanted->applied[group]);
     }
     wbcache_status_free(status);
     return all;
@@ -240,8 +253,10 @@ static bool all_compared(struct cluster *c, void *data)
             compared++;
         }
     }
+    const struct wbcache_placement *placement = status != NULL ? wbcache_placement(status) : NULL;
+    unsigned replicas = placement != NULL ? placement->replicas : c->nodes;
     wbcache_status_free(status);
-    return compared == c->nodes * c->groups;
+    return compared == replicas * c->groups;
 }
 
 void cluster_wait_compared(struct cluster *c)

@@ -8,12 +8,12 @@
 
 #include "cluster-tests/harness/ledger.h"
 
-enum { LOAD_THREADS_MAX = 64, LOAD_GROUPS_MAX = 16 };
+enum { LOAD_THREADS_MAX = 64, LOAD_GROUPS_MAX = 48 };
 
 struct load_config {
     const char *cluster;   /* addresses; borrowed until load_stop */
     struct ledger *ledger; /* borrowed until load_stop */
-    unsigned groups;       /* of the cluster */
+    unsigned groups;       /* of the cluster; if it will scale, its final number */
     unsigned threads;      /* 0: 2 for each group */
     unsigned pipeline;     /* writes in progress for each thread; 0 or 1: blocking calls */
     bool shared_keys; /* each thread writes all keys; else thread t writes its share of group t % groups */
