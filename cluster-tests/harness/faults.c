@@ -55,6 +55,7 @@ static unsigned leader_of(struct faults *f, unsigned group)
     Wbrpc__Topology topology = WBRPC__TOPOLOGY__INIT;
     request.op_case = WBRPC__REQUEST__OP_TOPOLOGY;
     request.topology = &topology;
+    request.has_groups_known = true;
     const Wbrpc__Response *response = raw_client_ask(&client, &request, ASK_MS);
     unsigned leader = 0;
     if (response != NULL && response->topology != NULL) {

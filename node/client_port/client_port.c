@@ -32,12 +32,13 @@ struct pending_request {
     struct client_port *port;
     struct rpc_request *rpc;
     uint32_t group;
+    uint32_t youngest_child; /* of a scan's group, when the step began */
 };
 
 /* The position of a scan_all, which is too large for a cursor. The port keeps it in client_port.cursors, and
  * gives the client a number for it. */
 struct scan_position {
-    uint32_t group;
+    uint32_t group, youngest_child;
     struct key_listing listing;
 };
 
@@ -172,6 +173,12 @@ static void client_request_done(struct group_request *r)
         r->status = STATUS_NO_AUTH;
         r->message = "the user was removed, or got another password, during the scan";
     }
+    if (r->op == GROUP_SCAN && r->status == STATUS_OK &&
+        p->youngest_child != client_port_youngest_child(p->port, p->group)) {
+        buf_deinit(&r->scan->keys);
+        client_port_refuse_cursor(p->rpc);
+        return;
+    }
     fill_response(p, &response, &scan);
     /* The response borrows the values and the scanned keys, so they can be released only after rpc_reply. But
      * rpc_reply frees the pending request with its arena, so their references are copied out first. */
@@ -259,8 +266,10 @@ static bool find_listing(
     struct client_port *port, struct rpc_request *rpc, const Wbrpc__Scan *msg, struct key_listing **out)
 {
     struct scan_position *at = arena_alloc(&rpc->arena, sizeof *at);
-    *at = (struct scan_position){.group = msg->group};
-    if (msg->cursor != 0 && (!cursors_use(&port->cursors, msg->cursor, at) || at->group != msg->group)) {
+    uint32_t child = client_port_youngest_child(port, msg->group);
+    *at = (struct scan_position){.group = msg->group, .youngest_child = child};
+    if (msg->cursor != 0 && (!cursors_use(&port->cursors, msg->cursor, at) || at->group != msg->group ||
+                                at->youngest_child != child)) {
         client_port_refuse_cursor(rpc);
         return false;
     }
@@ -273,6 +282,10 @@ static void handle_scan(struct client_port *port, struct rpc_request *rpc, const
     if (!client_port_check_group(port, rpc, msg->group)) {
         return;
     }
+    if (msg->cursor != 0 && !group_is_held(port->ops->group(port->data, msg->group))) {
+        client_port_refuse_cursor(rpc);
+        return;
+    }
     uint64_t cursor = 0;
     struct key_listing *listing = NULL;
     if (all && !find_listing(port, rpc, msg, &listing)) {
@@ -283,6 +296,7 @@ static void handle_scan(struct client_port *port, struct rpc_request *rpc, const
     }
     struct pending_request *p = pending_request_create(port, rpc, REQUEST_SCAN, GROUP_SCAN, 0);
     p->r.stale = rpc->msg->stale;
+    p->youngest_child = client_port_youngest_child(port, msg->group);
     p->r.scan = arena_alloc(&rpc->arena, sizeof *p->r.scan);
     *p->r.scan = (struct group_scan){.cursor = cursor,
         .listing = listing,
@@ -525,12 +539,15 @@ static void reply_topology(struct client_port *port, struct rpc_request *rpc)
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     Wbrpc__TopologyReply topology = WBRPC__TOPOLOGY_REPLY__INIT;
     port->ops->topology(port->data, &rpc->arena, &topology);
-    struct flush_identity id;
-    if (group_identity(port->ops->group(port->data, 0), &id)) {
-        topology.has_cluster_tag = 1;
-        topology.cluster_tag = load_le64(id.cluster_id);
+    for (uint32_t g = 0; g < port->slot_map->groups && !topology.has_cluster_tag; g++) {
+        struct flush_identity id;
+        if (group_identity(port->ops->group(port->data, g), &id)) { /* only a group that is held has it */
+            topology.has_cluster_tag = 1;
+            topology.cluster_tag = load_le64(id.cluster_id);
+        }
     }
-    if (client_port_user(port, rpc) == NULL) {
+    topology.has_login_needed = topology.login_needed = client_port_user(port, rpc) == NULL;
+    if (topology.login_needed || client_port_is_too_old(port, rpc)) {
         client_port_hide_topology(port, &topology);
     }
     response.topology = &topology;
@@ -542,6 +559,7 @@ static void reply_status(struct client_port *port, struct rpc_request *rpc)
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     port->ops->status(port->data, &rpc->arena, &status);
+    client_port_list_old_clients(port, rpc, &status);
     client_port_hide_status(client_port_user(port, rpc), &rpc->arena, &status);
     response.node = &status;
     rpc_reply(rpc, &response);
@@ -637,6 +655,9 @@ void client_port_on_request(void *data, struct rpc_request *rpc)
     }
     if (msg->op_case == WBRPC__REQUEST__OP_AUTH) {
         client_port_log_in(port, rpc);
+        return;
+    }
+    if (!msg->has_groups_known && !client_port_check_old_client(port, rpc)) {
         return;
     }
     if (port->closing && msg->op_case != WBRPC__REQUEST__OP_STATUS &&

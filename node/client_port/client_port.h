@@ -9,11 +9,12 @@
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
 #include "proto/members_change.h"
+#include "proto/slot.h"
 #include "rpc/server/rpc_server.h"
 
 /* What the port needs from the node around it. */
 struct client_port_ops {
-    /* Return the group with this index (below group_count). */
+    /* Return the group with this index (below slot_map->groups). */
     struct group *(*group)(void *data, uint32_t group);
     /* Return HOST:PORT of @group's leader for clients, or NULL if it is unknown or this node. */
     const char *(*leader_address)(void *data, uint32_t group);
@@ -33,12 +34,21 @@ struct client_port_ops {
 
 enum { CLIENT_PORT_OPERATIONS = 64 }; /* above the number of every operation in client.proto */
 
+/* A client that has sent a request without groups_known. */
+struct old_client {
+    char host[64], user[USER_NAME_BYTES_MAX + 1];
+    uint64_t seen_ms; /* 0: this element is unused */
+};
+enum { OLD_CLIENTS_MAX = 8, OLD_CLIENT_MS = 10 * 60 * 1000 };
+
 struct client_port {
     const struct client_port_ops *ops;
     void *data;
     struct access *access; /* NULL: no users */
     uint64_t node_id;
-    uint32_t group_count;
+    const struct slot_map *slot_map;   /* the node's */
+    const struct placement *placement; /* of the node's list */
+    struct old_client old_clients[OLD_CLIENTS_MAX];
     uint16_t scan_tag;      /* random; marks the cursors of this process's scans */
     struct cursors cursors; /* the positions of scan_all; the owner calls cursors_deinit */
     uint64_t cursor_serial; /* a counter that makes scan_all cursors unique; starts at a random value */

@@ -111,7 +111,7 @@ bool client_port_own_sequence(
 /* The topology request of an unauthenticated client is not refused, because an older library, which cannot
  * log in, would treat the refusal like no answer and retry until its deadline. The reply claims instead that
  * this node leads all groups. The library then sends its first real call here, and reports that call's
- * NO_AUTH to the application. */
+ * NO_AUTH to the application. The same holds for a library that is too old for a placement. */
 void client_port_hide_topology(const struct client_port *port, Wbrpc__TopologyReply *topology)
 {
     for (size_t i = 0; i < topology->n_nodes; i++) {
@@ -121,11 +121,13 @@ void client_port_hide_topology(const struct client_port *port, Wbrpc__TopologyRe
     }
     topology->n_nodes = 1;
     topology->nodes[0]->peer_address = topology->nodes[0]->client_address;
+    topology->group_count = port->slot_map->born;
+    topology->n_groups = port->slot_map->born;
     for (size_t i = 0; i < topology->n_groups; i++) {
         topology->groups[i]->leader_id = port->node_id;
+        topology->groups[i]->n_holders = 0;
     }
     topology->has_members_version = topology->has_cluster_tag = 0;
-    topology->has_login_needed = topology->login_needed = 1;
 }
 
 void client_port_hide_error(const struct user *user, char **error)
@@ -154,6 +156,12 @@ void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc
     }
     if (status->reload_error != NULL && !user_may(user, RIGHT_ADMIN)) { /* it may quote the configuration */
         status->reload_error = (char *)(uintptr_t) "(shown to admins)";
+    }
+    for (size_t i = 0; i < status->n_old_clients && !user_may(user, RIGHT_ADMIN); i++) {
+        status->old_clients[i] = (char *)(uintptr_t) "(shown to admins)";
+    }
+    for (size_t i = 0; i < status->n_cross_slot_clients && !user_may(user, RIGHT_ADMIN); i++) {
+        status->cross_slot_clients[i] = (char *)(uintptr_t) "(shown to admins)";
     }
     if (status->has_maps && !user_sees_all_rows(user)) {
         hide_mapping_errors(user, arena, &status->maps);

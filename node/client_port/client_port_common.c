@@ -1,6 +1,7 @@
 /* Checks, cursors and parts of responses, for the requests of both applications and operators. */
 #include "node/client_port/client_port_internal.h"
 
+#include "node/group/admin/group_admin.h"
 #include "proto/base/check.h"
 #include "proto/limits.h"
 #include "proto/slot.h"
@@ -16,13 +17,68 @@ void client_port_answer(struct rpc_request *rpc, enum status status, const char 
     rpc_reply(rpc, &response);
 }
 
-/* The cursors of state_scan have 0 in their lowest 16 bits. The port puts a tag of this process and the group
- * there, so that it recognises a cursor that another process or another group has made. */
+/* ---- Splits ---- */
+
+/* The map as far as it concerns @group, which knows of its own split a moment before the node does. */
+static struct slot_map slot_map_at_group(const struct client_port *port, uint32_t group)
+{
+    uint32_t known = group_groups_known(port->ops->group(port->data, group));
+    return (struct slot_map){
+        port->slot_map->born, known > port->slot_map->groups ? known : port->slot_map->groups};
+}
+
+uint32_t client_port_youngest_child(const struct client_port *port, uint32_t group)
+{
+    struct slot_map map = slot_map_at_group(port, group);
+    for (uint32_t child = map.groups - 1; child >= map.born; child--) {
+        if (slot_parent(map.born, child) == group) {
+            return child;
+        }
+    }
+    return 0;
+}
+
+static void tell_group_count(const struct rpc_request *rpc, struct slot_map map, Wbrpc__Response *response)
+{
+    if (map.groups > map.born && map.groups > rpc->msg->groups_known) {
+        response->has_group_count = 1;
+        response->group_count = map.groups;
+    }
+}
+
+static void refuse_cross_group(struct rpc_request *rpc, struct slot_map map, const char *message)
+{
+    Wbrpc__Response response = WBRPC__RESPONSE__INIT;
+    response.status = STATUS_CROSS_GROUP;
+    response.message = (char *)(uintptr_t)message;
+    tell_group_count(rpc, map, &response);
+    rpc_reply(rpc, &response);
+}
+
+/* Has the client's map a @group that this node does not know yet? Then answer so that the client retries. */
+static bool refuse_future_group(const struct client_port *port, struct rpc_request *rpc, uint32_t group)
+{
+    if (group < port->slot_map->groups || group >= rpc->msg->groups_known) {
+        return false;
+    }
+    Wbrpc__Response response = WBRPC__RESPONSE__INIT;
+    response.status = STATUS_NOT_LEADER;
+    response.message = (char *)(uintptr_t) "this node does not know the group yet";
+    response.has_group = 1;
+    response.group = group;
+    rpc_reply(rpc, &response);
+    return true;
+}
+
+/* ---- Cursors ---- */
+
+/* The cursors of state_scan have 0 in their lowest 16 bits. The port puts a tag there, so that it recognises
+ * a cursor of another process, of another group, or from before a split. */
 enum { CURSOR_TAG_MASK = 0xffff };
 
 static uint16_t cursor_tag(const struct client_port *port, uint32_t group)
 {
-    return (uint16_t)(port->scan_tag ^ group);
+    return (uint16_t)(port->scan_tag ^ group ^ client_port_youngest_child(port, group) << 8);
 }
 
 uint64_t client_port_make_cursor(const struct client_port *port, uint32_t group, uint64_t cursor)
@@ -39,8 +95,8 @@ void client_port_refuse_cursor(struct rpc_request *rpc)
     response.cursor_unknown = 1;
     /* Older client libraries do not know cursor_unknown, and test whether the message begins with "the
      * scan". */
-    response.message =
-        (char *)(uintptr_t) "the scan was begun at another node, or before this one started: begin again";
+    response.message = (char
+            *)(uintptr_t) "the scan was begun at another node, or before a restart, a split or a move: begin again";
     rpc_reply(rpc, &response);
 }
 
@@ -63,6 +119,16 @@ uint32_t client_port_limit_looks(uint32_t count)
     return count < LIMIT_SCAN_LOOKS ? count : LIMIT_SCAN_LOOKS;
 }
 
+/* ---- Requests and responses ---- */
+
+const struct bytes *client_port_first_key(const struct group_request *r)
+{
+    if (r->op == GROUP_ADMIN) {
+        return r->admin->n > 0 ? r->admin->keys : NULL;
+    }
+    return r->op == GROUP_UPDATE ? &r->update.operations[0].key : r->keys;
+}
+
 void client_port_fill_outcome(const struct client_port *port, const struct rpc_request *rpc,
     const struct group_request *r, uint32_t group, Wbrpc__Response *response)
 {
@@ -75,8 +141,17 @@ void client_port_fill_outcome(const struct client_port *port, const struct rpc_r
         response->has_retry_after_ms = 1;
         response->retry_after_ms = r->retry_after_ms;
     }
-    if (r->status == STATUS_NOT_LEADER) {
-        response->leader = (char *)(uintptr_t)port->ops->leader_address(port->data, group);
+    struct slot_map map = slot_map_at_group(port, group);
+    tell_group_count(rpc, map, response);
+    if (r->status != STATUS_NOT_LEADER) {
+        return;
+    }
+    const struct bytes *key = client_port_first_key(r);
+    if (key != NULL && map.groups > map.born) { /* the group may have split while the request waited */
+        response->group = slot_map_group(map, slot_of(*key));
+    }
+    if (response->group < port->slot_map->groups) {
+        response->leader = (char *)(uintptr_t)port->ops->leader_address(port->data, response->group);
     }
 }
 
@@ -115,6 +190,10 @@ bool client_port_check_keys(struct client_port *port, struct rpc_request *rpc, c
     const void *items, uint32_t n, uint32_t *group)
 {
     const struct user *user = client_port_user(port, rpc);
+    struct slot_map map = *port->slot_map;
+    if (rpc->msg->groups_known > map.groups && rpc->msg->groups_known <= LIMIT_GROUPS) {
+        map.groups = rpc->msg->groups_known;
+    }
     for (uint32_t i = 0; i < n; i++) {
         struct bytes k = key(items, i);
         if (k.len > LIMIT_KEY_BYTES) {
@@ -125,14 +204,14 @@ bool client_port_check_keys(struct client_port *port, struct rpc_request *rpc, c
             client_port_answer(rpc, STATUS_NO_PERMISSION, "a key is outside the user's prefixes");
             return false;
         }
-        uint32_t of_key = slot_group(slot_of(k), port->group_count);
+        uint32_t of_key = slot_map_group(map, slot_of(k));
         if (i > 0 && of_key != *group) {
-            client_port_answer(rpc, STATUS_CROSS_GROUP, NULL);
+            refuse_cross_group(rpc, map, NULL);
             return false;
         }
         *group = of_key;
     }
-    return true;
+    return !refuse_future_group(port, rpc, *group);
 }
 
 bool client_port_check_count(struct rpc_request *rpc, size_t n)
@@ -146,8 +225,16 @@ bool client_port_check_count(struct rpc_request *rpc, size_t n)
 
 bool client_port_check_group(const struct client_port *port, struct rpc_request *rpc, uint32_t group)
 {
-    if (group >= port->group_count) {
+    if (refuse_future_group(port, rpc, group)) {
+        return false;
+    }
+    if (group >= port->slot_map->groups) {
         client_port_answer(rpc, STATUS_INVALID, "there is no such group");
+        return false;
+    }
+    uint32_t child = client_port_youngest_child(port, group);
+    if (child != 0 && child >= rpc->msg->groups_known) {
+        refuse_cross_group(rpc, slot_map_at_group(port, group), "the group has split: ask for the topology");
         return false;
     }
     return true;

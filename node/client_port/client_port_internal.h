@@ -22,6 +22,7 @@ bool client_port_check_keys(struct client_port *port, struct rpc_request *rpc, c
     const void *items, uint32_t n, uint32_t *group);
 /* Check how many keys a request names. */
 bool client_port_check_count(struct rpc_request *rpc, size_t n);
+/* Check that this node knows @group, and that the client knows all its splits. */
 bool client_port_check_group(const struct client_port *port, struct rpc_request *rpc, uint32_t group);
 /* Answer that the cursor of @rpc is unknown. */
 void client_port_refuse_cursor(struct rpc_request *rpc);
@@ -29,6 +30,10 @@ void client_port_refuse_cursor(struct rpc_request *rpc);
 bool client_port_parse_cursor(
     struct client_port *port, struct rpc_request *rpc, uint32_t group, uint64_t cursor, uint64_t *out);
 
+/* The last group that has split off from @group; 0: none. A cursor is valid only while this stays. */
+uint32_t client_port_youngest_child(const struct client_port *port, uint32_t group);
+/* The first key of @r; NULL: it has none. */
+const struct bytes *client_port_first_key(const struct group_request *r);
 /* Turn a cursor of state_scan into a cursor for clients; the inverse of client_port_parse_cursor. */
 uint64_t client_port_make_cursor(const struct client_port *port, uint32_t group, uint64_t cursor);
 /* Clamp @count, the number of keys to examine in one step of a scan, to 1..LIMIT_SCAN_LOOKS. */
@@ -52,12 +57,23 @@ bool client_port_check_rights(struct client_port *port, struct rpc_request *rpc)
  * can use the session; see sessions_claim. Returns like the checks above. */
 bool client_port_own_sequence(
     const struct client_port *port, struct rpc_request *rpc, struct group_request *r);
-/* Reduce @topology to what an unauthenticated client may see. */
+/* Reduce @topology to this node, as the leader of all groups that the cluster was born with. */
 void client_port_hide_topology(const struct client_port *port, Wbrpc__TopologyReply *topology);
 /* Replace the error messages that @user must not see. PostgreSQL's messages can quote any row. */
 void client_port_hide_status(const struct user *user, struct arena *arena, Wbrpc__StatusReply *status);
 void client_port_hide_error(const struct user *user, char **error);
 /* Handle the operation auth. The answer may come later, after the password has been checked. */
 void client_port_log_in(struct client_port *port, struct rpc_request *rpc);
+
+/* ---- client_port_old.c ---- */
+
+/* Is @rpc from a client that knows nothing of placements, although the cluster has one? */
+bool client_port_is_too_old(const struct client_port *port, const struct rpc_request *rpc);
+/* Remember the client of @rpc, which has no groups_known, and refuse it if it is too old. Returns like the
+ * checks above. */
+bool client_port_check_old_client(struct client_port *port, struct rpc_request *rpc);
+/* Set @status->old_clients, in the arena of @rpc. */
+void client_port_list_old_clients(
+    const struct client_port *port, struct rpc_request *rpc, Wbrpc__StatusReply *status);
 
 #endif

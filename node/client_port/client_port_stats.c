@@ -1,20 +1,11 @@
 /* Measures each request when its response is ready, and counts the refusals. */
-#include "node/client_port/client_port.h"
-#include "node/group/admin/group_admin.h"
+#include "node/client_port/client_port_internal.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 
 static const char *name_of_op_case(unsigned op_case)
 {
     return protobuf_c_message_descriptor_get_field(&wbrpc__request__descriptor, op_case)->name;
-}
-
-static const struct bytes *first_key(const struct group_request *r)
-{
-    if (r->op == GROUP_ADMIN) {
-        return r->admin->n > 0 ? r->admin->keys : NULL;
-    }
-    return r->op == GROUP_UPDATE ? &r->update.operations[0].key : r->keys;
 }
 
 static void report_slow_request(
@@ -30,7 +21,7 @@ static void report_slow_request(
         return; /* logins and waits for the flush are slow by design */
     }
     if (r != NULL) {
-        slow.key = first_key(r);
+        slow.key = client_port_first_key(r);
         slow.waits = r->waits;
     }
     port->ops->slow(port->data, &slow);

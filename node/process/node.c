@@ -223,7 +223,8 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
         .access = n->access,
         .node_id = config->node_id,
         .data = n,
-        .group_count = config->groups};
+        .slot_map = &n->slot_map,
+        .placement = &n->members.placement};
     random_bytes(&n->client_port.scan_tag, sizeof n->client_port.scan_tag);
     random_bytes(&n->client_port.cursor_serial, sizeof n->client_port.cursor_serial);
     n->slow_log = (struct slow_log){.logger = logger, .map = n->slot_map};

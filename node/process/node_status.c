@@ -312,8 +312,10 @@ static const char *node_leader_address(void *data, uint32_t group)
 static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyReply *out)
 {
     const struct node *n = data;
-    const struct config *config = n->config;
-    out->group_count = config->groups;
+    const struct placement *placement = &n->members.placement;
+    out->group_count = n->slot_map.groups;
+    out->has_groups_at_birth = 1;
+    out->groups_at_birth = n->slot_map.born;
     out->has_members_version = 1;
     out->members_version = n->members.version;
     out->n_nodes = n->members.n_nodes;
@@ -326,14 +328,22 @@ static void node_fill_topology(void *data, struct arena *arena, Wbrpc__TopologyR
         node->peer_address = (char *)(uintptr_t)n->members.nodes[i].peer;
         out->nodes[i] = node;
     }
-    out->n_groups = config->groups;
-    out->groups = arena_alloc(arena, config->groups * sizeof(Wbrpc__GroupLeader *));
-    for (uint32_t i = 0; i < config->groups; i++) {
+    out->n_groups = n->slot_map.groups;
+    out->groups = arena_alloc(arena, n->slot_map.groups * sizeof(Wbrpc__GroupLeader *));
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         uint64_t leader_id = raft_host_leader(n->raft, i);
         Wbrpc__GroupLeader *leader = arena_alloc(arena, sizeof *leader);
         wbrpc__group_leader__init(leader);
         leader->group = i;
         leader->leader_id = members_find(&n->members, leader_id) != NULL ? leader_id : 0;
+        if (i < placement->n_rows) {
+            leader->n_holders = placement->rows[i].n_voters;
+            leader->holders = (uint32_t *)(uintptr_t)placement->rows[i].nodes;
+        } else if (i >= n->slot_map.born) { /* a child that the list has not counted yet */
+            const Wbrpc__GroupLeader *parent = out->groups[slot_parent(n->slot_map.born, i)];
+            leader->n_holders = parent->n_holders;
+            leader->holders = parent->holders;
+        }
         out->groups[i] = leader;
     }
 }

@@ -59,6 +59,7 @@ struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
             return verdict_report(call.write ? STATUS_UNKNOWN : (int)status);
         }
         return (struct call_verdict){.next = CALL_NEXT_RENUMBER, .code = STATUS_UNAVAILABLE};
+    case STATUS_CROSS_GROUP: /* an earlier attempt may have come before a split */
     case STATUS_NO_AUTH:
     case STATUS_NO_PERMISSION: /* an earlier attempt may have been permitted, and executed */
         return verdict_report(call.perhaps_done ? STATUS_UNKNOWN : (int)status);
@@ -66,7 +67,6 @@ struct call_verdict call_judge_answer(struct call_traits call, uint32_t status)
     case STATUS_NOT_FOUND:
     case STATUS_INVALID:
     case STATUS_TOO_BIG:
-    case STATUS_CROSS_GROUP:
     case STATUS_CONDITION_FAILED:
     case STATUS_NOT_A_NUMBER:
     case STATUS_OUT_OF_RANGE:

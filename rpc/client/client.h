@@ -58,6 +58,7 @@ enum {
     CLIENT_TOPOLOGY_DEADLINE_MS = 2000,
     /* How often a busy handle asks for the topology although it knows all leaders. */
     CLIENT_REFRESH_MS = 5000,
+    CLIENT_REFRESH_WAIT_MS = 1000, /* the most that client_refresh_topology waits */
     CLIENT_RETRY_MIN_MS = 10,
     /* The longest pause between retries during an election. It delays the first write after a failover. */
     CLIENT_ELECTION_RETRY_MAX_MS = 50,
@@ -125,7 +126,8 @@ struct call {
     uint64_t due_ms;            /* WAITING: do not send before this time */
     /* ON_CONN */
     struct client_conn *conn;
-    uint64_t end_offset; /* where the request ends in the connection's output stream */
+    uint32_t groups_known; /* as last sent */
+    uint64_t end_offset;   /* where the request ends in the connection's output stream */
     /* The request id is generation << 24 | place. `place` is the index in wbcache.places. Each attempt gets a
      * new generation, so that a late answer to an earlier attempt is ignored. */
     uint32_t place;
@@ -137,6 +139,9 @@ struct call {
     int refused_by;     /* the node whose answer, or lost connection, set `refusal` */
     /* a write in a session */
     uint64_t session; /* 0: the write has no sequence number yet */
+    /* The index of that session in wbcache.sessions. After a split it can be the parent of the call's group:
+     * the child has inherited the session. */
+    uint32_t session_group;
     uint64_t sequence;
     uint64_t first_awaited;   /* the session's lowest pending sequence number, as last sent */
     bool perhaps_done;        /* an attempt may have been executed */
@@ -151,6 +156,7 @@ struct call {
     enum wbcache_op_kind op; /* for an operation on one key */
     void *tag;               /* pipelined: the caller's */
     size_t first, n;         /* wbcache_many.c: the call's range of the sorted items */
+    uint32_t groups_sorted;  /* and the number of groups when they were sorted */
 };
 
 /* The states of a connection.
@@ -226,11 +232,15 @@ struct wbcache {
     struct client_session sessions[LIMIT_GROUPS];
     struct wbcache_key *scan_keys; /* returned by the last step of a scan */
     void *shown_rows;              /* the array that the last admin function returned: see client_show_rows */
-    bool leader_missed;            /* some call cannot be sent because its leader is not known */
-    uint64_t ask_at_ms;            /* when to send the next Topology request */
-    unsigned ask_turn;             /* index of the next node to ask */
-    uint64_t refresh_at_ms;        /* when a busy handle next asks for the topology anyway */
-    uint64_t topologies;           /* how many Topology answers have been received */
+    /* The number of groups that the application last got, from wbcache_group_count or by opening the handle.
+     * A group that the application names includes what has split off since. */
+    uint32_t groups_told;
+    bool wants_topology;    /* see client_refresh_topology */
+    bool leader_missed;     /* some call cannot be sent because its leader is not known */
+    uint64_t ask_at_ms;     /* when to send the next Topology request */
+    unsigned ask_turn;      /* index of the next node to ask */
+    uint64_t refresh_at_ms; /* when a busy handle next asks for the topology anyway */
+    uint64_t topologies;    /* how many Topology answers have been received */
     struct client_access access;
     unsigned stale_turn; /* the next node to answer a stale read */
     uint64_t random;
@@ -341,7 +351,7 @@ bool client_conn_usable(const struct client_conn *conn);
 struct pollfd client_conn_events(const struct client_conn *conn);
 void client_conn_on_events(struct wbcache *cache, struct client_conn *conn, short revents, uint64_t now_ms);
 /* Append a request to the output. False: no memory. */
-bool client_conn_queue(struct client_conn *conn, uint64_t id, uint32_t deadline_ms,
+bool client_conn_queue(struct client_conn *conn, uint64_t id, uint32_t deadline_ms, uint32_t groups_known,
     const struct request_once *once, struct bytes body, uint64_t now_ms);
 /* Pass as much output to the kernel as it accepts. */
 void client_conn_flush(struct wbcache *cache, struct client_conn *conn, uint64_t now_ms);
@@ -377,6 +387,9 @@ int client_check_value(struct wbcache *cache, const char *what, const void *valu
 /* Wait until the group count is known. Fails with UNAVAILABLE at @deadline_ms, or when TLS or the login is
  * refused. */
 int client_need_topology(struct wbcache *cache, uint64_t deadline_ms);
+/* Ask for the topology, and wait a short time for an answer. Ask again meanwhile if the cluster's groups can
+ * split, and there are still fewer than @groups: a node learns of a split a moment after the leader. */
+void client_refresh_topology(struct wbcache *cache, uint64_t groups);
 
 /* ---- wbcache_hash.c ---- */
 
@@ -408,6 +421,9 @@ bool client_cursor_is_unknown(const struct call *call);
  * request or the next public call. @what is the name of the public function. */
 int client_ask_group(struct wbcache *cache, const char *what, enum call_kind kind, uint32_t group,
     Wbrpc__Request__OpCase op, const ProtobufCMessage *message, const Wbrpc__Response **out);
+/* The same, for a request with keys: send it to the leader of the group of @key. */
+int client_ask_key(struct wbcache *cache, const char *what, enum call_kind kind, struct bytes key,
+    Wbrpc__Request__OpCase op, const ProtobufCMessage *message, const Wbrpc__Response **out);
 /* Report that a node answered OK without the requested data. */
 int client_misfit(struct wbcache *cache, const char *what);
 /* Check that @group exists. OK: the topology is known as well. */
@@ -420,9 +436,10 @@ void *client_show_rows(struct wbcache *cache, size_t n, size_t size);
 struct client_pieces {
     const struct wbcache_key *keys;
     size_t n;
-    uint32_t *groups; /* of each key; malloc'd */
-    size_t next;      /* index in `keys` at which the search for keys of `group` goes on */
-    size_t keys_max;  /* of a piece */
+    uint32_t *groups;     /* of each key; malloc'd */
+    uint32_t group_count; /* when `groups` was computed */
+    size_t next;          /* index in `keys` at which the search for keys of `group` goes on */
+    size_t keys_max;      /* of a piece */
     ProtobufCBinaryData at[LIMIT_REQUEST_KEYS]; /* the keys of the current piece */
     size_t items[LIMIT_REQUEST_KEYS];           /* the indexes of its keys in `keys` */
     size_t n_at;
@@ -433,6 +450,9 @@ int client_pieces_begin(struct wbcache *cache, const char *what, const struct wb
     size_t keys_max, struct client_pieces **out);
 /* Prepare the next piece. False: there is none. */
 bool client_pieces_next(struct wbcache *cache, struct client_pieces *p);
+/* Pass the result of the current piece. If a split has divided the piece, its keys are put into later pieces,
+ * and OK is returned; else @code. */
+int client_pieces_end(struct wbcache *cache, struct client_pieces *p, int code);
 void client_pieces_free(struct client_pieces *p);
 /* Convert flush settings to the public struct. If @from is NULL, no has_... flag is set. */
 struct wbcache_flush_settings client_settings(const Wbrpc__FlushSettings *from);

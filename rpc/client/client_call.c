@@ -230,10 +230,11 @@ static bool call_send(struct wbcache *cache, struct call *call, struct client_co
 {
     call->generation = ++cache->generation;
     uint64_t id = call->generation << ID_PLACE_BITS | call->place;
+    call->groups_known = cache->map.group_count;
     struct request_once once;
     bool numbered = client_session_once(cache, call, &once);
-    if (!client_conn_queue(conn, id, call_time_for_node(call, now_ms), numbered ? &once : NULL,
-            buf_bytes(&call->body), now_ms)) {
+    if (!client_conn_queue(conn, id, call_time_for_node(call, now_ms), call->groups_known,
+            numbered ? &once : NULL, buf_bytes(&call->body), now_ms)) {
         client_call_finish(cache, call, WBCACHE_NOMEM, "out of memory");
         return false;
     }
@@ -257,13 +258,15 @@ static unsigned call_node_suitability(const struct call *call, const struct clie
     return conn->node == leader ? 3 : 4;
 }
 
-/* Choose the node with the best rating; equal ones take turns. */
-static struct client_conn *call_route_anywhere(struct wbcache *cache, const struct call *call, int leader)
+/* Choose the holder of @group with the best rating; equal ones take turns. */
+static struct client_conn *call_route_anywhere(struct wbcache *cache, const struct call *call, uint32_t group)
 {
+    int leader = cluster_map_leader(&cache->map, group);
     struct client_conn *found = NULL;
     for (unsigned i = 0; i < cache->n_conns; i++) {
         struct client_conn *conn = &cache->conns[(cache->stale_turn + i) % cache->n_conns];
-        if (cache->map.nodes[conn->node].address[0] == '\0') {
+        if (cache->map.nodes[conn->node].address[0] == '\0' ||
+            !cluster_map_holds(&cache->map, group, conn->node)) {
             continue;
         }
         if (found == NULL ||
@@ -274,11 +277,11 @@ static struct client_conn *call_route_anywhere(struct wbcache *cache, const stru
     return found;
 }
 
-/* Connect to all members, so that stale reads can go to the followers. */
-static void connect_to_members(struct wbcache *cache, uint64_t now_ms)
+/* Connect to all holders of @group, so that stale reads can go to the followers. */
+static void connect_to_holders(struct wbcache *cache, uint32_t group, uint64_t now_ms)
 {
     for (unsigned i = 0; i < cache->n_conns; i++) {
-        if (cache->map.nodes[i].member) {
+        if (cache->map.nodes[i].member && cluster_map_holds(&cache->map, group, (int)i)) {
             client_conn_start(cache, &cache->conns[i], now_ms);
         }
     }
@@ -292,10 +295,11 @@ struct client_conn *client_call_route(struct wbcache *cache, const struct call *
     if (cache->map.group_count == 0 || client_call_group(cache, call) >= cache->map.group_count) {
         return NULL;
     }
-    int leader = cluster_map_leader(&cache->map, client_call_group(cache, call));
+    uint32_t group = client_call_group(cache, call);
     if (call->stale) {
-        return call_route_anywhere(cache, call, leader);
+        return call_route_anywhere(cache, call, group);
     }
+    int leader = cluster_map_leader(&cache->map, group);
     return leader == CLUSTER_MAP_NO_NODE ? NULL : &cache->conns[leader];
 }
 
@@ -338,8 +342,8 @@ static bool call_end_if_tls_refused(struct wbcache *cache, struct call *call, co
 
 static void call_dispatch(struct wbcache *cache, struct call *call, uint64_t now_ms)
 {
-    if (call->stale) {
-        connect_to_members(cache, now_ms);
+    if (call->stale && cache->map.group_count > 0) {
+        connect_to_holders(cache, client_call_group(cache, call), now_ms);
     }
     if (call->state != CALL_WAITING) {
         return; /* connecting failed at once, and has ended the call */
@@ -391,7 +395,7 @@ void client_calls_dispatch(struct wbcache *cache, uint64_t now_ms)
     struct list turn;
     list_init(&turn);
     list_splice_back(&turn, &cache->waiting);
-    cache->leader_missed = cache->map.group_count == 0;
+    cache->leader_missed = cache->map.group_count == 0 || cache->wants_topology;
     /* Each call returns to its place in `waiting` before it is handled, so that the order is kept. */
     struct list *node;
     while ((node = list_pop_front(&turn)) != NULL) {
@@ -515,6 +519,10 @@ static void call_topology_answered(
         client_sync_conns(cache);
         calls_wake_for_new_leaders(cache, now_ms);
         cache->topologies++;
+        cache->wants_topology = false;
+        if (cache->groups_told == 0) {
+            cache->groups_told = cache->map.group_count;
+        }
         cache->refresh_at_ms = now_ms + CLIENT_REFRESH_MS;
     }
     /* If a leader is still missing, ask the next node soon: the end of an election is not announced. */
@@ -574,10 +582,33 @@ static bool call_was_not_understood(const struct call *call, const Wbrpc__Respon
                strstr(response->message, " lacks the right for this") != NULL);
 }
 
+/* Was @call refused only because it was sent with an older number of groups than the map has now? A request
+ * with keys that gets CROSS_GROUP is left to its owner, which must divide it. */
+static bool call_missed_split(
+    const struct wbcache *cache, const struct call *call, const Wbrpc__Response *response)
+{
+    if (call->groups_known >= cache->map.group_count) {
+        return false;
+    }
+    if (response->status == STATUS_NOT_LEADER && call->node == CLUSTER_MAP_NO_NODE) {
+        return response->leader == NULL || response->group != client_call_group(cache, call);
+    }
+    return response->status == STATUS_CROSS_GROUP && call->by_group;
+}
+
 /* Act on @response, the answer to @call. Returns true if the call has taken ownership of @response. */
 static bool call_handle_answer(
     struct wbcache *cache, struct call *call, Wbrpc__Response *response, uint64_t now_ms)
 {
+    if (response->group_count > cache->map.group_count) {
+        cluster_map_grow(&cache->map, response->group_count);
+        cache->refresh_at_ms = now_ms;
+    }
+    if (call_missed_split(cache, call, response)) {
+        int code = call->perhaps_done ? WBCACHE_UNKNOWN : WBCACHE_UNAVAILABLE;
+        call_wait_again(cache, call, code, "the group has split", 0, now_ms);
+        return false;
+    }
     bool too_old = call_was_not_understood(call, response);
     if (too_old && !call->perhaps_done && client_op_is_row_write(call->op)) {
         char why[CLIENT_MESSAGE_BYTES];

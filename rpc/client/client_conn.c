@@ -108,8 +108,8 @@ static void client_conn_send_hello(struct wbcache *cache, struct client_conn *co
     conn->trying = NULL;
     conn->phase = CONN_HELLO;
     conn->last_io_ms = now_ms;
-    if (cache->login.len == 0 || client_conn_queue(conn, CLIENT_LOGIN_ID, CLIENT_TOPOLOGY_DEADLINE_MS, NULL,
-                                     buf_bytes(&cache->login), now_ms)) {
+    if (cache->login.len == 0 || client_conn_queue(conn, CLIENT_LOGIN_ID, CLIENT_TOPOLOGY_DEADLINE_MS, 0,
+                                     NULL, buf_bytes(&cache->login), now_ms)) {
         client_ask_topology(cache, conn, now_ms);
     }
     if (!conn->asking) {
@@ -322,11 +322,11 @@ static void client_conn_receive(struct wbcache *cache, struct client_conn *conn,
 
 /* ---- Sending ---- */
 
-bool client_conn_queue(struct client_conn *conn, uint64_t id, uint32_t deadline_ms,
+bool client_conn_queue(struct client_conn *conn, uint64_t id, uint32_t deadline_ms, uint32_t groups_known,
     const struct request_once *once, struct bytes body, uint64_t now_ms)
 {
     size_t before = conn->out.len;
-    request_frame(&conn->out, id, deadline_ms, once, body);
+    request_frame(&conn->out, id, deadline_ms, groups_known, once, body);
     if (conn->out.failed) {
         conn->out.failed = false;
         conn->out.len = before;

@@ -1,5 +1,9 @@
 /* Sessions: the library opens one with each group that it writes to, and numbers its writes in it, so that a
- * write can be sent again without being executed again (docs/protocol.md). */
+ * write can be sent again without being executed again (docs/protocol.md).
+ *
+ * A group that splits off inherits its parent's sessions. A write that already has a number keeps it, and
+ * stays in the parent's list here, so that neither side drops its result. New writes to the child get a new
+ * session, so the two sides never use one number for different writes. */
 #include <string.h>
 
 #include "proto/base/check.h"
@@ -37,8 +41,9 @@ static void client_session_open(struct wbcache *cache, uint32_t group, uint64_t 
     cache->sessions[group].opening = call;
 }
 
-static void call_assign_sequence(struct client_session *session, struct call *call)
+static void call_assign_sequence(struct client_session *session, uint32_t group, struct call *call)
 {
+    call->session_group = group;
     call->session = session->id;
     call->sequence = ++session->sequence;
     list_push_back(&session->calls, &call->session_link);
@@ -63,7 +68,7 @@ bool client_session_ready(struct wbcache *cache, struct call *call, uint64_t now
         return session->opening == NULL || session->opening->refusal != WBCACHE_OK;
     }
     if (session->id != 0) {
-        call_assign_sequence(session, call);
+        call_assign_sequence(session, group, call);
         return true;
     }
     if (session->opening == NULL) {
@@ -81,7 +86,7 @@ bool client_session_once(struct wbcache *cache, struct call *call, struct reques
     if (call->session == 0) {
         return false;
     }
-    const struct client_session *session = &cache->sessions[client_call_group(cache, call)];
+    const struct client_session *session = &cache->sessions[call->session_group];
     if (session->id == call->session) {
         /* The first call in session->calls has the lowest pending sequence number, and may be @call
          * itself. */
@@ -128,7 +133,7 @@ void client_session_opened(
 
 void client_session_expired(struct wbcache *cache, struct call *call)
 {
-    struct client_session *session = &cache->sessions[client_call_group(cache, call)];
+    struct client_session *session = &cache->sessions[call->session_group];
     if (session->id == call->session) {
         session->id = 0;
         /* Waiting calls get new numbers in the next session. Calls that are on a connection will get

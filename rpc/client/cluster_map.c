@@ -7,7 +7,7 @@
 
 void cluster_map_init(struct cluster_map *map)
 {
-    *map = (struct cluster_map){0};
+    memset(map, 0, offsetof(struct cluster_map, nodes)); /* most of `nodes` is never touched */
     for (unsigned i = 0; i < LIMIT_GROUPS; i++) {
         map->leaders[i] = CLUSTER_MAP_NO_NODE;
     }
@@ -71,10 +71,16 @@ static const Wbrpc__Node *topology_node_by_id(const Wbrpc__TopologyReply *reply,
     return NULL;
 }
 
+static uint32_t topology_groups_at_birth(const Wbrpc__TopologyReply *reply)
+{
+    return reply->has_groups_at_birth ? reply->groups_at_birth : reply->group_count;
+}
+
 static bool topology_is_consistent(const struct cluster_map *map, const Wbrpc__TopologyReply *reply)
 {
-    if (reply->group_count == 0 || reply->group_count > LIMIT_GROUPS || reply->n_nodes == 0 ||
-        reply->n_nodes > LIMIT_NODES || (map->group_count != 0 && map->group_count != reply->group_count)) {
+    uint32_t born = topology_groups_at_birth(reply);
+    if (born == 0 || born > reply->group_count || reply->group_count > LIMIT_GROUPS || reply->n_nodes == 0 ||
+        reply->n_nodes > LIMIT_NODES || (map->group_count != 0 && map->groups_at_birth != born)) {
         return false;
     }
     for (size_t i = 0; i < reply->n_nodes; i++) {
@@ -84,7 +90,7 @@ static bool topology_is_consistent(const struct cluster_map *map, const Wbrpc__T
     }
     for (size_t i = 0; i < reply->n_groups; i++) {
         const Wbrpc__GroupLeader *g = reply->groups[i];
-        if (g->group >= reply->group_count ||
+        if (g->group >= reply->group_count || g->n_holders > LIMIT_REPLICAS ||
             (g->leader_id != 0 && topology_node_by_id(reply, g->leader_id) == NULL)) {
             return false;
         }
@@ -124,14 +130,38 @@ static void cluster_map_end_list(struct cluster_map *map, uint64_t version)
     map->members_version = version;
 }
 
-static void cluster_map_learn_nodes(struct cluster_map *map, const Wbrpc__TopologyReply *reply)
+static void cluster_map_learn_groups(struct cluster_map *map, const Wbrpc__TopologyReply *reply)
 {
+    bool first = map->group_count == 0;
     if (reply->has_cluster_tag && reply->cluster_tag != map->cluster_tag) {
-        if (map->cluster_tag != 0) { /* another cluster: its versions are not comparable with ours */
+        if (map->cluster_tag != 0) { /* another cluster: its versions and splits are not ours */
             map->members_version = 0;
+            first = true;
         }
         map->cluster_tag = reply->cluster_tag;
     }
+    if (first) {
+        map->group_count = map->groups_at_birth = topology_groups_at_birth(reply);
+    }
+    cluster_map_grow(map, reply->group_count);
+}
+
+void cluster_map_grow(struct cluster_map *map, uint32_t group_count)
+{
+    if (map->group_count == 0 || group_count > LIMIT_GROUPS) {
+        return;
+    }
+    while (map->group_count < group_count) {
+        uint32_t child = map->group_count++, parent = slot_parent(map->groups_at_birth, child);
+        map->leaders[child] = map->leaders[parent];
+        map->confirmed[child] = false;
+        memcpy(map->holders[child], map->holders[parent], sizeof map->holders[child]);
+        map->placed = true;
+    }
+}
+
+static void cluster_map_learn_nodes(struct cluster_map *map, const Wbrpc__TopologyReply *reply)
+{
     if (reply->members_version < map->members_version) {
         return;
     }
@@ -141,6 +171,13 @@ static void cluster_map_learn_nodes(struct cluster_map *map, const Wbrpc__Topolo
         cluster_map_add_member(map, said->id, said->client_address, said->peer_address);
     }
     cluster_map_end_list(map, reply->members_version);
+    for (size_t i = 0; i < reply->n_groups; i++) {
+        const Wbrpc__GroupLeader *g = reply->groups[i];
+        for (size_t k = 0; k < LIMIT_REPLICAS; k++) {
+            map->holders[g->group][k] = k < g->n_holders ? g->holders[k] : 0;
+        }
+    }
+    map->placed = map->holders[0][0] != 0;
 }
 
 void cluster_map_learn_members(struct cluster_map *map, const struct members *list)
@@ -174,7 +211,7 @@ enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyRepl
     if (!topology_is_consistent(map, reply)) {
         return STATUS_CORRUPT;
     }
-    map->group_count = reply->group_count;
+    cluster_map_learn_groups(map, reply);
     cluster_map_learn_nodes(map, reply);
     for (size_t i = 0; i < reply->n_groups; i++) {
         const Wbrpc__Node *leader = topology_node_by_id(reply, reply->groups[i]->leader_id);
@@ -188,13 +225,25 @@ enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyRepl
 
 int cluster_map_leader(const struct cluster_map *map, uint32_t group)
 {
-    CHECK(group < map->group_count);
+    CHECK(group < LIMIT_GROUPS);
     return map->leaders[group];
+}
+
+bool cluster_map_holds(const struct cluster_map *map, uint32_t group, int node)
+{
+    CHECK(group < LIMIT_GROUPS);
+    const uint32_t *holders = map->holders[group];
+    for (unsigned i = 0; i < LIMIT_REPLICAS && holders[i] != 0; i++) {
+        if (holders[i] == map->nodes[node].id) {
+            return true;
+        }
+    }
+    return holders[0] == 0;
 }
 
 int cluster_map_redirect(struct cluster_map *map, uint32_t group, const char *address)
 {
-    CHECK(group < map->group_count);
+    CHECK(group < LIMIT_GROUPS);
     int node = cluster_map_add(map, bytes_from_text(address));
     map->leaders[group] = (int16_t)node;
     map->confirmed[group] = true;
@@ -203,7 +252,7 @@ int cluster_map_redirect(struct cluster_map *map, uint32_t group, const char *ad
 
 void cluster_map_forget(struct cluster_map *map, uint32_t group, int node)
 {
-    CHECK(group < map->group_count);
+    CHECK(group < LIMIT_GROUPS);
     if (map->leaders[group] == node) {
         map->leaders[group] = CLUSTER_MAP_NO_NODE;
     }
@@ -211,7 +260,7 @@ void cluster_map_forget(struct cluster_map *map, uint32_t group, int node)
 
 void cluster_map_unconfirm(struct cluster_map *map, uint32_t group, int node)
 {
-    CHECK(group < map->group_count);
+    CHECK(group < LIMIT_GROUPS);
     if (map->leaders[group] == node) {
         map->confirmed[group] = false;
     }
@@ -226,5 +275,20 @@ void cluster_map_set_unreachable(struct cluster_map *map, int node, bool unreach
 uint32_t cluster_map_group(const struct cluster_map *map, uint16_t slot)
 {
     CHECK(map->group_count > 0);
-    return slot_group(slot, map->group_count);
+    return slot_map_group((struct slot_map){map->groups_at_birth, map->group_count}, slot);
+}
+
+uint32_t cluster_map_next_part(
+    const struct cluster_map *map, uint32_t group, uint32_t count_then, uint32_t after)
+{
+    for (uint32_t part = after < count_then ? count_then : after + 1; part < map->group_count; part++) {
+        uint32_t ancestor = part;
+        while (ancestor > group && ancestor >= count_then && ancestor >= map->groups_at_birth) {
+            ancestor = slot_parent(map->groups_at_birth, ancestor);
+        }
+        if (ancestor == group) {
+            return part;
+        }
+    }
+    return map->group_count;
 }

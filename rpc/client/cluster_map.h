@@ -9,7 +9,8 @@
  *   - a leader named by a NOT_LEADER answer is confirmed. Topology answers do not replace that leader until
  *     it refuses a request too, or cannot be reached;
  *   - an older list of nodes never replaces a newer one. A node that the list has dropped is forgotten,
- *     unless it is a seed: a seed may be a host name that leads to another node later. */
+ *     unless it is a seed: a seed may be a host name that leads to another node later;
+ *   - the number of groups never falls, unless another cluster answers. */
 #ifndef WB_RPC_CLUSTER_MAP_H
 #define WB_RPC_CLUSTER_MAP_H
 
@@ -31,12 +32,15 @@ struct cluster_node {
 };
 
 struct cluster_map {
-    struct cluster_node nodes[CLUSTER_MAP_NODES_MAX]; /* a node keeps its index while it is known */
     unsigned n_nodes;
     uint64_t cluster_tag, members_version; /* see TopologyReply */
     uint32_t group_count;                  /* 0: nothing is known yet */
-    int16_t leaders[LIMIT_GROUPS];         /* node index, or CLUSTER_MAP_NO_NODE */
-    bool confirmed[LIMIT_GROUPS];          /* learned from a NOT_LEADER answer */
+    uint32_t groups_at_birth;
+    bool placed;                                    /* the cluster has a placement, so its groups may split */
+    int16_t leaders[LIMIT_GROUPS];                  /* node index, or CLUSTER_MAP_NO_NODE */
+    bool confirmed[LIMIT_GROUPS];                   /* learned from a NOT_LEADER answer */
+    uint32_t holders[LIMIT_GROUPS][LIMIT_REPLICAS]; /* node ids, up to the first 0; none: all nodes */
+    struct cluster_node nodes[CLUSTER_MAP_NODES_MAX]; /* a node keeps its index while it is known */
 };
 
 void cluster_map_init(struct cluster_map *map);
@@ -46,9 +50,11 @@ void cluster_map_init(struct cluster_map *map);
 int cluster_map_add(struct cluster_map *map, struct bytes address);
 
 /* Learn from a Topology answer. Returns CORRUPT, and changes nothing, if the answer is malformed (no or too
- * many groups, a group beyond the count, an unlisted leader, an invalid address) or has another group count
- * than before. */
+ * many groups, a group beyond the count, an unlisted leader, an invalid address) or has another number of
+ * groups at birth than before. */
 enum status cluster_map_learn(struct cluster_map *map, const Wbrpc__TopologyReply *reply);
+/* A node has said that there are @group_count groups. A new group is assumed to be where its parent is. */
+void cluster_map_grow(struct cluster_map *map, uint32_t group_count);
 
 /* Adopt the @list of nodes from a status answer, if it is newer than the map's. */
 void cluster_map_learn_members(struct cluster_map *map, const struct members *list);
@@ -56,8 +62,10 @@ void cluster_map_learn_members(struct cluster_map *map, const struct members *li
 bool cluster_map_has_left(const struct cluster_map *map, int node);
 void cluster_map_drop(struct cluster_map *map, int node);
 
-/* The node that leads @group, or CLUSTER_MAP_NO_NODE. @group is below group_count. */
+/* The node that leads @group, or CLUSTER_MAP_NO_NODE. */
 int cluster_map_leader(const struct cluster_map *map, uint32_t group);
+/* Is @node expected to have a replica of @group? */
+bool cluster_map_holds(const struct cluster_map *map, uint32_t group, int node);
 /* A NOT_LEADER answer for @group named the leader's @address. Returns the node's index, or
  * CLUSTER_MAP_NO_NODE when the address is not valid; then the leader is not known. */
 int cluster_map_redirect(struct cluster_map *map, uint32_t group, const char *address);
@@ -71,5 +79,9 @@ void cluster_map_set_unreachable(struct cluster_map *map, int node, bool unreach
 
 /* The group of @slot. group_count must be known. */
 uint32_t cluster_map_group(const struct cluster_map *map, uint16_t slot);
+/* Of the groups that have split off from @group since there were @count_then, return the first above
+ * @after; group_count if there is none. */
+uint32_t cluster_map_next_part(
+    const struct cluster_map *map, uint32_t group, uint32_t count_then, uint32_t after);
 
 #endif

@@ -126,6 +126,22 @@ int client_need_topology(struct wbcache *cache, uint64_t deadline_ms)
     return WBCACHE_OK;
 }
 
+void client_refresh_topology(struct wbcache *cache, uint64_t groups)
+{
+    unsigned limit_ms = cache->options.deadline_ms;
+    uint64_t now_ms = client_now_ms();
+    uint64_t until_ms = now_ms + (limit_ms < CLIENT_REFRESH_WAIT_MS ? limit_ms : CLIENT_REFRESH_WAIT_MS);
+    cache->ask_at_ms = now_ms;
+    cache->wants_topology = true;
+    for (; cache->wants_topology && now_ms < until_ms && !cache->interrupted; now_ms = client_now_ms()) {
+        client_turn(cache, until_ms - now_ms);
+        if (cache->map.placed && cache->map.group_count < groups) {
+            cache->wants_topology = true;
+        }
+    }
+    cache->wants_topology = false;
+}
+
 int wbcache_open(struct wbcache **out, const char *cluster, const struct wbcache_options *options)
 {
     return wbcache_open_with(out, cluster, options, NULL);

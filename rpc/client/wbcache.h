@@ -170,7 +170,7 @@ struct wbcache_item {
 /* Read or write many keys. For mset, the keys of one group form one request, which is executed entirely or
  * not at all, and may have at most 4096 items and 1 MiB of keys and values. Requests to different groups run
  * in parallel and succeed or fail independently, so check each item's code. Returns OK if every code is OK or
- * NOT_FOUND, else the first other code. */
+ * NOT_FOUND, else the first other code. After a split, only keys with one hash tag still share a group. */
 WBCACHE_API int wbcache_mget(struct wbcache *cache, struct wbcache_item *items, size_t n);
 WBCACHE_API int wbcache_mset(struct wbcache *cache, struct wbcache_item *items, size_t n);
 
@@ -405,11 +405,11 @@ struct wbcache_scan {
 /* Execute one step of a scan over the keys in memory; repeat until @scan->done. A step may return no keys
  * although more follow. A key that is in memory from the first step to the last is returned at least once,
  * and may be returned twice. The scan of a group starts over, and repeats keys, if the group's leader changes
- * or, with `stale`, if the node that was asked is lost. */
+ * or, with `stale`, if the node that was asked is lost. A split repeats the keys of its group, too. */
 WBCACHE_API int wbcache_scan(struct wbcache *cache, struct wbcache_scan *scan);
 /* Like wbcache_scan, but includes the keys that are only in PostgreSQL. A key that exists from the first step
  * to the last is returned. It is returned twice only if it is written during the scan or just before, or if
- * the scan of its group starts over. While PostgreSQL is unreachable, a step returns DATABASE_DOWN and can be
+ * its group starts over or splits. While PostgreSQL is unreachable, a step returns DATABASE_DOWN and can be
  * repeated. Do not mix the two functions in one scan. */
 WBCACHE_API int wbcache_scan_all(struct wbcache *cache, struct wbcache_scan *scan);
 
@@ -442,7 +442,9 @@ WBCACHE_API size_t wbcache_pending(const struct wbcache *cache);
 /* Find the slot and the group of a key. */
 WBCACHE_API int wbcache_locate(
     struct wbcache *cache, const void *key, size_t key_len, unsigned *slot, unsigned *group);
-/* How many groups the cluster has: they are numbered from 0. The number rises when groups split. */
+/* How many groups the cluster has: they are numbered from 0. The number rises when groups split. A loop over
+ * the groups still misses nothing: wbcache_flush_control, wbcache_acknowledge_loss and wbcache_verify_step
+ * include all groups that have split off from the named one since this call, or else since wbcache_open. */
 WBCACHE_API int wbcache_group_count(struct wbcache *cache, unsigned *count);
 
 /* How a group flushes. A field has a meaning only if its has_... flag is true. */

@@ -57,6 +57,16 @@ int client_ask_group(struct wbcache *cache, const char *what, enum call_kind kin
     return client_ask(cache, what, call, op, message, out);
 }
 
+int client_ask_key(struct wbcache *cache, const char *what, enum call_kind kind, struct bytes key,
+    Wbrpc__Request__OpCase op, const ProtobufCMessage *message, const Wbrpc__Response **out)
+{
+    struct call *call = client_call_new(cache, kind, CALL_OF_BLOCKING);
+    if (call != NULL) {
+        call->slot = slot_of(key);
+    }
+    return client_ask(cache, what, call, op, message, out);
+}
+
 static int client_need_topology_now(struct wbcache *cache)
 {
     return client_need_topology(cache, client_now_ms() + cache->options.deadline_ms);
@@ -65,6 +75,9 @@ static int client_need_topology_now(struct wbcache *cache)
 int client_check_group(struct wbcache *cache, const char *what, unsigned group)
 {
     int code = client_need_topology_now(cache);
+    if (code == WBCACHE_OK && group >= cache->map.group_count) {
+        client_refresh_topology(cache, (uint64_t)group + 1);
+    }
     if (code == WBCACHE_OK && group >= cache->map.group_count) {
         return client_fail(cache, WBCACHE_INVALID, "%s: there is no group %u; they are 0 to %u", what, group,
             cache->map.group_count - 1);
@@ -83,10 +96,14 @@ int wbcache_group_count(struct wbcache *cache, unsigned *count)
 {
     client_enter(cache);
     int code = client_need_topology_now(cache);
-    if (code == WBCACHE_OK) {
-        *count = cache->map.group_count;
+    if (code != WBCACHE_OK) {
+        return code;
     }
-    return code;
+    if (cache->map.placed || client_now_ms() >= cache->refresh_at_ms) {
+        client_refresh_topology(cache, 0);
+    }
+    *count = cache->groups_told = cache->map.group_count;
+    return WBCACHE_OK;
 }
 
 /* ---- Many keys, group by group ---- */
@@ -117,6 +134,7 @@ int client_pieces_begin(struct wbcache *cache, const char *what, const struct wb
     p->keys = keys;
     p->n = n;
     p->groups = groups;
+    p->group_count = cache->map.group_count;
     p->keys_max = keys_max;
     *out = p;
     return WBCACHE_OK;
@@ -126,7 +144,7 @@ bool client_pieces_next(struct wbcache *cache, struct client_pieces *p)
 {
     size_t bytes = 0;
     p->n_at = 0;
-    for (; p->group < cache->map.group_count; p->group++, p->next = 0) {
+    for (; p->group < p->group_count; p->group++, p->next = 0) {
         for (; p->next < p->n; p->next++) {
             const struct wbcache_key *key = &p->keys[p->next];
             if (p->groups[p->next] != p->group) {
@@ -144,6 +162,24 @@ bool client_pieces_next(struct wbcache *cache, struct client_pieces *p)
         }
     }
     return false;
+}
+
+int client_pieces_end(struct wbcache *cache, struct client_pieces *p, int code)
+{
+    if (code != WBCACHE_CROSS_GROUP || p->group_count >= cache->map.group_count) {
+        return code;
+    }
+    p->next = p->items[0];
+    p->group_count = cache->map.group_count;
+    /* Only for the keys that are still to do. A split never gives a key a lower group. */
+    for (size_t i = 0; i < p->n; i++) {
+        if (p->groups[i] > p->group || (p->groups[i] == p->group && i >= p->next)) {
+            p->groups[i] =
+                cluster_map_group(&cache->map, slot_of(bytes_of(p->keys[i].key, p->keys[i].key_len)));
+        }
+    }
+    cache->errmsg[0] = '\0';
+    return WBCACHE_OK;
 }
 
 void client_pieces_free(struct client_pieces *p)
@@ -218,10 +254,10 @@ int wbcache_key_status(
     Wbrpc__Keys keys = WBRPC__KEYS__INIT;
     keys.n_keys = 1;
     keys.keys = &one;
-    state->group = cluster_map_group(&cache->map, slot_of(bytes_of(key, key_len)));
     const Wbrpc__Response *response;
-    code = client_ask_group(
-        cache, "key status", CALL_ADMIN, state->group, WBRPC__REQUEST__OP_KEY_STATUS, &keys.base, &response);
+    code = client_ask_key(
+        cache, "key status", CALL_ADMIN, pb_bytes(one), WBRPC__REQUEST__OP_KEY_STATUS, &keys.base, &response);
+    state->group = cluster_map_group(&cache->map, slot_of(pb_bytes(one)));
     if (code != WBCACHE_OK) {
         return code;
     }
@@ -266,61 +302,62 @@ static void pack_flush_settings(const struct wbcache_flush_settings *from, Wbrpc
     to->age_ms = from->age_ms;
 }
 
-int wbcache_flush_control(struct wbcache *cache, unsigned group, const struct wbcache_flush_settings *change,
-    bool reset, struct wbcache_flush_state *state)
+/* Send @control to @group, and to the groups that have split off from it since the application last learned
+ * their number. @state (may be NULL) gets the answer of @group; *@acknowledged the sum of all answers. */
+static int control_flush_of_parts(struct wbcache *cache, const char *what, unsigned group,
+    Wbrpc__FlushControl *control, struct wbcache_flush_state *state, uint64_t *acknowledged)
 {
     client_enter(cache);
-    int code = client_check_group(cache, "flush control", group);
+    int code = client_check_group(cache, what, group);
     if (code != WBCACHE_OK) {
         return code;
     }
+    enum call_kind kind = control->acknowledge_loss ? CALL_ADMIN_ONCE : CALL_ADMIN;
+    for (uint32_t part = group; part < cache->map.group_count;
+         part = cluster_map_next_part(&cache->map, group, cache->groups_told, part)) {
+        const Wbrpc__Response *response;
+        control->group = part;
+        code = client_ask_group(
+            cache, what, kind, part, WBRPC__REQUEST__OP_FLUSH_CONTROL, &control->base, &response);
+        if (code != WBCACHE_OK) {
+            return code;
+        }
+        if (response->flush_control == NULL) {
+            return client_misfit(cache, what);
+        }
+        *acknowledged += response->flush_control->acknowledged;
+        if (state != NULL && part == group) {
+            state->settings = client_settings(response->flush_control->settings);
+            state->set = client_settings(response->flush_control->set);
+        }
+    }
+    return WBCACHE_OK;
+}
+
+int wbcache_flush_control(struct wbcache *cache, unsigned group, const struct wbcache_flush_settings *change,
+    bool reset, struct wbcache_flush_state *state)
+{
     Wbrpc__FlushSettings settings;
     Wbrpc__FlushControl control = WBRPC__FLUSH_CONTROL__INIT;
-    control.group = group;
     control.has_reset = control.reset = reset;
     if (change != NULL) {
         pack_flush_settings(change, &settings);
         control.set = &settings;
     }
-    const Wbrpc__Response *response;
-    code = client_ask_group(cache, "flush control", CALL_ADMIN, group, WBRPC__REQUEST__OP_FLUSH_CONTROL,
-        &control.base, &response);
-    if (code != WBCACHE_OK) {
-        return code;
-    }
-    if (response->flush_control == NULL) {
-        return client_misfit(cache, "flush control");
-    }
-    if (state != NULL) {
-        state->settings = client_settings(response->flush_control->settings);
-        state->set = client_settings(response->flush_control->set);
-    }
-    return WBCACHE_OK;
+    uint64_t acknowledged = 0;
+    return control_flush_of_parts(cache, "flush control", group, &control, state, &acknowledged);
 }
 
 int wbcache_acknowledge_loss(struct wbcache *cache, unsigned group, uint64_t *rows)
 {
-    client_enter(cache);
-    int code = client_check_group(cache, "acknowledge loss", group);
-    if (code != WBCACHE_OK) {
-        return code;
-    }
     Wbrpc__FlushControl control = WBRPC__FLUSH_CONTROL__INIT;
-    control.group = group;
     control.has_acknowledge_loss = control.acknowledge_loss = 1;
-    const Wbrpc__Response *response;
-    code = client_ask_group(cache, "acknowledge loss", CALL_ADMIN_ONCE, group,
-        WBRPC__REQUEST__OP_FLUSH_CONTROL, &control.base, &response);
-    if (code != WBCACHE_OK) {
-        return code;
+    uint64_t acknowledged = 0;
+    int code = control_flush_of_parts(cache, "acknowledge loss", group, &control, NULL, &acknowledged);
+    if (code == WBCACHE_OK && rows != NULL) {
+        *rows = acknowledged;
     }
-    if (response->flush_control == NULL) {
-        return client_misfit(cache, "acknowledge loss");
-    }
-    if (rows != NULL) {
-        *rows = response->flush_control->acknowledged;
-    }
-    return WBCACHE_OK;
+    return code;
 }
 
 int wbcache_database_connections(struct wbcache *cache, uint64_t node_id, unsigned connections)
@@ -464,8 +501,9 @@ static int client_forget_pieces(
         message.n_keys = message.n_versions = p->n_at;
         message.keys = p->at;
         message.versions = versions;
-        code = client_ask_group(
-            cache, "forget", CALL_ADMIN, p->group, WBRPC__REQUEST__OP_FORGET, &message.base, NULL);
+        code = client_ask_key(
+            cache, "forget", CALL_ADMIN, pb_bytes(p->at[0]), WBRPC__REQUEST__OP_FORGET, &message.base, NULL);
+        code = client_pieces_end(cache, p, code);
     }
     free(versions);
     return code;
@@ -493,11 +531,10 @@ int wbcache_forget(struct wbcache *cache, const struct wbcache_key_version *keys
 
 int wbcache_forget_key(struct wbcache *cache, const void *key, size_t key_len, bool *forgotten)
 {
-    unsigned slot, group;
     client_enter(cache);
     int code = client_check_key(cache, "forget", key, key_len);
     if (code == WBCACHE_OK) {
-        code = wbcache_locate(cache, key, key_len, &slot, &group);
+        code = client_need_topology_now(cache);
     }
     if (code != WBCACHE_OK) {
         return code;
@@ -505,8 +542,8 @@ int wbcache_forget_key(struct wbcache *cache, const void *key, size_t key_len, b
     Wbrpc__ForgetKey message = WBRPC__FORGET_KEY__INIT;
     message.key = pb_borrow(bytes_of(key, key_len));
     const Wbrpc__Response *response;
-    code = client_ask_group(
-        cache, "forget", CALL_ADMIN, group, WBRPC__REQUEST__OP_FORGET_KEY, &message.base, &response);
+    code = client_ask_key(cache, "forget", CALL_ADMIN, pb_bytes(message.key), WBRPC__REQUEST__OP_FORGET_KEY,
+        &message.base, &response);
     if (code == WBCACHE_OK && forgotten != NULL) {
         *forgotten = response->forgotten;
     }

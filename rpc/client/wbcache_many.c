@@ -1,5 +1,5 @@
 /* libwbcache: mget, mset and mdel. The items are sorted by group and split into parts, each of which is one
- * request. The requests run in parallel. */
+ * request. The requests run in parallel. A part whose group has split is sorted and divided again. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,7 +28,7 @@ struct many {
     struct placed *order; /* n items, by group */
     size_t n;
     struct call **parts; /* one call for each part; allocated for n, the most there can be */
-    size_t n_parts;
+    size_t n_parts;      /* an element of `parts` may be NULL */
     uint64_t deadline_ms;
 };
 
@@ -84,10 +84,8 @@ static int many_init(struct many *m, struct wbcache *cache, const char *what, en
         return WBCACHE_NOMEM;
     }
     for (size_t i = 0; i < n; i++) {
-        uint16_t slot = slot_of(bytes_of(items[i].key, items[i].key_len));
-        m->order[i] = (struct placed){&items[i], cluster_map_group(&cache->map, slot), i};
+        m->order[i] = (struct placed){.item = &items[i], .at = i};
     }
-    qsort(m->order, n, sizeof *m->order, compare_by_group);
     return WBCACHE_OK;
 }
 
@@ -167,6 +165,7 @@ static void many_begin_part(struct many *m, size_t place, size_t first, size_t n
     call->n_results = n;
     call->first = first;
     call->n = n;
+    call->groups_sorted = m->cache->map.group_count;
     call->deadline_ms = m->deadline_ms;
     if (m->flushed) {
         call->patient = true;
@@ -184,13 +183,13 @@ static void many_begin_part(struct many *m, size_t place, size_t first, size_t n
     }
 }
 
-/* How many items from @first on go into one request; *@bytes is set to their size. */
-static size_t many_part_length(const struct many *m, size_t first, size_t *bytes)
+/* How many items from @first to before @end go into one request; *@bytes is set to their size. */
+static size_t many_part_length(const struct many *m, size_t first, size_t end, size_t *bytes)
 {
     size_t keys_max = m->kind == WBCACHE_OP_GET ? MGET_PART_KEYS : SIZE_MAX;
     size_t n = 0;
     *bytes = 0;
-    while (first + n < m->n && m->order[first + n].group == m->order[first].group && n < keys_max) {
+    while (first + n < end && m->order[first + n].group == m->order[first].group && n < keys_max) {
         const struct wbcache_item *item = m->order[first + n].item;
         size_t more = item->key_len + (m->kind == WBCACHE_OP_SET ? item->value_len : 0);
         if (m->kind == WBCACHE_OP_GET && n > 0 && *bytes + more > MANY_BYTES_MAX) {
@@ -202,18 +201,27 @@ static size_t many_part_length(const struct many *m, size_t first, size_t *bytes
     return n;
 }
 
-static void many_begin_parts(struct many *m)
+/* Sort the items from @first to before @end by group, and send them. The first part gets the number @place,
+ * the others new numbers. */
+static void many_begin_parts(struct many *m, size_t place, size_t first, size_t end)
 {
-    size_t n;
-    for (size_t first = 0; first < m->n; first += n) {
+    for (size_t i = first; i < end; i++) {
+        const struct wbcache_item *item = m->order[i].item;
+        m->order[i].group = cluster_map_group(&m->cache->map, slot_of(bytes_of(item->key, item->key_len)));
+    }
+    qsort(m->order + first, end - first, sizeof *m->order, compare_by_group);
+    for (size_t n; first < end; first += n) {
         size_t bytes;
-        n = many_part_length(m, first, &bytes);
+        n = many_part_length(m, first, end, &bytes);
         if (m->kind != WBCACHE_OP_GET && n > 1 && (bytes > MANY_BYTES_MAX || n > LIMIT_REQUEST_KEYS)) {
             many_set_codes(m, first, n, WBCACHE_TOO_BIG);
             continue;
         }
-        many_begin_part(m, m->n_parts, first, n);
-        m->n_parts++;
+        many_begin_part(m, place, first, n);
+        if (place == m->n_parts) {
+            m->n_parts++;
+        }
+        place = m->n_parts;
     }
 }
 
@@ -241,7 +249,30 @@ static void many_copy_result(const struct call *call, const Wbrpc__Result *resul
     item->value_len = result->value.len;
 }
 
-/* Wait for all parts. Reads whose answer was too big for one message are halved and sent again. */
+/* Send part number @place again in pieces, if a split has divided its keys, or if it is a read whose answer
+ * was too big for one message. False: the part has its result. */
+static bool many_divide_part(struct many *m, size_t place)
+{
+    struct call *call = m->parts[place];
+    if (call == NULL || call->n < 2) {
+        return false;
+    }
+    size_t first = call->first, n = call->n;
+    bool split = call->code == WBCACHE_CROSS_GROUP && call->groups_sorted < m->cache->map.group_count;
+    if (!split && (call->code != WBCACHE_TOO_BIG || m->kind != WBCACHE_OP_GET)) {
+        return false;
+    }
+    client_call_free(m->cache, call);
+    m->parts[place] = NULL;
+    if (split) {
+        many_begin_parts(m, place, first, first + n);
+    } else {
+        many_begin_parts(m, place, first, first + n / 2);
+        many_begin_parts(m, m->n_parts, first + n / 2, first + n);
+    }
+    return true;
+}
+
 static void many_run_parts(struct many *m)
 {
     bool again = true;
@@ -249,17 +280,9 @@ static void many_run_parts(struct many *m)
         client_run_blocking(m->cache);
         again = false;
         for (size_t i = 0, n = m->n_parts; i < n; i++) {
-            struct call *call = m->parts[i];
-            if (call == NULL || call->code != WBCACHE_TOO_BIG || m->kind != WBCACHE_OP_GET || call->n < 2) {
-                continue;
+            if (many_divide_part(m, i)) {
+                again = true;
             }
-            size_t first = call->first;
-            size_t half = call->n / 2;
-            size_t rest = call->n - half;
-            client_call_free(m->cache, call);
-            many_begin_part(m, i, first, half);
-            many_begin_part(m, m->n_parts++, first + half, rest);
-            again = true;
         }
     }
 }
@@ -303,7 +326,7 @@ static int many_call(struct wbcache *cache, const char *what, enum wbcache_op_ki
     }
     if (code == WBCACHE_OK && n > 0) {
         m.flushed = flushed;
-        many_begin_parts(&m);
+        many_begin_parts(&m, 0, 0, n);
         many_run_parts(&m);
         many_copy_results(&m);
     } else {

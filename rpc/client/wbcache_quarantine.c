@@ -12,6 +12,10 @@ enum {
     DROP_KEYS_MAX = 256, /* in one request: each key needs a log entry */
 };
 
+/* The lower half of wbcache_quarantine.skip is the number of rows to skip. The upper half is the number of
+ * groups when those rows were listed: after a split the rows have other places, and the group starts over. */
+enum { SKIP_GROUPS_SHIFT = 32 };
+
 /* ---- Reading ---- */
 
 static int client_show_quarantine(struct wbcache *cache, const Wbrpc__QuarantineReply *reply, uint32_t group,
@@ -58,13 +62,18 @@ int wbcache_quarantine_list(struct wbcache *cache, struct wbcache_quarantine *li
     if (reply == NULL) {
         return client_misfit(cache, "quarantine list");
     }
+    if (list->skip != 0 && list->skip >> SKIP_GROUPS_SHIFT != cache->map.group_count) {
+        list->skip = 0;
+        return WBCACHE_OK;
+    }
     code = client_show_quarantine(cache, reply, list->group, &list->rows);
     if (code != WBCACHE_OK) {
         return code;
     }
     list->n = reply->n_keys;
-    list->skip += reply->n_keys;
-    if (reply->n_keys == 0 || list->skip >= reply->total) {
+    uint32_t listed = question.skip + (uint32_t)reply->n_keys;
+    list->skip = (uint64_t)cache->map.group_count << SKIP_GROUPS_SHIFT | listed;
+    if (reply->n_keys == 0 || listed >= reply->total) {
         list->skip = 0;
         list->group++;
         list->done = list->group >= cache->map.group_count;
@@ -86,15 +95,19 @@ int wbcache_quarantine_get(
         return code;
     }
     ProtobufCBinaryData one = pb_borrow(bytes_of(key, key_len));
-    uint32_t group = cluster_map_group(&cache->map, slot_of(bytes_of(key, key_len)));
+    uint32_t group = cluster_map_group(&cache->map, slot_of(pb_bytes(one)));
     Wbrpc__Quarantine question = WBRPC__QUARANTINE__INIT;
-    question.group = group;
     question.n_keys = 1;
     question.keys = &one;
     question.has_values = question.values = 1;
     const Wbrpc__Response *response;
-    code = client_ask_group(
-        cache, "quarantine get", CALL_ADMIN, group, WBRPC__REQUEST__OP_QUARANTINE, &question.base, &response);
+    do { /* again if a split has moved the key to another group */
+        cache->errmsg[0] = '\0';
+        question.group = group;
+        code = client_ask_key(cache, "quarantine get", CALL_ADMIN, pb_bytes(one),
+            WBRPC__REQUEST__OP_QUARANTINE, &question.base, &response);
+        group = cluster_map_group(&cache->map, slot_of(pb_bytes(one)));
+    } while (code == WBCACHE_CROSS_GROUP && group != question.group);
     if (code != WBCACHE_OK) {
         return code;
     }
@@ -152,8 +165,13 @@ static int quarantine_act(
     enum call_kind kind = message->action == WBRPC__QUARANTINE_ACTION__RETRY ? CALL_ADMIN : CALL_ADMIN_ONCE;
     message->group = group;
     message->has_action = 1;
-    int code =
-        client_ask_group(cache, what, kind, group, WBRPC__REQUEST__OP_QUARANTINE, &message->base, &response);
+    const Wbrpc__Request__OpCase op = WBRPC__REQUEST__OP_QUARANTINE;
+    int code;
+    if (message->n_keys > 0) {
+        code = client_ask_key(cache, what, kind, pb_bytes(message->keys[0]), op, &message->base, &response);
+    } else {
+        code = client_ask_group(cache, what, kind, group, op, &message->base, &response);
+    }
     if (code != WBCACHE_OK) {
         return code;
     }
@@ -176,7 +194,7 @@ static int quarantine_act_on_keys(struct wbcache *cache, const char *what, Wbrpc
     while (code == WBCACHE_OK && client_pieces_next(cache, p)) {
         message->n_keys = p->n_at;
         message->keys = p->at;
-        code = quarantine_act(cache, what, message, p->group, count);
+        code = client_pieces_end(cache, p, quarantine_act(cache, what, message, p->group, count));
     }
     client_pieces_free(p);
     return code;

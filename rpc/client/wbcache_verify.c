@@ -6,6 +6,25 @@
 #include "rpc/client/client.h"
 
 enum { VERIFY_COUNT = 1000 };
+/* With one_group, the comparison goes on in the groups that have split off from `group`. This cursor, which
+ * no node gives, says that of_group is finished, and that another such group follows. */
+enum { CURSOR_NEXT_PART = 1 };
+
+static uint32_t verify_next_part(const struct wbcache *cache, const struct wbcache_verify *verify)
+{
+    return cluster_map_next_part(&cache->map, verify->group, cache->groups_told, verify->of_group);
+}
+
+static void verify_end_group(const struct wbcache *cache, struct wbcache_verify *verify)
+{
+    if (verify->one_group && verify_next_part(cache, verify) < cache->map.group_count) {
+        verify->cursor = CURSOR_NEXT_PART;
+    } else if (!verify->one_group && verify->group + 1 < cache->map.group_count) {
+        verify->group++;
+    } else {
+        verify->done = true;
+    }
+}
 
 static int client_show_verify(
     struct wbcache *cache, const Wbrpc__VerifyReply *reply, struct wbcache_verify *verify)
@@ -17,7 +36,7 @@ static int client_show_verify(
     for (size_t i = 0; i < reply->n_differences; i++) {
         const Wbrpc__Difference *from = reply->differences[i];
         rows[i] = (struct wbcache_difference){.kind = (enum wbcache_difference_kind)from->kind,
-            .group = verify->group,
+            .group = verify->of_group,
             .key = from->key.len > 0 ? (const void *)from->key.data : "",
             .key_len = from->key.len,
             .version = from->version,
@@ -30,27 +49,32 @@ static int client_show_verify(
     verify->dirty = reply->dirty;
     verify->cursor = reply->cursor;
     if (reply->cursor == 0) {
-        verify->done = verify->one_group || verify->group + 1 >= cache->map.group_count;
-        if (!verify->done) {
-            verify->group++;
-        }
+        verify_end_group(cache, verify);
     }
     return WBCACHE_OK;
 }
 
-static void verify_reset_step(struct wbcache_verify *verify)
+static void verify_reset_step(const struct wbcache *cache, struct wbcache_verify *verify)
 {
     verify->differences = NULL;
     verify->n = 0;
     verify->looked = verify->compared = verify->dirty = 0;
     verify->anew = false;
-    verify->of_group = verify->group;
+    if (verify->cursor == CURSOR_NEXT_PART) {
+        /* If the application has asked for the number of groups meanwhile, the part is no longer known. */
+        uint32_t part = verify_next_part(cache, verify);
+        verify->done = part >= cache->map.group_count;
+        verify->of_group = verify->done ? verify->of_group : part;
+        verify->cursor = 0;
+    } else if (!verify->one_group || verify->of_group < verify->group) {
+        verify->of_group = verify->group;
+    }
 }
 
 int wbcache_verify_step(struct wbcache *cache, struct wbcache_verify *verify)
 {
     client_enter(cache);
-    verify_reset_step(verify);
+    verify_reset_step(cache, verify);
     if (verify->done) {
         return WBCACHE_OK;
     }
@@ -62,7 +86,7 @@ int wbcache_verify_step(struct wbcache *cache, struct wbcache_verify *verify)
         return code;
     }
     Wbrpc__Verify question = WBRPC__VERIFY__INIT;
-    question.group = verify->group;
+    question.group = verify->of_group;
     question.cursor = verify->cursor;
     question.has_prefix = verify->prefix_len > 0;
     question.prefix = pb_borrow(bytes_of(verify->prefix, verify->prefix_len));
@@ -72,7 +96,7 @@ int wbcache_verify_step(struct wbcache *cache, struct wbcache_verify *verify)
     question.one_in = verify->one_in;
     const Wbrpc__Response *response;
     code = client_ask_group(
-        cache, "verify", CALL_ADMIN, verify->group, WBRPC__REQUEST__OP_VERIFY, &question.base, &response);
+        cache, "verify", CALL_ADMIN, verify->of_group, WBRPC__REQUEST__OP_VERIFY, &question.base, &response);
     if (verify->cursor != 0 && cache->shown != NULL && client_cursor_is_unknown(cache->shown)) {
         cache->errmsg[0] = '\0';
         verify->cursor = 0;
@@ -121,7 +145,7 @@ int wbcache_verify_all(struct wbcache *cache, struct wbcache_verify *verify,
             group = (struct counts){0};
         }
         verify_add_counts(&group, (struct counts){verify->looked, verify->compared, verify->dirty});
-        if (verify->cursor == 0 && !verify->anew) {
+        if (verify->cursor <= CURSOR_NEXT_PART && !verify->anew) {
             verify_add_counts(&all, group);
             group = (struct counts){0};
         }

@@ -32,21 +32,16 @@ static struct call *wait_begin_call(
     return call;
 }
 
-int wbcache_flush(struct wbcache *cache)
+/* Flush the groups from @first to before @end, in parallel. */
+static int flush_groups(struct wbcache *cache, uint32_t first, uint32_t end, uint64_t deadline_ms)
 {
-    client_enter(cache);
-    uint64_t deadline_ms = client_now_ms() + cache->options.deadline_ms;
-    int code = client_need_topology(cache, deadline_ms);
-    if (code != WBCACHE_OK) {
-        return code;
-    }
-    struct call *calls[LIMIT_GROUPS] = {0};
-    uint32_t groups = cache->map.group_count;
-    for (uint32_t g = 0; g < groups; g++) {
+    struct call *calls[LIMIT_GROUPS];
+    for (uint32_t g = first; g < end; g++) {
         calls[g] = wait_begin_call(cache, g, 0, deadline_ms);
     }
     client_run_blocking(cache);
-    for (uint32_t g = 0; g < groups; g++) {
+    int code = WBCACHE_OK;
+    for (uint32_t g = first; g < end; g++) {
         if (calls[g] == NULL) {
             if (code == WBCACHE_OK) {
                 code = client_no_memory(cache, "flush");
@@ -61,6 +56,19 @@ int wbcache_flush(struct wbcache *cache)
     return code;
 }
 
+int wbcache_flush(struct wbcache *cache)
+{
+    client_enter(cache);
+    uint64_t deadline_ms = client_now_ms() + cache->options.deadline_ms;
+    int code = client_need_topology(cache, deadline_ms);
+    /* A group that has split says so in its answer. Its children are flushed in the next round. */
+    for (uint32_t first = 0, end; code == WBCACHE_OK && first < cache->map.group_count; first = end) {
+        end = cache->map.group_count;
+        code = flush_groups(cache, first, end, deadline_ms);
+    }
+    return code;
+}
+
 int wbcache_wait(struct wbcache *cache, unsigned group, uint64_t index, uint64_t *flushed_index)
 {
     client_enter(cache);
@@ -71,6 +79,9 @@ int wbcache_wait(struct wbcache *cache, unsigned group, uint64_t index, uint64_t
     int code = client_need_topology(cache, deadline_ms);
     if (code != WBCACHE_OK) {
         return code;
+    }
+    if (group >= cache->map.group_count) { /* the position may come from another handle */
+        client_refresh_topology(cache, (uint64_t)group + 1);
     }
     if (group >= cache->map.group_count || index == 0) {
         return client_fail(cache, WBCACHE_INVALID,

@@ -14,6 +14,7 @@ enum {
     FIELD_ONCE = 3,
     FIELD_LEVEL = 4,
     FIELD_STALE = 5,
+    FIELD_GROUPS_KNOWN = 6,
     FIELD_NUMBER_MAX = (1 << 29) - 1,
 };
 
@@ -262,13 +263,14 @@ static uint8_t *request_put_once(uint8_t *at, const struct request_once *once)
     return at + wbrpc__once__pack(&message, at);
 }
 
-void request_frame(
-    struct buf *out, uint64_t id, uint32_t deadline_ms, const struct request_once *once, struct bytes body)
+void request_frame(struct buf *out, uint64_t id, uint32_t deadline_ms, uint32_t groups_known,
+    const struct request_once *once, struct bytes body)
 {
     enum { ONCE_BYTES_MAX = 2 * VARINT_BYTES_MAX + 4 * (1 + VARINT_BYTES_MAX) };
-    uint8_t head[2 + 2 * VARINT_BYTES_MAX + ONCE_BYTES_MAX];
+    uint8_t head[3 + 3 * VARINT_BYTES_MAX + ONCE_BYTES_MAX];
     uint8_t *end = request_put_number(head, FIELD_ID, id);
     end = request_put_number(end, FIELD_DEADLINE_MS, deadline_ms);
+    end = request_put_number(end, FIELD_GROUPS_KNOWN, groups_known);
     if (once != NULL) {
         end = request_put_once(end, once);
     }

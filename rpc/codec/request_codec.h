@@ -38,8 +38,8 @@ struct request_once {
     uint64_t first_awaited;
     bool retry;
 };
-/* Append a complete frame: @id, @deadline_ms, @once (may be NULL), and a @body made by request_body. */
-void request_frame(
-    struct buf *out, uint64_t id, uint32_t deadline_ms, const struct request_once *once, struct bytes body);
+/* Append a complete frame: the fields of Request (@once may be NULL), and a @body made by request_body. */
+void request_frame(struct buf *out, uint64_t id, uint32_t deadline_ms, uint32_t groups_known,
+    const struct request_once *once, struct bytes body);
 
 #endif

@@ -104,6 +104,7 @@ void pinned_get(struct pinned *p, struct bytes key, uint32_t deadline_ms, uint64
     message.op_case = WBRPC__REQUEST__OP_GET;
     message.get = &keys;
     message.id = ++p->last_id;
+    message.has_groups_known = true;
     message.has_deadline_ms = true;
     message.deadline_ms = deadline_ms;
     p->numbers.asked++;

@@ -51,6 +51,16 @@ bool group_leads(const struct group *g)
     return true;
 }
 
+bool group_is_held(const struct group *g)
+{
+    return true;
+}
+
+uint32_t group_groups_known(const struct group *g)
+{
+    return GROUPS;
+}
+
 bool group_identity(const struct group *g, struct flush_identity *out)
 {
     return false;
@@ -104,8 +114,11 @@ static void forget_answer(void)
 
 static int set_up(void **state)
 {
+    static const struct slot_map map = {GROUPS, GROUPS};
+    static const struct placement none;
     bench = calloc(1, sizeof *bench);
-    bench->port = (struct client_port){.ops = &ops, .data = bench, .group_count = GROUPS, .scan_tag = TAG};
+    bench->port = (struct client_port){
+        .ops = &ops, .data = bench, .slot_map = &map, .placement = &none, .scan_tag = TAG};
     return 0;
 }
 
@@ -125,6 +138,8 @@ static void give(Wbrpc__Request__OpCase op, void *message)
     request.id = 42;
     request.has_deadline_ms = 1;
     request.deadline_ms = 500;
+    request.has_groups_known = 1;
+    request.groups_known = GROUPS;
     request.op_case = op;
     request.get = message; /* the members of the union are all pointers */
     pb_pack(&request.base, &packed);
@@ -531,6 +546,7 @@ TEST_WITH(operators_requests_cannot_be_stale_or_in_a_session_and_fail_while_stop
             once.session = once.sequence = once.first_awaited = 1;
             request.id = 42;
             request.op_case = cases[i];
+            request.has_groups_known = 1;
             request.stale = what == 0;
             request.once = what == 1 ? &once : NULL;
             bench->port.closing = what == 2;

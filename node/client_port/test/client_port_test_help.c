@@ -29,18 +29,31 @@ static struct group *group_of(void *data, uint32_t group)
 
 static const char *leader_of(void *data, uint32_t group)
 {
-    return ((struct bench *)data)->leader;
+    struct bench *b = data;
+    b->asked_group = group;
+    return b->leader;
 }
 
 static void topology(void *data, struct arena *arena, Wbrpc__TopologyReply *out)
 {
-    out->group_count = ((struct bench *)data)->port.group_count;
+    out->n_groups = out->group_count = ((struct bench *)data)->map.groups;
+    out->groups = arena_alloc(arena, out->n_groups * sizeof(Wbrpc__GroupLeader *));
+    for (uint32_t g = 0; g < out->n_groups; g++) {
+        wbrpc__group_leader__init(out->groups[g] = arena_alloc(arena, sizeof(Wbrpc__GroupLeader)));
+        out->groups[g]->group = g;
+    }
+    out->n_nodes = 2;
+    out->nodes = arena_alloc(arena, out->n_nodes * sizeof(Wbrpc__Node *));
+    for (size_t i = 0; i < out->n_nodes; i++) {
+        wbrpc__node__init(out->nodes[i] = arena_alloc(arena, sizeof(Wbrpc__Node)));
+        out->nodes[i]->id = i + 1;
+    }
 }
 
 static void node_status(void *data, struct arena *arena, Wbrpc__StatusReply *out)
 {
     out->version = strcpy(arena_alloc(arena, 8), "1.2.3");
-    out->group_count = ((struct bench *)data)->port.group_count;
+    out->group_count = ((struct bench *)data)->map.groups;
 }
 
 static const struct client_port_ops client_port_ops = {
@@ -48,11 +61,15 @@ static const struct client_port_ops client_port_ops = {
 
 void bench_init(struct bench *b, uint32_t group_count)
 {
-    *b = (struct bench){.leader = NULL};
+    *b = (struct bench){.map = {group_count, group_count}, .gate = {.peer = "10.0.0.7:4711"}};
     fixture_init(&b->f, 0, false, true);
     b->f.contact_age_ms = STALE_AGE_MS;
-    b->port = (struct client_port){
-        .ops = &client_port_ops, .data = b, .group_count = group_count, .scan_tag = SCAN_TAG};
+    b->port = (struct client_port){.ops = &client_port_ops,
+        .data = b,
+        .node_id = 2,
+        .slot_map = &b->map,
+        .placement = &b->placement,
+        .scan_tag = SCAN_TAG};
 }
 
 void bench_deinit(struct bench *b)
@@ -68,7 +85,8 @@ void bench_send(struct bench *b, struct call *c, Wbrpc__Request *msg)
     buf_init(&packed);
     msg->id = 42;
     pb_pack(&msg->base, &packed);
-    *c = (struct call){.rpc = {.conn_id = CONN, .received_ms = b->f.now_ms}, .port = &b->port};
+    *c = (struct call){
+        .rpc = {.conn_id = CONN, .received_ms = b->f.now_ms, .gate = &b->gate}, .port = &b->port};
     arena_init(&c->rpc.arena);
     c->rpc.msg =
         (const Wbrpc__Request *)pb_unpack(&wbrpc__request__descriptor, buf_bytes(&packed), &c->rpc.arena);

@@ -17,6 +17,9 @@ enum { SCAN_TAG = 0xbeef, CONN = 7, DEADLINE_MS = 5000, STALE_AGE_MS = 1234, SWE
 struct bench {
     struct fixture f;
     struct client_port port;
+    struct slot_map map;
+    struct placement placement;
+    struct conn_gate gate;
     const char *leader;   /* the address that the port gets for the leader */
     uint32_t asked_group; /* the last group whose leader it asked for */
 };

@@ -67,8 +67,8 @@ TEST(invalid_cluster_addresses_are_refused_with_an_explanation)
         assert_non_null(strstr(wbcache_errmsg(cache), "HOST:PORT"));
         wbcache_close(cache);
     }
-    char many[40 * 16] = "";
-    for (int i = 0; i < 40; i++) {
+    char many[200 * 16] = "";
+    for (int i = 0; i < 200; i++) {
         snprintf(many + strlen(many), sizeof many - strlen(many), "%sh%d:1", i == 0 ? "" : ",", i);
     }
     struct wbcache *cache = NULL;

@@ -121,7 +121,7 @@ TEST(a_request_built_in_two_steps_is_decoded)
     request_body(&body, WBRPC__REQUEST__OP_SET, &set.base);
     const struct request_once once = {
         .session = 1ull << 40, .sequence = 9, .first_awaited = 7, .retry = true};
-    request_frame(&frame, UINT64_MAX, 5000, &once, buf_bytes(&body));
+    request_frame(&frame, UINT64_MAX, 5000, 3, &once, buf_bytes(&body));
 
     struct bytes payload;
     size_t consumed;
@@ -176,7 +176,7 @@ TEST(each_attempt_of_a_write_has_its_own_session_fields)
         uint64_t id;
         buf_init(&frame);
         arena_init(&arena);
-        request_frame(&frame, UINT64_MAX, UINT32_MAX, &rows[i], buf_bytes(&body));
+        request_frame(&frame, UINT64_MAX, UINT32_MAX, UINT32_MAX, &rows[i], buf_bytes(&body));
         assert_int_equal(frame_parse(buf_bytes(&frame), 1000, &payload, &consumed), STATUS_OK);
         assert_int_equal(consumed, frame.len);
         assert_int_equal(request_decode(payload, &arena, &back, &id), STATUS_OK);
@@ -338,7 +338,7 @@ static enum status decode_keys(size_t n, uint64_t *id, size_t *memory)
     buf_init(&body);
     buf_init(&frame);
     request_body(&body, WBRPC__REQUEST__OP_GET, &keys.base);
-    request_frame(&frame, 77, 1, NULL, buf_bytes(&body));
+    request_frame(&frame, 77, 1, 3, NULL, buf_bytes(&body));
     struct arena arena;
     arena_init(&arena);
     const Wbrpc__Request *msg;

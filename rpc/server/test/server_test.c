@@ -103,7 +103,7 @@ TEST(too_many_keys_are_refused_and_the_connection_stays)
     keys.keys = list;
     keys.n_keys = LIMIT_REQUEST_KEYS + 1;
     request_body(&body, WBRPC__REQUEST__OP_GET, &keys.base);
-    request_frame(&out, 9, 1, NULL, buf_bytes(&body));
+    request_frame(&out, 9, 1, 3, NULL, buf_bytes(&body));
     client_send(fd, out.data, out.len);
     client_expect(fd, 9, STATUS_TOO_BIG);
     client_send_get(fd, 10);

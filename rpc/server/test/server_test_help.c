@@ -66,7 +66,7 @@ static void put(struct buf *out, uint64_t id, Wbrpc__Request__OpCase op, const P
     struct buf body;
     buf_init(&body);
     request_body(&body, op, message);
-    request_frame(out, id, 1000, NULL, buf_bytes(&body));
+    request_frame(out, id, 1000, 3, NULL, buf_bytes(&body));
     buf_deinit(&body);
 }
 
