@@ -10,9 +10,14 @@ enum { SCRATCH_BYTES = 256 * 1024 };
 
 /* ---- connections ---- */
 
-static size_t load_link_count(const struct load *l)
+static void load_each_link(struct load *l, void (*visit)(struct link *link))
 {
-    return (size_t)l->options->clients * LIMIT_NODES;
+    for (unsigned client = 0; client < l->options->clients; client++) {
+        for (unsigned node = 0; node < l->nodes->n; node++) {
+            visit(&load_links(l, client)[node]);
+        }
+    }
+    visit(&l->control);
 }
 
 struct link *load_links(const struct load *l, unsigned client)
@@ -29,9 +34,12 @@ bool load_resolve(struct load *l, int node)
     return l->is_resolved[node];
 }
 
-void load_connect(struct load *l, struct link *link, int node)
+void load_connect(struct load *l, struct link *link, int node, void *data)
 {
     const struct client_access *access = &l->options->access;
+    if (link->events == NULL) {
+        link_init(link, &l->protocol->client_events, data, &l->dirty, bytes_of(l->scratch, SCRATCH_BYTES));
+    }
     link_connect(link, &l->loop, &l->resolved[node]);
     link_use_tls(link, access, l->nodes->addresses[node]);
     if (access->logs_in) {
@@ -55,7 +63,7 @@ struct buf *load_ask(struct load *l, uint64_t pause_ms)
             l->control_node = (l->control_node + 1) % l->nodes->n;
             return NULL;
         }
-        load_connect(l, &l->control, (int)l->control_node);
+        load_connect(l, &l->control, (int)l->control_node, l);
     }
     l->asked_ms = uv_now(&l->loop);
     return link_output(&l->control);
@@ -120,12 +128,15 @@ void load_close(struct load *l)
 {
     CHECK(l->stage != LOAD_CLOSING);
     l->stage = LOAD_CLOSING;
-    for (size_t i = 0; i < load_link_count(l); i++) {
-        link_close(&l->links[i]);
-    }
-    link_close(&l->control);
+    load_each_link(l, link_close);
     uv_close((uv_handle_t *)&l->tick, NULL);
     uv_close((uv_handle_t *)&l->prepare, NULL);
+}
+
+bool load_rate_allows(const struct load *l, uint64_t requests)
+{
+    return l->options->rate == 0 ||
+           requests <= (uv_hrtime() - l->stage_ns) / 1000000 * l->options->rate / 1000;
 }
 
 void load_note_ok(struct load *l, uint64_t now_ns)
@@ -185,10 +196,7 @@ void load_init(struct load *l, const struct load_protocol *protocol, const struc
     list_init(&l->dirty);
     l->scratch = xmalloc(SCRATCH_BYTES);
     struct bytes scratch = bytes_of(l->scratch, SCRATCH_BYTES);
-    l->links = xcalloc(load_link_count(l), sizeof *l->links);
-    for (size_t i = 0; i < load_link_count(l); i++) {
-        link_init(&l->links[i], &protocol->client_events, NULL, &l->dirty, scratch);
-    }
+    l->links = xcalloc((size_t)options->clients * LIMIT_NODES, sizeof *l->links);
     link_init(&l->control, &protocol->control_events, l, &l->dirty, scratch);
 }
 
@@ -204,10 +212,7 @@ bool load_run(struct load *l)
     uv_run(&l->loop, UV_RUN_DEFAULT);
     int rc = uv_loop_close(&l->loop);
     CHECK(rc == 0);
-    for (size_t i = 0; i < load_link_count(l); i++) {
-        link_deinit(&l->links[i]);
-    }
-    link_deinit(&l->control);
+    load_each_link(l, link_deinit);
     free(l->links);
     free(l->scratch);
     return l->started;

@@ -25,6 +25,7 @@ struct load_options {
     struct client_access access;
     unsigned clients;
     unsigned pipeline; /* requests that one client has in flight */
+    unsigned rate;     /* requests a second, of all clients together; 0: no limit */
     unsigned keys;
     const char *key_prefix;
     unsigned value_bytes;
@@ -90,7 +91,7 @@ struct load {
     uv_loop_t loop;
     uv_prepare_t prepare;
     uv_timer_t tick;
-    struct link *links; /* LIMIT_NODES for each client */
+    struct link *links; /* LIMIT_NODES for each client; not touched until they are connected */
     struct list dirty;  /* links whose output is sent before the loop next waits */
     uint8_t *scratch;
     struct sockaddr_storage resolved[LIMIT_NODES];
@@ -110,6 +111,8 @@ void load_start(struct load *l);
 void load_end(struct load *l);
 /* Close all connections without waiting for answers. */
 void load_close(struct load *l);
+/* May the run have begun @requests requests by now? */
+bool load_rate_allows(const struct load *l, uint64_t requests);
 /* Record a successful answer, to find the longest pause between two answers. */
 void load_note_ok(struct load *l, uint64_t now_ns);
 
@@ -118,8 +121,8 @@ struct link *load_links(const struct load *l, unsigned client);
 /* Look up the address of @node, unless it is known. Blocks. Returns false, with the cause in l->error. */
 bool load_resolve(struct load *l, int node);
 /* Connect the closed @link to @node, with TLS and a login if the options ask for them. Call load_resolve
- * first: a connection to an unresolved node fails like a refused connection. */
-void load_connect(struct load *l, struct link *link, int node);
+ * first: a connection to an unresolved node fails like a refused connection. @data becomes link->data. */
+void load_connect(struct load *l, struct link *link, int node, void *data);
 
 /* Whether load_ask may be called: no question is unanswered, and the last call's @pause_ms is over. */
 bool load_may_ask(const struct load *l);

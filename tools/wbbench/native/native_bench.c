@@ -80,6 +80,8 @@ static int native_parse_options(int argc, char **argv, struct native_options *o)
             .number = &c->clients, .min = 1, .max = 10000},
         {"pipeline", "P", "requests that each client keeps under way (default 1)", .number = &c->pipeline,
             .min = 1, .max = 10000},
+        {"rate", "N", "at most so many requests a second (default: no limit)", .number = &c->rate, .min = 1,
+            .max = 100000000},
         {"keys", "K", "different keys (default 100000)", .number = &c->keys, .min = 1, .max = 1U << 31},
         {"key-prefix", "S", "what keys begin with, before 12 digits (default key:)", .text = &c->key_prefix,
             .max = LIMIT_KEY_BYTES - LOAD_KEY_DIGITS, .wants = "at most 1012 bytes"},
@@ -194,6 +196,7 @@ static bool native_fill(const struct native_options *options, struct native_resu
     struct native_options fill = *options;
     fill.distribution = KEYS_SEQUENTIAL;
     fill.ratio = 0;
+    fill.common.rate = 0;
     fill.seconds = 0;
     fill.requests = fill.common.keys;
     if (fill.common.pipeline < FILL_PIPELINE_MIN) {

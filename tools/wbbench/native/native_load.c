@@ -25,7 +25,7 @@ enum slot_state {
     SLOT_FREE,
     SLOT_SENT,
     SLOT_WAITING, /* the request will be sent again at due_ms */
-    SLOT_PAUSED,  /* the request has failed; the slot begins its next request at due_ms */
+    SLOT_PAUSED,  /* after a failure, or for the rate: the slot begins its next request at due_ms */
 };
 
 /* A place for one request in flight; each client has `pipeline` of them. Unrelated to the slots of keys. The
@@ -58,7 +58,7 @@ struct client {
     struct link *links;                /* by node; owned by the load */
     uint64_t retry_at_ms[LIMIT_NODES]; /* no new connection to the node before this time */
     struct slot *slots;
-    struct native_session *sessions; /* by group */
+    struct native_session *sessions[LIMIT_GROUPS]; /* NULL until the first write to the group */
 };
 
 struct native_load {
@@ -183,7 +183,11 @@ static struct bytes native_format_key(struct native_load *n, uint32_t key)
 static void slot_send_in_session(struct slot *s, uint32_t group, struct buf *out)
 {
     struct native_load *n = s->client->native;
-    struct native_session *session = &s->client->sessions[group];
+    struct native_session *session = s->client->sessions[group];
+    if (session == NULL) {
+        session = s->client->sessions[group] = xcalloc(1, sizeof *session);
+        list_init(&session->sent);
+    }
     uint32_t id = WIRE_ID_FIRST + (uint32_t)(s - s->client->slots);
     if (session->id == 0 && !list_empty(&session->sent)) {
         slot_wait(s, SLOT_WAITING, 0);
@@ -193,7 +197,7 @@ static void slot_send_in_session(struct slot *s, uint32_t group, struct buf *out
     s->session_id = session->id;
     list_push_back(&session->sent, &s->link);
     if (session->id == 0) {
-        wire_session_request(id, group, n->options->deadline_ms, out);
+        wire_session_request(id, n->route.group_count, group, n->options->deadline_ms, out);
         return;
     }
     s->sequence = ++session->sequence;
@@ -201,7 +205,7 @@ static void slot_send_in_session(struct slot *s, uint32_t group, struct buf *out
     once.session = session->id;
     once.sequence = s->sequence;
     once.first_awaited = list_entry(session->sent.next, struct slot, link)->sequence;
-    wire_request(&n->set, id, &once, n->key, out);
+    wire_request(&n->set, id, n->route.group_count, &once, n->key, out);
 }
 
 static void slot_send(struct slot *s)
@@ -220,7 +224,7 @@ static void slot_send(struct slot *s)
             slot_retry(s, STATUS_UNAVAILABLE, LOAD_TICK_MS);
             return;
         }
-        load_connect(&n->load, l, node);
+        load_connect(&n->load, l, node, c);
     }
     if (l->state == LINK_CLOSING) {
         slot_retry(s, STATUS_UNAVAILABLE, LOAD_TICK_MS);
@@ -231,7 +235,7 @@ static void slot_send(struct slot *s)
     s->session = NULL;
     if (s->read || n->options->no_sessions) {
         uint32_t id = WIRE_ID_FIRST + (uint32_t)(s - c->slots);
-        wire_request(s->read ? &n->get : &n->set, id, NULL, n->key, link_output(l));
+        wire_request(s->read ? &n->get : &n->set, id, n->route.group_count, NULL, n->key, link_output(l));
     } else {
         slot_send_in_session(s, group, link_output(l));
     }
@@ -244,8 +248,12 @@ static void slot_begin(struct slot *s)
     if (native_is_ending(n) || (o->requests != 0 && n->issued >= o->requests)) {
         return;
     }
-    n->issued++;
     n->load.busy++;
+    if (!load_rate_allows(&n->load, n->issued + 1)) {
+        slot_wait(s, SLOT_PAUSED, 0);
+        return;
+    }
+    n->issued++;
     s->read = o->ratio > 0 && keys_random(&n->keys) < o->ratio;
     s->key = (uint32_t)keys_next(&n->keys);
     s->tries = 0;
@@ -288,6 +296,11 @@ static void slot_redirect(struct slot *s, const struct wire_answer *a)
 static void slot_answer(struct slot *s, const struct wire_answer *a)
 {
     struct native_load *n = s->client->native;
+    route_grow(&n->route, a->group_count);
+    if (a->status == STATUS_CROSS_GROUP) { /* the group of a new session has split */
+        slot_retry(s, a->status, 0);
+        return;
+    }
     if (a->message.len > 0 && a->status != STATUS_NOT_LEADER) {
         snprintf(n->result->last_error, sizeof n->result->last_error, "%.*s", (int)a->message.len,
             (const char *)a->message.data);
@@ -544,11 +557,6 @@ static void native_on_tick(struct load *load)
 static void native_start_client(struct load *load, unsigned client)
 {
     struct client *c = &native_load_of(load)->clients[client];
-    uint32_t groups = c->native->route.group_count;
-    c->sessions = xcalloc(groups, sizeof *c->sessions);
-    for (uint32_t i = 0; i < groups; i++) {
-        list_init(&c->sessions[i].sent);
-    }
     for (unsigned i = 0; i < load->options->pipeline; i++) {
         slot_begin(&c->slots[i]);
     }
@@ -571,9 +579,6 @@ static void native_init_clients(struct native_load *n)
         struct client *c = &n->clients[i];
         c->native = n;
         c->links = load_links(&n->load, i);
-        for (unsigned j = 0; j < LIMIT_NODES; j++) {
-            c->links[j].data = c;
-        }
         c->slots = xcalloc(o->pipeline, sizeof *c->slots);
         for (unsigned j = 0; j < o->pipeline; j++) {
             c->slots[j].client = c;
@@ -601,7 +606,9 @@ static void native_load_destroy(struct native_load *n)
 {
     for (unsigned i = 0; i < n->options->common.clients; i++) {
         free(n->clients[i].slots);
-        free(n->clients[i].sessions);
+        for (uint32_t g = 0; g < n->route.group_count; g++) {
+            free(n->clients[i].sessions[g]);
+        }
     }
     free(n->clients);
     wire_template_deinit(&n->set);

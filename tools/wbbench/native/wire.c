@@ -5,6 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/varint.h"
 #include "proto/frame.h"
 #include "proto/pb.h"
 
@@ -80,30 +81,34 @@ void wire_template_deinit(struct wire_template *t)
     buf_deinit(&t->frame);
 }
 
-void wire_request(
-    const struct wire_template *t, uint32_t id, const Wbrpc__Once *once, const char *key, struct buf *out)
+void wire_request(const struct wire_template *t, uint32_t id, uint32_t groups_known, const Wbrpc__Once *once,
+    const char *key, struct buf *out)
 {
     CHECK(id >= WIRE_ID_FIRST && id < WIRE_ID_END);
     size_t start = out->len;
     /* The field `once` goes before the operation: its tag, its length in one byte, and its message. */
     size_t once_len = once != NULL ? 2 + wbrpc__once__get_packed_size(once) : 0;
-    frame_begin(out, t->frame.len - FRAME_HEADER_BYTES + once_len);
+    uint8_t known[1 + VARINT_BYTES_MAX] = {6 << 3}; /* groups_known follows it */
+    size_t known_len = (size_t)(varint_write(known + 1, groups_known) - known);
+    frame_begin(out, t->frame.len - FRAME_HEADER_BYTES + once_len + known_len);
     buf_append(out, t->frame.data + FRAME_HEADER_BYTES, t->op_at - FRAME_HEADER_BYTES);
     if (once != NULL) {
         const uint8_t tag_and_length[] = {3 << 3 | 2, (uint8_t)(once_len - 2)};
         buf_append(out, tag_and_length, sizeof tag_and_length);
         pb_pack(&once->base, out);
     }
+    buf_append(out, known, known_len);
     buf_append(out, t->frame.data + t->op_at, t->frame.len - t->op_at);
     CHECK(!out->failed);
     uint8_t *at = out->data + start;
     for (unsigned i = 0; i < 4; i++) {
         at[t->id_at + i] = (uint8_t)((id >> (7 * i) & 0x7f) | (i < 3 ? 0x80 : 0));
     }
-    memcpy(at + once_len + t->key_at, key, t->key_len);
+    memcpy(at + once_len + known_len + t->key_at, key, t->key_len);
 }
 
-void wire_session_request(uint32_t id, uint32_t group, uint32_t deadline_ms, struct buf *out)
+void wire_session_request(
+    uint32_t id, uint32_t groups_known, uint32_t group, uint32_t deadline_ms, struct buf *out)
 {
     Wbrpc__OpenSession open = WBRPC__OPEN_SESSION__INIT;
     open.group = group;
@@ -111,6 +116,8 @@ void wire_session_request(uint32_t id, uint32_t group, uint32_t deadline_ms, str
     request.id = id;
     request.has_deadline_ms = 1;
     request.deadline_ms = deadline_ms;
+    request.has_groups_known = 1;
+    request.groups_known = groups_known;
     request.op_case = WBRPC__REQUEST__OP_OPEN_SESSION;
     request.open_session = &open;
     append_frame(&request, out);
@@ -133,6 +140,7 @@ void wire_topology_request(uint32_t id, struct buf *out)
     Wbrpc__Topology topology = WBRPC__TOPOLOGY__INIT;
     Wbrpc__Request request = WBRPC__REQUEST__INIT;
     request.id = id;
+    request.has_groups_known = 1;
     request.op_case = WBRPC__REQUEST__OP_TOPOLOGY;
     request.topology = &topology;
     append_frame(&request, out);
@@ -253,6 +261,9 @@ bool wire_answer_parse(struct bytes payload, struct wire_answer *out)
             break;
         case 12:
             out->session = f.varint;
+            break;
+        case 21:
+            out->group_count = (uint32_t)f.varint;
             break;
         default:
             break;

@@ -29,10 +29,11 @@ void wire_template_set(
 void wire_template_get(struct wire_template *t, size_t key_len, uint32_t deadline_ms);
 void wire_template_deinit(struct wire_template *t);
 /* Append the frame with @id and @key (key_len bytes) to @out. @once may be NULL. */
-void wire_request(
-    const struct wire_template *t, uint32_t id, const Wbrpc__Once *once, const char *key, struct buf *out);
+void wire_request(const struct wire_template *t, uint32_t id, uint32_t groups_known, const Wbrpc__Once *once,
+    const char *key, struct buf *out);
 /* Append a request that opens a session with @group. */
-void wire_session_request(uint32_t id, uint32_t group, uint32_t deadline_ms, struct buf *out);
+void wire_session_request(
+    uint32_t id, uint32_t groups_known, uint32_t group, uint32_t deadline_ms, struct buf *out);
 /* Append a login. */
 void wire_login_request(uint32_t id, const char *user, const char *password, struct buf *out);
 /* Append a topology request. */
@@ -42,8 +43,9 @@ struct wire_answer {
     uint64_t id;
     uint32_t status;
     uint32_t retry_after_ms;
-    uint64_t session;    /* that was opened */
-    struct bytes leader; /* borrows from the payload; empty when not given */
+    uint32_t group_count; /* 0 when not given */
+    uint64_t session;     /* that was opened */
+    struct bytes leader;  /* borrows from the payload; empty when not given */
     struct bytes message;
     bool found; /* whether the request's first key exists */
     bool has_topology;

@@ -113,6 +113,9 @@ static const char *check_together(const struct redis_options *o)
     if (o->wait != REDIS_WAIT_NONE && (o->cluster || o->command == REDIS_GET)) {
         return "--wait-aof is for writes to one server, not for --cluster";
     }
+    if (o->common.rate != 0 && o->common.rate < o->common.pipeline) {
+        return "--rate is less than one --pipeline a second";
+    }
     if (o->seconds == 0 && o->requests == 0 && !o->common.fill) {
         return "--seconds 0 without --fill does nothing";
     }
@@ -139,6 +142,8 @@ static int redis_parse_options(int argc, char **argv, struct redis_options *o)
             .number = &c->clients, .min = 1, .max = 10000},
         {"pipeline", "P", "commands that a connection sends in one write (default 1)", .number = &c->pipeline,
             .min = 1, .max = 10000},
+        {"rate", "N", "at most so many commands a second, in whole pipelines (default: no limit)",
+            .number = &c->rate, .min = 1, .max = 100000000},
         {"keys", "K", "different keys, chosen uniformly (default 100000)", .number = &c->keys, .min = 1,
             .max = 100000000},
         {"distinct", NULL, "instead choose no key twice before all have been used", .flag = &o->distinct},
@@ -269,7 +274,8 @@ static bool redis_bench_fill(const struct redis_options *options, struct redis_r
     all.wait = REDIS_WAIT_NONE;
     all.each_key_once = true;
     all.requests = 0;
-    all.common.clients = FILL_CLIENTS; /* at least one for each master */
+    all.common.rate = 0;
+    all.common.clients = all.cluster ? LIMIT_NODES : FILL_CLIENTS; /* at least one for each master */
     all.common.pipeline = FILL_PIPELINE;
     if (!redis_bench_measure(&all, result) || redis_result_failed(result)) {
         return false;

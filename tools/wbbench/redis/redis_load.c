@@ -43,11 +43,13 @@ struct redis_client {
     unsigned left;     /* unfinished operations of the burst */
     unsigned moved;    /* MOVED errors in the burst */
     uint64_t start_ns; /* of the burst */
+    struct list link;  /* in redis_load.paced */
     struct redis_lane lanes[LIMIT_NODES];
 };
 
 struct redis_load {
-    struct load load; /* load.busy counts the clients with an unfinished burst */
+    struct load load;  /* load.busy counts the clients with an unfinished burst, and those in `paced` */
+    struct list paced; /* with a rate: the clients that wait for their turn */
     const struct redis_options *options;
     struct redis_result *result;
     struct redis_map map;
@@ -183,13 +185,15 @@ static void send_operation(struct redis_client *c, int node, uint32_t key)
     struct redis_load *l = c->redis;
     struct redis_lane *lane = &c->lanes[node];
     if (lane->sent == NULL) {
+        lane->client = c;
+        lane->link = &load_links(&l->load, (unsigned)(c - l->clients))[node];
         lane->sent = xcalloc(l->options->common.pipeline, sizeof *lane->sent);
     }
     if (lane->link->state == LINK_CLOSED) {
         if (!load_resolve(&l->load, node)) {
             snprintf(l->result->last_error, sizeof l->result->last_error, "%.255s", l->load.error);
         }
-        load_connect(&l->load, lane->link, node);
+        load_connect(&l->load, lane->link, node, lane);
     }
     CHECK(lane->n < l->options->common.pipeline);
     lane->sent[(lane->head + lane->n++) % l->options->common.pipeline] = key;
@@ -240,12 +244,36 @@ static void redis_client_begin(struct redis_client *c)
     }
 }
 
+/* Begin the client's next burst or, with a rate, let it wait for its turn. */
+static void redis_client_continue(struct redis_client *c)
+{
+    struct redis_load *l = c->redis;
+    if (l->options->common.rate == 0) {
+        redis_client_begin(c);
+    } else {
+        l->load.busy++;
+        list_push_back(&l->paced, &c->link);
+    }
+}
+
+static void begin_paced_bursts(struct redis_load *l)
+{
+    while (!list_empty(&l->paced) &&
+           (l->load.stage >= LOAD_ENDING || load_rate_allows(&l->load, l->issued + 1))) {
+        l->load.busy--;
+        redis_client_begin(list_entry(list_pop_front(&l->paced), struct redis_client, link));
+    }
+    if (l->load.busy == 0) {
+        load_end(&l->load);
+    }
+}
+
 static void end_operations(struct redis_client *c, unsigned n)
 {
     c->left -= n;
     if (c->left == 0) {
         c->redis->load.busy--;
-        redis_client_begin(c);
+        redis_client_continue(c);
     }
     if (c->redis->load.busy == 0) {
         load_end(&c->redis->load);
@@ -548,6 +576,7 @@ static void redis_on_tick(struct load *load)
     if (l->map_wanted && !l->options->each_key_once && load->stage < LOAD_ENDING) {
         ask_slots(load);
     }
+    begin_paced_bursts(l);
     if (load->busy > 0 && (uv_hrtime() - l->last_sign_ns) / 1000000 >= LOAD_PATIENCE_MS) {
         redis_load_fail(l, "(no answer)", load->busy);
         load_close(load);
@@ -558,7 +587,7 @@ static void redis_start_client(struct load *load, unsigned client)
 {
     struct redis_load *l = redis_load_of(load);
     l->last_sign_ns = uv_hrtime();
-    redis_client_begin(&l->clients[client]);
+    redis_client_continue(&l->clients[client]);
 }
 
 static const struct load_protocol redis_protocol = {
@@ -592,22 +621,18 @@ static void init_keys(struct redis_load *l)
 
 static void redis_load_init_clients(struct redis_load *l)
 {
+    list_init(&l->paced);
     l->clients = xcalloc(l->options->common.clients, sizeof *l->clients);
     for (unsigned i = 0; i < l->options->common.clients; i++) {
         l->clients[i].redis = l;
-        for (unsigned j = 0; j < LIMIT_NODES; j++) {
-            struct redis_lane *lane = &l->clients[i].lanes[j];
-            lane->client = &l->clients[i];
-            lane->link = &load_links(&l->load, i)[j];
-            lane->link->data = lane;
-        }
+        list_init(&l->clients[i].link);
     }
 }
 
 static void redis_load_destroy(struct redis_load *l)
 {
     for (unsigned i = 0; i < l->options->common.clients; i++) {
-        for (unsigned j = 0; j < LIMIT_NODES; j++) {
+        for (unsigned j = 0; j < l->map.nodes.n; j++) {
             free(l->clients[i].lanes[j].sent);
         }
     }

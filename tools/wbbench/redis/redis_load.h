@@ -21,7 +21,7 @@ enum redis_wait {
     REDIS_WAIT_AFTER, /* once for a burst, in a separate write when all its SETs are answered */
 };
 
-enum { REDIS_KINDS = 8, REDIS_KIND_PIDS = 16, REDIS_WORDS = 16, REDIS_WORD_BYTES = 32 };
+enum { REDIS_KINDS = 8, REDIS_KIND_PIDS = LIMIT_NODES, REDIS_WORDS = 16, REDIS_WORD_BYTES = 32 };
 
 /* One --cpu option: processes whose processor time, with their children's, is reported under one name. */
 struct redis_kind {

@@ -1,3 +1,4 @@
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,7 +43,11 @@ TEST(takes_a_list_of_nodes_and_each_once)
     assert_string_equal(route.nodes.addresses[1], "b:1");
     assert_false(route_init(&route, ""));
     assert_false(route_init(&route, ",,"));
-    assert_false(route_init(&route, "a:1,b:1,c:1,d:1,e:1,f:1,g:1,h:1,i:1,j:1"));
+    char many[(LIMIT_NODES + 1) * 8] = "";
+    for (unsigned i = 0; i <= LIMIT_NODES; i++) {
+        snprintf(many + strlen(many), sizeof many - strlen(many), "h:%u,", i + 1);
+        assert_int_equal(route_init(&route, many), i < LIMIT_NODES);
+    }
 }
 
 TEST(learns_leaders_and_new_nodes)
@@ -82,7 +87,7 @@ TEST(nonsense_is_refused)
     /* A leader of a group beyond the count is skipped. */
     assert_true(learn(2, (const uint64_t[]){1, 1, 1}, 3));
     assert_int_equal(route.leaders[2], ROUTE_NONE);
-    assert_false(learn(3, NULL, 0)); /* the count never changes */
+    assert_false(learn(3, NULL, 0)); /* the count at birth never changes */
     assert_int_equal(node_list_add(&route.nodes, bytes_of("x\0y", 3)), ROUTE_NONE);
     assert_int_equal(node_list_add(&route.nodes, bytes_of(NULL, 0)), ROUTE_NONE);
 }
@@ -94,4 +99,16 @@ TEST(keys_map_to_groups_by_their_slots)
     /* Slot of "123456789" is 12739 (the check value of CRC16/XMODEM, 0x31c3): the last third of 16384. */
     assert_int_equal(route_group(&route, bytes_from_text("123456789")), 2);
     assert_int_equal(route_group(&route, bytes_from_text("{123456789}x")), 2);
+}
+
+TEST(group_that_splits_off_begins_at_the_leader_of_its_parent)
+{
+    assert_true(route_init(&route, "a:1"));
+    assert_true(learn(3, (const uint64_t[]){1, 1, 2}, 3));
+    route_grow(&route, 6);
+    assert_int_equal(route.leaders[5], route.leaders[2]);
+    assert_int_not_equal(route.leaders[5], route.leaders[4]);
+    assert_int_equal(route_group(&route, bytes_from_text("a")), 5); /* slot 15495 */
+    assert_true(learn(3, NULL, 0));                                 /* from a node that lags */
+    assert_int_equal(route.group_count, 6);
 }

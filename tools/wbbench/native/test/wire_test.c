@@ -42,10 +42,11 @@ TEST(a_patched_set_decodes_to_what_was_meant)
                 once.session = UINT64_MAX;
                 once.sequence = UINT64_C(1) << (30 * i);
                 once.first_awaited = 1;
-                wire_request(&t, ids[i], i > 0 ? &once : NULL, key, &out);
+                wire_request(&t, ids[i], 200, i > 0 ? &once : NULL, key, &out);
                 const Wbrpc__Request *r = decode(&out, &arena);
                 assert_int_equal(r->id, ids[i]);
                 assert_int_equal(r->deadline_ms, 5000);
+                assert_int_equal(r->groups_known, 200);
                 assert_true(i > 0 ? r->once != NULL && r->once->sequence == once.sequence : r->once == NULL);
                 assert_int_equal(r->set->expire_after_ms, v * 100);
                 assert_int_equal(r->op_case, WBRPC__REQUEST__OP_SET);
@@ -70,7 +71,7 @@ TEST(a_patched_get_decodes_to_what_was_meant)
     wire_template_get(&t, 7, 100);
     buf_init(&out);
     arena_init(&arena);
-    wire_request(&t, WIRE_ID_FIRST + 1, NULL, "cart:17", &out);
+    wire_request(&t, WIRE_ID_FIRST + 1, 200, NULL, "cart:17", &out);
     const Wbrpc__Request *r = decode(&out, &arena);
     assert_int_equal(r->id, WIRE_ID_FIRST + 1);
     assert_int_equal(r->op_case, WBRPC__REQUEST__OP_GET);
