@@ -378,6 +378,25 @@ static void cluster_status(void)
     wbcache_status_free(status);
 }
 
+/* The cluster has never been scaled, and stays so. */
+static void scaling(void)
+{
+#ifndef WITHOUT_wbcache_scale
+    struct wbcache_status *status = NULL;
+    size_t len = 0;
+    EXPECT_CODE(wbcache_status(cache, &status), WBCACHE_OK);
+    EXPECT(wbcache_placement(status) == NULL && wbcache_group_nodes(status, 0) == NULL);
+    EXPECT(wbcache_members_encoded(status, &len) != NULL && len > 0);
+    const struct wbcache_member *first = wbcache_member(status, 0);
+    EXPECT(first->zone[0] != '\0' && strstr(first->peer_address, first->zone) != NULL);
+    struct wbcache_node_change move = {.action = WBCACHE_NODE_MOVE, .id = first->id};
+    EXPECT_CODE(wbcache_change_node_in_zone(cache, &move, "no zone", NULL), WBCACHE_INVALID);
+    EXPECT_CODE(wbcache_scale(cache, 0, 4, NULL), WBCACHE_INVALID);
+    EXPECT_CODE(wbcache_scale_pause(cache, true, NULL), WBCACHE_INVALID);
+    wbcache_status_free(status);
+#endif
+}
+
 static void feature_levels(void)
 {
 #ifndef WITHOUT_wbcache_upgrade_control
@@ -441,6 +460,7 @@ int main(int argc, char **argv)
     many_keys_flushed();
     quarantined();
     cluster_status();
+    scaling();
     feature_levels();
     opened_with_settings();
     wbcache_close(cache);
