@@ -1,6 +1,6 @@
-/* A list that is accepted survives its encoding, and so does every change of it. */
+/* A list that is accepted survives its encoding, and so does every change of it, by an operator or the planner. */
 #include "proto/base/check.h"
-#include "proto/members_change.h"
+#include "proto/placement.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -16,26 +16,60 @@ static void check_round_trip(const struct members *m)
     buf_deinit(&second);
 }
 
+enum { GROUPS_MAX = 16, STEPS_MAX = 64, STEP_BYTES = 5 };
+
+/* Let the groups look as @bits says, and make the next list if one is due. */
+static bool plan_by_bits(
+    const struct members *m, uint8_t bits, struct members_view view, struct members *next)
+{
+    static struct members_group groups[LIMIT_GROUPS];
+    const struct placement *p = &m->placement;
+    if (members_are_placed(m)) {
+        for (uint32_t g = 0; g < p->n_rows; g++) {
+            groups[g].leader_id = bits & 1;
+            groups[g].may_split = (bits & 2) != 0;
+            groups[g].settled = (struct log_floor){1, bits >> (3 + g % 5) & 1};
+        }
+        view.groups = groups;
+        view.group_count = p->n_rows;
+        view.groups_known = p->n_rows + ((bits & 4) != 0 && p->n_rows < GROUPS_MAX);
+    }
+    return placement_advance(m, &view, &(struct placement_pace){0}, 0, next);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct members m = {0}, next;
-    if (members_decode(bytes_of(data, size), &next)) {
-        check_round_trip(&next);
+    char why[LIMIT_REFUSAL_BYTES];
+    if (!members_decode(bytes_of(data, size), &m)) {
+        members_insert(&m, 1, "a:1", "a:2", NULL);
+        members_insert(&m, 2, "b:1", "b:2", NULL);
+        members_insert(&m, 3, "c:1", "c:2", NULL);
     }
-    members_insert(&m, 1, "a:1", "a:2", NULL);
-    members_insert(&m, 2, "b:1", "b:2", NULL);
-    members_insert(&m, 3, "c:1", "c:2", NULL);
+    check_round_trip(&m);
     struct members_group group = {.current = true, .voters = {{1, 2, 3}, 3}, .standbys = {{4, 5, 6}, 3}};
-    struct members_view view = {{{1, 2, 4, 5, 6}, 5}, {{1, 2, 4, 5}, 4}, &group, 1};
-    for (size_t i = 0; i + 4 <= size; i += 4) {
-        char why[LIMIT_REFUSAL_BYTES], peer[] = "?:1", client[] = "?:2";
-        peer[0] = client[0] = (char)data[i + 3];
-        struct members_change change = {data[i] % 8, data[i + 1], data[i + 2], peer, client, NULL};
+    struct members_view view = {.answering = {{1, 2, 4, 5, 6, 7}, 6},
+        .able = {{1, 2, 4, 5, 7}, 5},
+        .groups = &group,
+        .group_count = 1};
+    for (size_t i = 0; i < STEPS_MAX && (i + 1) * STEP_BYTES <= size; i++) {
+        const uint8_t *step = data + i * STEP_BYTES;
+        char peer[] = "?:1", client[] = "?:2", zone[] = {(char)step[4], '\0'};
+        peer[0] = client[0] = (char)step[3];
+        struct members_change change = {.action = step[0] % 16,
+            .id = step[1],
+            .new_id = step[2],
+            .peer = peer,
+            .client = client,
+            .zone = zone,
+            .groups = step[2],
+            .replicas = step[3]};
         if (members_change(&m, &change, &view, &next, why) == MEMBERS_CHANGED ||
-            members_advance(&m, &view, &next)) {
+            plan_by_bits(&m, step[4], view, &next)) {
             check_round_trip(&next);
             m = next;
         }
     }
+    (void)placement_describe(&m, why);
     return 0;
 }

@@ -204,3 +204,56 @@ TEST(the_largest_list_is_encoded_and_forgets_no_removed_id)
     assert_string_equal(back.nodes[8].redis, address);
     buf_deinit(&encoded);
 }
+
+static bool survives_encoding(const struct members *m, struct members *back)
+{
+    struct buf encoded = {0};
+    members_encode(m, &encoded);
+    bool valid = members_decode(buf_bytes(&encoded), back);
+    buf_deinit(&encoded);
+    return valid;
+}
+
+TEST(the_largest_placement_is_encoded_with_all_its_fields)
+{
+    static struct members m, back;
+    char address[MEMBER_ADDRESS_BYTES];
+    snprintf(address, sizeof address, "%0*d:65535", LIMIT_HOST_BYTES, 0);
+    for (unsigned i = 0; i < MEMBERS_GONE_MAX; i++) {
+        members_erase(&m, members_insert(&m, INT32_MAX - i, "a:1", "a:2", NULL)->id);
+    }
+    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+        struct member *node = members_insert(&m, UINT32_MAX - i, address, address, address);
+        snprintf(node->zone, sizeof node->zone, "%0*u", MEMBER_ZONE_BYTES - 1, i);
+    }
+    struct placement *p = &m.placement;
+    p->replicas = 5;
+    p->born = 3;
+    p->n_rows = LIMIT_GROUPS;
+    p->groups_wanted = 200;
+    p->paused = true;
+    for (uint32_t g = 0; g < LIMIT_GROUPS; g++) {
+        struct placement_row *row = &p->rows[g];
+        for (; row->n_nodes < LIMIT_REPLICAS; row->n_nodes++) {
+            row->nodes[row->n_nodes] = UINT32_MAX - (g + row->n_nodes) % LIMIT_NODES;
+        }
+        row->n_voters = 5;
+        row->moving = true;
+        row->version = UINT64_MAX - g;
+        row->floor = (struct log_floor){UINT64_MAX - 1, UINT64_MAX - 2};
+    }
+    assert_true(survives_encoding(&m, &back));
+    assert_memory_equal(&back.placement, p, sizeof *p);
+    assert_string_equal(back.nodes[7].zone, m.nodes[7].zone);
+
+    p->splitting = true; /* beyond the limit */
+    assert_false(survives_encoding(&m, &back));
+    p->n_rows--;
+    assert_true(survives_encoding(&m, &back) && back.placement.splitting);
+    p->rows[9].moving = false; /* although nodes leave */
+    assert_false(survives_encoding(&m, &back));
+    p->rows[9] = (struct placement_row){.nodes = {1, 2, 1}, .n_voters = 3, .n_nodes = 3};
+    assert_false(survives_encoding(&m, &back));
+    p->replicas = 0; /* too many nodes for a list without a placement */
+    assert_false(survives_encoding(&m, &back));
+}

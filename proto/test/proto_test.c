@@ -43,6 +43,34 @@ TEST(every_slot_is_in_exactly_its_groups_range)
     }
 }
 
+/* All pairs of counts. Each split is compared with the map before it, so the ranges always cover all slots. */
+TEST(a_split_halves_the_range_of_the_parent_and_changes_no_other)
+{
+    for (uint32_t born = 1; born <= LIMIT_GROUPS; born++) {
+        struct slot_range ranges[LIMIT_GROUPS];
+        for (uint32_t g = 0; g < born; g++) {
+            ranges[g] = (struct slot_range){slot_first(g, born), slot_first(g + 1, born)};
+        }
+        for (struct slot_map map = {born, born}; map.groups <= LIMIT_GROUPS; map.groups++) {
+            if (map.groups > born) {
+                uint32_t child = map.groups - 1, middle = slot_map_range(map, child).first;
+                struct slot_range *parent = &ranges[slot_parent(born, child)];
+                assert_in_range(2 * middle, parent->first + parent->end - 1, parent->first + parent->end + 1);
+                ranges[child] = (struct slot_range){middle, parent->end};
+                parent->end = middle;
+            }
+            for (uint32_t g = 0; g < map.groups; g++) {
+                struct slot_range range = slot_map_range(map, g);
+                if (range.first != ranges[g].first || range.end != ranges[g].end ||
+                    slot_map_group(map, (uint16_t)range.first) != g ||
+                    slot_map_group(map, (uint16_t)(range.end - 1)) != g) {
+                    fail_msg("group %u of %u, with %u at birth", g, map.groups, born);
+                }
+            }
+        }
+    }
+}
+
 TEST(every_truncation_of_a_frame_asks_for_more)
 {
     struct buf b;
