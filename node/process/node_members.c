@@ -69,6 +69,15 @@ enum members_verdict node_change_members(
         snprintf(why, LIMIT_REFUSAL_BYTES, "group 0 has just changed its leader; try again");
         return MEMBERS_NOT_NOW;
     }
+    bool begins_placement =
+        change->action == MEMBERS_SCALE && (applied == NULL || !members_are_placed(applied));
+    for (uint32_t g = 1; begins_placement && g < survey.view.group_count; g++) {
+        if (group_state(n->groups[g].group)->level < group_state(n->groups[0].group)->level) {
+            snprintf(why, LIMIT_REFUSAL_BYTES,
+                "group %" PRIu32 " has not reached the feature level yet: see `wbclient upgrade status`", g);
+            return MEMBERS_NOT_NOW;
+        }
+    }
     return members_change(applied != NULL ? applied : &n->members, change, &survey.view, next, why);
 }
 

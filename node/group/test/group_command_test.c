@@ -487,6 +487,28 @@ static void ask_members(struct fixture *f, struct admin_ask *x, const struct mem
     fixture_turn(f);
 }
 
+GROUP_TEST(zones_and_placements_need_level_5)
+{
+    struct admin_ask x;
+    static struct members zoned = {.version = 1}, placed = {.version = 1};
+    members_insert(&zoned, 1, "a:1", "a:2", NULL)->zone[0] = 'z';
+    members_insert(&placed, 1, "a:1", "a:2", NULL);
+    placed.placement = (struct placement){
+        .replicas = 3, .born = 1, .n_rows = 1, .rows = {{.nodes = {1}, .n_voters = 1, .n_nodes = 1}}};
+    group_raise_level(f->group, LEVEL_MEMBERS);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
+    ask_members(f, &x, &zoned);
+    assert_admin_done(&x, STATUS_UNAVAILABLE); /* the level of a new cluster is about to rise */
+    ask_members(f, &x, &placed);
+    assert_admin_done(&x, STATUS_UNAVAILABLE);
+
+    group_raise_level(f->group, LEVEL_SHARED_TABLES);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
+    ask_members(f, &x, &placed);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
+    assert_admin_done(&x, STATUS_OK);
+}
+
 GROUP_TEST(of_two_lists_with_one_version_the_first_counts)
 {
     struct admin_ask x, y;
