@@ -178,8 +178,8 @@ static enum members_verdict admit_node(const struct decision *d, uint64_t id, co
     }
     if (d->next->n_nodes == LIMIT_REPLICAS && !members_are_placed(d->next)) {
         return refuse(d,
-            "a cluster in which each node holds every group has at most %d nodes: run `wbclient scale` first, "
-            "or remove or replace a node",
+            "a cluster in which each node holds every group has at most %d nodes: run `wbclient scale` "
+            "first, or remove or replace a node",
             LIMIT_REPLICAS);
     }
     if (d->next->n_nodes == LIMIT_NODES) {

@@ -40,7 +40,7 @@ struct placement_forecast {
 
 /* Run the planner to its end, as after a MEMBERS_SCALE with @groups and @replicas (0: as it is), with all
  * nodes joined and healthy. @born is the number of groups if @m has no placement. False: that change would be
- * refused. Allocates, and takes up to a second at the limits. */
+ * refused. Allocates, and takes about a second at the limits. */
 bool placement_forecast(const struct members *m, uint32_t born, uint32_t groups, unsigned replicas,
     struct placement_forecast *out);
 

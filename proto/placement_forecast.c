@@ -42,7 +42,7 @@ static void describe_moves(const struct placement *p, struct buf *out)
     }
 }
 
-static void describe_nodes(const struct members *m, struct buf *out)
+static void describe_transitions(const struct members *m, struct buf *out)
 {
     for (const struct member *node = m->nodes; node < m->nodes + m->n_nodes; node++) {
         if (node->state == MEMBER_JOINING || node->state == MEMBER_LEAVING) {
@@ -62,7 +62,7 @@ bool placement_describe(const struct members *m, char text[LIMIT_REFUSAL_BYTES])
     }
     describe_moves(p, &parts);
     describe_repair(m, &parts);
-    describe_nodes(m, &parts);
+    describe_transitions(m, &parts);
     struct members *resumed = xmalloc(sizeof *resumed);
     *resumed = *m;
     resumed->placement.paused = false;

@@ -1,4 +1,4 @@
-/* A list that is accepted survives its encoding, and so does every change of it, by an operator or the planner. */
+/* An accepted list survives its encoding, and so does each change of it by an operator or the planner. */
 #include "proto/base/check.h"
 #include "proto/placement.h"
 

@@ -43,7 +43,7 @@ TEST(every_slot_is_in_exactly_its_groups_range)
     }
 }
 
-/* All pairs of counts. Each split is compared with the map before it, so the ranges always cover all slots. */
+/* Each split is compared with the map before it, so the ranges always cover all slots. */
 TEST(a_split_halves_the_range_of_the_parent_and_changes_no_other)
 {
     for (uint32_t born = 1; born <= LIMIT_GROUPS; born++) {
