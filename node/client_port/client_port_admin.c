@@ -9,6 +9,7 @@
 #include "node/group/admin/group_admin.h"
 #include "proto/limits.h"
 #include "proto/pb.h"
+#include "rpc/codec/request_codec.h"
 
 /* Upper bounds for the size of a quarantine listing. ROW_BYTES: one encoded row without its key, value and
  * message. FRAME_REST_BYTES: the frame without its rows. */
@@ -431,7 +432,8 @@ static void handle_node_change(
         admin_request_done(&p->r);
         return;
     }
-    struct members_change change = {.action = (enum members_action)msg->action,
+    struct members_change change = {
+        .action = (enum members_action)(msg->action & ~(uint32_t)REQUEST_ACTION_WITH_ZONE),
         .id = msg->id,
         .new_id = msg->new_id,
         .peer = msg->peer_address,

@@ -60,7 +60,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/wbcacheConfigVersion.cmake
         DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/wbcache COMPONENT development)
 
 foreach(part wbcache wbcache_admin wbcache_op wbcache_scan wbcache_session wbcache_leader wbcache_failure
-             wbcache_members wbcache_additions)
+             wbcache_members wbcache_additions wbcache_split)
   wb_test(${part}_test SOURCES test/${part}_test.c test/fake_node.c
           LIBS wbcache_static rpc_core Threads::Threads)
 endforeach()

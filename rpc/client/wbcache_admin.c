@@ -447,7 +447,7 @@ int wbcache_change_node_in_zone(
         return client_fail(cache, WBCACHE_INVALID, "node: no change is given");
     }
     Wbrpc__NodeChange message = WBRPC__NODE_CHANGE__INIT;
-    message.action = change->action;
+    message.action = change->action | (zone != NULL ? REQUEST_ACTION_WITH_ZONE : 0);
     message.id = change->id;
     message.has_new_id = change->action == WBCACHE_NODE_REPLACE;
     message.new_id = change->new_id;

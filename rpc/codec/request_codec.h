@@ -22,6 +22,9 @@
  * *@out is set on OK only. *@id is always set: the request's id, or 0 when it was not found. */
 enum status request_decode(
     struct bytes payload, struct arena *arena, const Wbrpc__Request **out, uint64_t *id);
+
+enum { REQUEST_ACTION_WITH_ZONE = 256 }; /* see NodeChange.action */
+
 /* Does @msg write keys? */
 bool request_is_write(const Wbrpc__Request *msg);
 

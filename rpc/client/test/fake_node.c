@@ -90,6 +90,7 @@ static bool answer_topology(struct fake_node *node, int fd, uint64_t id)
     struct fake_cluster *cluster = node->cluster;
     Wbrpc__Node nodes[FAKE_NODES], *node_list[FAKE_NODES];
     Wbrpc__GroupLeader groups[8], *group_list[8];
+    uint32_t holders[] = {1, 2, 3, 1};
     Wbrpc__TopologyReply reply = WBRPC__TOPOLOGY_REPLY__INIT;
     Wbrpc__Response response = WBRPC__RESPONSE__INIT;
     for (unsigned i = 0; i < FAKE_NODES; i++) {
@@ -103,9 +104,13 @@ static bool answer_topology(struct fake_node *node, int fd, uint64_t id)
         wbrpc__group_leader__init(&groups[g]);
         groups[g].group = g;
         groups[g].leader_id = cluster->leaders[g];
+        groups[g].n_holders = cluster->groups_at_birth != 0 ? 2 : 0;
+        groups[g].holders = &holders[g % FAKE_NODES];
         group_list[g] = &groups[g];
     }
     reply.group_count = cluster->group_count;
+    reply.has_groups_at_birth = cluster->groups_at_birth != 0;
+    reply.groups_at_birth = cluster->groups_at_birth;
     reply.n_nodes = FAKE_NODES - cluster->unlisted;
     reply.has_members_version = reply.has_cluster_tag = cluster->cluster_tag != 0;
     reply.members_version = cluster->members_version;

@@ -67,6 +67,8 @@ struct fake_cluster {
     pthread_cond_t changed; /* some node's `leaving` */
     struct fake_node nodes[FAKE_NODES];
     unsigned group_count;
+    unsigned
+        groups_at_birth; /* not 0: there is a placement, and group g is on two nodes, from g % 3 + 1 on */
     uint64_t members_version, cluster_tag;
     unsigned unlisted;   /* the topology leaves out this many of the last nodes */
     unsigned leaders[8]; /* node ids, 0: not known */
