@@ -269,6 +269,8 @@ struct node_redis_totals {
 };
 struct node_redis_totals node_redis_totals(const struct node *n);
 enum config_port node_redis_config_port(enum redis_listener listener);
+/* Set @out->cross_slot_clients. */
+void node_fill_cross_slot_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
 /* Call it when node.members has changed. */
 void node_redis_follow_members(struct node *n);
 /* Follow node.slot_map, and update node_redis.led_ms. Call it in each turn, before redis_port_turn. */

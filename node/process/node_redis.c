@@ -89,6 +89,12 @@ void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 {
     follow_splits(n);
     if (members_are_placed(&n->members)) {
+        /* There may be many peers, so a node dials them only once it has had a plain client. It then needs
+         * all: most lead a group, and each must get the scripts. */
+        const struct resp_server *plain = n->redis.servers[REDIS_PLAIN_LISTENER];
+        if (!n->stopping && plain != NULL && resp_server_connections_total(plain) > 0) {
+            relays_begin_dialing(raft_host_relays(n->raft));
+        }
         return;
     }
     for (unsigned i = 0; i < n->redis.n_nodes && i < n->slot_map.groups; i++) {
@@ -243,6 +249,15 @@ struct node_redis_totals node_redis_totals(const struct node *n)
         sum.client_bytes += resp_server_client_bytes(server);
     }
     return sum;
+}
+
+void node_fill_cross_slot_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
+{
+    if (n->redis.port != NULL && n->slot_map.groups == 1) {
+        out->cross_slot_clients = arena_alloc(arena, CROSS_SLOT_CLIENTS_MAX * sizeof(char *));
+        out->n_cross_slot_clients = cross_slot_clients_list(
+            redis_port_cross_slot_clients(n->redis.port), clock_boot_ms(), arena, out->cross_slot_clients);
+    }
 }
 
 static unsigned redis_listener_port(const struct node_redis *r, enum redis_listener listener)
@@ -477,7 +492,8 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         status = start_redis_listener(n, i, errmsg, len);
     }
     if (status == STATUS_OK) {
-        relays_serve(node_relays(n), r->servers[REDIS_PLAIN_LISTENER] != NULL, &node_relays_ops, r->port);
+        bool dials = r->servers[REDIS_PLAIN_LISTENER] != NULL && !members_are_placed(&n->members);
+        relays_serve(node_relays(n), dials, &node_relays_ops, r->port);
     }
     return status;
 }

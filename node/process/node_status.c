@@ -352,6 +352,7 @@ static void node_fill_status(void *data, struct arena *arena, Wbrpc__StatusReply
 {
     const struct node *n = data;
     node_fill_cheap_status(n, arena, out);
+    node_fill_cross_slot_status(n, arena, out);
     for (size_t i = 0; i < out->n_groups; i++) {
         const struct state *state = group_state(n->groups[out->groups[i]->group].group);
         out->groups[i]->state_hash = state_hash_is_cheap(state) ? state_hash(state) : 0;

@@ -274,6 +274,11 @@ const struct outcomes *redis_port_outcomes(const struct redis_port *port)
     return &port->meter.outcomes;
 }
 
+const struct cross_slot_clients *redis_port_cross_slot_clients(const struct redis_port *port)
+{
+    return &port->front.cross_slot;
+}
+
 void redis_port_visit_latencies(const struct redis_port *port, latency_visit *visit, void *data)
 {
     for (uint32_t i = 0; i < redis_command_rows_n; i++) {

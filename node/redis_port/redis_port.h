@@ -9,6 +9,7 @@
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
 #include "node/redis_port/commands/node_view.h"
+#include "node/redis_port/cross_slot_clients.h"
 #include "proto/relay_side.h"
 #include "rpc/server/resp_server.h"
 
@@ -103,6 +104,8 @@ void redis_port_add_slow(struct redis_port *port, const struct slow_request *req
 void redis_port_visit_latencies(const struct redis_port *port, latency_visit *visit, void *data);
 /* Return the counters for the metrics, which CONFIG RESETSTAT does not reset. Valid as long as the port. */
 const struct outcomes *redis_port_outcomes(const struct redis_port *port);
+/* Valid as long as the port. */
+const struct cross_slot_clients *redis_port_cross_slot_clients(const struct redis_port *port);
 
 /* Call this when the list of nodes in the view has changed. @new_index[i] is the new index of the node
  * that had the index i, or LIMIT_NODES if that node has left. */

@@ -32,6 +32,7 @@ struct back_request {
     enum relay_kind kind;
     uint64_t node_id; /* 0: the connection has ended, and nobody gets the answer */
     uint64_t id;
+    bool tells_results_max;
     size_t bytes;           /* its share of redis_back.bytes */
     struct group_request r; /* of a question or a new session */
 };
@@ -119,6 +120,11 @@ static void queue_back_answer(struct resp_request *request)
     list_push_back(b->envelope.wrote ? &b->back->written : &b->back->answered, &b->link);
 }
 
+static uint64_t groups_of_front(const struct redis_back *back, const struct relay_message *m)
+{
+    return m->groups != 0 ? m->groups : back_context(back)->map.born;
+}
+
 static struct back_request *create_back_request(
     struct redis_back *back, uint64_t node_id, const struct relay_message *m)
 {
@@ -139,6 +145,7 @@ static struct back_request *create_back_request(
                                      .on_reply = queue_back_answer},
         .protocol = (unsigned)m->protocol,
         .group = (uint32_t)m->group,
+        .groups = (uint32_t)groups_of_front(back, m),
         .deadline_ms = now_us / 1000 + m->timeout_ms,
         .waited_ms = m->waited_ms,
         .once = {m->session, m->sequence, m->first_awaited, &e->request.reply, m->kind == RELAY_QUESTION},
@@ -147,6 +154,7 @@ static struct back_request *create_back_request(
     b->kind = (enum relay_kind)m->kind;
     b->node_id = node_id;
     b->id = m->id;
+    b->tells_results_max = m->groups != 0;
     b->bytes = 0;
     list_push_back(&back->running, &b->link);
     return b;
@@ -332,6 +340,15 @@ static void send_back_answer(struct redis_back *back, struct back_request *b)
         limit_back_reply(back, b);
         answer.body = buf_bytes(&e->request.reply);
     }
+    const struct redis_context *context = back_context(back);
+    if (answer.kind == RELAY_NOT_RUN && b->kind == RELAY_RUN && e->group < context->map.groups &&
+        redis_group_has_split(context, e->group, e->groups)) {
+        answer.groups = redis_map_of_group(context, e->group).groups;
+    }
+    if (e->wrote && b->tells_results_max) {
+        answer.results_max = redis_session_results_max(redis_group_at(context, e->group));
+    }
+    answer.cross_slot = e->cross_slot;
     answer.flag = e->wrote;
     answer.status = e->status;
     answer.disk_us = e->waits.disk_us;
@@ -368,7 +385,10 @@ bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct 
         }
         return true;
     }
-    if (m->group >= back_context(back)->map.groups || m->timeout_ms > TIMEOUT_MS_MAX) {
+    const struct redis_context *context = back_context(back);
+    uint64_t groups = groups_of_front(back, m);
+    if (groups < context->map.born || groups > LIMIT_GROUPS || m->group >= groups ||
+        m->timeout_ms > TIMEOUT_MS_MAX) {
         return false;
     }
     struct back_request *b = create_back_request(back, node_id, m);
@@ -376,7 +396,7 @@ bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct 
         release_back_request(back, b);
         return false;
     }
-    if (back_context(back)->closing) {
+    if (context->closing || m->group >= context->map.groups) {
         queue_back_answer(&b->envelope.request);
     } else if (m->kind == RELAY_RUN) {
         run_back_command(back, b, m);

@@ -35,12 +35,20 @@ static enum status evaluate_deletes(struct group_request *r, struct transaction 
     return STATUS_OK;
 }
 
+/* A key that was listed before a split may be in another group now, which the walk visits later. */
+static bool clear_wants_key(const struct clearing *c, struct bytes key)
+{
+    struct slot_map map = c->walk.d.context->map;
+    return (!c->one_database || key_database(key) == c->database) &&
+           (map.groups == map.born || slot_map_group(map, slot_of(key)) == c->walk.at.group);
+}
+
 /* Return the offset of the first key to delete in walk.scan.keys, from @at on; or the end. */
 static size_t clear_skip_others(const struct clearing *c, size_t at)
 {
-    while (c->one_database && at < c->walk.scan.keys.len) {
+    while (at < c->walk.scan.keys.len) {
         size_t next = at;
-        if (key_database(group_scan_next_key(&c->walk.scan, &next)) == c->database) {
+        if (clear_wants_key(c, group_scan_next_key(&c->walk.scan, &next))) {
             break;
         }
         at = next;

@@ -47,9 +47,19 @@ static inline struct group *redis_group_at(const struct redis_context *context, 
     return context->config.ops->group(context->config.data, group);
 }
 
-static inline struct group *redis_group_of_slot(const struct redis_context *context, uint16_t slot)
+/* Return the newest slot map that this node has for @group. The group knows of its own split a moment before
+ * the node does. */
+static inline struct slot_map redis_map_of_group(const struct redis_context *context, uint32_t group)
 {
-    return redis_group_at(context, slot_map_group(context->map, slot));
+    uint32_t known = group_groups_known(redis_group_at(context, group));
+    return (struct slot_map){context->map.born, known > context->map.groups ? known : context->map.groups};
+}
+
+/* Has @group split since the cluster had @groups groups? */
+static inline bool redis_group_has_split(const struct redis_context *context, uint32_t group, uint32_t groups)
+{
+    struct slot_map now = redis_map_of_group(context, group), then = {now.born, groups};
+    return now.groups > groups && slot_map_range(now, group).end != slot_map_range(then, group).end;
 }
 
 /* May a transaction of @client use keys of different slots? */

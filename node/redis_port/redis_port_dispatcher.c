@@ -258,7 +258,8 @@ static bool pass_to_front(
         redis_relay_flush_wait(dispatcher->front, d);
         return true;
     case TO_SCAN:
-        redis_relay_scan(dispatcher->front, d, redis_scan_group(request->args[1], groups));
+        redis_relay_scan(
+            dispatcher->front, d, redis_scan_group(request->args[1], dispatcher->front->lanes.map.groups));
         return true;
     case TO_KEYS:
     case TO_FLUSHDB:
@@ -508,11 +509,13 @@ static void dispatch_relayed(
     c->client->login = envelope->login;
     c->client->database = envelope->commands.command.database;
     c->client->group = envelope->group;
+    c->client->groups = envelope->groups;
     if (!is_for_back(route.target)) {
         redis_reply_error(d, "ERR this command cannot be relayed");
         return;
     }
-    if (route.target == TO_LEADERS_LOCAL && !group_leads(redis_group_at(d->context, envelope->group))) {
+    if (redis_group_has_split(d->context, envelope->group, envelope->groups) ||
+        (route.target == TO_LEADERS_LOCAL && !group_leads(redis_group_at(d->context, envelope->group)))) {
         d->request->not_run = true;
         redis_reply_error(d, redis_error_cluster_down);
         return;

@@ -14,13 +14,13 @@ struct redis_envelope {
     struct relay_commands commands;
     struct login login;
     unsigned protocol;
-    uint32_t group;
+    uint32_t group, groups;
     uint64_t deadline_ms, waited_ms;
     struct group_once once; /* session 0: none */
 
     /* What the answer says beside the reply; see struct relay_message. */
     enum status status;
-    bool wrote;
+    bool wrote, cross_slot;
     struct latency_waits waits;
     struct bytes versions;
 };

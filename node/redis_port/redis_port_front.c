@@ -5,7 +5,34 @@
 #include "node/redis_port/commands/local.h"
 #include "node/redis_port/redis_port_keyed.h"
 
+/* ---- Keys of several slots ---- */
+
+/* Return the index of a key of @part that is not in the slot of the first key, or 0 if there is none. */
+static uint32_t find_other_slot(const struct redis_part *part)
+{
+    if (part->n_keys < 2) {
+        return 0;
+    }
+    uint16_t slot = slot_of(part->keys[0].key);
+    for (uint32_t i = 1; i < part->n_keys; i++) {
+        if (slot_of(part->keys[i].key) != slot) {
+            return i;
+        }
+    }
+    return 0;
+}
+
+void redis_relay_note_cross_slot(const struct redis_relay *relay)
+{
+    struct redis_client *client = relay->d.conn->client;
+    const struct user *user = redis_user(relay->d.context, client);
+    cross_slot_clients_add(&relay->front->cross_slot, client->peer, user != NULL ? user->name : "",
+        client->name != NULL ? client->name : "", redis_dispatch_ms(&relay->d));
+}
+
 /* ---- A command as one part ---- */
+
+static void reroute_whole_part(struct redis_part *part);
 
 /* Send the composed reply, which frees @relay. */
 static void finish_relay(struct redis_relay *relay, const struct relay_message *answer)
@@ -44,6 +71,9 @@ static void whole_part_done(struct redis_part *part, const struct relay_message 
 {
     struct redis_relay *relay = list_entry(part, struct redis_relay, part);
     buf_append(&relay->d.request->reply, answer->body.data, answer->body.len);
+    if (answer->cross_slot != 0) {
+        redis_relay_note_cross_slot(relay);
+    }
     finish_relay(relay, answer);
 }
 
@@ -57,7 +87,8 @@ static void init_relay(struct redis_relay *relay, struct redis_front *front, con
         .protocol = client->protocol,
         .has_script = d->command->script != REDIS_NO_SCRIPT,
         .deadline_ms = redis_deadline_ms(d),
-        .done = whole_part_done};
+        .done = whole_part_done,
+        .reroute = reroute_whole_part};
 }
 
 static void count_relay(struct redis_relay *relay)
@@ -87,6 +118,11 @@ struct redis_relay *redis_relay_create(struct redis_front *front, const struct r
 
 void redis_relay_start(struct redis_relay *relay)
 {
+    const struct redis_dispatch *d = &relay->d;
+    if (relay->part.n_keys > 1 && redis_any_keys_fit(d->context, d->conn->client) &&
+        !relay_splits_keys(d->command) && find_other_slot(&relay->part) != 0) {
+        redis_relay_note_cross_slot(relay);
+    }
     count_relay(relay);
     redis_lanes_add(&relay->front->lanes, &relay->part, redis_dispatch_ms(&relay->d));
 }
@@ -96,6 +132,9 @@ void redis_relay_start(struct redis_relay *relay)
 struct split_relay {
     struct redis_relay relay; /* its `part` is only the pattern for those of the pieces */
     struct relay_split split;
+    /* NULL: the pieces make up the command. Otherwise they stand for this part, whose group has split. */
+    struct redis_part *replaced;
+    uint32_t groups;            /* by which the pieces were made */
     uint32_t started, answered; /* pieces */
     size_t bytes;               /* its share of redis_front.piece_bytes */
     struct relay_message summary;
@@ -108,6 +147,7 @@ struct piece_part {
 };
 
 static void piece_done(struct redis_part *part, const struct relay_message *answer);
+static void reroute_piece(struct redis_part *part);
 
 static void find_piece_keys(struct piece_part *p, const struct redis_dispatch *d)
 {
@@ -129,24 +169,42 @@ static void start_next_piece(struct split_relay *s)
     p->part.commands.command.args = p->piece->args;
     p->part.commands.command.n = p->piece->n;
     p->part.done = piece_done;
+    p->part.reroute = reroute_piece;
     if (s->split.in_turn) {
         p->part.deadline_ms = redis_dispatch_ms(d) + d->context->config.request_timeout_ms;
     }
     if (s->split.n_keys > 0) {
         find_piece_keys(p, d);
     }
-    redis_lanes_add(&s->relay.front->lanes, &p->part, redis_dispatch_ms(d));
+    struct redis_lanes *lanes = &s->relay.front->lanes;
+    if (s->replaced != NULL) {
+        redis_lanes_add_again(lanes, &p->part);
+    } else if (s->groups != lanes->map.groups) {
+        p->part.reroute(&p->part);
+    } else {
+        redis_lanes_add(lanes, &p->part, redis_dispatch_ms(d));
+    }
 }
 
 static void finish_split_relay(struct split_relay *s)
 {
-    struct resp_writer w = {.out = &s->relay.d.request->reply, .protocol = s->relay.part.protocol};
+    struct buf merged = {0};
+    struct resp_writer w = {.out = s->replaced != NULL ? &merged : &s->relay.d.request->reply,
+        .protocol = s->relay.part.protocol};
     relay_merge(&s->split, redis_next_random(s->relay.d.context), &w);
     for (uint32_t i = 0; i < s->split.n; i++) {
         buf_deinit(&s->split.pieces[i].reply);
     }
     s->relay.front->piece_bytes -= s->bytes;
-    finish_relay(&s->relay, &s->summary);
+    if (s->replaced == NULL) {
+        finish_relay(&s->relay, &s->summary);
+        return;
+    }
+    struct relay_message answer = s->summary;
+    answer.body =
+        merged.failed ? bytes_from_text("-OOM the reply does not fit into memory\r\n") : buf_bytes(&merged);
+    s->replaced->done(s->replaced, &answer); /* may free @s */
+    buf_deinit(&merged);
 }
 
 /* Keep the reply of a piece until the other pieces have theirs, or an error if there is no room for it. */
@@ -187,7 +245,7 @@ static struct split_relay *create_split_relay(
     struct redis_front *front, const struct redis_dispatch *d, const struct relay_split *split)
 {
     struct split_relay *s = arena_alloc(&d->request->arena, sizeof *s);
-    *s = (struct split_relay){.split = *split};
+    *s = (struct split_relay){.split = *split, .groups = front->lanes.map.groups};
     init_relay(&s->relay, front, d);
     s->relay.runs_alone = split->in_turn;
     return s;
@@ -201,6 +259,81 @@ static void start_split_relay(struct split_relay *s)
     } while (!s->split.in_turn && s->started < s->split.n);
 }
 
+/* ---- After a split of a group ---- */
+
+static void replace_part(
+    const struct redis_relay *relay, struct redis_part *part, const struct relay_split *split)
+{
+    struct split_relay *s = arena_alloc(&relay->d.request->arena, sizeof *s);
+    *s = (struct split_relay){
+        .relay = {.d = relay->d, .front = relay->front, .part = *part}, .split = *split, .replaced = part};
+    while (s->started < s->split.n) {
+        start_next_piece(s);
+    }
+}
+
+/* End @part, which has left its lane, with @error. */
+static void refuse_part(struct redis_part *part, const char *error)
+{
+    struct buf reply = {0};
+    resp_error(&(struct resp_writer){.out = &reply, .protocol = part->protocol}, error);
+    part->done(part, &(struct relay_message){.status = STATUS_NOT_LEADER, .body = buf_bytes(&reply)});
+    buf_deinit(&reply);
+}
+
+/* @part, of the command of @relay, has keys. */
+static void reroute_by_keys(const struct redis_relay *relay, struct redis_part *part)
+{
+    const struct redis_dispatch *d = &relay->d;
+    struct redis_lanes *lanes = &relay->front->lanes;
+    uint16_t slot = slot_of(part->keys[0].key);
+    uint32_t other = find_other_slot(part);
+    if (other == 0) {
+        part->group = slot_map_group(lanes->map, slot);
+        redis_lanes_add_again(lanes, part);
+        return;
+    }
+    if (!relay_splits_keys(d->command)) {
+        refuse_part(part, redis_slots_error(d, slot, slot_of(part->keys[other].key)));
+        return;
+    }
+    const struct redis_queued *command = &part->commands.command;
+    struct relay_split split;
+    const char *error =
+        relay_split_keys(d->command, command->args, command->n, lanes->map, &d->request->arena, &split);
+    if (error != NULL) {
+        refuse_part(part, error);
+    } else {
+        replace_part(relay, part, &split);
+    }
+}
+
+static void reroute_whole_part(struct redis_part *part)
+{
+    struct redis_relay *relay = list_entry(part, struct redis_relay, part);
+    if (part->n_keys > 0) {
+        reroute_by_keys(relay, part);
+    } else {
+        redis_lanes_add_again(&relay->front->lanes, part); /* a SCAN comes to the new group later */
+    }
+}
+
+static void reroute_piece(struct redis_part *part)
+{
+    const struct redis_relay *relay = &list_entry(part, struct piece_part, part)->whole->relay;
+    if (part->n_keys > 0) {
+        reroute_by_keys(relay, part);
+        return;
+    }
+    /* A command for all groups needs a piece for the new one, too. */
+    struct resp_request *request = relay->d.request;
+    struct relay_split split;
+    relay_split_groups(relay->d.command, request->args, request->n, 2, &request->arena, &split);
+    split.pieces[0].group = part->group;
+    split.pieces[1].group = relay->front->lanes.map.groups - 1;
+    replace_part(relay, part, &split);
+}
+
 /* ---- The kinds of commands ---- */
 
 static void relay_by_keys(struct redis_front *front, struct redis_dispatch *d)
@@ -208,7 +341,7 @@ static void relay_by_keys(struct redis_front *front, struct redis_dispatch *d)
     struct resp_request *request = d->request;
     struct relay_split split;
     const char *error =
-        relay_split_keys(d->command, request->args, request->n, d->context->map, &request->arena, &split);
+        relay_split_keys(d->command, request->args, request->n, front->lanes.map, &request->arena, &split);
     if (error != NULL) {
         redis_reject_command(d, error);
     } else {
@@ -231,7 +364,7 @@ static struct redis_relay *create_keyed_relay(struct redis_front *front, struct 
     if (n == 0) {
         return NULL;
     }
-    return redis_relay_create(front, d, slot_map_group(d->context->map, slot), keys, n);
+    return redis_relay_create(front, d, slot_map_group(front->lanes.map, slot), keys, n);
 }
 
 void redis_relay_keyed(struct redis_front *front, struct redis_dispatch *d)
@@ -279,7 +412,7 @@ void redis_relay_to_all(struct redis_front *front, struct redis_dispatch *d)
     struct resp_request *request = d->request;
     struct relay_split split;
     relay_split_groups(
-        d->command, request->args, request->n, d->context->map.groups, &request->arena, &split);
+        d->command, request->args, request->n, front->lanes.map.groups, &request->arena, &split);
     struct split_relay *s = create_split_relay(front, d, &split);
     s->relay.runs_alone = true;
     if (split.writes) {

@@ -3,6 +3,7 @@
 #ifndef WB_NODE_REDIS_PORT_FRONT_H
 #define WB_NODE_REDIS_PORT_FRONT_H
 
+#include "node/redis_port/cross_slot_clients.h"
 #include "node/redis_port/redis_port_lane.h"
 #include "node/redis_port/relay_split.h"
 
@@ -10,6 +11,7 @@
 struct redis_front {
     struct redis_lanes lanes;
     size_t piece_bytes; /* the replies of pieces that wait for other pieces */
+    struct cross_slot_clients cross_slot;
 };
 
 /* A command from its dispatch to its reply. Lives in the request's arena. */
@@ -38,6 +40,8 @@ static inline bool redis_is_at_front(const struct redis_dispatch *d)
 struct redis_relay *redis_relay_create(struct redis_front *front, const struct redis_dispatch *d,
     uint32_t group, const struct redis_key_use *keys, uint32_t n);
 void redis_relay_start(struct redis_relay *relay);
+/* Remember that the client of @relay has sent a command that a cluster of several groups would refuse. */
+void redis_relay_note_cross_slot(const struct redis_relay *relay);
 
 /* Relay a command with keys or a script; WB.FORGET; WB.WAITFLUSH. */
 void redis_relay_keyed(struct redis_front *front, struct redis_dispatch *d);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/redis_port/redis_port_envelope.h"
 #include "node/redis_port/fiber.h"
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
@@ -288,8 +289,29 @@ static bool try_job_quickly(struct redis_job *job, struct transaction *t)
     return try_job_at_once(job, t, job->all->engine, QUICK_US) && !job_has_failed_late(job);
 }
 
+/* Has a script used keys that it could not use in a cluster of several groups? The front checks only the
+ * declared keys. */
+static bool job_has_added_other_slots(const struct redis_job *job)
+{
+    const struct group_request *r = &job->p->r;
+    if (r->n == job->declared_keys) {
+        return false;
+    }
+    uint16_t slot = slot_of(r->keys[0]);
+    for (uint32_t i = 1; i < r->n; i++) {
+        if (slot_of(r->keys[i]) != slot) {
+            return true;
+        }
+    }
+    return job->declared_keys == 0;
+}
+
 static enum status job_result(struct redis_job *job)
 {
+    struct redis_envelope *envelope = redis_envelope_of(&job->p->d);
+    if (envelope != NULL && redis_any_keys_fit(job->all->context, job->p->d.conn->client)) {
+        envelope->cross_slot = job_has_added_other_slots(job);
+    }
     job->p->error = explain_job_end(job);
     job->status = redis_pending_count_reply(job->p, job->status); /* this may drop the reply */
     return job->status;

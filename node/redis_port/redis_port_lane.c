@@ -13,8 +13,9 @@ enum {
      * then arrives before the front must say UNKNOWN. */
     ANSWER_MARGIN_MS = 100,
     BODY_KEEP_BYTES = 64 * 1024,
-    /* The SENT parts of one front may take this share of a leader's memory for relayed commands, so that the
-     * other eight nodes of the largest cluster fit. Each takes about PART_BYTES there, beside its body. */
+    /* The SENT parts of one front may take this share of a leader's memory for relayed commands, so that
+     * eight other nodes fit; with more nodes, see lane_is_congested. Each takes about PART_BYTES there, beside
+     * its body. */
     WINDOW_SHARE = 8,
     PART_BYTES = 2560,
 };
@@ -38,6 +39,8 @@ struct redis_lane {
     uint64_t opening_id;    /* of the RELAY_OPEN_SESSION that has no answer yet; 0: none */
     uint64_t last_sequence; /* of `session` */
     struct list numbered;   /* the writes of `session` whose outcome the front may still ask for, in order */
+    uint64_t results_max;   /* as the leader has last told it; 0: unknown */
+    size_t window_bytes;    /* its share of redis_lanes.window_bytes */
 };
 
 /* ---- Parts ---- */
@@ -45,6 +48,7 @@ struct redis_lane {
 static void part_move(struct redis_lane *lane, struct redis_part *p, enum redis_part_state to)
 {
     lane->all->window_bytes -= p->window_bytes;
+    lane->window_bytes -= p->window_bytes;
     p->window_bytes = 0;
     lane->in_state[p->state]--;
     lane->in_state[to]++;
@@ -91,7 +95,7 @@ static bool part_follows_write(const struct redis_part *p)
     return false;
 }
 
-static void finish_part(struct redis_lane *lane, struct redis_part *p, const struct relay_message *answer)
+static void unlink_part(struct redis_lane *lane, struct redis_part *p)
 {
     if (p->id != 0) {
         hash_table_remove(&lane->all->by_id, &p->in_table);
@@ -101,8 +105,14 @@ static void finish_part(struct redis_lane *lane, struct redis_part *p, const str
     list_remove(&p->conn_link);
     lane->in_state[p->state]--;
     lane->all->window_bytes -= p->window_bytes;
+    lane->window_bytes -= p->window_bytes;
     lane->all->parts_n--;
     lane->due = true;
+}
+
+static void finish_part(struct redis_lane *lane, struct redis_part *p, const struct relay_message *answer)
+{
+    unlink_part(lane, p);
     p->done(p, answer);
 }
 
@@ -119,7 +129,7 @@ static void fail_late_part(struct redis_lane *lane, struct redis_part *p)
         mark_overtaken(p);
         fail_part(
             lane, p, "-UNKNOWN no leader has confirmed the write in time; it may still be executed\r\n");
-    } else if (p->kind == REDIS_PART_CLEAR && p->id != 0) {
+    } else if (p->kind == REDIS_PART_CLEAR && p->was_sent) {
         fail_part(lane, p, "-UNKNOWN not all keys were deleted, because no leader has answered in time\r\n");
     } else {
         fail_part(lane, p, "-CLUSTERDOWN no leader has answered in time; nothing was done\r\n");
@@ -141,12 +151,16 @@ static void return_part(struct redis_lane *lane, struct redis_part *p)
 /* ---- Sending ---- */
 
 /* Return a request of @kind about @p. */
-static struct relay_message part_request(const struct redis_part *p, enum relay_kind kind, uint64_t now_ms)
+static struct relay_message part_request(
+    const struct redis_lanes *all, const struct redis_part *p, enum relay_kind kind, uint64_t now_ms)
 {
+    bool as_at_birth =
+        all->map.groups == all->map.born && group_is_held(redis_group_at(all->context, p->group));
     uint64_t left_ms = p->deadline_ms > now_ms ? p->deadline_ms - now_ms : 0;
     return (struct relay_message){.kind = kind,
         .id = p->id,
         .group = p->group,
+        .groups = as_at_birth ? 0 : all->map.groups,
         .timeout_ms = left_ms - (left_ms / 10 < ANSWER_MARGIN_MS ? left_ms / 10 : ANSWER_MARGIN_MS),
         .client = p->conn->client->id};
 }
@@ -166,10 +180,11 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
         hash_table_remove(&all->by_id, &p->in_table); /* answers about the earlier try mean nothing now */
     }
     p->id = ++all->last_id;
+    p->was_sent = true;
     hash_table_insert(&all->by_id, &p->in_table, p->id);
     part_move(lane, p, REDIS_PART_SENT);
 
-    struct relay_message m = part_request(p, RELAY_RUN, now_ms);
+    struct relay_message m = part_request(all, p, RELAY_RUN, now_ms);
     m.protocol = p->protocol;
     m.waited_ms = now_ms > p->added_ms ? now_ms - p->added_ms : 0;
     const struct user *user = redis_user(all->context, p->conn->client);
@@ -186,6 +201,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
     if (!part_is_long(p)) { /* waits for a paused flush must not close the window */
         p->window_bytes = PART_BYTES + m.body.len;
         all->window_bytes += p->window_bytes;
+        lane->window_bytes += p->window_bytes;
     }
     all->send(all->data, lane->node_id, &m);
     if (all->body.cap > BODY_KEEP_BYTES) {
@@ -195,7 +211,7 @@ static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t no
 
 static void ask_about_part(struct redis_lane *lane, struct redis_part *p)
 {
-    struct relay_message m = part_request(p, RELAY_QUESTION, lane->all->context->now_ms);
+    struct relay_message m = part_request(lane->all, p, RELAY_QUESTION, lane->all->context->now_ms);
     m.session = p->session;
     m.sequence = p->sequence;
     m.first_awaited = FRONT_TAG + 1;
@@ -213,24 +229,35 @@ static void drop_lane_session(struct redis_lane *lane)
     }
 }
 
-/* The group keeps the results of all writes after the oldest unanswered one. Has a slow write made them take
- * a quarter of the memory for results? When that is full, the slow write would expire. */
-static bool lane_session_is_clogged(const struct redis_lane *lane, const struct sessions *sessions)
+uint64_t redis_session_results_max(const struct group *group)
 {
-    if (list_empty(&lane->numbered) || sessions->result_count == 0) {
-        return false;
+    const struct sessions *sessions = &group_state(group)->sessions;
+    if (sessions->result_count == 0) {
+        return 0;
     }
     uint64_t result_bytes = (sessions->bytes - sessions->count * SESSION_BYTES) / sessions->result_count;
+    uint64_t results = sessions->bytes_max / 4 / result_bytes;
+    return results > 0 ? results : 1;
+}
+
+/* The group keeps the results of all writes after the oldest unanswered one. Has a slow write made them take
+ * a quarter of the memory for results? When that is full, the slow write would expire. */
+static bool lane_session_is_clogged(const struct redis_lane *lane)
+{
+    if (list_empty(&lane->numbered)) {
+        return false;
+    }
+    const struct group *group = redis_group_at(lane->all->context, lane->group);
+    uint64_t results_max = group_is_held(group) ? redis_session_results_max(group) : lane->results_max;
     uint64_t kept =
         lane->last_sequence - list_entry(lane->numbered.next, struct redis_part, numbered)->sequence;
-    return kept > lane->in_state[REDIS_PART_SENT] + sessions->bytes_max / 4 / result_bytes;
+    return results_max != 0 && kept > lane->in_state[REDIS_PART_SENT] + results_max;
 }
 
 /* Return whether the lane can number a write. */
 static bool lane_has_session(struct redis_lane *lane)
 {
-    const struct state *replica = group_state(redis_group_at(lane->all->context, lane->group));
-    if (lane_session_is_clogged(lane, &replica->sessions) || lane->last_sequence == FRONT_SEQUENCE_LAST) {
+    if (lane_session_is_clogged(lane) || lane->last_sequence == FRONT_SEQUENCE_LAST) {
         drop_lane_session(lane);
     }
     return lane->session != 0;
@@ -239,7 +266,8 @@ static bool lane_has_session(struct redis_lane *lane)
 static void open_lane_session(struct redis_lane *lane, const struct redis_part *first_write)
 {
     if (lane->opening_id == 0) {
-        struct relay_message m = part_request(first_write, RELAY_OPEN_SESSION, lane->all->context->now_ms);
+        struct relay_message m =
+            part_request(lane->all, first_write, RELAY_OPEN_SESSION, lane->all->context->now_ms);
         m.id = lane->opening_id = ++lane->all->last_id;
         lane->all->send(lane->all->data, lane->node_id, &m);
     }
@@ -314,6 +342,12 @@ static bool lane_is_congested(const struct redis_lane *lane)
     if (lane->all->window_bytes > config->multi_bytes_max / WINDOW_SHARE) {
         return true;
     }
+    /* A leader must have room for the lanes of all nodes, in each of the groups that it leads. */
+    unsigned nodes = lane->all->context->n_nodes, groups = lane->all->map.groups;
+    if (nodes > WINDOW_SHARE + 1 &&
+        lane->window_bytes > config->multi_bytes_max / nodes / ((groups + nodes - 1) / nodes)) {
+        return true;
+    }
     return lane->node_id != config->node_id &&
            config->ops->relay_unsent_bytes(config->data, lane->node_id, RELAY_FRONT) > LIMIT_FRAME_BYTES;
 }
@@ -321,6 +355,13 @@ static bool lane_is_congested(const struct redis_lane *lane)
 static bool lane_has_doubts(const struct redis_lane *lane)
 {
     return lane->in_state[REDIS_PART_DOUBTFUL] + lane->in_state[REDIS_PART_ASKED] > 0;
+}
+
+/* Has the group of @lane split, and is that the next split for the lanes to follow? */
+static bool lane_must_split(const struct redis_lane *lane)
+{
+    struct slot_map map = lane->all->map;
+    return map.groups < lane->all->context->map.groups && slot_parent(map.born, map.groups) == lane->group;
 }
 
 static void ask_about_doubtful(struct redis_lane *lane)
@@ -366,11 +407,54 @@ static void advance_lane(struct redis_lane *lane)
         if (lane->route == RELAY_OPEN) {
             ask_about_doubtful(lane);
         }
-        if (!lane_has_doubts(lane) && lane->in_state[REDIS_PART_UNSENT] > 0) {
+        if (!lane_has_doubts(lane) && !lane_must_split(lane) && lane->in_state[REDIS_PART_UNSENT] > 0) {
             send_unsent(lane);
         }
     }
     lane->due = false;
+}
+
+/* ---- Splits ---- */
+
+/* Return whether all parts of @lane are UNSENT. Long parts may run twice, so their answers are not awaited. */
+static bool drain_lane(struct redis_lane *lane)
+{
+    list_for_each (it, next, &lane->parts) {
+        struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (p->state == REDIS_PART_SENT && part_is_long(p)) {
+            return_part(lane, p);
+        } else if (p->state != REDIS_PART_UNSENT) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void reroute_parts(struct redis_lane *lane)
+{
+    struct list parts;
+    list_init(&parts);
+    list_for_each (it, next, &lane->parts) {
+        unlink_part(lane, list_entry(it, struct redis_part, link));
+        list_push_back(&parts, it);
+    }
+    lane->retry_ms = 0;
+    while (!list_empty(&parts)) {
+        struct redis_part *p = list_entry(list_pop_front(&parts), struct redis_part, link);
+        p->reroute(p);
+    }
+}
+
+static void lanes_follow_splits(struct redis_lanes *all)
+{
+    while (all->map.groups < all->context->map.groups) {
+        struct redis_lane *parent = &all->lanes[slot_parent(all->map.born, all->map.groups)];
+        if (!drain_lane(parent)) {
+            return;
+        }
+        all->map.groups++;
+        reroute_parts(parent);
+    }
 }
 
 /* ---- Events ---- */
@@ -394,6 +478,24 @@ static struct list *parts_of_client(const struct redis_part *p, uint32_t group_c
     return &c->parts[p->group];
 }
 
+static void link_part(struct redis_lane *lane, struct redis_part *p)
+{
+    p->state = REDIS_PART_UNSENT;
+    p->id = 0;
+    p->window_bytes = 0;
+    list_init(&p->numbered);
+    list_push_back(&lane->parts, &p->link);
+    list_push_back(parts_of_client(p, lane->all->map.groups), &p->conn_link);
+    lane->in_state[REDIS_PART_UNSENT]++;
+    lane->all->parts_n++;
+}
+
+void redis_lanes_add_again(struct redis_lanes *all, struct redis_part *p)
+{
+    link_part(&all->lanes[p->group], p);
+    all->lanes[p->group].due = true;
+}
+
 void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now_ms)
 {
     struct redis_lane *lane = &all->lanes[p->group];
@@ -401,18 +503,10 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
         follow_leader(lane); /* the turns skip an empty lane */
     }
     bool goes_at_once = lane->route == RELAY_OPEN && lane->in_state[REDIS_PART_UNSENT] == 0 &&
-                        !lane_has_doubts(lane) && !lane_is_congested(lane) &&
+                        !lane_has_doubts(lane) && !lane_must_split(lane) && !lane_is_congested(lane) &&
                         (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
-    p->state = REDIS_PART_UNSENT;
-    p->overtaken = false;
-    p->id = 0;
-    p->window_bytes = 0;
     p->added_ms = now_ms;
-    list_init(&p->numbered);
-    list_push_back(&lane->parts, &p->link);
-    list_push_back(parts_of_client(p, all->context->map.groups), &p->conn_link);
-    lane->in_state[REDIS_PART_UNSENT]++;
-    all->parts_n++;
+    link_part(lane, p);
     if (goes_at_once) {
         send_part(lane, p, now_ms);
     } else {
@@ -426,6 +520,9 @@ static void on_part_answer(
     if (answer->status == STATUS_SESSION_EXPIRED && p->session == lane->session) {
         drop_lane_session(lane);
     }
+    if (answer->results_max != 0) {
+        lane->results_max = answer->results_max;
+    }
     if (answer->kind == RELAY_DONE && answer->body.len > 0) {
         bool wrote = answer->flag != 0;
         if (wrote) {
@@ -436,6 +533,12 @@ static void on_part_answer(
         if (wrote || p->state == REDIS_PART_SENT || !part_follows_write(p)) {
             finish_part(lane, p, answer);
         }
+        return;
+    }
+    if (answer->kind == RELAY_NOT_RUN && answer->groups != 0) {
+        /* The group has split, and refuses the parts behind @p, too. Those before @p will be answered. */
+        return_part(lane, p);
+        lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
         return;
     }
     /* "Not run" is what a question is asked for. Any other answer that is not done means that the leader is
@@ -459,7 +562,7 @@ void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const stru
         on_part_answer(&all->lanes[p->group], p, node_id, answer);
         return;
     }
-    for (uint32_t i = 0; answer->id != 0 && i < all->context->map.groups; i++) {
+    for (uint32_t i = 0; answer->id != 0 && i < all->map.groups; i++) {
         if (all->lanes[i].opening_id == answer->id) {
             on_session_answer(&all->lanes[i], answer);
         }
@@ -468,7 +571,7 @@ void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const stru
 
 void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id)
 {
-    for (uint32_t i = 0; i < all->context->map.groups; i++) {
+    for (uint32_t i = 0; i < all->map.groups; i++) {
         if (all->lanes[i].node_id == node_id) {
             all->lanes[i].route = RELAY_CLOSED;
             doubt_lane(&all->lanes[i]);
@@ -507,7 +610,8 @@ void redis_lanes_turn(struct redis_lanes *all)
     if (sweeps) {
         all->sweep_ms = all->context->now_ms + LANE_SWEEP_MS;
     }
-    uint32_t groups = all->context->map.groups;
+    lanes_follow_splits(all);
+    uint32_t groups = all->map.groups;
     all->first_lane = (all->first_lane + 1) % groups;
     for (uint32_t i = 0; all->parts_n > 0 && i < groups; i++) {
         struct redis_lane *lane = &all->lanes[(all->first_lane + i) % groups];
@@ -523,7 +627,7 @@ void redis_lanes_turn(struct redis_lanes *all)
 uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
 {
     uint64_t now_ms = all->context->now_ms, wake_ms = all->parts_n > 0 ? all->sweep_ms : UINT64_MAX;
-    for (uint32_t i = 0; all->parts_n > 0 && i < all->context->map.groups; i++) {
+    for (uint32_t i = 0; all->parts_n > 0 && i < all->map.groups; i++) {
         const struct redis_lane *lane = &all->lanes[i];
         if (lane->in_state[REDIS_PART_UNSENT] + lane->in_state[REDIS_PART_DOUBTFUL] == 0) {
             continue;
@@ -539,7 +643,8 @@ uint64_t redis_lanes_wake_ms(const struct redis_lanes *all)
 
 void redis_lanes_init(struct redis_lanes *all, struct redis_context *context)
 {
-    *all = (struct redis_lanes){.context = context, .lanes = xcalloc(LIMIT_GROUPS, sizeof *all->lanes)};
+    *all = (struct redis_lanes){
+        .context = context, .map = context->map, .lanes = xcalloc(LIMIT_GROUPS, sizeof *all->lanes)};
     all->last_id = redis_next_random(context) >> 24; /* so that no answer to an earlier process fits */
     for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
         all->lanes[i] = (struct redis_lane){.all = all, .group = i};

@@ -14,7 +14,11 @@
  * is sent again has a new sequence number.
  *
  * A part is not sent again if it was *overtaken*: a later part of its client with a common key has written.
- * With SET k 1, GET k, SET k 2, a repeated GET would read 2. Such a part fails with TRYAGAIN. */
+ * With SET k 1, GET k, SET k 2, a repeated GET would read 2. Such a part fails with TRYAGAIN.
+ *
+ * A group that has split refuses all parts that were routed before. Its lane stops sending until each part
+ * that was sent has ended or is known not to have run, so a question always goes to the group that got the
+ * write. Only then do the lanes adopt the new slot map, and the parts are routed again in their order. */
 #ifndef WB_NODE_REDIS_PORT_LANE_H
 #define WB_NODE_REDIS_PORT_LANE_H
 
@@ -29,7 +33,8 @@ struct redis_lanes {
     /* Deliver @m to the back of @node_id. No answer may arrive inside the call. */
     void (*send)(void *data, uint64_t node_id, const struct relay_message *m);
     void *data;
-    uint64_t end_ms; /* not 0: the node is about to close its connections; all parts fail at this time */
+    uint64_t end_ms;     /* not 0: the node is about to close its connections; all parts fail at this time */
+    struct slot_map map; /* by which parts must be routed; it follows redis_context.map */
 
     /* private */
     struct redis_lane *lanes; /* one for each group */
@@ -67,13 +72,16 @@ struct redis_part {
     /* Called once, with a RELAY_DONE that is borrowed until return. The lane makes up that answer if the part
      * fails here. */
     void (*done)(struct redis_part *part, const struct relay_message *answer);
+    /* The part has not run, and its group has split. Pass it, or copies that stand for it, to
+     * redis_lanes_add_again; or call `done`. */
+    void (*reroute)(struct redis_part *part);
 
-    /* private */
+    /* private; zero at first */
     enum redis_part_state state;
-    bool overtaken;
+    bool overtaken, was_sent;
     uint64_t added_ms;
     size_t window_bytes; /* its share of redis_lanes.window_bytes */
-    uint64_t id;         /* of the newest RELAY_RUN, and of the questions about it; 0: never sent */
+    uint64_t id;         /* of the newest RELAY_RUN, and of the questions about it; 0: none */
     uint64_t session, sequence;
     struct hash_link in_table;
     struct list link;      /* in the lane's `parts` */
@@ -86,6 +94,8 @@ void redis_lanes_init(struct redis_lanes *all, struct redis_context *context);
 void redis_lanes_deinit(struct redis_lanes *all);
 /* Send @part, now or later. `done` is not called inside this call. */
 void redis_lanes_add(struct redis_lanes *all, struct redis_part *part, uint64_t now_ms);
+/* Send @part in the next turn. Its `group` may have changed since it left its lane. */
+void redis_lanes_add_again(struct redis_lanes *all, struct redis_part *part);
 /* The back of @node_id has answered. */
 void redis_lanes_on_answer(struct redis_lanes *all, uint64_t node_id, const struct relay_message *answer);
 /* The relay connection to @node_id has ended, so its answers are lost. */
@@ -94,5 +104,7 @@ void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id);
 void redis_lanes_turn(struct redis_lanes *all);
 /* Return when the next turn is due, or UINT64_MAX. */
 uint64_t redis_lanes_wake_ms(const struct redis_lanes *all);
+/* Return how many results of one session take a quarter of the memory for results in @group; 0: unknown. */
+uint64_t redis_session_results_max(const struct group *group);
 
 #endif

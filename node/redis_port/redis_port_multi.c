@@ -64,7 +64,8 @@ static bool check_keys_led_here(struct redis_dispatch *d)
         return false;
     }
     struct resp_writer w = redis_writer(d);
-    bool may_be_stale = client->readonly && !redis_command_may_write(d->command);
+    bool may_be_stale = client->readonly && !redis_command_may_write(d->command) &&
+                        group_is_held(redis_group_at(d->context, slot_map_group(d->context->map, slot)));
     if (client->plain || may_be_stale || !redis_view_redirect(d->view, slot, &w)) {
         return true;
     }
@@ -393,6 +394,9 @@ static void relay_exec(struct redis_relay *relay, struct exec *e)
     relay->runs_alone = e->has_local;
     relay->data = e;
     relay->end = end_relayed_exec;
+    if (e->lists_keys) {
+        redis_relay_note_cross_slot(relay);
+    }
     redis_relay_start(relay);
 }
 
@@ -426,7 +430,7 @@ void redis_dispatch_exec(struct redis_pendings *pendings, struct redis_jobs *job
     }
     uint32_t groups = d->context->map.groups;
     if (redis_is_at_front(d) && (n > 0 || e->lists_keys || (e->has_script && groups == 1))) {
-        relay_exec(redis_relay_create(front, d, slot_map_group(d->context->map, slot), uses, n), e);
+        relay_exec(redis_relay_create(front, d, slot_map_group(front->lanes.map, slot), uses, n), e);
         return;
     }
     struct redis_pending *p =
@@ -545,7 +549,7 @@ void redis_dispatch_watch(
     CHECK(!c->watching);
     c->watching = true;
     if (redis_is_at_front(d)) {
-        uint32_t group = slot_map_group(d->context->map, slot);
+        uint32_t group = slot_map_group(front->lanes.map, slot);
         struct redis_relay *relay = redis_relay_create(front, d, group, uses, watch->n);
         relay->data = watch;
         relay->end = end_relayed_watch;

@@ -25,12 +25,12 @@ static void reply_text_field(struct resp_writer *w, const char *name, const char
 
 static void group_info_of(const struct redis_pending *p, struct group_info *out)
 {
-    group_info(redis_group_of_slot(p->d.context, p->slot), clock_boot_ms(), out);
+    group_info(redis_group_at(p->d.context, p->group), clock_boot_ms(), out);
 }
 
 static const struct state *group_state_of(const struct redis_pending *p)
 {
-    return group_state(redis_group_of_slot(p->d.context, p->slot));
+    return group_state(redis_group_at(p->d.context, p->group));
 }
 
 /* Find the command's only key, and its slot. Returns NULL after rejecting the command. */

@@ -22,6 +22,16 @@ static void pending_move(struct redis_pending *p, enum redis_pending_state from,
     p->state = to;
 }
 
+/* Must @p be routed anew, because its group has split? That goes for all relayed commands that the front has
+ * routed before, whatever their keys are: otherwise SET a could overtake a refused MGET a b. */
+static bool pending_is_misrouted(const struct redis_pending *p)
+{
+    if (p->d.conn->client->relayed) {
+        return redis_group_has_split(p->d.context, p->group, p->front_groups);
+    }
+    return slot_map_group(redis_map_of_group(p->d.context, p->group), p->slot) != p->group;
+}
+
 /* ---- The end of a pending command ---- */
 
 void redis_write_status_error(struct resp_writer *w, enum status status, const char *message)
@@ -221,7 +231,8 @@ static void fail_overtaken(struct redis_pending *p)
 {
     list_for_each (it, next, &p->all->waiting[p->group].list) {
         struct redis_pending *earlier = list_entry(it, struct redis_pending, link);
-        if (earlier->d.conn == p->d.conn && earlier->sequence < p->sequence) {
+        if (earlier->d.conn == p->d.conn && earlier->sequence < p->sequence &&
+            !pending_is_misrouted(earlier)) {
             stop_waiting(earlier);
             finish_cluster_down(earlier);
         }
@@ -267,14 +278,28 @@ static void handle_rejected(struct redis_pending *p)
     if (p->job != NULL) {
         p->job_events->rejected(p->job);
     }
-    if (context->closing && p->d.conn->client->relayed) {
+    bool relayed = p->d.conn->client->relayed;
+    if (context->closing && relayed) {
         finish_cluster_down(p); /* without asking for the leader: the node's replicas may be closed already */
         return;
+    }
+    bool misrouted = pending_is_misrouted(p);
+    if (misrouted) {
+        p->r.status = STATUS_NOT_LEADER;
+        if (relayed) {
+            finish_cluster_down(p);
+            return;
+        }
+        p->group = slot_map_group(context->map, p->slot);
     }
     /* Redirect to the leader if this node is not the leader, or could not answer a read after READONLY. */
     const struct redis_view_node *to = NULL;
     if (p->r.status == STATUS_NOT_LEADER || p->r.stale) {
         to = redis_view_other_leader(p->d.view, p->group);
+    }
+    /* A replica that is new, or gone, says nothing about the group's health: wait for the leader. */
+    if (misrouted || p->group >= context->map.born || !group_is_held(redis_group_at(context, p->group))) {
+        p->r.stale = false;
     }
     if (to != NULL) {
         finish_moved(p, to);
@@ -291,8 +316,9 @@ static void redis_request_done(struct group_request *r)
     struct redis_pending *p = redis_pending_of(r);
     pending_move(p, REDIS_PENDING_SUBMITTED, REDIS_PENDING_IN_PORT);
     if (r->status == STATUS_NOT_LEADER || r->status == STATUS_UNAVAILABLE ||
-        r->status == STATUS_SHUTTING_DOWN) {
-        handle_rejected(p);
+        r->status == STATUS_SHUTTING_DOWN ||
+        (r->op == GROUP_WAIT && r->status == STATUS_OK && pending_is_misrouted(p))) {
+        handle_rejected(p); /* after a split, only the key's new group knows whether it is in quarantine */
         return;
     }
     bool may_have_written = r->op == GROUP_TRANSACTION && (r->index != 0 || r->status == STATUS_UNKNOWN);
@@ -311,7 +337,8 @@ void redis_pending_start(struct redis_pending *p)
     bool leads = group_leads(g);
     bool is_transaction = p->r.op == GROUP_TRANSACTION;
     p->d.request->read_only = !is_transaction || p->r.transaction.read_only;
-    p->r.stale = is_transaction && p->r.transaction.read_only && p->d.conn->client->readonly && !leads;
+    p->r.stale = is_transaction && p->r.transaction.read_only && p->d.conn->client->readonly && !leads &&
+                 group_is_held(g);
     if (p->d.context->closing) {
         const struct redis_view_node *to = leads ? NULL : redis_view_other_leader(p->d.view, p->group);
         if (to != NULL) {
@@ -352,7 +379,8 @@ static struct redis_pending *create_pending(
     c->refs++;
     d->request->read_only = (d->command->flags & REDIS_READONLY) != 0;
     p->slot = slot;
-    p->group = slot_map_group(context->map, slot);
+    p->group = c->client->relayed ? c->client->group : slot_map_group(context->map, slot);
+    p->front_groups = c->client->groups;
     p->protocol = (uint8_t)c->client->protocol;
     p->database = (uint8_t)c->client->database;
     p->sequence = ++all->sequence;
@@ -367,6 +395,12 @@ static struct redis_pending *create_pending(
     return p;
 }
 
+static enum status evaluate_relayed(struct group_request *r, struct transaction *t)
+{
+    struct redis_pending *p = redis_pending_of(r);
+    return pending_is_misrouted(p) ? STATUS_NOT_LEADER : p->evaluate(r, t);
+}
+
 struct redis_pending *redis_pending_create_transaction(struct redis_pendings *all,
     const struct redis_dispatch *d, uint16_t slot, group_evaluate *evaluate, bool read_only)
 {
@@ -374,6 +408,10 @@ struct redis_pending *redis_pending_create_transaction(struct redis_pendings *al
     p->r.transaction.evaluate = evaluate;
     p->r.transaction.read_only = read_only;
     const struct redis_envelope *envelope = redis_envelope_of(d);
+    if (envelope != NULL) {
+        p->evaluate = evaluate;
+        p->r.transaction.evaluate = evaluate_relayed;
+    }
     if (envelope != NULL && envelope->once.session != 0 && !read_only) {
         p->r.transaction.once = &envelope->once;
     }

@@ -10,7 +10,10 @@
  *
  * The commands of a connection to one group must run in the order in which they were sent. So while any
  * command is WAITING, new commands for its group wait behind it. If a later command was already submitted and
- * does run, the WAITING command fails with CLUSTERDOWN instead of being retried. */
+ * does run, the WAITING command fails with CLUSTERDOWN instead of being retried.
+ *
+ * After a split, a command of the cluster port turns to the present group of its slot. A relayed command
+ * runs only in the group that its front has chosen, because only that group can be asked about it. */
 #ifndef WB_NODE_REDIS_PORT_PENDING_H
 #define WB_NODE_REDIS_PORT_PENDING_H
 
@@ -66,9 +69,11 @@ struct redis_pending {
     struct redis_pendings *all;
     const struct redis_job_events *job_events;
     enum redis_pending_state state;
-    uint8_t protocol;     /* of the connection when the command was dispatched */
-    bool blind;           /* `key` is blind; see redis_key_use */
-    bool no_reply_memory; /* the reply of the last evaluation was dropped for lack of memory */
+    uint8_t protocol;         /* of the connection when the command was dispatched */
+    bool blind;               /* `key` is blind; see redis_key_use */
+    uint32_t front_groups;    /* of a relayed command: redis_client.groups when it was dispatched */
+    group_evaluate *evaluate; /* of a relayed command: the creator's function */
+    bool no_reply_memory;     /* the reply of the last evaluation was dropped for lack of memory */
     uint64_t sequence;
     uint64_t leader_deadline_ms; /* when the command stops waiting for a leader; 0: it has not waited yet */
     uint64_t retry_at_ms;        /* the earliest time to submit the command again */

@@ -32,13 +32,14 @@ struct key_search {
 /* ---- Cursors ---- */
 
 /* A plain client's cursor tells its group. The cursor GROUP_START + g stands for the beginning of group g,
- * and is above the range of cursors.h. The cursors of that range have the group in their lowest random bits,
- * which follow the bits of the slot. */
+ * and is above the range of cursors.h. After a split it also has the number of groups, times LIMIT_GROUPS, so
+ * that the scan does not end early at a node that has not heard of the split. The cursors of cursors.h have the
+ * group in their lowest random bits, which follow the bits of the slot. */
 #define GROUP_START (UINT64_C(3) << 48)
 
 static bool cursor_starts_group(uint64_t cursor)
 {
-    return cursor >= GROUP_START && cursor < GROUP_START + LIMIT_GROUPS;
+    return cursor >= GROUP_START && cursor < GROUP_START + (LIMIT_GROUPS + 1) * LIMIT_GROUPS;
 }
 
 uint32_t redis_scan_group(struct bytes cursor_argument, uint32_t group_count)
@@ -48,7 +49,7 @@ uint32_t redis_scan_group(struct bytes cursor_argument, uint32_t group_count)
         return 0;
     }
     if (cursor_starts_group(cursor)) {
-        group = cursor - GROUP_START;
+        group = cursor % LIMIT_GROUPS;
     } else if (cursors_in_range(cursor)) {
         group = cursor / CURSORS_SLOTS % LIMIT_GROUPS;
     }
@@ -59,8 +60,9 @@ static uint64_t search_next_cursor(struct key_search *s)
 {
     struct redis_walk *w = &s->walk;
     if (redis_walk_is_done(w)) {
-        bool more = w->plain && s->group + 1 < w->d.context->map.groups;
-        return more ? GROUP_START + s->group + 1 : 0;
+        bool more = w->plain && s->group + 1 < w->at.n_groups;
+        uint64_t groups = w->at.n_groups > w->d.context->map.born ? w->at.n_groups : 0;
+        return more ? GROUP_START + groups * LIMIT_GROUPS + s->group + 1 : 0;
     }
     uint64_t random = redis_next_random(w->d.context);
     if (w->plain) {
@@ -73,8 +75,12 @@ static uint64_t search_next_cursor(struct key_search *s)
 /* Let the walk go on from @cursor. Returns false if the cursor is unknown. */
 static bool search_use_cursor(struct key_search *s, struct cursors *cursors, uint64_t cursor, bool plain)
 {
-    if (cursor == 0 || (plain && cursor == GROUP_START + s->group)) {
+    if (cursor == 0) {
         return true;
+    }
+    if (plain && cursor_starts_group(cursor)) {
+        s->walk.at.n_groups = (uint32_t)((cursor - GROUP_START) / LIMIT_GROUPS);
+        return cursor % LIMIT_GROUPS == s->group;
     }
     s->walk.begun = true;
     return cursors_use(cursors, cursor, &s->walk.at) && (!plain || s->walk.at.group == s->group);

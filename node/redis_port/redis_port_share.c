@@ -1,38 +1,34 @@
 #include "node/redis_port/redis_port_share.h"
 
 #include "node/redis_port/commands/command.h"
+#include "proto/base/check.h"
 
 static struct relay_message script_message(const struct script *script)
 {
     return (struct relay_message){.kind = RELAY_SCRIPT, .flag = script->loaded, .body = script_text(script)};
 }
 
-/* A peer that does not read gets nothing more. Its connection will be replaced, and it then gets all. */
+/* A peer that does not read gets nothing more. Its connection will be replaced, and it then gets all. Each
+ * connection has its own copy of a script, so more than BUDGETS_MAX peers share as many budgets. */
 static void send_to_peers(struct redis_share *share, const struct relay_message *m)
 {
+    enum { BUDGETS_MAX = 8 };
     const struct redis_port_config *config = &share->context->config;
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        uint64_t peer = share->peers[i];
-        if (peer != 0 &&
-            config->ops->relay_unsent_bytes(config->data, peer, RELAY_FRONT) <= config->multi_bytes_max) {
-            share->send(share->data, peer, m);
-        }
+    size_t unsent_max = config->multi_bytes_max;
+    if (share->n_peers > BUDGETS_MAX) {
+        unsent_max = unsent_max / share->n_peers * BUDGETS_MAX;
     }
-}
-
-static void replace_shared_peer(struct redis_share *share, uint64_t from, uint64_t to)
-{
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        if (share->peers[i] == from) {
-            share->peers[i] = to;
-            return;
+    for (unsigned i = 0; i < share->n_peers; i++) {
+        if (config->ops->relay_unsent_bytes(config->data, share->peers[i], RELAY_FRONT) <= unsent_max) {
+            share->send(share->data, share->peers[i], m);
         }
     }
 }
 
 void redis_share_on_opened(struct redis_share *share, uint64_t node_id)
 {
-    replace_shared_peer(share, 0, node_id);
+    CHECK(share->n_peers < LIMIT_NODES);
+    share->peers[share->n_peers++] = node_id;
     struct script_store *store = &share->context->scripts;
     for (unsigned loaded = 0; loaded < 2; loaded++) {
         list_for_each (it, next, &store->by_use[loaded]) {
@@ -47,7 +43,12 @@ void redis_share_on_opened(struct redis_share *share, uint64_t node_id)
 
 void redis_share_on_closed(struct redis_share *share, uint64_t node_id)
 {
-    replace_shared_peer(share, node_id, 0);
+    for (unsigned i = 0; i < share->n_peers; i++) {
+        if (share->peers[i] == node_id) {
+            share->peers[i] = share->peers[--share->n_peers];
+            return;
+        }
+    }
 }
 
 /* Return a reference, or NULL if the script is refused. The node that runs its command reports why. */

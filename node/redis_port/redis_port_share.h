@@ -14,7 +14,8 @@ struct redis_share {
     struct redis_context *context;
     void (*send)(void *data, uint64_t node_id, const struct relay_message *m);
     void *data;
-    uint64_t peers[LIMIT_NODES]; /* the nodes to which a relay connection is open; 0: none */
+    uint64_t peers[LIMIT_NODES]; /* the nodes to which a relay connection is open */
+    unsigned n_peers;
 };
 
 void redis_share_on_opened(struct redis_share *share, uint64_t node_id);

@@ -13,6 +13,12 @@ static void walk_move(struct redis_walk *w, enum redis_walk_state from, enum red
     w->state = to;
 }
 
+/* Has the group of a plain walk split since the front chose it? */
+static bool walk_is_misrouted(const struct redis_walk *w)
+{
+    return redis_group_has_split(w->d.context, w->at.group, w->front_groups);
+}
+
 /* ---- The end of a walk ---- */
 
 void redis_walk_reply(struct redis_walk *w)
@@ -53,8 +59,8 @@ static void walk_fail_cluster_down(struct redis_walk *w)
 {
     struct resp_writer out = redis_writer(&w->d);
     /* The front sends a relayed walk again, unless this node leads and could not serve it. */
-    w->d.request->not_run = w->plain && !(w->r.status == STATUS_UNAVAILABLE &&
-                                            group_leads(redis_group_at(w->d.context, w->at.group)));
+    w->d.request->not_run = w->plain && (walk_is_misrouted(w) || w->r.status != STATUS_UNAVAILABLE ||
+                                            !group_leads(redis_group_at(w->d.context, w->at.group)));
     if (w->begun) {
         resp_error_of(&out, "%s: %s", redis_error_cluster_down, w->ops->unfinished);
     } else {
@@ -123,6 +129,27 @@ void redis_walk_write(
     walk_submit(w, request);
 }
 
+/* The current group, which the client expects here, has left this node. A client that follows MOVED gets only
+ * the other node's keys, so MOVED is the reply only if this node has no other group to list. */
+static void walk_fail_moved(struct redis_walk *w, const struct redis_node_view *view)
+{
+    struct client_map *map = &w->d.conn->client->map;
+    bool is_only = true;
+    for (uint32_t g = 0; g < w->at.n_groups; g++) {
+        if (g != w->at.group && group_set_has(&w->at.groups, g)) {
+            is_only = false;
+        }
+    }
+    *map = cluster_view_client_map(view);
+    struct resp_writer out = redis_writer(&w->d);
+    uint16_t slot = (uint16_t)slot_map_range(view->map, w->at.group).first;
+    if (!is_only || !redis_view_redirect(w->d.view, slot, &out)) {
+        resp_error(&out,
+            "ERR some keys have moved to another node: read CLUSTER SLOTS again, and begin again on all masters");
+    }
+    redis_walk_reply(w);
+}
+
 void redis_walk_list(struct redis_walk *w, struct group_scan scan)
 {
     const struct redis_node_view *view = redis_view_get(w->d.view);
@@ -133,6 +160,10 @@ void redis_walk_list(struct redis_walk *w, struct group_scan scan)
         return;
     }
     bool stale = !w->plain && view->leader[w->at.group] != view->self;
+    if (stale && !group_is_held(redis_group_at(w->d.context, w->at.group))) {
+        walk_fail_moved(w, view);
+        return;
+    }
     walk_submit(w, (struct group_request){.op = GROUP_SCAN, .scan = &w->scan, .stale = stale});
 }
 
@@ -140,7 +171,7 @@ void redis_walk_list(struct redis_walk *w, struct group_scan scan)
 
 bool redis_walk_is_done(const struct redis_walk *w)
 {
-    return w->at.group == w->d.context->map.groups;
+    return w->at.group == w->at.n_groups;
 }
 
 /* Move forward to the nearest chosen group, which may be the current one. */
@@ -158,10 +189,24 @@ void redis_walk_next_group(struct redis_walk *w)
     walk_find_group(w);
 }
 
+/* @set was made when there were *@n_groups groups. Bring both up to @map: add the groups that have split off
+ * those members that are not below @first. */
+static void add_children(struct group_set *set, uint32_t *n_groups, uint32_t first, struct slot_map map)
+{
+    for (; *n_groups < map.groups; ++*n_groups) {
+        uint32_t parent = slot_parent(map.born, *n_groups);
+        if (parent >= first && group_set_has(set, parent)) {
+            group_set_add(set, *n_groups);
+        }
+    }
+}
+
 /* Choose the groups to visit: those of cluster_view_shows, and those that the client still expects here. */
 static void walk_choose_groups(struct redis_walk *w, const struct redis_node_view *view)
 {
-    const struct redis_client *client = w->d.conn->client;
+    struct redis_client *client = w->d.conn->client;
+    add_children(&client->map.here, &client->map.groups, 0, view->map);
+    w->at.n_groups = view->map.groups;
     for (uint32_t g = 0; g < view->map.groups; g++) {
         bool expected;
         if (w->ops->reports_moves) {
@@ -222,9 +267,13 @@ static void walk_continue(struct redis_walk *w)
 {
     const struct redis_node_view *view = redis_view_get(w->d.view);
     redis_pause_end(w->d.context, &w->pause);
+    if (w->begun && !w->plain) {
+        add_children(&w->at.groups, &w->at.n_groups, w->at.group, view->map);
+    }
     if (w->d.conn->closed && (w->ops->needs_client || w->plain)) {
         redis_walk_reply(w);
-    } else if (w->plain && view->leader_known[w->at.group] && view->leader[w->at.group] != view->self) {
+    } else if (w->plain && (walk_is_misrouted(w) || (view->leader_known[w->at.group] &&
+                                                        view->leader[w->at.group] != view->self))) {
         walk_fail_cluster_down(w);
     } else if (w->has_result) {
         walk_handle_result(w);
@@ -249,6 +298,10 @@ void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struc
     if (w->plain) {
         w->at.group = d->conn->client->group;
         CHECK(w->at.group < all->context->map.groups);
+        w->front_groups = d->conn->client->groups;
+        if (w->at.n_groups < w->front_groups) {
+            w->at.n_groups = w->front_groups;
+        }
         w->at.groups = (struct group_set){0};
         group_set_add(&w->at.groups, w->at.group);
         w->begun = true;

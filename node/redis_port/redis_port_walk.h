@@ -11,7 +11,8 @@
  * A walk is ACTIVE only during a call, never between turns.
  *
  * The walk of a plain client visits only redis_client.group, and only as its leader. Otherwise it ends with
- * resp_request.not_run, and the relay sends the command to the right node. */
+ * resp_request.not_run, and the relay sends the command to the right node. It does so, too, if the
+ * group splits. The walk of a cluster client goes on, and visits the new group as well. */
 #ifndef WB_NODE_REDIS_PORT_WALK_H
 #define WB_NODE_REDIS_PORT_WALK_H
 
@@ -31,7 +32,8 @@ struct redis_walks {
 struct walk_position {
     /* The groups to visit. They are chosen at the start, so that none is skipped if its leader changes. */
     struct group_set groups;
-    uint32_t group; /* the current group; group_count when all are done */
+    uint32_t group;    /* the current group; n_groups when all are done */
+    uint32_t n_groups; /* how many groups the walk knows to exist */
     struct key_listing listing;
 };
 
@@ -67,7 +69,8 @@ struct redis_walk {
     uint64_t progress_ms;    /* when the walk started, or a request last succeeded */
     /* private */
     enum redis_walk_state state;
-    struct list link; /* in redis_walks.scheduled */
+    uint32_t front_groups; /* if `plain`: redis_client.groups at the start */
+    struct list link;      /* in redis_walks.scheduled */
     uint64_t due_ms;
     struct redis_pause pause;
     bool has_result;   /* `r` is done, and its result has not been handled yet */
@@ -83,7 +86,7 @@ uint64_t redis_walks_wake_ms(const struct redis_walks *all);
 /* Fail the scheduled walks, because the node is stopping. Submitted walks fail when their request is done. */
 void redis_walks_stop(struct redis_walks *all);
 
-/* @w must be zero, except that `at` and `begun` may be set to continue from a cursor. */
+/* @w must be zero, except that `at` and `begun` may be set from a cursor. */
 void redis_walk_start(struct redis_walks *all, struct redis_walk *w, const struct redis_dispatch *d,
     const struct redis_walk_ops *ops);
 /* Submit one step of a listing to the current group. */

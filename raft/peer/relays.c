@@ -40,14 +40,22 @@ struct relays {
     const struct relays_ops *ops; /* NULL before relays_serve */
     void *data;
     bool dials;
+    bool queued;                  /* frames were queued since the last relays_flush */
+    unsigned n_used;              /* the elements of `peers` that were ever used */
+    uint8_t hints[UINT8_MAX + 1]; /* by the lowest byte of a node id: where to look in `peers` first */
     struct relay_peer peers[LIMIT_NODES];
 };
 
 /* NULL: @node_id is no peer. The id 0 finds a free element. */
 static struct relay_peer *relay_peer_of(struct relays *relays, uint64_t node_id)
 {
-    for (struct relay_peer *p = relays->peers; p < relays->peers + LIMIT_NODES; p++) {
+    uint8_t *hint = &relays->hints[node_id & UINT8_MAX];
+    if (*hint < relays->n_used && relays->peers[*hint].node_id == node_id) {
+        return &relays->peers[*hint];
+    }
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         if (p->node_id == node_id) {
+            *hint = (uint8_t)(p - relays->peers);
             return p;
         }
     }
@@ -131,6 +139,7 @@ void relays_send(
     struct relay_stream *stream = relay_stream_of(relays, node_id, side);
     if (stream != NULL) {
         relay_stream_send(stream, head, body);
+        relays->queued = true;
     }
 }
 
@@ -142,7 +151,11 @@ size_t relays_unsent_bytes(struct relays *relays, uint64_t node_id, enum relay_s
 
 void relays_flush(struct relays *relays)
 {
-    for (struct relay_peer *p = relays->peers; p < relays->peers + LIMIT_NODES; p++) {
+    if (!relays->queued) {
+        return;
+    }
+    relays->queued = false;
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         for (unsigned side = RELAY_FRONT; side <= RELAY_BACK; side++) {
             if (p->ends[side].stream != NULL) {
                 relay_stream_flush(p->ends[side].stream);
@@ -201,6 +214,17 @@ void relays_serve(struct relays *relays, bool dials, const struct relays_ops *op
     peer_port_serve_relays(relays->config.port, relay_on_accepted, relays);
 }
 
+void relays_begin_dialing(struct relays *relays)
+{
+    if (relays->dials) {
+        return;
+    }
+    relays->dials = true;
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
+        relay_dial_if_due(p);
+    }
+}
+
 void relays_on_link(struct relays *relays, uint64_t node_id)
 {
     struct relay_peer *p = relay_peer_of(relays, node_id);
@@ -220,7 +244,7 @@ void relays_on_link(struct relays *relays, uint64_t node_id)
 
 void relays_renew(struct relays *relays)
 {
-    for (struct relay_peer *p = relays->peers; p < relays->peers + LIMIT_NODES; p++) {
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         for (unsigned side = RELAY_FRONT; side <= RELAY_BACK; side++) {
             relay_disconnect(&p->ends[side], "the TLS settings or secrets have changed");
         }
@@ -229,7 +253,7 @@ void relays_renew(struct relays *relays)
 
 void relays_tick(struct relays *relays, unsigned tick_ms)
 {
-    for (struct relay_peer *p = relays->peers; p < relays->peers + LIMIT_NODES; p++) {
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         for (unsigned side = RELAY_FRONT; side <= RELAY_BACK; side++) {
             if (p->ends[side].stream != NULL) {
                 relay_stream_tick(p->ends[side].stream, tick_ms);
@@ -255,7 +279,7 @@ static void relay_peer_reset(struct relays *relays, struct relay_peer *p, uint64
 void relays_follow_roster(struct relays *relays)
 {
     const struct roster *roster = relays->config.roster;
-    for (struct relay_peer *p = relays->peers; p < relays->peers + LIMIT_NODES; p++) {
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         if (roster_find_peer(roster, p->node_id) == NULL) {
             relay_disconnect(&p->ends[RELAY_FRONT], "the peer was removed from the cluster");
             relay_disconnect(&p->ends[RELAY_BACK], "the peer was removed from the cluster");
@@ -264,7 +288,9 @@ void relays_follow_roster(struct relays *relays)
     }
     for (unsigned i = 0; i < roster->n_peers; i++) {
         if (relay_peer_of(relays, roster->peers[i].node_id) == NULL) {
-            relay_peer_reset(relays, relay_peer_of(relays, 0), roster->peers[i].node_id);
+            struct relay_peer *p = relay_peer_of(relays, 0);
+            relay_peer_reset(
+                relays, p != NULL ? p : &relays->peers[relays->n_used++], roster->peers[i].node_id);
         }
     }
 }
@@ -273,16 +299,13 @@ struct relays *relays_create(const struct relays_config *config)
 {
     struct relays *relays = xcalloc(1, sizeof *relays);
     relays->config = *config;
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
-        relay_peer_reset(relays, &relays->peers[i], 0);
-    }
     return relays;
 }
 
 void relays_close(struct relays *relays)
 {
     relays->dials = false;
-    for (struct relay_peer *p = relays->peers; p < relays->peers + LIMIT_NODES; p++) {
+    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
         for (unsigned side = RELAY_FRONT; side <= RELAY_BACK; side++) {
             if (p->ends[side].stream != NULL) {
                 relay_stream_close(p->ends[side].stream);

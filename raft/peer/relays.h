@@ -1,7 +1,7 @@
 /* A node's relay connections, which carry clients' commands to a leader, and the answers back. This module
  * sees only frames of opaque bytes; node/redis_port says what they mean.
  *
- * A node with a plain port dials each peer, with the TLS and the authentication of a link (links.h). So two
+ * A node with plain clients dials each peer, with the TLS and the authentication of a link (links.h). So two
  * nodes have up to two relay connections, one dialed by each. They are apart from the link, because a reply
  * of 32 MiB would hold back the heartbeats there, and cause an election.
  *
@@ -28,6 +28,8 @@ struct relays_ops {
 
 /* Accept relay connections from now on. If @dials, also keep one open to each peer that has a link. */
 void relays_serve(struct relays *relays, bool dials, const struct relays_ops *ops, void *data);
+/* The same as @dials, at a later time between relays_serve and relays_close. */
+void relays_begin_dialing(struct relays *relays);
 
 /* The state of the connection that this node dials to @node_id. */
 enum relay_state relays_state(struct relays *relays, uint64_t node_id);

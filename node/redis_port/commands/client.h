@@ -43,9 +43,10 @@ struct redis_client {
     char *name, *lib_name, *lib_version; /* owned; NULL: not set */
     bool plain;                          /* of the plain port, which looks like one server */
     unsigned database;                   /* chosen by SELECT; always 0 unless `plain` */
-    uint32_t group; /* if `plain`: the only group whose keys DBSIZE, SCAN, FLUSHDB and the like see */
-    bool readonly;  /* after READONLY: followers answer its reads */
-    bool asking;    /* after ASKING, for one command or transaction; has no effect */
+    uint32_t group;  /* if `plain`: the only group whose keys DBSIZE, SCAN, FLUSHDB and the like see */
+    uint32_t groups; /* if `relayed`: the number of groups by which the front has chosen `group` */
+    bool readonly;   /* after READONLY: followers answer its reads */
+    bool asking;     /* after ASKING, for one command or transaction; has no effect */
     bool no_evict, no_touch; /* only shown by CLIENT INFO */
     enum redis_reply_mode reply_mode;
     bool skip_next;                   /* the last command was CLIENT REPLY SKIP */

@@ -172,6 +172,7 @@ static void start_walk(
     args[2] = bytes_from_text("COUNT");
     args[3] = bytes_from_text("2");
     conn->client->group = group;
+    conn->client->groups = b->port->context.map.groups;
     conn->client->relayed = true;
     struct redis_dispatch d = {.context = &port->context,
         .view = &port->view,
