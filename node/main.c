@@ -28,6 +28,7 @@ enum { EXIT_USAGE = 2 };
 static const char help[] =
     "usage: wbnode --config FILE [--adopt] [--accept-loss] [--check] [--migration VERSION]\n"
     "       wbnode --config FILE --join ADDRESS [--id N]\n"
+    "       wbnode --config FILE --instance N [OPTION...]\n"
     "       wbnode --config FILE --rescue [--dry-run] [FOLDER...]\n"
     "       wbnode --env [OPTION...]\n"
     "       wbnode --hash-password\n"
@@ -42,6 +43,9 @@ static const char help[] =
     "                     join a running cluster, after wbclient node add: get the list of members from\n"
     "                     the node with this peer address. FILE needs no node sections\n"
     "      --id N         this node's id, if FILE has no node_id. Later starts need neither flag\n"
+    "      --instance N   run a further node on this machine. If FILE is wbnode.conf, read wbnode-N.conf; if\n"
+    "                     that does not exist, be node N with the settings of FILE, and a folder and\n"
+    "                     ports of its own (docs/scaling.md)\n"
     "      --adopt        allow a new cluster to take over the tables of another cluster: it reads the\n"
     "                     old rows, overwrites them, and the other cluster can never write again\n"
     "      --accept-loss  for nodes with emptied data folders, if they are the majority: go on with what\n"
@@ -82,7 +86,7 @@ struct arguments {
     bool rescue, dry_run;
     char **folders; /* to rescue */
     unsigned n_folders;
-    const char *join, *id;
+    const char *join, *id, *instance;
     struct node_flags flags;
     const char *migration; /* print the SQL that migrates from this version of the schema */
 };
@@ -107,6 +111,9 @@ static const char *find_usage_mistake(const struct arguments *a)
     }
     if ((a->config == NULL && !a->env) || (a->n_folders > 0 && !a->rescue)) {
         return "--config FILE is required, or --env, and takes no further arguments";
+    }
+    if (a->instance != NULL && a->env) {
+        return "--instance needs --config FILE";
     }
     if (!a->rescue) {
         return a->dry_run ? "--dry-run belongs to --rescue" : NULL;
@@ -134,7 +141,8 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         OPT_HASH_PASSWORD,
         OPT_VERSION,
         OPT_JOIN,
-        OPT_ID
+        OPT_ID,
+        OPT_INSTANCE
     };
     static const struct option options[] = {
         {"config", required_argument, NULL, 'c'},
@@ -142,6 +150,7 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
         {"check", no_argument, NULL, OPT_CHECK},
         {"join", required_argument, NULL, OPT_JOIN},
         {"id", required_argument, NULL, OPT_ID},
+        {"instance", required_argument, NULL, OPT_INSTANCE},
         {"adopt", no_argument, NULL, OPT_ADOPT},
         {"accept-loss", no_argument, NULL, OPT_ACCEPT_LOSS},
         {"rescue", no_argument, NULL, OPT_RESCUE},
@@ -169,6 +178,9 @@ static int parse_arguments(int argc, char **argv, struct arguments *out)
             break;
         case OPT_ID:
             out->id = optarg;
+            break;
+        case OPT_INSTANCE:
+            out->instance = optarg;
             break;
         case OPT_ADOPT:
             out->flags.adopt = true;
@@ -519,6 +531,17 @@ static int print_migration(const struct config *config, const char *version)
     return EXIT_SUCCESS;
 }
 
+static enum status load_configuration(const struct arguments *a, struct config *out, char *errmsg, size_t len)
+{
+    if (a->env) {
+        return config_load_environment(environ, out, errmsg, len);
+    }
+    if (a->instance != NULL) {
+        return config_load_instance(a->config, a->instance, out, errmsg, len);
+    }
+    return config_load(a->config, out, errmsg, len);
+}
+
 int main(int argc, char **argv)
 {
     out_of_memory_install();
@@ -529,8 +552,7 @@ int main(int argc, char **argv)
     }
     struct config config;
     char errmsg[1024];
-    enum status loaded = arguments.env ? config_load_environment(environ, &config, errmsg, sizeof errmsg)
-                                       : config_load(arguments.config, &config, errmsg, sizeof errmsg);
+    enum status loaded = load_configuration(&arguments, &config, errmsg, sizeof errmsg);
     if (loaded != STATUS_OK) {
         fprintf(stderr, "wbnode: %s\n", errmsg);
         return EXIT_USAGE;

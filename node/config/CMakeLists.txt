@@ -2,14 +2,15 @@ wb_core(config_core config_text.c)
 target_link_libraries(config_core PUBLIC proto_core)
 wb_fuzz(test/config_text_fuzz.c CORES config_core proto_core)
 
-wb_shell(config_shell config.c config_environment.c config_errors.c config_nodes.c config_peers.c
-  config_rules.c config_secrets.c config_tls.c config_users.c config_values.c)
+wb_shell(config_shell config.c config_environment.c config_errors.c config_instance.c config_nodes.c
+  config_peers.c config_rules.c config_secrets.c config_tls.c config_users.c config_values.c)
 target_link_libraries(config_shell PUBLIC access_shell raft_shell flush_shell rpc_core
                       PRIVATE config_core PkgConfig::CONFUSE PkgConfig::SSL)
 
 wb_test(config_test SOURCES test/config_test.c LIBS config_shell test_certificates)
 wb_test(config_mistakes_test SOURCES test/config_mistakes_test.c LIBS config_shell)
 wb_test(config_environment_test SOURCES test/config_environment_test.c LIBS config_shell)
+wb_test(config_instance_test SOURCES test/config_instance_test.c LIBS config_shell)
 # From the sources, because config_shell would add all of raft and flush to the fuzzer's build.
 wb_fuzz(test/config_environment_fuzz.c CORES config_core access_core raft_peer_setup raft_core proto_tls
   LIBS proto_shell PkgConfig::CONFUSE PkgConfig::CRYPT PkgConfig::PQ PkgConfig::SSL)

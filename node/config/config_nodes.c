@@ -190,6 +190,7 @@ bool config_set_nodes(struct config *config, const struct members *list)
             .client = xstrdup(node->client),
             .redis = node->redis[0] != '\0' ? xstrdup(node->redis) : NULL};
     }
+    config_follow_announced_ports(config);
     return differs;
 }
 
