@@ -103,13 +103,16 @@ static int flush_change(struct session *s, const struct flush_words *words)
     if (!flush_group_range(s, words, &first, &end, &result)) {
         return result;
     }
-    struct wbcache_flush_state *states = xcalloc(end - first, sizeof *states);
+    struct wbcache_flush_state *states = xcalloc(LIMIT_GROUPS, sizeof *states);
     for (uint32_t group = first; group < end && result == EXIT_DONE; group++) {
         int code =
             wbcache_flush_control(s->cache, group, &words->change, words->reset, &states[group - first]);
         if (code != WBCACHE_OK) {
             result = output_failure(s, code);
             end = group; /* print only the earlier groups, which have been changed */
+        } else if (group + 1 == end && !words->one_group &&
+                   !flush_group_range(s, words, &first, &end, &result)) {
+            break; /* the range is read again, because a group may have split before it was changed */
         }
     }
     struct wbcache_status *status = NULL;
