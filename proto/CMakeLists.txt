@@ -6,6 +6,7 @@ wb_core(proto_core
   maps.c scores.c slot.c sums.c pb.c members.c members_change.c placement.c placement_forecast.c
   report.c traffic.c
   problems/problems.c problems/survey.c problems/node_rules.c problems/group_rules.c problems/odd_node.c
+  problems/placement_rules.c
   ${PB_SOURCES})
 target_link_libraries(proto_core PUBLIC PkgConfig::PROTOBUF_C PkgConfig::XXHASH)
 
@@ -32,6 +33,7 @@ wb_test(placement_test SOURCES test/placement_test.c LIBS proto_core)
 wb_fuzz(test/members_fuzz.c CORES proto_core)
 wb_test(problems_test SOURCES test/problems_test.c LIBS proto_core
         ARGS ${CMAKE_SOURCE_DIR}/docs/operations.md)
+wb_test(placed_problems_test SOURCES test/placed_problems_test.c LIBS proto_core)
 wb_test(odd_node_test SOURCES test/odd_node_test.c LIBS proto_core)
 wb_test(traffic_test SOURCES test/traffic_test.c LIBS proto_core)
 wb_test(log_writes_test SOURCES test/log_writes_test.c LIBS proto_core)

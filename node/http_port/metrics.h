@@ -9,6 +9,7 @@
 /* The figures that the metrics need and StatusReply does not have. */
 struct metric_extras {
     uint64_t ready, reload_failed, disk_low, nodes, nodes_connected;
+    uint64_t groups_held, groups_wanted, groups_moving;
     uint64_t dirty_bytes_max, dirty_entries_max;
     uint64_t mappings, mappings_broken;
     uint64_t redis_connections, redis_requests, connections_max, cpu_ms, login_failures;

@@ -1,7 +1,9 @@
 #include "node/http_port/overview.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/alloc.h"
 #include "proto/pb.h"
 
 /* Right after its start, a node has only loaded its snapshots, whose dirty keys may have been flushed long
@@ -13,11 +15,12 @@ void overview_deinit(struct overview *o)
     for (unsigned i = 0; i < o->n_nodes; i++) {
         arena_deinit(&o->nodes[i].arena);
     }
+    free(o->nodes);
 }
 
 void overview_set_nodes(struct overview *o, const struct members *list, uint64_t self_id)
 {
-    struct overview_node nodes[LIMIT_NODES] = {0};
+    struct overview_node *nodes = xcalloc(list->n_nodes, sizeof *nodes);
     for (unsigned i = 0; i < o->n_nodes; i++) {
         const struct member *stays = members_find(list, o->nodes[i].id);
         if (stays != NULL) {
@@ -26,10 +29,11 @@ void overview_set_nodes(struct overview *o, const struct members *list, uint64_t
             arena_deinit(&o->nodes[i].arena);
         }
     }
+    free(o->nodes);
+    o->nodes = nodes;
     o->list = list;
     o->n_nodes = list->n_nodes;
     for (unsigned i = 0; i < list->n_nodes; i++) {
-        o->nodes[i] = nodes[i];
         o->nodes[i].id = list->nodes[i].id;
         o->nodes[i].address = list->nodes[i].client;
         o->nodes[i].standby = !list->nodes[i].voter;
@@ -42,8 +46,7 @@ void overview_set_nodes(struct overview *o, const struct members *list, uint64_t
 
 bool overview_hears(const struct overview_node *node, uint64_t now_ms)
 {
-    return node->link == OVERVIEW_LINKED && node->status != NULL &&
-           now_ms - node->heard_ms < OVERVIEW_SILENCE_MS;
+    return node->link == OVERVIEW_LINKED && node->status != NULL && now_ms < node->expires_ms;
 }
 
 static bool replica_knows_more(const Wbrpc__GroupStatus *replica, const Wbrpc__GroupStatus *other)
@@ -52,17 +55,20 @@ static bool replica_knows_more(const Wbrpc__GroupStatus *replica, const Wbrpc__G
            (strcmp(replica->role, "leader") == 0 || (other->leader_id == 0 && replica->leader_id != 0));
 }
 
-const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms)
+void overview_groups(const struct overview *o, uint64_t now_ms, const Wbrpc__GroupStatus *out[LIMIT_GROUPS])
 {
-    const Wbrpc__GroupStatus *best = status_reply_group(o->nodes[o->self].status, group);
-    for (unsigned i = 0; i < o->n_nodes; i++) {
-        const Wbrpc__GroupStatus *replica =
-            overview_hears(&o->nodes[i], now_ms) ? status_reply_group(o->nodes[i].status, group) : NULL;
-        if (replica != NULL && (best == NULL || replica_knows_more(replica, best))) {
-            best = replica;
+    for (uint32_t g = 0; g < o->group_count; g++) {
+        out[g] = status_reply_group(o->nodes[o->self].status, g);
+    }
+    for (const struct overview_node *node = o->nodes; node < o->nodes + o->n_nodes; node++) {
+        for (size_t i = 0; overview_hears(node, now_ms) && i < node->status->n_groups; i++) {
+            const Wbrpc__GroupStatus *replica = node->status->groups[i];
+            uint32_t g = replica->group;
+            if (g < o->group_count && (out[g] == NULL || replica_knows_more(replica, out[g]))) {
+                out[g] = replica;
+            }
         }
     }
-    return best;
 }
 
 const struct maps *overview_maps(const struct overview *o)
@@ -88,7 +94,6 @@ void overview_traffic(const struct overview *o, uint64_t now_ms, struct traffic 
 
 void overview_problems(const struct overview *o, uint64_t now_ms, struct problems *out)
 {
-    Wbrpc__StatusReply statuses[LIMIT_NODES];
     struct problems_input in = {.n_nodes = o->n_nodes,
         .asker_id = o->nodes[o->self].id,
         .members = o->list,
@@ -97,9 +102,8 @@ void overview_problems(const struct overview *o, uint64_t now_ms, struct problem
         const struct overview_node *node = &o->nodes[i];
         in.nodes[i] = (struct problems_node){.id = node->id, .address = node->address};
         if (overview_hears(node, now_ms)) {
-            statuses[i] = *node->status;
-            statuses[i].disk_low = node->disk_low; /* from the greeting: older statuses lack it */
-            in.nodes[i].status = &statuses[i];
+            in.nodes[i].status = node->status;
+            in.nodes[i].disk_low = node->disk_low; /* from the greeting: older statuses lack it */
         } else {
             in.nodes[i].code = STATUS_UNAVAILABLE;
         }
@@ -123,11 +127,6 @@ void overview_write_problem_metrics(const struct overview *o, uint64_t now_ms, s
     problems_deinit(&problems);
 }
 
-void overview_tick(struct overview *o, uint64_t now_ms)
-{
-    o->samples[o->ticks++ % OVERVIEW_SAMPLES] = (struct overview_sample){.at_ms = now_ms};
-}
-
 static void overview_update_sample(struct overview *o, uint64_t now_ms)
 {
     struct overview_sample *sample = &o->samples[(o->ticks - 1) % OVERVIEW_SAMPLES];
@@ -145,13 +144,41 @@ static void overview_update_sample(struct overview *o, uint64_t now_ms)
     sample->refused = traffic.refused;
     sample->p50_us = traffic_latency_us(&traffic, 0.5);
     sample->p99_us = traffic_latency_us(&traffic, 0.99);
+    const Wbrpc__GroupStatus *groups[LIMIT_GROUPS];
+    overview_groups(o, now_ms, groups);
     for (uint32_t g = 0; g < o->group_count; g++) {
-        const Wbrpc__GroupStatus *group = overview_group(o, g, now_ms);
+        const Wbrpc__GroupStatus *group = groups[g];
         if (group != NULL && (group->ready || o->ticks > STARTING_TICKS) &&
             group->oldest_dirty_ms > sample->behind_ms) {
             sample->behind_ms = group->oldest_dirty_ms;
         }
     }
+}
+
+/* How many ticks lie between the last round of questions and the next. */
+static uint64_t ticks_between_rounds(const struct overview *o)
+{
+    bool often = o->n_nodes <= LIMIT_REPLICAS || o->asked_tick < STARTING_TICKS ||
+                 o->asked_tick < o->watched_until_tick;
+    return often ? 1 : OVERVIEW_RARE_TICKS;
+}
+
+bool overview_tick(struct overview *o, uint64_t now_ms)
+{
+    o->samples[o->ticks++ % OVERVIEW_SAMPLES] = (struct overview_sample){.at_ms = now_ms};
+    overview_update_sample(o, now_ms);
+    if (o->ticks - o->asked_tick < ticks_between_rounds(o)) {
+        return false;
+    }
+    o->rounds_in_row = o->ticks == o->asked_tick + 1 ? o->rounds_in_row + 1 : 1;
+    o->asked_tick = o->ticks;
+    return true;
+}
+
+bool overview_watch(struct overview *o)
+{
+    o->watched_until_tick = o->ticks + OVERVIEW_WATCH_TICKS;
+    return o->n_nodes <= LIMIT_REPLICAS || (o->asked_tick == o->ticks && o->rounds_in_row > 1);
 }
 
 static double counter_growth(uint64_t before, uint64_t now)
@@ -206,5 +233,6 @@ void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packe
     node->arena = arena;
     node->status = status;
     node->heard_ms = now_ms;
+    node->expires_ms = now_ms + ticks_between_rounds(o) * OVERVIEW_TICK_MS + OVERVIEW_SILENCE_MS;
     overview_update_sample(o, now_ms);
 }

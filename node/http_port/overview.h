@@ -12,7 +12,12 @@
 enum {
     OVERVIEW_TICK_MS = 1000,
     OVERVIEW_SAMPLES = 300,
-    OVERVIEW_SILENCE_MS = 3500,      /* an older status is not used */
+    /* In a cluster of more than LIMIT_REPLICAS nodes, all nodes asking all each second would cost more than
+     * all else that idle nodes do. There a node asks only every OVERVIEW_RARE_TICKS, except for
+     * OVERVIEW_WATCH_TICKS after somebody has needed fresh statuses. */
+    OVERVIEW_RARE_TICKS = 10,
+    OVERVIEW_WATCH_TICKS = 60,
+    OVERVIEW_SILENCE_MS = 2500,      /* a status is not used once its successor is this late */
     OVERVIEW_QUARANTINE_ROWS = 20,   /* the most rows of the quarantine that the page shows */
     OVERVIEW_QUARANTINE_LOOKS = 5000 /* the most rows examined to find them, in all groups together */
 };
@@ -35,7 +40,7 @@ struct overview_node {
 
     const Wbrpc__StatusReply *status; /* in `arena`; NULL: none yet */
     struct arena arena;
-    uint64_t heard_ms;
+    uint64_t heard_ms, expires_ms;
     struct overview_rates rates; /* between the node's last two statuses */
     struct traffic traffic;      /* refusals and latencies between the last two statuses */
 };
@@ -52,14 +57,17 @@ struct overview {
     /* Set by the owner; the rest begins zeroed. */
     const char *cluster; /* borrowed */
     uint32_t group_count;
-    uint64_t dirty_bytes_max, dirty_entries_max;
-    const struct state *states[LIMIT_GROUPS]; /* this node's replicas, borrowed */
-    struct overview_node nodes[LIMIT_NODES];
+    const struct state *states[LIMIT_GROUPS]; /* borrowed; empty if this node does not hold the group */
+
+    struct overview_node *nodes; /* in the order of `list` */
     unsigned n_nodes, self;
     const struct members *list; /* borrowed */
 
     struct overview_sample samples[OVERVIEW_SAMPLES]; /* a ring */
     uint64_t ticks;
+    uint64_t asked_tick;    /* the last tick at which the nodes were asked */
+    uint64_t rounds_in_row; /* how many ticks up to asked_tick have all asked them */
+    uint64_t watched_until_tick;
 };
 
 void overview_deinit(struct overview *o);
@@ -67,17 +75,20 @@ void overview_deinit(struct overview *o);
  * their status. */
 void overview_set_nodes(struct overview *o, const struct members *list, uint64_t self_id);
 
-/* Begin a new sample of the history. overview_on_status fills it in as statuses arrive. */
-void overview_tick(struct overview *o, uint64_t now_ms);
+/* Begin a new sample of the history. overview_on_status fills it in as statuses arrive. Returns true if the
+ * owner should ask all nodes for their status now. */
+bool overview_tick(struct overview *o, uint64_t now_ms);
+/* Somebody needs fresh statuses. Returns false if the nodes are not asked at each tick yet. */
+bool overview_watch(struct overview *o);
 /* Store a packed StatusReply of @node_id, which may be this node. A status from an unknown node is
  * ignored. */
 void overview_on_status(struct overview *o, uint64_t node_id, struct bytes packed, uint64_t now_ms);
 
 /* Is @node connected, and is its last status recent? */
 bool overview_hears(const struct overview_node *node, uint64_t now_ms);
-/* Return the best known status of @group: that of its newest leader; failing that, of a node that knows a
- * leader; failing that, of this node or any other. NULL: no node that holds the group is heard. */
-const Wbrpc__GroupStatus *overview_group(const struct overview *o, uint32_t group, uint64_t now_ms);
+/* Find the best known status of each of the group_count groups: that of its newest leader; failing that, of a
+ * node that knows a leader; failing that, of any node. NULL: no node that holds the group is heard. */
+void overview_groups(const struct overview *o, uint64_t now_ms, const Wbrpc__GroupStatus *out[LIMIT_GROUPS]);
 /* The newest mappings of this node's replicas, or NULL. */
 const struct maps *overview_maps(const struct overview *o);
 

@@ -52,6 +52,7 @@ static void show_node_status(json_t *out, const Wbrpc__StatusReply *s)
 {
     SHOW_TEXT(out, s, version);
     SHOW_NUMBER(out, s, uptime_ms);
+    SHOW_NUMBER(out, s, n_groups);
     SHOW_NUMBER(out, s, memory_bytes);
     SHOW_NUMBER(out, s, cache_bytes);
     SHOW_NUMBER(out, s, memory_max_bytes);
@@ -120,7 +121,7 @@ static json_t *shown_history(const struct overview *o, uint64_t now_ms)
 static json_t *shown_quarantine(const struct overview *o, const struct overview_viewer *viewer)
 {
     json_t *out = json_array();
-    for (uint32_t g = 0; g < o->group_count; g++) {
+    for (uint32_t g = 0; g < o->group_count; g++) { /* only groups that this node holds have rows */
         unsigned looks = OVERVIEW_QUARANTINE_LOOKS / o->group_count;
         list_for_each (it, next, &o->states[g]->quarantine) {
             const struct state_quarantine *q = list_entry(it, struct state_quarantine, link);
@@ -149,17 +150,22 @@ static json_t *shown_problems(const struct overview *o, const struct overview_vi
     json_t *out = json_array();
     for (size_t i = 0; i < problems.n; i++) {
         const struct problem *p = &problems.items[i];
-        json_t *nodes = json_array();
+        json_t *nodes = json_array(), *groups = json_array();
         for (unsigned k = 0; k < p->n_nodes; k++) {
             json_array_append_new(nodes, json_integer((json_int_t)p->nodes[k]));
+        }
+        for (uint32_t g = 0; g < o->group_count; g++) {
+            if (p->groups[g]) {
+                json_array_append_new(groups, json_integer(g));
+            }
         }
         bool quotes = p->quote_readers == PROBLEM_FOR_ALL ||
                       (p->quote_readers == PROBLEM_FOR_READERS_OF_ALL_ROWS && viewer->sees_messages);
         json_array_append_new(
-            out, json_pack("{ss ss so ss ss ss ss}", "problem", problem_word(p->kind), "severity",
-                     problem_severity_name(p->kind), "nodes", nodes, "title", (const char *)p->title.data,
-                     "text", (const char *)p->text.data, "quote", quotes ? (const char *)p->quote.data : "",
-                     "todo", (const char *)p->todo.data));
+            out, json_pack("{ss ss so so ss ss ss ss}", "problem", problem_word(p->kind), "severity",
+                     problem_severity_name(p->kind), "nodes", nodes, "groups", groups, "title",
+                     (const char *)p->title.data, "text", (const char *)p->text.data, "quote",
+                     quotes ? (const char *)p->quote.data : "", "todo", (const char *)p->todo.data));
     }
     problems_deinit(&problems);
     return out;
@@ -192,18 +198,20 @@ void overview_write_json(
     for (unsigned i = 0; i < o->n_nodes; i++) {
         json_array_append_new(nodes, shown_node(&o->nodes[i], now_ms));
     }
+    const Wbrpc__GroupStatus *best[LIMIT_GROUPS];
+    overview_groups(o, now_ms, best);
     for (uint32_t g = 0; g < o->group_count; g++) {
         Wbrpc__GroupStatus unheard = WBRPC__GROUP_STATUS__INIT;
         unheard.group = g;
-        const Wbrpc__GroupStatus *status = overview_group(o, g, now_ms);
-        json_array_append_new(groups, shown_group(status != NULL ? status : &unheard));
+        json_array_append_new(groups, shown_group(best[g] != NULL ? best[g] : &unheard));
     }
     json_t *all = json_pack("{so so so so so so}", "nodes", nodes, "groups", groups, "history",
         shown_history(o, now_ms), "quarantine", shown_quarantine(o, viewer), "problems",
         shown_problems(o, viewer, now_ms), "refusals", shown_refusals(o, now_ms));
     SHOW_TEXT(all, o, cluster);
-    SHOW_NUMBER(all, o, dirty_bytes_max);
-    SHOW_NUMBER(all, o, dirty_entries_max);
+    SHOW_NUMBER(all, o->nodes[o->self].status, dirty_bytes_max);
+    SHOW_NUMBER(all, o->nodes[o->self].status, dirty_entries_max);
+    show_number(all, "placed", members_are_placed(o->list));
     show_number(all, "self", o->nodes[o->self].id);
     CHECK(json_dump_callback(all, overview_append_json, out, JSON_COMPACT) == 0);
     json_decref(all);

@@ -46,8 +46,25 @@ void settled_tick(struct settled *s, const struct settled_view *view)
     }
 }
 
+static bool leader_follows_row(const Wbrpc__GroupStatus *leader, const struct placement *placement)
+{
+    if (leader->group >= placement->n_rows) {
+        return false;
+    }
+    const struct placement_row *row = &placement->rows[leader->group];
+    for (size_t i = 0; i < leader->n_voters; i++) {
+        if (!placement_row_names(row, leader->voters[i])) {
+            return false;
+        }
+    }
+    return !leader->changing && !row->moving && leader->n_voters == row->n_voters;
+}
+
 static bool leader_follows_list(const Wbrpc__GroupStatus *leader, const struct members *list)
 {
+    if (members_are_placed(list)) {
+        return leader_follows_row(leader, &list->placement);
+    }
     size_t voters = 0;
     for (const struct member *m = list->nodes; m < list->nodes + list->n_nodes; m++) {
         if (m->voter != has_id(leader->voters, leader->n_voters, m->id)) {
@@ -121,6 +138,19 @@ static bool check_node(
     return true;
 }
 
+static bool votes_anywhere(const struct settled_view *view, const struct member *member)
+{
+    if (!members_are_placed(view->list)) {
+        return member->voter;
+    }
+    for (uint32_t group = 0; group < view->group_count; group++) {
+        if (members_node_holds(view->list, member->id, group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool settled_check(const struct settled *s, const struct settled_view *view, struct buf *why)
 {
     for (uint32_t group = 0; group < view->group_count; group++) {
@@ -129,7 +159,8 @@ bool settled_check(const struct settled *s, const struct settled_view *view, str
         }
     }
     for (unsigned i = 0; i < view->list->n_nodes; i++) {
-        if ((i == view->self || view->list->nodes[i].voter) && !check_node(s, view, i, why)) {
+        if ((i == view->self || votes_anywhere(view, &view->list->nodes[i])) &&
+            !check_node(s, view, i, why)) {
             return false;
         }
     }

@@ -1,5 +1,5 @@
-/* Starts the HTTP port, and collects what the port shows. Once a second the node asks all peers for their
- * status; it answers the peers' requests even if it has no HTTP port itself. */
+/* Starts the HTTP port, and collects what the port shows. The node asks all peers for their
+ * status as often as overview.h says; it answers the peers' requests even if it has no HTTP port itself. */
 #include <stdlib.h>
 #include <time.h>
 
@@ -38,7 +38,8 @@ static void node_pack_status(void *data, struct buf *out)
     arena_init(&arena);
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     node_fill_cheap_status(n, &arena, &status);
-    status.has_maps = 0; /* the mappings are large, and every node has its own copy */
+    status.has_maps = status.has_members =
+        0; /* the mappings and the list are large, and the asker has its own */
     pb_pack(&status.base, out);
     arena_deinit(&arena);
 }
@@ -117,9 +118,12 @@ static void node_on_http_tick(uv_timer_t *timer)
     struct node *n = timer->data;
     struct overview *o = &n->http->overview;
     node_show_groups(n, o);
+    node_note_any_leader(n);
+    if (!overview_tick(o, clock_boot_ms())) {
+        return;
+    }
     const struct settled_view view = node_settled_view(n);
     settled_tick(&n->http->settled, &view);
-    overview_tick(o, clock_boot_ms());
     for (unsigned i = 0; i < o->n_nodes; i++) {
         if (i != o->self) {
             node_ask_peer(n, &o->nodes[i]);
@@ -131,7 +135,6 @@ static void node_on_http_tick(uv_timer_t *timer)
     node_pack_status(n, &status);
     node_on_status(n, n->config->node_id, buf_bytes(&status));
     buf_deinit(&status);
-    node_note_any_leader(n);
 }
 
 /* ---- What the port can ask ---- */
@@ -154,21 +157,31 @@ static bool node_is_settled(void *data, struct buf *why)
         buf_printf(why, "this node is stopping");
         return false;
     }
+    if (!overview_watch(&n->http->overview)) {
+        buf_printf(why, "this node is asking the others; ask again in 3 seconds");
+        return false;
+    }
+    node_show_groups(n, &n->http->overview);
     const struct settled_view view = node_settled_view(n);
     return settled_check(&n->http->settled, &view, why);
 }
 
-static struct metric_extras node_metric_extras(struct node *n)
+static struct metric_extras node_metric_extras(struct node *n, const Wbrpc__StatusReply *status)
 {
     const struct overview *o = &n->http->overview;
     const struct maps *maps = overview_maps(o);
+    const struct placement *placement = &n->members.placement;
     struct metric_extras extras = {
         .ready = node_is_ready(n),
         .reload_failed = n->reload_error[0] != '\0',
         .disk_low = raft_host_roster(n->raft)->disk_low,
         .nodes = o->n_nodes,
-        .dirty_bytes_max = o->dirty_bytes_max,
-        .dirty_entries_max = o->dirty_entries_max,
+        .nodes_connected = 1,
+        .groups_held = status->n_groups,
+        .groups_wanted =
+            placement->groups_wanted > status->group_count ? placement->groups_wanted : status->group_count,
+        .dirty_bytes_max = status->dirty_bytes_max,
+        .dirty_entries_max = status->dirty_entries_max,
         .mappings = maps_count(maps),
         .connections_max = n->config->limits.connections,
         .cpu_ms = (uint64_t)clock() / (CLOCKS_PER_SEC / 1000),
@@ -176,9 +189,14 @@ static struct metric_extras node_metric_extras(struct node *n)
         .client = node_client_outcomes(n),
         .redis = node_redis_outcomes(n),
     };
-    for (unsigned i = 0; i < o->n_nodes; i++) {
-        if (o->nodes[i].link != OVERVIEW_UNLINKED) {
+    for (size_t i = 0; i < status->n_peers; i++) {
+        if (status->peers[i]->heard) {
             extras.nodes_connected++;
+        }
+    }
+    for (uint32_t g = 0; g < placement->n_rows; g++) {
+        if (placement->rows[g].moving) {
+            extras.groups_moving++;
         }
     }
     for (uint32_t i = 0; i < maps_count(maps); i++) {
@@ -198,7 +216,7 @@ static void node_write_metrics(void *data, struct buf *out)
     arena_init(&arena);
     Wbrpc__StatusReply status = WBRPC__STATUS_REPLY__INIT;
     node_fill_cheap_status(n, &arena, &status);
-    struct metric_extras extras = node_metric_extras(n);
+    struct metric_extras extras = node_metric_extras(n, &status);
     overview_write_problem_metrics(&n->http->overview, clock_boot_ms(), out);
     metrics_write(&status, &extras, out);
     arena_deinit(&arena);
@@ -209,19 +227,12 @@ static void node_write_metrics(void *data, struct buf *out)
 
 static void node_write_overview(void *data, const struct overview_viewer *viewer, struct buf *out)
 {
-    overview_write_json(&((struct node *)data)->http->overview, viewer, clock_boot_ms(), out);
+    struct overview *o = &((struct node *)data)->http->overview;
+    overview_watch(o);
+    overview_write_json(o, viewer, clock_boot_ms(), out);
 }
 
 /* ---- Start and stop ---- */
-
-static void node_init_overview(const struct node *n, struct overview *o)
-{
-    const struct config *config = n->config;
-    o->cluster = config->cluster;
-    o->dirty_bytes_max = config->limits.dirty_bytes;
-    o->dirty_entries_max = config->limits.dirty_entries;
-    overview_set_nodes(o, &n->members, config->node_id);
-}
 
 enum status node_start_http(struct node *n, char *errmsg, size_t len)
 {
@@ -255,7 +266,8 @@ enum status node_start_http(struct node *n, char *errmsg, size_t len)
         return status;
     }
     n->http = http;
-    node_init_overview(n, &http->overview);
+    http->overview.cluster = n->config->cluster;
+    node_http_follow_members(n);
     uv_timer_init(n->loop, &http->timer);
     http->timer.data = n;
     uv_timer_start(&http->timer, node_on_http_tick, OVERVIEW_TICK_MS, OVERVIEW_TICK_MS);

@@ -39,6 +39,7 @@ struct node_group {
     struct group *group;
     struct pg_flusher *flusher;
     struct logged_events logged;
+    uint64_t move_version, move_began_ms; /* of the group's row, while it is moving; else 0 */
     /* Entries up to this index were already on disk when the node started, so the time of their writes is
      * unknown. */
     uint64_t replay_until;
@@ -237,6 +238,9 @@ void node_log_events(struct node_group *g, uint64_t now_ms);
 extern const struct client_port_ops node_client_port_ops; /* data: the node */
 /* Return the resident memory of this process. */
 uint64_t node_resident_bytes(void);
+/* Note which moves have begun, for GroupStatus.moving_ms. Call it when node.members or node.slot_map has
+ * changed. */
+void node_note_moves(struct node *n, uint64_t now_ms);
 /* Drop old refusals from StatusReply.recent_refusals. Call it in each turn. */
 void node_age_refusals(struct node *n, uint64_t now_ms);
 /* Fill in the status except for the hashes of the states, which take milliseconds to compute. */

@@ -45,6 +45,7 @@ void node_follow_members(struct node *n, uint64_t now_ms)
     }
     n->members = roster->copy.members;
     log_members(n);
+    node_note_moves(n, now_ms);
     if (n->redis.port != NULL) {
         node_redis_follow_members(n);
     }

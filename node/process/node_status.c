@@ -72,6 +72,51 @@ static void fill_incremented(
     }
 }
 
+void node_note_moves(struct node *n, uint64_t now_ms)
+{
+    const struct placement *placement = &n->members.placement;
+    for (uint32_t i = 0; i < n->slot_map.groups && i < placement->n_rows; i++) {
+        uint64_t version = placement->rows[i].moving ? placement->rows[i].version : 0;
+        if (version != n->groups[i].move_version) {
+            n->groups[i].move_version = version;
+            n->groups[i].move_began_ms = version != 0 ? now_ms : 0;
+        }
+    }
+}
+
+/* NULL: there is no obstacle. */
+static const char *split_obstacle_text(enum split_obstacle obstacle)
+{
+    switch (obstacle) {
+    case SPLIT_POSSIBLE:
+        break;
+    case SPLIT_FLUSH_PAUSED:
+        return "its flush is paused";
+    case SPLIT_FLUSH_FAILS:
+        return "its flush fails";
+    case SPLIT_RECOVERING:
+        return "it writes again what PostgreSQL has lost";
+    case SPLIT_ROWS_LOCKED:
+        return "some of its rows are locked in PostgreSQL";
+    case SPLIT_FLUSH_SLOW:
+        return "its flush did not end in time";
+    }
+    return NULL;
+}
+
+static void fill_scaling_status(const struct node_group *g, Wbrpc__GroupStatus *out)
+{
+    if (g->move_version != 0) {
+        out->has_moving_ms = 1;
+        out->moving_ms = clock_boot_ms() - g->move_began_ms;
+    }
+    if (members_are_placed(&g->node->members) && group_leads(g->group)) {
+        struct group_report report = {0};
+        group_report(g->group, &report);
+        out->split_waits_for = (char *)(uintptr_t)split_obstacle_text(report.split_obstacle);
+    }
+}
+
 static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct arena *arena)
 {
     struct replica_info raft;
@@ -106,6 +151,7 @@ static Wbrpc__GroupStatus *pack_group_status(const struct node_group *g, struct 
     out->checked_index = compared->index;
     out->differs_from = compared->digest != compared->leader_digest ? compared->leader_id : 0;
     fill_incremented(group_state(g->group)->maps, info.incremented_fields, arena, out);
+    fill_scaling_status(g, out);
     return out;
 }
 

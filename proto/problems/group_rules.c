@@ -95,20 +95,42 @@ static bool find_groups(const struct survey *s, enum problem_kind kind,
 
 /* ---- Leaders and quorums ---- */
 
+/* Under a placement the voters of one group may be missing for all nodes alike, so all nodes are counted. */
 static bool asker_lacks_majority(const struct survey *s, const struct survey_group *g)
 {
-    uint32_t heard = s->asker != 0 ? (s->heard | s->asker) & g->voters : 0;
-    return s->asker != 0 && !g->led && (unsigned)__builtin_popcount(heard) <= g->n_voters / 2;
+    if (s->asker == 0 || g->led) {
+        return false;
+    }
+    node_set heard = s->heard | s->asker;
+    return s->placement != NULL ? node_set_size(heard) <= s->in->n_nodes / 2
+                                : node_set_size(heard & g->voters) <= g->n_voters / 2;
+}
+
+/* Is it neither a split nor the asker's own isolation that explains why no leader is known? */
+static bool needs_leader(const struct survey *s, const struct survey_group *g)
+{
+    return !g->led && !g->newborn && !asker_lacks_majority(s, g);
+}
+
+static bool is_unheard(const struct survey *s, const struct survey_group *g)
+{
+    return needs_leader(s, g) && (g->holders & s->answering) == 0;
+}
+
+static bool lacks_majority(const struct survey *s, const struct survey_group *g)
+{
+    return needs_leader(s, g) && g->row != NULL && !is_unheard(s, g) &&
+           node_set_size(g->voters & s->running) <= g->n_voters / 2;
 }
 
 static bool is_leaderless(const struct survey *s, const struct survey_group *g)
 {
-    return !g->led && !asker_lacks_majority(s, g);
+    return needs_leader(s, g) && !is_unheard(s, g) && !lacks_majority(s, g);
 }
 
 static bool leader_starts(const struct survey *s, const struct survey_group *g)
 {
-    return g->leader != 0 && !g->status->ready;
+    return g->leader != 0 && !g->status->ready && !g->newborn;
 }
 
 static bool has_two_voters(const struct survey *s, const struct survey_group *g)
@@ -119,13 +141,34 @@ static bool has_two_voters(const struct survey *s, const struct survey_group *g)
 /* Would the failure of one more node leave the group without a quorum? */
 static bool lacks_spare(const struct survey *s, const struct survey_group *g)
 {
-    uint32_t sound = s->running & ~(s->voteless | g->unled | g->behind | (g->silent & ~s->answering));
+    node_set sound = s->running & ~(s->voteless | g->unled | g->behind | (g->silent & ~s->answering));
     for (unsigned i = 0; g->led && g->n_voters > 2 && i < s->in->n_nodes; i++) {
-        if (!survey_has_quorum(s, g, sound & ~node_bit(i))) {
+        if ((g->voters & node_bit(i)) && !survey_has_quorum(s, g, sound & ~node_bit(i))) {
             return true;
         }
     }
     return false;
+}
+
+/* Name the voters that the groups of @p lack. */
+static void explain_missing_voters(const struct survey *s, struct problem *p)
+{
+    node_set missing = 0;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        if (p->groups[group]) {
+            missing |= s->groups[group].voters & ~s->answering;
+        }
+    }
+    if (missing != 0 && (missing & ~s->running) == 0) {
+        buf_printf(
+            &p->text, "Other nodes still hear %s, so the keys may be served.", phrase_nodes(s, missing).s);
+        return;
+    }
+    buf_printf(&p->text, "Those keys cannot be read or written.");
+    if (missing != 0) {
+        buf_printf(&p->todo, "Start %s. ", phrase_nodes(s, missing & ~s->running).s);
+    }
+    buf_printf(&p->todo, "If the nodes are lost for good, follow docs/recovery.md.");
 }
 
 static void rule_leaders(const struct survey *s, struct problems *out)
@@ -143,6 +186,14 @@ static void rule_leaders(const struct survey *s, struct problems *out)
             "If the others are down, no key can be read or written. If only this node "
             "is cut off, they still serve.");
         buf_printf(&f.problem->todo, "`wbclient status` asks all nodes.");
+    }
+    if (find_groups(s, PROBLEM_NO_MAJORITY, is_unheard, out, &f)) {
+        buf_printf(&f.problem->title, "no node of %s answers", f.names.s);
+        explain_missing_voters(s, f.problem);
+    }
+    if (find_groups(s, PROBLEM_NO_MAJORITY, lacks_majority, out, &f)) {
+        buf_printf(&f.problem->title, "a majority of the voters is missing in %s", f.names.s);
+        explain_missing_voters(s, f.problem);
     }
     if (find_groups(s, PROBLEM_NO_LEADER, is_leaderless, out, &f)) {
         buf_printf(&f.problem->title, "a leader is missing in %s", f.names.s);
@@ -178,7 +229,7 @@ const char *problem_change_obstacle(const char *word)
 
 static bool changes_voters(const struct survey *s, const struct survey_group *g)
 {
-    if (g->leader == 0 || s->in->members == NULL || s->in->members->version == 0) {
+    if (g->leader == 0 || g->row != NULL || s->in->members == NULL || s->in->members->version == 0) {
         return false;
     }
     uint64_t ids[LIMIT_NODES];
@@ -206,11 +257,23 @@ static void rule_voters_change(const struct survey *s, struct problems *out)
 
 /* ---- Replicas that differ ---- */
 
-static void report_difference(const struct survey *s, uint32_t group, const struct odd_node_report *reports,
-    unsigned first, uint32_t nodes, struct problems *out)
+/* @nodes have made the comparison that @first reports. */
+static void report_difference(const struct survey *s, uint32_t group, const Wbrpc__GroupStatus *first,
+    node_set nodes, struct problems *out)
 {
-    uint64_t index = reports[first].checked_index, leader_id = reports[first].differs_from;
-    uint64_t odd_id = odd_node_find(reports, s->in->n_nodes, index, leader_id);
+    struct odd_node_report reports[LIMIT_NODES];
+    size_t n = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
+        if (replica != NULL) {
+            reports[n++] =
+                (struct odd_node_report){s->in->nodes[i].id, replica->checked_index, replica->differs_from};
+        } else if (s->groups[group].holders & node_bit(i)) {
+            reports[n++] = (struct odd_node_report){.node_id = s->in->nodes[i].id};
+        }
+    }
+    uint64_t index = first->checked_index, leader_id = first->differs_from;
+    uint64_t odd_id = odd_node_find(reports, n, index, leader_id);
     struct problem *p = problem_add(out, PROBLEM_REPLICAS_DIFFER, s, nodes);
     p->groups[group] = true;
     buf_printf(&p->title, "group %" PRIu32 " at index %" PRIu64 ", reported by %s against leader %" PRIu64,
@@ -230,28 +293,21 @@ static void report_difference(const struct survey *s, uint32_t group, const stru
 /* Add one problem for each state comparison in which replicas differed from their leader. */
 static void rule_differences(const struct survey *s, uint32_t group, struct problems *out)
 {
-    struct odd_node_report reports[PROBLEMS_NODES_MAX] = {0};
+    node_set reported = 0;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
-        const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
-        reports[i].node_id = s->in->nodes[i].id;
-        if (replica != NULL) {
-            reports[i].checked_index = replica->checked_index;
-            reports[i].differs_from = replica->differs_from;
-        }
-    }
-    uint32_t reported = 0;
-    for (unsigned i = 0; i < s->in->n_nodes; i++) {
-        if (reports[i].differs_from == 0 || (reported & node_bit(i))) {
+        const Wbrpc__GroupStatus *first = survey_replica(s, i, group);
+        if (first == NULL || first->differs_from == 0 || (reported & node_bit(i))) {
             continue;
         }
-        uint32_t nodes = 0;
+        node_set nodes = 0;
         for (unsigned j = i; j < s->in->n_nodes; j++) {
-            if (reports[j].checked_index == reports[i].checked_index &&
-                reports[j].differs_from == reports[i].differs_from) {
+            const Wbrpc__GroupStatus *other = survey_replica(s, j, group);
+            if (other != NULL && other->checked_index == first->checked_index &&
+                other->differs_from == first->differs_from) {
                 nodes |= node_bit(j);
             }
         }
-        report_difference(s, group, reports, i, nodes, out);
+        report_difference(s, group, first, nodes, out);
         reported |= nodes;
     }
 }
@@ -366,7 +422,7 @@ static void explain_error(const struct finding *f, const char *class)
  * the cause is PostgreSQL and not a node, and rule_flush reports that. */
 static void rule_database_unreachable(const struct survey *s, struct problems *out)
 {
-    uint32_t failing = 0, working = 0;
+    node_set failing = 0, working = 0;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
         if (s->in->nodes[i].status != NULL && s->in->nodes[i].status->database_unreachable) {
             failing |= node_bit(i);

@@ -1,5 +1,6 @@
 /* The problems of nodes, and of the links between them. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "proto/problems/rules.h"
 
@@ -7,14 +8,14 @@
 
 /* Quote why a node in the set @from failed to connect to a node in the set @to. A refusal is preferred over
  * other failures, because its text is the most specific. */
-static void quote_failure(struct problem *p, const struct survey *s, uint32_t from, uint32_t to)
+static void quote_failure(struct problem *p, const struct survey *s, node_set from, node_set to)
 {
     const Wbrpc__PeerStatus *best = NULL;
     uint64_t speaker_id = 0;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
-        for (unsigned j = 0; j < s->in->n_nodes; j++) {
-            const Wbrpc__PeerStatus *said = survey_peer(s, i, j);
-            if ((from & node_bit(i)) && (to & node_bit(j)) && said != NULL && said->failure != NULL &&
+        for (unsigned j = 0; (from & node_bit(i)) && j < s->in->n_nodes; j++) {
+            const Wbrpc__PeerStatus *said = (to & node_bit(j)) ? survey_peer(s, i, j) : NULL;
+            if (said != NULL && said->failure != NULL &&
                 (best == NULL || (said->refused && !best->refused))) {
                 best = said;
                 speaker_id = s->in->nodes[i].id;
@@ -42,6 +43,13 @@ static void rule_no_answer(const struct survey *s, unsigned i, struct problems *
             &p->todo, "If this lasts, check its load, and the network to %s.", s->in->nodes[i].address);
         return;
     }
+    for (uint32_t group = 0; s->placement != NULL && group < s->group_count; group++) {
+        p->groups[group] = (s->groups[group].voters & node_bit(i)) != 0;
+    }
+    if (s->placement != NULL && votes) {
+        buf_printf(&p->text, "Its vote is missing in %s. No node takes its place by itself.",
+            problem_groups(p, s).s);
+    }
     quote_failure(p, s, s->answering, node_bit(i));
     buf_printf(&p->todo, "Start it, or check its log and network. %s",
         votes ? "Stop no other node." : "No vote is missing.");
@@ -60,13 +68,23 @@ static void rule_without_status(const struct survey *s, unsigned i, struct probl
         buf_printf(&p->title, "%s and this client do not agree on TLS", problem_nodes(p).s);
         buf_printf(&p->todo, "`wbclient --cluster %s status` shows the cause.", node->address);
     } else if (!asker_lacks_link && !(s->joining & node_bit(i))) {
-        /* The excluded cases have rules of their own: rule_links and rule_node_change. */
+        /* The excluded cases have rules of their own: rule_links and rule_node_changes. */
         rule_no_answer(s, i, out);
     }
 }
 
 static const char peer_advice[] = "Check the network between the peer ports, and that the nodes agree on "
                                   "secret and TLS: see docs/peers.md.";
+
+/* The caller writes the title. */
+static struct problem *report_cut(const struct survey *s, node_set nodes, struct problems *out)
+{
+    struct problem *p = problem_add(out, PROBLEM_LINK_CUT, s, nodes);
+    buf_printf(&p->text, "Neither gets the writes of the groups that the other leads.");
+    quote_failure(p, s, nodes, nodes);
+    buf_printf(&p->todo, "%s", peer_advice);
+    return p;
+}
 
 static void rule_links(const struct survey *s, unsigned i, struct problems *out)
 {
@@ -81,15 +99,20 @@ static void rule_links(const struct survey *s, unsigned i, struct problems *out)
         buf_printf(&p->todo, "%s", peer_advice);
         return;
     }
-    uint32_t connected = s->running & ~s->cut_off;
+    node_set missed = 0; /* each pair is reported once, with its first node */
+    for (unsigned j = i + 1; (s->running & node_bit(i)) && j < s->in->n_nodes; j++) {
+        missed |= s->running & ~s->cut_off & ~s->links[i] & node_bit(j);
+    }
+    if (s->placement != NULL && node_set_size(missed) > 1) {
+        struct problem *p = report_cut(s, node_bit(i) | missed, out);
+        buf_printf(&p->title, "node %" PRIu64 " and %s do not hear each other", s->in->nodes[i].id,
+            phrase_nodes(s, missed).s);
+        return;
+    }
     for (unsigned j = i + 1; j < s->in->n_nodes; j++) {
-        uint32_t pair = node_bit(i) | node_bit(j);
-        if ((connected & pair) == pair && !(s->links[i] & node_bit(j))) {
-            struct problem *p = problem_add(out, PROBLEM_LINK_CUT, s, pair);
+        if (missed & node_bit(j)) {
+            struct problem *p = report_cut(s, node_bit(i) | node_bit(j), out);
             buf_printf(&p->title, "%s do not hear each other", problem_nodes(p).s);
-            buf_printf(&p->text, "Neither gets the writes of the groups that the other leads.");
-            quote_failure(p, s, pair, pair);
-            buf_printf(&p->todo, "%s", peer_advice);
         }
     }
 }
@@ -199,19 +222,19 @@ static void rule_majority_emptied(const struct survey *s, struct problems *out)
 
 /* ---- Problems that several nodes can share ---- */
 
-static bool has_disk_low(const struct survey *s, const Wbrpc__StatusReply *status)
+static bool has_disk_low(const struct survey *s, const struct problems_node *node)
 {
-    return status->disk_low;
+    return node->disk_low || node->status->disk_low;
 }
 
-static bool has_old_certificate(const struct survey *s, const Wbrpc__StatusReply *status)
+static bool has_old_certificate(const struct survey *s, const struct problems_node *node)
 {
-    return status->certificate_expires_soon;
+    return node->status->certificate_expires_soon;
 }
 
-static bool is_unprotected(const struct survey *s, const Wbrpc__StatusReply *status)
+static bool is_unprotected(const struct survey *s, const struct problems_node *node)
 {
-    return status->unprotected;
+    return node->status->unprotected;
 }
 
 bool problem_maps_need_watch(const struct maps *maps)
@@ -224,23 +247,26 @@ bool problem_maps_need_watch(const struct maps *maps)
     return false;
 }
 
-static bool has_lost_watch(const struct survey *s, const Wbrpc__StatusReply *status)
+/* A node without a group knows no mappings. */
+static bool has_lost_watch(const struct survey *s, const struct problems_node *node)
 {
-    return problem_maps_need_watch(s->in->maps) && status->watch && !status->tables_watched &&
-           !group_rules_see_outage(s);
+    const Wbrpc__StatusReply *status = node->status;
+    return problem_maps_need_watch(s->in->maps) && status->n_groups > 0 && status->watch &&
+           !status->tables_watched && !group_rules_see_outage(s);
 }
 
 /* Is `watch` off although tables are mapped? An older release does not report the setting, only that it does
  * not watch. During an outage of PostgreSQL that proves nothing, so such a node is then skipped. */
-static bool has_no_watch(const struct survey *s, const Wbrpc__StatusReply *status)
+static bool has_no_watch(const struct survey *s, const struct problems_node *node)
 {
+    const Wbrpc__StatusReply *status = node->status;
     return problem_maps_need_watch(s->in->maps) && !status->watch && !status->tables_watched &&
            (status->has_watch || !group_rules_see_outage(s));
 }
 
 static const struct {
     enum problem_kind kind;
-    bool (*applies)(const struct survey *s, const Wbrpc__StatusReply *status);
+    bool (*applies)(const struct survey *s, const struct problems_node *node);
     const char *before, *after; /* the title, around the nodes */
     const char *text, *todo;
 } common_rules[] = {
@@ -261,9 +287,9 @@ static const struct {
 static void apply_common_rules(const struct survey *s, struct problems *out)
 {
     for (size_t r = 0; r < sizeof common_rules / sizeof *common_rules; r++) {
-        uint32_t nodes = 0;
+        node_set nodes = 0;
         for (unsigned i = 0; i < s->in->n_nodes; i++) {
-            if (s->in->nodes[i].status != NULL && common_rules[r].applies(s, s->in->nodes[i].status)) {
+            if (s->in->nodes[i].status != NULL && common_rules[r].applies(s, &s->in->nodes[i])) {
                 nodes |= node_bit(i);
             }
         }
@@ -277,7 +303,7 @@ static void apply_common_rules(const struct survey *s, struct problems *out)
     }
 }
 
-static uint64_t count_refusals(const struct survey *s, const char *cause, uint32_t *nodes)
+static uint64_t count_refusals(const struct survey *s, const char *cause, node_set *nodes)
 {
     uint64_t count = 0;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
@@ -308,7 +334,7 @@ static void rule_refusals(const struct survey *s, struct problems *out)
         {STATUS_CORRUPT, "The node's log names the rows that cannot be read."},
     };
     for (size_t r = 0; r < sizeof rows / sizeof *rows; r++) {
-        uint32_t nodes = 0;
+        node_set nodes = 0;
         uint64_t count = count_refusals(s, status_name(rows[r].cause), &nodes);
         if (count > 0) {
             struct problem *p = problem_add(out, PROBLEM_REQUESTS_REFUSED, s, nodes);
@@ -321,22 +347,95 @@ static void rule_refusals(const struct survey *s, struct problems *out)
 
 /* ---- The list of nodes ---- */
 
-static void rule_node_change(const struct survey *s, const struct member *m, struct problems *out)
+enum node_change { CHANGE_NONE, CHANGE_DRAINED, CHANGE_LEAVING, CHANGE_JOINING, CHANGE_ADDED, CHANGES };
+
+static enum node_change change_of(const struct survey *s, unsigned i)
 {
-    uint32_t node = survey_nodes(s, &m->id, 1);
-    struct problem *p = problem_add(out, PROBLEM_NODE_CHANGE, s, node);
-    buf_printf(&p->title, "node %" PRIu64 " ", m->id);
-    if (m->state == MEMBER_DRAINED) {
-        buf_printf(&p->title, "is drained");
-        buf_printf(&p->todo, "`wbclient node undrain` or `wbclient node remove` ends that.");
-    } else if (m->state == MEMBER_LEAVING) {
-        buf_printf(&p->title, "is leaving");
-        buf_printf(&p->text, "It is removed when it votes in no group.");
-    } else if (s->running & node) {
-        buf_printf(&p->title, "is joining, and catches up");
-    } else {
-        buf_printf(&p->title, "was added, and does not answer");
-        buf_printf(&p->todo, "Start it with `wbnode --join`.");
+    const struct member *m = members_find(s->in->members, s->in->nodes[i].id);
+    if (m == NULL || m->state == MEMBER_UP) {
+        return CHANGE_NONE;
+    }
+    if (m->state == MEMBER_JOINING) {
+        return (s->running & node_bit(i)) ? CHANGE_JOINING : CHANGE_ADDED;
+    }
+    return m->state == MEMBER_DRAINED ? CHANGE_DRAINED : CHANGE_LEAVING;
+}
+
+static void report_node_change(
+    const struct survey *s, enum node_change change, node_set nodes, struct problems *out)
+{
+    static const struct {
+        const char *one, *several, *text, *todo;
+    } rows[CHANGES] = {
+        [CHANGE_DRAINED] = {"is drained", "are drained", "",
+            "`wbclient node undrain` or `wbclient node remove` ends that."},
+        [CHANGE_LEAVING] = {"is leaving", "are leaving", "A node is removed when it votes in no group.", ""},
+        [CHANGE_JOINING] = {"is joining, and catches up", "are joining", "", ""},
+        [CHANGE_ADDED] = {"was added, and does not answer", "were added, and do not answer", "",
+            "Start it with `wbnode --join`."},
+    };
+    struct problem *p = problem_add(out, PROBLEM_NODE_CHANGE, s, nodes);
+    buf_printf(
+        &p->title, "%s %s", problem_nodes(p).s, p->n_nodes == 1 ? rows[change].one : rows[change].several);
+    buf_printf(&p->text, "%s", rows[change].text);
+    buf_printf(&p->todo, "%s",
+        p->n_nodes > 1 && change == CHANGE_ADDED ? "Start each with `wbnode --join`." : rows[change].todo);
+}
+
+static void rule_node_changes(const struct survey *s, struct problems *out)
+{
+    node_set nodes[CHANGES] = {0};
+    for (unsigned i = 0; s->in->members != NULL && i < s->in->n_nodes; i++) {
+        enum node_change change = change_of(s, i);
+        if (s->placement != NULL) {
+            nodes[change] |= node_bit(i);
+        } else if (change != CHANGE_NONE) {
+            report_node_change(s, change, node_bit(i), out);
+        }
+    }
+    for (enum node_change change = CHANGE_DRAINED; change < CHANGES; change++) {
+        if (nodes[change] != 0) {
+            report_node_change(s, change, nodes[change], out);
+        }
+    }
+}
+
+/* ---- Many equal problems ---- */
+
+static void sum_up_equal_problems(const struct survey *s, struct problems *out)
+{
+    static const struct {
+        enum problem_kind kind;
+        const char *title; /* follows the nodes */
+        const char *todo;
+    } rows[] = {
+        {PROBLEM_WRITES_IN_DOUBT, "have found that acknowledged writes may be lost",
+            "Follow docs/recovery.md."},
+        {PROBLEM_NO_ANSWER, "do not answer",
+            "Start them, or check their logs and network. Stop no other node."},
+        {PROBLEM_CUT_OFF, "run, but are connected to no other node", peer_advice},
+        {PROBLEM_LINK_CUT, "do not all hear each other", peer_advice},
+        {PROBLEM_NO_VOTE, "may not vote yet", "Keep all nodes running until this ends."},
+        {PROBLEM_LEADER_UNHEARD, "do not hear a leader", "Read their logs, and check their disks and load."},
+        {PROBLEM_REPLICA_BEHIND, "are far behind",
+            "Wait with `wbclient ready`, or check their disks and load."},
+        {PROBLEM_RELOAD_FAILED, "have refused their changed configurations",
+            "Correct what `reload-failed` in their logs names, and reload again."},
+        {PROBLEM_LOGIN_REFUSED, "do not accept this user and password",
+            "Check their users: see docs/access.md."},
+        {PROBLEM_TLS_REFUSED, "and this client do not agree on TLS",
+            "Ask one of them alone to see the cause."},
+    };
+    for (size_t r = 0; r < sizeof rows / sizeof *rows; r++) {
+        struct problem *p = problems_sum_up(out, rows[r].kind, s);
+        if (p == NULL) {
+            continue;
+        }
+        buf_printf(&p->title, "%s %s", problem_nodes(p).s, rows[r].title);
+        if (memchr(p->groups, true, sizeof p->groups) != NULL) {
+            buf_printf(&p->text, "This concerns %s.", problem_groups(p, s).s);
+        }
+        buf_printf(&p->todo, "%s", rows[r].todo);
     }
 }
 
@@ -358,9 +457,8 @@ void node_rules_apply(const struct survey *s, struct problems *out)
     rule_majority_emptied(s, out);
     apply_common_rules(s, out);
     rule_refusals(s, out);
-    for (unsigned i = 0; s->in->members != NULL && i < s->in->members->n_nodes; i++) {
-        if (s->in->members->nodes[i].state != MEMBER_UP) {
-            rule_node_change(s, &s->in->members->nodes[i], out);
-        }
+    rule_node_changes(s, out);
+    if (s->placement != NULL) {
+        sum_up_equal_problems(s, out);
     }
 }

@@ -4,13 +4,16 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/base/utf8.h"
 #include "proto/problems/rules.h"
 
-enum { NAMED_MAX = 5 }; /* more groups or nodes than this are only counted */
+enum { NAMED_MAX = 5 };         /* more groups or nodes than this are only counted */
+enum { REPEATED_MAX = 3 };      /* see problems_sum_up */
+enum { RANGES_BYTES_MAX = 40 }; /* many nodes are named all the same if their ranges are this short */
 
 static const struct {
     const char *word;
@@ -74,9 +77,48 @@ static struct phrase phrase_list(const char *noun, const uint64_t *numbers, unsi
     return phrase;
 }
 
+void problem_write_ranges(const uint64_t *ids, size_t n, struct buf *out)
+{
+    for (size_t i = 0; i < n; i++) {
+        buf_printf(out, "%s%" PRIu64, i > 0 ? ", " : "", ids[i]);
+        size_t last = i;
+        while (last + 1 < n && ids[last + 1] == ids[last] + 1) {
+            last++;
+        }
+        if (last > i + 1) {
+            buf_printf(out, "-%" PRIu64, ids[last]);
+            i = last;
+        }
+    }
+}
+
 struct phrase problem_nodes(const struct problem *p)
 {
-    return phrase_list("node", p->nodes, p->n_nodes);
+    struct phrase phrase = phrase_list("node", p->nodes, p->n_nodes);
+    struct buf ranges = {0};
+    problem_write_ranges(p->nodes, p->n_nodes, &ranges);
+    if (p->n_nodes > NAMED_MAX && ranges.len <= RANGES_BYTES_MAX) {
+        snprintf(phrase.s, sizeof phrase.s, "%u nodes (%s)", p->n_nodes, (const char *)ranges.data);
+    }
+    buf_deinit(&ranges);
+    return phrase;
+}
+
+static void problem_set_nodes(struct problem *p, const struct survey *s, node_set nodes)
+{
+    p->n_nodes = 0;
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        if (nodes & node_bit(i)) {
+            p->nodes[p->n_nodes++] = s->in->nodes[i].id;
+        }
+    }
+}
+
+struct phrase phrase_nodes(const struct survey *s, node_set nodes)
+{
+    struct problem p;
+    problem_set_nodes(&p, s, nodes);
+    return problem_nodes(&p);
 }
 
 struct phrase problem_groups(const struct problem *p, const struct survey *s)
@@ -100,7 +142,7 @@ void problem_quote(struct problem *p, enum problem_readers readers, const char *
 /* ---- The list ---- */
 
 struct problem *problem_add(
-    struct problems *out, enum problem_kind kind, const struct survey *s, uint32_t nodes)
+    struct problems *out, enum problem_kind kind, const struct survey *s, node_set nodes)
 {
     out->items = xrealloc(out->items, (out->n + 1) * sizeof *out->items);
     size_t at = out->n++;
@@ -109,12 +151,44 @@ struct problem *problem_add(
     }
     struct problem *p = &out->items[at];
     *p = (struct problem){.kind = kind};
-    for (unsigned i = 0; i < s->in->n_nodes; i++) {
-        if (nodes & node_bit(i)) {
-            p->nodes[p->n_nodes++] = s->in->nodes[i].id;
+    problem_set_nodes(p, s, nodes);
+    return p;
+}
+
+static void problem_deinit(struct problem *p)
+{
+    buf_deinit(&p->title);
+    buf_deinit(&p->text);
+    buf_deinit(&p->quote);
+    buf_deinit(&p->todo);
+}
+
+struct problem *problems_sum_up(struct problems *out, enum problem_kind kind, const struct survey *s)
+{
+    size_t first = 0, end = 0;
+    for (; end < out->n && out->items[end].kind <= kind; end++) {
+        if (out->items[end].kind < kind) {
+            first = end + 1;
         }
     }
-    return p;
+    if (end - first <= REPEATED_MAX) {
+        return NULL;
+    }
+    struct problem sum = {.kind = kind};
+    problem_quote(&sum, out->items[first].quote_readers, (const char *)out->items[first].quote.data);
+    node_set nodes = 0;
+    for (struct problem *p = &out->items[first]; p < &out->items[end]; p++) {
+        nodes |= survey_nodes(s, p->nodes, p->n_nodes);
+        for (uint32_t group = 0; group < s->group_count; group++) {
+            sum.groups[group] = sum.groups[group] || p->groups[group];
+        }
+        problem_deinit(p);
+    }
+    problem_set_nodes(&sum, s, nodes);
+    out->items[first] = sum;
+    memmove(&out->items[first + 1], &out->items[end], (out->n - end) * sizeof *out->items);
+    out->n -= end - first - 1;
+    return &out->items[first];
 }
 
 /* Make @text one printable line. Each run of white space becomes one blank. Control characters, and bytes
@@ -150,6 +224,10 @@ void problems_find(const struct problems_input *in, struct problems *out)
     *out = (struct problems){0};
     node_rules_apply(&survey, out);
     group_rules_apply(&survey, out);
+    if (survey.placement != NULL) {
+        placement_rules_apply(&survey, out);
+    }
+    survey_deinit(&survey);
     for (size_t i = 0; i < out->n; i++) {
         make_printable(&out->items[i].title);
         make_printable(&out->items[i].text);
@@ -161,10 +239,7 @@ void problems_find(const struct problems_input *in, struct problems *out)
 void problems_deinit(struct problems *problems)
 {
     for (size_t i = 0; i < problems->n; i++) {
-        buf_deinit(&problems->items[i].title);
-        buf_deinit(&problems->items[i].text);
-        buf_deinit(&problems->items[i].quote);
-        buf_deinit(&problems->items[i].todo);
+        problem_deinit(&problems->items[i]);
     }
     free(problems->items);
 }

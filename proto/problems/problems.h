@@ -1,6 +1,6 @@
 /* Derives from the statuses of the nodes what is wrong with a cluster, and what to do about it. `wbclient
  * status`, `top`, `node list`, the web page and the metric wbcache_problem all show this list, and make no
- * judgement of their own. The rules are in node_rules.c and group_rules.c. Pure. */
+ * judgement of their own. The rules are in node_rules.c, group_rules.c and placement_rules.c. Pure. */
 #ifndef WB_PROTO_PROBLEMS_PROBLEMS_H
 #define WB_PROTO_PROBLEMS_PROBLEMS_H
 
@@ -29,6 +29,8 @@
     X(LEADER_UNHEARD, "leader-unheard", WARNING)                                                             \
     X(REPLICA_BEHIND, "replica-behind", WARNING)                                                             \
     X(VOTERS_CHANGE, "voters-change", WARNING)                                                               \
+    X(MOVE_STUCK, "move-stuck", WARNING)                                                                     \
+    X(SPLIT_STUCK, "split-stuck", WARNING)                                                                   \
     X(NO_SPARE, "no-spare", WARNING)                                                                         \
     X(DATABASE_AWAY, "database-away", WARNING)                                                               \
     X(DATABASE_UNREACHABLE, "database-unreachable", WARNING)                                                 \
@@ -48,7 +50,10 @@
     X(MIGRATION_FAILED, "migration-failed", WARNING)                                                         \
     X(LEADER_STARTING, "leader-starting", NOTE)                                                              \
     X(TWO_VOTERS, "two-voters", NOTE)                                                                        \
+    X(SCALING, "scaling", NOTE)                                                                              \
     X(NODE_CHANGE, "node-change", NOTE)                                                                      \
+    X(FEW_ZONES, "few-zones", NOTE)                                                                          \
+    X(FEW_GROUPS, "few-groups", NOTE)                                                                        \
     X(UPGRADE, "upgrade", NOTE)                                                                              \
     X(UNWATCHED, "unwatched", NOTE)                                                                          \
     X(NOT_IN_ADDS, "not-in-adds", NOTE)
@@ -65,12 +70,10 @@ enum problem_severity { PROBLEM_CRITICAL, PROBLEM_WARNING, PROBLEM_NOTE, PROBLEM
 /* Who may see a quote: PostgreSQL's messages may contain any row, and a node's configuration has secrets. */
 enum problem_readers { PROBLEM_FOR_ALL, PROBLEM_FOR_READERS_OF_ALL_ROWS, PROBLEM_FOR_ADMINS };
 
-enum { PROBLEMS_NODES_MAX = 32 };
-
 /* Each text is one line of UTF-8 without control characters, ends with a 0, and may be empty. */
 struct problem {
     enum problem_kind kind;
-    uint64_t nodes[PROBLEMS_NODES_MAX]; /* the ids of the affected nodes */
+    uint64_t nodes[LIMIT_NODES]; /* the ids of the affected nodes */
     unsigned n_nodes;
     bool groups[LIMIT_GROUPS];
     struct buf title; /* "node 3 does not answer" */
@@ -91,10 +94,11 @@ struct problems_node {
     const Wbrpc__StatusReply *status; /* NULL if the node did not answer */
     /* If `status` is NULL: the enum status that says why. */
     int code;
+    bool disk_low; /* is known in another way than from `status` */
 };
 
 struct problems_input {
-    struct problems_node nodes[PROBLEMS_NODES_MAX];
+    struct problems_node nodes[LIMIT_NODES];
     unsigned n_nodes;
     uint64_t asker_id;             /* the node that collected the statuses; 0 if a client did */
     const struct members *members; /* the newest list; NULL: none is known */
@@ -109,6 +113,9 @@ const char *problem_word(enum problem_kind kind);
 enum problem_severity problem_severity(enum problem_kind kind);
 /* "critical", "warning", "note" */
 const char *problem_severity_name(enum problem_kind kind);
+
+/* Append @n @ids, with runs as ranges: "2, 4-19". */
+void problem_write_ranges(const uint64_t *ids, size_t n, struct buf *out);
 
 /* What @status, which may be NULL, says of its node's replica of @group. NULL: the node does not hold it. */
 const Wbrpc__GroupStatus *status_reply_group(const Wbrpc__StatusReply *status, uint32_t group);

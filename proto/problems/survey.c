@@ -1,7 +1,11 @@
 /* Works out which nodes run, which are connected and which lead, from statuses that may be missing or
  * disagree. */
+#include <stdlib.h>
+
+#include "proto/base/alloc.h"
 #include "proto/base/check.h"
 #include "proto/problems/rules.h"
+#include "proto/slot.h"
 
 enum {
     UNLED_MS = 3000,       /* longer than an election */
@@ -28,17 +32,19 @@ const Wbrpc__GroupStatus *survey_replica(const struct survey *s, unsigned i, uin
 const Wbrpc__PeerStatus *survey_peer(const struct survey *s, unsigned i, unsigned j)
 {
     const Wbrpc__StatusReply *status = s->in->nodes[i].status;
-    for (size_t k = 0; status != NULL && k < status->n_peers; k++) {
-        if (status->peers[k]->node_id == s->in->nodes[j].id) {
-            return status->peers[k];
+    size_t usual = j > i ? j - 1 : j; /* the search begins where the peer is if both lists have one order */
+    for (size_t k = 0; status != NULL && i != j && k < status->n_peers; k++) {
+        const Wbrpc__PeerStatus *peer = status->peers[(usual + k) % status->n_peers];
+        if (peer->node_id == s->in->nodes[j].id) {
+            return peer;
         }
     }
     return NULL;
 }
 
-uint32_t survey_nodes(const struct survey *s, const uint64_t *ids, size_t n)
+node_set survey_nodes(const struct survey *s, const uint64_t *ids, size_t n)
 {
-    uint32_t nodes = 0;
+    node_set nodes = 0;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
         for (size_t k = 0; k < n; k++) {
             if (ids[k] != 0 && ids[k] == s->in->nodes[i].id) {
@@ -49,11 +55,20 @@ uint32_t survey_nodes(const struct survey *s, const uint64_t *ids, size_t n)
     return nodes;
 }
 
-bool survey_has_quorum(const struct survey *s, const struct survey_group *g, uint32_t nodes)
+node_set survey_row_nodes(const struct survey *s, const struct placement_row *row, unsigned n)
 {
+    uint64_t ids[LIMIT_REPLICAS];
+    for (unsigned i = 0; i < n; i++) {
+        ids[i] = row->nodes[i];
+    }
+    return survey_nodes(s, ids, n);
+}
+
+bool survey_has_quorum(const struct survey *s, const struct survey_group *g, node_set nodes)
+{
+    node_set voters = nodes & g->voters;
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
-        unsigned votes = 1 + (unsigned)__builtin_popcount(s->links[i] & nodes & g->voters);
-        if ((nodes & g->voters & node_bit(i)) && votes > g->n_voters / 2) {
+        if ((voters & node_bit(i)) && 1 + node_set_size(s->links[i] & voters) > g->n_voters / 2) {
             return true;
         }
     }
@@ -71,8 +86,8 @@ static void survey_node(struct survey *s, unsigned i)
     }
     if (node->status != NULL) {
         s->answering |= node_bit(i);
-        if (node->status->n_groups > s->group_count) {
-            s->group_count = node->status->n_groups;
+        if (node->status->group_count > s->group_count) {
+            s->group_count = node->status->group_count;
         }
         if (node->status->standing != NULL && !word_is(node->status->standing, "voter")) {
             s->voteless |= node_bit(i);
@@ -101,7 +116,7 @@ static bool misses(const struct survey *s, unsigned i, unsigned j)
 
 static void survey_links(struct survey *s, unsigned i)
 {
-    uint32_t others = s->running & ~node_bit(i);
+    node_set others = s->running & ~node_bit(i);
     for (unsigned j = 0; j < s->in->n_nodes; j++) {
         if ((others & node_bit(j)) && !misses(s, i, j) && !misses(s, j, i)) {
             s->links[i] |= node_bit(j);
@@ -125,10 +140,12 @@ static void find_newest_leader(const struct survey *s, uint32_t group, struct su
         if (word_is(replica->role, "leader") && (g->leader == 0 || replica->term > g->status->term)) {
             g->leader = node_bit(i);
             g->status = replica;
+        } else if (!(g->holders & node_bit(i))) {
+            continue; /* a node that has missed the end of a move knows nothing of the group */
         } else if (g->leader == 0 && (g->status == NULL || replica->commit_index > g->status->commit_index)) {
             g->status = replica;
         }
-        uint32_t followed = survey_nodes(s, &replica->leader_id, 1);
+        node_set followed = survey_nodes(s, &replica->leader_id, 1);
         if (g->leader != 0 || (s->asker != 0 && (followed & s->heard & ~s->answering))) {
             g->led = true;
         }
@@ -143,6 +160,9 @@ static void find_stragglers(const struct survey *s, uint32_t group, struct surve
         if (replica == NULL || replica == g->status) {
             continue;
         }
+        if (g->row != NULL && !(g->voters & node_bit(i))) {
+            continue; /* the node receives the group, or has left it: see rule_moves */
+        }
         /* A large contact age alone does not prove a lost leader: a replica that is replaying its log reports
          * the time since its start as its contact age. */
         bool stale = replica->contact_age_ms > UNLED_MS;
@@ -156,21 +176,61 @@ static void find_stragglers(const struct survey *s, uint32_t group, struct surve
     }
 }
 
-static void survey_replicas(struct survey *s, uint32_t group)
+static void find_holders(const struct survey *s, uint32_t group, struct survey_group *g)
 {
-    struct survey_group *g = &s->groups[group];
-    find_newest_leader(s, group, g);
-    if (g->status == NULL) {
-        static const Wbrpc__GroupStatus unheard = WBRPC__GROUP_STATUS__INIT;
-        g->status = &unheard;
+    if (s->placement == NULL) {
+        g->holders = ~(node_set)0;
+        return;
     }
-    g->voters = survey_nodes(s, g->status->voters, g->status->n_voters);
-    g->n_voters = (unsigned)g->status->n_voters;
-    /* An older release or an empty log reports no voters: assume that all nodes vote. */
-    if (g->n_voters == 0) {
-        g->voters = UINT32_MAX;
+    while (group >= s->placement->n_rows) {
+        group = slot_parent(s->placement->born, group);
+    }
+    g->row = &s->placement->rows[group];
+    g->holders = survey_row_nodes(s, g->row, g->row->n_nodes);
+}
+
+static void find_voters(const struct survey *s, struct survey_group *g)
+{
+    if (g->status->n_voters > 0) {
+        g->voters = survey_nodes(s, g->status->voters, g->status->n_voters);
+        g->n_voters = (unsigned)g->status->n_voters;
+    } else if (g->row != NULL) {
+        g->voters = survey_row_nodes(s, g->row, g->row->n_voters);
+        g->n_voters = g->row->n_voters;
+    } else { /* an older release or an empty log reports no voters: assume that all nodes vote */
+        g->voters = g->holders;
         g->n_voters = s->in->n_nodes;
     }
+}
+
+/* A child's row has no floor until the child has had a leader. A replica that has never heard a leader
+ * reports its own age as its contact age. */
+static bool is_newborn(const struct survey *s, uint32_t group, const struct survey_group *g)
+{
+    if (g->row == NULL || group < s->placement->born ||
+        (group < s->placement->n_rows && g->row->floor.term != 0)) {
+        return false;
+    }
+    for (unsigned i = 0; i < s->in->n_nodes; i++) {
+        const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
+        if (replica != NULL && replica->contact_age_ms > UNLED_MS) {
+            return false;
+        }
+    }
+    return survey_has_quorum(s, g, s->answering);
+}
+
+static void survey_replicas(struct survey *s, uint32_t group)
+{
+    static const Wbrpc__GroupStatus unheard = WBRPC__GROUP_STATUS__INIT;
+    struct survey_group *g = &s->groups[group];
+    find_holders(s, group, g);
+    find_newest_leader(s, group, g);
+    if (g->status == NULL) {
+        g->status = &unheard;
+    }
+    find_voters(s, g);
+    g->newborn = !g->status->ready && is_newborn(s, group, g);
     if (g->leader != 0) {
         find_stragglers(s, group, g);
     }
@@ -178,8 +238,11 @@ static void survey_replicas(struct survey *s, uint32_t group)
 
 void survey_take(const struct problems_input *in, struct survey *s)
 {
-    CHECK(in->n_nodes <= PROBLEMS_NODES_MAX);
+    CHECK(in->n_nodes <= LIMIT_NODES);
     *s = (struct survey){.in = in};
+    if (in->members != NULL && members_are_placed(in->members)) {
+        s->placement = &in->members->placement;
+    }
     s->asker = survey_nodes(s, &in->asker_id, 1);
     for (unsigned i = 0; i < in->n_nodes; i++) {
         survey_node(s, i);
@@ -191,7 +254,13 @@ void survey_take(const struct problems_input *in, struct survey *s)
         }
     }
     s->group_count = s->group_count < LIMIT_GROUPS ? s->group_count : LIMIT_GROUPS;
+    s->groups = xcalloc(s->group_count + 1, sizeof *s->groups);
     for (uint32_t group = 0; group < s->group_count; group++) {
         survey_replicas(s, group);
     }
+}
+
+void survey_deinit(struct survey *s)
+{
+    free(s->groups);
 }

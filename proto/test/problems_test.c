@@ -39,6 +39,7 @@ static void begin(unsigned n)
         struct world_node *node = &w.nodes[id];
         members_insert(&w.list, id, "peer:1", "client:1", NULL);
         node->status = (Wbrpc__StatusReply){.node_id = id,
+            .group_count = GROUPS,
             .n_groups = GROUPS,
             .groups = node->group_list,
             .peers = node->peer_list,
@@ -104,8 +105,8 @@ static void find(unsigned asker, struct problems *out)
         if (asker != CLIENT && id != asker && !w.nodes[asker].peers[id].heard) {
             code = STATUS_UNAVAILABLE;
         }
-        in.nodes[in.n_nodes++] =
-            (struct problems_node){id, "client:1", code == STATUS_OK ? &w.nodes[id].status : NULL, code};
+        in.nodes[in.n_nodes++] = (struct problems_node){
+            id, "client:1", code == STATUS_OK ? &w.nodes[id].status : NULL, code, false};
     }
     problems_find(&in, out);
 }

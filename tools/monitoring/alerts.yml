@@ -47,6 +47,17 @@ groups:
         annotations:
           summary: "Groups without a ready leader: {{ $value }}"
           description: See that a majority of the nodes runs and is connected.
+      # After `wbclient scale`, only the nodes that hold a group have its metrics.
+      - alert: WbcacheGroupsUnseen
+        expr: |
+          max by (job) (wbcache_groups)
+          - (count by (job) (group by (job, group) (wbcache_group_ready))
+            or 0 * max by (job) (wbcache_groups)) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Groups that no scraped node holds: {{ $value }}"
+          description: Give Prometheus every node as a target. If it has all, see wbclient status.
       - alert: WbcacheAllNodesDown
         expr: max by (job) (up) == 0 and on (job) job:wbcache:scraped
         for: 30s

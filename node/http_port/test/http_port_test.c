@@ -121,7 +121,7 @@ TEST(the_flush_error_of_a_former_leader_is_no_metric)
 TEST(a_write_counts_once_and_reads_on_every_node)
 {
     struct overview o;
-    test_overview_init(&o);
+    test_overview_init(&o, 3);
     test_tell(&o, 2, 0, (Wbrpc__GroupStatus){.ready = 1, .leader_id = 2});
     test_tell(&o, 1, 2000, (Wbrpc__GroupStatus){.writes_applied = 100, .hits = 4});
     test_tell(&o, 2, 2000, (Wbrpc__GroupStatus){.ready = 1, .writes_applied = 100, .hits = 10});
@@ -137,18 +137,21 @@ TEST(a_write_counts_once_and_reads_on_every_node)
 TEST(the_newest_leader_speaks_for_a_group_until_it_is_silent)
 {
     struct overview o;
-    test_overview_init(&o);
+    test_overview_init(&o, 3);
     test_tell(&o, 2, 0, (Wbrpc__GroupStatus){.ready = 1, .term = 5});
     test_tell(&o, 3, 0, (Wbrpc__GroupStatus){.ready = 1, .term = 4});
-    assert_int_equal(overview_group(&o, 0, 1)->term, 5);
-    assert_false(overview_group(&o, 0, OVERVIEW_SILENCE_MS)->ready);
+    const Wbrpc__GroupStatus *groups[LIMIT_GROUPS];
+    overview_groups(&o, 1, groups);
+    assert_int_equal(groups[0]->term, 5);
+    overview_groups(&o, OVERVIEW_TICK_MS + OVERVIEW_SILENCE_MS, groups);
+    assert_false(groups[0]->ready);
     overview_deinit(&o);
 }
 
 TEST(the_history_keeps_the_newest_samples)
 {
     struct overview o;
-    test_overview_init(&o);
+    test_overview_init(&o, 3);
     for (uint64_t ms = 1; ms <= 1000; ms++) {
         overview_tick(&o, ms);
         test_tell(&o, 1, ms, (Wbrpc__GroupStatus){.oldest_dirty_ms = ms});

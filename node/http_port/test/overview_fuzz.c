@@ -25,7 +25,7 @@ static void receive_and_show(struct overview *o, struct bytes status)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct overview o;
-    test_overview_init(&o);
+    test_overview_init(&o, 3);
     receive_and_show(&o, bytes_of(data, size));
     char *message = strndup((const char *)data, size);
     struct buf status = {0};

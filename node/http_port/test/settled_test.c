@@ -162,3 +162,22 @@ TEST(the_voters_must_be_final_and_able_to_spare_one)
     run_round(&c, 100, 100);
     assert_reason(&c, "group 0 has only 2 voters, and needs them all");
 }
+
+TEST(under_a_placement_each_group_is_judged_by_its_row)
+{
+    static struct cluster c;
+    start_settled(&c, 5, 3);
+    c.list.nodes[3].voter = c.list.nodes[4].voter = true;
+    c.list.placement = (struct placement){.replicas = 3, .born = 1, .n_rows = GROUPS};
+    c.list.placement.rows[0] = (struct placement_row){.nodes = {2, 1, 3}, .n_voters = 3, .n_nodes = 3};
+    c.list.placement.rows[1] = (struct placement_row){.nodes = {2, 3, 4}, .n_voters = 3, .n_nodes = 3};
+    assert_reason(&c, "group 1 is changing its voters");
+    c.replicas[LEADER][1].voters = &c.ids[1];
+    c.statuses[0].n_groups = c.statuses[3].n_groups = 1;
+    assert_reason(&c, "node 4 has no contact with the leader of group 1");
+    c.statuses[3].groups++;
+    c.view.nodes[4].status = NULL; /* node 5 holds no group */
+    assert_reason(&c, "");
+    c.list.placement.rows[1].moving = true;
+    assert_reason(&c, "group 1 is changing its voters");
+}

@@ -1,4 +1,4 @@
-/* A status of one group that can be packed, and an overview of three nodes for it. */
+/* A status of one group that can be packed, and an overview for it. */
 #ifndef WB_NODE_HTTP_PORT_TEST_STATUS_H
 #define WB_NODE_HTTP_PORT_TEST_STATUS_H
 
@@ -13,7 +13,7 @@ static inline void test_pack_status(uint64_t uptime_ms, Wbrpc__GroupStatus group
     group.base.descriptor = &wbrpc__group_status__descriptor;
     group.role = TEXT(group.ready ? "leader" : "follower");
     status.uptime_ms = uptime_ms;
-    status.n_groups = 1;
+    status.group_count = status.n_groups = 1;
     status.groups = &(Wbrpc__GroupStatus *){&group};
     pb_pack(&status.base, out);
 }
@@ -26,13 +26,18 @@ static inline void test_tell(struct overview *o, uint64_t id, uint64_t now_ms, W
     buf_deinit(&packed);
 }
 
-static inline void test_overview_init(struct overview *o)
+static inline void test_overview_init(struct overview *o, unsigned n_nodes)
 {
     static struct state empty;
     list_init(&empty.quarantine);
-    *o = (struct overview){.group_count = 1, .n_nodes = 3, .states = {&empty}};
-    for (unsigned i = 0; i < 3; i++) {
-        o->nodes[i] = (struct overview_node){.id = i + 1, .address = "a:1", .link = OVERVIEW_LINKED};
+    static struct members list;
+    for (list.n_nodes = 0; list.n_nodes < n_nodes;) {
+        members_insert(&list, list.n_nodes + 1, "a:2", "a:1", NULL);
+    }
+    *o = (struct overview){.group_count = 1, .states = {&empty}};
+    overview_set_nodes(o, &list, 1);
+    for (unsigned i = 0; i < n_nodes; i++) {
+        o->nodes[i].link = OVERVIEW_LINKED;
     }
     overview_tick(o, 0);
     test_tell(o, 1, 0, (Wbrpc__GroupStatus){.leader_id = 2});

@@ -20,19 +20,20 @@ void advice_find(const struct wbcache_status *status, struct problems *out)
 {
     struct arena arena;
     arena_init(&arena);
-    struct members list;
+    struct members *list = arena_alloc(&arena, sizeof *list);
     struct maps *maps = maps_from_status(status);
     struct problems_input in = {.maps = maps};
-    for (size_t i = 0; i < status->n_nodes && i < PROBLEMS_NODES_MAX; i++) {
+    for (size_t i = 0; i < status->n_nodes && i < LIMIT_NODES; i++) {
         const struct wbcache_node_status *node = &status->nodes[i];
-        const Wbrpc__StatusReply *reply = advice_reply(status, i, &arena);
-        in.nodes[in.n_nodes++] =
-            (struct problems_node){node->node_id, node->client_address, reply, node->code};
-        if (reply != NULL &&
-            wbcache_node_details(status, i)->members_version == wbcache_members_version(status) &&
-            members_decode(pb_bytes(reply->members), &list)) {
-            in.members = &list;
-        }
+        in.nodes[in.n_nodes++] = (struct problems_node){.id = node->node_id,
+            .address = node->client_address,
+            .status = advice_reply(status, i, &arena),
+            .code = node->code};
+    }
+    size_t len;
+    const void *encoded = wbcache_members_encoded(status, &len);
+    if (len > 0 && members_decode(bytes_of(encoded, len), list)) {
+        in.members = list;
     }
     problems_find(&in, out);
     maps_unref(maps);

@@ -1,0 +1,190 @@
+/* The problems of a cluster with a placement: moves and splits that do not end, and advice on its shape. */
+#include <inttypes.h>
+
+#include "proto/placement.h"
+#include "proto/problems/rules.h"
+#include "proto/slot.h"
+
+enum {
+    BLOCKED_MS = 10 * 1000,  /* a move counts as stuck after this time if a node is missing, */
+    SLOW_MS = 5 * 60 * 1000, /* and after this time in any case */
+    ZONES_MIN = 3,
+};
+
+/* ---- Moves and splits ---- */
+
+/* The voters of the group's row that do not run. A move ends only when all voters have confirmed it. */
+static node_set stopped_voters(const struct survey *s, const struct survey_group *g)
+{
+    return survey_row_nodes(s, g->row, g->row->n_voters) & ~s->running;
+}
+
+static bool move_is_stuck(const struct survey *s, const struct survey_group *g)
+{
+    const char *waits_for = g->status->change_waits_for;
+    bool blocked =
+        stopped_voters(s, g) != 0 || word_is(waits_for, "silent") || word_is(waits_for, "too-few-voters");
+    return g->leader != 0 && g->row->moving && g->status->moving_ms > (blocked ? BLOCKED_MS : SLOW_MS);
+}
+
+static void rule_moves(const struct survey *s, struct problems *out)
+{
+    struct problem *p = NULL;
+    const struct survey_group *oldest = NULL;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        const struct survey_group *g = &s->groups[group];
+        if (!move_is_stuck(s, g)) {
+            continue;
+        }
+        if (p == NULL) {
+            p = problem_add(out, PROBLEM_MOVE_STUCK, s, 0);
+        }
+        p->groups[group] = true;
+        if (oldest == NULL || g->status->moving_ms > oldest->status->moving_ms) {
+            oldest = g;
+        }
+    }
+    if (oldest == NULL) {
+        return;
+    }
+    buf_printf(&p->title, "the move of %s has not ended for %s", problem_groups(p, s).s,
+        phrase_duration(oldest->status->moving_ms).s);
+    const char *obstacle = problem_change_obstacle(oldest->status->change_waits_for);
+    if (stopped_voters(s, oldest) != 0) {
+        buf_printf(&p->text, "Group %" PRIu32 " waits for %s.", oldest->status->group,
+            phrase_nodes(s, stopped_voters(s, oldest)).s);
+    } else if (obstacle != NULL) {
+        buf_printf(&p->text, "Node %" PRIu64 " %s.", oldest->status->change_node, obstacle);
+    }
+    buf_printf(
+        &p->todo, "Start or remove a node that is down. Otherwise read the logs of the group's nodes.");
+}
+
+static void rule_split(const struct survey *s, struct problems *out)
+{
+    const struct placement *placement = s->placement;
+    uint32_t parent = slot_parent(placement->born, placement->n_rows);
+    if (placement->paused || s->group_count >= placement->groups_wanted ||
+        s->group_count != placement->n_rows) {
+        return;
+    }
+    const struct survey_group *g = &s->groups[parent];
+    if (g->leader == 0 || (g->status->split_waits_for == NULL && stopped_voters(s, g) == 0)) {
+        return;
+    }
+    struct problem *p = problem_add(out, PROBLEM_SPLIT_STUCK, s, 0);
+    p->groups[parent] = true;
+    buf_printf(&p->title, "group %" PRIu32 " cannot split", parent);
+    if (g->status->split_waits_for != NULL) {
+        problem_quote(p, PROBLEM_FOR_ALL, g->status->split_waits_for);
+    } else {
+        buf_printf(&p->text, "It waits for %s. ", phrase_nodes(s, stopped_voters(s, g)).s);
+    }
+    buf_printf(&p->text, "Groups split in a fixed order, so the others wait, too.");
+    buf_printf(&p->todo, "Repair the cause. The split is retried automatically.");
+}
+
+/* Returns false if the cluster does not scale at present. */
+static bool rule_progress(const struct survey *s, struct problems *out)
+{
+    char progress[LIMIT_REFUSAL_BYTES];
+    if (!placement_describe(s->in->members, progress)) {
+        return false;
+    }
+    struct problem *p = problem_add(out, PROBLEM_SCALING, s, 0);
+    buf_printf(&p->title, "%s", progress);
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        p->groups[group] = s->groups[group].row->moving;
+    }
+    if (s->placement->paused) {
+        buf_printf(&p->todo, "`wbclient scale resume` lets it go on.");
+    }
+    return true;
+}
+
+/* ---- Advice ---- */
+
+/* Count the zones of the nodes that are UP, but no more than ZONES_MIN. */
+static unsigned count_first_zones(const struct members *list)
+{
+    const struct member *zones[ZONES_MIN];
+    unsigned n = 0;
+    for (const struct member *m = list->nodes; m < list->nodes + list->n_nodes && n < ZONES_MIN; m++) {
+        unsigned i = 0;
+        while (i < n && !member_same_zone(zones[i], m)) {
+            i++;
+        }
+        if (i == n && m->state == MEMBER_UP) {
+            zones[n++] = m;
+        }
+    }
+    return n;
+}
+
+static bool one_zone_has_majority(const struct members *list, const struct placement_row *row)
+{
+    for (unsigned i = 0; i < row->n_voters; i++) {
+        const struct member *first = members_find(list, row->nodes[i]);
+        unsigned votes = 0;
+        for (unsigned k = i; first != NULL && k < row->n_voters; k++) {
+            const struct member *other = members_find(list, row->nodes[k]);
+            if (other != NULL && member_same_zone(first, other)) {
+                votes++;
+            }
+        }
+        if (votes > row->n_voters / 2) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void rule_zones(const struct survey *s, struct problems *out)
+{
+    struct problem *p = NULL;
+    for (uint32_t group = 0; group < s->group_count; group++) {
+        if (one_zone_has_majority(s->in->members, s->groups[group].row)) {
+            if (p == NULL) {
+                p = problem_add(out, PROBLEM_FEW_ZONES, s, 0);
+            }
+            p->groups[group] = true;
+        }
+    }
+    if (p == NULL) {
+        return;
+    }
+    unsigned zones = count_first_zones(s->in->members);
+    if (zones < ZONES_MIN) {
+        buf_printf(&p->title, "the nodes are in only %s", phrase_count(zones, "zone").s);
+    } else {
+        buf_printf(&p->title, "one zone has a majority of a group's voters");
+    }
+    buf_printf(&p->text, "The failure of one zone can stop %s.", problem_groups(p, s).s);
+    buf_printf(&p->todo, "Spread the nodes evenly over three machines or zones: see docs/scaling.md.");
+}
+
+static void rule_few_groups(const struct survey *s, struct problems *out)
+{
+    unsigned nodes = 0;
+    for (unsigned i = 0; i < s->in->members->n_nodes; i++) {
+        if (s->in->members->nodes[i].state == MEMBER_UP) {
+            nodes++;
+        }
+    }
+    if (s->placement->n_rows < nodes) {
+        struct problem *p = problem_add(out, PROBLEM_FEW_GROUPS, s, 0);
+        buf_printf(&p->title, "%u nodes share %s", nodes, phrase_count(s->placement->n_rows, "group").s);
+        buf_printf(&p->text, "A node that leads no group takes little load from the others.");
+        buf_printf(&p->todo, "If the leaders are busy, see `wbclient scale --groups %u --dry-run`.", nodes);
+    }
+}
+
+void placement_rules_apply(const struct survey *s, struct problems *out)
+{
+    rule_moves(s, out);
+    rule_split(s, out);
+    if (!rule_progress(s, out)) { /* advice would be about a shape that is not final */
+        rule_zones(s, out);
+        rule_few_groups(s, out);
+    }
+}
