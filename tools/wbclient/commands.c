@@ -228,15 +228,17 @@ static const struct command commands[] = {
         "Each group as its leader sees it. The lag is the number of log entries that PostgreSQL does not\n"
         "have yet. --all adds the followers. Notes at the end show nodes without a vote, replicas that\n"
         "differ, mappings that are broken or not watched, and an upgrade that is held or pending.\n"
-        "`covers` is how far back the retention reaches. Exit code 4 when a group has no ready leader.",
+        "`covers` is how far back the retention reaches. Exit code 4 when a group has no ready leader.\n"
+        "A large cluster begins with its problems, and sums up the other nodes and groups, unless --all.",
         0, 1, .run = command_status},
     {"top", "[OPTIONS]", "watch the cluster",
         "Writes and reads a second, how far PostgreSQL is behind, what to do, nodes, rows in quarantine,\n"
         "and groups, those in trouble first. q quits; the arrow and page keys scroll. Into a pipe, with\n"
         "--count or with --json, it prints one page or object after another. Options:\n"
+        "  --all                list all nodes and groups of a large cluster, too\n"
         "  --interval SECONDS   between two pages, from 0.1 to 3600 (default 1)\n"
         "  --count N            end after N pages; exit code 4 when a group then has no ready leader",
-        0, 4, .run = command_top, .offline = true},
+        0, 5, .run = command_top, .offline = true},
     {"lag", "", "show what PostgreSQL does not have yet",
         "One line per group, then the total.",
         0, 0, .run = command_lag},

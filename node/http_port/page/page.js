@@ -2,6 +2,7 @@
 'use strict';
 
 const POLL_MS = 1000, STALE_MS = 4000;
+const SMALL_NODES_MAX = 9, SMALL_GROUPS_MAX = 16, TROUBLED_MAX = 6; // as in wbclient's brief.c
 const SVG = 'http://www.w3.org/2000/svg';
 const byId = id => document.getElementById(id);
 
@@ -144,6 +145,8 @@ function chartCards(view) {
   ];
 }
 
+const ledBy = (view, n) => view.groups.filter(g => g.leader_id === n.id).length;
+
 function nodeCard(view, n) {
   const head = (tone, state) => el('div.row', el('h3', `Node ${n.id}`), pill(tone, state));
   const worst = view.problems.find(p => p.severity !== 'note' && p.nodes.includes(n.id));
@@ -158,7 +161,8 @@ function nodeCard(view, n) {
     worst ? head(TONES[worst.severity], trouble)
       : n.transit ? head('warn', n.transit) : head('good', n.standby ? 'standby' : 'up'),
     el('small', `${n.address} · v${n.version} · up ${duration(n.uptime_ms)}`),
-    el('dl', figure('Leads', count(view.groups.filter(g => g.leader_id === n.id).length, 'group')),
+    el('dl',
+      figure('Leads', view.placed ? `${ledBy(view, n)} of ${n.n_groups}` : count(ledBy(view, n), 'group')),
       figure('Writes/s', number(n.writes)), figure('Reads/s', number(n.reads))),
     el('div.row', el('small', `Cache ${size(n.cache_bytes)} of ${size(n.memory_max_bytes)}`),
       el('small', `process ${size(n.memory_bytes)}`)),
@@ -177,6 +181,57 @@ function groupRow(view, g) {
     el('td.number.wide', number(g.entries)), el('td.number.wide', g.term));
 }
 
+// ---- A large cluster: only nodes and groups with a problem are listed ----
+
+// Divide the items into those with the worst problems, and the rest. `named` gives the ids in a problem.
+function divide(view, items, idOf, named) {
+  const troubled = view.problems.filter(p => p.severity !== 'note').flatMap(named);
+  const chosen = [...new Set(troubled)].slice(0, TROUBLED_MAX);
+  const isChosen = item => chosen.includes(idOf(item));
+  return [items.filter(isChosen), items.filter(item => !isChosen(item))];
+}
+
+function spread(numbers) {
+  const least = Math.min(...numbers), highest = Math.max(...numbers);
+  return least === highest ? `${least}` : `${least} to ${highest}`;
+}
+
+function nodesInSum(view, nodes) {
+  const up = nodes.filter(n => n.state === 'up'), load = n => n.writes + n.reads;
+  const [busiest] = [...up].sort((a, b) => load(b) - load(a));
+  return [count(nodes.length, nodes.length < view.nodes.length ? 'other node' : 'node'),
+    up.length < nodes.length && `${nodes.length - up.length} without an answer`,
+    busiest && `each holds ${spread(up.map(n => n.n_groups))} of the groups and leads ${
+      spread(up.map(n => ledBy(view, n)))}`,
+    busiest && `cache up to ${percent(Math.max(...up.map(n => n.cache_bytes / n.memory_max_bytes)))}`,
+    busiest && load(busiest) && `node ${busiest.id} is the busiest: ${number(load(busiest))} requests/s`];
+}
+
+function groupsInSum(view, groups) {
+  const unled = groups.filter(g => !g.leader_id).length;
+  return [count(groups.length, groups.length < view.groups.length ? 'other group' : 'group'),
+    unled && `${unled} without a leader`, count(sum(groups, 'entries'), 'cached key'),
+    count(sum(groups, 'dirty_entries'), 'dirty key'),
+    `PostgreSQL is up to ${duration(most(groups, 'oldest_dirty_ms'))} behind`];
+}
+
+function drawMembers(view) {
+  const large = view.placed && (view.nodes.length > SMALL_NODES_MAX || view.groups.length > SMALL_GROUPS_MAX);
+  const brief = large && !byId('all').checked;
+  const [nodes, otherNodes] = brief ? divide(view, view.nodes, n => n.id, p => p.nodes) : [view.nodes, []];
+  const [groups, otherGroups] =
+    brief ? divide(view, view.groups, g => g.group, p => p.groups) : [view.groups, []];
+  const sumCard = parts => [el('div.card.sum', parts.filter(Boolean).join(' · '))];
+  byId('choice').hidden = !large;
+  byId('table').hidden = !groups.length;
+  patch(byId('nodes'), nodes.map(n => nodeCard(view, n)));
+  patch(byId('other-nodes'), otherNodes.length ? sumCard(nodesInSum(view, otherNodes)) : []);
+  patch(byId('groups'), groups.map(g => groupRow(view, g)));
+  patch(byId('other-groups'), otherGroups.length ? sumCard(groupsInSum(view, otherGroups)) : []);
+}
+
+// ---- The quarantine ----
+
 function quarantineParts(view) {
   const rows = view.quarantine, total = sum(view.groups, 'quarantined');
   if (!total) return [];
@@ -189,7 +244,9 @@ function quarantineParts(view) {
   return [
     el('h2', 'Quarantine', rows.length < total &&
       el('small', `${rows.length} of ${number(total)}; wbclient quarantine list has all`)),
-    el('div.card.warn', rows.length ? rows.map(row) : 'No key was found here that your rights include.'),
+    el('div.card.warn', rows.length ? rows.map(row)
+      : view.placed ? 'This node holds no such key that your rights include.'
+        : 'No key was found here that your rights include.'),
   ];
 }
 
@@ -223,8 +280,7 @@ function draw() {
   patch(byId('advice'), advice.map(adviceCard));
   patch(byId('charts'), chartCards(shown));
   patch(byId('quarantine'), quarantineParts(shown));
-  patch(byId('nodes'), shown.nodes.map(n => nodeCard(shown, n)));
-  patch(byId('groups'), shown.groups.map(g => groupRow(shown, g)));
+  drawMembers(shown);
 }
 
 async function poll() {
@@ -255,5 +311,6 @@ function onPointer(event) {
 
 byId('charts').addEventListener('pointermove', onPointer);
 byId('charts').addEventListener('pointerleave', onPointer);
+byId('all').addEventListener('change', draw);
 setInterval(() => failure && draw(), POLL_MS);
 poll();

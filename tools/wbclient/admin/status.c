@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tools/wbclient/admin/advice.h"
+#include "tools/wbclient/admin/brief.h"
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/admin/node_view.h"
@@ -29,12 +30,13 @@ struct view status_leader(const struct wbcache_status *status, uint32_t group)
 
 uint32_t status_group_count(const struct wbcache_status *status)
 {
+    uint32_t count = 0;
     for (size_t i = 0; i < status->n_nodes; i++) {
-        if (status->nodes[i].code == WBCACHE_OK) {
-            return status->nodes[i].group_count;
+        if (status->nodes[i].code == WBCACHE_OK && status->nodes[i].group_count > count) {
+            count = status->nodes[i].group_count;
         }
     }
-    return 0;
+    return count < LIMIT_GROUPS ? count : LIMIT_GROUPS;
 }
 
 uint32_t status_ready_groups(const struct wbcache_status *status)
@@ -84,11 +86,23 @@ const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status 
 
 /* ---- Printing for people ---- */
 
-static void print_nodes(const struct wbcache_status *status)
+/* What follows the line of a node that answers. */
+static const char *node_remark(const struct wbcache_status *status, const struct wbcache_node_status *node)
+{
+    if (node->n_groups == 0) {
+        return "  no group";
+    }
+    return node_view_votes(status, node->node_id) == 0 ? "  standby" : "";
+}
+
+static void print_nodes(const struct wbcache_status *status, const struct brief *brief)
 {
     printf("%-5s %-24s %-6s %-9s %11s %10s %18s %7s\n", "node", "address", "up", "uptime", "connections",
         "memory", "cache", "to db");
     for (size_t i = 0; i < status->n_nodes; i++) {
+        if (brief_hides_node(brief, i)) {
+            continue;
+        }
         const struct wbcache_node_status *n = &status->nodes[i];
         char id[24] = "?", database[24] = "-";
         if (n->node_id != 0) {
@@ -106,7 +120,7 @@ static void print_nodes(const struct wbcache_status *status)
             }
             printf("%-5s %-24s %-6s %-9s %11" PRIu64 " %10s %18s %7s%s\n", id, n->client_address, "yes",
                 human_ms(n->uptime_ms).s, n->connections, human_bytes(n->memory_bytes).s, cache, database,
-                node_view_votes(status, n->node_id) == 0 ? "  standby" : "");
+                node_remark(status, n));
         } else {
             printf("%-5s %-24s no     (%s)\n", id, n->client_address, wbcache_code_name(n->code));
         }
@@ -147,11 +161,14 @@ static void print_followers(const struct wbcache_status *status, uint32_t group,
     }
 }
 
-static void print_groups(const struct wbcache_status *status, bool all)
+static void print_groups(const struct wbcache_status *status, const struct brief *brief, bool all)
 {
     uint32_t n = status_group_count(status);
     print_group_header();
     for (uint32_t group = 0; group < n; group++) {
+        if (brief_hides_group(brief, group)) {
+            continue;
+        }
         struct view leader = status_leader(status, group);
         if (leader.group != NULL) {
             print_group_status(leader.node, leader.group);
@@ -200,6 +217,61 @@ static void print_freshness(const struct wbcache_status *status)
     }
 }
 
+/* Print up to which time PostgreSQL has the writes of all groups. */
+static void print_common_freshness(const struct wbcache_status *status)
+{
+    uint64_t fresh_ms = UINT64_MAX;
+    for (uint32_t group = 0; group < status_group_count(status); group++) {
+        const struct wbcache_group_status *g = status_leader(status, group).group;
+        uint64_t known_ms = g != NULL && !g->recovering ? g->fresh_as_of_ms : 0;
+        fresh_ms = known_ms < fresh_ms ? known_ms : fresh_ms;
+    }
+    if (fresh_ms == 0) {
+        puts("Not every group can tell how fresh PostgreSQL is");
+    } else {
+        printf("PostgreSQL is fresh as of %s\n", human_time(fresh_ms).s);
+    }
+}
+
+static void print_briefly(const struct wbcache_status *status)
+{
+    struct problems problems;
+    struct brief brief;
+    advice_find(status, &problems);
+    brief_choose(status, &problems, &brief);
+    size_t up = 0;
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        if (status->nodes[i].code == WBCACHE_OK) {
+            up++;
+        }
+    }
+    printf("nodes up: %zu/%zu  groups ready: %" PRIu32 "/%" PRIu32 "%s\n", up, status->n_nodes,
+        status_ready_groups(status), status_group_count(status), problems.n == 0 ? "  no problems" : "");
+    problems_deinit(&problems);
+    advice_print(status);
+    if (brief.hidden_nodes < status->n_nodes) {
+        putchar('\n');
+        print_nodes(status, &brief);
+    }
+    if (brief.hidden_groups < status_group_count(status)) {
+        print_groups(status, &brief, false);
+    }
+    struct buf sums = {0};
+    buf_printf(&sums, "\n");
+    if (brief.hidden_nodes > 0) {
+        brief_write_nodes(&brief, status, &sums);
+        buf_printf(&sums, "\n");
+    }
+    if (brief.hidden_groups > 0) {
+        brief_write_groups(&brief, status, &sums);
+        buf_printf(&sums, "\n");
+    }
+    fputs((const char *)sums.data, stdout);
+    buf_deinit(&sums);
+    print_common_freshness(status);
+    puts("`wbclient status --all` lists every node and group");
+}
+
 /* ---- The commands ---- */
 
 bool status_cluster_is_away(struct session *s)
@@ -228,9 +300,12 @@ int command_status(struct session *s, const struct bytes *args, size_t n)
     }
     if (s->json) {
         session_print_json(status_json(status));
+    } else if (!all && brief_suits(status)) {
+        print_briefly(status);
     } else {
-        print_nodes(status);
-        print_groups(status, all);
+        const struct brief nothing_hidden = {0};
+        print_nodes(status, &nothing_hidden);
+        print_groups(status, &nothing_hidden, all);
         print_freshness(status);
         tls_print_status(status);
         advice_print(status);

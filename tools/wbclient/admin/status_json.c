@@ -59,6 +59,7 @@ static void json_set_group_details(json_t *o, const struct wbcache_group_details
     json_object_set_new(o, "silent", node_ids_json(details->silent));
     json_object_set_new(o, "changing", json_boolean(details->changing));
     json_object_set_new(o, "change_waits_for", json_string(details->change_waits_for));
+    output_set_bytes(o, "split_waits_for", bytes_from_text(details->split_waits_for));
     json_set_u64(o, "change_node", details->change_node);
 #define SET(field, metric, help) json_set_u64(o, #field, details->field);
     GROUP_COUNTERS(SKIP_COUNTER, SKIP_COUNTER, SET)
@@ -122,6 +123,7 @@ static json_t *node_status_json(const struct wbcache_status *status, size_t node
     }
     json_object_set_new(o, "version", json_string(n->version));
     json_object_set_new(o, "cluster_id", json_string(n->cluster_id));
+    json_set_u64(o, "group_count", n->group_count);
     json_set_u64(o, "uptime_ms", n->uptime_ms);
     json_set_u64(o, "connections", n->connections);
     json_set_u64(o, "memory_bytes", n->memory_bytes);
@@ -150,6 +152,25 @@ static json_t *node_status_json(const struct wbcache_status *status, size_t node
     return o;
 }
 
+/* null if the cluster has no placement. */
+static json_t *placement_json(const struct wbcache_status *status)
+{
+    const struct wbcache_placement *placement = wbcache_placement(status);
+    if (placement == NULL) {
+        return json_null();
+    }
+    json_t *groups = json_array();
+    for (uint32_t group = 0; group < placement->groups; group++) {
+        const struct wbcache_group_nodes *row = wbcache_group_nodes(status, group);
+        json_array_append_new(groups,
+            json_pack("{s:i, s:o, s:o, s:b}", "group", (int)group, "voters", node_ids_json(row->voters),
+                "leaving", node_ids_json(row->leaving), "moving", row->moving));
+    }
+    return json_pack("{s:i, s:i, s:i, s:b, s:b, s:o}", "replicas", (int)placement->replicas,
+        "groups_at_birth", (int)placement->groups_at_birth, "groups_wanted", (int)placement->groups_wanted,
+        "splitting", placement->splitting, "paused", placement->paused, "groups", groups);
+}
+
 json_t *status_json(const struct wbcache_status *status)
 {
     uint32_t count = status_group_count(status);
@@ -176,6 +197,7 @@ json_t *status_json(const struct wbcache_status *status)
     }
     json_t *o = json_pack("{s:i, s:i, s:o, s:o}", "group_count", (int)count, "ready_groups", (int)ready,
         "groups", groups, "nodes", nodes);
+    json_object_set_new(o, "placement", placement_json(status));
     maps_add_to_status_json(status, o);
     json_object_set_new(o, "problems", advice_json(status));
     return o;

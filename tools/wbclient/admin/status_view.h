@@ -14,7 +14,7 @@ struct view {
 /* The status of @group from its leader. If several nodes claim to lead, the newest term counts: an old
  * leader may not know yet that it was replaced. */
 struct view status_leader(const struct wbcache_status *status, uint32_t group);
-/* The cluster's number of groups; 0 if no node answered. */
+/* The cluster's number of groups: the highest that a node knows. 0 if no node answered. */
 uint32_t status_group_count(const struct wbcache_status *status);
 /* How many groups have a leader that serves clients. */
 uint32_t status_ready_groups(const struct wbcache_status *status);

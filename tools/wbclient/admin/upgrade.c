@@ -6,12 +6,13 @@
 #include "tools/wbclient/args.h"
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
+#include "tools/wbclient/admin/brief.h"
 #include "tools/wbclient/admin/status_view.h"
 
 enum { POLL_MS = 200 };
 
 /* The cluster's feature level: the lowest level of any group. A level never falls, so a group's level is the
- * highest that any of its replicas reports. */
+ * highest that any of its replicas reports. A group that reports none is left out. */
 static uint32_t upgrade_level_in_force(const struct wbcache_status *status)
 {
     uint32_t lowest = 0;
@@ -23,7 +24,7 @@ static uint32_t upgrade_level_in_force(const struct wbcache_status *status)
                 level = replica->level;
             }
         }
-        if (group == 0 || level < lowest) {
+        if (level != 0 && (lowest == 0 || level < lowest)) {
             lowest = level;
         }
     }
@@ -113,6 +114,49 @@ static void upgrade_print_nodes(const struct wbcache_status *status)
     }
 }
 
+static bool nodes_run_alike(const struct wbcache_status *status, size_t a, size_t b)
+{
+    const struct wbcache_node_details *first = wbcache_node_details(status, a);
+    const struct wbcache_node_details *second = wbcache_node_details(status, b);
+    if (first == NULL || second == NULL) {
+        return first == second;
+    }
+    return first->level_min == second->level_min && first->level_max == second->level_max &&
+           strcmp(status->nodes[a].version, status->nodes[b].version) == 0;
+}
+
+/* Print one line for all nodes that run the same version. */
+static void upgrade_print_versions(const struct wbcache_status *status)
+{
+    printf("%-13s %-8s %s\n", "version", "levels", "nodes");
+    bool printed[LIMIT_NODES] = {0};
+    for (size_t i = 0; i < status->n_nodes; i++) {
+        if (printed[i]) {
+            continue;
+        }
+        uint64_t ids[LIMIT_NODES];
+        size_t n = 0;
+        for (size_t k = i; k < status->n_nodes; k++) {
+            if (nodes_run_alike(status, i, k)) {
+                printed[k] = true;
+                ids[n++] = status->nodes[k].node_id;
+            }
+        }
+        const struct wbcache_node_details *details = wbcache_node_details(status, i);
+        const char *version = details != NULL ? status->nodes[i].version : "no answer";
+        char levels[32] = "-";
+        if (details != NULL) {
+            snprintf(
+                levels, sizeof levels, "%" PRIu32 " to %" PRIu32, details->level_min, details->level_max);
+        }
+        struct buf ranges = {0};
+        problem_write_ranges(ids, n, &ranges);
+        output_labeled("", version);
+        printf("%*s %-8s %s\n", (int)(13 - strnlen(version, 13)), "", levels, (const char *)ranges.data);
+        buf_deinit(&ranges);
+    }
+}
+
 static void upgrade_print(const struct wbcache_status *status)
 {
     struct wbcache_upgrade_status upgrade = upgrade_describe(status);
@@ -133,7 +177,11 @@ static void upgrade_print(const struct wbcache_status *status)
         output_labeled("; the migration failed: ", upgrade.schema_error);
     }
     puts("\n");
-    upgrade_print_nodes(status);
+    if (brief_suits(status)) {
+        upgrade_print_versions(status);
+    } else {
+        upgrade_print_nodes(status);
+    }
 }
 
 /* Print @status; with @timed_out, also that `go` has failed. Returns the exit code. */

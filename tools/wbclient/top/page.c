@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tools/wbclient/args.h"
+#include "tools/wbclient/admin/brief.h"
 #include "tools/wbclient/admin/node_view.h"
 #include "tools/wbclient/words.h"
 
@@ -153,11 +154,14 @@ static void write_quarantine(const struct top_sample *s, struct top_text *t)
 
 /* ---- The tables ---- */
 
-static void write_nodes(const struct top_sample *s, struct top_text *t)
+static void write_nodes(const struct top_sample *s, const struct brief *brief, struct top_text *t)
 {
     top_text_line(t, TOP_HEADING, "%-5s %6s %9s %9s %10s %5s %7s  %s", "node", "leads", "writes/s", "reads/s",
         "memory", "cache", "uptime", "address");
     for (size_t i = 0; i < s->status->n_nodes; i++) {
+        if (brief_hides_node(brief, i)) {
+            continue;
+        }
         const struct wbcache_node_status *n = &s->status->nodes[i];
         const struct top_rates *r = &s->nodes[i].rates;
         if (n->code != WBCACHE_OK) {
@@ -166,7 +170,7 @@ static void write_nodes(const struct top_sample *s, struct top_text *t)
             continue;
         }
         uint64_t percent = n->memory_max_bytes == 0 ? 0 : 100 * n->cache_bytes / n->memory_max_bytes;
-        bool standby = node_view_votes(s->status, n->node_id) == 0;
+        bool standby = n->n_groups > 0 && node_view_votes(s->status, n->node_id) == 0;
         top_text_line(t, TOP_PLAIN, "%-4" PRIu64 " %7s %9s %9s %10s %4" PRIu64 "%% %7s  %s", n->node_id,
             standby ? "standby" : human_count(s->nodes[i].leads).s, human_rate(r, r->writes).s,
             human_rate(r, r->reads).s, human_bytes(n->memory_bytes).s, percent, human_age(n->uptime_ms).s,
@@ -197,26 +201,78 @@ static void write_group(const struct top_group *group, uint32_t index, struct to
         g->settings.paused ? "paused" : g->flush_state);
 }
 
-static void write_groups(const struct top_sample *s, struct top_text *t)
+static void write_groups(const struct top_sample *s, const struct brief *brief, struct top_text *t)
 {
     static const enum top_style order[] = {TOP_BAD, TOP_WARNING, TOP_PLAIN};
     top_text_line(t, TOP_HEADING, "%-5s %6s %9s %9s %10s %8s %11s  %s", "group", "leader", "writes/s",
         "reads/s", "dirty", "behind", "quarantined", "flush");
     for (size_t rank = 0; rank < sizeof order / sizeof *order; rank++) {
         for (uint32_t i = 0; i < s->group_count; i++) {
-            if (group_style(s->groups[i].leader.group) == order[rank]) {
+            if (!brief_hides_group(brief, i) && group_style(s->groups[i].leader.group) == order[rank]) {
                 write_group(&s->groups[i], i, t);
             }
         }
     }
 }
 
+/* ---- The sums of the brief form ---- */
+
+static double requests_of(const struct top_rates *rates)
+{
+    return rates->writes + rates->reads;
+}
+
+/* A hot key shows as a node that is much busier than the others. */
+static void write_busiest_node(const struct top_sample *s, struct top_text *t)
+{
+    size_t busiest = 0;
+    for (size_t i = 1; i < s->status->n_nodes; i++) {
+        if (requests_of(&s->nodes[i].rates) > requests_of(&s->nodes[busiest].rates)) {
+            busiest = i;
+        }
+    }
+    const struct top_rates *r = &s->nodes[busiest].rates;
+    if (requests_of(r) > 0) {
+        top_text_paragraph(t, TOP_PLAIN, "The busiest is node %" PRIu64 ", with %s writes/s and %s reads/s",
+            s->status->nodes[busiest].node_id, human_rate(r, r->writes).s, human_rate(r, r->reads).s);
+    }
+}
+
+static void write_sums(const struct top_sample *s, const struct brief *brief, struct top_text *t)
+{
+    top_text_line(t, TOP_HEADING, "in sum (top --all lists every node and group)");
+    struct buf text = {0};
+    if (brief->hidden_nodes > 0) {
+        brief_write_nodes(brief, s->status, &text);
+        top_text_paragraph(t, TOP_PLAIN, "%s", (const char *)text.data);
+        buf_clear(&text);
+    }
+    if (brief->hidden_groups > 0) {
+        brief_write_groups(brief, s->status, &text);
+        top_text_paragraph(t, TOP_PLAIN, "%s", (const char *)text.data);
+    }
+    buf_deinit(&text);
+    write_busiest_node(s, t);
+}
+
 void top_page_write(const struct top_page *page, struct top_text *t)
 {
-    write_summary(page->sample, t);
+    const struct top_sample *s = page->sample;
+    struct brief brief = {0};
+    if (!page->all && brief_suits(s->status)) {
+        brief_choose(s->status, &s->problems, &brief);
+    }
+    write_summary(s, t);
     write_chart(page, t);
-    write_advice(page->sample, t);
-    write_nodes(page->sample, t);
-    write_quarantine(page->sample, t);
-    write_groups(page->sample, t);
+    write_advice(s, t);
+    if (brief.hidden_nodes == 0 || brief.hidden_nodes < s->status->n_nodes) {
+        write_nodes(s, &brief, t);
+    }
+    write_quarantine(s, t);
+    if (brief.hidden_groups == 0 || brief.hidden_groups < s->group_count) {
+        write_groups(s, &brief, t);
+    }
+    if (brief.hidden_nodes + brief.hidden_groups > 0) {
+        write_sums(s, &brief, t);
+    }
 }

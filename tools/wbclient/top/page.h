@@ -5,8 +5,9 @@
 #include "tools/wbclient/top/sample.h"
 #include "tools/wbclient/top/text.h"
 
-/* Begins zeroed. */
+/* Begins zeroed, but for `all`. */
 struct top_page {
+    bool all;                  /* never use the brief form (brief.h) */
     struct top_sample *sample; /* the newest sample; owned */
     struct top_point {
         bool known;

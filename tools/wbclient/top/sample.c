@@ -15,9 +15,19 @@ static const struct wbcache_node_status *find_earlier(
 {
     for (size_t i = 0; before != NULL && i < before->status->n_nodes; i++) {
         const struct wbcache_node_status *old = &before->status->nodes[i];
-        if (old->code == WBCACHE_OK && old->node_id == node->node_id && old->uptime_ms < node->uptime_ms &&
-            old->n_groups == node->n_groups) {
+        if (old->code == WBCACHE_OK && old->node_id == node->node_id && old->uptime_ms < node->uptime_ms) {
             return old;
+        }
+    }
+    return NULL;
+}
+
+/* NULL: @node does not hold @group. */
+static const struct wbcache_group_status *find_held(const struct wbcache_node_status *node, uint32_t group)
+{
+    for (size_t i = 0; i < node->n_groups; i++) {
+        if (node->groups[i].group == group) {
+            return &node->groups[i];
         }
     }
     return NULL;
@@ -43,7 +53,10 @@ static void measure_node(struct top_sample *s, size_t at, const struct top_sampl
 {
     const struct wbcache_node_status *node = &s->status->nodes[at], *earlier = find_earlier(before, node);
     for (size_t i = 0; earlier != NULL && i < node->n_groups && node->groups[i].group < s->group_count; i++) {
-        const struct wbcache_group_status *g = &node->groups[i], *old = &earlier->groups[i];
+        const struct wbcache_group_status *g = &node->groups[i], *old = find_held(earlier, g->group);
+        if (old == NULL) {
+            continue;
+        }
         struct top_group *group = &s->groups[g->group];
         uint64_t ms = node->uptime_ms - earlier->uptime_ms;
         struct top_rates rates = {
@@ -56,6 +69,7 @@ static void measure_node(struct top_sample *s, size_t at, const struct top_sampl
         add_rates(&s->rates, &rates);
     }
     if (earlier != NULL) {
+        s->nodes[at].rates.known = true; /* also if it holds no group */
         struct arena arena;
         arena_init(&arena);
         traffic_add_between(&s->traffic,
@@ -119,9 +133,8 @@ struct top_sample *top_sample_take(struct wbcache *cache, const struct top_sampl
     s->wall_ms = session_wall_ms();
     s->code = wbcache_status(cache, &s->status);
     CHECK(s->status != NULL && "out of memory");
-    uint32_t groups =
+    s->group_count =
         s->code != WBCACHE_OK && before != NULL ? before->group_count : status_group_count(s->status);
-    s->group_count = groups < LIMIT_GROUPS ? groups : LIMIT_GROUPS;
     s->nodes = xcalloc(s->status->n_nodes + 1, sizeof *s->nodes);
     add_up_groups(s);
     for (size_t i = 0; i < s->status->n_nodes; i++) {
@@ -172,6 +185,7 @@ static json_t *top_node_json(const struct wbcache_node_status *node, const struc
     output_set_bytes(o, "address", bytes_from_text(node->client_address));
     json_object_set_new(o, "up", json_boolean(node->code == WBCACHE_OK));
     if (node->code == WBCACHE_OK) {
+        json_set_u64(o, "holds", node->n_groups);
         json_set_u64(o, "leads", measured->leads);
         json_set_u64(o, "memory_bytes", node->memory_bytes);
         json_set_u64(o, "cache_bytes", node->cache_bytes);

@@ -15,17 +15,23 @@ enum { INTERVAL_MAX_S = 3600, ANSWER_WAIT_MS = 1000, PRINTED_COLUMNS = 100, SLEE
 struct top_options {
     unsigned interval_ms;
     uint64_t count; /* 0: no end */
+    bool all;
 };
 
 static int parse_top_options(struct session *s, const struct bytes *args, size_t n, struct top_options *o)
 {
-    for (size_t i = 0; i < n; i += 2) {
-        struct bytes value = i + 1 < n ? args[i + 1] : bytes_from_text("");
-        if (args_is(args[i], "--count")) {
+    for (size_t i = 0; i < n; i++) {
+        struct bytes option = args[i];
+        if (args_is(option, "--all")) {
+            o->all = true;
+            continue;
+        }
+        struct bytes value = ++i < n ? args[i] : bytes_from_text("");
+        if (args_is(option, "--count")) {
             if (!args_number(value, UINT32_MAX, &o->count) || o->count == 0) {
                 return session_usage(s, "top: --count takes a number from 1 to %u", UINT32_MAX);
             }
-        } else if (args_is(args[i], "--interval")) {
+        } else if (args_is(option, "--interval")) {
             char *end;
             double seconds = strtod((const char *)value.data, &end);
             if (*end != '\0' || !(seconds >= 0.1 && seconds <= INTERVAL_MAX_S)) {
@@ -33,7 +39,7 @@ static int parse_top_options(struct session *s, const struct bytes *args, size_t
             }
             o->interval_ms = (unsigned)(seconds * 1000);
         } else {
-            return session_usage(s, "usage: top [--interval SECONDS] [--count N]");
+            return session_usage(s, "usage: top [--all] [--interval SECONDS] [--count N]");
         }
     }
     return EXIT_DONE;
@@ -104,7 +110,7 @@ int command_top(struct session *s, const struct bytes *args, size_t n)
     }
     session_catch_endings(s);
     wbcache_set_deadline(s->cache, s->deadline_ms < ANSWER_WAIT_MS ? s->deadline_ms : ANSWER_WAIT_MS);
-    struct top_page page = {0};
+    struct top_page page = {.all = options.all};
     top_page_advance(&page, top_sample_take(s->cache, NULL));
     bool interactive = s->terminal && isatty(STDIN_FILENO) && !s->json && options.count == 0;
     if (page.sample->code != WBCACHE_OK) {
