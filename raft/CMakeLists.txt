@@ -1,14 +1,14 @@
 # The decisions: no clock, no socket, no library.
 wb_core(raft_core disk/folder_history.c disk/identity.c libraft/configuration_entry.c libraft/crc.c
   libraft/log_check.c libraft/log_salvage.c libraft/segment_scan.c members/cluster_clock.c
-  members/configuration_step.c members/members_copy.c peer/greeting.c peer/handshake.c peer/link_codec.c
+  members/configuration_step.c members/members_copy.c members/move_end.c peer/greeting.c peer/handshake.c peer/link_codec.c
   peer/link_queue.c peer/relay_codec.c replica/lease.c spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 
 # Replicas on any raft_io, and their right to vote: libraft, but no event loop.
 wb_shell(raft_replica libraft/replica_configuration.c libraft/replica_recv.c members/member_survey.c
-  members/roster.c members/roster_members.c members/roster_vote.c
+  members/roster.c members/roster_groups.c members/roster_members.c members/roster_reports.c members/roster_vote.c
   replica/replica.c replica/replica_fsm.c replica/replica_members.c replica/replica_open.c)
 target_link_libraries(raft_replica PUBLIC raft_core proto_shell wb_raft)
 
@@ -20,7 +20,8 @@ target_link_libraries(raft_peer_setup PUBLIC raft_core proto_shell proto_tls Pkg
 wb_shell(raft_shell disk/data_dir.c group_io.c libraft/background_free.c libraft/disk_io.c
   libraft/guarded_io.c libraft/log_folder.c libraft/segment_fill.c libraft/snapshot_sender.c
   members/members_query.c peer/link_stream.c peer/links.c peer/peer_connect.c peer/peer_log.c
-  peer/peer_port.c peer/peer_socket.c peer/relay_stream.c peer/relays.c raft_host.c raft_host_poll.c)
+  peer/peer_port.c peer/peer_socket.c peer/relay_stream.c peer/relays.c raft_host.c raft_host_groups.c
+  raft_host_poll.c)
 target_link_libraries(raft_shell PUBLIC raft_peer_setup raft_replica proto_name_lookup PkgConfig::UV)
 
 wb_test(raft_core_test SOURCES test/raft_core_test.c LIBS raft_core)

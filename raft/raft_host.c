@@ -1,8 +1,7 @@
 /* Creates, starts and closes a host, and connects its parts with each other by callbacks. The work after each
- * turn of the loop is in raft_host_poll.c. */
+ * turn of the loop is in raft_host_poll.c, and single replicas are in raft_host_groups.c. */
 #include "raft/raft_host_private.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,44 +9,34 @@
 #include "proto/base/check.h"
 #include "proto/base/clock.h"
 #include "proto/limits.h"
-#include "raft/libraft/background_free.h"
 #include "raft/libraft/internals.h"
-#include "raft/libraft/segment_fill.h"
 
 enum {
-    /* After a start, one turn applies this much log of all groups: a few milliseconds of work. */
-    REPLAY_TURN_BYTES = 1024 * 1024,
-    /* A step of a snapshot takes about 0.2 ms, but ten times as long if it touches many new pages. */
-    SNAPSHOT_STEP_WORK = 256 * 1024,
-    SNAPSHOT_TURN_MS = 2,
-    /* The free space that a truncation of the log needs: two segments. One is the shortened copy of a
-     * segment, the other is the next segment, which libraft prepares in advance. */
-    TRUNCATE_ROOM_BYTES = 16 * 1024 * 1024,
     SPREAD_COOLDOWN_TIMEOUTS = 2, /* in election timeouts: a transfer takes less than one */
 };
-
-static uint64_t host_boot_ms(void *data)
-{
-    return clock_boot_ms();
-}
 
 /* ---- Messages and ticks ---- */
 
 static void host_on_message(void *data, uint32_t group, struct raft_message *message)
 {
-    struct group_io *io = &((struct raft_host *)data)->groups[group].io;
-    io->receive(&io->io, message);
+    struct host_group *g = &((struct raft_host *)data)->groups[group];
+    if (g->state == HOST_GROUP_OPEN) {
+        g->io.receive(&g->io.io, message);
+    } else {
+        link_message_release(message);
+    }
 }
 
 static bool host_group_installs(void *data, uint32_t group)
 {
     const struct replica *r = raft_host_replica(data, group);
-    return libraft_installs_snapshot(&r->raft) || replica_restoring(r);
+    return r != NULL && (libraft_installs_snapshot(&r->raft) || replica_restoring(r));
 }
 
 static raft_term host_group_term(void *data, uint32_t group)
 {
-    return raft_current_term(&raft_host_replica(data, group)->raft);
+    struct replica *r = raft_host_replica(data, group);
+    return r != NULL ? raft_current_term(&r->raft) : 0;
 }
 
 /* A peer cannot lead a group whose snapshot it restores, and serves its other groups more slowly. Leader
@@ -70,7 +59,7 @@ static void host_on_accepted(void *data, const struct handshake_hello *hello, st
 static void host_on_flushed(void *data)
 {
     struct raft_host *host = data;
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
+    for (uint32_t g = 0; g < host->n_groups; g++) {
         group_io_write(&host->groups[g].io);
     }
 }
@@ -86,8 +75,12 @@ static void host_tick_cb(uv_timer_t *timer)
     host->ticked = true;
     links_tick(host->links, host->config.heartbeat_ms);
     relays_tick(host->relays, host->config.heartbeat_ms);
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        host->groups[g].io.tick(&host->groups[g].io.io);
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        if (host->groups[g].state == HOST_GROUP_OPEN) {
+            host->groups[g].io.tick(&host->groups[g].io.io);
+        } else if (host->groups[g].state == HOST_GROUP_DROPPED) {
+            raft_host_close_group(&host->groups[g]);
+        }
     }
 }
 
@@ -148,8 +141,10 @@ static void host_follow_roster(void *data)
     peer_port_set_peers(host->port, host->peers, host->n_peers);
     links_follow_roster(host->links);
     relays_follow_roster(host->relays);
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        guarded_io_set_peers(&host->groups[g].io.guard, host->peers, host->n_peers);
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        if (host->groups[g].state == HOST_GROUP_OPEN) {
+            guarded_io_set_peers(&host->groups[g].io.guard, host->peers, host->n_peers);
+        }
     }
 }
 
@@ -164,7 +159,7 @@ static enum status invalid(char *errmsg, size_t len, const char *text)
 static enum status check_config(const struct raft_host_config *c, char *errmsg, size_t len)
 {
     if (c->n_peers < 2 || c->n_peers > LIMIT_NODES) {
-        return invalid(errmsg, len, "a cluster has 2 to 9 nodes, and needs 3 to survive the loss of one");
+        return invalid(errmsg, len, "a cluster has 2 to 128 nodes, and needs 3 to survive the loss of one");
     }
     if (c->group_count < 1 || c->group_count > LIMIT_GROUPS) {
         return invalid(errmsg, len, "a cluster has 1 to 256 groups");
@@ -193,58 +188,12 @@ static enum status check_config(const struct raft_host_config *c, char *errmsg, 
     return STATUS_OK;
 }
 
-static const char *own_address(const struct raft_host *host)
-{
-    for (unsigned i = 0; i < host->n_peers; i++) {
-        if (host->peers[i].id == host->config.node_id) {
-            return host->peers[i].address;
-        }
-    }
-    CHECK(!"our own id is in the list");
-    return NULL;
-}
-
-static bool has_room_to_truncate(void *data)
-{
-    const struct raft_host *host = data;
-    uint64_t free_bytes;
-    return data_dir_free_bytes(&host->dir, &free_bytes) != STATUS_OK || free_bytes >= TRUNCATE_ROOM_BYTES;
-}
-
-/* Report it if a leader makes this node cut entries that were committed. libraft forgets its commit index at
- * a restart, so @index is compared with the mark: the commit index that we keep on disk (log_check.h). */
-static void host_before_cut(void *data, uint32_t group, uint64_t index)
-{
-    struct raft_host *host = data;
-    struct log_folder *folder = &host->groups[group].folder;
-    if (index <= folder->mark_index) {
-        roster_on_committed_cut(&host->roster, group, index, folder->mark_index);
-        folder->mark_index = 0; /* so that the next mark is written although it is lower */
-    }
-}
-
-static void host_disk_failed(const struct raft_host *host, const char *call, const char *errmsg)
-{
-    log_error(host->config.logger, "raft-disk-failed",
-        "call=%s error=\"%s\" action=\"the node stops; repair the disk and start it again\"", call, errmsg);
-    abort();
-}
-
-static void host_save_identity(void *data, const struct identity *identity)
-{
-    const struct raft_host *host = data;
-    char errmsg[1024];
-    if (data_dir_save(&host->dir, identity, errmsg, sizeof errmsg) != STATUS_OK) {
-        host_disk_failed(host, "identity", errmsg);
-    }
-}
-
 static void host_save_members(void *data, const struct members_copy *copy)
 {
     const struct raft_host *host = data;
     char errmsg[1024];
     if (data_dir_save_members(&host->dir, copy, errmsg, sizeof errmsg) != STATUS_OK) {
-        host_disk_failed(host, "members", errmsg);
+        raft_host_disk_failed(host, "members", errmsg);
     }
 }
 
@@ -253,110 +202,13 @@ static void host_save_history(void *data, const struct folder_history *history)
     const struct raft_host *host = data;
     char errmsg[1024];
     if (data_dir_save_history(&host->dir, history, errmsg, sizeof errmsg) != STATUS_OK) {
-        host_disk_failed(host, "starts", errmsg);
+        raft_host_disk_failed(host, "starts", errmsg);
     }
 }
 
 static void host_save_sightings(void *data, const struct folder_sighting *sightings)
 {
     data_dir_save_sightings(&((const struct raft_host *)data)->dir, sightings);
-}
-
-/* Called at the start if a log lacks entries that this node may have acknowledged. The node then catches up
- * as after the loss of its folder. Otherwise its vote could elect a leader that lacks those entries. And a
- * leader that has the node's acknowledgements of them would fail an assertion in libraft. */
-static void give_up_vote(void *data)
-{
-    struct raft_host *host = data;
-    host->dir.identity.standing = STANDING_CATCHING_UP;
-    host_save_identity(host, &host->dir.identity);
-}
-
-static enum status init_io(struct host_group *g, char *errmsg, size_t len)
-{
-    struct raft_host *host = g->host;
-    char *path = g->folder.path;
-    segment_fill_link();
-    if (!data_dir_group_path(&host->dir, g->group, path, sizeof g->folder.path)) {
-        return invalid(errmsg, len, "the data folder's path is too long");
-    }
-    g->folder.before_loss = give_up_vote;
-    g->folder.data = host;
-    bool votes = host->dir.identity.standing == STANDING_VOTER;
-    g->folder.may_be_empty = !votes || host->dir.copy.members.version > 0;
-    enum status status = log_folder_recover(&g->folder, host->config.logger, errmsg, len);
-    if (status != STATUS_OK) {
-        return status;
-    }
-    if (votes && g->folder.was_empty) { /* assume a lost log, though it may only be an interrupted join */
-        give_up_vote(host);
-    }
-    const struct guarded_io_config guard = {
-        .group = g->group,
-        .logger = host->config.logger,
-        .peers = host->peers,
-        .n_peers = host->n_peers,
-        .now_ms = raft_host_now_ms,
-        .has_room = has_room_to_truncate,
-        .room_data = host,
-        .before_cut = host_before_cut,
-    };
-    if (group_io_init(&g->io, &guard, host->config.loop, path, host->links) != 0) {
-        snprintf(errmsg, len, "group %" PRIu32 ": cannot use %s: %s", g->group, path, g->io.io.errmsg);
-        return STATUS_IO;
-    }
-    g->io_ready = true;
-    return STATUS_OK;
-}
-
-static struct raft_host *host_of_replica(struct replica *r)
-{
-    return list_entry(r, struct host_group, replica)->host;
-}
-
-static void host_free_snapshot(struct replica *r, void *block, size_t len)
-{
-    background_free(host_of_replica(r)->config.loop, block, len);
-}
-
-static enum status init_group(struct host_group *g, char *errmsg, size_t len)
-{
-    struct raft_host *host = g->host;
-    enum status status = init_io(g, errmsg, len);
-    if (status != STATUS_OK) {
-        return status;
-    }
-    const struct raft_host_config *c = &host->config;
-    /* In a new cluster the other nodes delay their first election, so that the group's home wins it.
-     * Otherwise leader balancing would move the group seconds later, under the first clients. */
-    bool defers = c->spread_stable_ms != 0 && host->peers[g->group % host->n_homes].id != c->node_id;
-    unsigned seed;
-    random_bytes(&seed, sizeof seed);
-    const struct replica_config config = {
-        .group = g->group,
-        .node_id = c->node_id,
-        .address = own_address(host),
-        .election_timeout_ms = c->election_timeout_ms,
-        .heartbeat_ms = c->heartbeat_ms,
-        .snapshot_log_bytes = c->snapshot_log_bytes,
-        .snapshot_trailing = c->snapshot_trailing,
-        .replay_slice_bytes = REPLAY_TURN_BYTES / c->group_count,
-        .snapshot_step_work = SNAPSHOT_STEP_WORK,
-        .snapshot_turn_ms = SNAPSHOT_TURN_MS,
-        .first_election_delay_ms = defers ? 4 * c->election_timeout_ms : 0,
-        .seed = seed,
-        .start_delay_ms = c->election_timeout_ms,
-        .logger = c->logger,
-        .now_ms = host_boot_ms,
-        .free_snapshot = host_free_snapshot,
-    };
-    status = replica_init(&g->replica, &config, &g->io.io, c->ops, c->group_data(c->data, g->group));
-    if (status != STATUS_OK) {
-        snprintf(errmsg, len, "group %" PRIu32 ": %s", g->group, replica_errmsg(&g->replica));
-        return status;
-    }
-    g->replica_ready = true;
-    return STATUS_OK;
 }
 
 static void init_spread(struct raft_host *host)
@@ -387,6 +239,11 @@ static void host_greet(void *data, uint64_t node_id)
     peer_port_greet(((struct raft_host *)data)->port, node_id);
 }
 
+static void host_send_report(void *data, uint64_t node_id, struct bytes report)
+{
+    links_send_report(((struct raft_host *)data)->links, node_id, report);
+}
+
 static void host_refused(void *data, const char *why)
 {
     const struct raft_host *host = data;
@@ -402,7 +259,7 @@ static void host_removed(void *data, const char *why)
 static void init_roster(struct raft_host *host)
 {
     static const struct roster_ops ops = {
-        .save = host_save_identity,
+        .save = raft_host_save_identity,
         .greet = host_greet,
         .wall_ms = host_wall_ms,
         .refused = host_refused,
@@ -411,6 +268,9 @@ static void init_roster(struct raft_host *host)
         .save_sightings = host_save_sightings,
         .members_changed = host_follow_roster,
         .removed = host_removed,
+        .open_replica = raft_host_open_replica,
+        .drop_replica = raft_host_drop_replica,
+        .send_report = host_send_report,
     };
     const struct raft_host_config *c = &host->config;
     struct roster_config config = {
@@ -426,8 +286,8 @@ static void init_roster(struct raft_host *host)
         .ops = &ops,
         .data = host,
     };
-    for (uint32_t g = 0; g < c->group_count; g++) {
-        config.replicas[g] = &host->groups[g].replica;
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        config.replicas[g] = raft_host_replica(host, g);
     }
     random_bytes(&config.process_id, sizeof config.process_id);
     roster_init(&host->roster, &config, &host->dir.identity, clock_boot_ms());
@@ -451,6 +311,13 @@ static enum status host_open_folder(struct raft_host *host, char *errmsg, size_t
     struct members_copy *copy = &host->dir.copy;
     if (c->copy != NULL && !copy->removed &&
         (c->copy->removed || c->copy->members.version > copy->members.version)) {
+        if (members_are_placed(&c->copy->members) && !members_are_placed(&copy->members) &&
+            host->dir.identity.standing == STANDING_VOTER) {
+            for (uint32_t g = 0; g < c->group_count; g++) {
+                identity_set_log(&host->dir.identity, g, true); /* as roster_set_members would have */
+            }
+            raft_host_save_identity(host, &host->dir.identity);
+        }
         *copy = *c->copy;
         status = data_dir_save_members(&host->dir, copy, errmsg, len);
     }
@@ -491,7 +358,6 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
     host->links = links_create(&(struct links_config){
         .loop = c->loop,
         .node_id = c->node_id,
-        .group_count = c->group_count,
         .election_timeout_ms = c->election_timeout_ms,
         .port = host->port,
         .roster = &host->roster,
@@ -512,10 +378,12 @@ static enum status host_open(struct raft_host *host, char *errmsg, size_t len)
         .roster = &host->roster,
         .logger = c->logger,
     });
-    for (uint32_t g = 0; g < c->group_count && status == STATUS_OK; g++) {
-        status = init_group(&host->groups[g], errmsg, len);
+    for (uint32_t g = 0; g < LIMIT_GROUPS && status == STATUS_OK; g++) {
+        if (roster_starts_with(&host->dir.copy.members, &host->dir.identity, c->node_id, c->group_count, g)) {
+            status = raft_host_init_group(host, g, errmsg, len);
+        }
     }
-    return status;
+    return status == STATUS_OK ? raft_host_delete_leftovers(host, errmsg, len) : status;
 }
 
 enum status raft_host_create(
@@ -531,12 +399,8 @@ enum status raft_host_create(
         host_add_node(host, config->peers[i].id, config->peers[i].address);
     }
     host->n_homes = host->n_peers;
-    host->groups = xcalloc(config->group_count, sizeof *host->groups);
-    host->views = xcalloc(config->group_count, sizeof *host->views);
-    for (uint32_t g = 0; g < config->group_count; g++) {
-        host->groups[g].host = host;
-        host->groups[g].group = g;
-    }
+    host->groups = xcalloc(LIMIT_GROUPS, sizeof *host->groups);
+    host->views = xcalloc(LIMIT_GROUPS, sizeof *host->views);
     CHECK(uv_timer_init(config->loop, &host->hand_over_timer) == 0);
     host->hand_over_timer.data = host;
     CHECK(uv_timer_init(config->loop, &host->tick_timer) == 0);
@@ -563,9 +427,9 @@ enum status raft_host_start(struct raft_host *host, char *errmsg, size_t len)
     if (!roster_reach_level(&host->roster, host->roster.identity.level)) {
         return invalid(errmsg, len, "this release cannot run the feature level of its data folder");
     }
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        struct replica *r = &host->groups[g].replica;
-        enum status status = replica_start(r, NULL, 0);
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        struct replica *r = raft_host_replica(host, g);
+        enum status status = r != NULL ? replica_start(r, NULL, 0) : STATUS_OK;
         if (status != STATUS_OK) {
             snprintf(errmsg, len, "%s", replica_errmsg(r));
             return status;
@@ -589,8 +453,16 @@ void raft_host_set_trust(struct raft_host *host, const struct peer_trust *trust)
 
 struct replica *raft_host_replica(struct raft_host *host, uint32_t group)
 {
-    CHECK(group < host->config.group_count);
-    return &host->groups[group].replica;
+    CHECK(group < LIMIT_GROUPS);
+    return host->groups[group].state != HOST_GROUP_ABSENT ? &host->groups[group].replica : NULL;
+}
+
+void raft_host_set_log_bytes(struct raft_host *host, uint64_t snapshot_log_bytes)
+{
+    host->config.snapshot_log_bytes = snapshot_log_bytes;
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        host->groups[g].replica.config.snapshot_log_bytes = snapshot_log_bytes;
+    }
 }
 
 int raft_host_listener(const struct raft_host *host)
@@ -613,7 +485,7 @@ struct roster *raft_host_roster(struct raft_host *host)
     return &host->roster;
 }
 
-/* ---- Close: the replicas, then their ios, then the port, then the rest ---- */
+/* ---- Close: the replicas, then the port, then the rest ---- */
 
 static void host_timer_closed_cb(uv_handle_t *handle)
 {
@@ -625,6 +497,7 @@ static void host_timer_closed_cb(uv_handle_t *handle)
         data_dir_close(&host->dir);
     }
     relays_destroy(host->relays);
+    roster_deinit(&host->roster);
     free(host->groups);
     free(host->views);
     void (*cb)(void *) = host->close_cb;
@@ -643,26 +516,16 @@ static void port_closed(void *data)
     uv_close((uv_handle_t *)&host->hand_over_timer, host_timer_closed_cb);
 }
 
-static void host_part_closed(struct raft_host *host)
+void raft_host_part_closed(struct raft_host *host)
 {
     if (--host->open > 0) {
         return;
-    }
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        if (host->groups[g].io_ready) {
-            raft_uv_close(&host->groups[g].io.io);
-        }
     }
     if (host->port != NULL) {
         peer_port_close(host->port, port_closed, host);
     } else {
         port_closed(host);
     }
-}
-
-static void replica_closed(struct replica *r)
-{
-    host_part_closed(host_of_replica(r));
 }
 
 void raft_host_close(struct raft_host *host, void (*cb)(void *data), void *data)
@@ -679,11 +542,11 @@ void raft_host_close(struct raft_host *host, void (*cb)(void *data), void *data)
     }
     uv_timer_stop(&host->tick_timer);
     host->open = 1; /* keeps the count above 0 until every replica has been told to close */
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        if (host->groups[g].replica_ready) {
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        if (host->groups[g].state != HOST_GROUP_ABSENT) {
             host->open++;
-            replica_close(&host->groups[g].replica, replica_closed);
+            raft_host_close_group(&host->groups[g]);
         }
     }
-    host_part_closed(host);
+    raft_host_part_closed(host);
 }

@@ -25,7 +25,7 @@ struct raft_host_config {
     const struct members_copy *copy;
     const char *listen_address;     /* NULL: this node's address in `peers`; borrowed during the call */
     const struct peer_trust *trust; /* NULL: no TLS and no authentication; copied */
-    uint32_t group_count;
+    uint32_t group_count;           /* at the cluster's birth */
     unsigned election_timeout_ms;
     unsigned heartbeat_ms;
     uint64_t snapshot_log_bytes;
@@ -40,9 +40,12 @@ struct raft_host_config {
     bool accept_loss;
     const struct logger *logger;
     /* The upcalls of all replicas, borrowed until the host is closed. group_data returns the `data` for the
-     * upcalls of one group. It is called for each group before raft_host_create returns. */
+     * upcalls of one group. It is called whenever a replica is about to open: in raft_host_create, and under
+     * a placement in raft_host_poll. group_dropped, which may be NULL, says that the replica has closed and
+     * is deleted; it is not called inside a poll. */
     const struct replica_ops *ops;
     void *(*group_data)(void *data, uint32_t group);
+    void (*group_dropped)(void *data, uint32_t group);
     void (*refused)(void *data, const char *why); /* see roster_ops */
     void (*removed)(void *data, const char *why); /* see roster_ops; may be called inside raft_host_create */
     void *data;
@@ -70,7 +73,10 @@ enum status raft_host_start(struct raft_host *host, char *errmsg, size_t len);
  * closed. */
 void raft_host_set_trust(struct raft_host *host, const struct peer_trust *trust);
 
+/* NULL: this node does not hold @group. */
 struct replica *raft_host_replica(struct raft_host *host, uint32_t group);
+/* Replace snapshot_log_bytes, also for the open replicas. */
+void raft_host_set_log_bytes(struct raft_host *host, uint64_t snapshot_log_bytes);
 /* The listening socket, borrowed. */
 int raft_host_listener(const struct raft_host *host);
 /* The times in the roster are those of clock_boot_ms. */
@@ -98,7 +104,7 @@ void raft_host_prepare_hand_over(struct raft_host *host, void (*cb)(void *data),
 void raft_host_hand_over(struct raft_host *host, unsigned timeout_ms, void (*cb)(void *data), void *data);
 
 /* Write the ids of all nodes to @ids. Returns the number h of nodes that can be homes, which come first: the
- * home of group g is ids[g % h], as in spread.h. */
+ * home of group g is ids[g % h], as in spread.h, unless there is a placement. */
 unsigned raft_host_node_order(const struct raft_host *host, uint64_t ids[LIMIT_NODES]);
 
 /* The node to which clients of @group should be sent; 0: no leader is known. This is the leader that the

@@ -19,6 +19,17 @@ enum {
     PREPARED_FOR_MS = 45000,  /* after this, a preparation begins anew */
 };
 
+/* The open group after @g, or the first one if @g is NULL. NULL: there is none. */
+static struct host_group *next_open_group(struct raft_host *host, struct host_group *g)
+{
+    for (g = g != NULL ? g + 1 : host->groups; g < host->groups + host->n_groups; g++) {
+        if (g->state == HOST_GROUP_OPEN) {
+            return g;
+        }
+    }
+    return NULL;
+}
+
 /* ---- The disk ---- */
 
 /* Note on disk how far each log is committed and durable. Uncommitted entries do not count, because a leader
@@ -29,8 +40,8 @@ static void mark_logs(struct raft_host *host, uint64_t now_ms)
         return;
     }
     host->marked_ms = now_ms;
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        log_folder_mark(&host->groups[g].folder, replica_kept_index(&host->groups[g].replica));
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
+        log_folder_mark(&g->folder, replica_kept_index(&g->replica));
     }
 }
 
@@ -60,8 +71,8 @@ static void check_disk(struct raft_host *host, uint64_t now_ms)
     } else {
         log_info(host->config.logger, "disk-ok", "folder=%s free=%" PRIu64, host->dir.path, free_bytes);
     }
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        replica_set_disk_low(&host->groups[g].replica, low);
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
+        replica_set_disk_low(&g->replica, low);
     }
 }
 
@@ -72,12 +83,23 @@ static void check_disk(struct raft_host *host, uint64_t now_ms)
 static void hear_peers(struct host_group *g)
 {
     struct raft_host *host = g->host;
-    for (unsigned i = 0; i < host->roster.n_peers; i++) {
-        uint64_t id = host->roster.peers[i].node_id;
-        if (roster_may_lead(&host->roster, id)) {
-            spread_heard(&host->spread, id, guarded_io_heard_ms(&g->io.guard, id));
+    for (unsigned i = 0; i < g->io.guard.n_peers; i++) {
+        const struct guarded_peer *peer = &g->io.guard.peers[i];
+        if (peer->heard_ms != 0 && roster_may_lead(&host->roster, peer->id)) {
+            spread_heard(&host->spread, peer->id, peer->heard_ms);
         }
     }
+}
+
+/* The home of @group by the placement; 0: there is none. A child that is not counted yet stays where it
+ * is. */
+static uint64_t placed_home(const struct raft_host *host, uint32_t group)
+{
+    const struct placement *p = &host->roster.copy.members.placement;
+    if (group < p->n_rows) {
+        return p->rows[group].nodes[0];
+    }
+    return p->n_rows > 0 ? host->config.node_id : 0;
 }
 
 static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view *view)
@@ -86,6 +108,7 @@ static void fill_view(struct host_group *g, uint64_t now_ms, struct spread_view 
     struct replica_info info;
     replica_info(&g->replica, &info);
     *view = (struct spread_view){
+        .home_id = placed_home(host, g->group),
         .leader_id = info.leader_id,
         .ours = info.leader_ready && !replica_transferring(&g->replica),
         .last_index = info.last_index,
@@ -151,9 +174,13 @@ static void follow_move(struct host_group *g, uint64_t now_ms)
 
 static void spread_leaders(struct raft_host *host, uint64_t now_ms)
 {
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        follow_move(&host->groups[g], now_ms);
-        fill_view(&host->groups[g], now_ms, &host->views[g]);
+    for (uint32_t g = 0; g < host->n_groups; g++) {
+        host->views[g].ours = false;
+    }
+    host->views[0].home_id = placed_home(host, 0);
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
+        follow_move(g, now_ms);
+        fill_view(g, now_ms, &host->views[g->group]);
     }
     struct spread_move move;
     if (!spread_plan(&host->spread, host->views, now_ms, &move)) {
@@ -177,9 +204,11 @@ bool raft_host_peer_answers(const struct raft_host *host, uint64_t node_id)
 
 uint64_t raft_host_leader(struct raft_host *host, uint32_t group)
 {
-    struct replica_info info;
-    replica_info(raft_host_replica(host, group), &info);
-    if (info.leader_id != 0) {
+    struct replica_info info = {0};
+    if (host->groups[group].state == HOST_GROUP_OPEN) {
+        replica_info(&host->groups[group].replica, &info);
+    }
+    if (info.leader_id != 0 && info.term >= host->roster.groups[group].term) {
         return info.leader_id;
     }
     return roster_hearsay_leader(&host->roster, group, clock_boot_ms());
@@ -189,8 +218,8 @@ uint64_t raft_host_leader(struct raft_host *host, uint32_t group)
 static bool lacks_leader(struct raft_host *host)
 {
     uint64_t silent_ms = (uint64_t)ROSTER_SILENT_TIMEOUTS * host->config.election_timeout_ms;
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        struct replica *replica = &host->groups[g].replica;
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
+        struct replica *replica = &g->replica;
         struct replica_info info;
         replica_info(replica, &info);
         if (info.leader_id == 0 && replica_contact_age_ms(replica) > silent_ms) {
@@ -230,10 +259,10 @@ static uint64_t choose_heir(struct host_group *g, uint64_t now_ms)
 static void prepare_hand_over_step(struct raft_host *host, uint64_t now_ms)
 {
     bool prepared = true;
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        fill_view(&host->groups[g], now_ms, &host->views[g]);
-        uint64_t heir = host->views[g].ours ? choose_heir(&host->groups[g], now_ms) : 0;
-        if (heir != 0 && !prepare_next_leader(&host->groups[g], heir, now_ms)) {
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
+        fill_view(g, now_ms, &host->views[g->group]);
+        uint64_t heir = host->views[g->group].ours ? choose_heir(g, now_ms) : 0;
+        if (heir != 0 && !prepare_next_leader(g, heir, now_ms)) {
             prepared = false;
         }
     }
@@ -272,18 +301,17 @@ static void hand_over_timeout_cb(uv_timer_t *timer)
 static void hand_over_step(struct raft_host *host, uint64_t now_ms)
 {
     bool leads = false;
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        struct host_group *group = &host->groups[g];
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
         struct replica_info info;
-        replica_info(&group->replica, &info);
-        bool may_try = group->hand_over_tries < HAND_OVER_TRIES;
-        leads = leads || (info.leader && may_try) || replica_transferring(&group->replica);
-        fill_view(group, now_ms, &host->views[g]);
-        if (host->views[g].ours && may_try) {
-            uint64_t target = choose_heir(group, now_ms);
-            if (target != 0 && replica_transfer(&group->replica, target) == STATUS_OK) {
-                group->hand_over_tries++; /* a refused transfer does not count as a try */
-                group->hand_over_target = target;
+        replica_info(&g->replica, &info);
+        bool may_try = g->hand_over_tries < HAND_OVER_TRIES;
+        leads = leads || (info.leader && may_try) || replica_transferring(&g->replica);
+        fill_view(g, now_ms, &host->views[g->group]);
+        if (host->views[g->group].ours && may_try) {
+            uint64_t target = choose_heir(g, now_ms);
+            if (target != 0 && replica_transfer(&g->replica, target) == STATUS_OK) {
+                g->hand_over_tries++; /* a refused transfer does not count as a try */
+                g->hand_over_target = target;
             }
         }
     }
@@ -308,9 +336,10 @@ void raft_host_hand_over(struct raft_host *host, unsigned timeout_ms, void (*cb)
  * alternate. False: no group takes or restores a snapshot. */
 static bool step_one_snapshot(struct raft_host *host)
 {
-    for (uint32_t i = 0; i < host->config.group_count; i++) {
-        host->stepped_group = (host->stepped_group + 1) % host->config.group_count;
-        if (replica_step_snapshot(&host->groups[host->stepped_group].replica)) {
+    for (uint32_t i = 0; i < host->n_groups; i++) {
+        host->stepped_group = (host->stepped_group + 1) % host->n_groups;
+        struct host_group *g = &host->groups[host->stepped_group];
+        if (g->state == HOST_GROUP_OPEN && replica_step_snapshot(&g->replica)) {
             return true;
         }
     }
@@ -320,16 +349,15 @@ static bool step_one_snapshot(struct raft_host *host)
 static void poll_replicas(struct raft_host *host, uint64_t now_ms)
 {
     bool replays = step_one_snapshot(host), announces = false;
-    for (uint32_t g = 0; g < host->config.group_count; g++) {
-        struct host_group *group = &host->groups[g];
-        if (!host->ticked && !group->announces && !replica_needs_poll(&group->replica)) {
+    for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
+        if (!host->ticked && !g->announces && !replica_needs_poll(&g->replica)) {
             continue;
         }
-        replica_poll(&group->replica);
-        hear_peers(group);
-        group->announces = guarded_io_announce_commit(&group->io.guard, now_ms);
-        replays = replays || replica_replaying(&group->replica);
-        announces = announces || group->announces;
+        replica_poll(&g->replica);
+        hear_peers(g);
+        g->announces = guarded_io_announce_commit(&g->io.guard, now_ms);
+        replays = replays || replica_replaying(&g->replica);
+        announces = announces || g->announces;
     }
     if (replays) {
         host->poll_due_ms = 0;
@@ -359,7 +387,10 @@ void raft_host_poll(struct raft_host *host)
     }
     uint64_t boot_ms = clock_boot_ms();
     roster_poll(&host->roster, boot_ms);
-    tell_spread_about_nodes(host, boot_ms);
+    host->spread.config.group_count = host->roster.groups_known;
+    if (host->ticked || host->handing_over) {
+        tell_spread_about_nodes(host, boot_ms);
+    }
     /* A node that has lost the database gives its groups away even if leader balancing is switched off. */
     bool plans = host->config.spread_stable_ms != 0 || host->roster.database.lost_ms != 0;
     if (host->prepared_cb != NULL) {

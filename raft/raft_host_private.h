@@ -1,4 +1,4 @@
-/* The host's struct, which raft_host.c and raft_host_poll.c share. */
+/* The host's struct, which the files raft_host*.c share. */
 #ifndef WB_RAFT_RAFT_HOST_PRIVATE_H
 #define WB_RAFT_RAFT_HOST_PRIVATE_H
 
@@ -9,16 +9,18 @@
 #include "raft/raft_host.h"
 #include "raft/spread.h"
 
+/* ABSENT --> OPEN --> DROPPED --(no snapshot is being sent)--> CLOSING --> ABSENT */
+enum host_group_state { HOST_GROUP_ABSENT, HOST_GROUP_OPEN, HOST_GROUP_DROPPED, HOST_GROUP_CLOSING };
+
 struct host_group {
     struct raft_host *host;
     uint32_t group;
     struct log_folder folder;
     struct group_io io;
     struct replica replica;
-    bool io_ready;      /* group_io_init has succeeded */
-    bool replica_ready; /* replica_init has succeeded */
-    bool announces;     /* followers are about to be told of a commit: see guarded_io_announce_commit */
-    uint64_t move_to;   /* the target of the transfer that leader balancing has begun; 0: none */
+    enum host_group_state state;
+    bool announces;   /* followers are about to be told of a commit: see guarded_io_announce_commit */
+    uint64_t move_to; /* the target of the transfer that leader balancing has begun; 0: none */
     unsigned hand_over_tries;
     uint64_t hand_over_target; /* of the last try */
     /* The last call of replica_ops.prepare_transfer. */
@@ -41,7 +43,8 @@ struct raft_host {
     uv_timer_t tick_timer;
     bool ticked; /* the tick timer has fired since the last poll */
     struct roster roster;
-    struct host_group *groups;
+    struct host_group *groups; /* LIMIT_GROUPS of them; those from n_groups on have never been open */
+    uint32_t n_groups;
     uint32_t poll_due_ms;
     uint32_t stepped_group; /* the last one that did a step of a snapshot */
     bool started;
@@ -75,6 +78,24 @@ static inline uint64_t raft_host_now_ms(void *data)
     return uv_hrtime() / 1000000u;
 }
 
+/* ---- raft_host_groups.c ---- */
+
+/* Initialise the replica of @group, on its folder. On failure it stays absent. */
+enum status raft_host_init_group(struct raft_host *host, uint32_t group, char *errmsg, size_t len);
+/* Delete the folders that a crash has left of dropped replicas. */
+enum status raft_host_delete_leftovers(struct raft_host *host, char *errmsg, size_t len);
+/* See roster_ops. */
+struct replica *raft_host_open_replica(void *host, uint32_t group);
+void raft_host_drop_replica(void *host, uint32_t group);
+/* Close the replica of @g if it is dropped and idle; while the host closes, in any case. */
+void raft_host_close_group(struct host_group *g);
+void raft_host_save_identity(void *host, const struct identity *identity);
+_Noreturn void raft_host_disk_failed(const struct raft_host *host, const char *call, const char *errmsg);
+
+/* ---- raft_host.c and raft_host_poll.c ---- */
+
+/* A replica has closed while the host closes. */
+void raft_host_part_closed(struct raft_host *host);
 /* Call the callback of raft_host_hand_over, if one waits. */
 void raft_host_end_hand_over(struct raft_host *host);
 

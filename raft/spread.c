@@ -219,8 +219,11 @@ static bool plan_home(
     const struct spread *s, const struct spread_view *views, uint64_t now_ms, struct spread_move *out)
 {
     for (uint32_t g = 0; g < s->config.group_count; g++) {
-        unsigned home = g % s->n_voters;
-        if (movable(s, views, g, now_ms) && acceptable(s, &views[g], home, now_ms)) {
+        if (!movable(s, views, g, now_ms)) {
+            continue;
+        }
+        int home = views[g].home_id != 0 ? position_of(s, views[g].home_id) : (int)(g % s->n_voters);
+        if (home >= 0 && acceptable(s, &views[g], (unsigned)home, now_ms)) {
             *out = (struct spread_move){.group = g, .target_id = s->peers[home].id};
             return true;
         }
@@ -234,7 +237,7 @@ static bool plan_stand_in(
     const struct spread *s, const struct spread_view *views, uint64_t now_ms, struct spread_move *out)
 {
     unsigned loads[LIMIT_NODES];
-    if (!count_loads(s, views, now_ms, loads)) {
+    if (views[0].home_id != 0 || !count_loads(s, views, now_ms, loads)) {
         return false;
     }
     for (uint32_t g = 0; g < s->config.group_count; g++) {

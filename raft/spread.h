@@ -4,6 +4,8 @@
  * home. While the home is away, any voter may lead the group, as long as the numbers of groups that the
  * voters lead differ by at most one. Standbys get no groups, so they join and leave without a transfer.
  *
+ * Under a placement the list names each group's home, and a group whose home is away stays where it is.
+ *
  * Each node plans only for the groups that it leads, from what it sees itself. Two nodes may see the cluster
  * differently for a moment. These waits limit the cost to one needless transfer:
  * - The target must have answered without a break for stable_ms.
@@ -27,9 +29,9 @@ enum { SPREAD_LAG_MAX_ENTRIES = 64 };
 
 struct spread_config {
     uint64_t self_id;
-    uint32_t group_count;
-    uint64_t stable_ms; /* see above */
-    uint64_t break_ms;  /* a peer that is silent for longer has had a break */
+    uint32_t group_count; /* may rise at any time */
+    uint64_t stable_ms;   /* see above */
+    uint64_t break_ms;    /* a peer that is silent for longer has had a break */
     /* The pause between two transfers by this node. After a failed transfer the group waits several times as
      * long. */
     uint64_t cooldown_ms;
@@ -66,6 +68,7 @@ struct spread {
 
 /* A group as this node sees it. */
 struct spread_view {
+    uint64_t home_id;   /* by the placement; 0: there is none */
     uint64_t leader_id; /* 0: not known */
     bool ours;          /* this node is the ready leader, and no transfer is under way */
     uint64_t last_index;

@@ -56,6 +56,7 @@ static void node_turn(struct node *n)
     uint64_t wake = now + raft_host_poll_due_ms(n->raft);
     node_redis_note_leaders(n, now);
     redis_port_turn(n->redis.port, now);
+    node_drive_split(n);
     uint64_t groups_at = group_host_turn(&n->host, now, wall);
     wake = groups_at < wake ? groups_at : wake;
     raft_host_flush(n->raft); /* now, so that the followers work while this node answers its clients */
@@ -83,11 +84,6 @@ static void node_on_prepare(uv_prepare_t *prepare)
 }
 
 /* ---- Start ---- */
-
-static void *node_group_of(void *data, uint32_t group)
-{
-    return &((struct node *)data)->groups[group];
-}
 
 /* The cluster has refused this node. The process ends at once, as in a crash, because it must neither apply
  * another entry nor take a snapshot. */
@@ -136,7 +132,8 @@ static enum status node_start_raft(struct node *n, struct node_flags flags, char
         .copy = flags.copy,
         .logger = n->logger,
         .ops = &node_group_replica_ops,
-        .group_data = node_group_of,
+        .group_data = node_on_replica_opens,
+        .group_dropped = node_on_replica_dropped,
         .refused = node_on_refused,
         .removed = node_on_removed,
         .data = n,
@@ -149,9 +146,11 @@ static enum status node_start_raft(struct node *n, struct node_flags flags, char
     n->replaying = true;
     status = raft_host_start(n->raft, errmsg, len);
     n->replaying = false;
-    for (uint32_t i = 0; status == STATUS_OK && i < config->groups; i++) {
-        struct replica_info info;
-        replica_info(raft_host_replica(n->raft, i), &info);
+    for (uint32_t i = 0; status == STATUS_OK && i < n->slot_map.groups; i++) {
+        struct replica_info info = {0};
+        if (raft_host_replica(n->raft, i) != NULL) {
+            replica_info(raft_host_replica(n->raft, i), &info);
+        }
         n->groups[i].replay_until = info.last_index;
     }
     if (status == STATUS_OK) {
@@ -216,7 +215,8 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     n->loop = loop;
     n->config = config;
     n->logger = logger;
-    n->slot_map = (struct slot_map){config->groups, config->groups};
+    n->slot_map = (struct slot_map){.born = config->groups};
+    n->adopt = flags.adopt;
     n->started_ms = clock_boot_ms();
     n->access = access_create(loop, logger);
     n->client_port = (struct client_port){.ops = &node_client_port_ops,
@@ -234,7 +234,7 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
     n->timer.data = n;
     n->closing = 2; /* these two handles */
 
-    if (!node_create_groups(n, flags.adopt)) {
+    if (!node_create_groups(n)) {
         snprintf(errmsg, len, "schema \"%s\" is not a valid name in PostgreSQL", config->schema);
         n->stopping = true;
         node_close_raft(n);
@@ -285,7 +285,7 @@ static void node_part_closed(struct node *n)
     if (--n->closing > 0) {
         return;
     }
-    for (uint32_t i = 0; n->groups != NULL && i < n->config->groups; i++) {
+    for (uint32_t i = 0; n->groups != NULL && i < n->slot_map.groups; i++) {
         group_destroy(n->groups[i].group);
         maps_unref(n->groups[i].logged.maps);
     }
@@ -317,7 +317,7 @@ static void node_on_raft_closed(void *data)
 {
     struct node *n = data;
     /* A last turn rejects the requests that arrived after leadership had ended. */
-    for (uint32_t i = 0; n->groups != NULL && i < n->config->groups; i++) {
+    for (uint32_t i = 0; n->groups != NULL && i < n->slot_map.groups; i++) {
         group_on_leader_ended(n->groups[i].group);
         group_turn(n->groups[i].group, clock_boot_ms(), clock_wall_ms());
         n->closing++;
@@ -367,7 +367,7 @@ static void node_close_servers(void *data)
     struct node *n = data;
     /* End the leadership of groups that no other node has taken over, so that their pending requests are
      * answered. */
-    for (uint32_t i = 0; i < n->config->groups; i++) {
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         group_on_leader_ended(n->groups[i].group);
     }
     unsigned grace_ms = n->hurried ? 0 : CLOSE_GRACE_MS;

@@ -3,6 +3,7 @@
  * and supplies the wall clock. */
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/process/node_internal.h"
 #include "node/rescue/rescue.h"
@@ -41,25 +42,27 @@ static enum status node_group_barrier(void *data, uint64_t token)
 
 static bool node_group_lease_valid(void *data)
 {
-    return replica_lease_valid(node_group_replica(data));
+    return node_group_replica(data) != NULL && replica_lease_valid(node_group_replica(data));
 }
 
 static uint64_t node_group_contact_age_ms(void *data)
 {
-    return replica_contact_age_ms(node_group_replica(data));
+    struct replica *replica = node_group_replica(data);
+    return replica != NULL ? replica_contact_age_ms(replica) : UINT32_MAX;
 }
 
 static bool node_group_keeps_up(void *data)
 {
     struct replica *replica = node_group_replica(data);
-    return !replica_replaying(replica) && replica_keeps_up(replica);
+    return replica != NULL && !replica_replaying(replica) && replica_keeps_up(replica);
 }
 
 static struct group_log_progress node_group_log_progress(void *data)
 {
     const struct node_group *g = data;
     struct replica_info info = {0};
-    if (g->node->server != NULL) { /* NULL at the end of a stop, when the replicas are being closed */
+    /* The server is NULL at the end of a stop, when the host is being closed. */
+    if (g->node->server != NULL && node_group_replica(g) != NULL) {
         replica_info(node_group_replica(g), &info);
     }
     return (struct group_log_progress){.now_us = clock_boot_ns() / 1000,
@@ -77,6 +80,29 @@ static bool node_group_cluster_identity(void *data, struct flush_identity *out)
 {
     const struct node_group *g = data;
     return group_identity(g->node->groups[0].group, out);
+}
+
+static bool node_group_wants_seed(void *data, const struct group_split *split)
+{
+    const struct node_group *g = data;
+    return roster_wants_seed(raft_host_roster(g->node->raft), split->child, split->voters, split->n_voters);
+}
+
+static void node_group_seed(
+    void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads)
+{
+    const struct node_group *g = data;
+    struct replica_seed seed = {
+        .at.index = index, .n_voters = split->n_voters, .snapshot = *snapshot, .campaigns = leads};
+    memcpy(seed.voters, split->voters, sizeof seed.voters);
+    buf_init(snapshot);
+    roster_seed(raft_host_roster(g->node->raft), split->child, &seed);
+}
+
+static const struct group_report *node_group_leader_report(void *data, uint32_t group)
+{
+    const struct node_group *g = data;
+    return g->node->server != NULL ? roster_leader_report(raft_host_roster(g->node->raft), group) : NULL;
 }
 
 /* All groups share one loader. To route each result back, the group's index is put into the upper bits of the
@@ -195,7 +221,7 @@ uint64_t node_wall_ms(struct node *n)
         /* Let the groups' timestamps jump ahead when another peer's clock becomes known. With only two clocks
          * the earlier one was used, and it may have been the wrong one. */
         n->clocks_known = clock->n_peers;
-        for (uint32_t i = 0; i < n->config->groups; i++) {
+        for (uint32_t i = 0; i < n->slot_map.groups; i++) {
             group_advance_clock(n->groups[i].group, now_ms, wall_ms);
         }
     }
@@ -232,6 +258,7 @@ static void node_group_on_apply(void *data, uint64_t index, struct bytes entry)
     bool replayed = g->node->replaying || index <= g->replay_until;
     group_on_apply(g->group, index, entry, replayed ? 0 : clock_boot_ms());
     roster_reach_level(raft_host_roster(g->node->raft), group_state(g->group)->level);
+    roster_note_groups(raft_host_roster(g->node->raft), group_groups_known(g->group));
 }
 
 static bool node_group_may_apply(void *data, struct bytes entry)
@@ -269,7 +296,9 @@ static enum status node_group_on_restore(void *data, struct bytes snapshot)
 {
     const struct node_group *g = data;
     roster_reach_level(raft_host_roster(g->node->raft), state_snapshot_level(snapshot));
-    return group_on_restore(g->group, snapshot);
+    enum status status = group_on_restore(g->group, snapshot);
+    roster_note_groups(raft_host_roster(g->node->raft), group_groups_known(g->group));
+    return status;
 }
 
 static void node_group_on_leader_ready(void *data, uint64_t term)
@@ -305,7 +334,13 @@ static uint64_t node_group_prepared_index(void *data)
     return group_prepared_index(((const struct node_group *)data)->group);
 }
 
+static void node_group_report(void *data, struct group_report *out)
+{
+    group_report(((const struct node_group *)data)->group, out);
+}
+
 const struct replica_ops node_group_replica_ops = {
+    .report = node_group_report,
     .prepare_transfer = node_group_on_prepare_transfer,
     .prepared_index = node_group_prepared_index,
     .apply = node_group_on_apply,
@@ -417,12 +452,12 @@ static void configure_key_filter(const struct config *config, struct group_confi
     group->key_filter_bytes_max = largest < BLOOM_BYTES_MAX ? largest : BLOOM_BYTES_MAX;
 }
 
-static void node_create_group(struct node *n, uint32_t i, bool adopt)
+static void node_create_group(struct node *n, uint32_t i)
 {
     struct node_group *g = &n->groups[i];
     g->node = n;
     g->index = i;
-    struct group_config group = node_group_config(n->config, i, adopt);
+    struct group_config group = node_group_config(n->config, i, n->adopt);
     configure_key_filter(n->config, &group);
     struct pg_flusher_config flusher = node_flusher_config(n->config, i, &n->slots, n->logger);
     struct group_env env = {
@@ -435,6 +470,9 @@ static void node_create_group(struct node *n, uint32_t i, bool adopt)
         .log_progress = node_group_log_progress,
         .random = node_group_random,
         .group0_identity = node_group_cluster_identity,
+        .wants_seed = node_group_wants_seed,
+        .seed = node_group_seed,
+        .leader_report = node_group_leader_report,
         .flusher = &pg_flusher_ops,
         .loader = &node_group_loader_ops,
         .loader_data = g,
@@ -446,9 +484,78 @@ static void node_create_group(struct node *n, uint32_t i, bool adopt)
     CHECK(g->flusher != NULL); /* pg_loader_create has accepted the same schema name */
     group_set_flusher(g->group, g->flusher);
     group_host_add(&n->host, g->group);
+    group_set_held(g->group, false);
 }
 
-bool node_create_groups(struct node *n, bool adopt)
+/* The part of one group in a budget that the configuration has set to @each for each of the groups at birth.
+ * A node with more groups than that may use up to @usual_total for all of them. */
+static uint64_t share_of_budget(const struct node *n, uint32_t held, uint64_t each, uint64_t usual_total)
+{
+    uint64_t total = each * n->slot_map.born;
+    if (held > n->slot_map.born && usual_total > total) {
+        total = usual_total < each * held ? usual_total : each * held;
+    }
+    return (total + held - 1) / held;
+}
+
+void node_share_budgets(struct node *n)
+{
+    const struct placement *p = &n->members.placement;
+    uint32_t most = 0;
+    for (unsigned i = 0; i < n->members.n_nodes; i++) {
+        uint32_t held = 0;
+        for (uint32_t g = 0; g < p->n_rows; g++) {
+            if (placement_row_names(&p->rows[g], n->members.nodes[i].id)) {
+                held++;
+            }
+        }
+        most = held > most ? held : most;
+    }
+    if (most == 0) {
+        return;
+    }
+    /* The usual totals are those of config_derive_limits. */
+    uint64_t memory = n->config->limits.memory_max;
+    struct group_config budgets = node_group_config(n->config, 0, false);
+    budgets.dirty_bytes_max = share_of_budget(n, most, budgets.dirty_bytes_max, memory / 2);
+    budgets.dirty_entries_max = share_of_budget(n, most, budgets.dirty_entries_max, memory / 1024);
+    budgets.session_bytes_max = share_of_budget(n, most, budgets.session_bytes_max, memory / 16);
+    budgets.retention_bytes = share_of_budget(n, most, budgets.retention_bytes, memory / 32);
+    n->budgets = budgets;
+    for (uint32_t i = 0; i < n->slot_map.groups; i++) {
+        group_set_budgets(n->groups[i].group, &budgets);
+    }
+    raft_host_set_log_bytes(
+        n->raft, share_of_budget(n, most, n->config->raft.snapshot_log_bytes, memory / 16));
+}
+
+void node_grow_groups(struct node *n, uint32_t groups)
+{
+    if (n->slot_map.groups >= groups) {
+        return;
+    }
+    while (n->slot_map.groups < groups) {
+        node_create_group(n, n->slot_map.groups++);
+    }
+    node_share_budgets(n);
+}
+
+void *node_on_replica_opens(void *node, uint32_t group)
+{
+    struct node *n = node;
+    node_grow_groups(n, group + 1);
+    group_set_held(n->groups[group].group, true);
+    return &n->groups[group];
+}
+
+void node_on_replica_dropped(void *node, uint32_t group)
+{
+    struct node_group *g = &((struct node *)node)->groups[group];
+    group_set_held(g->group, false);
+    g->replay_until = 0;
+}
+
+bool node_create_groups(struct node *n)
 {
     const struct config *config = n->config;
     struct pg_loader_config loader = {
@@ -467,9 +574,8 @@ bool node_create_groups(struct node *n, bool adopt)
     }
     flush_slots_init(&n->slots, config->flush.connections);
     group_host_init(&n->host, node_on_group_turned, n);
-    n->groups = xcalloc(config->groups, sizeof *n->groups);
-    for (uint32_t i = 0; i < config->groups; i++) {
-        node_create_group(n, i, adopt);
-    }
+    n->groups = xcalloc(LIMIT_GROUPS, sizeof *n->groups);
+    n->budgets = node_group_config(config, 0, false);
+    node_grow_groups(n, config->groups);
     return true;
 }

@@ -13,6 +13,7 @@
 #include "node/group/group_host.h"
 #include "node/state/snapshot_writer.h"
 #include "node/process/node.h"
+#include "proto/placement.h"
 #include "proto/slot.h"
 #include "raft/peer/relays.h"
 #include "raft/raft_host.h"
@@ -114,8 +115,13 @@ struct node {
     struct group_host host;
     uint32_t level; /* the feature level of group 0 after its last turn */
     struct raft_host *raft;
-    struct members members; /* the list in force; version 0 is the list from the configuration file */
-    uint64_t survey_ms;     /* when node_advance_members checks next */
+    struct members members;      /* the list in force; version 0 is the list from the configuration file */
+    bool adopt;                  /* see group_config */
+    struct group_config budgets; /* of each group, as they are in force; see group_set_budgets */
+    struct placement_pace pace;
+    uint64_t resting_version;     /* a list that the planner has nothing to do for */
+    struct node_group *splitting; /* was told to split in the last turn; NULL: none */
+    uint64_t survey_ms;           /* when node_advance_members checks next */
     struct pg_loader *loader;
     struct flush_slots slots;   /* the connections that the groups' flushers share */
     struct pg_watcher *watcher; /* NULL: not configured */
@@ -157,7 +163,14 @@ static inline bool node_ports_are_closing(const struct node *n)
 
 /* Create the loader, and a node_group with its flusher for every group. Returns false if the schema's name is
  * not valid. */
-bool node_create_groups(struct node *n, bool adopt);
+bool node_create_groups(struct node *n);
+/* Create the groups below @groups that do not exist yet, as not held. */
+void node_grow_groups(struct node *n, uint32_t groups);
+/* See raft_host_config.group_data and group_dropped. */
+void *node_on_replica_opens(void *node, uint32_t group);
+void node_on_replica_dropped(void *node, uint32_t group);
+/* Divide the node's budgets among as many groups as any node holds by node.members. */
+void node_share_budgets(struct node *n);
 /* Return the time limits of this node's sessions in the database. */
 struct pg_limits node_database_limits(const struct config *config);
 /* NULL: this node does not hold the group. */
@@ -177,7 +190,10 @@ void node_follow_members(struct node *n, uint64_t now_ms);
 /* See client_port_ops.change_members. */
 enum members_verdict node_change_members(
     void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
-/* As the leader of group 0, complete joins and removals. Call it after the groups' turn. */
+/* Have the group split that the list names, if this node leads it. Call it before the groups' turn. */
+void node_drive_split(struct node *n);
+/* As the leader of group 0, complete joins and removals, and plan the placement. Call it after the groups'
+ * turn. */
 void node_advance_members(struct node *n, uint64_t now_ms);
 /* Add the list of members to @out, and each group's voters and standbys to @out->groups. */
 void node_fill_members_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);

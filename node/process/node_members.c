@@ -40,17 +40,37 @@ void node_follow_members(struct node *n, uint64_t now_ms)
     if (first->members != NULL) {
         roster_set_members(roster, first->members, now_ms);
     }
+    node_grow_groups(n, roster_slot_map(roster).groups);
     if (roster->copy.members.version == n->members.version || node_ports_are_closing(n)) {
         return;
     }
     n->members = roster->copy.members;
     log_members(n);
+    node_share_budgets(n);
     node_note_moves(n, now_ms);
     if (n->redis.port != NULL) {
         node_redis_follow_members(n);
     }
     if (n->http != NULL) {
         node_http_follow_members(n);
+    }
+}
+
+void node_drive_split(struct node *n)
+{
+    const struct placement *p = &n->members.placement;
+    struct node_group *parent = p->splitting ? &n->groups[slot_parent(p->born, p->n_rows)] : NULL;
+    struct group_split split = {0};
+    const struct placement_row *row =
+        parent != NULL ? roster_split_is_due(raft_host_roster(n->raft), parent->index, &split.child) : NULL;
+    if (n->splitting != NULL && (row == NULL || n->splitting != parent)) {
+        group_want_split(n->splitting->group, NULL);
+    }
+    n->splitting = row != NULL ? parent : NULL;
+    if (row != NULL) {
+        split.n_voters = row->n_voters;
+        memcpy(split.voters, row->nodes, row->n_voters * sizeof *split.voters);
+        group_want_split(parent->group, &split);
     }
 }
 
@@ -67,7 +87,7 @@ enum members_verdict node_change_members(
     const struct members *applied = group_state(n->groups[0].group)->members;
     struct member_survey survey;
     if (!member_survey_take(raft_host_roster(n->raft), &survey)) {
-        snprintf(why, LIMIT_REFUSAL_BYTES, "group 0 has just changed its leader; try again");
+        snprintf(why, LIMIT_REFUSAL_BYTES, "group 0 has just changed its leader or its placement; try again");
         return MEMBERS_NOT_NOW;
     }
     bool begins_placement =
@@ -86,14 +106,24 @@ void node_advance_members(struct node *n, uint64_t now_ms)
 {
     struct group *first = n->groups[0].group;
     const struct members *applied = group_state(first)->members;
-    if (applied == NULL || now_ms < n->survey_ms || !group_leads(first) || !members_in_transition(applied)) {
+    if (applied == NULL || now_ms < n->survey_ms || !group_leads(first)) {
+        return;
+    }
+    struct roster *roster = raft_host_roster(n->raft);
+    if (n->resting_version != applied->version && !placement_in_transition(applied)) {
+        n->resting_version = applied->version;
+    }
+    bool uncounted = members_are_placed(applied) && n->slot_map.groups > applied->placement.n_rows;
+    if (n->resting_version == applied->version && !uncounted) {
         return;
     }
     n->survey_ms = now_ms + SURVEY_MS;
     struct member_survey survey;
     struct members next;
-    if (member_survey_take(raft_host_roster(n->raft), &survey) &&
-        members_advance(applied, &survey.view, &next)) {
+    if (applied->version != roster->copy.members.version || !member_survey_take(roster, &survey)) {
+        return;
+    }
+    if (placement_advance(applied, &survey.view, &n->pace, now_ms, &next)) {
         group_propose_members(first, &next);
     }
 }
@@ -139,6 +169,6 @@ void node_fill_members_status(const struct node *n, struct arena *arena, Wbrpc__
     out->members.data = memcpy(arena_alloc(arena, encoded.len), encoded.data, encoded.len);
     buf_deinit(&encoded);
     for (size_t i = 0; i < out->n_groups; i++) {
-        fill_configuration(node_group_replica(&n->groups[i]), arena, out->groups[i]);
+        fill_configuration(node_group_replica(&n->groups[out->groups[i]->group]), arena, out->groups[i]);
     }
 }

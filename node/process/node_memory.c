@@ -121,7 +121,9 @@ void node_release_memory(struct node *n, uint64_t now_ms)
     if (q->seconds == COMPACT_AFTER_S && writes - q->writes_released >= RELEASE_WRITES_MIN) {
         q->writes_released = writes;
         for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-            replica_compact(node_group_replica(&n->groups[i]));
+            if (node_group_replica(&n->groups[i]) != NULL) {
+                replica_compact(node_group_replica(&n->groups[i]));
+            }
         }
     }
     if (writes > 0 && writes == q->writes_released &&

@@ -326,8 +326,8 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->has_memory_max_bytes = 1;
     out->memory_max_bytes = n->config->limits.memory_max;
     out->has_dirty_bytes_max = out->has_dirty_entries_max = 1;
-    out->dirty_bytes_max = n->config->limits.dirty_bytes;
-    out->dirty_entries_max = n->config->limits.dirty_entries;
+    out->dirty_bytes_max = n->budgets.dirty_bytes_max;
+    out->dirty_entries_max = n->budgets.dirty_entries_max;
     out->has_database_connections = out->has_database_connections_used = 1;
     out->database_connections = n->slots.max;
     out->database_connections_used = n->slots.used;

@@ -90,8 +90,17 @@ static void lead_upgrade(struct node *n, const struct flush_identity *id, uint64
     }
 }
 
+static void spread_level(struct node *n, uint32_t level)
+{
+    if (level > n->level) {
+        n->level = level;
+        group_host_wake_all(&n->host);
+    }
+}
+
 void node_drive_upgrade(struct node *n, uint64_t now_ms)
 {
+    spread_level(n, raft_host_roster(n->raft)->reported_level); /* for a node that lacks group 0 */
     const struct group *first = n->groups[0].group;
     struct flush_identity id;
     if (group_leads(first) && group_identity(first, &id)) {
@@ -107,9 +116,8 @@ void node_follow_level(const struct node_group *g)
     struct node *n = g->node;
     if (g->index != 0) {
         group_raise_level(g->group, n->level);
-    } else if (n->level != group_state(g->group)->level) {
-        n->level = group_state(g->group)->level;
-        group_host_wake_all(&n->host);
+    } else {
+        spread_level(n, group_state(g->group)->level);
     }
 }
 

@@ -1,6 +1,7 @@
 #include "raft/disk/data_dir.h"
 
 #include <ctype.h>
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -21,7 +22,8 @@
 
 #define IDENTITY_MAGIC "wbcache-data "
 
-enum { FOLDER_FORMAT = 2, PATH_BYTES_MAX = 768, IDENTITY_BYTES_MAX = 2048, CLUSTER_BYTES_MAX = 255 };
+enum { FOLDER_FORMAT = 2, PATH_BYTES_MAX = 768, CLUSTER_BYTES_MAX = 255 };
+enum { IDENTITY_BYTES_MAX = 1024 + IDENTITY_TEXT_BYTES_MAX };
 
 struct errmsg {
     char *text;
@@ -316,9 +318,13 @@ void data_dir_save_sightings(const struct data_dir *d, const struct folder_sight
         return;
     }
     uint8_t content[NUMBERS_BYTES_MAX];
-    struct bytes bytes = encode_numbers(sightings, LIMIT_NODES * sizeof *sightings, content);
-    ssize_t ignored = write(fd, bytes.data, bytes.len);
-    (void)ignored;
+    size_t n = LIMIT_REPLICAS; /* the size that earlier releases read */
+    for (size_t i = n; i < LIMIT_NODES; i++) {
+        n = sightings[i].node_id != 0 ? LIMIT_NODES : n;
+    }
+    struct bytes bytes = encode_numbers(sightings, n * sizeof *sightings, content);
+    bool written = write(fd, bytes.data, bytes.len) > 0 && ftruncate(fd, (off_t)bytes.len) == 0;
+    (void)written;
     close(fd);
 }
 
@@ -383,7 +389,9 @@ static enum status parse_identity_file(
     if (!read_numbers(d, "starts", &d->history, sizeof d->history)) {
         return fail_damaged(d, "has a damaged or unreadable file \"starts\"", e);
     }
-    read_numbers(d, "peers", d->sightings, sizeof d->sightings);
+    if (!read_numbers(d, "peers", d->sightings, LIMIT_REPLICAS * sizeof *d->sightings)) {
+        read_numbers(d, "peers", d->sightings, sizeof d->sightings);
+    }
     return read_members_copy(d, owner->node_id, e);
 }
 
@@ -436,6 +444,7 @@ static enum status load_identity(struct data_dir *d, const struct data_dir_owner
     }
     status = parse_identity_file(d, owner, text, e);
     if (status == STATUS_OK && d->identity.standing == STANDING_VOTER &&
+        !members_are_placed(&d->copy.members) &&
         count_group_logs(d, owner->group_count) < owner->group_count) {
         d->identity.standing = STANDING_CATCHING_UP; /* the log of some group is gone */
         return data_dir_save(d, &d->identity, e.text, e.len);
@@ -443,9 +452,10 @@ static enum status load_identity(struct data_dir *d, const struct data_dir_owner
     return status;
 }
 
-static enum status make_group_folders(const struct data_dir *d, uint32_t group_count, struct errmsg e)
+/* Create the folders of the groups from @first to before @end. */
+static enum status make_group_folders(const struct data_dir *d, uint32_t first, uint32_t end, struct errmsg e)
 {
-    for (uint32_t g = 0; g < group_count; g++) {
+    for (uint32_t g = first; g < end; g++) {
         char path[PATH_BYTES_MAX + 32];
         if (!data_dir_group_path(d, g, path, sizeof path)) {
             return data_dir_fail(e, STATUS_INVALID, "the data folder's path is too long");
@@ -455,6 +465,45 @@ static enum status make_group_folders(const struct data_dir *d, uint32_t group_c
         }
     }
     return sync_folder(d->path, e);
+}
+
+enum status data_dir_make_group(const struct data_dir *d, uint32_t group, char *errmsg, size_t errmsg_len)
+{
+    return make_group_folders(d, group, group + 1, (struct errmsg){.text = errmsg, .len = errmsg_len});
+}
+
+/* Delete the folder @path and its files, if it exists. */
+static enum status delete_folder(const char *path, struct errmsg e)
+{
+    DIR *dir = opendir(path);
+    if (dir != NULL) {
+        for (const struct dirent *file; (file = readdir(dir)) != NULL;) {
+            unlinkat(dirfd(dir), file->d_name, 0); /* rmdir reports what is left */
+        }
+        closedir(dir);
+    }
+    if (rmdir(path) != 0 && errno != ENOENT) {
+        return data_dir_fail(e, STATUS_IO, "cannot delete the folder %s: %s", path, strerror(errno));
+    }
+    return STATUS_OK;
+}
+
+/* The folder is renamed first, so that a crash leaves the whole log or none. */
+enum status data_dir_delete_group(const struct data_dir *d, uint32_t group, char *errmsg, size_t errmsg_len)
+{
+    struct errmsg e = {.text = errmsg, .len = errmsg_len};
+    char path[PATH_BYTES_MAX + 32], deleted[PATH_BYTES_MAX + 32];
+    data_dir_group_path(d, group, path, sizeof path);
+    join_path(deleted, sizeof deleted, d->path, "deleted");
+    enum status status = delete_folder(deleted, e);
+    if (status != STATUS_OK || access(path, F_OK) != 0) {
+        return status;
+    }
+    if (rename(path, deleted) != 0) {
+        return data_dir_fail(e, STATUS_IO, "cannot rename %s: %s", path, strerror(errno));
+    }
+    status = sync_folder(d->path, e);
+    return status == STATUS_OK ? delete_folder(deleted, e) : status;
 }
 
 static bool valid_cluster(const char *cluster)
@@ -493,8 +542,8 @@ enum status data_dir_open(
     if (status == STATUS_OK) {
         status = load_identity(d, owner, e);
     }
-    if (status == STATUS_OK) {
-        status = make_group_folders(d, owner->group_count, e);
+    if (status == STATUS_OK && !members_are_placed(&d->copy.members)) {
+        status = make_group_folders(d, 0, owner->group_count, e);
     }
     if (status != STATUS_OK) {
         data_dir_close(d);

@@ -77,6 +77,11 @@ void data_dir_save_sightings(const struct data_dir *d, const struct folder_sight
 /* Write the path of @group's folder to @out, without a trailing slash. False: @len is too small. */
 bool data_dir_group_path(const struct data_dir *d, uint32_t group, char *out, size_t len);
 
+/* Under a placement, groups come and go: create @group's folder unless it exists, or delete it if it does.
+ * IO: @errmsg says what has failed. */
+enum status data_dir_make_group(const struct data_dir *d, uint32_t group, char *errmsg, size_t errmsg_len);
+enum status data_dir_delete_group(const struct data_dir *d, uint32_t group, char *errmsg, size_t errmsg_len);
+
 /* How many bytes an unprivileged process may still write to the folder's file system. IO: not known. */
 enum status data_dir_free_bytes(const struct data_dir *d, uint64_t *out);
 

@@ -28,6 +28,18 @@ struct identity identity_of_new_folder(uint64_t random)
     };
 }
 
+bool identity_has_log(const struct identity *self, uint32_t group)
+{
+    return (self->logs[group / 64] >> group % 64 & 1) != 0;
+}
+
+void identity_set_log(struct identity *self, uint32_t group, bool has)
+{
+    if (has != identity_has_log(self, group)) {
+        self->logs[group / 64] ^= UINT64_C(1) << group % 64;
+    }
+}
+
 /* The index of @node_id in self->peers, or else the first free index. The array has one element more than a
  * node can have peers. If edits of the list of nodes have filled it nevertheless, the last element is
  * reused. */
@@ -87,7 +99,9 @@ void identity_forget(struct identity *self, unsigned place)
 
 void identity_print(const struct identity *self, char out[IDENTITY_TEXT_BYTES_MAX])
 {
-    _Static_assert(64 + LIMIT_NODES * (26 + 17 * IDENTITY_FOLDERS_MAX) < IDENTITY_TEXT_BYTES_MAX, "it fits");
+    _Static_assert(
+        96 + LIMIT_NODES * (26 + 17 * IDENTITY_FOLDERS_MAX) + LIMIT_GROUPS * 8 < IDENTITY_TEXT_BYTES_MAX,
+        "it fits");
     char *end = out + IDENTITY_TEXT_BYTES_MAX;
     out += snprintf(out, (size_t)(end - out), "folder=%016" PRIx64 "\nlevel=%" PRIu32 "\nstanding=%s",
         self->folder_id, self->level, standing_name(self->standing));
@@ -97,6 +111,14 @@ void identity_print(const struct identity *self, char out[IDENTITY_TEXT_BYTES_MA
         for (unsigned j = 0; j < IDENTITY_FOLDERS_MAX && peer->folder_ids[j] != 0; j++) {
             out += snprintf(out, (size_t)(end - out), " %016" PRIx64, peer->folder_ids[j]);
         }
+    }
+    for (uint32_t g = 0; g < LIMIT_GROUPS; g++) {
+        if (identity_has_log(self, g)) {
+            out += snprintf(out, (size_t)(end - out), "\nlog=%" PRIu32, g);
+        }
+    }
+    if (self->dropped_entries != 0) {
+        out += snprintf(out, (size_t)(end - out), "\ndropped=%" PRIu64, self->dropped_entries);
     }
     snprintf(out, (size_t)(end - out), "\n");
 }
@@ -139,6 +161,10 @@ bool identity_parse(const char *text, struct identity *out)
             self.peers[i].folder_ids[j] = identity_number(&at, " ", 16);
         }
     }
+    while (identity_skip(&at, "\nlog=")) {
+        identity_set_log(&self, (uint32_t)(identity_number(&at, "", 10) % LIMIT_GROUPS), true);
+    }
+    self.dropped_entries = identity_number(&at, "\ndropped=", 10);
     char printed[IDENTITY_TEXT_BYTES_MAX];
     identity_print(&self, printed);
     if (strcmp(printed, text) != 0 || self.folder_id <= FOLDER_ID_OF_FORMAT_1 || self.level < LEVEL_MIN) {

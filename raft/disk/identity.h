@@ -35,7 +35,15 @@ struct identity {
     enum standing standing;
     uint32_t level; /* the highest feature level that a group in this folder has reached */
     struct identity_peer peers[LIMIT_NODES];
+    /* Only under a placement. A bit for each group whose log has had entries: if that log is gone, it was
+     * lost. And the entries of deleted logs, which still count for the folder's position
+     * (folder_history.h). */
+    uint64_t logs[LIMIT_GROUPS / 64];
+    uint64_t dropped_entries;
 };
+
+bool identity_has_log(const struct identity *self, uint32_t group);
+void identity_set_log(struct identity *self, uint32_t group, bool has);
 
 /* The identity of an empty folder. */
 struct identity identity_of_new_folder(uint64_t random);

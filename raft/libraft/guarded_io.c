@@ -142,7 +142,7 @@ static raft_time guarded_time(struct raft_io *io)
 
 static int peer_position(const struct guarded_io *g, uint64_t id)
 {
-    for (unsigned i = 0; i < LIMIT_NODES; i++) {
+    for (unsigned i = 0; i < g->n_peers; i++) {
         if (g->peers[i].id == id) {
             return (int)i;
         }
@@ -232,7 +232,7 @@ bool guarded_io_announce_commit(struct guarded_io *g, uint64_t now_ms)
 {
     struct raft *raft = g->io.data;
     bool waits = false;
-    for (unsigned i = 0; i < LIMIT_NODES && raft->state == RAFT_LEADER; i++) {
+    for (unsigned i = 0; i < g->n_peers && raft->state == RAFT_LEADER; i++) {
         struct guarded_sent *sent = &g->peers[i].sent;
         if (sent->commit >= sent->end || sent->end != raft->commit_index ||
             sent->term != raft->current_term) {
@@ -475,22 +475,13 @@ static void guarded_close(struct raft_io *io, raft_io_close_cb cb)
 void guarded_io_set_peers(struct guarded_io *g, const struct replica_peer *peers, unsigned n_peers)
 {
     CHECK(n_peers <= LIMIT_NODES);
-    for (struct guarded_peer *old = g->peers; old < g->peers + LIMIT_NODES; old++) {
-        bool stays = false;
-        for (unsigned i = 0; i < n_peers; i++) {
-            stays = stays || peers[i].id == old->id;
-        }
-        if (!stays) {
-            *old = (struct guarded_peer){0};
-        }
-    }
+    struct guarded_peer next[LIMIT_NODES];
     for (unsigned i = 0; i < n_peers; i++) {
-        if (peer_position(g, peers[i].id) < 0) {
-            int free_position = peer_position(g, 0);
-            CHECK(free_position >= 0);
-            g->peers[free_position].id = peers[i].id;
-        }
+        int known = peer_position(g, peers[i].id);
+        next[i] = known >= 0 ? g->peers[known] : (struct guarded_peer){.id = peers[i].id};
     }
+    memcpy(g->peers, next, n_peers * sizeof next[0]);
+    g->n_peers = n_peers;
 }
 
 void guarded_io_wrap(struct guarded_io *g, const struct guarded_io_config *config)
@@ -508,7 +499,7 @@ void guarded_io_wrap(struct guarded_io *g, const struct guarded_io_config *confi
     g->next_index = 0;
     g->got_index = 0;
     g->got_term = 0;
-    memset(g->peers, 0, sizeof g->peers);
+    g->n_peers = 0;
     guarded_io_set_peers(g, config->peers, config->n_peers);
     g->io.time = guarded_time;
     g->io.send = guarded_send;

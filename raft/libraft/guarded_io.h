@@ -83,10 +83,11 @@ struct guarded_io {
     raft_index got_index;  /* the index and term of the snapshot that was read last */
     raft_term got_term;
     struct guarded_peer {
-        uint64_t id; /* 0: the place is free */
+        uint64_t id;
         struct guarded_sent sent;
         uint64_t heard_ms;
     } peers[LIMIT_NODES];
+    unsigned n_peers;
 };
 
 /* Put the guards around the implementation that @g->io already holds. */

@@ -49,6 +49,16 @@ static inline raft_index libraft_stored_index(const struct raft *raft)
     return raft->last_stored;
 }
 
+/* The term of the log's last entry, or of the snapshot if no entry follows that; 0: the log is empty. */
+static inline raft_term libraft_last_term(const struct raft *raft)
+{
+    const struct raft_trail *t = &raft->trail;
+    if (t->front == t->back) {
+        return t->snapshot.term;
+    }
+    return t->records[(t->back + t->size - 1) % t->size].term;
+}
+
 /* Is a snapshot from the leader being written to the disk? */
 static inline bool libraft_installs_snapshot(const struct raft *raft)
 {

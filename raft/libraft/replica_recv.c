@@ -109,10 +109,28 @@ static bool follows_a_leader(const struct replica *r)
     return r->raft.state == RAFT_FOLLOWER && r->raft.follower_state.current_leader.address != NULL;
 }
 
+void replica_set_floor(struct replica *r, struct log_floor floor)
+{
+    r->p->floor = floor;
+}
+
+static bool reaches_floor(const struct replica *r, raft_term last_term, raft_index last_index)
+{
+    struct log_floor floor = r->p->floor;
+    return last_term > floor.term || (last_term == floor.term && last_index >= floor.index);
+}
+
 /* A replica that restores a snapshot could not serve as the leader for a long time. It votes, though. */
 static bool may_campaign(const struct replica *r)
 {
-    return r->p->vote == REPLICA_VOTE_FULL && !replica_restoring(r);
+    return r->p->vote == REPLICA_VOTE_FULL && !replica_restoring(r) &&
+           reaches_floor(r, libraft_last_term(&r->raft), raft_last_index((struct raft *)(uintptr_t)&r->raft));
+}
+
+static bool accepts_leader(const struct replica *r, const struct raft_message *message)
+{
+    return leader_message_term(message) >= r->p->floor.term &&
+           (r->p->vote == REPLICA_VOTE_FULL || follows_sender(r, message));
 }
 
 /* May libraft get @message? Otherwise the message is dropped. */
@@ -121,13 +139,14 @@ static bool replica_accepts(const struct replica *r, const struct raft_message *
     enum replica_vote vote = r->p->vote;
     switch (message->type) {
     case RAFT_APPEND_ENTRIES:
-        return vote == REPLICA_VOTE_FULL || follows_sender(r, message);
+        return accepts_leader(r, message);
     case RAFT_INSTALL_SNAPSHOT: /* the leader sends a dropped snapshot again */
-        return r->p->job.kind == JOB_NONE && (vote == REPLICA_VOTE_FULL || follows_sender(r, message));
+        return r->p->job.kind == JOB_NONE && accepts_leader(r, message);
     case RAFT_REQUEST_VOTE:
-        return vote != REPLICA_VOTE_NONE;
+        return vote != REPLICA_VOTE_NONE &&
+               reaches_floor(r, message->request_vote.last_log_term, message->request_vote.last_log_index);
     case RAFT_REQUEST_VOTE_RESULT:
-        return vote == REPLICA_VOTE_FULL && !follows_a_leader(r) && !election_is_overdue(r);
+        return may_campaign(r) && !follows_a_leader(r) && !election_is_overdue(r);
     case RAFT_APPEND_ENTRIES_RESULT:
         return vote == REPLICA_VOTE_FULL && replica_takes_result_of(r, message->server_id);
     default:
@@ -296,6 +315,60 @@ void replica_store_first_configuration(struct replica *r, const struct raft_conf
     forget_leader(r);
 }
 
+/* Like the first configuration, a seed comes in a message that seems to be from a leader. */
+bool replica_seed(struct replica *r, struct replica_seed *seed)
+{
+    enum { EAGER_TICKS = 30 };
+    struct raft *raft = &r->raft;
+    if (r->p->job.kind != JOB_NONE || raft->legacy.snapshot_taking || raft->legacy.snapshot_install ||
+        raft->snapshot.installing) {
+        return false;
+    }
+    CHECK(seed->at.index > raft_last_index(raft) && seed->n_voters >= 2 && !seed->snapshot.failed);
+    replica_replay(r, UINT64_MAX); /* the install frees the entries that wait */
+    struct raft_message message = {
+        .type = RAFT_INSTALL_SNAPSHOT,
+        .server_id = raft->id,
+        .server_address = raft->address,
+        .install_snapshot = {.term = seed->at.term > raft->current_term ? seed->at.term : raft->current_term,
+            .last_index = seed->at.index,
+            .last_term = seed->at.term,
+            .conf_index = seed->at.index,
+            .data = {.base = seed->snapshot.data, .len = seed->snapshot.len}},
+    };
+    for (unsigned i = 0; i < seed->n_voters; i++) {
+        char label[REPLICA_LABEL_BYTES];
+        replica_print_label(0, seed->voters[i], label);
+        CHECK(
+            raft_configuration_add(&message.install_snapshot.conf, seed->voters[i], label, RAFT_VOTER) == 0);
+    }
+    log_info(r->config.logger, "seed", "group=%" PRIu32 " index=%" PRIu64 " bytes=%zu", r->config.group,
+        seed->at.index, seed->snapshot.len);
+    buf_init(&seed->snapshot);
+    r->p->recv(raft->io, &message);
+    forget_leader(r);
+    r->p->eager_ticks = seed->campaigns ? EAGER_TICKS : 0;
+    return true;
+}
+
+/* Make the election timer expire at this tick. The other replicas of a new group may not be open yet, and
+ * would miss a single request. Only a pre-vote is repeated, because that disturbs nobody. */
+static void hasten_election(struct replica *r)
+{
+    struct raft *raft = &r->raft;
+    if (r->p->eager_ticks == 0 || raft->snapshot.installing) {
+        return;
+    }
+    if (follows_a_leader(r) || raft->state == RAFT_LEADER ||
+        (raft->state == RAFT_CANDIDATE && !raft->candidate_state.in_pre_vote)) {
+        r->p->eager_ticks = 0;
+        return;
+    }
+    r->p->eager_ticks--;
+    raft_time longest_ms = 2 * (raft_time)r->config.election_timeout_ms;
+    raft->election_timer_start -= raft->election_timer_start > longest_ms ? longest_ms : 0;
+}
+
 /* libraft grants no vote while it knows a leader, and forgets the leader only when it starts an election. A
  * replica that never starts one, such as a standby, must therefore be made to forget a silent leader. */
 static void forget_silent_leader(struct replica *r)
@@ -319,6 +392,7 @@ static void replica_on_tick(struct raft_io *io)
     }
     if (may_campaign(r)) {
         r->p->changes.due = true;
+        hasten_election(r);
         r->p->tick(io);
         return;
     }

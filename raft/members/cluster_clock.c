@@ -30,10 +30,28 @@ void cluster_clock_forget(struct cluster_clock *c, uint64_t node_id)
     }
 }
 
+/* Is the median within the tolerance of @own_wall_ms? That is the usual case, and needs no sorting. */
+static bool median_is_near(const struct cluster_clock *c, uint64_t own_wall_ms, uint64_t now_ms)
+{
+    unsigned behind = 0, ahead = 0;
+    for (unsigned i = 0; i < c->n_peers; i++) {
+        uint64_t wall_ms = now_ms + c->offsets_ms[i];
+        if (wall_ms + CLUSTER_CLOCK_TOLERANCE_MS < own_wall_ms) {
+            behind++;
+        } else if (wall_ms > own_wall_ms + CLUSTER_CLOCK_TOLERANCE_MS) {
+            ahead++;
+        }
+    }
+    return behind <= c->n_peers / 2 && ahead <= c->n_peers - c->n_peers / 2;
+}
+
 uint64_t cluster_clock_wall_ms(const struct cluster_clock *c, uint64_t own_wall_ms, uint64_t now_ms)
 {
     if (c->n_peers == 0) {
         return 0;
+    }
+    if (median_is_near(c, own_wall_ms, now_ms)) {
+        return own_wall_ms;
     }
     uint64_t sorted[LIMIT_NODES] = {own_wall_ms};
     for (unsigned i = 0; i < c->n_peers; i++) {
@@ -44,7 +62,5 @@ uint64_t cluster_clock_wall_ms(const struct cluster_clock *c, uint64_t own_wall_
         }
         sorted[at] = wall_ms;
     }
-    uint64_t median = sorted[c->n_peers / 2];
-    uint64_t distance = median > own_wall_ms ? median - own_wall_ms : own_wall_ms - median;
-    return distance <= CLUSTER_CLOCK_TOLERANCE_MS ? own_wall_ms : median;
+    return sorted[c->n_peers / 2];
 }

@@ -1,5 +1,6 @@
 /* Collects the view of the cluster on which the leader of group 0 bases its changes to the list of members.
- * No message is needed, because each node has a replica of every group. */
+ * Without a placement each node has a replica of every group, and no message is needed. Under a placement the
+ * view comes from the nodes' reports. */
 #ifndef WB_RAFT_MEMBER_SURVEY_H
 #define WB_RAFT_MEMBER_SURVEY_H
 

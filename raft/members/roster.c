@@ -19,6 +19,8 @@ enum {
     SILENCE_MS = 3 * GREET_MS,
     /* Older hearsay is ignored. */
     HEARSAY_MS = 2 * GREET_MS,
+    /* Under a placement a poll walks many peers and groups, so it does not work in each turn. */
+    PLACED_POLL_MS = 10,
     EVIDENCE_MS = 10 * 1000, /* an older success of a probe proves nothing about the database */
 };
 
@@ -58,6 +60,12 @@ void roster_init(
     struct roster *r, const struct roster_config *config, const struct identity *identity, uint64_t now_ms)
 {
     *r = (struct roster){.config = *config, .identity = *identity, .started_ms = now_ms};
+    r->groups_known = config->group_count;
+    for (uint32_t g = 0; g < LIMIT_GROUPS; g++) {
+        if (config->replicas[g] != NULL) {
+            roster_note_groups(r, g + 1);
+        }
+    }
     r->config.nodes = NULL;
     r->config.copy = NULL;
     if (config->copy != NULL) {
@@ -72,6 +80,16 @@ void roster_init(
     CHECK(members_find(&r->copy.members, config->node_id) != NULL);
     roster_take_peers_from_list(r);
     roster_init_vote(r, now_ms);
+}
+
+void roster_deinit(struct roster *r)
+{
+    for (unsigned i = 0; i < r->n_peers; i++) {
+        roster_on_link(r, r->peers[i].node_id);
+    }
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        roster_free_seed(&r->groups[g]);
+    }
 }
 
 /* ---- Levels ---- */
@@ -115,22 +133,6 @@ static bool higher_level_offered(const struct roster *r)
 
 /* ---- Leaders that only peers hear ---- */
 
-/* The leader to name in a greeting: this node if @replica is a ready leader, or else a leader that @replica
- * has heard from within an election timeout; else 0. Hearsay is never passed on, because two nodes could
- * otherwise keep naming a dead leader to each other. */
-static uint64_t leader_in_contact(const struct roster *r, struct replica *replica)
-{
-    struct replica_info info;
-    replica_info(replica, &info);
-    if (info.leader) {
-        return info.leader_ready ? info.leader_id : 0;
-    }
-    if (info.leader_id != 0 && replica_contact_age_ms(replica) < r->config.election_timeout_ms) {
-        return info.leader_id;
-    }
-    return 0;
-}
-
 static void note_hearsay(struct roster *r, uint64_t peer_id, const struct greeting *answer, uint64_t asked_ms)
 {
     for (uint32_t g = 0; g < r->config.group_count; g++) {
@@ -144,6 +146,10 @@ static void note_hearsay(struct roster *r, uint64_t peer_id, const struct greeti
 
 uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t now_ms)
 {
+    if (roster_is_placed(r)) {
+        uint64_t leader_id = r->groups[group].leader_id;
+        return roster_find_peer(r, leader_id) != NULL ? leader_id : 0;
+    }
     const struct roster_hearsay *h = &r->hearsay[group];
     if (now_ms > h->asked_ms + HEARSAY_MS || roster_find_peer(r, h->leader_id) == NULL) {
         return 0;
@@ -237,14 +243,17 @@ void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *
     if (roster_has_list(r)) {
         out->members = r->copy.members;
     }
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
+    for (uint32_t g = 0; g < r->groups_known; g++) {
         struct replica *replica = r->config.replicas[g];
+        if (replica == NULL) {
+            continue;
+        }
         if (roster_votes(r)) {
             out->terms[g] = raft_current_term(&replica->raft);
         } else {
             out->terms[g] = replica_ignored_term(replica, node_id);
         }
-        out->leaders[g] = leader_in_contact(r, replica);
+        out->leaders[g] = replica_leader_in_contact(replica);
         if (replica->ops != NULL && replica->ops->prepared_index != NULL) {
             out->prepared[g] = (uint32_t)replica->ops->prepared_index(replica->data);
         }
@@ -306,7 +315,7 @@ static enum handshake_verdict receive_greeting(
     peer->disk_low = greeting->disk_low;
     peer->database_lost = greeting->database_lost;
     peer->leads = false;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
+    for (uint32_t g = 0; g < r->groups_known; g++) {
         peer->prepared[g] = greeting->prepared[g];
         if (greeting->leaders[g] == node_id) {
             peer->leads = true;
@@ -320,6 +329,21 @@ static enum handshake_verdict receive_greeting(
 void roster_greet_soon(struct roster *r, uint64_t node_id)
 {
     r->peers[roster_position(r, node_id)].greet_ms = 0;
+}
+
+/* Is it certain that the cluster has no newer list than this node? If only a lease is missing for that, get
+ * one for the next greeting. */
+static bool confirm_list(struct roster *r)
+{
+    struct replica *first = r->config.replicas[0];
+    if (!roster_is_placed(r) || first == NULL) {
+        return false;
+    }
+    if (replica_lease_valid(first)) {
+        return true;
+    }
+    replica_renew_lease(first);
+    return false;
 }
 
 void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms,
@@ -338,6 +362,7 @@ void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *
     out->greeting.met_other_folder = identity_met_other_folder(&r->identity, node_id, greeting->folder_id);
     if (out->verdict == HANDSHAKE_ACCEPTED && greeting->standing != STANDING_VOTER) {
         roster_hand_over_for_catch_up(r, greeting->terms);
+        out->greeting.list_confirmed = confirm_list(r);
     }
 }
 
@@ -389,6 +414,10 @@ enum handshake_verdict roster_on_ack(
     if (asked_ms > r->standing_ms) {
         peer->answered = true;
     }
+    if (ack->greeting.list_confirmed && asked_ms > r->started_ms &&
+        r->copy.members.version >= ack->greeting.members.version) {
+        r->list_confirmed = true;
+    }
     roster_learn_peer_terms(r, peer, &ack->greeting, asked_ms);
     return HANDSHAKE_ACCEPTED;
 }
@@ -405,20 +434,41 @@ void roster_greeted(struct roster *r, uint64_t node_id, bool accepted)
     }
 }
 
-void roster_poll(struct roster *r, uint64_t now_ms)
+static void greet_due_peers(struct roster *r, uint64_t now_ms)
 {
-    roster_poll_vote(r, now_ms);
+    /* Each greeting is a connection, so a node of a large cluster greets each peer less often. */
+    uint64_t stretch = (r->n_peers + LIMIT_REPLICAS) / LIMIT_REPLICAS;
     bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low || r->database.lost_ms != 0 ||
-                     r->lacks_leader;
+                     (r->lacks_leader && !roster_is_placed(r));
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;
     for (unsigned i = 0; i < r->n_peers; i++) {
         struct roster_peer *peer = &r->peers[i];
         bool wanted = greet_all || !peer->answered || peer->standing != STANDING_VOTER || peer->disk_low ||
                       peer->database_lost;
-        if (!peer->greeting && now_ms >= peer->greet_ms + (wanted ? interval_ms : GREET_FOR_CLOCK_MS)) {
+        if (!peer->greeting &&
+            (now_ms >= peer->greet_ms + (wanted ? interval_ms : GREET_FOR_CLOCK_MS * stretch) ||
+                (peer->greet_ms == 0 && roster_is_placed(r)))) {
             peer->greeting = true;
             peer->greet_ms = now_ms;
             r->config.ops->greet(r->config.data, peer->node_id);
         }
     }
+}
+
+void roster_poll(struct roster *r, uint64_t now_ms)
+{
+    if (roster_is_placed(r)) {
+        if (!r->poll_due && now_ms < r->polled_ms + PLACED_POLL_MS) {
+            return;
+        }
+        r->poll_due = false;
+        if (r->reports_since_ms == 0) {
+            r->reports_since_ms = now_ms;
+        }
+        roster_poll_groups(r);
+        roster_send_reports(r, now_ms);
+    }
+    r->polled_ms = now_ms;
+    roster_poll_vote(r, now_ms);
+    greet_due_peers(r, now_ms);
 }

@@ -114,6 +114,23 @@ struct roster_peer {
     /* When the peer first reported a successful probe that began after this node lost the database; 0: it has
      * not. */
     uint64_t database_shown_ms;
+
+    /* From the peer's last report on its present link. */
+    struct roster_reported {
+        uint64_t at_ms; /* 0: there was none */
+        uint64_t list_version;
+        struct group_report *held; /* owned */
+        uint32_t n_held;
+    } reported;
+    uint64_t told_ms; /* when this node last reported to the peer; 0: do so at once */
+};
+
+/* What the roster keeps for each group under a placement. */
+struct roster_group {
+    uint64_t term;                 /* the highest that a peer has reported */
+    uint64_t leader_id, source_id; /* the leader of that term, or 0, and the peer that says so */
+    struct replica_seed *seed;     /* owned; waits for the replica */
+    uint64_t own_index;            /* of a child: an index after its seed; 0: none was seen yet */
 };
 
 /* What this node's probes of the database have found. */
@@ -159,6 +176,17 @@ struct roster {
     /* For operators: why acknowledged writes are lost, or may be lost. "": no reason is known. The text stays
      * until the process ends. */
     char doubt[ROSTER_TEXT_BYTES];
+
+    /* Under a placement. */
+    uint32_t groups_known; /* at least config.group_count, also without a placement */
+    struct roster_group groups[LIMIT_GROUPS];
+    uint32_t reported_level;   /* the highest feature level in a peer's report */
+    bool list_confirmed;       /* since started_ms, the list was the newest at some moment */
+    bool holds_all_due;        /* the last poll found every replica open that this node should have */
+    uint64_t polled_ms;        /* when a poll last did its work */
+    uint64_t reports_since_ms; /* when this node began to take reports */
+    bool poll_due;             /* the next poll does its work, however soon it comes */
+    uint64_t news_hash;        /* of those parts of the last report whose change is told at once */
 };
 
 /* All times are monotonic, and above 0. */
@@ -246,7 +274,8 @@ void roster_seed(struct roster *r, uint32_t child, const struct replica_seed *se
 
 /* A report has arrived on the link to @node_id. False: it is malformed. */
 bool roster_on_report(struct roster *r, uint64_t node_id, struct bytes report, uint64_t now_ms);
-/* The link to @node_id has begun or ended. What the peer has reported is forgotten. */
+/* The link to @node_id has begun or ended; @node_id need not be a peer. What the peer has reported is
+ * forgotten. */
 void roster_on_link(struct roster *r, uint64_t node_id);
 /* Does @peer report? Unlike roster_peer_answers, this is reliable at all times, but only under a
  * placement. */

@@ -28,26 +28,57 @@ static void forget_unlisted(struct roster *r)
     for (unsigned i = 0; i < r->n_peers; i++) {
         if (members_find(&r->copy.members, r->peers[i].node_id) == NULL) {
             cluster_clock_forget(&r->clock, r->peers[i].node_id);
+            roster_on_link(r, r->peers[i].node_id);
         }
     }
     for (unsigned i = LIMIT_NODES; roster_has_list(r) && i-- > 0;) {
-        if (members_find(&r->copy.members, r->identity.peers[i].node_id) == NULL) {
+        if (r->identity.peers[i].node_id != 0 &&
+            members_find(&r->copy.members, r->identity.peers[i].node_id) == NULL) {
             identity_forget(&r->identity, i);
         }
     }
 }
 
-void roster_set_replica_targets(struct roster *r)
+static void add_target_node(const struct roster *r, const struct member *node, struct member_target *target)
+{
+    target->nodes[target->n_nodes++] = (struct member_target_node){.id = node->id,
+        .voter = node->voter || roster_is_placed(r),
+        .no_vote = !roster_may_lead(r, node->id)};
+}
+
+/* The configuration that the list wants for @group. A child that is not counted yet keeps its first one. */
+static struct member_target target_of(const struct roster *r, uint32_t group)
 {
     const struct members *list = &r->copy.members;
-    struct member_target target = {.version = list->version, .n_nodes = list->n_nodes};
-    for (unsigned i = 0; i < list->n_nodes; i++) {
-        uint64_t id = list->nodes[i].id;
-        target.nodes[i] = (struct member_target_node){
-            .id = id, .voter = list->nodes[i].voter, .no_vote = !roster_may_lead(r, id)};
+    const struct placement_row *row = roster_row(r, group);
+    if (roster_is_placed(r) && row == NULL) {
+        return (struct member_target){0};
     }
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        replica_set_target(r->config.replicas[g], &target);
+    struct member_target target = {.version = list->version};
+    for (unsigned i = 0; row == NULL && i < list->n_nodes; i++) {
+        add_target_node(r, &list->nodes[i], &target);
+    }
+    for (unsigned i = 0; row != NULL && i < row->n_voters; i++) {
+        const struct member *node = members_find(list, row->nodes[i]);
+        if (node != NULL) {
+            add_target_node(r, node, &target);
+        }
+    }
+    return target;
+}
+
+void roster_set_replica_targets(struct roster *r)
+{
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        struct replica *replica = r->config.replicas[g];
+        if (replica == NULL) {
+            continue;
+        }
+        struct member_target target = target_of(r, g);
+        replica_set_target(replica, &target);
+        if (roster_row(r, g) != NULL) {
+            replica_set_floor(replica, roster_row(r, g)->floor);
+        }
     }
 }
 
@@ -61,7 +92,10 @@ void roster_take_peers_from_list(struct roster *r)
         const struct roster_peer *known = roster_find_peer(r, node->id);
         if (known != NULL) {
             peers[n] = *known;
-            peers[n++].greet_ms = 0; /* greet the peer soon, because it may lack the new list */
+            if (!roster_is_placed(r)) {
+                peers[n].greet_ms = 0; /* the peer may lack the new list, and gets no reports */
+            }
+            n++;
         } else if (node->id != r->config.node_id) {
             enum standing standing = node->state == MEMBER_JOINING ? STANDING_NEW : STANDING_VOTER;
             peers[n++] = (struct roster_peer){.node_id = node->id, .standing = standing};
@@ -69,6 +103,8 @@ void roster_take_peers_from_list(struct roster *r)
     }
     memcpy(r->peers, peers, n * sizeof peers[0]);
     r->n_peers = n;
+    roster_note_groups(r, r->copy.members.placement.n_rows);
+    r->poll_due = true;
     roster_set_replica_targets(r);
 }
 
@@ -90,6 +126,9 @@ void roster_set_members(struct roster *r, const struct members *list, uint64_t n
             roster_leave_cluster(r);
         }
         return; /* this node was removed, or the list is from before it joined */
+    }
+    if (members_are_placed(list)) {
+        roster_note_logs(r); /* first, because a start under a placement relies on it */
     }
     r->copy.members = *list;
     r->config.ops->save_members(r->config.data, &r->copy);

@@ -1,4 +1,4 @@
-/* What the three files roster*.c call of each other. */
+/* What the files roster*.c call of each other. */
 #ifndef WB_RAFT_ROSTER_PRIVATE_H
 #define WB_RAFT_ROSTER_PRIVATE_H
 
@@ -22,16 +22,35 @@ bool roster_should_vote(const struct roster *r, uint64_t node_id);
 bool roster_is_joining(const struct roster *r);
 /* Can this node and the sender of @greeting each run the feature level that the other has reached? */
 bool roster_levels_fit(const struct roster *r, const struct greeting *greeting);
-/* Tell each replica which configuration the list asks for. */
+/* Tell each replica which configuration the list asks for, and its floor. */
 void roster_set_replica_targets(struct roster *r);
 /* Rebuild r->peers from the list. What is known about the peers that stay is kept. */
 void roster_take_peers_from_list(struct roster *r);
 /* Store that this node was removed from the cluster, and call ops->removed. */
 void roster_leave_cluster(struct roster *r);
 
+/* ---- roster_groups.c: the replicas of this node ---- */
+
+bool roster_is_placed(const struct roster *r);
+/* The row of @group; NULL: there is no placement, or it has not counted the group. */
+const struct placement_row *roster_row(const struct roster *r, uint32_t group);
+/* Record in the identity which logs have entries. */
+void roster_note_logs(struct roster *r);
+/* Has this node opened every replica that it may have had with an earlier folder? */
+bool roster_knows_its_groups(const struct roster *r);
+void roster_free_seed(struct roster_group *group);
+/* Open, seed and drop replicas. */
+void roster_poll_groups(struct roster *r);
+
+/* ---- roster_reports.c ---- */
+
+void roster_send_reports(struct roster *r, uint64_t now_ms);
+
 /* ---- roster_vote.c: the right to vote ---- */
 
 bool roster_votes(const struct roster *r);
+/* How the replicas of this node take part in elections now. */
+enum replica_vote roster_replica_vote(const struct roster *r);
 void roster_init_vote(struct roster *r, uint64_t now_ms);
 void roster_poll_vote(struct roster *r, uint64_t now_ms);
 /* Change the standing if the ack @answer of @node_id shows that this node's folder has replaced a lost

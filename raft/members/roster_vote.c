@@ -20,10 +20,20 @@ bool roster_votes(const struct roster *r)
     return r->identity.standing == STANDING_VOTER;
 }
 
-static void set_replica_votes(struct roster *r, enum replica_vote vote)
+enum replica_vote roster_replica_vote(const struct roster *r)
 {
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        replica_set_vote(r->config.replicas[g], vote);
+    if (roster_votes(r)) {
+        return REPLICA_VOTE_FULL;
+    }
+    return r->votes_for_others ? REPLICA_VOTE_FOR_OTHERS : REPLICA_VOTE_NONE;
+}
+
+static void set_replica_votes(struct roster *r)
+{
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        if (r->config.replicas[g] != NULL) {
+            replica_set_vote(r->config.replicas[g], roster_replica_vote(r));
+        }
     }
 }
 
@@ -33,7 +43,7 @@ void roster_init_vote(struct roster *r, uint64_t now_ms)
     if (r->identity.standing == STANDING_NEW) {
         r->report_ms += FIRST_REPORT_MS;
     }
-    set_replica_votes(r, roster_votes(r) ? REPLICA_VOTE_FULL : REPLICA_VOTE_NONE);
+    set_replica_votes(r);
 }
 
 /* ---- Standing ---- */
@@ -55,21 +65,38 @@ static void give_up_own_vote(struct roster *r, uint64_t now_ms)
     change_standing(r, STANDING_CATCHING_UP, now_ms);
     r->started_ms = now_ms;
     r->votes_for_others = false;
+    r->list_confirmed = false;
     for (unsigned i = 0; i < r->n_peers; i++) {
         r->peers[i].terms_known = false;
     }
-    set_replica_votes(r, REPLICA_VOTE_NONE);
+    set_replica_votes(r);
 }
 
-static uint32_t groups_caught_up(const struct roster *r)
+/* Count this node's replicas that have caught up, and in *@held all of them. */
+static uint32_t groups_caught_up(const struct roster *r, uint32_t *held)
 {
     uint32_t n = 0;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        if (replica_caught_up(r->config.replicas[g])) {
+    *held = 0;
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        const struct replica *replica = r->config.replicas[g];
+        if (replica == NULL) {
+            continue;
+        }
+        (*held)++;
+        /* Entries that wait may include a split, whose child must catch up too. */
+        if (replica_caught_up(replica) && !(roster_is_placed(r) && replica_replaying(replica))) {
             n++;
         }
     }
     return n;
+}
+
+/* Has this node caught up in every group in which it may have voted or acknowledged entries? An old list
+ * could lack such a group. The node would open that replica later, and vote there with an empty log. */
+static bool has_caught_up(const struct roster *r)
+{
+    uint32_t held, caught_up = groups_caught_up(r, &held);
+    return caught_up == held && (!roster_is_placed(r) || roster_knows_its_groups(r));
 }
 
 /* Write the first configuration of each group, from the nodes of the configuration file. Call this only after
@@ -120,7 +147,7 @@ static bool knows_terms_of_all_voters(const struct roster *r)
 static void become_voter(struct roster *r, const char *reason, uint64_t now_ms)
 {
     change_standing(r, STANDING_VOTER, now_ms);
-    set_replica_votes(r, REPLICA_VOTE_FULL);
+    set_replica_votes(r);
     log_info(r->config.logger, "voter", "folder=%016" PRIx64 " reason=%s", r->identity.folder_id, reason);
 }
 
@@ -132,12 +159,12 @@ static void try_to_get_vote(struct roster *r, uint64_t now_ms)
         } else if (found_groups(r)) {
             become_voter(r, "new-cluster", now_ms);
         }
-    } else if (groups_caught_up(r) == r->config.group_count) {
+    } else if (has_caught_up(r)) {
         become_voter(r, "caught-up", now_ms);
     } else if (r->config.accept_loss && r->majority_emptied && knows_terms_of_all_voters(r) &&
-               !r->votes_for_others) {
+               !r->votes_for_others && !roster_is_placed(r)) {
         r->votes_for_others = true;
-        set_replica_votes(r, REPLICA_VOTE_FOR_OTHERS);
+        set_replica_votes(r);
         log_warn(r->config.logger, "loss-accepted",
             "detail=\"this node votes for one that has kept its folder; writes that only the lost folders "
             "had are gone\"");
@@ -153,7 +180,7 @@ static bool peer_is_emptied(const struct roster_peer *peer, uint64_t now_ms)
  * the voters in the replica's log: during a change of members they differ from the list's voters. */
 static bool group_is_emptied(const struct roster *r, struct replica *replica, uint64_t now_ms)
 {
-    if (raft_state(&replica->raft) != RAFT_CANDIDATE) {
+    if (replica == NULL || raft_state(&replica->raft) != RAFT_CANDIDATE) {
         return false;
     }
     uint64_t ids[LIMIT_REPLICAS];
@@ -190,7 +217,7 @@ static bool majority_is_emptied(const struct roster *r, uint64_t now_ms)
             }
         }
     }
-    return voters - emptied <= voters / 2;
+    return voters - emptied <= voters / 2 && !roster_is_placed(r);
 }
 
 /* ---- Catching up from a leader that was elected without this node ---- */
@@ -209,16 +236,21 @@ void roster_learn_peer_terms(
         return;
     }
     peer->terms_known = true;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        replica_follow_after(
-            r->config.replicas[g], peer->node_id, answer->standing == STANDING_VOTER ? answer->terms[g] : 0);
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        if (r->config.replicas[g] != NULL) {
+            replica_follow_after(r->config.replicas[g], peer->node_id,
+                answer->standing == STANDING_VOTER ? answer->terms[g] : 0);
+        }
     }
 }
 
 void roster_hand_over_for_catch_up(struct roster *r, const uint64_t *terms)
 {
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
+    for (uint32_t g = 0; g < r->groups_known; g++) {
         struct replica *replica = r->config.replicas[g];
+        if (replica == NULL) {
+            continue;
+        }
         struct member_view view;
         (void)replica_members(replica, &view);
         uint64_t target_id = 0, target_match = 0;
@@ -280,11 +312,17 @@ void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES])
             "its data folder is empty: it votes when all other nodes have confirmed that the cluster is "
             "new%s%s",
             no_answer, silent);
+    } else if (!roster_votes(r) && roster_is_placed(r) && !r->list_confirmed) {
+        snprintf(out, ROSTER_TEXT_BYTES,
+            "its data folder was emptied or is an older copy: it waits for the leader of group 0 to confirm "
+            "which groups it holds%s%s",
+            no_answer, silent);
     } else if (!roster_votes(r)) {
+        uint32_t held, caught_up = groups_caught_up(r, &held);
         snprintf(out, ROSTER_TEXT_BYTES,
             "its data folder was emptied or is an older copy: it votes again when leaders that were elected "
             "without it have brought it up to date (%" PRIu32 " of %" PRIu32 " groups are)%s%s",
-            groups_caught_up(r), r->config.group_count, no_answer, silent);
+            caught_up, held, no_answer, silent);
     } else {
         out[0] = '\0';
     }
@@ -294,7 +332,7 @@ static void report_missing_votes(struct roster *r, uint64_t now_ms)
 {
     bool was_emptied = r->majority_emptied;
     r->group_emptied = false;
-    for (uint32_t g = 0; roster_has_list(r) && g < r->config.group_count && !r->group_emptied; g++) {
+    for (uint32_t g = 0; roster_has_list(r) && g < r->groups_known && !r->group_emptied; g++) {
         r->group_emptied = group_is_emptied(r, r->config.replicas[g], now_ms);
     }
     r->majority_emptied = r->group_emptied || majority_is_emptied(r, now_ms);
@@ -322,9 +360,11 @@ static void report_missing_votes(struct roster *r, uint64_t now_ms)
 
 static uint64_t sum_of_entries(const struct roster *r)
 {
-    uint64_t sum = 0;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        sum += raft_last_index(&r->config.replicas[g]->raft);
+    uint64_t sum = r->identity.dropped_entries;
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        if (r->config.replicas[g] != NULL) {
+            sum += raft_last_index(&r->config.replicas[g]->raft);
+        }
     }
     return sum;
 }
@@ -332,8 +372,10 @@ static uint64_t sum_of_entries(const struct roster *r)
 static uint64_t sum_of_terms(const struct roster *r)
 {
     uint64_t sum = 0;
-    for (uint32_t g = 0; g < r->config.group_count; g++) {
-        sum += raft_current_term(&r->config.replicas[g]->raft);
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        if (r->config.replicas[g] != NULL) {
+            sum += raft_current_term(&r->config.replicas[g]->raft);
+        }
     }
     return sum;
 }
@@ -366,11 +408,13 @@ void roster_start(
 /* Advance the position that greetings tell the peers. It never goes back, and stands still without a vote. */
 static void count_kept_entries(struct roster *r)
 {
-    uint64_t sum = 0;
-    for (uint32_t g = 0; g < r->config.group_count && roster_votes(r); g++) {
-        sum += replica_kept_index(r->config.replicas[g]);
+    uint64_t sum = r->identity.dropped_entries;
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        if (r->config.replicas[g] != NULL) {
+            sum += replica_kept_index(r->config.replicas[g]);
+        }
     }
-    if (sum > r->entries_kept) {
+    if (sum > r->entries_kept && roster_votes(r)) {
         r->entries_kept = sum;
     }
 }

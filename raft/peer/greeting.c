@@ -53,6 +53,7 @@ void greeting_encode(const struct greeting *greeting, struct buf *out)
     m.seen_start_ms = greeting->seen.start_ms;
     m.seen_entries = greeting->seen.entries;
     m.has_group_emptied = m.group_emptied = greeting->group_emptied;
+    m.has_list_confirmed = m.list_confirmed = greeting->list_confirmed;
     m.has_cluster_tag = greeting->cluster_tag != 0;
     m.cluster_tag = greeting->cluster_tag;
     struct buf members = {0};
@@ -93,6 +94,7 @@ bool greeting_parse(struct bytes input, struct greeting *out)
             .opens_relay = m->opens_relay,
             .group_emptied = m->group_emptied,
             .cluster_tag = m->cluster_tag,
+            .list_confirmed = m->list_confirmed,
             .database_lost = m->database_lost,
             .database_age_ms = m->database_age_ms,
         };

@@ -42,6 +42,7 @@ struct greeting {
     struct folder_position seen;     /* the position at which the sender last saw that folder */
     uint64_t cluster_tag;            /* see members_copy.h */
     struct members members;          /* version 0: the sender has no list of members */
+    bool list_confirmed; /* in an ack: the sender leads group 0 under a lease, so no list is newer */
 };
 
 void greeting_encode(const struct greeting *greeting, struct buf *out);

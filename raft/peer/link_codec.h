@@ -8,6 +8,7 @@
  *   PART       a part of a large AppendEntries with one entry: the body's size (4), an offset (4), the bytes.
  *              Each group has its own sequence of parts; offset 0 abandons an unfinished one
  *   STATUS     the answer to a STATUS_REQUEST, whose bytes this module does not interpret
+ *   REPORT     a report (proto/report.h), which this module does not interpret either
  *
  * The other kinds have no body. Numbers are big endian. A new kind must be negotiated in the greeting. */
 #ifndef WB_RAFT_LINK_CODEC_H
@@ -36,7 +37,8 @@ enum link_kind {
     LINK_PING,
     LINK_STATUS_REQUEST,
     LINK_STATUS,
-    LINK_PART, /* only to a peer with greeting.supports_parts */
+    LINK_PART,   /* only to a peer with greeting.supports_parts */
+    LINK_REPORT, /* only under a placement, which needs a feature level that has it */
 };
 
 struct link_frame {
@@ -46,7 +48,7 @@ struct link_frame {
     /* server_id and server_address are not set. The payload is from malloc, like libraft's own memory. Pass
      * the message to libraft, or to link_message_release. */
     struct raft_message message;
-    struct bytes status; /* borrowed from the input */
+    struct bytes status; /* the body of a STATUS or REPORT, borrowed from the input */
 };
 
 /* Set the first two fields, and zero the rest. */
@@ -71,6 +73,7 @@ bool link_encode_part(struct bytes frame, size_t *offset, struct buf *out);
 /* Append a frame without a body. */
 void link_encode_signal(uint32_t group, enum link_kind kind, struct buf *out);
 void link_encode_status(struct bytes status, struct buf *out);
+void link_encode_report(struct bytes report, struct buf *out);
 
 /* Take a frame from the front of @input. AGAIN: the frame is not complete yet. CORRUPT: the frame is
  * malformed, or exceeds a limit. NOMEM: there is no memory for a message that comes in pieces or parts. */

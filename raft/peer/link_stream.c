@@ -227,6 +227,14 @@ void link_stream_request_status(struct link_stream *s)
     schedule_flush(s);
 }
 
+void link_stream_send_report(struct link_stream *s, struct bytes report)
+{
+    if (s->output.len < LINK_QUEUE_BYTES) {
+        link_encode_report(report, &s->output);
+        schedule_flush(s);
+    }
+}
+
 static void stream_send_status(struct link_stream *s)
 {
     if (s->status_sent || s->output.len >= LINK_QUEUE_BYTES || s->config.ops->write_status == NULL) {
@@ -262,6 +270,8 @@ static void stream_on_frame(struct link_stream *s, struct link_frame *frame)
         stream_send_status(s);
     } else if (frame->kind == LINK_STATUS && s->status_wanted) {
         s->config.ops->on_status(s->config.data, frame->status);
+    } else if (frame->kind == LINK_REPORT && s->config.ops->on_report != NULL) {
+        s->config.ops->on_report(s->config.data, frame->status);
     } else if (frame->kind == LINK_SNAPSHOT_ACK) {
         list_for_each (node, tmp, &s->unacked) {
             if (list_entry(node, struct outgoing_snapshot, link)->group == frame->group) {
@@ -359,7 +369,8 @@ void link_stream_tick(struct link_stream *s, unsigned tick_ms)
         stream_break(s, "the peer is silent");
         return;
     }
-    for (uint32_t g = 0; g < s->config.group_count; g++) {
+    bool receives = link_stream_receives_snapshot(s);
+    for (uint32_t g = 0; receives && g < s->config.group_count; g++) {
         if (s->owes_ack[g] && !s->config.ops->installing(s->config.data, g)) {
             s->owes_ack[g] = false;
             link_encode_signal(g, LINK_SNAPSHOT_ACK, &s->output);

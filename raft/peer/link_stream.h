@@ -33,11 +33,13 @@ struct link_stream_ops {
     void (*write_status)(void *data, struct buf *out);
     /* The answer to link_stream_request_status, borrowed until return. */
     void (*on_status)(void *data, struct bytes status);
+    /* The peer has called link_stream_send_report; borrowed until return. May be NULL. */
+    void (*on_report)(void *data, struct bytes report);
 };
 
 struct link_stream_config {
-    uint32_t group_count;
-    unsigned silence_ms; /* the stream breaks when nothing arrives for this long; equal at both ends */
+    uint32_t group_count; /* a frame of a higher group is malformed */
+    unsigned silence_ms;  /* the stream breaks when nothing arrives for this long; equal at both ends */
     const struct link_stream_ops *ops;
     void *data;
     bool peer_supports_parts;
@@ -59,6 +61,9 @@ void link_stream_tell_restoring(struct link_stream *s);
 
 /* Ask the peer for its status. The answer goes to ops->on_status. */
 void link_stream_request_status(struct link_stream *s);
+
+/* @report is copied, or lost if the peer does not read. */
+void link_stream_send_report(struct link_stream *s, struct bytes report);
 
 /* Write what waits, as far as the socket takes it. Call this in each turn, before the loop sleeps. */
 void link_stream_flush(struct link_stream *s);

@@ -5,6 +5,7 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
+#include "proto/base/clock.h"
 
 enum {
     PAUSE_MIN_MS = 100,
@@ -74,6 +75,7 @@ static void link_on_broken(void *data, const char *why)
     struct peer_link *l = data;
     const struct links_config *c = &l->links->config;
     log_info(c->logger, "peer-disconnected", "peer=%" PRIu64 " reason=\"%s\"", l->node_id, why);
+    roster_on_link(c->roster, l->node_id);
     l->stream = NULL;
     l->outdated = false;
     l->crossing_until_ms = 0;
@@ -135,6 +137,23 @@ static void link_on_status(void *data, struct bytes status)
     l->links->status_ops->receive(l->links->status_data, l->node_id, status);
 }
 
+static void link_on_report(void *data, struct bytes report)
+{
+    struct peer_link *l = data;
+    const struct links_config *c = &l->links->config;
+    if (!roster_on_report(c->roster, l->node_id, report, clock_boot_ms())) {
+        link_disconnect(l, "the peer sent a malformed report");
+    }
+}
+
+void links_send_report(struct links *links, uint64_t node_id, struct bytes report)
+{
+    const struct peer_link *l = link_to(links, node_id);
+    if (l != NULL && l->stream != NULL) {
+        link_stream_send_report(l->stream, report);
+    }
+}
+
 void links_serve_status(struct links *links, const struct links_status_ops *ops, void *data)
 {
     links->status_ops = ops;
@@ -167,12 +186,13 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
         .term = link_group_term,
         .write_status = link_write_status,
         .on_status = link_on_status,
+        .on_report = link_on_report,
     };
     const struct links_config *c = &l->links->config;
     link_disconnect(l, "a newer connection replaces it");
     unsigned silence_ms = SILENCE_TIMEOUTS * c->election_timeout_ms;
     const struct link_stream_config config = {
-        .group_count = c->group_count,
+        .group_count = LIMIT_GROUPS,
         .silence_ms = silence_ms > SILENCE_MIN_MS ? silence_ms : SILENCE_MIN_MS,
         .ops = &ops,
         .data = l,
@@ -183,6 +203,7 @@ static void link_attach(struct peer_link *l, struct peer_socket *socket, const s
     l->process_id = greeting->process_id;
     log_info(c->logger, "peer-connected", "peer=%" PRIu64 " tls=%s proof=%s", l->node_id,
         socket->tls != NULL ? "yes" : "no", peer_proof_name(socket->proof));
+    roster_on_link(c->roster, l->node_id);
     c->connected(c->data, l->node_id);
 }
 

@@ -22,7 +22,6 @@ struct links;
 struct links_config {
     uv_loop_t *loop;
     uint64_t node_id;
-    uint32_t group_count;
     unsigned election_timeout_ms;
     struct peer_port *port;
     struct roster *roster;
@@ -58,6 +57,8 @@ const struct peer_failure *links_failure(struct links *links, uint64_t node_id);
 /* See link_stream_send. */
 void links_send(
     struct links *links, uint32_t group, struct raft_io_send *req, const struct raft_message *message);
+/* See roster_ops.send_report. */
+void links_send_report(struct links *links, uint64_t node_id, struct bytes report);
 /* See raft_host_flush. */
 void links_flush(struct links *links);
 

@@ -126,6 +126,7 @@ static void inflight_applied(struct replica *r, struct inflight *item)
     lease_renew(&r->lease, item->proposed_ms);
     switch (item->kind) {
     case INFLIGHT_COMMAND:
+    case INFLIGHT_LEASE:
         break;
     case INFLIGHT_FIRST_BARRIER:
         CHECK(r->p->leadership == LEADERSHIP_STARTING);
@@ -393,6 +394,15 @@ enum status replica_barrier(struct replica *r, uint64_t token)
         return STATUS_NOT_LEADER;
     }
     return submit_barrier(r, INFLIGHT_BARRIER, token);
+}
+
+void replica_renew_lease(struct replica *r)
+{
+    struct replica_private *p = r->p;
+    if (p->leadership == LEADERSHIP_READY && leadership_unbroken(r) && p->transfer == TRANSFER_NONE &&
+        list_empty(&p->inflight)) {
+        (void)submit_barrier(r, INFLIGHT_LEASE, 0);
+    }
 }
 
 bool replica_lease_valid(struct replica *r)

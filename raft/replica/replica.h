@@ -205,6 +205,8 @@ bool replica_seed(struct replica *r, struct replica_seed *seed);
 void replica_hold_snapshots(struct replica *r, bool hold);
 /* As the ready leader, propose a barrier unless an entry is in flight. No upcall follows. */
 void replica_renew_lease(struct replica *r);
+/* See group_report.leader_id. */
+uint64_t replica_leader_in_contact(struct replica *r);
 void replica_report(struct replica *r, struct group_report *out);
 
 /* ---- A replica that may have forgotten votes and entries: see roster.h ---- */

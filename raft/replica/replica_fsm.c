@@ -68,6 +68,11 @@ void replica_compact(struct replica *r)
     raft_set_snapshot_threshold(&r->raft, SNAPSHOT_NOW);
 }
 
+void replica_hold_snapshots(struct replica *r, bool hold)
+{
+    r->p->snapshots_held = hold;
+}
+
 /* ---- Taking a snapshot ---- */
 
 static void job_begin(struct replica *r, struct snapshot_job job)
@@ -153,7 +158,7 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
      * snapshot. On a follower, a late AppendEntries can move that index below the applied index, and a
      * restart from such a snapshot would apply entries twice. After RAFT_BUSY libraft asks again later. */
     if (raft_last_applied(&r->raft) != raft_commit_index(&r->raft) || replica_replaying(r) ||
-        !replica_configuration_fits_snapshot(r)) {
+        !replica_configuration_fits_snapshot(r) || p->snapshots_held) {
         return RAFT_BUSY;
     }
     job_begin(r, (struct snapshot_job){.kind = JOB_TAKING});

@@ -23,6 +23,11 @@ static uint64_t label_version(const char *address)
     return strncmp(address, LABEL_PREFIX, len) == 0 ? strtoull(address + len, NULL, 10) : 0;
 }
 
+void replica_print_label(uint64_t version, uint64_t node_id, char out[REPLICA_LABEL_BYTES])
+{
+    snprintf(out, REPLICA_LABEL_BYTES, LABEL_PREFIX "%" PRIu64 " node %" PRIu64, version, node_id);
+}
+
 static enum member_role role_of_server(const struct raft_server *server)
 {
     switch (server->role) {
@@ -57,6 +62,47 @@ unsigned replica_voters(const struct replica *r, uint64_t ids[LIMIT_REPLICAS])
         }
     }
     return n;
+}
+
+/* The leader to name to other nodes: this node if it is a ready leader, or else a leader that it has heard
+ * from within an election timeout. Hearsay is never passed on, because two nodes could otherwise keep naming
+ * a dead leader to each other. */
+uint64_t replica_leader_in_contact(struct replica *r)
+{
+    struct replica_info info;
+    replica_info(r, &info);
+    if (info.leader) {
+        return info.leader_ready ? info.leader_id : 0;
+    }
+    if (info.leader_id != 0 && replica_contact_age_ms(r) < r->config.election_timeout_ms) {
+        return info.leader_id;
+    }
+    return 0;
+}
+
+void replica_report(struct replica *r, struct group_report *out)
+{
+    *out = (struct group_report){0};
+    if (r->ops->report != NULL) {
+        r->ops->report(r->data, out);
+    }
+    out->group = r->config.group;
+    out->term = raft_current_term(&r->raft);
+    out->leader_id = replica_leader_in_contact(r);
+    out->last = (struct log_floor){libraft_last_term(&r->raft), raft_last_index(&r->raft)};
+    out->applied_index = replica_applied_index(r);
+    out->configuration_index = libraft_configuration_index(&r->raft);
+    uint64_t voters[LIMIT_REPLICAS];
+    out->n_voters = replica_voters(r, voters);
+    for (out->n_servers = 0; out->n_servers < out->n_voters; out->n_servers++) {
+        out->servers[out->n_servers] = (uint32_t)voters[out->n_servers];
+    }
+    const struct raft_configuration *configuration = libraft_configuration(&r->raft);
+    for (unsigned i = 0; i < configuration->n; i++) {
+        if (configuration->servers[i].role != RAFT_VOTER) {
+            out->servers[out->n_servers++] = (uint32_t)configuration->servers[i].id;
+        }
+    }
 }
 
 void replica_set_target(struct replica *r, const struct member_target *target)
@@ -133,8 +179,8 @@ static void assign_role(struct replica *r, uint64_t node_id, enum member_role ro
         member_role_name(old), member_role_name(role), c->target.version);
     int rv;
     if (old == MEMBER_ABSENT) {
-        char label[64];
-        snprintf(label, sizeof label, LABEL_PREFIX "%" PRIu64 " node %" PRIu64, c->target.version, node_id);
+        char label[REPLICA_LABEL_BYTES];
+        replica_print_label(c->target.version, node_id, label);
         rv = raft_add(&r->raft, &c->request, node_id, label, NULL);
     } else if (role == MEMBER_ABSENT) {
         rv = raft_remove(&r->raft, &c->request, node_id, NULL);

@@ -16,7 +16,7 @@ enum { REPLICA_SNAPSHOT_NEVER = INT_MAX };
 enum leadership { LEADERSHIP_NONE, LEADERSHIP_STARTING, LEADERSHIP_READY };
 /* DRAINING: waiting for pending entries and for the target to catch up. SENT: libraft runs the transfer. */
 enum transfer { TRANSFER_NONE, TRANSFER_DRAINING, TRANSFER_SENT };
-enum inflight_kind { INFLIGHT_COMMAND, INFLIGHT_FIRST_BARRIER, INFLIGHT_BARRIER };
+enum inflight_kind { INFLIGHT_COMMAND, INFLIGHT_FIRST_BARRIER, INFLIGHT_BARRIER, INFLIGHT_LEASE };
 
 /* An entry that this replica has proposed, and that has not been applied yet. */
 struct inflight {
@@ -130,6 +130,9 @@ struct replica_private {
     raft_io_tick_cb tick;
     enum replica_vote vote;
     struct catch_up catch_up;
+    struct log_floor floor;
+    bool snapshots_held;
+    unsigned eager_ticks; /* for so many more ticks, a replica without a leader asks for votes at each tick */
     void (*close_cb)(struct replica *r);
     char restore_errmsg[256];
     char errmsg[768];
@@ -149,6 +152,9 @@ void replica_intercept_io(struct replica *r);
 /* Make @configuration the first entry of an empty log, although libraft has started already. */
 void replica_store_first_configuration(struct replica *r, const struct raft_configuration *configuration);
 
+/* Write what stands in a configuration in place of the address of @node_id, which the list @version adds. */
+enum { REPLICA_LABEL_BYTES = 64 };
+void replica_print_label(uint64_t version, uint64_t node_id, char out[REPLICA_LABEL_BYTES]);
 /* Record that @node_id answers. Call this after libraft has handled its AppendEntries result. */
 void replica_note_answer(struct replica *r, uint64_t node_id);
 /* If this replica leads, make the next change of the configuration. */
