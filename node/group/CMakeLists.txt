@@ -1,5 +1,6 @@
 wb_core(group_core admin/admin.c admin/cluster_commands.c admin/replica_compare.c admin/upgrade.c
-  admin/verify.c collections/copies.c collections/copy_loads.c collections/corrections.c
+  admin/split.c requests/foreign.c admin/verify.c
+  collections/copies.c collections/copy_loads.c collections/corrections.c
   collections/member_rows.c collections/preload.c collections/stale_rows.c requests/member_write.c
   requests/transaction_internal.c
   database/aside.c database/bloom.c database/database_reads.c database/expiry.c
@@ -32,7 +33,7 @@ foreach(name group_admin_test group_command_test group_expiry_test group_flush_r
              group_transaction_test group_update_test group_verify_load_test group_verify_storm_test
              group_verify_test group_list_test group_retention_test group_change_test group_host_test
              group_retry_test group_counters_test group_events_test group_batch_size_test
-             group_collections_test)
+             group_collections_test group_split_test)
   wb_test(${name} SOURCES test/${name}.c LIBS group_test_help)
 endforeach()
 wb_test(row_texts_pg_test SOURCES requests/test/row_texts_pg_test.c LIBS group_core pg_test_server LABELS

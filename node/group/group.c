@@ -6,6 +6,7 @@
 #include "flush/flush_error.h"
 #include "node/group/database/database_reads.h"
 #include "node/group/group_private.h"
+#include "node/group/requests/foreign.h"
 #include "node/state/snapshot_writer.h"
 #include "node/state/state_order.h"
 #include "node/state/state_restore.h"
@@ -39,6 +40,7 @@ struct group *group_create(const struct group_config *config, const struct group
 
     group->cluster = (struct cluster_commands){.context = g};
     group->compare = (struct replica_compare){.context = g};
+    group->splitter = (struct splitter){.context = g, .flush = &group->flush};
     group->admin = (struct admin){.context = g,
         .queue = queue,
         .retries = &group->flush.retries,
@@ -116,6 +118,10 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
     }
     if (r->progress.answered) {
         send_held_answer(group, r);
+        return EVALUATED;
+    }
+    if (state_has_split(&g->state) && request_is_foreign(&g->state, r)) {
+        evaluator_refuse_foreign(&group->evaluator, r);
         return EVALUATED;
     }
     switch (r->op) {
@@ -201,7 +207,9 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
     read_through_turn(&group->read_through);
 
     flush_waiters_answer(&group->flush_waiters);
-    flush_driver_turn(&group->flush, group->flush_waiters.upto_index);
+    splitter_turn(&group->splitter);
+    uint64_t awaited = group->flush_waiters.upto_index, urgent = group->splitter.urgent_index;
+    flush_driver_turn(&group->flush, awaited > urgent ? awaited : urgent);
     if (group->flush.needs_lease) {
         request_queue_want_barrier(queue); /* an idle group has nothing else that renews its lease */
     }
@@ -240,6 +248,7 @@ void group_on_leader_ended(struct group *group)
     }
     g->leader_ready = false;
     flush_driver_on_leader_ended(&group->flush);
+    splitter_on_leader_ended(&group->splitter);
     if (g->overlay.open != NULL) { /* it was never proposed, so its writes are certainly not executed */
         list_for_each (it, next, &g->overlay.open->writers) {
             request_finish(list_entry(it, struct group_request, link), STATUS_NOT_LEADER, NULL);
@@ -284,10 +293,14 @@ static enum status replace_state(struct group *group, struct state_restore *succ
     request_queue_cancel_loads(&group->queue);
     copies_drop_all(&g->copies);
     struct state_drops drops = g->state.drops;
+    uint32_t groups = g->state.slots.groups;
     enum status status = state_restore_finish(successor, &g->state);
     group->restored = successor;
     group->restoring = NULL;
     g->state.drops = drops;
+    if (g->state.slots.groups != groups) {
+        g->cursor_epoch++;
+    }
     group_filter_uncover(g);
     g->maps_changes++;
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
@@ -327,6 +340,7 @@ void group_set_held(struct group *group, bool held)
     group->invalidation = (struct invalidation){.context = g};
     group->compare = (struct replica_compare){.context = g};
     group->preload.index = 0;
+    g->cursor_epoch++;
     g->stamps = (struct stamp_clock){0};
     g->flush.last_error = (struct flush_error){0};
     buf_deinit(&g->encode_buf);
@@ -435,6 +449,7 @@ void group_set_budgets(struct group *group, const struct group_config *budgets)
 
 void group_want_split(struct group *group, const struct group_split *split)
 {
+    splitter_want(&group->splitter, split);
 }
 
 void group_raise_level(struct group *group, uint32_t level)
@@ -612,7 +627,7 @@ void group_report(const struct group *group, struct group_report *out)
     struct state_order order = {UINT64_MAX, UINT64_MAX};
     state_order_add(&g->state, true, &order);
     out->groups_known = group_groups_known(group);
-    out->split_obstacle = SPLIT_POSSIBLE;
+    out->split_obstacle = g->leader_ready ? splitter_obstacle(&group->splitter) : SPLIT_POSSIBLE;
     out->fresh_as_of_ms =
         g->leader_ready && g->flush.published_us > 0 ? (uint64_t)g->flush.published_us / 1000 : 0;
     out->last_batch = aside_expected_batch(&g->state);
@@ -623,6 +638,11 @@ void group_report(const struct group *group, struct group_report *out)
 uint32_t group_groups_known(const struct group *group)
 {
     return state_groups_known(&group->context.state);
+}
+
+uint32_t group_cursor_epoch(const struct group *group)
+{
+    return group->context.cursor_epoch;
 }
 
 bool group_is_held(const struct group *group)

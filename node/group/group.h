@@ -110,17 +110,22 @@ void group_set_held(struct group *group, bool held);
 bool group_is_held(const struct group *group);
 /* Replace the budgets of the configuration: dirty_*_max, retention_bytes, sessions_max, session_bytes_max. */
 void group_set_budgets(struct group *group, const struct group_config *budgets);
-/* As leader, work towards @split in the next turn; NULL: give that up. Call this before each turn while it
- * is wanted. A split that has already applied is ignored. */
+/* As leader, work towards @split from the next turn on, until it has applied or leadership ends; NULL: give
+ * that up. Call this again whenever the list may have changed, and on a new leader. A split that has already
+ * applied is ignored. */
 void group_want_split(struct group *group, const struct group_split *split);
 /* How many groups this one knows to exist: its youngest child or itself, and all before. 0 before Genesis. */
 uint32_t group_groups_known(const struct group *group);
+/* This number changes when the cursors of scans and of `verify` become invalid: at a split, and when the node
+ * ceases to hold the group. A listing (struct key_listing) that has begun before is answered INVALID. */
+uint32_t group_cursor_epoch(const struct group *group);
 /* Fill in the part of @out that does not come from Raft. */
 void group_report(const struct group *group, struct group_report *out);
 
 /* Accept @request, to finish it later. If its keys no longer belong to this group when it is evaluated, it is
- * answered NOT_LEADER, and has not run. Its keys must have belonged to this group, keys and values must be
- * within the limits: the caller has checked that. */
+ * answered NOT_LEADER, and has not run. So is a request about all keys, such as a scan, if the group splits
+ * while it waits. Its keys must have belonged to this group, keys and values must be within the limits: the
+ * caller has checked that. */
 void group_submit(struct group *group, struct group_request *request);
 
 /* Do everything that is due. Returns the time at which the next turn is due even without an event

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/group/group_private.h"
+#include "node/group/requests/foreign.h"
 #include "node/state/snapshot_writer.h"
 #include "node/state/state_order.h"
 #include "proto/base/check.h"
@@ -294,7 +295,7 @@ static void apply_maps(struct group *group, struct bytes encoded)
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     group->reloads.next_at_ms = 0;
     group->read_through.resume_at_ms = 0;
-    invalidation_on_new_maps(&group->invalidation);
+    invalidation_on_outdated(&group->invalidation);
 }
 
 static void apply_reload(struct group_context *g, const Wblog__Reload *reload)
@@ -321,6 +322,41 @@ static void apply_genesis(struct group *group, const Wblog__Entry *entry)
         /* Raise the level without the usual wait: a new cluster has no older release to return to. */
         cluster_commands_urge_upgrade(&group->cluster);
     }
+}
+
+/* Hand the node the first snapshot of the child, if it wants one. */
+static void seed_child(struct group_context *g, const Wblog__Split *m)
+{
+    struct group_split split = {.child = m->child, .n_voters = (unsigned)m->n_voters};
+    memcpy(split.voters, m->voters, m->n_voters * sizeof *m->voters);
+    if (g->env.wants_seed != NULL && g->env.wants_seed(g->env.data, &split)) {
+        struct buf snapshot = {0};
+        state_snapshot_child(&g->state, split.child, &snapshot);
+        g->env.seed(g->env.data, &split, g->state.applied_index, &snapshot, g->leader_ready);
+    }
+}
+
+static void apply_split(struct group *group, const Wblog__Split *split)
+{
+    struct group_context *g = &group->context;
+    if (split->n_voters == 0 || split->n_voters > LIMIT_REPLICAS ||
+        !state_may_split(&g->state, g->config.group, split->child)) {
+        return;
+    }
+    seed_child(g, split);
+    flush_waiters_answer(&group->flush_waiters); /* while the quarantine is whole */
+    state_apply_split(&g->state, g->config.group, split->child);
+    foreign_requests_refuse(&group->queue);
+    list_for_each (it, next, &g->copies.all) {
+        struct copy *c = list_entry(it, struct copy, all);
+        if (!state_owns_key(&g->state, c->key)) {
+            copy_drop(&g->copies, c);
+        }
+    }
+    invalidation_on_outdated(&group->invalidation);
+    group_filter_uncover(g);
+    g->cursor_epoch++;
+    flush_session_stop(&g->flush); /* see admin/split.h */
 }
 
 /* The commands that concern neither keys nor the flush. */
@@ -413,6 +449,9 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         break;
     case WBLOG__ENTRY__COMMAND_RELOAD:
         apply_reload(g, entry->reload);
+        break;
+    case WBLOG__ENTRY__COMMAND_SPLIT:
+        apply_split(group, entry->split);
         break;
     default:
         effect = apply_cluster_command(group, entry, now_ms);

@@ -41,8 +41,11 @@ struct group_context {
     uint64_t wake_ms;         /* when the next turn is due; lowered by group_wake_at during a turn */
     struct stamp_clock stamps;
 
-    uint32_t maps_changes;                  /* how often the mappings have changed on this replica */
-    struct log_mark hold;                   /* see group_requests_are_held */
+    uint32_t maps_changes; /* how often the mappings have changed on this replica */
+    uint32_t cursor_epoch; /* see group_cursor_epoch */
+    bool drains;           /* the leader holds requests, and flushes the rest before a split */
+    struct log_mark split; /* the last Split */
+    struct log_mark hold;  /* see group_requests_are_held */
     uint64_t table_away_until_ms[MAPS_MAX]; /* see group_table_is_away */
     /* For each mapping, the bits of the fields that clients have incremented on this leader although they are
      * not in `adds`. */
@@ -101,7 +104,8 @@ static inline bool group_lease_proves_reads(const struct group_context *g)
 }
 /* True while new mappings are about to be proposed or in flight, or the QuarantineDrop of a mapped key is in
  * flight. No request is evaluated meanwhile: a write would be checked against mappings, or build on a value,
- * that are gone when the write applies. */
+ * that are gone when the write applies. Also true just before a split, and while the Split is in flight: the
+ * child may serve before this leader has applied that entry. */
 bool group_requests_are_held(const struct group_context *g);
 /* Would @bytes and @entries more exceed the dirty budget? */
 bool group_over_budget(const struct group_context *g, uint64_t bytes, uint64_t entries);

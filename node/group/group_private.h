@@ -5,6 +5,7 @@
 
 #include "node/group/admin/admin.h"
 #include "node/group/admin/replica_compare.h"
+#include "node/group/admin/split.h"
 #include "node/group/collections/corrections.h"
 #include "node/group/collections/preload.h"
 #include "node/group/database/flush_driver.h"
@@ -37,6 +38,7 @@ struct group {
     struct admin admin;
     struct cluster_commands cluster;
     struct replica_compare compare;
+    struct splitter splitter;
 
     struct state_restore *restoring; /* reads a snapshot; NULL: none does */
     struct state_restore *restored;  /* holds a replaced state until it is freed; NULL: none does */

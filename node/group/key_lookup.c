@@ -77,7 +77,7 @@ static bool lookup_knows_value(const struct group_context *g, const struct key_l
 static void lookup_collection(
     const struct group_context *g, struct bytes key, enum key_view view, struct key_lookup *out)
 {
-    enum { TERM_SHIFT = 42 };
+    enum { TERM_SHIFT = 42, GROUP_SHIFT = 34 };
     struct copy *c = view == VIEW_NEWEST ? copies_find(&g->copies, key) : NULL;
     *out = (struct key_lookup){.state = KEY_NOT_LOADED, .now.version_known = true, .entry = g->absence};
     if (c != NULL && c->state == COPY_READY) {
@@ -85,8 +85,10 @@ static void lookup_collection(
         out->copy = c;
         out->now.value = c->value;
         out->now.type = (uint8_t)c->map->def->collection;
-        /* A client can WATCH under one leader, and EXEC under the next. */
-        out->now.version = UINT64_C(1) << 62 | ((g->term << TERM_SHIFT) + c->version) % (UINT64_C(1) << 62);
+        /* A client can WATCH under one leader, and EXEC under the next, or in a child, whose terms begin
+         * again. */
+        uint64_t leader = (g->term << TERM_SHIFT) + ((uint64_t)g->state.slots.group << GROUP_SHIFT);
+        out->now.version = UINT64_C(1) << 62 | (leader + c->version) % (UINT64_C(1) << 62);
     }
 }
 

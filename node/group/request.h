@@ -119,7 +119,7 @@ struct key_listing {
     uint32_t from_len;
     uint32_t table; /* LISTING_ROWS: 0 for wb.entry, else 1 + the index of a mapping */
     /* The state of the group when the listing began. */
-    uint32_t maps_changes;
+    uint32_t maps_changes, cursor_epoch;
     uint64_t applied_index, flushed_index, rewinds, stamp_ms;
     uint64_t cursor;                   /* LISTING_MEMORY: see state_scan */
     uint8_t from[LIMIT_KEY_BYTES + 1]; /* LISTING_ROWS: the key at which the next page begins */

@@ -10,6 +10,9 @@ struct snapshot_draft {
     bool has_values;    /* the encoder copies all values into `out`, and takes no references */
     struct buf values;  /* references to the values, each with its offset in `out` */
     size_t value_bytes; /* the sum of the values' lengths */
+    /* NULL, or the first snapshot of a child is encoded: it has the fields of `child` that are not lists, and
+     * only the keys in its slots. */
+    const struct state *child;
 };
 
 /* Note that the bytes of @value are to be inserted at @at. @at points into the output, behind the positions

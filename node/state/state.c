@@ -255,7 +255,7 @@ void state_apply_hash(struct state *s, struct bytes entry)
  * database was emptied or restored. */
 uint64_t state_session_id(const struct state *s, uint32_t ordinal)
 {
-    uint64_t id = s->applied_index << 16 | ordinal;
+    uint64_t id = s->applied_index << 16 | state_session_ordinal(s, ordinal);
     if (s->level < LEVEL_STATE_CHECKS) {
         return id;
     }

@@ -103,7 +103,8 @@ struct state_drops {
 struct state_slots {
     uint32_t group;
     uint32_t groups;         /* the number of groups after the last split that this group took part in */
-    struct slot_range range; /* follows from these two numbers */
+    uint64_t index;          /* of that Split */
+    struct slot_range range; /* follows from `group` and `groups` */
 };
 
 struct state {
@@ -121,6 +122,7 @@ struct state {
     uint32_t group_count; /* at the cluster's birth */
     uint64_t version_base;
     struct state_slots slots;
+    bool has_foreign; /* local: clean copies of the child's keys may be left; see state_drop_outdated */
     /* the flush */
     uint64_t last_batch;   /* the newest batch known to be in the database; 0 at first */
     uint64_t newest_batch; /* the newest batch ever begun */
@@ -345,6 +347,8 @@ static inline uint64_t state_unflushed_entries(const struct state *s)
 {
     return s->queued_entries + s->batched_entries + s->waiting_entries;
 }
+/* Does PostgreSQL have all writes but those in quarantine, and is no batch in flight? */
+bool state_is_flushed(const struct state *s);
 /* Number of quarantined keys that are being retried. Looks at up to FLUSH_IN_FLIGHT_MAX batches. */
 uint64_t state_retried(const struct state *s);
 /* What the flushed index will be when every batch in flight is in PostgreSQL. */

@@ -203,6 +203,8 @@ static void sum_entry(void *data, struct state_entry *e)
     CHECK(e->hash == state_table_hash(s->table, state_entry_key(e)) && "an entry's hash is that of its key");
     CHECK(state_find(s, state_entry_key(e)) == e && "a key is found, and has one entry");
     CHECK(pool_record_bytes(e) == state_entry_size(e) && "an entry is in the pool of its size");
+    CHECK((state_owns_key(s, state_entry_key(e)) || (s->has_foreign && !e->pinned)) &&
+          "a key of the child is only a clean copy, until the sweep has dropped it");
     totals->bytes += state_entry_bytes(e);
     if (e->absent) {
         totals->absences++;

@@ -94,6 +94,15 @@ void state_release_if_clean(struct state *s, struct state_entry *e);
 void state_clean_enter(struct state *s, struct state_entry *e);
 void state_clean_leave(struct state *s, struct state_entry *e);
 
+/* ---- state_split.c ---- */
+/* The slots of @group among @groups, after the Split at @index. */
+struct state_slots state_slots_of(const struct state *s, uint32_t group, uint32_t groups, uint64_t index);
+static inline bool state_slots_have(const struct state_slots *slots, struct bytes key)
+{
+    uint16_t slot = slot_of(key);
+    return slot >= slots->range.first && slot < slots->range.end;
+}
+
 /* ---- state_quarantine.c ---- */
 /* Append @e, which is not in quarantine yet, to the quarantine. */
 struct state_quarantine *state_quarantine_enter(struct state *s, struct state_entry *e, uint64_t first_dirty,

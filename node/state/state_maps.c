@@ -380,5 +380,8 @@ uint64_t state_drop_outdated(struct state *s, uint64_t cursor, uint32_t steps)
         }
     }
     buf_deinit(&addresses);
+    if (cursor == 0) {
+        s->has_foreign = false;
+    }
     return cursor;
 }

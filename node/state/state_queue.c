@@ -409,3 +409,8 @@ struct state_batch *state_batch_find(const struct state *s, uint64_t id)
     }
     return NULL;
 }
+
+bool state_is_flushed(const struct state *s)
+{
+    return s->queued_entries == 0 && s->batch_count == 0 && s->aside_entries == 0;
+}

@@ -49,6 +49,16 @@ static bool snapshot_has_magic(struct bytes raw)
     return raw.len >= HEADER_BYTES && memcmp(raw.data, snapshot_magic, sizeof snapshot_magic) == 0;
 }
 
+static bool read_slots(struct state *s, const Wbsnap__Slots *m)
+{
+    if (!s->claimed || s->level < LEVEL_SHARED_TABLES || m->groups <= s->group_count ||
+        m->groups > LIMIT_GROUPS || m->group >= m->groups || m->index > s->applied_index) {
+        return false;
+    }
+    s->slots = state_slots_of(s, m->group, m->groups, m->index);
+    return true;
+}
+
 static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
 {
     bool born = m->has_cluster_id;
@@ -120,7 +130,7 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
         }
         sessions_apply_limits(&s->sessions, m->sessions_max, m->session_bytes_max);
     }
-    return true;
+    return m->slots == NULL || read_slots(s, m->slots);
 }
 
 /* May a place with @first_dirty and @stamp_ms follow @last in a list ordered by age? If so, store both in
@@ -179,7 +189,7 @@ static struct state_entry *read_entry(struct state *s, const Wbsnap__Entry *m)
     if (key.len > LIMIT_KEY_BYTES || m->type > UINT8_MAX || m->version == 0 || state_find(s, key) != NULL) {
         return NULL;
     }
-    if (m->past != NULL && m->past->n_lives > ROW_LIVES_MAX) {
+    if (!state_owns_key(s, key) || (m->past != NULL && m->past->n_lives > ROW_LIVES_MAX)) {
         return NULL;
     }
     if ((m->has_value && m->value.len > LIMIT_EVENT_BYTES) || (!m->has_value && m->has_expires_at_ms)) {

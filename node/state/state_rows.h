@@ -5,7 +5,7 @@
 #ifndef WB_NODE_STATE_ROWS_H
 #define WB_NODE_STATE_ROWS_H
 
-#include "node/state/state.h"
+#include "node/state/state_split.h"
 
 /* The bits of row_past.flags. They are in snapshots. */
 enum {
@@ -101,9 +101,13 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
  * to send. */
 uint64_t state_row_to_send(const struct state_entry *e);
 
-/* Is @e a clean copy or an absence from before the mappings changed? Then it must not be used. */
+/* Is @e a clean copy or an absence from before the mappings changed, or of a key that has gone to a child?
+ * Then it must not be used. */
 static inline bool state_entry_outdated(const struct state *s, const struct state_entry *e)
 {
+    if (s->has_foreign && !e->pinned && !state_owns_key(s, state_entry_key(e))) {
+        return true;
+    }
     return e->maps_epoch != s->maps_epoch && (e->mapped || maps_find(s->maps, state_entry_key(e)) != NULL);
 }
 /* Drop outdated entries in a part of the table. @cursor and the result are as in state_scan. */

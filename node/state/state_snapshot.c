@@ -375,8 +375,16 @@ static void put_batch(const struct state_batch *b, struct snapshot_draft *draft)
     snapshot_commit(draft->out, put_field_fixed64(at, 5, b->dirty_stamp_ms));
 }
 
+static bool draft_omits(const struct snapshot_draft *draft, const struct state_entry *e)
+{
+    return draft->child != NULL && !state_slots_have(&draft->child->slots, state_entry_key(e));
+}
+
 static void put_quarantine(const struct state_quarantine *q, struct snapshot_draft *draft)
 {
+    if (draft_omits(draft, q->entry)) {
+        return;
+    }
     size_t size = size_quarantined(q);
     uint8_t *at = snapshot_reserve(draft->out, size);
     at = varint_write(put_tag(at, 14, 2), size);
@@ -408,8 +416,11 @@ static void put_flushed(const struct retained_batch *f, struct snapshot_draft *d
     size_t size = 1 + varint_size(f->id) + 1 + varint_size(f->first_dirty) + 9 + 9 + 1 +
                   varint_size(f->trimmed) + (f->undone ? 2 : 0) + (f->ancestor ? 2 : 0);
     list_for_each (link, tmp, &f->places) {
-        state_entry_fetch_ahead(state_retained_entry(link));
-        size += size_field_message(size_retained(state_retained_entry(link)));
+        const struct state_entry *e = state_retained_entry(link);
+        state_entry_fetch_ahead(e);
+        if (!draft_omits(draft, e)) {
+            size += size_field_message(size_retained(e));
+        }
     }
     uint8_t *at = snapshot_reserve(draft->out, size);
     at = varint_write(put_tag(at, 15, 2), size);
@@ -429,8 +440,10 @@ static void put_flushed(const struct retained_batch *f, struct snapshot_draft *d
             fetch_value(state_retained_entry(ahead));
             ahead = ahead->next;
         }
-        at = varint_write(put_tag(at, 6, 2), size_retained(e));
-        at = put_retained(draft, at, e);
+        if (!draft_omits(draft, e)) {
+            at = varint_write(put_tag(at, 6, 2), size_retained(e));
+            at = put_retained(draft, at, e);
+        }
     }
     if (f->undone) {
         at = put_field_varint(at, 7, 1);
@@ -515,13 +528,26 @@ static void put_waiting(const struct state_aside *a, struct buf *out)
     snapshot_commit(out, put_field_bytes(snapshot_reserve(out, 1 + key.len), 22, key));
 }
 
+static void put_slots(const struct state *s, struct buf *out)
+{
+    if (state_has_split(s)) {
+        size_t size =
+            3 + varint_size(s->slots.group) + varint_size(s->slots.groups) + varint_size(s->slots.index);
+        uint8_t *at = varint_write(put_tag(snapshot_reserve(out, 1 + size), 23, 2), size);
+        at = put_field_varint(at, 1, s->slots.group);
+        at = put_field_varint(at, 2, s->slots.groups);
+        snapshot_commit(out, put_field_varint(at, 3, s->slots.index));
+    }
+}
+
 /* Encode the element @link of the list of @part, or the whole @part if it has no list. */
 static void put_element(
     const struct state *s, enum snapshot_part part, struct list *link, struct snapshot_draft *draft)
 {
+    const struct state *scalars = draft->child != NULL ? draft->child : s;
     switch (part) {
     case PART_SCALARS:
-        snapshot_put_scalars(s, draft->out);
+        snapshot_put_scalars(scalars, draft->out);
         break;
     case PART_QUEUE:
         snapshot_fetch_queued(s, link);
@@ -546,13 +572,16 @@ static void put_element(
         put_flushed(list_entry(link, struct retained_batch, link), draft);
         break;
     case PART_SETTINGS:
-        put_settings(s, draft->out);
+        put_settings(scalars, draft->out);
         break;
     case PART_ASIDE:
         put_aside(list_entry(link, struct state_aside, link), draft);
         break;
     case PART_WAITING:
         put_waiting(list_entry(link, struct state_aside, waiting), draft->out);
+        break;
+    case PART_SLOTS:
+        put_slots(scalars, draft->out);
         break;
     case SNAPSHOT_PARTS:
         break;
@@ -609,13 +638,18 @@ void snapshot_seal(uint8_t *data, size_t len)
     store_le64(data + HASH_AT, bytes_hash(bytes_of(data + HEADER_BYTES, len - HEADER_BYTES), 0));
 }
 
-void state_snapshot(const struct state *s, struct buf *out)
+void snapshot_put_whole(const struct state *s, struct snapshot_draft *draft)
 {
+    struct buf *out = draft->out;
     size_t start = out->len;
     snapshot_put_header(s, out);
-    struct snapshot_draft draft = {.out = out, .has_values = true};
-    snapshot_walk_step(&(struct snapshot_walk){0}, s, &draft, UINT64_MAX);
+    snapshot_walk_step(&(struct snapshot_walk){0}, s, draft, UINT64_MAX);
     snapshot_seal(out->data + start, out->len - start);
+}
+
+void state_snapshot(const struct state *s, struct buf *out)
+{
+    snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true});
 }
 
 uint64_t state_hash(const struct state *s)
@@ -655,6 +689,7 @@ uint64_t state_digest(const struct state *s)
     buf_init(&summary);
     snapshot_put_scalars(s, &summary);
     put_level(s, &summary);
+    put_slots(s, &summary);
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         buf_append_be64(&summary, sizes[i]);
     }

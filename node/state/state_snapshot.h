@@ -18,6 +18,7 @@ enum snapshot_part {
     PART_SETTINGS,
     PART_ASIDE,
     PART_WAITING,
+    PART_SLOTS,
     SNAPSHOT_PARTS
 };
 
@@ -46,6 +47,8 @@ void snapshot_fetch_queued(const struct state *s, struct list *link);
 
 /* Append a header to @out, and reserve about the size of the whole snapshot. */
 void snapshot_put_header(const struct state *s, struct buf *out);
+/* Append a whole snapshot to the output of @draft, which has its values. */
+void snapshot_put_whole(const struct state *s, struct snapshot_draft *draft);
 /* Set length and hash in the header of the snapshot at @data. */
 void snapshot_seal(uint8_t *data, size_t len);
 

@@ -111,7 +111,8 @@ void copy_loads_begin(struct copy_loads *l, struct bytes key)
 {
     struct group_context *g = l->context;
     const struct map *map = maps_find_collection(g->state.maps, key);
-    if (map == NULL || !map_collection_is_sound(map, key) || copies_find(&g->copies, key) != NULL) {
+    if (map == NULL || !map_collection_is_sound(map, key) || copies_find(&g->copies, key) != NULL ||
+        !state_owns_key(&g->state, key)) {
         return;
     }
     struct copy *c = copies_add(&g->copies, map, key);
@@ -142,6 +143,10 @@ static void adopt_load(struct copy_loads *l, struct load *load, const struct map
 {
     struct group_context *g = l->context;
     loads_collect(&g->loads, load);
+    if (!state_owns_key(&g->state, load->key)) {
+        release_waiters(l, load->key, STATUS_OK, NULL);
+        return;
+    }
     if (!map_collection_is_sound(map, load->key)) {
         release_waiters(l, load->key, STATUS_INVALID,
             "the members of this collection can get no keys: its key is too long, or has a brace or a "

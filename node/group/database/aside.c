@@ -27,11 +27,11 @@ static uint32_t count_groups(const struct group_context *g)
     return g->siblings != NULL ? g->siblings->n : 1;
 }
 
-/* This node's replica of group @i; NULL: it has none. */
+/* This node's replica of group @i; NULL: it has none, or one that is still empty. */
 static const struct group_context *replica_of(const struct group_context *g, uint32_t i)
 {
     const struct group_context *other = g->siblings != NULL ? g->siblings->all[i] : g;
-    return other->held ? other : NULL;
+    return other->state.claimed ? other : NULL;
 }
 
 /* What the leader of group @i has reported; NULL: nothing. */
@@ -83,6 +83,9 @@ static bool others_may_be_unaware(const struct aside *a)
 {
     struct group_context *g = a->context;
     const uint64_t *stored = g->flush.last_batches, *known = a->last_batches;
+    if (stored != NULL && known != NULL && g->flush.n_last_batches > a->n_last_batches) {
+        return true; /* the database has the row of a child that this node had not heard of */
+    }
     for (uint32_t i = 0; stored != NULL && known != NULL && i < a->n_last_batches; i++) {
         if (i != g->config.group && stored[i] < known[i]) {
             return true;

@@ -128,6 +128,9 @@ static void sweep_begin(struct invalidation *inv)
 void invalidation_add_key(struct invalidation *inv, struct bytes key)
 {
     struct group_context *g = inv->context;
+    if (!g->held) {
+        return;
+    }
     group_wake(g);
     loads_invalidate_key(&g->loads, key);
     if (entry_table_is_watched(g)) {
@@ -141,6 +144,9 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
 void invalidation_add_all(struct invalidation *inv)
 {
     struct group_context *g = inv->context;
+    if (!g->held) {
+        return;
+    }
     group_wake(g);
     loads_invalidate_all(&g->loads);
     sweep_begin(inv);
@@ -232,9 +238,9 @@ void invalidation_deinit(struct invalidation *inv)
     deferred_clear(inv);
 }
 
-/* ---- Copies of earlier mappings ---- */
+/* ---- Copies of earlier mappings, and of keys that have gone to a child ---- */
 
-void invalidation_on_new_maps(struct invalidation *inv)
+void invalidation_on_outdated(struct invalidation *inv)
 {
     inv->drops_outdated = true;
     inv->outdated_cursor = 0;

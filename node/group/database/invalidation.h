@@ -24,8 +24,7 @@ struct invalidation {
     uint64_t later_index;
     struct deferred_key *first, *last; /* keys that were in a batch in flight when they were invalidated */
     uint32_t n;
-    /* The mappings have changed: a sweep of its own drops the clean copies that were made under the old
-     * ones. */
+    /* A sweep of its own drops the outdated copies. */
     bool drops_outdated;
     uint64_t outdated_cursor;
 };
@@ -36,8 +35,9 @@ void invalidation_add_all(struct invalidation *inv);
 /* Continue the invalidations that could not be completed at once. Call this after the turn's requests. */
 void invalidation_turn(struct invalidation *inv);
 
-void invalidation_on_new_maps(struct invalidation *inv);
-/* Drop some of the copies that were made under earlier mappings. */
+/* The mappings have changed, or the group has split. */
+void invalidation_on_outdated(struct invalidation *inv);
+/* Drop some of the outdated copies: see state_entry_outdated. */
 void invalidation_drop_outdated(struct invalidation *inv);
 
 #endif

@@ -188,6 +188,9 @@ static void handle_unusable_rows(struct read_through *t, const struct load_resul
 /* Update the state with @row (NULL: there is none), the database's row for the key of @load. */
 static void apply_loaded_row(struct group_context *g, struct load *load, const struct load_row *row)
 {
+    if (!state_owns_key(&g->state, load->key)) {
+        return;
+    }
     struct state_entry *e = state_find(&g->state, load->key);
     if (e != NULL && state_entry_row(e) != NULL) {
         return; /* a dirty or retained copy of a mapped row: see reload.h */

@@ -58,6 +58,16 @@ static void join_first_try(struct evaluator *e, struct group_request *r, struct 
     request_move(r, REQUEST_WAIT_APPLY, &first->proposal->writers);
 }
 
+/* Answer the retry @r with its @known result. A committed outcome never changes, so this needs no lease. */
+static void answer_from_session(
+    struct evaluator *e, struct group_request *r, const struct session_result *known)
+{
+    if (take_first_outcome(r, (enum status)known->status, bytes_of(known->data, known->len),
+            state_version(&e->context->state, known->index, 0))) {
+        flush_waiters_add_or_finish(e->entry->flush_waiters, r, known->index);
+    }
+}
+
 /* Answer @r if its sequence number was executed before, or its session has expired. False: @r is new. */
 static bool answer_retry(struct evaluator *e, struct group_request *r)
 {
@@ -76,17 +86,29 @@ static bool answer_retry(struct evaluator *e, struct group_request *r)
     switch (sessions_look(&s->sessions, u->session, u->sequence, &known)) {
     case SESSION_NEW:
         return false;
-    case SESSION_DONE: /* a committed outcome never changes, so this answer needs no lease */
-        if (take_first_outcome(r, (enum status)known->status, bytes_of(known->data, known->len),
-                state_version(s, known->index, 0))) {
-            flush_waiters_add_or_finish(e->entry->flush_waiters, r, known->index);
-        }
+    case SESSION_DONE:
+        answer_from_session(e, r, known);
         return true;
     case SESSION_EXPIRED:
         break;
     }
     request_answer(r, STATUS_SESSION_EXPIRED, NULL);
     return true;
+}
+
+void evaluator_refuse_foreign(struct evaluator *e, struct group_request *r)
+{
+    const struct state *s = &e->context->state;
+    const struct session_result *known = NULL;
+    /* Only the child knows whether its key is flushed, or in quarantine. */
+    if (!request_has_session(r) || r->durability == GROUP_FLUSHED ||
+        sessions_look(&s->sessions, r->update.session, r->update.sequence, &known) != SESSION_DONE ||
+        known->index > s->slots.index) {
+        request_abort(r, STATUS_NOT_LEADER, NULL);
+        return;
+    }
+    request_clear_results(r);
+    answer_from_session(e, r, known);
 }
 
 static size_t outcome_bytes_max(const struct group_request *r)

@@ -27,5 +27,8 @@ void evaluator_init(struct evaluator *e, struct open_entry *entry);
 void evaluator_deinit(struct evaluator *e);
 /* Evaluate @r, a GROUP_READ, GROUP_UPDATE or GROUP_TRANSACTION. Unless @r is stale, the group must serve. */
 enum evaluated evaluator_run(struct evaluator *e, struct group_request *r);
+/* Answer @r, which has a foreign key (foreign.h): with its result if it is a retry that ran before the split,
+ * else with NOT_LEADER. */
+void evaluator_refuse_foreign(struct evaluator *e, struct group_request *r);
 
 #endif

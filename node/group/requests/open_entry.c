@@ -188,6 +188,9 @@ enum evaluated open_entry_add_session(struct open_entry *e, struct group_request
         return NO_ROOM;
     }
     struct proposal *p = overlay_open(&e->context->overlay);
+    if (state_has_split(&e->context->state) && p->sessions_opened == STATE_SPLIT_SESSIONS_MAX) {
+        return NO_ROOM;
+    }
     r->index = p->sessions_opened++; /* its ordinal, from which the id is made when the entry applies */
     request_move(r, REQUEST_WAIT_APPLY, &p->writers);
     return EVALUATED;

@@ -31,7 +31,7 @@ struct listing_step {
     const struct state *state;
     struct group_scan *scan;
     uint64_t stamp_ms;
-    uint32_t maps_changes;
+    uint32_t maps_changes, cursor_epoch;
 };
 
 static struct listing_step listing_step_of(struct group_context *g, const struct group_request *r)
@@ -39,6 +39,7 @@ static struct listing_step listing_step_of(struct group_context *g, const struct
     return (struct listing_step){.state = &g->state,
         .scan = r->scan,
         .maps_changes = g->maps_changes,
+        .cursor_epoch = g->cursor_epoch,
         .stamp_ms = g->leader_ready ? group_stamp(g) : stamp_uncorrected(&g->stamps, g->now_ms)};
 }
 
@@ -51,6 +52,7 @@ static void listing_begin(const struct listing_step *step)
         .flushed_index = state_flushed_index(s),
         .rewinds = s->rewinds,
         .maps_changes = step->maps_changes,
+        .cursor_epoch = step->cursor_epoch,
         .stamp_ms = step->stamp_ms};
 }
 
@@ -117,11 +119,20 @@ static void listing_walk_memory(struct listing_step *step)
 
 /* ---- The second pass ---- */
 
-/* The rows to read for one step: `looks` times the number of groups, because a table has the rows of all
- * groups, and SQL cannot select those of one group. */
+static struct slot_range listed_slots(const struct group_context *g)
+{
+    return slot_map_range(
+        (struct slot_map){g->config.group_count, state_groups_known(&g->state)}, g->config.group);
+}
+
+/* The rows to read for one step: more than `looks`, because a table has the rows of all groups, and SQL
+ * cannot select those of one group. */
 static uint32_t page_rows(const struct group_context *g, const struct group_scan *scan)
 {
-    uint32_t rows = scan->looks * g->config.group_count;
+    struct slot_range slots = listed_slots(g);
+    uint32_t n = slots.end - slots.first;
+    uint32_t rows =
+        scan->looks * (state_has_split(&g->state) ? (SLOT_COUNT + n / 2) / n : g->config.group_count);
     return rows < LIMIT_SCAN_LOOKS ? rows : LIMIT_SCAN_LOOKS;
 }
 
@@ -194,9 +205,11 @@ static void listing_read_page(
     if (listing_is_void(g, at) || (outdated && scan->flushed_index < at->applied_index)) {
         return;
     }
+    struct slot_range slots = listed_slots(g);
     for (uint32_t i = 0; i < page->n; i++) {
         const struct load_row *row = &page->rows[i];
-        if (slot_group(slot_of(row->key), g->config.group_count) != g->config.group ||
+        uint16_t slot = slot_of(row->key);
+        if (slot < slots.first || slot >= slots.end ||
             maps_find(g->state.maps, row->key) != listing_map(g, at)) {
             continue;
         }
@@ -284,6 +297,10 @@ static void evaluate_listing(struct scans *s, struct group_request *r)
     }
     struct listing_step step = listing_step_of(g, r);
     struct key_listing *at = r->scan->listing;
+    if (at->pass != LISTING_NEW && at->cursor_epoch != g->cursor_epoch) {
+        request_finish(r, STATUS_INVALID, "invalid cursor: its group has split or moved; start again");
+        return;
+    }
     /* A follower begins a new listing only after its first page: see the top of this file. */
     bool begins = at->pass == LISTING_NEW ? g->leader_ready : listing_is_void(g, at);
     if (begins) {

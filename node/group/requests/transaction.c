@@ -469,7 +469,8 @@ bool transaction_use_key(struct transaction *t, struct bytes *key, bool blind)
     *key = r->keys[at];
     /* A draft never waits for a key: its keys are loaded, and its reads checked, when it is adopted. */
     if (added == ADDED_KEY_NEW && t->reads == NULL &&
-        !request_order_key_is_ready(t->context, r, at, transaction_lookup(t, *key))) {
+        (!state_owns_key(&t->context->state, *key) ||
+            !request_order_key_is_ready(t->context, r, at, transaction_lookup(t, *key)))) {
         t->lacks_keys = true;
     }
     return true;

@@ -233,14 +233,33 @@ static uint64_t contact_age(void *data)
     return ((struct fixture *)data)->contact_age_ms;
 }
 
-void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready)
+static bool wants_seed(void *data, const struct group_split *split)
+{
+    return true;
+}
+
+static void take_seed(
+    void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads)
+{
+    struct fixture *f = data;
+    buf_deinit(&f->seed);
+    f->seed = *snapshot;
+    f->child = split->child;
+}
+
+static const struct group_report *leader_report(void *data, uint32_t group)
+{
+    return ((struct fixture *)data)->report;
+}
+
+static void fixture_create_group(struct fixture *f, uint32_t group, uint32_t group_count, bool adopt)
 {
     *f = (struct fixture){.now_ms = 1000000, .lease = true, .propose_status = STATUS_OK};
     list_init(&f->log);
     buf_init(&f->load_asked);
     struct group_config config = {
         .group = group,
-        .group_count = 1 + group,
+        .group_count = group_count,
         .node_id = 1,
         .adopt = adopt,
         .flush = {.age_ms = 100,
@@ -263,12 +282,30 @@ void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready)
         .log_progress = log_progress,
         .random = fixed_random,
         .group0_identity = group0_identity,
+        .wants_seed = wants_seed,
+        .seed = take_seed,
+        .leader_report = leader_report,
         .flusher = &flusher_ops,
         .flusher_data = f,
         .loader = &loader_ops,
         .loader_data = f,
     };
     f->group = group_create(&config, &env);
+}
+
+void fixture_init_child(struct fixture *f, const struct fixture *parent)
+{
+    fixture_create_group(f, parent->child, 1, false);
+    f->now_ms = parent->now_ms;
+    f->db_maps = parent->db_maps;
+    assert_int_equal(group_on_restore(f->group, buf_bytes(&parent->seed)), STATUS_OK);
+    f->last_index = group_state(f->group)->applied_index;
+    fixture_elect(f, 2, group_state(f->group)->last_batch);
+}
+
+void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready)
+{
+    fixture_create_group(f, group, 1 + group, adopt);
     group_on_leader_ready(f->group, 1, f->now_ms);
     if (ready) {
         fixture_make_ready(f);
@@ -295,6 +332,7 @@ void fixture_deinit(struct fixture *f)
         flush_batch_deinit(&f->sent[i]);
     }
     buf_deinit(&f->load_asked);
+    buf_deinit(&f->seed);
 }
 
 void fixture_turn(struct fixture *f)

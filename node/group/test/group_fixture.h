@@ -63,6 +63,10 @@ struct fixture {
     uint64_t members_token;
     unsigned expired_searches;
     uint64_t contact_age_ms;
+    /* the first snapshot of the newest child; empty: there is none */
+    struct buf seed;
+    uint32_t child;
+    const struct group_report *report; /* of the leader of any other group; borrowed */
 };
 
 /* A request of a test, with its result. */
@@ -78,6 +82,8 @@ struct ask {
 /* Create a group that is a ready leader, in term 1. With @ready its cluster also has an identity, has claimed
  * the database and flushes (ACTIVE, last batch 0). */
 void fixture_init(struct fixture *f, uint32_t group, bool adopt, bool ready);
+/* Create the newest child of @parent, whose cluster was born with one group, as a leader that flushes. */
+void fixture_init_child(struct fixture *f, const struct fixture *parent);
 void fixture_deinit(struct fixture *f);
 /* Like fixture_deinit, but fails the test if a request is still pending. */
 void fixture_deinit_idle(struct fixture *f);

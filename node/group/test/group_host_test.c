@@ -142,3 +142,23 @@ TEST_WITH(a_resting_group_connects_if_no_other_takes_it_along, setup, teardown)
     pass(t, 3000);
     assert_int_equal(t->resting.db_call, DB_TAKE);
 }
+
+TEST_WITH(a_group_that_is_not_held_is_empty_refuses_all_and_gets_no_turn, setup, teardown)
+{
+    struct two *t = *state;
+    struct ask stale;
+    struct group *group = t->resting.group;
+    set_now(&t->resting, "a", "v");
+    uint32_t epoch = group_cursor_epoch(group);
+    group_set_held(group, false);
+    assert_true(group_groups_known(group) == 0 && group_state(group)->entries == 0);
+    assert_int_not_equal(group_cursor_epoch(group), epoch);
+    ask_stale(&t->resting, &stale, "a");
+    pass(t, 0);
+    assert_done(&stale, STATUS_NOT_LEADER);
+    unsigned turns = t->turns[1];
+    group_invalidate_all(group);
+    group_host_wake_all(&t->host);
+    pass(t, 3000);
+    assert_int_equal(t->turns[1], turns);
+}

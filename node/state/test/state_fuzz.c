@@ -9,6 +9,7 @@
  * - a snapshot is either restored completely or rejected;
  * - the state keeps its invariants, and a snapshot of it restores to the same snapshot;
  * - a replica that restored a snapshot and applies the later entries has the state of one that never did;
+ * - the two sides of a split have the keys and additions of the whole, and the run goes on with either;
  * - a sequence that a session has executed is never new again.
  *
  * Log entries that no leader proposes abort the process on purpose (see group_on_apply), so they are not
@@ -51,16 +52,53 @@ struct run {
     struct executed executed[EXECUTED_MAX];
     size_t n_executed;
     struct buf snapshot, entry; /* space for one of each */
+    uint32_t number;            /* of the group */
+    struct buf seed;            /* of the child, if the last entry was a Split that took effect */
+    uint32_t child;
 };
 
-static struct group *new_group(void)
+static bool run_wants_seed(void *data, const struct group_split *split)
+{
+    return data != NULL;
+}
+
+static void keep_seed(
+    void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads)
+{
+    struct run *r = data;
+    r->seed = *snapshot;
+    r->child = split->child;
+}
+
+/* A replica of the group @number. @seeds: the run that gets the seeds of its children, or NULL. */
+static struct group *new_group(uint32_t number, struct run *seeds)
 {
     static const struct flusher_ops no_flusher;
     static const struct loader_ops no_loader;
-    const struct group_config config = {
-        .group_count = 3, .node_id = 1, .hash_seed = 1, .state_check_ms = 1, .flush = {.in_flight = 1}};
-    const struct group_env env = {.flusher = &no_flusher, .loader = &no_loader};
+    const struct group_config config = {.group = number,
+        .group_count = 1,
+        .node_id = 1,
+        .hash_seed = 1,
+        .state_check_ms = 1,
+        .flush = {.in_flight = 1}};
+    const struct group_env env = {.data = seeds,
+        .wants_seed = run_wants_seed,
+        .seed = keep_seed,
+        .flusher = &no_flusher,
+        .loader = &no_loader};
     return group_create(&config, &env);
+}
+
+/* Create a replica from @snapshot, which must be valid. */
+static struct group *restored_group(struct bytes snapshot, uint32_t number, struct run *seeds)
+{
+    struct group *g = new_group(number, seeds);
+    struct buf again = {0};
+    CHECK(group_on_restore(g, snapshot) == STATUS_OK);
+    state_snapshot(group_state(g), &again);
+    CHECK(bytes_equal(snapshot, buf_bytes(&again)));
+    buf_deinit(&again);
+    return g;
 }
 
 static void drop_twin(struct run *r)
@@ -116,18 +154,43 @@ static void check_encodes_again(const Wblog__Entry *entry, struct arena *arena)
     buf_deinit(&packed_again);
 }
 
+static uint64_t replicated_bytes(const struct state *s)
+{
+    return s->retained_bytes + s->dirty_bytes;
+}
+
+/* The group had @bytes_before, and has just split. */
+static void check_both_sides(struct run *r, uint64_t bytes_before)
+{
+    struct group *child = restored_group(buf_bytes(&r->seed), r->child, r), *unused = child;
+    buf_deinit(&r->seed);
+    state_check_invariants(group_state(child));
+    CHECK(replicated_bytes(group_state(r->group)) + replicated_bytes(group_state(child)) == bytes_before);
+    if (group_state(child)->applied_index % 4 != 0) {
+        drop_twin(r);
+        unused = r->group;
+        r->group = child;
+        r->number = r->child;
+    }
+    group_destroy(unused);
+}
+
 static void apply_entry(struct run *r, const Wblog__Entry *entry, struct bytes raw)
 {
     uint64_t index = group_state(r->group)->applied_index + 1, now_ms = index;
     if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
         note_executed(r, entry->writes);
     }
+    uint64_t bytes_before = replicated_bytes(group_state(r->group));
     group_on_apply(r->group, index, raw, now_ms);
     state_check_invariants(group_state(r->group));
     check_executed(r);
     if (r->twin != NULL) {
         group_on_apply(r->twin, index, raw, now_ms);
         CHECK(state_hash(group_state(r->twin)) == state_hash(group_state(r->group)));
+    }
+    if (r->seed.len > 0) {
+        check_both_sides(r, bytes_before);
     }
 }
 
@@ -185,18 +248,6 @@ static bool try_kind(struct run *r, Wblog__Entry__CommandCase kind, uint8_t choi
 
 /* ---- Snapshots ---- */
 
-/* Create a replica from @snapshot, which must be valid. */
-static struct group *restored_group(struct bytes snapshot)
-{
-    struct group *g = new_group();
-    struct buf again = {0};
-    CHECK(group_on_restore(g, snapshot) == STATUS_OK);
-    state_snapshot(group_state(g), &again);
-    CHECK(bytes_equal(snapshot, buf_bytes(&again)));
-    buf_deinit(&again);
-    return g;
-}
-
 static void take_snapshot(struct run *r)
 {
     buf_clear(&r->snapshot);
@@ -207,7 +258,7 @@ static void restart_twin(struct run *r)
 {
     drop_twin(r);
     take_snapshot(r);
-    r->twin = restored_group(buf_bytes(&r->snapshot));
+    r->twin = restored_group(buf_bytes(&r->snapshot), r->number, NULL);
     state_check_invariants(group_state(r->twin));
 }
 
@@ -222,14 +273,14 @@ static bool restore_verifies_all_of(const struct state *s)
  * result: it may be a state that no log leads to. */
 static void check_snapshot(struct bytes snapshot)
 {
-    struct run other = {.group = new_group()};
+    struct run other = {.group = new_group(0, NULL)};
     try_kind(&other, WBLOG__ENTRY__COMMAND_GENESIS, 0);
     try_kind(&other, WBLOG__ENTRY__COMMAND_WRITES, 0);
     const struct state *s = group_state(other.group);
     uint64_t before = state_hash(s);
     enum status status = group_on_restore(other.group, snapshot);
     if (status == STATUS_OK) {
-        group_destroy(restored_group(snapshot));
+        group_destroy(restored_group(snapshot, 0, NULL));
     } else {
         CHECK(status == STATUS_CORRUPT || status == STATUS_HALTED);
         CHECK(state_hash(s) == before);
@@ -345,7 +396,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
     for (unsigned i = 0; i < wblog__entry__descriptor.n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &wblog__entry__descriptor.fields[i];
         if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
-            struct run r = {.group = new_group()};
+            struct run r = {.group = new_group(0, &r)};
             begin_cluster(&r, 0);
             CHECK(try_kind(&r, field->id, 0) && "the most ordinary entry of each kind is applied");
             run_deinit(&r);
@@ -356,7 +407,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct run r = {.group = new_group()};
+    struct run r = {.group = new_group(0, &r)};
     begin_cluster(&r, size > 0 ? data[0] : 0);
     for (size_t at = 1; at + 2 <= size;) {
         size_t kind = data[at] % (STEP_FIRST_COMMAND + fuzz_command_count());

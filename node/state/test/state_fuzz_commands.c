@@ -481,7 +481,7 @@ static void make_genesis(struct maker *m, Wblog__Entry *entry)
 {
     static const uint8_t cluster_id[CLUSTER_ID_BYTES] = {7};
     entry->genesis->cluster_id = pb_borrow(bytes_of(cluster_id, sizeof cluster_id));
-    entry->genesis->group_count = 3;
+    entry->genesis->group_count = 1;
     entry->genesis->has_level = true;
     entry->genesis->level = LEVEL_OF_GENESIS - choose(m) % LEVEL_OF_GENESIS;
     entry->genesis->version_base = (uint64_t)choose(m) << 48;
@@ -508,6 +508,16 @@ static void make_members(struct maker *m, Wblog__Entry *entry)
     struct buf encoded = {0};
     members_encode(&list, &encoded);
     entry->members = take_buf(m, &encoded);
+}
+
+/* The next split, or now and then another. The first one parts the keys of the slot {a} from those of {b}. */
+static void make_split(struct maker *m, Wblog__Entry *entry)
+{
+    static uint32_t voters[] = {1, 2, 3};
+    entry->split->child = m->state->born ? state_next_child(m->state, m->state->slots.group) : 1;
+    entry->split->child += choose(m) % 4;
+    entry->split->n_voters = 3;
+    entry->split->voters = voters;
 }
 
 static void make_state_digest(struct maker *m, Wblog__Entry *entry)
@@ -559,6 +569,7 @@ static const struct {
     {WBLOG__ENTRY__COMMAND_SET_ASIDE, make_set_aside},
     {WBLOG__ENTRY__COMMAND_RESUME, make_resume},
     {WBLOG__ENTRY__COMMAND_PRELOAD, make_preload},
+    {WBLOG__ENTRY__COMMAND_SPLIT, make_split},
 };
 
 size_t fuzz_command_count(void)

@@ -74,7 +74,7 @@ static bool row_write_is_valid(const Wblog__Write *w, const struct map *map, con
 static bool write_is_valid(const Wblog__Write *w, const struct state *s)
 {
     struct bytes key = pb_bytes(w->key);
-    if (key.len > LIMIT_KEY_BYTES || w->value.len > LIMIT_VALUE_BYTES) {
+    if (key.len > LIMIT_KEY_BYTES || w->value.len > LIMIT_VALUE_BYTES || !state_owns_key(s, key)) {
         return false;
     }
     const struct map *map = maps_find(s->maps, key);
@@ -135,14 +135,15 @@ static bool writes_are_valid(const Wblog__Writes *writes, const struct state *s)
             return false;
         }
     }
-    return s->born && writes->sessions_opened <= LIMIT_ENTRY_WRITES && outcomes_are_new(writes, s);
+    uint32_t sessions_max = state_has_split(s) ? STATE_SPLIT_SESSIONS_MAX : LIMIT_ENTRY_WRITES;
+    return s->born && writes->sessions_opened <= sessions_max && outcomes_are_new(writes, s);
 }
 
+/* With more groups, some keys would not belong to this one. */
 static bool genesis_is_valid(const Wblog__Genesis *genesis)
 {
-    return genesis->cluster_id.len == CLUSTER_ID_BYTES && genesis->group_count >= 1 &&
-           genesis->group_count <= LIMIT_GROUPS && genesis->version_base < VERSION_BASE_MAX &&
-           genesis->level <= level_max();
+    return genesis->cluster_id.len == CLUSTER_ID_BYTES && genesis->group_count == 1 &&
+           genesis->version_base < VERSION_BASE_MAX && genesis->level <= level_max();
 }
 
 static bool maps_are_valid(struct bytes encoded, uint32_t level)
@@ -211,6 +212,7 @@ bool a_leader_proposes(const Wblog__Entry *entry, const struct state *s)
     case WBLOG__ENTRY__COMMAND_SET_ASIDE:
     case WBLOG__ENTRY__COMMAND_RESUME:
     case WBLOG__ENTRY__COMMAND_PRELOAD:
+    case WBLOG__ENTRY__COMMAND_SPLIT:
         return s->level >= LEVEL_SHARED_TABLES;
     case WBLOG__ENTRY__COMMAND__NOT_SET:
     case _WBLOG__ENTRY__COMMAND__CASE_IS_INT_SIZE:

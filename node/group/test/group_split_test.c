@@ -1,0 +1,391 @@
+/* Splits: the leader's way to one, the requests that it overtakes, and what each side has afterwards. The
+ * first split leaves the keys with the hash tags b and c to the parent, and gives a and d to the child. */
+#include "node/group/group_private.h"
+#include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_check.h"
+
+#define SPLIT_TEST(name) TABLES_TEST(name, {.prefix = "unused:", .fields = "title2"})
+
+static const struct group_split first_split = {.child = 1, .voters = {1, 2, 3}, .n_voters = 3};
+
+static const struct state_entry *entry_of(const struct fixture *f, const char *key)
+{
+    return state_find(group_state(f->group), bytes_from_text(key));
+}
+
+static enum split_obstacle obstacle_of(const struct fixture *f)
+{
+    struct group_report report;
+    group_report(f->group, &report);
+    return report.split_obstacle;
+}
+
+/* Flush what is dirty, until the Split is in the log. */
+static void propose_split(struct fixture *f)
+{
+    group_want_split(f->group, &first_split);
+    fixture_turn(f);
+    while (!group_is_in_flight(&f->group->context, f->group->context.split)) {
+        if (f->sent_n > 0) {
+            db_committed(f, f->sent[0].id);
+            flush_batch_deinit(&f->sent[--f->sent_n]);
+        }
+        assert_int_equal(fixture_commit(f, 1), 1);
+    }
+}
+
+static void commit_split(struct fixture *f)
+{
+    fixture_commit(f, UINT32_MAX);
+    assert_int_equal(group_groups_known(f->group), 2);
+    db_taken(f, group_state(f->group)->last_batch);
+    state_check_invariants(group_state(f->group));
+}
+
+static void split_now(struct fixture *f)
+{
+    propose_split(f);
+    commit_split(f);
+}
+
+/* Apply a Split of another leader. */
+static void apply_split_of(struct fixture *f, uint32_t child)
+{
+    uint32_t voter = 1;
+    Wblog__Split split = WBLOG__SPLIT__INIT;
+    split.child = child;
+    split.n_voters = 1;
+    split.voters = &voter;
+    fixture_apply(f, LOG_COMMAND(SPLIT, split, &split));
+}
+
+/* ---- The way to a split ---- */
+
+SPLIT_TEST(each_side_keeps_its_retained_and_quarantined_keys)
+{
+    struct fixture child;
+    quarantine_now(f, "{a}bad", "1");
+    quarantine_now(f, "{b}bad", "2");
+    set_now(f, "a", "3");
+    set_now(f, "b", "4");
+    uint64_t version = entry_of(f, "a")->version;
+    split_now(f);
+    fixture_init_child(&child, f);
+    assert_true(entry_of(f, "a") == NULL && entry_of(f, "{a}bad") == NULL);
+    assert_true(entry_of(&child, "b") == NULL && entry_of(&child, "{b}bad") == NULL);
+    assert_non_null(state_entry_quarantine(entry_of(f, "{b}bad")));
+    assert_non_null(state_entry_quarantine(entry_of(&child, "{a}bad")));
+    assert_row(f, "b", "4");
+    assert_row(&child, "a", "3");
+    set_now(&child, "a", "5");
+    assert_true(entry_of(&child, "a")->version > version);
+    fixture_deinit_idle(&child);
+}
+
+SPLIT_TEST(requests_go_on_during_the_first_flush_and_wait_during_the_second)
+{
+    struct ask ours, theirs;
+    set_now(f, "a", "1");
+    group_want_split(f->group, &first_split);
+    fixture_turn(f);
+    set_now(f, "b", "2");
+    settle_batch(f);
+    ask_get(f, &ours, "b", 1);
+    ask_get(f, &theirs, "a", 1);
+    propose_split(f);
+    fixture_pass(f, 5000); /* a Split in flight is never given up */
+    assert_false(ours.done || theirs.done);
+    commit_split(f);
+    assert_got(&ours, "2");
+    assert_done(&theirs, STATUS_NOT_LEADER);
+}
+
+SPLIT_TEST(the_flush_is_off_from_the_proposal_until_the_fence_is_acquired_again)
+{
+    propose_split(f);
+    unsigned notes = f->notes;
+    fixture_pass(f, 5000);
+    assert_true(f->db_call == DB_NONE && f->notes == notes && !group_flushes(f->group));
+    commit_split(f);
+    assert_true(group_flushes(f->group));
+}
+
+SPLIT_TEST(a_slow_flush_ends_the_attempt_after_a_second)
+{
+    struct ask set, get;
+    ask_set(f, &set, "a", "1", 1); /* it is in flight when the leader begins to hold requests */
+    group_want_split(f->group, &first_split);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    ask_get(f, &get, "a", 1);
+    fixture_pass(f, 999);
+    assert_false(get.done);
+    fixture_pass(f, 1);
+    fixture_turn(f);
+    assert_got(&get, "1");
+    assert_int_equal(obstacle_of(f), SPLIT_FLUSH_SLOW);
+    settle_batches(f);
+    assert_int_equal(group_groups_known(f->group), 1);
+    group_want_split(f->group, NULL);
+    fixture_pass(f, 5000);
+    assert_int_equal(obstacle_of(f), SPLIT_POSSIBLE);
+    split_now(f);
+}
+
+SPLIT_TEST(an_obstacle_is_reported_and_holds_no_request)
+{
+    struct admin_ask pause;
+    db_failed(f, FLUSH_ERROR_OUTAGE, "the database is down");
+    group_want_split(f->group, &first_split);
+    set_now(f, "a", "1");
+    assert_int_equal(obstacle_of(f), SPLIT_FLUSH_FAILS);
+    ask_pause(f, &pause, true);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_admin_done(&pause, STATUS_OK);
+    assert_int_equal(obstacle_of(f), SPLIT_FLUSH_PAUSED);
+}
+
+SPLIT_TEST(a_split_is_ignored_with_dirty_keys_or_with_another_child)
+{
+    set_now(f, "a", "1");
+    apply_split_of(f, 1);
+    flush_now(f);
+    apply_split_of(f, 2);
+    assert_true(group_groups_known(f->group) == 1 && f->seed.len == 0);
+    apply_split_of(f, 1);
+    apply_split_of(f, 1);
+    assert_int_equal(group_groups_known(f->group), 2);
+    apply_split_of(f, 2);
+    assert_int_equal(group_groups_known(f->group), 3);
+}
+
+GROUP_TEST(a_split_is_ignored_below_level_5)
+{
+    apply_split_of(f, 1);
+    assert_int_equal(group_groups_known(f->group), 1);
+}
+
+/* ---- Foreign keys ---- */
+
+SPLIT_TEST(foreign_copies_are_never_served_listed_or_expired)
+{
+    struct ask stale, scan;
+    struct state *s = &f->group->context.state;
+    for (unsigned i = 0; i < 20000; i++) { /* more than one turn of the sweep drops */
+        char key[16];
+        snprintf(key, sizeof key, "{a}%u", i);
+        struct bytes text = bytes_from_text(key);
+        state_put_clean(s, text, VALUE_STRING, value_create(text), 5, f->now_ms + 1);
+    }
+    split_now(f);
+    unsigned proposals = f->proposals;
+    ask_stale(f, &stale, "{a}7");
+    ask_scan(f, &scan, 0, "", LIMIT_SCAN_LOOKS);
+    fixture_pass(f, 1);
+    assert_true(state_listed_keys(s) > 0);
+    assert_done(&stale, STATUS_NOT_LEADER);
+    assert_done(&scan, STATUS_OK);
+    assert_int_equal(scan.scan.n, 0);
+    for (int i = 0; i < 20; i++) {
+        fixture_pass(f, 1);
+    }
+    assert_true(s->entries == 0 && !s->has_foreign && f->proposals == proposals);
+}
+
+SPLIT_TEST(a_load_in_flight_leaves_no_foreign_copy)
+{
+    struct ask incr, set;
+    ask_incr(f, &incr, "a", 1, 1);
+    fixture_turn(f);
+    propose_split(f);
+    ask_set(f, &set, "a", "9", 1);
+    commit_split(f);
+    assert_done(&incr, STATUS_NOT_LEADER); /* not later than the next request of its connection */
+    assert_done(&set, STATUS_NOT_LEADER);
+    loader_answer(f, "a", "5", 0);
+    assert_null(entry_of(f, "a"));
+}
+
+SPLIT_TEST(a_read_that_has_run_keeps_its_answer)
+{
+    struct ask get;
+    set_now(f, "a", "1");
+    f->lease = false;
+    ask_get(f, &get, "a", 1);
+    split_now(f);
+    assert_false(get.done);
+    f->lease = true;
+    group_on_barrier(f->group, f->barrier_token);
+    fixture_turn(f);
+    assert_got(&get, "1");
+}
+
+SPLIT_TEST(a_paused_script_is_refused_and_releases_its_connection)
+{
+    struct call script;
+    struct ask later;
+    set_now(f, "a", "1");
+    set_now(f, "b", "2");
+    call_begin_draft(f, &script, "del a");
+    ask_get(f, &later, "b", 1);
+    split_now(f);
+    transaction_draft_destroy(script.draft);
+    call_end(f, &script, STATUS_NOT_LEADER, NULL);
+    assert_got(&later, "2");
+}
+
+static enum status find_and_delete_a(struct group_request *r, struct transaction *t)
+{
+    struct bytes key = bytes_from_text("a");
+    assert_true(transaction_use_key(t, &key, true));
+    transaction_delete(t, key);
+    return STATUS_OK;
+}
+
+SPLIT_TEST(a_script_that_finds_a_foreign_key_writes_nothing)
+{
+    struct call script;
+    set_now(f, "b", "1");
+    split_now(f);
+    call_init_transaction(&script, "del b");
+    script.r.transaction.evaluate = find_and_delete_a;
+    script.r.transaction.open_keys = true;
+    call_submit(f, &script);
+    call_end(f, &script, STATUS_NOT_LEADER, NULL);
+    assert_int_equal(group_state(f->group)->queued_entries, 0);
+}
+
+TABLES_TEST(a_foreign_collection_is_dropped_and_not_loaded_again,
+    {.prefix = "h{", .fields = "name2 v3", .collection = VALUE_HASH})
+{
+    struct call get;
+    call_begin(f, &get, "get h{a}");
+    assert_int_equal(f->member_loads, 1);
+    split_now(f);
+    call_end(f, &get, STATUS_NOT_LEADER, NULL);
+    group_loader_events.loaded(f->group, f->members_token, &(struct load_result){.fence_found = true});
+    fixture_turn(f);
+    assert_true(f->member_loads == 1 && list_empty(&f->group->context.copies.all));
+    assert_int_equal(f->group->context.loads.n, 0);
+}
+
+/* ---- Requests about all keys, and waits ---- */
+
+SPLIT_TEST(requests_about_all_keys_are_refused_but_a_wait_for_an_index_is_answered)
+{
+    struct ask flush, wait, scan;
+    struct admin_ask pause;
+    set_now(f, "a", "1");
+    uint64_t written = f->last_index;
+    propose_split(f);
+    ask_flush(f, &flush);
+    ask_wait(f, &wait, written);
+    ask_scan(f, &scan, 0, "", 10);
+    ask_pause(f, &pause, true);
+    commit_split(f);
+    assert_done(&flush, STATUS_NOT_LEADER);
+    assert_done(&scan, STATUS_NOT_LEADER);
+    assert_admin_done(&pause, STATUS_NOT_LEADER);
+    assert_done(&wait, STATUS_OK);
+}
+
+SPLIT_TEST(a_write_that_waits_in_quarantine_is_not_told_that_it_is_flushed)
+{
+    struct ask set;
+    quarantine_now(f, "a", "1");
+    ask_set(f, &set, "a", "2", 1);
+    set.r.durability = GROUP_FLUSHED;
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(set.done);
+    split_now(f);
+    assert_done(&set, STATUS_NOT_FLUSHED);
+}
+
+/* Ask for the next page of the listing @at, which has the rows a and b. */
+static void list_page(struct fixture *f, struct ask *step, struct key_listing *at)
+{
+    const struct load_row rows[] = {{.key = bytes_from_text("a")}, {.key = bytes_from_text("b")}};
+    ask_scan(f, step, 0, "", 2);
+    step->scan.listing = at;
+    fixture_turn(f);
+    loader_answer_pages(
+        f, &(struct load_result){.fence_found = true, .maps_generation = 1, .rows = rows, .n = 2});
+    buf_deinit(&step->scan.keys);
+}
+
+SPLIT_TEST(a_listing_ends_at_a_split_and_the_next_has_only_own_keys)
+{
+    struct key_listing before = {0}, after = {0};
+    struct ask step;
+    list_page(f, &step, &before);
+    assert_int_equal(step.scan.n, 2);
+    split_now(f);
+    list_page(f, &step, &before);
+    assert_done(&step, STATUS_INVALID);
+    list_page(f, &step, &after);
+    assert_true(step.scan.n == 1 && f->page_rows == 4);
+}
+
+/* ---- Sessions and events ---- */
+
+SPLIT_TEST(a_retry_finds_its_result_on_both_sides_and_new_sessions_differ)
+{
+    const struct operation set = {.kind = OPERATION_SET, .key = bytes_from_text("a")};
+    struct fixture child;
+    struct ask first, again;
+    uint64_t session = open_session_now(f);
+    ask_once(f, &first, &set, session, 1, false);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    propose_split(f);
+    ask_once(f, &again, &set, session, 1, true);
+    commit_split(f);
+    assert_done(&again, STATUS_OK);
+    assert_int_equal(again.result.version, first.result.version);
+    ask_once(f, &again, &set, session, 2, true);
+    fixture_turn(f);
+    assert_done(&again, STATUS_NOT_LEADER);
+
+    fixture_init_child(&child, f);
+    ask_once(&child, &again, &set, session, 1, true);
+    fixture_turn(&child);
+    assert_done(&again, STATUS_OK);
+    assert_int_equal(again.result.version, first.result.version);
+    assert_int_equal(child.last_index, f->last_index);
+    assert_int_not_equal(open_session_now(&child), open_session_now(f));
+    fixture_deinit_idle(&child);
+}
+
+static void note_session_opened(struct group_request *r)
+{
+    assert_int_equal(r->status, STATUS_OK);
+}
+
+SPLIT_TEST(many_sessions_at_once_take_no_ids_of_the_child)
+{
+    static struct group_request opens[STATE_SPLIT_SESSIONS_MAX + 1];
+    split_now(f);
+    for (size_t i = 0; i <= STATE_SPLIT_SESSIONS_MAX; i++) {
+        opens[i] = (struct group_request){.op = GROUP_OPEN_SESSION, .done = note_session_opened};
+        group_submit(f->group, &opens[i]);
+    }
+    fixture_turn(f);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 2);
+}
+
+TABLES_TEST(the_ids_of_events_rise_in_a_child_whose_terms_begin_again,
+    {.prefix = "views:", .fields = "path2", .appends = true})
+{
+    struct fixture child;
+    assert_true(slot_of(bytes_from_text("views:3")) >= SLOT_COUNT / 2);
+    fixture_depose(f);
+    fixture_elect(f, 7, 0);
+    update_now(f, "xadd views:3 path /a", STATUS_OK, "1000010-7000000");
+    split_now(f);
+    fixture_init_child(&child, f);
+    assert_int_equal(group_state(child.group)->stored_additions, 1);
+    update_now(&child, "xadd views:3 path /b", STATUS_OK, "1000011-2000000");
+    fixture_deinit_idle(&child);
+}
