@@ -11,7 +11,7 @@
 #include "proto/test/test.h"
 
 struct fixture {
-    struct redis_view_node nodes[LIMIT_REPLICAS];
+    struct redis_view_node nodes[LIMIT_NODES];
     unsigned leader[LIMIT_GROUPS];
     bool known[LIMIT_GROUPS];
     struct redis_node_view view;
@@ -143,9 +143,9 @@ TEST(node_knows_whether_it_reaches_a_majority)
 
 /* What one of the commands says about the cluster. Ports identify the nodes. */
 struct picture {
-    unsigned master_of_slot[SLOT_COUNT];     /* port */
-    unsigned master_of_node[LIMIT_REPLICAS]; /* port; by the node's number */
-    bool is_there[LIMIT_REPLICAS];
+    unsigned master_of_slot[SLOT_COUNT];  /* port */
+    unsigned master_of_node[LIMIT_NODES]; /* port; by the node's number */
+    bool is_there[LIMIT_NODES];
 };
 
 static struct buf ask(struct fixture *f, const char *sub, const char *arg)
@@ -189,7 +189,7 @@ static char *text_at(char **at)
 
 static unsigned node_of_port(long port)
 {
-    assert_in_range(port, 7000, 7000 + LIMIT_REPLICAS - 1);
+    assert_in_range(port, 7000, 7000 + LIMIT_NODES - 1);
     return (unsigned)port - 7000;
 }
 
@@ -322,7 +322,7 @@ static void read_nodes(struct fixture *f, struct picture *p)
 {
     struct buf reply = ask(f, "nodes", NULL);
     char *at = (char *)reply.data, *text = text_at(&at);
-    unsigned myself = LIMIT_REPLICAS, lines = 0;
+    unsigned myself = LIMIT_NODES, lines = 0;
     assert_int_equal(*at, 0);
     for (char *line = strtok(text, "\n"); line != NULL; line = strtok(NULL, "\n")) {
         read_node_line(f, line, p, &myself);
@@ -375,6 +375,54 @@ TEST(slots_shards_and_nodes_agree_for_all_leaders)
             }
         }
     }
+}
+
+TEST(a_placement_shows_only_holders_as_replicas)
+{
+    static struct fixture f;
+    static struct picture slots, shards, nodes;
+    unsigned replicas = 0, without_slots = 0;
+    srand(20261227);
+    for (unsigned round = 0; round < 40; round++) {
+        make_view(&f, round == 0 ? LIMIT_NODES : 3 + (unsigned)rand() % (LIMIT_NODES - 2), 1 + round % 3);
+        f.view.map.groups += (unsigned)rand() % (round % 2 ? 12 : LIMIT_GROUPS - 2);
+        f.view.placed = true;
+        for (uint32_t g = 0; g < f.view.map.groups; g++) {
+            for (unsigned i = 0; i < 3; i++) {
+                f.leader[g] = (unsigned)rand() % f.view.n_nodes;
+                group_set_add(&f.nodes[f.leader[g]].holds, g);
+            }
+        }
+        slots = shards = nodes = (struct picture){0};
+        read_slots(&f, &slots);
+        read_shards(&f, &shards);
+        read_nodes(&f, &nodes);
+        for (unsigned slot = 0; slot < SLOT_COUNT; slot++) {
+            unsigned leader = f.nodes[f.leader[slot_map_group(f.view.map, (uint16_t)slot)]].port;
+            assert_int_equal(slots.master_of_slot[slot], leader);
+            assert_int_equal(shards.master_of_slot[slot], leader);
+            assert_int_equal(nodes.master_of_slot[slot], leader);
+        }
+        struct client_map known = cluster_view_client_map(&f.view);
+        for (unsigned i = 0; i < f.view.n_nodes; i++) {
+            unsigned master = node_of_port(nodes.master_of_node[i]), led = 0;
+            assert_int_equal(shards.master_of_node[i], nodes.master_of_node[i]);
+            for (uint32_t g = 0; g < f.view.map.groups; g++) {
+                assert_true(f.leader[g] != master || group_set_has(&f.nodes[i].holds, g));
+                if (f.leader[g] == i) {
+                    led++;
+                }
+            }
+            assert_int_equal(node_set_has(&known.masters, i), led > 0);
+            if (master != i) {
+                replicas++;
+            } else if (led == 0) {
+                assert_false(slots.is_there[i]);
+                without_slots++;
+            }
+        }
+    }
+    assert_true(replicas > 0 && without_slots > 0);
 }
 
 TEST(shards_name_a_tls_port_only_with_tls)
