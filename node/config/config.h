@@ -147,9 +147,10 @@ enum status config_load_for_memory(
 /* Like config_load, from the variables WBNODE_* of @environment, which has the form of `environ`. Messages
  * begin with "VARIABLE: " instead of "FILE:LINE: ". */
 enum status config_load_environment(char *const *environment, struct config *out, char *errmsg, size_t len);
-/* Like config_load, for a further node on this machine. If @path is "wbnode.conf", read "wbnode-@name.conf". If
- * that does not exist and @name is a node id, take the settings of @path with this id, the folder
- * "data_dir-@name", the ports that the list of members announces, the HTTP port plus the id, and no plain port. */
+/* Like config_load, for a further node on this machine. If @path is "wbnode.conf", read "wbnode-@name.conf".
+ * If that does not exist and @name is a node id, take the settings of @path with this id, the folder
+ * "data_dir-@name", the ports that the list of members announces, the HTTP port plus the id, and no plain
+ * port. */
 enum status config_load_instance(
     const char *path, const char *name, struct config *out, char *errmsg, size_t len);
 /* For a reload: like config_load, from the file of @old, or from this process's environment. */

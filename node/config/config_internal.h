@@ -55,7 +55,8 @@ static inline struct config_reader *reader_of(cfg_t *cfg)
     return (void *)cfg_getopt(cfg, CONTEXT)->simple_value.ptr;
 }
 
-/* config_instance.c: let the options *_listen of an instance keep their hosts, and take its announced ports. */
+/* config_instance.c: let the options *_listen of an instance keep their hosts, and take its announced
+ * ports. */
 void config_follow_announced_ports(struct config *config);
 
 /* ---- config_errors.c: only the first error and the first warning are kept ---- */

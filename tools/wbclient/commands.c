@@ -316,17 +316,17 @@ static const struct command commands[] = {
         "ADDRESSES are --peer HOST:PORT --client HOST:PORT, --redis HOST:PORT if the other nodes have that\n"
         "port, and --zone NAME if the node's zone is not the host of its peer address. Actions:\n"
         "  list                          (default) show each node's state, groups and addresses\n"
-        "  add IDS ADDRESSES             admit new nodes, whose ports count up, and print how to start them.\n"
+        "  add IDS ADDRESSES             admit nodes, whose ports count up, and print how to start them.\n"
         "                                A tenth node implies `scale --replicas 3`, with its --force\n"
         "  replace OLD NEW [ADDRESSES]   give up the dead node OLD for ever, and add NEW, by default with\n"
         "                                the addresses of OLD\n"
         "  move ID ADDRESSES             change one or more addresses of a node that is stopped\n"
         "  drain IDS, undrain IDS        take their votes and groups away; let them have them again\n"
         "  remove IDS                    drain them, then take them out for ever; their processes end\n"
-        "The last three wait until all groups have followed: at most 60 s (after `scale`: without progress),\n"
-        "or --timeout SECONDS, or with --no-wait not at all. Each action is safe to repeat. Exit code 4 when\n"
-        "it is refused, or is not complete in time; the cluster then goes on with it. See docs/nodes.md and\n"
-        "docs/replace-node.md.",
+        "The last three wait until all groups have followed: at most 60 s (after `scale`: without\n"
+        "progress), or --timeout SECONDS, or with --no-wait not at all. Each action is safe to repeat. Exit\n"
+        "code 4 when it is refused, or is not complete in time; the cluster then goes on with it. See\n"
+        "docs/nodes.md and docs/replace-node.md.",
         0, 12, .run = command_node},
     {"scale", "[OPTIONS | ACTION]", "split groups and spread them over the nodes",
         "Each group then lives on three or five nodes, so that more nodes do more. This cannot be undone:\n"
@@ -334,8 +334,8 @@ static const struct command commands[] = {
         "  --groups N          split until there are N groups, at most 256; best one for each node\n"
         "  --replicas 3|5      on how many nodes each group lives; at first 3\n"
         "  --dry-run           show what would happen, and what changes for clients\n"
-        "  --force             go on although a node does not answer, PostgreSQL allows too few connections,\n"
-        "                      or clients were seen that will stop working\n"
+        "  --force             go on although a node does not answer, PostgreSQL allows too few\n"
+        "                      connections, or clients were seen that will stop working\n"
         "  --timeout SECONDS   how long to wait for the end; default: until 60 s pass without progress\n"
         "  --no-wait           return at once\n"
         "Actions:\n"
@@ -346,8 +346,8 @@ static const struct command commands[] = {
         0, 8, .run = command_scale},
     {"ready", "IDS [--timeout SECONDS]", "wait until nodes have caught up",
         "Exit code 0 when these nodes and all voters are up to date in every group that they hold, and no\n"
-        "group is changing its voters: a rolling restart may go on with the next node. Otherwise, after 60 s\n"
-        "or the timeout, it says who is behind, with exit code 4. IDS is as in help node.",
+        "group is changing its voters: a rolling restart may go on with the next node. Otherwise, after\n"
+        "60 s or the timeout, it says who is behind, with exit code 4. IDS is as in help node.",
         1, 3, .run = command_ready},
     {"wait", "GROUP INDEX", "wait until a write is in PostgreSQL",
         "Group and index are those that --json shows with a write. Exit code 6 after the deadline.",

@@ -385,8 +385,8 @@ static int begin_placement(
     return EXIT_DONE;
 }
 
-/* The cluster decides on one node at a time. So look here for the mistakes that would stop a command for several
- * nodes halfway, or after it has begun a placement. Returns an exit code. */
+/* The cluster decides on one node at a time. So look here for the mistakes that would stop a command for
+ * several nodes halfway, or after it has begun a placement. Returns an exit code. */
 static int prepare_changes(
     struct session *s, const struct wbcache_status *status, const struct node_request *r)
 {

@@ -44,8 +44,8 @@ static const struct wbcache_group_status *find_own_replica(
     return NULL;
 }
 
-/* Whether node @id is up to date in every group that it holds, and may vote. Call only if every group has a ready
- * leader. */
+/* Whether node @id is up to date in every group that it holds, and may vote. Call only if every group has a
+ * ready leader. */
 static bool node_keeps_up(struct node_wait *w, uint64_t id)
 {
     const struct wbcache_node_status *node = node_view_answer(w->status, id);

@@ -28,8 +28,8 @@ struct node_wait {
     struct wbcache_status *status;  /* the last status; the caller frees it */
     char why[NODE_VIEW_TEXT_BYTES]; /* why the goal has not been reached */
     bool hopeless;                  /* waiting cannot help: a node is unknown, or scaling is paused */
-    /* Private: each leader's commit index when an awaited node first answered. A node is up to date once it has
-     * applied this index. The current commit index would be a moving target under load. */
+    /* Private: each leader's commit index when an awaited node first answered. A node is up to date once it
+     * has applied this index. The current commit index would be a moving target under load. */
     uint64_t indexes[LIMIT_GROUPS];
 };
 

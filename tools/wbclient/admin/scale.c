@@ -104,8 +104,8 @@ static void preview_print(const struct scale_preview *v)
         puts("With fewer than three zones, the loss of one zone can stop a group.");
     }
     if (v->begins) {
-        puts(
-            "This cannot be undone: nodes will hold only some groups, and old copies of libwbcache are refused.");
+        puts("This cannot be undone: nodes will hold only some groups, and old copies of "
+             "libwbcache are refused.");
     }
     if (f->splits > 0) {
         puts("Splits cannot be undone. A group that moves or splits pauses briefly, and reads keys from "

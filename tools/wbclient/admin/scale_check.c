@@ -141,8 +141,8 @@ static void check_clients(const struct wbcache_status *status, uint32_t groups, 
     if (groups > now && (placement == NULL || now == placement->groups_at_birth)) {
         struct buf names = name_clients(status, true);
         add_reason(reasons,
-            "in the last ten minutes these clients ran transactions over several slots, which end with the first "
-            "split: ",
+            "in the last ten minutes these clients ran transactions over several slots, which end with "
+            "the first split: ",
             &names, ". Give the keys of each transaction a common {tag}, or give --force");
     }
 }
