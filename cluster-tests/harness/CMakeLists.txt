@@ -70,7 +70,14 @@ add_library(cluster_members STATIC members.c)
 target_link_libraries(cluster_members PUBLIC cluster_operator)
 add_executable(wbnode_dying ${CMAKE_SOURCE_DIR}/node/main.c dying_leader.c)
 target_link_libraries(wbnode_dying PRIVATE node_shell)
-target_link_options(wbnode_dying PRIVATE LINKER:--wrap=raft_add,--wrap=raft_assign,--wrap=raft_remove)
+target_link_options(wbnode_dying PRIVATE LINKER:--wrap=raft_add,--wrap=raft_assign,--wrap=raft_remove
+                    LINKER:--wrap=group_want_split,--wrap=state_apply_split,--wrap=replica_seed)
+
+# Clusters that scale, and their clients.
+add_library(cluster_scaling STATIC scaling.c clients/witnesses.c)
+target_link_libraries(cluster_scaling PUBLIC cluster_members cluster_redis_callers)
+target_compile_definitions(cluster_scaling PRIVATE WBNODE_DYING="$<TARGET_FILE:wbnode_dying>")
+add_dependencies(cluster_scaling wbnode_dying)
 
 # A node that stores wrong values.
 add_executable(wbnode_wrong_value ${CMAKE_SOURCE_DIR}/node/main.c wrong_value.c)

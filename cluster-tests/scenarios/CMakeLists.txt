@@ -40,6 +40,11 @@ wb_scenario(members replace cluster_members)
 target_compile_definitions(replace_test PRIVATE WBNODE_DYING="$<TARGET_FILE:wbnode_dying>")
 add_dependencies(replace_test wbnode_dying)
 
+foreach(name scale scale_faults scale_twelve)
+  wb_scenario(scale ${name} cluster_scaling)
+endforeach()
+wb_long(scale_faults_test scale_twelve_test)
+
 wb_scenario(upgrade tls_switch raft_core test_certificates)
 wb_scenario(upgrade upgrade cluster_operator)
 target_compile_definitions(upgrade_test PRIVATE WBNODE_NEXT="$<TARGET_FILE:wbnode_next>"
@@ -128,4 +133,4 @@ set_tests_properties(emptied_test promises_test rescue_test upgrade_test PROPERT
 set_tests_properties(cut_commit_test databases_test freshness_test locks_test retries_test stale_leader_test
                      time_travel_test watch_test PROPERTIES COST 50)
 set_tests_properties(bounded_test control_test misses_test redis_promises_test replace_test
-                     time_travel_loss_test PROPERTIES COST 40)
+                     scale_test time_travel_loss_test PROPERTIES COST 40)
