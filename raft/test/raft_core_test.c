@@ -148,7 +148,7 @@ TEST(strange_bytes_are_told_from_another_version)
     assert_int_equal(verdict_with_byte(9, 9), HANDSHAKE_VERSION);
     assert_int_equal(verdict_with_byte(11, 0), HANDSHAKE_GARBAGE); /* no address */
     assert_int_equal(verdict_with_byte(10, 2), HANDSHAKE_GARBAGE); /* an address of more than 512 bytes */
-    assert_int_equal(verdict_with_byte(49, 3), HANDSHAKE_GARBAGE); /* a greeting of 64 KiB */
+    assert_int_equal(verdict_with_byte(49, 3), HANDSHAKE_GARBAGE); /* a greeting of 192 KiB */
     assert_int_equal(verdict_with_byte(HANDSHAKE_HELLO_HEAD_BYTES + 4, 0), HANDSHAKE_GARBAGE); /* folder 0 */
     assert_int_equal(verdict_with_byte(HANDSHAKE_HELLO_HEAD_BYTES, 0), HANDSHAKE_GARBAGE);
     struct handshake_hello out;
