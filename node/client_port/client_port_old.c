@@ -58,7 +58,8 @@ void client_port_list_old_clients(
     const struct client_port *port, struct rpc_request *rpc, Wbrpc__StatusReply *status)
 {
     status->old_clients = arena_alloc(&rpc->arena, OLD_CLIENTS_MAX * sizeof(char *));
-    for (const struct old_client *c = port->old_clients; c < port->old_clients + OLD_CLIENTS_MAX; c++) {
+    for (unsigned i = 0; i < OLD_CLIENTS_MAX; i++) {
+        const struct old_client *c = &port->old_clients[i];
         if (c->seen_ms != 0 && c->seen_ms + OLD_CLIENT_MS > rpc->received_ms) {
             size_t size = sizeof c->host + sizeof c->user + sizeof " (user )";
             char *text = arena_alloc(&rpc->arena, size);

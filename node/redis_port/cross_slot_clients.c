@@ -31,7 +31,8 @@ unsigned cross_slot_clients_list(const struct cross_slot_clients *all, uint64_t 
 {
     enum { TEXT_BYTES = sizeof(struct cross_slot_client) + sizeof " (user , name )" };
     unsigned n = 0;
-    for (const struct cross_slot_client *c = all->recent; c < all->recent + CROSS_SLOT_CLIENTS_MAX; c++) {
+    for (unsigned i = 0; i < CROSS_SLOT_CLIENTS_MAX; i++) {
+        const struct cross_slot_client *c = &all->recent[i];
         if (c->until_ms > now_ms) {
             out[n] = arena_alloc(arena, TEXT_BYTES);
             snprintf(out[n++], TEXT_BYTES, "%s (user %s%s%s)", c->host, c->user,
