@@ -19,12 +19,7 @@ enum { RESIDENT_MS = 100 };
 
 static uint64_t node_redis_term(void *data, uint32_t group)
 {
-    struct replica *replica = node_group_replica(&((struct node *)data)->groups[group]);
-    struct replica_info info = {0};
-    if (replica != NULL) {
-        replica_info(replica, &info);
-    }
-    return info.term;
+    return roster_group_term(raft_host_roster(((struct node *)data)->raft), group);
 }
 
 /* Return the index of the node with this id, or n_nodes. */
@@ -111,8 +106,7 @@ void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 static bool node_is_returning(const struct node *n, unsigned node)
 {
     enum { RECONNECT_MS = 1000 };
-    if (members_are_placed(&n->members) || n->config->raft.spread_stable_ms == 0 ||
-        node >= n->redis.n_homes) {
+    if (n->config->raft.spread_stable_ms == 0 || node >= n->redis.n_homes) {
         return false;
     }
     const struct roster *roster = raft_host_roster(n->raft);
@@ -126,7 +120,17 @@ static bool node_is_returning(const struct node *n, unsigned node)
                clock_boot_ms() < peer->heard_ms + RECONNECT_MS);
 }
 
-/* Update each group's last known leader, and which nodes are reachable. A node that leads no group hears only
+static void note_reporting_nodes(struct node *n)
+{
+    struct node_redis *r = &n->redis;
+    uint64_t now_ms = clock_boot_ms();
+    for (unsigned i = 0; i < r->n_nodes; i++) {
+        const struct roster_peer *peer = roster_find_peer(raft_host_roster(n->raft), r->ids[i]);
+        r->nodes[i].heard = i == r->self || (peer != NULL && roster_peer_reports(peer, now_ms));
+    }
+}
+
+/* Update each group's last known leader, and which nodes are reachable. Without a placement, a node that leads no group hears only
  * from its leaders, so it counts all other nodes as reachable. Returns the sum of the groups' terms. */
 static uint64_t update_known_leaders(struct node *n)
 {
@@ -153,6 +157,10 @@ static uint64_t update_known_leaders(struct node *n)
         if (info.leader) {
             leads = true;
         }
+    }
+    if (members_are_placed(&n->members)) {
+        note_reporting_nodes(n);
+        return terms;
     }
     for (unsigned i = 0; i < n->redis.n_nodes; i++) {
         r->nodes[i].returning = node_is_returning(n, i);

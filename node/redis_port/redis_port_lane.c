@@ -536,7 +536,11 @@ static void on_part_answer(
         return;
     }
     if (answer->kind == RELAY_NOT_RUN && answer->groups != 0) {
-        /* The group has split, and refuses the parts behind @p, too. Those before @p will be answered. */
+        /* The group has split, and refuses the parts behind @p, too. Those before @p will be answered. Until
+         * the split, the group itself has kept later writes off the keys of @p, also those of scripts. */
+        if (p->state == REDIS_PART_SENT) {
+            p->overtaken = false;
+        }
         return_part(lane, p);
         lane->retry_ms = lane->all->context->now_ms + LANE_RETRY_MS;
         return;

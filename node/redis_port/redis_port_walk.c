@@ -257,6 +257,14 @@ static void walk_handle_result(struct redis_walk *w)
         walk_retry_within(w, context->config.request_timeout_ms);
         return;
     }
+    if (w->r.status == STATUS_INVALID && w->r.op == GROUP_SCAN && w->scan.listing != NULL &&
+        w->at.listing.pass != LISTING_NEW &&
+        w->at.listing.cursor_epoch != group_cursor_epoch(redis_group_at(context, w->at.group))) {
+        w->at.listing =
+            (struct key_listing){0}; /* the group has split: list it again, as keys may come twice */
+        walk_retry_within(w, context->config.request_timeout_ms);
+        return;
+    }
     if (w->r.status == STATUS_OK) {
         w->progress_ms = context->now_ms;
     }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/redis_port/redis_port_parts.h"
 #include "proto/base/alloc.h"
 
 /* ---- A fake server ---- */
@@ -26,7 +27,8 @@ void resp_server_each(const struct resp_server *server,
 
 static struct group *group_of(void *data, uint32_t group)
 {
-    return ((struct redis_bench *)data)->f.group;
+    const struct redis_bench *b = data;
+    return group == 1 && b->child != NULL ? b->child->group : b->f.group;
 }
 
 static int leader_of(void *data, uint32_t group)
@@ -88,10 +90,11 @@ static void view(void *data, struct redis_node_view *out)
         leaders[i] = b->spread.groups > 0 ? b->spread.leader[i] : b->leader;
         known[i] = leader_of(b, i) >= 0;
     }
+    uint32_t groups = b->spread.groups > 0 ? b->spread.groups : 1;
     *out = (struct redis_node_view){.nodes = b->nodes,
         .n_nodes = 3,
         .self = b->self,
-        .map = b->spread.groups > 0 ? (struct slot_map){b->spread.groups, b->spread.groups} : b->map,
+        .map = b->child != NULL ? b->port->context.map : (struct slot_map){groups, groups},
         .leader = leaders,
         .leader_known = known,
         .cluster_name = "test",
@@ -120,7 +123,7 @@ void redis_bench_init(struct redis_bench *b, uint32_t group_count)
 
 void redis_bench_init_node(struct redis_bench *b, uint32_t group_count, unsigned self)
 {
-    *b = (struct redis_bench){.map = {1, 1}, .self = self, .leader_known = true, .answer_loads = true};
+    *b = (struct redis_bench){.self = self, .leader_known = true, .answer_loads = true};
     for (unsigned i = 0; i < 3; i++) {
         b->nodes[i] = (struct redis_view_node){.port = 7001 + i, .heard = true};
         snprintf(b->nodes[i].host, sizeof b->nodes[i].host, "10.0.0.%u", i + 1);
@@ -211,19 +214,30 @@ struct redis_call_of_test *redis_bench_send(struct redis_bench *b, void *conn, c
     return redis_bench_send_args(b, conn, args, n);
 }
 
+static void answer_loads(struct fixture *f, unsigned loads_before)
+{
+    uint64_t last_batch = group_state(f->group)->last_batch;
+    if (f->loads > loads_before) {
+        loader_answer(f, NULL, NULL, last_batch);
+    }
+    loader_answer_pages(f, &(struct load_result){.fence_found = true, .last_batch = last_batch});
+}
+
 /* A turn as in node.c, followed by the results of the loads. */
 void redis_bench_turn(struct redis_bench *b)
 {
     unsigned loads = b->f.loads;
     redis_port_turn(b->port, b->f.now_ms);
     fixture_turn(&b->f);
-    redis_port_end_turn(b->port);
-    if (b->answer_loads && b->f.loads > loads) {
-        loader_answer(&b->f, NULL, NULL, 0);
+    if (b->child != NULL) {
+        unsigned child_loads = b->child->loads;
+        fixture_pass(b->child, b->f.now_ms - b->child->now_ms);
+        fixture_commit(b->child, UINT32_MAX);
+        answer_loads(b->child, child_loads);
     }
+    redis_port_end_turn(b->port);
     if (b->answer_loads) {
-        loader_answer_pages(&b->f,
-            &(struct load_result){.fence_found = true, .last_batch = group_state(b->f.group)->last_batch});
+        answer_loads(&b->f, loads);
     }
 }
 

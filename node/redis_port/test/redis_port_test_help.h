@@ -34,6 +34,7 @@ struct bench_frame {
 /* The node at index i of `nodes` has the id i + 1. */
 struct redis_bench {
     struct fixture f;
+    struct fixture *child; /* NULL, or group 1 after a split, which commits in each turn; borrowed */
     struct redis_port *port;
     struct slow_log slow_log; /* without a logger */
     void *conn;               /* the connection that most tests use */
@@ -46,8 +47,7 @@ struct redis_bench {
         unsigned leader[4];
         bool electing[4];
     } spread;
-    struct slot_map map; /* of the view otherwise */
-    bool answer_loads;   /* the database answers loads at once, without rows */
+    bool answer_loads; /* the database answers loads at once, without rows */
     struct redis_call_of_test *calls[CALLS_MAX];
     unsigned calls_n;
     unsigned age_ms;                  /* of commands, when they reach the port */
