@@ -15,7 +15,8 @@ add_library(sim_cluster STATIC
             sim_check_table.c sim_table.c sim_table_client.c sim_transaction.c sim_travel.c
             sim_check_members.c sim_members.c sim_script.c sim_check_shop.c sim_shop.c
             sim_check_counters.c sim_counters.c sim_counters_client.c sim_filter.c
-            sim_check_collections.c sim_collections.c sim_collections_client.c)
+            sim_check_collections.c sim_collections.c sim_collections_client.c
+            sim_check_scale.c sim_links.c sim_scale.c)
 target_link_libraries(sim_cluster PUBLIC
                       cluster_history fake_db sim_io raft_replica proto_shell script_core fiber)
 # The linker puts a function __wrap_F of these files in the place of the product's F: see sim_defects.c.

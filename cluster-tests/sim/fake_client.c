@@ -160,7 +160,7 @@ static void on_answer(struct sim_event *event)
         f->lock_timed_out = false;
         f->catalog = a.catalog;
         a.row.last_batches = a.last_batches;
-        a.row.n_last_batches = SIM_GROUPS_MAX;
+        a.row.n_last_batches = a.n_last_batches;
         a.row.maps = maps_of_catalog(f->db, &a.catalog);
         f->events->acquired(f->events_data, &a.row);
         maps_unref(a.row.maps);

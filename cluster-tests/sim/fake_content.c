@@ -45,6 +45,17 @@ static void copy_rows(struct fake_content *to, const struct fake_content *from)
     }
 }
 
+void fake_fence_copy(struct fake_fence *to, const struct fake_fence *from)
+{
+    *to = *from;
+    to->batches_capacity = from->n_batches;
+    to->batches = NULL;
+    if (from->n_batches > 0) {
+        to->batches = xmalloc(from->n_batches * sizeof *from->batches);
+        memcpy(to->batches, from->batches, from->n_batches * sizeof *from->batches);
+    }
+}
+
 void fake_content_copy(struct fake_content *to, const struct fake_content *from)
 {
     *to = *from;
@@ -55,12 +66,7 @@ void fake_content_copy(struct fake_content *to, const struct fake_content *from)
         buf_copy(&to->quarantine[i].key, &from->quarantine[i].key);
     }
     for (unsigned g = 0; g < SIM_GROUPS_MAX; g++) {
-        const struct fake_fence *fence = &from->fences[g];
-        to->fences[g].batches_capacity = fence->n_batches;
-        to->fences[g].batches = xmalloc((fence->n_batches + 1) * sizeof *fence->batches);
-        if (fence->n_batches > 0) {
-            memcpy(to->fences[g].batches, fence->batches, fence->n_batches * sizeof *fence->batches);
-        }
+        fake_fence_copy(&to->fences[g], &from->fences[g]);
     }
 }
 
@@ -104,6 +110,21 @@ void fake_content_erase(struct fake_content *c, struct bytes key)
         buf_deinit(&row->value);
         *row = c->rows[--c->n_rows];
     }
+}
+
+uint32_t fake_content_fence_rows(const struct fake_content *c, const struct flush_identity *id)
+{
+    uint32_t n = id->group_count;
+    while (n < SIM_GROUPS_MAX && c->fences[n].present) {
+        n++;
+    }
+    return n;
+}
+
+const struct fake_fence *fake_content_describing_fence(
+    const struct fake_content *c, const struct flush_identity *id)
+{
+    return &c->fences[flush_describing_group(id->group_count, fake_content_fence_rows(c, id), id->group)];
 }
 
 void fake_fence_advance(struct fake_fence *fence, uint64_t batch)

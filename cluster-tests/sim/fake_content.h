@@ -61,6 +61,13 @@ void fake_content_upsert(struct fake_content *c, const struct flush_row *row);
 void fake_content_erase(struct fake_content *c, struct bytes key);
 /* Note @batch as the newest one of @fence. */
 void fake_fence_advance(struct fake_fence *fence, uint64_t batch);
+/* The number of fence rows, but at least that of the groups at the birth of the cluster @id. */
+uint32_t fake_content_fence_rows(const struct fake_content *c, const struct flush_identity *id);
+/* The fence row of the group @id, or else that of its nearest ancestor. */
+const struct fake_fence *fake_content_describing_fence(
+    const struct fake_content *c, const struct flush_identity *id);
+/* Make @to, which owns no memory, a copy of @from. */
+void fake_fence_copy(struct fake_fence *to, const struct fake_fence *from);
 /* Does the content include the batch @batch? True for 0. */
 bool fake_fence_has(const struct fake_fence *fence, uint64_t batch);
 /* Replace the group's quarantine copy by @rows (heap, taken over). */

@@ -22,6 +22,8 @@ const char *fake_db_defect_name(enum fake_db_defect defect)
         [FAKE_DB_NEW_OVERWRITES] = "new-overwrites",
         [FAKE_DB_CASCADES_UNORDERED] = "cascades-unordered",
         [FAKE_DB_DELETE_JOINED] = "delete-joined",
+        [FAKE_DB_FENCES_LATE] = "fences-late",
+        [FAKE_DB_FENCES_EMPTY] = "fences-empty",
     };
     return names[defect];
 }

@@ -77,6 +77,9 @@ enum fake_db_defect {
     FAKE_DB_NEW_OVERWRITES,     /* a new row is written as an upsert */
     FAKE_DB_CASCADES_UNORDERED, /* nodes are not told that deletes cascade, and write them again at once */
     FAKE_DB_DELETE_JOINED,      /* a delete that is done again, and the insert after it, become an update */
+    /* only in runs with splits */
+    FAKE_DB_FENCES_LATE,  /* a child's fence row is copied only when the child acquires it */
+    FAKE_DB_FENCES_EMPTY, /* a child's fence row begins without a batch */
     FAKE_DB_DEFECTS
 };
 /* The name for wbsim --defect, as "no-fence"; NULL for FAKE_DB_SOUND. */
@@ -119,7 +122,7 @@ struct fake_db {
     bool hid_refusal[SIM_GROUPS_MAX]; /* a row was refused that isolation could not find */
     uint64_t commits, lost_answers, fences_acquired, fence_waits, refused;
     uint64_t isolations, faults, commit_refusals, heartbeats, lock_timeouts, terminated, slot_waits;
-    uint64_t yields, rows_yielded, sent_again, rows_taken, member_pages;
+    uint64_t yields, rows_yielded, sent_again, rows_taken, member_pages, fences_copied;
     uint64_t counter_loads[COUNTER_KEYS]; /* how often each page or stream was loaded */
 };
 

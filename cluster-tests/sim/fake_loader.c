@@ -26,6 +26,7 @@ struct load {
     uint32_t list_max; /* of list_keys, whose first key is `keys` */
     bool lists;
     uint64_t last_batches[SIM_GROUPS_MAX];
+    uint32_t n_last_batches;
     /* of load_members */
     struct load_page pages[COLLECTIONS];
     uint32_t n_pages, page_rows_max; /* page_rows_max is 0 for other loads */
@@ -70,7 +71,7 @@ static void load_answered(struct sim_event *event)
             .in_recovery = load->in_recovery,
             .last_batch = load->last_batch,
             .last_batches = load->last_batches,
-            .n_last_batches = load->identity.group_count,
+            .n_last_batches = load->n_last_batches,
             .pages = load->page_rows_max > 0 ? load->pages : NULL,
             .maps_unlocked = true,
             .maps_generation = load->maps_generation};
@@ -220,7 +221,8 @@ static void load_list_keys(struct load *load)
         buf_append(copy, lowest.data, lowest.len);
         load->rows[load->n++].key = buf_bytes(copy);
     }
-    for (uint32_t g = 0; g < load->identity.group_count; g++) {
+    load->n_last_batches = fake_content_fence_rows(content, &load->identity);
+    for (uint32_t g = 0; g < load->n_last_batches; g++) {
         load->last_batches[g] = content->fences[g].last_batch;
     }
 }
@@ -243,7 +245,7 @@ static void load_arrived(struct sim_event *event)
             load_read_key(load, bytes_of(load->keys.data + at + 4, len));
             at += 4 + (size_t)len;
         }
-        const struct fake_fence *fence = &db->content.fences[load->identity.group];
+        const struct fake_fence *fence = fake_content_describing_fence(&db->content, &load->identity);
         load->fence_found = fence->present && fence->group_count == load->identity.group_count &&
                             memcmp(fence->cluster_id, load->identity.cluster_id, CLUSTER_ID_BYTES) == 0;
         load->last_batch = fence->last_batch;

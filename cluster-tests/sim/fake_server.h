@@ -110,6 +110,7 @@ struct answer {
     struct flush_inspected inspected;
     struct fence_row row;
     uint64_t last_batches[SIM_GROUPS_MAX];
+    uint32_t n_last_batches;
     struct fake_catalog catalog;
     bool has_exact;
     uint8_t exact[SHOP_ROWS / 4]; /* see flusher_events.stored */

@@ -184,12 +184,12 @@ static bool fence_is_ours(const struct fake_fence *fence, const struct flush_ide
 static bool acquire_permitted(struct backend *b)
 {
     const struct statement *st = b->current;
-    const struct fake_fence *fence = current_fence(b);
+    const struct fake_fence *fence = fake_content_describing_fence(&b->db->content, &st->identity);
     if (!fence->present) {
         transaction_fail(b, FLUSH_ERROR_HALT, "WB003", "the fence row is missing");
     } else if (!fence_is_ours(fence, &st->identity)) {
         transaction_fail(b, FLUSH_ERROR_HALT, "WB003", "another cluster's fence row");
-    } else if (fence->term > st->term) {
+    } else if (fence == current_fence(b) && fence->term > st->term) {
         transaction_fail(b, FLUSH_ERROR_FENCED, "WB001", "a later term holds the fence row");
     } else {
         return true;
@@ -268,14 +268,34 @@ bool transaction_meets_lock(const struct backend *b)
 
 /* ---- COMMIT ---- */
 
+/* Give each group that has split off, and has no fence row, a copy of its parent's. */
+static void add_fences(struct fake_db *db, const struct flush_identity *id)
+{
+    uint32_t groups = id->groups_known;
+    if (db->defect == FAKE_DB_FENCES_LATE) {
+        groups = id->group + 1;
+    }
+    for (uint32_t g = fake_content_fence_rows(&db->content, id); g < groups; g++) {
+        struct fake_fence *fence = &db->content.fences[g];
+        fake_fence_copy(fence, &db->content.fences[slot_parent(id->group_count, g)]);
+        fence->term = fence->lost = 0;
+        db->fences_copied++;
+        if (db->defect == FAKE_DB_FENCES_EMPTY) {
+            fence->last_batch = fence->n_batches = 0;
+        }
+    }
+}
+
 static void commit_acquire(struct backend *b)
 {
+    add_fences(b->db, &b->current->identity);
     struct fake_fence *fence = current_fence(b);
     fence->term = b->current->term;
     fence->epoch++;
     b->db->fences_acquired++;
     struct answer taken = {.kind = ANSWER_ACQUIRED,
         .catalog = b->db->content.table.catalog,
+        .n_last_batches = fake_content_fence_rows(&b->db->content, &b->current->identity),
         .row = {.schema_version = SCHEMA_VERSION,
             .epoch = fence->epoch,
             .last_batch = fence->last_batch,

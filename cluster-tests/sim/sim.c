@@ -1,7 +1,7 @@
 #include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_filter.h"
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_scale.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 
@@ -190,6 +190,7 @@ static void sim_tear_down(struct sim *sim)
     for (unsigned i = 0; i < sim->n_nodes; i++) {
         sim_node_deinit(&sim->nodes[i]);
     }
+    sim_scale_deinit(sim);
     free(sim->members);
     sim_table_deinit(sim);
     sim_shop_deinit(sim);
@@ -218,6 +219,7 @@ void sim_result_add(struct sim_result *sum, const struct sim_result *r)
     SIM_COUNTER_COUNTS(X)
     SIM_COLLECTION_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
+    SIM_SCALE_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
     SIM_FILTER_COUNTS(X)
 #undef X
@@ -250,6 +252,7 @@ static void fill_result(struct sim *sim)
     r->member_pages = sim->db.member_pages;
     r->terminated = sim->db.terminated;
     r->slot_waits = sim->db.slot_waits;
+    r->fences_copied = sim->db.fences_copied;
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         r->quarantined += sim->history.groups[g].quarantines;
         r->dropped += sim->history.groups[g].drops;
@@ -294,6 +297,13 @@ static struct sim *sim_create(const struct sim_config *config, struct sim_result
     if (config->shop && sim->n_groups == 1 && sim_chance(&sim->clock, 700)) {
         sim->n_groups = sim->group_config.group_count = 2;
     }
+    if (config->scale) {
+        sim->n_groups = sim->group_config.group_count = sim_chance(&sim->clock, 600) ? 1 : 3;
+        sim->mixed = false;
+        sim->upgrade_wait_ms = 0;
+        sim->group_config.genesis_level = LEVEL_OF_GENESIS;
+    }
+    sim->n_born = sim->n_groups;
     sim_history_init(&sim->history, sim->n_keys, sim->n_groups);
     sim->history.db = &sim->db;
     sim->history.retention_is_by_time = sim->group_config.retention_bytes == RETENTION_BYTES_DEFAULT;
@@ -314,6 +324,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     sim_collections_start(sim);
     sim_filter_start(sim);
     sim_members_start(sim);
+    sim_scale_start(sim);
     sim_defect_set(config->node_defect);
     sim_trace(sim, "seed %" PRIu64 ": %u nodes, %u groups, %u keys, %u clients", config->seed, sim->n_nodes,
         sim->n_groups, sim->n_keys, sim->n_clients);
@@ -324,7 +335,7 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    bool is_short = config->lean || config->shop || config->counters || config->collections;
+    bool is_short = (config->lean && !config->scale) || config->shop || config->counters || config->collections;
     sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);

@@ -106,16 +106,17 @@ static void check_success(struct sim_attempt *t)
         sim_transaction_check(t);
         return;
     case SIM_OPEN:
+        sim_history_session_opened(h, op->group, t->request.index);
         return;
     }
 }
 
-/* Check SESSION_EXPIRED: it is allowed only if there is room for few sessions. */
+/* Check SESSION_EXPIRED: it is allowed only if there is room for few sessions, or in another group than the session's. */
 static void check_expired_session(struct sim_attempt *t)
 {
     struct sim_op *op = t->op;
     op->sim->result->sessions_expired++;
-    if (!op->sim->sessions_are_few && !op->resolved) {
+    if (!op->sim->sessions_are_few && !op->resolved && t->group == op->group) {
         sim_history_fail(&op->sim->history,
             "session %" PRIu64 " is not known any more, or its request %" PRIu64
             ", though there is room, and its answer is awaited",
@@ -129,6 +130,9 @@ static void check_failure(struct sim_attempt *t)
         if (t->op->kind == SIM_GET && t->op->sim->history.keys[t->op->keys[i]].kind == SIM_HASH) {
             return;
         }
+    }
+    if (t->request.status == STATUS_INVALID && t->op->kind == SIM_SCAN && t->op->sim->scale != NULL) {
+        return; /* a split or a move has ended the cursor */
     }
     switch (t->request.status) {
     case STATUS_UNKNOWN:
@@ -150,6 +154,7 @@ void sim_answer_check(struct sim_attempt *t)
     struct sim_result *result = op->sim->result;
     enum status status = t->request.status;
     if (status == STATUS_OK) {
+        result->rerouted += t->group != op->group;
         check_success(t);
     } else if (status == STATUS_NOT_FLUSHED && op->kind == SIM_WAIT) {
         result->not_flushed++;

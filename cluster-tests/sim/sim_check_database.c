@@ -11,6 +11,7 @@
 #include "flush/flush_error.h"
 #include "node/state/state_aside.h"
 #include "proto/pb.h"
+#include "proto/slot.h"
 
 /* ---- The content ---- */
 
@@ -172,6 +173,16 @@ unsigned sim_history_check_pairs(struct sim_history *h, const struct fake_commit
     return torn;
 }
 
+/* While a group has no fence row, that of its parent speaks for its keys. */
+static const struct fake_fence *fence_of_key(const struct sim_history *h, const struct sim_key *key)
+{
+    uint32_t group = key->group;
+    while (group >= h->n_born && !group_fence(h, group)->present) {
+        group = slot_parent(h->n_born, group);
+    }
+    return group_fence(h, group);
+}
+
 void sim_history_check_fence(struct sim_history *h, uint32_t group)
 {
     const struct fake_fence *fence = group_fence(h, group);
@@ -188,7 +199,7 @@ void sim_history_check_fence(struct sim_history *h, uint32_t group)
     for (unsigned k = 0; k < h->n_keys && !fence->recovering; k++) {
         const struct sim_key *key = &h->keys[k];
         const struct sim_record *r =
-            key->group == group ? newest_known_before(key, fence->fresh_as_of_us) : NULL;
+            fence_of_key(h, key) == fence ? newest_known_before(key, fence->fresh_as_of_us) : NULL;
         if (r == NULL || key->db_version >= r->version || key->excused >= r->version) {
             continue;
         }

@@ -2,7 +2,7 @@
  * once: it takes more faults, which few runs have, until they elect a second leader. */
 #include <inttypes.h>
 
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_scale.h"
 #include "proto/base/check.h"
 
 static struct sim_configuration configuration_of(const struct raft_configuration *c, uint64_t index)
@@ -24,7 +24,7 @@ static struct sim_configuration configuration_decode(const struct buf *encoded, 
     return out;
 }
 
-static struct sim_configuration newest_on_disk(const struct sim_disk *d)
+struct sim_configuration sim_configuration_on_disk(const struct sim_disk *d)
 {
     for (size_t i = d->n; i-- > 0;) {
         if (d->entries[i].type == RAFT_CHANGE) {
@@ -76,7 +76,7 @@ static void check_snapshot_configuration(const struct sim_replica *s, const stru
 static void check_voters(const struct sim_replica *s)
 {
     struct sim *sim = s->node->sim;
-    struct sim_configuration logged = newest_on_disk(&s->disk), used = newest_in_memory(&s->replica.raft);
+    struct sim_configuration logged = sim_configuration_on_disk(&s->disk), used = newest_in_memory(&s->replica.raft);
     const char *flaw = NULL;
     if (used.voters != logged.voters || used.standbys != logged.standbys) {
         flaw = "uses the wrong configuration";
@@ -103,6 +103,11 @@ void sim_members_check_replica(struct sim_replica *s)
     }
 }
 
+bool sim_members_is_voter(const struct sim_replica *s)
+{
+    return (s->node->sim->members->committed[s->index].newest.voters >> s->node->index & 1) != 0;
+}
+
 static bool has_majority(uint32_t voters, uint32_t able)
 {
     return __builtin_popcount(voters & able) > __builtin_popcount(voters) / 2;
@@ -126,7 +131,7 @@ bool sim_members_have_quorums(const struct sim *sim, const struct sim_node *with
         for (const struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
             const struct sim_replica *s = &n->replicas[g];
             struct sim_configuration c =
-                sim_node_runs(n) ? newest_in_memory(&s->replica.raft) : newest_on_disk(&s->disk);
+                sim_node_runs(n) && s->held ? newest_in_memory(&s->replica.raft) : sim_configuration_on_disk(&s->disk);
             have = have &&
                    (!sim_node_is_member(n) || c.index <= committed->index || has_majority(c.voters, able));
         }
@@ -189,11 +194,11 @@ const char *sim_members_find_unsettled(struct sim *sim)
         if (state == MEMBER_JOINING || (state == MEMBER_LEAVING && reachable)) {
             return "a node is still joining or leaving";
         }
-        for (uint32_t g = 0; reachable && g < sim->n_groups; g++) {
+        for (uint32_t g = 0; reachable && !members_are_placed(list) && g < sim->n_groups; g++) {
             if (!follows_list(&n->replicas[g].replica, list)) {
                 return "a configuration differs from the list";
             }
         }
     }
-    return NULL;
+    return reachable && members_are_placed(list) ? sim_scale_find_unsettled(sim) : NULL;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-tests/sim/sim_history.h"
+#include "proto/slot.h"
 
 /* ---- What is known of a key ---- */
 
@@ -418,6 +419,16 @@ void sim_history_check_watch(struct sim_history *h, unsigned k, uint64_t index, 
 
 /* ---- Sessions, refusals ---- */
 
+/* A session goes on in the groups that split off from its own. */
+static struct sim_outcome *session_outcome(
+    struct sim_history *h, uint32_t group, uint64_t session, uint64_t sequence)
+{
+    while (group >= h->n_born) {
+        group = slot_parent(h->n_born, group);
+    }
+    return sim_outcome_at(&h->groups[group].once, session, sequence);
+}
+
 static void check_refused_request(
     struct sim_history *h, const struct sim_outcome *r, uint64_t session, uint64_t sequence)
 {
@@ -429,10 +440,19 @@ static void check_refused_request(
     }
 }
 
+void sim_history_session_opened(struct sim_history *h, uint32_t group, uint64_t session)
+{
+    struct sim_outcome *opening = session_outcome(h, group, session, 0);
+    if (opening->index != 0) {
+        sim_history_fail(h, "two clients have the session %" PRIu64, session);
+    }
+    opening->index = 1;
+}
+
 void sim_history_add_outcome(struct sim_history *h, uint32_t group, uint64_t session, uint64_t sequence,
     uint64_t index, uint32_t status)
 {
-    struct sim_outcome *r = sim_outcome_at(&h->groups[group].once, session, sequence);
+    struct sim_outcome *r = session_outcome(h, group, session, sequence);
     if (r->index != 0) {
         sim_history_fail(h,
             "session %" PRIu64 ", request %" PRIu64 " has two outcomes, at %" PRIu64 " and %" PRIu64, session,
@@ -445,7 +465,7 @@ void sim_history_add_outcome(struct sim_history *h, uint32_t group, uint64_t ses
 
 void sim_history_request_refused(struct sim_history *h, uint32_t group, uint64_t session, uint64_t sequence)
 {
-    struct sim_outcome *r = sim_outcome_at(&h->groups[group].once, session, sequence);
+    struct sim_outcome *r = session_outcome(h, group, session, sequence);
     r->refused = true;
     check_refused_request(h, r, session, sequence);
 }

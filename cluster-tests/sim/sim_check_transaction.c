@@ -135,7 +135,7 @@ static struct sim_done make_done(const struct sim_attempt *t)
 {
     const struct sim_op *op = t->op;
     struct sim_done d = {.node = t->node,
-        .group = op->group,
+        .group = t->group,
         .connection = t->request.conn_id,
         .number = t->number,
         .index = t->request.index,
@@ -223,7 +223,7 @@ void sim_transaction_note_deletes(struct sim_attempt *t)
 {
     struct sim_history *h = &t->op->sim->history;
     bool unknown = t->request.status == STATUS_UNKNOWN; /* its entry may be applied after the deadline */
-    uint64_t index = unknown ? h->groups[t->op->group].newest + IN_FLIGHT_MAX : t->request.index;
+    uint64_t index = unknown ? h->groups[t->group].newest + IN_FLIGHT_MAX : t->request.index;
     for (unsigned i = 0; i < t->op->n; i++) {
         const struct sim_seen *seen = &t->seen[i];
         if (seen->wrote && (seen->after == NULL || seen->expired) &&

@@ -69,7 +69,7 @@ void sim_client_init(struct sim *sim, unsigned index)
     c->index = index;
     c->reader = index == 0;
     c->has_sessions = !c->reader && sim_chance(&sim->clock, SESSION_PERMILLE);
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    for (uint32_t g = 0; g < SIM_GROUPS_MAX; g++) {
         list_init(&c->sessions[g].awaited);
     }
     sim_schedule(&sim->clock, &c->think, NULL, sim_between(&sim->clock, 1, THINK_MAX_US), on_think);

@@ -11,9 +11,12 @@
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_collections.h"
 #include "node/state/state_internal.h"
+#include "node/state/state_split.h"
 #include "proto/base/check.h"
+#include "proto/placement.h"
 #include "raft/replica/replica_private.h"
-#include "raft/members/roster.h"
+#include "raft/members/move_end.h"
+#include "raft/members/roster_private.h"
 
 static enum sim_defect active;
 /* The request that is being evaluated. */
@@ -26,6 +29,7 @@ static bool base_was_missing;
 static bool applying;  /* a log entry */
 static bool rewinding; /* ... which is a Rewind */
 static uint64_t filter_answers;
+static bool choosing_replicas; /* a roster decides which to open */
 
 const char *sim_defect_name(enum sim_defect defect)
 {
@@ -76,6 +80,17 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_DROPS_UNFILTERED] = "drops-unfiltered",
         [SIM_RESTORE_FILTERED] = "restore-filtered",
         [SIM_REWIND_FILTERED] = "rewind-filtered",
+[SIM_MOVE_IGNORES_LISTS] = "move-ignores-lists",
+[SIM_MOVE_BY_LEADER] = "move-by-leader",
+[SIM_NO_FLOOR] = "no-floor",
+[SIM_LIST_UNCONFIRMED] = "list-unconfirmed",
+[SIM_CHILD_UNSEEN] = "child-unseen",
+[SIM_SPLITS_DIRTY] = "splits-dirty",
+[SIM_SEEDS_AGAIN] = "seeds-again",
+[SIM_SNAPSHOTS_NOT_HELD] = "snapshots-not-held",
+[SIM_CHILD_COUNTED_LAST] = "child-counted-last",
+[SIM_KEYS_STAY_OWN] = "keys-stay-own",
+[SIM_SESSION_IDS_SHARED] = "session-ids-shared",
     };
     return names[defect];
 }
@@ -494,4 +509,100 @@ void __wrap_group_on_apply(struct group *group, uint64_t index, struct bytes ent
     applying = true;
     __real_group_on_apply(group, index, entry, now_ms);
     applying = rewinding = false;
+}
+
+/* ---- Placements and splits ---- */
+
+__typeof__(move_may_end) __real_move_may_end, __wrap_move_may_end;
+bool __wrap_move_may_end(
+    const struct placement_row *row, const struct group_report *leader, const struct surveyed_replica *replicas)
+{
+    struct surveyed_replica seen[LIMIT_REPLICAS];
+    for (unsigned i = 0; i < row->n_nodes; i++) {
+        seen[i] = replicas[i];
+        if (active == SIM_MOVE_IGNORES_LISTS || active == SIM_MOVE_BY_LEADER) {
+            seen[i].list_version = UINT64_MAX;
+        }
+        if (active == SIM_MOVE_BY_LEADER) {
+            seen[i].report = *leader;
+        }
+    }
+    return __real_move_may_end(row, leader, seen);
+}
+
+__typeof__(replica_set_floor) __real_replica_set_floor, __wrap_replica_set_floor;
+void __wrap_replica_set_floor(struct replica *r, struct log_floor floor)
+{
+    if (active != SIM_NO_FLOOR) {
+        __real_replica_set_floor(r, floor);
+    }
+}
+
+__typeof__(roster_knows_its_groups) __real_roster_knows_its_groups, __wrap_roster_knows_its_groups;
+bool __wrap_roster_knows_its_groups(const struct roster *r)
+{
+    return active == SIM_LIST_UNCONFIRMED ? r->holds_all_due : __real_roster_knows_its_groups(r);
+}
+
+__typeof__(roster_poll_groups) __real_roster_poll_groups, __wrap_roster_poll_groups;
+void __wrap_roster_poll_groups(struct roster *r)
+{
+    choosing_replicas = true;
+    __real_roster_poll_groups(r);
+    choosing_replicas = false;
+}
+
+__typeof__(group_report) __real_group_report, __wrap_group_report;
+void __wrap_group_report(const struct group *group, struct group_report *out)
+{
+    __real_group_report(group, out);
+    if (active == SIM_CHILD_UNSEEN && choosing_replicas) {
+        out->groups_known = 0;
+    }
+}
+
+__typeof__(state_may_split) __real_state_may_split, __wrap_state_may_split;
+bool __wrap_state_may_split(const struct state *s, uint32_t group, uint32_t child)
+{
+    if (active == SIM_SPLITS_DIRTY && s->batch_count == 0) {
+        return s->claimed && child == state_next_child(s, group);
+    }
+    return __real_state_may_split(s, group, child);
+}
+
+__typeof__(replica_hold_snapshots) __real_replica_hold_snapshots, __wrap_replica_hold_snapshots;
+void __wrap_replica_hold_snapshots(struct replica *r, bool hold)
+{
+    __real_replica_hold_snapshots(r, hold && active != SIM_SNAPSHOTS_NOT_HELD);
+}
+
+__typeof__(placement_advance) __real_placement_advance, __wrap_placement_advance;
+bool __wrap_placement_advance(const struct members *m, const struct members_view *view,
+    struct placement_pace *pace, uint64_t now_ms, struct members *next)
+{
+    if (active == SIM_CHILD_COUNTED_LAST && members_are_placed(m)) {
+        struct members_view blind = *view;
+        blind.groups_known = m->placement.n_rows;
+        if (__real_placement_advance(m, &blind, pace, now_ms, next)) {
+            return true;
+        }
+        for (uint32_t g = 0; g < m->placement.n_rows; g++) {
+            if (m->placement.rows[g].moving) {
+                return false;
+            }
+        }
+    }
+    return __real_placement_advance(m, view, pace, now_ms, next);
+}
+
+__typeof__(state_owns_key) __real_state_owns_key, __wrap_state_owns_key;
+bool __wrap_state_owns_key(const struct state *s, struct bytes key)
+{
+    return active == SIM_KEYS_STAY_OWN || __real_state_owns_key(s, key);
+}
+
+__typeof__(state_session_ordinal) __real_state_session_ordinal, __wrap_state_session_ordinal;
+uint32_t __wrap_state_session_ordinal(const struct state *s, uint32_t ordinal)
+{
+    return active == SIM_SESSION_IDS_SHARED ? ordinal : __real_state_session_ordinal(s, ordinal);
 }

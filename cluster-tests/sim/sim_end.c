@@ -86,6 +86,9 @@ static bool quarantine_copy_matches(const struct sim *sim, uint32_t group, const
 static const char *find_disagreement(const struct sim *sim, uint32_t group, const struct state *state)
 {
     const struct fake_fence *fence = &sim->db.content.fences[group];
+    if (!fence->present) {
+        return "the fence row";
+    }
     if (fence->last_batch != state->last_batch) {
         return "the last batch";
     }
@@ -116,8 +119,9 @@ static bool group_settled(struct sim *sim, uint32_t group)
     }
     for (unsigned i = 0; i < sim->n_nodes; i++) {
         struct sim_node *n = &sim->nodes[i];
+        const struct sim_replica *s = &n->replicas[group];
         if (sim_node_is_member(n) &&
-            (!n->alive || group_state(n->replicas[group].group)->applied_index != state->applied_index)) {
+            (!n->alive || (s->held && group_state(s->group)->applied_index != state->applied_index))) {
             return false;
         }
     }
@@ -321,7 +325,7 @@ static void compare_replicas(struct sim *sim)
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         const struct state *first = group_state(sim_ready_leader(sim, g)->group);
         for (unsigned i = 0; i < sim->n_nodes; i++) {
-            if (!sim_node_runs(&sim->nodes[i])) {
+            if (!sim_node_runs(&sim->nodes[i]) || !sim->nodes[i].replicas[g].held) {
                 continue;
             }
             const struct state *other = group_state(sim->nodes[i].replicas[g].group);
@@ -345,7 +349,7 @@ void sim_compare(struct sim *sim)
     check_counters(sim);
     check_client_history(sim);
     for (unsigned i = 0; i < sim->n_nodes; i++) {
-        for (uint32_t g = 0; sim_node_runs(&sim->nodes[i]) && g < sim->n_groups; g++) {
+        for (uint32_t g = 0; sim_node_runs(&sim->nodes[i]) && g < sim->nodes[i].n_groups; g++) {
             state_check_invariants(group_state(sim->nodes[i].replicas[g].group));
             sessions_check(&group_state(sim->nodes[i].replicas[g].group)->sessions);
         }

@@ -31,7 +31,7 @@ void sim_filter_check(struct sim_node *n)
     const struct key_filter *filter = &n->host.siblings.filter;
     for (size_t i = 0; sim->config->filter && i < sim->db.content.n_rows; i++) {
         struct bytes key = buf_bytes(&sim->db.content.rows[i].key);
-        uint32_t group = slot_group(slot_of(key), sim->n_groups);
+        uint32_t group = slot_map_group((struct slot_map){sim->n_born, n->n_groups}, slot_of(key));
         const struct state *state = group_state(n->replicas[group].group);
         if (!filter->covers[group] || !database_fits_state(sim, group, state) ||
             state_find(state, key) != NULL) {

@@ -24,6 +24,7 @@ void sim_history_init(struct sim_history *h, unsigned n_keys, uint32_t group_cou
     CHECK(n_keys <= SIM_KEYS_MAX);
     memset(h, 0, sizeof *h);
     h->n_keys = n_keys;
+    h->n_born = group_count;
     for (unsigned k = 0; k < n_keys; k++) {
         struct sim_key *key = &h->keys[k];
         key->kind = kinds[k % (sizeof kinds / sizeof *kinds)];
@@ -410,6 +411,10 @@ static void add_writes(
             continue;
         }
         CHECK(key != NULL);
+        if (key->group != group) {
+            sim_history_fail(h, "%s: group %" PRIu32 " writes it at %" PRIu64 ", but it has split off",
+                key->name, group, index);
+        }
         struct sim_record record = {.index = index,
             .version = g->version_base + (index << 16 | i),
             .value = written_value(h, key, index, w),
@@ -557,12 +562,36 @@ void sim_history_applied(
     add_entry(h, group, index, entry, state);
 }
 
+void sim_history_split(struct sim_history *h, uint32_t child)
+{
+    struct sim_group_history *g = &h->groups[child];
+    *g = h->groups[slot_parent(h->n_born, child)];
+    g->points = NULL;
+    g->n = 0;
+    g->unseeded = true;
+    g->term = g->many_keys = g->quarantines = g->drops = g->losses = g->lost = 0;
+    g->after_ms = g->stamp_ms;
+    g->fresh_us = 0;
+    sim_outcomes_init(&g->once);
+    for (struct sim_key *key = h->keys; key < h->keys + h->n_keys; key++) {
+        key->group =
+            slot_map_group((struct slot_map){h->n_born, child + 1}, slot_of(bytes_from_text(key->name)));
+    }
+}
+
 void sim_history_restored(struct sim_history *h, uint32_t group, const struct state *state)
 {
     struct sim_group_history *g = &h->groups[group];
-    const struct sim_point *point = point_at(g, state->applied_index);
+    struct sim_point *point = point_at(g, state->applied_index);
     if (state->applied_index == 0) {
         return;
+    }
+    if (g->unseeded && state->applied_index == g->newest) {
+        g->unseeded = false;
+        g->stamp_ms = state->stamp_ms;
+        *point = (struct sim_point){.entry_hash = 1,
+            .state_hash = hash_replica_state(h, group, state),
+            .flushed_index = state_flushed_index(state)};
     }
     if (point->entry_hash == 0) {
         sim_history_fail(h, "group %" PRIu32 ": a snapshot of index %" PRIu64 ", which no replica applied",

@@ -88,6 +88,7 @@ struct sim_group_history {
     size_t n;
     uint64_t newest; /* the newest index */
     uint64_t flushed_index;
+    bool unseeded; /* it has split off at `newest`, and no replica has had that state yet */
     uint64_t many_keys; /* entries with more than one write */
     uint64_t version_base;
     uint64_t term;     /* of the newest entry */
@@ -105,7 +106,7 @@ struct sim_group_history {
     bool check_losses_later; /* ... which is still the case */
     uint64_t quarantines, drops, losses;
     int64_t fresh_us; /* fresh_as_of, as the database has it */
-    struct sim_outcomes once;
+    struct sim_outcomes once; /* also of the groups that have split off; these have none of their own */
 };
 
 struct sim_history {
@@ -116,6 +117,7 @@ struct sim_history {
     struct sim_key keys[SIM_KEYS_MAX];
     unsigned n_keys;
     struct sim_group_history groups[SIM_GROUPS_MAX];
+    uint32_t n_born;
     bool *refused;         /* by serial: a client was answered that it was not written */
     uint64_t *written_at;  /* by serial: the index of its write */
     uint64_t *followed_by; /* by serial of an account: the move that began from it */
@@ -155,6 +157,9 @@ void sim_history_applied(
     struct sim_history *h, uint32_t group, uint64_t index, struct bytes entry, const struct state *state);
 /* Check @state, to which a replica was restored from a snapshot. */
 void sim_history_restored(struct sim_history *h, uint32_t group, const struct state *state);
+
+/* Note that @child has split off at the newest entry of its parent. */
+void sim_history_split(struct sim_history *h, uint32_t child);
 
 /* ---- The database (sim_check_database.c) ---- */
 
@@ -226,6 +231,8 @@ void sim_history_check_flushed(
 /* Check an answer that some of @keys are in quarantine. */
 void sim_history_check_quarantined(
     struct sim_history *h, const unsigned *keys, unsigned n, const struct sim_before *befores);
+/* Check that the id of the new @session was not given out before. */
+void sim_history_session_opened(struct sim_history *h, uint32_t group, uint64_t session);
 /* Add the outcome of a session's request, in the entry at @index. */
 void sim_history_add_outcome(struct sim_history *h, uint32_t group, uint64_t session, uint64_t sequence,
     uint64_t index, uint32_t status);

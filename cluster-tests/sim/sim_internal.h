@@ -9,6 +9,7 @@
 #include "node/group/group_host.h"
 #include "node/group/requests/transaction.h"
 #include "node/state/snapshot_writer.h"
+#include "proto/placement.h"
 #include "raft/members/roster.h"
 
 enum { SIM_CLIENTS_MAX = 6, SIM_OP_KEYS_MAX = 4, SIM_BURST_MAX = 6, SIM_COPIES = 8, SIM_DONE_MAX = 128 };
@@ -27,8 +28,10 @@ struct sim_replica {
     struct fake_loader loader;
     struct snapshot_writer snapshot;
     uint64_t snapshot_hash; /* of the state when that snapshot began */
-    bool closed;
+    bool held;   /* `replica` is open, or was when the process crashed */
+    bool closed; /* else it is open, or still closing */
     bool starting;
+    bool compacts; /* it asks for a snapshot after this turn */
     uint64_t ready_term;              /* the term in which it is a ready leader; 0: it is none */
     uint64_t led_us;                  /* when it was last seen as ready leader, or started */
     uint64_t wiped_index, wiped_term; /* of the newest applied entry when its folder was last wiped */
@@ -57,6 +60,8 @@ struct sim_node {
     uint32_t level_offered;                        /* the highest that it has ever told another node */
     struct roster roster;
     struct sim_replica replicas[SIM_GROUPS_MAX];
+    uint32_t n_groups; /* that its process knows of: these have a `group` */
+    struct placement_pace pace;
     struct group_host host;
     struct fake_slots slots;               /* the database connections that its flushers share */
     struct sim_event turn, wake, recovery; /* recovery: restart after a crash, or resume after a pause */
@@ -99,6 +104,7 @@ struct sim_attempt {
     struct list link; /* in op->attempts */
     struct sim_op *op;
     unsigned node;
+    uint32_t group; /* to which the node has routed it */
     struct group_request request;
     struct operation_result results[SIM_OP_KEYS_MAX];
     struct sim_seen seen[SIM_OP_KEYS_MAX]; /* of a transaction */
@@ -127,6 +133,7 @@ struct sim_op {
     struct sim_client *client; /* NULL: no client waits for it */
     enum sim_op_kind kind;
     uint32_t group;
+    uint32_t n_groups; /* when it began */
     unsigned n;
     unsigned keys[SIM_OP_KEYS_MAX];
     uint64_t serials[SIM_OP_KEYS_MAX];
@@ -161,6 +168,7 @@ struct sim_scan {
     unsigned node;
     uint64_t process_id; /* of the node: another process does not know the cursor */
     uint32_t group;
+    uint32_t n_groups; /* when it began */
     bool stale;
     const char *prefix;
     uint32_t looks;
@@ -228,6 +236,7 @@ struct sim {
     struct sim_history history;    /* what the cluster has promised, with the checks */
     struct history client_history; /* what the clients saw, for the linearizability checker */
     unsigned n_nodes, n_groups, n_clients, n_keys;
+    uint32_t n_born; /* n_groups at first */
     unsigned n_founders;           /* n_nodes at first */
     struct script_engine *scripts; /* NULL: none has run yet */
     struct group_config group_config;
@@ -239,6 +248,7 @@ struct sim {
     struct sim_counters *counters;       /* likewise */
     struct sim_collections *collections; /* likewise */
     struct sim_members *members;         /* NULL: they never change */
+    struct sim_scale *scale; /* NULL: the cluster never gets a placement */
     struct list ops;
     struct list greetings;
     uint32_t levels[SIM_GROUPS_MAX]; /* in force, by the log */
@@ -300,6 +310,9 @@ void sim_node_resume(struct sim_node *n);
 /* Schedule a turn of the node's loop, as something has happened in its process. */
 void sim_node_schedule_turn(struct sim_node *n);
 void sim_node_deinit(struct sim_node *n);
+/* roster_ops.open_replica and drop_replica; @node is a sim_node. */
+struct replica *sim_node_open_replica(void *node, uint32_t group);
+void sim_node_drop_replica(void *node, uint32_t group);
 uint64_t sim_node_now_ms(const struct sim_node *n);
 /* The time of day on a clock that is @offset_ms ahead. */
 uint64_t sim_wall_ms(const struct sim *sim, int64_t offset_ms);

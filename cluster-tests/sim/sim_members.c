@@ -1,4 +1,4 @@
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_scale.h"
 
 #include <inttypes.h>
 
@@ -9,6 +9,7 @@ enum {
     OPERATOR_MAX_US = 120 * 1000,
     START_MAX_US = 200 * 1000,
     DEATH_MAX_US = 2500 * 1000,
+    PLANNER_HASTE = 25, /* its clock runs faster, or a run would have only a split or two */
     STRIKE_MAX_US = 20 * 1000,
     WATCH_EVERY_US = 20 * 1000,
     ELECTION_MAX_US = 20 * 1000 * 1000,
@@ -66,7 +67,8 @@ bool sim_members_prepare_start(struct sim_node *n)
 unsigned sim_members_draw_file(const struct sim_node *n, struct replica_peer out[LIMIT_REPLICAS])
 {
     struct sim *sim = n->sim;
-    bool edited = sim->members != NULL && sim_node_is_member(n) && sim_chance(&sim->clock, 500);
+    bool edited = sim->members != NULL && sim->members->list.n_nodes <= LIMIT_REPLICAS &&
+                  sim_node_is_member(n) && sim_chance(&sim->clock, 500);
     unsigned count = edited ? sim->members->list.n_nodes : sim->n_founders;
     for (unsigned i = 0; i < count; i++) {
         unsigned index = edited ? (unsigned)sim->members->list.nodes[i].id - 1 : i;
@@ -119,6 +121,7 @@ void sim_members_applied(const struct sim_replica *s)
     }
     sim_trace(sim, "list %" PRIu64 ":%s", list->version, text);
     count_list_change(sim->result, &sim->members->list, list);
+    sim_scale_list_applied(sim, list);
     sim->members->list = *list;
     sim->members->doomed = 0;
     if (members_find(list, sim->n_nodes + 1) != NULL) {
@@ -172,7 +175,10 @@ static void request_change(struct sim *sim)
         return;
     }
     const struct members *applied = group_state(leader->group)->members;
-    struct members_change change = draw_change(sim, &survey.view);
+    struct members_change change;
+    if (!sim_scale_draw_change(sim, &change)) {
+        change = draw_change(sim, &survey.view);
+    }
     bool replaces = change.action == MEMBERS_REPLACE;
     if (replaces && !sim_members_have_quorums(sim, &sim->nodes[change.id - 1])) {
         return; /* the leader may not yet know of a wiped folder, and a majority would be lost */
@@ -180,11 +186,12 @@ static void request_change(struct sim *sim)
     struct addresses addresses = addresses_of(change.new_id);
     change.peer = addresses.peer;
     change.client = addresses.client;
+    change.zone = sim_scale_zone(sim, change.new_id);
     struct members next;
     char why[LIMIT_REFUSAL_BYTES];
     if (members_change(applied != NULL ? applied : &sim->members->list, &change, &survey.view, &next, why) ==
         MEMBERS_CHANGED) {
-        sim->members->doomed |= (uint32_t)replaces << (change.id - 1);
+        sim->members->doomed |= replaces ? UINT32_C(1) << (change.id - 1) : 0;
         group_propose_members(leader->group, &next);
         sim_node_schedule_turn(leader->node);
     }
@@ -264,43 +271,60 @@ static void strike_at_change(struct sim_replica *s)
     sim_schedule(&sim->clock, &m->strike, NULL, sim_random(&sim->clock, STRIKE_MAX_US), on_strike);
 }
 
+void sim_members_follow_list(struct sim_node *n)
+{
+    const struct state *first = group_state(n->replicas[0].group);
+    if (first->claimed && n->sim->scale != NULL) {
+        roster_set_cluster_tag(&n->roster, load_be64(first->cluster_id));
+    }
+    if (first->members != NULL) {
+        roster_set_members(&n->roster, first->members, sim_node_now_ms(n));
+    }
+}
+
 /* As node/process/node_members.c does. */
-static void follow_and_advance_list(struct sim_node *n, uint64_t now_ms)
+static void advance_list(struct sim_node *n, uint64_t now_ms)
 {
     struct group *first = n->replicas[0].group;
     const struct members *applied = group_state(first)->members;
-    if (applied == NULL) {
+    if (applied == NULL || n->exited || !group_leads(first) ||
+        !(members_are_placed(applied) ? sim_scale_plans_now(n->sim) : members_in_transition(applied))) {
         return;
     }
-    roster_set_members(&n->roster, applied, now_ms);
     struct member_survey survey;
     struct members next;
-    if (!n->exited && group_leads(first) && members_in_transition(applied) &&
-        member_survey_take(&n->roster, &survey) && members_advance(applied, &survey.view, &next)) {
+    if (applied->version == n->roster.copy.members.version && member_survey_take(&n->roster, &survey) &&
+        placement_advance(applied, &survey.view, &n->pace, now_ms * PLANNER_HASTE, &next)) {
         group_propose_members(first, &next);
     }
 }
 
 void sim_members_turn(struct sim_node *n, uint64_t now_ms)
 {
-    for (uint32_t g = 0; n->sim->members != NULL && sim_node_runs(n) && g < n->sim->n_groups; g++) {
+    for (uint32_t g = 0; n->sim->members != NULL && sim_node_runs(n) && g < n->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];
+        if (!s->held) {
+            continue;
+        }
         uint64_t change_index = s->replica.raft.configuration_uncommitted_index;
         if (s->ready_term != 0 && change_index != 0 && change_index != s->change_index) {
             strike_at_change(s);
         }
-        if (change_index != s->change_index && sim_chance(&n->sim->clock, 50)) {
+        if (s->compacts || (change_index != s->change_index && sim_chance(&n->sim->clock, 50))) {
+            s->compacts = false;
             replica_compact(&s->replica);
         }
         s->change_index = change_index;
         sim_members_check_replica(s);
+        sim_scale_check_replica(s);
     }
-    follow_and_advance_list(n, now_ms);
+    sim_members_follow_list(n);
+    advance_list(n, now_ms);
 }
 
 void sim_members_start(struct sim *sim)
 {
-    if (!sim->config->members) {
+    if (!sim->config->members && !sim->config->scale) {
         return;
     }
     struct sim_members *m = sim->members = xcalloc(1, sizeof *m);

@@ -45,11 +45,16 @@ bool sim_members_prepare_start(struct sim_node *n);
 unsigned sim_members_draw_file(const struct sim_node *n, struct replica_peer out[LIMIT_REPLICAS]);
 /* @s was the first to apply an entry. */
 void sim_members_applied(const struct sim_replica *s);
+/* Pass the list that group 0 has applied to the roster. */
+void sim_members_follow_list(struct sim_node *n);
 void sim_members_turn(struct sim_node *n, uint64_t now_ms);
 
 /* ---- sim_check_members.c: what must hold ---- */
 
 void sim_members_check_replica(struct sim_replica *s);
+struct sim_configuration sim_configuration_on_disk(const struct sim_disk *d);
+/* Does the node of @s vote in the group's committed configuration? */
+bool sim_members_is_voter(const struct sim_replica *s);
 /* Has each configuration that may be in force a majority of members that vote, also @without one? */
 bool sim_members_have_quorums(const struct sim *sim, const struct sim_node *without);
 /* Have two lost folders ended a quorum? No node is wiped if that is certain, but a leader that has not yet

@@ -9,7 +9,7 @@
 #include "cluster-tests/sim/sim_clock.h"
 #include "raft/peer/link_codec.h"
 
-enum { SIM_NODES_MAX = 16, SIM_GROUPS_MAX = 4 };
+enum { SIM_NODES_MAX = 16, SIM_GROUPS_MAX = 12 };
 
 struct sim_io;
 
@@ -20,7 +20,8 @@ struct sim_net {
     bool cut[SIM_NODES_MAX][SIM_NODES_MAX];             /* [from][to] */
     uint64_t detour_us[SIM_NODES_MAX][SIM_NODES_MAX];   /* [from][to]: additional latency */
     struct sim_io *ends[SIM_GROUPS_MAX][SIM_NODES_MAX]; /* NULL: that server is down */
-    uint64_t last_arrival_us[SIM_GROUPS_MAX][SIM_NODES_MAX][SIM_NODES_MAX];
+    /* by group; the last is for reports */
+    uint64_t last_arrival_us[SIM_GROUPS_MAX + 1][SIM_NODES_MAX][SIM_NODES_MAX];
     struct list flying; /* messages on their way */
     uint64_t sent, lost;
     /* Does @node send Raft messages to @peer, or take them from it? NULL: always. */

@@ -6,7 +6,7 @@
 #include "cluster-tests/sim/sim_collections.h"
 #include "cluster-tests/sim/sim_counters.h"
 #include "cluster-tests/sim/sim_filter.h"
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_scale.h"
 #include "cluster-tests/sim/sim_shop.h"
 #include "cluster-tests/sim/sim_table.h"
 #include "node/state/snapshot_format.h"
@@ -44,7 +44,7 @@ static uint64_t node_wall_ms(struct sim_node *n)
     const struct cluster_clock *clock = &n->roster.clock;
     uint64_t now_ms = sim_node_now_ms(n);
     uint64_t wall_ms = cluster_clock_wall_ms(clock, sim_wall_ms(n->sim, n->wall_offset_ms), now_ms);
-    for (uint32_t g = 0; clock->n_peers != n->clocks_known && g < n->sim->n_groups; g++) {
+    for (uint32_t g = 0; clock->n_peers != n->clocks_known && g < n->n_groups; g++) {
         group_advance_clock(n->replicas[g].group, now_ms, wall_ms);
     }
     n->clocks_known = clock->n_peers;
@@ -86,6 +86,9 @@ static uint64_t env_contact_age_ms(void *data)
 {
     struct sim_replica *s = data;
     struct sim *sim = s->node->sim;
+    if (!s->held) {
+        return UINT32_MAX;
+    }
     if (s->closed) {
         return 0; /* it has crashed: nobody gets the answer */
     }
@@ -105,7 +108,7 @@ static struct group_log_progress env_log_progress(void *data)
 {
     struct sim_replica *s = data;
     struct replica_info info = {0};
-    if (!s->node->crashing) {
+    if (!s->node->crashing && s->held) {
         replica_info(&s->replica, &info);
     }
     return (struct group_log_progress){.now_us = s->node->sim->clock.now_us + 1000 * s->node->boot_offset_ms,
@@ -117,13 +120,13 @@ static struct group_log_progress env_log_progress(void *data)
 static bool env_keeps_up(void *data)
 {
     struct sim_replica *s = data;
-    return !s->node->crashing && !replica_replaying(&s->replica) && replica_keeps_up(&s->replica);
+    return !s->node->crashing && s->held && !replica_replaying(&s->replica) && replica_keeps_up(&s->replica);
 }
 
 static bool env_lease_valid(void *data)
 {
     struct sim_replica *s = data;
-    return s->node->sim->config->node_defect == SIM_NO_LEASE || replica_lease_valid(&s->replica);
+    return s->node->sim->config->node_defect == SIM_NO_LEASE || (s->held && replica_lease_valid(&s->replica));
 }
 
 static void env_random(void *data, void *out, unsigned len)
@@ -139,6 +142,30 @@ static bool env_group0_identity(void *data, struct flush_identity *out)
 {
     struct sim_replica *s = data;
     return group_identity(s->node->replicas[0].group, out);
+}
+
+static bool env_wants_seed(void *data, const struct group_split *split)
+{
+    struct sim_replica *s = data;
+    return roster_wants_seed(&s->node->roster, split->child, split->voters, split->n_voters);
+}
+
+static void env_seed(
+    void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads)
+{
+    struct sim_replica *s = data;
+    struct replica_seed seed = {
+        .at.index = index, .n_voters = split->n_voters, .snapshot = *snapshot, .campaigns = leads};
+    memcpy(seed.voters, split->voters, sizeof seed.voters);
+    *snapshot = (struct buf){0};
+    roster_seed(&s->node->roster, split->child, &seed);
+    sim_scale_seeded(s, split->child);
+}
+
+static const struct group_report *env_leader_report(void *data, uint32_t group)
+{
+    struct sim_replica *s = data;
+    return roster_leader_report(&s->node->roster, group);
 }
 
 /* ---- Events of a replica ---- */
@@ -220,12 +247,17 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
         sim_history_fail(&sim->history, "node %u group %u: a change at %llu lacks its base", s->node->index,
             s->index, (unsigned long long)index);
     }
-    if (index > sim->history.groups[s->index].newest) {
+    bool is_first = index > sim->history.groups[s->index].newest;
+    if (is_first) {
         on_first_apply(s, index, entry);
     }
+    roster_note_groups(&s->node->roster, group_groups_known(s->group));
     roster_reach_level(&s->node->roster, group_state(s->group)->level);
     sim_level_check_replica(s);
     sim_history_applied(&sim->history, s->index, index, entry, group_state(s->group));
+    if (is_first && group_groups_known(s->group) > sim->n_groups) {
+        sim_scale_split(s);
+    }
     if (index % CHECK_EVERY == 0 && !sim->history.failed) {
         state_check_invariants(group_state(s->group));
         sessions_check(&group_state(s->group)->sessions);
@@ -292,6 +324,7 @@ static enum status on_restore(void *data, struct bytes snapshot)
     enum status status = group_on_restore(s->group, snapshot);
     sim_level_check_replica(s);
     if (status == STATUS_OK) {
+        roster_note_groups(&s->node->roster, group_groups_known(s->group));
         sim->result->snapshots_installed += !s->starting;
         sim_trace(sim, "node %u group %u: restored to %llu", s->node->index, s->index,
             (unsigned long long)group_state(s->group)->applied_index);
@@ -333,6 +366,11 @@ static void on_barrier_done(void *data, uint64_t token)
     group_on_barrier(s->group, token);
 }
 
+static void on_report(void *data, struct group_report *out)
+{
+    group_report(((struct sim_replica *)data)->group, out);
+}
+
 static const struct replica_ops node_group_ops = {
     .apply = on_apply,
     .snapshot = on_snapshot,
@@ -340,6 +378,7 @@ static const struct replica_ops node_group_ops = {
     .leader_ready = on_leader_ready,
     .leader_ended = on_leader_ended,
     .barrier_done = on_barrier_done,
+    .report = on_report,
 };
 
 static const struct replica_ops node_group_ops_in_steps = {
@@ -353,6 +392,7 @@ static const struct replica_ops node_group_ops_in_steps = {
     .leader_ready = on_leader_ready,
     .leader_ended = on_leader_ended,
     .barrier_done = on_barrier_done,
+    .report = on_report,
 };
 
 /* ---- The loop ---- */
@@ -400,6 +440,8 @@ static void evict_entries(struct sim_replica *s)
     }
 }
 
+static void create_known_groups(struct sim_node *n, uint32_t groups);
+
 static void on_turn(struct sim_event *event)
 {
     struct sim_node *n = list_entry(event, struct sim_node, turn);
@@ -407,8 +449,11 @@ static void on_turn(struct sim_event *event)
     uint64_t now_ms = sim_node_now_ms(n);
     uint64_t wall_ms = node_wall_ms(n);
     uint64_t wake_ms = UINT64_MAX;
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    for (uint32_t g = 0; g < n->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];
+        if (!s->held) {
+            continue;
+        }
         bool led = s->ready_term != 0;
         if (replica_step_snapshot(&s->replica)) {
             wake_ms = now_ms;
@@ -418,13 +463,15 @@ static void on_turn(struct sim_event *event)
         s->led_us = led || s->ready_term != 0 ? sim->clock.now_us : s->led_us;
     }
     roster_poll(&n->roster, now_ms);
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    create_known_groups(n, roster_slot_map(&n->roster).groups);
+    sim_scale_want_splits(n);
+    for (uint32_t g = 0; g < n->n_groups; g++) {
         sim_history_check_late_losses(&sim->history, g, group_state(n->replicas[g].group));
     }
     uint64_t at_ms = group_host_turn(&n->host, now_ms, wall_ms);
     wake_ms = at_ms < wake_ms ? at_ms : wake_ms;
     sim_level_drive(n, now_ms);
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    for (uint32_t g = 0; g < n->n_groups; g++) {
         check_not_halted(&n->replicas[g]);
         evict_entries(&n->replicas[g]);
     }
@@ -448,20 +495,10 @@ void sim_node_schedule_turn(struct sim_node *n)
 
 /* ---- Life and death ---- */
 
-static void node_group_boot(struct sim_replica *s)
+static void node_group_create(struct sim_replica *s)
 {
     struct sim_node *n = s->node;
     struct sim *sim = n->sim;
-    if (n->wiped) {
-        sim_disk_deinit(&s->disk);
-        sim_disk_init(&s->disk);
-    }
-    sim_io_init(&s->io, &sim->clock, &sim->net, &s->disk, &n->process, s->index, n->index);
-    s->io.time_offset_ms = n->boot_offset_ms;
-    s->closed = false;
-    s->change_index = 0;
-    s->ready_term = 0;
-    s->led_us = sim->clock.now_us; /* as if it had heard from a leader at its start */
     struct group_config group = sim->group_config;
     group.group = s->index;
     group.node_id = n->index + 1;
@@ -477,6 +514,9 @@ static void node_group_boot(struct sim_replica *s)
         .log_progress = env_log_progress,
         .random = env_random,
         .group0_identity = env_group0_identity,
+        .wants_seed = env_wants_seed,
+        .seed = env_seed,
+        .leader_report = env_leader_report,
         .flusher = &fake_flusher_ops,
         .flusher_data = &s->flusher,
         .loader = &fake_loader_ops,
@@ -484,15 +524,39 @@ static void node_group_boot(struct sim_replica *s)
     };
     s->group = group_create(&group, &env);
     group_host_add(&n->host, s->group);
+    n->n_groups++;
     fake_flusher_init(&s->flusher, &sim->db, &n->slots, &n->process, group_flusher_events(),
         group_flusher_events_data(s->group));
     fake_loader_init(&s->loader, &sim->db, &n->process, &group_loader_events, s->group);
+}
+
+static void create_known_groups(struct sim_node *n, uint32_t groups)
+{
+    CHECK(groups <= n->sim->n_groups);
+    while (n->n_groups < groups) {
+        struct sim_replica *s = &n->replicas[n->n_groups];
+        node_group_create(s);
+        group_set_held(s->group, false);
+    }
+}
+
+static void delete_folder(struct sim_replica *s)
+{
+    sim_disk_deinit(&s->disk);
+    sim_disk_init(&s->disk);
 }
 
 static void node_group_init_replica(struct sim_replica *s)
 {
     struct sim_node *n = s->node;
     struct sim *sim = n->sim;
+    sim_io_init(&s->io, &sim->clock, &sim->net, &s->disk, &n->process, s->index, n->index);
+    s->io.time_offset_ms = n->boot_offset_ms;
+    s->held = true;
+    s->closed = false;
+    s->change_index = 0;
+    s->ready_term = 0;
+    s->led_us = sim->clock.now_us; /* as if it had heard from a leader at its start */
     struct replica_config config = sim->replica_config;
     config.group = s->index;
     config.node_id = n->index + 1;
@@ -531,50 +595,108 @@ void sim_node_boot(struct sim_node *n)
     n->exited = false;
     n->alive = true;
     n->clocks_known = 0;
+    n->pace = (struct placement_pace){0};
     n->process_id = ++sim->processes_started;
     n->boot_offset_ms = sim_between(&sim->clock, 1000, 100000);
     group_host_init(&n->host, NULL, NULL);
     fake_slots_init(&n->slots, (unsigned)sim_between(&sim->clock, 1, sim->n_groups));
     for (uint32_t g = 0; g < sim->n_groups; g++) {
-        node_group_boot(&n->replicas[g]);
-        node_group_init_replica(&n->replicas[g]);
+        struct sim_replica *s = &n->replicas[g];
+        bool starts = roster_starts_with(&n->copy.members, &n->identity, n->index + 1, sim->n_born, g);
+        if (n->wiped || !starts || sim_scale_seed_replaces_log(s)) {
+            delete_folder(s);
+        }
+        if (starts) {
+            create_known_groups(n, g);
+            node_group_create(s);
+            node_group_init_replica(s);
+        }
     }
+    create_known_groups(n, sim->n_born);
     n->wiped = false;
     struct replica_peer peers[LIMIT_NODES];
     sim_roster_start(n, peers, sim_members_draw_file(n, peers));
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
-        node_group_start(&n->replicas[g], peers);
+    for (uint32_t g = 0; g < n->n_groups; g++) {
+        if (n->replicas[g].held) {
+            node_group_start(&n->replicas[g], peers);
+        }
     }
     roster_start(&n->roster, &n->folder_history, n->sightings);
     sim_node_schedule_turn(n);
 }
 
-static void node_group_closed(struct replica *r)
+/* Release the memory of a process that has crashed, once all its replicas have closed. */
+static void release_if_closed(struct sim_node *n)
 {
-    struct sim_replica *s = list_entry(r, struct sim_replica, replica);
-    struct sim_node *n = s->node;
-    s->closed = true;
-    for (uint32_t g = 0; g < n->sim->n_groups; g++) {
+    for (uint32_t g = 0; g < n->n_groups; g++) {
         if (!n->replicas[g].closed) {
             return;
         }
     }
     uint64_t now_ms = sim_node_now_ms(n);
-    for (uint32_t g = 0; g < n->sim->n_groups; g++) {
-        s = &n->replicas[g];
+    for (uint32_t g = 0; g < n->n_groups; g++) {
+        struct sim_replica *s = &n->replicas[g];
         group_turn(s->group, now_ms, sim_wall_ms(n->sim, 0)); /* answer the requests that are left */
         fake_loader_deinit(&s->loader);                       /* ... for which it may have started loads */
     }
-    for (uint32_t g = 0; g < n->sim->n_groups; g++) {
-        s = &n->replicas[g];
+    for (uint32_t g = 0; g < n->n_groups; g++) {
+        struct sim_replica *s = &n->replicas[g];
         group_destroy(s->group);
         s->group = NULL;
-        sim_io_deinit(&s->io);
+        s->held = false;
     }
+    n->n_groups = 0;
+    roster_deinit(&n->roster);
     n->sim->result->key_scans += n->host.key_scan.scans;
     group_host_deinit(&n->host);
     n->alive = false;
     n->crashing = false;
+}
+
+static void node_group_closed(struct replica *r)
+{
+    struct sim_replica *s = list_entry(r, struct sim_replica, replica);
+    s->closed = true;
+    sim_io_deinit(&s->io);
+    if (s->node->crashing) {
+        release_if_closed(s->node);
+    } else {
+        group_set_held(s->group, false);
+        delete_folder(s);
+        sim_node_schedule_turn(s->node);
+    }
+}
+
+struct replica *sim_node_open_replica(void *node, uint32_t group)
+{
+    struct sim_node *n = node;
+    struct sim_replica *s = &n->replicas[group];
+    if (!s->closed || n->exited) {
+        return NULL;
+    }
+    sim_trace(n->sim, "node %u group %u: opens, by list %llu", n->index, group,
+        (unsigned long long)n->roster.copy.members.version);
+    n->sim->result->replicas_opened++;
+    create_known_groups(n, group + 1);
+    group_set_held(s->group, true);
+    node_group_init_replica(s);
+    node_group_start(s, NULL);
+    return &s->replica;
+}
+
+void sim_node_drop_replica(void *node, uint32_t group)
+{
+    struct sim_node *n = node;
+    struct sim_replica *s = &n->replicas[group];
+    if (n->exited) {
+        return;
+    }
+    sim_trace(n->sim, "node %u group %u: is dropped, by list %llu", n->index, group,
+        (unsigned long long)n->roster.copy.members.version);
+    n->sim->result->replicas_dropped++;
+    sim_scale_check_drop(s);
+    s->held = false;
+    replica_close(&s->replica, node_group_closed);
 }
 
 void sim_node_crash(struct sim_node *n)
@@ -587,22 +709,27 @@ void sim_node_crash(struct sim_node *n)
     sim_cancel(&sim->clock, &n->turn);
     sim_cancel(&sim->clock, &n->wake);
     sim_cancel(&sim->clock, &n->recovery);
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    for (uint32_t g = 0; g < n->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];
-        if (!n->exited) {
+        if (s->held && !n->exited) {
             sim_io_crash(&s->io);
         }
         fake_flusher_deinit(&s->flusher);
         fake_loader_deinit(&s->loader);
-        replica_close(&s->replica, node_group_closed);
+        if (s->held) {
+            replica_close(&s->replica, node_group_closed);
+        }
     }
     sim_process_resume(&sim->clock, &n->process);
+    release_if_closed(n);
 }
 
 void sim_node_exit(struct sim_node *n)
 {
-    for (uint32_t g = 0; sim_node_runs(n) && g < n->sim->n_groups; g++) {
-        sim_io_crash(&n->replicas[g].io);
+    for (uint32_t g = 0; sim_node_runs(n) && g < n->n_groups; g++) {
+        if (n->replicas[g].held) {
+            sim_io_crash(&n->replicas[g].io);
+        }
     }
     n->exited = true;
     n->sim->exited = n;
@@ -629,8 +756,9 @@ void sim_node_init(struct sim *sim, unsigned index)
     sim_process_init(&n->process, n);
     n->identity = identity_of_new_folder(sim_random(&sim->clock, UINT64_MAX));
     n->wall_offset_ms = (int64_t)sim_between(&sim->clock, 0, 4000) - 2000;
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    for (uint32_t g = 0; g < SIM_GROUPS_MAX; g++) {
         n->replicas[g].node = n;
+        n->replicas[g].closed = true;
         n->replicas[g].index = g;
         sim_disk_init(&n->replicas[g].disk);
     }

@@ -19,6 +19,7 @@ enum {
     LATE_MAX_US = 3000 * 1000,
     LOST_PERMILLE = 10,
     LATE_PERMILLE = 50,
+    OLD_MAP_PERMILLE = 100,
     ATTEMPTS_MAX = 12,
     LATE_CONNECTIONS = 1000, /* the first id of their connections */
 };
@@ -180,13 +181,27 @@ static void on_request_done(struct group_request *request)
 
 /* ---- A try ---- */
 
+/* Set t->group by the map of the node @n, as its ports do. False: they would refuse the request. */
+static bool route_attempt(struct sim_attempt *t, const struct sim_node *n)
+{
+    const struct sim_op *op = t->op;
+    struct slot_map map = {n->sim->n_born, n->n_groups};
+    t->group = op->n > 0 ? slot_map_group(map, slot_of(op->names[0])) : op->group;
+    for (unsigned i = 1; i < op->n; i++) {
+        if (slot_map_group(map, slot_of(op->names[i])) != t->group) {
+            return false;
+        }
+    }
+    return t->group < n->n_groups;
+}
+
 static void on_request_arrived(struct sim_event *event)
 {
     struct sim_attempt *t = list_entry(event, struct sim_attempt, travel);
     struct sim *sim = t->op->sim;
     struct sim_node *n = &sim->nodes[t->node];
-    if (!n->alive || n->crashing) {
-        t->request.status = STATUS_UNAVAILABLE; /* no connection */
+    if (!n->alive || n->crashing || !route_attempt(t, n)) {
+        t->request.status = STATUS_UNAVAILABLE;
         sim_schedule(&sim->clock, &t->travel, NULL, LATENCY_MAX_US, on_answer_received);
         return;
     }
@@ -194,7 +209,7 @@ static void on_request_arrived(struct sim_event *event)
     t->request.deadline_ms = sim_node_now_ms(n) + DEADLINE_MS;
     t->submitted = true;
     t->number = ++sim->arrivals;
-    group_submit(n->replicas[t->op->group].group, &t->request);
+    group_submit(n->replicas[t->group].group, &t->request);
 }
 
 static void set_session(struct sim_op *op, struct sim_attempt *t)
@@ -329,6 +344,7 @@ struct sim_op *sim_op_create(struct sim *sim, enum sim_op_kind kind, const unsig
     op->kind = kind;
     op->n = n;
     op->group = sim->history.keys[keys[0]].group;
+    op->n_groups = sim->n_groups;
     op->inspect = kind == SIM_EXISTS;
     list_init(&op->attempts);
     list_init(&op->of_session);
@@ -352,6 +368,9 @@ void sim_op_start(struct sim_op *op, struct sim_client *client, unsigned node)
     struct sim *sim = op->sim;
     op->client = client;
     op->attempts_left = 1;
+    if (op->kind == SIM_UPDATE && op->group >= sim->n_born && sim_chance(&sim->clock, OLD_MAP_PERMILLE)) {
+        op->group = slot_parent(sim->n_born, op->group); /* and so it has the parent's session */
+    }
     if (client != NULL) {
         struct sim_session *s = &client->sessions[op->group];
         client->waiting++;

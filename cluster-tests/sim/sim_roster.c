@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_scale.h"
 #include "proto/base/alloc.h"
 
 enum { CONNECT_TIMEOUT_US = 1000 * 1000 };
@@ -78,6 +78,9 @@ static void on_hello(struct sim_event *event)
     struct sim_greeting *g = list_entry(event, struct sim_greeting, travel);
     struct sim_node *n = g->to;
     if (!n->sim->net.cut[g->from->index][n->index]) {
+        if (sim_node_runs(n) && n->sim->scale != NULL) {
+            sim_members_follow_list(n); /* a real loop has a turn between an apply and a hello */
+        }
         g->answered = sim_node_runs(n);
         if (g->answered) {
             roster_on_hello(&n->roster, g->from->index + 1, &g->hello, sim_node_now_ms(n), &g->ack);
@@ -128,8 +131,11 @@ void sim_roster_wipe(struct sim_node *n)
     memset(n->sightings, 0, sizeof n->sightings);
     n->wiped = true;
     for (uint32_t g = 0; took_part && g < sim->n_groups; g++) {
-        n->replicas[g].wiped_index = sim->history.groups[g].newest;
-        n->replicas[g].wiped_term = sim->history.groups[g].term;
+        struct sim_replica *s = &n->replicas[g];
+        if (sim->scale == NULL || sim_disk_next_index(&s->disk) > 1) {
+            s->wiped_index = sim->history.groups[g].newest;
+            s->wiped_term = sim->history.groups[g].term;
+        }
     }
 }
 
@@ -153,17 +159,19 @@ void sim_roster_check_all_vote(struct sim *sim)
 
 /* Check that a voter has all that was committed when it lost its folder, and rejects the leader of that time,
  * which still counts on that folder. To lose a write takes more faults, which few runs have. */
-static void check_may_vote(const struct sim_node *n)
+static void check_may_vote(struct sim_node *n)
 {
     for (uint32_t g = 0; g < n->sim->n_groups; g++) {
-        const struct sim_replica *s = &n->replicas[g];
+        struct sim_replica *s = &n->replicas[g];
         uint64_t stored = sim_disk_next_index(&s->disk) - 1;
-        if (s->wiped_index != 0 && (stored < s->wiped_index || s->disk.term <= s->wiped_term)) {
+        bool counts = n->sim->scale == NULL || sim_members_is_voter(s);
+        if (counts && s->wiped_index != 0 && (stored < s->wiped_index || s->disk.term <= s->wiped_term)) {
             sim_history_fail(&n->sim->history,
                 "node %u group %" PRIu32 " votes with index %" PRIu64 " in term %" PRIu64
                 ", but lost its folder at index %" PRIu64 " in term %" PRIu64,
                 n->index, g, stored, s->disk.term, s->wiped_index, s->wiped_term);
         }
+        s->wiped_index = 0;
     }
 }
 
@@ -249,20 +257,23 @@ void sim_roster_start(struct sim_node *n, const struct replica_peer *nodes, unsi
         .removed = on_removed,
         .greet = on_greet,
         .refused = on_refused,
-        .wall_ms = on_wall_ms};
+        .wall_ms = on_wall_ms,
+        .open_replica = sim_node_open_replica,
+        .drop_replica = sim_node_drop_replica,
+        .send_report = sim_links_send_report};
     struct roster_config config = {
         .node_id = n->index + 1,
         .nodes = nodes,
         .n_nodes = n_nodes,
         .copy = &n->copy,
-        .group_count = n->sim->n_groups,
+        .group_count = n->sim->n_born,
         .level_max = n->level_max,
         .election_timeout_ms = n->sim->replica_config.election_timeout_ms,
         .ops = &ops,
         .data = n,
     };
-    for (uint32_t g = 0; g < config.group_count; g++) {
-        config.replicas[g] = &n->replicas[g].replica;
+    for (uint32_t g = 0; g < n->n_groups; g++) {
+        config.replicas[g] = n->replicas[g].held ? &n->replicas[g].replica : NULL;
     }
     roster_init(&n->roster, &config, &n->identity, sim_node_now_ms(n));
     roster_reach_level(&n->roster, n->identity.level);

@@ -16,11 +16,18 @@ static struct sim_scan *scan_create(struct sim_client *c, uint32_t group, unsign
     *scan = (struct sim_scan){.node = node,
         .process_id = sim->nodes[node].process_id,
         .group = group,
+        .n_groups = sim->n_groups,
         .stale = sim_chance(&sim->clock, 700),
         .prefix = prefixes[sim_random(&sim->clock, sizeof prefixes / sizeof *prefixes)],
         .looks = (uint32_t)sim_between(&sim->clock, 1, LOOKS_MAX),
         .present = UINT32_MAX};
     return scan;
+}
+
+static void scan_end(struct sim_client *c)
+{
+    free(c->scan);
+    c->scan = NULL;
 }
 
 struct sim_op *sim_scan_step(struct sim_client *c, unsigned *node)
@@ -29,6 +36,9 @@ struct sim_op *sim_scan_step(struct sim_client *c, unsigned *node)
     unsigned key = (unsigned)sim_random(&sim->clock, sim->n_keys);
     if (c->scanning) {
         return NULL;
+    }
+    if (c->scan != NULL && c->scan->n_groups != sim->n_groups) {
+        scan_end(c); /* its group may have no keys left */
     }
     if (c->scan == NULL) {
         c->scan = scan_create(c, sim->history.keys[key].group, *node);
@@ -78,6 +88,16 @@ static bool key_ever_existed(const struct sim_key *key)
     return false;
 }
 
+/* Was @key one of the group's at some time that the scan may see? */
+static bool scan_may_give(const struct sim_op *op, const struct sim_key *key)
+{
+    uint32_t group = key->group, born = op->sim->n_born;
+    while (group > op->group && group >= (op->stale ? born : op->n_groups)) {
+        group = slot_parent(born, group);
+    }
+    return group == op->group;
+}
+
 uint32_t sim_scan_check(struct sim_attempt *t)
 {
     struct sim_op *op = t->op;
@@ -92,7 +112,7 @@ uint32_t sim_scan_check(struct sim_attempt *t)
         if (fake_user_id(name) >= 0) {
             continue; /* written before its group had the mapping */
         }
-        if (key == NULL || key->group != op->group || !key_ever_existed(key)) {
+        if (key == NULL || !scan_may_give(op, key) || !key_ever_existed(key)) {
             sim_history_fail(h, "a scan of group %u gave a key that it never had", (unsigned)op->group);
             return given;
         }
@@ -106,12 +126,6 @@ uint32_t sim_scan_check(struct sim_attempt *t)
         given |= UINT32_C(1) << k;
     }
     return given;
-}
-
-static void scan_end(struct sim_client *c)
-{
-    free(c->scan);
-    c->scan = NULL;
 }
 
 void sim_scan_answered(struct sim_op *op, const struct sim_attempt *t)

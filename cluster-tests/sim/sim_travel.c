@@ -47,7 +47,7 @@ static void replace_database(struct sim *sim, const struct sim_copy *copy)
 /* Does the database belong to the cluster yet? Copies are made only after that. */
 static bool database_is_claimed(const struct sim *sim)
 {
-    for (uint32_t g = 0; g < sim->n_groups; g++) {
+    for (uint32_t g = 0; g < sim->n_born; g++) {
         if (!sim->db.content.fences[g].present) {
             return false;
         }

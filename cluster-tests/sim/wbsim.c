@@ -12,7 +12,7 @@
 static const char usage[] =
     "usage: wbsim --seeds FROM..TO | --seed S | --new-seeds N  [--steps N | --outages MINUTES]\n"
     "             [--tables | --shop [--forks] | --counters | --collections] [--members] [--scripts]\n"
-    "             [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
+    "             [--scale] [--filter] [--lean] [--verbose] [--counts] [--history F] [--defect NAME]\n"
     "Simulates a cluster with faults drawn from each seed, and checks every promise after every step.\n"
     "  --new-seeds N  run N seeds (at most 1000000) from a random one on, and print which\n"
     "  --steps N      faults per seed (default 60; 25 with --lean, --shop, --counters or --collections)\n"
@@ -23,6 +23,7 @@ static const char usage[] =
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
+    "  --scale        like --members, with groups that move between nodes and split; no mapped tables\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
     "  --filter       with the key filter of sole_writer\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
@@ -125,6 +126,7 @@ static const struct option options[] = {
     {"collections", no_argument, NULL, 'S'},
     {"scripts", no_argument, NULL, 'L'},
     {"members", no_argument, NULL, 'm'},
+    {"scale", no_argument, NULL, 'G'},
     {"filter", no_argument, NULL, 'F'},
     {"lean", no_argument, NULL, 'l'},
     {"verbose", no_argument, NULL, 'v'},
@@ -190,6 +192,9 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         case 'm':
             a->config.members = true;
             break;
+        case 'G':
+            a->config.scale = true;
+            break;
         case 'F':
             a->config.filter = true;
             break;
@@ -214,8 +219,8 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
             return false;
         }
     }
-    return seeded && optind == argc &&
-           a->config.tables + a->config.shop + a->config.counters + a->config.collections <= 1;
+    const struct sim_config *c = &a->config;
+    return seeded && optind == argc && c->tables + c->shop + c->counters + c->collections + c->scale <= 1;
 }
 
 static void print_failure(uint64_t seed, const struct arguments *a, const struct sim_result *r)
@@ -238,6 +243,9 @@ static void print_failure(uint64_t seed, const struct arguments *a, const struct
     }
     if (a->config.collections) {
         printf(" --collections");
+    }
+    if (a->config.scale) {
+        printf(" --scale");
     }
     if (a->config.filter) {
         printf(" --filter");
@@ -297,6 +305,7 @@ static void print_counts(const struct sim_result *sum)
     SIM_COUNTER_COUNTS(X)
     SIM_COLLECTION_COUNTS(X)
     SIM_MEMBER_COUNTS(X)
+    SIM_SCALE_COUNTS(X)
     SIM_SCRIPT_COUNTS(X)
     SIM_FILTER_COUNTS(X)
 #undef X

@@ -1,0 +1,149 @@
+/* Checks of groups that move and split. They look at the disks of all nodes, and fail as soon as a log that
+ * lacks a committed entry could be elected. That it is elected takes more faults, which few runs have. */
+#include <inttypes.h>
+
+#include "cluster-tests/sim/sim_scale.h"
+#include "raft/replica/replica_private.h"
+
+static bool is_before(struct log_floor a, struct log_floor b)
+{
+    return a.term != b.term ? a.term < b.term : a.index < b.index;
+}
+
+static struct log_floor end_on_disk(const struct sim_disk *d)
+{
+    if (d->n > 0 && sim_disk_next_index(d) > d->snapshot_index) {
+        return (struct log_floor){d->entries[d->n - 1].term, sim_disk_next_index(d) - 1};
+    }
+    return (struct log_floor){d->snapshot_term, d->snapshot_index};
+}
+
+static void check_one_leader(const struct sim_replica *s, struct sim_scale_group *g)
+{
+    uint64_t term = s->replica.raft.current_term;
+    struct sim_election *e = &g->elections[term % SIM_TERMS_KEPT];
+    if (e->term == term && e->node != s->node->index) {
+        sim_history_fail(&s->node->sim->history, "group %" PRIu32 ": nodes %u and %u both lead in term %" PRIu64,
+            s->index, e->node, s->node->index, term);
+    }
+    *e = (struct sim_election){term, s->node->index};
+}
+
+/* Returns whether @s knows of a newer committed entry. */
+static bool note_commit(const struct sim_replica *s, struct sim_scale_group *g)
+{
+    const struct sim_disk *d = &s->disk;
+    uint64_t index = s->replica.raft.commit_index;
+    if (index <= g->committed.index || index < d->start_index || index > s->replica.raft.last_stored) {
+        return false;
+    }
+    g->committed = (struct log_floor){d->entries[index - d->start_index].term, index};
+    return true;
+}
+
+/* Would @voter vote for a log that ends at @end? One that is down is judged when it has started again. */
+static bool would_vote(const struct sim_replica *voter, struct log_floor end)
+{
+    const struct sim_node *n = voter->node;
+    return sim_node_runs(n) && voter->held && n->identity.standing == STANDING_VOTER &&
+           !is_before(end, end_on_disk(&voter->disk)) && !is_before(end, voter->replica.p->floor);
+}
+
+static void check_not_electable(const struct sim_replica *s, struct log_floor committed)
+{
+    struct sim *sim = s->node->sim;
+    struct log_floor end = end_on_disk(&s->disk);
+    if (end.index == 0 || !is_before(end, committed) || s->node->identity.standing != STANDING_VOTER) {
+        return;
+    }
+    uint32_t votes = 0;
+    for (unsigned i = 0; i < sim->n_nodes; i++) {
+        const struct sim_replica *voter = &sim->nodes[i].replicas[s->index];
+        bool is_own = voter == s && !sim_node_runs(s->node);
+        votes |= (uint32_t)(is_own || would_vote(voter, end)) << i;
+    }
+    if (__builtin_popcount(votes) < 2 || (votes >> s->node->index & 1) == 0) {
+        return;
+    }
+    uint32_t voters = sim_configuration_on_disk(&s->disk).voters;
+    if (__builtin_popcount(votes & voters) > __builtin_popcount(voters) / 2) {
+        sim_history_fail(&sim->history,
+            "node %u group %" PRIu32 " could be elected by %#x of its voters %#x. Its log ends at %" PRIu64
+            "/%" PRIu64 ", but %" PRIu64 "/%" PRIu64 " is committed",
+            s->node->index, s->index, votes & voters, voters, end.term, end.index, committed.term,
+            committed.index);
+    }
+}
+
+void sim_scale_check_replica(struct sim_replica *s)
+{
+    struct sim *sim = s->node->sim;
+    if (sim->scale == NULL) {
+        return;
+    }
+    struct sim_scale_group *g = &sim->scale->of[s->index];
+    if (s->replica.raft.state == RAFT_LEADER) {
+        check_one_leader(s, g);
+    }
+    /* Only a replica that lags can help to elect a log that lags. */
+    if (note_commit(s, g) || is_before(end_on_disk(&s->disk), g->committed)) {
+        for (struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
+            if (!n->wiped) {
+                check_not_electable(&n->replicas[s->index], g->committed);
+            }
+        }
+    }
+}
+
+void sim_scale_check_drop(const struct sim_replica *s)
+{
+    struct sim *sim = s->node->sim;
+    struct sim_scale_group *g = &sim->scale->of[s->index];
+    g->left |= UINT32_C(1) << s->node->index;
+    if (end_on_disk(&s->disk).index == 0) {
+        return; /* it has acknowledged nothing */
+    }
+    for (struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
+        const struct sim_disk *d = &n->replicas[s->index].disk;
+        if (!n->wiped && !is_before(end_on_disk(d), g->committed) &&
+            (sim_configuration_on_disk(d).voters >> s->node->index & 1) != 0) {
+            sim_history_fail(&sim->history,
+                "node %u deletes its replica of group %" PRIu32 ", but is a voter in the log of node %u",
+                s->node->index, s->index, n->index);
+        }
+    }
+}
+
+static bool follows_row(const struct replica *r, const struct placement_row *row)
+{
+    bool follows = r->raft.configuration.n == row->n_voters && r->raft.configuration_uncommitted_index == 0;
+    for (unsigned i = 0; i < row->n_voters; i++) {
+        follows = follows && replica_role_of(r, row->nodes[i]) == MEMBER_VOTER;
+    }
+    return follows;
+}
+
+const char *sim_scale_find_unsettled(struct sim *sim)
+{
+    const struct members *list = &sim->members->list;
+    const struct placement *p = &list->placement;
+    if (p->n_rows != sim->n_groups) {
+        return "the list has not counted a group";
+    }
+    for (uint32_t g = 0; g < p->n_rows; g++) {
+        if (p->rows[g].moving) {
+            return "a group is still moving";
+        }
+        for (const struct member *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
+            const struct sim_replica *s = &sim->nodes[node->id - 1].replicas[g];
+            bool named = placement_row_names(&p->rows[g], node->id);
+            if (s->held != named || (!named && s->disk.term != 0)) {
+                return "a node has other replicas than the rows say";
+            }
+            if (named && !follows_row(&s->replica, &p->rows[g])) {
+                return "a configuration differs from its row";
+            }
+        }
+    }
+    return placement_in_transition(list) && !p->paused ? "the planner is not at rest" : NULL;
+}
