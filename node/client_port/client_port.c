@@ -32,13 +32,13 @@ struct pending_request {
     struct client_port *port;
     struct rpc_request *rpc;
     uint32_t group;
-    uint32_t youngest_child; /* of a scan's group, when the step began */
+    uint32_t cursor_epoch; /* of a scan's group, when the step began */
 };
 
 /* The position of a scan_all, which is too large for a cursor. The port keeps it in client_port.cursors, and
  * gives the client a number for it. */
 struct scan_position {
-    uint32_t group, youngest_child;
+    uint32_t group, cursor_epoch;
     struct key_listing listing;
 };
 
@@ -173,8 +173,7 @@ static void client_request_done(struct group_request *r)
         r->status = STATUS_NO_AUTH;
         r->message = "the user was removed, or got another password, during the scan";
     }
-    if (r->op == GROUP_SCAN && r->status == STATUS_OK &&
-        p->youngest_child != client_port_youngest_child(p->port, p->group)) {
+    if (r->op == GROUP_SCAN && p->cursor_epoch != client_port_cursor_epoch(p->port, p->group)) {
         buf_deinit(&r->scan->keys);
         client_port_refuse_cursor(p->rpc);
         return;
@@ -266,10 +265,10 @@ static bool find_listing(
     struct client_port *port, struct rpc_request *rpc, const Wbrpc__Scan *msg, struct key_listing **out)
 {
     struct scan_position *at = arena_alloc(&rpc->arena, sizeof *at);
-    uint32_t child = client_port_youngest_child(port, msg->group);
-    *at = (struct scan_position){.group = msg->group, .youngest_child = child};
+    uint32_t epoch = client_port_cursor_epoch(port, msg->group);
+    *at = (struct scan_position){.group = msg->group, .cursor_epoch = epoch};
     if (msg->cursor != 0 && (!cursors_use(&port->cursors, msg->cursor, at) || at->group != msg->group ||
-                                at->youngest_child != child)) {
+                                at->cursor_epoch != epoch)) {
         client_port_refuse_cursor(rpc);
         return false;
     }
@@ -282,10 +281,6 @@ static void handle_scan(struct client_port *port, struct rpc_request *rpc, const
     if (!client_port_check_group(port, rpc, msg->group)) {
         return;
     }
-    if (msg->cursor != 0 && !group_is_held(port->ops->group(port->data, msg->group))) {
-        client_port_refuse_cursor(rpc);
-        return;
-    }
     uint64_t cursor = 0;
     struct key_listing *listing = NULL;
     if (all && !find_listing(port, rpc, msg, &listing)) {
@@ -296,7 +291,7 @@ static void handle_scan(struct client_port *port, struct rpc_request *rpc, const
     }
     struct pending_request *p = pending_request_create(port, rpc, REQUEST_SCAN, GROUP_SCAN, 0);
     p->r.stale = rpc->msg->stale;
-    p->youngest_child = client_port_youngest_child(port, msg->group);
+    p->cursor_epoch = client_port_cursor_epoch(port, msg->group);
     p->r.scan = arena_alloc(&rpc->arena, sizeof *p->r.scan);
     *p->r.scan = (struct group_scan){.cursor = cursor,
         .listing = listing,

@@ -27,15 +27,14 @@ static struct slot_map slot_map_at_group(const struct client_port *port, uint32_
         port->slot_map->born, known > port->slot_map->groups ? known : port->slot_map->groups};
 }
 
-uint32_t client_port_youngest_child(const struct client_port *port, uint32_t group)
+static bool has_split_since(struct slot_map map, uint32_t group, uint32_t groups_then)
 {
-    struct slot_map map = slot_map_at_group(port, group);
-    for (uint32_t child = map.groups - 1; child >= map.born; child--) {
+    for (uint32_t child = groups_then > map.born ? groups_then : map.born; child < map.groups; child++) {
         if (slot_parent(map.born, child) == group) {
-            return child;
+            return true;
         }
     }
-    return 0;
+    return false;
 }
 
 static void tell_group_count(const struct rpc_request *rpc, struct slot_map map, Wbrpc__Response *response)
@@ -73,12 +72,17 @@ static bool refuse_future_group(const struct client_port *port, struct rpc_reque
 /* ---- Cursors ---- */
 
 /* The cursors of state_scan have 0 in their lowest 16 bits. The port puts a tag there, so that it recognises
- * a cursor of another process, of another group, or from before a split. */
+ * a cursor of another process, of another group, or from before a split or a move. */
 enum { CURSOR_TAG_MASK = 0xffff };
+
+uint32_t client_port_cursor_epoch(const struct client_port *port, uint32_t group)
+{
+    return group_cursor_epoch(port->ops->group(port->data, group));
+}
 
 static uint16_t cursor_tag(const struct client_port *port, uint32_t group)
 {
-    return (uint16_t)(port->scan_tag ^ group ^ client_port_youngest_child(port, group) << 8);
+    return (uint16_t)(port->scan_tag ^ group ^ client_port_cursor_epoch(port, group) << 8);
 }
 
 uint64_t client_port_make_cursor(const struct client_port *port, uint32_t group, uint64_t cursor)
@@ -232,9 +236,9 @@ bool client_port_check_group(const struct client_port *port, struct rpc_request 
         client_port_answer(rpc, STATUS_INVALID, "there is no such group");
         return false;
     }
-    uint32_t child = client_port_youngest_child(port, group);
-    if (child != 0 && child >= rpc->msg->groups_known) {
-        refuse_cross_group(rpc, slot_map_at_group(port, group), "the group has split: ask for the topology");
+    struct slot_map map = slot_map_at_group(port, group);
+    if (has_split_since(map, group, rpc->msg->groups_known)) {
+        refuse_cross_group(rpc, map, "the group has split: ask for the topology");
         return false;
     }
     return true;

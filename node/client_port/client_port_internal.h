@@ -30,8 +30,8 @@ void client_port_refuse_cursor(struct rpc_request *rpc);
 bool client_port_parse_cursor(
     struct client_port *port, struct rpc_request *rpc, uint32_t group, uint64_t cursor, uint64_t *out);
 
-/* The last group that has split off from @group; 0: none. A cursor is valid only while this stays. */
-uint32_t client_port_youngest_child(const struct client_port *port, uint32_t group);
+/* A cursor is valid only while this number stays: see group_cursor_epoch. */
+uint32_t client_port_cursor_epoch(const struct client_port *port, uint32_t group);
 /* The first key of @r; NULL: it has none. */
 const struct bytes *client_port_first_key(const struct group_request *r);
 /* Turn a cursor of state_scan into a cursor for clients; the inverse of client_port_parse_cursor. */

@@ -51,9 +51,9 @@ bool group_leads(const struct group *g)
     return true;
 }
 
-bool group_is_held(const struct group *g)
+uint32_t group_cursor_epoch(const struct group *g)
 {
-    return true;
+    return 0;
 }
 
 uint32_t group_groups_known(const struct group *g)

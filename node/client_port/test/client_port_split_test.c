@@ -72,21 +72,17 @@ CLIENT_PORT_TEST(request_that_waits_during_a_split_is_sent_to_the_leader_of_the_
     bench_deinit(&b);
 }
 
-CLIENT_PORT_TEST(split_ends_the_cursors_of_its_group_and_a_step_that_waits)
+CLIENT_PORT_TEST(cursor_ends_when_its_group_leaves_the_node)
 {
     struct bench b;
     struct words w;
-    struct call c;
     bench_init(&b, 1);
     WORDS(&w, SCAN, "", "");
     w.scan.cursor = UINT64_C(1) << 63 | SCAN_TAG;
     assert_int_equal(ask_knowing(&b, &w.msg, 1)->status, STATUS_OK);
-    bench_send(&b, &c, &w.msg);
-    b.map.groups = 2;
-    bench_settle(&b);
-    assert_true(c.answer->cursor_unknown);
-    assert_true(ask_knowing(&b, &w.msg, 2)->cursor_unknown);
-    wbrpc__response__free_unpacked(c.answer, NULL);
+    group_on_leader_ended(b.f.group);
+    group_set_held(b.f.group, false);
+    assert_true(ask_knowing(&b, &w.msg, 1)->cursor_unknown);
     bench_deinit(&b);
 }
 
