@@ -31,6 +31,7 @@ wb_fuzz(test/sums_fuzz.c CORES proto_core)
 wb_test(members_test SOURCES test/members_test.c LIBS proto_core)
 wb_test(placement_test SOURCES test/placement_test.c LIBS proto_core)
 wb_fuzz(test/members_fuzz.c CORES proto_core)
+wb_fuzz(test/report_fuzz.c CORES proto_core)
 wb_test(problems_test SOURCES test/problems_test.c LIBS proto_core
         ARGS ${CMAKE_SOURCE_DIR}/docs/operations.md)
 wb_test(placed_problems_test SOURCES test/placed_problems_test.c LIBS proto_core)

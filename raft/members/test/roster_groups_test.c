@@ -1,0 +1,160 @@
+/* Placements on real hosts: replicas that are seeded, dropped and opened again. The tests make the lists. */
+#include <unistd.h>
+
+#include "proto/test/test.h"
+#include "raft/members/member_survey.h"
+#include "raft/members/move_end.h"
+#include "raft/test/test_cluster.h"
+
+enum { SEED_INDEX = 500, SEED_COUNT = 77, CHILD = 1 };
+
+static struct test_cluster cluster;
+static struct members list;
+
+static struct roster *roster_of(unsigned node_id)
+{
+    return raft_host_roster(cluster.nodes[node_id - 1].host);
+}
+
+/* Give the next version of `list` to one node. Its reports bring it to the others. */
+static void publish_list(unsigned node_id)
+{
+    list.version++;
+    roster_set_members(roster_of(node_id), &list, 1);
+    for (unsigned id = 1; id <= TEST_NODES; id++) {
+        TEST_WAIT(&cluster,
+            cluster.nodes[id - 1].host == NULL || roster_of(id)->copy.members.version == list.version);
+    }
+}
+
+static int open_placed_cluster(void **state)
+{
+    test_cluster_open(&cluster, 1);
+    test_cluster_open_nodes(&cluster);
+    list = (struct members){.placement = {.replicas = 3, .born = 1, .n_rows = 1}};
+    for (unsigned id = 1; id <= TEST_NODES; id++) {
+        members_insert(&list, id, cluster.nodes[id - 1].address, "client:1", NULL);
+        roster_set_cluster_tag(roster_of(id), 7);
+    }
+    list.placement.rows[0] = (struct placement_row){.nodes = {1, 2, 3}, .n_voters = 3, .n_nodes = 3};
+    TEST_WAIT(&cluster, test_leader(&cluster, 0) != NULL);
+    publish_list(1);
+    return 0;
+}
+
+static int close_placed_cluster(void **state)
+{
+    test_cluster_close(&cluster);
+    return 0;
+}
+
+static void seed_child(unsigned node_id)
+{
+    struct replica_seed seed = {
+        .at.index = SEED_INDEX, .voters = {1, 2, 3}, .n_voters = 3, .campaigns = true};
+    buf_append_be64(&seed.snapshot, SEED_COUNT);
+    buf_append_be64(&seed.snapshot, 0);
+    assert_true(roster_wants_seed(roster_of(node_id), CHILD, seed.voters, seed.n_voters));
+    roster_seed(roster_of(node_id), CHILD, &seed);
+}
+
+static void count_child(void)
+{
+    list.placement.rows[CHILD] = list.placement.rows[0];
+    list.placement.rows[CHILD].moving = true;
+    list.placement.n_rows++;
+    publish_list(1);
+}
+
+static bool has_folder_of_child(unsigned node_id)
+{
+    char path[256];
+    snprintf(path, sizeof path, "%s/group-%d", cluster.nodes[node_id - 1].dir, CHILD);
+    return access(path, F_OK) == 0;
+}
+
+static struct log_floor settled_floor(uint32_t group)
+{
+    static struct member_survey survey;
+    struct test_node *leader = test_leader(&cluster, 0);
+    if (leader == NULL || !member_survey_take(raft_host_roster(leader->host), &survey)) {
+        return (struct log_floor){0};
+    }
+    return survey.groups[group].settled;
+}
+
+TEST_WITH(one_seed_is_enough_for_a_child_that_the_list_has_counted, open_placed_cluster, close_placed_cluster)
+{
+    seed_child(2);
+    TEST_WAIT(&cluster, roster_slot_map(roster_of(1)).groups == 2);
+    assert_null(raft_host_replica(cluster.nodes[0].host, CHILD)); /* no message opens a replica */
+    count_child();
+    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL);
+    test_propose(&cluster, CHILD, 3, 8);
+    TEST_WAIT(&cluster, test_applied(&cluster, CHILD, SEED_COUNT + 3));
+    assert_true(cluster.nodes[0].groups[CHILD].last_index > SEED_INDEX);
+    assert_false(roster_wants_seed(roster_of(1), CHILD, list.placement.rows[0].nodes, 3));
+    TEST_WAIT(&cluster, settled_floor(CHILD).index > SEED_INDEX);
+}
+
+TEST_WITH(a_node_keeps_its_vote_after_it_has_dropped_a_replica_but_not_after_it_has_lost_one,
+    open_placed_cluster, close_placed_cluster)
+{
+    struct test_node *third = &cluster.nodes[2];
+    for (unsigned id = 1; id <= TEST_NODES; id++) {
+        seed_child(id);
+    }
+    count_child();
+    TEST_WAIT(&cluster, settled_floor(CHILD).index != 0);
+    test_node_close(third);
+    test_node_open(third);
+    assert_int_equal(test_standing(third), STANDING_VOTER);
+    TEST_WAIT(&cluster, roster_find_peer(roster_of(1), 3)->seen.position.entries > SEED_INDEX ||
+                            (roster_greet_soon(roster_of(1), 3), false));
+
+    list.placement.rows[CHILD] = (struct placement_row){.nodes = {1, 2}, .n_voters = 2, .n_nodes = 2};
+    publish_list(1);
+    TEST_WAIT(&cluster, !has_folder_of_child(3));
+    assert_null(raft_host_replica(third->host, CHILD));
+    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL &&
+                            raft_host_leader(third->host, CHILD) == test_leader(&cluster, CHILD)->id);
+    test_node_close(third);
+    test_node_open(third);
+    TEST_WAIT(&cluster, roster_find_peer(roster_of(3), 1)->answered);
+    assert_int_equal(test_standing(third), STANDING_VOTER);
+    assert_false(test_logged(third, "folder-restored"));
+
+    char from[256], to[256];
+    test_node_close(third);
+    snprintf(from, sizeof from, "%s/group-0", third->dir);
+    snprintf(to, sizeof to, "%s/elsewhere", third->dir);
+    assert_int_equal(rename(from, to), 0);
+    test_node_open(third);
+    assert_int_equal(test_standing(third), STANDING_CATCHING_UP);
+    TEST_WAIT(&cluster, test_standing(third) == STANDING_VOTER);
+}
+
+TEST(a_move_ends_only_when_all_voters_have_its_list_and_its_configuration)
+{
+    const struct placement_row row = {.nodes = {1, 2, 4, 3}, .n_voters = 3, .n_nodes = 4, .version = 9};
+    const struct group_report leader = {
+        .term = 5, .configuration_index = 40, .servers = {4, 2, 1}, .n_voters = 3, .n_servers = 3};
+    const struct surveyed_replica agrees = {leader, 9};
+    struct surveyed_replica others[] = {agrees, agrees, agrees, {{0}, 0}};
+    assert_true(move_may_end(&row, &leader, others));
+
+    struct group_report with_standby = leader, with_leaver = leader;
+    with_standby.servers[with_standby.n_servers++] = 3;
+    with_leaver.servers[0] = 3;
+    assert_false(move_may_end(&row, &with_standby, others));
+    assert_false(move_may_end(&row, &with_leaver, others));
+
+    others[2].list_version = 8;
+    assert_false(move_may_end(&row, &leader, others));
+    others[2] = agrees;
+    others[2].report.configuration_index = 41;
+    assert_false(move_may_end(&row, &leader, others));
+    others[2] = agrees;
+    others[2].report.term = 6;
+    assert_false(move_may_end(&row, &leader, others));
+}
