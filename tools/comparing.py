@@ -1,4 +1,4 @@
-"""What compare-sql and compare-board share: a temporary cluster, and the programs that talk to it."""
+"""What the programs compare-* share: a temporary cluster, and the programs that talk to it."""
 import argparse
 import contextlib
 import json
@@ -9,7 +9,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -108,6 +108,13 @@ def short(number: float | None) -> str:
     if number < 0.1:
         return f"{number:.3f}"
     return f"{number:,.{2 if number < 9.995 else 1 if number < 99.95 else 0}f}"
+
+
+def print_table(heads: list[str], rows: Iterable[Iterable[str | float | None]]) -> None:
+    print("| " + " | ".join(heads) + " |\n" + "|---" * len(heads) + "|")
+    for row in rows:
+        print("| " + " | ".join(cell if isinstance(cell, str) else short(cell) for cell in row) + " |")
+    print(flush=True)
 
 
 def number_from(low: int, high: int) -> Callable[[str], int]:
