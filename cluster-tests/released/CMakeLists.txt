@@ -8,12 +8,8 @@ add_test(NAME released_data_test
 add_test(NAME released_client_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_client_test)
 add_test(NAME released_scale_test
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_scale_test
-                 $<TARGET_FILE:wbcache> 3 2 ${CMAKE_C_COMPILER})
-add_test(NAME released_scale_long_test
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_scale_test
-                 $<TARGET_FILE:wbcache> 6 6 ${CMAKE_C_COMPILER})
-set_tests_properties(released_data_test released_client_test released_scale_test released_scale_long_test
-                     PROPERTIES
+                 $<TARGET_FILE:wbcache> ${CMAKE_C_COMPILER})
+set_tests_properties(released_data_test released_client_test released_scale_test PROPERTIES
                      LABELS cluster SKIP_RETURN_CODE 77 COST 90
                      ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR}")
-wb_long(released_scale_long_test)
+wb_long(released_scale_test)
