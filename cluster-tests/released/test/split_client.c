@@ -163,6 +163,10 @@ static void work_until_split(struct wbcache *cache, unsigned groups)
         send_increments(cache, "busy");
         expect_sums(cache, round);
         write_many(cache, "many");
+        struct wbcache_op stale = op_on(WBCACHE_OP_GET, "old", round % KEYS);
+        stale.stale = true;
+        int code = wbcache_do(cache, &stale, NULL);
+        EXPECT(code == WBCACHE_OK || code == WBCACHE_NOT_FOUND); /* a follower may lag */
         struct wbcache_result written = increment(cache, "awaited", round % KEYS);
         MUST(cache, wbcache_wait, written.group, written.index, NULL);
         expect_clean(cache, "awaited", round % KEYS);
