@@ -2,6 +2,9 @@
 add_executable(api_test test/api_test.c)
 target_link_libraries(api_test PRIVATE wbcache)
 target_include_directories(api_test PRIVATE ${CMAKE_SOURCE_DIR}/rpc/client)
+# Built here only for the compiler's and the lint's checks: its test builds it with each release's header.
+add_library(split_client OBJECT test/split_client.c)
+target_include_directories(split_client PRIVATE ${CMAKE_SOURCE_DIR}/rpc/client)
 add_test(NAME released_data_test
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/released_data_test
                  $<TARGET_FILE:wbcache> $<TARGET_FILE:api_test> ${CMAKE_C_COMPILER})

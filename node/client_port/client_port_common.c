@@ -99,8 +99,8 @@ void client_port_refuse_cursor(struct rpc_request *rpc)
     response.cursor_unknown = 1;
     /* Older client libraries do not know cursor_unknown, and test whether the message begins with "the
      * scan". */
-    response.message = (char
-            *)(uintptr_t) "the scan was begun at another node, or before a restart, a split or a move: begin again";
+    response.message =
+        (char *)(uintptr_t) "the scan was begun at another node, or before a restart or a split: begin again";
     rpc_reply(rpc, &response);
 }
 
