@@ -497,7 +497,7 @@ static uint64_t mix_retained_batch(uint64_t hash, const struct retained_batch *b
 
 /* Most of state_hash's time goes into thousands of retained batches that have no keys left. They stay for the
  * whole run, and so does a difference in one: it is enough to hash them now and then. */
-static uint64_t hash_replica_state(const struct sim_history *h, uint32_t group, const struct state *state)
+static uint64_t hash_replica_state(const struct sim_history *h, const struct state *state)
 {
     if (state->flushed_count < RETAINED_FEW || state->applied_index % WHOLE_HASH_EVERY == 0) {
         return state_hash(state);
@@ -507,8 +507,7 @@ static uint64_t hash_replica_state(const struct sim_history *h, uint32_t group, 
     uint64_t hash = mix(state_hash(state), state->flushed_count);
     *flushed = saved;
     for (unsigned k = 0; k < h->n_keys; k++) {
-        const struct state_entry *e =
-            h->keys[k].group == group ? state_find(state, bytes_from_text(h->keys[k].name)) : NULL;
+        const struct state_entry *e = state_find(state, bytes_from_text(h->keys[k].name));
         if (e != NULL && state_entry_flushed(e) != NULL) {
             hash = mix(mix(mix(mix_retained_batch(hash, state_entry_flushed(e)), e->version),
                            state_entry_expires_at_ms(e)),
@@ -522,7 +521,7 @@ static uint64_t hash_replica_state(const struct sim_history *h, uint32_t group, 
 static void check_replica_state(struct sim_history *h, uint32_t group, const struct sim_point *point,
     uint64_t index, const struct state *state)
 {
-    if (hash_replica_state(h, group, state) != point->state_hash) {
+    if (hash_replica_state(h, state) != point->state_hash) {
         sim_history_fail(
             h, "group %" PRIu32 ": two replicas have different states at index %" PRIu64, group, index);
     }
@@ -557,17 +556,19 @@ void sim_history_applied(
     }
     g->newest = index;
     *point = (struct sim_point){.entry_hash = hash,
-        .state_hash = hash_replica_state(h, group, state),
+        .state_hash = hash_replica_state(h, state),
         .flushed_index = state_flushed_index(state)};
     add_entry(h, group, index, entry, state);
 }
 
-void sim_history_split(struct sim_history *h, uint32_t child)
+void sim_history_split(struct sim_history *h, uint32_t child, const struct state *parent)
 {
     struct sim_group_history *g = &h->groups[child];
     *g = h->groups[slot_parent(h->n_born, child)];
     g->points = NULL;
     g->n = 0;
+    g->newest = parent->applied_index;
+    g->stamp_ms = parent->stamp_ms;
     g->unseeded = true;
     g->term = g->many_keys = g->quarantines = g->drops = g->losses = g->lost = 0;
     g->after_ms = g->stamp_ms;
@@ -590,7 +591,7 @@ void sim_history_restored(struct sim_history *h, uint32_t group, const struct st
         g->unseeded = false;
         g->stamp_ms = state->stamp_ms;
         *point = (struct sim_point){.entry_hash = 1,
-            .state_hash = hash_replica_state(h, group, state),
+            .state_hash = hash_replica_state(h, state),
             .flushed_index = state_flushed_index(state)};
     }
     if (point->entry_hash == 0) {

@@ -88,7 +88,7 @@ struct sim_group_history {
     size_t n;
     uint64_t newest; /* the newest index */
     uint64_t flushed_index;
-    bool unseeded; /* it has split off at `newest`, and no replica has had that state yet */
+    bool unseeded;      /* it has split off at `newest`, and no replica has had that state yet */
     uint64_t many_keys; /* entries with more than one write */
     uint64_t version_base;
     uint64_t term;     /* of the newest entry */
@@ -105,7 +105,7 @@ struct sim_group_history {
     uint64_t lost_unchecked; /* lost rows that were counted before they could be identified */
     bool check_losses_later; /* ... which is still the case */
     uint64_t quarantines, drops, losses;
-    int64_t fresh_us; /* fresh_as_of, as the database has it */
+    int64_t fresh_us;         /* fresh_as_of, as the database has it */
     struct sim_outcomes once; /* also of the groups that have split off; these have none of their own */
 };
 
@@ -158,8 +158,9 @@ void sim_history_applied(
 /* Check @state, to which a replica was restored from a snapshot. */
 void sim_history_restored(struct sim_history *h, uint32_t group, const struct state *state);
 
-/* Note that @child has split off at the newest entry of its parent. */
-void sim_history_split(struct sim_history *h, uint32_t child);
+/* Note that @child has split off by the entry that @parent has just applied. Call it before
+ * sim_history_applied. */
+void sim_history_split(struct sim_history *h, uint32_t child, const struct state *parent);
 
 /* ---- The database (sim_check_database.c) ---- */
 

@@ -229,6 +229,9 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     sim_counters_applied(s, index, entry);
     sim_collections_applied(s, entry);
     sim_members_applied(s);
+    if (group_groups_known(s->group) > s->node->sim->n_groups) {
+        sim_scale_split(s);
+    }
     arena_deinit(&arena);
 }
 
@@ -247,17 +250,13 @@ static void on_apply(void *data, uint64_t index, struct bytes entry)
         sim_history_fail(&sim->history, "node %u group %u: a change at %llu lacks its base", s->node->index,
             s->index, (unsigned long long)index);
     }
-    bool is_first = index > sim->history.groups[s->index].newest;
-    if (is_first) {
+    if (index > sim->history.groups[s->index].newest) {
         on_first_apply(s, index, entry);
     }
     roster_note_groups(&s->node->roster, group_groups_known(s->group));
     roster_reach_level(&s->node->roster, group_state(s->group)->level);
     sim_level_check_replica(s);
     sim_history_applied(&sim->history, s->index, index, entry, group_state(s->group));
-    if (is_first && group_groups_known(s->group) > sim->n_groups) {
-        sim_scale_split(s);
-    }
     if (index % CHECK_EVERY == 0 && !sim->history.failed) {
         state_check_invariants(group_state(s->group));
         sessions_check(&group_state(s->group)->sessions);

@@ -87,7 +87,8 @@ static void put_to_sleep(struct sim_node *n)
     struct sim_scale *scale = n->sim->scale;
     if (scale->sleeper == NULL || (sim_node_runs(scale->sleeper) && !sim_scheduled(&scale->sleep))) {
         scale->sleeper = n;
-        sim_schedule(&n->sim->clock, &scale->sleep, NULL, sim_random(&n->sim->clock, SLEEP_AFTER_MAX_US), on_sleep);
+        sim_schedule(
+            &n->sim->clock, &scale->sleep, NULL, sim_random(&n->sim->clock, SLEEP_AFTER_MAX_US), on_sleep);
     }
 }
 
@@ -103,8 +104,8 @@ void sim_scale_list_applied(struct sim *sim, const struct members *list)
         trace_row(sim, g, row);
         sim->result->moves += !row->moving;
         for (unsigned i = 0; i < row->n_voters; i++) {
-            bool returns =
-                !placement_row_names(old, row->nodes[i]) && (sim->scale->of[g].left >> (row->nodes[i] - 1) & 1);
+            bool returns = !placement_row_names(old, row->nodes[i]) &&
+                           (sim->scale->of[g].left >> (row->nodes[i] - 1) & 1);
             sim->result->replicas_returned += returns;
         }
         if (row->moving && sim_chance(&sim->clock, sim->scale->sleep_permille)) {
@@ -141,16 +142,17 @@ static void on_split_strike(struct sim_event *event)
     }
 }
 
-void sim_scale_split(struct sim_replica *parent)
+void sim_scale_split(const struct sim_replica *parent)
 {
     struct sim *sim = parent->node->sim;
     struct sim_scale *scale = sim->scale;
     uint32_t child = sim->n_groups++;
-    uint64_t index = sim->history.groups[parent->index].newest;
-    sim_trace(sim, "group %" PRIu32 ": at %" PRIu64 " group %" PRIu32 " splits off", parent->index, index, child);
+    uint64_t index = group_state(parent->group)->applied_index;
+    sim_trace(
+        sim, "group %" PRIu32 ": at %" PRIu64 " group %" PRIu32 " splits off", parent->index, index, child);
     sim->result->splits++;
     scale->of[child].split_index = index;
-    sim_history_split(&sim->history, child);
+    sim_history_split(&sim->history, child, group_state(parent->group));
     sim->levels[child] = sim->levels[parent->index];
     sim->db.hid_refusal[child] = sim->db.hid_refusal[parent->index];
     sim->members->committed[child] = (struct sim_committed){.scanned_index = index,

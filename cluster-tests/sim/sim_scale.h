@@ -56,7 +56,7 @@ void sim_scale_list_applied(struct sim *sim, const struct members *list);
 /* Tell the groups of @n which of them should split. */
 void sim_scale_want_splits(struct sim_node *n);
 /* @parent was the first to apply a split. */
-void sim_scale_split(struct sim_replica *parent);
+void sim_scale_split(const struct sim_replica *parent);
 /* @parent has made the seed of @child. */
 void sim_scale_seeded(struct sim_replica *parent, uint32_t child);
 
