@@ -23,8 +23,9 @@ static void check_one_leader(const struct sim_replica *s, struct sim_scale_group
     uint64_t term = s->replica.raft.current_term;
     struct sim_election *e = &g->elections[term % SIM_TERMS_KEPT];
     if (e->term == term && e->node != s->node->index) {
-        sim_history_fail(&s->node->sim->history, "group %" PRIu32 ": nodes %u and %u both lead in term %" PRIu64,
-            s->index, e->node, s->node->index, term);
+        sim_history_fail(&s->node->sim->history,
+            "group %" PRIu32 ": nodes %u and %u both lead in term %" PRIu64, s->index, e->node,
+            s->node->index, term);
     }
     *e = (struct sim_election){term, s->node->index};
 }
@@ -34,7 +35,14 @@ static bool note_commit(const struct sim_replica *s, struct sim_scale_group *g)
 {
     const struct sim_disk *d = &s->disk;
     uint64_t index = s->replica.raft.commit_index;
-    if (index <= g->committed.index || index < d->start_index || index > s->replica.raft.last_stored) {
+    if (index <= g->committed.index) {
+        return false;
+    }
+    if (s->ready_term == s->replica.raft.current_term) { /* a leader's own disk may be behind */
+        g->committed = (struct log_floor){s->ready_term, index};
+        return true;
+    }
+    if (index < d->start_index || index > s->replica.raft.last_stored) {
         return false;
     }
     g->committed = (struct log_floor){d->entries[index - d->start_index].term, index};

@@ -9,6 +9,7 @@
 
 #include "cluster-tests/sim/sim_scale.h"
 #include "proto/base/alloc.h"
+#include "raft/members/roster_private.h"
 
 enum { CONNECT_TIMEOUT_US = 1000 * 1000 };
 
@@ -95,7 +96,8 @@ static void on_hello(struct sim_event *event)
 static void on_greet(void *data, uint64_t node_id)
 {
     struct sim_node *n = data;
-    struct sim_greeting *g = xcalloc(1, sizeof *g);
+    struct sim_greeting *g = xmalloc(sizeof *g);
+    g->travel = g->timeout = (struct sim_event){0}; /* the greetings are too large to be zeroed */
     g->from = n;
     g->to = &n->sim->nodes[node_id - 1];
     g->process_id = n->process_id;
@@ -217,7 +219,9 @@ static void on_save_members(void *data, const struct members_copy *copy)
 {
     struct sim_node *n = data;
     if (sim_node_runs(n)) {
-        n->copy = *copy;
+        n->copy.removed = copy->removed;
+        n->copy.cluster_tag = copy->cluster_tag;
+        roster_copy_list(&n->copy.members, &copy->members);
     }
 }
 

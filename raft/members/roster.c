@@ -4,6 +4,7 @@
 #include "raft/members/roster.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "proto/base/check.h"
 #include "proto/level.h"
@@ -217,31 +218,29 @@ bool roster_only_peer_reaches_database(
 
 void roster_greeting(const struct roster *r, uint64_t node_id, struct greeting *out)
 {
-    *out = (struct greeting){
-        .wall_ms = r->config.ops->wall_ms(r->config.data),
-        .folder_id = r->identity.folder_id,
-        .process_id = r->config.process_id,
-        .standing = r->identity.standing,
-        .level = r->identity.level,
-        .level_min = LEVEL_MIN,
-        .level_max = r->config.level_max,
-        .disk_low = r->disk_low,
-        .group_emptied = r->group_emptied,
-        .supports_link = true,
-        .supports_status = true,
-        .supports_parts = true,
-        .supports_relay = true,
-        .cluster_tag = r->copy.cluster_tag,
-        .database_lost = r->database.lost_ms != 0,
-        .position = {.start_ms = r->history.starts[0].start_ms, .entries = r->entries_kept},
-    };
+    memset(out, 0, offsetof(struct greeting, members));
+    out->wall_ms = r->config.ops->wall_ms(r->config.data);
+    out->folder_id = r->identity.folder_id;
+    out->process_id = r->config.process_id;
+    out->standing = r->identity.standing;
+    out->level = r->identity.level;
+    out->level_min = LEVEL_MIN;
+    out->level_max = r->config.level_max;
+    out->disk_low = r->disk_low;
+    out->group_emptied = r->group_emptied;
+    out->supports_link = out->supports_status = out->supports_parts = out->supports_relay = true;
+    out->cluster_tag = r->copy.cluster_tag;
+    out->database_lost = r->database.lost_ms != 0;
+    out->position =
+        (struct folder_position){.start_ms = r->history.starts[0].start_ms, .entries = r->entries_kept};
     const struct roster_peer *peer = roster_find_peer(r, node_id);
     if (peer != NULL) {
         out->seen_folder_id = peer->seen.folder_id;
         out->seen = peer->seen.position;
     }
-    if (roster_has_list(r)) {
-        out->members = r->copy.members;
+    roster_copy_list(&out->members, &r->copy.members);
+    if (!roster_has_list(r)) {
+        out->members.n_nodes = 0;
     }
     for (uint32_t g = 0; g < r->groups_known; g++) {
         struct replica *replica = r->config.replicas[g];

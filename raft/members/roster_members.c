@@ -12,6 +12,16 @@ bool roster_has_list(const struct roster *r)
     return r->copy.members.version > 0;
 }
 
+void roster_copy_list(struct members *to, const struct members *from)
+{
+    size_t between = offsetof(struct members, placement.rows) - offsetof(struct members, n_nodes);
+    to->version = from->version;
+    memcpy(to->nodes, from->nodes, from->n_nodes * sizeof *from->nodes);
+    memcpy((char *)to + offsetof(struct members, n_nodes),
+        (const char *)from + offsetof(struct members, n_nodes), between);
+    memcpy(to->placement.rows, from->placement.rows, from->placement.n_rows * sizeof *from->placement.rows);
+}
+
 bool roster_should_vote(const struct roster *r, uint64_t node_id)
 {
     return members_find(&r->copy.members, node_id)->voter;
@@ -130,7 +140,7 @@ void roster_set_members(struct roster *r, const struct members *list, uint64_t n
     if (members_are_placed(list)) {
         roster_note_logs(r); /* first, because a start under a placement relies on it */
     }
-    r->copy.members = *list;
+    roster_copy_list(&r->copy.members, list);
     r->config.ops->save_members(r->config.data, &r->copy);
     roster_take_peers_from_list(r);
     if (r->config.ops->members_changed != NULL) {

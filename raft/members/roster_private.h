@@ -16,6 +16,8 @@ void roster_note_peer_probe(const struct roster *r, struct roster_peer *peer, co
 
 /* False until the first change of members. Until then the configuration file names the nodes. */
 bool roster_has_list(const struct roster *r);
+/* Like an assignment, but the unused nodes and rows, which are most of a list, are left as they are. */
+void roster_copy_list(struct members *to, const struct members *from);
 /* Does the list want @node_id to be a voter? @node_id must be in the list. */
 bool roster_should_vote(const struct roster *r, uint64_t node_id);
 /* Is this node's standing NEW, and does the list mark the node as joining? */

@@ -41,8 +41,8 @@ struct greeting {
     uint64_t seen_folder_id;         /* the receiver's folder when the sender last saw it; 0: never */
     struct folder_position seen;     /* the position at which the sender last saw that folder */
     uint64_t cluster_tag;            /* see members_copy.h */
-    struct members members;          /* version 0: the sender has no list of members */
-    bool list_confirmed; /* in an ack: the sender leads group 0 under a lease, so no list is newer */
+    bool list_confirmed;    /* in an ack: the sender leads group 0 under a lease, so no list is newer */
+    struct members members; /* version 0: the sender has no list of members. Keep this field last */
 };
 
 void greeting_encode(const struct greeting *greeting, struct buf *out);
