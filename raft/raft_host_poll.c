@@ -348,7 +348,7 @@ static bool step_one_snapshot(struct raft_host *host)
 
 static void poll_replicas(struct raft_host *host, uint64_t now_ms)
 {
-    bool replays = step_one_snapshot(host), announces = false;
+    bool has_work = step_one_snapshot(host), announces = false;
     for (struct host_group *g = NULL; (g = next_open_group(host, g)) != NULL;) {
         if (!host->ticked && !g->announces && !replica_needs_poll(&g->replica)) {
             continue;
@@ -356,10 +356,10 @@ static void poll_replicas(struct raft_host *host, uint64_t now_ms)
         replica_poll(&g->replica);
         hear_peers(g);
         g->announces = guarded_io_announce_commit(&g->io.guard, now_ms);
-        replays = replays || replica_replaying(&g->replica);
+        has_work = has_work || replica_replaying(&g->replica) || replica_is_drained(&g->replica);
         announces = announces || g->announces;
     }
-    if (replays) {
+    if (has_work) {
         host->poll_due_ms = 0;
     } else if (announces) {
         host->poll_due_ms = GUARDED_IO_ANNOUNCE_MS;

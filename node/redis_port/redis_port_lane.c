@@ -1,6 +1,7 @@
 #include "node/redis_port/redis_port_lane.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/redis_port/redis_port_keyed.h"
 #include "proto/base/alloc.h"
@@ -25,6 +26,12 @@ enum {
 #define FRONT_TAG           (UINT64_C(2) << SESSION_TAG_SHIFT)
 #define FRONT_SEQUENCE_LAST (FRONT_TAG + UINT32_MAX - 1)
 
+/* The answer to a part that has written nothing, while an earlier write of its client is in doubt. */
+struct held_answer {
+    struct relay_message answer;
+    uint8_t bytes[]; /* its body and its versions */
+};
+
 struct redis_lane {
     struct redis_lanes *all;
     uint32_t group;
@@ -34,6 +41,7 @@ struct redis_lane {
     enum relay_state route;                  /* to the leader; CLOSED also while no leader is known */
     uint64_t retry_ms;                       /* nothing is sent before this time */
     bool due;                                /* an answer may have allowed the lane to go on */
+    bool doubted;                            /* parts were returned, and settle_lane has not run since */
 
     uint64_t session;       /* 0: none */
     uint64_t opening_id;    /* of the RELAY_OPEN_SESSION that has no answer yet; 0: none */
@@ -95,11 +103,33 @@ static bool part_follows_write(const struct redis_part *p)
     return false;
 }
 
-static void unlink_part(struct redis_lane *lane, struct redis_part *p)
+/* Ignore all answers about the last try of @p. */
+static void forget_try(struct redis_lane *lane, struct redis_part *p)
 {
     if (p->id != 0) {
         hash_table_remove(&lane->all->by_id, &p->in_table);
+        p->id = 0;
     }
+    free(p->held);
+    p->held = NULL;
+}
+
+static void hold_answer(struct redis_part *p, const struct relay_message *answer)
+{
+    struct bytes body = answer->body, versions = answer->versions;
+    free(p->held);
+    p->held = xmalloc(sizeof *p->held + body.len + versions.len);
+    p->held->answer = *answer;
+    p->held->answer.user = (struct bytes){0};
+    p->held->answer.body = bytes_of(memcpy(p->held->bytes, body.data, body.len), body.len);
+    if (versions.len > 0) {
+        p->held->answer.versions.data = memcpy(p->held->bytes + body.len, versions.data, versions.len);
+    }
+}
+
+static void unlink_part(struct redis_lane *lane, struct redis_part *p)
+{
+    forget_try(lane, p);
     list_remove(&p->link);
     list_remove(&p->numbered);
     list_remove(&p->conn_link);
@@ -176,9 +206,7 @@ static void number_part(struct redis_lane *lane, struct redis_part *p, struct re
 static void send_part(struct redis_lane *lane, struct redis_part *p, uint64_t now_ms)
 {
     struct redis_lanes *all = lane->all;
-    if (p->id != 0) {
-        hash_table_remove(&all->by_id, &p->in_table); /* answers about the earlier try mean nothing now */
-    }
+    forget_try(lane, p);
     p->id = ++all->last_id;
     p->was_sent = true;
     hash_table_insert(&all->by_id, &p->in_table, p->id);
@@ -309,7 +337,7 @@ static void doubt_lane(struct redis_lane *lane)
             part_move(lane, p, REDIS_PART_DOUBTFUL);
         }
     }
-    lane->due = true;
+    lane->due = lane->doubted = true;
 }
 
 static bool lanes_have_ended(const struct redis_lanes *all)
@@ -374,6 +402,24 @@ static void ask_about_doubtful(struct redis_lane *lane)
     }
 }
 
+/* No write is in doubt any more, and nothing has been sent again. What a part has read counts if all earlier
+ * writes of its client have run. Otherwise the part must run again behind them. */
+static void settle_lane(struct redis_lane *lane)
+{
+    lane->doubted = false;
+    list_for_each (it, next, &lane->parts) {
+        struct redis_part *p = list_entry(it, struct redis_part, link);
+        if (part_follows_write(p)) {
+            forget_try(lane, p);
+        } else if (p->held != NULL) {
+            struct held_answer *held = p->held;
+            p->held = NULL;
+            finish_part(lane, p, &held->answer);
+            free(held);
+        }
+    }
+}
+
 static void send_unsent(struct redis_lane *lane)
 {
     list_for_each (it, next, &lane->parts) {
@@ -403,6 +449,9 @@ static void send_unsent(struct redis_lane *lane)
 static void advance_lane(struct redis_lane *lane)
 {
     follow_leader(lane);
+    if (lane->doubted && !lane_has_doubts(lane)) {
+        settle_lane(lane);
+    }
     if (lane->route != RELAY_CLOSED && lane->retry_ms <= lane->all->context->now_ms) {
         if (lane->route == RELAY_OPEN) {
             ask_about_doubtful(lane);
@@ -427,6 +476,7 @@ static bool drain_lane(struct redis_lane *lane)
             return false;
         }
     }
+    settle_lane(lane);
     return true;
 }
 
@@ -481,7 +531,6 @@ static struct list *parts_of_client(const struct redis_part *p, uint32_t group_c
 static void link_part(struct redis_lane *lane, struct redis_part *p)
 {
     p->state = REDIS_PART_UNSENT;
-    p->id = 0;
     p->window_bytes = 0;
     list_init(&p->numbered);
     list_push_back(&lane->parts, &p->link);
@@ -503,8 +552,8 @@ void redis_lanes_add(struct redis_lanes *all, struct redis_part *p, uint64_t now
         follow_leader(lane); /* the turns skip an empty lane */
     }
     bool goes_at_once = lane->route == RELAY_OPEN && lane->in_state[REDIS_PART_UNSENT] == 0 &&
-                        !lane_has_doubts(lane) && !lane_must_split(lane) && !lane_is_congested(lane) &&
-                        (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
+                        !lane->doubted && !lane_has_doubts(lane) && !lane_must_split(lane) &&
+                        !lane_is_congested(lane) && (p->kind != REDIS_PART_WRITE || lane_has_session(lane));
     p->added_ms = now_ms;
     link_part(lane, p);
     if (goes_at_once) {
@@ -529,9 +578,11 @@ static void on_part_answer(
             mark_overtaken(p);
         }
         /* Once the lane is in doubt, an earlier write may have been refused. What @p has read without that
-         * write must not count, so @p runs again behind it. */
+         * write must not count: see settle_lane. */
         if (wrote || p->state == REDIS_PART_SENT || !part_follows_write(p)) {
             finish_part(lane, p, answer);
+        } else if (lane->doubted) {
+            hold_answer(p, answer);
         }
         return;
     }

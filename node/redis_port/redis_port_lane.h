@@ -26,6 +26,7 @@
 #include "node/redis_port/relay_message.h"
 
 struct redis_lane;
+struct held_answer;
 
 /* What all lanes share. */
 struct redis_lanes {
@@ -79,6 +80,7 @@ struct redis_part {
     /* private; zero at first */
     enum redis_part_state state;
     bool overtaken, was_sent;
+    struct held_answer *held; /* owned; NULL: none */
     uint64_t added_ms;
     size_t window_bytes; /* its share of redis_lanes.window_bytes */
     uint64_t id;         /* of the newest RELAY_RUN, and of the questions about it; 0: none */

@@ -205,11 +205,18 @@ static void transfer_poll(struct replica *r)
     case TRANSFER_NONE:
         return;
     case TRANSFER_DRAINING:
+    case TRANSFER_DRAINED:
         if (!leadership_unbroken(r)) {
             p->transfer = TRANSFER_NONE;
         } else if (list_empty(&p->inflight) && !replica_replaying(r) && target_caught_up(r)) {
-            transfer_send(r);
-        } else if (replica_now_ms(r) >= p->drain_until_ms) {
+            if (p->transfer == TRANSFER_DRAINED) {
+                transfer_send(r);
+            } else {
+                p->transfer = TRANSFER_DRAINED;
+            }
+        } else if (replica_now_ms(r) < p->drain_until_ms) {
+            p->transfer = TRANSFER_DRAINING;
+        } else {
             log_warn(r->config.logger, "transfer-given-up",
                 "group=%" PRIu32
                 " reason=\"entries in flight did not apply, or the target did not catch up, in time\"",
@@ -315,6 +322,11 @@ bool replica_keeps_up(struct replica *r)
 bool replica_needs_poll(const struct replica *r)
 {
     return r->p->stepped || replica_transferring(r) || replica_replaying(r);
+}
+
+bool replica_is_drained(const struct replica *r)
+{
+    return r->p->transfer == TRANSFER_DRAINED;
 }
 
 void replica_poll(struct replica *r)

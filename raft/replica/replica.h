@@ -170,6 +170,8 @@ bool replica_lease_valid(struct replica *r);
  * no such other voter. */
 enum status replica_transfer(struct replica *r, uint64_t node_id);
 bool replica_transferring(const struct replica *r);
+/* Does a transfer wait only for the next poll? Then the loop should not block. */
+bool replica_is_drained(const struct replica *r);
 
 /* ---- Members: see configuration_step.h ---- */
 

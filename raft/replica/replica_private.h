@@ -14,8 +14,9 @@ enum { REPLICA_SNAPSHOT_NEVER = INT_MAX };
 
 /* See the drawing in replica.c. */
 enum leadership { LEADERSHIP_NONE, LEADERSHIP_STARTING, LEADERSHIP_READY };
-/* DRAINING: waiting for pending entries and for the target to catch up. SENT: libraft runs the transfer. */
-enum transfer { TRANSFER_NONE, TRANSFER_DRAINING, TRANSFER_SENT };
+/* DRAINING: waiting for pending entries and for the target to catch up. DRAINED: the group has one more
+ * turn under the lease, to answer the reads that waited for those entries. SENT: libraft runs the transfer. */
+enum transfer { TRANSFER_NONE, TRANSFER_DRAINING, TRANSFER_DRAINED, TRANSFER_SENT };
 enum inflight_kind { INFLIGHT_COMMAND, INFLIGHT_FIRST_BARRIER, INFLIGHT_BARRIER, INFLIGHT_LEASE };
 
 /* An entry that this replica has proposed, and that has not been applied yet. */

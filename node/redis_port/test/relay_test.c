@@ -178,6 +178,23 @@ RELAY_TEST(a_read_between_two_writes_is_answered_before_the_second)
     assert_reply(read, "$1\r\n1\r\n");
 }
 
+RELAY_TEST(a_late_answer_to_a_read_counts_if_the_earlier_writes_have_run)
+{
+    send_at_1(c, "SET k 1");
+    const struct redis_call_of_test *read = send_at_1(c, "GET k"), *nothing = send_at_1(c, "SETNX k 3");
+    send_at_1(c, "SET k 2");
+    relay_cluster_exchange(c);
+    relay_cluster_commit(c, 1);
+    redis_bench_turn(&c->nodes[0]);
+    relay_cluster_elect(c, 2, 0);
+    relay_cluster_inform(c, 1);
+    redis_bench_turn(&c->nodes[1]); /* the front hears of the hand-over before the answers */
+    relay_cluster_inform(c, 0);
+    relay_cluster_settle(c);
+    assert_reply(read, "$1\r\n1\r\n");
+    assert_reply(nothing, ":0\r\n");
+}
+
 RELAY_TEST(a_lost_long_reply_is_unknown)
 {
     relay_cluster_assert(c, 1, "SETRANGE k 5000 x", ":5001\r\n");
