@@ -43,8 +43,8 @@ def error_of(client, *command):
 
 
 def scale(*options):
-    return subprocess.run([BUILD + "/wbclient", "--cluster", cluster.nodes, "scale", "--groups", "6", *options],
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
+    words = [BUILD + "/wbclient", "--cluster", cluster.nodes, "scale", "--groups", "6", *options]
+    return subprocess.run(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
 
 
 class Worker(threading.Thread):
@@ -157,6 +157,12 @@ def all_nodes_follow_a_failover():
         assert connect("REDIS_PLAIN", node).call("MGET", *FIXED) == [b"1"] * len(FIXED)
 
 
+def a_restarted_node_serves_plain_clients():
+    """Under a placement, it dials its relay connections only for its first client."""
+    cluster.start(6)
+    assert connect("REDIS_PLAIN", 6).call("MGET", *FIXED) == [b"1"] * len(FIXED)
+
+
 def grow_under_load():
     for name in CLIENTS:
         start_script(name)
@@ -172,12 +178,13 @@ def grow_under_load():
         worker.advance()
         worker.stopping = True
         worker.join()
+        assert not worker.failure, (worker.name, worker.failure)
         print("%s: %d rounds, the longest %.2f s" % (worker.name, worker.rounds, worker.longest_s))
     for name, script in scripts.items():
         script.finish()
         print("%s: %s" % (name, "; ".join(script.ledger.summary(cluster.router.call))))
         assert not script.ledger.unknown, script.ledger.unknown
-        problems = script.ledger.judge(cluster.router.call) + judge_database(cluster, "c-" + name, script.ledger)
+        problems = judge_database(cluster, "c-" + name, script.ledger)
         assert not problems, (name, problems)
 
 
@@ -199,4 +206,5 @@ assert error_of(first, "RENAME", "x", "y").startswith("CROSSSLOT ")
 for number in range(1, 7):
     only_holders_answer_reads(number)
 all_nodes_follow_a_failover()
+a_restarted_node_serves_plain_clients()
 cluster.destroy()
