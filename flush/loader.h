@@ -60,6 +60,15 @@ struct load_range {
     uint32_t rows_max;
 };
 
+/* A page of the rows that expired before @before_ms (since 1970), the earliest first. */
+struct expired_page {
+    uint64_t before_ms;
+    uint32_t keys_max;
+    /* Begin behind the last row that the previous search of this table has found. A few rows may be passed
+     * over, or found twice. */
+    bool goes_on;
+};
+
 /* Each load is followed by exactly one `loaded` or `load_failed`, never from within the call. @token is the
  * value that the caller passed. */
 struct loader_events {
@@ -74,10 +83,9 @@ struct loader_ops {
      * @id->group is read by the same statement. Several loads may be pending, and finish in any order. */
     void (*load)(
         void *loader, uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n);
-    /* Find up to @keys_max keys, of any group, whose rows expired before @before_ms (since 1970), the
-     * earliest first. Followed by expired_found, without keys if the database is down or a standby. Rows
-     * that a load would call bad are left out. */
-    void (*find_expired)(void *loader, uint64_t token, uint64_t before_ms, uint32_t keys_max);
+    /* Find the keys of @page, of any group. Followed by expired_found, without keys if the database is down or
+     * a standby. Rows that a load would call bad are left out. */
+    void (*find_expired)(void *loader, uint64_t token, struct expired_page page);
     /* List the rows of @range (borrowed until return), of any group. The events are those of a load, but the
      * rows are sorted, and have only key, type and expiry. Keys longer than LIMIT_KEY_BYTES are left out. */
     void (*list)(
@@ -93,7 +101,7 @@ struct loader_ops {
     void (*load_table)(void *loader, uint64_t token, const struct flush_identity *id, const struct map *map,
         const struct bytes *keys, uint32_t n);
     void (*find_expired_in_table)(
-        void *loader, uint64_t token, const struct map *map, uint64_t before_ms, uint32_t keys_max);
+        void *loader, uint64_t token, const struct map *map, struct expired_page page);
     /* List up to @rows_max rows after the key @after (empty: from the start), in an order that is fixed for
      * the table. In the result, `later` has the key to continue after; it is empty at the end of the
      * table. */

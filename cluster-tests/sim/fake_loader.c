@@ -415,22 +415,22 @@ static void search_arrived(struct sim_event *event)
 }
 
 static void loader_find_expired_in_table(
-    void *loader, uint64_t token, const struct map *map, uint64_t before_ms, uint32_t keys_max)
+    void *loader, uint64_t token, const struct map *map, struct expired_page page)
 {
     struct fake_loader *l = loader;
     struct search *search = xcalloc(1, sizeof *search);
     search->loader = l;
     search->token = token;
     search->mapped = map != NULL;
-    search->before_ms = before_ms;
-    search->keys_max = keys_max;
+    search->before_ms = page.before_ms;
+    search->keys_max = page.keys_max;
     list_push_back(&l->searches, &search->link);
     sim_schedule(l->db->clock, &search->event, NULL, fake_db_latency(l->db), search_arrived);
 }
 
-static void loader_find_expired(void *loader, uint64_t token, uint64_t before_ms, uint32_t keys_max)
+static void loader_find_expired(void *loader, uint64_t token, struct expired_page page)
 {
-    loader_find_expired_in_table(loader, token, NULL, before_ms, keys_max);
+    loader_find_expired_in_table(loader, token, NULL, page);
 }
 
 const struct loader_ops fake_loader_ops = {.load = loader_load,

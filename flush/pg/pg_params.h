@@ -10,6 +10,7 @@
 
 /* The object IDs of types beside those of pg_array.h, from PostgreSQL's pg_type.dat. */
 enum {
+    PG_OID_TID = 27,
     PG_OID_BOOL_ARRAY = 1000,
     PG_OID_BYTEA_ARRAY = 1001,
     PG_OID_INT4_ARRAY = 1007,

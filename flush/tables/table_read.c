@@ -299,14 +299,24 @@ char *table_read_list_sql(const struct map *map, const char *fence, bool after)
     return (char *)sql.data;
 }
 
-char *table_read_expired_sql(const struct map *map)
+char *table_read_expired_sql(const struct map *map, bool after, bool reads_ctid)
 {
     struct buf sql = {0};
+    const char *ctid = reads_ctid ? "t.ctid" : "'(0,1)'::pg_catalog.tid";
     CHECK(map->def->sql_expires != NULL);
     buf_printf(&sql, "SELECT pg_catalog.pg_is_in_recovery()");
     sql_add_texts(&sql, map, 0, map->n_keys);
-    buf_printf(&sql, " FROM %s AS t WHERE ", map->def->sql_table);
+    buf_printf(&sql, ", ");
+    table_sql_expiry(&sql, map->def, map->def->sql_expires);
+    buf_printf(&sql, ", %s FROM %s AS t WHERE ", ctid, map->def->sql_table);
     table_sql_expires_before(&sql, map->def, "$1");
+    if (after) {
+        buf_printf(&sql, " AND t.%s >= ", map->def->sql_expires);
+        table_sql_expiry_value(&sql, map->def, "$3");
+        buf_printf(&sql, " AND (%s > $4 OR t.%s > ", ctid, map->def->sql_expires);
+        table_sql_expiry_value(&sql, map->def, "$3");
+        buf_printf(&sql, ")");
+    }
     buf_printf(&sql, " AND ");
     sql_add_exists(&sql, map, false);
     buf_printf(&sql, " AND ");

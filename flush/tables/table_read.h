@@ -48,9 +48,10 @@ static inline uint32_t table_read_members_arrays(const struct map *map)
     return map->n_keys > 1 ? map->n_keys - 1 : 1;
 }
 
-/* Find expired rows; the mapping must have an expiry column.
- * $1 timestamptz: expired before, $2 int8: rows_max
- * -> in_recovery bool, a text for each column of the key */
-char *table_read_expired_sql(const struct map *map);
+/* Find expired rows; the mapping must have an expiry column. Unless @reads_ctid, all rows have the same ctid,
+ * so a search that goes on passes over the other rows with the last row's expiry.
+ * $1 timestamptz: expired before, $2 int8: rows_max; if @after, $3 timestamptz and $4 tid: the last row
+ * -> in_recovery bool, a text for each column of the key, the expiry timestamptz, ctid tid */
+char *table_read_expired_sql(const struct map *map, bool after, bool reads_ctid);
 
 #endif

@@ -387,7 +387,7 @@ static void group_on_load_failed(void *data, uint64_t token, const struct flush_
 static void group_on_expired_found(void *data, uint64_t token, const struct bytes *keys, uint32_t n)
 {
     struct group *group = data;
-    expiry_search_on_found(&group->host->expiry_search, keys, n);
+    expiry_search_on_found(&group->host->expiry_search, token, keys, n);
 }
 
 const struct loader_events group_loader_events = {

@@ -58,6 +58,22 @@ void group_context_deinit(struct group_context *g)
     free(g->absence);
 }
 
+uint32_t group_siblings_held(const struct group_siblings *groups)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < groups->n; i++) {
+        if (groups->all[i]->held) {
+            n++;
+        }
+    }
+    return n;
+}
+
+uint32_t group_siblings_group_of(const struct group_siblings *groups, struct bytes key)
+{
+    return slot_map_group((struct slot_map){groups->all[0]->config.group_count, groups->n}, slot_of(key));
+}
+
 /* ---- Time ---- */
 
 void group_wake(struct group_context *g)

@@ -18,4 +18,9 @@ struct group_siblings {
     struct key_filter filter;
 };
 
+/* How many of the groups this node holds. */
+uint32_t group_siblings_held(const struct group_siblings *groups);
+/* The group of @key, by the groups that this node knows. */
+uint32_t group_siblings_group_of(const struct group_siblings *groups, struct bytes key);
+
 #endif

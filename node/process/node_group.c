@@ -120,10 +120,10 @@ static void node_group_load(
     pg_loader_ops.load(g->node->loader, loader_token(g, token), id, keys, n);
 }
 
-static void node_group_find_expired(void *data, uint64_t token, uint64_t before_ms, uint32_t keys_max)
+static void node_group_find_expired(void *data, uint64_t token, struct expired_page page)
 {
     const struct node_group *g = data;
-    pg_loader_ops.find_expired(g->node->loader, loader_token(g, token), before_ms, keys_max);
+    pg_loader_ops.find_expired(g->node->loader, loader_token(g, token), page);
 }
 
 static void node_group_list(
@@ -148,10 +148,10 @@ static void node_group_load_table(void *data, uint64_t token, const struct flush
 }
 
 static void node_group_find_expired_in_table(
-    void *data, uint64_t token, const struct map *map, uint64_t before_ms, uint32_t keys_max)
+    void *data, uint64_t token, const struct map *map, struct expired_page page)
 {
     const struct node_group *g = data;
-    pg_loader_ops.find_expired_in_table(g->node->loader, loader_token(g, token), map, before_ms, keys_max);
+    pg_loader_ops.find_expired_in_table(g->node->loader, loader_token(g, token), map, page);
 }
 
 static void node_group_list_table(void *data, uint64_t token, const struct flush_identity *id,

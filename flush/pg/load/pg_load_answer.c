@@ -37,7 +37,7 @@ static const Oid keys_types[] = {
 
 /* The columns of SCHEMA_FIND_EXPIRED. */
 enum { EXPIRED_IN_RECOVERY, EXPIRED_KEY };
-static const Oid expired_types[] = {PG_OID_BOOL, PG_OID_BYTEA};
+static const Oid expired_types[] = {PG_OID_BOOL, PG_OID_BYTEA, PG_OID_TIMESTAMPTZ, PG_OID_TID};
 
 static bool has_types(const PGresult *result, const Oid *types, int n)
 {

@@ -1,7 +1,9 @@
 #include "flush/pg/load/pg_load_request.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "flush/pg/pg_result.h"
 #include "flush/pg/pg_time.h"
 #include "flush/schema.h"
 #include "proto/base/alloc.h"
@@ -89,11 +91,12 @@ struct pg_load_request *pg_load_request_list(
     return r;
 }
 
-struct pg_load_request *pg_load_request_expired(uint64_t token, uint64_t before_ms, uint32_t keys_max)
+struct pg_load_request *pg_load_request_expired(uint64_t token, struct expired_page page)
 {
     struct pg_load_request *r = load_request_create(PG_LOAD_EXPIRED, token);
-    r->before_ms = before_ms;
-    r->keys_max = keys_max;
+    r->before_ms = page.before_ms;
+    r->keys_max = page.keys_max;
+    r->goes_on = page.goes_on;
     return r;
 }
 
@@ -131,7 +134,7 @@ void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)
 {
     static const Oid load[] = {
         PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA_ARRAY, PG_OID_INT4, PG_OID_INT4};
-    static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4};
+    static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4, PG_OID_TIMESTAMPTZ, PG_OID_TID};
     static const Oid list[] = {
         PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
     static const Oid keys[] = {PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
@@ -140,7 +143,7 @@ void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)
     pg_connection_prepare(c, STATEMENT_LIST, sql[SCHEMA_LIST], list, 7);
     pg_connection_prepare(c, STATEMENT_KEYS, sql[SCHEMA_LIST_KEYS], keys, 6);
     pg_connection_prepare(c, STATEMENT_LIMIT, sql[SCHEMA_LIMIT_TIME], limit, 1);
-    pg_connection_prepare(c, STATEMENT_EXPIRED, sql[SCHEMA_FIND_EXPIRED], expired, 5);
+    pg_connection_prepare(c, STATEMENT_EXPIRED, sql[SCHEMA_FIND_EXPIRED], expired, 7);
     pg_connection_prepare(c, STATEMENT_TABLE, sql[SCHEMA_BEGIN_TABLE_READ], table, 1);
 }
 
@@ -197,8 +200,28 @@ static void load_request_send_list(const struct pg_load_request *r, struct pg_co
     pg_connection_sync(c);
 }
 
+void pg_load_request_add_place(
+    const struct pg_load_request *r, const struct pg_expired_place *last, struct pg_params *ps)
+{
+    static const struct pg_expired_place start = {.time = INT64_MIN}; /* -infinity */
+    const struct pg_expired_place *after = r->goes_on && last->known ? last : &start;
+    pg_params_time(ps, after->time);
+    pg_params_bytes(ps, PG_OID_TID, bytes_of(after->ctid, sizeof after->ctid));
+}
+
+void pg_load_request_note_place(const PGresult *result, struct pg_expired_place *last)
+{
+    int row = PQntuples(result) - 1, columns = PQnfields(result);
+    struct bytes ctid;
+    last->known = row >= 0 && pg_result_int8(result, row, columns - 2, &last->time) &&
+                  pg_result_bytes(result, row, columns - 1, &ctid) && ctid.len == sizeof last->ctid;
+    if (last->known) {
+        memcpy(last->ctid, ctid.data, ctid.len);
+    }
+}
+
 /* The two statements are one implicit transaction. The sync ends it, and with it the time limit. */
-static void load_request_send_expired(struct pg_load_request *r, struct pg_connection *c, const char *limit)
+void pg_load_request_send_search(const struct pg_load_request *r, struct pg_connection *c, const char *limit, const struct pg_expired_place *last)
 {
     struct pg_params time_limit = {.n = 0}, ps = {.n = 0};
     pg_params_text(&time_limit, limit);
@@ -207,20 +230,18 @@ static void load_request_send_expired(struct pg_load_request *r, struct pg_conne
     pg_params_int4(&ps, LIMIT_KEY_BYTES);
     pg_params_int4(&ps, LIMIT_VALUE_BYTES);
     pg_params_int4(&ps, PG_LOAD_FIELDS_BYTES_MAX);
+    pg_load_request_add_place(r, last, &ps);
     pg_connection_execute(c, STATEMENT_LIMIT, &time_limit);
     pg_connection_execute(c, STATEMENT_EXPIRED, &ps);
     pg_connection_sync(c);
 }
 
-void pg_load_request_send(
-    struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max, const char *limit)
+void pg_load_request_send(struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max)
 {
     if (r->kind == PG_LOAD_KEYS) {
         load_request_send_keys(r, c, keys_max);
-    } else if (r->kind != PG_LOAD_EXPIRED) {
-        load_request_send_list(r, c);
     } else {
-        load_request_send_expired(r, c, limit);
+        load_request_send_list(r, c);
     }
 }
 

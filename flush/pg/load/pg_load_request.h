@@ -16,6 +16,14 @@ enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
 enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_LIST_KEYS, PG_LOAD_EXPIRED, PG_LOAD_MEMBERS };
 
+/* Where a search for expired rows has ended: the expiry and the ctid of its last row. An index keeps rows with
+ * the same expiry in the order of their ctids, so going on from here needs no sorting. */
+struct pg_expired_place {
+    bool known;
+    int64_t time; /* as in pg_time.h */
+    uint8_t ctid[6];
+};
+
 struct pg_load_request {
     struct list link;         /* in one of the loader's lists */
     struct flush_error error; /* why the request has failed; set by the loader */
@@ -36,6 +44,7 @@ struct pg_load_request {
     /* PG_LOAD_EXPIRED. A search has two results; the first only confirms that the time limit is set. */
     uint64_t before_ms;
     uint32_t keys_max;
+    bool goes_on;
     bool limited; /* the first result has arrived; set by the loader */
     bool refused; /* a result was an error; set by the loader */
     /* PG_LOAD_MEMBERS, which has the fields of PG_LOAD_KEYS, and the rows of a page in `rows_max`. */
@@ -54,7 +63,7 @@ struct pg_load_request *pg_load_request_keys(
     uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n);
 struct pg_load_request *pg_load_request_list(
     uint64_t token, const struct flush_identity *id, const struct load_range *range);
-struct pg_load_request *pg_load_request_expired(uint64_t token, uint64_t before_ms, uint32_t keys_max);
+struct pg_load_request *pg_load_request_expired(uint64_t token, struct expired_page page);
 /* Make @r a request for the table of @map, and take a reference to map->owner. Returns @r. */
 struct pg_load_request *pg_load_request_for_table(struct pg_load_request *r, const struct map *map);
 void pg_load_request_free(struct pg_load_request *r);
@@ -64,10 +73,17 @@ struct bytes *pg_load_request_first_keys(const struct pg_load_request *r, uint32
 /* Queue the preparation of the statements that requests execute: one result each. @sql is indexed by enum
  * schema_sql. */
 void pg_load_request_prepare(struct pg_connection *c, const char *const *sql);
-/* Send a request for table entry. A load asks for at most @keys_max (not 0) of its keys; it may be sent
- * again, but not with more keys than before. A search gets the time limit @limit, such as "2000ms". */
-void pg_load_request_send(
-    struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max, const char *limit);
+/* Send a load or a listing for table entry. A load asks for at most @keys_max (not 0) of its keys; it may be
+ * sent again, but not with more keys than before. */
+void pg_load_request_send(struct pg_load_request *r, struct pg_connection *c, uint32_t keys_max);
+/* Send a search of table entry, with the time limit @limit, such as "2000ms". */
+void pg_load_request_send_search(const struct pg_load_request *r, struct pg_connection *c, const char *limit,
+    const struct pg_expired_place *last);
+/* Add the two parameters that say where the search @r begins. The previous search has ended at @last. */
+void pg_load_request_add_place(
+    const struct pg_load_request *r, const struct pg_expired_place *last, struct pg_params *ps);
+/* Note where a search has ended, by the last two columns of its @result. */
+void pg_load_request_note_place(const PGresult *result, struct pg_expired_place *last);
 /* Queue SCHEMA_BEGIN_TABLE_READ. A @timeout_ms of 0 keeps the session's statement timeout. */
 void pg_load_request_begin_table(struct pg_connection *c, unsigned timeout_ms);
 /* Set `asked`, to at most @keys_max, and each key's share of the answer. */

@@ -74,12 +74,16 @@ void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connecti
     free(sql);
 }
 
-void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c)
+void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c, const struct pg_expired_place *last, bool reads_ctid)
 {
     struct pg_params ps = {.n = 0};
     pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));
     pg_params_int8(&ps, r->keys_max);
-    char *sql = table_read_expired_sql(r->map);
+    bool after = r->goes_on && last->known;
+    if (after) {
+        pg_load_request_add_place(r, last, &ps);
+    }
+    char *sql = table_read_expired_sql(r->map, after, reads_ctid);
     pg_connection_query(c, sql, &ps);
     free(sql);
 }

@@ -125,7 +125,11 @@ static void loader_send_request(struct pg_loader *l, struct pg_load_request *r)
     }
     list_remove(&r->link);
     list_push_back(&l->sent, &r->link);
-    pg_load_request_send(r, l->client.conn, l->keys_per_load, l->find_limit);
+    if (r->kind == PG_LOAD_EXPIRED) {
+        pg_load_request_send_search(r, l->client.conn, l->find_limit, &l->found);
+    } else {
+        pg_load_request_send(r, l->client.conn, l->keys_per_load);
+    }
 }
 
 static void loader_on_ready(void *data)
@@ -339,6 +343,7 @@ static void loader_on_find_result(struct pg_loader *l, struct pg_load_request *r
     if (in_recovery) {
         loader_go_down_in_recovery(l); /* this also ends the search */
     } else {
+        pg_load_request_note_place(result, &l->found);
         loader_finish_find(l, r, keys, n);
     }
     free(keys);
@@ -407,9 +412,9 @@ static void loader_load(
     loader_add_request(loader, pg_load_request_keys(token, id, keys, n));
 }
 
-static void loader_find_expired(void *loader, uint64_t token, uint64_t before_ms, uint32_t keys_max)
+static void loader_find_expired(void *loader, uint64_t token, struct expired_page page)
 {
-    loader_add_request(loader, pg_load_request_expired(token, before_ms, keys_max));
+    loader_add_request(loader, pg_load_request_expired(token, page));
 }
 
 static void loader_list(
@@ -434,9 +439,9 @@ static void loader_load_table(void *loader, uint64_t token, const struct flush_i
 }
 
 static void loader_find_expired_in_table(
-    void *loader, uint64_t token, const struct map *map, uint64_t before_ms, uint32_t keys_max)
+    void *loader, uint64_t token, const struct map *map, struct expired_page page)
 {
-    struct pg_load_request *r = pg_load_request_expired(token, before_ms, keys_max);
+    struct pg_load_request *r = pg_load_request_expired(token, page);
     loader_add_request(loader, pg_load_request_for_table(r, map));
 }
 

@@ -21,6 +21,7 @@ struct pg_loader {
     char *sql[SCHEMA_SQL_COUNT];
     /* The time limit of a search for expired rows, such as "2000ms". */
     char find_limit[16];
+    struct pg_expired_place found; /* of the last search of table entry */
 
     enum loader_state state;
     bool set_up;                 /* the connection has prepared the statements, and its server is a primary */

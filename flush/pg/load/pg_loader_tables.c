@@ -43,6 +43,8 @@ struct loader_table {
     uint64_t locked_since_ms; /* 0: not locked */
     uint64_t next_try_ms;     /* while the table is locked: when to try again */
     uint64_t next_search_ms;
+    struct pg_expired_place found; /* of the last search */
+    bool ctid_forbidden;           /* the role has rights only on some columns */
     uint64_t next_log_ms;
 };
 
@@ -168,7 +170,7 @@ static void loader_send_table_request(struct pg_loader *l, struct pg_load_reques
     if (r->kind == PG_LOAD_EXPIRED) {
         t->searching = true;
         loader_begin_table_read(l, r, PG_LOADER_TABLE_FIND_TIMEOUT_MS);
-        pg_load_table_send_expired(r, l->client.conn);
+        pg_load_table_send_expired(r, l->client.conn, &t->found, !t->ctid_forbidden);
     } else if (r->kind == PG_LOAD_LIST) {
         loader_begin_table_read(l, r, PG_LOADER_FIND_TIMEOUT_MS);
         pg_load_table_send_list(r, l->client.conn, fence);
@@ -307,6 +309,11 @@ static void loader_on_table_error(struct pg_loader *l, struct pg_load_request *r
         return;
     }
     r->table->locked_since_ms = 0;
+    if (r->kind == PG_LOAD_EXPIRED && !r->table->ctid_forbidden && strcmp(r->error.sqlstate, "42501") == 0) {
+        r->table->ctid_forbidden = true;
+        loader_hold(l, r);
+        return;
+    }
     uint32_t keys_min = r->kind == PG_LOAD_MEMBERS ? 2 : 1;
     if (r->error.class == FLUSH_ERROR_ROW && r->asked >= keys_min && !r->unreadable) {
         loader_on_table_row_error(l, r);
@@ -365,6 +372,9 @@ static void loader_on_table_answer(struct pg_loader *l, struct pg_load_request *
 {
     struct pg_load_answer answer;
     r->table->locked_since_ms = 0;
+    if (r->kind == PG_LOAD_EXPIRED) {
+        pg_load_request_note_place(result, &r->table->found);
+    }
     bool good = r->kind == PG_LOAD_MEMBERS ? pg_load_members_read(&answer, r, result)
                                            : pg_load_table_read(&answer, r, result);
     if (!good) {

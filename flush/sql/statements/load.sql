@@ -144,12 +144,13 @@ SELECT pg_catalog.set_config('statement_timeout', $1, true);
 -- out: nobody deletes them, so they would fill every answer. Fields with a large stored size are not counted,
 -- because that would take too long if many such rows expire.
 -- $1 timestamptz, $2 int8: rows_max, $3 int4: key_bytes_max, $4 int4: value_bytes_max,
--- $5 int4: fields_bytes_max
--- -> in_recovery bool, key bytea
-SELECT pg_catalog.pg_is_in_recovery(), e.key
+-- $5 int4: fields_bytes_max, $6 timestamptz and $7 tid: the row to begin behind
+-- -> in_recovery bool, key bytea, expires_at timestamptz, ctid tid
+SELECT pg_catalog.pg_is_in_recovery(), e.key, e.expires_at, e.place
   FROM (SELECT NULL::pg_catalog.text AS type) AS untyped,
-       LATERAL (SELECT key, value, version, expires_at, fields, type FROM wb.entry) AS e
- WHERE e.expires_at < $1 AND pg_catalog.octet_length(e.key) <= $3 AND e.version > 0
+       LATERAL (SELECT key, value, version, expires_at, fields, type, ctid AS place FROM wb.entry) AS e
+ WHERE e.expires_at < $1 AND e.expires_at >= $6 AND (e.expires_at > $6 OR e.place > $7)
+   AND pg_catalog.octet_length(e.key) <= $3 AND e.version > 0
    AND CASE WHEN e.fields IS NULL THEN pg_catalog.octet_length(e.value) <= $4
             WHEN e.value IS NOT NULL OR e.type <> ALL ('{hash, set, zset, list}') THEN false
             WHEN pg_catalog.jsonb_typeof(e.fields) = 'array' AND e.type = ANY ('{set, list}')

@@ -1,15 +1,20 @@
 #include "node/group/database/expiry.h"
 
 #include "node/group/requests/open_entry.h"
-#include "proto/slot.h"
+#include "node/state/state_split.h"
 
 enum {
     EXPIRE_EVERY_MS = 10,
     EXPIRE_KEYS_MAX = 2048, /* entries of the heap that one turn examines */
-    SEARCH_KEYS = 1000,     /* that one search of a table returns */
+    SEARCH_KEYS = 1000,     /* of the groups that the node holds, in one page of a search */
+    PAGE_KEYS_MAX = 8000,   /* of all groups; loads queue behind a page */
     /* Expiry starts no load while this many keys are loading: clients' misses come first. */
     EXPIRY_LOADS_MAX = 4096,
-    SEARCH_SOON_MS = 20, /* the pause after a search that has not found all expired rows */
+    SEARCH_SOON_MS = 20,     /* the pause after a full page, beside the time that the page took */
+    SEARCH_AGAIN_MS = 100,   /* the pause while the flush is behind */
+    REST_INTERVALS_MAX = 12, /* see expiry_pass_rest_ms */
+    /* A pass does not go on once a group has used this part of its dirty budget, which belongs to clients. */
+    BUDGET_DIVISOR = 4,
     HEAP_DEPTH_MAX = 64,
 };
 
@@ -118,18 +123,46 @@ static bool group_takes_expired_rows(const struct group_context *g)
            !group_over_budget(g, 0, SEARCH_KEYS);
 }
 
-static void search_all_tables(struct expiry_search *s, struct group_context *g)
+static bool group_has_budget_to_spare(const struct group_context *g)
 {
+    const struct group_config *c = &g->config;
+    return !group_over_budget(g, c->dirty_bytes_max - c->dirty_bytes_max / BUDGET_DIVISOR,
+        c->dirty_entries_max - c->dirty_entries_max / BUDGET_DIVISOR);
+}
+
+/* The fewer of the groups a node holds, the larger its pages. At least one group is held. */
+static uint32_t expiry_page_keys(const struct group_siblings *groups)
+{
+    uint32_t keys = SEARCH_KEYS * groups->n / group_siblings_held(groups);
+    return keys < PAGE_KEYS_MAX ? keys : PAGE_KEYS_MAX;
+}
+
+/* Ask for the next page of each table that is due, and set when the others are. */
+static void search_due_tables(struct expiry_search *s, struct group_context *g)
+{
+    uint64_t now_ms = s->groups->now_ms;
     group_wake(g);
-    uint64_t stamp_ms = stamp_now(&g->stamps, s->groups->now_ms, s->groups->wall_ms);
-    s->unanswered = 1;
-    g->env.loader->find_expired(g->env.loader_data, 0, stamp_ms, SEARCH_KEYS);
-    for (uint32_t i = 0; i < maps_count(g->state.maps); i++) {
-        const struct map *map = &g->state.maps->all[i];
-        if (map->def->sql_expires != NULL && !group_table_is_away(g, map) &&
-            !group_table_is_full(g, map, 0)) {
-            s->unanswered++;
-            g->env.loader->find_expired_in_table(g->env.loader_data, 0, map, stamp_ms, SEARCH_KEYS);
+    s->asked_ms = now_ms;
+    s->page_keys = expiry_page_keys(s->groups);
+    struct expired_page page = {
+        .before_ms = stamp_now(&g->stamps, now_ms, s->groups->wall_ms), .keys_max = s->page_keys};
+    for (uint32_t i = 0; i <= maps_count(g->state.maps); i++) {
+        const struct map *map = i == 0 ? NULL : &g->state.maps->all[i - 1];
+        const struct expiry_pass *pass = &s->passes[i];
+        if (map != NULL &&
+            (map->def->sql_expires == NULL || group_table_is_away(g, map) || group_table_is_full(g, map, 0))) {
+            continue;
+        }
+        if (now_ms < pass->next_at_ms) {
+            s->next_at_ms = pass->next_at_ms < s->next_at_ms ? pass->next_at_ms : s->next_at_ms;
+            continue;
+        }
+        s->unanswered++;
+        page.goes_on = pass->goes_on;
+        if (map == NULL) {
+            g->env.loader->find_expired(g->env.loader_data, i, page);
+        } else {
+            g->env.loader->find_expired_in_table(g->env.loader_data, i, map, page);
         }
     }
 }
@@ -144,44 +177,82 @@ uint64_t expiry_search_turn(struct expiry_search *s)
     if (groups->now_ms < s->next_at_ms) {
         return s->next_at_ms;
     }
+    s->next_at_ms = groups->now_ms + interval_ms;
     /* The groups take turns, so that one with old mappings or a slow clock does not hide rows forever. */
-    for (uint32_t i = 0; i < groups->n && s->unanswered == 0; i++) {
+    for (uint32_t i = 0; i < groups->n; i++) {
         s->last_group = (s->last_group + 1) % groups->n;
         if (group_takes_expired_rows(groups->all[s->last_group])) {
-            search_all_tables(s, groups->all[s->last_group]);
+            search_due_tables(s, groups->all[s->last_group]);
+            break;
         }
     }
-    s->next_at_ms = groups->now_ms + interval_ms;
     return s->next_at_ms;
 }
 
-/* Only start loads here: a row may have changed since the search, and is deleted only if the loaded row has
- * expired, too. */
-void expiry_search_on_found(struct expiry_search *s, const struct bytes *keys, uint32_t n)
+/* Only start a load here: the row may have changed since the search, and is deleted only if the loaded row
+ * has expired, too. Returns whether this node can delete the row, or has done so. */
+static bool take_expired_row(struct group_context *g, struct bytes key)
 {
+    if (group_filter_lacks(g, key) && state_find(&g->state, key) == NULL) {
+        group_filter_add(g, key); /* else a row that was inserted unseen would be found for ever */
+    }
+    if (!group_serves(g) || !state_owns_key(&g->state, key)) {
+        return false;
+    }
+    const struct map *map = maps_find(g->state.maps, key);
+    struct key_lookup k;
+    key_lookup(g, key, VIEW_NEWEST, g->state.stamp_ms, &k);
+    if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||
+        (map != NULL && group_table_is_full(g, map, 0)) || group_over_budget(g, 0, SEARCH_KEYS)) {
+        return false;
+    }
+    if (k.state == KEY_NOT_LOADED && group_takes_expired_rows(g)) {
+        group_wake(g);
+        loads_start(&g->loads, key);
+    }
+    return true;
+}
+
+/* The time from the end of @pass to the next pass. Rows that stay, such as those of a group without a leader,
+ * are read again by each pass. So each SEARCH_KEYS of them add an interval. */
+static uint64_t expiry_pass_rest_ms(const struct expiry_pass *pass, unsigned interval_ms)
+{
+    if (pass->goes_on && pass->own_rows > pass->idle_rows) {
+        return SEARCH_SOON_MS; /* the pass was long, and may have passed over rows */
+    }
+    uint64_t intervals = 1 + pass->idle_rows / SEARCH_KEYS;
+    return interval_ms * (intervals < REST_INTERVALS_MAX ? intervals : REST_INTERVALS_MAX);
+}
+
+void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struct bytes *keys, uint32_t n)
+{
+    const struct group_siblings *groups = s->groups;
+    struct expiry_pass *pass = &s->passes[token];
+    uint32_t own_rows = 0;
+    bool has_budget = true;
     if (s->unanswered > 0) {
         s->unanswered--;
     }
-    uint32_t stuck = 0; /* rows that cannot be deleted now */
     for (uint32_t i = 0; i < n; i++) {
-        struct group_context *g = s->groups->all[slot_group(slot_of(keys[i]), s->groups->n)];
-        const struct map *map = maps_find(g->state.maps, keys[i]);
-        if (group_filter_lacks(g, keys[i]) && state_find(&g->state, keys[i]) == NULL) {
-            group_filter_add(g, keys[i]); /* else a row that was inserted unseen would be found for ever */
-        }
-        struct key_lookup k;
-        key_lookup(g, keys[i], VIEW_NEWEST, g->state.stamp_ms, &k);
-        if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||
-            (map != NULL && group_table_is_full(g, map, 0)) || group_over_budget(g, 0, SEARCH_KEYS)) {
-            stuck++;
-        } else if (k.state == KEY_NOT_LOADED && group_takes_expired_rows(g)) {
-            group_wake(g);
-            loads_start(&g->loads, keys[i]);
+        struct group_context *g = groups->all[group_siblings_group_of(groups, keys[i])];
+        if (take_expired_row(g, keys[i])) {
+            own_rows++;
+            has_budget = has_budget && group_has_budget_to_spare(g);
         }
     }
-    /* A full answer means that more rows have expired, so search again soon. But not if half of the rows are
-     * stuck: the search would mostly find those again. */
-    if (n == SEARCH_KEYS && stuck < SEARCH_KEYS / 2) {
-        s->next_at_ms = s->groups->now_ms + SEARCH_SOON_MS;
+    pass->own_rows += own_rows;
+    if (n == s->page_keys && own_rows == 0) {
+        pass->idle_rows += n;
     }
+    if (n == s->page_keys && !has_budget) {
+        /* Ask for the first page again: it brings no further rows until the flush has deleted its own. */
+        *pass = (struct expiry_pass){.next_at_ms = groups->now_ms + SEARCH_AGAIN_MS};
+    } else if (n == s->page_keys) {
+        pass->goes_on = true;
+        pass->next_at_ms = groups->now_ms + SEARCH_SOON_MS + (groups->now_ms - s->asked_ms);
+    } else {
+        uint64_t rest_ms = expiry_pass_rest_ms(pass, groups->all[0]->config.expiry_sweep_ms);
+        *pass = (struct expiry_pass){.next_at_ms = s->asked_ms + rest_ms};
+    }
+    s->next_at_ms = pass->next_at_ms < s->next_at_ms ? pass->next_at_ms : s->next_at_ms;
 }

@@ -30,6 +30,17 @@ static uint32_t scan_page_rows(const struct key_scan *s)
     return scan_config(s)->key_page_rows != 0 ? scan_config(s)->key_page_rows : PAGE_ROWS;
 }
 
+/* The group in whose name the scan asks; NULL: the node holds none that knows the cluster. */
+static struct group_context *scan_asking_group(const struct key_scan *s)
+{
+    for (uint32_t i = 0; i < s->groups->n; i++) {
+        if (s->groups->all[i]->state.claimed) {
+            return s->groups->all[i];
+        }
+    }
+    return NULL;
+}
+
 static bool scan_is_running(const struct key_scan *s)
 {
     return s->groups->filter.next_keys.bits != NULL;
@@ -89,12 +100,12 @@ static bool filter_is_too_full(const struct key_scan *s)
 static bool scan_is_needed(const struct key_scan *s)
 {
     const struct key_filter *f = &s->groups->filter;
-    if (scan_count_groups(s, f->covers) == s->groups->n && !filter_is_too_full(s) &&
+    if (scan_count_groups(s, f->covers) == group_siblings_held(s->groups) && !filter_is_too_full(s) &&
         !filter_is_too_large(s)) {
         return false;
     }
     for (uint32_t i = 0; i < s->groups->n; i++) {
-        if (!s->groups->all[i]->state.claimed) {
+        if (s->groups->all[i]->held && !s->groups->all[i]->state.claimed) {
             return false;
         }
     }
@@ -107,7 +118,7 @@ static void scan_begin(struct key_scan *s)
     uint64_t keys = filter_is_too_large(s) ? s->rows_of_last : filter_keys(s);
     bloom_init(&f->next_keys, bytes_for_keys(s, keys, BITS_NEW), scan_config(s)->hash_seed + s->scans);
     for (uint32_t i = 0; i < s->groups->n; i++) {
-        f->next_covers[i] = true;
+        f->next_covers[i] = s->groups->all[i]->held;
     }
     s->began_ms = s->groups->now_ms;
     s->rows = 0;
@@ -145,7 +156,7 @@ static void scan_complete(struct key_scan *s)
 
 static void scan_ask(struct key_scan *s, enum key_scan_question question)
 {
-    struct group_context *g = s->groups->all[0];
+    struct group_context *g = scan_asking_group(s);
     struct flush_identity id;
     CHECK(group_claimed_identity(g, &id));
     s->question = question;
@@ -162,12 +173,35 @@ static void page_ask(struct key_scan *s)
     scan_ask(s, KEY_SCAN_ASKS_PAGE);
 }
 
+/* Can a group that this node holds be asked for @key? That may also be an ancestor of the key's group, whose
+ * replica has not applied the split yet. */
+static bool scan_keeps_key(const struct key_scan *s, struct bytes key)
+{
+    uint32_t born = scan_config(s)->group_count, group = group_siblings_group_of(s->groups, key);
+    while (!s->groups->all[group]->held) {
+        if (group < born) {
+            return false;
+        }
+        uint32_t child = group;
+        group = slot_parent(born, child);
+        if (state_groups_known(&s->groups->all[group]->state) > child) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* The keys are added at once: those of a page that turns out to be unusable do no harm. */
 static void page_take(struct key_scan *s, const struct load_result *result)
 {
     struct key_page *p = &s->page;
+    bool holds_all = group_siblings_held(s->groups) == s->groups->n;
+    p->kept = 0;
     for (uint32_t i = 0; i < result->n; i++) {
-        bloom_add(&s->groups->filter.next_keys, result->rows[i].key);
+        if (holds_all || scan_keeps_key(s, result->rows[i].key)) {
+            bloom_add(&s->groups->filter.next_keys, result->rows[i].key);
+            p->kept++;
+        }
     }
     for (uint32_t i = 0; i < s->groups->n; i++) {
         uint32_t row = flush_describing_group(scan_config(s)->group_count, result->n_last_batches, i);
@@ -221,7 +255,7 @@ static void page_settle(struct key_scan *s)
         struct buf first = s->first;
         s->first = s->page.next_first;
         s->page.next_first = first;
-        s->rows += s->page.n;
+        s->rows += s->page.kept;
         if (s->page.n < scan_page_rows(s)) {
             scan_complete(s);
         }
@@ -334,6 +368,9 @@ uint64_t key_scan_turn(struct key_scan *s)
         return UINT64_MAX;
     }
     uint64_t page_ms = scan_advance(s), lease_ms = lease_due_ms(s);
+    if ((now_ms >= page_ms || now_ms >= lease_ms) && scan_asking_group(s) == NULL) {
+        return UINT64_MAX;
+    }
     if (now_ms >= page_ms) {
         if (!scan_is_running(s)) {
             scan_begin(s);

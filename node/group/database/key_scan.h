@@ -1,5 +1,5 @@
 /* Builds the node's key filter (key_filter.h) by reading all keys of wb.entry, a page at a time, with pauses.
- * A scan begins when the filter does not cover a group, or has the wrong size; the old filter serves
+ * It keeps the keys of the groups that the node holds. A scan begins when the filter does not cover one of them, or has the wrong size; the old filter serves
  * meanwhile. Pure.
  *
  * A page counts only if it comes from the database that each group's state describes. A follower may be
@@ -25,7 +25,7 @@ struct key_page {
     bool answered;                       /* and not yet checked */
     uint64_t batch_min[LIMIT_GROUPS];    /* state.last_batch when the page was asked for */
     uint64_t last_batches[LIMIT_GROUPS]; /* of the database */
-    uint32_t n;
+    uint32_t n, kept; /* its keys, and those of groups that the node holds */
     struct buf next_first; /* where the following page begins */
 };
 
@@ -37,7 +37,7 @@ struct key_scan {
 
     uint64_t began_ms;
     struct buf first; /* the lowest key of the next page */
-    uint64_t rows;    /* in the pages so far */
+    uint64_t rows;    /* kept of the pages so far */
     struct key_page page;
     uint64_t rows_of_last, scans; /* of completed scans */
 

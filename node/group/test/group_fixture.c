@@ -189,12 +189,11 @@ static void load(
     }
 }
 
-static void find_expired(void *data, uint64_t token, uint64_t before_ms, uint32_t keys_max)
+static void find_expired(void *data, uint64_t token, struct expired_page page)
 {
     struct fixture *f = data;
     (void)token;
-    (void)before_ms;
-    (void)keys_max;
+    f->expired_page = page;
     f->expired_searches++;
 }
 

@@ -62,6 +62,7 @@ struct fixture {
     unsigned member_loads;
     uint64_t members_token;
     unsigned expired_searches;
+    struct expired_page expired_page; /* of the last search */
     uint64_t contact_age_ms;
     /* the first snapshot of the newest child; empty: there is none */
     struct buf seed;

@@ -92,6 +92,58 @@ TEST_WITH(one_search_finds_the_expired_rows_of_all_groups, setup, teardown)
     }
 }
 
+/* Answer the search with @n keys of group 1. */
+static void find_keys_of_group_1(struct two *t, uint32_t n)
+{
+    static char names[2000][16];
+    static struct bytes keys[2000];
+    static unsigned number;
+    for (uint32_t i = 0; i < n; i++) {
+        snprintf(names[i], sizeof names[i], "{a}%u", number++);
+        keys[i] = bytes_from_text(names[i]);
+    }
+    group_loader_events.expired_found(t->active.group, 0, keys, n);
+}
+
+TEST_WITH(a_search_passes_the_rows_of_other_nodes_once_and_then_rests_longer, setup, teardown)
+{
+    struct two *t = *state;
+    struct fixture *f = &t->active;
+    group_set_held(t->resting.group, false);
+    find_keys_of_group_1(t, 0);
+    pass(t, 5000);
+    assert_false(f->expired_page.goes_on);
+    assert_int_equal(f->expired_page.keys_max, 2000); /* the node holds half of the groups */
+    f->expired_searches = 0;
+    find_keys_of_group_1(t, 2000);
+    pass(t, 20);
+    assert_int_equal(f->expired_searches, 1);
+    assert_true(f->expired_page.goes_on);
+    find_keys_of_group_1(t, 5);
+    assert_int_equal(f->load_keys + t->resting.load_keys, 0);
+    pass(t, 3 * 5000 - 1);
+    assert_int_equal(f->expired_searches, 1);
+    pass(t, 1);
+    assert_int_equal(f->expired_searches, 2);
+    assert_false(f->expired_page.goes_on);
+}
+
+TEST_WITH(a_search_does_not_go_on_while_the_flush_is_behind, setup, teardown)
+{
+    struct two *t = *state;
+    static char big[300 * 1024];
+    struct ask set;
+    memset(big, 'x', sizeof big - 1); /* more than a quarter of the budget */
+    ask_set(&t->resting, &set, "a", big, 1);
+    pass(t, 0);
+    fixture_commit(&t->resting, UINT32_MAX);
+    t->active.expired_searches = t->resting.expired_searches = 0;
+    find_keys_of_group_1(t, 1000);
+    pass(t, 100);
+    assert_int_equal(t->active.expired_searches + t->resting.expired_searches, 1);
+    assert_false(t->active.expired_page.goes_on || t->resting.expired_page.goes_on);
+}
+
 /* Answer the next heartbeat, and return the fresh_as_of that it had for the resting group. */
 static int64_t heartbeat(struct two *t, bool confirmed)
 {

@@ -299,3 +299,25 @@ TEST_WITH(a_key_that_is_being_loaded_is_left_to_its_load, setup, teardown)
     loads_cancel_all(&w->groups[0].loads);
     assert_true(lacks(w, 0, 99));
 }
+
+TEST_WITH(the_filter_has_only_the_keys_of_groups_that_the_node_holds, setup, teardown)
+{
+    struct world *w = *state;
+    w->groups[0].held = w->groups[0].state.claimed = false;
+    w->last_batches[0] = 99; /* no replica here will ever apply it */
+    w->rows = 2500;
+    pass(w, 1000);
+    uint64_t own = 0;
+    for (struct key room; w->rows > 0; w->rows--) {
+        if (slot_group(slot_of(key_of(&room, w->rows - 1)), GROUPS) == 1) {
+            assert_false(lacks(w, 1, w->rows - 1));
+            own++;
+        }
+    }
+    assert_int_equal(w->scan.rows_of_last, own);
+    assert_true(w->siblings.filter.covers[1] && !w->siblings.filter.covers[0]);
+    w->groups[1].held = w->groups[1].state.claimed = false;
+    w->questions = 0;
+    pass(w, 1000);
+    assert_int_equal(w->questions, 0);
+}

@@ -118,6 +118,43 @@ TEST_WITH(a_bigint_expires_only_if_it_looks_like_milliseconds, set_up, tear_down
     assert_string_equal(table_load_expired(&t, 9), "z:1");
 }
 
+static const char *next_expired(void)
+{
+    struct expired_page page = {.before_ms = 1577836800000, .keys_max = 2, .goes_on = true};
+    pg_loader_ops.find_expired_in_table(t.w.loader, 0, t.maps->all, page);
+    return table_load_answer(&t);
+}
+
+TEST_WITH(a_search_goes_on_behind_its_last_row, set_up, tear_down)
+{
+    static const char *const expiries[] = {"to_timestamp(i / 4 + 0.5)", "1500000000123 + i / 4",
+        "'2019-07-01'::timestamp + i / 4 * '1 us'::interval"};
+    for (size_t i = 0; i < sizeof expiries / sizeof expiries[0]; i++) {
+        char sql[512];
+        snprintf(sql, sizeof sql,
+            "CREATE TABLE z%zu AS SELECT i AS id, %s AS e FROM generate_series(1, 5) AS i;"
+            "ALTER TABLE z%zu ADD PRIMARY KEY (id); CREATE INDEX ON z%zu (e);"
+            "SELECT wb.map('z:<id>', 'z%zu', '{}', expires => 'e', replaces => true, time_zone => '%s')",
+            i, expiries[i], i, i, i, "Europe/Berlin");
+        table_load_map(&t, sql);
+        assert_string_equal(table_load_expired(&t, 2), "z:1 z:2");
+        assert_string_equal(next_expired(), "z:3 z:4");
+        assert_string_equal(next_expired(), "z:5");
+    }
+}
+
+TEST_WITH(with_rights_on_columns_a_search_goes_on_behind_its_last_expiry, set_up, tear_down)
+{
+    table_load_close(&t);
+    table_load_open(&t, "postgres", "user=reader");
+    table_load_map(&t, "CREATE TABLE z (id int PRIMARY KEY, e timestamptz); CREATE INDEX ON z (e);"
+                       "INSERT INTO z SELECT i, to_timestamp(i / 4) FROM generate_series(1, 5) AS i;"
+                       "SELECT wb.map('z:<id>', 'z', '{}', expires => 'e'); CREATE ROLE reader LOGIN;"
+                       "GRANT USAGE ON SCHEMA wb, public TO reader; GRANT SELECT (id, e) ON z TO reader");
+    assert_string_equal(table_load_expired(&t, 2), "z:1 z:2");
+    assert_string_equal(next_expired(), "z:4 z:5");
+}
+
 TEST_WITH(keys_may_be_chars_enums_and_timestamps, set_up, tear_down)
 {
     table_load_map(&t,

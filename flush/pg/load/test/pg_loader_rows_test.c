@@ -244,6 +244,25 @@ TEST_WITH(expired_rows_are_found_earliest_first, claim, NULL)
     loader_probe_close(&w);
 }
 
+TEST_WITH(a_search_goes_on_behind_its_last_row_also_among_equal_expiries, claim, NULL)
+{
+    struct loader_probe w;
+    execute("INSERT INTO wb.entry SELECT convert_to(chr(122 - i), 'UTF8'), 'v', 1, to_timestamp(i / 5)"
+            " FROM generate_series(0, 7) AS i");
+    loader_probe_open(&w, server.dsn, &our_id, NULL);
+    char found[16] = "";
+    for (size_t n = 0; n < 8; n += 2) {
+        struct expired_page page = {.before_ms = 9000, .keys_max = 2, .goes_on = true};
+        pg_loader_ops.find_expired(w.loader, 1, page);
+        loader_probe_run(&w, w.events + 1);
+        found[n] = w.answers[1].keys[0][0];
+        found[n + 1] = w.answers[1].keys[1][0];
+    }
+    assert_string_equal(found, "zyxwvuts");
+    assert_string_equal(find(&w, 9000, 1)->keys[0], "z");
+    loader_probe_close(&w);
+}
+
 /* The cache cannot delete invalid rows, so they would hide the others forever. */
 TEST_WITH(invalid_rows_do_not_hide_expired_ones, claim, NULL)
 {
@@ -339,11 +358,11 @@ TEST_WITH(a_search_ends_even_if_the_database_is_down, claim, NULL)
 static PGconn *plan_session(void)
 {
     static const enum schema_sql texts[] = {SCHEMA_LOAD_SETUP, SCHEMA_LOAD, SCHEMA_FIND_EXPIRED};
-    static const char *const before[] = {"", "PREPARE l (int, uuid, int, bytea[], int, int) AS ",
-        "PREPARE f (timestamptz, bigint, int, int, int) AS "};
+    static const char *const before[] = {"", "PREPARE l (int[], uuid, int, bytea[], int, int) AS ",
+        "PREPARE f (timestamptz, bigint, int, int, int, timestamptz, tid) AS "};
     PGconn *conn = PQconnectdb(server.dsn);
     for (int i = 0; i < 3; i++) {
-        char *text = schema_sql(texts[i], "wb"), sql[2048];
+        char *text = schema_sql(texts[i], "wb"), sql[4096];
         snprintf(sql, sizeof sql, "%s%s", before[i], text);
         PGresult *result = PQexec(conn, sql);
         assert_true(PQresultStatus(result) == PGRES_TUPLES_OK || PQresultStatus(result) == PGRES_COMMAND_OK);
@@ -392,7 +411,7 @@ static long pages_of_load(PGconn *conn, int keys, int value_bytes_max)
 {
     char sql[256];
     snprintf(sql, sizeof sql,
-        "l(0, '01010101-0101-0101-0101-010101010101', 3, wb.many_keys(%d), %d, 4194304)", keys,
+        "l('{0}', '01010101-0101-0101-0101-010101010101', 3, wb.many_keys(%d), %d, 4194304)", keys,
         value_bytes_max);
     return pages_of(conn, sql, "entry_pkey");
 }
@@ -400,7 +419,7 @@ static long pages_of_load(PGconn *conn, int keys, int value_bytes_max)
 static long pages_of_find(PGconn *conn, int keys_max)
 {
     char sql[128];
-    snprintf(sql, sizeof sql, "f('2024-06-01', %d, 1024, 1048576, 4194304)", keys_max);
+    snprintf(sql, sizeof sql, "f('2024-06-01', %d, 1024, 1048576, 4194304, '-infinity', '(0,0)')", keys_max);
     return pages_of(conn, sql, "entry_expires_at");
 }
 

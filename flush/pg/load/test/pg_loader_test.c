@@ -308,10 +308,10 @@ TEST_WITH(a_standby_is_down_until_it_is_promoted, fill, NULL)
 }
 
 /* Make a row of a load's or a search's answer say that its server is in recovery. Those have ten columns
- * and two, the first of which is this boolean. */
+ * and four, the first of which is this boolean. */
 static void say_in_recovery(uint8_t *message, size_t len)
 {
-    static const uint8_t of_load[] = {0, 10, 0, 0, 0, 1, 0}, of_search[] = {0, 2, 0, 0, 0, 1, 0};
+    static const uint8_t of_load[] = {0, 10, 0, 0, 0, 1, 0}, of_search[] = {0, 4, 0, 0, 0, 1, 0};
     const size_t head = 5; /* the message's type and length */
     if (message[0] == 'D' && len >= head + sizeof of_load &&
         (memcmp(message + head, of_load, sizeof of_load) == 0 ||

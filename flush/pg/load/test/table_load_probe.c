@@ -126,7 +126,8 @@ const char *table_load_list(struct table_load_probe *t, const char *after, uint3
 
 const char *table_load_expired(struct table_load_probe *t, uint32_t keys_max)
 {
-    pg_loader_ops.find_expired_in_table(t->w.loader, 0, t->maps->all, UINT64_C(1577836800000), keys_max);
+    struct expired_page page = {.before_ms = UINT64_C(1577836800000), .keys_max = keys_max};
+    pg_loader_ops.find_expired_in_table(t->w.loader, 0, t->maps->all, page);
     return table_load_answer(t);
 }
 
