@@ -41,11 +41,19 @@ struct pg_limits {
     unsigned flush_connections;
 };
 
+/* What a cluster that can grow needs at present. */
+struct pg_cluster_size {
+    uint32_t groups;
+    unsigned flush_connections; /* as in pg_limits */
+};
+
 /* Periodic checks of the server (pg_server_check.c), for connections that do not flush. */
 struct pg_checks {
     /* The number of groups in the cluster. If the server is full while a group has no connection for its
      * flush, this connection reports `lost`, so that the flush can connect instead. 0: no checks at all. */
     uint32_t group_count;
+    /* If not NULL, each check takes the number of groups and connections from here instead. Borrowed. */
+    const struct pg_cluster_size *size;
     /* Warn if an old snapshot keeps dead versions of the fence rows in this schema from being vacuumed. NULL:
      * no such check. */
     const char *schema;

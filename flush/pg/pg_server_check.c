@@ -88,8 +88,12 @@ static void server_check_ask(uv_timer_t *timer)
     struct pg_server_check *k = timer->data;
     const struct pg_checks *checks = &k->config->checks;
     struct pg_params groups = {.n = 0};
-    pg_params_int4(&groups, checks->group_count);
-    pg_params_int4(&groups, k->config->limits.flush_connections);
+    struct pg_cluster_size size = {checks->group_count, k->config->limits.flush_connections};
+    if (checks->size != NULL) {
+        size = *checks->size;
+    }
+    pg_params_int4(&groups, size.groups);
+    pg_params_int4(&groups, size.flush_connections);
     server_check_send(k, SCHEMA_CROWDED_OUT, &groups, server_check_on_crowded);
     if (checks->schema != NULL && uv_now(k->config->loop) >= k->snapshot_due_ms) {
         struct pg_params schema = {.n = 0};

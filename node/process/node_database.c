@@ -6,7 +6,7 @@
  * its flushes or loads fail, and while the roster asks for probes. A healthy cluster makes no further probes.
  *
  * The watcher (option `watch`) is notified when another program changes rows. The clean copies of these rows
- * are then dropped from memory. */
+ * are then dropped from memory. A node that holds no group has no watcher, and its loader rests. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -127,6 +127,35 @@ static void look_at_flushes(struct node *n, uint64_t now_ms)
     }
 }
 
+uint32_t node_database_max_connections(const struct node *n)
+{
+    for (uint32_t g = 0; g < n->slot_map.groups; g++) {
+        if (group_flushes(n->groups[g].group)) {
+            return pg_flusher_max_connections(n->groups[g].flusher);
+        }
+    }
+    return 0;
+}
+
+/* Adapt the connections to the groups that the node holds, and their checks to the cluster's size. */
+static void follow_placement(struct node *n)
+{
+    unsigned nodes = n->members.version > 0 ? n->members.n_nodes : n->config->n_nodes;
+    n->database_size = (struct pg_cluster_size){n->slot_map.groups, nodes * n->config->flush.connections};
+    n->holds_nothing = group_siblings_held(&n->host.siblings) == 0;
+    if (!n->holds_nothing) {
+        node_database_watch(n);
+        return;
+    }
+    pg_loader_rest(n->loader);
+    if (n->watcher != NULL) {
+        pg_watcher_close(n->watcher, NULL, NULL);
+        n->watcher = NULL;
+        n->watched = false;
+        key_scan_set_watched(&n->host.key_scan, false);
+    }
+}
+
 void node_probe_database(struct node *n, uint64_t now_ms)
 {
     struct node_probe *p = &n->probe;
@@ -134,6 +163,7 @@ void node_probe_database(struct node *n, uint64_t now_ms)
         return;
     }
     p->look_ms = now_ms + LOOK_MS;
+    follow_placement(n);
     look_at_flushes(n, now_ms);
     bool wanted = p->wanted || roster_wants_probe(raft_host_roster(n->raft), now_ms);
     if (p->began_ms == 0 || (wanted && now_ms >= p->began_ms + PROBE_MS)) {
@@ -152,8 +182,19 @@ void node_cancel_probe(struct node *n)
 static void on_key_changed(void *data, struct bytes key)
 {
     const struct node *n = data;
-    if (key.len <= LIMIT_KEY_BYTES) { /* the cache cannot hold a longer key */
-        group_invalidate_key(n->groups[slot_map_group(n->slot_map, slot_of(key))].group, key);
+    if (key.len > LIMIT_KEY_BYTES) {
+        return; /* the cache cannot hold such a key */
+    }
+    /* The key's group may have split off from a replica here that has not applied the split yet. */
+    uint32_t born = n->slot_map.born, group = slot_map_group(n->slot_map, slot_of(key));
+    for (;;) {
+        if (group_is_held(n->groups[group].group)) {
+            group_invalidate_key(n->groups[group].group, key);
+        }
+        if (group < born || group_groups_known(n->groups[slot_parent(born, group)].group) > group) {
+            return;
+        }
+        group = slot_parent(born, group);
     }
 }
 
@@ -162,7 +203,9 @@ static void on_table_changed(void *data, uint64_t map_id)
     struct node *n = data;
     key_scan_on_all_changed(&n->host.key_scan);
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        group_invalidate_table(n->groups[i].group, map_id);
+        if (group_is_held(n->groups[i].group)) {
+            group_invalidate_table(n->groups[i].group, map_id);
+        }
     }
 }
 
@@ -171,7 +214,9 @@ static void on_all_changed(void *data)
     struct node *n = data;
     key_scan_on_all_changed(&n->host.key_scan);
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
-        group_invalidate_all(n->groups[i].group);
+        if (group_is_held(n->groups[i].group)) {
+            group_invalidate_all(n->groups[i].group);
+        }
     }
 }
 
@@ -188,7 +233,7 @@ static const struct pg_watcher_events watcher_events = {
 void node_database_watch(struct node *n)
 {
     const struct config *config = n->config;
-    if (!config->watch) {
+    if (!config->watch || n->watcher != NULL) {
         return;
     }
     const struct pg_watcher_config watcher = {
@@ -196,6 +241,7 @@ void node_database_watch(struct node *n)
         .schema = config->schema,
         .node_id = config->node_id,
         .group_count = config->groups,
+        .size = &n->database_size,
         .limits = node_database_limits(config),
         .entry_trigger_optional = config->sole_writer,
         .backoff_min_ms = config->flush.retry_min_ms,

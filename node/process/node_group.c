@@ -563,6 +563,7 @@ bool node_create_groups(struct node *n)
         .schema = config->schema,
         .node_id = config->node_id,
         .group_count = config->groups,
+        .size = &n->database_size,
         .limits = node_database_limits(config),
         .backoff_min_ms = config->flush.retry_min_ms,
         .backoff_max_ms = config->flush.retry_max_ms,

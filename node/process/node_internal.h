@@ -124,7 +124,9 @@ struct node {
     uint64_t survey_ms;           /* when node_advance_members checks next */
     struct pg_loader *loader;
     struct flush_slots slots;   /* the connections that the groups' flushers share */
-    struct pg_watcher *watcher; /* NULL: not configured */
+    struct pg_cluster_size database_size;
+    bool holds_nothing;         /* no group is here, so no connection is kept */
+    struct pg_watcher *watcher; /* NULL: not configured, or holds_nothing */
     bool watched;               /* the watcher is connected, and all tables have their triggers */
     struct node_schema schema;
     struct node_probe probe;
@@ -229,6 +231,8 @@ void node_release_memory(struct node *n, uint64_t now_ms);
 /* Begin a probe of the database if one is due. Call it in each turn. */
 void node_probe_database(struct node *n, uint64_t now_ms);
 void node_cancel_probe(struct node *n);
+/* How many connections PostgreSQL allows; 0 unless this node flushes, as the number may have changed. */
+uint32_t node_database_max_connections(const struct node *n);
 /* Start to listen for changes by other programs, if the configuration says so. Call it after
  * node_create_groups. */
 void node_database_watch(struct node *n);

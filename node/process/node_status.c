@@ -195,7 +195,7 @@ static void fill_maps_status(const struct node *n, Wbrpc__StatusReply *out)
     out->schema = n->config->schema;
     out->has_watch = out->has_tables_watched = 1;
     out->watch = n->config->watch;
-    out->tables_watched = n->watcher != NULL && pg_watcher_hears_tables(n->watcher);
+    out->tables_watched = n->watcher != NULL ? pg_watcher_hears_tables(n->watcher) : n->holds_nothing;
     for (uint32_t i = 0; i < n->slot_map.groups; i++) {
         const struct maps *maps = group_state(n->groups[i].group)->maps;
         if (maps != NULL &&
@@ -330,6 +330,8 @@ void node_fill_cheap_status(const struct node *n, struct arena *arena, Wbrpc__St
     out->dirty_entries_max = n->budgets.dirty_entries_max;
     out->has_database_connections = out->has_database_connections_used = 1;
     out->database_connections = n->slots.max;
+    out->database_max_connections = node_database_max_connections(n);
+    out->has_database_max_connections = out->database_max_connections > 0;
     out->database_connections_used = n->slots.used;
     fill_roster_status(raft_host_roster(n->raft), arena, out);
     node_fill_tls_status(n, out);

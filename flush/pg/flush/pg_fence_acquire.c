@@ -218,7 +218,8 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         return pg_fence_fail_damaged(f, "table flush_state");
     }
     int32_t version;
-    if (!pg_result_int4(f->results[RESULT_LOOK], 0, 0, &version)) {
+    if (!pg_result_int4(f->results[RESULT_LOOK], 0, 0, &version) ||
+        !pg_result_int4(f->results[RESULT_LOOK], 0, 5, &f->max_connections)) {
         return pg_fence_fail_damaged(f, "table meta");
     }
     struct bytes encoded;

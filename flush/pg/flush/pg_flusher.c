@@ -663,3 +663,8 @@ void pg_flusher_close(struct pg_flusher *f, void (*cb)(void *data), void *data)
     flusher_reset(f);
     pg_client_close(&f->client, cb, data);
 }
+
+uint32_t pg_flusher_max_connections(const struct pg_flusher *f)
+{
+    return (uint32_t)f->fence.max_connections;
+}

@@ -34,6 +34,9 @@ extern const struct flusher_ops pg_flusher_ops;
 struct pg_flusher *pg_flusher_create(
     uv_loop_t *loop, const struct pg_flusher_config *config, const struct flusher_events *events, void *data);
 
+/* How many connections the server allowed to the role when the fence was last acquired; 0 before. */
+uint32_t pg_flusher_max_connections(const struct pg_flusher *f);
+
 /* Disconnect, and free @f. No call may follow. @cb fires once, when all handles are closed. */
 void pg_flusher_close(struct pg_flusher *f, void (*cb)(void *data), void *data);
 

@@ -501,7 +501,7 @@ struct pg_loader *pg_loader_create(
         .application_name = name,
         .setup_sql = l->sql[SCHEMA_LOAD_SETUP],
         .limits = config->limits,
-        .checks = {.group_count = config->group_count, .schema = schema},
+        .checks = {.group_count = config->group_count, .size = config->size, .schema = schema},
         .logger = config->logger};
     pg_client_init(&l->client, &connection, &connection_events, l, loader_free);
     unsigned limit_ms = config->limits.statement_timeout_ms;
@@ -537,4 +537,12 @@ void pg_loader_close(struct pg_loader *l, void (*cb)(void *data), void *data)
 void pg_loader_wake(struct pg_loader *l)
 {
     pg_client_reconnect_now(&l->client);
+}
+
+void pg_loader_rest(struct pg_loader *l)
+{
+    if (l->state == LOADER_UP && list_empty(&l->sent) && list_empty(&l->held)) {
+        loader_disconnect(l);
+        l->state = LOADER_IDLE;
+    }
 }

@@ -29,6 +29,7 @@ struct pg_loader_config {
     const char *schema; /* NULL: SCHEMA_DEFAULT_NAME; copied */
     uint64_t node_id;
     uint32_t group_count; /* see struct pg_checks */
+    const struct pg_cluster_size *size; /* likewise */
     struct pg_limits limits;
     unsigned backoff_min_ms;     /* the first delay before reconnecting; then doubled. 0: 50 */
     unsigned backoff_max_ms;     /* the longest delay. 0: 5,000 */
@@ -46,6 +47,9 @@ struct pg_loader *pg_loader_create(
 /* Call when another connection has reached the database: if the loader waits for its next attempt, it
  * connects now. */
 void pg_loader_wake(struct pg_loader *l);
+
+/* Close the connection, unless a call is pending. The next call connects again. */
+void pg_loader_rest(struct pg_loader *l);
 
 /* Fail pending loads (OUTAGE), end pending searches without keys, and free @l. No call may follow. @cb
  * fires once, after those events, when all handles are closed. */

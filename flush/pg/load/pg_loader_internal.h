@@ -8,7 +8,7 @@
 #include "flush/schema.h"
 
 enum loader_state {
-    LOADER_IDLE,  /* before the first call */
+    LOADER_IDLE,  /* before the first call, or after pg_loader_rest */
     LOADER_FIRST, /* connecting for the first time: requests wait */
     LOADER_UP,    /* requests are sent */
     LOADER_DOWN   /* requests fail; the loader is reconnecting, or waits to reconnect */

@@ -337,7 +337,7 @@ struct pg_watcher *pg_watcher_create(uv_loop_t *loop, const struct pg_watcher_co
         .dsn = config->dsn,
         .application_name = name,
         .limits = config->limits,
-        .checks = {.group_count = config->group_count},
+        .checks = {.group_count = config->group_count, .size = config->size},
         .logger = config->logger};
     pg_client_init(&w->client, &connection, &connection_events, w, watcher_free);
     w->listen_sql = schema_sql(SCHEMA_LISTEN, schema);

@@ -34,6 +34,7 @@ struct pg_watcher_config {
     const char *schema; /* NULL: SCHEMA_DEFAULT_NAME; copied */
     uint64_t node_id;
     uint32_t group_count; /* see struct pg_checks */
+    const struct pg_cluster_size *size; /* likewise */
     struct pg_limits limits;
     /* The time between two queries for `installed`, which also detect a dead connection. 0: 5,000. */
     unsigned ask_ms;

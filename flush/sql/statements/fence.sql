@@ -65,9 +65,15 @@ RETURNING f.epoch, f.last_batch, pg_catalog.clock_timestamp(),
 -- SCHEMA_SELECT_FENCE
 -- Says which version the schema has, whose it is, and why SCHEMA_ACQUIRE_FENCE updated no row.
 -- $1 int4: group_id
--- -> as SCHEMA_SELECT_META, then cluster_id uuid, group_count int4, term int8 (NULL without a fence row)
+-- -> as SCHEMA_SELECT_META, then cluster_id uuid, group_count int4, term int8 (NULL without a fence row),
+--    how many connections this role may have in this database if it is no superuser int4
 SELECT m.schema_version, (pg_catalog.to_jsonb(m) ->> 'readable_from')::int,
-       f.cluster_id, f.group_count, f.term
+       f.cluster_id, f.group_count, f.term,
+       least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+             - coalesce(current_setting('reserved_connections', true)::int, 0),
+             (SELECT rolconnlimit FROM pg_catalog.pg_roles WHERE rolname = session_user AND rolconnlimit >= 0),
+             (SELECT datconnlimit FROM pg_catalog.pg_database WHERE datname = current_database()
+                 AND datconnlimit >= 0))
   FROM wb.meta AS m LEFT JOIN wb.flush_state AS f ON f.group_id = $1;
 
 -- SCHEMA_SURVEY_FENCES

@@ -224,6 +224,18 @@ TEST_WITH(another_schema_version_halts_every_operation, empty_database, NULL)
     probe_close(&p);
 }
 
+TEST(an_acquire_tells_how_many_connections_are_allowed)
+{
+    struct probe p;
+    struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
+    assert_int_equal(pg_flusher_max_connections(p.flusher), number("SELECT current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int"));
+    execute("ALTER DATABASE postgres CONNECTION LIMIT 9");
+    probe_acquire(&p, &id, 1);
+    assert_int_equal(pg_flusher_max_connections(p.flusher), 9);
+    execute("ALTER DATABASE postgres CONNECTION LIMIT -1");
+    probe_close(&p);
+}
+
 TEST_WITH(a_newer_term_keeps_the_fence, empty_database, NULL)
 {
     struct flush_identity id = probe_cluster(1, 0, 0);

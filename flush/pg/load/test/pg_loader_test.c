@@ -214,6 +214,25 @@ TEST_WITH(a_missing_or_changed_table_halts, fill, NULL)
     loader_probe_close(&w);
 }
 
+TEST_WITH(a_loader_that_rests_has_no_connection_until_the_next_load, fill, NULL)
+{
+    static const char backends[] = "SELECT count(*) FROM pg_stat_activity WHERE application_name ~ ' loads$'";
+    struct loader_probe w;
+    struct bytes key = bytes_from_text("a");
+    open_loader(&w);
+    loader_probe_one(&w, "a");
+    loader_probe_load(&w, 1, &key, 1);
+    pg_loader_rest(w.loader);
+    loader_probe_run(&w, 2);
+    assert_int_equal(w.answers[1].version_sum, 11);
+    pg_loader_rest(w.loader);
+    while (number(backends) > 0) {
+        uv_run(&w.loop, UV_RUN_NOWAIT);
+    }
+    assert_int_equal(loader_probe_one(&w, "a")->version_sum, 11);
+    loader_probe_close(&w);
+}
+
 TEST_WITH(an_invalid_fence_row_fails_loads, fill, NULL)
 {
     struct loader_probe w;
