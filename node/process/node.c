@@ -204,7 +204,7 @@ static void node_close_servers(void *data);
 enum status node_start(uv_loop_t *loop, const struct config *config, struct node_flags flags,
     const struct logger *logger, struct node **out, char *errmsg, size_t len)
 {
-    if (rescue_log_exists(config->data_dir, config->groups)) {
+    if (rescue_log_exists(config->data_dir)) {
         snprintf(errmsg, len,
             "%s was used for wbnode --rescue, which has shut its cluster out of the database. Move all data "
             "folders aside, and start the nodes with --adopt; see docs/rescue.md",

@@ -1,5 +1,5 @@
-/* The steps of a rescue: lock the folders, make sure that no leader flushes any more, choose each group's
- * best log, flush, save the keys that are left, and report. */
+/* The steps of a rescue: lock the folders, find the groups that no leader flushes any more, choose the
+ * best log of each, flush, save the keys that are left, and report. */
 #include "node/rescue/rescue.h"
 
 #include <errno.h>
@@ -28,6 +28,10 @@ struct rescue {
     struct group_config group;
     int locks[LIMIT_NODES]; /* file descriptors; -1: none */
     struct fence_survey survey;
+    uint32_t groups;                /* how many are known to exist, from fence rows, folders and logs */
+    unsigned holders[LIMIT_GROUPS]; /* how many of the folders have a replica of each group */
+    bool in_use[LIMIT_GROUPS];      /* a leader writes to the group's fence row, so the rescue skips it */
+    bool placed; /* the groups live on different nodes, so some can lose their majority while others run */
     struct rescue_log *logs[LIMIT_GROUPS];
     char file_path[PATH_MAX];
     FILE *file;    /* for the keys that are not written; NULL: not open */
@@ -68,7 +72,7 @@ static bool rescue_lock_folders(struct rescue *r)
                 path, strerror(errno));
         }
         if (flock(r->locks[i], LOCK_EX | LOCK_NB) != 0) {
-            return rescue_fail("%s is in use, or named twice. Stop all nodes before a rescue", folder);
+            return rescue_fail("%s is in use, or named twice. Stop its node before a rescue", folder);
         }
     }
     return true;
@@ -87,15 +91,47 @@ static bool rescue_survey(const struct rescue *r, struct fence_survey *out)
     return true;
 }
 
-/* Are the fence rows unchanged since the first survey? If not, a cluster is running, and a rescue must never
- * fence it. */
-static bool rescue_check_silence(const struct rescue *r)
+static void rescue_count_groups(struct rescue *r)
+{
+    unsigned folders = 0; /* that hold any group */
+    r->groups = r->survey.rows;
+    for (unsigned i = 0; i < r->config->n_folders; i++) {
+        bool holds_any = false;
+        for (uint32_t group = 0; group < LIMIT_GROUPS; group++) {
+            if (rescue_folder_holds(r->config->folders[i], group)) {
+                holds_any = true;
+                r->holders[group]++;
+                r->groups = group < r->groups ? r->groups : group + 1;
+            }
+        }
+        if (holds_any) {
+            folders++;
+        }
+    }
+    for (uint32_t group = 0; group < r->groups; group++) {
+        r->placed = r->placed || r->holders[group] != folders;
+    }
+}
+
+/* Note the groups whose fence rows have changed since the first survey: a rescue must never fence a group that
+ * runs. Returns false if that leaves nothing to rescue. */
+static bool rescue_check_silence(struct rescue *r)
 {
     struct fence_survey now;
     if (!rescue_survey(r, &now)) {
         return false;
     }
-    if (memcmp(now.groups, r->survey.groups, sizeof now.groups) != 0) {
+    bool any_used = false, any_silent = false;
+    for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
+        /* A new row with term 0 was added by another group. */
+        bool changed = i < r->survey.rows
+                           ? memcmp(&now.groups[i], &r->survey.groups[i], sizeof now.groups[i]) != 0
+                           : now.groups[i].term != 0;
+        r->in_use[i] = r->in_use[i] || changed;
+        any_used = any_used || r->in_use[i];
+        any_silent = any_silent || (!r->in_use[i] && r->holders[i] > 0);
+    }
+    if (any_used && !(any_silent && r->placed)) {
         return rescue_fail(
             "a cluster is running on this database, so no row was written. If it has lost only one "
             "node, it needs no rescue: see docs/recovery.md. Otherwise stop all its nodes");
@@ -202,11 +238,15 @@ static const char *keys_were(uint64_t n)
 static void rescue_report_end(struct rescue *r)
 {
     uint64_t written = 0;
-    for (uint32_t i = 0; i < r->group.group_count; i++) {
+    uint32_t skipped = 0;
+    for (uint32_t i = 0; i < r->groups; i++) {
         struct group_info info;
         group_info(r->logs[i]->group, 0, &info);
         written += info.rows_flushed;
         r->lost += info.lost;
+        if (r->in_use[i]) {
+            skipped++;
+        }
     }
     if (r->config->dry_run) {
         printf("\nThis was a dry run: nothing was changed.\n");
@@ -228,7 +268,11 @@ static void rescue_report_end(struct rescue *r)
     if (r->left > 0) {
         printf("First read the reasons in that file: after a repair, another run may write those keys.\n");
     }
-    printf("Next: move all data folders aside, and start the nodes with --adopt (docs/rescue.md).\n");
+    if (skipped > 0) {
+        printf("Next: the groups that were not skipped need new replicas (docs/recovery.md).\n");
+    } else {
+        printf("Next: move all data folders aside, and start the nodes with --adopt (docs/rescue.md).\n");
+    }
 }
 
 /* ---- The steps ---- */
@@ -262,39 +306,76 @@ static void keep_better_log(struct rescue_log **kept, struct rescue_log *log)
     }
 }
 
+/* The best logs of a group: one that can be written to PostgreSQL, and one that cannot. Each may be NULL. */
+struct best_logs {
+    struct rescue_log *fitting, *other;
+};
+
+static bool rescue_consider_log(struct rescue *r, struct rescue_log *log, struct best_logs *best)
+{
+    bool ok = true;
+    if (log->salvage.damage[0] != '\0') {
+        printf("%s/group-%" PRIu32 ": %s.\n", log->folder, log->index, log->salvage.damage);
+    }
+    if (group_state(log->group)->level > level_max()) {
+        ok = rescue_fail("a newer version of wbnode has written %s: use that version", log->folder);
+    }
+    if (log->verdict != RESCUE_NO_LOG) {
+        r->any_log = true;
+    }
+    if (log->verdict >= RESCUE_BEHIND && group_groups_known(log->group) > r->groups) {
+        r->groups = group_groups_known(log->group);
+    }
+    keep_better_log(log->verdict >= RESCUE_FITS ? &best->fitting : &best->other, log);
+    return ok;
+}
+
+/* Read the logs of r->group in all folders. If there is none, look for its split in the logs of its parent. */
+static bool rescue_find_best_logs(struct rescue *r, struct best_logs *best)
+{
+    uint32_t born = r->group.group_count, group = r->group.group;
+    char *const *folders = r->config->folders;
+    bool ok = true;
+    best->other = rescue_log_create_empty(&r->group);
+    for (unsigned i = 0; ok && i < r->config->n_folders; i++) {
+        if (rescue_folder_holds(folders[i], group)) {
+            ok = rescue_consider_log(r, rescue_log_load(folders[i], &r->group, &r->survey, r->groups), best);
+        }
+    }
+    bool needs_seed = group >= born && best->fitting == NULL && best->other->verdict == RESCUE_NO_LOG;
+    for (unsigned i = 0; ok && needs_seed && i < r->config->n_folders; i++) {
+        if (rescue_folder_holds(folders[i], slot_parent(born, group))) {
+            ok = rescue_consider_log(
+                r, rescue_log_load_seed(folders[i], &r->group, &r->survey, r->groups), best);
+        }
+    }
+    return ok;
+}
+
 /* Set r->logs[@group] to the best log that can be written to PostgreSQL, or else to an empty one. Of the
  * other logs, save the best one's dirty keys in the file of unwritten keys, but only if no log can be
  * written, or if that log is of the same cluster and goes further. */
 static bool rescue_load_group(struct rescue *r, uint32_t group)
 {
-    struct rescue_log *fitting = NULL, *other = NULL;
-    bool ok = true;
     r->group.group = group;
-    for (unsigned i = 0; ok && i < r->config->n_folders; i++) {
-        struct rescue_log *log = rescue_log_load(r->config->folders[i], &r->group, &r->survey);
-        if (log->salvage.damage[0] != '\0') {
-            printf("%s/group-%" PRIu32 ": %s.\n", log->folder, group, log->salvage.damage);
-        }
-        if (group_state(log->group)->level > level_max()) {
-            ok = rescue_fail("a newer version of wbnode has written %s: use that version", log->folder);
-        }
-        if (log->verdict != RESCUE_NO_LOG) {
-            r->any_log = true;
-        }
-        keep_better_log(log->verdict >= RESCUE_FITS ? &fitting : &other, log);
+    if (r->in_use[group]) {
+        printf("Group %" PRIu32 ": is running, and is skipped.\n", group);
+        r->logs[group] = rescue_log_create_empty(&r->group);
+        return true;
     }
+    struct best_logs best = {0};
+    bool ok = rescue_find_best_logs(r, &best);
+    struct rescue_log *fitting = best.fitting, *other = best.other;
     if (ok && fitting != NULL) {
         rescue_report_log(r, fitting);
     }
-    if (ok && other != NULL &&
+    if (ok &&
         (fitting == NULL || (other->verdict == RESCUE_BEHIND && rescue_log_goes_further(other, fitting)))) {
         rescue_report_log(r, other);
         ok = rescue_save_dirty_keys(
             r, other, other->verdict == RESCUE_BEHIND ? behind_reason : foreign_reason);
     }
-    if (other != NULL) {
-        rescue_log_destroy(other);
-    }
+    rescue_log_destroy(other);
     r->logs[group] = fitting != NULL ? fitting : rescue_log_create_empty(&r->group);
     fflush(stdout);
     return ok;
@@ -305,9 +386,9 @@ static bool rescue_write_groups(struct rescue *r)
     const struct rescue_config *c = r->config;
     char errmsg[1024];
     bool complete = rescue_flush(
-        r->logs, r->group.group_count, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
+        r->logs, r->groups, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
     bool saved = true;
-    for (uint32_t i = 0; saved && i < r->group.group_count; i++) {
+    for (uint32_t i = 0; saved && i < r->groups; i++) {
         saved = rescue_save_dirty_keys(r, r->logs[i], NULL);
     }
     if (!complete) {
@@ -321,6 +402,20 @@ static bool rescue_write_groups(struct rescue *r)
     return saved;
 }
 
+/* Loading can take minutes, in which nodes may have come back. */
+static bool rescue_check_silence_again(struct rescue *r)
+{
+    if (!rescue_check_silence(r)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < r->groups; i++) {
+        if (r->in_use[i] && r->logs[i]->verdict >= RESCUE_FITS) {
+            return rescue_fail("group %" PRIu32 " has begun to run again, so no row was written", i);
+        }
+    }
+    return true;
+}
+
 static bool rescue_take_steps(struct rescue *r)
 {
     if (!rescue_lock_folders(r) || !rescue_survey(r, &r->survey)) {
@@ -331,10 +426,12 @@ static bool rescue_take_steps(struct rescue *r)
                            ": use the file of one of its nodes",
             r->survey.group_count, r->group.group_count);
     }
-    if (!r->config->dry_run && !rescue_await_silence(r)) {
+    rescue_count_groups(r);
+    bool may_skip = r->survey.has_flushers && r->placed;
+    if ((!r->config->dry_run || may_skip) && !rescue_await_silence(r)) {
         return false;
     }
-    for (uint32_t i = 0; i < r->group.group_count; i++) {
+    for (uint32_t i = 0; i < r->groups; i++) {
         if (!rescue_load_group(r, i)) {
             return false;
         }
@@ -342,8 +439,7 @@ static bool rescue_take_steps(struct rescue *r)
     if (!r->any_log) {
         return rescue_fail("there is no log to rescue: name a folder that was not emptied");
     }
-    /* Loading can take minutes, in which the nodes may have come back. */
-    if (!rescue_check_silence(r) || (!r->config->dry_run && !rescue_write_groups(r))) {
+    if (!rescue_check_silence_again(r) || (!r->config->dry_run && !rescue_write_groups(r))) {
         return false;
     }
     rescue_report_end(r);

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "flush/pg/flush/pg_flusher.h"
+#include "node/state/state_split.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 #include "proto/log_entry.h"
@@ -155,6 +156,23 @@ static void rescue_random(void *data, void *out, unsigned len)
     random_bytes(out, len);
 }
 
+static bool rescue_wants_seed(void *data, const struct group_split *split)
+{
+    const struct rescue_log *log = data;
+    return log->child != NULL && log->child->index == split->child;
+}
+
+/* The seed has no term, so that each log that the child has written itself goes further. */
+static void rescue_take_seed(
+    void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads)
+{
+    const struct rescue_log *log = data;
+    if (group_on_restore(log->child->group, buf_bytes(snapshot)) == STATUS_OK) {
+        log->child->salvage.last_index = index;
+    }
+    buf_deinit(snapshot);
+}
+
 struct rescue_log *rescue_log_create_empty(const struct group_config *config)
 {
     struct rescue_log *log = xcalloc(1, sizeof *log);
@@ -163,6 +181,8 @@ struct rescue_log *rescue_log_create_empty(const struct group_config *config)
         .barrier = rescue_barrier,
         .lease_valid = rescue_lease_valid,
         .random = rescue_random,
+        .wants_seed = rescue_wants_seed,
+        .seed = rescue_take_seed,
         .flusher = &pg_flusher_ops};
     log->index = config->group;
     log->group = group_create(config, &env);
@@ -237,7 +257,7 @@ static bool rescue_apply(void *data, uint64_t index, struct bytes command)
     if (index <= log->salvage.committed_index) {
         log->complete_ms = state->stamp_ms;
     }
-    return true;
+    return log->child == NULL || log->child->salvage.last_index == 0;
 }
 
 /* Has this log flushed @batch? Old records of flushed batches are merged, so the oldest record may stand for
@@ -267,7 +287,7 @@ static bool rescue_knows_batch(const struct rescue_log *log, const struct survey
                fence->term == log->term);
 }
 
-static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fence_survey *survey)
+static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fence_survey *survey, uint32_t groups)
 {
     const struct surveyed_fence *fence = &survey->groups[log->index];
     struct flush_identity id;
@@ -280,24 +300,63 @@ static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fen
         return RESCUE_FOREIGN;
     }
     bool continues = journal_replay(log, fence);
-    if (!rescue_knows_batch(log, fence)) {
+    /* A log that has missed a split still has keys of the child, which may have written them since. */
+    bool missed_split = state_next_child(group_state(log->group), log->index) < groups;
+    if (missed_split || !rescue_knows_batch(log, fence)) {
         return RESCUE_BEHIND;
     }
     return continues ? RESCUE_CONTINUES : RESCUE_FITS;
 }
 
+static void replica_path(const char *folder, uint32_t group, char path[PATH_MAX])
+{
+    snprintf(path, PATH_MAX, "%s/group-%" PRIu32, folder, group);
+}
+
+bool rescue_folder_holds(const char *folder, uint32_t group)
+{
+    char path[PATH_MAX];
+    replica_path(folder, group, path);
+    return access(path, F_OK) == 0 || errno != ENOENT;
+}
+
+static void rescue_replay(struct rescue_log *log, const char *folder)
+{
+    char path[PATH_MAX];
+    replica_path(folder, log->index, path);
+    log->salvage = (struct log_salvage){.restore = rescue_restore, .apply = rescue_apply, .data = log};
+    log_folder_salvage(path, &log->salvage);
+}
+
+static void rescue_finish_loading(
+    struct rescue_log *log, const char *folder, const struct fence_survey *survey, uint32_t groups)
+{
+    log->folder = folder;
+    log->applied_index = log->salvage.last_index + INDEX_GAP;
+    log->verdict = rescue_judge(log, survey, groups);
+    log->last_index = log->applied_index;
+}
+
 struct rescue_log *rescue_log_load(
-    const char *folder, const struct group_config *config, const struct fence_survey *survey)
+    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups)
 {
     struct rescue_log *log = rescue_log_create_empty(config);
-    log->folder = folder;
-    log->salvage = (struct log_salvage){.restore = rescue_restore, .apply = rescue_apply, .data = log};
-    char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/group-%" PRIu32, folder, log->index);
-    log_folder_salvage(path, &log->salvage);
-    log->applied_index = log->salvage.last_index + INDEX_GAP;
-    log->verdict = rescue_judge(log, survey);
-    log->last_index = log->applied_index;
+    rescue_replay(log, folder);
+    rescue_finish_loading(log, folder, survey, groups);
+    return log;
+}
+
+struct rescue_log *rescue_log_load_seed(
+    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups)
+{
+    struct group_config of_parent = *config;
+    of_parent.group = slot_parent(config->group_count, config->group);
+    struct rescue_log *log = rescue_log_create_empty(config), *parent = rescue_log_create_empty(&of_parent);
+    parent->child = log;
+    rescue_replay(parent, folder);
+    log->complete_ms = parent->complete_ms;
+    rescue_log_destroy(parent);
+    rescue_finish_loading(log, folder, survey, groups);
     return log;
 }
 
@@ -384,9 +443,9 @@ bool rescue_log_commit(struct rescue_log *log)
     return written;
 }
 
-bool rescue_log_exists(const char *folder, uint32_t group_count)
+bool rescue_log_exists(const char *folder)
 {
-    for (uint32_t group = 0; group < group_count; group++) {
+    for (uint32_t group = 0; group < LIMIT_GROUPS; group++) {
         char path[PATH_MAX];
         journal_path(folder, group, path);
         if (access(path, F_OK) == 0) {

@@ -20,7 +20,7 @@
 enum rescue_verdict {
     RESCUE_NO_LOG,
     RESCUE_FOREIGN, /* the database belongs to another cluster */
-    RESCUE_BEHIND,  /* the database has a batch that the log does not know, so it may have newer rows */
+    RESCUE_BEHIND,  /* the log does not know a batch or a split, so the database may have newer rows */
     RESCUE_FITS,
     RESCUE_CONTINUES, /* it fits, and an earlier rescue from this folder has acquired the fence */
 };
@@ -32,6 +32,8 @@ struct rescue_log {
     struct log_salvage salvage;
     enum rescue_verdict verdict;
     uint64_t complete_ms; /* the log has every write acknowledged before this time; 0: no such time */
+    /* While this log is read only for the first snapshot of a child: the child's log. Else NULL. */
+    struct rescue_log *child;
     /* the journal */
     uint64_t term, last_index, applied_index;
     int fd;              /* -1: not open */
@@ -39,10 +41,16 @@ struct rescue_log {
     struct buf proposed; /* records that are not written yet */
 };
 
-/* Read the log of @config->group in @folder, and compare it with @survey. Changes no file. Free the result
- * with rescue_log_destroy. */
+/* Read the log of @config->group in @folder, and compare it with @survey. At least @groups groups exist.
+ * Changes no file. Free the result with rescue_log_destroy. */
 struct rescue_log *rescue_log_load(
-    const char *folder, const struct group_config *config, const struct fence_survey *survey);
+    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups);
+/* The same for a group that has split off, but has no log of its own: its state is that at the Split in the
+ * log of its parent. */
+struct rescue_log *rescue_log_load_seed(
+    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups);
+/* Does @folder have a replica of @group, however damaged? */
+bool rescue_folder_holds(const char *folder, uint32_t group);
 /* Create a log without any entry. */
 struct rescue_log *rescue_log_create_empty(const struct group_config *config);
 void rescue_log_destroy(struct rescue_log *log);
@@ -56,6 +64,6 @@ bool rescue_log_open_journal(struct rescue_log *log, const struct surveyed_fence
 bool rescue_log_commit(struct rescue_log *log);
 
 /* Has a rescue written from @folder? Then no node may start with it. */
-bool rescue_log_exists(const char *folder, uint32_t group_count);
+bool rescue_log_exists(const char *folder);
 
 #endif

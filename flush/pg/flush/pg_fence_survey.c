@@ -33,10 +33,11 @@ static bool survey_read_row(const PGresult *result, int row, struct fence_survey
         !pg_result_int4(result, row, 2, &group_count) || !pg_result_int8(result, row, 3, &term) ||
         !pg_result_int8(result, row, 4, &xmin) || !pg_result_int8(result, row, 5, &last_batch) ||
         !pg_result_bool(result, row, 7, &out->has_flushers) || group != row ||
-        group_count != PQntuples(result) || group_count > LIMIT_GROUPS) {
+        group_count < 1 || group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
         return false;
     }
     out->group_count = (uint32_t)group_count;
+    out->rows = (uint32_t)row + 1;
     out->groups[row] = (struct surveyed_fence){.term = (uint64_t)term,
         .xmin = (uint64_t)xmin,
         .last_batch = (uint64_t)last_batch,
@@ -82,5 +83,9 @@ bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits
     s.conn = pg_connection_open(&config, &events, &s);
     uv_run(&loop, UV_RUN_DEFAULT);
     CHECK(uv_loop_close(&loop) == 0);
+    for (uint32_t i = out->rows; s.done && out->rows > 0 && i < LIMIT_GROUPS; i++) {
+        const struct surveyed_fence *parent = &out->groups[slot_parent(out->group_count, i)];
+        out->groups[i] = (struct surveyed_fence){.last_batch = parent->last_batch, .fresh_as_of_ms = parent->fresh_as_of_ms};
+    }
     return s.done;
 }

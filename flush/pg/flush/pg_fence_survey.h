@@ -5,7 +5,8 @@
 #include "flush/pg/pg_connection.h"
 
 struct fence_survey {
-    uint32_t group_count; /* 0: no cluster has claimed the schema */
+    uint32_t group_count; /* at the cluster's birth; 0: no cluster has claimed the schema */
+    uint32_t rows;        /* each later group is shown as its new row would be, with xmin 0 */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     bool has_flushers; /* the server has flush connections, of any cluster; their nodes may be gone */
     struct surveyed_fence {

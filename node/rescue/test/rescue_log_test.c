@@ -73,13 +73,15 @@ static void write_mark(uint64_t index)
 }
 
 /* Begin a log with its entries 1 and 2. */
-static void begin_log(void)
+static void begin_log_at_level(uint32_t level)
 {
-    survey = (struct fence_survey){.group_count = 1, .cluster_id = {7}};
+    survey = (struct fence_survey){.group_count = 1, .rows = 1, .cluster_id = {7}};
     last_index = 0;
     Wblog__Genesis genesis = WBLOG__GENESIS__INIT;
     genesis.cluster_id = pb_borrow(bytes_of(survey.cluster_id, CLUSTER_ID_BYTES));
     genesis.group_count = 1;
+    genesis.has_level = 1;
+    genesis.level = level;
     APPEND(genesis, GENESIS, &genesis);
     APPEND(claimed, CLAIMED, &(Wblog__Claimed)WBLOG__CLAIMED__INIT);
 }
@@ -95,7 +97,7 @@ static void end_log(uint64_t committed_index)
 /* Batch 4 is flushed, and batch 8 is in flight. The log is known to be committed up to index 7. */
 static int write_log(void **state)
 {
-    begin_log();
+    begin_log_at_level(LEVEL_MIN);
     append_write("flushed", "1");
     append_begin();
     Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
@@ -113,7 +115,7 @@ static int write_log(void **state)
 static enum rescue_verdict verdict_with_fence(uint64_t term, uint64_t last_batch)
 {
     survey.groups[0] = (struct surveyed_fence){.term = term, .last_batch = last_batch};
-    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     enum rescue_verdict verdict = log->verdict;
     rescue_log_destroy(log);
     return verdict;
@@ -144,7 +146,7 @@ TEST_WITH(a_later_leader_may_have_begun_another_batch_at_an_uncommitted_index, w
 
 TEST_WITH(a_log_is_complete_up_to_its_last_committed_entry, write_log, NULL)
 {
-    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     assert_int_equal(log->salvage.last_index, 10);
     assert_int_equal(log->complete_ms, 7000);
     rescue_log_destroy(log);
@@ -153,7 +155,7 @@ TEST_WITH(a_log_is_complete_up_to_its_last_committed_entry, write_log, NULL)
 /* Lead the group for a moment, which adds one entry to the journal. Returns how many it has then. */
 static uint64_t lead_and_end(uint64_t *term)
 {
-    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     assert_true(rescue_log_open_journal(log, &survey.groups[0]));
     uint64_t entries = (uint32_t)(log->applied_index - log->salvage.last_index);
     *term = log->term;
@@ -165,9 +167,9 @@ TEST_WITH(a_journal_counts_only_while_its_term_holds_the_fence, write_log, NULL)
 {
     uint64_t term, same;
     survey.groups[0] = (struct surveyed_fence){.term = TERM, .last_batch = 8};
-    assert_false(rescue_log_exists(".", 1));
+    assert_false(rescue_log_exists("."));
     assert_int_equal(lead_and_end(&term), 1);
-    assert_true(rescue_log_exists(".", 1));
+    assert_true(rescue_log_exists("."));
     assert_int_equal(lead_and_end(&term), 1); /* the first one never acquired the fence */
 
     assert_int_equal(verdict_with_fence(term, 8), RESCUE_CONTINUES);
@@ -183,7 +185,7 @@ TEST_WITH(a_journal_counts_only_while_its_term_holds_the_fence, write_log, NULL)
 
 TEST_WITH(the_file_has_each_dirty_key_once, write_log, NULL)
 {
-    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     char *text;
     size_t len;
     FILE *out = open_memstream(&text, &len);
@@ -201,7 +203,7 @@ TEST(a_key_that_is_written_during_its_retry_is_counted_once)
 {
     ProtobufCBinaryData key = pb_borrow(bytes_from_text("refused"));
     char sqlstate[] = "23514", message[] = "no";
-    begin_log();
+    begin_log_at_level(LEVEL_MIN);
     append_write("refused", "old");
     append_begin();
     Wblog__Fault fault = WBLOG__FAULT__INIT, *faults = &fault;
@@ -222,7 +224,7 @@ TEST(a_key_that_is_written_during_its_retry_is_counted_once)
     append_write("refused", "new");
     end_log(last_index);
 
-    struct rescue_log *log = rescue_log_load(".", &config, &survey);
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 1);
     const struct state *s = group_state(log->group);
     assert_true(s->quarantined == 1 && s->queued_entries == 1);
     assert_int_equal(rescue_file_add_dirty_keys(NULL, s, NULL), 1);
@@ -236,7 +238,7 @@ TEST(behind_a_gap_no_batch_with_counters_is_believed)
     draft_init(&d, 1, 1, 0);
     d.map.has_writes = d.map.writes = d.fields[1].has_adds = d.fields[1].adds = true;
     struct maps *maps = maps_create(&d.message);
-    begin_log();
+    begin_log_at_level(LEVEL_MIN);
     Wblog__Level level = WBLOG__LEVEL__INIT;
     level.level = LEVEL_SHARED_TABLES;
     APPEND(level, LEVEL, &level);
@@ -252,6 +254,59 @@ TEST(behind_a_gap_no_batch_with_counters_is_believed)
     assert_int_equal(verdict_with_fence(TERM, 6), RESCUE_BEHIND);
     assert_int_equal(verdict_with_fence(TERM, 0), RESCUE_FITS);
     maps_unref(maps);
+}
+
+/* The key "a", which goes to the child, is refused in batch 4. */
+static int write_log_with_split(void **state)
+{
+    begin_log_at_level(LEVEL_SHARED_TABLES);
+    append_write("a", "1");
+    append_begin();
+    Wblog__Fault fault = WBLOG__FAULT__INIT, *faults = &fault;
+    fault.key = pb_borrow(bytes_from_text("a"));
+    fault.sqlstate = fault.message = (char[]){"23514"};
+    Wblog__Quarantine quarantine = WBLOG__QUARANTINE__INIT;
+    quarantine.batch = 4;
+    quarantine.n_faults = 1;
+    quarantine.faults = &faults;
+    APPEND(quarantine, QUARANTINE, &quarantine);
+    Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
+    flushed.batch = 4;
+    APPEND(flushed, FLUSHED, &flushed);
+    Wblog__Split split = WBLOG__SPLIT__INIT;
+    split.child = 1;
+    split.n_voters = 1;
+    split.voters = (uint32_t[]){1};
+    APPEND(split, SPLIT, &split);
+    append_write("b", "2");
+    end_log(8);
+    survey.groups[0] = survey.groups[1] = (struct surveyed_fence){.last_batch = 4};
+    return 0;
+}
+
+TEST_WITH(a_child_without_a_log_comes_from_the_log_of_its_parent, write_log_with_split, NULL)
+{
+    struct group_config of_child = config;
+    of_child.group = 1;
+    struct rescue_log *parent = rescue_log_load(".", &config, &survey, 2);
+    struct rescue_log *child = rescue_log_load_seed(".", &of_child, &survey, 2);
+    assert_true(parent->verdict == RESCUE_FITS && child->verdict == RESCUE_FITS);
+    assert_int_equal(group_state(parent->group)->quarantined, 0);
+    assert_int_equal(group_state(child->group)->quarantined, 1);
+    assert_int_equal(child->complete_ms, 7000);
+    rescue_log_destroy(parent);
+    rescue_log_destroy(child);
+    survey.groups[1].last_batch = 9; /* the child has flushed by itself */
+    child = rescue_log_load_seed(".", &of_child, &survey, 2);
+    assert_int_equal(child->verdict, RESCUE_BEHIND);
+    rescue_log_destroy(child);
+}
+
+TEST_WITH(a_log_that_has_missed_a_split_is_behind, write_log_with_split, NULL)
+{
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 3);
+    assert_int_equal(log->verdict, RESCUE_BEHIND);
+    rescue_log_destroy(log);
 }
 
 int main(void)
