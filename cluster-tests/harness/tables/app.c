@@ -188,5 +188,6 @@ void app_pause_flush(struct app *a, bool paused)
 
 unsigned app_group_of(struct app *a, const char *key)
 {
-    return slot_group(slot_of(bytes_from_text(key)), a->cluster->groups);
+    const struct slot_map map = {.born = 3, .groups = a->cluster->groups};
+    return slot_map_group(map, slot_of(bytes_from_text(key)));
 }
