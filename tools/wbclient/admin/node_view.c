@@ -162,8 +162,9 @@ bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_T
 /* Write what holds up a split or a move, or "". */
 static void explain_scaling_obstacle(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES])
 {
+    const struct wbcache_placement *p = wbcache_placement(status);
     why[0] = '\0';
-    for (uint32_t group = 0; group < status_group_count(status) && why[0] == '\0'; group++) {
+    for (uint32_t group = 0; group < p->groups && why[0] == '\0'; group++) {
         const struct wbcache_group_details *leader = node_view_leader(status, group);
         if (leader == NULL) {
             snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " has no ready leader", group);
@@ -171,7 +172,6 @@ static void explain_scaling_obstacle(const struct wbcache_status *status, char w
             explain_change(leader, group, why);
         }
     }
-    const struct wbcache_placement *p = wbcache_placement(status);
     if (why[0] == '\0' && p->groups < p->groups_wanted) {
         uint32_t parent = slot_parent(p->groups_at_birth, p->groups);
         const struct wbcache_group_details *leader = node_view_leader(status, parent);
