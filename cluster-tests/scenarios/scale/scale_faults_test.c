@@ -4,11 +4,10 @@
 #include <inttypes.h>
 
 #include "cluster-tests/harness/clients/witnesses.h"
-#include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/scaling.h"
 #include "proto/base/clock.h"
 
-enum { SPLITS_OF_A_CLUSTER = 12, WRITES_FOR_A_SNAPSHOT = 400, AWAIT_MS = 90000 };
+enum { SPLITS_OF_A_CLUSTER = 12, WRITES_FOR_A_SNAPSHOT = 400, SCALE_MS = 30000, AWAIT_MS = 90000 };
 
 SCENARIO_DEFAULTS(.rounds = 6);
 
@@ -61,7 +60,9 @@ static void kill_in_a_split(struct scenario *s, struct witnesses *w, unsigned ro
     bool all = round / STEPS % 2 == 1;
     say("round %u: %s at '%s'", round + 1, all ? "all nodes die" : "the leader dies", steps[round % STEPS]);
     scaling_doom_leader(c, steps[round % STEPS], all);
-    members_expect(c, 0, "*", "scale --groups %u --no-wait", c->groups + 1);
+    struct wbcache *cache = cluster_open_cache(c, SCALE_MS);
+    (void)wbcache_scale(cache, c->groups + 1, 0, NULL); /* the answer may be lost with the nodes */
+    wbcache_close(cache);
     scaling_await_death(c);
     if (all) {
         for (unsigned node = 1; node <= c->nodes; node++) {
@@ -104,14 +105,15 @@ SCENARIO(a_node_that_missed_two_splits_returns_by_snapshots)
     cluster_kill(c, 3);
     members_expect(c, 4, "*do not answer: 3.*", "scale --groups 3");
     members_expect(c, 0, "*", "scale --groups 3 --force --no-wait");
-    program_wbclient_wait(c, "status", WORDS("3 of 3"));
     c->groups = 3;
+    cluster_wait_ready(c);
     assert_true(load_await(s->load, -1, WRITES_FOR_A_SNAPSHOT, AWAIT_MS));
     long place = cluster_log_place(c, 3);
     cluster_restart(c, 3);
     scaling_await_rest(c);
     cluster_wait_compared(c);
-    assert_true(cluster_log_find(c, 3, place, WORDS("snapshot", "group=0")) >= 0);
+    long started = cluster_log_wait(c, 3, place, WORDS(" started "));
+    assert_true(cluster_log_find(c, 3, started, WORDS(" restored ", "group=0 ")) >= 0);
     say("node 3 is needed for each majority");
     cluster_kill(c, 1);
     witnesses_await(w);
