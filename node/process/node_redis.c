@@ -130,8 +130,9 @@ static void note_reporting_nodes(struct node *n)
     }
 }
 
-/* Update each group's last known leader, and which nodes are reachable. Without a placement, a node that leads no group hears only
- * from its leaders, so it counts all other nodes as reachable. Returns the sum of the groups' terms. */
+/* Update each group's last known leader, and which nodes are reachable. Without a placement, a node that
+ * leads no group hears only from its leaders, so it counts all other nodes as reachable. Returns the sum of
+ * the groups' terms. */
 static uint64_t update_known_leaders(struct node *n)
 {
     struct node_redis *r = &n->redis;

@@ -87,7 +87,8 @@ void redis_port_set_server(
 void redis_port_stop(struct redis_port *port);
 /* Call this when the servers begin to close. Relayed commands that still wait at @end_ms get an error. */
 void redis_port_end_relays(struct redis_port *port, uint64_t end_ms);
-/* Say how many groups and nodes the cluster has now. Call this before redis_port_turn. @groups never falls. */
+/* Say how many groups and nodes the cluster has now. Call this before redis_port_turn. @groups never
+ * falls. */
 void redis_port_set_size(struct redis_port *port, uint32_t groups, unsigned nodes);
 /* Call this in each turn of the loop, before the groups' turns: it continues held commands, commands that
  * wait for a leader, walks and long scripts. */

@@ -21,8 +21,8 @@ const char *redis_slots_error(const struct redis_dispatch *d, uint16_t a, uint16
         return NULL;
     }
     if (map.groups > map.born) {
-        return "CROSSSLOT the keys are in different slots, and this cluster has been scaled to several groups: "
-               "give them a common hash tag, as in {user1}:a and {user1}:b";
+        return "CROSSSLOT the keys are in different slots, and this cluster has been scaled to several "
+               "groups: give them a common hash tag, as in {user1}:a and {user1}:b";
     }
     return "ERR the keys are in different slots, and this cluster has several groups: give them a common "
            "hash tag, as in {user1}:a and {user1}:b, or use a cluster with groups = 1";

@@ -15,8 +15,8 @@ enum {
     ANSWER_MARGIN_MS = 100,
     BODY_KEEP_BYTES = 64 * 1024,
     /* The SENT parts of one front may take this share of a leader's memory for relayed commands, so that
-     * eight other nodes fit; with more nodes, see lane_is_congested. Each takes about PART_BYTES there, beside
-     * its body. */
+     * eight other nodes fit; with more nodes, see lane_is_congested. Each takes about PART_BYTES there,
+     * beside its body. */
     WINDOW_SHARE = 8,
     PART_BYTES = 2560,
 };
@@ -465,7 +465,8 @@ static void advance_lane(struct redis_lane *lane)
 
 /* ---- Splits ---- */
 
-/* Return whether all parts of @lane are UNSENT. Long parts may run twice, so their answers are not awaited. */
+/* Return whether all parts of @lane are UNSENT. Long parts may run twice, so their answers are not
+ * awaited. */
 static bool drain_lane(struct redis_lane *lane)
 {
     list_for_each (it, next, &lane->parts) {

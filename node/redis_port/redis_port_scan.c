@@ -33,8 +33,8 @@ struct key_search {
 
 /* A plain client's cursor tells its group. The cursor GROUP_START + g stands for the beginning of group g,
  * and is above the range of cursors.h. After a split it also has the number of groups, times LIMIT_GROUPS, so
- * that the scan does not end early at a node that has not heard of the split. The cursors of cursors.h have the
- * group in their lowest random bits, which follow the bits of the slot. */
+ * that the scan does not end early at a node that has not heard of the split. The cursors of cursors.h have
+ * the group in their lowest random bits, which follow the bits of the slot. */
 #define GROUP_START (UINT64_C(3) << 48)
 
 static bool cursor_starts_group(uint64_t cursor)

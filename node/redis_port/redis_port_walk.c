@@ -145,7 +145,8 @@ static void walk_fail_moved(struct redis_walk *w, const struct redis_node_view *
     uint16_t slot = (uint16_t)slot_map_range(view->map, w->at.group).first;
     if (!is_only || !redis_view_redirect(w->d.view, slot, &out)) {
         resp_error(&out,
-            "ERR some keys have moved to another node: read CLUSTER SLOTS again, and begin again on all masters");
+            "ERR some keys have moved to another node: read CLUSTER SLOTS again, and begin again on "
+            "all masters");
     }
     redis_walk_reply(w);
 }

@@ -268,6 +268,7 @@ enum status replica_transfer(struct replica *r, uint64_t node_id)
     }
     p->transfer = TRANSFER_DRAINING;
     p->target_id = target_id;
+    p->had_last_barrier = false;
     p->drain_until_ms = replica_now_ms(r) + r->config.election_timeout_ms;
     return STATUS_OK;
 }
@@ -402,9 +403,13 @@ enum status replica_propose_essential(struct replica *r, struct bytes entry, uin
 enum status replica_barrier(struct replica *r, uint64_t token)
 {
     struct replica_private *p = r->p;
-    if (p->leadership != LEADERSHIP_READY || !leadership_unbroken(r) || p->transfer != TRANSFER_NONE) {
+    /* A replica that was just opened has no lease, so the reads behind the last writes need one barrier. */
+    bool is_last = p->transfer == TRANSFER_DRAINED && !p->had_last_barrier;
+    if (p->leadership != LEADERSHIP_READY || !leadership_unbroken(r) ||
+        (p->transfer != TRANSFER_NONE && !is_last)) {
         return STATUS_NOT_LEADER;
     }
+    p->had_last_barrier = is_last;
     return submit_barrier(r, INFLIGHT_BARRIER, token);
 }
 

@@ -172,6 +172,24 @@ TEST(a_transfer_voids_the_lease_ends_leadership_and_loses_no_entry)
     test_cluster_close(&c);
 }
 
+TEST(a_drained_transfer_allows_one_barrier_for_the_last_reads)
+{
+    struct test_cluster c;
+    test_cluster_open(&c, 1);
+    test_cluster_open_nodes(&c);
+    struct test_node *leader = wait_leader(&c, 0);
+    struct test_node *target = test_other(&c, leader);
+    struct replica *r = replica_of(leader, 0);
+    test_propose(&c, 0, 5, 64);
+    assert_int_equal(replica_transfer(r, target->id), STATUS_OK);
+    assert_int_equal(replica_barrier(r, 1), STATUS_NOT_LEADER);
+    TEST_WAIT(&c, replica_is_drained(r));
+    assert_int_equal(replica_barrier(r, 1), STATUS_OK);
+    assert_int_equal(replica_barrier(r, 2), STATUS_NOT_LEADER);
+    TEST_WAIT(&c, target->groups[0].leader_ready && !replica_transferring(r));
+    test_cluster_close(&c);
+}
+
 TEST(a_transfer_to_a_dead_node_is_given_up_and_this_node_stays_the_leader)
 {
     struct test_cluster c;

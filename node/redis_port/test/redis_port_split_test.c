@@ -143,7 +143,8 @@ static const char *const pipeline[] = {"INCR a", ":1\r\n", "INCR b", ":1\r\n", "
     "*1\r\n:8\r\n", "DEL a b e", ":2\r\n", "EXISTS a b d d", ":2\r\n", "INCR b", ":1\r\n"};
 enum { PIPELINE_N = sizeof pipeline / sizeof pipeline[0] / 2 };
 
-/* The front learns of the split after @learns_at commands, and the parent has applied it after @applied_at. */
+/* The front learns of the split after @learns_at commands, and the parent has applied it after
+ * @applied_at. */
 static void run_pipeline(unsigned learns_at, unsigned applied_at)
 {
     static struct world w;
