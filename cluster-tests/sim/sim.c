@@ -335,7 +335,8 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
     for (unsigned i = 0; i < sim->n_clients; i++) {
         sim_client_init(sim, i);
     }
-    bool is_short = (config->lean && !config->scale) || config->shop || config->counters || config->collections;
+    bool is_short =
+        (config->lean && !config->scale) || config->shop || config->counters || config->collections;
     sim->faults_left = config->steps != 0 ? config->steps : is_short ? STEPS_LEAN : STEPS_DEFAULT;
     sim_faults_start(sim);
     sim_travel_start(sim);
@@ -354,6 +355,9 @@ void sim_run(const struct sim_config *config, struct sim_result *result)
         if (!sim->history.failed && sim_settle(sim)) {
             sim_compare(sim);
         }
+    }
+    if (sim->history.failed) {
+        sim_scale_trace_replicas(sim);
     }
     fill_result(sim);
     result->filter_answers = sim_defect_filter_answers();

@@ -155,3 +155,26 @@ const char *sim_scale_find_unsettled(struct sim *sim)
     }
     return placement_in_transition(list) && !p->paused ? "the planner is not at rest" : NULL;
 }
+
+void sim_scale_trace_replicas(struct sim *sim)
+{
+    for (uint32_t g = 0; sim->scale != NULL && g < sim->n_groups; g++) {
+        for (struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
+            struct sim_replica *s = &n->replicas[g];
+            if (!sim_node_runs(n) || !s->held) {
+                continue;
+            }
+            struct member_view view;
+            struct member_step step = replica_members(&s->replica, &view);
+            struct sim_configuration c = sim_configuration_on_disk(&s->disk);
+            struct log_floor end = end_on_disk(&s->disk);
+            sim_trace(sim,
+                "node %u group %" PRIu32 ": %s in term %llu, log %" PRIu64 "/%" PRIu64
+                ", voters %#x, standbys %#x, "
+                "list %" PRIu64 ", %s, step %s%s",
+                n->index, g, raft_state_name(s->replica.raft.state), s->replica.raft.current_term, end.term,
+                end.index, c.voters, c.standbys, n->copy.members.version, standing_name(n->identity.standing),
+                member_wait_name(step.wait), replica_caught_up(&s->replica) ? ", caught up" : "");
+        }
+    }
+}

@@ -26,13 +26,13 @@ struct sim_scale {
             uint64_t term;
             unsigned node;
         } elections[SIM_TERMS_KEPT]; /* by term */
-        uint64_t split_index; /* at which it has split off; 0: it is as old as the cluster */
+        uint64_t split_index;        /* at which it has split off; 0: it is as old as the cluster */
         uint32_t left;               /* nodes, as bits, that have dropped a replica */
     } of[SIM_GROUPS_MAX];
     uint64_t plan_us; /* the planner does not run before this time */
     struct sim_event strike, sleep;
     struct sim_node *sleeper; /* the node that was last kept down for long */
-    uint32_t struck; /* the child of the split at which it strikes */
+    uint32_t struck;          /* the child of the split at which it strikes */
 
     struct sim_link links[SIM_NODES_MAX][SIM_NODES_MAX]; /* [lower index][higher index] */
     uint64_t links_opened;
@@ -76,6 +76,8 @@ void sim_links_send_report(void *node, uint64_t node_id, struct bytes report);
 void sim_scale_check_replica(struct sim_replica *s);
 /* Check that the node of @s may delete it. */
 void sim_scale_check_drop(const struct sim_replica *s);
+/* Add the state of each open replica to the trace, to explain a failure. */
+void sim_scale_trace_replicas(struct sim *sim);
 /* What has not yet followed the placement, or NULL. */
 const char *sim_scale_find_unsettled(struct sim *sim);
 
