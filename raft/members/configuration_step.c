@@ -22,6 +22,7 @@ struct census {
     /* A fit voter that the target keeps, and that could take over as the leader. */
     const struct seat *successor;
     bool differs;
+    bool leavers_may_return; /* see struct member_target */
 };
 
 enum member_role member_role_in(const struct member_view *view, uint64_t node_id)
@@ -106,7 +107,7 @@ static void count_voter(struct census *c, const struct seat *seat, uint64_t lead
 
 static void take_census(const struct member_view *view, const struct member_target *target, struct census *c)
 {
-    *c = (struct census){.n_seats = view->n_servers};
+    *c = (struct census){.n_seats = view->n_servers, .leavers_may_return = target->leavers_may_return};
     for (unsigned i = 0; i < view->n_servers; i++) {
         struct seat *seat = &c->seats[i];
         *seat = seat_of(view, &view->servers[i], target);
@@ -151,11 +152,11 @@ static bool has_voter_to_spare(const struct census *c)
         return true; /* the configuration is full, and the replacement needs the place */
     }
     /* Of three voters, one that is down is removed before its fit replacement is promoted. The quorum is then
-     * two of two, rather than three of four with one down. If the target keeps the voter as a standby, the
-     * promotion comes first: with two voters, a single lost folder would end the quorum for good. */
+     * two of two, rather than three of four with one down. If the voter may come back, the promotion comes
+     * first: with two voters, a single lost folder would end the quorum for good. */
     if (seat_is_down(c->outgoing)) {
         return c->voters > MEMBER_VOTERS_MIN ||
-               (c->outgoing->wanted == MEMBER_ABSENT && seat_is_fit(c->incoming));
+               (c->outgoing->wanted == MEMBER_ABSENT && !c->leavers_may_return && seat_is_fit(c->incoming));
     }
     return c->voters > MEMBER_VOTERS_MIN && c->voters > c->wanted_voters && !seat_is_fit(c->incoming);
 }

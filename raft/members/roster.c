@@ -465,6 +465,7 @@ void roster_poll(struct roster *r, uint64_t now_ms)
             r->reports_since_ms = now_ms;
         }
         roster_poll_groups(r);
+        roster_set_replica_targets(r); /* they depend on which peers report */
         roster_send_reports(r, now_ms);
     }
     r->polled_ms = now_ms;

@@ -56,6 +56,21 @@ static void add_target_node(const struct roster *r, const struct member *node, s
         .no_vote = !roster_may_lead(r, node->id)};
 }
 
+/* A node without a vote must catch up in every group whose row names it, and so stays as a standby in a group
+ * that it is leaving. Otherwise two such nodes could each hold up the move for whose end the other waits. */
+static void add_leaving_nodes(const struct roster *r, const struct placement_row *row, struct member_target *target)
+{
+    target->leavers_may_return = true;
+    for (unsigned i = row->n_voters; i < row->n_nodes; i++) {
+        const struct roster_peer *peer = roster_find_peer(r, row->nodes[i]);
+        if (members_find(&r->copy.members, row->nodes[i]) == NULL) {
+            target->leavers_may_return = false;
+        } else if (peer != NULL && peer->standing != STANDING_VOTER && roster_peer_reports(peer, r->polled_ms)) {
+            target->nodes[target->n_nodes++] = (struct member_target_node){.id = peer->node_id, .no_vote = true};
+        }
+    }
+}
+
 /* The configuration that the list wants for @group. A child that is not counted yet keeps its first one. */
 static struct member_target target_of(const struct roster *r, uint32_t group)
 {
@@ -73,6 +88,9 @@ static struct member_target target_of(const struct roster *r, uint32_t group)
         if (node != NULL) {
             add_target_node(r, node, &target);
         }
+    }
+    if (row != NULL) {
+        add_leaving_nodes(r, row, &target);
     }
     return target;
 }

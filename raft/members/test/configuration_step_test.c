@@ -72,6 +72,13 @@ TEST(each_situation_has_its_step)
     }
 }
 
+TEST(a_silent_voter_that_may_return_goes_only_after_the_promotion)
+{
+    struct situation s = situation_of("VVVs", "..x.", "VV-V");
+    s.target.leavers_may_return = true;
+    assert_step(&s, "voter 4");
+}
+
 TEST(nothing_changes_unless_the_leader_is_sure)
 {
     struct situation s = situation_of("VVVs", "..x.", "VV-V");
