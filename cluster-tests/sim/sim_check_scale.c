@@ -103,6 +103,18 @@ void sim_scale_check_replica(struct sim_replica *s)
     }
 }
 
+/* A leader with an older list could bring a node back that is about to delete its log. */
+void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placement_row *row)
+{
+    for (unsigned i = 0; i < row->n_voters; i++) {
+        const struct sim_node *n = &sim->nodes[row->nodes[i] - 1];
+        if (n->identity.standing == STANDING_VOTER && n->copy.members.version < row->version) {
+            sim_history_fail(&sim->history, "the move of group %" PRIu32 " ends, but node %u lacks its row", group,
+                n->index);
+        }
+    }
+}
+
 void sim_scale_check_drop(const struct sim_replica *s)
 {
     struct sim *sim = s->node->sim;

@@ -81,7 +81,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_RESTORE_FILTERED] = "restore-filtered",
         [SIM_REWIND_FILTERED] = "rewind-filtered",
 [SIM_MOVE_IGNORES_LISTS] = "move-ignores-lists",
-[SIM_MOVE_BY_LEADER] = "move-by-leader",
+[SIM_MOVE_IGNORES_LOGS] = "move-ignores-logs",
 [SIM_NO_FLOOR] = "no-floor",
 [SIM_LIST_UNCONFIRMED] = "list-unconfirmed",
 [SIM_CHILD_UNSEEN] = "child-unseen",
@@ -520,10 +520,10 @@ bool __wrap_move_may_end(
     struct surveyed_replica seen[LIMIT_REPLICAS];
     for (unsigned i = 0; i < row->n_nodes; i++) {
         seen[i] = replicas[i];
-        if (active == SIM_MOVE_IGNORES_LISTS || active == SIM_MOVE_BY_LEADER) {
+        if (active == SIM_MOVE_IGNORES_LISTS) {
             seen[i].list_version = UINT64_MAX;
         }
-        if (active == SIM_MOVE_BY_LEADER) {
+        if (active == SIM_MOVE_IGNORES_LOGS) {
             seen[i].report = *leader;
         }
     }

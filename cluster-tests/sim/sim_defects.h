@@ -65,7 +65,7 @@ enum sim_defect {
     SIM_REWIND_FILTERED,  /* the filter goes on after time travel */
     /* only in runs with a placement */
     SIM_MOVE_IGNORES_LISTS, /* a move ends although a voter has an older list */
-    SIM_MOVE_BY_LEADER, /* a move ends on the leader's word alone */
+    SIM_MOVE_IGNORES_LOGS, /* ... or another configuration than the leader */
     SIM_NO_FLOOR, /* replicas ignore the floor of their row */
     SIM_LIST_UNCONFIRMED, /* a wiped node votes again by a list that nobody has confirmed */
     SIM_CHILD_UNSEEN, /* a node opens a child that the list has not counted only if it has the seed */

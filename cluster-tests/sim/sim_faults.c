@@ -181,7 +181,7 @@ static void start_lag(struct sim *sim)
     }
 }
 
-static void wipe_node(struct sim *sim, struct sim_node *n)
+void sim_faults_wipe(struct sim *sim, struct sim_node *n)
 {
     if (sim_members_have_quorums(sim, n)) {
         sim_faults_crash(sim, n);
@@ -194,7 +194,7 @@ static void on_wipe(struct sim_event *event)
 {
     struct sim *sim = list_entry(event, struct sim, wiping);
     uint64_t other = sim->left_behind + sim_between(&sim->clock, 1, sim->n_nodes - 1);
-    wipe_node(sim, &sim->nodes[other % sim->n_nodes]);
+    sim_faults_wipe(sim, &sim->nodes[other % sim->n_nodes]);
     struct sim_replica *leader = sim_ready_leader(sim, (uint32_t)sim_random(&sim->clock, sim->n_groups));
     if (leader != NULL && sim_chance(&sim->clock, 500)) {
         sim_faults_crash(sim, leader->node);
@@ -226,9 +226,9 @@ static void lose_folder(struct sim *sim)
 {
     struct sim_node *without_vote = sim_roster_find_without_vote(sim);
     if (without_vote != NULL && sim_chance(&sim->clock, 200)) {
-        wipe_node(sim, without_vote);
+        sim_faults_wipe(sim, without_vote);
     } else if (without_vote != NULL || sim_scheduled(&sim->wiping) || sim_chance(&sim->clock, 400)) {
-        wipe_node(sim, leading_or_any_node(sim));
+        sim_faults_wipe(sim, leading_or_any_node(sim));
     } else {
         leave_behind_and_wipe(sim);
     }

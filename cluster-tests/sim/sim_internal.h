@@ -444,6 +444,8 @@ void sim_operators_deinit(struct sim *sim);
 void sim_faults_start(struct sim *sim);
 /* Crash @n, if it is up, and start it again later. */
 void sim_faults_crash(struct sim *sim, struct sim_node *n);
+/* Crash @n and wipe its folder, unless a group would lose its majority. */
+void sim_faults_wipe(struct sim *sim, struct sim_node *n);
 /* Lock some rows from outside the cluster. */
 void sim_faults_lock_rows(struct sim *sim);
 /* Start @n, which is down, after @delay_us. */

@@ -1,5 +1,6 @@
 /* The links on which nodes report to each other under a placement, as raft/peer/links.c has them. Reports
- * arrive in order. A lost one ends its link, and neither node notices that until they have a new link. */
+ * arrive in order. A lost one ends its link, and neither node notices that until they have a new link.
+ * Unlike in the product, Raft's messages go on meanwhile, and may overtake reports. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -97,6 +98,10 @@ void sim_links_send_report(void *node, uint64_t node_id, struct bytes report)
     if (!sim_net_arrival(&sim->net, SIM_GROUPS_MAX, from->index, to->index, &delay_us)) {
         link->number = 0;
         return;
+    }
+    uint64_t deaf_us = sim->scale->deaf_until_us[to->index];
+    if (deaf_us > sim->clock.now_us + delay_us) {
+        delay_us = deaf_us - sim->clock.now_us;
     }
     struct sim_report *r = xmalloc(sizeof *r + report.len);
     *r = (struct sim_report){.from = from, .to = to, .link_number = link->number, .len = report.len};

@@ -53,6 +53,7 @@ bool sim_members_prepare_start(struct sim_node *n)
         if (asked->alive && asked->copy.members.version > 0 &&
             members_find(&asked->copy.members, n->index + 1) != NULL) {
             n->copy = asked->copy;
+            sim_scale_age_list(n);
         } else if (!may_start_from_file(n)) {
             if (sim_node_is_member(n)) {
                 sim_faults_start_later(n, sim_random(&sim->clock, START_MAX_US));

@@ -680,6 +680,7 @@ struct replica *sim_node_open_replica(void *node, uint32_t group)
     group_set_held(s->group, true);
     node_group_init_replica(s);
     node_group_start(s, NULL);
+    sim_scale_opened(s);
     return &s->replica;
 }
 

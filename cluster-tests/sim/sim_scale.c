@@ -12,6 +12,8 @@ enum {
     SLEEP_AFTER_MAX_US = 100 * 1000,
     PLAN_EVERY_MAX_US = 50 * 1000,
     UNCOUNTED_MAX_US = 4000 * 1000,
+    DEAF_MAX_US = 1000 * 1000,
+    SLOW_SEED_US = 400 * 1000,
     SLEEP_MAX_US = 5000 * 1000,
 };
 
@@ -92,9 +94,27 @@ static void put_to_sleep(struct sim_node *n)
     }
 }
 
+static void deafen(struct sim_node *n)
+{
+    struct sim *sim = n->sim;
+    uint64_t *until_us = &sim->scale->deaf_until_us[n->index];
+    if (sim_scheduled(&sim->fault) && *until_us < sim->clock.now_us) {
+        sim_trace(sim, "network: node %u receives reports late", n->index);
+        *until_us = sim->clock.now_us + sim_random(&sim->clock, DEAF_MAX_US);
+    }
+}
+
+static struct sim_node *draw_node_of_row(struct sim *sim, const struct placement_row *row)
+{
+    return &sim->nodes[row->nodes[sim_random(&sim->clock, row->n_nodes)] - 1];
+}
+
 void sim_scale_list_applied(struct sim *sim, const struct members *list)
 {
     const struct placement *before = &sim->members->list.placement, *now = &list->placement;
+    if (before->replicas != 0 && sim_chance(&sim->clock, 60)) {
+        sim->scale->old_list = sim->members->list;
+    }
     sim->result->placements += before->replicas == 0 && now->replicas != 0;
     for (uint32_t g = 0; g < now->n_rows; g++) {
         const struct placement_row *old = &before->rows[g], *row = &now->rows[g];
@@ -102,15 +122,30 @@ void sim_scale_list_applied(struct sim *sim, const struct members *list)
             continue;
         }
         trace_row(sim, g, row);
-        sim->result->moves += !row->moving;
+        if (!row->moving) {
+            sim->result->moves++;
+            sim_scale_check_move(sim, g, row);
+        }
         for (unsigned i = 0; i < row->n_voters; i++) {
             bool returns = !placement_row_names(old, row->nodes[i]) &&
                            (sim->scale->of[g].left >> (row->nodes[i] - 1) & 1);
             sim->result->replicas_returned += returns;
         }
         if (row->moving && sim_chance(&sim->clock, sim->scale->sleep_permille)) {
-            put_to_sleep(&sim->nodes[row->nodes[sim_random(&sim->clock, row->n_nodes)] - 1]);
+            put_to_sleep(draw_node_of_row(sim, row));
         }
+        if (row->moving && sim_chance(&sim->clock, sim->scale->deaf_permille)) {
+            deafen(draw_node_of_row(sim, row));
+        }
+    }
+}
+
+void sim_scale_age_list(struct sim_node *n)
+{
+    const struct sim_scale *scale = n->sim->scale;
+    if (scale != NULL && members_find(&scale->old_list, n->index + 1) != NULL &&
+        sim_chance(&n->sim->clock, 500)) {
+        n->copy.members = scale->old_list;
     }
 }
 
@@ -142,6 +177,32 @@ static void on_split_strike(struct sim_event *event)
     }
 }
 
+static void on_split_wipe(struct sim_event *event)
+{
+    struct sim_scale *scale = list_entry(event, struct sim_scale, strike);
+    struct sim *sim = scale->sim;
+    uint32_t parent = slot_parent(sim->n_born, scale->struck);
+    if (sim_scheduled(&sim->fault)) {
+        sim_faults_wipe(sim, draw_node_of_row(sim, &sim->members->list.placement.rows[parent]));
+    }
+}
+
+/* Crash nodes before or after their seeds are on disk, or wipe one while the list has not counted @child. */
+static void strike_at_split(struct sim *sim, uint32_t child)
+{
+    struct sim_scale *scale = sim->scale;
+    struct sim_clock *c = &sim->clock;
+    bool wipes = sim_chance(c, 300);
+    sim->result->split_strikes++;
+    scale->struck = child;
+    scale->slow_seeds = !wipes && sim_chance(c, 600);
+    if (wipes) {
+        scale->plan_us = c->now_us + sim_random(c, UNCOUNTED_MAX_US);
+    }
+    uint64_t most_us = wipes || scale->slow_seeds ? SLOW_SEED_US / 2 : SPLIT_STRIKE_MAX_US;
+    sim_schedule(c, &scale->strike, NULL, sim_random(c, most_us), wipes ? on_split_wipe : on_split_strike);
+}
+
 void sim_scale_split(const struct sim_replica *parent)
 {
     struct sim *sim = parent->node->sim;
@@ -162,14 +223,16 @@ void sim_scale_split(const struct sim_replica *parent)
             sim->clients[i].sessions[parent->index].id = 0; /* both sides open sessions at the same indexes */
         }
     }
-    if (sim_chance(&sim->clock, 150)) {
-        scale->plan_us = sim->clock.now_us + sim_random(&sim->clock, UNCOUNTED_MAX_US);
-    }
     if (!sim_scheduled(&scale->strike) && sim_chance(&sim->clock, scale->strike_permille)) {
-        sim->result->split_strikes++;
-        scale->struck = child;
-        sim_schedule(
-            &sim->clock, &scale->strike, NULL, sim_random(&sim->clock, SPLIT_STRIKE_MAX_US), on_split_strike);
+        strike_at_split(sim, child);
+    }
+}
+
+void sim_scale_opened(struct sim_replica *s)
+{
+    const struct sim_scale *scale = s->node->sim->scale;
+    if (sim_scheduled(&scale->strike) && scale->struck == s->index && scale->slow_seeds) {
+        s->io.disk_max_us = SLOW_SEED_US;
     }
 }
 
@@ -208,6 +271,7 @@ void sim_scale_start(struct sim *sim)
     scale->zones = sim_chance(c, 300) ? 3 : 0;
     scale->strike_permille = (unsigned)sim_random(c, 700);
     scale->sleep_permille = (unsigned)sim_random(c, 300);
+    scale->deaf_permille = sim_chance(c, 500) ? 0 : 300;
     sim->members->size = large ? SCALE_NODES_MAX : (unsigned)sim_between(c, 4, 7);
     sim->members->strike_permille /= 3; /* there are more changes */
     sim_links_start(sim);

@@ -19,7 +19,7 @@ struct sim_scale {
     uint32_t groups; /* to which the operator grows the cluster */
     unsigned replicas;
     unsigned zones; /* of the nodes that are added; 0: each has its own */
-    unsigned strike_permille, sleep_permille;
+    unsigned strike_permille, sleep_permille, deaf_permille;
     struct sim_scale_group {
         struct log_floor committed; /* the newest committed entry */
         struct sim_election {
@@ -30,6 +30,9 @@ struct sim_scale {
         uint32_t left;               /* nodes, as bits, that have dropped a replica */
     } of[SIM_GROUPS_MAX];
     uint64_t plan_us; /* the planner does not run before this time */
+    struct members old_list; /* an earlier list, as a node that lags could pass it on */
+    uint64_t deaf_until_us[SIM_NODES_MAX]; /* reports to the node arrive only then */
+    bool slow_seeds; /* until the strike, the disks of the child are slow */
     struct sim_event strike, sleep;
     struct sim_node *sleeper; /* the node that was last kept down for long */
     uint32_t struck;          /* the child of the split at which it strikes */
@@ -60,6 +63,10 @@ void sim_scale_split(const struct sim_replica *parent);
 /* @parent has made the seed of @child. */
 void sim_scale_seeded(struct sim_replica *parent, uint32_t child);
 
+/* @s has opened in a running node. */
+void sim_scale_opened(struct sim_replica *s);
+/* Perhaps replace the list that the empty folder of @n has fetched by an older one. */
+void sim_scale_age_list(struct sim_node *n);
 /* For the defect SIM_SEEDS_AGAIN: will the start of the node of @child seed it again? */
 bool sim_scale_seed_replaces_log(const struct sim_replica *child);
 
@@ -74,6 +81,8 @@ void sim_links_send_report(void *node, uint64_t node_id, struct bytes report);
 
 /* Check the open replica @s after a turn. */
 void sim_scale_check_replica(struct sim_replica *s);
+/* Check the end of the move of @group, after which its row is @row. */
+void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placement_row *row);
 /* Check that the node of @s may delete it. */
 void sim_scale_check_drop(const struct sim_replica *s);
 /* Add the state of each open replica to the trace, to explain a failure. */
