@@ -336,6 +336,7 @@ void group_set_held(struct group *group, bool held)
     state_restore_destroy(group->restoring);
     state_restore_destroy(group->restored);
     (void)replace_state(group, state_restore_begin_empty(&g->state));
+    sent_batch_deinit(&group->flush.batch);
     invalidation_deinit(&group->invalidation);
     group->invalidation = (struct invalidation){.context = g};
     group->compare = (struct replica_compare){.context = g};

@@ -47,7 +47,8 @@ void state_snapshot_child(const struct state *s, uint32_t child, struct buf *out
     snapshot_put_whole(s, &(struct snapshot_draft){.out = out, .has_values = true, .child = &scalars});
 }
 
-/* Forget @e, which is retained or in quarantine, without counting it as trimmed: the child has it. */
+/* Turn @e, which is retained or in quarantine, into a foreign copy. It does not count as trimmed: the child
+ * has it. */
 static void hand_over_entry(struct state *s, struct state_entry *e)
 {
     if (state_entry_quarantine(e) != NULL) {
@@ -59,10 +60,7 @@ static void hand_over_entry(struct state *s, struct state_entry *e)
     if (e->pin->row != NULL) {
         state_additions_release_stored(s, e->pin->row);
     }
-    if (e->has_value) {
-        state_clean_enter(s, e);
-    }
-    state_drop(s, e);
+    state_release_if_clean(s, e);
 }
 
 void state_apply_split(struct state *s, uint32_t group, uint32_t child)

@@ -389,3 +389,47 @@ TABLES_TEST(the_ids_of_events_rise_in_a_child_whose_terms_begin_again,
     update_now(&child, "xadd views:3 path /b", STATUS_OK, "1000011-2000000");
     fixture_deinit_idle(&child);
 }
+
+/* ---- A child that has moved to other nodes ---- */
+
+/* Resume the rows that are set aside, and flush. Returns whether rows are set aside again. */
+static bool rows_still_wait(struct fixture *f)
+{
+    fixture_pass(f, 400);
+    fixture_commit(f, UINT32_MAX);
+    if (f->db_call == DB_TAKE) {
+        db_taken(f, group_state(f->group)->last_batch);
+        fixture_commit(f, UINT32_MAX);
+    }
+    settle_batches(f);
+    return group_state(f->group)->aside_entries > 0;
+}
+
+TABLES_TEST(a_cascading_delete_waits_until_the_other_leader_reports_no_rewrites,
+    {.prefix = "user:", .fields = "name2", .cascades = true})
+{
+    struct group_host host;
+    struct fixture child;
+    struct call del;
+    struct group_report report = {.rewrites_us = 5, .remakes_us = UINT64_MAX};
+    split_now(f);
+    fixture_init_child(&child, f);
+    group_host_init(&host, NULL, NULL);
+    group_host_add(&host, f->group);
+    group_host_add(&host, child.group);
+    group_set_held(child.group, false);
+    call_begin(f, &del, "del user:{b}");
+    loader_answer_row(f, "name x", 0);
+    call_end(f, &del, STATUS_OK, NULL);
+    assert_true(rows_still_wait(f));
+    assert_int_equal(obstacle_of(f), SPLIT_ROWS_LOCKED);
+    f->report = &report;
+    assert_true(rows_still_wait(f));
+    report.rewrites_us = UINT64_MAX;
+    assert_false(rows_still_wait(f));
+    assert_string_equal(f->sent_rows, "user:{b} deleted;");
+    f->group->host = NULL;
+    f->group->context.siblings = NULL;
+    fixture_deinit(&child);
+    group_host_deinit(&host);
+}

@@ -379,6 +379,7 @@ static void begin_cluster(struct run *r, uint8_t how)
         return;
     }
     try_kind(r, WBLOG__ENTRY__COMMAND_GENESIS, (how & LEVEL_1) != 0 ? 1 : 0);
+    try_kind(r, WBLOG__ENTRY__COMMAND_CLAIMED, 0);
     if ((how & NO_LEVEL) == 0) {
         try_kind(r, WBLOG__ENTRY__COMMAND_LEVEL, 0);
     }

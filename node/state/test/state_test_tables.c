@@ -53,6 +53,7 @@ static void describe_test_table(struct table_message *m, const struct test_table
     def->has_appends = def->appends = table->appends;
     def->has_is_string = def->is_string = table->is_string;
     def->sql_expires = table->expires ? (char *)"expires" : NULL;
+    def->has_cascades = def->cascades = def->has_deletes_cascade = def->deletes_cascade = table->cascades;
     def->fields = m->list;
     snprintf(m->words, sizeof m->words, "id1 %s", table->fields);
     for (char *rest = m->words, *word; (word = strsep(&rest, " ")) != NULL; def->n_fields++) {
