@@ -37,9 +37,7 @@ void group_host_add(struct group_host *host, struct group *group)
 void group_host_wake_all(struct group_host *host)
 {
     for (uint32_t i = 0; i < host->siblings.n; i++) {
-        if (host->siblings.all[i]->held) {
-            group_wake(host->siblings.all[i]);
-        }
+        group_wake(host->siblings.all[i]);
     }
 }
 

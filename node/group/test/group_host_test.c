@@ -210,7 +210,6 @@ TEST_WITH(a_group_that_is_not_held_is_empty_refuses_all_and_gets_no_turn, setup,
     assert_done(&stale, STATUS_NOT_LEADER);
     unsigned turns = t->turns[1];
     group_invalidate_all(group);
-    group_host_wake_all(&t->host);
     pass(t, 3000);
     assert_int_equal(t->turns[1], turns);
 }
