@@ -47,7 +47,7 @@ static void survey_by_reports(const struct roster *roster, uint32_t group, struc
     for (unsigned i = 0; i < row->n_nodes; i++) {
         const struct group_report *report = &replicas[i].report;
         if (find_report(roster, row->nodes[i], group, &replicas[i]) && report->leader_id == row->nodes[i] &&
-            report->term == roster_group_term(roster, group)) {
+            report->term >= (leader != NULL ? leader->term : roster->groups[group].term)) {
             leader = report;
         }
     }

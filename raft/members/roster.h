@@ -127,7 +127,7 @@ struct roster_peer {
 
 /* What the roster keeps for each group under a placement. */
 struct roster_group {
-    uint64_t term;                 /* the highest that a peer has reported */
+    uint64_t term;                 /* the highest for which a peer has reported a leader */
     uint64_t leader_id, source_id; /* the leader of that term, or 0, and the peer that says so */
     struct replica_seed *seed;     /* owned; waits for the replica */
     uint64_t own_index;            /* of a child: an index after its seed; 0: none was seen yet */

@@ -60,10 +60,18 @@ void roster_on_link(struct roster *r, uint64_t node_id)
     }
 }
 
-/* The highest term wins. Within a term, the leader's own word counts more than that of a follower. */
+/* The highest term with a leader wins. Within a term, the leader's own word counts more than that of a
+ * follower. A term without a leader proves nothing: voters that hear a leader ignore a candidate's term, so
+ * the leader of a lower term may go on for ever. */
 static void note_reported_leader(
     struct roster_group *group, uint64_t node_id, const struct group_report *report)
 {
+    if (report->leader_id == 0) {
+        if (group->source_id == node_id) {
+            group->leader_id = 0;
+        }
+        return;
+    }
     bool replaces = group->source_id == node_id || group->leader_id == 0 || report->leader_id == node_id;
     if (report->term > group->term || (report->term == group->term && replaces)) {
         group->term = report->term;
