@@ -121,15 +121,17 @@ bool roster_reach_level(struct roster *r, uint32_t level)
     return true;
 }
 
-/* Can any node run a higher feature level than the one in force? */
+/* Can any node run a higher feature level than the one in force? A node without groups knows that level only
+ * from reports. */
 static bool higher_level_offered(const struct roster *r)
 {
+    uint32_t level = r->identity.level > r->reported_level ? r->identity.level : r->reported_level;
     for (unsigned i = 0; i < r->n_peers; i++) {
-        if (r->peers[i].level_max > r->identity.level) {
+        if (r->peers[i].level_max > level) {
             return true;
         }
     }
-    return r->config.level_max > r->identity.level;
+    return r->config.level_max > level;
 }
 
 /* ---- Leaders that only peers hear ---- */
@@ -175,6 +177,10 @@ uint64_t roster_hearsay_leader(const struct roster *r, uint32_t group, uint64_t 
 void roster_note_probe(struct roster *r, enum roster_probe result, uint64_t began_ms, uint64_t now_ms)
 {
     struct roster_database *d = &r->database;
+    bool is_news = (result == ROSTER_PROBE_FAILED) != (d->lost_ms != 0);
+    for (unsigned i = 0; is_news && roster_is_placed(r) && i < r->n_peers; i++) {
+        r->peers[i].greet_ms = 0;
+    }
     d->reached_ms = result == ROSTER_PROBE_REACHED ? began_ms : 0;
     d->failed_ms = result == ROSTER_PROBE_FAILED ? began_ms : 0;
     if (result != ROSTER_PROBE_FAILED) {
@@ -330,19 +336,22 @@ void roster_greet_soon(struct roster *r, uint64_t node_id)
     r->peers[roster_position(r, node_id)].greet_ms = 0;
 }
 
-/* Is it certain that the cluster has no newer list than this node? If only a lease is missing for that, get
- * one for the next greeting. */
-static bool confirm_list(struct roster *r)
+/* Is it certain that the cluster has no newer list than this node? */
+static bool confirm_list(const struct roster *r)
 {
-    struct replica *first = r->config.replicas[0];
-    if (!roster_is_placed(r) || first == NULL) {
-        return false;
+    return roster_is_placed(r) && r->config.replicas[0] != NULL && replica_lease_valid(r->config.replicas[0]);
+}
+
+/* As the leader of group 0, keep a lease while a peer waits for confirm_list. A lease that is got on the
+ * peer's greeting may have ended before the next one. */
+static void keep_lease_for_peers(struct roster *r, uint64_t now_ms)
+{
+    for (unsigned i = 0; r->config.replicas[0] != NULL && i < r->n_peers; i++) {
+        if (r->peers[i].standing != STANDING_VOTER && roster_peer_answers(&r->peers[i], now_ms) &&
+            !confirm_list(r)) {
+            replica_renew_lease(r->config.replicas[0]);
+        }
     }
-    if (replica_lease_valid(first)) {
-        return true;
-    }
-    replica_renew_lease(first);
-    return false;
 }
 
 void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *greeting, uint64_t now_ms,
@@ -433,17 +442,30 @@ void roster_greeted(struct roster *r, uint64_t node_id, bool accepted)
     }
 }
 
+/* Could this node and @peer hand a group to each other? */
+static bool shares_a_group(const struct roster *r, const struct roster_peer *peer)
+{
+    for (uint32_t i = 0; i < peer->reported.n_held; i++) {
+        if (members_node_holds(&r->copy.members, r->config.node_id, peer->reported.held[i].group)) {
+            return true;
+        }
+    }
+    return !roster_is_placed(r);
+}
+
 static void greet_due_peers(struct roster *r, uint64_t now_ms)
 {
     /* Each greeting is a connection, so a node of a large cluster greets each peer less often. */
     uint64_t stretch = (r->n_peers + LIMIT_REPLICAS) / LIMIT_REPLICAS;
-    bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low || r->database.lost_ms != 0 ||
+    bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low ||
                      (r->lacks_leader && !roster_is_placed(r));
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;
     for (unsigned i = 0; i < r->n_peers; i++) {
         struct roster_peer *peer = &r->peers[i];
+        /* An outage of the database hits all nodes, which must not all greet each other each second. */
+        bool seeks_database = (r->database.lost_ms != 0 || peer->database_lost) && shares_a_group(r, peer);
         bool wanted = greet_all || !peer->answered || peer->standing != STANDING_VOTER || peer->disk_low ||
-                      peer->database_lost;
+                      seeks_database;
         if (!peer->greeting &&
             (now_ms >= peer->greet_ms + (wanted ? interval_ms : GREET_FOR_CLOCK_MS * stretch) ||
                 (peer->greet_ms == 0 && roster_is_placed(r)))) {
@@ -467,6 +489,7 @@ void roster_poll(struct roster *r, uint64_t now_ms)
         roster_poll_groups(r);
         roster_set_replica_targets(r); /* they depend on which peers report */
         roster_send_reports(r, now_ms);
+        keep_lease_for_peers(r, now_ms);
     }
     r->polled_ms = now_ms;
     roster_poll_vote(r, now_ms);

@@ -27,9 +27,10 @@ static void publish_list(unsigned node_id)
     }
 }
 
-static int open_placed_cluster(void **state)
+static void open_cluster_with_timeout(unsigned election_timeout_ms)
 {
     test_cluster_open(&cluster, 1);
+    cluster.config.election_timeout_ms = election_timeout_ms;
     test_cluster_open_nodes(&cluster);
     list = (struct members){.placement = {.replicas = 3, .born = 1, .n_rows = 1}};
     for (unsigned id = 1; id <= TEST_NODES; id++) {
@@ -39,6 +40,17 @@ static int open_placed_cluster(void **state)
     list.placement.rows[0] = (struct placement_row){.nodes = {1, 2, 3}, .n_voters = 3, .n_nodes = 3};
     TEST_WAIT(&cluster, test_leader(&cluster, 0) != NULL);
     publish_list(1);
+}
+
+static int open_placed_cluster(void **state)
+{
+    open_cluster_with_timeout(500);
+    return 0;
+}
+
+static int open_hasty_cluster(void **state)
+{
+    open_cluster_with_timeout(200);
     return 0;
 }
 
@@ -132,6 +144,113 @@ TEST_WITH(a_node_keeps_its_vote_after_it_has_dropped_a_replica_but_not_after_it_
     test_node_open(third);
     assert_int_equal(test_standing(third), STANDING_CATCHING_UP);
     TEST_WAIT(&cluster, test_standing(third) == STANDING_VOTER);
+}
+
+/* Group 0 is idle, and its lease is shorter than the time between two greetings. */
+TEST_WITH(
+    an_emptied_node_gets_its_vote_with_a_short_election_timeout, open_hasty_cluster, close_placed_cluster)
+{
+    list.placement.rows[0] = (struct placement_row){.nodes = {1, 2}, .n_voters = 2, .n_nodes = 2};
+    publish_list(1);
+    TEST_WAIT(&cluster, raft_host_replica(cluster.nodes[2].host, 0) == NULL &&
+                            test_leader(&cluster, 0) != NULL &&
+                            !replica_lease_valid(raft_host_replica(test_leader(&cluster, 0)->host, 0)));
+    /* As if the node had waited for this leader. Just after a start, greetings follow each other sooner. */
+    roster_of(3)->identity.standing = STANDING_CATCHING_UP;
+    TEST_WAIT(&cluster, test_standing(&cluster.nodes[2]) == STANDING_VOTER);
+    assert_true(roster_of(3)->list_confirmed);
+}
+
+/* ---- A roster alone: that of node 4, which holds no group ---- */
+
+static struct roster bystander;
+static unsigned greetings;
+
+static void count_greeting(void *data, uint64_t node_id)
+{
+    greetings++;
+    roster_greeted(&bystander, node_id, true);
+}
+
+static void discard_report(void *data, uint64_t node_id, struct bytes report)
+{
+}
+
+static struct replica *open_no_replica(void *data, uint32_t group)
+{
+    return NULL;
+}
+
+static int open_bystander(void **state)
+{
+    static const struct roster_ops ops = {
+        .greet = count_greeting, .send_report = discard_report, .open_replica = open_no_replica};
+    static struct members_copy copy;
+    copy.members = (struct members){.version = 1, .placement = {.replicas = 3, .born = 1, .n_rows = 1}};
+    copy.members.placement.rows[0] = (struct placement_row){.nodes = {1, 2, 3}, .n_voters = 3, .n_nodes = 3};
+    for (unsigned id = 1; id <= 4; id++) {
+        members_insert(&copy.members, id, "peer:1", "client:1", NULL);
+    }
+    roster_init(&bystander,
+        &(struct roster_config){.node_id = 4, .copy = &copy, .group_count = 1, .level_max = 5, .ops = &ops},
+        &(struct identity){.standing = STANDING_VOTER, .level = 4}, 1);
+    for (unsigned i = 0; i < bystander.n_peers; i++) {
+        bystander.peers[i].answered = true;
+    }
+    return 0;
+}
+
+static int close_bystander(void **state)
+{
+    roster_deinit(&bystander);
+    return 0;
+}
+
+static void report_to_bystander(uint64_t node_id, uint64_t term, uint64_t leader_id)
+{
+    struct group_report held = {.term = term, .leader_id = leader_id};
+    struct buf encoded = {0};
+    report_encode(&(struct node_report){.list_version = 1, .level = 5, .held = &held, .n_held = 1}, &encoded);
+    assert_true(roster_on_report(&bystander, node_id, buf_bytes(&encoded), 1));
+    buf_deinit(&encoded);
+}
+
+static unsigned greetings_at(uint64_t now_ms)
+{
+    greetings = 0;
+    roster_poll(&bystander, now_ms);
+    return greetings;
+}
+
+TEST_WITH(the_term_of_a_failed_candidate_does_not_hide_the_leader, open_bystander, close_bystander)
+{
+    static struct member_survey survey;
+    report_to_bystander(1, 5, 1);
+    report_to_bystander(3, 6, 0);
+    report_to_bystander(1, 5, 1);
+    assert_int_equal(roster_hearsay_leader(&bystander, 0, 1), 1);
+    member_survey_take(&bystander, &survey);
+    assert_int_equal(survey.groups[0].leader_id, 1);
+
+    report_to_bystander(2, 7, 2);
+    report_to_bystander(1, 5, 1);
+    assert_int_equal(roster_hearsay_leader(&bystander, 0, 1), 2);
+    report_to_bystander(2, 8, 0);
+    assert_int_equal(roster_hearsay_leader(&bystander, 0, 1), 0);
+}
+
+TEST_WITH(a_node_without_groups_does_not_greet_all_peers_each_second, open_bystander, close_bystander)
+{
+    assert_int_equal(greetings_at(1000), 3);
+    report_to_bystander(1, 5, 1); /* no log of its own tells the node that the highest level is in force */
+    assert_int_equal(greetings_at(2000), 0);
+
+    roster_note_probe(&bystander, ROSTER_PROBE_FAILED, 2000, 2000);
+    bystander.peers[0].database_lost = true;
+    assert_int_equal(greetings_at(2500), 3); /* the news, once */
+    assert_int_equal(greetings_at(3500), 0);
+    bystander.copy.members.placement.rows[0].nodes[2] = 4; /* now it shares a group with node 1 */
+    assert_int_equal(greetings_at(4000), 1);
 }
 
 TEST(a_move_ends_only_when_all_voters_have_its_list_and_its_configuration)
