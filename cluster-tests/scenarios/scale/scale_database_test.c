@@ -102,7 +102,9 @@ APP_TEST(the_expired_rows_of_one_group_hide_no_others)
 {
     struct app *a = *state;
     const struct wbcache_flush_settings pause = {.has_paused = true, .paused = true};
-    unsigned group = app_group_of(a, "{stays}");
+    unsigned group = app_group_of(a, "{stays}"), groups;
+    /* Without this call, the pause would include the groups that have split off. */
+    assert_int_equal(wbcache_group_count(a->library, &groups), WBCACHE_OK);
     assert_int_equal(wbcache_flush_control(a->library, group, &pause, false, NULL), WBCACHE_OK);
     sql(a,
         "INSERT INTO wb.entry SELECT convert_to('{stays}' || i, 'UTF8'), 'v', 1, '2001-01-01'"

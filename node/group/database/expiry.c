@@ -13,7 +13,7 @@ enum {
     SEARCH_SOON_MS = 20,     /* the pause after a full page, beside the time that the page took */
     SEARCH_AGAIN_MS = 100,   /* the pause while the flush is behind */
     REST_INTERVALS_MAX = 12, /* see expiry_pass_rest_ms */
-    /* A pass does not go on once a group has used this part of its dirty budget, which belongs to clients. */
+    /* Beyond this part of its dirty budget, a group takes only rows of a first page: clients need the rest. */
     BUDGET_DIVISOR = 4,
     HEAP_DEPTH_MAX = 64,
 };
@@ -130,6 +130,16 @@ static bool group_has_budget_to_spare(const struct group_context *g)
         c->dirty_entries_max - c->dirty_entries_max / BUDGET_DIVISOR);
 }
 
+static bool any_group_has_budget_to_spare(const struct group_siblings *groups)
+{
+    for (uint32_t i = 0; i < groups->n; i++) {
+        if (group_serves(groups->all[i]) && group_has_budget_to_spare(groups->all[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The fewer of the groups a node holds, the larger its pages. At least one group is held. */
 static uint32_t expiry_page_keys(const struct group_siblings *groups)
 {
@@ -149,8 +159,8 @@ static void search_due_tables(struct expiry_search *s, struct group_context *g)
     for (uint32_t i = 0; i <= maps_count(g->state.maps); i++) {
         const struct map *map = i == 0 ? NULL : &g->state.maps->all[i - 1];
         const struct expiry_pass *pass = &s->passes[i];
-        if (map != NULL &&
-            (map->def->sql_expires == NULL || group_table_is_away(g, map) || group_table_is_full(g, map, 0))) {
+        if (map != NULL && (map->def->sql_expires == NULL || group_table_is_away(g, map) ||
+                               group_table_is_full(g, map, 0))) {
             continue;
         }
         if (now_ms < pass->next_at_ms) {
@@ -189,28 +199,40 @@ uint64_t expiry_search_turn(struct expiry_search *s)
     return s->next_at_ms;
 }
 
+enum expired_row {
+    EXPIRED_ROW_STAYS, /* it is another node's, or cannot be deleted */
+    EXPIRED_ROW_WAITS, /* until its group's flush has caught up */
+    EXPIRED_ROW_GOES,
+};
+
 /* Only start a load here: the row may have changed since the search, and is deleted only if the loaded row
- * has expired, too. Returns whether this node can delete the row, or has done so. */
-static bool take_expired_row(struct group_context *g, struct bytes key)
+ * has expired, too. */
+static enum expired_row take_expired_row(struct group_context *g, struct bytes key, bool first_page)
 {
     if (group_filter_lacks(g, key) && state_find(&g->state, key) == NULL) {
         group_filter_add(g, key); /* else a row that was inserted unseen would be found for ever */
     }
     if (!group_serves(g) || !state_owns_key(&g->state, key)) {
-        return false;
+        return EXPIRED_ROW_STAYS;
     }
     const struct map *map = maps_find(g->state.maps, key);
     struct key_lookup k;
     key_lookup(g, key, VIEW_NEWEST, g->state.stamp_ms, &k);
     if ((k.entry != NULL && state_entry_quarantine(k.entry) != NULL) ||
         (map != NULL && group_table_is_full(g, map, 0)) || group_over_budget(g, 0, SEARCH_KEYS)) {
-        return false;
+        return EXPIRED_ROW_STAYS;
+    }
+    if (k.state != KEY_NOT_LOADED && k.pending == NULL && k.entry != NULL && !state_entry_dirty(k.entry)) {
+        return EXPIRED_ROW_STAYS; /* the copy in memory decides */
+    }
+    if (!first_page && !group_has_budget_to_spare(g)) {
+        return EXPIRED_ROW_WAITS;
     }
     if (k.state == KEY_NOT_LOADED && group_takes_expired_rows(g)) {
         group_wake(g);
         loads_start(&g->loads, key);
     }
-    return true;
+    return EXPIRED_ROW_GOES;
 }
 
 /* The time from the end of @pass to the next pass. Rows that stay, such as those of a group without a leader,
@@ -228,23 +250,19 @@ void expiry_search_on_found(struct expiry_search *s, uint64_t token, const struc
 {
     const struct group_siblings *groups = s->groups;
     struct expiry_pass *pass = &s->passes[token];
-    uint32_t own_rows = 0;
-    bool has_budget = true;
+    uint32_t rows[EXPIRED_ROW_GOES + 1] = {0};
     if (s->unanswered > 0) {
         s->unanswered--;
     }
     for (uint32_t i = 0; i < n; i++) {
         struct group_context *g = groups->all[group_siblings_group_of(groups, keys[i])];
-        if (take_expired_row(g, keys[i])) {
-            own_rows++;
-            has_budget = has_budget && group_has_budget_to_spare(g);
-        }
+        rows[take_expired_row(g, keys[i], !pass->goes_on)]++;
     }
-    pass->own_rows += own_rows;
-    if (n == s->page_keys && own_rows == 0) {
+    pass->own_rows += rows[EXPIRED_ROW_GOES];
+    if (rows[EXPIRED_ROW_STAYS] == s->page_keys) {
         pass->idle_rows += n;
     }
-    if (n == s->page_keys && !has_budget) {
+    if (n == s->page_keys && rows[EXPIRED_ROW_STAYS] < n && !any_group_has_budget_to_spare(groups)) {
         /* Ask for the first page again: it brings no further rows until the flush has deleted its own. */
         *pass = (struct expiry_pass){.next_at_ms = groups->now_ms + SEARCH_AGAIN_MS};
     } else if (n == s->page_keys) {

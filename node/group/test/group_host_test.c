@@ -1,6 +1,7 @@
 /* Two groups of one node: which get a turn, and the search and the heartbeat that they share. */
 #include "node/group/group_host.h"
 
+#include "node/group/group_context.h"
 #include "node/group/test/group_fixture.h"
 
 struct two {
@@ -128,20 +129,39 @@ TEST_WITH(a_search_passes_the_rows_of_other_nodes_once_and_then_rests_longer, se
     assert_false(f->expired_page.goes_on);
 }
 
-TEST_WITH(a_search_does_not_go_on_while_the_flush_is_behind, setup, teardown)
+/* Make more than a quarter of the budget dirty. */
+static void fall_behind(struct two *t, struct fixture *f, const char *key)
 {
-    struct two *t = *state;
     static char big[300 * 1024];
     struct ask set;
-    memset(big, 'x', sizeof big - 1); /* more than a quarter of the budget */
-    ask_set(&t->resting, &set, "a", big, 1);
+    memset(big, 'x', sizeof big - 1);
+    ask_set(f, &set, key, big, 1);
     pass(t, 0);
-    fixture_commit(&t->resting, UINT32_MAX);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&set, STATUS_OK);
+}
+
+/* Answer with a full page, and return whether the next search goes on. */
+static bool goes_on_after_full_page(struct two *t)
+{
     t->active.expired_searches = t->resting.expired_searches = 0;
     find_keys_of_group_1(t, 1000);
     pass(t, 100);
     assert_int_equal(t->active.expired_searches + t->resting.expired_searches, 1);
-    assert_false(t->active.expired_page.goes_on || t->resting.expired_page.goes_on);
+    return (t->active.expired_searches > 0 ? &t->active : &t->resting)->expired_page.goes_on;
+}
+
+TEST_WITH(a_group_whose_flush_is_behind_takes_only_first_pages_and_stops_no_other, setup, teardown)
+{
+    struct two *t = *state;
+    const struct loads *loads = &t->host.siblings.all[1]->loads;
+    fall_behind(t, &t->resting, "a");
+    assert_true(goes_on_after_full_page(t));
+    assert_int_equal(loads->n, 1000);
+    assert_true(goes_on_after_full_page(t));
+    assert_int_equal(loads->n, 1000);
+    fall_behind(t, &t->active, "b");
+    assert_false(goes_on_after_full_page(t));
 }
 
 /* Answer the next heartbeat, and return the fresh_as_of that it had for the resting group. */
