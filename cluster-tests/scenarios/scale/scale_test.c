@@ -7,6 +7,8 @@
 #include "cluster-tests/harness/clients/witnesses.h"
 #include "cluster-tests/harness/scaling.h"
 
+enum { AWAIT_MS = 90000 };
+
 static void run_transaction_over_two_slots(struct cluster *c)
 {
     char addresses[REDIS_ASK_ADDRESSES_BYTES];
@@ -36,6 +38,9 @@ static void look_before_scaling(struct cluster *c)
     members_expect(c, 4, "*not begun to scale*", "scale pause");
     members_expect(c, 4, "*3 replicas need 3 nodes, 2 would be left*", "node remove 3-6");
     members_expect(c, 4, "*there is no node 7*", "node drain 6-7");
+    cluster_wait_flush_state(c, 0, "active", AWAIT_MS); /* the flush has asked how many are allowed */
+    members_expect(c, 0, "*", "flush connections 64");
+    members_expect(c, 4, "*need 206 connections, and PostgreSQL allows 97*", "scale --groups 200");
     run_transaction_over_two_slots(c);
     members_expect(c, 4, "*transactions over several slots*127.0.0.1*--force*", "scale --groups 6");
     assert_int_equal(scaling_list_version(c), version);
