@@ -100,7 +100,8 @@ unsigned cluster_leader(struct cluster *c, unsigned group);
 unsigned cluster_other_leader(struct cluster *c, unsigned group, unsigned not_node);
 /* Wait until every group has a ready leader. */
 void cluster_wait_ready(struct cluster *c);
-/* Wait until @node has applied, in every group that it holds, what the leader had applied when this was called. */
+/* Wait until @node has applied, in every group that it holds, what the leader had applied when this was
+ * called. */
 void cluster_wait_caught_up(struct cluster *c, unsigned node);
 /* Wait until @node reports @standing, such as "voter". */
 void cluster_wait_standing(struct cluster *c, unsigned node, const char *standing);
