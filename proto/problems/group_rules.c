@@ -106,10 +106,10 @@ static bool asker_lacks_majority(const struct survey *s, const struct survey_gro
                                 : node_set_size(heard & g->voters) <= g->n_voters / 2;
 }
 
-/* Is it neither a split nor the asker's own isolation that explains why no leader is known? */
+/* Is it neither a routine election nor the asker's own isolation that explains why no leader is known? */
 static bool needs_leader(const struct survey *s, const struct survey_group *g)
 {
-    return !g->led && !g->newborn && !asker_lacks_majority(s, g);
+    return !g->led && !g->electing && !asker_lacks_majority(s, g);
 }
 
 static bool is_unheard(const struct survey *s, const struct survey_group *g)
@@ -130,7 +130,7 @@ static bool is_leaderless(const struct survey *s, const struct survey_group *g)
 
 static bool leader_starts(const struct survey *s, const struct survey_group *g)
 {
-    return g->leader != 0 && !g->status->ready && !g->newborn;
+    return g->electing || (g->leader != 0 && !g->status->ready);
 }
 
 static bool has_two_voters(const struct survey *s, const struct survey_group *g)

@@ -402,6 +402,26 @@ static void rule_node_changes(const struct survey *s, struct problems *out)
 
 /* ---- Many equal problems ---- */
 
+/* If the nodes of @p are all in one of several zones, say so: the zone is then the likely cause. */
+static void name_common_zone(const struct survey *s, struct problem *p)
+{
+    const struct members *list = s->in->members;
+    const struct member *first = members_find(list, p->nodes[0]);
+    unsigned in_zone = 0, affected = 0;
+    for (const struct member *m = list->nodes; first != NULL && m < list->nodes + list->n_nodes; m++) {
+        if (member_same_zone(m, first)) {
+            in_zone++;
+            if (problem_names_node(p, m->id)) {
+                affected++;
+            }
+        }
+    }
+    if (first != NULL && affected == p->n_nodes && in_zone < list->n_nodes) {
+        struct bytes zone = member_zone(first);
+        buf_printf(&p->title, ", all in zone %.*s", (int)zone.len, (const char *)zone.data);
+    }
+}
+
 static void sum_up_equal_problems(const struct survey *s, struct problems *out)
 {
     static const struct {
@@ -435,6 +455,7 @@ static void sum_up_equal_problems(const struct survey *s, struct problems *out)
         if (memchr(p->groups, true, sizeof p->groups) != NULL) {
             buf_printf(&p->text, "This concerns %s.", problem_groups(p, s).s);
         }
+        name_common_zone(s, p);
         buf_printf(&p->todo, "%s", rows[r].todo);
     }
 }

@@ -40,6 +40,16 @@ const char *problem_severity_name(enum problem_kind kind)
     return names[kinds[kind].severity];
 }
 
+bool problem_names_node(const struct problem *p, uint64_t id)
+{
+    for (unsigned i = 0; i < p->n_nodes; i++) {
+        if (p->nodes[i] == id) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ---- Phrases ---- */
 
 struct phrase phrase_count(uint64_t n, const char *noun)

@@ -109,6 +109,7 @@ struct problems_input {
 void problems_find(const struct problems_input *in, struct problems *out);
 void problems_deinit(struct problems *problems);
 
+bool problem_names_node(const struct problem *p, uint64_t id);
 const char *problem_word(enum problem_kind kind);
 enum problem_severity problem_severity(enum problem_kind kind);
 /* "critical", "warning", "note" */

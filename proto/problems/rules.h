@@ -26,7 +26,7 @@ struct survey_group {
     const Wbrpc__GroupStatus *status;
     const struct placement_row *row; /* NULL: there is no placement. An uncounted child has its parent's */
     node_set holders;                /* the nodes that should have a replica */
-    bool newborn;      /* a split has just made the group, and nothing is in the way of its first election */
+    bool electing;     /* under a placement: a leader is missing only just now, and all voters answer */
     node_set leader;   /* a set of at most one node: the leader with the highest term */
     bool led;          /* there is a leader, even if the asker has no status from it */
     node_set voters;   /* the voters that are in problems_input.nodes */

@@ -203,21 +203,20 @@ static void find_voters(const struct survey *s, struct survey_group *g)
     }
 }
 
-/* A child's row has no floor until the child has had a leader. A replica that has never heard a leader
- * reports its own age as its contact age. */
-static bool is_newborn(const struct survey *s, uint32_t group, const struct survey_group *g)
+/* Each move and split may bring an election. A replica that has never heard a leader reports its own age as
+ * its contact age. */
+static bool election_is_routine(const struct survey *s, uint32_t group, const struct survey_group *g)
 {
-    if (g->row == NULL || group < s->placement->born ||
-        (group < s->placement->n_rows && g->row->floor.term != 0)) {
+    if (g->row == NULL || (g->voters & ~s->answering) != 0) {
         return false;
     }
     for (unsigned i = 0; i < s->in->n_nodes; i++) {
         const Wbrpc__GroupStatus *replica = survey_replica(s, i, group);
-        if (replica != NULL && replica->contact_age_ms > UNLED_MS) {
+        if ((g->voters & node_bit(i)) && replica != NULL && replica->contact_age_ms > UNLED_MS) {
             return false;
         }
     }
-    return survey_has_quorum(s, g, s->answering);
+    return true;
 }
 
 static void survey_replicas(struct survey *s, uint32_t group)
@@ -230,7 +229,7 @@ static void survey_replicas(struct survey *s, uint32_t group)
         g->status = &unheard;
     }
     find_voters(s, g);
-    g->newborn = !g->status->ready && is_newborn(s, group, g);
+    g->electing = !g->led && election_is_routine(s, group, g);
     if (g->leader != 0) {
         find_stragglers(s, group, g);
     }

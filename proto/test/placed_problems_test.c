@@ -175,7 +175,8 @@ TEST(a_lost_zone_is_summed_up)
         kill_node(id);
         elect(id + 1, id - 1);
     }
-    expect_both("no-answer, no-spare", "42 nodes do not answer|This concerns all groups.*stop all groups*");
+    expect_both("no-answer, no-spare",
+        "42 nodes do not answer, all in zone z0|This concerns all groups.*stop all groups*");
 }
 
 TEST(a_node_that_hears_nobody_blames_no_group)
@@ -230,11 +231,21 @@ TEST(a_new_group_has_a_moment_for_its_first_election)
     placement->groups_wanted = NODES;
     placement->splitting = true;
     w.nodes[1].status.group_count = 25; /* only the leader of group 0 has applied the split */
-    expect_both("scaling", "24 of 48 groups*");
+    expect_both("leader-starting, scaling", "*24 of 48 groups*");
     Wbrpc__GroupStatus *child = give_replica(1, 24);
-    expect_both("scaling", "*");
+    expect_both("leader-starting, scaling", "*");
     child->contact_age_ms = 4000;
     expect_both("no-leader, scaling", "a leader is missing in group 24|*");
+}
+
+TEST(a_change_of_leaders_is_only_a_note_while_all_voters_answer)
+{
+    begin(NODES, NODES);
+    replica(7, 6)->role = TEXT("follower");
+    replica(7, 6)->ready = 0;
+    expect_both("leader-starting", "*group 6|*");
+    replica(9, 6)->contact_age_ms = 4000;
+    expect_both("no-leader", "*group 6|*");
 }
 
 TEST(only_the_group_that_splits_next_can_be_stuck)

@@ -14,16 +14,6 @@ bool brief_suits(const struct wbcache_status *status)
            (status->n_nodes > SMALL_NODES_MAX || status_group_count(status) > SMALL_GROUPS_MAX);
 }
 
-static bool problem_names_node(const struct problem *p, uint64_t id)
-{
-    for (unsigned i = 0; i < p->n_nodes; i++) {
-        if (p->nodes[i] == id) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void brief_choose(const struct wbcache_status *status, const struct problems *problems, struct brief *out)
 {
     uint32_t groups = status_group_count(status);
