@@ -95,6 +95,8 @@ struct node_quiet {
     uint64_t seconds;         /* checks in a row without a write, a dirty key or a retained key */
     uint64_t writes;          /* the count of applied writes at the last check */
     uint64_t writes_released; /* the count of applied writes when memory was last released */
+    uint64_t list_version;    /* of the list of members at the last check */
+    uint64_t list_trim_ms;    /* see return_memory_of_greetings; 0: nothing is due */
 };
 
 /* The counts of refusals, by status, at the last two runs of node_age_refusals. */
@@ -123,7 +125,7 @@ struct node {
     struct node_group *splitting; /* was told to split in the last turn; NULL: none */
     uint64_t survey_ms;           /* when node_advance_members checks next */
     struct pg_loader *loader;
-    struct flush_slots slots;   /* the connections that the groups' flushers share */
+    struct flush_slots slots; /* the connections that the groups' flushers share */
     struct pg_cluster_size database_size;
     bool holds_nothing;         /* no group is here, so no connection is kept */
     struct pg_watcher *watcher; /* NULL: not configured, or holds_nothing */

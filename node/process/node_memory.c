@@ -16,6 +16,7 @@ enum { RELEASE_WRITES_MIN = 20000 };
 /* Idle seconds until the logs are compacted, and until free pages are returned to the system. Pages are
  * returned twice, because a log is freed only when its snapshot is on disk, and the disk may be slow. */
 enum { COMPACT_AFTER_S = 5, RETURN_AFTER_S = 7, RETURN_AGAIN_AFTER_S = 30 };
+enum { LIST_SETTLES_MS = 15 * 1000 };
 /* An eviction visits all groups, so it should not run in every turn. It therefore frees a little more than
  * needed: memory_max / SPARE_DIVISOR, but at most SPARE_BYTES_MAX. */
 enum { SPARE_DIVISOR = 1024, SPARE_BYTES_MAX = 64 * 1024 };
@@ -96,6 +97,20 @@ static void keep_large_heap(struct node_quiet *q)
     }
 }
 
+/* When many nodes start or join, each has dozens of handshakes at once, and each handshake has room for two
+ * lists of members. Return that memory when the list has stopped changing, and the node is idle. */
+static void return_memory_of_greetings(struct node *n, uint64_t now_ms)
+{
+    struct node_quiet *q = &n->quiet;
+    if (members_are_placed(&n->members) && q->list_version != n->members.version) {
+        q->list_version = n->members.version;
+        q->list_trim_ms = now_ms + LIST_SETTLES_MS;
+    } else if (q->list_trim_ms != 0 && now_ms >= q->list_trim_ms && q->seconds > 0) {
+        q->list_trim_ms = 0;
+        malloc_trim(0);
+    }
+}
+
 void node_release_memory(struct node *n, uint64_t now_ms)
 {
     struct node_quiet *q = &n->quiet;
@@ -118,6 +133,7 @@ void node_release_memory(struct node *n, uint64_t now_ms)
         q->seconds = 0;
     }
     q->writes = writes;
+    return_memory_of_greetings(n, now_ms);
     if (q->seconds == COMPACT_AFTER_S && writes - q->writes_released >= RELEASE_WRITES_MIN) {
         q->writes_released = writes;
         for (uint32_t i = 0; i < n->slot_map.groups; i++) {

@@ -460,15 +460,18 @@ static void greet_due_peers(struct roster *r, uint64_t now_ms)
     bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low ||
                      (r->lacks_leader && !roster_is_placed(r));
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;
+    /* A handshake takes 300 KB, so a node with a placement begins only one of the routine ones in a poll. */
+    bool may_greet_for_clock = true;
     for (unsigned i = 0; i < r->n_peers; i++) {
         struct roster_peer *peer = &r->peers[i];
         /* An outage of the database hits all nodes, which must not all greet each other each second. */
         bool seeks_database = (r->database.lost_ms != 0 || peer->database_lost) && shares_a_group(r, peer);
         bool wanted = greet_all || !peer->answered || peer->standing != STANDING_VOTER || peer->disk_low ||
                       seeks_database;
-        if (!peer->greeting &&
-            (now_ms >= peer->greet_ms + (wanted ? interval_ms : GREET_FOR_CLOCK_MS * stretch) ||
-                (peer->greet_ms == 0 && roster_is_placed(r)))) {
+        bool due = wanted ? now_ms >= peer->greet_ms + interval_ms
+                          : may_greet_for_clock && now_ms >= peer->greet_ms + GREET_FOR_CLOCK_MS * stretch;
+        if (!peer->greeting && (due || (peer->greet_ms == 0 && roster_is_placed(r)))) {
+            may_greet_for_clock = !roster_is_placed(r);
             peer->greeting = true;
             peer->greet_ms = now_ms;
             r->config.ops->greet(r->config.data, peer->node_id);

@@ -10,6 +10,9 @@
 
 enum {
     READ_BYTES = 256 * 1024,
+    /* Most links of a large cluster carry only reports. A link reads this much at once until that is too
+     * little. */
+    FIRST_READ_BYTES = 15 * 1024,
     KEPT_BUFFER_BYTES = 1024 * 1024, /* a larger buffer is freed when a tick finds it empty */
     WRITES_PER_FLUSH = 32,           /* a few megabytes; then the loop gets a turn */
     /* An idle stream sends this many pings within silence_ms. */
@@ -37,6 +40,7 @@ struct link_stream {
     struct buf tls_output;  /* between writes it holds only what TLS sends by itself, such as alerts */
 
     struct buf input;
+    size_t read_bytes;
     bool has_early_input; /* bytes arrived together with the ack, and are not decoded yet */
     struct link_decoder decoder;
     unsigned silent_ms;
@@ -288,7 +292,7 @@ static void stream_alloc_cb(uv_handle_t *handle, size_t suggested, uv_buf_t *buf
 {
     struct link_stream *s = handle->data;
     struct buf *target = s->tls != NULL ? &s->tls_input : &s->input;
-    *buf = uv_buf_init((char *)buf_reserve(target, READ_BYTES), READ_BYTES);
+    *buf = uv_buf_init((char *)buf_reserve(target, s->read_bytes), (unsigned)s->read_bytes);
 }
 
 static void decode_input(struct link_stream *s)
@@ -317,6 +321,9 @@ static void stream_read_cb(uv_stream_t *socket, ssize_t n, const uv_buf_t *buf)
         return;
     }
     s->silent_ms = 0;
+    if ((size_t)n == s->read_bytes) {
+        s->read_bytes = READ_BYTES;
+    }
     if (s->tls == NULL) {
         s->input.len += (size_t)n;
     } else if (tls_stream_receive(s->tls, bytes_of(buf->base, (size_t)n), &s->input, &s->tls_output) !=
@@ -337,6 +344,7 @@ struct link_stream *link_stream_open(const struct link_stream_config *config, st
         .socket = socket->stream,
         .tls = socket->tls,
         .input = socket->input,
+        .read_bytes = FIRST_READ_BYTES,
         .has_early_input = socket->input.len > 0,
         .open = 2,
         .decoder = {.group_count = config->group_count, .snapshot_bytes_max = SNAPSHOT_BYTES_MAX},
