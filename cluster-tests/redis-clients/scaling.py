@@ -33,7 +33,10 @@ def connect(port, node):
 
 def pipeline(client, *commands):
     client.send(*commands)
-    return [client.receive() for _ in commands]
+    replies = [client.receive() for _ in commands]
+    if any(isinstance(reply, ReplyError) and "TRYAGAIN" in str(reply) for reply in replies):
+        raise Overtaken()
+    return replies
 
 
 def error_of(client, *command):
@@ -47,6 +50,10 @@ def scale(*options):
     return subprocess.run(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
 
 
+class Overtaken(Exception):
+    """A command got TRYAGAIN, which a change of the leader may cause."""
+
+
 class Worker(threading.Thread):
     """Repeats a step on one connection to a plain port."""
 
@@ -55,13 +62,19 @@ class Worker(threading.Thread):
         self.client, self.step = connect("REDIS_PLAIN", node), step
         self.name = "%s-%d" % (step.__name__, node)
         self.rounds, self.longest_s, self.failure, self.stopping = 0, 0.0, None, False
+        self.overtaken = 0
         self.start()
 
     def run(self):
+        first_round = 0
         try:
             while not self.stopping:
                 began = time.monotonic()
-                self.step(self.client, self.name, self.rounds + 1)
+                try:
+                    self.step(self.client, "%s.%d" % (self.name, first_round), self.rounds + 1 - first_round)
+                except Overtaken:  # go on with new keys
+                    self.overtaken += 1
+                    first_round = self.rounds + 1
                 self.longest_s = max(self.longest_s, time.monotonic() - began)
                 self.rounds += 1
         except (AssertionError, OSError, ReplyError) as error:
@@ -179,7 +192,8 @@ def grow_under_load():
         worker.stopping = True
         worker.join()
         assert not worker.failure, (worker.name, worker.failure)
-        print("%s: %d rounds, the longest %.2f s" % (worker.name, worker.rounds, worker.longest_s))
+        print("%s: %d rounds, %d with TRYAGAIN, the longest %.2f s" %
+              (worker.name, worker.rounds, worker.overtaken, worker.longest_s))
     for name, script in scripts.items():
         script.finish()
         print("%s: %s" % (name, "; ".join(script.ledger.summary(cluster.router.call))))
