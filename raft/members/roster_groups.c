@@ -176,12 +176,23 @@ static void hold_snapshots_of_parents(struct roster *r)
 
 /* ---- Opening and dropping ---- */
 
+/* Has the group's leader added a server by a newer list than this node has? That server may be this node,
+ * which may then have acknowledged entries as a voter. */
+static bool replica_is_ahead_of_list(const struct roster *r, uint32_t g)
+{
+    struct member_view view = {0};
+    if (r->config.replicas[g] != NULL) {
+        (void)replica_members(r->config.replicas[g], &view);
+    }
+    return view.version > r->copy.members.version;
+}
+
 /* A child that the list has not counted yet is held by the nodes whose replicas of the parent know of it. */
 static bool should_hold_group(const struct roster *r, uint32_t g)
 {
     const struct placement_row *row = roster_row(r, g);
     if (row != NULL) {
-        return placement_row_names(row, r->config.node_id);
+        return placement_row_names(row, r->config.node_id) || replica_is_ahead_of_list(r, g);
     }
     if (r->config.replicas[g] != NULL || r->groups[g].seed != NULL) {
         return true;

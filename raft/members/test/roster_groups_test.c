@@ -253,6 +253,42 @@ TEST_WITH(a_node_without_groups_does_not_greet_all_peers_each_second, open_bysta
     assert_int_equal(greetings_at(4000), 1);
 }
 
+static uint64_t version_that_added_servers(unsigned node_id, uint32_t group)
+{
+    struct member_view view;
+    (void)replica_members(raft_host_replica(cluster.nodes[node_id - 1].host, group), &view);
+    return view.version;
+}
+
+TEST_WITH(a_late_list_deletes_no_replica_that_a_newer_list_has_brought_back, open_placed_cluster,
+    close_placed_cluster)
+{
+    static struct members late;
+    struct placement_row *row = &list.placement.rows[CHILD];
+    for (unsigned id = 1; id <= 2; id++) {
+        struct replica_seed seed = {.at.index = SEED_INDEX, .voters = {1, 2}, .n_voters = 2};
+        buf_append_be64(&seed.snapshot, SEED_COUNT);
+        buf_append_be64(&seed.snapshot, 0);
+        roster_seed(roster_of(id), CHILD, &seed);
+    }
+    *row = (struct placement_row){.nodes = {1, 2, 3}, .n_voters = 2, .n_nodes = 3, .moving = true};
+    list.placement.n_rows++;
+    publish_list(1);
+    TEST_WAIT(&cluster, test_leader(&cluster, CHILD) != NULL && has_folder_of_child(3));
+
+    late = list;
+    late.version++;
+    late.placement.rows[CHILD].n_nodes = 2;
+    row->n_voters = 3;
+    list.version = late.version;
+    publish_list(1);
+    TEST_WAIT(&cluster, version_that_added_servers(3, CHILD) == list.version);
+    roster_of(3)->copy.members.version = late.version - 1; /* as if both lists were still on their way */
+    roster_set_members(roster_of(3), &late, 1);
+    raft_host_poll(cluster.nodes[2].host);
+    assert_non_null(roster_of(3)->config.replicas[CHILD]);
+}
+
 TEST(a_move_ends_only_when_all_voters_have_its_list_and_its_configuration)
 {
     const struct placement_row row = {.nodes = {1, 2, 4, 3}, .n_voters = 3, .n_nodes = 4, .version = 9};
