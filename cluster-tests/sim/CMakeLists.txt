@@ -39,26 +39,27 @@ wb_test(sim_check_database_test SOURCES test/sim_check_database_test.c LIBS sim_
 wb_test(sim_history_test SOURCES test/sim_history_test.c LIBS sim_cluster)
 wb_test(sim_check_results_test SOURCES test/sim_check_results_test.c LIBS sim_cluster)
 wb_test(sim_check_transaction_test SOURCES test/sim_check_transaction_test.c LIBS sim_cluster)
-foreach(name sim sim_table sim_shop sim_counters sim_collections sim_filter sim_members sim_script)
+foreach(name sim sim_table sim_shop sim_counters sim_collections sim_filter sim_members sim_scale sim_script)
   wb_test(${name}_test SOURCES test/${name}_test.c test/seeds.c LIBS sim_cluster LABELS simulator)
 endforeach()
 if(BUILD_TESTING)
   # These search many seeds for planted defects: tools/check runs them in the release build, and the short
   # runs below with sanitizers.
   set_property(TEST sim_test sim_table_test sim_shop_test sim_script_test sim_counters_test sim_filter_test
-               sim_collections_test APPEND PROPERTY LABELS defects)
+               sim_collections_test sim_scale_test APPEND PROPERTY LABELS defects)
   set_tests_properties(sim_test PROPERTIES COST 40)
   add_test(NAME wbsim_shop_seeds COMMAND wbsim --shop --forks --seeds 12..13)
   add_test(NAME wbsim_counter_seeds COMMAND wbsim --counters --seeds 1..3)
   add_test(NAME wbsim_collection_seeds COMMAND wbsim --collections --seeds 1..2)
   add_test(NAME wbsim_filter_seeds COMMAND wbsim --filter --seeds 1..2)
   add_test(NAME wbsim_member_seeds COMMAND wbsim --members --seeds 1..3)
+  add_test(NAME wbsim_scale_seeds COMMAND wbsim --scale --lean --seeds 2..3)
   add_test(NAME wbsim_seeds COMMAND wbsim --seeds 101..112)
   add_test(NAME wbsim_table_seeds COMMAND wbsim --tables --seeds 101..104)
   add_test(NAME wbsim_script_seeds COMMAND wbsim --scripts --seeds 83..86)
   set_tests_properties(wbsim_seeds wbsim_table_seeds wbsim_script_seeds wbsim_member_seeds
                        wbsim_shop_seeds wbsim_counter_seeds wbsim_filter_seeds wbsim_collection_seeds
-                       PROPERTIES LABELS simulator)
+                       wbsim_scale_seeds PROPERTIES LABELS simulator)
   add_test(NAME wbsim_minutes_of_outages COMMAND wbsim --seed 1 --outages 10)
   set_tests_properties(wbsim_minutes_of_outages PROPERTIES LABELS cluster)
 endif()

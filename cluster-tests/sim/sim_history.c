@@ -577,6 +577,12 @@ void sim_history_split(struct sim_history *h, uint32_t child, const struct state
     for (struct sim_key *key = h->keys; key < h->keys + h->n_keys; key++) {
         key->group =
             slot_map_group((struct slot_map){h->n_born, child + 1}, slot_of(bytes_from_text(key->name)));
+        const struct sim_record *r = sim_history_newest_before(key, UINT64_MAX);
+        if (key->group == child && r != NULL && !key->quarantined && r->version > key->db_most &&
+            r->version > key->excused) {
+            sim_history_fail(
+                h, "%s: splits off before its write at %" PRIu64 " is flushed", key->name, r->index);
+        }
     }
 }
 
