@@ -143,6 +143,12 @@ static bool is_settled(struct sim *sim)
 
 static void fail_unsettled(struct sim *sim)
 {
+    for (uint32_t g = sim->n_born; g < sim->n_groups; g++) {
+        if (sim_ready_leader(sim, g) == NULL) { /* which also keeps its parent and its nodes from settling */
+            sim_history_fail(
+                &sim->history, "the child %" PRIu32 " has no leader long after the last fault", g);
+        }
+    }
     sim_roster_check_all_vote(sim);
     if (sim_shop_find_unsettled(sim) != NULL) {
         sim_history_fail(&sim->history, "%s, and no loss is counted", sim_shop_find_unsettled(sim));

@@ -129,6 +129,7 @@ static void slow_disk(struct sim *sim)
 {
     struct sim_node *n = any_node(sim);
     for (uint32_t g = 0; n->alive && g < sim->n_groups; g++) {
+        n->replicas[g].io.disk_min_us = SIM_DISK_MIN_US;
         n->replicas[g].io.disk_max_us = 1000 * sim_between(&sim->clock, 3, 100);
     }
 }
@@ -489,6 +490,7 @@ void sim_faults_heal(struct sim *sim)
         struct sim_node *n = &sim->nodes[i];
         sim_node_resume(n);
         for (uint32_t g = 0; g < sim->n_groups; g++) {
+            n->replicas[g].io.disk_min_us = SIM_DISK_MIN_US;
             n->replicas[g].io.disk_max_us = SIM_DISK_MAX_US;
         }
         if (!n->alive || n->crashing) {

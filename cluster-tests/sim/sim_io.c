@@ -6,7 +6,7 @@
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
 
-enum { SEND_DONE_US = 20, DISK_MIN_US = 100 };
+enum { SEND_DONE_US = 20 };
 
 enum operation_kind { OPERATION_APPEND, OPERATION_TRUNCATE, OPERATION_PUT };
 
@@ -476,7 +476,7 @@ void sim_io_crash(struct sim_io *s)
     if (s->net->ends[s->group][s->node] == s) {
         s->net->ends[s->group][s->node] = NULL;
     }
-    bool lost = false;
+    bool lost = s->loses_all;
     list_for_each (link, tmp, &s->operations) {
         struct operation *op = list_entry(link, struct operation, link);
         sim_cancel(s->clock, &op->event);
@@ -512,7 +512,7 @@ void sim_io_init(struct sim_io *s, struct sim_clock *clock, struct sim_net *net,
     s->process = process;
     s->group = group;
     s->node = node;
-    s->disk_min_us = DISK_MIN_US;
+    s->disk_min_us = SIM_DISK_MIN_US;
     s->disk_max_us = SIM_DISK_MAX_US;
     list_init(&s->operations);
     list_init(&s->gets);

@@ -17,7 +17,7 @@
 #include "cluster-tests/sim/sim_disk.h"
 #include "cluster-tests/sim/sim_net.h"
 
-enum { SIM_DISK_MAX_US = 3000 };
+enum { SIM_DISK_MIN_US = 100, SIM_DISK_MAX_US = 3000 };
 
 struct sim_io {
     struct raft_io io; /* give this to libraft */
@@ -30,6 +30,7 @@ struct sim_io {
     uint64_t disk_min_us, disk_max_us; /* the duration of one operation; at first up to SIM_DISK_MAX_US */
     uint64_t heard_us;                 /* when the last message or disk result arrived; 0: never */
     uint64_t stored_us;                /* likewise, the last disk result */
+    bool loses_all;                    /* a crash loses all unfinished writes */
     /* private */
     bool dead, closing;
     unsigned tick_ms;

@@ -312,6 +312,9 @@ void sim_members_turn(struct sim_node *n, uint64_t now_ms)
             strike_at_change(s);
         }
         if (s->compacts || (change_index != s->change_index && sim_chance(&n->sim->clock, 50))) {
+            if (s->compacts && n->sim->scale->loses_seeds) {
+                replica_renew_lease(&s->replica); /* a snapshot begins only after another entry */
+            }
             s->compacts = false;
             replica_compact(&s->replica);
         }

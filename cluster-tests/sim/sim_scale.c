@@ -233,6 +233,10 @@ void sim_scale_opened(struct sim_replica *s)
     const struct sim_scale *scale = s->node->sim->scale;
     if (sim_scheduled(&scale->strike) && scale->struck == s->index && scale->slow_seeds) {
         s->io.disk_max_us = SLOW_SEED_US;
+        if (scale->loses_seeds) {
+            s->io.disk_min_us = SLOW_SEED_US / 2;
+            s->io.loses_all = true;
+        }
     }
 }
 
@@ -241,7 +245,7 @@ void sim_scale_seeded(struct sim_replica *parent, uint32_t child)
     struct sim *sim = parent->node->sim;
     sim_trace(sim, "node %u group %" PRIu32 ": has a seed", parent->node->index, child);
     sim->result->seeds++;
-    parent->compacts = sim_chance(&sim->clock, 700);
+    parent->compacts = sim_chance(&sim->clock, 700) || sim->scale->loses_seeds;
 }
 
 bool sim_scale_seed_replaces_log(const struct sim_replica *child)
@@ -272,6 +276,7 @@ void sim_scale_start(struct sim *sim)
     scale->strike_permille = (unsigned)sim_random(c, 700);
     scale->sleep_permille = (unsigned)sim_random(c, 300);
     scale->deaf_permille = sim_chance(c, 500) ? 0 : 300;
+    scale->loses_seeds = sim->config->seed % 4 == 2;
     sim->members->size = large ? SCALE_NODES_MAX : (unsigned)sim_between(c, 4, 7);
     sim->members->strike_permille /= 3; /* there are more changes */
     sim_links_start(sim);

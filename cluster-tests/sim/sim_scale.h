@@ -29,10 +29,11 @@ struct sim_scale {
         uint64_t split_index;        /* at which it has split off; 0: it is as old as the cluster */
         uint32_t left;               /* nodes, as bits, that have dropped a replica */
     } of[SIM_GROUPS_MAX];
-    uint64_t plan_us; /* the planner does not run before this time */
-    struct members old_list; /* an earlier list, as a node that lags could pass it on */
+    uint64_t plan_us;                      /* the planner does not run before this time */
+    struct members old_list;               /* an earlier list, as a node that lags could pass it on */
     uint64_t deaf_until_us[SIM_NODES_MAX]; /* reports to the node arrive only then */
-    bool slow_seeds; /* until the strike, the disks of the child are slow */
+    bool loses_seeds;                      /* no seed reaches its disk before such a strike */
+    bool slow_seeds;                       /* until the strike, the disks of the child are slow */
     struct sim_event strike, sleep;
     struct sim_node *sleeper; /* the node that was last kept down for long */
     uint32_t struck;          /* the child of the split at which it strikes */
