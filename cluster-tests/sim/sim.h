@@ -28,7 +28,7 @@ struct sim_config {
     bool counters;           /* instead, with counters and events: see sim_counters.h */
     bool collections;        /* instead, with mapped collections: see sim_collections.h */
     bool members;            /* with member changes: see sim_members.h */
-    bool scale; /* with member changes, a placement and splits: see sim_scale.h */
+    bool scale;              /* with member changes, a placement and splits: see sim_scale.h */
     bool scripts;            /* some transactions are Lua scripts: see sim_script.c */
     bool filter;             /* the nodes have a key filter: see sim_filter.h */
     bool lean;               /* short, with few requests and no faults of the database */
@@ -177,18 +177,18 @@ struct sim_config {
     X(deaths_borne, "of them, kept down until the next was elected")
 
 /* The same for placements and splits. */
-#define SIM_SCALE_COUNTS(X) \
-    X(placements, "clusters that got a placement") \
-    X(moves, "moves ended") \
-    X(replicas_opened, "replicas opened in a running node") \
-    X(replicas_dropped, "replicas dropped") \
-    X(replicas_returned, "groups given again to a node that had left them") \
-    X(splits, "splits") \
-    X(seeds, "seeds made") \
-    X(split_strikes, "faults just after a split") \
-    X(sleepers, "nodes kept down through moves") \
-    X(reports, "reports received") \
-    X(rerouted, "requests that ran in another group than their client expected") \
+#define SIM_SCALE_COUNTS(X)                                                                                  \
+    X(placements, "clusters that got a placement")                                                           \
+    X(moves, "moves ended")                                                                                  \
+    X(replicas_opened, "replicas opened in a running node")                                                  \
+    X(replicas_dropped, "replicas dropped")                                                                  \
+    X(replicas_returned, "groups given again to a node that had left them")                                  \
+    X(splits, "splits")                                                                                      \
+    X(seeds, "seeds made")                                                                                   \
+    X(split_strikes, "faults just after a split")                                                            \
+    X(sleepers, "nodes kept down through moves")                                                             \
+    X(reports, "reports received")                                                                           \
+    X(rerouted, "requests that ran in another group than their client expected")                             \
     X(fences_copied, "fence rows copied from their parents")
 
 /* The same for scripts. */

@@ -111,7 +111,8 @@ static void check_success(struct sim_attempt *t)
     }
 }
 
-/* Check SESSION_EXPIRED: it is allowed only if there is room for few sessions, or in another group than the session's. */
+/* Check SESSION_EXPIRED: it is allowed only if there is room for few sessions, or in another group than the
+ * session's. */
 static void check_expired_session(struct sim_attempt *t)
 {
     struct sim_op *op = t->op;

@@ -76,7 +76,8 @@ static void check_snapshot_configuration(const struct sim_replica *s, const stru
 static void check_voters(const struct sim_replica *s)
 {
     struct sim *sim = s->node->sim;
-    struct sim_configuration logged = sim_configuration_on_disk(&s->disk), used = newest_in_memory(&s->replica.raft);
+    struct sim_configuration logged = sim_configuration_on_disk(&s->disk),
+                             used = newest_in_memory(&s->replica.raft);
     const char *flaw = NULL;
     if (used.voters != logged.voters || used.standbys != logged.standbys) {
         flaw = "uses the wrong configuration";
@@ -130,8 +131,8 @@ bool sim_members_have_quorums(const struct sim *sim, const struct sim_node *with
         have = have && has_majority(committed->voters, able);
         for (const struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
             const struct sim_replica *s = &n->replicas[g];
-            struct sim_configuration c =
-                sim_node_runs(n) && s->held ? newest_in_memory(&s->replica.raft) : sim_configuration_on_disk(&s->disk);
+            struct sim_configuration c = sim_node_runs(n) && s->held ? newest_in_memory(&s->replica.raft)
+                                                                     : sim_configuration_on_disk(&s->disk);
             have = have &&
                    (!sim_node_is_member(n) || c.index <= committed->index || has_majority(c.voters, able));
         }

@@ -109,8 +109,8 @@ void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placemen
     for (unsigned i = 0; i < row->n_voters; i++) {
         const struct sim_node *n = &sim->nodes[row->nodes[i] - 1];
         if (n->identity.standing == STANDING_VOTER && n->copy.members.version < row->version) {
-            sim_history_fail(&sim->history, "the move of group %" PRIu32 " ends, but node %u lacks its row", group,
-                n->index);
+            sim_history_fail(&sim->history, "the move of group %" PRIu32 " ends, but node %u lacks its row",
+                group, n->index);
         }
     }
 }

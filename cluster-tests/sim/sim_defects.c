@@ -80,17 +80,17 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_DROPS_UNFILTERED] = "drops-unfiltered",
         [SIM_RESTORE_FILTERED] = "restore-filtered",
         [SIM_REWIND_FILTERED] = "rewind-filtered",
-[SIM_MOVE_IGNORES_LISTS] = "move-ignores-lists",
-[SIM_MOVE_IGNORES_LOGS] = "move-ignores-logs",
-[SIM_NO_FLOOR] = "no-floor",
-[SIM_LIST_UNCONFIRMED] = "list-unconfirmed",
-[SIM_CHILD_UNSEEN] = "child-unseen",
-[SIM_SPLITS_DIRTY] = "splits-dirty",
-[SIM_SEEDS_AGAIN] = "seeds-again",
-[SIM_SNAPSHOTS_NOT_HELD] = "snapshots-not-held",
-[SIM_CHILD_COUNTED_LAST] = "child-counted-last",
-[SIM_KEYS_STAY_OWN] = "keys-stay-own",
-[SIM_SESSION_IDS_SHARED] = "session-ids-shared",
+        [SIM_MOVE_IGNORES_LISTS] = "move-ignores-lists",
+        [SIM_MOVE_IGNORES_LOGS] = "move-ignores-logs",
+        [SIM_NO_FLOOR] = "no-floor",
+        [SIM_LIST_UNCONFIRMED] = "list-unconfirmed",
+        [SIM_CHILD_UNSEEN] = "child-unseen",
+        [SIM_SPLITS_DIRTY] = "splits-dirty",
+        [SIM_SEEDS_AGAIN] = "seeds-again",
+        [SIM_SNAPSHOTS_NOT_HELD] = "snapshots-not-held",
+        [SIM_CHILD_COUNTED_LAST] = "child-counted-last",
+        [SIM_KEYS_STAY_OWN] = "keys-stay-own",
+        [SIM_SESSION_IDS_SHARED] = "session-ids-shared",
     };
     return names[defect];
 }
@@ -514,8 +514,8 @@ void __wrap_group_on_apply(struct group *group, uint64_t index, struct bytes ent
 /* ---- Placements and splits ---- */
 
 __typeof__(move_may_end) __real_move_may_end, __wrap_move_may_end;
-bool __wrap_move_may_end(
-    const struct placement_row *row, const struct group_report *leader, const struct surveyed_replica *replicas)
+bool __wrap_move_may_end(const struct placement_row *row, const struct group_report *leader,
+    const struct surveyed_replica *replicas)
 {
     struct surveyed_replica seen[LIMIT_REPLICAS];
     for (unsigned i = 0; i < row->n_nodes; i++) {

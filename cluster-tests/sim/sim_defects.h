@@ -65,15 +65,15 @@ enum sim_defect {
     SIM_REWIND_FILTERED,  /* the filter goes on after time travel */
     /* only in runs with a placement */
     SIM_MOVE_IGNORES_LISTS, /* a move ends although a voter has an older list */
-    SIM_MOVE_IGNORES_LOGS, /* ... or another configuration than the leader */
-    SIM_NO_FLOOR, /* replicas ignore the floor of their row */
-    SIM_LIST_UNCONFIRMED, /* a wiped node votes again by a list that nobody has confirmed */
-    SIM_CHILD_UNSEEN, /* a node opens a child that the list has not counted only if it has the seed */
-    SIM_SPLITS_DIRTY, /* a group splits although keys are dirty */
-    SIM_SEEDS_AGAIN, /* a seed that a replay makes replaces the log of the child */
+    SIM_MOVE_IGNORES_LOGS,  /* ... or another configuration than the leader */
+    SIM_NO_FLOOR,           /* replicas ignore the floor of their row */
+    SIM_LIST_UNCONFIRMED,   /* a wiped node votes again by a list that nobody has confirmed */
+    SIM_CHILD_UNSEEN,       /* a node opens a child that the list has not counted only if it has the seed */
+    SIM_SPLITS_DIRTY,       /* a group splits although keys are dirty */
+    SIM_SEEDS_AGAIN,        /* a seed that a replay makes replaces the log of the child */
     SIM_SNAPSHOTS_NOT_HELD, /* the parent takes snapshots while the child depends on its log */
     SIM_CHILD_COUNTED_LAST, /* the planner counts a child only when it has nothing else to do */
-    SIM_KEYS_STAY_OWN, /* the parent goes on serving the keys of its child */
+    SIM_KEYS_STAY_OWN,      /* the parent goes on serving the keys of its child */
     SIM_SESSION_IDS_SHARED, /* session ids do not contain the group */
     SIM_DEFECTS
 };

@@ -28,10 +28,10 @@ struct sim_replica {
     struct fake_loader loader;
     struct snapshot_writer snapshot;
     uint64_t snapshot_hash; /* of the state when that snapshot began */
-    bool held;   /* `replica` is open, or was when the process crashed */
-    bool closed; /* else it is open, or still closing */
+    bool held;              /* `replica` is open, or was when the process crashed */
+    bool closed;            /* else it is open, or still closing */
     bool starting;
-    bool compacts; /* it asks for a snapshot after this turn */
+    bool compacts;                    /* it asks for a snapshot after this turn */
     uint64_t ready_term;              /* the term in which it is a ready leader; 0: it is none */
     uint64_t led_us;                  /* when it was last seen as ready leader, or started */
     uint64_t wiped_index, wiped_term; /* of the newest applied entry when its folder was last wiped */
@@ -236,7 +236,7 @@ struct sim {
     struct sim_history history;    /* what the cluster has promised, with the checks */
     struct history client_history; /* what the clients saw, for the linearizability checker */
     unsigned n_nodes, n_groups, n_clients, n_keys;
-    uint32_t n_born; /* n_groups at first */
+    uint32_t n_born;               /* n_groups at first */
     unsigned n_founders;           /* n_nodes at first */
     struct script_engine *scripts; /* NULL: none has run yet */
     struct group_config group_config;
@@ -248,7 +248,7 @@ struct sim {
     struct sim_counters *counters;       /* likewise */
     struct sim_collections *collections; /* likewise */
     struct sim_members *members;         /* NULL: they never change */
-    struct sim_scale *scale; /* NULL: the cluster never gets a placement */
+    struct sim_scale *scale;             /* NULL: the cluster never gets a placement */
     struct list ops;
     struct list greetings;
     uint32_t levels[SIM_GROUPS_MAX]; /* in force, by the log */

@@ -31,7 +31,7 @@ enum member_role {
 
 /* What the configuration should be. A server that is not named is removed. */
 struct member_target {
-    uint64_t version; /* of the list of members; 0: there is none, and nothing changes */
+    uint64_t version;        /* of the list of members; 0: there is none, and nothing changes */
     bool leavers_may_return; /* the servers that are not named are still members of the cluster */
     unsigned n_nodes;
     struct member_target_node {

@@ -58,15 +58,18 @@ static void add_target_node(const struct roster *r, const struct member *node, s
 
 /* A node without a vote must catch up in every group whose row names it, and so stays as a standby in a group
  * that it is leaving. Otherwise two such nodes could each hold up the move for whose end the other waits. */
-static void add_leaving_nodes(const struct roster *r, const struct placement_row *row, struct member_target *target)
+static void add_leaving_nodes(
+    const struct roster *r, const struct placement_row *row, struct member_target *target)
 {
     target->leavers_may_return = true;
     for (unsigned i = row->n_voters; i < row->n_nodes; i++) {
         const struct roster_peer *peer = roster_find_peer(r, row->nodes[i]);
         if (members_find(&r->copy.members, row->nodes[i]) == NULL) {
             target->leavers_may_return = false;
-        } else if (peer != NULL && peer->standing != STANDING_VOTER && roster_peer_reports(peer, r->polled_ms)) {
-            target->nodes[target->n_nodes++] = (struct member_target_node){.id = peer->node_id, .no_vote = true};
+        } else if (peer != NULL && peer->standing != STANDING_VOTER &&
+                   roster_peer_reports(peer, r->polled_ms)) {
+            target->nodes[target->n_nodes++] =
+                (struct member_target_node){.id = peer->node_id, .no_vote = true};
         }
     }
 }
