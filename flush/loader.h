@@ -83,8 +83,8 @@ struct loader_ops {
      * @id->group is read by the same statement. Several loads may be pending, and finish in any order. */
     void (*load)(
         void *loader, uint64_t token, const struct flush_identity *id, const struct bytes *keys, uint32_t n);
-    /* Find the keys of @page, of any group. Followed by expired_found, without keys if the database is down or
-     * a standby. Rows that a load would call bad are left out. */
+    /* Find the keys of @page, of any group. Followed by expired_found, without keys if the database is down
+     * or a standby. Rows that a load would call bad are left out. */
     void (*find_expired)(void *loader, uint64_t token, struct expired_page page);
     /* List the rows of @range (borrowed until return), of any group. The events are those of a load, but the
      * rows are sorted, and have only key, type and expiry. Keys longer than LIMIT_KEY_BYTES are left out. */

@@ -113,8 +113,8 @@ static void rescue_count_groups(struct rescue *r)
     }
 }
 
-/* Note the groups whose fence rows have changed since the first survey: a rescue must never fence a group that
- * runs. Returns false if that leaves nothing to rescue. */
+/* Note the groups whose fence rows have changed since the first survey: a rescue must never fence a group
+ * that runs. Returns false if that leaves nothing to rescue. */
 static bool rescue_check_silence(struct rescue *r)
 {
     struct fence_survey now;
@@ -330,7 +330,8 @@ static bool rescue_consider_log(struct rescue *r, struct rescue_log *log, struct
     return ok;
 }
 
-/* Read the logs of r->group in all folders. If there is none, look for its split in the logs of its parent. */
+/* Read the logs of r->group in all folders. If there is none, look for its split in the logs of its
+ * parent. */
 static bool rescue_find_best_logs(struct rescue *r, struct best_logs *best)
 {
     uint32_t born = r->group.group_count, group = r->group.group;
@@ -385,8 +386,8 @@ static bool rescue_write_groups(struct rescue *r)
 {
     const struct rescue_config *c = r->config;
     char errmsg[1024];
-    bool complete = rescue_flush(
-        r->logs, r->groups, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
+    bool complete =
+        rescue_flush(r->logs, r->groups, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
     bool saved = true;
     for (uint32_t i = 0; saved && i < r->groups; i++) {
         saved = rescue_save_dirty_keys(r, r->logs[i], NULL);

@@ -287,7 +287,8 @@ static bool rescue_knows_batch(const struct rescue_log *log, const struct survey
                fence->term == log->term);
 }
 
-static enum rescue_verdict rescue_judge(struct rescue_log *log, const struct fence_survey *survey, uint32_t groups)
+static enum rescue_verdict rescue_judge(
+    struct rescue_log *log, const struct fence_survey *survey, uint32_t groups)
 {
     const struct surveyed_fence *fence = &survey->groups[log->index];
     struct flush_identity id;

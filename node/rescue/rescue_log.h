@@ -43,12 +43,12 @@ struct rescue_log {
 
 /* Read the log of @config->group in @folder, and compare it with @survey. At least @groups groups exist.
  * Changes no file. Free the result with rescue_log_destroy. */
-struct rescue_log *rescue_log_load(
-    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups);
+struct rescue_log *rescue_log_load(const char *folder, const struct group_config *config,
+    const struct fence_survey *survey, uint32_t groups);
 /* The same for a group that has split off, but has no log of its own: its state is that at the Split in the
  * log of its parent. */
-struct rescue_log *rescue_log_load_seed(
-    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups);
+struct rescue_log *rescue_log_load_seed(const char *folder, const struct group_config *config,
+    const struct fence_survey *survey, uint32_t groups);
 /* Does @folder have a replica of @group, however damaged? */
 bool rescue_folder_holds(const char *folder, uint32_t group);
 /* Create a log without any entry. */

@@ -34,7 +34,7 @@ struct pg_fence {
     struct flush_inspected inspected;
     struct fence_row row;                /* owns its maps, until the next acquire has succeeded */
     uint64_t last_batches[LIMIT_GROUPS]; /* the storage of row.last_batches */
-    int32_t max_connections; /* acquire: see SCHEMA_SELECT_FENCE */
+    int32_t max_connections;             /* acquire: see SCHEMA_SELECT_FENCE */
     struct flush_error error;
     int ended[PG_FENCE_ENDED_MAX]; /* acquire: process IDs of terminated backends; set even after a failure */
     int n_ended;

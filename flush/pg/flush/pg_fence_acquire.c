@@ -1,7 +1,8 @@
 /* Acquire the fence: write our term and a new epoch into the group's fence row. One pipeline: BEGIN; check
- * the server; lock the group's advisory lock; INSERT the missing rows of groups that have split off; UPDATE the row; SELECT the row, to explain an UPDATE that
- * matched nothing; read the mappings; prepare the batches' statements; COMMIT. If the last attempt found the
- * row locked, an extra pipeline first terminates the backends that hold the lock. */
+ * the server; lock the group's advisory lock; INSERT the missing rows of groups that have split off; UPDATE
+ * the row; SELECT the row, to explain an UPDATE that matched nothing; read the mappings; prepare the batches'
+ * statements; COMMIT. If the last attempt found the row locked, an extra pipeline first terminates the
+ * backends that hold the lock. */
 #include <inttypes.h>
 
 #include "flush/flush_error.h"
@@ -11,7 +12,16 @@
 #include "proto/base/check.h"
 
 /* Indexes of the pipeline's results. */
-enum { RESULT_BEGIN, RESULT_SERVER, RESULT_MARK, RESULT_ADD, RESULT_UPDATE, RESULT_LOOK, RESULT_OPEN, RESULT_MAPS };
+enum {
+    RESULT_BEGIN,
+    RESULT_SERVER,
+    RESULT_MARK,
+    RESULT_ADD,
+    RESULT_UPDATE,
+    RESULT_LOOK,
+    RESULT_OPEN,
+    RESULT_MAPS
+};
 
 uint64_t pg_fence_lock(const char *schema, const struct flush_identity *id)
 {
@@ -236,7 +246,8 @@ enum pg_fence_step pg_fence_acquire_synced(struct pg_fence *f, struct pg_connect
         .clock_us = pg_time_to_unix_us(clock),
         .schema_version = version,
         .maps = maps,
-        .last_batches = f->last_batches, .n_last_batches = n_last_batches};
+        .last_batches = f->last_batches,
+        .n_last_batches = n_last_batches};
     return PG_FENCE_DONE;
 }
 

@@ -32,8 +32,8 @@ static bool survey_read_row(const PGresult *result, int row, struct fence_survey
     if (!pg_result_int4(result, row, 0, &group) || !pg_result_uuid(result, row, 1, out->cluster_id) ||
         !pg_result_int4(result, row, 2, &group_count) || !pg_result_int8(result, row, 3, &term) ||
         !pg_result_int8(result, row, 4, &xmin) || !pg_result_int8(result, row, 5, &last_batch) ||
-        !pg_result_bool(result, row, 7, &out->has_flushers) || group != row ||
-        group_count < 1 || group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
+        !pg_result_bool(result, row, 7, &out->has_flushers) || group != row || group_count < 1 ||
+        group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
         return false;
     }
     out->group_count = (uint32_t)group_count;
@@ -85,7 +85,8 @@ bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits
     CHECK(uv_loop_close(&loop) == 0);
     for (uint32_t i = out->rows; s.done && out->rows > 0 && i < LIMIT_GROUPS; i++) {
         const struct surveyed_fence *parent = &out->groups[slot_parent(out->group_count, i)];
-        out->groups[i] = (struct surveyed_fence){.last_batch = parent->last_batch, .fresh_as_of_ms = parent->fresh_as_of_ms};
+        out->groups[i] = (struct surveyed_fence){
+            .last_batch = parent->last_batch, .fresh_as_of_ms = parent->fresh_as_of_ms};
     }
     return s.done;
 }

@@ -134,10 +134,12 @@ void pg_load_request_prepare(struct pg_connection *c, const char *const *sql)
 {
     static const Oid load[] = {
         PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA_ARRAY, PG_OID_INT4, PG_OID_INT4};
-    static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4, PG_OID_TIMESTAMPTZ, PG_OID_TID};
+    static const Oid expired[] = {PG_OID_TIMESTAMPTZ, PG_OID_INT8, PG_OID_INT4, PG_OID_INT4, PG_OID_INT4,
+        PG_OID_TIMESTAMPTZ, PG_OID_TID};
     static const Oid list[] = {
         PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
-    static const Oid keys[] = {PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
+    static const Oid keys[] = {
+        PG_OID_INT4_ARRAY, PG_OID_UUID, PG_OID_INT4, PG_OID_BYTEA, PG_OID_INT4, PG_OID_INT8};
     static const Oid limit[] = {PG_OID_TEXT}, table[] = {PG_OID_INT4};
     pg_connection_prepare(c, STATEMENT_LOAD, sql[SCHEMA_LOAD], load, 6);
     pg_connection_prepare(c, STATEMENT_LIST, sql[SCHEMA_LIST], list, 7);
@@ -221,7 +223,8 @@ void pg_load_request_note_place(const PGresult *result, struct pg_expired_place 
 }
 
 /* The two statements are one implicit transaction. The sync ends it, and with it the time limit. */
-void pg_load_request_send_search(const struct pg_load_request *r, struct pg_connection *c, const char *limit, const struct pg_expired_place *last)
+void pg_load_request_send_search(const struct pg_load_request *r, struct pg_connection *c, const char *limit,
+    const struct pg_expired_place *last)
 {
     struct pg_params time_limit = {.n = 0}, ps = {.n = 0};
     pg_params_text(&time_limit, limit);

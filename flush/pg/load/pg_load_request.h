@@ -16,8 +16,8 @@ enum { PG_LOAD_ANSWER_BYTES = 8 * 1024 * 1024 };
 
 enum pg_load_kind { PG_LOAD_KEYS, PG_LOAD_LIST, PG_LOAD_LIST_KEYS, PG_LOAD_EXPIRED, PG_LOAD_MEMBERS };
 
-/* Where a search for expired rows has ended: the expiry and the ctid of its last row. An index keeps rows with
- * the same expiry in the order of their ctids, so going on from here needs no sorting. */
+/* Where a search for expired rows has ended: the expiry and the ctid of its last row. An index keeps rows
+ * with the same expiry in the order of their ctids, so going on from here needs no sorting. */
 struct pg_expired_place {
     bool known;
     int64_t time; /* as in pg_time.h */
@@ -32,8 +32,8 @@ struct pg_load_request {
     /* PG_LOAD_KEYS */
     struct flush_identity id;
     struct buf lineage; /* int4[]: the group and its ancestors */
-    struct buf keys; /* bytea[] */
-    uint32_t n;      /* the number of keys */
+    struct buf keys;    /* bytea[] */
+    uint32_t n;         /* the number of keys */
     /* PG_LOAD_KEYS, as it was last sent */
     uint32_t asked;            /* only the first `asked` keys were sent */
     uint32_t value_bytes_max;  /* each key's share of PG_LOAD_ANSWER_BYTES */

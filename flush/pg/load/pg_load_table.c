@@ -74,7 +74,8 @@ void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connecti
     free(sql);
 }
 
-void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c, const struct pg_expired_place *last, bool reads_ctid)
+void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c,
+    const struct pg_expired_place *last, bool reads_ctid)
 {
     struct pg_params ps = {.n = 0};
     pg_params_time(&ps, pg_time_from_unix_ms(r->before_ms));

@@ -17,7 +17,8 @@ void pg_load_table_prepare(
 void pg_load_table_send_keys(
     struct pg_load_request *r, struct pg_connection *c, const char *name, uint32_t keys_max);
 void pg_load_table_send_list(const struct pg_load_request *r, struct pg_connection *c, const char *fence);
-void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c, const struct pg_expired_place *last, bool reads_ctid);
+void pg_load_table_send_expired(const struct pg_load_request *r, struct pg_connection *c,
+    const struct pg_expired_place *last, bool reads_ctid);
 
 /* Read the answer to a load, a listing or a search, like pg_load_answer_read(). The answer also borrows from
  * @r. The keys that a search has found are in `later`. */

@@ -28,7 +28,7 @@ struct pg_loader_config {
     const char *dsn;    /* of the server itself, or of a pooler in session mode; copied */
     const char *schema; /* NULL: SCHEMA_DEFAULT_NAME; copied */
     uint64_t node_id;
-    uint32_t group_count; /* see struct pg_checks */
+    uint32_t group_count;               /* see struct pg_checks */
     const struct pg_cluster_size *size; /* likewise */
     struct pg_limits limits;
     unsigned backoff_min_ms;     /* the first delay before reconnecting; then doubled. 0: 50 */

@@ -18,7 +18,8 @@ void loader_probe_load(struct loader_probe *w, uint64_t token, const struct byte
 void loader_probe_find(struct loader_probe *w, uint64_t token, uint64_t before_ms, uint32_t keys_max)
 {
     w->in_call = true;
-    pg_loader_ops.find_expired(w->loader, token, (struct expired_page){.before_ms = before_ms, .keys_max = keys_max});
+    pg_loader_ops.find_expired(
+        w->loader, token, (struct expired_page){.before_ms = before_ms, .keys_max = keys_max});
     w->in_call = false;
 }
 

@@ -71,7 +71,8 @@ SELECT m.schema_version, (pg_catalog.to_jsonb(m) ->> 'readable_from')::int,
        f.cluster_id, f.group_count, f.term,
        least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
              - coalesce(current_setting('reserved_connections', true)::int, 0),
-             (SELECT rolconnlimit FROM pg_catalog.pg_roles WHERE rolname = session_user AND rolconnlimit >= 0),
+             (SELECT rolconnlimit FROM pg_catalog.pg_roles WHERE rolname = session_user
+                 AND rolconnlimit >= 0),
              (SELECT datconnlimit FROM pg_catalog.pg_database WHERE datname = current_database()
                  AND datconnlimit >= 0))
   FROM wb.meta AS m LEFT JOIN wb.flush_state AS f ON f.group_id = $1;

@@ -13,7 +13,8 @@ enum {
     SEARCH_SOON_MS = 20,     /* the pause after a full page, beside the time that the page took */
     SEARCH_AGAIN_MS = 100,   /* the pause while the flush is behind */
     REST_INTERVALS_MAX = 12, /* see expiry_pass_rest_ms */
-    /* Beyond this part of its dirty budget, a group takes only rows of a first page: clients need the rest. */
+    /* Beyond this part of its dirty budget, a group takes only rows of a first page: clients need the
+     * rest. */
     BUDGET_DIVISOR = 4,
     HEAP_DEPTH_MAX = 64,
 };

@@ -1,6 +1,6 @@
 /* Builds the node's key filter (key_filter.h) by reading all keys of wb.entry, a page at a time, with pauses.
- * It keeps the keys of the groups that the node holds. A scan begins when the filter does not cover one of them, or has the wrong size; the old filter serves
- * meanwhile. Pure.
+ * It keeps the keys of the groups that the node holds. A scan begins when the filter does not cover one of
+ * them, or has the wrong size; the old filter serves meanwhile. Pure.
  *
  * A page counts only if it comes from the database that each group's state describes. A follower may be
  * behind that database, so the scan waits until the follower has applied the batch that the page names.
@@ -25,8 +25,8 @@ struct key_page {
     bool answered;                       /* and not yet checked */
     uint64_t batch_min[LIMIT_GROUPS];    /* state.last_batch when the page was asked for */
     uint64_t last_batches[LIMIT_GROUPS]; /* of the database */
-    uint32_t n, kept; /* its keys, and those of groups that the node holds */
-    struct buf next_first; /* where the following page begins */
+    uint32_t n, kept;                    /* its keys, and those of groups that the node holds */
+    struct buf next_first;               /* where the following page begins */
 };
 
 struct key_scan {

@@ -228,7 +228,9 @@ TEST(an_acquire_tells_how_many_connections_are_allowed)
 {
     struct probe p;
     struct flush_identity id = probe_open_fresh(&p, server.dsn, 0, NULL);
-    assert_int_equal(pg_flusher_max_connections(p.flusher), number("SELECT current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int"));
+    assert_int_equal(pg_flusher_max_connections(p.flusher),
+        number("SELECT current_setting('max_connections')::int"
+               " - current_setting('superuser_reserved_connections')::int"));
     execute("ALTER DATABASE postgres CONNECTION LIMIT 9");
     probe_acquire(&p, &id, 1);
     assert_int_equal(pg_flusher_max_connections(p.flusher), 9);

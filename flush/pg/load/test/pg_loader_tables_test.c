@@ -144,7 +144,8 @@ TEST_WITH(a_search_that_takes_too_long_is_not_repeated_soon, set_up, tear_down)
         " CREATE VIEW a AS SELECT * FROM old WHERE pg_sleep(100 * nextval('tries')) IS NOT NULL;"
         " GRANT ALL ON a, tries TO reader");
     for (unsigned token = 1; token <= 5; token++) {
-        pg_loader_ops.find_expired_in_table(t.w.loader, token, t.maps->all, (struct expired_page){.before_ms = UINT64_MAX, .keys_max = 9});
+        pg_loader_ops.find_expired_in_table(
+            t.w.loader, token, t.maps->all, (struct expired_page){.before_ms = UINT64_MAX, .keys_max = 9});
     }
     table_load_start(&t, 0, "b:1");
     loader_probe_run(&t.w, 6);
