@@ -81,6 +81,11 @@ static void on_hello(struct sim_event *event)
     if (!n->sim->net.cut[g->from->index][n->index]) {
         if (sim_node_runs(n) && n->sim->scale != NULL) {
             sim_members_follow_list(n); /* a real loop has a turn between an apply and a hello */
+            /* All peers in the file of a wiped node may be gone. An operator then starts it with --join. */
+            if (!roster_has_list(&n->roster) && g->hello.members.version > 0 &&
+                (n->sim->faults_over || n->sim->fault_free)) {
+                roster_set_cluster_tag(&n->roster, g->hello.cluster_tag);
+            }
         }
         g->answered = sim_node_runs(n);
         if (g->answered) {
