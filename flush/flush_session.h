@@ -74,6 +74,7 @@ struct flush_command {
 struct flush_view {
     /* born: the GENESIS has applied, so the cluster has an identity. claimed: CLAIMED has applied. */
     bool born, claimed;
+    bool unproven;                  /* the group was recovered, and its log may be older than the database */
     struct flush_identity identity; /* when born */
     uint64_t last_batch;
     uint64_t newest_batch;   /* the newest batch that ever began */

@@ -167,6 +167,9 @@ static Wbmembers__Placement *fill_placement(const struct placement *p, struct pl
         to->version = row->version;
         to->floor_term = row->floor.term;
         to->floor_index = row->floor.index;
+        to->has_seeder = to->has_keeps_log = row->seeder != 0;
+        to->seeder = row->seeder;
+        to->keeps_log = row->keeps_log;
     }
     wbmembers__placement__init(&out->placement);
     out->placement.replicas = p->replicas;
@@ -176,6 +179,11 @@ static Wbmembers__Placement *fill_placement(const struct placement *p, struct pl
     out->placement.paused = p->paused;
     out->placement.n_rows = p->n_rows;
     out->placement.rows = out->pointers;
+    static const uint8_t no_id[CLUSTER_ID_BYTES];
+    out->placement.has_cluster_id = memcmp(p->cluster_id, no_id, CLUSTER_ID_BYTES) != 0;
+    out->placement.cluster_id = pb_borrow(bytes_of(p->cluster_id, CLUSTER_ID_BYTES));
+    out->placement.has_version_base = p->version_base != 0;
+    out->placement.version_base = p->version_base;
     return &out->placement;
 }
 
@@ -226,13 +234,15 @@ static bool read_member(const Wbmembers__Member *node, struct members *m)
 static bool read_placement_row(const Wbmembers__Row *from, struct placement_row *row)
 {
     if (from->n_voters == 0 || from->n_voters > from->n_nodes || from->n_nodes > LIMIT_REPLICAS ||
-        (from->n_nodes > from->n_voters && !from->moving)) {
+        ((from->n_nodes > from->n_voters || from->seeder != 0) && !from->moving)) {
         return false;
     }
     *row = (struct placement_row){.n_voters = from->n_voters,
         .moving = from->moving,
         .version = from->version,
-        .floor = {from->floor_term, from->floor_index}};
+        .floor = {from->floor_term, from->floor_index},
+        .seeder = from->seeder,
+        .keeps_log = from->seeder != 0 && from->keeps_log};
     for (size_t i = 0; i < from->n_nodes; i++) {
         if (from->nodes[i] == 0 || placement_row_names(row, from->nodes[i])) {
             return false;
@@ -246,9 +256,14 @@ static bool read_placement(const Wbmembers__Placement *from, struct placement *p
 {
     if ((from->replicas != 3 && from->replicas != 5) || from->born == 0 || from->n_rows < from->born ||
         from->n_rows > LIMIT_GROUPS || from->groups_wanted > LIMIT_GROUPS ||
-        (from->splitting && from->n_rows == LIMIT_GROUPS)) {
+        (from->splitting && from->n_rows == LIMIT_GROUPS) ||
+        (from->has_cluster_id && from->cluster_id.len != CLUSTER_ID_BYTES)) {
         return false;
     }
+    if (from->has_cluster_id) {
+        memcpy(p->cluster_id, from->cluster_id.data, CLUSTER_ID_BYTES);
+    }
+    p->version_base = from->version_base;
     p->replicas = from->replicas;
     p->born = from->born;
     p->groups_wanted = from->groups_wanted;

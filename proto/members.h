@@ -44,6 +44,11 @@ struct log_floor {
     uint64_t term, index;
 };
 
+static inline bool log_floor_is_below(struct log_floor a, struct log_floor b)
+{
+    return a.term != b.term ? a.term < b.term : a.index < b.index;
+}
+
 /* The nodes that hold one group. A node that the row does not name deletes its replica. */
 struct placement_row {
     /* The first n_voters should vote, and nodes[0], the home, should lead. The others are leaving the group,
@@ -55,6 +60,10 @@ struct placement_row {
     /* A committed entry from the end of the last move; zero: no move has ended. Nodes that left the group
      * have forgotten their votes and entries from before it, so only logs that reach it can be elected. */
     struct log_floor floor;
+    /* Not 0: the group has lost its majority, and this node gives it a new log at the floor (recovery.h). The
+     * end of the move clears both fields. */
+    uint32_t seeder;
+    bool keeps_log; /* the new log continues that of the seeder; else it begins without keys */
 };
 
 struct placement {
@@ -65,6 +74,9 @@ struct placement {
     bool splitting;         /* the group slot_parent(born, n_rows) should split now */
     bool paused;            /* an operator has stopped splits, and moves for balance */
     struct placement_row rows[LIMIT_GROUPS];
+    /* From the fence rows, for a seeder that has no log at all. Zero until the first recovery. */
+    uint8_t cluster_id[CLUSTER_ID_BYTES];
+    uint64_t version_base;
 };
 
 /* More than 100 KiB: keep it off small stacks. */

@@ -479,22 +479,20 @@ static bool find_chain(const struct plan *p, enum duty duty, struct chain *out)
 /* ---- Bookkeeping ---- */
 
 /* The child begins on the nodes of its parent. Any node that the parent's row names may have applied the
- * split, because no move of the parent has ended since. */
-static void count_child(struct members *next)
+ * split, because no move of the parent has ended since. If the parent has a seeder, that node has found the
+ * split at the end of its log. The child's voters are lost too, so it is recovered like its parent. */
+void placement_count_child(struct members *next)
 {
     struct placement *placement = &next->placement;
     struct placement_row *row = &placement->rows[placement->n_rows];
     *row = placement->rows[slot_parent(placement->born, placement->n_rows)];
     row->moving = true;
-    row->floor = (struct log_floor){0, 0};
+    if (row->seeder == 0) {
+        row->floor = (struct log_floor){0, 0};
+    }
     row->version = next->version;
     placement->n_rows++;
     placement->splitting = false;
-}
-
-static bool floor_is_below(struct log_floor a, struct log_floor b)
-{
-    return a.term != b.term ? a.term < b.term : a.index < b.index;
 }
 
 /* Until a child has settled once, the log of its parent may be all that the child can be made from. */
@@ -516,10 +514,12 @@ static bool end_moves(const struct members *m, const struct members_view *view, 
         struct log_floor settled = view->groups[g].settled;
         if (row->moving && settled.index != 0 && !has_unsettled_child(&m->placement, g)) {
             row->moving = false;
+            row->seeder = 0;
+            row->keeps_log = false;
             while (row->n_nodes > row->n_voters) {
                 row->nodes[--row->n_nodes] = 0;
             }
-            if (floor_is_below(row->floor, settled)) {
+            if (log_floor_is_below(row->floor, settled)) {
                 row->floor = settled;
             }
             ended = true;
@@ -624,7 +624,7 @@ bool placement_advance(const struct members *m, const struct members_view *view,
     *next = *m;
     next->version++;
     if (view->groups_known > placement->n_rows && placement->n_rows < LIMIT_GROUPS) {
-        count_child(next);
+        placement_count_child(next);
         return true;
     }
     if (join_and_leave(m, view, next) || end_moves(m, view, next)) {

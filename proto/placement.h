@@ -25,6 +25,9 @@ bool placement_advance(const struct members *m, const struct members_view *view,
  * each group of @view. */
 void placement_begin(struct members *m, const struct members_view *view, unsigned replicas, uint64_t version);
 
+/* Give the next group, which has split off, a row of the version of @next. */
+void placement_count_child(struct members *next);
+
 /* Write what @m still has to do, such as "6 of 12 groups; group 0 is splitting". Returns false, and writes
  * "", if there is nothing. */
 bool placement_describe(const struct members *m, char text[LIMIT_REFUSAL_BYTES]);

@@ -1,6 +1,7 @@
 /* A wbnode that is killed as a leader, after it has proposed a change of a group's members, or at a step of a
- * split (the linker's --wrap). A test asks for that with a symbolic link $WBCACHE_TEST_DIE.STEP; the one
- * leader that can delete it dies. If the link's target is a list of process ids, these are killed first. */
+ * split or recovery (the linker's --wrap). A test asks for that with a symbolic link $WBCACHE_TEST_DIE.STEP;
+ * the one leader that can delete it dies. If the link's target is a list of process ids, these are killed
+ * first. */
 #include <raft.h>
 #include <signal.h>
 #include <stdio.h>
@@ -90,6 +91,9 @@ bool __wrap_replica_seed(struct replica *r, struct replica_seed *seed)
 {
     if (leads_parent) {
         die_if_asked("split-seeded");
+    }
+    if (seed->at.term > 1) {
+        die_if_asked("recovery-seeded");
     }
     return __real_replica_seed(r, seed);
 }

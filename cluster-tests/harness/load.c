@@ -283,7 +283,9 @@ struct load *load_start(const struct load_config *config)
     for (uint32_t key = 0; key < n; key++) {
         char name[LEDGER_KEY_BYTES];
         size_t len = ledger_key(config->ledger, key, name);
-        l->key_groups[key] = slot_group(slot_of(bytes_of(name, len)), config->groups);
+        l->key_groups[key] = slot_map_group(
+            (struct slot_map){config->born != 0 ? config->born : config->groups, config->groups},
+            slot_of(bytes_of(name, len)));
     }
     load_watch_gaps(l);
     for (unsigned i = 0; i < l->n_writers; i++) {

@@ -14,9 +14,10 @@ struct load_config {
     const char *cluster;   /* addresses; borrowed until load_stop */
     struct ledger *ledger; /* borrowed until load_stop */
     unsigned groups;       /* of the cluster; if it will scale, its final number */
-    unsigned threads;      /* 0: 2 for each group */
-    unsigned pipeline;     /* writes in progress for each thread; 0 or 1: blocking calls */
-    bool shared_keys; /* each thread writes all keys; else thread t writes its share of group t % groups */
+    unsigned born; /* not 0: the groups at birth, so that the load numbers its groups as the cluster does */
+    unsigned threads;  /* 0: 2 for each group */
+    unsigned pipeline; /* writes in progress for each thread; 0 or 1: blocking calls */
+    bool shared_keys;  /* each thread writes all keys; else thread t writes its share of group t % groups */
     unsigned value_bytes;       /* 0: LEDGER_VALUE_BYTES_MIN */
     unsigned deadline_ms;       /* of each write; 0: 3000 */
     unsigned writes_per_second; /* by all threads together; 0: as fast as possible */

@@ -46,6 +46,13 @@ endforeach()
 wb_scenario(scale scale_database cluster_tables)
 target_compile_definitions(scale_database_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
 wb_long(scale_database_test scale_faults_test scale_twelve_test)
+wb_scenario(scale recover cluster_scaling)
+target_compile_definitions(recover_test PRIVATE WBNODE="$<TARGET_FILE:wbnode>")
+set_property(TEST recover_test APPEND PROPERTY ENVIRONMENT WBCACHE_TEST_ONLY=usual_*)
+add_test(NAME recover_long_test COMMAND recover_test)
+set_tests_properties(recover_long_test PROPERTIES
+                     LABELS cluster ENVIRONMENT "WBCACHE_BUILD=${CMAKE_BINARY_DIR};WBCACHE_TEST_ONLY=long_*")
+wb_long(recover_long_test)
 
 wb_scenario(upgrade tls_switch raft_core test_certificates)
 wb_scenario(upgrade upgrade cluster_operator)

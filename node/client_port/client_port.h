@@ -8,7 +8,7 @@
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
-#include "proto/members_change.h"
+#include "proto/recovery.h"
 #include "proto/slot.h"
 #include "rpc/server/rpc_server.h"
 
@@ -28,6 +28,10 @@ struct client_port_ops {
      * Called only on the leader of group 0. */
     enum members_verdict (*change_members)(
         void *data, const struct members_change *change, struct members *next, char why[LIMIT_REFUSAL_BYTES]);
+    /* Call recovery_plan with what the node knows. With @accept_loss, put a list that restarts group 0 in
+     * force; the port proposes any other list. */
+    enum members_verdict (*recover)(
+        void *data, const struct member_ids *lost, bool accept_loss, struct recovery *out);
     /* Report a request that has taken client_port.slow_us or longer. */
     void (*slow)(void *data, const struct slow_request *request);
 };

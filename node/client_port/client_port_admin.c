@@ -22,7 +22,8 @@ struct pending_admin {
     struct client_port *port;
     struct rpc_request *rpc;
     uint32_t group;
-    uint64_t members_version; /* for node_change: the version of the resulting list */
+    uint64_t members_version;     /* for node_change: the version of the resulting list */
+    Wbrpc__RecoverReply *recover; /* NULL: another request */
 };
 
 /* ---- From the group back to the client ---- */
@@ -204,6 +205,7 @@ static void fill_node_change(struct pending_admin *p, Wbrpc__Response *response)
 {
     response->has_members_version = 1;
     response->members_version = p->members_version;
+    response->recover = p->recover;
 }
 
 static void fill_no_payload(struct pending_admin *p, Wbrpc__Response *response)
@@ -456,6 +458,55 @@ static void handle_node_change(
     submit_admin_request(p);
 }
 
+static Wbrpc__RecoverReply *make_recover_reply(struct arena *arena, const struct recovery *from)
+{
+    Wbrpc__RecoverReply *reply = arena_alloc(arena, sizeof *reply);
+    wbrpc__recover_reply__init(reply);
+    reply->has_ask_node = from->ask_id != 0;
+    reply->ask_node = from->ask_id;
+    reply->n_groups = from->n_groups;
+    reply->groups = arena_alloc(arena, (from->n_groups + 1) * sizeof(Wbrpc__RecoveredGroup *));
+    for (uint32_t i = 0; i < from->n_groups; i++) {
+        Wbrpc__RecoveredGroup *to = reply->groups[i] = arena_alloc(arena, sizeof *to);
+        wbrpc__recovered_group__init(to);
+        to->group = from->groups[i].group;
+        to->survivor = from->groups[i].survivor_id;
+        to->keeps_log = from->groups[i].keeps_log;
+        to->fresh_as_of_ms = from->groups[i].fresh_as_of_ms;
+    }
+    return reply;
+}
+
+static void handle_recover(struct client_port *port, struct rpc_request *rpc, const Wbrpc__Recover *msg)
+{
+    if (msg->n_lost > LIMIT_NODES) {
+        client_port_answer(rpc, STATUS_INVALID, "more nodes are named than a cluster can have");
+        return;
+    }
+    struct member_ids lost = {0};
+    for (size_t i = 0; i < msg->n_lost; i++) {
+        member_ids_add(&lost, msg->lost[i]);
+    }
+    struct pending_admin *p = pending_admin_create(port, rpc, ADMIN_MEMBERS, 0);
+    struct recovery *plan = arena_alloc(&rpc->arena, sizeof *plan);
+    enum members_verdict verdict = port->ops->recover(port->data, &lost, msg->accept_loss, plan);
+    if (verdict == MEMBERS_REFUSED || verdict == MEMBERS_NOT_NOW) {
+        p->r.status = verdict == MEMBERS_REFUSED ? STATUS_INVALID : STATUS_UNAVAILABLE;
+        p->r.message = plan->why;
+        admin_request_done(&p->r);
+        return;
+    }
+    p->recover = make_recover_reply(&rpc->arena, plan);
+    p->members_version = plan->next.version;
+    if (verdict == MEMBERS_CHANGED && msg->accept_loss && !recovery_restarts_first_group(plan)) {
+        p->admin.members = &plan->next;
+        submit_admin_request(p);
+    } else {
+        p->r.status = STATUS_OK;
+        admin_request_done(&p->r);
+    }
+}
+
 static void handle_node_control(
     struct client_port *port, struct rpc_request *rpc, const Wbrpc__NodeControl *msg)
 {
@@ -479,7 +530,7 @@ bool client_port_is_admin_request(Wbrpc__Request__OpCase op)
            op == WBRPC__REQUEST__OP_FLUSH_CONTROL || op == WBRPC__REQUEST__OP_VERIFY ||
            op == WBRPC__REQUEST__OP_FORGET || op == WBRPC__REQUEST__OP_NODE_CONTROL ||
            op == WBRPC__REQUEST__OP_UPGRADE || op == WBRPC__REQUEST__OP_FORGET_KEY ||
-           op == WBRPC__REQUEST__OP_NODE_CHANGE;
+           op == WBRPC__REQUEST__OP_NODE_CHANGE || op == WBRPC__REQUEST__OP_RECOVER;
 }
 
 void client_port_handle_admin_request(struct client_port *port, struct rpc_request *rpc)
@@ -506,6 +557,9 @@ void client_port_handle_admin_request(struct client_port *port, struct rpc_reque
         return;
     case WBRPC__REQUEST__OP_NODE_CHANGE:
         handle_node_change(port, rpc, msg->node_change);
+        return;
+    case WBRPC__REQUEST__OP_RECOVER:
+        handle_recover(port, rpc, msg->recover);
         return;
     case WBRPC__REQUEST__OP_UPGRADE:
         handle_upgrade(port, rpc, msg->upgrade);

@@ -9,6 +9,7 @@
 #include "node/group/requests/foreign.h"
 #include "node/state/snapshot_writer.h"
 #include "node/state/state_order.h"
+#include "node/state/state_recovery.h"
 #include "node/state/state_restore.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
@@ -112,7 +113,7 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
     }
     list_remove(&r->blocking); /* it becomes a blocker again if it must wait again */
     bool needs_leader = !r->stale || !(request_is_read_only(r) || r->op == GROUP_SCAN);
-    if (!g->held || (needs_leader && !group_serves(g))) {
+    if (!g->held || g->state.unproven || (needs_leader && !group_serves(g))) {
         refuse_unserved(g, r);
         return EVALUATED;
     }
@@ -305,6 +306,18 @@ static enum status replace_state(struct group *group, struct state_restore *succ
     g->maps_changes++;
     memset(g->incremented_fields, 0, sizeof g->incremented_fields);
     return status;
+}
+
+void group_drop_outrun_keys(struct group *group, uint64_t last_batch)
+{
+    struct state *s = &group->context.state;
+    struct buf rest = {0};
+    state_snapshot_outrun(s, last_batch, &rest);
+    quarantine_retries_end(&group->flush.retries);
+    state_restore_destroy(group->restored);
+    CHECK(group->restoring == NULL);
+    CHECK(replace_state(group, state_restore_begin(s, buf_bytes(&rest))) == STATUS_OK);
+    buf_deinit(&rest);
 }
 
 enum status group_on_restore(struct group *group, struct bytes snapshot)

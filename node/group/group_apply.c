@@ -6,6 +6,7 @@
 #include "node/group/requests/foreign.h"
 #include "node/state/snapshot_writer.h"
 #include "node/state/state_order.h"
+#include "node/state/state_recovery.h"
 #include "proto/base/check.h"
 #include "proto/pb.h"
 
@@ -214,6 +215,18 @@ static void apply_resume(struct state *s, const Wblog__Resume *resume)
     for (size_t i = 0; i < resume->n_keys; i++) {
         state_apply_resume(s, pb_bytes(resume->keys[i]));
     }
+}
+
+static void apply_rewind(struct group *group, uint64_t last_batch)
+{
+    struct group_context *g = &group->context;
+    if (state_is_outrun(&g->state, last_batch)) {
+        group_drop_outrun_keys(group, last_batch);
+        return;
+    }
+    state_apply_rewind(&g->state, last_batch);
+    copies_drop_all(&g->copies);
+    group_filter_uncover(g);
 }
 
 static void apply_control(struct state *s, const Wblog__FlushControl *c)
@@ -427,9 +440,7 @@ static bool apply_command(struct group *group, uint64_t index, const Wblog__Entr
         effect = apply_quarantine_drop(group, entry->quarantine_drop);
         break;
     case WBLOG__ENTRY__COMMAND_REWIND:
-        state_apply_rewind(&g->state, entry->rewind->last_batch);
-        copies_drop_all(&g->copies);
-        group_filter_uncover(g);
+        apply_rewind(group, entry->rewind->last_batch);
         break;
     case WBLOG__ENTRY__COMMAND_TRIM:
         state_apply_trim(&g->state, entry->trim->last_batch, entry->trim->rows_max);

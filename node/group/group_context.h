@@ -95,7 +95,7 @@ bool group_is_in_flight(const struct group_context *g, struct log_mark mark);
 /* Can this node answer requests as the group's leader? It must be ready, and the cluster must be set up. */
 static inline bool group_serves(const struct group_context *g)
 {
-    return g->leader_ready && g->state.born && g->state.claimed;
+    return g->leader_ready && g->state.born && g->state.claimed && !g->state.unproven;
 }
 /* Does the lease prove that no other node has become leader? */
 static inline bool group_lease_proves_reads(const struct group_context *g)

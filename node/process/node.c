@@ -52,6 +52,7 @@ static void node_turn(struct node *n)
     }
     raft_host_poll(n->raft);
     node_follow_members(n, now);
+    node_seed_recovered(n);
     uint64_t wall = node_wall_ms(n);
     uint64_t wake = now + raft_host_poll_due_ms(n->raft);
     node_redis_note_leaders(n, now);
@@ -157,6 +158,10 @@ static enum status node_start_raft(struct node *n, struct node_flags flags, char
         config_members(config, &n->members);
         node_follow_members(n, clock_boot_ms());
     }
+    if (flags.accept_loss && members_are_placed(&n->members)) {
+        log_warn(n->logger, "flag-ignored",
+            "flag=--accept-loss detail=\"it has no effect in a scaled cluster: use wbclient recover\"");
+    }
     return status;
 }
 
@@ -206,8 +211,8 @@ enum status node_start(uv_loop_t *loop, const struct config *config, struct node
 {
     if (rescue_log_exists(config->data_dir)) {
         snprintf(errmsg, len,
-            "%s was used for wbnode --rescue, which has shut its cluster out of the database. Move all data "
-            "folders aside, and start the nodes with --adopt; see docs/rescue.md",
+            "%s was used for wbnode --rescue, which has shut its groups out of the database. Move it aside, "
+            "and go on with `wbclient recover` or --adopt; see docs/recovery.md",
             config->data_dir);
         return STATUS_INVALID;
     }
@@ -324,6 +329,7 @@ static void node_on_raft_closed(void *data)
         pg_flusher_close(n->groups[i].flusher, node_on_database_closed, n);
     }
     node_cancel_probe(n);
+    node_close_recovery(n);
     if (n->loader != NULL) {
         n->closing++;
         pg_loader_close(n->loader, node_on_database_closed, n);

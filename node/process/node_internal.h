@@ -106,6 +106,12 @@ struct node_refusals {
     uint64_t due_ms;
 };
 
+/* The state of node_recover.c. */
+struct node_recovery {
+    struct fence_reading *reading; /* the last reading of the fence rows, or one under way; NULL: none */
+    uint64_t seeded_version;       /* a list by which this node has nothing more to seed */
+};
+
 struct node {
     uv_loop_t *loop;
     const struct config *config;
@@ -132,6 +138,7 @@ struct node {
     bool watched;               /* the watcher is connected, and all tables have their triggers */
     struct node_schema schema;
     struct node_probe probe;
+    struct node_recovery recovery;
     struct node_quiet quiet;
     struct node_refusals refusals;
     struct access *access;
@@ -201,6 +208,15 @@ void node_drive_split(struct node *n);
 void node_advance_members(struct node *n, uint64_t now_ms);
 /* Add the list of members to @out, and each group's voters and standbys to @out->groups. */
 void node_fill_members_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out);
+
+/* ---- node_recover.c: groups that have lost their majority ---- */
+
+/* See client_port_ops.recover. */
+enum members_verdict node_recover(
+    void *data, const struct member_ids *lost, bool accept_loss, struct recovery *out);
+/* Seed the groups whose rows name this node as their seeder. Call it in each turn, outside libraft. */
+void node_seed_recovered(struct node *n);
+void node_close_recovery(struct node *n);
 
 /* ---- node_settings.c: the settings that a reload can change ---- */
 

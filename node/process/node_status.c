@@ -424,6 +424,7 @@ const struct client_port_ops node_client_port_ops = {
     .leader_address = node_leader_address,
     .set_database_connections = node_set_database_connections,
     .change_members = node_change_members,
+    .recover = node_recover,
     .slow = node_on_slow_client_request,
     .topology = node_fill_topology,
     .status = node_fill_status,

@@ -238,15 +238,11 @@ static const char *keys_were(uint64_t n)
 static void rescue_report_end(struct rescue *r)
 {
     uint64_t written = 0;
-    uint32_t skipped = 0;
     for (uint32_t i = 0; i < r->groups; i++) {
         struct group_info info;
         group_info(r->logs[i]->group, 0, &info);
         written += info.rows_flushed;
         r->lost += info.lost;
-        if (r->in_use[i]) {
-            skipped++;
-        }
     }
     if (r->config->dry_run) {
         printf("\nThis was a dry run: nothing was changed.\n");
@@ -268,11 +264,7 @@ static void rescue_report_end(struct rescue *r)
     if (r->left > 0) {
         printf("First read the reasons in that file: after a repair, another run may write those keys.\n");
     }
-    if (skipped > 0) {
-        printf("Next: the groups that were not skipped need new replicas (docs/recovery.md).\n");
-    } else {
-        printf("Next: move all data folders aside, and start the nodes with --adopt (docs/rescue.md).\n");
-    }
+    printf("Next: `wbclient recover` if the cluster has scaled, else --adopt (docs/recovery.md).\n");
 }
 
 /* ---- The steps ---- */

@@ -10,8 +10,8 @@ struct snapshot_draft {
     bool has_values;    /* the encoder copies all values into `out`, and takes no references */
     struct buf values;  /* references to the values, each with its offset in `out` */
     size_t value_bytes; /* the sum of the values' lengths */
-    /* NULL, or the first snapshot of a child is encoded: it has the fields of `child` that are not lists, and
-     * only the keys in its slots. */
+    /* NULL, or a seed (of a child, or of a recovery) is encoded: it has the fields of `child` that are not
+     * lists, and only the keys in its slots. */
     const struct state *child;
 };
 

@@ -157,9 +157,10 @@ bool state_apply_genesis(
 bool state_apply_claimed(struct state *s)
 {
     CHECK(s->born && "only a cluster with an id can have claimed a database");
-    if (s->claimed) {
+    if (s->claimed && !s->unproven) {
         return false;
     }
+    s->unproven = false;
     s->claimed = true;
     return true;
 }

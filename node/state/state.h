@@ -116,8 +116,9 @@ struct state {
     uint64_t log_hash;       /* of all commands since LEVEL_STATE_CHECKS came into force */
     struct members *members; /* the list of nodes: only in group 0, and NULL until it first changes */
     /* genesis */
-    bool born;    /* the Genesis entry has applied */
-    bool claimed; /* the Claimed entry has applied: the database has this cluster's fence rows */
+    bool born;     /* the Genesis entry has applied */
+    bool claimed;  /* the Claimed entry has applied: the database has this cluster's fence rows */
+    bool unproven; /* the group was recovered, and waits for a second Claimed: see state_recovery.h */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint32_t group_count; /* at the cluster's birth */
     uint64_t version_base;

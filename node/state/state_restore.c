@@ -118,6 +118,7 @@ static bool read_scalars(struct state *s, const Wbsnap__Snapshot *m)
         .age_ms = f->age_ms,
     };
     s->claimed = m->has_claimed;
+    s->unproven = f->unproven && s->claimed;
     s->born = born;
     if (born) {
         memcpy(s->cluster_id, m->cluster_id.data, CLUSTER_ID_BYTES);

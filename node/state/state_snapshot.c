@@ -318,6 +318,7 @@ void snapshot_put_scalars(const struct state *s, struct buf *out)
     f.n_fork_newest = f.n_fork_resumed = timeline.n;
     f.fork_newest = timeline.newest;
     f.fork_resumed = timeline.resumed;
+    f.has_unproven = f.unproven = s->unproven;
     m.flush = &f;
     pb_pack(&m.base, out);
 }
@@ -377,7 +378,7 @@ static void put_batch(const struct state_batch *b, struct snapshot_draft *draft)
 
 static bool draft_omits(const struct snapshot_draft *draft, const struct state_entry *e)
 {
-    return draft->child != NULL && !state_slots_have(&draft->child->slots, state_entry_key(e));
+    return draft->child != NULL && !state_owns_key(draft->child, state_entry_key(e));
 }
 
 static void put_quarantine(const struct state_quarantine *q, struct snapshot_draft *draft)

@@ -168,7 +168,8 @@ static void explain_missing_voters(const struct survey *s, struct problem *p)
     if (missing != 0) {
         buf_printf(&p->todo, "Start %s. ", phrase_nodes(s, missing & ~s->running).s);
     }
-    buf_printf(&p->todo, "If the nodes are lost for good, follow docs/recovery.md.");
+    buf_printf(&p->todo, "If the nodes are lost for good, follow docs/recovery.md%s.",
+        s->placement != NULL ? ": `wbclient recover`" : "");
 }
 
 static void rule_leaders(const struct survey *s, struct problems *out)
@@ -201,6 +202,9 @@ static void rule_leaders(const struct survey *s, struct problems *out)
             &f.problem->text, "Those keys cannot be read or written. An election takes about a second.");
         buf_printf(
             &f.problem->todo, "If this lasts, see that a majority of the nodes runs and is connected.");
+        if (s->placement != NULL) {
+            buf_printf(&f.problem->todo, " If nodes or folders are lost for good, see `wbclient recover`.");
+        }
     }
     if (find_groups(s, PROBLEM_LEADER_STARTING, leader_starts, out, &f)) {
         buf_printf(&f.problem->title, "a leader is not ready yet in %s", f.names.s);

@@ -315,13 +315,41 @@ void replica_store_first_configuration(struct replica *r, const struct raft_conf
     forget_leader(r);
 }
 
+static bool is_busy_with_snapshot(const struct replica *r)
+{
+    return r->p->job.kind != JOB_NONE || r->raft.legacy.snapshot_taking || r->raft.legacy.snapshot_install ||
+           r->raft.snapshot.installing;
+}
+
+bool replica_apply_whole_log(struct replica *r, uint64_t term)
+{
+    struct raft *raft = &r->raft;
+    raft_index last = raft_last_index(raft);
+    if (is_busy_with_snapshot(r)) {
+        return false;
+    }
+    if (raft_commit_index(raft) < last) {
+        struct raft_message message = {
+            .type = RAFT_APPEND_ENTRIES,
+            .server_id = raft->id,
+            .server_address = raft->address,
+            .append_entries = {.term = term > raft->current_term ? term : raft->current_term,
+                .prev_log_index = last,
+                .prev_log_term = libraft_last_term(raft),
+                .leader_commit = last},
+        };
+        r->p->recv(raft->io, &message);
+        forget_leader(r);
+    }
+    return replica_applied_index(r) == last;
+}
+
 /* Like the first configuration, a seed comes in a message that seems to be from a leader. */
 bool replica_seed(struct replica *r, struct replica_seed *seed)
 {
     enum { EAGER_TICKS = 30 };
     struct raft *raft = &r->raft;
-    if (r->p->job.kind != JOB_NONE || raft->legacy.snapshot_taking || raft->legacy.snapshot_install ||
-        raft->snapshot.installing) {
+    if (is_busy_with_snapshot(r)) {
         return false;
     }
     CHECK(seed->at.index > raft_last_index(raft) && seed->n_voters >= 2 && !seed->snapshot.failed);

@@ -182,6 +182,7 @@ struct roster {
     struct roster_group groups[LIMIT_GROUPS];
     uint32_t reported_level;   /* the highest feature level in a peer's report */
     bool list_confirmed;       /* since started_ms, the list was the newest at some moment */
+    uint64_t first_version;    /* of the first list that this node has had since started_ms; 0: none yet */
     bool holds_all_due;        /* the last poll found every replica open that this node should have */
     uint64_t polled_ms;        /* when a poll last did its work */
     uint64_t reports_since_ms; /* when this node began to take reports */

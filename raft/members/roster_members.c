@@ -20,6 +20,8 @@ void roster_copy_list(struct members *to, const struct members *from)
     memcpy((char *)to + offsetof(struct members, n_nodes),
         (const char *)from + offsetof(struct members, n_nodes), between);
     memcpy(to->placement.rows, from->placement.rows, from->placement.n_rows * sizeof *from->placement.rows);
+    memcpy(to->placement.cluster_id, from->placement.cluster_id, CLUSTER_ID_BYTES);
+    to->placement.version_base = from->placement.version_base;
 }
 
 bool roster_should_vote(const struct roster *r, uint64_t node_id)
@@ -109,6 +111,7 @@ void roster_set_replica_targets(struct roster *r)
         replica_set_target(replica, &target);
         if (roster_row(r, g) != NULL) {
             replica_set_floor(replica, roster_row(r, g)->floor);
+            roster_vote_in_recovery(r, replica, roster_row(r, g));
         }
     }
 }
@@ -134,6 +137,9 @@ void roster_take_peers_from_list(struct roster *r)
     }
     memcpy(r->peers, peers, n * sizeof peers[0]);
     r->n_peers = n;
+    if (r->first_version == 0) {
+        r->first_version = r->copy.members.version;
+    }
     roster_note_groups(r, r->copy.members.placement.n_rows);
     r->poll_due = true;
     roster_set_replica_targets(r);

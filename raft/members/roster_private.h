@@ -53,6 +53,9 @@ void roster_send_reports(struct roster *r, uint64_t now_ms);
 bool roster_votes(const struct roster *r);
 /* How the replicas of this node take part in elections now. */
 enum replica_vote roster_replica_vote(const struct roster *r);
+/* Let @replica vote although this node may not, if its @row is that of a new recovery. */
+void roster_vote_in_recovery(
+    const struct roster *r, struct replica *replica, const struct placement_row *row);
 void roster_init_vote(struct roster *r, uint64_t now_ms);
 void roster_poll_vote(struct roster *r, uint64_t now_ms);
 /* Change the standing if the ack @answer of @node_id shows that this node's folder has replaced a lost

@@ -37,6 +37,16 @@ static void set_replica_votes(struct roster *r)
     }
 }
 
+/* What this node has forgotten is below the floor of the recovery, and no longer counts. But a recovery from
+ * before this node's start does not do: the node may have taken part in it with the folder that it has
+ * lost. */
+void roster_vote_in_recovery(const struct roster *r, struct replica *replica, const struct placement_row *row)
+{
+    if (!roster_votes(r) && row->seeder != 0 && row->version > r->first_version) {
+        replica_set_vote(replica, REPLICA_VOTE_FOR_OTHERS);
+    }
+}
+
 void roster_init_vote(struct roster *r, uint64_t now_ms)
 {
     r->report_ms = now_ms;
@@ -66,6 +76,7 @@ static void give_up_own_vote(struct roster *r, uint64_t now_ms)
     r->started_ms = now_ms;
     r->votes_for_others = false;
     r->list_confirmed = false;
+    r->first_version = r->copy.members.version;
     for (unsigned i = 0; i < r->n_peers; i++) {
         r->peers[i].terms_known = false;
     }
@@ -294,9 +305,10 @@ void roster_explain(const struct roster *r, char out[ROSTER_TEXT_BYTES])
     if (r->majority_emptied) {
         snprintf(out, ROSTER_TEXT_BYTES,
             "no majority of the nodes has kept its data folders (emptied: %s). No leader is elected, because "
-            "it could lack acknowledged writes: put the folders back, or see docs/recovery.md "
-            "(--accept-loss needs a voter's folder, not a standby's)",
-            emptied);
+            "it could lack acknowledged writes: put the folders back, or see docs/recovery.md (%s)",
+            emptied,
+            roster_is_placed(r) ? "`wbclient recover`; --accept-loss has no effect in a scaled cluster"
+                                : "--accept-loss needs a voter's folder, not a standby's");
     } else if (!roster_votes(r) && !roster_has_list(r) && r->list_holder_id != 0) {
         snprintf(out, ROSTER_TEXT_BYTES,
             "node %" PRIu64 " is of a cluster with this name, so no new one is founded. Restart this node "

@@ -203,6 +203,9 @@ struct replica_seed {
  * the seed's term is higher. False: the replica is busy with a snapshot, and nothing has happened. Do not
  * call this from inside a callback of libraft. */
 bool replica_seed(struct replica *r, struct replica_seed *seed);
+/* For a replica that will be seeded in @term, which no leader has had: apply the whole log, as if it were
+ * committed. Call this until it returns true, and not from inside a callback of libraft. */
+bool replica_apply_whole_log(struct replica *r, uint64_t term);
 /* While @hold is true, the replica begins no snapshot. May be called inside libraft. */
 void replica_hold_snapshots(struct replica *r, bool hold);
 /* As the ready leader, propose a barrier unless an entry is in flight. No upcall follows. */

@@ -767,6 +767,20 @@ WBCACHE_API int wbcache_scale(struct wbcache *cache, unsigned groups, unsigned r
 /* Stop splits, and moves that only balance the nodes, or let them go on. */
 WBCACHE_API int wbcache_scale_pause(struct wbcache *cache, bool paused, uint64_t *version);
 
+/* A group without a majority. */
+struct wbcache_recovered_group {
+    uint32_t group;
+    uint64_t survivor_id;    /* the node with the best log; 0: no node has one */
+    bool keeps_log;          /* false: the group begins with what PostgreSQL has */
+    uint64_t fresh_as_of_ms; /* PostgreSQL has the writes that were acknowledged before; 0: not known */
+};
+/* In a scaled cluster, list the groups that have no majority without the @n_lost nodes @lost. With
+ * @accept_loss, also remove these nodes for ever, and give those groups a new start, which can lose
+ * acknowledged writes: read docs/recovery.md. Does not wait; *@version and results are as for
+ * wbcache_change_node. *@groups is valid until the next call on the handle. */
+WBCACHE_API int wbcache_recover(struct wbcache *cache, const uint64_t *lost, size_t n_lost, bool accept_loss,
+    const struct wbcache_recovered_group **groups, size_t *n_groups, uint64_t *version);
+
 enum wbcache_difference_kind {
     WBCACHE_MISSING = 1,    /* there is no row */
     WBCACHE_OLDER = 2,      /* the row has an older version than memory */

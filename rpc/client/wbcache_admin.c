@@ -483,6 +483,105 @@ int wbcache_scale_pause(struct wbcache *cache, bool paused, uint64_t *version)
     return client_change_members(cache, "scale", &message, version);
 }
 
+/* ---- Recovery ---- */
+
+static int client_ask_to_recover(
+    struct wbcache *cache, unsigned node, const Wbrpc__Recover *message, const Wbrpc__Response **out)
+{
+    struct call *call = client_call_new(cache, CALL_ADMIN, CALL_OF_BLOCKING);
+    if (call != NULL) {
+        call->node = (int)node;
+    }
+    int code = client_ask(cache, "recover", call, WBRPC__REQUEST__OP_RECOVER, &message->base, out);
+    return code == WBCACHE_OK && (*out)->recover == NULL ? client_misfit(cache, "recover") : code;
+}
+
+/* The index of the next member from @from on that is @named_id, or, if that is 0, is not lost. */
+static unsigned client_next_to_ask(
+    const struct wbcache *cache, const struct member_ids *lost, uint64_t named_id, unsigned from)
+{
+    for (; from < cache->map.n_nodes; from++) {
+        const struct cluster_node *node = &cache->map.nodes[from];
+        if (node->member && (named_id != 0 ? node->id == named_id : !member_ids_has(lost, node->id))) {
+            break;
+        }
+    }
+    return from;
+}
+
+/* Ask some node, and then the node that it names. */
+static int client_find_decider(struct wbcache *cache, const struct member_ids *lost,
+    const Wbrpc__Recover *message, const Wbrpc__Response **out)
+{
+    enum { ATTEMPTS_MAX = 3 };
+    uint64_t named_id = 0;
+    unsigned node = client_next_to_ask(cache, lost, 0, 0);
+    if (node == cache->map.n_nodes) {
+        return client_fail(cache, WBCACHE_INVALID, "recover: no node would be left");
+    }
+    int code = WBCACHE_OK;
+    for (unsigned i = 0; i < ATTEMPTS_MAX && node < cache->map.n_nodes; i++) {
+        code = client_ask_to_recover(cache, node, message, out);
+        if (code == WBCACHE_INVALID) {
+            return client_fail(cache, code, "recover: INVALID: %s", cache->shown->message);
+        }
+        if (code == WBCACHE_OK && !(*out)->recover->has_ask_node) {
+            return code;
+        }
+        if (code == WBCACHE_OK) {
+            named_id = (*out)->recover->ask_node;
+        }
+        node = client_next_to_ask(cache, lost, named_id, code == WBCACHE_OK ? 0 : node + 1);
+    }
+    return code != WBCACHE_OK
+               ? code
+               : client_fail(cache, WBCACHE_UNAVAILABLE, "recover: the deciding node changes; try again");
+}
+
+int wbcache_recover(struct wbcache *cache, const uint64_t *lost, size_t n_lost, bool accept_loss,
+    const struct wbcache_recovered_group **groups, size_t *n_groups, uint64_t *version)
+{
+    client_enter(cache);
+    struct member_ids set = {0};
+    uint32_t ids[LIMIT_NODES];
+    for (size_t i = 0; i < n_lost; i++) {
+        if (n_lost > LIMIT_NODES || lost[i] > UINT32_MAX) {
+            return client_fail(cache, WBCACHE_INVALID, "recover: these are not the ids of a cluster's nodes");
+        }
+        ids[i] = (uint32_t)lost[i];
+        member_ids_add(&set, lost[i]);
+    }
+    Wbrpc__Recover message = WBRPC__RECOVER__INIT;
+    message.n_lost = n_lost;
+    message.lost = ids;
+    message.has_accept_loss = message.accept_loss = accept_loss;
+    const Wbrpc__Response *response = NULL;
+    int code = client_need_topology_now(cache);
+    if (code == WBCACHE_OK) {
+        code = client_find_decider(cache, &set, &message, &response);
+    }
+    if (code != WBCACHE_OK || response == NULL) {
+        return code;
+    }
+    struct wbcache_recovered_group *rows = client_show_rows(cache, response->recover->n_groups, sizeof *rows);
+    if (rows == NULL) {
+        return client_no_memory(cache, "recover");
+    }
+    for (size_t i = 0; i < response->recover->n_groups; i++) {
+        const Wbrpc__RecoveredGroup *from = response->recover->groups[i];
+        rows[i] = (struct wbcache_recovered_group){.group = from->group,
+            .survivor_id = from->survivor,
+            .keeps_log = from->keeps_log,
+            .fresh_as_of_ms = from->fresh_as_of_ms};
+    }
+    *groups = rows;
+    *n_groups = response->recover->n_groups;
+    if (version != NULL) {
+        *version = response->members_version;
+    }
+    return WBCACHE_OK;
+}
+
 /* ---- Forgetting ---- */
 
 static int client_forget_pieces(

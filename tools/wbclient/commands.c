@@ -344,6 +344,18 @@ static const struct command commands[] = {
         "It is safe to repeat. Exit code 4 when it is refused, or is not complete in time; the cluster then\n"
         "goes on with it.",
         0, 8, .run = command_scale},
+    {"recover", "OPTIONS", "restart the groups that have lost their majority",
+        "For a scaled cluster in which nodes or their data folders are lost for good. The other groups go\n"
+        "on serving. Acknowledged writes can be lost: read docs/recovery.md. Options:\n"
+        "  --lost IDS          the nodes that will never return, as in help node; not those that run with\n"
+        "                      an emptied folder\n"
+        "  --dry-run           name each group without a majority, the node with its best log, and the time\n"
+        "                      up to which PostgreSQL has its writes\n"
+        "  --accept-loss       remove the lost nodes for ever, and give those groups a new start\n"
+        "  --timeout SECONDS   how long to wait until all groups serve; default 60\n"
+        "  --no-wait           return at once\n"
+        "It is safe to repeat. Exit code 4 when it is refused, or is not complete in time.",
+        1, 6, .run = command_recover},
     {"ready", "IDS [--timeout SECONDS]", "wait until nodes have caught up",
         "Exit code 0 when these nodes and all voters are up to date in every group that they hold, and no\n"
         "group is changing its voters: a rolling restart may go on with the next node. Otherwise, after\n"

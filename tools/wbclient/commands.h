@@ -113,9 +113,10 @@ int command_verify(struct session *s, const struct bytes *args, size_t n);
 int command_maps(struct session *s, const struct bytes *args, size_t n);
 int command_upgrade(struct session *s, const struct bytes *args, size_t n);
 
-/* node.c, node_wait.c, scale.c */
+/* node.c, node_wait.c, recover.c, scale.c */
 int command_node(struct session *s, const struct bytes *args, size_t n);
 int command_ready(struct session *s, const struct bytes *args, size_t n);
+int command_recover(struct session *s, const struct bytes *args, size_t n);
 int command_scale(struct session *s, const struct bytes *args, size_t n);
 
 /* import.c, export.c */

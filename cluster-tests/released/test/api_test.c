@@ -393,6 +393,9 @@ static void scaling(void)
     EXPECT_CODE(wbcache_change_node_in_zone(cache, &move, "no zone", NULL), WBCACHE_INVALID);
     EXPECT_CODE(wbcache_scale(cache, 0, 4, NULL), WBCACHE_INVALID);
     EXPECT_CODE(wbcache_scale_pause(cache, true, NULL), WBCACHE_INVALID);
+    const struct wbcache_recovered_group *groups = NULL;
+    EXPECT_CODE(wbcache_recover(cache, NULL, 0, false, &groups, &len, NULL), WBCACHE_INVALID);
+    EXPECT(strstr(wbcache_errmsg(cache), "never scaled") != NULL);
     wbcache_status_free(status);
 #endif
 }

@@ -28,15 +28,18 @@ static void survey_on_ready(void *data)
 static bool survey_read_row(const PGresult *result, int row, struct fence_survey *out)
 {
     int32_t group, group_count;
-    int64_t term, xmin, last_batch, fresh;
+    int64_t term, xmin, last_batch, fresh, version_base, clock;
     if (!pg_result_int4(result, row, 0, &group) || !pg_result_uuid(result, row, 1, out->cluster_id) ||
         !pg_result_int4(result, row, 2, &group_count) || !pg_result_int8(result, row, 3, &term) ||
         !pg_result_int8(result, row, 4, &xmin) || !pg_result_int8(result, row, 5, &last_batch) ||
-        !pg_result_bool(result, row, 7, &out->has_flushers) || group != row || group_count < 1 ||
-        group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
+        !pg_result_bool(result, row, 7, &out->has_flushers) ||
+        !pg_result_int8(result, row, 8, &version_base) || !pg_result_int8(result, row, 9, &clock) ||
+        group != row || group_count < 1 || group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
         return false;
     }
     out->group_count = (uint32_t)group_count;
+    out->version_base = (uint64_t)version_base;
+    out->clock_ms = pg_time_to_unix_ms(clock);
     out->rows = (uint32_t)row + 1;
     out->groups[row] = (struct surveyed_fence){.term = (uint64_t)term,
         .xmin = (uint64_t)xmin,

@@ -1,4 +1,4 @@
-/* Read all fence rows without acquiring one, for a rescue. A shell: the call blocks. */
+/* Read all fence rows without acquiring one, for a rescue or a recovery. A shell: the call blocks. */
 #ifndef WB_FLUSH_PG_FENCE_SURVEY_H
 #define WB_FLUSH_PG_FENCE_SURVEY_H
 
@@ -8,6 +8,8 @@ struct fence_survey {
     uint32_t group_count; /* at the cluster's birth; 0: no cluster has claimed the schema */
     uint32_t rows;        /* each later group is shown as its new row would be, with xmin 0 */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
+    uint64_t version_base;
+    uint64_t clock_ms; /* the server's time, since 1970 */
     bool has_flushers; /* the server has flush connections, of any cluster; their nodes may be gone */
     struct surveyed_fence {
         uint64_t term, last_batch;

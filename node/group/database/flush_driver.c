@@ -181,6 +181,7 @@ static void make_flush_view(struct flush_driver *d, uint64_t awaited_index, stru
     const struct state *s = &g->state;
     *view = (struct flush_view){.born = s->born,
         .claimed = s->claimed,
+        .unproven = s->unproven,
         .last_batch = s->last_batch,
         .newest_batch = s->newest_batch,
         .newest_flushed = state_newest_flushed(s),

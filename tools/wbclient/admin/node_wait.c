@@ -160,6 +160,24 @@ static bool groups_have_followed(struct node_wait *w)
     return true;
 }
 
+/* A recovered group serves only when its leader has compared the log with the fence row. */
+static bool all_groups_flush(struct node_wait *w)
+{
+    for (uint32_t g = 0; g < status_group_count(w->status); g++) {
+        const struct wbcache_group_status *led = status_leader(w->status, g).group;
+        if (led == NULL || !led->ready) {
+            snprintf(w->why, sizeof w->why, "group %" PRIu32 " has no leader", g);
+            return false;
+        }
+        if (strcmp(led->flush_state, "active") != 0 && strcmp(led->flush_state, "resting") != 0) {
+            snprintf(w->why, sizeof w->why, "group %" PRIu32 " waits for PostgreSQL%s%.500s", g,
+                led->flush_error[0] != '\0' ? ": " : "", led->flush_error);
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool goal_is_reached(struct node_wait *w)
 {
     if (w->goal == NODE_GOAL_NOTICED) {
@@ -171,6 +189,9 @@ static bool goal_is_reached(struct node_wait *w)
     if (wbcache_members_version(w->status) < w->version) {
         snprintf(w->why, sizeof w->why, "no node that answers has the new list");
         return false;
+    }
+    if (w->goal == NODE_GOAL_SERVING) {
+        return all_groups_flush(w);
     }
     if (w->goal != NODE_GOAL_LISTED && !groups_have_followed(w)) {
         return false;

@@ -14,6 +14,7 @@ enum node_goal {
     NODE_GOAL_DRAINED, /* LISTED; groups have the voters that it names, or the nodes `ids` hold no group */
     NODE_GOAL_GONE,    /* DRAINED, and the nodes `ids` are no longer in the list */
     NODE_GOAL_SCALED,  /* LISTED; groups have the voters that it names, and no split or move is left */
+    NODE_GOAL_SERVING, /* LISTED; each group has a leader that flushes */
     NODE_GOAL_READY,   /* the nodes `ids` and all voters are up to date in every group that they hold */
 };
 

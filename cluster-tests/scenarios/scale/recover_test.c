@@ -1,0 +1,390 @@
+/* `wbclient recover`, as docs/recovery.md has it. The usual run has only the first test. */
+#include <fnmatch.h>
+#include <inttypes.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster-tests/harness/postgres/row_watch.h"
+#include "cluster-tests/harness/program.h"
+#include "cluster-tests/harness/scaling.h"
+#include "cluster-tests/harness/sql.h"
+#include "cluster-tests/harness/verify.h"
+#include "proto/base/clock.h"
+#include "proto/slot.h"
+
+enum { BORN = 3, NODES = 12, ZONES = 6, KEYS = 600, WRITES = 30, AWAIT_MS = 90000 };
+
+SCENARIO_DEFAULTS(.rounds = 1);
+
+static void expect_wbnode(struct cluster *c, unsigned node, const char *flag, int code, const char *pattern)
+{
+    char file[192], output[8192];
+    snprintf(file, sizeof file, "%s/node-%u.conf", c->dir, node);
+    int ended = program_run(WORDS(WBNODE, "--config", file, flag), output, sizeof output);
+    if (ended != code || fnmatch(pattern, output, 0) != 0) {
+        fail_msg("expected %d and '%s', got %d and: %s", code, pattern, ended, output);
+    }
+}
+
+static bool counters_are_mapped(struct cluster *c, void *conn)
+{
+    return sql_number_or_fail(conn, "SELECT count(*) FROM wb.maps WHERE acquired") == 1;
+}
+
+static PGconn *map_counters(struct cluster *c)
+{
+    PGconn *conn = sql_connect_or_fail(c->database);
+    sql_run_or_fail(conn, "CREATE TABLE counter (id int PRIMARY KEY, n bigint NOT NULL DEFAULT 0);"
+                          "SELECT wb.map('counter:<id>', 'counter', adds => '{n}')");
+    cluster_wait(c, "all groups have the mapping", AWAIT_MS, counters_are_mapped, conn);
+    members_expect(c, 0, "*", "flush");
+    return conn;
+}
+
+static int add_to_counter(struct wbcache *cache, unsigned id)
+{
+    char key[32];
+    const struct wbcache_field one = {.name = "n", .name_len = 1, .value = "1", .value_len = 1};
+    return wbcache_add(cache, key, (size_t)snprintf(key, sizeof key, "counter:%u", id), &one, 1, NULL);
+}
+
+/* ---- Three nodes ---- */
+
+static PGconn *start_three_placed(struct scenario *s)
+{
+    scaling_start(&s->cluster, "3");
+    cluster_scale(&s->cluster, 3);
+    s->ledger = ledger_create("key", WRITES);
+    return map_counters(&s->cluster);
+}
+
+/* Write each key, and add 1 to each of WRITES counters. */
+static void write_keys_and_counters(struct scenario *s)
+{
+    struct wbcache *cache = cluster_open_cache(&s->cluster, AWAIT_MS);
+    write_each(&s->cluster, s->ledger, AWAIT_MS);
+    for (unsigned id = 0; id < WRITES; id++) {
+        assert_int_equal(add_to_counter(cache, id), WBCACHE_OK);
+    }
+    wbcache_close(cache);
+}
+
+static void verify_keys_and_counters(struct scenario *s, PGconn *conn, unsigned rounds)
+{
+    verify_all(&s->cluster, s->ledger);
+    assert_int_equal(sql_number_or_fail(conn, "SELECT count(*) FROM counter WHERE n = %u", rounds), WRITES);
+    assert_string_equal(ledger_violation(s->ledger), "");
+}
+
+static void lose_two_folders(struct cluster *c)
+{
+    cluster_kill(c, 2);
+    cluster_kill(c, 3);
+    cluster_empty_folder(c, 3);
+}
+
+SCENARIO(usual_one_survivor_and_an_emptied_node_go_on)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    PGconn *conn = start_three_placed(s);
+    members_expect(c, 4, "*node 2 is running*", "recover --lost 2 --dry-run");
+    members_expect(c, 0, "*", "flush pause");
+    write_keys_and_counters(s);
+    cluster_wait_caught_up(c, 1);
+    lose_two_folders(c);
+    members_expect(c, 4, "*node 3 does not answer*", "recover --lost 2 --accept-loss");
+    members_expect(c, 4, "*only one node would be left*", "recover --lost 2,3 --accept-loss");
+    cluster_start_node(c, 3, NULL);
+    program_wbclient_wait(c, "status", WORDS("wbclient recover"));
+    members_expect(c, 0, "Group 0: goes on from the log of node 1.*Group 2: *all groups serve*",
+        "recover --lost 2 --accept-loss");
+    cluster_wait_standing(c, 3, "voter");
+    members_expect(c, 0, "*no group needs a new start*", "recover --lost 2 --accept-loss");
+    members_expect(c, 0, "*", "flush resume");
+    write_keys_and_counters(s);
+    verify_keys_and_counters(s, conn, 2);
+    expect_wbnode(c, 2, NULL, 3, "*GONE*");
+    PQfinish(conn);
+    s->passed = true;
+}
+
+SCENARIO(long_a_seeder_that_dies_seeds_again)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    PGconn *conn = start_three_placed(s);
+    members_expect(c, 0, "*", "flush pause");
+    write_keys_and_counters(s);
+    cluster_wait_caught_up(c, 1);
+    lose_two_folders(c);
+    cluster_empty_folder(c, 2);
+    cluster_start_node(c, 2, NULL);
+    cluster_start_node(c, 3, NULL);
+    members_expect(c, 0, "Group 0: *Group 2: *Nothing was changed*", "recover --dry-run");
+    scaling_doom_leader(c, "recovery-seeded", false);
+    char output[4096];
+    (void)program_wbclient(
+        c, WORDS("--deadline", "1000", "recover", "--accept-loss", "--no-wait"), output, sizeof output);
+    assert_int_equal(scaling_await_death(c), 1);
+    cluster_start_node(c, 1, NULL);
+    cluster_wait_standing(c, 2, "voter");
+    cluster_wait_standing(c, 3, "voter");
+    members_expect(c, 0, "*", "flush resume");
+    verify_keys_and_counters(s, conn, 1);
+    scaling_await_rest(c);
+    cluster_wait_compared(c);
+    PQfinish(conn);
+    s->passed = true;
+}
+
+/* Node 1 has dirty keys and sums that the database gets without it, followed by newer ones. */
+static void leave_survivor_behind(struct scenario *s)
+{
+    struct cluster *c = &s->cluster;
+    members_expect(c, 0, "*", "flush pause");
+    write_keys_and_counters(s);
+    cluster_wait_caught_up(c, 1);
+    cluster_stop_node(c, 1);
+    write_keys_and_counters(s);
+}
+
+static void recover_from_old_survivor(struct scenario *s, PGconn *conn)
+{
+    struct cluster *c = &s->cluster;
+    cluster_start_node(c, 1, NULL);
+    cluster_start_node(c, 3, NULL);
+    members_expect(c, 0, "Group 0: node 1 is behind*Group 1: node 1 is behind*Group 2: node 1 is behind*",
+        "recover --lost 2 --accept-loss");
+    members_expect(c, 0, "*", "flush resume");
+    verify_keys_and_counters(s, conn, 2);
+    write_keys_and_counters(s);
+    verify_keys_and_counters(s, conn, 3);
+    PQfinish(conn);
+    s->passed = true;
+}
+
+SCENARIO(long_an_old_survivor_overwrites_nothing)
+{
+    struct scenario *s = *state;
+    PGconn *conn = start_three_placed(s);
+    leave_survivor_behind(s);
+    members_expect(&s->cluster, 0, "*", "flush resume");
+    members_expect(&s->cluster, 0, "*", "flush");
+    lose_two_folders(&s->cluster);
+    recover_from_old_survivor(s, conn);
+}
+
+SCENARIO(long_a_recovery_follows_a_rescue)
+{
+    struct scenario *s = *state;
+    PGconn *conn = start_three_placed(s);
+    leave_survivor_behind(s);
+    lose_two_folders(&s->cluster);
+    expect_wbnode(&s->cluster, 2, "--rescue", 0, "*keys were written*");
+    recover_from_old_survivor(s, conn);
+}
+
+/* ---- Twelve nodes under load ---- */
+
+/* Adds 1 to each counter once, so that any other value in the table was added twice. */
+struct adder {
+    struct wbcache *cache;
+    pthread_t thread;
+    atomic_bool stop;
+};
+
+static void *adder_run(void *data)
+{
+    struct adder *a = data;
+    for (unsigned id = 0; !atomic_load(&a->stop); id++) {
+        (void)add_to_counter(a->cache, id);
+    }
+    return NULL;
+}
+
+struct disaster {
+    struct scenario *s;
+    PGconn *conn;
+    bool gone[NODES + 1];
+    uint64_t lost[NODES];
+    size_t n_lost;
+    uint64_t fresh_as_of_ms[NODES]; /* by group; 0: it has a majority */
+    uint64_t versions[KEYS];        /* of the rows */
+};
+
+static unsigned group_of_key(const struct scenario *s, uint32_t key)
+{
+    char name[LEDGER_KEY_BYTES];
+    return slot_map_group(
+        (struct slot_map){BORN, NODES}, slot_of(bytes_of(name, ledger_key(s->ledger, key, name))));
+}
+
+static void note_row_version(void *data, const struct sql_entry *row)
+{
+    struct disaster *d = data;
+    d->versions[ledger_key_number(d->s->ledger, row->key)] = row->version;
+}
+
+static void check_rows_are_as_fresh_as_told(struct disaster *d)
+{
+    assert_true(sql_entries(d->conn, note_row_version, d));
+    uint64_t boot_to_wall_ms = clock_wall_ms() - clock_boot_ms();
+    for (uint32_t key = 0; key < KEYS; key++) {
+        uint64_t missing_ms = ledger_oldest_missing_ms(d->s->ledger, key, d->versions[key]);
+        if (missing_ms != 0) { /* 2 ms for the rounding of three clocks */
+            assert_true(missing_ms + boot_to_wall_ms + 2 >= d->fresh_as_of_ms[group_of_key(d->s, key)]);
+        }
+    }
+}
+
+static unsigned count_voters_left(
+    const struct disaster *d, const struct wbcache_status *status, unsigned group)
+{
+    struct wbcache_node_ids voters = wbcache_group_nodes(status, group)->voters;
+    unsigned left = 0;
+    for (size_t i = 0; i < voters.n; i++) {
+        if (!d->gone[voters.ids[i]]) {
+            left++;
+        }
+    }
+    return left;
+}
+
+/* The dry run names exactly the groups that had too few voters left by @before. */
+static void check_dry_run(struct disaster *d, const struct wbcache_status *before)
+{
+    struct wbcache *cache = cluster_open_cache(&d->s->cluster, AWAIT_MS);
+    const struct wbcache_recovered_group *named;
+    size_t n_named, at = 0;
+    assert_int_equal(wbcache_recover(cache, d->lost, d->n_lost, false, &named, &n_named, NULL), WBCACHE_OK);
+    for (unsigned group = 0; group < NODES; group++) {
+        unsigned left = count_voters_left(d, before, group);
+        d->fresh_as_of_ms[group] = 0;
+        if (left < 2) {
+            assert_true(at < n_named && named[at].group == group && named[at].fresh_as_of_ms != 0);
+            assert_int_equal(named[at].survivor_id != 0, left);
+            d->fresh_as_of_ms[group] = named[at++].fresh_as_of_ms;
+        }
+    }
+    assert_int_equal(at, n_named);
+    wbcache_close(cache);
+}
+
+static void await_writes_of_sound_groups(struct disaster *d)
+{
+    uint64_t gap_ms = 0;
+    for (unsigned group = 0; group < NODES; group++) {
+        if (d->fresh_as_of_ms[group] == 0) {
+            assert_true(load_await(d->s->load, (int)group, WRITES, AWAIT_MS));
+            gap_ms = load_gap_ms(d->s->load, group) > gap_ms ? load_gap_ms(d->s->load, group) : gap_ms;
+        }
+    }
+    say("  longest time without a write in the other groups: %" PRIu64 " ms", gap_ms);
+    load_watch_gaps(d->s->load);
+}
+
+/* Kill the nodes that d->gone has beyond those that are dead, and recover. */
+static void strike_and_recover(struct disaster *d, struct wbcache_status *before)
+{
+    struct cluster *c = &d->s->cluster;
+    char ids[64] = "";
+    load_watch_gaps(d->s->load);
+    d->n_lost = 0;
+    for (unsigned node = 1; node <= NODES; node++) {
+        if (d->gone[node] && c->pids[node] != 0) {
+            assert_int_equal(kill(c->pids[node], SIGKILL), 0);
+            snprintf(ids + strlen(ids), sizeof ids - strlen(ids), "%s%u", d->n_lost > 0 ? "," : "", node);
+            d->lost[d->n_lost++] = node;
+        }
+    }
+    for (size_t i = 0; i < d->n_lost; i++) {
+        cluster_kill(c, (unsigned)d->lost[i]);
+    }
+    check_dry_run(d, before);
+    wbcache_status_free(before);
+    check_rows_are_as_fresh_as_told(d);
+    await_writes_of_sound_groups(d);
+    uint64_t began_ms = clock_boot_ms();
+    members_expect(c, 0, "Group *all groups serve*", "recover --lost %s --accept-loss", ids);
+    say("  all groups serve after %" PRIu64 " ms", clock_boot_ms() - began_ms);
+    assert_true(load_await(d->s->load, -1, WRITES, AWAIT_MS));
+    await_writes_of_sound_groups(d);
+    expect_wbnode(c, (unsigned)d->lost[0], NULL, 3, "*GONE*");
+    scaling_await_rest(c);
+}
+
+static void lose_two_zones_of_first_group(struct disaster *d)
+{
+    struct wbcache_status *status = cluster_status(&d->s->cluster);
+    struct wbcache_node_ids voters = wbcache_group_nodes(status, 0)->voters;
+    for (unsigned node = 1; node <= NODES; node++) {
+        d->gone[node] = node % ZONES == voters.ids[0] % ZONES || node % ZONES == voters.ids[1] % ZONES;
+    }
+    strike_and_recover(d, status);
+}
+
+static void lose_all_replicas_of_another_group(struct disaster *d)
+{
+    struct wbcache_status *status = cluster_status(&d->s->cluster);
+    for (unsigned group = 1; group < NODES; group++) {
+        struct disaster trial = *d;
+        struct wbcache_node_ids voters = wbcache_group_nodes(status, group)->voters;
+        for (size_t i = 0; i < voters.n; i++) {
+            trial.gone[voters.ids[i]] = true;
+        }
+        if (count_voters_left(&trial, status, 0) >= 2) {
+            *d = trial;
+            strike_and_recover(d, status);
+            return;
+        }
+    }
+    fail_msg("each group shares two nodes with group 0");
+}
+
+SCENARIO(long_twelve_nodes_lose_two_zones_and_then_a_whole_group)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    cluster_start(c, &(struct cluster_options){.zones = "6", .settings = {"raft.state_check_ms=500"}});
+    cluster_grow(c, NODES);
+    cluster_scale(c, NODES);
+    struct disaster d = {.s = s, .conn = map_counters(c)};
+    s->ledger = ledger_create("key", KEYS);
+    ledger_keep_history(s->ledger);
+    s->load = load_start(&(struct load_config){.cluster = c->addresses,
+        .ledger = s->ledger,
+        .groups = NODES,
+        .born = BORN,
+        .threads = NODES,
+        .deadline_ms = AWAIT_MS,
+        .writes_per_second = 600});
+    assert_true(load_await(s->load, -1, WRITES, AWAIT_MS));
+    struct row_watch *rows = row_watch_start(c->database, s->ledger, 50, false);
+    static struct adder adder; /* a failure leaves this function while the thread runs */
+    adder.cache = cluster_open_cache(c, AWAIT_MS);
+    assert_int_equal(pthread_create(&adder.thread, NULL, adder_run, &adder), 0);
+
+    lose_two_zones_of_first_group(&d);
+    lose_all_replicas_of_another_group(&d);
+
+    atomic_store(&adder.stop, true);
+    assert_int_equal(pthread_join(adder.thread, NULL), 0);
+    wbcache_close(adder.cache);
+    scenario_stop_load(s);
+    for (uint32_t key = 0; key < KEYS; key++) {
+        if (d.fresh_as_of_ms[group_of_key(s, key)] != 0) { /* its last write may be lost */
+            assert_int_equal(write_one(c, s->ledger, key, AWAIT_MS, NULL, 0), WBCACHE_OK);
+        }
+    }
+    verify_all(c, s->ledger);
+    assert_int_equal(sql_number_or_fail(d.conn, "SELECT max(n) FROM counter"), 1);
+    assert_int_equal(row_watch_stop(rows).went_back, 0);
+    cluster_wait_compared(c);
+    PQfinish(d.conn);
+    s->passed = true;
+}

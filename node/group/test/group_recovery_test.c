@@ -1,0 +1,119 @@
+/* A group with the seed of a recovery: what it keeps, and when it begins to serve. */
+#include "node/group/test/group_tables_test_help.h"
+#include "node/state/state_check.h"
+#include "node/state/state_recovery.h"
+
+#define RECOVERY_TEST(name) TABLES_TEST(name, {.prefix = "unused:", .fields = "title2"})
+
+enum { FLOOR_INDEX = 1000000, FLOOR_TERM = 1000 };
+
+/* Replace the state by its seed, and lead. The fence is not acquired yet. */
+static void seed_and_lead(struct fixture *f, bool keeps_log, uint32_t groups)
+{
+    static struct members list;
+    const struct state *s = group_state(f->group);
+    list = (struct members){
+        .version = 9, .placement = {.replicas = 3, .born = 1, .n_rows = 1, .version_base = s->version_base}};
+    members_insert(&list, 1, "a:1", "a:2", NULL);
+    memcpy(list.placement.cluster_id, s->cluster_id, CLUSTER_ID_BYTES);
+    list.placement.rows[0] = (struct placement_row){.nodes = {1},
+        .n_voters = 1,
+        .n_nodes = 1,
+        .moving = true,
+        .floor = {FLOOR_TERM, FLOOR_INDEX},
+        .seeder = 1,
+        .keeps_log = keeps_log};
+    struct buf seed = {0};
+    fixture_depose(f);
+    state_snapshot_recovered(s, &list, 0, groups, &seed);
+    assert_int_equal(group_on_restore(f->group, buf_bytes(&seed)), STATUS_OK);
+    buf_deinit(&seed);
+    assert_int_equal(s->members->version, 9);
+    f->last_index = FLOOR_INDEX;
+    group_on_leader_ready(f->group, FLOOR_TERM + 1, f->now_ms);
+    fixture_turn(f);
+}
+
+static void prove(struct fixture *f, uint64_t fence_batch)
+{
+    db_taken(f, fence_batch);
+    fixture_commit(f, UINT32_MAX);
+    assert_true(group_flushes(f->group));
+    assert_false(group_state(f->group)->unproven);
+    assert_int_equal(group_state(f->group)->last_batch, fence_batch);
+    assert_int_equal(maps_count(group_state(f->group)->maps), 1);
+    state_check_invariants(group_state(f->group));
+}
+
+static bool has_key(const struct fixture *f, const char *key)
+{
+    return state_find(group_state(f->group), bytes_from_text(key)) != NULL;
+}
+
+RECOVERY_TEST(the_keys_are_served_only_when_the_fence_row_fits)
+{
+    struct ask get, stale;
+    set_now(f, "k", "v");
+    seed_and_lead(f, true, 1);
+    ask_get(f, &get, "k", 1);
+    ask_stale(f, &stale, "k");
+    fixture_turn(f);
+    assert_done(&get, STATUS_UNAVAILABLE);
+    assert_done(&stale, STATUS_UNAVAILABLE);
+    prove(f, 0);
+    ask_get(f, &get, "k", 1);
+    fixture_turn(f);
+    assert_got(&get, "v");
+}
+
+RECOVERY_TEST(a_later_batch_in_the_fence_row_drops_keys_and_sessions)
+{
+    open_session_now(f);
+    set_now(f, "k", "old");
+    seed_and_lead(f, true, 1);
+    prove(f, FLOOR_INDEX / 2);
+    assert_false(has_key(f, "k"));
+    assert_int_equal(group_state(f->group)->sessions.count, 0);
+    assert_int_equal(group_state(f->group)->members->version, 9);
+
+    /* The database goes back to a time of which the group knows nothing. */
+    fixture_depose(f);
+    fixture_elect(f, FLOOR_TERM + 2, FLOOR_INDEX / 4);
+    fixture_commit(f, UINT32_MAX);
+    assert_true(group_state(f->group)->lost > 0);
+    state_check_invariants(group_state(f->group));
+}
+
+RECOVERY_TEST(a_proven_group_halts_at_a_later_batch)
+{
+    set_now(f, "k", "v");
+    seed_and_lead(f, true, 1);
+    prove(f, 0);
+    fixture_depose(f);
+    fixture_elect(f, FLOOR_TERM + 2, FLOOR_INDEX / 2);
+    fixture_commit(f, UINT32_MAX);
+    assert_true(has_key(f, "k") && !group_flushes(f->group));
+}
+
+RECOVERY_TEST(a_seed_without_a_log_gets_the_mappings_before_it_serves)
+{
+    set_now(f, "k", "v");
+    seed_and_lead(f, false, 1);
+    assert_false(has_key(f, "k"));
+    db_taken(f, 0);
+    while (maps_count(group_state(f->group)->maps) == 0) {
+        assert_true(group_state(f->group)->unproven);
+        assert_int_equal(fixture_commit(f, 1), 1);
+    }
+    fixture_commit(f, UINT32_MAX);
+    assert_true(group_flushes(f->group));
+}
+
+RECOVERY_TEST(a_log_that_has_missed_a_split_is_dropped)
+{
+    set_now(f, "k", "v");
+    seed_and_lead(f, true, 2);
+    assert_false(has_key(f, "k"));
+    assert_int_equal(group_state(f->group)->slots.range.end, SLOT_COUNT / 2);
+    prove(f, 0);
+}

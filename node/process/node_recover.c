@@ -1,0 +1,218 @@
+/* The node's part in `wbclient recover` (proto/recovery.h). The node that is asked reads the fence rows, and
+ * plans a new list from them and its peers' reports. Each node that this list names as a seeder then seeds
+ * its replica; after a crash it does so again, until the seed is on its disk. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "flush/pg/flush/pg_fence_survey.h"
+#include "node/process/node_internal.h"
+#include "node/state/state_recovery.h"
+#include "proto/base/alloc.h"
+#include "proto/base/check.h"
+#include "proto/base/clock.h"
+
+enum {
+    READING_VALID_MS = 1500, /* longer than the pauses between a client's attempts */
+    FIRST_REPORTS_MS = 3000, /* until then, a peer that runs may not have reported yet */
+    IN_USE_HEARTBEATS = 3,   /* a fence row whose fresh_as_of is younger than this has a leader */
+};
+
+/* ---- Reading the fence rows ---- */
+
+/* The call blocks, so it runs in the thread pool. Meanwhile the node answers that the client should retry. */
+struct fence_reading {
+    uv_work_t work;
+    char *dsn, *schema;
+    struct pg_limits limits;
+    bool abandoned;    /* the node has closed */
+    uint64_t ended_ms; /* 0: the thread owns the fields below */
+    bool succeeded;
+    struct fence_survey survey;
+    struct flush_error error;
+};
+
+static void fence_reading_run(uv_work_t *work)
+{
+    struct fence_reading *r = work->data;
+    r->succeeded = pg_fence_survey(r->dsn, r->schema, &r->limits, &r->survey, &r->error);
+}
+
+static void fence_reading_on_end(uv_work_t *work, int status)
+{
+    struct fence_reading *r = work->data;
+    free(r->dsn);
+    free(r->schema);
+    r->ended_ms = clock_boot_ms();
+    if (r->abandoned) {
+        free(r);
+    }
+}
+
+void node_close_recovery(struct node *n)
+{
+    struct fence_reading *r = n->recovery.reading;
+    if (r != NULL && r->ended_ms == 0) {
+        r->abandoned = true;
+    } else {
+        free(r);
+    }
+    n->recovery.reading = NULL;
+}
+
+/* NULL: a reading is under way. */
+static const struct fence_reading *read_fence_rows(struct node *n, uint64_t now_ms)
+{
+    struct fence_reading *r = n->recovery.reading;
+    if (r != NULL && (r->ended_ms == 0 || now_ms <= r->ended_ms + READING_VALID_MS)) {
+        return r->ended_ms != 0 ? r : NULL;
+    }
+    free(r);
+    r = n->recovery.reading = xcalloc(1, sizeof *r);
+    r->work.data = r;
+    r->dsn = xstrdup(n->config->database);
+    r->schema = xstrdup(n->config->schema);
+    r->limits = node_database_limits(n->config);
+    CHECK(uv_queue_work(n->loop, &r->work, fence_reading_run, fence_reading_on_end) == 0);
+    return NULL;
+}
+
+/* ---- Planning ---- */
+
+static void view_fence_rows(
+    const struct node *n, const struct fence_survey *survey, struct recovery_view *view)
+{
+    uint64_t recent_ms = (uint64_t)IN_USE_HEARTBEATS * n->config->flush.note_ms;
+    memcpy(view->cluster_id, survey->cluster_id, CLUSTER_ID_BYTES);
+    view->version_base = survey->version_base;
+    view->groups = survey->rows > view->groups ? survey->rows : view->groups;
+    for (uint32_t g = 0; g < view->groups; g++) {
+        const struct surveyed_fence *row = &survey->groups[g];
+        view->fences[g] = (struct recovery_fence){.term = row->term,
+            .last_batch = row->last_batch,
+            .fresh_as_of_ms = row->fresh_as_of_ms,
+            .in_use = row->fresh_as_of_ms <= survey->clock_ms &&
+                      survey->clock_ms - row->fresh_as_of_ms < recent_ms};
+    }
+}
+
+/* @own has room for the reports of this node. */
+static void view_nodes(const struct roster *roster, struct group_report *own, struct recovery_view *view)
+{
+    struct recovery_node *self = &view->nodes[view->n_nodes++];
+    view->self_id = roster->config.node_id;
+    view->groups = roster->groups_known;
+    *self = (struct recovery_node){
+        .id = view->self_id, .able = roster->identity.standing == STANDING_VOTER, .held = own};
+    for (uint32_t g = 0; g < roster->groups_known; g++) {
+        if (roster->config.replicas[g] != NULL) {
+            replica_report(roster->config.replicas[g], &own[self->n_held++]);
+        }
+    }
+    for (const struct roster_peer *peer = roster->peers; peer < roster->peers + roster->n_peers; peer++) {
+        if (roster_peer_reports(peer, roster->polled_ms)) {
+            view->nodes[view->n_nodes++] = (struct recovery_node){.id = peer->node_id,
+                .able = peer->standing == STANDING_VOTER,
+                .list_version = peer->reported.list_version,
+                .held = peer->reported.held,
+                .n_held = peer->reported.n_held};
+        }
+    }
+}
+
+static enum members_verdict recovery_cannot_begin(
+    struct recovery *out, enum members_verdict verdict, const char *why, const char *detail)
+{
+    snprintf(out->why, sizeof out->why, "%s%.200s", why, detail);
+    return verdict;
+}
+
+enum members_verdict node_recover(
+    void *data, const struct member_ids *lost, bool accept_loss, struct recovery *out)
+{
+    struct node *n = data;
+    struct roster *roster = raft_host_roster(n->raft);
+    uint64_t now_ms = clock_boot_ms();
+    if (!members_are_placed(&roster->copy.members)) {
+        return recovery_cannot_begin(out, MEMBERS_REFUSED,
+            "this cluster was never scaled, so all its groups stop together: rescue its folders, and start a "
+            "new cluster with --adopt. See docs/recovery.md",
+            "");
+    }
+    if (now_ms < n->started_ms + FIRST_REPORTS_MS) {
+        return recovery_cannot_begin(out, MEMBERS_NOT_NOW, "the node has just started; try again", "");
+    }
+    const struct fence_reading *reading = read_fence_rows(n, now_ms);
+    if (reading == NULL) {
+        return recovery_cannot_begin(out, MEMBERS_NOT_NOW, "PostgreSQL has not answered yet", "");
+    }
+    if (!reading->succeeded) {
+        return recovery_cannot_begin(
+            out, MEMBERS_REFUSED, "a recovery needs PostgreSQL: ", reading->error.message);
+    }
+    if (reading->survey.rows == 0 || load_be64(reading->survey.cluster_id) != roster->copy.cluster_tag) {
+        return recovery_cannot_begin(
+            out, MEMBERS_REFUSED, "the database is not that of this cluster: see docs/backup.md", "");
+    }
+    struct group_report own[LIMIT_GROUPS];
+    struct recovery_view view = {0};
+    view_nodes(roster, own, &view);
+    view_fence_rows(n, &reading->survey, &view);
+    enum members_verdict verdict = recovery_plan(&roster->copy.members, lost, &view, out);
+    if (verdict == MEMBERS_CHANGED && accept_loss && recovery_restarts_first_group(out)) {
+        roster_set_members(roster, &out->next, now_ms);
+    }
+    return verdict;
+}
+
+/* ---- Seeding ---- */
+
+/* Returns whether the replica of @g has its seed. */
+static bool seed_recovered_group(struct node *n, struct roster *roster, uint32_t g)
+{
+    const struct members *list = &roster->copy.members;
+    const struct placement_row *row = &list->placement.rows[g];
+    struct replica *replica = roster->config.replicas[g];
+    /* A node that has lost its folder since may have spread a seed already. A second one could differ. */
+    if (replica == NULL || roster->groups[g].seed != NULL || roster->identity.standing != STANDING_VOTER) {
+        return false;
+    }
+    struct group_report report;
+    replica_report(replica, &report);
+    if (!log_floor_is_below(report.last, row->floor)) {
+        return true;
+    }
+    if (row->keeps_log && !replica_apply_whole_log(replica, row->floor.term)) {
+        return false;
+    }
+    struct replica_seed seed = {.at = row->floor, .n_voters = row->n_nodes, .campaigns = true};
+    memcpy(seed.voters, row->nodes, sizeof seed.voters);
+    state_snapshot_recovered(group_state(n->groups[g].group), list, g, roster->groups_known, &seed.snapshot);
+    bool seeded = replica_seed(replica, &seed);
+    buf_deinit(&seed.snapshot);
+    if (seeded) {
+        log_warn(n->logger, "group-recovered",
+            "group=%" PRIu32 " old_term=%" PRIu64 " old_index=%" PRIu64
+            " detail=\"the group has a new start; writes that only the lost nodes had are gone\"",
+            g, report.last.term, report.last.index);
+    }
+    return seeded;
+}
+
+void node_seed_recovered(struct node *n)
+{
+    if (n->recovery.seeded_version == n->members.version) {
+        return;
+    }
+    struct roster *roster = raft_host_roster(n->raft);
+    const struct placement *p = &roster->copy.members.placement;
+    bool done = true;
+    for (uint32_t g = 0; g < p->n_rows; g++) {
+        if (p->rows[g].seeder == n->config->node_id && !seed_recovered_group(n, roster, g)) {
+            done = false;
+        }
+    }
+    if (done) {
+        n->recovery.seeded_version = n->members.version;
+    }
+}

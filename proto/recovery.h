@@ -1,0 +1,69 @@
+/* The rules of `wbclient recover`: they make a list of members (members.h) without the lost nodes, in which
+ * each group that cannot elect a leader any more has a new row.
+ *
+ * Such a row has a floor far above all known terms and indexes, so no version, session or batch id is used
+ * twice, and the fence shuts old leaders out. The row names a seeder: the node with the best log. The seeder
+ * gives its replica a snapshot at the floor (node/state/state_recovery.h). By the floor, only the seeder can
+ * then be elected, and the other voters get the snapshot from it.
+ *
+ * The list goes through the log of group 0 if that group has a leader. If group 0 needs a new start itself,
+ * the list gets a much higher version, spreads with the nodes' reports, and becomes part of the seed.
+ * Pure. */
+#ifndef WB_PROTO_RECOVERY_H
+#define WB_PROTO_RECOVERY_H
+
+#include "proto/members_change.h"
+#include "proto/report.h"
+
+/* A node that answers. */
+struct recovery_node {
+    uint64_t id;
+    bool able; /* it may vote: its folder was not emptied */
+    uint64_t list_version;
+    const struct group_report *held;
+    uint32_t n_held;
+};
+
+/* A group's fence row in the database. */
+struct recovery_fence {
+    uint64_t term, last_batch;
+    uint64_t fresh_as_of_ms; /* 0: not known */
+    bool in_use;             /* a leader has written to it a moment ago */
+};
+
+struct recovery_view {
+    uint64_t self_id;
+    struct recovery_node nodes[LIMIT_NODES]; /* including self_id */
+    unsigned n_nodes;
+    uint32_t groups; /* the highest number that the list, a node or the database knows */
+    struct recovery_fence fences[LIMIT_GROUPS];
+    uint8_t cluster_id[CLUSTER_ID_BYTES];
+    uint64_t version_base;
+};
+
+struct recovered_group {
+    uint32_t group;
+    uint64_t survivor_id; /* the node with the best log; 0: no node that may vote has one */
+    bool keeps_log;       /* false: there is none, or the database may have newer rows than that log */
+    uint64_t fresh_as_of_ms;
+};
+
+struct recovery {
+    uint64_t ask_id; /* not 0: only that node may decide, so that two nodes never make different lists */
+    struct recovered_group groups[LIMIT_GROUPS]; /* in ascending order */
+    uint32_t n_groups;
+    struct members next;
+    char why[LIMIT_REFUSAL_BYTES];
+};
+
+/* Decide on the loss of the nodes @lost, which is unchecked input. @m has a placement. UNCHANGED: the request
+ * was repeated, or out->ask_id is set. */
+enum members_verdict recovery_plan(const struct members *m, const struct member_ids *lost,
+    const struct recovery_view *view, struct recovery *out);
+
+static inline bool recovery_restarts_first_group(const struct recovery *plan)
+{
+    return plan->n_groups > 0 && plan->groups[0].group == 0;
+}
+
+#endif

@@ -1,0 +1,214 @@
+/* The rules of a recovery. Nodes 1 to 6 are in the zones a, b, c, a, b, c. Group 0 is on the nodes 1 to 3,
+ * and group 1 on the nodes 4 to 6; all logs end at index 100 of term 5. */
+#include "proto/recovery.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "proto/placement.h"
+#include "proto/test/test.h"
+
+enum { NODES = 6, TERM = 5, INDEX = 100, VERSION = 20 };
+
+static struct {
+    struct members list;
+    struct group_report reports[NODES + 1]; /* by node */
+    struct recovery_view view;
+    struct recovery plan;
+} world;
+
+static int create_world(void **state)
+{
+    memset(&world, 0, sizeof world);
+    struct placement *p = &world.list.placement;
+    *p = (struct placement){.replicas = 3, .born = 2, .n_rows = 2, .groups_wanted = 2};
+    world.list.version = VERSION;
+    world.view = (struct recovery_view){.groups = 2, .cluster_id = {7}, .version_base = 9};
+    for (uint32_t id = 1; id <= NODES; id++) {
+        char peer[16], client[16];
+        snprintf(peer, sizeof peer, "%c:%u", 'a' + (id - 1) % 3, id);
+        snprintf(client, sizeof client, "client:%u", id);
+        members_insert(&world.list, id, peer, client, NULL);
+        uint32_t g = (id - 1) / 3, first = 3 * g + 1;
+        p->rows[g] = (struct placement_row){
+            .nodes = {first, first + 1, first + 2}, .n_voters = 3, .n_nodes = 3, .floor = {2, 10}};
+        world.reports[id] = (struct group_report){.group = g,
+            .term = TERM,
+            .last = {TERM, INDEX},
+            .servers = {first, first + 1, first + 2},
+            .n_voters = 3,
+            .n_servers = 3};
+        world.view.nodes[world.view.n_nodes++] = (struct recovery_node){
+            .id = id, .able = true, .list_version = VERSION, .held = &world.reports[id], .n_held = 1};
+        world.view.fences[g] =
+            (struct recovery_fence){.term = TERM, .last_batch = 90, .fresh_as_of_ms = 1000 + g};
+    }
+    world.reports[1].leader_id = 1;
+    world.view.self_id = 1;
+    return 0;
+}
+
+#define RULE(name) TEST_WITH(name, create_world, NULL)
+
+static struct recovery_node *node_of(uint64_t id)
+{
+    struct recovery_node *node = world.view.nodes;
+    while (node->id != id) {
+        node++;
+    }
+    return node;
+}
+
+/* @digits: one for each node. */
+static void silence(const char *digits)
+{
+    for (; *digits != '\0'; digits++) {
+        struct recovery_node *node = node_of((uint64_t)(*digits - '0'));
+        *node = world.view.nodes[--world.view.n_nodes];
+    }
+}
+
+static enum members_verdict recover(const char *digits)
+{
+    struct member_ids lost = {0};
+    for (; *digits != '\0'; digits++) {
+        member_ids_add(&lost, (uint64_t)(*digits - '0'));
+    }
+    return recovery_plan(&world.list, &lost, &world.view, &world.plan);
+}
+
+static void assert_denied(const char *lost, enum members_verdict verdict, const char *words)
+{
+    assert_int_equal(recover(lost), verdict);
+    assert_non_null(strstr(world.plan.why, words));
+}
+
+/* Lose the nodes, and put the plan in force as another node would read it. */
+static void lose(const char *digits)
+{
+    silence(digits);
+    assert_int_equal(recover(digits), MEMBERS_CHANGED);
+    struct buf encoded = {0};
+    members_encode(&world.plan.next, &encoded);
+    assert_true(members_decode(buf_bytes(&encoded), &world.list));
+    buf_deinit(&encoded);
+}
+
+static const struct placement_row *assert_row(uint32_t g, const char *digits)
+{
+    const struct placement_row *row = &world.list.placement.rows[g];
+    char found[LIMIT_REPLICAS + 1] = "";
+    for (unsigned i = 0; i < row->n_voters; i++) {
+        found[i] = (char)('0' + row->nodes[i]);
+    }
+    assert_string_equal(found, digits);
+    return row;
+}
+
+RULE(the_survivor_seeds_a_row_in_three_zones_above_all_that_is_known)
+{
+    world.view.fences[0].last_batch = UINT64_C(1) << 40;
+    world.reports[3].term = 1 << 30;
+    lose("45");
+    const struct placement_row *row = assert_row(1, "612");
+    assert_true(row->seeder == 6 && row->keeps_log && row->moving && row->version == VERSION + 1);
+    assert_true(row->floor.term > (1 << 30) + (1 << 21) && row->floor.index > (UINT64_C(257) << 32));
+    assert_false(assert_row(0, "123")->moving);
+    assert_true(members_is_gone(&world.list, 4) && members_is_gone(&world.list, 5));
+    assert_true(world.list.placement.cluster_id[0] == 7 && world.list.placement.version_base == 9);
+    assert_true(world.plan.n_groups == 1 && world.plan.groups[0].fresh_as_of_ms == 1001);
+    assert_int_equal(world.list.version, VERSION + 1);
+}
+
+RULE(without_group_0_the_lowest_node_makes_a_much_later_list)
+{
+    silence("12");
+    world.view.self_id = 4;
+    assert_int_equal(recover("12"), MEMBERS_UNCHANGED);
+    assert_int_equal(world.plan.ask_id, 3);
+    world.view.self_id = 3;
+    assert_int_equal(recover("12"), MEMBERS_CHANGED);
+    assert_true(recovery_restarts_first_group(&world.plan) && world.plan.next.version > 1 << 20);
+}
+
+RULE(a_log_is_dropped_if_the_fence_row_has_a_later_term_or_batch)
+{
+    silence("45");
+    world.view.fences[1].term = TERM + 1;
+    assert_true(recover("45") == MEMBERS_CHANGED && !world.plan.groups[0].keeps_log);
+    world.view.fences[1] = (struct recovery_fence){.term = TERM, .last_batch = INDEX + 1};
+    assert_true(recover("45") == MEMBERS_CHANGED && !world.plan.groups[0].keeps_log);
+    world.view.fences[1].last_batch = INDEX;
+    assert_true(recover("45") == MEMBERS_CHANGED && world.plan.groups[0].keeps_log);
+}
+
+RULE(a_group_without_survivors_and_an_uncounted_child_begin_empty)
+{
+    world.view.groups = 4; /* group 2 is the child of group 0, and group 3 that of group 1 */
+    lose("456");
+    assert_true(world.plan.n_groups == 2 && world.plan.groups[1].group == 3);
+    assert_int_equal(world.plan.groups[0].survivor_id, 0);
+    const struct placement_row *rows = world.list.placement.rows;
+    assert_true(rows[1].seeder != 0 && !rows[1].keeps_log && rows[3].seeder != 0 && !rows[3].keeps_log);
+    assert_true(assert_row(2, "123")->seeder == 0 && rows[2].floor.index == 0);
+}
+
+RULE(the_best_log_wins_but_not_that_of_a_node_without_a_vote)
+{
+    world.reports[4].last.index = INDEX + 2;
+    node_of(4)->able = false;
+    world.reports[5].n_voters = world.reports[6].n_voters = 5;
+    world.reports[6].last.index = INDEX + 1;
+    lose("");
+    assert_int_equal(assert_row(1, "651")->seeder, 6);
+}
+
+RULE(a_group_is_recovered_if_its_logs_are_below_the_floor)
+{
+    world.list.placement.rows[1].floor = (struct log_floor){TERM, INDEX + 1};
+    lose("4");
+    assert_int_equal(world.plan.groups[0].group, 1);
+}
+
+RULE(a_repeated_recovery_changes_nothing_unless_the_seeder_is_lost_too)
+{
+    lose("45");
+    struct log_floor first = world.list.placement.rows[1].floor;
+    assert_int_equal(recover("45"), MEMBERS_UNCHANGED);
+    lose("6");
+    assert_true(log_floor_is_below(first, world.list.placement.rows[1].floor));
+    assert_false(world.list.placement.rows[1].keeps_log);
+}
+
+RULE(a_split_at_the_end_of_the_survivors_log_makes_a_recovered_child)
+{
+    world.list.placement.rows[2] = world.list.placement.rows[0];
+    world.list.placement.n_rows = world.view.groups = 3;
+    world.list.placement.rows[2].floor.index = 0;
+    lose("45");
+    placement_count_child(&world.list);
+    const struct placement_row *rows = world.list.placement.rows;
+    assert_true(rows[3].seeder == 6 && rows[3].floor.index == rows[1].floor.index);
+}
+
+RULE(what_is_unsafe_or_needless_is_refused)
+{
+    assert_denied("4", MEMBERS_REFUSED, "node 4 is running");
+    assert_denied("9", MEMBERS_REFUSED, "there is no node 9");
+    silence("4");
+    assert_denied("4", MEMBERS_REFUSED, "every group has a majority");
+    silence("53");
+    assert_denied("4", MEMBERS_REFUSED, "node 5 does not answer");
+    assert_int_equal(recover("45"), MEMBERS_CHANGED); /* node 3 does not matter */
+    world.view.fences[1].in_use = true;
+    assert_denied("45", MEMBERS_NOT_NOW, "group 1 has written to PostgreSQL");
+    world.reports[1].leader_id = 0;
+    assert_denied("45", MEMBERS_NOT_NOW, "group 0 is electing");
+    node_of(2)->list_version++;
+    assert_denied("45", MEMBERS_NOT_NOW, "has just changed");
+    silence("26");
+    assert_denied("2345", MEMBERS_REFUSED, "node 6 does not answer");
+    assert_denied("23456", MEMBERS_REFUSED, "only one node");
+    node_of(1)->able = false;
+    assert_denied("23456", MEMBERS_REFUSED, "no node has kept");
+}
