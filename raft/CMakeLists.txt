@@ -1,15 +1,16 @@
 # The decisions: no clock, no socket, no library.
 wb_core(raft_core disk/folder_history.c disk/identity.c libraft/configuration_entry.c libraft/crc.c
   libraft/log_check.c libraft/log_salvage.c libraft/segment_scan.c members/cluster_clock.c
-  members/configuration_step.c members/members_copy.c members/move_end.c peer/greeting.c peer/handshake.c peer/link_codec.c
-  peer/link_queue.c peer/relay_codec.c replica/lease.c spread.c)
+  members/configuration_step.c members/members_copy.c members/move_end.c peer/greeting.c peer/handshake.c
+  peer/link_codec.c peer/link_queue.c peer/relay_codec.c replica/lease.c spread.c)
 target_link_libraries(raft_core PUBLIC proto_core)
 target_include_directories(raft_core PUBLIC ${RAFT_INCLUDE_DIRS}) # the structs of its messages
 
 # Replicas on any raft_io, and their right to vote: libraft, but no event loop.
 wb_shell(raft_replica libraft/replica_configuration.c libraft/replica_recv.c members/member_survey.c
-  members/roster.c members/roster_groups.c members/roster_members.c members/roster_reports.c members/roster_vote.c
-  replica/replica.c replica/replica_fsm.c replica/replica_members.c replica/replica_open.c)
+  members/roster.c members/roster_groups.c members/roster_members.c members/roster_reports.c
+  members/roster_vote.c replica/replica.c replica/replica_fsm.c replica/replica_members.c
+  replica/replica_open.c)
 target_link_libraries(raft_replica PUBLIC raft_core proto_shell wb_raft)
 
 # TLS and authentication between nodes: OpenSSL, but no event loop.

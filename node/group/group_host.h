@@ -28,8 +28,8 @@ struct group_host {
 void group_host_init(
     struct group_host *host, void (*turned)(void *data, uint32_t group, uint64_t now_ms), void *data);
 void group_host_deinit(struct group_host *host);
-/* Add each group that is known to exist, in their order, outside a turn. The host does not own them. After one
- * group is destroyed, the others must not be used, only destroyed. */
+/* Add each group that is known to exist, in their order, outside a turn. The host does not own them. After
+ * one group is destroyed, the others must not be used, only destroyed. */
 void group_host_add(struct group_host *host, struct group *group);
 /* As group_turn, for all groups. */
 uint64_t group_host_turn(struct group_host *host, uint64_t now_ms, uint64_t wall_ms);

@@ -34,7 +34,8 @@ void aside_deinit(struct aside *a);
 void aside_turn(struct aside *a, const struct flush_view *view);
 /* The log index of this leader's last Resume, or 0. Writes up to that index are flushed without delay. */
 uint64_t aside_resumed_index(const struct aside *a);
-/* The newest batch of the group with the state @s that the database must have, unless it went back in time. */
+/* The newest batch of the group with the state @s that the database must have, unless it went back in
+ * time. */
 uint64_t aside_expected_batch(const struct state *s);
 /* Call this after each turn of the flush session. */
 void aside_note_acquisition(struct aside *a);

@@ -66,7 +66,8 @@ static enum fake_action answer_with_all_groups(
     return FAKE_ANSWER;
 }
 
-/* Run wbclient against new nodes. @pattern is a pattern of the shell's for all that it prints. Returns the number of lines. */
+/* Run wbclient against new nodes. @pattern is a pattern of the shell's for all that it prints. Returns the
+ * number of lines. */
 static unsigned expect_output(struct plan plan, const char *arguments, int exit_code, const char *pattern)
 {
     struct fake_cluster cluster;
@@ -98,7 +99,8 @@ static unsigned expect_output(struct plan plan, const char *arguments, int exit_
 TEST(a_healthy_cluster_is_only_summed_up)
 {
     expect_output((struct plan){0}, "status", 0,
-        "nodes up: 3/3  groups ready: 48/48  no problems\n\n3 nodes: each holds 48 of the groups and leads 16;*\n"
+        "nodes up: 3/3  groups ready: 48/48  no problems\n\n"
+        "3 nodes: each holds 48 of the groups and leads 16;*\n"
         "48 groups: 96 dirty keys, PostgreSQL is up to 47 ms behind\n*");
     assert_in_range(
         expect_output((struct plan){0}, "status --all", 0, "node *\n47 *follower*"), 4 * GROUPS, 5 * GROUPS);
@@ -107,7 +109,8 @@ TEST(a_healthy_cluster_is_only_summed_up)
 TEST(problems_come_first_and_only_their_groups_get_a_line)
 {
     expect_output((struct plan){.quarantined = 1}, "status", 0,
-        "nodes up*\nQUARANTINE: *  flush\n40    leader *active\n\n3 nodes: *\n47 other groups: 94 dirty keys*");
+        "nodes up*\nQUARANTINE: *  flush\n40    leader *active\n\n"
+        "3 nodes: *\n47 other groups: 94 dirty keys*");
     unsigned lines = expect_output((struct plan){.third_down = true}, "status", 4,
         "*32/48\n\nNO LEADER: *\n3 * no  *\n2     no leader\n*\n2 other nodes: *\n"
         "42 other groups, 10 of them without a ready leader: *");
