@@ -436,15 +436,37 @@ static void warn_of_few_connections(struct session *s, const struct wbcache_stat
     }
 }
 
+/* In how many zones are nodes up? 0 without a placement, where zones mean nothing. */
+static unsigned count_zones_in_use(const struct wbcache_status *status)
+{
+    unsigned zones = 0;
+    const struct wbcache_member *m;
+    bool placed = status != NULL && wbcache_placement(status) != NULL;
+    for (size_t i = 0; placed && (m = wbcache_member(status, i)) != NULL; i++) {
+        bool is_first = m->voter;
+        for (size_t j = 0; j < i && is_first; j++) {
+            is_first =
+                !wbcache_member(status, j)->voter || strcmp(wbcache_member(status, j)->zone, m->zone) != 0;
+        }
+        if (is_first) {
+            zones++;
+        }
+    }
+    return zones;
+}
+
 static int node_change(struct session *s, const struct node_action *a, const struct bytes *args, size_t n)
 {
     struct node_request r = {.action = a->action, .wait.goal = a->goal};
     if (!parse_change(args, n, &r)) {
-        return session_usage(s, "usage: node %s %s", a->name, a->arguments);
+        return session_usage(s,
+            "usage: node %s %s. Ids are from 1 on, in rising ranges such as 4-6,9; ports end at 65535",
+            a->name, a->arguments);
     }
     struct node_wait notice = {.goal = NODE_GOAL_NOTICED, .timeout_ms = NOTICE_MS};
     (void)node_wait_run(s, &notice);
     int result = prepare_changes(s, notice.status, &r);
+    unsigned zones = count_zones_in_use(notice.status);
     wbcache_status_free(notice.status);
     if (result == EXIT_DONE) {
         result = send_changes(s, &r);
@@ -457,6 +479,9 @@ static int node_change(struct session *s, const struct node_action *a, const str
     }
     if (result == EXIT_DONE && r.action == WBCACHE_NODE_ADD) {
         warn_of_few_connections(s, r.wait.status);
+    }
+    if (result == EXIT_DONE && zones >= 3 && count_zones_in_use(r.wait.status) < 3 && !s->json) {
+        session_say(s, "fewer than three zones are left, so the loss of one zone can stop a group");
     }
     wbcache_status_free(r.wait.status);
     return result;

@@ -159,6 +159,18 @@ bool node_view_settled(const struct wbcache_status *status, char why[NODE_VIEW_T
     return true;
 }
 
+/* A move ends only when all voters of its row report. Returns one that does not answer, or 0. */
+static uint64_t silent_voter_of_move(const struct wbcache_status *status, uint32_t group)
+{
+    const struct wbcache_group_nodes *row = wbcache_group_nodes(status, group);
+    for (size_t i = 0; row != NULL && row->moving && i < row->voters.n; i++) {
+        if (node_view_answer(status, row->voters.ids[i]) == NULL) {
+            return row->voters.ids[i];
+        }
+    }
+    return 0;
+}
+
 /* Write what holds up a split or a move, or "". */
 static void explain_scaling_obstacle(const struct wbcache_status *status, char why[NODE_VIEW_TEXT_BYTES])
 {
@@ -166,7 +178,11 @@ static void explain_scaling_obstacle(const struct wbcache_status *status, char w
     why[0] = '\0';
     for (uint32_t group = 0; group < p->groups && why[0] == '\0'; group++) {
         const struct wbcache_group_details *leader = node_view_leader(status, group);
-        if (leader == NULL) {
+        uint64_t silent_id = silent_voter_of_move(status, group);
+        if (silent_id != 0) {
+            snprintf(why, NODE_VIEW_TEXT_BYTES,
+                "node %" PRIu64 " does not answer: start, drain or replace it", silent_id);
+        } else if (leader == NULL) {
             snprintf(why, NODE_VIEW_TEXT_BYTES, "group %" PRIu32 " has no ready leader", group);
         } else if (problem_change_obstacle(leader->change_waits_for) != NULL) {
             explain_change(leader, group, why);

@@ -93,7 +93,7 @@ static void preview_print(const struct scale_preview *v)
     } else {
         puts("how many it allows is not known.");
     }
-    if (v->uneven) {
+    if (v->uneven && f->splits > 0) {
         printf("Some groups will have twice as many keys as others. With %" PRIu32, v->even_below);
         if (v->even_above <= LIMIT_GROUPS) {
             printf(" or %" PRIu32, v->even_above);
