@@ -73,10 +73,10 @@ struct placement {
     uint32_t groups_wanted; /* by the operator; n_rows can be higher */
     bool splitting;         /* the group slot_parent(born, n_rows) should split now */
     bool paused;            /* an operator has stopped splits, and moves for balance */
-    struct placement_row rows[LIMIT_GROUPS];
     /* From the fence rows, for a seeder that has no log at all. Zero until the first recovery. */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint64_t version_base;
+    struct placement_row rows[LIMIT_GROUPS];
 };
 
 /* More than 100 KiB: keep it off small stacks. */

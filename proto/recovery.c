@@ -219,20 +219,40 @@ static enum members_verdict erase_lost_nodes(
 
 /* A silent node matters if it may have a vote or a log of a group that seems to need a new start. If that is
  * group 0, any silent node may have a newer list, and may have deleted a replica by it. */
+static bool silent_node_matters(const struct recovery *plan, uint64_t id)
+{
+    for (uint32_t i = 0; i < plan->n_groups; i++) {
+        if (plan->groups[i].group == 0 || members_node_holds(&plan->next, id, plan->groups[i].group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static enum members_verdict check_silent_nodes(const struct recovery_view *view, struct recovery *out)
 {
     const struct members *m = &out->next;
+    char ids[LIMIT_REFUSAL_BYTES / 2] = "";
+    unsigned n = 0;
     for (const struct member *node = m->nodes; node < m->nodes + m->n_nodes; node++) {
-        if (node->state == MEMBER_JOINING || answering_node(view, node->id) != NULL) {
-            continue;
-        }
-        for (uint32_t i = 0; i < out->n_groups; i++) {
-            if (out->groups[i].group == 0 || members_node_holds(m, node->id, out->groups[i].group)) {
-                return deny_recovery(out, MEMBERS_REFUSED,
-                    "node %" PRIu64 " does not answer: start it, or add it to --lost if it is gone for good",
-                    node->id);
+        if (node->state != MEMBER_JOINING && answering_node(view, node->id) == NULL &&
+            silent_node_matters(out, node->id)) {
+            size_t at = strlen(ids);
+            if (at + sizeof ",4294967295,..." <= sizeof ids) {
+                snprintf(ids + at, sizeof ids - at, "%s%" PRIu64, n > 0 ? "," : "", node->id);
+            } else if (ids[at - 1] != '.') {
+                snprintf(ids + at, sizeof ids - at, ",...");
             }
+            n++;
         }
+    }
+    if (n == 1) {
+        return deny_recovery(out, MEMBERS_REFUSED,
+            "node %s does not answer: start it, or add it to --lost if it is gone for good", ids);
+    }
+    if (n > 1) {
+        return deny_recovery(out, MEMBERS_REFUSED,
+            "nodes %s do not answer: start them, or add to --lost those that are gone for good", ids);
     }
     return MEMBERS_CHANGED;
 }

@@ -208,6 +208,7 @@ RULE(what_is_unsafe_or_needless_is_refused)
     assert_denied("45", MEMBERS_NOT_NOW, "has just changed");
     silence("26");
     assert_denied("2345", MEMBERS_REFUSED, "node 6 does not answer");
+    assert_denied("25", MEMBERS_REFUSED, "nodes 3,4,6 do not answer");
     assert_denied("23456", MEMBERS_REFUSED, "only one node");
     node_of(1)->able = false;
     assert_denied("23456", MEMBERS_REFUSED, "no node has kept");

@@ -14,14 +14,14 @@ bool roster_has_list(const struct roster *r)
 
 void roster_copy_list(struct members *to, const struct members *from)
 {
+    _Static_assert(offsetof(struct members, placement.rows) + sizeof to->placement.rows == sizeof *to,
+        "no field follows the rows");
     size_t between = offsetof(struct members, placement.rows) - offsetof(struct members, n_nodes);
     to->version = from->version;
     memcpy(to->nodes, from->nodes, from->n_nodes * sizeof *from->nodes);
     memcpy((char *)to + offsetof(struct members, n_nodes),
         (const char *)from + offsetof(struct members, n_nodes), between);
     memcpy(to->placement.rows, from->placement.rows, from->placement.n_rows * sizeof *from->placement.rows);
-    memcpy(to->placement.cluster_id, from->placement.cluster_id, CLUSTER_ID_BYTES);
-    to->placement.version_base = from->placement.version_base;
 }
 
 bool roster_should_vote(const struct roster *r, uint64_t node_id)

@@ -355,7 +355,7 @@ static const struct command commands[] = {
         "  --timeout SECONDS   how long to wait until all groups serve; default 60\n"
         "  --no-wait           return at once\n"
         "It is safe to repeat. Exit code 4 when it is refused, or is not complete in time.",
-        1, 6, .run = command_recover},
+        0, 6, .run = command_recover},
     {"ready", "IDS [--timeout SECONDS]", "wait until nodes have caught up",
         "Exit code 0 when these nodes and all voters are up to date in every group that they hold, and no\n"
         "group is changing its voters: a rolling restart may go on with the next node. Otherwise, after\n"
