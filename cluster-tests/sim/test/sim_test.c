@@ -137,7 +137,7 @@ TEST(an_unproved_answer_that_saw_a_write_in_flight_is_caught)
 
 TEST(a_load_that_outlives_a_write_is_caught)
 {
-    assert_caught_from(561, (struct sim_config){.node_defect = SIM_LOADS_LIVE});
+    assert_caught_from(776, (struct sim_config){.node_defect = SIM_LOADS_LIVE});
 }
 
 TEST(a_transaction_in_two_entries_is_caught)
