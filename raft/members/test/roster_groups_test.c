@@ -4,6 +4,7 @@
 #include "proto/test/test.h"
 #include "raft/members/member_survey.h"
 #include "raft/members/move_end.h"
+#include "raft/replica/replica_private.h"
 #include "raft/test/test_cluster.h"
 
 enum { SEED_INDEX = 500, SEED_COUNT = 77, CHILD = 1 };
@@ -287,6 +288,31 @@ TEST_WITH(a_late_list_deletes_no_replica_that_a_newer_list_has_brought_back, ope
     roster_set_members(roster_of(3), &late, 1);
     raft_host_poll(cluster.nodes[2].host);
     assert_non_null(roster_of(3)->config.replicas[CHILD]);
+}
+
+TEST_WITH(an_emptied_node_votes_only_in_a_recovery_that_began_after_its_start, open_placed_cluster,
+    close_placed_cluster)
+{
+    static struct members_copy copy;
+    struct test_node *third = &cluster.nodes[2];
+    struct placement_row *row = &list.placement.rows[0];
+    for (unsigned i = 0; i < TEST_NODES; i++) {
+        test_node_close(&cluster.nodes[i]);
+    }
+    test_node_wipe(third);
+    row->moving = true;
+    row->seeder = 1;
+    row->version = ++list.version;
+    copy = (struct members_copy){.cluster_tag = 7, .members = list};
+    cluster.config.copy = &copy;
+    test_node_open(third);
+    raft_host_poll(third->host);
+    assert_int_equal(raft_host_replica(third->host, 0)->p->vote, REPLICA_VOTE_NONE);
+
+    row->version = list.version + 1;
+    publish_list(3);
+    raft_host_poll(third->host);
+    assert_int_equal(raft_host_replica(third->host, 0)->p->vote, REPLICA_VOTE_FOR_OTHERS);
 }
 
 TEST(a_move_ends_only_when_all_voters_have_its_list_and_its_configuration)
