@@ -413,8 +413,10 @@ enum handshake_verdict roster_on_ack(
     if (wall_ms == 0) {
         wall_ms = r->config.ops->wall_ms(r->config.data);
     }
-    cluster_clock_sample(&r->clock, node_id, wall_ms, asked_ms, now_ms);
     struct roster_peer *peer = &r->peers[roster_position(r, node_id)];
+    if (peer->clock_id != 0) {
+        cluster_clock_sample(&r->clock, peer->clock_id, wall_ms, asked_ms, now_ms);
+    }
     peer->process_id = ack->greeting.process_id;
     roster_note_sighting(r, peer, &ack->greeting);
     roster_note_peer_probe(r, peer, &ack->greeting, asked_ms, now_ms);
@@ -453,10 +455,17 @@ static bool shares_a_group(const struct roster *r, const struct roster_peer *pee
     return !roster_is_placed(r);
 }
 
+/* Each greeting is a connection, so a node of a large cluster greets most peers less often. The nodes of a
+ * group must still notice soon enough that one of them has an older copy of its folder. */
+static bool routine_greeting_is_due(const struct roster *r, const struct roster_peer *peer, uint64_t now_ms)
+{
+    uint64_t stretch = (r->n_peers + LIMIT_REPLICAS) / LIMIT_REPLICAS;
+    return now_ms >= peer->greet_ms + GREET_FOR_CLOCK_MS * stretch ||
+           (now_ms >= peer->greet_ms + GREET_FOR_CLOCK_MS && shares_a_group(r, peer));
+}
+
 static void greet_due_peers(struct roster *r, uint64_t now_ms)
 {
-    /* Each greeting is a connection, so a node of a large cluster greets each peer less often. */
-    uint64_t stretch = (r->n_peers + LIMIT_REPLICAS) / LIMIT_REPLICAS;
     bool greet_all = !roster_votes(r) || higher_level_offered(r) || r->disk_low ||
                      (r->lacks_leader && !roster_is_placed(r));
     uint64_t interval_ms = roster_votes(r) ? GREET_MS : GREET_WITHOUT_VOTE_MS;
@@ -469,7 +478,7 @@ static void greet_due_peers(struct roster *r, uint64_t now_ms)
         bool wanted = greet_all || !peer->answered || peer->standing != STANDING_VOTER || peer->disk_low ||
                       seeks_database;
         bool due = wanted ? now_ms >= peer->greet_ms + interval_ms
-                          : may_greet_for_clock && now_ms >= peer->greet_ms + GREET_FOR_CLOCK_MS * stretch;
+                          : may_greet_for_clock && routine_greeting_is_due(r, peer, now_ms);
         if (!peer->greeting && (due || (peer->greet_ms == 0 && roster_is_placed(r)))) {
             may_greet_for_clock = !roster_is_placed(r);
             peer->greeting = true;

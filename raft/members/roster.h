@@ -90,6 +90,7 @@ struct roster_config {
 
 struct roster_peer {
     uint64_t node_id;
+    uint64_t clock_id; /* the node under whose id the peer's clock counts; 0: it is this node's clock */
     /* The fields from here to answers_since_ms are from the peer's last greeting. */
     uint64_t heard_ms; /* 0: never */
     enum standing standing;
@@ -182,12 +183,13 @@ struct roster {
     struct roster_group groups[LIMIT_GROUPS];
     uint32_t reported_level;   /* the highest feature level in a peer's report */
     bool list_confirmed;       /* since started_ms, the list was the newest at some moment */
-    uint64_t first_version;    /* of the first list that this node has had since started_ms; 0: none yet */
     bool holds_all_due;        /* the last poll found every replica open that this node should have */
     uint64_t polled_ms;        /* when a poll last did its work */
     uint64_t reports_since_ms; /* when this node began to take reports */
     bool poll_due;             /* the next poll does its work, however soon it comes */
     uint64_t news_hash;        /* of those parts of the last report whose change is told at once */
+    /* Above the floors' terms in the first list that this node has had since started_ms; 0: no list yet. */
+    uint64_t new_recovery_term;
 };
 
 /* All times are monotonic, and above 0. */

@@ -116,6 +116,39 @@ void roster_set_replica_targets(struct roster *r)
     }
 }
 
+static const struct member *first_of_zone(const struct members *list, uint64_t id)
+{
+    const struct member *node = members_find(list, id), *first = list->nodes;
+    while (!member_same_zone(first, node)) {
+        first++;
+    }
+    return first;
+}
+
+/* The nodes of a machine share its clock, which must not outvote the others. So each zone counts as one
+ * clock. With fewer than three zones each node counts, because one zone may then have to run alone. */
+static void choose_peer_clocks(struct roster *r)
+{
+    const struct members *list = &r->copy.members;
+    unsigned zones = 0;
+    for (const struct member *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
+        if (first_of_zone(list, node->id) == node) {
+            zones++;
+        }
+    }
+    uint64_t own_clock_id = first_of_zone(list, r->config.node_id)->id;
+    for (struct roster_peer *peer = r->peers; peer < r->peers + r->n_peers; peer++) {
+        peer->clock_id = peer->node_id;
+        if (zones >= 3) {
+            uint64_t first_id = first_of_zone(list, peer->node_id)->id;
+            peer->clock_id = first_id != own_clock_id ? first_id : 0;
+        }
+        if (peer->clock_id != peer->node_id) {
+            cluster_clock_forget(&r->clock, peer->node_id);
+        }
+    }
+}
+
 void roster_take_peers_from_list(struct roster *r)
 {
     forget_unlisted(r);
@@ -137,8 +170,9 @@ void roster_take_peers_from_list(struct roster *r)
     }
     memcpy(r->peers, peers, n * sizeof peers[0]);
     r->n_peers = n;
-    if (r->first_version == 0) {
-        r->first_version = r->copy.members.version;
+    choose_peer_clocks(r);
+    if (r->new_recovery_term == 0) {
+        roster_note_past_recoveries(r);
     }
     roster_note_groups(r, r->copy.members.placement.n_rows);
     r->poll_due = true;

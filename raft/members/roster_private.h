@@ -53,6 +53,8 @@ void roster_send_reports(struct roster *r, uint64_t now_ms);
 bool roster_votes(const struct roster *r);
 /* How the replicas of this node take part in elections now. */
 enum replica_vote roster_replica_vote(const struct roster *r);
+/* From now on, the recoveries in the present list are not new. */
+void roster_note_past_recoveries(struct roster *r);
 /* Let @replica vote although this node may not, if its @row is that of a new recovery. */
 void roster_vote_in_recovery(
     const struct roster *r, struct replica *replica, const struct placement_row *row);

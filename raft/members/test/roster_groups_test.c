@@ -182,14 +182,14 @@ static struct replica *open_no_replica(void *data, uint32_t group)
     return NULL;
 }
 
-static int open_bystander(void **state)
+static void open_bystander_among(unsigned nodes)
 {
     static const struct roster_ops ops = {
         .greet = count_greeting, .send_report = discard_report, .open_replica = open_no_replica};
     static struct members_copy copy;
     copy.members = (struct members){.version = 1, .placement = {.replicas = 3, .born = 1, .n_rows = 1}};
     copy.members.placement.rows[0] = (struct placement_row){.nodes = {1, 2, 3}, .n_voters = 3, .n_nodes = 3};
-    for (unsigned id = 1; id <= 4; id++) {
+    for (unsigned id = 1; id <= nodes; id++) {
         members_insert(&copy.members, id, "peer:1", "client:1", NULL);
     }
     roster_init(&bystander,
@@ -198,6 +198,11 @@ static int open_bystander(void **state)
     for (unsigned i = 0; i < bystander.n_peers; i++) {
         bystander.peers[i].answered = true;
     }
+}
+
+static int open_bystander(void **state)
+{
+    open_bystander_among(4);
     return 0;
 }
 
@@ -254,6 +259,19 @@ TEST_WITH(a_node_without_groups_does_not_greet_all_peers_each_second, open_bysta
     assert_int_equal(greetings_at(4000), 1);
 }
 
+/* Greetings are how a node notices that a peer comes back with an older copy of its folder. */
+TEST(in_a_large_cluster_the_nodes_of_a_group_greet_each_other_every_ten_seconds)
+{
+    open_bystander_among(48);
+    assert_int_equal(greetings_at(1000), 47);
+    bystander.copy.members.placement.rows[0].nodes[2] = 4;
+    report_to_bystander(1, 5, 1);
+    assert_int_equal(greetings_at(10900), 0);
+    assert_int_equal(greetings_at(11000), 1);
+    assert_int_equal(greetings_at(11100), 0);
+    roster_deinit(&bystander);
+}
+
 static uint64_t version_that_added_servers(unsigned node_id, uint32_t group)
 {
     struct member_view view;
@@ -302,6 +320,7 @@ TEST_WITH(an_emptied_node_votes_only_in_a_recovery_that_began_after_its_start, o
     test_node_wipe(third);
     row->moving = true;
     row->seeder = 1;
+    row->floor = (struct log_floor){100, 100};
     row->version = ++list.version;
     copy = (struct members_copy){.cluster_tag = 7, .members = list};
     cluster.config.copy = &copy;
@@ -309,7 +328,12 @@ TEST_WITH(an_emptied_node_votes_only_in_a_recovery_that_began_after_its_start, o
     raft_host_poll(third->host);
     assert_int_equal(raft_host_replica(third->host, 0)->p->vote, REPLICA_VOTE_NONE);
 
-    row->version = list.version + 1;
+    row->version = list.version + 1; /* as when a node of the row is drained */
+    publish_list(3);
+    raft_host_poll(third->host);
+    assert_int_equal(raft_host_replica(third->host, 0)->p->vote, REPLICA_VOTE_NONE);
+
+    row->floor = (struct log_floor){200, 200};
     publish_list(3);
     raft_host_poll(third->host);
     assert_int_equal(raft_host_replica(third->host, 0)->p->vote, REPLICA_VOTE_FOR_OTHERS);

@@ -223,13 +223,19 @@ TEST(a_node_that_is_killed_before_its_first_term_starts_again)
     test_cluster_close(&c);
 }
 
-static void answer(struct roster *r, uint64_t id, enum standing standing)
+static void answer_with_clock(struct roster *r, uint64_t id, enum standing standing, uint64_t wall_ms)
 {
     const struct handshake_ack ack = {
-        .greeting = {.folder_id = 100 + id, .standing = standing, .level = 1, .level_max = 2}};
+        .greeting = {
+            .wall_ms = wall_ms, .folder_id = 100 + id, .standing = standing, .level = 1, .level_max = 2}};
     uint64_t now_ms = clock_boot_ms();
     assert_int_equal(roster_on_ack(r, id, &ack, now_ms, now_ms), HANDSHAKE_ACCEPTED);
     roster_poll(r, now_ms);
+}
+
+static void answer(struct roster *r, uint64_t id, enum standing standing)
+{
+    answer_with_clock(r, id, standing, 0);
 }
 
 TEST(with_a_list_empty_folders_found_no_cluster_and_only_voters_are_a_majority)
@@ -383,4 +389,48 @@ TEST(advice_names_the_way_out)
     roster_explain(&(struct roster){.majority_emptied = true}, text);
     assert_non_null(strstr(text, "standby"));
     assert_non_null(strstr(handshake_verdict_text(HANDSHAKE_ADDRESS), "restart"));
+}
+
+/* Nodes 1, 2 and 3 get a zone each, and nodes 4 to 7 join the zone of @crowded_id. */
+static struct roster *open_with_crowded_zone(uint64_t crowded_id)
+{
+    struct roster *r = open_alone();
+    for (uint64_t id = 1; id <= 7; id++) {
+        struct member *node = id <= 3 ? &list.nodes[id - 1] : add_joining(id, c.nodes[1].address);
+        snprintf(node->zone, sizeof node->zone, "zone-%d", (int)(id <= 3 ? id : crowded_id));
+    }
+    apply_list(&c.nodes[0]);
+    return r;
+}
+
+enum { DAY_MS = 24 * 3600 * 1000 };
+
+TEST(the_wrong_clock_of_a_machine_with_most_nodes_is_not_used)
+{
+    for (uint64_t wrong_id = 1; wrong_id <= 2; wrong_id++) {
+        struct roster *r = open_with_crowded_zone(wrong_id);
+        uint64_t right_ms = clock_wall_ms(), wrong_ms = right_ms + DAY_MS;
+        for (uint64_t id = 7; id >= 2; id--) {
+            answer_with_clock(r, id, STANDING_NEW, id > 3 || id == wrong_id ? wrong_ms : right_ms);
+            uint64_t used_ms =
+                cluster_clock_wall_ms(&r->clock, wrong_id == 1 ? wrong_ms : right_ms, clock_boot_ms());
+            assert_in_range(used_ms, id == 2 ? right_ms : 0, right_ms + DAY_MS / 2);
+        }
+        test_cluster_close(&c);
+    }
+}
+
+TEST(clocks_are_counted_anew_when_zones_change)
+{
+    struct roster *r = open_with_crowded_zone(3);
+    strcpy(list.nodes[1].zone, "zone-1");
+    apply_list(&c.nodes[0]);
+    for (uint64_t id = 2; id <= 7; id++) {
+        answer(r, id, STANDING_NEW);
+    }
+    assert_int_equal(r->clock.n_peers, 6);
+    strcpy(list.nodes[1].zone, "zone-2");
+    apply_list(&c.nodes[0]);
+    assert_int_equal(r->clock.n_peers, 2);
+    test_cluster_close(&c);
 }
