@@ -28,7 +28,7 @@ struct recovery_node {
 struct recovery_fence {
     uint64_t term, last_batch;
     uint64_t fresh_as_of_ms; /* 0: not known */
-    bool in_use;             /* a leader has written to it a moment ago */
+    bool in_use;             /* it has not been seen unchanged for recovery_view.silence_ms */
 };
 
 struct recovery_view {
@@ -37,6 +37,7 @@ struct recovery_view {
     unsigned n_nodes;
     uint32_t groups; /* the highest number that the list, a node or the database knows */
     struct recovery_fence fences[LIMIT_GROUPS];
+    uint64_t silence_ms; /* any leader changes its fence row within this time */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint64_t version_base;
 };
@@ -45,6 +46,9 @@ struct recovered_group {
     uint32_t group;
     uint64_t survivor_id; /* the node with the best log; 0: no node that may vote has one */
     bool keeps_log;       /* false: there is none, or the database may have newer rows than that log */
+    /* The survivor has not applied a split of the group, but may have it later in its log. If not, the seed has
+     * no keys. */
+    bool may_lack_split;
     uint64_t fresh_as_of_ms;
 };
 

@@ -772,12 +772,15 @@ struct wbcache_recovered_group {
     uint32_t group;
     uint64_t survivor_id;    /* the node with the best log; 0: no node has one */
     bool keeps_log;          /* false: the group begins with what PostgreSQL has */
+    bool may_lack_split;     /* if the log proves to lack a split of the group, it is not kept after all */
     uint64_t fresh_as_of_ms; /* PostgreSQL has the writes that were acknowledged before; 0: not known */
 };
 /* In a scaled cluster, list the groups that have no majority without the @n_lost nodes @lost. With
  * @accept_loss, also remove these nodes for ever, and give those groups a new start, which can lose
  * acknowledged writes: read docs/recovery.md. Does not wait; *@version and results are as for
- * wbcache_change_node. *@groups is valid until the next call on the handle. */
+ * wbcache_change_node. A node first watches PostgreSQL for about 6 s: allow for that in the deadline.
+ * *@groups is valid until the next call on the handle. If the result is an error and *@n_groups is not 0, the
+ * loss may have been accepted. */
 WBCACHE_API int wbcache_recover(struct wbcache *cache, const uint64_t *lost, size_t n_lost, bool accept_loss,
     const struct wbcache_recovered_group **groups, size_t *n_groups, uint64_t *version);
 
