@@ -6,7 +6,7 @@
 #include "node/state/state_snapshot.h"
 #include "node/state/state_split.h"
 
-/* Initialise @empty with the settings of @s, but without keys, batches, sessions and mappings. */
+/* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and mappings. */
 static void init_without_keys(struct state *empty, const struct state *s)
 {
     state_init(empty, 0);
@@ -20,6 +20,8 @@ static void init_without_keys(struct state *empty, const struct state *s)
     empty->level = s->level > LEVEL_SHARED_TABLES ? s->level : LEVEL_SHARED_TABLES;
     empty->level_held = s->level_held;
     empty->control = s->control;
+    empty->lost = s->lost;
+    empty->lost_stamp_ms = s->lost_stamp_ms;
 }
 
 static void put_with_members(

@@ -8,7 +8,7 @@
 enum { FLOOR_INDEX = 1000000, FLOOR_TERM = 1000 };
 
 /* Replace the state by its seed, and lead. The fence is not acquired yet. */
-static void seed_and_lead(struct fixture *f, bool keeps_log, uint32_t groups)
+static void seed_at_and_lead(struct fixture *f, struct log_floor floor, bool keeps_log, uint32_t groups)
 {
     static struct members list;
     const struct state *s = group_state(f->group);
@@ -20,7 +20,7 @@ static void seed_and_lead(struct fixture *f, bool keeps_log, uint32_t groups)
         .n_voters = 1,
         .n_nodes = 1,
         .moving = true,
-        .floor = {FLOOR_TERM, FLOOR_INDEX},
+        .floor = floor,
         .seeder = 1,
         .keeps_log = keeps_log};
     struct buf seed = {0};
@@ -29,9 +29,14 @@ static void seed_and_lead(struct fixture *f, bool keeps_log, uint32_t groups)
     assert_int_equal(group_on_restore(f->group, buf_bytes(&seed)), STATUS_OK);
     buf_deinit(&seed);
     assert_int_equal(s->members->version, 9);
-    f->last_index = FLOOR_INDEX;
-    group_on_leader_ready(f->group, FLOOR_TERM + 1, f->now_ms);
+    f->last_index = floor.index;
+    group_on_leader_ready(f->group, floor.term + 1, f->now_ms);
     fixture_turn(f);
+}
+
+static void seed_and_lead(struct fixture *f, bool keeps_log, uint32_t groups)
+{
+    seed_at_and_lead(f, (struct log_floor){FLOOR_TERM, FLOOR_INDEX}, keeps_log, groups);
 }
 
 static void prove(struct fixture *f, uint64_t fence_batch)
@@ -82,6 +87,13 @@ RECOVERY_TEST(a_later_batch_in_the_fence_row_drops_keys_and_sessions)
     fixture_commit(f, UINT32_MAX);
     assert_true(group_state(f->group)->lost > 0);
     state_check_invariants(group_state(f->group));
+
+    /* Nobody has acknowledged that loss, so it outlasts both ways in which a recovery drops the keys. */
+    uint64_t lost = group_state(f->group)->lost;
+    seed_at_and_lead(f, (struct log_floor){2 * FLOOR_TERM, 2 * FLOOR_INDEX}, false, 1);
+    assert_int_equal(group_state(f->group)->lost, lost);
+    prove(f, FLOOR_INDEX / 4);
+    assert_int_equal(group_state(f->group)->lost, lost);
 }
 
 RECOVERY_TEST(a_proven_group_halts_at_a_later_batch)
