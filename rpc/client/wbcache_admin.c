@@ -493,93 +493,127 @@ static int client_ask_to_recover(
         call->node = (int)node;
     }
     int code = client_ask(cache, "recover", call, WBRPC__REQUEST__OP_RECOVER, &message->base, out);
+    if (code == WBCACHE_INVALID) {
+        return client_fail(cache, code, "recover: INVALID: %s", cache->shown->message);
+    }
     return code == WBCACHE_OK && (*out)->recover == NULL ? client_misfit(cache, "recover") : code;
 }
 
-/* The index of the next member from @from on that is @named_id, or, if that is 0, is not lost. */
-static unsigned client_next_to_ask(
-    const struct wbcache *cache, const struct member_ids *lost, uint64_t named_id, unsigned from)
+/* The index of a member that is not in @passed, if possible of a connected one; n_nodes: there is none. */
+static unsigned client_choose_node(const struct wbcache *cache, const struct member_ids *passed)
 {
-    for (; from < cache->map.n_nodes; from++) {
-        const struct cluster_node *node = &cache->map.nodes[from];
-        if (node->member && (named_id != 0 ? node->id == named_id : !member_ids_has(lost, node->id))) {
-            break;
+    unsigned chosen = cache->map.n_nodes;
+    for (unsigned i = 0; i < cache->map.n_nodes; i++) {
+        if (!cache->map.nodes[i].member || member_ids_has(passed, cache->map.nodes[i].id)) {
+            continue;
         }
+        if (cache->conns[i].phase == CONN_READY) {
+            return i;
+        }
+        chosen = i < chosen ? i : chosen;
     }
-    return from;
+    return chosen;
 }
 
-/* Ask some node, and then the node that it names. */
-static int client_find_decider(struct wbcache *cache, const struct member_ids *lost,
-    const Wbrpc__Recover *message, const Wbrpc__Response **out)
+/* The index of the member @id; n_nodes: there is none. */
+static unsigned client_find_member(const struct wbcache *cache, uint64_t id)
 {
-    enum { ATTEMPTS_MAX = 3 };
-    uint64_t named_id = 0;
-    unsigned node = client_next_to_ask(cache, lost, 0, 0);
+    unsigned i = 0;
+    while (i < cache->map.n_nodes && !(cache->map.nodes[i].member && cache->map.nodes[i].id == id)) {
+        i++;
+    }
+    return i;
+}
+
+/* Ask the nodes that are not in @passed until one answers, and then the node that it names. Those that fail
+ * are added to @passed. */
+static int client_ask_decider(struct wbcache *cache, struct member_ids *passed, const Wbrpc__Recover *message,
+    const Wbrpc__Response **out)
+{
+    enum { REDIRECTS_MAX = 2 };
+    unsigned node = client_choose_node(cache, passed);
     if (node == cache->map.n_nodes) {
         return client_fail(cache, WBCACHE_INVALID, "recover: no node would be left");
     }
-    int code = WBCACHE_OK;
-    for (unsigned i = 0; i < ATTEMPTS_MAX && node < cache->map.n_nodes; i++) {
-        code = client_ask_to_recover(cache, node, message, out);
-        if (code == WBCACHE_INVALID) {
-            return client_fail(cache, code, "recover: INVALID: %s", cache->shown->message);
-        }
-        if (code == WBCACHE_OK && !(*out)->recover->has_ask_node) {
+    int code = client_ask_to_recover(cache, node, message, out);
+    while (code != WBCACHE_OK && code != WBCACHE_INVALID && passed->n < LIMIT_NODES) {
+        member_ids_add(passed, cache->map.nodes[node].id);
+        node = client_choose_node(cache, passed);
+        if (node == cache->map.n_nodes) {
             return code;
         }
-        if (code == WBCACHE_OK) {
-            named_id = (*out)->recover->ask_node;
-        }
-        node = client_next_to_ask(cache, lost, named_id, code == WBCACHE_OK ? 0 : node + 1);
+        code = client_ask_to_recover(cache, node, message, out);
     }
-    return code != WBCACHE_OK
-               ? code
-               : client_fail(cache, WBCACHE_UNAVAILABLE, "recover: the deciding node changes; try again");
+    for (unsigned redirects = 0; code == WBCACHE_OK && (*out)->recover->has_ask_node; redirects++) {
+        node = client_find_member(cache, (*out)->recover->ask_node);
+        if (node == cache->map.n_nodes || redirects == REDIRECTS_MAX) {
+            return client_fail(cache, WBCACHE_UNAVAILABLE, "recover: the deciding node changes; try again");
+        }
+        code = client_ask_to_recover(cache, node, message, out);
+    }
+    return code;
 }
 
+static int client_show_recovered(struct wbcache *cache, const Wbrpc__RecoverReply *reply,
+    const struct wbcache_recovered_group **groups, size_t *n_groups)
+{
+    struct wbcache_recovered_group *rows = client_show_rows(cache, reply->n_groups, sizeof *rows);
+    if (rows == NULL) {
+        *n_groups = 0;
+        return client_no_memory(cache, "recover");
+    }
+    for (size_t i = 0; i < reply->n_groups; i++) {
+        const Wbrpc__RecoveredGroup *from = reply->groups[i];
+        rows[i] = (struct wbcache_recovered_group){.group = from->group,
+            .survivor_id = from->survivor,
+            .keeps_log = from->keeps_log,
+            .may_lack_split = from->may_lack_split,
+            .fresh_as_of_ms = from->fresh_as_of_ms};
+    }
+    *groups = rows;
+    *n_groups = reply->n_groups;
+    return WBCACHE_OK;
+}
+
+/* A dry run comes first. If the answer to the request that accepts the loss is lost, the repeated request
+ * finds nothing to do, and only the dry run has the times. */
 int wbcache_recover(struct wbcache *cache, const uint64_t *lost, size_t n_lost, bool accept_loss,
     const struct wbcache_recovered_group **groups, size_t *n_groups, uint64_t *version)
 {
     client_enter(cache);
-    struct member_ids set = {0};
+    *n_groups = 0;
+    struct member_ids passed = {0};
     uint32_t ids[LIMIT_NODES];
     for (size_t i = 0; i < n_lost; i++) {
         if (n_lost > LIMIT_NODES || lost[i] > UINT32_MAX) {
             return client_fail(cache, WBCACHE_INVALID, "recover: these are not the ids of a cluster's nodes");
         }
         ids[i] = (uint32_t)lost[i];
-        member_ids_add(&set, lost[i]);
+        member_ids_add(&passed, lost[i]);
     }
     Wbrpc__Recover message = WBRPC__RECOVER__INIT;
     message.n_lost = n_lost;
     message.lost = ids;
-    message.has_accept_loss = message.accept_loss = accept_loss;
     const Wbrpc__Response *response = NULL;
     int code = client_need_topology_now(cache);
     if (code == WBCACHE_OK) {
-        code = client_find_decider(cache, &set, &message, &response);
+        code = client_ask_decider(cache, &passed, &message, &response);
     }
     if (code != WBCACHE_OK || response == NULL) {
         return code;
     }
-    struct wbcache_recovered_group *rows = client_show_rows(cache, response->recover->n_groups, sizeof *rows);
-    if (rows == NULL) {
-        return client_no_memory(cache, "recover");
+    code = client_show_recovered(cache, response->recover, groups, n_groups);
+    if (accept_loss && *n_groups > 0) {
+        message.has_accept_loss = message.accept_loss = true;
+        code = client_ask_decider(cache, &passed, &message, &response);
+        if (code == WBCACHE_OK && response->recover->n_groups > 0) {
+            code = client_show_recovered(cache, response->recover, groups, n_groups);
+        }
     }
-    for (size_t i = 0; i < response->recover->n_groups; i++) {
-        const Wbrpc__RecoveredGroup *from = response->recover->groups[i];
-        rows[i] = (struct wbcache_recovered_group){.group = from->group,
-            .survivor_id = from->survivor,
-            .keeps_log = from->keeps_log,
-            .fresh_as_of_ms = from->fresh_as_of_ms};
-    }
-    *groups = rows;
-    *n_groups = response->recover->n_groups;
-    if (version != NULL) {
+    if (code == WBCACHE_OK && version != NULL) {
         *version = response->members_version;
     }
-    return WBCACHE_OK;
+    return code;
 }
 
 /* ---- Forgetting ---- */

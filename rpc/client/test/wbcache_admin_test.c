@@ -595,3 +595,73 @@ TEST(a_write_that_the_database_refuses_is_quarantined)
     wbcache_close(cache);
     fake_cluster_stop(&cluster);
 }
+
+/* ---- Recovery ---- */
+
+/* Node 2 decides. Group 2 needs a new start until the loss is accepted. */
+struct recovery_script {
+    unsigned timeouts;       /* how many of the next requests time out */
+    unsigned later_timeouts; /* the same, after the loss was accepted */
+    bool in_doubt;           /* the request that accepts the loss is answered UNKNOWN */
+    bool accepted;
+};
+
+static enum fake_action answer_recover(
+    struct fake_node *node, const Wbrpc__Request *request, Wbrpc__Response *response)
+{
+    static Wbrpc__RecoverReply reply;
+    static Wbrpc__RecoveredGroup group, *groups = &group;
+    struct recovery_script *script = node->cluster->data;
+    if (script->timeouts > 0) {
+        script->timeouts--;
+        response->status = WBCACHE_TIMEOUT;
+        return FAKE_ANSWER;
+    }
+    wbrpc__recover_reply__init(&reply);
+    response->recover = &reply;
+    if (node->id != 2) {
+        reply.has_ask_node = true;
+        reply.ask_node = 2;
+    } else if (!script->accepted) {
+        wbrpc__recovered_group__init(&group);
+        group.group = 2;
+        group.fresh_as_of_ms = 77;
+        reply.n_groups = 1;
+        reply.groups = &groups;
+        script->accepted = request->recover->accept_loss;
+        script->timeouts = script->accepted ? script->later_timeouts : 0;
+        if (script->accepted && script->in_doubt) {
+            response->status = WBCACHE_UNKNOWN;
+        }
+    }
+    return FAKE_ANSWER;
+}
+
+/* Whatever the result, the loss is accepted, and the caller learns the time. */
+static int recover_with(struct recovery_script script)
+{
+    struct fake_cluster cluster;
+    struct wbcache *cache;
+    char addresses[128];
+    const struct wbcache_recovered_group *groups = NULL;
+    size_t n = 0;
+    fake_cluster_start(&cluster, 1, answer_recover, &script);
+    assert_int_equal(wbcache_open(&cache, fake_cluster_addresses(&cluster, addresses), NULL), WBCACHE_OK);
+    int code = wbcache_recover(cache, NULL, 0, true, &groups, &n, NULL);
+    fake_cluster_stop(&cluster);
+    assert_true(script.accepted && n == 1 && groups[0].group == 2 && groups[0].fresh_as_of_ms == 77);
+    wbcache_close(cache);
+    return code;
+}
+
+TEST(a_recovery_tells_its_times_although_the_answer_is_lost)
+{
+    assert_int_equal(recover_with((struct recovery_script){.in_doubt = true}), WBCACHE_OK);
+    assert_int_equal(
+        recover_with((struct recovery_script){.in_doubt = true, .later_timeouts = 100}), WBCACHE_TIMEOUT);
+}
+
+TEST(silent_nodes_do_not_use_up_the_redirects_of_a_recovery)
+{
+    assert_int_equal(recover_with((struct recovery_script){.timeouts = 2}), WBCACHE_OK);
+}

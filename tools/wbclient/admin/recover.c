@@ -8,6 +8,10 @@
 #include "tools/wbclient/commands.h"
 #include "tools/wbclient/output.h"
 
+/* Added to the deadline, because a node first watches the fence rows: about 6 s, or twice that long if a
+ * leader has only just stopped. */
+enum { WATCH_MS = 12000 };
+
 struct recover_request {
     struct member_ids lost;
     bool dry_run, accept_loss;
@@ -17,7 +21,9 @@ struct recover_request {
 static void print_recovered_group(const struct wbcache_recovered_group *g)
 {
     printf("Group %" PRIu32 ": ", g->group);
-    if (g->keeps_log) {
+    if (g->may_lack_split) {
+        printf("goes on from the log of node %" PRIu64 ", unless that has missed a split. ", g->survivor_id);
+    } else if (g->keeps_log) {
         printf("goes on from the log of node %" PRIu64 ". ", g->survivor_id);
     } else if (g->survivor_id != 0) {
         printf("node %" PRIu64 " is behind PostgreSQL, so its keys are dropped. ", g->survivor_id);
@@ -35,7 +41,7 @@ static json_t *recovered_groups_json(const struct wbcache_recovered_group *group
 {
     json_t *all = json_array();
     for (const struct wbcache_recovered_group *g = groups; g < groups + n; g++) {
-        json_t *o = json_pack("{s:b}", "keeps_log", g->keeps_log);
+        json_t *o = json_pack("{s:b, s:b}", "keeps_log", g->keeps_log, "may_lack_split", g->may_lack_split);
         json_set_u64(o, "group", g->group);
         json_set_u64(o, "survivor", g->survivor_id);
         json_set_u64(o, "fresh_as_of_ms", g->fresh_as_of_ms);
@@ -95,20 +101,26 @@ int command_recover(struct session *s, const struct bytes *args, size_t n)
     }
     const struct wbcache_recovered_group *groups;
     size_t n_groups;
+    wbcache_set_deadline(s->cache, s->deadline_ms + WATCH_MS);
     int code =
         wbcache_recover(s->cache, r.lost.ids, r.lost.n, r.accept_loss, &groups, &n_groups, &r.wait.version);
-    if (code != WBCACHE_OK) {
+    wbcache_set_deadline(s->cache, s->deadline_ms);
+    if (code != WBCACHE_OK && n_groups == 0) {
         return session_report_with_advice(s, code, wbcache_errmsg(s->cache), NULL);
     }
-    /* Print the times before the wait, also if that fails: they cannot be read again later. */
+    /* Print the times first, also after a failure: they cannot be read again later. */
     if (s->json) {
-        session_print_json(json_pack("{s:b, s:b, s:o}", "ok", 1, "dry_run", r.dry_run, "groups",
-            recovered_groups_json(groups, n_groups)));
+        session_print_json(json_pack("{s:b, s:b, s:o}", "ok", code == WBCACHE_OK, "dry_run", r.dry_run,
+            "groups", recovered_groups_json(groups, n_groups)));
     }
     for (size_t i = 0; !s->json && i < n_groups; i++) {
         print_recovered_group(&groups[i]);
     }
     fflush(stdout);
+    if (code != WBCACHE_OK) {
+        return session_report_with_advice(s, code, wbcache_errmsg(s->cache),
+            "The loss may have been accepted: keep the times above, and repeat the command.");
+    }
     int result = r.dry_run ? EXIT_DONE : node_wait_for_change(s, &r.wait);
     wbcache_status_free(r.wait.status);
     if (result == EXIT_DONE && !s->json) {
