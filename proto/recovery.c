@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/placement.h"
+#include "proto/slot.h"
 
 /* How far a new floor is above all that is known. The lost nodes may have gone further, and so may a rescue
  * (node/rescue/rescue_log.c) that has begun since the fence rows were read. */
@@ -126,20 +127,38 @@ static struct log_floor choose_floor(const struct placement *p, const struct rec
 
 /* ---- A new row ---- */
 
-static struct recovered_group find_survivor(const struct recovery_view *view, uint32_t g)
+/* Has @r yet to apply one of its group's splits? */
+static bool has_unapplied_split(const struct placement *p, const struct group_report *r)
+{
+    for (uint32_t child = p->born; child < p->n_rows; child++) {
+        if (child >= r->groups_known && slot_parent(p->born, child) == r->group) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct recovered_group find_survivor(
+    const struct placement *p, const struct recovery_view *view, uint32_t g)
 {
     const struct recovery_fence *fence = &view->fences[g];
     struct recovered_group found = {.group = g, .fresh_as_of_ms = fence->fresh_as_of_ms};
-    struct log_floor best = {0, 0};
+    const struct group_report *best = NULL;
     for (const struct recovery_node *node = view->nodes; node < view->nodes + view->n_nodes; node++) {
         const struct group_report *r = voting_replica(node, g);
-        if (r != NULL && log_floor_is_below(best, r->last)) {
-            best = r->last;
+        if (r != NULL && r->last.index != 0 && (best == NULL || log_floor_is_below(best->last, r->last))) {
+            best = r;
             found.survivor_id = node->id;
         }
     }
     /* A leader of a later term may have begun another batch at an index that this log has. */
-    found.keeps_log = found.survivor_id != 0 && fence->term <= best.term && fence->last_batch <= best.index;
+    if (best == NULL || fence->term > best->last.term || fence->last_batch > best->last.index) {
+        return found;
+    }
+    /* A node that has restarted has applied only its snapshot, so the split may well be in its log. */
+    bool unapplied = has_unapplied_split(p, best);
+    found.may_lack_split = unapplied && best->applied_index < best->last.index;
+    found.keeps_log = !unapplied || found.may_lack_split;
     return found;
 }
 
@@ -233,26 +252,20 @@ static enum members_verdict check_silent_nodes(const struct recovery_view *view,
 {
     const struct members *m = &out->next;
     char ids[LIMIT_REFUSAL_BYTES / 2] = "";
-    unsigned n = 0;
     for (const struct member *node = m->nodes; node < m->nodes + m->n_nodes; node++) {
         if (node->state != MEMBER_JOINING && answering_node(view, node->id) == NULL &&
             silent_node_matters(out, node->id)) {
             size_t at = strlen(ids);
             if (at + sizeof ",4294967295,..." <= sizeof ids) {
-                snprintf(ids + at, sizeof ids - at, "%s%" PRIu64, n > 0 ? "," : "", node->id);
+                snprintf(ids + at, sizeof ids - at, "%s%" PRIu64, at > 0 ? "," : "", node->id);
             } else if (ids[at - 1] != '.') {
                 snprintf(ids + at, sizeof ids - at, ",...");
             }
-            n++;
         }
     }
-    if (n == 1) {
+    if (ids[0] != '\0') {
         return deny_recovery(out, MEMBERS_REFUSED,
-            "node %s does not answer: start it, or add it to --lost if it is gone for good", ids);
-    }
-    if (n > 1) {
-        return deny_recovery(out, MEMBERS_REFUSED,
-            "nodes %s do not answer: start them, or add to --lost those that are gone for good", ids);
+            "no answer from node %s: start each, or add it to --lost if it is gone for good", ids);
     }
     return MEMBERS_CHANGED;
 }
@@ -280,7 +293,6 @@ static enum members_verdict check_remaining_nodes(const struct recovery_view *vi
     return MEMBERS_CHANGED;
 }
 
-/* What passes by itself. */
 static enum members_verdict check_cluster_is_quiet(
     const struct members *m, const struct recovery_view *view, struct recovery *out)
 {
@@ -293,11 +305,18 @@ static enum members_verdict check_cluster_is_quiet(
         return deny_recovery(out, MEMBERS_NOT_NOW, "group 0 is electing a leader; try again");
     }
     for (uint32_t i = 0; i < out->n_groups; i++) {
-        if (view->fences[out->groups[i].group].in_use) {
+        uint32_t g = out->groups[i].group;
+        if (view->fences[g].use == RECOVERY_FENCE_IN_USE) {
+            return deny_recovery(out, MEMBERS_REFUSED,
+                "group %" PRIu32
+                " still writes to PostgreSQL, so its nodes are running, and are only cut off: "
+                "reconnect or stop them",
+                g);
+        }
+        if (view->fences[g].use == RECOVERY_FENCE_WATCHED) {
             return deny_recovery(out, MEMBERS_NOT_NOW,
-                "group %" PRIu32 " has written to PostgreSQL a moment ago. If that goes on, its nodes are "
-                "running, and are only cut off: reconnect or stop them",
-                out->groups[i].group);
+                "group %" PRIu32 " must not write to PostgreSQL for %" PRIu64 " s; try again after that time",
+                g, (view->silence_ms + 999) / 1000);
         }
     }
     return MEMBERS_CHANGED;
@@ -325,9 +344,9 @@ static enum members_verdict check_recovery(
     }
     enum members_verdict verdict = check_silent_nodes(view, out);
     if (verdict == MEMBERS_CHANGED) {
-        verdict = check_remaining_nodes(view, out);
+        verdict = check_cluster_is_quiet(m, view, out);
     }
-    return verdict == MEMBERS_CHANGED ? check_cluster_is_quiet(m, view, out) : verdict;
+    return verdict == MEMBERS_CHANGED ? check_remaining_nodes(view, out) : verdict;
 }
 
 enum members_verdict recovery_plan(const struct members *m, const struct member_ids *lost,
@@ -349,7 +368,7 @@ enum members_verdict recovery_plan(const struct members *m, const struct member_
     }
     for (uint32_t g = 0; g < p->n_rows; g++) {
         if (needs_new_start(view, g, &p->rows[g])) {
-            out->groups[out->n_groups++] = find_survivor(view, g);
+            out->groups[out->n_groups++] = find_survivor(p, view, g);
         }
     }
     verdict = check_recovery(m, view, out);

@@ -24,11 +24,17 @@ struct recovery_node {
     uint32_t n_held;
 };
 
+enum recovery_fence_use {
+    RECOVERY_FENCE_SILENT,  /* the row has stayed the same for recovery_view.silence_ms */
+    RECOVERY_FENCE_WATCHED, /* it is too early to tell */
+    RECOVERY_FENCE_IN_USE,  /* a leader writes to the row */
+};
+
 /* A group's fence row in the database. */
 struct recovery_fence {
     uint64_t term, last_batch;
     uint64_t fresh_as_of_ms; /* 0: not known */
-    bool in_use;             /* it has not been seen unchanged for recovery_view.silence_ms */
+    enum recovery_fence_use use;
 };
 
 struct recovery_view {

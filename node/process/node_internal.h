@@ -108,7 +108,7 @@ struct node_refusals {
 
 /* The state of node_recover.c. */
 struct node_recovery {
-    struct fence_reading *reading; /* the last reading of the fence rows, or one under way; NULL: none */
+    struct fence_reading *reading; /* NULL: no recovery has been asked for */
     uint64_t seeded_version;       /* a list by which this node has nothing more to seed */
 };
 

@@ -1,4 +1,4 @@
-/* The node's part in `wbclient recover` (proto/recovery.h). The node that is asked reads the fence rows, and
+/* The node's part in `wbclient recover` (proto/recovery.h). The node that is asked watches the fence rows, and
  * plans a new list from them and its peers' reports. Each node that this list names as a seeder then seeds
  * its replica; after a crash it does so again, until the seed is on its disk. */
 #include <inttypes.h>
@@ -13,29 +13,41 @@
 #include "proto/base/clock.h"
 
 enum {
+    READING_PAUSE_MS = 200,
     READING_VALID_MS = 1500, /* longer than the pauses between a client's attempts */
     FIRST_REPORTS_MS = 3000, /* until then, a peer that runs may not have reported yet */
-    IN_USE_HEARTBEATS = 3,   /* a fence row whose fresh_as_of is younger than this has a leader */
 };
 
-/* ---- Reading the fence rows ---- */
+/* ---- Watching the fence rows ---- */
 
-/* The call blocks, so it runs in the thread pool. Meanwhile the node answers that the client should retry. */
+/* The rows are read again and again while a client asks. The node answers that the client should retry, until
+ * it knows which rows have a leader. */
 struct fence_reading {
+    /* A survey blocks, so it runs in the thread pool, which owns these fields while `running`. */
     uv_work_t work;
     char *dsn, *schema;
     struct pg_limits limits;
+    struct fence_survey next;
+    struct flush_error next_error;
+    bool next_succeeded;
+
+    bool running;
     bool abandoned;    /* the node has closed */
-    uint64_t ended_ms; /* 0: the thread owns the fields below */
+    uint64_t began_ms; /* of the survey that runs, or ran last */
+    uint64_t ended_ms; /* of the last survey; 0: none has ended */
     bool succeeded;
-    struct fence_survey survey;
     struct flush_error error;
+    uint64_t watched_since_ms; /* since when the surveys have followed each other without a gap */
+
+    struct fence_survey survey;           /* the last one that has succeeded */
+    uint64_t survey_ms;                   /* when it began; 0: there is none */
+    uint64_t same_since_ms[LIMIT_GROUPS]; /* the end of the first survey that had the row as it is now */
 };
 
 static void fence_reading_run(uv_work_t *work)
 {
     struct fence_reading *r = work->data;
-    r->succeeded = pg_fence_survey(r->dsn, r->schema, &r->limits, &r->survey, &r->error);
+    r->next_succeeded = pg_fence_survey(r->dsn, r->schema, &r->limits, &r->next, &r->next_error);
 }
 
 static void fence_reading_on_end(uv_work_t *work, int status)
@@ -43,16 +55,34 @@ static void fence_reading_on_end(uv_work_t *work, int status)
     struct fence_reading *r = work->data;
     free(r->dsn);
     free(r->schema);
-    r->ended_ms = clock_boot_ms();
     if (r->abandoned) {
         free(r);
+        return;
     }
+    bool after_gap = !r->succeeded || r->began_ms > r->ended_ms + READING_VALID_MS;
+    r->running = false;
+    r->ended_ms = clock_boot_ms();
+    if (after_gap) {
+        r->watched_since_ms = r->ended_ms;
+    }
+    r->succeeded = r->next_succeeded;
+    r->error = r->next_error;
+    if (!r->succeeded) {
+        return;
+    }
+    for (uint32_t g = 0; g < LIMIT_GROUPS; g++) {
+        if (r->survey_ms == 0 || fence_survey_row_changed(&r->survey, &r->next, g)) {
+            r->same_since_ms[g] = r->ended_ms;
+        }
+    }
+    r->survey = r->next;
+    r->survey_ms = r->began_ms;
 }
 
 void node_close_recovery(struct node *n)
 {
     struct fence_reading *r = n->recovery.reading;
-    if (r != NULL && r->ended_ms == 0) {
+    if (r != NULL && r->running) {
         r->abandoned = true;
     } else {
         free(r);
@@ -60,29 +90,44 @@ void node_close_recovery(struct node *n)
     n->recovery.reading = NULL;
 }
 
-/* NULL: a reading is under way. */
+/* Begin a survey if one is due. NULL: none has ended lately. */
 static const struct fence_reading *read_fence_rows(struct node *n, uint64_t now_ms)
 {
-    struct fence_reading *r = n->recovery.reading;
-    if (r != NULL && (r->ended_ms == 0 || now_ms <= r->ended_ms + READING_VALID_MS)) {
-        return r->ended_ms != 0 ? r : NULL;
+    if (n->recovery.reading == NULL) {
+        n->recovery.reading = xcalloc(1, sizeof *n->recovery.reading);
     }
-    free(r);
-    r = n->recovery.reading = xcalloc(1, sizeof *r);
-    r->work.data = r;
-    r->dsn = xstrdup(n->config->database);
-    r->schema = xstrdup(n->config->schema);
-    r->limits = node_database_limits(n->config);
-    CHECK(uv_queue_work(n->loop, &r->work, fence_reading_run, fence_reading_on_end) == 0);
-    return NULL;
+    struct fence_reading *r = n->recovery.reading;
+    if (!r->running && now_ms >= r->ended_ms + READING_PAUSE_MS) {
+        r->running = true;
+        r->began_ms = now_ms;
+        r->work.data = r;
+        r->dsn = xstrdup(n->config->database);
+        r->schema = xstrdup(n->config->schema);
+        r->limits = node_database_limits(n->config);
+        CHECK(uv_queue_work(n->loop, &r->work, fence_reading_run, fence_reading_on_end) == 0);
+    }
+    return r->ended_ms != 0 && now_ms <= r->ended_ms + READING_VALID_MS ? r : NULL;
 }
 
 /* ---- Planning ---- */
 
-static void view_fence_rows(
-    const struct node *n, const struct fence_survey *survey, struct recovery_view *view)
+/* A change early in the watch proves no leader: the leader may have lost its majority a moment before. */
+static enum recovery_fence_use judge_fence_use(const struct fence_reading *r, uint32_t g, uint64_t silence_ms)
 {
-    uint64_t recent_ms = (uint64_t)IN_USE_HEARTBEATS * n->config->flush.note_ms;
+    if (r->survey_ms >= r->same_since_ms[g] + silence_ms) {
+        return RECOVERY_FENCE_SILENT;
+    }
+    if (r->same_since_ms[g] >= r->watched_since_ms + silence_ms) {
+        return RECOVERY_FENCE_IN_USE;
+    }
+    return RECOVERY_FENCE_WATCHED;
+}
+
+static void view_fence_rows(const struct node *n, const struct fence_reading *r, struct recovery_view *view)
+{
+    const struct fence_survey *survey = &r->survey;
+    view->silence_ms =
+        fence_survey_silence_ms(survey, n->config->flush.note_ms, n->config->flush.retry_max_ms);
     memcpy(view->cluster_id, survey->cluster_id, CLUSTER_ID_BYTES);
     view->version_base = survey->version_base;
     view->groups = survey->rows > view->groups ? survey->rows : view->groups;
@@ -91,8 +136,7 @@ static void view_fence_rows(
         view->fences[g] = (struct recovery_fence){.term = row->term,
             .last_batch = row->last_batch,
             .fresh_as_of_ms = row->fresh_as_of_ms,
-            .in_use = row->fresh_as_of_ms <= survey->clock_ms &&
-                      survey->clock_ms - row->fresh_as_of_ms < recent_ms};
+            .use = judge_fence_use(r, g, view->silence_ms)};
     }
 }
 
@@ -139,10 +183,10 @@ enum members_verdict node_recover(
             "new cluster with --adopt. See docs/recovery.md",
             "");
     }
+    const struct fence_reading *reading = read_fence_rows(n, now_ms);
     if (now_ms < n->started_ms + FIRST_REPORTS_MS) {
         return recovery_cannot_begin(out, MEMBERS_NOT_NOW, "the node has just started; try again", "");
     }
-    const struct fence_reading *reading = read_fence_rows(n, now_ms);
     if (reading == NULL) {
         return recovery_cannot_begin(out, MEMBERS_NOT_NOW, "PostgreSQL has not answered yet", "");
     }
@@ -157,7 +201,7 @@ enum members_verdict node_recover(
     struct group_report own[LIMIT_GROUPS];
     struct recovery_view view = {0};
     view_nodes(roster, own, &view);
-    view_fence_rows(n, &reading->survey, &view);
+    view_fence_rows(n, reading, &view);
     enum members_verdict verdict = recovery_plan(&roster->copy.members, lost, &view, out);
     if (verdict == MEMBERS_CHANGED && accept_loss && recovery_restarts_first_group(out)) {
         roster_set_members(roster, &out->next, now_ms);

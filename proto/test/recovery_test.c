@@ -35,6 +35,7 @@ static int create_world(void **state)
         world.reports[id] = (struct group_report){.group = g,
             .term = TERM,
             .last = {TERM, INDEX},
+            .groups_known = 2,
             .servers = {first, first + 1, first + 2},
             .n_voters = 3,
             .n_servers = 3};
@@ -142,6 +143,21 @@ RULE(a_log_is_dropped_if_the_fence_row_has_a_later_term_or_batch)
     assert_true(recover("45") == MEMBERS_CHANGED && world.plan.groups[0].keeps_log);
 }
 
+RULE(a_survivor_that_has_not_applied_a_split_is_told)
+{
+    const struct recovered_group *parent = &world.plan.groups[0];
+    silence("45");
+    world.view.groups = 3; /* group 2 is the child of group 0 */
+    assert_true(recover("45") == MEMBERS_CHANGED && parent->keeps_log && !parent->may_lack_split);
+    world.view.groups = 4; /* group 3 is the child of group 1 */
+    world.reports[6].applied_index = INDEX - 1;
+    assert_true(recover("45") == MEMBERS_CHANGED && parent->keeps_log && parent->may_lack_split);
+    world.reports[6].applied_index = INDEX;
+    assert_true(recover("45") == MEMBERS_CHANGED && !parent->keeps_log && !parent->may_lack_split);
+    world.reports[6].groups_known = 4;
+    assert_true(recover("45") == MEMBERS_CHANGED && parent->keeps_log && !parent->may_lack_split);
+}
+
 RULE(a_group_without_survivors_and_an_uncounted_child_begin_empty)
 {
     world.view.groups = 4; /* group 2 is the child of group 0, and group 3 that of group 1 */
@@ -198,17 +214,21 @@ RULE(what_is_unsafe_or_needless_is_refused)
     silence("4");
     assert_denied("4", MEMBERS_REFUSED, "every group has a majority");
     silence("53");
-    assert_denied("4", MEMBERS_REFUSED, "node 5 does not answer");
+    assert_denied("4", MEMBERS_REFUSED, "from node 5:");
     assert_int_equal(recover("45"), MEMBERS_CHANGED); /* node 3 does not matter */
-    world.view.fences[1].in_use = true;
-    assert_denied("45", MEMBERS_NOT_NOW, "group 1 has written to PostgreSQL");
+    world.view.fences[1].use = RECOVERY_FENCE_WATCHED;
+    assert_denied("45", MEMBERS_NOT_NOW, "group 1 must not write to PostgreSQL");
+    world.view.fences[1].use = RECOVERY_FENCE_IN_USE;
+    assert_denied("45", MEMBERS_REFUSED, "group 1 still writes to PostgreSQL");
     world.reports[1].leader_id = 0;
     assert_denied("45", MEMBERS_NOT_NOW, "group 0 is electing");
     node_of(2)->list_version++;
     assert_denied("45", MEMBERS_NOT_NOW, "has just changed");
     silence("26");
-    assert_denied("2345", MEMBERS_REFUSED, "node 6 does not answer");
-    assert_denied("25", MEMBERS_REFUSED, "nodes 3,4,6 do not answer");
+    assert_denied("2345", MEMBERS_REFUSED, "from node 6:");
+    assert_denied("25", MEMBERS_REFUSED, "from node 3,4,6:");
+    assert_denied("23456", MEMBERS_REFUSED, "only cut off");
+    world.view.fences[1].use = RECOVERY_FENCE_SILENT;
     assert_denied("23456", MEMBERS_REFUSED, "only one node");
     node_of(1)->able = false;
     assert_denied("23456", MEMBERS_REFUSED, "no node has kept");

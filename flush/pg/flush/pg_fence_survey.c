@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "flush/flush_error.h"
+#include "flush/flush_session.h"
 #include "flush/pg/pg_result.h"
 #include "flush/pg/pg_time.h"
 #include "flush/schema.h"
@@ -28,18 +29,17 @@ static void survey_on_ready(void *data)
 static bool survey_read_row(const PGresult *result, int row, struct fence_survey *out)
 {
     int32_t group, group_count;
-    int64_t term, xmin, last_batch, fresh, version_base, clock;
+    int64_t term, xmin, last_batch, fresh, version_base;
     if (!pg_result_int4(result, row, 0, &group) || !pg_result_uuid(result, row, 1, out->cluster_id) ||
         !pg_result_int4(result, row, 2, &group_count) || !pg_result_int8(result, row, 3, &term) ||
         !pg_result_int8(result, row, 4, &xmin) || !pg_result_int8(result, row, 5, &last_batch) ||
         !pg_result_bool(result, row, 7, &out->has_flushers) ||
-        !pg_result_int8(result, row, 8, &version_base) || !pg_result_int8(result, row, 9, &clock) ||
-        group != row || group_count < 1 || group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
+        !pg_result_int8(result, row, 8, &version_base) || group != row || group_count < 1 ||
+        group_count > PQntuples(result) || row >= LIMIT_GROUPS) {
         return false;
     }
     out->group_count = (uint32_t)group_count;
     out->version_base = (uint64_t)version_base;
-    out->clock_ms = pg_time_to_unix_ms(clock);
     out->rows = (uint32_t)row + 1;
     out->groups[row] = (struct surveyed_fence){.term = (uint64_t)term,
         .xmin = (uint64_t)xmin,
@@ -92,4 +92,23 @@ bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits
             .last_batch = parent->last_batch, .fresh_as_of_ms = parent->fresh_as_of_ms};
     }
     return s.done;
+}
+
+uint64_t fence_survey_silence_ms(const struct fence_survey *survey, unsigned note_ms, unsigned retry_max_ms)
+{
+    enum { MARGIN_MS = 500 };
+    uint64_t ms = retry_max_ms > FLUSH_HALTED_RETRY_MS ? retry_max_ms : FLUSH_HALTED_RETRY_MS;
+    if (survey->has_flushers && ms < 2 * (uint64_t)note_ms) {
+        ms = 2 * (uint64_t)note_ms;
+    }
+    return ms + MARGIN_MS;
+}
+
+bool fence_survey_row_changed(
+    const struct fence_survey *before, const struct fence_survey *after, uint32_t group)
+{
+    if (group >= before->rows) {
+        return after->groups[group].term != 0; /* a new row with term 0 was added by another group */
+    }
+    return memcmp(&after->groups[group], &before->groups[group], sizeof after->groups[group]) != 0;
 }

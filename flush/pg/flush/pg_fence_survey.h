@@ -9,7 +9,6 @@ struct fence_survey {
     uint32_t rows;        /* each later group is shown as its new row would be, with xmin 0 */
     uint8_t cluster_id[CLUSTER_ID_BYTES];
     uint64_t version_base;
-    uint64_t clock_ms; /* the server's time, since 1970 */
     bool has_flushers; /* the server has flush connections, of any cluster; their nodes may be gone */
     struct surveyed_fence {
         uint64_t term, last_batch;
@@ -21,5 +20,13 @@ struct fence_survey {
 /* @schema must be a valid name. Returns false, and sets @error, if the rows cannot be read. */
 bool pg_fence_survey(const char *dsn, const char *schema, const struct pg_limits *limits,
     struct fence_survey *out, struct flush_error *error);
+
+/* A leader changes its fence row with each heartbeat, and each time that it connects again. So a row that
+ * stays the same for this long has no leader that reaches the database. @note_ms and @retry_max_ms are those
+ * of struct flush_settings. */
+uint64_t fence_survey_silence_ms(const struct fence_survey *survey, unsigned note_ms, unsigned retry_max_ms);
+/* Has a leader of @group written to its row between these surveys? */
+bool fence_survey_row_changed(
+    const struct fence_survey *before, const struct fence_survey *after, uint32_t group);
 
 #endif
