@@ -123,11 +123,7 @@ static bool rescue_check_silence(struct rescue *r)
     }
     bool any_used = false, any_silent = false;
     for (uint32_t i = 0; i < LIMIT_GROUPS; i++) {
-        /* A new row with term 0 was added by another group. */
-        bool changed = i < r->survey.rows
-                           ? memcmp(&now.groups[i], &r->survey.groups[i], sizeof now.groups[i]) != 0
-                           : now.groups[i].term != 0;
-        r->in_use[i] = r->in_use[i] || changed;
+        r->in_use[i] = r->in_use[i] || fence_survey_row_changed(&r->survey, &now, i);
         any_used = any_used || r->in_use[i];
         any_silent = any_silent || (!r->in_use[i] && r->holders[i] > 0);
     }
@@ -139,17 +135,11 @@ static bool rescue_check_silence(struct rescue *r)
     return true;
 }
 
-/* Watch the fence rows for long enough to notice any leader. A leader changes its fence row with each
- * heartbeat, and each time that it connects again. */
+/* Watch the fence rows for long enough to notice any leader. */
 static bool rescue_await_silence(struct rescue *r)
 {
-    const struct flush_settings *settings = &r->group.flush;
     uint64_t wait_ms =
-        settings->retry_max_ms > FLUSH_HALTED_RETRY_MS ? settings->retry_max_ms : FLUSH_HALTED_RETRY_MS;
-    if (r->survey.has_flushers && wait_ms < 2 * (uint64_t)settings->note_ms) {
-        wait_ms = 2 * (uint64_t)settings->note_ms;
-    }
-    wait_ms += SURVEY_PAUSE_MS;
+        fence_survey_silence_ms(&r->survey, r->group.flush.note_ms, r->group.flush.retry_max_ms);
     printf("Watching PostgreSQL for %" PRIu64 " s, to be sure that no node writes to it.\n",
         (wait_ms + 999) / 1000);
     fflush(stdout);
@@ -322,24 +312,15 @@ static bool rescue_consider_log(struct rescue *r, struct rescue_log *log, struct
     return ok;
 }
 
-/* Read the logs of r->group in all folders. If there is none, look for its split in the logs of its
- * parent. */
+/* Read the logs of r->group in all folders. */
 static bool rescue_find_best_logs(struct rescue *r, struct best_logs *best)
 {
-    uint32_t born = r->group.group_count, group = r->group.group;
     char *const *folders = r->config->folders;
     bool ok = true;
     best->other = rescue_log_create_empty(&r->group);
     for (unsigned i = 0; ok && i < r->config->n_folders; i++) {
-        if (rescue_folder_holds(folders[i], group)) {
+        if (rescue_folder_holds(folders[i], r->group.group)) {
             ok = rescue_consider_log(r, rescue_log_load(folders[i], &r->group, &r->survey, r->groups), best);
-        }
-    }
-    bool needs_seed = group >= born && best->fitting == NULL && best->other->verdict == RESCUE_NO_LOG;
-    for (unsigned i = 0; ok && needs_seed && i < r->config->n_folders; i++) {
-        if (rescue_folder_holds(folders[i], slot_parent(born, group))) {
-            ok = rescue_consider_log(
-                r, rescue_log_load_seed(folders[i], &r->group, &r->survey, r->groups), best);
         }
     }
     return ok;

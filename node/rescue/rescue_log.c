@@ -156,21 +156,11 @@ static void rescue_random(void *data, void *out, unsigned len)
     random_bytes(out, len);
 }
 
-static bool rescue_wants_seed(void *data, const struct group_split *split)
+/* A group without a usable log writes nothing in a rescue, so no row waits for it (state_order.h). */
+static const struct group_report *rescue_leader_report(void *data, uint32_t group)
 {
-    const struct rescue_log *log = data;
-    return log->child != NULL && log->child->index == split->child;
-}
-
-/* The seed has no term, so that each log that the child has written itself goes further. */
-static void rescue_take_seed(
-    void *data, const struct group_split *split, uint64_t index, struct buf *snapshot, bool leads)
-{
-    const struct rescue_log *log = data;
-    if (group_on_restore(log->child->group, buf_bytes(snapshot)) == STATUS_OK) {
-        log->child->salvage.last_index = index;
-    }
-    buf_deinit(snapshot);
+    static const struct group_report idle = {.rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    return &idle;
 }
 
 struct rescue_log *rescue_log_create_empty(const struct group_config *config)
@@ -181,8 +171,7 @@ struct rescue_log *rescue_log_create_empty(const struct group_config *config)
         .barrier = rescue_barrier,
         .lease_valid = rescue_lease_valid,
         .random = rescue_random,
-        .wants_seed = rescue_wants_seed,
-        .seed = rescue_take_seed,
+        .leader_report = rescue_leader_report,
         .flusher = &pg_flusher_ops};
     log->index = config->group;
     log->group = group_create(config, &env);
@@ -257,7 +246,7 @@ static bool rescue_apply(void *data, uint64_t index, struct bytes command)
     if (index <= log->salvage.committed_index) {
         log->complete_ms = state->stamp_ms;
     }
-    return log->child == NULL || log->child->salvage.last_index == 0;
+    return true;
 }
 
 /* Has this log flushed @batch? Old records of flushed batches are merged, so the oldest record may stand for
@@ -321,43 +310,18 @@ bool rescue_folder_holds(const char *folder, uint32_t group)
     return access(path, F_OK) == 0 || errno != ENOENT;
 }
 
-static void rescue_replay(struct rescue_log *log, const char *folder)
-{
-    char path[PATH_MAX];
-    replica_path(folder, log->index, path);
-    log->salvage = (struct log_salvage){.restore = rescue_restore, .apply = rescue_apply, .data = log};
-    log_folder_salvage(path, &log->salvage);
-}
-
-static void rescue_finish_loading(
-    struct rescue_log *log, const char *folder, const struct fence_survey *survey, uint32_t groups)
-{
-    log->folder = folder;
-    log->applied_index = log->salvage.last_index + INDEX_GAP;
-    log->verdict = rescue_judge(log, survey, groups);
-    log->last_index = log->applied_index;
-}
-
 struct rescue_log *rescue_log_load(
     const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups)
 {
     struct rescue_log *log = rescue_log_create_empty(config);
-    rescue_replay(log, folder);
-    rescue_finish_loading(log, folder, survey, groups);
-    return log;
-}
-
-struct rescue_log *rescue_log_load_seed(
-    const char *folder, const struct group_config *config, const struct fence_survey *survey, uint32_t groups)
-{
-    struct group_config of_parent = *config;
-    of_parent.group = slot_parent(config->group_count, config->group);
-    struct rescue_log *log = rescue_log_create_empty(config), *parent = rescue_log_create_empty(&of_parent);
-    parent->child = log;
-    rescue_replay(parent, folder);
-    log->complete_ms = parent->complete_ms;
-    rescue_log_destroy(parent);
-    rescue_finish_loading(log, folder, survey, groups);
+    char path[PATH_MAX];
+    replica_path(folder, log->index, path);
+    log->folder = folder;
+    log->salvage = (struct log_salvage){.restore = rescue_restore, .apply = rescue_apply, .data = log};
+    log_folder_salvage(path, &log->salvage);
+    log->applied_index = log->salvage.last_index + INDEX_GAP;
+    log->verdict = rescue_judge(log, survey, groups);
+    log->last_index = log->applied_index;
     return log;
 }
 

@@ -32,8 +32,6 @@ struct rescue_log {
     struct log_salvage salvage;
     enum rescue_verdict verdict;
     uint64_t complete_ms; /* the log has every write acknowledged before this time; 0: no such time */
-    /* While this log is read only for the first snapshot of a child: the child's log. Else NULL. */
-    struct rescue_log *child;
     /* the journal */
     uint64_t term, last_index, applied_index;
     int fd;              /* -1: not open */
@@ -44,10 +42,6 @@ struct rescue_log {
 /* Read the log of @config->group in @folder, and compare it with @survey. At least @groups groups exist.
  * Changes no file. Free the result with rescue_log_destroy. */
 struct rescue_log *rescue_log_load(const char *folder, const struct group_config *config,
-    const struct fence_survey *survey, uint32_t groups);
-/* The same for a group that has split off, but has no log of its own: its state is that at the Split in the
- * log of its parent. */
-struct rescue_log *rescue_log_load_seed(const char *folder, const struct group_config *config,
     const struct fence_survey *survey, uint32_t groups);
 /* Does @folder have a replica of @group, however damaged? */
 bool rescue_folder_holds(const char *folder, uint32_t group);

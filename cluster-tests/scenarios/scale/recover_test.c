@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-tests/harness/netns.h"
 #include "cluster-tests/harness/postgres/row_watch.h"
 #include "cluster-tests/harness/program.h"
 #include "cluster-tests/harness/scaling.h"
@@ -20,11 +21,13 @@ enum { BORN = 3, NODES = 12, ZONES = 6, KEYS = 600, WRITES = 30, AWAIT_MS = 9000
 
 SCENARIO_DEFAULTS(.rounds = 1);
 
-static void expect_wbnode(struct cluster *c, unsigned node, const char *flag, int code, const char *pattern)
+/* @folder may be NULL. */
+static void expect_wbnode(
+    struct cluster *c, unsigned node, const char *flag, const char *folder, int code, const char *pattern)
 {
     char file[192], output[8192];
     snprintf(file, sizeof file, "%s/node-%u.conf", c->dir, node);
-    int ended = program_run(WORDS(WBNODE, "--config", file, flag), output, sizeof output);
+    int ended = program_run(WORDS(WBNODE, "--config", file, flag, folder), output, sizeof output);
     if (ended != code || fnmatch(pattern, output, 0) != 0) {
         fail_msg("expected %d and '%s', got %d and: %s", code, pattern, ended, output);
     }
@@ -32,13 +35,17 @@ static void expect_wbnode(struct cluster *c, unsigned node, const char *flag, in
 
 static bool counters_are_mapped(struct cluster *c, void *conn)
 {
-    return sql_number_or_fail(conn, "SELECT count(*) FROM wb.maps WHERE acquired") == 1;
+    return sql_number_or_fail(conn, "SELECT count(*) FROM wb.maps WHERE acquired") == 2;
 }
 
+/* The cascade makes each group ask the others in which order it may write its counters. */
 static PGconn *map_counters(struct cluster *c)
 {
     PGconn *conn = sql_connect_or_fail(c->database);
-    sql_run_or_fail(conn, "CREATE TABLE counter (id int PRIMARY KEY, n bigint NOT NULL DEFAULT 0);"
+    sql_run_or_fail(conn, "CREATE TABLE site (id int PRIMARY KEY, name text);"
+                          "CREATE TABLE counter (id int PRIMARY KEY, n bigint NOT NULL DEFAULT 0,"
+                          "  site int REFERENCES site ON DELETE CASCADE);"
+                          "SELECT wb.map('site:<id>', 'site', fields => '{name}');"
                           "SELECT wb.map('counter:<id>', 'counter', adds => '{n}')");
     cluster_wait(c, "all groups have the mapping", AWAIT_MS, counters_are_mapped, conn);
     members_expect(c, 0, "*", "flush");
@@ -97,8 +104,7 @@ SCENARIO(usual_one_survivor_and_an_emptied_node_go_on)
     write_keys_and_counters(s);
     cluster_wait_caught_up(c, 1);
     lose_two_folders(c);
-    members_expect(c, 4, "*node 3 does not answer*", "recover --lost 2 --accept-loss");
-    members_expect(c, 4, "*only one node would be left*", "recover --lost 2,3 --accept-loss");
+    members_expect(c, 4, "*no answer from node 3:*", "recover --lost 2 --accept-loss");
     cluster_start_node(c, 3, NULL);
     program_wbclient_wait(c, "status", WORDS("wbclient recover"));
     members_expect(c, 0, "Group 0: goes on from the log of node 1.*Group 2: *all groups serve*",
@@ -108,7 +114,7 @@ SCENARIO(usual_one_survivor_and_an_emptied_node_go_on)
     members_expect(c, 0, "*", "flush resume");
     write_keys_and_counters(s);
     verify_keys_and_counters(s, conn, 2);
-    expect_wbnode(c, 2, NULL, 3, "*GONE*");
+    expect_wbnode(c, 2, NULL, NULL, 3, "*GONE*");
     PQfinish(conn);
     s->passed = true;
 }
@@ -122,6 +128,7 @@ SCENARIO(long_a_seeder_that_dies_seeds_again)
     write_keys_and_counters(s);
     cluster_wait_caught_up(c, 1);
     lose_two_folders(c);
+    members_expect(c, 4, "*only one node would be left*", "recover --lost 2,3 --accept-loss");
     cluster_empty_folder(c, 2);
     cluster_start_node(c, 2, NULL);
     cluster_start_node(c, 3, NULL);
@@ -185,8 +192,69 @@ SCENARIO(long_a_recovery_follows_a_rescue)
     PGconn *conn = start_three_placed(s);
     leave_survivor_behind(s);
     lose_two_folders(&s->cluster);
-    expect_wbnode(&s->cluster, 2, "--rescue", 0, "*keys were written*");
+    expect_wbnode(&s->cluster, 2, "--rescue", NULL, 0, "*keys were written*");
     recover_from_old_survivor(s, conn);
+}
+
+/* The copy lacks group 1, as the folder of a node does that holds only some groups. */
+SCENARIO(long_a_copy_of_a_running_survivor_is_rescued)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    PGconn *conn = start_three_placed(s);
+    members_expect(c, 0, "*", "flush pause");
+    write_keys_and_counters(s);
+    cluster_wait_caught_up(c, 1);
+    lose_two_folders(c);
+    cluster_start_node(c, 3, NULL);
+    char copy[192], output[1024];
+    snprintf(copy, sizeof copy, "%s/copy", c->dir);
+    static const char script[] = "cp -a \"$0/node-1\" \"$1\" && rm -r \"$1/group-1\"";
+    assert_int_equal(program_run(WORDS("sh", "-c", script, c->dir, copy), output, sizeof output), 0);
+    expect_wbnode(c, 1, "--rescue", copy, 0, "*Group 1: no folder has its log*keys were written*");
+    members_expect(c, 0, "Group 0: node 1 is behind*Group 1: goes on from*Group 2: node 1 is behind*",
+        "recover --lost 2 --accept-loss");
+    members_expect(c, 0, "*", "flush resume");
+    verify_keys_and_counters(s, conn, 1);
+    PQfinish(conn);
+    s->passed = true;
+}
+
+static int leave_netns_and_tear_down(void **state)
+{
+    netns_leave();
+    return scenario_teardown(state);
+}
+
+static bool node_1_misses_its_peers(struct cluster *c, void *data)
+{
+    char output[1024];
+    (void)program_wbclient(c, WORDS("recover", "--lost", "2,3", "--dry-run"), output, sizeof output);
+    return strstr(output, "so it is not lost") == NULL;
+}
+
+/* The dirty key keeps fresh_as_of from advancing. */
+TEST_WITH(
+    long_a_cut_off_group_is_noticed_although_its_flush_is_paused, scenario_setup, leave_netns_and_tear_down)
+{
+    struct scenario *s = *state;
+    struct cluster *c = &s->cluster;
+    char why[160];
+    if (!netns_available(why, sizeof why)) {
+        say("%s", why);
+        skip();
+    }
+    cluster_start(c, &(struct cluster_options){.groups = "1", .netns = true});
+    netns_enter(c->netns);
+    members_expect(c, 0, "*", "upgrade go");
+    cluster_scale(c, 1);
+    members_expect(c, 0, "*", "flush pause");
+    members_expect(c, 0, "*", "set dirty 1");
+    cluster_cut(c, 1);
+    cluster_other_leader(c, 0, 1);
+    cluster_wait(c, "node 1 misses its peers", AWAIT_MS, node_1_misses_its_peers, NULL);
+    members_expect(c, 4, "*only cut off*", "recover --lost 2,3 --accept-loss");
+    s->passed = true;
 }
 
 /* ---- Twelve nodes under load ---- */
@@ -314,7 +382,7 @@ static void strike_and_recover(struct disaster *d, struct wbcache_status *before
     say("  all groups serve after %" PRIu64 " ms", clock_boot_ms() - began_ms);
     assert_true(load_await(d->s->load, -1, WRITES, AWAIT_MS));
     await_writes_of_sound_groups(d);
-    expect_wbnode(c, (unsigned)d->lost[0], NULL, 3, "*GONE*");
+    expect_wbnode(c, (unsigned)d->lost[0], NULL, NULL, 3, "*GONE*");
     scaling_await_rest(c);
 }
 

@@ -256,55 +256,24 @@ TEST(behind_a_gap_no_batch_with_counters_is_believed)
     maps_unref(maps);
 }
 
-/* The key "a", which goes to the child, is refused in batch 4. */
 static int write_log_with_split(void **state)
 {
     begin_log_at_level(LEVEL_SHARED_TABLES);
-    append_write("a", "1");
-    append_begin();
-    Wblog__Fault fault = WBLOG__FAULT__INIT, *faults = &fault;
-    fault.key = pb_borrow(bytes_from_text("a"));
-    fault.sqlstate = fault.message = (char[]){"23514"};
-    Wblog__Quarantine quarantine = WBLOG__QUARANTINE__INIT;
-    quarantine.batch = 4;
-    quarantine.n_faults = 1;
-    quarantine.faults = &faults;
-    APPEND(quarantine, QUARANTINE, &quarantine);
-    Wblog__Flushed flushed = WBLOG__FLUSHED__INIT;
-    flushed.batch = 4;
-    APPEND(flushed, FLUSHED, &flushed);
     Wblog__Split split = WBLOG__SPLIT__INIT;
     split.child = 1;
     split.n_voters = 1;
     split.voters = (uint32_t[]){1};
     APPEND(split, SPLIT, &split);
-    append_write("b", "2");
-    end_log(8);
-    survey.groups[0] = survey.groups[1] = (struct surveyed_fence){.last_batch = 4};
+    end_log(last_index);
     return 0;
-}
-
-TEST_WITH(a_child_without_a_log_comes_from_the_log_of_its_parent, write_log_with_split, NULL)
-{
-    struct group_config of_child = config;
-    of_child.group = 1;
-    struct rescue_log *parent = rescue_log_load(".", &config, &survey, 2);
-    struct rescue_log *child = rescue_log_load_seed(".", &of_child, &survey, 2);
-    assert_true(parent->verdict == RESCUE_FITS && child->verdict == RESCUE_FITS);
-    assert_int_equal(group_state(parent->group)->quarantined, 0);
-    assert_int_equal(group_state(child->group)->quarantined, 1);
-    assert_int_equal(child->complete_ms, 7000);
-    rescue_log_destroy(parent);
-    rescue_log_destroy(child);
-    survey.groups[1].last_batch = 9; /* the child has flushed by itself */
-    child = rescue_log_load_seed(".", &of_child, &survey, 2);
-    assert_int_equal(child->verdict, RESCUE_BEHIND);
-    rescue_log_destroy(child);
 }
 
 TEST_WITH(a_log_that_has_missed_a_split_is_behind, write_log_with_split, NULL)
 {
-    struct rescue_log *log = rescue_log_load(".", &config, &survey, 3);
+    struct rescue_log *log = rescue_log_load(".", &config, &survey, 2);
+    assert_int_equal(log->verdict, RESCUE_FITS);
+    rescue_log_destroy(log);
+    log = rescue_log_load(".", &config, &survey, 3);
     assert_int_equal(log->verdict, RESCUE_BEHIND);
     rescue_log_destroy(log);
 }
