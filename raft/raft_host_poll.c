@@ -356,7 +356,7 @@ static void poll_replicas(struct raft_host *host, uint64_t now_ms)
         replica_poll(&g->replica);
         hear_peers(g);
         g->announces = guarded_io_announce_commit(&g->io.guard, now_ms);
-        has_work = has_work || replica_replaying(&g->replica) || replica_is_drained(&g->replica);
+        has_work = has_work || replica_replaying(&g->replica);
         announces = announces || g->announces;
     }
     if (has_work) {

@@ -4,7 +4,9 @@
 Usage: scaling.py BUILD [CLIENT...]       CLIENT: redis-py, ioredis or node-redis (default: all)
 """
 
+import glob
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -51,7 +53,7 @@ def scale(*options):
 
 
 class Overtaken(Exception):
-    """A command got TRYAGAIN, which a change of the leader may cause."""
+    """A command got TRYAGAIN, which only an election without a hand-over may cause."""
 
 
 class Worker(threading.Thread):
@@ -176,6 +178,20 @@ def a_restarted_node_serves_plain_clients():
     assert connect("REDIS_PLAIN", 6).call("MGET", *FIXED) == [b"1"] * len(FIXED)
 
 
+def count_unplanned_elections():
+    """Count the terms with a leader that are not the first of their group, and follow no hand-over."""
+    led, planned = {}, set()
+    for path in glob.glob(cluster.folder + "/node-*.log"):
+        with open(path) as log:
+            for event, group, term in re.findall(r" (gate-open|transfer) group=(\d+) term=(\d+)", log.read()):
+                if event == "transfer":
+                    planned.add((group, int(term) + 1))
+                else:
+                    led.setdefault(group, set()).add(int(term))
+    assert len(led) == 6 and planned, (led, planned)
+    return sum((group, term) not in planned for group, terms in led.items() for term in sorted(terms)[1:])
+
+
 def grow_under_load():
     for name in CLIENTS:
         start_script(name)
@@ -194,6 +210,9 @@ def grow_under_load():
         assert not worker.failure, (worker.name, worker.failure)
         print("%s: %d rounds, %d with TRYAGAIN, the longest %.2f s" %
               (worker.name, worker.rounds, worker.overtaken, worker.longest_s))
+    elections = count_unplanned_elections()
+    print("%d elections without a hand-over" % elections)
+    assert elections > 0 or not any(worker.overtaken for worker in workers), "scaling has caused TRYAGAIN"
     for name, script in scripts.items():
         script.finish()
         print("%s: %s" % (name, "; ".join(script.ledger.summary(cluster.router.call))))

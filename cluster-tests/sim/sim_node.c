@@ -365,6 +365,11 @@ static void on_barrier_done(void *data, uint64_t token)
     group_on_barrier(s->group, token);
 }
 
+static bool on_finish_requests(void *data, bool give_up)
+{
+    return group_finish_requests(((struct sim_replica *)data)->group, give_up);
+}
+
 static void on_report(void *data, struct group_report *out)
 {
     group_report(((struct sim_replica *)data)->group, out);
@@ -377,6 +382,7 @@ static const struct replica_ops node_group_ops = {
     .leader_ready = on_leader_ready,
     .leader_ended = on_leader_ended,
     .barrier_done = on_barrier_done,
+    .finish_requests = on_finish_requests,
     .report = on_report,
 };
 
@@ -391,6 +397,7 @@ static const struct replica_ops node_group_ops_in_steps = {
     .leader_ready = on_leader_ready,
     .leader_ended = on_leader_ended,
     .barrier_done = on_barrier_done,
+    .finish_requests = on_finish_requests,
     .report = on_report,
 };
 

@@ -547,6 +547,12 @@ uint64_t group_prepared_index(const struct group *group)
     return preload_done_index(&group->preload);
 }
 
+bool group_finish_requests(struct group *group, bool give_up)
+{
+    group_wake(&group->context);
+    return request_queue_finish_begun(&group->queue, give_up || !group->context.leader_ready);
+}
+
 void group_preload_collection(struct group *group, struct bytes key)
 {
     group_wake(&group->context);

@@ -165,6 +165,10 @@ void group_evict_collections(struct group *group, uint64_t bytes);
  * node's group_prepared_index returns when it has done so; 0: there is nothing to wait for. */
 uint64_t group_prepare_transfer(struct group *group, uint64_t node_id);
 uint64_t group_prepared_index(const struct group *group);
+/* Before a hand-over: hold new requests back until the earlier reads and writes are answered. Else a read
+ * that waits could be refused after a later write of its connection has run, and could not be repeated.
+ * Call this until it returns true, which it does at once if @give_up, or until leadership ends. */
+bool group_finish_requests(struct group *group, bool give_up);
 /* As follower, load the mapped collection @key and keep it current, in case this node becomes leader soon. */
 void group_preload_collection(struct group *group, struct bytes key);
 

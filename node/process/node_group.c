@@ -334,6 +334,11 @@ static uint64_t node_group_prepared_index(void *data)
     return group_prepared_index(((const struct node_group *)data)->group);
 }
 
+static bool node_group_finish_requests(void *data, bool give_up)
+{
+    return group_finish_requests(((const struct node_group *)data)->group, give_up);
+}
+
 static void node_group_report(void *data, struct group_report *out)
 {
     group_report(((const struct node_group *)data)->group, out);
@@ -343,6 +348,7 @@ const struct replica_ops node_group_replica_ops = {
     .report = node_group_report,
     .prepare_transfer = node_group_on_prepare_transfer,
     .prepared_index = node_group_prepared_index,
+    .finish_requests = node_group_finish_requests,
     .apply = node_group_on_apply,
     .snapshot = node_group_on_snapshot,
     .snapshot_step = node_group_step_snapshot,

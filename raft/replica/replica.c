@@ -172,6 +172,8 @@ void replica_step_cb(struct raft *raft)
 
 /* ---- Transfer ---- */
 
+enum { FINISH_MS_MAX = 1000 }; /* new requests wait meanwhile, and so does a stop */
+
 static void transfer_send(struct replica *r)
 {
     struct replica_private *p = r->p;
@@ -198,25 +200,34 @@ static bool target_caught_up(struct replica *r)
     return replica_match_index(r, r->p->target_id) == raft_last_index(&r->raft);
 }
 
+/* Go from FINISHING to DRAINING if the requests that have begun are answered, or their time is up. */
+static bool transfer_finish_requests(struct replica *r)
+{
+    struct replica_private *p = r->p;
+    uint64_t now_ms = replica_now_ms(r);
+    if (r->ops->finish_requests != NULL && !r->ops->finish_requests(r->data, now_ms >= p->drain_until_ms)) {
+        return false;
+    }
+    p->transfer = TRANSFER_DRAINING;
+    p->drain_until_ms = now_ms + r->config.election_timeout_ms;
+    return true;
+}
+
 static void transfer_poll(struct replica *r)
 {
     struct replica_private *p = r->p;
     switch (p->transfer) {
     case TRANSFER_NONE:
         return;
+    case TRANSFER_FINISHING:
     case TRANSFER_DRAINING:
-    case TRANSFER_DRAINED:
         if (!leadership_unbroken(r)) {
             p->transfer = TRANSFER_NONE;
+        } else if (p->transfer == TRANSFER_FINISHING && !transfer_finish_requests(r)) {
+            return;
         } else if (list_empty(&p->inflight) && !replica_replaying(r) && target_caught_up(r)) {
-            if (p->transfer == TRANSFER_DRAINED) {
-                transfer_send(r);
-            } else {
-                p->transfer = TRANSFER_DRAINED;
-            }
-        } else if (replica_now_ms(r) < p->drain_until_ms) {
-            p->transfer = TRANSFER_DRAINING;
-        } else {
+            transfer_send(r);
+        } else if (replica_now_ms(r) >= p->drain_until_ms) {
             log_warn(r->config.logger, "transfer-given-up",
                 "group=%" PRIu32
                 " reason=\"entries in flight did not apply, or the target did not catch up, in time\"",
@@ -266,10 +277,11 @@ enum status replica_transfer(struct replica *r, uint64_t node_id)
     if (target_id == 0) {
         return STATUS_INVALID;
     }
-    p->transfer = TRANSFER_DRAINING;
+    p->transfer = TRANSFER_FINISHING;
     p->target_id = target_id;
-    p->had_last_barrier = false;
-    p->drain_until_ms = replica_now_ms(r) + r->config.election_timeout_ms;
+    unsigned timeout_ms = r->config.election_timeout_ms;
+    p->drain_until_ms = replica_now_ms(r) + (timeout_ms < FINISH_MS_MAX ? timeout_ms : FINISH_MS_MAX);
+    transfer_finish_requests(r);
     return STATUS_OK;
 }
 
@@ -325,11 +337,6 @@ bool replica_needs_poll(const struct replica *r)
     return r->p->stepped || replica_transferring(r) || replica_replaying(r);
 }
 
-bool replica_is_drained(const struct replica *r)
-{
-    return r->p->transfer == TRANSFER_DRAINED;
-}
-
 void replica_poll(struct replica *r)
 {
     struct replica_private *p = r->p;
@@ -360,13 +367,20 @@ void replica_poll(struct replica *r)
 
 /* ---- Calls while it runs ---- */
 
+static bool takes_entries(struct replica *r)
+{
+    struct replica_private *p = r->p;
+    return p->leadership == LEADERSHIP_READY && leadership_unbroken(r) &&
+           (p->transfer == TRANSFER_NONE || p->transfer == TRANSFER_FINISHING);
+}
+
 static enum status replica_submit_entry(
     struct replica *r, struct bytes entry, bool needs_space, uint64_t *index_out)
 {
     struct replica_private *p = r->p;
     /* libraft refuses a length that is no multiple of 8, but only after counting the entry as appended. */
     CHECK(entry.len > 0 && entry.len % 8 == 0 && entry.len <= LIMIT_ENTRY_BYTES);
-    if (p->leadership != LEADERSHIP_READY || !leadership_unbroken(r) || p->transfer != TRANSFER_NONE) {
+    if (!takes_entries(r)) {
         return STATUS_NOT_LEADER;
     }
     if (p->disk_low && needs_space) {
@@ -402,22 +416,15 @@ enum status replica_propose_essential(struct replica *r, struct bytes entry, uin
 
 enum status replica_barrier(struct replica *r, uint64_t token)
 {
-    struct replica_private *p = r->p;
-    /* A replica that was just opened has no lease, so the reads behind the last writes need one barrier. */
-    bool is_last = p->transfer == TRANSFER_DRAINED && !p->had_last_barrier;
-    if (p->leadership != LEADERSHIP_READY || !leadership_unbroken(r) ||
-        (p->transfer != TRANSFER_NONE && !is_last)) {
+    if (!takes_entries(r)) {
         return STATUS_NOT_LEADER;
     }
-    p->had_last_barrier = is_last;
     return submit_barrier(r, INFLIGHT_BARRIER, token);
 }
 
 void replica_renew_lease(struct replica *r)
 {
-    struct replica_private *p = r->p;
-    if (p->leadership == LEADERSHIP_READY && leadership_unbroken(r) && p->transfer == TRANSFER_NONE &&
-        list_empty(&p->inflight)) {
+    if (takes_entries(r) && list_empty(&r->p->inflight)) {
         (void)submit_barrier(r, INFLIGHT_LEASE, 0);
     }
 }

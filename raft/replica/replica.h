@@ -59,6 +59,9 @@ struct replica_ops {
      * until prepared_index returns that index on that node; 0: it need not wait. */
     uint64_t (*prepare_transfer)(void *data, uint64_t node_id);
     uint64_t (*prepared_index)(void *data);
+    /* Optional: a transfer begins. Finish the requests that have begun, and begin no others. Each poll calls
+     * this until it returns true, which it must if @give_up, or until leader_ended. */
+    bool (*finish_requests)(void *data, bool give_up);
     /* Optional: fill in the part of @out that does not come from Raft. */
     void (*report)(void *data, struct group_report *out);
 };
@@ -162,16 +165,15 @@ enum status replica_barrier(struct replica *r, uint64_t token);
 bool replica_lease_valid(struct replica *r);
 
 /* Transfer leadership to @node_id, or with 0 to the voter that has most of the log.
- * OK: the transfer is being prepared, and proposals are refused from now on. When all pending entries have
- * been applied, so that no outcome is unknown, leadership ends and the target is told to start an election.
- * If the preparation takes longer than an election timeout, the transfer is given up and this node stays the
- * leader. The transfer is over when replica_transferring() is false; replica_info() then names the leader.
+ * OK: the transfer is being prepared. replica_ops.finish_requests gets an election timeout, at most 1 s; then
+ * proposals are refused. When all pending entries have been applied, so that no outcome is unknown,
+ * leadership ends and the target is told to start an election. If that takes longer than another election
+ * timeout, the transfer is given up and this node stays the leader. The transfer is over when
+ * replica_transferring() is false; replica_info() then names the leader.
  * NOT_LEADER: this node is not a ready leader. UNAVAILABLE: another transfer is under way. INVALID: there is
  * no such other voter. */
 enum status replica_transfer(struct replica *r, uint64_t node_id);
 bool replica_transferring(const struct replica *r);
-/* Does a transfer wait only for the next poll? Then the loop should not block. */
-bool replica_is_drained(const struct replica *r);
 
 /* ---- Members: see configuration_step.h ---- */
 

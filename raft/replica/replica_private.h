@@ -14,9 +14,9 @@ enum { REPLICA_SNAPSHOT_NEVER = INT_MAX };
 
 /* See the drawing in replica.c. */
 enum leadership { LEADERSHIP_NONE, LEADERSHIP_STARTING, LEADERSHIP_READY };
-/* DRAINING: waiting for pending entries and for the target to catch up. DRAINED: the group has one more
- * turn, to answer the reads that waited for those entries. SENT: libraft runs the transfer. */
-enum transfer { TRANSFER_NONE, TRANSFER_DRAINING, TRANSFER_DRAINED, TRANSFER_SENT };
+/* FINISHING: waiting for replica_ops.finish_requests. DRAINING: waiting for pending entries and for the
+ * target to catch up. SENT: libraft runs the transfer. */
+enum transfer { TRANSFER_NONE, TRANSFER_FINISHING, TRANSFER_DRAINING, TRANSFER_SENT };
 enum inflight_kind { INFLIGHT_COMMAND, INFLIGHT_FIRST_BARRIER, INFLIGHT_BARRIER, INFLIGHT_LEASE };
 
 /* An entry that this replica has proposed, and that has not been applied yet. */
@@ -98,7 +98,6 @@ struct replica_private {
     enum transfer transfer;
     uint64_t target_id;
     uint64_t drain_until_ms;
-    bool had_last_barrier; /* of this transfer: see replica_barrier */
     struct raft_transfer transfer_req;
 
     struct changes changes;

@@ -172,7 +172,7 @@ TEST(a_transfer_voids_the_lease_ends_leadership_and_loses_no_entry)
     test_cluster_close(&c);
 }
 
-TEST(a_drained_transfer_allows_one_barrier_for_the_last_reads)
+TEST(a_transfer_takes_entries_until_the_requests_are_finished_or_their_time_is_up)
 {
     struct test_cluster c;
     test_cluster_open(&c, 1);
@@ -181,12 +181,13 @@ TEST(a_drained_transfer_allows_one_barrier_for_the_last_reads)
     struct test_node *target = test_other(&c, leader);
     struct replica *r = replica_of(leader, 0);
     test_propose(&c, 0, 5, 64);
+    leader->groups[0].has_requests = true;
     assert_int_equal(replica_transfer(r, target->id), STATUS_OK);
-    assert_int_equal(replica_barrier(r, 1), STATUS_NOT_LEADER);
-    TEST_WAIT(&c, replica_is_drained(r));
     assert_int_equal(replica_barrier(r, 1), STATUS_OK);
-    assert_int_equal(replica_barrier(r, 2), STATUS_NOT_LEADER);
+    assert_int_equal(replica_barrier(r, 2), STATUS_OK);
     TEST_WAIT(&c, target->groups[0].leader_ready && !replica_transferring(r));
+    assert_int_equal(leader->groups[0].barrier_token, 2);
+    assert_false(leader->groups[0].has_requests);
     test_cluster_close(&c);
 }
 

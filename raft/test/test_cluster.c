@@ -86,6 +86,13 @@ static void barrier_done(void *data, uint64_t token)
     g->barrier_token = token;
 }
 
+static bool finish_requests(void *data, bool give_up)
+{
+    struct test_group *g = data;
+    g->has_requests = g->has_requests && !give_up;
+    return !g->has_requests;
+}
+
 static const struct replica_ops ops = {
     .apply = apply,
     .snapshot = snapshot,
@@ -95,6 +102,7 @@ static const struct replica_ops ops = {
     .leader_ready = leader_ready,
     .leader_ended = leader_ended,
     .barrier_done = barrier_done,
+    .finish_requests = finish_requests,
 };
 
 static void *group_data(void *data, uint32_t group)

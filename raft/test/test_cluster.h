@@ -24,6 +24,7 @@ struct test_group {
     uint64_t draft_hash;
     uv_sem_t *fill_gate;                                        /* if set, filling waits for it */
     uint64_t barrier_token;                                     /* the last one done */
+    bool has_requests;                                          /* until a transfer gives them up */
     void (*on_apply)(struct test_group *g, struct bytes entry); /* may be NULL */
 };
 

@@ -22,6 +22,7 @@ void request_queue_init(struct request_queue *q, struct group_context *g)
     list_init(&q->listing);
     list_init(&q->paused);
     list_init(&q->admin);
+    list_init(&q->held);
     list_init(&q->barrier.next);
     list_init(&q->barrier.current);
 }
@@ -46,7 +47,7 @@ void request_queue_submit(struct request_queue *q, struct group_request *r)
     list_init(&r->load_waits);
     list_init(&r->blocking);
     list_push_back(&q->live, &r->live);
-    list_push_back(&q->ready.requests, &r->link);
+    list_push_back(q->held_from == 0 ? &q->ready.requests : &q->held, &r->link);
 }
 
 /* ---- One request ---- */
@@ -323,7 +324,7 @@ static void check_deadlines(struct request_queue *q)
 void request_queue_end_turn(struct request_queue *q)
 {
     check_deadlines(q);
-    if (!ready_queue_is_empty(&q->ready)) {
+    if (!ready_queue_is_empty(&q->ready) || q->held_from != 0) {
         group_wake_at(q->context, q->context->now_ms + 1);
     }
     if (!list_empty(&q->live)) {
@@ -332,8 +333,43 @@ void request_queue_end_turn(struct request_queue *q)
     q->stopwatches.fresh = false;
 }
 
+/* Is a read or a write from before the hand-over unanswered? One that waits for the flush has run. */
+static bool has_begun_requests(const struct request_queue *q)
+{
+    for (const struct list *it = q->live.next; it != &q->live; it = it->next) {
+        const struct group_request *r = list_entry(it, const struct group_request, live);
+        if (r->progress.number >= q->held_from) {
+            break;
+        }
+        bool has_keys = r->op == GROUP_READ || r->op == GROUP_UPDATE || r->op == GROUP_TRANSACTION;
+        if (has_keys && r->progress.state != REQUEST_WAIT_FLUSH) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void release_held_requests(struct request_queue *q)
+{
+    q->held_from = 0;
+    list_splice_back(&q->ready.requests, &q->held);
+}
+
+bool request_queue_finish_begun(struct request_queue *q, bool give_up)
+{
+    if (q->held_from == 0) {
+        q->held_from = q->last_number + 1;
+    }
+    if (!give_up && has_begun_requests(q)) {
+        return false;
+    }
+    release_held_requests(q);
+    return true;
+}
+
 void request_queue_on_leader_ended(struct request_queue *q)
 {
+    release_held_requests(q);
     list_for_each (it, next, &q->live) {
         struct group_request *r = list_entry(it, struct group_request, live);
         enum request_state state = r->progress.state;

@@ -27,6 +27,8 @@ struct request_queue {
     struct list listing; /* WAIT_LOAD: scans that wait for a page of rows */
     struct list paused;  /* transactions, and behind each the later requests of its connection */
     struct list admin;   /* WAIT_ADMIN */
+    struct list held;    /* READY, but submitted during a hand-over */
+    uint64_t held_from;  /* the number of the first request to be held; 0: none are */
     struct lease_barrier barrier;
     struct stopwatches stopwatches;
     uint64_t last_number;
@@ -86,6 +88,8 @@ void request_queue_cancel_loads(struct request_queue *q);
 
 /* Fail the requests whose deadline has passed, and schedule the next turn if requests are left. */
 void request_queue_end_turn(struct request_queue *q);
+/* See group_finish_requests. */
+bool request_queue_finish_begun(struct request_queue *q, bool give_up);
 /* Fail all waiting requests. Ready ones stay, and are answered or refused in the next turn. */
 void request_queue_on_leader_ended(struct request_queue *q);
 

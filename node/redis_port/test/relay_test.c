@@ -195,6 +195,71 @@ RELAY_TEST(a_late_answer_to_a_read_counts_if_the_earlier_writes_have_run)
     assert_reply(nothing, ":0\r\n");
 }
 
+/* Let node 0 work as long as a transfer would, then make node 2 the leader. */
+static void hand_over_to_2(struct relay_cluster *c)
+{
+    struct fixture *f = &c->nodes[0].f;
+    for (unsigned turn = 0; !group_finish_requests(f->group, false); turn++) {
+        assert_true(turn < 10);
+        relay_cluster_commit(c, UINT32_MAX);
+        redis_bench_turn(&c->nodes[0]);
+    }
+    fail_over(c, 2, 0);
+}
+
+RELAY_TEST(a_hand_over_waits_for_a_read_that_needs_the_lease)
+{
+    send_at_1(c, "SET k 1");
+    const struct redis_call_of_test *read = send_at_1(c, "GET k");
+    send_at_1(c, "SET k 2");
+    relay_cluster_exchange(c);
+    c->nodes[0].f.lease = false;
+    relay_cluster_commit(c, 1);
+    redis_bench_turn(&c->nodes[0]);
+    relay_cluster_commit(c, UINT32_MAX);
+    struct group *group = c->nodes[0].f.group;
+    assert_false(group_finish_requests(group, false));
+    group_on_barrier(group, group->queue.barrier.token);
+    hand_over_to_2(c);
+    assert_reply(read, "$1\r\n1\r\n");
+}
+
+RELAY_TEST(a_hand_over_waits_for_a_load_that_a_script_has_passed_and_begins_nothing_new)
+{
+    c->nodes[0].answer_loads = false;
+    const struct redis_call_of_test *cold = send_at_1(c, "INCR cold");
+    send_at_1(c, "EVAL " INCR_LUA " 1 n");
+    relay_cluster_settle(c);
+    assert_false(group_finish_requests(c->nodes[0].f.group, false));
+    const struct redis_call_of_test *late = send_at_1(c, "INCR n");
+    relay_cluster_settle(c);
+    assert_false(cold->done || late->done);
+    loader_answer(&c->nodes[0].f, NULL, NULL, 0);
+    hand_over_to_2(c);
+    assert_reply(cold, ":1\r\n");
+    assert_reply(late, ":2\r\n");
+}
+
+RELAY_TEST(requests_that_a_hand_over_has_held_go_on_if_it_gives_up_or_leadership_ends)
+{
+    c->nodes[0].answer_loads = false;
+    redis_bench_send(&c->nodes[2], c->nodes[2].conn, "GET cold");
+    relay_cluster_exchange(c);
+    assert_false(group_finish_requests(c->nodes[0].f.group, false));
+    const struct redis_call_of_test *first = send_at_1(c, "INCR n");
+    relay_cluster_exchange(c);
+    assert_true(group_finish_requests(c->nodes[0].f.group, true));
+    relay_cluster_settle(c);
+    assert_reply(first, ":1\r\n");
+
+    assert_false(group_finish_requests(c->nodes[0].f.group, false));
+    const struct redis_call_of_test *second = redis_bench_send(&c->nodes[0], c->nodes[0].conn, "GET n");
+    fail_over(c, 2, 0);
+    assert_reply(second, "$1\r\n1\r\n");
+    fail_over(c, 0, 0);
+    relay_cluster_assert(c, 1, "INCR n", ":2\r\n");
+}
+
 RELAY_TEST(a_lost_long_reply_is_unknown)
 {
     relay_cluster_assert(c, 1, "SETRANGE k 5000 x", ":5001\r\n");
