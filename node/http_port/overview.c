@@ -29,6 +29,10 @@ void overview_set_nodes(struct overview *o, const struct members *list, uint64_t
             arena_deinit(&o->nodes[i].arena);
         }
     }
+    /* Ask a new node soon. Besides, the statuses of a small cluster expire before a rare round. */
+    if (list->n_nodes > o->n_nodes && o->watched_until_tick < o->ticks + STARTING_TICKS) {
+        o->watched_until_tick = o->ticks + STARTING_TICKS;
+    }
     free(o->nodes);
     o->nodes = nodes;
     o->list = list;
@@ -158,8 +162,7 @@ static void overview_update_sample(struct overview *o, uint64_t now_ms)
 /* How many ticks lie between the last round of questions and the next. */
 static uint64_t ticks_between_rounds(const struct overview *o)
 {
-    bool often = o->n_nodes <= LIMIT_REPLICAS || o->asked_tick < STARTING_TICKS ||
-                 o->asked_tick < o->watched_until_tick;
+    bool often = o->n_nodes <= LIMIT_REPLICAS || o->asked_tick < o->watched_until_tick;
     return often ? 1 : OVERVIEW_RARE_TICKS;
 }
 

@@ -133,6 +133,22 @@ TEST(a_large_cluster_is_asked_each_second_only_while_somebody_watches)
     overview_deinit(&o);
 }
 
+TEST(statuses_stay_fresh_when_a_cluster_becomes_large_and_a_new_node_is_asked_at_once)
+{
+    struct overview o;
+    test_overview_init(&o, LIMIT_REPLICAS);
+    count_rounds(&o, 100);
+    static struct members list;
+    list = *o.list;
+    for (unsigned id = LIMIT_REPLICAS + 1; id <= LIMIT_REPLICAS + 2; id++) {
+        members_insert(&list, id, "a:2", "a:1", NULL);
+        overview_set_nodes(&o, &list, 1);
+        assert_int_equal(count_rounds(&o, 1), 1);
+        assert_true(count_rounds(&o, 100) < 20);
+    }
+    overview_deinit(&o);
+}
+
 TEST(the_page_shows_a_group_of_which_nothing_is_heard)
 {
     struct overview o;
