@@ -49,12 +49,9 @@ const struct wbcache_group_status *cluster_group(
     const struct wbcache_status *status, unsigned node, unsigned group)
 {
     const struct wbcache_node_status *n = cluster_node(status, node);
-    for (size_t i = 0; n != NULL && i < n->n_groups; i++) {
-        if (n->groups[i].group == group) {
-            return &n->groups[i];
-        }
-    }
-    return NULL;
+    bool held = n != NULL && group < n->n_groups &&
+                wbcache_group_details(status, (size_t)(n - status->nodes), group)->held;
+    return held ? &n->groups[group] : NULL;
 }
 
 /* Find the leader of @group. Of two, return the one with the higher term: the other does not know it yet. */

@@ -111,8 +111,10 @@ static bool configurations_are(struct cluster *c, void *data)
     for (size_t i = 0; all && i < status->n_nodes; i++) {
         for (size_t g = 0; g < status->nodes[i].n_groups; g++) {
             const struct wbcache_group_details *replica = wbcache_group_details(status, i, g);
-            all = all && !replica->changing && ids_are(replica->voters, wanted[0]) &&
-                  ids_are(replica->standbys, wanted[1]);
+            if (replica->held) {
+                all = all && !replica->changing && ids_are(replica->voters, wanted[0]) &&
+                      ids_are(replica->standbys, wanted[1]);
+            }
         }
     }
     wbcache_status_free(status);

@@ -130,7 +130,10 @@ static bool shares_are(struct cluster *c, void *data)
     for (size_t i = 0; all && (m = wbcache_member(status, i)) != NULL; i++) {
         const struct wbcache_node_status *n = cluster_node(status, (unsigned)m->id);
         all = strcmp(m->state, "up") != 0 ||
-              (n != NULL && n->n_groups == holds_and_leads[0] && leads[m->id] == holds_and_leads[1]);
+              (n != NULL &&
+                  wbcache_node_details(status, (size_t)(n - status->nodes))->groups_held ==
+                      holds_and_leads[0] &&
+                  leads[m->id] == holds_and_leads[1]);
     }
     wbcache_status_free(status);
     return all;

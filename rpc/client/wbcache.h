@@ -498,8 +498,8 @@ struct wbcache_node_status {
     uint64_t uptime_ms, connections, memory_bytes, requests, cache_bytes, memory_max_bytes;
     const char *cluster_id; /* hex, "" when not known yet */
     uint32_t group_count;
-    /* The groups that the node holds, by ascending `group`. After `wbclient scale` these are not all groups,
-     * and an index is not a group's number. Elements from n_groups to group_count are "unavailable". */
+    /* Indexed by the group's number. After `wbclient scale` a node holds only some groups. The others have
+     * the role "unavailable", and zeros for all numbers: see also wbcache_group_details.held. */
     const struct wbcache_group_status *groups;
     size_t n_groups;
     uint32_t database_connections; /* the most connections that the node uses for flushing; 0: not reported */
@@ -548,6 +548,7 @@ struct wbcache_node_details {
      * those that ran a transaction over several slots. */
     struct wbcache_texts old_clients, cross_slot_clients;
     uint32_t database_max_connections; /* how many connections PostgreSQL allows; 0: not known */
+    uint32_t groups_held;              /* how many groups the node has a replica of */
 };
 struct wbcache_node_ids {
     const uint64_t *ids;
@@ -572,6 +573,7 @@ struct wbcache_group_details {
     uint64_t retention_ms, retention_covers_ms;
     uint64_t key_filter;         /* 1: the node knows new keys of the group without asking PostgreSQL */
     const char *split_waits_for; /* from the leader: a sentence that says why it cannot split; else "" */
+    bool held; /* false: the node has no replica of the group, and the other fields are empty */
 };
 /* Get the details of status->nodes[@node], or of that node's groups[@group]. Returns NULL if there is no such
  * element, or the node did not answer. @status must be the pointer that wbcache_status gave, and owns the

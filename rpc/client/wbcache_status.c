@@ -124,6 +124,7 @@ static struct wbcache_group_details status_group_details(struct piece *p, const 
         .differs_from = g->differs_from,
         .changing = g->changing,
         .change_node = g->change_node,
+        .held = true,
     };
 #define COPY(field, metric, help) details.field = g->field;
     GROUP_COUNTERS(SKIP_COUNTER, SKIP_COUNTER, COPY)
@@ -136,8 +137,27 @@ static struct wbcache_group_details status_group_details(struct piece *p, const 
     return details;
 }
 
+/* The replicas of a node, by the numbers of their groups. */
+struct held_groups {
+    const Wbrpc__GroupStatus *by_group[LIMIT_GROUPS]; /* NULL: not held */
+    uint32_t n, n_held;
+};
+
+static void status_index_groups(const Wbrpc__StatusReply *from, struct held_groups *out)
+{
+    *out = (struct held_groups){.n = from->group_count < LIMIT_GROUPS ? from->group_count : LIMIT_GROUPS};
+    for (size_t i = 0; i < from->n_groups; i++) {
+        uint32_t group = from->groups[i]->group;
+        if (group < LIMIT_GROUPS && out->by_group[group] == NULL) {
+            out->by_group[group] = from->groups[i];
+            out->n = group < out->n ? out->n : group + 1;
+            out->n_held++;
+        }
+    }
+}
+
 static const struct status_details *status_fill_details(
-    struct piece *p, const Wbrpc__StatusReply *from, uint64_t members_version)
+    struct piece *p, const Wbrpc__StatusReply *from, const struct held_groups *held, uint64_t members_version)
 {
     struct wbcache_node_details node = {
         .level_min = from->has_level_min ? from->level_min : 1,
@@ -160,6 +180,7 @@ static const struct status_details *status_fill_details(
         .old_clients = piece_copy_texts(p, from->old_clients, from->n_old_clients),
         .cross_slot_clients = piece_copy_texts(p, from->cross_slot_clients, from->n_cross_slot_clients),
         .database_max_connections = from->database_max_connections,
+        .groups_held = held->n_held,
     };
     uint8_t *encoded = piece_reserve(p, node.encoded_len, 1);
     if (encoded != NULL) {
@@ -175,9 +196,12 @@ static const struct status_details *status_fill_details(
         upgrade.schema_error = piece_copy_text(p, from->upgrade->schema_error);
     }
     struct status_details *to =
-        piece_reserve(p, sizeof *to + from->n_groups * sizeof *to->groups, _Alignof(struct status_details));
-    for (size_t i = 0; i < from->n_groups; i++) {
-        struct wbcache_group_details group = status_group_details(p, from->groups[i]);
+        piece_reserve(p, sizeof *to + held->n * sizeof *to->groups, _Alignof(struct status_details));
+    for (uint32_t i = 0; i < held->n; i++) {
+        struct wbcache_group_details group = {.change_waits_for = "", .split_waits_for = ""};
+        if (held->by_group[i] != NULL) {
+            group = status_group_details(p, held->by_group[i]);
+        }
         if (to != NULL) {
             to->groups[i] = group;
         }
@@ -191,21 +215,18 @@ static const struct status_details *status_fill_details(
     return to;
 }
 
-/* A program from before placements may expect group_count elements. It then finds groups that are
- * unavailable, and not foreign memory. */
-static const struct wbcache_group_status *status_fill_groups(struct piece *p, const Wbrpc__StatusReply *from)
+/* Programs from before placements take an index for a group's number, so no group is left out. */
+static const struct wbcache_group_status *status_fill_groups(struct piece *p, const struct held_groups *held)
 {
     Wbrpc__GroupStatus absent = WBRPC__GROUP_STATUS__INIT;
     absent.role = (char *)(uintptr_t) "unavailable";
     absent.flush_state = (char *)(uintptr_t) "off";
-    size_t n = from->group_count > from->n_groups && from->group_count <= LIMIT_GROUPS ? from->group_count
-                                                                                       : from->n_groups;
     struct wbcache_group_status *groups =
-        piece_reserve(p, n * sizeof *groups, _Alignof(struct wbcache_group_status));
-    for (size_t i = 0; i < n; i++) {
-        absent.group = (uint32_t)i;
+        piece_reserve(p, held->n * sizeof *groups, _Alignof(struct wbcache_group_status));
+    for (uint32_t i = 0; i < held->n; i++) {
+        absent.group = i;
         status_fill_group(
-            p, i < from->n_groups ? from->groups[i] : &absent, groups == NULL ? NULL : &groups[i]);
+            p, held->by_group[i] != NULL ? held->by_group[i] : &absent, groups == NULL ? NULL : &groups[i]);
     }
     return groups;
 }
@@ -238,9 +259,11 @@ static void status_fill_node(struct piece *p, const struct cluster_node *known, 
         n.group_count = from->group_count;
         n.database_connections = from->database_connections;
         n.database_connections_used = from->database_connections_used;
-        n.n_groups = from->n_groups;
-        n.groups = status_fill_groups(p, from);
-        *details = status_fill_details(p, from, members_version);
+        struct held_groups held;
+        status_index_groups(from, &held);
+        n.n_groups = held.n;
+        n.groups = status_fill_groups(p, &held);
+        *details = status_fill_details(p, from, &held, members_version);
     }
     if (to != NULL) {
         *to = n;

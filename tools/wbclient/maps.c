@@ -261,7 +261,7 @@ int command_maps(struct session *s, const struct bytes *args, size_t n)
 static bool node_misses_changes(const struct wbcache_status *status, size_t node)
 {
     const struct wbcache_node_details *details = wbcache_node_details(status, node);
-    return details != NULL && status->nodes[node].n_groups > 0 && !details->tables_watched;
+    return details != NULL && details->groups_held > 0 && !details->tables_watched;
 }
 
 void maps_add_to_status_json(const struct wbcache_status *status, json_t *object)

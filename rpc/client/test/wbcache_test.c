@@ -284,23 +284,52 @@ TEST(a_handle_can_be_closed_with_calls_pending)
     fake_cluster_stop(&cluster);
 }
 
+/* The node holds groups 1 and 3 of five. */
 static enum fake_action status_of_two(
     struct fake_node *node, const Wbrpc__Request *request, Wbrpc__Response *response)
 {
-    static Wbrpc__GroupStatus group;
-    static Wbrpc__GroupStatus *groups[] = {&group, &group};
+    static Wbrpc__GroupStatus held[2], *groups[] = {&held[0], &held[1]};
     static Wbrpc__StatusReply reply;
-    wbrpc__group_status__init(&group);
-    group.role = fake_text("leader");
-    group.flush_state = fake_text("active");
-    group.term = 7;
+    for (uint32_t i = 0; i < 2; i++) {
+        wbrpc__group_status__init(&held[i]);
+        held[i].group = 2 * i + 1;
+        held[i].role = fake_text("leader");
+        held[i].flush_state = fake_text("active");
+        held[i].has_checked_index = 1;
+        held[i].term = held[i].checked_index = 7 + i;
+    }
     wbrpc__status_reply__init(&reply);
     reply.node_id = node->id;
     reply.version = fake_text("0.1");
+    reply.group_count = 5;
     reply.n_groups = 2;
     reply.groups = groups;
     response->node = &reply;
     return FAKE_ANSWER;
+}
+
+TEST(the_groups_of_a_status_are_indexed_by_their_numbers)
+{
+    struct fake_cluster cluster;
+    fake_cluster_start(&cluster, 1, status_of_two, NULL);
+    struct wbcache *cache = open_cache(&cluster, 5000, 0);
+    struct wbcache_status *status;
+    assert_int_equal(wbcache_status(cache, &status), WBCACHE_OK);
+    const uint64_t terms[] = {0, 7, 0, 8, 0};
+    for (uint32_t g = 0; g < 5; g++) {
+        const struct wbcache_group_status *group = &status->nodes[0].groups[g];
+        assert_int_equal(group->group, g);
+        assert_int_equal(group->term, terms[g]);
+        assert_string_equal(group->role, terms[g] != 0 ? "leader" : "unavailable");
+        assert_int_equal(wbcache_group_details(status, 0, g)->checked_index, terms[g]);
+        assert_int_equal(wbcache_group_details(status, 0, g)->held, terms[g] != 0);
+    }
+    assert_int_equal(status->nodes[0].n_groups, 5);
+    assert_int_equal(wbcache_node_details(status, 0)->groups_held, 2);
+    assert_null(wbcache_group_details(status, 0, 5));
+    wbcache_status_free(status);
+    wbcache_close(cache);
+    fake_cluster_stop(&cluster);
 }
 
 TEST(status_shows_which_node_does_not_answer)
@@ -320,7 +349,6 @@ TEST(status_shows_which_node_does_not_answer)
         assert_string_equal(n->peer_address, "peer:1");
         assert_int_equal(n->code == WBCACHE_OK, i == 0);
     }
-    assert_int_equal(status->nodes[0].n_groups, 2);
     assert_string_equal(status->nodes[0].groups[1].role, "leader");
     assert_int_equal(status->nodes[0].groups[1].term, 7);
     assert_string_equal(status->nodes[0].groups[1].flush_error, "");

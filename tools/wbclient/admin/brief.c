@@ -91,7 +91,7 @@ void brief_write_nodes(const struct brief *b, const struct wbcache_status *statu
     for (size_t i = 0; i < status->n_nodes; i++) {
         const struct wbcache_node_status *node = &status->nodes[i];
         if (b->hides_node[i] && node->code == WBCACHE_OK) {
-            spread_add(&holds, node->n_groups);
+            spread_add(&holds, status_groups_held(status, node));
             spread_add(&leads, count_led_groups(node));
             spread_add(&memory, node->memory_bytes);
             spread_add(

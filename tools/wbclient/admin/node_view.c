@@ -71,11 +71,12 @@ uint32_t node_view_votes(const struct wbcache_status *status, uint64_t id)
     const struct wbcache_group_details *best[LIMIT_GROUPS] = {0};
     uint64_t best_index[LIMIT_GROUPS] = {0};
     for (size_t i = 0; i < status->n_nodes; i++) {
-        for (size_t j = 0; j < status->nodes[i].n_groups; j++) {
-            const struct wbcache_group_status *g = &status->nodes[i].groups[j];
-            if (g->group < LIMIT_GROUPS && g->commit_index >= best_index[g->group]) {
-                best_index[g->group] = g->commit_index;
-                best[g->group] = wbcache_group_details(status, i, j);
+        for (uint32_t group = 0; group < status->nodes[i].n_groups; group++) {
+            const struct wbcache_group_details *replica = status_replica(status, i, group);
+            uint64_t commit_index = status->nodes[i].groups[group].commit_index;
+            if (replica != NULL && commit_index >= best_index[group]) {
+                best_index[group] = commit_index;
+                best[group] = replica;
             }
         }
     }

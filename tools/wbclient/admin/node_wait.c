@@ -33,17 +33,6 @@ static bool leader_has_noticed(const struct wbcache_status *status)
     return leader != NULL;
 }
 
-static const struct wbcache_group_status *find_own_replica(
-    const struct wbcache_node_status *node, uint32_t group)
-{
-    for (size_t i = 0; i < node->n_groups; i++) {
-        if (node->groups[i].group == group) {
-            return &node->groups[i];
-        }
-    }
-    return NULL;
-}
-
 /* Whether node @id is up to date in every group that it holds, and may vote. Call only if every group has a
  * ready leader. */
 static bool node_keeps_up(struct node_wait *w, uint64_t id)
@@ -65,10 +54,10 @@ static bool node_keeps_up(struct node_wait *w, uint64_t id)
         if (!node_view_holds(w->status, id, group)) {
             continue;
         }
-        const struct wbcache_group_status *ours = find_own_replica(node, group);
+        const struct wbcache_group_status *ours = &node->groups[group];
         const struct wbcache_group_status *leader = status_leader(w->status, group).group;
         char what[96];
-        if (ours == NULL || ours->term != leader->term || ours->leader_id == 0 ||
+        if (ours->term != leader->term || ours->leader_id == 0 ||
             node_ids_have(node_view_leader(w->status, group)->silent, id)) {
             snprintf(what, sizeof what, "has no contact with the leader of group %" PRIu32, group);
             return wait_for_node(w, id, what);

@@ -17,12 +17,10 @@ struct view status_leader(const struct wbcache_status *status, uint32_t group)
     struct view best = {NULL, NULL};
     for (size_t i = 0; i < status->n_nodes; i++) {
         const struct wbcache_node_status *node = &status->nodes[i];
-        for (size_t j = 0; node->code == WBCACHE_OK && j < node->n_groups; j++) {
-            const struct wbcache_group_status *g = &node->groups[j];
-            if (g->group == group && strcmp(g->role, "leader") == 0 &&
-                (best.group == NULL || g->term > best.group->term)) {
-                best = (struct view){node, g};
-            }
+        const struct wbcache_group_status *g = group < node->n_groups ? &node->groups[group] : NULL;
+        if (g != NULL && strcmp(g->role, "leader") == 0 &&
+            (best.group == NULL || g->term > best.group->term)) {
+            best = (struct view){node, g};
         }
     }
     return best;
@@ -64,12 +62,14 @@ const char *status_advice(const struct wbcache_group_status *g)
 const struct wbcache_group_details *status_replica(
     const struct wbcache_status *status, size_t node, uint32_t group)
 {
-    for (size_t i = 0; i < status->nodes[node].n_groups; i++) {
-        if (status->nodes[node].groups[i].group == group) {
-            return wbcache_group_details(status, node, i);
-        }
-    }
-    return NULL;
+    const struct wbcache_group_details *details = wbcache_group_details(status, node, group);
+    return details != NULL && details->held ? details : NULL;
+}
+
+uint32_t status_groups_held(const struct wbcache_status *status, const struct wbcache_node_status *node)
+{
+    const struct wbcache_node_details *details = wbcache_node_details(status, (size_t)(node - status->nodes));
+    return details != NULL ? details->groups_held : 0;
 }
 
 uint64_t status_set_aside(const struct wbcache_status *status, uint32_t group)
@@ -89,7 +89,7 @@ const struct wbcache_upgrade_status *status_upgrade(const struct wbcache_status 
 /* What follows the line of a node that answers. */
 static const char *node_remark(const struct wbcache_status *status, const struct wbcache_node_status *node)
 {
-    if (node->n_groups == 0) {
+    if (status_groups_held(status, node) == 0) {
         return "  no group";
     }
     return node_view_votes(status, node->node_id) == 0 ? "  standby" : "";
@@ -149,14 +149,13 @@ static void print_followers(const struct wbcache_status *status, uint32_t group,
 {
     for (size_t i = 0; i < status->n_nodes; i++) {
         const struct wbcache_node_status *node = &status->nodes[i];
-        for (size_t j = 0; node->code == WBCACHE_OK && j < node->n_groups; j++) {
-            if (node->groups[j].group == group && &node->groups[j] != leader.group) {
-                struct wbcache_group_status shown = node->groups[j];
-                if (node_ids_have(wbcache_group_details(status, i, j)->standbys, node->node_id)) {
-                    shown.role = "standby";
-                }
-                print_group_status(node, &shown);
+        const struct wbcache_group_details *replica = status_replica(status, i, group);
+        if (replica != NULL && node != leader.node) {
+            struct wbcache_group_status shown = node->groups[group];
+            if (node_ids_have(replica->standbys, node->node_id)) {
+                shown.role = "standby";
             }
+            print_group_status(node, &shown);
         }
     }
 }

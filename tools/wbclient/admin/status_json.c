@@ -144,9 +144,11 @@ static json_t *node_status_json(const struct wbcache_status *status, size_t node
     json_object_set_new(o, "majority_emptied", json_boolean(details->majority_emptied));
     json_object_set_new(o, "peers", peers_json(status, node));
     json_t *groups = json_array();
-    for (size_t i = 0; i < n->n_groups; i++) {
-        json_array_append_new(
-            groups, group_status_json(&n->groups[i], wbcache_group_details(status, node, i)));
+    for (uint32_t group = 0; group < n->n_groups; group++) {
+        const struct wbcache_group_details *replica = status_replica(status, node, group);
+        if (replica != NULL) {
+            json_array_append_new(groups, group_status_json(&n->groups[group], replica));
+        }
     }
     json_object_set_new(o, "groups", groups);
     return o;

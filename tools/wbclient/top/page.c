@@ -170,7 +170,7 @@ static void write_nodes(const struct top_sample *s, const struct brief *brief, s
             continue;
         }
         uint64_t percent = n->memory_max_bytes == 0 ? 0 : 100 * n->cache_bytes / n->memory_max_bytes;
-        bool standby = n->n_groups > 0 && node_view_votes(s->status, n->node_id) == 0;
+        bool standby = status_groups_held(s->status, n) > 0 && node_view_votes(s->status, n->node_id) == 0;
         top_text_line(t, TOP_PLAIN, "%-4" PRIu64 " %7s %9s %9s %10s %4" PRIu64 "%% %7s  %s", n->node_id,
             standby ? "standby" : human_count(s->nodes[i].leads).s, human_rate(r, r->writes).s,
             human_rate(r, r->reads).s, human_bytes(n->memory_bytes).s, percent, human_age(n->uptime_ms).s,

@@ -22,17 +22,6 @@ static const struct wbcache_node_status *find_earlier(
     return NULL;
 }
 
-/* NULL: @node does not hold @group. */
-static const struct wbcache_group_status *find_held(const struct wbcache_node_status *node, uint32_t group)
-{
-    for (size_t i = 0; i < node->n_groups; i++) {
-        if (node->groups[i].group == group) {
-            return &node->groups[i];
-        }
-    }
-    return NULL;
-}
-
 static double counter_rate(uint64_t old, uint64_t now, uint64_t ms)
 {
     return now > old ? (double)(now - old) * 1000 / (double)ms : 0;
@@ -52,12 +41,13 @@ static void add_rates(struct top_rates *sum, const struct top_rates *part)
 static void measure_node(struct top_sample *s, size_t at, const struct top_sample *before)
 {
     const struct wbcache_node_status *node = &s->status->nodes[at], *earlier = find_earlier(before, node);
-    for (size_t i = 0; earlier != NULL && i < node->n_groups && node->groups[i].group < s->group_count; i++) {
-        const struct wbcache_group_status *g = &node->groups[i], *old = find_held(earlier, g->group);
-        if (old == NULL) {
+    for (uint32_t i = 0; earlier != NULL && i < s->group_count; i++) {
+        if (status_replica(s->status, at, i) == NULL ||
+            status_replica(before->status, (size_t)(earlier - before->status->nodes), i) == NULL) {
             continue;
         }
-        struct top_group *group = &s->groups[g->group];
+        const struct wbcache_group_status *g = &node->groups[i], *old = &earlier->groups[i];
+        struct top_group *group = &s->groups[i];
         uint64_t ms = node->uptime_ms - earlier->uptime_ms;
         struct top_rates rates = {
             .writes = group->leader.group == g ? counter_rate(old->writes_applied, g->writes_applied, ms) : 0,
@@ -178,14 +168,16 @@ static json_t *rates_json(const struct top_rates *r)
         number_or_null(r->known, r->misses), "rows_flushed_per_s", number_or_null(r->known, r->rows_flushed));
 }
 
-static json_t *top_node_json(const struct wbcache_node_status *node, const struct top_node *measured)
+static json_t *top_node_json(const struct top_sample *s, size_t at)
 {
+    const struct wbcache_node_status *node = &s->status->nodes[at];
+    const struct top_node *measured = &s->nodes[at];
     json_t *o = rates_json(&measured->rates);
     json_set_u64(o, "node", node->node_id);
     output_set_bytes(o, "address", bytes_from_text(node->client_address));
     json_object_set_new(o, "up", json_boolean(node->code == WBCACHE_OK));
     if (node->code == WBCACHE_OK) {
-        json_set_u64(o, "holds", node->n_groups);
+        json_set_u64(o, "holds", status_groups_held(s->status, node));
         json_set_u64(o, "leads", measured->leads);
         json_set_u64(o, "memory_bytes", node->memory_bytes);
         json_set_u64(o, "cache_bytes", node->cache_bytes);
@@ -262,7 +254,7 @@ json_t *top_sample_json(const struct top_sample *s)
     json_set_u64(o, "quarantined", s->quarantined);
     add_traffic_json(o, s);
     for (size_t i = 0; i < s->status->n_nodes; i++) {
-        json_t *node = top_node_json(&s->status->nodes[i], &s->nodes[i]);
+        json_t *node = top_node_json(s, i);
         json_object_set_new(
             node, "role", json_string(node_view_role(s->status, s->status->nodes[i].node_id)));
         json_array_append_new(nodes, node);
