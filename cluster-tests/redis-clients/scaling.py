@@ -173,8 +173,13 @@ def all_nodes_follow_a_failover():
 
 
 def a_restarted_node_serves_plain_clients():
-    """Under a placement, it dials its relay connections only for its first client."""
+    """Even the first command of its first client reaches its peers."""
     cluster.start(6)
+    subprocess.run([BUILD + "/wbclient", "--cluster", cluster.nodes, "ready", "6"], check=True)
+    peers = [connect("REDIS_PLAIN", node) for node in range(1, 6)]
+    assert all(peer.call("SCRIPT", "EXISTS", sha) == [1] for peer in peers)
+    connect("REDIS_PLAIN", 6).call("SCRIPT", "FLUSH")
+    until("a peer drops the script", lambda: any(peer.call("SCRIPT", "EXISTS", sha) == [0] for peer in peers))
     assert connect("REDIS_PLAIN", 6).call("MGET", *FIXED) == [b"1"] * len(FIXED)
 
 

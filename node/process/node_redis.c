@@ -84,12 +84,6 @@ void node_redis_note_leaders(struct node *n, uint64_t now_ms)
 {
     follow_splits(n);
     if (members_are_placed(&n->members)) {
-        /* There may be many peers, so a node dials them only once it has had a plain client. It then needs
-         * all: most lead a group, and each must get the scripts. */
-        const struct resp_server *plain = n->redis.servers[REDIS_PLAIN_LISTENER];
-        if (!n->stopping && plain != NULL && resp_server_connections_total(plain) > 0) {
-            relays_begin_dialing(raft_host_relays(n->raft));
-        }
         return;
     }
     for (unsigned i = 0; i < n->redis.n_nodes && i < n->slot_map.groups; i++) {
@@ -501,8 +495,7 @@ enum status node_start_redis(struct node *n, char *errmsg, size_t len)
         status = start_redis_listener(n, i, errmsg, len);
     }
     if (status == STATUS_OK) {
-        bool dials = r->servers[REDIS_PLAIN_LISTENER] != NULL && !members_are_placed(&n->members);
-        relays_serve(node_relays(n), dials, &node_relays_ops, r->port);
+        relays_serve(node_relays(n), r->servers[REDIS_PLAIN_LISTENER] != NULL, &node_relays_ops, r->port);
     }
     return status;
 }

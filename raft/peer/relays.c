@@ -214,17 +214,6 @@ void relays_serve(struct relays *relays, bool dials, const struct relays_ops *op
     peer_port_serve_relays(relays->config.port, relay_on_accepted, relays);
 }
 
-void relays_begin_dialing(struct relays *relays)
-{
-    if (relays->dials) {
-        return;
-    }
-    relays->dials = true;
-    for (struct relay_peer *p = relays->peers; p < relays->peers + relays->n_used; p++) {
-        relay_dial_if_due(p);
-    }
-}
-
 void relays_on_link(struct relays *relays, uint64_t node_id)
 {
     struct relay_peer *p = relay_peer_of(relays, node_id);

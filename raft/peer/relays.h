@@ -28,8 +28,6 @@ struct relays_ops {
 
 /* Accept relay connections from now on. If @dials, also keep one open to each peer that has a link. */
 void relays_serve(struct relays *relays, bool dials, const struct relays_ops *ops, void *data);
-/* The same as @dials, at a later time between relays_serve and relays_close. */
-void relays_begin_dialing(struct relays *relays);
 
 /* The state of the connection that this node dials to @node_id. */
 enum relay_state relays_state(struct relays *relays, uint64_t node_id);
