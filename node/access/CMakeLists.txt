@@ -1,4 +1,4 @@
-wb_core(access_core user.c)
+wb_core(access_core recent_clients.c user.c)
 target_link_libraries(access_core PUBLIC proto_core)
 
 wb_shell(access_shell access.c password.c)

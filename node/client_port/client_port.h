@@ -4,6 +4,7 @@
 #define WB_NODE_CLIENT_PORT_H
 
 #include "node/access/access.h"
+#include "node/access/recent_clients.h"
 #include "node/group/requests/cursors.h"
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
@@ -38,13 +39,6 @@ struct client_port_ops {
 
 enum { CLIENT_PORT_OPERATIONS = 64 }; /* above the number of every operation in client.proto */
 
-/* A client that has sent a request without groups_known. */
-struct old_client {
-    char host[64], user[USER_NAME_BYTES_MAX + 1];
-    uint64_t seen_ms; /* 0: this element is unused */
-};
-enum { OLD_CLIENTS_MAX = 8, OLD_CLIENT_MS = 10 * 60 * 1000 };
-
 struct client_port {
     const struct client_port_ops *ops;
     void *data;
@@ -52,9 +46,9 @@ struct client_port {
     uint64_t node_id;
     const struct slot_map *slot_map;   /* the node's */
     const struct placement *placement; /* of the node's list */
-    struct old_client old_clients[OLD_CLIENTS_MAX];
-    uint16_t scan_tag;      /* random; marks the cursors of this process's scans */
-    struct cursors cursors; /* the positions of scan_all; the owner calls cursors_deinit */
+    struct recent_clients old_clients; /* that have sent a request without groups_known */
+    uint16_t scan_tag;                 /* random; marks the cursors of this process's scans */
+    struct cursors cursors;            /* the positions of scan_all; the owner calls cursors_deinit */
     uint64_t cursor_serial; /* a counter that makes scan_all cursors unique; starts at a random value */
     bool closing;           /* reject new requests with SHUTTING_DOWN */
     uint64_t slow_us;       /* the threshold for ops->slow */

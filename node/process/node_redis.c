@@ -257,8 +257,8 @@ struct node_redis_totals node_redis_totals(const struct node *n)
 void node_fill_cross_slot_status(const struct node *n, struct arena *arena, Wbrpc__StatusReply *out)
 {
     if (n->redis.port != NULL && n->slot_map.groups == 1) {
-        out->cross_slot_clients = arena_alloc(arena, CROSS_SLOT_CLIENTS_MAX * sizeof(char *));
-        out->n_cross_slot_clients = cross_slot_clients_list(
+        out->cross_slot_clients = arena_alloc(arena, RECENT_CLIENTS_MAX * sizeof(char *));
+        out->n_cross_slot_clients = recent_clients_list(
             redis_port_cross_slot_clients(n->redis.port), clock_boot_ms(), arena, out->cross_slot_clients);
     }
 }

@@ -4,7 +4,7 @@ add_subdirectory(scripts)
 wb_shell(fiber fiber.c)
 target_link_libraries(fiber PUBLIC proto_core)
 
-wb_core(relay_core cross_slot_clients.c relay_message.c relay_split.c)
+wb_core(relay_core relay_message.c relay_split.c)
 target_link_libraries(relay_core PUBLIC redis_core)
 
 wb_shell(redis_port

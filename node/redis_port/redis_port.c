@@ -274,7 +274,7 @@ const struct outcomes *redis_port_outcomes(const struct redis_port *port)
     return &port->meter.outcomes;
 }
 
-const struct cross_slot_clients *redis_port_cross_slot_clients(const struct redis_port *port)
+const struct recent_clients *redis_port_cross_slot_clients(const struct redis_port *port)
 {
     return &port->front.cross_slot;
 }

@@ -5,11 +5,11 @@
 #define WB_NODE_REDIS_PORT_H
 
 #include "node/access/access.h"
+#include "node/access/recent_clients.h"
 #include "node/group/group.h"
 #include "node/latency/outcomes.h"
 #include "node/latency/slow_log.h"
 #include "node/redis_port/commands/node_view.h"
-#include "node/redis_port/cross_slot_clients.h"
 #include "proto/relay_side.h"
 #include "rpc/server/resp_server.h"
 
@@ -106,7 +106,7 @@ void redis_port_visit_latencies(const struct redis_port *port, latency_visit *vi
 /* Return the counters for the metrics, which CONFIG RESETSTAT does not reset. Valid as long as the port. */
 const struct outcomes *redis_port_outcomes(const struct redis_port *port);
 /* Valid as long as the port. */
-const struct cross_slot_clients *redis_port_cross_slot_clients(const struct redis_port *port);
+const struct recent_clients *redis_port_cross_slot_clients(const struct redis_port *port);
 
 /* Call this when the list of nodes in the view has changed. @new_index[i] is the new index of the node
  * that had the index i, or LIMIT_NODES if that node has left. */

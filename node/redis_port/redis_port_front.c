@@ -26,7 +26,7 @@ void redis_relay_note_cross_slot(const struct redis_relay *relay)
 {
     struct redis_client *client = relay->d.conn->client;
     const struct user *user = redis_user(relay->d.context, client);
-    cross_slot_clients_add(&relay->front->cross_slot, client->peer, user != NULL ? user->name : "",
+    recent_clients_add(&relay->front->cross_slot, client->peer, user != NULL ? user->name : "",
         client->name != NULL ? client->name : "", redis_dispatch_ms(&relay->d));
 }
 

@@ -121,10 +121,10 @@ CLIENT_PORT_TEST(status_names_the_last_eight_old_clients_for_ten_minutes)
         assert_int_equal(ASK(&b, TOPOLOGY, "", "")->status, STATUS_OK);
     }
     const Wbrpc__StatusReply *status = ask_knowing(&b, &w.msg, 1)->node;
-    assert_int_equal(status->n_old_clients, OLD_CLIENTS_MAX);
+    assert_int_equal(status->n_old_clients, RECENT_CLIENTS_MAX);
     assert_string_equal(status->old_clients[0], "10.0.0.2 (user default)");
     assert_string_equal(status->old_clients[1], "10.0.0.1 (user default)");
-    b.f.now_ms += OLD_CLIENT_MS;
+    b.f.now_ms += RECENT_CLIENT_MS;
     assert_int_equal(ask_knowing(&b, &w.msg, 1)->node->n_old_clients, 0);
     bench_deinit(&b);
 }

@@ -367,9 +367,9 @@ SPLIT_TEST(a_front_without_the_group_learns_how_many_results_a_session_may_keep)
 static unsigned list_clients(struct world *w, uint64_t later_ms, const char *first)
 {
     struct arena arena;
-    char *texts[CROSS_SLOT_CLIENTS_MAX];
+    char *texts[RECENT_CLIENTS_MAX];
     arena_init(&arena);
-    unsigned n = cross_slot_clients_list(
+    unsigned n = recent_clients_list(
         redis_port_cross_slot_clients(w->front->port), w->front->f.now_ms + later_ms, &arena, texts);
     if (first != NULL) {
         assert_string_equal(texts[0], first);
@@ -388,18 +388,18 @@ SPLIT_TEST(only_commands_that_need_one_group_name_their_client)
         relay_cluster_assert(&w->c, 1, harmless[i], "");
     }
     assert_int_equal(list_clients(w, 0, NULL), 0);
-    for (unsigned i = 0; i < 2 * CROSS_SLOT_CLIENTS_MAX; i++) {
+    for (unsigned i = 0; i < 2 * RECENT_CLIENTS_MAX; i++) {
         char words[32];
         snprintf(words, sizeof words, "CLIENT SETNAME n%u", i);
         relay_cluster_assert(&w->c, 1, words, OK);
         relay_cluster_assert(&w->c, 1, broken[i % 5], "");
         relay_cluster_assert(&w->c, 1, broken[i % 5], "");
-        if (i < CROSS_SLOT_CLIENTS_MAX) {
+        if (i < RECENT_CLIENTS_MAX) {
             assert_int_equal(list_clients(w, 0, "127.0.0.1 (user default, name n0)"), i + 1);
         }
     }
-    assert_int_equal(list_clients(w, 0, "127.0.0.1 (user default, name n8)"), CROSS_SLOT_CLIENTS_MAX);
-    assert_int_equal(list_clients(w, CROSS_SLOT_CLIENT_MS, NULL), 0);
+    assert_int_equal(list_clients(w, 0, "127.0.0.1 (user default, name n8)"), RECENT_CLIENTS_MAX);
+    assert_int_equal(list_clients(w, RECENT_CLIENT_MS, NULL), 0);
 }
 
 /* ---- The cluster port ---- */

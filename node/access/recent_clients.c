@@ -1,19 +1,19 @@
-#include "node/redis_port/cross_slot_clients.h"
+#include "node/access/recent_clients.h"
 
 #include <stdio.h>
 #include <string.h>
 
-void cross_slot_clients_add(
-    struct cross_slot_clients *all, const char *peer, const char *user, const char *name, uint64_t now_ms)
+void recent_clients_add(
+    struct recent_clients *all, const char *peer, const char *user, const char *name, uint64_t now_ms)
 {
-    struct cross_slot_client client = {.until_ms = now_ms + CROSS_SLOT_CLIENT_MS};
+    struct recent_client client = {.until_ms = now_ms + RECENT_CLIENT_MS};
     const char *colon = strrchr(peer, ':');
     size_t host_len = colon != NULL ? (size_t)(colon - peer) : strlen(peer);
     memcpy(client.host, peer, host_len < sizeof client.host ? host_len : sizeof client.host - 1);
     memcpy(client.user, user, strnlen(user, sizeof client.user - 1));
     memcpy(client.name, name, strnlen(name, sizeof client.name - 1));
-    struct cross_slot_client *place = &all->recent[0];
-    for (struct cross_slot_client *c = all->recent; c < all->recent + CROSS_SLOT_CLIENTS_MAX; c++) {
+    struct recent_client *place = &all->recent[0];
+    for (struct recent_client *c = all->recent; c < all->recent + RECENT_CLIENTS_MAX; c++) {
         if (strcmp(c->host, client.host) == 0 && strcmp(c->user, client.user) == 0 &&
             strcmp(c->name, client.name) == 0) {
             place = c;
@@ -26,13 +26,13 @@ void cross_slot_clients_add(
     *place = client;
 }
 
-unsigned cross_slot_clients_list(const struct cross_slot_clients *all, uint64_t now_ms, struct arena *arena,
-    char *out[CROSS_SLOT_CLIENTS_MAX])
+unsigned recent_clients_list(
+    const struct recent_clients *all, uint64_t now_ms, struct arena *arena, char *out[RECENT_CLIENTS_MAX])
 {
-    enum { TEXT_BYTES = sizeof(struct cross_slot_client) + sizeof " (user , name )" };
+    enum { TEXT_BYTES = sizeof(struct recent_client) + sizeof " (user , name )" };
     unsigned n = 0;
-    for (unsigned i = 0; i < CROSS_SLOT_CLIENTS_MAX; i++) {
-        const struct cross_slot_client *c = &all->recent[i];
+    for (unsigned i = 0; i < RECENT_CLIENTS_MAX; i++) {
+        const struct recent_client *c = &all->recent[i];
         if (c->until_ms > now_ms) {
             out[n] = arena_alloc(arena, TEXT_BYTES);
             snprintf(out[n++], TEXT_BYTES, "%s (user %s%s%s)", c->host, c->user,
