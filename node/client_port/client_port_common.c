@@ -2,6 +2,7 @@
 #include "node/client_port/client_port_internal.h"
 
 #include "node/group/admin/group_admin.h"
+#include "node/group/group_slots.h"
 #include "proto/base/check.h"
 #include "proto/limits.h"
 #include "proto/slot.h"
@@ -18,24 +19,6 @@ void client_port_answer(struct rpc_request *rpc, enum status status, const char 
 }
 
 /* ---- Splits ---- */
-
-/* The map as far as it concerns @group, which knows of its own split a moment before the node does. */
-static struct slot_map slot_map_at_group(const struct client_port *port, uint32_t group)
-{
-    uint32_t known = group_groups_known(port->ops->group(port->data, group));
-    return (struct slot_map){
-        port->slot_map->born, known > port->slot_map->groups ? known : port->slot_map->groups};
-}
-
-static bool has_split_since(struct slot_map map, uint32_t group, uint32_t groups_then)
-{
-    for (uint32_t child = groups_then > map.born ? groups_then : map.born; child < map.groups; child++) {
-        if (slot_parent(map.born, child) == group) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static void tell_group_count(const struct rpc_request *rpc, struct slot_map map, Wbrpc__Response *response)
 {
@@ -145,7 +128,7 @@ void client_port_fill_outcome(const struct client_port *port, const struct rpc_r
         response->has_retry_after_ms = 1;
         response->retry_after_ms = r->retry_after_ms;
     }
-    struct slot_map map = slot_map_at_group(port, group);
+    struct slot_map map = group_slot_map(port->ops->group(port->data, group), *port->slot_map);
     tell_group_count(rpc, map, response);
     if (r->status != STATUS_NOT_LEADER) {
         return;
@@ -236,8 +219,8 @@ bool client_port_check_group(const struct client_port *port, struct rpc_request 
         client_port_answer(rpc, STATUS_INVALID, "there is no such group");
         return false;
     }
-    struct slot_map map = slot_map_at_group(port, group);
-    if (has_split_since(map, group, rpc->msg->groups_known)) {
+    struct slot_map map = group_slot_map(port->ops->group(port->data, group), *port->slot_map);
+    if (group_has_split_since(map, group, rpc->msg->groups_known)) {
         refuse_cross_group(rpc, map, "the group has split: ask for the topology");
         return false;
     }

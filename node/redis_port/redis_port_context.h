@@ -3,11 +3,11 @@
 #ifndef WB_NODE_REDIS_PORT_CONTEXT_H
 #define WB_NODE_REDIS_PORT_CONTEXT_H
 
+#include "node/group/group_slots.h"
 #include "node/redis_port/commands/client.h"
 #include "node/redis_port/commands/number.h"
 #include "node/redis_port/commands/script_store.h"
 #include "node/redis_port/redis_port.h"
-#include "proto/slot.h"
 
 struct redis_context {
     struct redis_port_config config;
@@ -47,19 +47,14 @@ static inline struct group *redis_group_at(const struct redis_context *context, 
     return context->config.ops->group(context->config.data, group);
 }
 
-/* Return the newest slot map that this node has for @group. The group knows of its own split a moment before
- * the node does. */
 static inline struct slot_map redis_map_of_group(const struct redis_context *context, uint32_t group)
 {
-    uint32_t known = group_groups_known(redis_group_at(context, group));
-    return (struct slot_map){context->map.born, known > context->map.groups ? known : context->map.groups};
+    return group_slot_map(redis_group_at(context, group), context->map);
 }
 
-/* Has @group split since the cluster had @groups groups? */
 static inline bool redis_group_has_split(const struct redis_context *context, uint32_t group, uint32_t groups)
 {
-    struct slot_map now = redis_map_of_group(context, group), then = {now.born, groups};
-    return now.groups > groups && slot_map_range(now, group).end != slot_map_range(then, group).end;
+    return group_has_split_since(redis_map_of_group(context, group), group, groups);
 }
 
 /* May a transaction of @client use keys of different slots? */
