@@ -32,7 +32,6 @@ struct back_request {
     enum relay_kind kind;
     uint64_t node_id; /* 0: the connection has ended, and nobody gets the answer */
     uint64_t id;
-    bool tells_results_max;
     size_t bytes;           /* its share of redis_back.bytes */
     struct group_request r; /* of a question or a new session */
 };
@@ -120,11 +119,6 @@ static void queue_back_answer(struct resp_request *request)
     list_push_back(b->envelope.wrote ? &b->back->written : &b->back->answered, &b->link);
 }
 
-static uint64_t groups_of_front(const struct redis_back *back, const struct relay_message *m)
-{
-    return m->groups != 0 ? m->groups : back_context(back)->map.born;
-}
-
 static struct back_request *create_back_request(
     struct redis_back *back, uint64_t node_id, const struct relay_message *m)
 {
@@ -145,7 +139,7 @@ static struct back_request *create_back_request(
                                      .on_reply = queue_back_answer},
         .protocol = (unsigned)m->protocol,
         .group = (uint32_t)m->group,
-        .groups = (uint32_t)groups_of_front(back, m),
+        .groups = (uint32_t)m->groups,
         .deadline_ms = now_us / 1000 + m->timeout_ms,
         .waited_ms = m->waited_ms,
         .once = {m->session, m->sequence, m->first_awaited, &e->request.reply, m->kind == RELAY_QUESTION},
@@ -154,7 +148,6 @@ static struct back_request *create_back_request(
     b->kind = (enum relay_kind)m->kind;
     b->node_id = node_id;
     b->id = m->id;
-    b->tells_results_max = m->groups != 0;
     b->bytes = 0;
     list_push_back(&back->running, &b->link);
     return b;
@@ -307,6 +300,17 @@ static enum relay_kind judge_session(struct back_request *b, struct relay_messag
     }
 }
 
+uint64_t redis_session_results_max(const struct group *group)
+{
+    const struct sessions *sessions = &group_state(group)->sessions;
+    if (sessions->result_count == 0) {
+        return 0;
+    }
+    uint64_t result_bytes = (sessions->bytes - sessions->count * SESSION_BYTES) / sessions->result_count;
+    uint64_t results = sessions->bytes_max / 4 / result_bytes;
+    return results > 0 ? results : 1;
+}
+
 /* Replace a long reply by an error if the front does not read as fast as replies arise. */
 static void limit_back_reply(struct redis_back *back, struct back_request *b)
 {
@@ -345,7 +349,7 @@ static void send_back_answer(struct redis_back *back, struct back_request *b)
         redis_group_has_split(context, e->group, e->groups)) {
         answer.groups = redis_map_of_group(context, e->group).groups;
     }
-    if (e->wrote && b->tells_results_max) {
+    if (e->wrote) {
         answer.results_max = redis_session_results_max(redis_group_at(context, e->group));
     }
     answer.cross_slot = e->cross_slot;
@@ -386,8 +390,7 @@ bool redis_back_receive(struct redis_back *back, uint64_t node_id, const struct 
         return true;
     }
     const struct redis_context *context = back_context(back);
-    uint64_t groups = groups_of_front(back, m);
-    if (groups < context->map.born || groups > LIMIT_GROUPS || m->group >= groups ||
+    if (m->groups < context->map.born || m->groups > LIMIT_GROUPS || m->group >= m->groups ||
         m->timeout_ms > TIMEOUT_MS_MAX) {
         return false;
     }

@@ -43,5 +43,7 @@ static inline bool redis_back_has_answers(const struct redis_back *back)
 {
     return !list_empty(&back->answered) || !list_empty(&back->written);
 }
+/* Return how many results of one session take a quarter of the memory for results in @group; 0: unknown. */
+uint64_t redis_session_results_max(const struct group *group);
 
 #endif

@@ -184,13 +184,11 @@ static void return_part(struct redis_lane *lane, struct redis_part *p)
 static struct relay_message part_request(
     const struct redis_lanes *all, const struct redis_part *p, enum relay_kind kind, uint64_t now_ms)
 {
-    bool as_at_birth =
-        all->map.groups == all->map.born && group_is_held(redis_group_at(all->context, p->group));
     uint64_t left_ms = p->deadline_ms > now_ms ? p->deadline_ms - now_ms : 0;
     return (struct relay_message){.kind = kind,
         .id = p->id,
         .group = p->group,
-        .groups = as_at_birth ? 0 : all->map.groups,
+        .groups = all->map.groups,
         .timeout_ms = left_ms - (left_ms / 10 < ANSWER_MARGIN_MS ? left_ms / 10 : ANSWER_MARGIN_MS),
         .client = p->conn->client->id};
 }
@@ -257,17 +255,6 @@ static void drop_lane_session(struct redis_lane *lane)
     }
 }
 
-uint64_t redis_session_results_max(const struct group *group)
-{
-    const struct sessions *sessions = &group_state(group)->sessions;
-    if (sessions->result_count == 0) {
-        return 0;
-    }
-    uint64_t result_bytes = (sessions->bytes - sessions->count * SESSION_BYTES) / sessions->result_count;
-    uint64_t results = sessions->bytes_max / 4 / result_bytes;
-    return results > 0 ? results : 1;
-}
-
 /* The group keeps the results of all writes after the oldest unanswered one. Has a slow write made them take
  * a quarter of the memory for results? When that is full, the slow write would expire. */
 static bool lane_session_is_clogged(const struct redis_lane *lane)
@@ -275,11 +262,9 @@ static bool lane_session_is_clogged(const struct redis_lane *lane)
     if (list_empty(&lane->numbered)) {
         return false;
     }
-    const struct group *group = redis_group_at(lane->all->context, lane->group);
-    uint64_t results_max = group_is_held(group) ? redis_session_results_max(group) : lane->results_max;
     uint64_t kept =
         lane->last_sequence - list_entry(lane->numbered.next, struct redis_part, numbered)->sequence;
-    return results_max != 0 && kept > lane->in_state[REDIS_PART_SENT] + results_max;
+    return lane->results_max != 0 && kept > lane->in_state[REDIS_PART_SENT] + lane->results_max;
 }
 
 /* Return whether the lane can number a write. */

@@ -106,7 +106,5 @@ void redis_lanes_on_broken(struct redis_lanes *all, uint64_t node_id);
 void redis_lanes_turn(struct redis_lanes *all);
 /* Return when the next turn is due, or UINT64_MAX. */
 uint64_t redis_lanes_wake_ms(const struct redis_lanes *all);
-/* Return how many results of one session take a quarter of the memory for results in @group; 0: unknown. */
-uint64_t redis_session_results_max(const struct group *group);
 
 #endif

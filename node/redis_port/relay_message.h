@@ -35,19 +35,16 @@ struct relay_message {
     uint64_t flag;
     /* Answers. `status` is the enum status of the group, or NOT_LEADER if no group has decided the reply. */
     uint64_t status, disk_us, quorum_us, database_us;
+    uint64_t results_max; /* the answer to a write: see redis_session_results_max */
     /* Exactly once, see struct group_once; session 0: the command writes nothing. An answer to
      * RELAY_OPEN_SESSION has the new session. */
     uint64_t session, sequence, first_awaited;
     /* Requests. */
     uint64_t group, timeout_ms;
-    uint64_t client;    /* the id of the connection at the front */
-    uint64_t protocol;  /* 2 or 3 */
-    uint64_t waited_ms; /* since the front took the command */
-    /* Requests: the number of groups by which the front has chosen `group`. It may be 0 while that is the
-     * number at birth, and the front holds the group. RELAY_NOT_RUN: not 0 if the group has split since. */
-    uint64_t groups;
-    /* The answer to a write that had `groups`: see redis_session_results_max. */
-    uint64_t results_max;
+    uint64_t groups; /* by which the front has chosen `group`. RELAY_NOT_RUN: not 0 if that has split since */
+    uint64_t client; /* the id of the connection at the front */
+    uint64_t protocol;     /* 2 or 3 */
+    uint64_t waited_ms;    /* since the front took the command */
     uint64_t cross_slot;   /* RELAY_DONE: a script has used keys that it could not use with several groups */
     struct bytes user;     /* empty: the client has not logged in, or the front has no users */
     struct bytes versions; /* an answer to WATCH: 8 bytes, little endian, for each key in sorted order */

@@ -690,7 +690,7 @@ static bool send_forged(
 
 RELAY_TEST(a_message_with_impossible_fields_is_malformed)
 {
-    const struct relay_message good = {.kind = RELAY_RUN, .protocol = 2, .timeout_ms = 100};
+    const struct relay_message good = {.kind = RELAY_RUN, .groups = 1, .protocol = 2, .timeout_ms = 100};
     struct relay_message m = good;
     assert_true(send_forged(c, m, "DBSIZE", RELAY_BACK));
     assert_false(send_forged(c, m, "DBSIZE", RELAY_FRONT));
@@ -708,8 +708,8 @@ RELAY_TEST(the_back_runs_no_command_about_a_connection)
 {
     static const char *const names[] = {"QUIT", "RESET", "MULTI", "HELLO", "POST"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        assert_true(
-            send_forged(c, (struct relay_message){.kind = RELAY_RUN, .protocol = 2}, names[i], RELAY_BACK));
+        assert_true(send_forged(
+            c, (struct relay_message){.kind = RELAY_RUN, .groups = 1, .protocol = 2}, names[i], RELAY_BACK));
         redis_bench_turn(&c->nodes[0]);
         struct bench_frame *frame = list_entry(list_pop_front(&c->nodes[0].frames), struct bench_frame, link);
         struct relay_message answer;
