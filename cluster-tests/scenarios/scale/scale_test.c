@@ -57,6 +57,11 @@ static void grow_to_six_groups(struct cluster *c, struct witnesses *w)
     members_expect(c, 0, "*paused*", "scale pause");
     members_expect(c, 4, "*2 of 6 groups*scale resume*", "scale --groups 6");
 
+    say("a drain warns if it empties one of three zones");
+    members_expect(c, 0, "OK: node 3 is drained\n", "node drain 3 --no-wait");
+    members_expect(c, 0, "*fewer than three zones are left*", "node drain 6 --no-wait");
+    members_expect(c, 0, "*", "node undrain 3,6 --no-wait");
+
     say("a leader dies in the next split");
     scaling_doom_leader(c, "split-applied", false);
     members_expect(c, 0, "*", "scale resume");

@@ -12,11 +12,12 @@ enum { GROUPS = 48 };
 
 struct plan {
     bool third_down;
+    bool moving;          /* group 1 */
     uint64_t quarantined; /* in group 40 */
     struct buf list;
 };
 
-static void encode_list(const struct fake_cluster *cluster, struct buf *out)
+static void encode_list(const struct fake_cluster *cluster, struct plan *plan)
 {
     static struct members list;
     list = (struct members){.version = 1, .placement = {.replicas = 3, .born = 3, .n_rows = GROUPS}};
@@ -30,7 +31,8 @@ static void encode_list(const struct fake_cluster *cluster, struct buf *out)
                 .n_nodes = 3,
                 .floor = {1, 1}};
     }
-    members_encode(&list, out);
+    list.placement.rows[1].moving = plan->moving;
+    members_encode(&list, &plan->list);
 }
 
 /* The answer is static: the nodes answer one at a time, under the cluster's lock. */
@@ -41,7 +43,7 @@ static enum fake_action answer_with_all_groups(
     static Wbrpc__GroupStatus groups[GROUPS], *list[GROUPS];
     struct plan *plan = node->cluster->data;
     if (plan->list.len == 0) {
-        encode_list(node->cluster, &plan->list);
+        encode_list(node->cluster, plan);
     }
     wbrpc__status_reply__init(&reply);
     reply.node_id = node->id;
@@ -125,4 +127,10 @@ TEST(top_and_upgrade_are_brief_too)
     assert_in_range(
         expect_output(plan, "top --count 1 --all --interval 0.1", 4, "*\n47 *"), GROUPS, 2 * GROUPS);
     expect_output((struct plan){0}, "upgrade", 0, "*\n1.0 * 1 to 1 * 1, 3\n2.0 * 2\n");
+}
+
+TEST(scale_status_names_the_dead_node_that_holds_up_a_move)
+{
+    expect_output((struct plan){.third_down = true, .moving = true}, "scale status", 0,
+        "*; node 3 does not answer: start, drain or replace it\n");
 }
