@@ -1,5 +1,6 @@
 /* Three nodes and groups become twelve under load. In each round one of three zones is killed. Then the
- * cluster shrinks to three nodes. The times are printed, not judged.
+ * zones are restarted as for an upgrade, and the cluster shrinks to three nodes. The times are printed, not
+ * judged.
  *
  *     scale_twelve_test --rounds 10 --minutes 10      the minutes: for how long no list may change */
 #include <inttypes.h>
@@ -106,6 +107,34 @@ static void kill_a_zone(struct cluster *c, struct witnesses *w, unsigned zone)
     witnesses_judge(w);
 }
 
+static bool zone_has_ended(struct cluster *c, void *data)
+{
+    cluster_refresh(c);
+    bool all = true;
+    for (unsigned node = 1 + *(unsigned *)data; node <= NODES; node += ZONES) {
+        all = all && c->pids[node] == 0;
+    }
+    return all;
+}
+
+/* As docs/upgrade.md says: SIGTERM for all nodes of the zone, start them, and wait until they are ready. */
+static void restart_a_zone(struct cluster *c, unsigned zone)
+{
+    cluster_refresh(c);
+    uint64_t began_ms = clock_boot_ms();
+    for (unsigned node = 1 + zone; node <= NODES; node += ZONES) {
+        assert_true(c->pids[node] > 0 && kill(c->pids[node], SIGTERM) == 0);
+    }
+    cluster_wait(c, "the nodes of the zone have ended", AWAIT_MS, zone_has_ended, &zone);
+    uint64_t ended_ms = clock_boot_ms();
+    for (unsigned node = 1 + zone; node <= NODES; node += ZONES) {
+        cluster_start_node(c, node, NULL);
+    }
+    members_expect(c, 0, "*", "ready %u,%u,%u,%u", 1 + zone, 4 + zone, 7 + zone, 10 + zone);
+    say("  the nodes have ended after %" PRIu64 " ms, and are ready %" PRIu64 " ms later",
+        ended_ms - began_ms, clock_boot_ms() - ended_ms);
+}
+
 SCENARIO(three_nodes_become_twelve_survive_a_zone_and_become_three)
 {
     struct scenario *s = *state;
@@ -129,6 +158,12 @@ SCENARIO(three_nodes_become_twelve_survive_a_zone_and_become_three)
         say("round %u: zone %u is killed", round + 1, round % ZONES + 1);
         kill_a_zone(c, w, round % ZONES);
     }
+    for (unsigned zone = 0; zone < ZONES; zone++) {
+        say("zone %u is restarted", zone + 1);
+        restart_a_zone(c, zone);
+    }
+    witnesses_await(w);
+    witnesses_judge(w);
     assert_int_equal(scaling_list_version(c), version);
 
     witnesses_await(w);
