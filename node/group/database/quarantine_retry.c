@@ -21,7 +21,6 @@
 
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
-#include "proto/slot.h"
 
 #define FOREIGN_KEY_VIOLATION "23503"
 
@@ -199,8 +198,7 @@ static void retry_add_parent(struct quarantine_retries *rs, struct retry *r, str
     const struct group_context *owner = rs->context;
     if (owner->siblings != NULL) {
         /* A group that this node does not hold is empty, so its rows count as parents that may be missing. */
-        struct slot_map map = {owner->config.group_count, owner->siblings->n};
-        owner = owner->siblings->all[slot_map_group(map, slot_of(key))];
+        owner = owner->siblings->all[group_siblings_group_of(owner->siblings, key)];
     }
     const struct state_entry *e = state_find(&owner->state, key);
     if (e == r->q->entry || (state_entry_present(e) && !entry_is_to_be_inserted(e))) {
