@@ -445,6 +445,11 @@ void group_invalidate_table(struct group *group, uint64_t map_id)
     invalidation_add_all(&group->invalidation);
 }
 
+void group_doubt_copies(struct group *group)
+{
+    invalidation_doubt_all(&group->invalidation);
+}
+
 /* ---- Calls of the node ---- */
 
 void group_set_budgets(struct group *group, const struct group_config *budgets)

@@ -179,6 +179,8 @@ void group_invalidate_all(struct group *group);
 /* Like group_invalidate_all, but of the mapped collections drop only those of the mapping @map_id (0:
  * none). */
 void group_invalidate_table(struct group *group, uint64_t map_id);
+/* For a new leader that watches: invalidate all copies at once, except those of mapped collections. */
+void group_doubt_copies(struct group *group);
 
 /* Make all keys of the quarantine due for a retry now. */
 void group_retry_all(struct group *group);

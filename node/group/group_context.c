@@ -238,6 +238,12 @@ void group_filter_uncover(struct group_context *g)
     }
 }
 
+bool group_entry_is_swept(const struct group_context *g, const struct state_entry *e)
+{
+    return !g->config.sole_writer || e->mapped || e->absent ||
+           (g->siblings != NULL && g->siblings->filter.watched);
+}
+
 void group_drop_copy(struct group_context *g, struct bytes key)
 {
     struct copy *c = list_empty(&g->copies.all) ? NULL : copies_find(&g->copies, key);

@@ -43,6 +43,7 @@ struct group_context {
 
     uint32_t maps_changes; /* how often the mappings have changed on this replica */
     uint32_t cursor_epoch; /* see group_cursor_epoch */
+    bool doubts_copies;    /* the sweeps of a new leader have not ended: see database/invalidation.h */
     bool drains;           /* the leader holds requests, and flushes the rest before a split */
     struct log_mark split; /* the last Split */
     struct log_mark hold;  /* see group_requests_are_held */
@@ -126,6 +127,14 @@ void group_filter_note_outage(struct group_context *g);
 void group_filter_add(struct group_context *g, struct bytes key);
 /* Do not use the key filter for this group until the next scan has ended. */
 void group_filter_uncover(struct group_context *g);
+/* Does a sweep invalidate @e? With `sole_writer`, others may change only mapped rows. */
+bool group_entry_is_swept(const struct group_context *g, const struct state_entry *e);
+/* May another program have changed the row of @e since the copy was made? */
+static inline bool group_doubts_entry(const struct group_context *g, const struct state_entry *e)
+{
+    return e->maybe_changed || (g->doubts_copies && e->doubt_epoch != g->state.doubt_epoch && !e->absent &&
+                                   !state_entry_dirty(e) && group_entry_is_swept(g, e));
+}
 /* Drop the copy of @key, if it is a mapped collection. */
 void group_drop_copy(struct group_context *g, struct bytes key);
 /* Is a load from the table of @map expected to fail? Then a copy that needs a reload is used without one,

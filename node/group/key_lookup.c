@@ -6,8 +6,8 @@ static bool entry_is_current(const struct group_context *g, const struct state_e
     if (e == g->absence) {
         return true;
     }
-    if (e->maybe_changed) {
-        return false; /* another program has written the row: see database/invalidation.h */
+    if (group_doubts_entry(g, e)) {
+        return false; /* another program may have written the row: see database/invalidation.h */
     }
     if (state_entry_outdated(&g->state, e)) {
         return false; /* the copy was made under earlier mappings */

@@ -310,7 +310,7 @@ static void node_group_on_leader_ready(void *data, uint64_t term)
         /* Drop all clean copies. As a follower, this node may have been notified of a changed row first, and
          * applied an older write of that key afterwards, which left an outdated copy. A preloaded
          * collection knows its changed rows, and stays. */
-        group_invalidate_table(g->group, 0);
+        group_doubt_copies(g->group);
     }
 }
 

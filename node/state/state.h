@@ -170,6 +170,7 @@ struct state {
     uint64_t lost;
     uint64_t lost_stamp_ms;
     struct sessions sessions;
+    unsigned doubt_epoch : DOUBT_EPOCH_BITS; /* local: changes when a new leader doubts all copies */
     /* mapped tables: see state_rows.h */
     struct maps *maps;
     uint32_t quarantined_rows[MAPS_MAX];   /* quarantined keys of each mapping */

@@ -438,6 +438,7 @@ struct state_entry *state_assign(struct state *s, struct state_entry *e, uint8_t
         s->listed_in[state_entry_database(e)] += appeared;
     }
     e->maybe_changed = false;
+    e->doubt_epoch = s->doubt_epoch;
     e->loaded = false;
     e->type = type;
     e->version = version;

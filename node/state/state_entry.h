@@ -48,7 +48,7 @@ struct state_pin {
     struct list retained; /* in flushed->places */
 };
 
-enum { KEY_LEN_BITS = 11, MAPS_EPOCH_BITS = 13 };
+enum { KEY_LEN_BITS = 11, MAPS_EPOCH_BITS = 11, DOUBT_EPOCH_BITS = 2 };
 _Static_assert(LIMIT_KEY_BYTES < 1 << KEY_LEN_BITS, "key_len holds every length");
 
 struct state_entry {
@@ -78,7 +78,9 @@ struct state_entry {
     struct state_entry *next_in_bucket; /* private to state_table.c */
     unsigned key_len : KEY_LEN_BITS;
     unsigned maps_epoch : MAPS_EPOCH_BITS; /* local: state.maps_epoch when `mapped` and `unlisted` were set */
-    uint8_t type;                          /* enum value_type */
+    /* local: state.doubt_epoch when the entry was last written or loaded */
+    unsigned doubt_epoch : DOUBT_EPOCH_BITS;
+    uint8_t type; /* enum value_type */
     uint8_t key[];
 };
 

@@ -74,7 +74,7 @@ enum comparability { COMPARABLE, DIRTY, GONE };
 /* Can @e be compared with its row? */
 static enum comparability comparability_of(const struct group_context *g, const struct state_entry *e)
 {
-    if (e == NULL || e->maybe_changed || state_entry_outdated(&g->state, e)) {
+    if (e == NULL || group_doubts_entry(g, e) || state_entry_outdated(&g->state, e)) {
         return GONE;
     }
     if (state_entry_dirty(e) || overlay_find(&g->overlay, state_entry_key(e)) != NULL) {

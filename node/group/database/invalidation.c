@@ -19,11 +19,6 @@ struct deferred_key {
     uint8_t data[];
 };
 
-static bool entry_table_is_watched(const struct group_context *g)
-{
-    return g->siblings != NULL && g->siblings->filter.watched;
-}
-
 static struct deferred_key *deferred_pop(struct invalidation *inv)
 {
     struct deferred_key *k = inv->first;
@@ -104,8 +99,8 @@ static void invalidate_key(struct invalidation *inv, struct bytes key)
 static void sweep_invalidate_entry(struct invalidation *inv, struct state_entry *e)
 {
     struct group_context *g = inv->context;
-    if (g->config.sole_writer && !entry_table_is_watched(g) && !e->mapped && !e->absent) {
-        return; /* the sweep is for mapped tables */
+    if (!group_entry_is_swept(g, e)) {
+        return;
     }
     if (state_entry_batch(e) != NULL && state_entry_batch(e)->retry) {
         deferred_push(inv, e);
@@ -133,7 +128,7 @@ void invalidation_add_key(struct invalidation *inv, struct bytes key)
     }
     group_wake(g);
     loads_invalidate_key(&g->loads, key);
-    if (entry_table_is_watched(g)) {
+    if (g->siblings != NULL && g->siblings->filter.watched) {
         group_filter_add(g, key);
     }
     group_drop_copy(g, key);
@@ -152,6 +147,22 @@ void invalidation_add_all(struct invalidation *inv)
     sweep_begin(inv);
     if (g->state.batch_count > 0) {
         sweep_after_flush(inv);
+    }
+}
+
+void invalidation_doubt_all(struct invalidation *inv)
+{
+    inv->context->state.doubt_epoch++;
+    inv->context->doubts_copies = true;
+    invalidation_add_all(inv);
+}
+
+void invalidation_before_loaded(struct group_context *g, struct bytes key)
+{
+    struct state_entry *e = g->doubts_copies ? state_find(&g->state, key) : NULL;
+    if (e != NULL && group_doubts_entry(g, e)) {
+        e->doubt_epoch = g->state.doubt_epoch;
+        invalidate_entry(g, e);
     }
 }
 
@@ -231,6 +242,9 @@ void invalidation_turn(struct invalidation *inv)
     invalidate_finished_loads(inv);
     invalidate_deferred(inv);
     sweep_continue(inv);
+    if (!inv->sweeping && !inv->sweep_later) {
+        inv->context->doubts_copies = false;
+    }
 }
 
 void invalidation_deinit(struct invalidation *inv)

@@ -9,7 +9,11 @@
  *   become clean with an old value. So its invalidation is deferred until the batch has ended.
  *
  * To invalidate all rows, a sweep visits all keys in memory, a part in each turn. A second sweep runs once
- * the batches that were in flight have ended. */
+ * the batches that were in flight have ended.
+ *
+ * A new leader cannot wait for its sweeps: snapshots and the log have no marks, so any of its copies may be
+ * older than what the last leader has answered. Until the sweeps end, a copy counts as marked unless this
+ * leader has written or loaded it (group_doubts_entry). */
 #ifndef WB_NODE_INVALIDATION_H
 #define WB_NODE_INVALIDATION_H
 
@@ -32,6 +36,10 @@ struct invalidation {
 void invalidation_deinit(struct invalidation *inv);
 void invalidation_add_key(struct invalidation *inv, struct bytes key);
 void invalidation_add_all(struct invalidation *inv);
+/* Like invalidation_add_all, for a new leader. */
+void invalidation_doubt_all(struct invalidation *inv);
+/* The row of @key has been loaded. Invalidate a doubted copy now, so that the row can take its place. */
+void invalidation_before_loaded(struct group_context *g, struct bytes key);
 /* Continue the invalidations that could not be completed at once. Call this after the turn's requests. */
 void invalidation_turn(struct invalidation *inv);
 

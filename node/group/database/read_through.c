@@ -2,6 +2,7 @@
 
 #include "node/group/database/database_reads.h"
 #include "node/group/database/expiry.h"
+#include "node/group/database/invalidation.h"
 #include "node/group/database/reload.h"
 
 enum {
@@ -191,6 +192,7 @@ static void apply_loaded_row(struct group_context *g, struct load *load, const s
     if (!state_owns_key(&g->state, load->key)) {
         return;
     }
+    invalidation_before_loaded(g, load->key);
     struct state_entry *e = state_find(&g->state, load->key);
     if (e != NULL && state_entry_row(e) != NULL) {
         return; /* a dirty or retained copy of a mapped row: see reload.h */

@@ -1,5 +1,8 @@
 /* Tests that rows which another program changed are forgotten, reloaded, and never hidden by an older
  * copy. */
+#include <stdio.h>
+
+#include "node/group/group_private.h"
 #include "node/group/test/group_invalidate_test_help.h"
 
 /* ---- Clean and queued copies ---- */
@@ -229,6 +232,33 @@ GROUP_TEST(without_the_database_a_stale_copy_answers_no_read)
     start_miss(f, &a, "k");
     loader_fail(f, "away");
     assert_done(&a, STATUS_DATABASE_DOWN);
+}
+
+GROUP_TEST(a_new_leader_loads_each_copy_once_before_its_sweep_reaches_it)
+{
+    enum { KEYS = 40000 }; /* the sweep takes more turns than this test */
+    struct state *state = &f->group->context.state;
+    struct ask a;
+    retain(f);
+    set_flushed(f, "retained", "same");
+    uint64_t version = entry(f, "retained")->version;
+    char key[16];
+    for (unsigned i = 0; i < KEYS; i++) {
+        snprintf(key, sizeof key, "k%u", i);
+        state_put_clean(state, text(key), VALUE_STRING, value_create(text("old")), 1, 0);
+    }
+    group_doubt_copies(f->group);
+    start_miss(f, &a, "retained");
+    answer(f, "retained", "same", version);
+    assert_got(&a, "same");
+    assert_in_memory(f, "retained", "same");
+    for (unsigned i = 0; i == 0 || entry(f, key) == NULL; i++) {
+        snprintf(key, sizeof key, "k%u", i);
+    }
+    start_miss(f, &a, key);
+    answer(f, key, "new", 2);
+    assert_got(&a, "new");
+    assert_true(f->group->invalidation.sweeping);
 }
 
 /* ---- Expiry ---- */

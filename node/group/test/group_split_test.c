@@ -82,6 +82,24 @@ SPLIT_TEST(each_side_keeps_its_retained_and_quarantined_keys)
     fixture_deinit_idle(&child);
 }
 
+SPLIT_TEST(a_change_by_another_program_is_not_forgotten_in_the_child)
+{
+    struct fixture child;
+    struct ask get;
+    set_now(f, "a", "old");
+    settle_batches(f);
+    group_invalidate_key(f->group, bytes_from_text("a"));
+    split_now(f);
+    fixture_init_child(&child, f);
+    group_doubt_copies(child.group);
+    ask_get(&child, &get, "a", 1);
+    fixture_turn(&child);
+    assert_false(get.done);
+    loader_fail(&child, "away");
+    assert_done(&get, STATUS_DATABASE_DOWN);
+    fixture_deinit_idle(&child);
+}
+
 SPLIT_TEST(requests_go_on_during_the_first_flush_and_wait_during_the_second)
 {
     struct ask ours, theirs;
