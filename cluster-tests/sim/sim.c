@@ -40,6 +40,11 @@ void sim_trace(struct sim *sim, const char *format, ...)
     }
 }
 
+uint32_t sim_group_of(const struct sim *sim, struct bytes key)
+{
+    return slot_map_group((struct slot_map){sim->n_born, sim->n_groups}, slot_of(key));
+}
+
 static void on_commit(void *data, const struct fake_commit *commit)
 {
     struct sim *sim = data;

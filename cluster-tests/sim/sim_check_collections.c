@@ -142,7 +142,7 @@ void sim_collections_applying(const struct sim_replica *s, uint64_t index, struc
     size_t kept = 0;
     for (size_t i = 0; i < c->n_proposals; i++) {
         const struct collection_proposal *p = &c->proposals[i];
-        if (c->facts[p->effect.ids[0]].group != s->index || p->index > index) {
+        if (p->group != s->index || p->index > index) {
             c->proposals[kept++] = *p;
         } else if (p->index == index && p->term == entry->term &&
                    entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {

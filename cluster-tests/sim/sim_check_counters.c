@@ -27,7 +27,7 @@ static bool command_resets(const struct counter_command *command)
 
 static uint64_t lost_in_group_of(const struct sim_counters *c, unsigned id)
 {
-    return c->sim->history.groups[c->logs[id].group].lost;
+    return c->lost_before[c->logs[id].group] + c->sim->history.groups[c->logs[id].group].lost;
 }
 
 /* The part of the counter that the cache has made. A missing row counts as the default. */
@@ -389,8 +389,8 @@ void sim_counters_compare(struct sim *sim)
         }
     }
     for (uint32_t g = 0; g < sim->n_groups; g++) {
-        uint64_t lost = sim->history.groups[g].lost;
-        if (lost < missing[g] || (lost > 0 && c->retains_all && c->doubted[g] == 0)) {
+        uint64_t counted = sim->history.groups[g].lost, lost = c->lost_before[g] + counted;
+        if (lost < missing[g] || (counted > 0 && c->retains_all && c->doubted[g] == 0)) {
             sim_history_fail(&sim->history,
                 "group %u counts %" PRIu64 " losses, but %" PRIu64 " pages and events are missing or wrong",
                 g, lost, missing[g]);

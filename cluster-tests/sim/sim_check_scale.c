@@ -103,7 +103,18 @@ void sim_scale_check_replica(struct sim_replica *s)
     }
 }
 
-/* A leader with an older list could bring a node back that is about to delete its log. */
+static bool has_voters_of(const struct replica *r, const struct placement_row *row)
+{
+    uint64_t voters[LIMIT_REPLICAS];
+    bool has = replica_voters(r, voters) == row->n_voters;
+    for (unsigned i = 0; i < row->n_voters; i++) {
+        has = has && replica_role_of(r, row->nodes[i]) == MEMBER_VOTER;
+    }
+    return has;
+}
+
+/* A leader with an older list could bring a node back that is about to delete its log. A node with other
+ * voters may have got them from such a leader already. */
 void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placement_row *row)
 {
     for (unsigned i = 0; i < row->n_voters; i++) {
@@ -111,6 +122,13 @@ void sim_scale_check_move(struct sim *sim, uint32_t group, const struct placemen
         if (n->identity.standing == STANDING_VOTER && n->copy.members.version < row->version) {
             sim_history_fail(&sim->history, "the move of group %" PRIu32 " ends, but node %u lacks its row",
                 group, n->index);
+        }
+        /* A node that has started again may have lost the configuration that it had reported. */
+        const struct sim_replica *s = &n->replicas[group];
+        if (sim_node_runs(n) && n->process_id <= sim->scale->of[group].last_process && s->held &&
+            !has_voters_of(&s->replica, row)) {
+            sim_history_fail(&sim->history,
+                "the move of group %" PRIu32 " ends, but node %u has other voters", group, n->index);
         }
     }
 }
@@ -136,11 +154,8 @@ void sim_scale_check_drop(const struct sim_replica *s)
 
 static bool follows_row(const struct replica *r, const struct placement_row *row)
 {
-    bool follows = r->raft.configuration.n == row->n_voters && r->raft.configuration_uncommitted_index == 0;
-    for (unsigned i = 0; i < row->n_voters; i++) {
-        follows = follows && replica_role_of(r, row->nodes[i]) == MEMBER_VOTER;
-    }
-    return follows;
+    return has_voters_of(r, row) && r->raft.configuration.n == row->n_voters &&
+           r->raft.configuration_uncommitted_index == 0;
 }
 
 const char *sim_scale_find_unsettled(struct sim *sim)

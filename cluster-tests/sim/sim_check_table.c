@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "cluster-tests/sim/sim_table.h"
+#include "node/state/state_split.h"
 #include "proto/base/alloc.h"
 #include "proto/pb.h"
 
@@ -271,8 +272,8 @@ void sim_table_check_state(
     }
     for (unsigned id = 0; id < FAKE_USERS; id++) {
         struct sim_row *row = &t->rows[id];
-        if (row->group != group) {
-            continue;
+        if (row->group != group || !state_owns_key(state, fake_user_key(id))) {
+            continue; /* the entry may be the Split that gives the row away */
         }
         const struct state_entry *e = state_find(state, fake_user_key(id));
         bool was_in_quarantine = row->in_quarantine;

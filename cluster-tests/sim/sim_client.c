@@ -93,7 +93,7 @@ struct sim_replica *sim_client_draw_replica(struct sim *sim, uint32_t group, boo
     if (any || sim_chance(&sim->clock, 50)) {
         s = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)].replicas[group];
     }
-    bool usable = s != NULL && sim_node_runs(s->node) && !s->node->process.paused &&
+    bool usable = s != NULL && sim_replica_has_group(s) && !s->node->process.paused &&
                   group_is_set_up(group_state(s->group));
     return usable ? s : NULL;
 }

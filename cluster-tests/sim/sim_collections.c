@@ -4,7 +4,6 @@
 
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/slot.h"
 
 enum {
     ENDLESS_RETENTION_MS = 24 * 3600 * 1000,
@@ -45,8 +44,7 @@ static void notify_of_tables(struct group *group, unsigned kinds)
 
 static void deliver_member_notifications(struct sim_collections *c, struct sim_node *n)
 {
-    for (uint32_t g = 0; c->unnotified_tables[n->index] != 0 && sim_node_runs(n) && g < c->sim->n_groups;
-         g++) {
+    for (uint32_t g = 0; c->unnotified_tables[n->index] != 0 && sim_node_runs(n) && g < n->n_groups; g++) {
         notify_of_tables(n->replicas[g].group, c->unnotified_tables[n->index]);
         sim_node_schedule_turn(n);
     }
@@ -55,8 +53,7 @@ static void deliver_member_notifications(struct sim_collections *c, struct sim_n
         struct collection_facts *facts = &c->facts[id];
         for (unsigned m = 0; facts->unnotified[n->index] >> m != 0 && sim_node_runs(n); m++) {
             if ((facts->unnotified[n->index] >> m & 1) != 0) {
-                group_invalidate_key(n->replicas[facts->group].group,
-                    bytes_from_text(c->row_keys[id * COLLECTION_MEMBERS + m].chars));
+                sim_node_notify(n, bytes_from_text(c->row_keys[id * COLLECTION_MEMBERS + m].chars));
                 sim_node_schedule_turn(n);
             }
         }
@@ -126,8 +123,21 @@ void sim_collections_leader_ready(const struct sim_replica *s)
 {
     const struct sim_collections *c = s->node->sim->collections;
     if (c != NULL && nodes_watch(c)) {
-        group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
+        group_doubt_copies(s->group); /* as node/process/node_group.c does */
     }
+}
+
+void sim_collections_split(const struct sim_replica *parent, uint32_t child)
+{
+    struct sim_collections *c = parent->node->sim->collections;
+    if (c == NULL) {
+        return;
+    }
+    for (unsigned id = 0; id < COLLECTIONS; id++) {
+        struct fake_text key = collection_key(id);
+        c->facts[id].group = sim_group_of(c->sim, bytes_from_text(key.chars));
+    }
+    c->known[child] = c->known[parent->index];
 }
 
 bool sim_collections_log_is_full(struct sim *sim)
@@ -146,7 +156,7 @@ static void preload_on_follower(struct sim_collections *c)
     unsigned id = sim_collections_draw_row(c) / COLLECTION_MEMBERS;
     struct sim_node *n = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)];
     struct sim_replica *s = &n->replicas[c->facts[id].group];
-    if (sim_node_runs(n) && !n->process.paused && s->ready_term == 0) {
+    if (sim_replica_has_group(s) && !n->process.paused && s->ready_term == 0) {
         struct fake_text key = collection_key(id);
         sim_trace(sim, "%s: node %u preloads it", key.chars, n->index);
         group_preload_collection(s->group, bytes_from_text(key.chars));
@@ -160,7 +170,7 @@ static void evict_copies(struct sim_collections *c)
     enum { COPY_BYTES = 300 };
     struct sim *sim = c->sim;
     struct sim_node *n = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)];
-    for (uint32_t g = 0; sim_node_runs(n) && !n->process.paused && g < sim->n_groups; g++) {
+    for (uint32_t g = 0; sim_node_runs(n) && !n->process.paused && g < n->n_groups; g++) {
         group_evict_collections(n->replicas[g].group, sim_random(&sim->clock, COLLECTIONS * COPY_BYTES));
         sim_node_schedule_turn(n);
     }
@@ -268,7 +278,7 @@ static void fill_collection(struct sim_collections *c, unsigned id)
 {
     struct sim *sim = c->sim;
     struct fake_text key = collection_key(id);
-    c->facts[id].group = slot_group(slot_of(bytes_from_text(key.chars)), sim->n_groups);
+    c->facts[id].group = sim_group_of(sim, bytes_from_text(key.chars));
     c->facts[id].predictable = (1U << (nodes_watch(c) ? FIRST_SHARED_MEMBER : ROUNDED_MEMBER)) - 1;
     unsigned permille = (unsigned)sim_random(&sim->clock, 1000);
     for (unsigned m = 0; m < COLLECTION_MEMBERS; m++) {

@@ -66,6 +66,7 @@ struct collection_client {
 struct collection_proposal {
     struct collection_effect effect;
     struct collection_client *client;
+    uint32_t group;
     uint64_t number, index, term;
 };
 
@@ -112,6 +113,7 @@ struct sim_collections {
 void sim_collections_start(struct sim *sim);
 void sim_collections_deinit(struct sim *sim);
 void sim_collections_database_replaced(struct sim *sim);
+void sim_collections_split(const struct sim_replica *parent, uint32_t child);
 void sim_collections_leader_ready(const struct sim_replica *s);
 /* Does the database refuse the member @w at the moment? */
 bool sim_collections_refused(struct sim *sim, const struct fake_write *w, struct fake_refusal *out);

@@ -174,6 +174,7 @@ void sim_collections_proposed(const struct sim_replica *s, uint64_t index)
             c->proposals = xrealloc(c->proposals, (c->n_proposals + 1) * sizeof *c->proposals);
             c->proposals[c->n_proposals++] = (struct collection_proposal){.effect = client->effect,
                 .client = client,
+                .group = s->index,
                 .number = client->number,
                 .index = index,
                 .term = s->group->context.term};

@@ -7,7 +7,6 @@
 #include "node/state/state_rows.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/slot.h"
 
 enum {
     ENDLESS_RETENTION_MS = 24 * 3600 * 1000,
@@ -30,7 +29,7 @@ static void deliver_page_notifications(struct sim_counters *c, struct sim_node *
     for (unsigned id = 0; id < COUNTER_PAGES; id++) {
         if (c->unnotified[n->index][id] && sim_node_runs(n)) {
             struct fake_text key = counter_key(id);
-            group_invalidate_key(n->replicas[c->logs[id].group].group, bytes_from_text(key.chars));
+            sim_node_notify(n, bytes_from_text(key.chars));
             sim_node_schedule_turn(n);
         }
         c->unnotified[n->index][id] = false;
@@ -72,8 +71,10 @@ void sim_counters_replacing_database(struct sim *sim, const struct fake_content 
     }
     memset(c->unnotified, true, sizeof c->unnotified); /* the watchers connect again */
     for (uint32_t g = 0; g < sim->n_groups; g++) {
-        uint64_t batch = content->fences[g].last_batch;
-        if (!fake_fence_has(&sim->db.content.fences[g], batch) && batch > c->doubted[g]) {
+        const struct flush_identity id = {.group = g, .group_count = sim->n_born};
+        uint64_t batch = fake_content_describing_fence(content, &id)->last_batch;
+        if (!fake_fence_has(fake_content_describing_fence(&sim->db.content, &id), batch) &&
+            batch > c->doubted[g]) {
             c->doubted[g] = batch;
             sim->result->databases_returned++;
         }
@@ -110,7 +111,7 @@ void sim_counters_leader_ready(struct sim_replica *s)
     if (c == NULL) {
         return;
     }
-    group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
+    group_doubt_copies(s->group); /* as node/process/node_group.c does */
     if (c->logs[c->last_stream].group == s->index) {
         counter_client_append(&c->clients[0], c->last_stream);
     }
@@ -161,7 +162,7 @@ void sim_counters_applied(const struct sim_replica *s, uint64_t index, const Wbl
     for (size_t i = 0; i < c->n_proposals; i++) {
         struct counter_proposal p = c->proposals[i];
         const struct counter_command *command = &c->commands[p.command];
-        if (c->logs[command->id].group != s->index || p.index > index) {
+        if (p.group != s->index || p.index > index) {
             c->proposals[kept++] = p;
         } else if (p.index == index && p.term == entry->term &&
                    entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
@@ -178,6 +179,24 @@ void sim_counters_applied(const struct sim_replica *s, uint64_t index, const Wbl
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_WRITES) {
         sim_counters_check_ids(c, entry->writes);
     }
+}
+
+void sim_counters_split(const struct sim_replica *parent, uint32_t child)
+{
+    struct sim *sim = parent->node->sim;
+    struct sim_counters *c = sim->counters;
+    if (c == NULL) {
+        return;
+    }
+    for (unsigned id = 0; id < COUNTER_KEYS; id++) {
+        struct fake_text key = counter_key(id);
+        c->logs[id].group = sim_group_of(sim, bytes_from_text(key.chars));
+    }
+    for (unsigned i = 0; i < COUNTER_CLIENTS; i++) {
+        c->clients[i].sessions[child] = c->clients[i].sessions[parent->index]; /* a retry keeps its session */
+    }
+    c->doubted[child] = c->doubted[parent->index];
+    c->lost_before[child] = c->lost_before[parent->index] + group_state(parent->group)->lost;
 }
 
 /* ---- The run ---- */
@@ -252,7 +271,7 @@ void sim_counters_start(struct sim *sim)
     c->n_commands = 1;
     for (unsigned id = 0; id < COUNTER_KEYS; id++) {
         struct fake_text key = counter_key(id);
-        c->logs[id].group = slot_group(slot_of(bytes_from_text(key.chars)), sim->n_groups);
+        c->logs[id].group = sim_group_of(sim, bytes_from_text(key.chars));
         c->logs[id].commands[0] = c->n_commands++;
         if (!counter_is_stream(id) && sim_chance(clock, 600)) {
             sim->db.content.counters.pages[id] = c->commands[c->logs[id].commands[0]].after =

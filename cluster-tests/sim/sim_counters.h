@@ -68,7 +68,7 @@ struct counter_client {
 
 /* A command in an entry that was proposed. */
 struct counter_proposal {
-    uint32_t command;
+    uint32_t command, group;
     uint64_t index, term;
 };
 
@@ -90,6 +90,7 @@ struct sim_counters {
     /* The newest batch of any abandoned database that has returned; 0: none has. Nobody can know whether it
      * has the commands before that batch. */
     uint64_t doubted[SIM_GROUPS_MAX];
+    uint64_t lost_before[SIM_GROUPS_MAX]; /* what its ancestors had counted when the group split off */
     char unsettled[SIM_TRACE_BYTES];
 };
 
@@ -102,6 +103,7 @@ void sim_counters_deinit(struct sim *sim);
 void sim_counters_replacing_database(struct sim *sim, const struct fake_content *content);
 void sim_counters_leader_ready(struct sim_replica *s);
 void sim_counters_applied(const struct sim_replica *s, uint64_t index, const Wblog__Entry *entry);
+void sim_counters_split(const struct sim_replica *parent, uint32_t child);
 /* Does the database refuse @w, a page or an event, at the moment? */
 bool sim_counters_refused(struct sim *sim, const struct fake_write *w, struct fake_refusal *out);
 

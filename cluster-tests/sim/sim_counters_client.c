@@ -128,6 +128,7 @@ void sim_counters_proposed(const struct sim_replica *s, uint64_t index)
         for (uint32_t i = 0; i < r->n; i++) {
             c->proposals[c->n_proposals++] = (struct counter_proposal){
                 .command = list_entry(r, struct counter_client, request)->command + i,
+                .group = s->index,
                 .index = index,
                 .term = s->group->context.term};
         }

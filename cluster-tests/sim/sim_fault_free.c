@@ -2,7 +2,7 @@
  * the database must say that it is fresh. In runs with a shop, rows may stay locked throughout: then the
  * others must have arrived. */
 #include "cluster-tests/sim/sim_shop.h"
-#include "cluster-tests/sim/sim_members.h"
+#include "cluster-tests/sim/sim_scale.h"
 
 enum {
     PERIOD_US = 8000 * 1000,
@@ -75,7 +75,10 @@ static void on_fair_end(struct sim_event *event)
         fake_db_lock_rows(&sim->db, false);
     } else {
         for (uint32_t g = 0; g < sim->n_groups; g++) {
-            check_group_is_fresh(sim, g);
+            /* The seeds of a new group may still wait for slow disks. */
+            if (sim->scale == NULL || sim->scale->of[g].split_us <= sim->fault_free_us) {
+                check_group_is_fresh(sim, g);
+            }
         }
         check_quarantine(sim);
     }

@@ -313,6 +313,10 @@ void sim_node_deinit(struct sim_node *n);
 /* roster_ops.open_replica and drop_replica; @node is a sim_node. */
 struct replica *sim_node_open_replica(void *node, uint32_t group);
 void sim_node_drop_replica(void *node, uint32_t group);
+/* The watcher of @n reports that the row of @key has changed. */
+void sim_node_notify(struct sim_node *n, struct bytes key);
+/* Does the process of @s know its group? Else there is no `group` to give a request to. */
+bool sim_replica_has_group(const struct sim_replica *s);
 uint64_t sim_node_now_ms(const struct sim_node *n);
 /* The time of day on a clock that is @offset_ms ahead. */
 uint64_t sim_wall_ms(const struct sim *sim, int64_t offset_ms);
@@ -476,6 +480,8 @@ void sim_compare(struct sim *sim);
 
 /* ---- sim.c ---- */
 
+/* The group of @key after all splits so far. */
+uint32_t sim_group_of(const struct sim *sim, struct bytes key);
 /* Run until the virtual time @until_us. False: a check has failed. */
 bool sim_run_until(struct sim *sim, uint64_t until_us);
 

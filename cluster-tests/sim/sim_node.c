@@ -230,7 +230,11 @@ static void on_first_apply(const struct sim_replica *s, uint64_t index, struct b
     sim_collections_applied(s, entry);
     sim_members_applied(s);
     if (group_groups_known(s->group) > s->node->sim->n_groups) {
+        uint32_t child = s->node->sim->n_groups;
         sim_scale_split(s);
+        sim_table_split(s, child);
+        sim_counters_split(s, child);
+        sim_collections_split(s, child);
     }
     arena_deinit(&arena);
 }
@@ -496,6 +500,22 @@ void sim_node_schedule_turn(struct sim_node *n)
     if (sim_node_runs(n) && !sim_scheduled(&n->turn)) {
         sim_schedule(
             &n->sim->clock, &n->turn, &n->process, sim_random(&n->sim->clock, TURN_DELAY_MAX_US), on_turn);
+    }
+}
+
+bool sim_replica_has_group(const struct sim_replica *s)
+{
+    return sim_node_runs(s->node) && s->index < s->node->n_groups;
+}
+
+/* As node/process/node_database.c does. */
+void sim_node_notify(struct sim_node *n, struct bytes key)
+{
+    uint32_t born = n->sim->n_born, g = slot_map_group((struct slot_map){born, n->n_groups}, slot_of(key));
+    group_invalidate_key(n->replicas[g].group, key);
+    while (g >= born && group_groups_known(n->replicas[slot_parent(born, g)].group) <= g) {
+        g = slot_parent(born, g);
+        group_invalidate_key(n->replicas[g].group, key);
     }
 }
 

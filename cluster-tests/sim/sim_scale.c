@@ -126,6 +126,7 @@ void sim_scale_list_applied(struct sim *sim, const struct members *list)
             sim->result->moves++;
             sim_scale_check_move(sim, g, row);
         }
+        sim->scale->of[g].last_process = sim->processes_started;
         for (unsigned i = 0; i < row->n_voters; i++) {
             bool returns = !placement_row_names(old, row->nodes[i]) &&
                            (sim->scale->of[g].left >> (row->nodes[i] - 1) & 1);
@@ -213,6 +214,7 @@ void sim_scale_split(const struct sim_replica *parent)
         sim, "group %" PRIu32 ": at %" PRIu64 " group %" PRIu32 " splits off", parent->index, index, child);
     sim->result->splits++;
     scale->of[child].split_index = index;
+    scale->of[child].split_us = sim->clock.now_us;
     sim_history_split(&sim->history, child, group_state(parent->group));
     sim->levels[child] = sim->levels[parent->index];
     sim->db.hid_refusal[child] = sim->db.hid_refusal[parent->index];

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/state_split.h"
 #include "proto/base/alloc.h"
 #include "proto/base/check.h"
-#include "proto/slot.h"
 
 enum {
     TICK_MAX_US = 8 * 1000,
@@ -21,7 +21,7 @@ enum {
 static uint32_t group_of_row(const struct sim *sim, unsigned id)
 {
     struct fake_text key = shop_key(id);
-    return slot_group(slot_of(bytes_from_text(key.chars)), sim->n_groups);
+    return sim_group_of(sim, bytes_from_text(key.chars));
 }
 
 struct sim_replica *sim_shop_leader(const struct sim_shop *shop, unsigned id)
@@ -73,7 +73,8 @@ static void on_request_done(struct group_request *request)
         sim_trace(sim, "%s: acknowledged at %llu", c->name.chars, (unsigned long long)request->index);
         c->shop->wishes[c->id].acknowledged_us = sim->clock.now_us;
         c->step = c->id >= SHOP_FIRST_ORDER ? CLERK_IDLE : CLERK_AWAITS_FLUSH;
-    } else if (e == NULL || state_entry_quarantine(e) == NULL) {
+    } else if (state_owns_key(group_state(c->group), c->key) &&
+               (e == NULL || state_entry_quarantine(e) == NULL)) {
         sim_trace(sim, "%s: answered as flushed", c->name.chars);
         sim->result->ordered_writes++;
         c->step = CLERK_IDLE;
@@ -248,7 +249,7 @@ static void deliver_notifications(struct sim_shop *shop, struct sim_node *n)
     for (unsigned id = 0; id < SHOP_ROWS; id++) {
         if (shop->unnotified[n->index][id] && sim_node_runs(n)) {
             struct fake_text key = shop_key(id);
-            group_invalidate_key(n->replicas[group_of_row(n->sim, id)].group, bytes_from_text(key.chars));
+            sim_node_notify(n, bytes_from_text(key.chars));
             sim_node_schedule_turn(n);
         }
         shop->unnotified[n->index][id] = false;
@@ -258,7 +259,7 @@ static void deliver_notifications(struct sim_shop *shop, struct sim_node *n)
 void sim_shop_leader_ready(const struct sim_replica *s)
 {
     if (s->node->sim->shop != NULL) {
-        group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
+        group_doubt_copies(s->group); /* as node/process/node_group.c does */
     }
 }
 

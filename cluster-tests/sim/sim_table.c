@@ -5,7 +5,6 @@
 
 #include "node/group/group_private.h"
 #include "proto/base/alloc.h"
-#include "proto/slot.h"
 
 enum { REPAIR_MAX_US = 800 * 1000, EXPIRE_MAX_MS = 3000, READ_BACK_US = 3000 * 1000, ALL_ROWS = FAKE_USERS };
 
@@ -28,13 +27,11 @@ static void notification_free(struct notification *n)
 static void on_notified(struct sim_event *event)
 {
     struct notification *n = list_entry(event, struct notification, event);
-    const struct sim *sim = n->node->sim;
-    for (uint32_t g = 0; sim_node_runs(n->node) && g < sim->n_groups; g++) {
-        if (n->id == ALL_ROWS) {
-            group_invalidate_all(n->node->replicas[g].group);
-        } else if (sim->table->rows[n->id].group == g) {
-            group_invalidate_key(n->node->replicas[g].group, fake_user_key(n->id));
-        }
+    for (uint32_t g = 0; sim_node_runs(n->node) && n->id == ALL_ROWS && g < n->node->n_groups; g++) {
+        group_invalidate_all(n->node->replicas[g].group);
+    }
+    if (sim_node_runs(n->node) && n->id != ALL_ROWS) {
+        sim_node_notify(n->node, fake_user_key(n->id));
     }
     notification_free(n);
 }
@@ -55,7 +52,7 @@ void sim_table_leader_ready(const struct sim_replica *s)
 {
     const struct sim_table *t = s->node->sim->table;
     if (t != NULL && t->watched) {
-        group_invalidate_table(s->group, 0); /* as node/process/node_group.c does */
+        group_doubt_copies(s->group); /* as node/process/node_group.c does */
     }
 }
 
@@ -205,7 +202,7 @@ void sim_table_start(struct sim *sim)
     t->alter_max_us = sim_chance(clock, 500) ? 2000 * 1000 : 20 * 1000 * 1000;
     list_init(&t->notifications);
     for (unsigned id = 0; id < FAKE_USERS; id++) {
-        t->rows[id] = (struct sim_row){.group = slot_group(slot_of(fake_user_key(id)), sim->n_groups),
+        t->rows[id] = (struct sim_row){.group = sim_group_of(sim, fake_user_key(id)),
             .wishes = xcalloc(1, sizeof(struct row_wish)),
             .n = 1};
         if (row_kind_of(id) == ROW_PERMANENT || sim_chance(clock, 500)) {
@@ -221,6 +218,19 @@ void sim_table_start(struct sim *sim)
     sim_schedule(clock, &t->writing, NULL, t->write_max_us, on_write);
     schedule_alter(t);
     sim_table_clients_start(t);
+}
+
+void sim_table_split(const struct sim_replica *parent, uint32_t child)
+{
+    struct sim_table *t = parent->node->sim->table;
+    if (t == NULL) {
+        return;
+    }
+    for (unsigned id = 0; id < FAKE_USERS; id++) {
+        t->rows[id].group = sim_group_of(t->sim, fake_user_key(id));
+    }
+    t->rewound[child] = t->rewound[parent->index];
+    t->lossy[child] = t->lossy[parent->index];
 }
 
 void sim_table_deinit(struct sim *sim)

@@ -397,7 +397,7 @@ static void send_request(struct sim_table *t)
     if (sim_chance(&sim->clock, 150)) {
         s = &sim->nodes[sim_random(&sim->clock, sim->n_nodes)].replicas[t->rows[id].group];
     }
-    if (s == NULL || !sim_node_runs(s->node) || s->node->process.paused || t->pending >= PENDING_MAX) {
+    if (s == NULL || !sim_replica_has_group(s) || s->node->process.paused || t->pending >= PENDING_MAX) {
         return;
     }
     if (!sim->faults_over) {

@@ -23,7 +23,7 @@ static const char usage[] =
     "  --counters     with counters, to which other programs add too, and with streams of events\n"
     "  --collections  with mapped sets, sorted sets and hashes, whose rows other programs write too\n"
     "  --members      with nodes that join, are drained, removed and replaced, and come back\n"
-    "  --scale        like --members, with groups that move between nodes and split; no mapped tables\n"
+    "  --scale        like --members, with groups that move between nodes and split\n"
     "  --scripts      with transactions that are Lua scripts, short and long ones\n"
     "  --filter       with the key filter of sole_writer\n"
     "  --lean         short runs with few requests, and faults of nodes and network only\n"
@@ -220,7 +220,7 @@ static bool parse_arguments(int argc, char **argv, struct arguments *a)
         }
     }
     const struct sim_config *c = &a->config;
-    return seeded && optind == argc && c->tables + c->shop + c->counters + c->collections + c->scale <= 1;
+    return seeded && optind == argc && c->tables + c->shop + c->counters + c->collections <= 1;
 }
 
 static void print_failure(uint64_t seed, const struct arguments *a, const struct sim_result *r)

@@ -32,5 +32,5 @@ TEST(a_copy_that_outlives_a_rewind_is_caught)
 
 TEST(a_copy_that_outlives_a_change_of_all_rows_is_caught)
 {
-    assert_caught(8, SIM_COPIES_UNSWEPT, "differs from its table");
+    assert_caught(10, SIM_COPIES_UNSWEPT, "differs from its table");
 }

@@ -30,6 +30,7 @@ static void assert_caught(uint64_t first, enum sim_defect defect, const char *wo
 TEST(the_defects_of_moves_are_caught)
 {
     assert_caught(47, SIM_MOVE_IGNORES_LISTS, "lacks its row");
+    assert_caught(29, SIM_MOVE_IGNORES_LOGS, "has other voters");
     assert_caught(4, SIM_NO_FLOOR, "could be elected");
     assert_caught(27, SIM_LIST_UNCONFIRMED, "but lost its folder");
     assert_caught(100, SIM_CHILD_UNSEEN, "but lost its folder");

@@ -38,10 +38,10 @@ TEST(a_delete_that_overtakes_a_move_is_caught)
 
 TEST(a_delete_that_is_not_done_again_is_caught)
 {
-    assert_caught(53, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
+    assert_caught(54, (struct sim_config){.defect = FAKE_DB_DELETE_JOINED}, "has outlived its delete");
 }
 
 TEST(a_transaction_that_a_lock_splits_is_caught)
 {
-    assert_caught(24, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
+    assert_caught(39, (struct sim_config){.node_defect = SIM_LOCK_SPLITS}, "half of a move");
 }
