@@ -52,8 +52,8 @@ struct recovered_group {
     uint32_t group;
     uint64_t survivor_id; /* the node with the best log; 0: no node that may vote has one */
     bool keeps_log;       /* false: there is none, or the database may have newer rows than that log */
-    /* The survivor has not applied a split of the group, but may have it later in its log. If not, the seed has
-     * no keys. */
+    /* The survivor has not applied a split of the group, but may have it later in its log. If not, the seed
+     * has no keys. */
     bool may_lack_split;
     uint64_t fresh_as_of_ms;
 };

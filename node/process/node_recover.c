@@ -1,6 +1,6 @@
-/* The node's part in `wbclient recover` (proto/recovery.h). The node that is asked watches the fence rows, and
- * plans a new list from them and its peers' reports. Each node that this list names as a seeder then seeds
- * its replica; after a crash it does so again, until the seed is on its disk. */
+/* The node's part in `wbclient recover` (proto/recovery.h). The node that is asked watches the fence rows,
+ * and plans a new list from them and its peers' reports. Each node that this list names as a seeder then
+ * seeds its replica; after a crash it does so again, until the seed is on its disk. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

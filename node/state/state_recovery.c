@@ -6,7 +6,8 @@
 #include "node/state/state_snapshot.h"
 #include "node/state/state_split.h"
 
-/* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and mappings. */
+/* Initialise @empty with the settings and the reported loss of @s, but without keys, batches, sessions and
+ * mappings. */
 static void init_without_keys(struct state *empty, const struct state *s)
 {
     state_init(empty, 0);
