@@ -33,6 +33,7 @@ struct rescue {
     bool in_use[LIMIT_GROUPS];      /* a leader writes to the group's fence row, so the rescue skips it */
     bool placed; /* the groups live on different nodes, so some can lose their majority while others run */
     struct rescue_log *logs[LIMIT_GROUPS];
+    struct group_host host;
     char file_path[PATH_MAX];
     FILE *file;    /* for the keys that are not written; NULL: not open */
     uint64_t left; /* the number of keys that are not written */
@@ -359,8 +360,8 @@ static bool rescue_write_groups(struct rescue *r)
 {
     const struct rescue_config *c = r->config;
     char errmsg[1024];
-    bool complete =
-        rescue_flush(r->logs, r->groups, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
+    bool complete = rescue_flush(
+        &r->host, r->logs, r->groups, &r->survey, c->flusher, c->connections, errmsg, sizeof errmsg);
     bool saved = true;
     for (uint32_t i = 0; saved && i < r->groups; i++) {
         saved = rescue_save_dirty_keys(r, r->logs[i], NULL);
@@ -424,6 +425,7 @@ int rescue_run(const struct rescue_config *config)
 {
     struct rescue *r = xcalloc(1, sizeof *r);
     r->config = config;
+    group_host_init(&r->host, NULL, NULL);
     r->complete_ms = UINT64_MAX;
     memset(r->locks, -1, sizeof r->locks);
     snprintf(r->file_path, sizeof r->file_path, "%s/not-written.jsonl", config->folders[0]);
@@ -450,6 +452,7 @@ int rescue_run(const struct rescue_config *config)
     for (unsigned i = 0; i < LIMIT_NODES && r->locks[i] >= 0; i++) {
         close(r->locks[i]);
     }
+    group_host_deinit(&r->host);
     free(r);
     return status;
 }

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/group/group_host.h"
 #include "proto/base/alloc.h"
 #include "proto/base/clock.h"
 
@@ -18,7 +17,7 @@ struct rescue_flush {
     uint32_t n;
     uv_loop_t loop;
     uv_timer_t timer;
-    struct group_host host;
+    struct group_host *host;
     struct flush_slots slots;
     struct pg_flusher *flushers[LIMIT_GROUPS]; /* NULL: the group has nothing to flush */
     bool settled[LIMIT_GROUPS];                /* the group has compared its log with the fence */
@@ -146,7 +145,7 @@ static void rescue_run_loop(struct rescue_flush *f)
 {
     for (uint64_t check_ms = 0;;) {
         uint64_t now_ms = clock_boot_ms();
-        uint64_t wake_ms = group_host_turn(&f->host, now_ms, 0);
+        uint64_t wake_ms = group_host_turn(f->host, now_ms, 0);
         bool proposed = false;
         for (uint32_t i = 0; i < f->n; i++) {
             if (f->logs[i]->proposed.len > 0) {
@@ -204,7 +203,7 @@ static void rescue_close_flushers(struct rescue_flush *f)
     for (uint32_t i = 0; i < f->n; i++) {
         group_on_leader_ended(f->logs[i]->group);
     }
-    group_host_turn(&f->host, clock_boot_ms(), 0); /* stops the flush sessions */
+    group_host_turn(f->host, clock_boot_ms(), 0); /* stops the flush sessions */
     for (uint32_t i = 0; i < f->n; i++) {
         if (f->flushers[i] != NULL) {
             pg_flusher_close(f->flushers[i], rescue_on_flusher_closed, NULL);
@@ -215,12 +214,14 @@ static void rescue_close_flushers(struct rescue_flush *f)
     CHECK(uv_loop_close(&f->loop) == 0);
 }
 
-bool rescue_flush(struct rescue_log **logs, uint32_t n, const struct fence_survey *survey,
-    struct pg_flusher_config flusher, unsigned connections, char *errmsg, size_t len)
+bool rescue_flush(struct group_host *host, struct rescue_log **logs, uint32_t n,
+    const struct fence_survey *survey, struct pg_flusher_config flusher, unsigned connections, char *errmsg,
+    size_t len)
 {
     uint64_t now_ms = clock_boot_ms();
     struct rescue_flush *f = xmalloc(sizeof *f);
-    *f = (struct rescue_flush){.logs = logs,
+    *f = (struct rescue_flush){.host = host,
+        .logs = logs,
         .n = n,
         .refused = UINT64_MAX,
         .progress_ms = now_ms,
@@ -231,9 +232,8 @@ bool rescue_flush(struct rescue_log **logs, uint32_t n, const struct fence_surve
     CHECK(uv_loop_init(&f->loop) == 0);
     uv_timer_init(&f->loop, &f->timer);
     flush_slots_init(&f->slots, connections);
-    group_host_init(&f->host, NULL, NULL);
     for (uint32_t i = 0; i < n; i++) {
-        group_host_add(&f->host, logs[i]->group);
+        group_host_add(f->host, logs[i]->group);
     }
     if (rescue_lead_groups(f, survey, flusher)) {
         rescue_run_loop(f);
