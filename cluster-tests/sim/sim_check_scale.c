@@ -186,6 +186,7 @@ const char *sim_scale_find_unsettled(struct sim *sim)
 void sim_scale_trace_replicas(struct sim *sim)
 {
     for (uint32_t g = 0; sim->scale != NULL && g < sim->n_groups; g++) {
+        struct sim_replica *leader = sim_ready_leader(sim, g);
         for (struct sim_node *n = sim->nodes; n < sim->nodes + sim->n_nodes; n++) {
             struct sim_replica *s = &n->replicas[g];
             if (!sim_node_runs(n) || !s->held) {
@@ -198,9 +199,10 @@ void sim_scale_trace_replicas(struct sim *sim)
             sim_trace(sim,
                 "node %u group %" PRIu32 ": %s in term %llu, log %" PRIu64 "/%" PRIu64
                 ", voters %#x, standbys %#x, "
-                "list %" PRIu64 ", %s, step %s%s",
+                "list %" PRIu64 ", %s, match %" PRIu64 ", step %s%s",
                 n->index, g, raft_state_name(s->replica.raft.state), s->replica.raft.current_term, end.term,
                 end.index, c.voters, c.standbys, n->copy.members.version, standing_name(n->identity.standing),
+                leader != NULL ? replica_match_index(&leader->replica, n->index + 1) : 0,
                 member_wait_name(step.wait), replica_caught_up(&s->replica) ? ", caught up" : "");
         }
     }

@@ -20,6 +20,22 @@ TEST(the_seeds_pass_and_reach_every_count)
     assert_true(sum.caught_up > 0 && sum.snapshots_installed > 0 && sum.acknowledged > REACH_SEEDS);
 }
 
+static void assert_passes_with_splits(struct sim_config mode, uint64_t seed)
+{
+    struct sim_result sum;
+    mode.scale = true;
+    assert_seeds_pass(mode, seed, seed, &sum);
+    assert_true(sum.splits > 0 && sum.moves > 0);
+}
+
+TEST(groups_with_mapped_tables_move_and_split)
+{
+    assert_passes_with_splits((struct sim_config){.counters = true}, 6);
+    assert_passes_with_splits((struct sim_config){.collections = true}, 4);
+    assert_passes_with_splits((struct sim_config){.shop = true}, 6);
+    assert_passes_with_splits((struct sim_config){.tables = true, .steps = 25}, 1);
+}
+
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     struct sim_config mode = lean;
