@@ -251,11 +251,27 @@ static bool contradicts_committed(const struct replica *r, const struct raft_app
     return term > p->committed.term;
 }
 
+/* Has a standby answered this leader, and now has an empty log? A node whose list is late deletes its old
+ * replica even if it has just been added again. libraft never lowers a match index, and would not replicate
+ * to the new replica in this term. */
+static bool standby_has_lost_log(struct replica *r, const struct raft_message *message)
+{
+    const struct raft_append_entries_result *result = &message->append_entries_result;
+    return message->type == RAFT_APPEND_ENTRIES_RESULT && r->raft.state == RAFT_LEADER &&
+           result->term == raft_current_term(&r->raft) && result->rejected > 0 &&
+           result->last_log_index == 0 && replica_role_of(r, message->server_id) == MEMBER_STANDBY &&
+           replica_match_index(r, message->server_id) > 0;
+}
+
 static void replica_on_message(struct raft_io *io, struct raft_message *message)
 {
     struct replica *r = libraft_user_data_of_io(io);
     if (!replica_accepts(r, message)) {
         link_message_release(message);
+        return;
+    }
+    if (standby_has_lost_log(r, message)) {
+        step_down(r);
         return;
     }
     if (raft_commit_index(&r->raft) > r->p->committed.index) {
