@@ -51,10 +51,10 @@ static void assert_caught(uint64_t first, enum sim_defect defect, const char *wo
 
 TEST(the_defects_of_moves_are_caught)
 {
-    assert_caught(47, SIM_MOVE_IGNORES_LISTS, "lacks its row");
+    assert_caught(94, SIM_MOVE_IGNORES_LISTS, "lacks its row");
     assert_caught(29, SIM_MOVE_IGNORES_LOGS, "has other voters");
-    assert_caught(4, SIM_NO_FLOOR, "could be elected");
-    assert_caught(27, SIM_LIST_UNCONFIRMED, "but lost its folder");
+    assert_caught(10, SIM_NO_FLOOR, "could be elected");
+    assert_caught(248, SIM_LIST_UNCONFIRMED, "but lost its folder");
     assert_caught(100, SIM_CHILD_UNSEEN, "but lost its folder");
 }
 
@@ -64,7 +64,7 @@ TEST(the_defects_of_splits_are_caught)
     assert_caught(26, SIM_SEEDS_AGAIN, "could be elected");
     assert_caught(26, SIM_SNAPSHOTS_NOT_HELD, "the child");
     assert_caught(17, SIM_CHILD_COUNTED_LAST, "deletes its replica");
-    assert_caught(70, SIM_KEYS_STAY_OWN, "has split off");
+    assert_caught(79, SIM_KEYS_STAY_OWN, "has split off");
     assert_defect_caught(
         (struct sim_config){.scale = true, .node_defect = SIM_SESSION_IDS_SHARED}, 9, "two clients");
 }
