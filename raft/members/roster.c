@@ -480,7 +480,9 @@ static void greet_due_peers(struct roster *r, uint64_t now_ms)
         bool due = wanted ? now_ms >= peer->greet_ms + interval_ms
                           : may_greet_for_clock && routine_greeting_is_due(r, peer, now_ms);
         if (!peer->greeting && (due || (peer->greet_ms == 0 && roster_is_placed(r)))) {
-            may_greet_for_clock = !roster_is_placed(r);
+            if (!wanted && roster_is_placed(r)) {
+                may_greet_for_clock = false;
+            }
             peer->greeting = true;
             peer->greet_ms = now_ms;
             r->config.ops->greet(r->config.data, peer->node_id);

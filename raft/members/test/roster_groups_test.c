@@ -259,6 +259,17 @@ TEST_WITH(a_node_without_groups_does_not_greet_all_peers_each_second, open_bysta
     assert_int_equal(greetings_at(4000), 1);
 }
 
+/* A removed node learns of its removal only by a greeting. */
+TEST_WITH(frequent_greetings_of_one_peer_do_not_crowd_out_the_others, open_bystander, close_bystander)
+{
+    report_to_bystander(1, 5, 1);
+    assert_int_equal(greetings_at(1000), 3);
+    bystander.peers[0].standing = STANDING_CATCHING_UP;
+    assert_int_equal(greetings_at(11000), 2);
+    assert_int_equal(greetings_at(12000), 2);
+    assert_int_equal(greetings_at(13000), 1);
+}
+
 /* Greetings are how a node notices that a peer comes back with an older copy of its folder. */
 TEST(in_a_large_cluster_the_nodes_of_a_group_greet_each_other_every_ten_seconds)
 {
