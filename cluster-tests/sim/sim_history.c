@@ -564,6 +564,7 @@ void sim_history_applied(
 void sim_history_split(struct sim_history *h, uint32_t child, const struct state *parent)
 {
     struct sim_group_history *g = &h->groups[child];
+    h->groups[slot_parent(h->n_born, child)].has_split = true;
     *g = h->groups[slot_parent(h->n_born, child)];
     g->points = NULL;
     g->n = 0;

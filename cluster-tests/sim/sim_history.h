@@ -88,6 +88,7 @@ struct sim_group_history {
     size_t n;
     uint64_t newest; /* the newest index */
     uint64_t flushed_index;
+    bool has_split;     /* both sides of a split count the rows that retention had dropped before */
     bool unseeded;      /* it has split off at `newest`, and no replica has had that state yet */
     uint64_t many_keys; /* entries with more than one write */
     uint64_t version_base;

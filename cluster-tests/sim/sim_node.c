@@ -629,7 +629,8 @@ void sim_node_boot(struct sim_node *n)
     for (uint32_t g = 0; g < sim->n_groups; g++) {
         struct sim_replica *s = &n->replicas[g];
         bool starts = roster_starts_with(&n->copy.members, &n->identity, n->index + 1, sim->n_born, g);
-        if (n->wiped || !starts || sim_scale_seed_replaces_log(s)) {
+        bool is_leftover = !starts && g < n->copy.members.placement.n_rows; /* as in the product */
+        if (n->wiped || is_leftover || sim_scale_seed_replaces_log(s)) {
             delete_folder(s);
         }
         if (starts) {

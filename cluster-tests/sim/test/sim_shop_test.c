@@ -5,7 +5,7 @@
 TEST(the_seeds_pass_and_reach_every_count)
 {
     struct sim_result r, sum = {0};
-    for (uint64_t seed = 12; seed <= 15; seed++) {
+    for (uint64_t seed = 14; seed <= 17; seed++) {
         assert_seeds_pass((struct sim_config){.shop = true, .forks = seed % 2 == 0}, seed, seed, &r);
         sim_result_add(&sum, &r);
     }

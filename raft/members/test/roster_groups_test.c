@@ -4,6 +4,7 @@
 #include "proto/test/test.h"
 #include "raft/members/member_survey.h"
 #include "raft/members/move_end.h"
+#include "raft/raft_host_private.h"
 #include "raft/replica/replica_private.h"
 #include "raft/test/test_cluster.h"
 
@@ -145,6 +146,21 @@ TEST_WITH(a_node_keeps_its_vote_after_it_has_dropped_a_replica_but_not_after_it_
     test_node_open(third);
     assert_int_equal(test_standing(third), STANDING_CATCHING_UP);
     TEST_WAIT(&cluster, test_standing(third) == STANDING_VOTER);
+}
+
+TEST_WITH(a_child_without_a_log_keeps_its_vote_across_a_restart, open_placed_cluster, close_placed_cluster)
+{
+    struct test_node *third = &cluster.nodes[2];
+    struct raft_io *io = raft_host_open_replica(third->host, CHILD)->raft.io;
+    assert_true(io->set_term(io, 7) == 0 && io->set_vote(io, 2) == 0);
+    test_node_close(third);
+    test_node_open(third);
+    assert_null(raft_host_replica(third->host, CHILD));
+    seed_child(3);
+    TEST_WAIT(&cluster, raft_host_replica(third->host, CHILD) != NULL &&
+                            raft_last_index(&raft_host_replica(third->host, CHILD)->raft) == SEED_INDEX);
+    const struct raft *raft = &raft_host_replica(third->host, CHILD)->raft;
+    assert_true(raft->current_term == 7 && raft->voted_for == 2);
 }
 
 /* Group 0 is idle, and its lease is shorter than the time between two greetings. */
