@@ -29,7 +29,7 @@ struct sim_scale {
         uint64_t split_index;        /* at which it has split off; 0: it is as old as the cluster */
         uint64_t split_us;
         uint64_t last_process; /* the newest of any node when the group's row last changed */
-        uint32_t left;               /* nodes, as bits, that have dropped a replica */
+        uint32_t left;         /* nodes, as bits, that have dropped a replica */
     } of[SIM_GROUPS_MAX];
     uint64_t plan_us;                      /* the planner does not run before this time */
     struct members old_list;               /* an earlier list, as a node that lags could pass it on */
