@@ -172,7 +172,8 @@ const char *sim_scale_find_unsettled(struct sim *sim)
         for (const struct member *node = list->nodes; node < list->nodes + list->n_nodes; node++) {
             const struct sim_replica *s = &sim->nodes[node->id - 1].replicas[g];
             bool named = placement_row_names(&p->rows[g], node->id);
-            if (s->held != named || (!named && s->disk.term != 0)) {
+            /* A child's folder from before a crash may stay unopened, until the next start deletes it. */
+            if (s->held != named || (!named && g < sim->n_born && s->disk.term != 0)) {
                 return "a node has other replicas than the rows say";
             }
             if (named && !follows_row(&s->replica, &p->rows[g])) {
