@@ -133,7 +133,8 @@ static bool shares_are(struct cluster *c, void *data)
               (n != NULL &&
                   wbcache_node_details(status, (size_t)(n - status->nodes))->groups_held ==
                       holds_and_leads[0] &&
-                  leads[m->id] == holds_and_leads[1]);
+                  (holds_and_leads[1] == SCALING_LEADS_SOME ? leads[m->id] > 0
+                                                            : leads[m->id] == holds_and_leads[1]));
     }
     wbcache_status_free(status);
     return all;
@@ -142,7 +143,7 @@ static bool shares_are(struct cluster *c, void *data)
 void scaling_await_shares(struct cluster *c, unsigned holds, unsigned leads)
 {
     char what[96];
-    snprintf(what, sizeof what, "each node holds %u groups and leads %u", holds, leads);
+    snprintf(what, sizeof what, "each node holds %u groups and leads its share", holds);
     cluster_wait(c, what, AWAIT_MS, shares_are, (unsigned[]){holds, leads});
     say("  %s", what);
 }

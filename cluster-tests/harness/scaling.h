@@ -16,6 +16,7 @@ unsigned scaling_await_death(struct cluster *c);
 void scaling_await_rest(struct cluster *c);
 /* Wait until each node that is up holds @holds groups and leads @leads. */
 void scaling_await_shares(struct cluster *c, unsigned holds, unsigned leads);
+enum { SCALING_LEADS_SOME = 0 }; /* for @leads: at least one */
 uint64_t scaling_list_version(struct cluster *c);
 
 #endif

@@ -90,7 +90,8 @@ static void shrink_to_three_nodes(struct cluster *c, struct witnesses *w)
         cluster_log_wait(c, node, 0, WORDS(" refused reason=GONE"));
     }
     scaling_await_rest(c);
-    scaling_await_shares(c, 6, 2);
+    /* The planner balances slots, and two groups have twice as many: a node may lead one group, or three. */
+    scaling_await_shares(c, 6, SCALING_LEADS_SOME);
     witnesses_await(w);
     cluster_wait_compared(c);
 }
