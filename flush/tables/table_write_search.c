@@ -158,12 +158,35 @@ static bool search_on_joint(struct table_search *s, const struct flush_error *er
     return explained;
 }
 
+/* Step 3. Returns false if no accepted delete lacks its insert. */
+static bool search_undo_lone_deletes(struct table_search *s)
+{
+    bool found = false;
+    for (uint32_t i = 0; s->followers != NULL && i < s->n_rows; i++) {
+        if (s->refusals[i] == NULL && s->followers[i] != 0 && s->refusals[s->followers[i]] != NULL) {
+            table_search_refuse(s, i, &s->refusals[s->followers[i]]->error, false);
+            s->refusals[s->followers[i]]->dependent = false;
+            found = true;
+        }
+    }
+    if (found) {
+        s->at = s->kept = s->streak = 0;
+        s->rewind = true;
+        search_push(s, s->n_rows);
+        search_select_range(s);
+    }
+    return found;
+}
+
 bool table_search_next(struct table_search *s, const struct flush_error *error, bool deferred)
 {
     s->tries++;
+    if (s->n == 0) {
+        return false; /* the try has only rolled the others back */
+    }
     if (s->depth == 0) {
-        return search_on_joint(s, error) && search_select_dependent(s);
+        return (search_on_joint(s, error) && search_select_dependent(s)) || search_undo_lone_deletes(s);
     }
     search_on_range(s, error, deferred);
-    return search_select_range(s) || search_select_dependent(s);
+    return search_select_range(s) || search_select_dependent(s) || search_undo_lone_deletes(s);
 }

@@ -5,6 +5,9 @@
  *   2. Some rows fail alone only because they need another row's change, such as two rows that swap a unique
  *      value. Try all such rows together. If that fails, the cause is each row that got the same error when
  *      tried alone: leave those rows out, and try the rest again.
+ *   3. If the delete of a row was accepted, but the insert that follows it was refused, refuse the delete,
+ *      too, roll all tries back, and begin again. The retry repeats both, and would otherwise delete a row
+ *      that the application has inserted meanwhile.
  *
  * Step 1 gives up on a table after TABLE_SEARCH_STREAK consecutive refusals with one SQLSTATE, as when a
  * partition is missing. The table's remaining rows are then refused without a try. */
@@ -23,11 +26,11 @@ struct table_refusal {
 struct table_search {
     /* The current try. */
     uint32_t *rows; /* indexes of rows, ascending */
-    uint32_t n;
-    bool rewind; /* roll back all earlier tries first */
+    uint32_t n;     /* 0 only with `rewind` */
+    bool rewind;    /* roll back all earlier tries first */
     /* Set by the owner, after init. */
     const uint8_t *tables; /* the table number of each row; borrowed. NULL: never give up on a table */
-    /* For each row: a later row that is refused with it, or 0. Borrowed; may be NULL. */
+    /* For each delete: its insert, or 0. Both are refused if one is. Borrowed; may be NULL. */
     const uint32_t *followers;
     uint8_t thorough_from; /* from this table number on, only a streak of locked rows gives a table up */
     /* The outcome. */

@@ -758,12 +758,24 @@ WRITE_TEST(an_insert_is_not_tried_if_its_delete_is_refused)
     assert_rows("SELECT name, secret FROM u", "(Ann,s) (B,s)");
 }
 
-WRITE_TEST(a_delete_is_done_although_its_insert_is_refused)
+WRITE_TEST(a_delete_is_undone_if_its_insert_is_refused)
 {
     write_open(USERS);
     write_remake("u:1", "name=New|visits=many");
-    write_refuse("u:1 22P02");
-    assert_rows("SELECT name FROM u", "(Bo)");
+    write_refuse("u:1 22P02,u:1 22P02");
+    assert_rows("SELECT name FROM u", "(Ann) (Bo)");
+}
+
+WRITE_TEST(undoing_a_delete_refuses_the_rows_that_needed_it_and_keeps_the_others)
+{
+    write_open("CREATE TABLE t (id int PRIMARY KEY, v int UNIQUE CHECK (v > 0));"
+               "INSERT INTO t VALUES (1, 1), (2, 2), (3, 3); SELECT wb.map('t:<id>', 't', fields => '{v}')");
+    write_remake("t:1", "v=0");
+    write_remake("t:2", "v=1");
+    write_remake("t:3", "v=4");
+    write_make("t:5", "v=5");
+    write_refuse("t:1 23514,t:2 23505,t:1 23514,t:2 23505");
+    assert_rows("TABLE t", "(1,1) (2,2) (3,4) (5,5)");
 }
 
 WRITE_TEST(a_child_that_awaits_its_parent_is_refused)
