@@ -112,6 +112,15 @@ static inline bool map_appends(const struct map *map)
 {
     return map != NULL && map->def->appends;
 }
+/* Does a delete remove the row? A soft delete (sql_deleted) only sets a column, and cascades to nothing. */
+static inline bool map_deletes_rows(const struct map *map)
+{
+    return map->def->deletes && map->def->sql_deleted == NULL;
+}
+static inline bool map_starts_cascades(const struct map *map)
+{
+    return map_deletes_rows(map) && map->def->deletes_cascade;
+}
 
 /* Split @key into the texts of its columns; @parts borrow from @key. Returns false if @key is not of @map.
  * The columns of an event are those of its stream. Those of a collection have an empty member. */

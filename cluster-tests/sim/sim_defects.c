@@ -7,6 +7,7 @@
 
 #include "flush/flush_error.h"
 #include "node/group/admin/upgrade.h"
+#include "node/group/requests/cascade_wait.h"
 #include "node/group/requests/evaluator.h"
 #include "node/group/requests/transaction_internal.h"
 #include "node/state/state_collections.h"
@@ -60,7 +61,7 @@ const char *sim_defect_name(enum sim_defect defect)
         [SIM_MERGES_OLD_ROW] = "merges-old-row",
         [SIM_GONE_STAYS_NAMED] = "gone-stays-named",
         [SIM_DELETE_FORGOTTEN] = "delete-forgotten",
-        [SIM_ONE_ROUND] = "one-round",
+        [SIM_CASCADE_UNAWAITED] = "cascade-unawaited",
         [SIM_PLAIN_RECV] = "plain-recv",
         [SIM_COMMIT_HIDDEN] = "commit-hidden",
         [SIM_STANDBY_NEVER_VOTES] = "standby-never-votes",
@@ -358,12 +359,10 @@ void __wrap_state_remake_begun(struct state_row *row)
     __real_state_remake_begun(row);
 }
 
-__typeof__(state_remake_assign_rounds) __real_state_remake_assign_rounds, __wrap_state_remake_assign_rounds;
-void __wrap_state_remake_assign_rounds(const struct state *s, struct state_batch *b)
+__typeof__(cascade_wait_if_needed) __real_cascade_wait_if_needed, __wrap_cascade_wait_if_needed;
+bool __wrap_cascade_wait_if_needed(struct request_order *o, struct transaction *t)
 {
-    if (active != SIM_ONE_ROUND) {
-        __real_state_remake_assign_rounds(s, b);
-    }
+    return active != SIM_CASCADE_UNAWAITED && __real_cascade_wait_if_needed(o, t);
 }
 
 __typeof__(replica_piece_length) __real_replica_piece_length, __wrap_replica_piece_length;

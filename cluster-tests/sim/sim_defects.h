@@ -29,15 +29,15 @@ enum sim_defect {
     SIM_BASE_UNGUARDED, /* a write is logged as a change although a command in flight may remove its base */
     SIM_LOCK_SPLITS,    /* after a lock, batches may split transactions */
     /* only in runs with a mapped table */
-    SIM_NAMES_ALL,        /* each write names all columns */
-    SIM_ALWAYS_MADE,      /* each write inserts its row if there is none */
-    SIM_ABORT_FORGETS,    /* the columns that an aborted batch had named are forgotten */
-    SIM_NOT_RESTATED,     /* each row is taken to be stored as it was sent */
-    SIM_KEPT_NOT_REWOUND, /* after time travel, flushed columns are not written again */
-    SIM_MERGES_OLD_ROW,   /* a row that was loaded before a flush is merged into the copy after it */
-    SIM_GONE_STAYS_NAMED, /* columns stay named when others have deleted their row */
-    SIM_DELETE_FORGOTTEN, /* a write cancels the unflushed delete of its row */
-    SIM_ONE_ROUND,        /* a batch writes children before it deletes and inserts their parent */
+    SIM_NAMES_ALL,         /* each write names all columns */
+    SIM_ALWAYS_MADE,       /* each write inserts its row if there is none */
+    SIM_ABORT_FORGETS,     /* the columns that an aborted batch had named are forgotten */
+    SIM_NOT_RESTATED,      /* each row is taken to be stored as it was sent */
+    SIM_KEPT_NOT_REWOUND,  /* after time travel, flushed columns are not written again */
+    SIM_MERGES_OLD_ROW,    /* a row that was loaded before a flush is merged into the copy after it */
+    SIM_GONE_STAYS_NAMED,  /* columns stay named when others have deleted their row */
+    SIM_DELETE_FORGOTTEN,  /* a write cancels the unflushed delete of its row */
+    SIM_CASCADE_UNAWAITED, /* a parent is written again before its delete is flushed */
     /* only in runs with member changes: libraft without one of raft/libraft/replica_configuration.c's
      * answers */
     SIM_PLAIN_RECV,          /* it gets a configuration amid other entries */

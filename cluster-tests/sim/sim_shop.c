@@ -186,7 +186,7 @@ static void continue_in_haste(struct sim_shop *shop)
     c->step = CLERK_AWAITS_FLUSH;
     for (unsigned i = 0, first = (unsigned)sim_random(&shop->sim->clock, docs); i < docs; i++) {
         unsigned doc = SHOP_FIRST_DOC + (first + i) % docs;
-        if (group_of_row(shop->sim, doc) == group_of_row(shop->sim, folder) && !shop->wishes[doc].cascaded) {
+        if (!shop->wishes[doc].cascaded) {
             clerk_write(c, doc, folder);
             shop->sim->result->hasty_docs++;
             return;

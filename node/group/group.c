@@ -147,6 +147,16 @@ static enum evaluated evaluate_request(void *data, struct group_request *r)
 
 /* ---- The turn ---- */
 
+/* The writes up to this index are flushed at once, because something waits for them. */
+static uint64_t find_urgent_index(const struct group *group)
+{
+    uint64_t index = group->flush_waiters.upto_index;
+    if (group->splitter.urgent_index > index) {
+        index = group->splitter.urgent_index;
+    }
+    return group->queue.cascades_index > index ? group->queue.cascades_index : index;
+}
+
 /* The limits of sessions and of the retention are replicated, so that all replicas drop the same results and
  * keys. A new leader proposes those of its configuration, unless the log has them already. */
 static void propose_limits(struct group *group)
@@ -209,8 +219,7 @@ uint64_t group_turn(struct group *group, uint64_t now_ms, uint64_t wall_ms)
 
     flush_waiters_answer(&group->flush_waiters);
     splitter_turn(&group->splitter);
-    uint64_t awaited = group->flush_waiters.upto_index, urgent = group->splitter.urgent_index;
-    flush_driver_turn(&group->flush, awaited > urgent ? awaited : urgent);
+    flush_driver_turn(&group->flush, find_urgent_index(group));
     if (group->flush.needs_lease) {
         request_queue_want_barrier(queue); /* an idle group has nothing else that renews its lease */
     }

@@ -9,6 +9,7 @@
  *   WAIT_OVERLAY  the log entry of a write that the request has read    READY
  *   WAIT_LEASE    a barrier that proves that this node still leads      READY
  *   WAIT_FLUSH    the flushed index                                     DONE
+ *   WAIT_CASCADE  the flush of a delete: see requests/cascade_wait.h    READY
  *   WAIT_ADMIN    see admin/group_admin.h                               READY
  *   PAUSED        group_resume: see transaction_pause                   READY
  *
@@ -56,6 +57,7 @@ enum request_state {
     REQUEST_WAIT_OVERLAY,
     REQUEST_WAIT_LEASE,
     REQUEST_WAIT_FLUSH,
+    REQUEST_WAIT_CASCADE,
     REQUEST_WAIT_ADMIN,
     REQUEST_PAUSED,
     REQUEST_DONE,
@@ -219,6 +221,7 @@ struct group_request {
         bool checks_maps;         /* unless `loaded`: it waits for a load, to notice new mappings */
         bool missed;              /* it was counted as a cache miss */
         bool load_for_order;      /* it goes on if its load fails: it needs no row, e.g. only keeps order */
+        bool follows_cascade;     /* it has waited in WAIT_CASCADE, and stays a blocker during a load */
         bool answered;            /* its answer is computed, and waits for writes to apply or for the lease */
         bool lease_proved;        /* a barrier that was proposed after its evaluation has applied */
         bool in_quarantine;       /* WAIT_FLUSH: a key of it is in quarantine, and will be retried */

@@ -8,17 +8,6 @@
  * passed since the rewind. */
 enum { REFUSED_ATTEMPTS = 4, REFUSED_AFTER_MS = 10000 };
 
-/* Does a delete remove the row? A soft delete (sql_deleted) only sets a column, and cascades to nothing. */
-static bool map_deletes_rows(const struct map *map)
-{
-    return map->def->deletes && map->def->sql_deleted == NULL;
-}
-
-static bool map_starts_cascades(const struct map *map)
-{
-    return map_deletes_rows(map) && map->def->deletes_cascade;
-}
-
 bool state_order_matters(const struct state *s)
 {
     bool starts = false, fears = false;

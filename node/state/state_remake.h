@@ -3,15 +3,15 @@
  * when the flush comes. A transaction that deletes a key and writes it again logs one write with a value;
  * that is no remake, but an update of all columns.
  *
- * The delete can cascade, so a child that is written after the delete must reach the database after the
- * remake:
+ * If the delete can cascade, there is no remake: the second write waits until the delete is flushed
+ * (requests/cascade_wait.h). Other foreign keys would refuse the delete, so a child that is written after the
+ * delete should reach the database after the remake:
  *
  *   - In one batch, the rows get rounds. Each round writes, parents first, and then deletes, children first.
  *     A child is in the round of its parent's insert. A delete is in no round before that of an older child,
  *     which may have been moved away from the deleted row. Without remakes, all rows are in round 0.
  *   - A child whose parent is remade by a later batch, or by another group, is refused as if the parent were
  *     missing. The child then waits for its parent in the quarantine.
- *   - A write to the copy of an old child gets CHANGED_BARE, because the cascade removes the child's row.
  *
  * A rewind can undo a delete that was flushed, and so make a remake, too: state_order.h orders those. */
 #ifndef WB_NODE_STATE_REMAKE_H
@@ -28,8 +28,13 @@ static inline bool state_row_follows_delete(const struct state_row *row)
 /* Does the batch that @row has just entered delete the row, and then insert it? */
 bool state_row_is_remake(const struct state_row *row);
 
-/* Must a child that was written with @version wait, because its parent @e (may be NULL) is yet to be remade?
- * @same_group: the child is in a batch of the parent's group. Versions of two groups cannot be compared. */
-bool state_remake_holds_child(const struct state_entry *e, uint64_t version, bool same_group);
+/* Is @e (may be NULL) a delete that can cascade, and that the database has not seen yet? */
+bool state_entry_awaits_cascade(const struct state_entry *e);
+
+/* Must a child that was written with @version wait, because its parent @e (may be NULL) is yet to be remade,
+ * or because the parent's earlier delete would cascade to the child? @inserts: the write may insert the
+ * child. @same_group: the child is in a batch of the parent's group. Versions of two groups cannot be
+ * compared. */
+bool state_remake_holds_child(const struct state_entry *e, uint64_t version, bool inserts, bool same_group);
 
 #endif

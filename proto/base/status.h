@@ -15,7 +15,7 @@
     X(INVALID, 7, "the request is not valid")                                                                \
     X(TOO_BIG, 8, "the key, the value or the request is too big")                                            \
     X(CROSS_GROUP, 9, "the keys of one request belong to different groups")                                  \
-    X(DATABASE_DOWN, 10, "the key is not in memory and cannot be read from the database")                    \
+    X(DATABASE_DOWN, 10, "the key needs the database, which cannot serve it now")                            \
     X(HALTED, 11, "the group is halted until an operator acts; see its message")                             \
     X(SHUTTING_DOWN, 12, "the node is shutting down; nothing was done")                                      \
     X(CLOSED, 13, "the connection was closed")                                                               \

@@ -116,29 +116,45 @@ APP_TEST(an_order_that_is_made_anew_has_only_the_lines_that_were_written_since)
     app_pause_flush(a, true);
     cache(a, "HSET {order:7}:line:3 sku old", "1");
     cache(a, "DEL order:7", "1");
-    transaction(a, "order:7", WORDS("HSET {order:7}:line:4 sku jam", "HSET order:7 customer Bo"), "1 1");
-    cache(a, "HSET {order:7}:line:2 sku tea", "0");
+    cache(a, "HSET {order:7}:line:4 sku jam", "1");
     app_pause_flush(a, false);
-    flushed(a, "order:7");
-    sql(a, "SELECT customer, no, sku FROM orders, line ORDER BY no", "Bo|2|tea Bo|4|jam");
+    transaction(a, "order:7", WORDS("HSET {order:7}:line:5 sku oil", "HSET order:7 customer Bo"), "1 1");
+    cache(a, "HSET {order:7}:line:2 sku tea", "1");
+    sql_soon(a, "SELECT customer, no, sku FROM orders, line ORDER BY no", "Bo|2|tea Bo|4|jam Bo|5|oil");
+    all_flushed(a);
 }
 
-APP_TEST(a_line_in_another_group_waits_until_its_order_is_made_anew)
+APP_TEST(an_order_is_made_anew_only_after_its_cascade_so_that_a_line_by_any_foreign_key_stays)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE orders (id int PRIMARY KEY, code text UNIQUE); "
+        "CREATE TABLE line (id int PRIMARY KEY, code text REFERENCES orders (code) ON DELETE CASCADE);"
+        "INSERT INTO orders VALUES (7, 'a'); INSERT INTO line VALUES (1, 'a'); "
+        "SELECT wb.map('line:<id>', 'line', fields => '{code}'); "
+        "SELECT wb.map('order:<id>', 'orders', fields => '{code}')");
+    cache(a, "DEL order:7", "1");
+    cache(a, "HSET order:7 code a", "1");
+    sql(a, "SELECT count(*) FROM line", "0");
+    cache(a, "HSET line:2 code a", "1");
+    sql_soon(a, "SELECT orders.id, line.id FROM orders JOIN line USING (code)", "7|2");
+    all_flushed(a);
+}
+
+APP_TEST(an_order_cannot_be_made_anew_while_its_delete_is_refused)
 {
     struct app *a = *state;
     map_orders(a, "line:<order_id>:<no>");
-    sql(a, "INSERT INTO orders VALUES (7, 'Ann'); INSERT INTO line VALUES (7, 1, 'old')", "");
-    struct wbcache_flush_settings pause = {.has_paused = true, .paused = true};
-    unsigned group = app_group_of(a, "order:7");
-    assert_int_equal(wbcache_flush_control(a->library, group, &pause, false, NULL), WBCACHE_OK);
+    sql(a,
+        "CREATE TABLE bill (order_id int REFERENCES orders); INSERT INTO orders VALUES (7, 'Ann');"
+        "INSERT INTO bill VALUES (7)",
+        "");
     cache(a, "DEL order:7", "1");
-    cache(a, "HSET order:7 customer Bo", "1");
-    cache_on_each_node(a, "HGET order:7 customer", "Bo");
-    cache(a, "HSET line:7:3 sku tea", "1");
-    quarantined(a, "line:7:3", "23503 *waits for its parent*");
-    app_pause_flush(a, false);
-    sql_soon(a, "SELECT customer, no, sku FROM orders, line", "Bo|3|tea");
+    quarantined(a, "order:7", "23503 *bill*");
+    cache(a, "HSET order:7 customer Bo", "*the delete is in quarantine*");
+    sql(a, "DELETE FROM bill", "");
     all_flushed(a);
+    cache(a, "HSET order:7 customer Bo", "1");
 }
 
 #define DEFER_MAIL "ALTER TABLE users DROP CONSTRAINT users_mail_key, ADD UNIQUE (mail) DEFERRABLE"

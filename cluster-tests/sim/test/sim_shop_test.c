@@ -55,7 +55,7 @@ TEST(a_list_of_servers_that_stays_on_its_node_is_caught)
 
 TEST(a_cascade_to_a_document_of_the_new_folder_is_caught)
 {
-    assert_caught(3, (struct sim_config){.node_defect = SIM_ONE_ROUND}, "no loss is counted");
+    assert_caught(56, (struct sim_config){.node_defect = SIM_CASCADE_UNAWAITED}, "no loss is counted");
 }
 
 TEST(a_transaction_that_a_lock_splits_is_caught)

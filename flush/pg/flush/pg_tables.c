@@ -298,8 +298,8 @@ static bool batch_refuse_early_child(struct pg_table_batch *b, const uint32_t *r
     }
     struct buf sql = {0};
     buf_printf(&sql,
-        "SELECT %s.map_refuse_row('23503', 'the row waits for its parent, whose key was deleted and "
-        "written again, and is not flushed yet')",
+        "SELECT %s.map_refuse_row('23503', 'the row waits for its parent, whose key was deleted before "
+        "the row was written')",
         b->tables->fence->schema);
     pg_connection_query(b->tables->conn, (const char *)sql.data, NULL);
     buf_deinit(&sql);

@@ -57,19 +57,20 @@ static struct flush_table_row describe_row(
     return out;
 }
 
-/* Has @r a parent that is yet to be deleted and inserted again, but not by its batch? See state_remake.h. */
+/* Must @r come after a delete of its parent that is not flushed yet? See state_remake.h. */
 static bool row_awaits_parent(const struct group_context *g, const struct flush_table_row *r, struct buf *key)
 {
     if (r->row.deleted || r->map->def->n_references == 0) {
         return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
+    bool inserts = (r->changed_columns & CHANGED_MADE) != 0;
     map_split_value(r->map, r->row.key, r->row.value, texts);
     for (size_t i = 0; i < r->map->def->n_references; i++) {
         const struct group_context *owner =
             map_parent_key(r->map, i, texts, key) ? group_of_key(g, buf_bytes(key)) : NULL;
-        if (owner != NULL &&
-            state_remake_holds_child(state_find(&owner->state, buf_bytes(key)), r->row.version, owner == g)) {
+        if (owner != NULL && state_remake_holds_child(state_find(&owner->state, buf_bytes(key)),
+                                 r->row.version, inserts, owner == g)) {
             return true;
         }
     }

@@ -1,5 +1,6 @@
 #include "node/group/requests/evaluator.h"
 
+#include "node/group/requests/cascade_wait.h"
 #include "node/group/requests/native.h"
 #include "node/group/requests/outcome.h"
 #include "node/group/requests/transaction_internal.h"
@@ -468,7 +469,7 @@ static enum evaluated commit_or_answer(struct evaluator *e, struct transaction *
         request_answer(r, status, t->seen);
         return EVALUATED;
     }
-    if (refuse_if_over_budget(t)) {
+    if (cascade_wait_if_needed(e->order, t) || refuse_if_over_budget(t)) {
         return EVALUATED;
     }
     if (!make_room_in_log(e, t, need)) {

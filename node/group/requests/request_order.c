@@ -52,6 +52,7 @@ static void wait_behind(struct request_order *o, struct group_request *r, struct
         request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
         break;
     case REQUEST_WAIT_OVERLAY:
+    case REQUEST_WAIT_CASCADE:
         request_move_behind(r, blocker);
         break;
     case REQUEST_PAUSED:
@@ -231,7 +232,7 @@ static bool wait_for_loads(
         o->misses++;
     }
     request_move(r, REQUEST_WAIT_LOAD, &o->queue->loading);
-    if (!r->stale && (r->n > 1 || request_has_open_keys(r))) {
+    if (!r->stale && (r->n > 1 || request_has_open_keys(r) || r->progress.follows_cascade)) {
         add_blocker(o, r);
     }
     return true;

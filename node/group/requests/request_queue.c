@@ -22,6 +22,7 @@ void request_queue_init(struct request_queue *q, struct group_context *g)
     list_init(&q->listing);
     list_init(&q->paused);
     list_init(&q->admin);
+    list_init(&q->cascades);
     list_init(&q->held);
     list_init(&q->barrier.next);
     list_init(&q->barrier.current);
@@ -61,6 +62,7 @@ static bool request_may_move(enum request_state from, enum request_state to)
     case REQUEST_WAIT_LOAD:
     case REQUEST_WAIT_OVERLAY:
     case REQUEST_WAIT_LEASE:
+    case REQUEST_WAIT_CASCADE:
     case REQUEST_WAIT_ADMIN:
     case REQUEST_PAUSED:
         return to == REQUEST_READY || to == REQUEST_DONE;
@@ -285,6 +287,13 @@ void request_queue_cancel_loads(struct request_queue *q)
 
 /* ---- All requests ---- */
 
+void request_queue_review_cascades(struct request_queue *q)
+{
+    list_for_each (it, next, &q->cascades) {
+        request_make_ready(list_entry(it, struct group_request, link));
+    }
+}
+
 static void request_time_out(struct group_request *r)
 {
     enum request_state state = r->progress.state;
@@ -295,6 +304,11 @@ static void request_time_out(struct group_request *r)
         request_fail_not_flushed(r);
     } else if (state == REQUEST_WAIT_LOAD || (r->op == GROUP_ADMIN && r->admin->token != 0)) {
         request_abort(r, STATUS_TIMEOUT, "the database did not answer in time");
+    } else if (state == REQUEST_WAIT_CASCADE) {
+        request_queue_review_cascades(r->progress.queue); /* release the later requests of its connection */
+        request_finish(r, STATUS_TIMEOUT,
+            "a key is written again after a delete that cascades, and the database did not finish that "
+            "delete in time");
     } else if (state == REQUEST_PAUSED) {
         group_resume(r); /* release the later requests of its connection */
         request_finish(r, STATUS_TIMEOUT, group_paused_too_long);

@@ -4,6 +4,8 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "node/state/state_remake.h"
+
 void transaction_refuse(struct transaction *t, const char *format, ...)
 {
     if (!t->refused) {
@@ -17,8 +19,8 @@ void transaction_refuse(struct transaction *t, const char *format, ...)
     t->refused = true;
 }
 
-/* Is the row of @key yet to be deleted, and inserted again? See state_remake.h. */
-static bool key_awaits_remake(const struct group_context *g, struct bytes key)
+/* Has @key a value, and a delete that is retained or unflushed? */
+static bool key_was_remade(const struct group_context *g, struct bytes key)
 {
     const struct group_context *owner = group_of_key(g, key);
     const struct state_entry *e = state_find(&owner->state, key);
@@ -27,14 +29,11 @@ static bool key_awaits_remake(const struct group_context *g, struct bytes key)
     if (w != NULL ? w->value == NULL : !state_entry_present(e)) {
         return false;
     }
-    while (w != NULL && w->value != NULL) {
-        w = overlay_older(&owner->overlay, w);
-    }
-    return w != NULL || (row != NULL && (row->past.remake.deleted | row->past.remake.batched) != 0);
+    return row != NULL && (row->past.deleted_us != 0 || state_row_follows_delete(row));
 }
 
-/* Does @w give a value to one of the fields in @bits, of a row that the delete of a remade parent will remove
- * first? Then @w must insert the row, as it would if the flush had come before it. */
+/* Does @w give a value to one of the fields in @bits, of a row whose parent was deleted and written again?
+ * The copy of the row may be older than the cascade, so @w must insert the row if it is missing. */
 static bool write_follows_cascade(
     const struct transaction *t, const struct transaction_write *w, uint64_t bits)
 {
@@ -50,7 +49,7 @@ static bool write_follows_cascade(
     }
     struct buf parent = {0};
     for (size_t i = 0; gives_value && i < map->def->n_references && !follows; i++) {
-        follows = map_parent_key(map, i, texts, &parent) && key_awaits_remake(t->context, buf_bytes(&parent));
+        follows = map_parent_key(map, i, texts, &parent) && key_was_remade(t->context, buf_bytes(&parent));
     }
     buf_deinit(&parent);
     return follows;

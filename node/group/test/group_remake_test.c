@@ -7,6 +7,7 @@
 
 #define USERS .prefix = "user:", .fields = "name2 +visits3"
 #define POSTS .prefix = "post:", .fields = "user2", .has_parent = true
+#define OWNED .prefix = "post:", .fields = "user2", .has_parent = true, .restricts = true
 #define ANEW  "user:1 made deleted name=Bo visits=NULL"
 
 /* Read @key into memory. The database has its @fields. */
@@ -166,7 +167,7 @@ TABLES_TEST(a_set_looks_whether_the_row_has_expired,
 
 /* ---- Children ---- */
 
-TABLES_TEST(only_a_child_that_is_written_after_the_delete_follows_the_insert, {USERS}, {POSTS})
+TABLES_TEST(only_a_child_that_is_written_after_the_delete_follows_the_insert, {USERS}, {OWNED})
 {
     load(f, "user:1", "name Ann");
     load(f, "post:old", NULL);
@@ -178,27 +179,16 @@ TABLES_TEST(only_a_child_that_is_written_after_the_delete_follows_the_insert, {U
         f, "post:old made user=1;post:new made user=1 rounds 0/1;" ANEW " rounds 0/1;post:moved user=2;");
 }
 
-TABLES_TEST(a_delete_follows_the_child_that_was_moved_away_from_it, {USERS}, {POSTS})
+TABLES_TEST(a_delete_follows_the_child_that_was_moved_away_from_it, {USERS}, {OWNED})
 {
     load(f, "user:2", "name Al");
     load(f, "post:1", "user 2");
     remake_user(f);
     PIPELINE(f, "set post:1 user 1", "del user:2");
-    assert_sends(f, ANEW " rounds 0/1;post:1 made bare user=1 rounds 0/1;user:2 deleted rounds 1/0;");
+    assert_sends(f, ANEW " rounds 0/1;post:1 user=1 rounds 0/1;user:2 deleted rounds 1/0;");
 }
 
-TABLES_TEST(a_write_to_an_old_child_inserts_it_after_the_cascade, {USERS}, {POSTS})
-{
-    load(f, "user:1", "name Ann");
-    load(f, "post:1", "user 1");
-    load(f, "post:2", "user 1");
-    PIPELINE(f, "del user:1", "set user:1 name Bo", "set post:1 user 1");
-    update_now(f, "set post:2 user 1", STATUS_OK, NULL);
-    assert_sends(
-        f, ANEW " rounds 0/1;post:1 made bare user=1 rounds 0/1;post:2 made bare user=1 rounds 0/1;");
-}
-
-TABLES_TEST(a_child_waits_for_a_parent_of_a_later_batch, {USERS}, {POSTS})
+TABLES_TEST(a_child_waits_for_a_parent_of_a_later_batch, {USERS}, {OWNED})
 {
     load(f, "post:1", NULL);
     update_now(f, "set post:1 user 2", STATUS_OK, NULL);
@@ -210,11 +200,11 @@ TABLES_TEST(a_child_waits_for_a_parent_of_a_later_batch, {USERS}, {POSTS})
     assert_string_equal(f->sent_rows, "post:1 made user=1 waits;");
 }
 
-TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {POSTS})
+TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {OWNED})
 {
     struct fixture other;
     fixture_init(&other, 0, false, true);
-    tables_begin(&other, (struct test_table[]){{USERS}, {POSTS}, {0}});
+    tables_begin(&other, (struct test_table[]){{USERS}, {OWNED}, {0}});
     remake_user(&other);
     load(f, "post:1", NULL);
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
@@ -227,4 +217,106 @@ TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {POSTS})
     assert_string_equal(f->sent_rows, "post:1 made user=1 waits;");
     maps_unref(other.db_maps);
     fixture_deinit_idle(&other);
+}
+
+/* ---- Deletes that cascade ---- */
+
+#define CASCADE_TEST(name) TABLES_TEST(name, {USERS}, {POSTS})
+
+static void submit(struct fixture *f, struct call *c, const char *text)
+{
+    call_init_update(c, text);
+    call_submit(f, c);
+    fixture_commit(f, UINT32_MAX);
+}
+
+static void delete_user(struct fixture *f)
+{
+    load(f, "user:1", "name Ann");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+}
+
+CASCADE_TEST(a_write_and_its_connection_wait_for_the_delete_which_is_flushed_at_once)
+{
+    struct call del, set, child, other;
+    load(f, "user:1", "name Ann");
+    load(f, "user:2", "name Al");
+    load(f, "post:1", NULL);
+    call_init_update(&del, "del user:1");
+    call_init_update(&set, "set user:1 name Bo");
+    group_submit(f->group, &del.r);
+    group_submit(f->group, &set.r);
+    submit(f, &child, "set post:1 user 1");
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    call_init_update(&other, "set user:2 name Cy");
+    other.r.conn_id = 2;
+    call_submit(f, &other);
+    call_end(f, &other, STATUS_OK, NULL);
+    assert_true(del.done && !set.done && !child.done);
+    settle_batches(f);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_false(child.done); /* the delete was not reported as exact, so user:1 is being loaded */
+    loader_answer_row(f, NULL, group_state(f->group)->last_batch);
+    fixture_commit(f, UINT32_MAX);
+    call_end(f, &set, STATUS_OK, NULL);
+    call_end(f, &child, STATUS_OK, NULL);
+    assert_sends(f, "user:2 name=Cy;user:1 made name=Bo;post:1 made user=1;");
+}
+
+CASCADE_TEST(a_write_to_an_old_child_inserts_it_after_the_cascade)
+{
+    load(f, "post:1", "user 1");
+    delete_user(f);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", NULL);
+    PIPELINE(f, "set user:1 name Bo", "set post:1 user 1");
+    assert_sends(f, "user:1 made name=Bo;post:1 made bare user=1;");
+}
+
+CASCADE_TEST(only_a_child_that_is_inserted_after_the_delete_is_kept_from_the_cascade)
+{
+    load(f, "user:1", "name Ann");
+    load(f, "post:old", NULL);
+    load(f, "post:new", NULL);
+    load(f, "post:kept", "user 1");
+    PIPELINE(f, "set post:old user 1", "del user:1", "set post:new user 1", "set post:kept user 1");
+    assert_sends(f, "post:old made user=1;user:1 deleted;post:new made user=1 waits;post:kept user=1;");
+}
+
+CASCADE_TEST(a_transaction_replaces_a_parent_without_waiting)
+{
+    struct call c;
+    load(f, "user:1", "name Ann");
+    call_begin(f, &c, "del user:1; add user:1 name Bo");
+    call_end(f, &c, STATUS_OK, NULL);
+}
+
+CASCADE_TEST(a_write_is_refused_while_its_delete_cannot_be_flushed)
+{
+    delete_user(f);
+    f->group->context.state.control.paused = true;
+    update_now(f, "set user:1 name Bo", STATUS_DATABASE_DOWN, "the flush is paused");
+    f->group->context.state.control.paused = false;
+    assert_sends(f, "user:1 deleted;");
+    flush_batch_deinit(&f->sent[--f->sent_n]);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
+    update_now(f, "set user:1 name Bo", STATUS_DATABASE_DOWN, "the table cannot be written");
+}
+
+CASCADE_TEST(a_write_that_times_out_releases_its_connection)
+{
+    struct call set, next;
+    load(f, "user:2", "name Al");
+    delete_user(f);
+    call_init_update(&set, "set user:1 name Bo");
+    set.r.deadline_ms = f->now_ms + 50;
+    call_submit(f, &set);
+    submit(f, &next, "set user:2 name Cy");
+    assert_false(next.done);
+    fixture_pass(f, 100);
+    call_end(f, &set, STATUS_TIMEOUT, "a delete that cascades");
+    fixture_turn(f);
+    call_end(f, &next, STATUS_OK, NULL);
 }

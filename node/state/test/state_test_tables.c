@@ -73,7 +73,7 @@ static void describe_test_table(struct table_message *m, const struct test_table
     }
 }
 
-static void describe_reference(struct table_message *child, Wbmap__Map *parent)
+static void describe_reference(struct table_message *child, Wbmap__Map *parent, bool cascades)
 {
     wbmap__reference__init(&child->reference);
     child->referencing = 1;
@@ -84,7 +84,7 @@ static void describe_reference(struct table_message *child, Wbmap__Map *parent)
     child->def.n_references = 1;
     child->def.references = &child->references;
     child->def.has_cascades = child->def.cascades = parent->has_deletes_cascade = parent->deletes_cascade =
-        true;
+        cascades;
 }
 
 struct maps *test_tables_create(uint64_t generation, const struct test_table *tables)
@@ -98,7 +98,7 @@ struct maps *test_tables_create(uint64_t generation, const struct test_table *ta
         CHECK(i < TEST_TABLES_MAX);
         describe_test_table(&all[i], &tables[i]);
         if (tables[i].has_parent) {
-            describe_reference(&all[i], &all[0].def);
+            describe_reference(&all[i], &all[0].def, !tables[i].restricts);
         }
         list[message.n_maps++] = &all[i].def;
     }

@@ -15,6 +15,7 @@ struct test_table {
     const char *table;   /* NULL: named like the prefix */
     bool appends, is_string, without_creates, expires;
     bool has_parent; /* the first of `fields` references the first table, with a cascade */
+    bool restricts;  /* ... or with this, without a cascade */
     bool cascades;   /* a delete can cascade to other rows of the table */
     /* The enum value_type of collections. Their keys are the prefix, "id" and "}", and the first of `fields`
      * is the member. */
