@@ -43,6 +43,9 @@ enum {
     /* A mapped key that is deleted and written again before a flush has its row deleted, and then
      * inserted. */
     LEVEL_REMAKES = 6,
+    /* A node without a vote votes in the groups in which it has caught up. It only must be able to run this
+     * level. */
+    LEVEL_GROUP_VOTES = 6,
     /* The level at which a new cluster begins. Every release that speaks this peer protocol can run it. */
     LEVEL_OF_GENESIS = 2,
 };

@@ -349,6 +349,8 @@ void sim_roster_wipe(struct sim_node *n);
 /* NULL: all members vote. */
 struct sim_node *sim_roster_find_without_vote(struct sim *sim);
 void sim_roster_check_all_vote(struct sim *sim);
+/* Check the replicas that have caught up, and so vote before their node does. */
+void sim_roster_check_early_votes(const struct sim_node *n);
 void sim_greetings_deinit(struct sim *sim);
 
 /* ---- sim_level.c: mixed releases ---- */

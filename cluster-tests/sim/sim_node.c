@@ -488,6 +488,7 @@ static void on_turn(struct sim_event *event)
         s->led_us = led || s->ready_term != 0 ? sim->clock.now_us : s->led_us;
     }
     roster_poll(&n->roster, now_ms);
+    sim_roster_check_early_votes(n);
     create_known_groups(n, roster_slot_map(&n->roster).groups);
     sim_scale_want_splits(n);
     for (uint32_t g = 0; g < n->n_groups; g++) {

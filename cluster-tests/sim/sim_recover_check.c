@@ -226,7 +226,8 @@ void sim_recover_check_node(const struct sim_node *n)
             sim_history_fail(&n->sim->history,
                 "node %u leads group %" PRIu32 " with a log from before the recovery", n->index, s->index);
         }
-        if (row->seeder != 0 && n->identity.standing != STANDING_VOTER &&
+        /* sim_roster_check_early_votes checks a replica that has caught up. */
+        if (row->seeder != 0 && n->identity.standing != STANDING_VOTER && !replica_caught_up(&s->replica) &&
             s->replica.p->vote != REPLICA_VOTE_NONE &&
             n->sim->recover->forgotten[n->index][s->index] >= row->floor.index) {
             sim_history_fail(&n->sim->history,

@@ -166,19 +166,33 @@ void sim_roster_check_all_vote(struct sim *sim)
 
 /* Check that a voter has all that was committed when it lost its folder, and rejects the leader of that time,
  * which still counts on that folder. To lose a write takes more faults, which few runs have. */
+static void check_replica_may_vote(const struct sim_replica *s)
+{
+    const struct sim_node *n = s->node;
+    uint64_t stored = sim_disk_next_index(&s->disk) - 1;
+    bool counts = n->sim->scale == NULL || sim_members_is_voter(s);
+    if (counts && s->wiped_index != 0 && (stored < s->wiped_index || s->disk.term <= s->wiped_term)) {
+        sim_history_fail(&n->sim->history,
+            "node %u group %" PRIu32 " votes with index %" PRIu64 " in term %" PRIu64
+            ", but lost its folder at index %" PRIu64 " in term %" PRIu64,
+            n->index, s->index, stored, s->disk.term, s->wiped_index, s->wiped_term);
+    }
+}
+
 static void check_may_vote(struct sim_node *n)
 {
     for (uint32_t g = 0; g < n->sim->n_groups; g++) {
-        struct sim_replica *s = &n->replicas[g];
-        uint64_t stored = sim_disk_next_index(&s->disk) - 1;
-        bool counts = n->sim->scale == NULL || sim_members_is_voter(s);
-        if (counts && s->wiped_index != 0 && (stored < s->wiped_index || s->disk.term <= s->wiped_term)) {
-            sim_history_fail(&n->sim->history,
-                "node %u group %" PRIu32 " votes with index %" PRIu64 " in term %" PRIu64
-                ", but lost its folder at index %" PRIu64 " in term %" PRIu64,
-                n->index, g, stored, s->disk.term, s->wiped_index, s->wiped_term);
+        check_replica_may_vote(&n->replicas[g]);
+        n->replicas[g].wiped_index = 0;
+    }
+}
+
+void sim_roster_check_early_votes(const struct sim_node *n)
+{
+    for (uint32_t g = 0; sim_node_runs(n) && g < n->n_groups; g++) {
+        if (n->replicas[g].held && replica_caught_up(&n->replicas[g].replica)) {
+            check_replica_may_vote(&n->replicas[g]);
         }
-        s->wiped_index = 0;
     }
 }
 

@@ -21,13 +21,18 @@ static void step_down(struct replica *r)
     CHECK(r->raft.state == RAFT_FOLLOWER);
 }
 
+void replica_resign(struct replica *r)
+{
+    if (r->raft.state == RAFT_LEADER) {
+        step_down(r);
+    }
+}
+
 void replica_set_vote(struct replica *r, enum replica_vote vote)
 {
     if (vote == REPLICA_VOTE_NONE) {
         r->p->catch_up = (struct catch_up){0};
-        if (r->raft.state == RAFT_LEADER) {
-            step_down(r);
-        }
+        replica_resign(r);
     }
     r->p->vote = vote;
     if (r->p->started && vote == REPLICA_VOTE_FULL && r->p->contact_ms == 0) {

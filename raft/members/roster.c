@@ -376,7 +376,7 @@ void roster_on_hello(struct roster *r, uint64_t node_id, const struct greeting *
     }
     out->greeting.met_other_folder = identity_met_other_folder(&r->identity, node_id, greeting->folder_id);
     if (out->verdict == HANDSHAKE_ACCEPTED && greeting->standing != STANDING_VOTER) {
-        roster_hand_over_for_catch_up(r, greeting->terms);
+        roster_hand_over_for_catch_up(r, &r->peers[roster_position(r, node_id)], greeting->terms);
         out->greeting.list_confirmed = confirm_list(r);
     }
 }

@@ -14,6 +14,9 @@
  * these terms in its greetings. A peer that leads in such a term hands the group over, which forces a new
  * election.
  *
+ * A replica that has caught up votes for others at once. So if two nodes catch up, and each waits for an
+ * election in which only the other could vote, the leader resigns, and is elected again.
+ *
  * A voter whose folder turns out to be an older copy (folder_history.h) moves to CATCHING_UP too.
  *
  * Once the cluster has a list of members, only a joining node can become a VOTER without catching up. VOTER
@@ -106,10 +109,11 @@ struct roster_peer {
 
     /* The id of the process that last answered at the peer's configured address. */
     uint64_t process_id;
-    bool greeting;     /* this node is greeting the peer right now */
-    uint64_t greet_ms; /* when this node last began to greet the peer; 0: do so at once */
-    bool answered;     /* the peer has answered a greeting that told this node's present standing */
-    bool terms_known;  /* the replicas know in which terms they may follow the peer */
+    bool greeting;           /* this node is greeting the peer right now */
+    uint64_t greet_ms;       /* when this node last began to greet the peer; 0: do so at once */
+    bool answered;           /* the peer has answered a greeting that told this node's present standing */
+    bool lags[LIMIT_GROUPS]; /* without a vote: by its last hello, it has yet to catch up in the group */
+    bool terms_known;        /* the replicas know in which terms they may follow the peer */
     /* Above the floors' terms in the peer's first answer as a voter since started_ms; 0: there was none. */
     uint64_t new_recovery_term;
     /* The peer's folder and its position (folder_history.h), as this node last saw them. */

@@ -76,7 +76,7 @@ void roster_note_sighting(struct roster *r, struct roster_peer *peer, const stru
 void roster_learn_peer_terms(
     struct roster *r, struct roster_peer *peer, const struct greeting *answer, uint64_t asked_ms);
 /* A peer without a vote ignores this node as the leader of group g up to the term @terms[g]. Hand each group
- * that this node leads in such a term to the voter that has most of its log. */
-void roster_hand_over_for_catch_up(struct roster *r, const uint64_t *terms);
+ * that this node leads in such a term to the voter that has most of its log, or have it elect anew. */
+void roster_hand_over_for_catch_up(struct roster *r, struct roster_peer *peer, const uint64_t *terms);
 
 #endif

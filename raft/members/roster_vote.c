@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/level.h"
 #include "raft/members/roster_private.h"
 
 enum {
@@ -152,6 +153,16 @@ static void become_voter(struct roster *r, const char *reason, uint64_t now_ms)
     log_info(r->config.logger, "voter", "folder=%016" PRIx64 " reason=%s", r->identity.folder_id, reason);
 }
 
+/* A replica that has caught up may vote in its own group, whatever the node's other replicas lack. */
+static void let_caught_up_replicas_vote(struct roster *r)
+{
+    for (uint32_t g = 0; g < r->groups_known; g++) {
+        if (r->config.replicas[g] != NULL && replica_caught_up(r->config.replicas[g])) {
+            replica_set_vote(r->config.replicas[g], REPLICA_VOTE_FOR_OTHERS);
+        }
+    }
+}
+
 static void try_to_get_vote(struct roster *r, uint64_t now_ms)
 {
     if (has_first_folder(r)) {
@@ -245,26 +256,54 @@ void roster_learn_peer_terms(
     }
 }
 
-void roster_hand_over_for_catch_up(struct roster *r, const uint64_t *terms)
+/* The voter in @view that has its vote and most of the log; 0: there is none. */
+static uint64_t choose_next_leader(const struct roster *r, const struct member_view *view)
+{
+    uint64_t target_id = 0, target_match = 0;
+    for (const struct member_server *s = view->servers; s < view->servers + view->n_servers; s++) {
+        const struct roster_peer *peer = roster_find_peer(r, s->id);
+        if (peer != NULL && peer->standing == STANDING_VOTER && s->role == MEMBER_VOTER && s->answers &&
+            s->match > target_match) {
+            target_id = s->id;
+            target_match = s->match;
+        }
+    }
+    return target_id;
+}
+
+/* Would the replicas that have caught up in @g elect this node again? */
+static bool has_caught_up_majority(const struct roster *r, uint32_t g, const struct member_view *view)
+{
+    unsigned voters = 0, votes = 0;
+    for (const struct member_server *s = view->servers; s < view->servers + view->n_servers; s++) {
+        if (s->role != MEMBER_VOTER) {
+            continue;
+        }
+        const struct roster_peer *peer = roster_find_peer(r, s->id);
+        voters++;
+        if (s->id == r->config.node_id || (peer != NULL && s->answers && s->match > 0 && !peer->lags[g] &&
+                                              peer->level_max >= LEVEL_GROUP_VOTES)) {
+            votes++;
+        }
+    }
+    return votes > voters / 2;
+}
+
+void roster_hand_over_for_catch_up(struct roster *r, struct roster_peer *peer, const uint64_t *terms)
 {
     for (uint32_t g = 0; g < r->groups_known; g++) {
         struct replica *replica = r->config.replicas[g];
-        if (replica == NULL) {
+        peer->lags[g] = terms[g] != 0;
+        if (replica == NULL || raft_current_term(&replica->raft) > terms[g]) {
             continue;
         }
         struct member_view view;
         (void)replica_members(replica, &view);
-        uint64_t target_id = 0, target_match = 0;
-        for (const struct member_server *s = view.servers; s < view.servers + view.n_servers; s++) {
-            const struct roster_peer *peer = roster_find_peer(r, s->id);
-            if (peer != NULL && peer->standing == STANDING_VOTER && s->role == MEMBER_VOTER && s->answers &&
-                s->match > target_match) {
-                target_id = s->id;
-                target_match = s->match;
-            }
-        }
-        if (target_id != 0 && raft_current_term(&replica->raft) <= terms[g]) {
+        uint64_t target_id = choose_next_leader(r, &view);
+        if (target_id != 0) {
             replica_transfer(replica, target_id); /* after a failure, the peer's next greeting asks again */
+        } else if (has_caught_up_majority(r, g, &view)) {
+            replica_resign(replica);
         }
     }
 }
@@ -499,6 +538,7 @@ void roster_check_own_folder(
 void roster_poll_vote(struct roster *r, uint64_t now_ms)
 {
     if (!roster_votes(r)) {
+        let_caught_up_replicas_vote(r);
         try_to_get_vote(r, now_ms);
     }
     report_missing_votes(r, now_ms);

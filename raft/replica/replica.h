@@ -229,6 +229,8 @@ enum replica_vote {
  * the leaders that replica_follow_after allows, until it has caught up. REPLICA_VOTE_NONE also resets the
  * progress of catching up, and ends leadership. Do not call this from inside a callback of libraft. */
 void replica_set_vote(struct replica *r, enum replica_vote vote);
+/* If this replica leads, end its term. Do not call this from inside a callback of libraft. */
+void replica_resign(struct replica *r);
 /* Accept @node_id as the leader in terms above @term. Only the first call for a node counts. */
 void replica_follow_after(struct replica *r, uint64_t node_id, uint64_t term);
 /* The term up to which this replica ignores @node_id as the leader. 0: the replica has caught up, or

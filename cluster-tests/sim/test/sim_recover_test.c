@@ -14,6 +14,15 @@ TEST(the_seeds_pass_and_reach_every_count)
         sum.recoveries > sum.recoveries_unscaled && sum.recoveries_unscaled > sum.recoveries_from_file);
 }
 
+/* Each of two emptied nodes waits for an election in which only the other one can vote. */
+TEST(two_emptied_nodes_that_lag_in_different_groups_get_their_votes)
+{
+    struct sim_result r;
+    assert_seeds_pass(recover, 234038574, 234038574, &r);
+    assert_seeds_pass(recover, 234039120, 234039120, &r);
+    assert_true(r.caught_up >= 2);
+}
+
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     struct sim_config mode = recover;
