@@ -194,6 +194,12 @@ void sim_table_check_writes(struct sim_table *t, uint64_t index, const Wblog__En
         if (id >= 0 && w->changed_columns == CHANGED_NEW) {
             t->rows[id].created = index;
         }
+        if (id >= 0 && w->has_value && (w->changed_columns & CHANGED_EXPIRED) != 0) {
+            sim_trace(t->sim, "user:%d: at %" PRIu64 " written without a look at its expiry", id, index);
+            struct row_wish *wish = wish_add(&t->rows[id], index);
+            wish->blind = index;
+            wish->blind_ms = entry->stamp_ms;
+        }
         if (id < 0 || (w->changed_columns != 0 && w->changed_columns != CHANGED_EXPIRED)) {
             continue;
         }
@@ -325,6 +331,13 @@ struct row_commit {
     uint64_t batch, stamp_ms;
 };
 
+/* Had @user expired when the last blind write of @w came, if that is behind the index @after? */
+static bool expired_before_blind_write(const struct row_wish *w, const struct fake_user *user, uint64_t after)
+{
+    uint64_t expires_ms = fake_text_number(user->columns[COLUMN_EXPIRES]);
+    return w->blind > after && expires_ms != 0 && expires_ms <= w->blind_ms;
+}
+
 static const char *judge_existence(const struct row_commit *r)
 {
     const struct row_wish *w = r->wish;
@@ -339,7 +352,8 @@ static const char *judge_existence(const struct row_commit *r)
     if (r->after->exists && w->gone && w->deleted > r->must) {
         return "does not delete it";
     }
-    bool ends = w->ended > r->must || (w->ended_by_expiry > r->must && expired);
+    bool ends = w->ended > r->must || (w->ended_by_expiry > r->must && expired) ||
+                (!r->rewound && expired_before_blind_write(w, r->before, r->must));
     if (r->after->exists && r->after->inserted_in != r->batch && ends) {
         return "keeps the row that the key had before its delete";
     }
@@ -399,8 +413,9 @@ static void check_row_commit(struct sim_table *t, const struct fake_commit *comm
         .after = &commit->table->users[id],
         .wish = wish,
         .rewound = rewound,
-        .remade = (rewound || later_of(wish->ended, wish->ended_by_expiry) > before->batches[id]) &&
-                  later_of(wish->deleted, wish->expired) > before->batches[id],
+        .remade = ((rewound || later_of(wish->ended, wish->ended_by_expiry) > before->batches[id]) &&
+                      later_of(wish->deleted, wish->expired) > before->batches[id]) ||
+                  expired_before_blind_write(wish, &before->users[id], before->batches[id]),
         .may = rewound ? 0 : before->batches[id],
         .must = later_of(before->batches[id], t->rows[id].excused),
         .created = rewound ? 0 : t->rows[id].created,

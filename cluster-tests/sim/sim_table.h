@@ -46,6 +46,7 @@ struct row_wish {
     /* From level 6 on: the last delete or expiry, after which the row must go even if the key is written
      * again. After an expiry, only if the row has expired in the table, too. */
     uint64_t ended, ended_by_expiry;
+    uint64_t blind, blind_ms; /* the last write that could not look whether the row had expired; its time */
     uint64_t tied[FAKE_USERS];
 };
 

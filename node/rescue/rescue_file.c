@@ -140,7 +140,7 @@ static void file_add_key(FILE *out, const struct state_entry *e, const char *rea
         file_set_member(record, "value", file_string, value_bytes(state_entry_value(e)));
     }
     if (state_entry_row(e) != NULL && state_row_follows_delete(state_entry_row(e)) &&
-        !entry_needs_a_person(e)) {
+        state_entry_row(e)->past.remake.expired_by_ms == 0 && !entry_needs_a_person(e)) {
         json_object_set_new(
             record, "error", json_string("the key was deleted before this write: delete its row first"));
     }

@@ -115,7 +115,8 @@ static void past_record_batch(const struct state *s, struct state_row *row)
     if (past->lives.n == 0 && (row->batched & CHANGED_NEW) != 0) {
         row_lives_add(&past->lives, &s->timeline, 0, LIFE_NONE);
     }
-    if (((past->flags & PAST_ENDING) != 0 || past->remake.batched != 0) && row_lives_end(&past->lives)) {
+    bool remade = past->remake.batched != 0 && past->remake.expired_by_ms == 0;
+    if (((past->flags & PAST_ENDING) != 0 || remade) && row_lives_end(&past->lives)) {
         /* Add 1, so that the delete counts as later than the writes of its round. */
         past->deleted_us = round_us(s, past->remake.delete_round) + 1;
     }

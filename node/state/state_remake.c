@@ -39,14 +39,17 @@ void state_remake_put_back(struct state_row *row, uint64_t older)
     /* The database lacks the expiry by which the key has expired, so the delete cannot depend on it. */
     if (row->past.remake.deleted != 0 && (older & CHANGED_EXPIRY) != 0) {
         row->changed |= CHANGED_DELETED;
+        row->past.remake.expired_by_ms = 0;
     }
     row->changed = changed_columns_join(older, row->changed);
 }
 
 void state_remake_written(const struct state *s, struct state_row *row, uint64_t changed_columns)
 {
-    if (s->level >= LEVEL_REMAKES && !row->entry->has_value) {
+    bool blind = row->entry->has_value && (changed_columns & CHANGED_EXPIRED) != 0;
+    if (s->level >= LEVEL_REMAKES && (blind || !row->entry->has_value)) {
         row->past.remake.deleted = row->entry->version;
+        row->past.remake.expired_by_ms = blind ? s->stamp_ms : 0;
         uint64_t older = row->changed;
         row->changed = changed_columns;
         state_remake_put_back(row, older);
@@ -57,7 +60,8 @@ void state_remake_written(const struct state *s, struct state_row *row, uint64_t
 
 void state_remake_begun(struct state_row *row)
 {
-    row->past.remake = (struct row_remake){.batched = row->past.remake.deleted};
+    const struct row_remake *r = &row->past.remake;
+    row->past.remake = (struct row_remake){.batched = r->deleted, .expired_by_ms = r->expired_by_ms};
 }
 
 void state_remake_leave_batch(struct state_row *row)
@@ -65,7 +69,8 @@ void state_remake_leave_batch(struct state_row *row)
     const struct row_remake *r = &row->past.remake;
     state_remake_put_back(row, row->batched);
     row->batched = 0;
-    row->past.remake = (struct row_remake){.deleted = r->deleted != 0 ? r->deleted : r->batched};
+    row->past.remake = (struct row_remake){
+        .deleted = r->deleted != 0 ? r->deleted : r->batched, .expired_by_ms = r->expired_by_ms};
 }
 
 /* ---- Rounds ---- */

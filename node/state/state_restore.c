@@ -160,7 +160,8 @@ static void read_past(struct state *s, struct state_row *row, const Wbsnap__Past
         .remake = {.deleted = m->deleted,
             .batched = m->batched,
             .delete_round = m->delete_round,
-            .write_round = m->write_round}};
+            .write_round = m->write_round,
+            .expired_by_ms = m->expired_by_ms}};
     for (size_t i = 0; i < m->n_lives; i++) {
         row->past.lives.steps[row->past.lives.n++] = m->lives[i];
     }

@@ -155,7 +155,8 @@ uint64_t state_row_to_send(const struct state_entry *e)
     uint64_t all = map->field_bits | (map->def->sql_expires != NULL ? CHANGED_EXPIRY : 0);
     bool deleted = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0;
     if (state_row_is_remake(e->pin->row)) {
-        bool only_expired = (changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED &&
+        bool only_expired = ((changed_columns & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED ||
+                                e->pin->row->past.remake.expired_by_ms != 0) &&
                             !state_row_deletes_again(e->pin->row);
         return all | CHANGED_MADE | (only_expired ? CHANGED_EXPIRED : CHANGED_DELETED);
     }
@@ -270,7 +271,7 @@ void state_row_flushed(struct state *s, struct state_row *row, bool exact)
         row->kept |= row->batched & ~(CHANGED_UNCHECKED | CHANGED_REFUSED | CHANGED_MADE | CHANGED_NEW |
                                         CHANGED_BARE | row->map->counter_bits);
     }
-    row->batched = row->past.remake.batched = 0;
+    row->batched = row->past.remake.batched = row->past.remake.expired_by_ms = 0;
     if (!exact && (!row->blind || keeps_others) && !map_appends(row->map)) {
         /* Block the copy until the reload. A key that was written again is exempt, or a busy key would never
          * be usable; the leader merges the loaded row into its copy. */

@@ -24,6 +24,7 @@ struct row_remake {
     uint64_t deleted; /* the version of the newest delete that is in no batch; 0: there is none */
     uint64_t batched; /* the same for the row's batch in flight */
     uint32_t delete_round, write_round; /* in that batch */
+    uint64_t expired_by_ms; /* not 0: the only such delete applies just to a row that had expired by then */
 };
 
 /* What a rewind must know about the earlier flushes of a row: see state_order.h. Times are those of the

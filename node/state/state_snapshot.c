@@ -68,7 +68,7 @@ static void fetch_value(const struct state_entry *e)
 }
 
 /* Encode wbsnap.Past, without the field's tag and length. */
-enum { PAST_FIELDS = 5, REMAKE_FIELDS = 4 };
+enum { PAST_FIELDS = 5, REMAKE_FIELDS = 5 };
 enum { PAST_BYTES_MAX = (PAST_FIELDS + ROW_LIVES_MAX + REMAKE_FIELDS) * (1 + VARINT_BYTES_MAX) };
 static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES_MAX])
 {
@@ -83,8 +83,8 @@ static struct bytes encode_past(const struct row_past *p, uint8_t out[PAST_BYTES
     for (size_t i = 0; i < p->lives.n; i++) {
         at = put_field_varint(at, PAST_FIELDS + 1, p->lives.steps[i]);
     }
-    const uint64_t remake[REMAKE_FIELDS] = {
-        p->remake.deleted, p->remake.batched, p->remake.delete_round, p->remake.write_round};
+    const uint64_t remake[REMAKE_FIELDS] = {p->remake.deleted, p->remake.batched, p->remake.delete_round,
+        p->remake.write_round, p->remake.expired_by_ms};
     for (unsigned i = 0; i < REMAKE_FIELDS; i++) {
         if (remake[i] != 0) {
             at = put_field_varint(at, PAST_FIELDS + 2 + i, remake[i]);

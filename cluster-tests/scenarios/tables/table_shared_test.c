@@ -126,6 +126,27 @@ APP_TEST(deletes_that_cascade_keep_their_order_in_an_older_database)
     sql(a, "SELECT lost FROM wb.freshness", "0");
 }
 
+APP_TEST(a_set_without_postgresql_replaces_only_a_row_that_had_expired)
+{
+    struct app *a = *state;
+    app_change(a,
+        "CREATE TABLE s (id int PRIMARY KEY, v text, until timestamptz, admin bool DEFAULT false); "
+        "CREATE TABLE p (LIKE s INCLUDING ALL); CREATE TABLE c (p int REFERENCES p ON DELETE CASCADE); "
+        "SELECT wb.map('s:<id>', 's', value => 'v', expires => 'until'); "
+        "SELECT wb.map('p:<id>', 'p', value => 'v', expires => 'until')");
+    app_pause_flush(a, true); /* no sweep deletes the expired row first */
+    sql(a, "INSERT INTO s VALUES (1, 'old', '2020-01-01', true), (2, 'old', '2100-01-01', true)", "");
+    cluster_pg_stop(a->cluster, false);
+    cache(a, "SET s:1 new", "OK");
+    cache(a, "SET s:2 new", "OK");
+    cache(a, "SET p:1 new", "DATABASEDOWN*");
+    cluster_pg_start(a->cluster);
+    app_reconnect(a);
+    app_pause_flush(a, false);
+    all_flushed(a);
+    sql(a, "TABLE s ORDER BY id", "1|new|NULL|f 2|new|NULL|t");
+}
+
 int main(int argc, char **argv)
 {
     struct app app = {0};

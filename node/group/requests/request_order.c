@@ -117,6 +117,10 @@ static bool request_needs_key(
     if ((map != NULL && !map->def->creates) || key_is_misleading(g->state.maps, map, key, NULL)) {
         return true; /* such a key may be written only if it exists */
     }
+    if (map != NULL && map->def->sql_expires != NULL && map_starts_cascades(map) &&
+        g->state.level >= LEVEL_REMAKES) {
+        return true; /* if the row has expired, its cascade must come before the write: see cascade_wait.h */
+    }
     if (r->op == GROUP_UPDATE) {
         return operation_needs_current(&r->update.operations[i]);
     }

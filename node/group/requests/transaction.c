@@ -197,6 +197,22 @@ static bool transaction_creates_key(struct transaction *t, struct bytes key)
     return t->context->state.level >= LEVEL_CREATED_KEYS && transaction_lookup(t, key)->state == KEY_ABSENT;
 }
 
+/* Can the row of @map, whose lookup is @k, have expired without our knowledge? Not if our own expiry is in
+ * the future: a rewind may still have to write it. */
+static bool row_may_have_expired(
+    const struct transaction *t, const struct map *map, const struct key_lookup *k)
+{
+    if (map->def->sql_expires == NULL || !key_must_load(k) || k->pending != NULL ||
+        t->context->state.level < LEVEL_REMAKES) {
+        return false;
+    }
+    if (k->entry == NULL || !k->entry->pinned) {
+        return true;
+    }
+    uint64_t expires_at_ms = state_entry_expires_at_ms(k->entry);
+    return !state_entry_dirty(k->entry) && expires_at_ms != 0 && expires_at_ms <= t->stamp_ms;
+}
+
 /* Fill in the key's previous state in @row, and check the write against the key's mapping. */
 static bool transaction_check_row(struct transaction *t, struct row_write *row)
 {
@@ -218,6 +234,9 @@ static bool transaction_check_row(struct transaction *t, struct row_write *row)
     if (!row_write_check(row)) {
         transaction_refuse(t, "%s", row->refusal);
         return false;
+    }
+    if (own == NULL && (row->changed_columns & CHANGED_MADE) != 0 && row_may_have_expired(t, row->map, &k)) {
+        row->changed_columns |= CHANGED_EXPIRED; /* see state_remake.h */
     }
     return true;
 }

@@ -55,7 +55,7 @@ static void fail_batch(struct fixture *f, enum flush_error_class class)
 {
     flush_batch_deinit(&f->sent[--f->sent_n]);
     db_failed(f, class, "failed");
-    fixture_pass(f, 10);
+    fixture_pass(f, 20);
     db_taken(f, group_state(f->group)->last_batch);
 }
 
@@ -163,6 +163,50 @@ TABLES_TEST(a_set_looks_whether_the_row_has_expired,
     fixture_commit(f, UINT32_MAX);
     assert_done(&set, STATUS_OK);
     assert_sends(f, "s:1 made expiry expired v=new rounds 0/1;");
+}
+
+#define SESSIONS .prefix = "s:", .fields = "v2", .is_string = true, .expires = true
+
+/* SET s:1 while the database is away. Returns the time of the write. */
+static uint64_t set_blindly(struct fixture *f)
+{
+    struct ask set;
+    db_failed(f, FLUSH_ERROR_OUTAGE, "failed");
+    ask_set(f, &set, "s:1", "new", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&set, STATUS_OK);
+    assert_int_equal(f->loads, 0);
+    uint64_t stamp_ms = group_state(f->group)->stamp_ms;
+    pass_through_snapshot(f);
+    fixture_pass(f, 10);
+    db_taken(f, group_state(f->group)->last_batch);
+    return stamp_ms;
+}
+
+TABLES_TEST(a_blind_set_deletes_a_row_that_had_expired_by_then_and_a_rewind_does_not, {SESSIONS})
+{
+    uint64_t stamp_ms = set_blindly(f);
+    assert_sends(f, "s:1 made expiry expired v=new rounds 0/1;");
+    const struct state_entry *e = state_find(group_state(f->group), bytes_from_text("s:1"));
+    assert_int_equal(state_entry_row(e)->past.remake.expired_by_ms, stamp_ms);
+    fail_batch(f, FLUSH_ERROR_OUTAGE);
+    assert_sends(f, "s:1 made expiry expired v=new rounds 0/1;");
+    settle_batches(f);
+    rewind_group(f, 0);
+    assert_sends(f, "s:1 made expiry v=new;");
+}
+
+TABLES_TEST(a_delete_after_a_blind_set_has_no_condition, {SESSIONS})
+{
+    struct ask set;
+    set_blindly(f);
+    update_now(f, "del s:1", STATUS_OK, NULL);
+    ask_set(f, &set, "s:1", "newer", 1);
+    fixture_turn(f);
+    fixture_commit(f, UINT32_MAX);
+    assert_done(&set, STATUS_OK);
+    assert_sends(f, "s:1 made expiry deleted v=newer rounds 0/1;");
 }
 
 /* ---- Children ---- */
