@@ -40,10 +40,7 @@ void identity_set_log(struct identity *self, uint32_t group, bool has)
     }
 }
 
-/* The index of @node_id in self->peers, or else the first free index. The array has one element more than a
- * node can have peers. If edits of the list of nodes have filled it nevertheless, the last element is
- * reused. */
-static unsigned identity_place(const struct identity *self, uint64_t node_id)
+unsigned identity_place(const struct identity *self, uint64_t node_id)
 {
     unsigned i = 0;
     while (i < LIMIT_NODES - 1 && self->peers[i].node_id != node_id && self->peers[i].node_id != 0) {

@@ -58,7 +58,11 @@ bool identity_is_replaced(const struct identity *self, uint64_t node_id, uint64_
  * only if it is @in_use, which means that its node votes or acknowledges entries. Until then the operator may
  * still put the earlier folder back. */
 bool identity_remember(struct identity *self, uint64_t node_id, uint64_t folder_id, bool in_use);
-/* Remove self->peers[@place], whose node has left the cluster. */
+/* The index of @node_id in self->peers, or else the first free index. The array has one element more than a
+ * node can have peers. If edits of the list of nodes have filled it nevertheless, the last element is
+ * reused. */
+unsigned identity_place(const struct identity *self, uint64_t node_id);
+/* Remove self->peers[@place]. */
 void identity_forget(struct identity *self, unsigned place);
 
 /* Convert to lines of key=value and back. False: @text is not exactly what identity_print writes. */

@@ -275,13 +275,17 @@ static bool accept_folder(struct roster *r, uint64_t node_id, uint64_t folder_id
     if (identity_is_replaced(&r->identity, node_id, folder_id)) {
         return false;
     }
-    /* Accept, but do not remember, the new folder B of a member that does not vote yet. If this node has
-     * joined recently, it may never have seen the member's earlier folder A. With B remembered, a late
-     * greeting from A would look as if A had replaced B. */
-    if (!in_use && roster_has_list(r) && members_find(&r->copy.members, node_id)->state != MEMBER_JOINING) {
-        return true;
+    /* This node may have met the peer's new folder B, but never its lost folder A. A late greeting from A
+     * would then look as if A had replaced B. So a folder that was never seen in use is forgotten instead. */
+    struct roster_peer *peer = &r->peers[roster_position(r, node_id)];
+    if (in_use && peer->folder_unused && !identity_is_current(&r->identity, node_id, folder_id)) {
+        identity_forget(&r->identity, identity_place(&r->identity, node_id));
+    }
+    if (in_use) {
+        peer->folder_unused = false;
     }
     if (identity_remember(&r->identity, node_id, folder_id, in_use)) {
+        peer->folder_unused = !in_use;
         r->config.ops->save(r->config.data, &r->identity);
     }
     return true;

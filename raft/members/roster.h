@@ -116,6 +116,7 @@ struct roster_peer {
     bool terms_known;        /* the replicas know in which terms they may follow the peer */
     /* Above the floors' terms in the peer's first answer as a voter since started_ms; 0: there was none. */
     uint64_t new_recovery_term;
+    bool folder_unused; /* this process has met the peer's only known folder, but never with a vote */
     /* The peer's folder and its position (folder_history.h), as this node last saw them. */
     struct folder_sighting seen;
     /* When the peer first reported a successful probe that began after this node lost the database; 0: it has

@@ -383,6 +383,23 @@ TEST(a_late_hello_of_a_lost_folder_does_not_replace_the_new_one)
     test_cluster_close(&c);
 }
 
+TEST(a_late_hello_does_not_replace_the_new_folder_of_a_joining_node)
+{
+    struct roster *r = open_alone();
+    roster_set_cluster_tag(r, 11);
+    list.nodes[1].state = MEMBER_JOINING;
+    list.nodes[1].voter = false;
+    apply_list(&c.nodes[0]);
+    struct greeting emptied = voter_greeting(202, 11);
+    emptied.standing = STANDING_NEW;
+    assert_int_equal(hello(r, 2, emptied), HANDSHAKE_ACCEPTED);
+    hello(r, 2, voter_greeting(102, 11));
+    assert_int_equal(hello(r, 2, emptied), HANDSHAKE_ACCEPTED);
+    assert_int_equal(hello(r, 2, voter_greeting(202, 11)), HANDSHAKE_ACCEPTED);
+    assert_int_equal(hello(r, 2, voter_greeting(102, 11)), HANDSHAKE_FOLDER);
+    test_cluster_close(&c);
+}
+
 TEST(advice_names_the_way_out)
 {
     char text[ROSTER_TEXT_BYTES];
