@@ -31,14 +31,23 @@ struct sim_replica *sim_shop_leader(const struct sim_shop *shop, unsigned id)
 
 /* ---- A clerk's requests ---- */
 
-/* Clerks leave alone what the application has inserted. */
+/* Has the application inserted the row @value? Or is it an old row that is back, because the cache gave its
+ * delete up for such an insert? To the cache, both are rows of others. */
+static bool row_is_foreign(const struct shop_clerk *c, struct bytes value)
+{
+    uint32_t life = shop_row_of_hash(value).life;
+    return life == SHOP_FOREIGN_LIFE ||
+           (c->shop->wishes[c->id].contested && c->row.life != 0 && life != c->row.life);
+}
+
+/* Clerks leave the rows of others alone. */
 static enum status evaluate_write(struct group_request *request, struct transaction *t)
 {
     const struct shop_clerk *c = list_entry(request, struct shop_clerk, request);
     struct transaction_value now;
     transaction_get(t, c->key, &now);
     bool absent = now.value == NULL;
-    if (absent ? c->row.life == 0 : shop_row_of_hash(value_bytes(now.value)).life == SHOP_FOREIGN_LIFE) {
+    if (absent ? c->row.life == 0 : row_is_foreign(c, value_bytes(now.value))) {
         return STATUS_OK;
     }
     if (c->row.life == 0) {

@@ -308,6 +308,11 @@ void state_apply_reload(struct state *s, struct bytes key, uint64_t old_version,
         return;
     }
     if (value != NULL && !e->has_value) {
+        /* After an expiry, the row was most likely never deleted, because its expiry had been extended. */
+        bool only_expired = (e->pin->row->kept & (CHANGED_DELETED | CHANGED_EXPIRED)) == CHANGED_EXPIRED;
+        if (s->level >= LEVEL_LOSS_CAUSES && e->pin->row->past.deleted_us != 0 && !only_expired) {
+            state_count_trimmed(s, e->pin->flushed, 1, LOSS_DROPPED);
+        }
         e->pin->row->kept = 0; /* the row exists again, so a rewind must not repeat our delete */
         state_additions_give_up(s, e->pin->row);
         state_order_forget(e->pin->row);
