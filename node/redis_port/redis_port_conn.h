@@ -42,7 +42,8 @@ struct redis_conn {
     /* Reasons for later commands to wait. */
     struct redis_login *login; /* not NULL while a password is being checked */
     /* The number of pending commands that no later command may overtake: WB.FORGET, a long script without
-     * keys, and an EXEC with local commands, which may read or change the connection's settings. */
+     * keys, an EXEC with local commands, which may read or change the connection's settings, and a write that
+     * may wait for a cascade. */
     unsigned run_alone;
     unsigned jobs; /* pending commands with scripts; the user must not change until they have run */
     bool walking;  /* SCAN, KEYS or FLUSHDB is in progress */

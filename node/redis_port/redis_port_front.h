@@ -6,10 +6,14 @@
 #include "node/redis_port/redis_port_lane.h"
 #include "node/redis_port/relay_split.h"
 
+enum { FRONT_DELETE_BUCKETS = 4096 };
+
 /* What all relayed commands share. */
 struct redis_front {
     struct redis_lanes lanes;
     size_t piece_bytes; /* the replies of pieces that wait for other pieces */
+    /* Until when a cascading delete counts as recent: of any key, and by the hash of its key. */
+    uint64_t deletes_until_ms, delete_until_ms[FRONT_DELETE_BUCKETS];
 };
 
 /* A command from its dispatch to its reply. Lives in the request's arena. */

@@ -16,14 +16,16 @@ bool state_row_is_remake(const struct state_row *row)
 bool state_entry_awaits_cascade(const struct state_entry *e)
 {
     const struct state_row *row = e != NULL && !e->has_value ? state_entry_row(e) : NULL;
-    return row != NULL && (row->past.remake.deleted | row->past.remake.batched) != 0 &&
+    return row != NULL && ((row->changed | row->batched) & (CHANGED_DELETED | CHANGED_EXPIRED)) != 0 &&
            map_starts_cascades(row->map);
 }
 
 bool state_remake_holds_child(const struct state_entry *e, uint64_t version, bool inserts, bool same_group)
 {
     if (state_entry_awaits_cascade(e)) {
-        return inserts && same_group && e->version < version;
+        const struct row_remake *r =
+            &state_entry_row(e)->past.remake; /* empty if a rewind repeats the delete */
+        return inserts && (r->deleted | r->batched) != 0 && (!same_group || e->version < version);
     }
     const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
     if (row == NULL || !state_row_follows_delete(row) || (row->changed & CHANGED_NEW) != 0) {

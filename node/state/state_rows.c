@@ -71,6 +71,9 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     CHECK(e != NULL && state_entry_row(e) != NULL &&
           "a write is evaluated under the mappings with which it applies");
     struct state_row *row = state_entry_row(e);
+    if (e->has_value && (row->changed | row->batched) != 0) {
+        changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
+    }
     if ((changed_columns & CHANGED_EXPIRED) != 0 &&
         ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
         /* Send nothing, and reload the row. The expired value was written before this mapping existed, and

@@ -141,6 +141,36 @@ APP_TEST(an_order_is_made_anew_only_after_its_cascade_so_that_a_line_by_any_fore
     all_flushed(a);
 }
 
+APP_TEST(lines_in_other_groups_stay_if_they_follow_their_new_order_in_a_pipeline)
+{
+    enum { ORDERS = 30 };
+    struct app *a = *state;
+    map_orders(a, "line:<order_id>:<no>");
+    sql(a,
+        TEXT("INSERT INTO orders SELECT generate_series(1, %d); INSERT INTO line SELECT id, 1 FROM orders",
+            ORDERS),
+        "");
+    struct buf pipeline = {0};
+    for (int i = 1; i <= ORDERS; i++) {
+        cache(a, TEXT("EXISTS line:%d:1", i), "1");
+        buf_printf(&pipeline, "DEL order:%d\r\nHSET order:%d customer Bo\r\n", i, i);
+        buf_printf(&pipeline, "HSET line:%d:1 sku tea\r\nHSET line:%d:2 sku tea\r\n", i, i);
+    }
+    char addresses[REDIS_ASK_ADDRESSES_BYTES];
+    struct redis_client plain;
+    struct reply reply;
+    redis_ask_plain_addresses(a->cluster, addresses);
+    redis_client_init(&plain, addresses, false);
+    assert_true(redis_client_connect(&plain, 0) && redis_client_send(&plain, 0, buf_bytes(&pipeline)));
+    for (int i = 0; i < 4 * ORDERS; i++) {
+        assert_true(redis_client_receive(&plain, 0, APP_WAIT_MS, &reply));
+    }
+    redis_client_deinit(&plain);
+    buf_deinit(&pipeline);
+    all_flushed(a);
+    sql(a, "SELECT count(sku) FROM line", TEXT("%d", 2 * ORDERS));
+}
+
 APP_TEST(an_order_cannot_be_made_anew_while_its_delete_is_refused)
 {
     struct app *a = *state;

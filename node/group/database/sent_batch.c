@@ -65,7 +65,8 @@ static bool row_awaits_parent(const struct group_context *g, const struct flush_
         return false;
     }
     struct bytes texts[MAP_FIELDS_MAX];
-    bool inserts = (r->changed_columns & CHANGED_MADE) != 0;
+    bool inserts = (r->changed_columns & CHANGED_MADE) != 0 &&
+                   list_empty(&state_entry_row(state_find(&g->state, r->row.key))->undone);
     map_split_value(r->map, r->row.key, r->row.value, texts);
     for (size_t i = 0; i < r->map->def->n_references; i++) {
         const struct group_context *owner =

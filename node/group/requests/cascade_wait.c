@@ -6,7 +6,8 @@
 /* Why the delete @e will not be flushed soon, or NULL. */
 static const char *find_obstacle(const struct group_context *g, const struct state_entry *e)
 {
-    if (state_entry_quarantine(e) != NULL && state_entry_batch(e) == NULL) {
+    const struct state_quarantine *q = state_entry_quarantine(e);
+    if (q != NULL && q->refused_version == e->version && state_entry_batch(e) == NULL) {
         return "the delete is in quarantine: see `wbclient quarantine list`";
     }
     if (g->state.control.paused) {
@@ -37,8 +38,7 @@ static void wait_for_flush(struct request_order *o, struct group_request *r, con
 
 static bool is_pending_cascade(struct transaction *t, const struct pending_write *w)
 {
-    /* A delete without a mask only reports that another program has deleted the row. */
-    const struct map *map = w->value == NULL && w->changed_columns != 0 ? transaction_map(t, w->key) : NULL;
+    const struct map *map = w->value == NULL ? transaction_map(t, w->key) : NULL;
     return map != NULL && map_starts_cascades(map);
 }
 

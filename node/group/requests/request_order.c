@@ -42,6 +42,20 @@ static struct group_request *find_blocker(struct request_order *o, const struct 
     return NULL;
 }
 
+/* The newest request that @r must not overtake, and that is in the same state as its @blocker. */
+static struct group_request *find_last_blocker(
+    struct request_order *o, const struct group_request *r, struct group_request *blocker)
+{
+    for (struct list *it = o->blockers[r->conn_id % BLOCKER_LISTS].prev; it != &blocker->blocking;
+         it = it->prev) {
+        struct group_request *other = list_entry(it, struct group_request, blocking);
+        if (request_precedes(other, r) && other->progress.state == blocker->progress.state) {
+            return other;
+        }
+    }
+    return blocker;
+}
+
 /* Let @r wait for the same event as @blocker. Then both are evaluated again, @blocker first. */
 static void wait_behind(struct request_order *o, struct group_request *r, struct group_request *blocker)
 {
@@ -53,7 +67,7 @@ static void wait_behind(struct request_order *o, struct group_request *r, struct
         break;
     case REQUEST_WAIT_OVERLAY:
     case REQUEST_WAIT_CASCADE:
-        request_move_behind(r, blocker);
+        request_move_behind(r, find_last_blocker(o, r, blocker)); /* so one turn can run them all */
         break;
     case REQUEST_PAUSED:
         request_move(r, REQUEST_PAUSED, &o->queue->paused);

@@ -202,8 +202,8 @@ static bool transaction_creates_key(struct transaction *t, struct bytes key)
 static bool row_may_have_expired(
     const struct transaction *t, const struct map *map, const struct key_lookup *k)
 {
-    if (map->def->sql_expires == NULL || !key_must_load(k) || k->pending != NULL ||
-        t->context->state.level < LEVEL_REMAKES) {
+    if (map->def->sql_expires == NULL || map_starts_cascades(map) || !key_must_load(k) ||
+        k->pending != NULL || t->context->state.level < LEVEL_REMAKES) {
         return false;
     }
     if (k->entry == NULL || !k->entry->pinned) {

@@ -4,8 +4,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "node/state/state_remake.h"
-
 void transaction_refuse(struct transaction *t, const char *format, ...)
 {
     if (!t->refused) {
@@ -19,21 +17,19 @@ void transaction_refuse(struct transaction *t, const char *format, ...)
     t->refused = true;
 }
 
-/* Has @key a value, and a delete that is retained or unflushed? */
-static bool key_was_remade(const struct group_context *g, struct bytes key)
+/* Is a delete of @parent retained that was flushed after the last known flush of its @child (may be NULL)? */
+static bool parent_was_deleted(
+    const struct group_context *g, struct bytes parent, const struct state_entry *child)
 {
-    const struct group_context *owner = group_of_key(g, key);
-    const struct state_entry *e = state_find(&owner->state, key);
-    const struct state_row *row = e != NULL ? state_entry_row(e) : NULL;
-    const struct pending_write *w = overlay_find(&owner->overlay, key);
-    if (w != NULL ? w->value == NULL : !state_entry_present(e)) {
-        return false;
-    }
-    return row != NULL && (row->past.deleted_us != 0 || state_row_follows_delete(row));
+    const struct state_entry *e = state_find(&group_of_key(g, parent)->state, parent);
+    uint64_t child_us =
+        child != NULL && state_entry_row(child) != NULL ? state_entry_row(child)->past.flushed_us : 0;
+    return e != NULL && state_entry_row(e) != NULL && state_entry_row(e)->past.deleted_us > child_us &&
+           map_starts_cascades(state_entry_row(e)->map);
 }
 
-/* Does @w give a value to one of the fields in @bits, of a row whose parent was deleted and written again?
- * The copy of the row may be older than the cascade, so @w must insert the row if it is missing. */
+/* Does @w give a value to one of the fields in @bits, of a row whose copy may be older than the cascade of
+ * its parent's delete? Then @w must insert the row if it is missing, as it would without the copy. */
 static bool write_follows_cascade(
     const struct transaction *t, const struct transaction_write *w, uint64_t bits)
 {
@@ -49,7 +45,8 @@ static bool write_follows_cascade(
     }
     struct buf parent = {0};
     for (size_t i = 0; gives_value && i < map->def->n_references && !follows; i++) {
-        follows = map_parent_key(map, i, texts, &parent) && key_was_remade(t->context, buf_bytes(&parent));
+        follows = map_parent_key(map, i, texts, &parent) &&
+                  parent_was_deleted(t->context, buf_bytes(&parent), state_find(&t->context->state, w->key));
     }
     buf_deinit(&parent);
     return follows;

@@ -139,6 +139,18 @@ TABLES_TEST(a_rewind_repeats_the_delete_only_if_the_database_lacks_it, {USERS})
     assert_sends(f, ANEW ";");
 }
 
+TABLES_TEST(a_delete_that_a_rewind_cannot_repeat_for_an_insert_of_others_is_counted,
+    {.prefix = "user:", .fields = "name2"})
+{
+    load(f, "user:1", "name Ann");
+    update_now(f, "del user:1", STATUS_OK, NULL);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", "name Other");
+    rewind_group(f, 0);
+    assert_int_equal(group_state(f->group)->lost, 1);
+}
+
 TABLES_TEST(a_replaced_mapping_keeps_the_delete, {USERS})
 {
     remake_user(f);
@@ -244,12 +256,13 @@ TABLES_TEST(a_child_waits_for_a_parent_of_a_later_batch, {USERS}, {OWNED})
     assert_string_equal(f->sent_rows, "post:1 made user=1 waits;");
 }
 
-TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {OWNED})
+static void assert_child_waits_for_other_group(
+    struct fixture *f, const struct test_table *tables, void (*change_user)(struct fixture *f))
 {
     struct fixture other;
     fixture_init(&other, 0, false, true);
-    tables_begin(&other, (struct test_table[]){{USERS}, {OWNED}, {0}});
-    remake_user(&other);
+    tables_begin(&other, tables);
+    change_user(&other);
     load(f, "post:1", NULL);
     update_now(f, "set post:1 user 1", STATUS_OK, NULL);
     struct group_siblings siblings = {.n = 1, .all = {&other.group->context}};
@@ -261,6 +274,11 @@ TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {OWNED})
     assert_string_equal(f->sent_rows, "post:1 made user=1 waits;");
     maps_unref(other.db_maps);
     fixture_deinit_idle(&other);
+}
+
+TABLES_TEST(a_child_waits_for_a_parent_of_another_group, {USERS}, {OWNED})
+{
+    assert_child_waits_for_other_group(f, (struct test_table[]){{USERS}, {OWNED}, {0}}, remake_user);
 }
 
 /* ---- Deletes that cascade ---- */
@@ -363,4 +381,39 @@ CASCADE_TEST(a_write_that_times_out_releases_its_connection)
     call_end(f, &set, STATUS_TIMEOUT, "a delete that cascades");
     fixture_turn(f);
     call_end(f, &next, STATUS_OK, NULL);
+}
+
+CASCADE_TEST(a_new_child_waits_for_the_delete_of_another_group)
+{
+    assert_child_waits_for_other_group(f, (struct test_table[]){{USERS}, {POSTS}, {0}}, delete_user);
+}
+
+CASCADE_TEST(a_write_waits_for_a_delete_that_a_rewind_has_undone)
+{
+    struct call set;
+    delete_user(f);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", NULL);
+    rewind_group(f, 0);
+    submit(f, &set, "set user:1 name Bo");
+    assert_string_equal(f->sent_rows, "user:1 deleted;");
+    assert_false(set.done);
+    group_on_leader_ended(f->group);
+    assert_int_equal(set.r.status, STATUS_NOT_LEADER);
+}
+
+CASCADE_TEST(a_child_that_was_flushed_after_the_cascade_is_only_updated)
+{
+    delete_user(f);
+    assert_sends(f, "user:1 deleted;");
+    settle_batches(f);
+    load(f, "user:1", NULL);
+    load(f, "post:1", NULL);
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    assert_sends(f, "post:1 made user=1;");
+    settle_batches(f);
+    load(f, "post:1", "user 1");
+    update_now(f, "set post:1 user 1", STATUS_OK, NULL);
+    assert_sends(f, "post:1 user=1;");
 }
