@@ -37,8 +37,8 @@ bool state_entry_awaits_cascade(const struct state_entry *e);
 
 /* Must a child that was written with @version wait, because its parent @e (may be NULL) is yet to be remade,
  * or because the parent's earlier delete would cascade to the child? @inserts: the write may insert the
- * child, and does not only repeat an undone flush. @same_group: the child is in a batch of the parent's group. Versions of two groups cannot be
- * compared. */
+ * child, and does not only repeat an undone flush. @same_group: the child is in a batch of the parent's
+ * group. Versions of two groups cannot be compared. */
 bool state_remake_holds_child(const struct state_entry *e, uint64_t version, bool inserts, bool same_group);
 
 #endif

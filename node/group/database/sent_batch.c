@@ -44,8 +44,8 @@ static struct flush_table_row describe_row(
         out.changed_columns = state_row_to_send(e);
         out.delete_round = state_entry_row(e)->past.remake.delete_round;
         out.write_round = state_entry_row(e)->past.remake.write_round;
-        /* Send the present time with a delete, or that of a blind SET. If the key has expired, the flush then keeps a row whose
-         * expiry another program has extended beyond this time. */
+        /* Send the present time with a delete, or that of a blind SET. If the key has expired, the flush then
+         * keeps a row whose expiry another program has extended beyond this time. */
         uint64_t set_at_ms = state_entry_row(e)->past.remake.expired_by_ms;
         out.expired_by_ms = set_at_ms != 0 ? set_at_ms : s->stamp_ms;
         if (e->has_value && out.map->counter_bits != 0) {

@@ -4,7 +4,7 @@
 #include "node/state/state_remake.h"
 
 /* Why the delete @e will not be flushed soon, or NULL. */
-static const char *find_obstacle(const struct group_context *g, const struct state_entry *e)
+static const char *find_delete_obstacle(const struct group_context *g, const struct state_entry *e)
 {
     const struct state_quarantine *q = state_entry_quarantine(e);
     if (q != NULL && q->refused_version == e->version && state_entry_batch(e) == NULL) {
@@ -19,9 +19,9 @@ static const char *find_obstacle(const struct group_context *g, const struct sta
     return NULL;
 }
 
-static void wait_for_flush(struct request_order *o, struct group_request *r, const struct state_entry *e)
+static void wait_for_delete(struct request_order *o, struct group_request *r, const struct state_entry *e)
 {
-    const char *obstacle = find_obstacle(o->context, e);
+    const char *obstacle = find_delete_obstacle(o->context, e);
     if (obstacle != NULL) {
         group_explain_refusal(r,
             "a delete in %s cascades, so its key can be written again only after the flush, but %s",
@@ -58,7 +58,7 @@ bool cascade_wait_if_needed(struct request_order *o, struct transaction *t)
             return true;
         }
         if (k->pending == NULL && state_entry_awaits_cascade(k->entry)) {
-            wait_for_flush(o, t->request, k->entry);
+            wait_for_delete(o, t->request, k->entry);
             return true;
         }
     }
