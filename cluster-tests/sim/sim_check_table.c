@@ -281,6 +281,7 @@ void sim_table_check_state(
     if (entry->command_case == WBLOG__ENTRY__COMMAND_REWIND) {
         t->rewound[group] = index;
         t->lossy[group] = t->lossy[group] || state->lost > 0;
+        t->doubtful[group] = t->doubtful[group] || (state->lost_causes & LOSS_RETURNED) != 0;
         sim_table_excuse_losses(t, group);
     } else if (entry->command_case == WBLOG__ENTRY__COMMAND_MAPS) {
         sim_trace(
@@ -327,7 +328,7 @@ struct row_commit {
     bool rewound;       /* since the last batch that had the row */
     bool remade;        /* the key was deleted since that batch, and the row may be inserted again */
     uint64_t may, must; /* commands behind these log indexes may take effect, and must */
-    uint64_t created;   /* see struct sim_row */
+    uint64_t created, superseded; /* see struct sim_row */
     uint64_t batch, stamp_ms;
 };
 
@@ -354,7 +355,9 @@ static const char *judge_existence(const struct row_commit *r)
     }
     bool ends = w->ended > r->must || (w->ended_by_expiry > r->must && expired) ||
                 (!r->rewound && expired_before_blind_write(w, r->before, r->must));
-    if (r->after->exists && r->after->inserted_in != r->batch && ends) {
+    /* After a rewind, a row that another program has inserted since the delete may be updated instead. */
+    bool inserted_since = r->rewound && r->superseded >= later_of(w->ended, w->ended_by_expiry);
+    if (r->after->exists && r->after->inserted_in != r->batch && ends && !inserted_since) {
         return "keeps the row that the key had before its delete";
     }
     if (!r->after->exists && !w->gone && row_kind_of(r->id) != ROW_SHARED) {
@@ -402,6 +405,21 @@ static void check_partners(struct sim_table *t, const struct fake_commit *commit
     }
 }
 
+static bool may_be_remade(const struct sim_table *t, uint32_t group, unsigned id, const struct row_wish *w)
+{
+    const struct fake_table *table = &t->sim->db.content.table;
+    uint64_t batch = table->batches[id];
+    bool rewound = t->rewound[group] > batch;
+    if (rewound && t->doubtful[group] && later_of(w->ended, w->ended_by_expiry) != 0) {
+        return true; /* the delete is repeated, and counted as lost: see backup.md */
+    }
+    if (expired_before_blind_write(w, &table->users[id], batch)) {
+        return true;
+    }
+    return (rewound || later_of(w->ended, w->ended_by_expiry) > batch) &&
+           later_of(w->deleted, w->expired) > batch;
+}
+
 static void check_row_commit(struct sim_table *t, const struct fake_commit *commit, unsigned id)
 {
     struct sim_history *h = &t->sim->history;
@@ -413,9 +431,8 @@ static void check_row_commit(struct sim_table *t, const struct fake_commit *comm
         .after = &commit->table->users[id],
         .wish = wish,
         .rewound = rewound,
-        .remade = ((rewound || later_of(wish->ended, wish->ended_by_expiry) > before->batches[id]) &&
-                      later_of(wish->deleted, wish->expired) > before->batches[id]) ||
-                  expired_before_blind_write(wish, &before->users[id], before->batches[id]),
+        .remade = may_be_remade(t, commit->group, id, wish),
+        .superseded = t->rows[id].superseded,
         .may = rewound ? 0 : before->batches[id],
         .must = later_of(before->batches[id], t->rows[id].excused),
         .created = rewound ? 0 : t->rows[id].created,

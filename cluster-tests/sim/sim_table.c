@@ -231,6 +231,7 @@ void sim_table_split(const struct sim_replica *parent, uint32_t child)
     }
     t->rewound[child] = t->rewound[parent->index];
     t->lossy[child] = t->lossy[parent->index];
+    t->doubtful[child] = t->doubtful[parent->index];
 }
 
 void sim_table_deinit(struct sim *sim)

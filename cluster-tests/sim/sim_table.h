@@ -71,6 +71,7 @@ struct sim_table {
     struct sim_row rows[FAKE_USERS];
     uint64_t rewound[SIM_GROUPS_MAX]; /* the index of the last REWIND */
     bool lossy[SIM_GROUPS_MAX];       /* rows were counted as lost */
+    bool doubtful[SIM_GROUPS_MAX];    /* ... because a database has a batch that was taken for aborted */
     uint64_t serial;                  /* of the last text: each is different */
     /* clients */
     struct sim_event think;

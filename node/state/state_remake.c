@@ -38,10 +38,11 @@ bool state_remake_holds_child(const struct state_entry *e, uint64_t version, boo
 
 void state_remake_put_back(struct state_row *row, uint64_t older)
 {
-    /* The database lacks the expiry by which the key has expired, so the delete cannot depend on it. */
-    if (row->past.remake.deleted != 0 && (older & CHANGED_EXPIRY) != 0) {
+    /* The database lacks the expiry by which the key has expired, so the delete cannot depend on it. A blind
+     * SET does not know that the key has expired. */
+    const struct row_remake *r = &row->past.remake;
+    if (r->deleted != 0 && r->expired_by_ms == 0 && (older & CHANGED_EXPIRY) != 0) {
         row->changed |= CHANGED_DELETED;
-        row->past.remake.expired_by_ms = 0;
     }
     row->changed = changed_columns_join(older, row->changed);
 }

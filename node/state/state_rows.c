@@ -74,7 +74,9 @@ void state_apply_changed_columns(struct state *s, struct bytes key, uint64_t cha
     if (e->has_value && (row->changed | row->batched) != 0) {
         changed_columns &= ~CHANGED_EXPIRED; /* a script's blind SET that other writes have overtaken */
     }
-    if ((changed_columns & CHANGED_EXPIRED) != 0 &&
+    bool being_stored =
+        s->level >= LEVEL_REMAKES && state_entry_batch(e) != NULL && (row->past.flags & PAST_STORING) != 0;
+    if ((changed_columns & CHANGED_EXPIRED) != 0 && !being_stored &&
         ((row->changed | row->batched) & CHANGED_UNCHECKED) != 0) {
         /* Send nothing, and reload the row. The expired value was written before this mapping existed, and
          * never reached the table, so its expiry must not delete the row that the table may have. */

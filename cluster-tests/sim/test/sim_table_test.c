@@ -9,6 +9,14 @@ TEST(the_seeds_pass_reach_every_count_and_repeat)
     assert_seed_repeats((struct sim_config){.tables = true}, 1);
 }
 
+/* A rewind under a blind SET; the expiry of a value from before the mapping, while its batch is in flight. */
+TEST(seeds_of_rare_expiries_pass)
+{
+    struct sim_result r;
+    assert_seeds_pass((struct sim_config){.tables = true}, 364310511, 364310511, &r);
+    assert_seeds_pass((struct sim_config){.tables = true}, 364311684, 364311684, &r);
+}
+
 static void assert_caught(uint64_t first, enum sim_defect defect, const char *words)
 {
     assert_defect_caught((struct sim_config){.tables = true, .node_defect = defect}, first, words);
