@@ -102,11 +102,16 @@ static bool earlier_batch_is_in_flight(const struct aside *a)
 void aside_note_acquisition(struct aside *a)
 {
     struct group_context *g = a->context;
-    if (g->siblings == NULL || a->acquisitions == g->flush.acquisitions) {
+    /* An acquisition can wait long for a connection, and then reach another incarnation than the one to which
+     * the other groups have flushed meanwhile. So note their batches again when a new incarnation is found.
+     * If they are ahead only because they flush to the new one, the next acquisition shows that. */
+    bool began = a->acquisitions != g->flush.acquisitions;
+    if (g->siblings == NULL || (!began && a->found_incarnation == g->flush.incarnation)) {
         return;
     }
     a->acquisitions = g->flush.acquisitions;
-    if (a->incarnation == 0 || !earlier_batch_is_in_flight(a)) {
+    a->found_incarnation = g->flush.incarnation;
+    if (began && !earlier_batch_is_in_flight(a)) {
         a->incarnation = g->flush.incarnation;
     }
     a->refresh_at_ms = g->now_ms + REFRESH_MS;
@@ -134,7 +139,7 @@ static uint32_t find_unaware_group(const struct aside *a)
         struct aside_known known = a->last_batches[i];
         uint64_t needed = known.outdated && !has_settled(g, i) ? UINT64_MAX : known.batch;
         /* A batch in flight may have committed on the server before this one, and be reported later. */
-        if (a->incarnation != 0 && a->incarnation != g->flush.incarnation && known.in_flight > needed) {
+        if (a->incarnation != g->flush.incarnation && !has_settled(g, i) && known.in_flight > needed) {
             needed = known.in_flight;
         }
         if (i != g->config.group && stored[i] < needed) {

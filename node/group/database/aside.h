@@ -24,17 +24,18 @@ struct aside {
     struct group_context *context;
     struct aside_table tables[STATE_TABLES];
     struct log_mark resume; /* the last Resume */
-    /* For each group, the last batch that this node knew when this group last began to acquire its fence.
-     * Owned. */
+    /* For each group, the last batch that this node knew when this group last began to acquire its fence, or
+     * found a new incarnation of the database. Owned. */
     struct aside_known {
         uint64_t batch;
         uint64_t in_flight; /* the newest batch in flight; 0: none, or not known */
         bool outdated;      /* the group's leader was not heard, and may have flushed later batches */
     } * last_batches;
     uint32_t n_last_batches;
-    uint64_t acquisitions;  /* flush_session.acquisitions at that time */
-    uint64_t incarnation;   /* of the database to which the batches in flight were sent; 0: not known */
-    uint64_t refresh_at_ms; /* when to acquire the fence again, to reread the other groups' fence rows */
+    uint64_t acquisitions;      /* flush_session.acquisitions at that time */
+    uint64_t found_incarnation; /* flush_session.incarnation at that time */
+    uint64_t incarnation;       /* of the database to which the batches in flight were sent; 0: not known */
+    uint64_t refresh_at_ms;     /* when to acquire the fence again, to reread the other groups' fence rows */
 };
 
 void aside_deinit(struct aside *a);

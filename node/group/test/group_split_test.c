@@ -543,3 +543,28 @@ TABLES_TEST(after_a_failover_a_cascading_delete_waits_for_the_batches_that_other
     assert_string_equal(f->sent_rows, "user:{b} deleted;");
     split_node_deinit(f, &n);
 }
+
+/* The first host of `database` does not answer this node, and is replaced while the node still waits. */
+TABLES_TEST(a_cascading_delete_waits_for_batches_that_were_flushed_during_a_slow_acquisition,
+    {.prefix = "user:", .fields = "name2", .cascades = true})
+{
+    struct split_node n;
+    struct group_report report = {.last_batch = 50, .rewrites_us = UINT64_MAX, .remakes_us = UINT64_MAX};
+    f->db_last_batches = last_batches;
+    f->report = &report;
+    split_node_init(f, &n);
+    group_set_held(n.child.group, false);
+    assert_false(rows_still_wait(f));
+    delete_row(f);
+    db_failed(f, FLUSH_ERROR_OUTAGE, "the server has closed the connection");
+    fixture_pass(f, 400);
+    assert_int_equal(f->db_call, DB_TAKE);
+
+    report.last_batch = 60;
+    f->db_restarts++;
+    assert_true(rows_still_wait(f) && rows_still_wait(f));
+    report.last_batch = 50; /* the other group has noticed, and has nothing to write again */
+    assert_false(rows_still_wait(f) && rows_still_wait(f) && rows_still_wait(f));
+    assert_string_equal(f->sent_rows, "user:{b} deleted;");
+    split_node_deinit(f, &n);
+}
