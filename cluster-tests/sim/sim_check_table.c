@@ -328,7 +328,8 @@ struct row_commit {
     bool rewound;       /* since the last batch that had the row */
     bool remade;        /* the key was deleted since that batch, and the row may be inserted again */
     uint64_t may, must; /* commands behind these log indexes may take effect, and must */
-    uint64_t created, superseded; /* see struct sim_row */
+    uint64_t created;   /* see struct sim_row */
+    bool foreign;       /* see is_foreign_row */
     uint64_t batch, stamp_ms;
 };
 
@@ -355,9 +356,7 @@ static const char *judge_existence(const struct row_commit *r)
     }
     bool ends = w->ended > r->must || (w->ended_by_expiry > r->must && expired) ||
                 (!r->rewound && expired_before_blind_write(w, r->before, r->must));
-    /* After a rewind, a row that another program has inserted since the delete may be updated instead. */
-    bool inserted_since = r->rewound && r->superseded >= later_of(w->ended, w->ended_by_expiry);
-    if (r->after->exists && r->after->inserted_in != r->batch && ends && !inserted_since) {
+    if (r->after->exists && r->after->inserted_in != r->batch && ends && !(r->rewound && r->foreign)) {
         return "keeps the row that the key had before its delete";
     }
     if (!r->after->exists && !w->gone && row_kind_of(r->id) != ROW_SHARED) {
@@ -420,6 +419,15 @@ static bool may_be_remade(const struct sim_table *t, uint32_t group, unsigned id
            later_of(w->deleted, w->expired) > batch;
 }
 
+/* May the database have a row that the key did not have before its delete? Another program has inserted one
+ * since, or the key was created without a row, and this database has no batch that inserted it. */
+static bool is_foreign_row(const struct sim_table *t, unsigned id, const struct row_wish *w)
+{
+    const struct sim_row *row = &t->rows[id];
+    return row->superseded >= later_of(w->ended, w->ended_by_expiry) ||
+           row->created > t->sim->db.content.table.batches[id];
+}
+
 static void check_row_commit(struct sim_table *t, const struct fake_commit *commit, unsigned id)
 {
     struct sim_history *h = &t->sim->history;
@@ -432,7 +440,7 @@ static void check_row_commit(struct sim_table *t, const struct fake_commit *comm
         .wish = wish,
         .rewound = rewound,
         .remade = may_be_remade(t, commit->group, id, wish),
-        .superseded = t->rows[id].superseded,
+        .foreign = is_foreign_row(t, id, wish),
         .may = rewound ? 0 : before->batches[id],
         .must = later_of(before->batches[id], t->rows[id].excused),
         .created = rewound ? 0 : t->rows[id].created,
