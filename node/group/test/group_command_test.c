@@ -509,6 +509,18 @@ GROUP_TEST(zones_and_placements_need_level_5)
     assert_admin_done(&x, STATUS_OK);
 }
 
+GROUP_TEST(the_level_does_not_rise_while_a_list_may_add_a_node)
+{
+    static struct members list = {.version = 1};
+    members_insert(&list, 1, "a:1", "a:2", NULL);
+    group_raise_level(f->group, LEVEL_MEMBERS);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
+    group_propose_members(f->group, &list);
+    group_raise_level(f->group, LEVEL_SHARED_TABLES);
+    assert_int_equal(fixture_commit(f, UINT32_MAX), 1);
+    assert_int_equal(group_state(f->group)->level, LEVEL_MEMBERS);
+}
+
 GROUP_TEST(of_two_lists_with_one_version_the_first_counts)
 {
     struct admin_ask x, y;
